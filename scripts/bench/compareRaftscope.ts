@@ -32,7 +32,7 @@ interface Peer {
   begin(page: Page, members: number): Promise<void>;
   load(page: Page, perSecond: number): Promise<void>;
   /** Starts recording draw times in `globalThis.drawn`. Returns the page or worker that holds the list. */
-  watch(page: Page): Promise<Pick<Page, 'evaluate'>>;
+  startRecording(page: Page): Promise<Pick<Page, 'evaluate'>>;
 }
 
 const log = (line: string) => process.stderr.write(`${line}\n`);
@@ -57,7 +57,10 @@ async function main(folder: string): Promise<void> {
       }
       for (const [name, stats] of found) if (stats.length > 0) figures.push(...frameFigures(each, name, stats));
     }
-    for (const [name, times] of await measureStartup([ETCDSCOPE, { name: 'raftscope', root: folder, aliveSince: LOADED }])) {
+    for (const [name, times] of await measureStartup([
+      ETCDSCOPE,
+      { name: 'raftscope', root: folder, startTimeExpression: LOADED },
+    ])) {
       figures.push(...startupFigures(name, times));
     }
     process.stdout.write(`${JSON.stringify({ figures })}\n`);
@@ -77,7 +80,7 @@ async function measure(browser: Browser, peer: Peer, { requestsPerSecond, slower
   if (requestsPerSecond > 0) await peer.load(page, requestsPerSecond);
   // Lets the number of requests in flight reach its steady state.
   await page.waitForTimeout(requestsPerSecond > 0 ? 10_000 : 1_500);
-  const scope = await peer.watch(page);
+  const scope = await peer.startRecording(page);
   await scope.evaluate(() => {
     (globalThis as unknown as DrawTimesScope).drawn.length = 0;
   });
@@ -86,10 +89,10 @@ async function measure(browser: Browser, peer: Peer, { requestsPerSecond, slower
   const stamps = await scope.evaluate(() => (globalThis as unknown as DrawTimesScope).drawn);
   const work = (await taskTime(session)) - before;
   await page.context().close();
-  const passed = (stamps.at(-1) ?? 0) - (stamps[0] ?? 0);
+  const elapsed = (stamps.at(-1) ?? 0) - (stamps[0] ?? 0);
   const intervals = stamps.slice(1).map((stamp, i) => stamp - (stamps[i] ?? stamp));
   return {
-    frames: round((1_000 * intervals.length) / passed),
+    frames: round((1_000 * intervals.length) / elapsed),
     p99: round(intervals.sort((a, b) => a - b)[Math.floor(intervals.length * 0.99)] ?? Number.NaN),
     work: round((1_000 * work) / stamps.length),
   };
@@ -145,7 +148,7 @@ function raftscope(url: string): Peer {
         document.body.dispatchEvent(key);
       }, ${1_000 / perSecond})`);
     },
-    async watch(page) {
+    async startRecording(page) {
       await page.evaluate(() => {
         const drawn: number[] = [];
         (globalThis as unknown as DrawTimesScope).drawn = drawn;
@@ -173,7 +176,7 @@ function etcdscope(url: string): Peer {
       await page.evaluate(`window.etcdscope.run().setPace(${PACE})`);
     },
     load: startPutWorkload,
-    watch: recordDrawTimes,
+    startRecording: recordDrawTimes,
   };
 }
 

@@ -40,7 +40,7 @@ export async function measureInputLatency(browser: Browser, url: string): Promis
       await undo?.(page);
     }
   await context.close();
-  return new Map([...samples].map(([name, answers]) => [name, median(answers)]));
+  return new Map([...samples].map(([name, latencies]) => [name, median(latencies)]));
 }
 
 const CONSOLE_INPUT = '[data-region="prompt"] input';

@@ -59,12 +59,12 @@ function putAt(i: number): JournalEntry {
 
 function makeCheckpoint(): Checkpoint {
   const { history, checkpointAt } = createCheckpointWriter(scenario);
-  let given = 0;
+  let replayedCount = 0;
   for (let until = STRIDE; until <= end; until += STRIDE) {
     const next = journal.findIndex(({ at }) => at >= until);
     const count = next < 0 ? journal.length : next;
-    replayHistory(history, journal.slice(given, count), until);
-    given = count;
+    replayHistory(history, journal.slice(replayedCount, count), until);
+    replayedCount = count;
   }
   return checkpointAt(end, []);
 }
@@ -78,7 +78,7 @@ async function untilReady(page: Page): Promise<void> {
 async function writeAutosave(page: Page, { parts, ...rest }: Checkpoint): Promise<void> {
   const base64 = ({ buffer, byteOffset, byteLength }: Uint8Array | Uint32Array) =>
     Buffer.from(buffer as ArrayBuffer, byteOffset, byteLength).toString('base64'); // never shared memory
-  const sent = { ...parts, bytes: base64(parts.bytes), ends: base64(parts.ends) };
+  const encodedParts = { ...parts, bytes: base64(parts.bytes), ends: base64(parts.ends) };
   await page.evaluate(
     async ({ scenario, journal, rest, sent, live, part }) => {
       const bytesOf = (text: string) => Uint8Array.from(atob(text), (char) => char.charCodeAt(0));
@@ -90,16 +90,24 @@ async function writeAutosave(page: Page, { parts, ...rest }: Checkpoint): Promis
       const [place] = await done(store('places').getAll());
       const { tab } = place;
       const examples = { exampleCalls: 0, planned: [] };
-      const left = { live, playhead: live, undone: [], examples, sessions: undefined, isPlaying: false, savedAt: Date.now() };
-      store('places').put({ ...place, ...left });
+      const savedSession = {
+        live,
+        playhead: live,
+        undone: [],
+        examples,
+        sessions: undefined,
+        isPlaying: false,
+        savedAt: Date.now(),
+      };
+      store('places').put({ ...place, ...savedSession });
       store('scenarios').put(scenario, tab);
       store('journals').delete(IDBKeyRange.bound([tab], [tab, []]));
       for (let i = 0; i < journal.length; i += part) store('journals').put(journal.slice(i, i + part), [tab, i]);
-      const whole = { ...sent, bytes: bytesOf(sent.bytes), ends: new Uint32Array(bytesOf(sent.ends).buffer) };
-      store('checkpoints').put({ ...rest, parts: whole }, tab);
+      const decodedParts = { ...sent, bytes: bytesOf(sent.bytes), ends: new Uint32Array(bytesOf(sent.ends).buffer) };
+      store('checkpoints').put({ ...rest, parts: decodedParts }, tab);
       await new Promise((resolve) => transaction.addEventListener('complete', resolve));
       db.close();
     },
-    { scenario, journal, rest, sent, live: end, part: PART },
+    { scenario, journal, rest, sent: encodedParts, live: end, part: PART },
   );
 }

@@ -24,14 +24,14 @@ export interface StartupTarget {
   /** Folder of the built page. */
   readonly root: string;
   /** An expression, evaluated every frame: the ms since navigation at which the page came alive, or a falsy value before that. */
-  readonly aliveSince: string;
+  readonly startTimeExpression: string;
 }
 
 /** etcdscope is alive once virtual time advances, which needs a leader and running workers. */
 export const ETCDSCOPE: StartupTarget = {
   name: 'etcdscope',
   root: 'dist',
-  aliveSince: '((run) => run && run.live() > run.openAt && performance.now())(window.etcdscope?.run())',
+  startTimeExpression: '((run) => run && run.live() > run.openAt && performance.now())(window.etcdscope?.run())',
 };
 
 const ROUNDS = 14;
@@ -44,22 +44,22 @@ export async function measureStartup(pages: readonly StartupTarget[]): Promise<R
   const starts = new Map(pages.map(({ name }): [string, StartupTimes[]] => [name, []]));
   for (let round = 0; round < ROUNDS; round++) {
     // Alternates the order, because each start affects the next.
-    const turns = round % 2 === 0 ? pages : [...pages].reverse();
-    for (const page of turns) starts.get(page.name)?.push(await start(page));
+    const orderedPages = round % 2 === 0 ? pages : [...pages].reverse();
+    for (const page of orderedPages) starts.get(page.name)?.push(await start(page));
   }
-  const medianOf = (times: readonly StartupTimes[], of: keyof StartupTimes) => median(times.map((one) => one[of]));
+  const medianOf = (times: readonly StartupTimes[], field: keyof StartupTimes) => median(times.map((one) => one[field]));
   return new Map(
     [...starts].map(([name, times]) => [name, { content: medianOf(times, 'content'), alive: medianOf(times, 'alive') }]),
   );
 }
 
-async function start({ root, aliveSince, name }: StartupTarget): Promise<StartupTimes> {
+async function start({ root, startTimeExpression, name }: StartupTarget): Promise<StartupTimes> {
   let onTimes: (times: StartupTimes) => void = () => undefined;
   const reported = new Promise<StartupTimes>((resolve, reject) => {
     onTimes = resolve;
     setTimeout(() => reject(new Error(`${name} did not start`)), TIMEOUT_MS).unref();
   });
-  const server = await serveInstrumented(root, aliveSince, (times) => onTimes(times));
+  const server = await serveInstrumented(root, startTimeExpression, (times) => onTimes(times));
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-start-'));
   const first = join(folder, 'first.html');
   writeFileSync(first, `<script>setTimeout(() => location.replace('${server.resolvedUrls?.local[0]}'), ${WARM_UP_MS})</script>`);
@@ -80,10 +80,10 @@ async function start({ root, aliveSince, name }: StartupTarget): Promise<Startup
 }
 
 /** Serves the page with an injected script that reports its timings. */
-function serveInstrumented(root: string, since: string, onTimes: (times: StartupTimes) => void): Promise<PreviewServer> {
+function serveInstrumented(root: string, timeExpression: string, onTimes: (times: StartupTimes) => void): Promise<PreviewServer> {
   // The page's CSP would block the inline script.
   const page = readFileSync(join(root, 'index.html'), 'utf8').replace(/<meta[^>]*Content-Security-Policy[^>]*>/, '');
-  const instrumented = page.replace('<head>', () => `<head><script>${timingScript(since)}</script>`);
+  const instrumented = page.replace('<head>', () => `<head><script>${timingScript(timeExpression)}</script>`);
   const configurePreviewServer = ({ middlewares }: PreviewServer) => {
     middlewares.use((request: IncomingMessage, response, next) => {
       if (request.method === 'POST')
@@ -103,9 +103,9 @@ function serveInstrumented(root: string, since: string, onTimes: (times: Startup
 }
 
 /** Runs in the page. A string, because tsx wraps functions in a helper that the page lacks. */
-const timingScript = (since: string) => `(() => {
+const timingScript = (timeExpression: string) => `(() => {
   const look = () => {
-    const alive = ${since};
+    const alive = ${timeExpression};
     if (!(alive > 0)) return requestAnimationFrame(look);
     setTimeout(() => {
       const content = performance.getEntriesByName('first-contentful-paint')[0]?.startTime;

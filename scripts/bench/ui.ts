@@ -39,7 +39,7 @@ interface Run {
 }
 interface PageCounters {
   /** Number of `requestAnimationFrame` calls. */
-  asked: number;
+  frameRequests: number;
   /** Milliseconds from navigation to the first frame with a leader in it. */
   alive: number;
 }
@@ -71,7 +71,7 @@ async function main(): Promise<void> {
         ? await inspection(browser, server.url)
         : [
             ...firstView(),
-            ...(await alive()),
+            ...(await measureStartTimes()),
             ...[...(await measureInputLatency(browser, server.url))].map(([name, value]) => ({
               id: `ui/answer/${name}`,
               value,
@@ -97,7 +97,7 @@ function firstView(): Figure[] {
 }
 
 /** Startup times with a cold cache. */
-async function alive(): Promise<Figure[]> {
+async function measureStartTimes(): Promise<Figure[]> {
   const starts = await measureStartup([ETCDSCOPE]);
   return [...starts.values()].flatMap(({ content, alive }) => [
     { id: 'ui/members=5/first-content', value: content, unit: 'ms' },
@@ -120,7 +120,7 @@ async function frames(browser: Browser, url: string): Promise<Figure[]> {
     ['1:50', 1 / 50],
     ['1', 1],
   ] as const) {
-    const of: Record<'interval50' | 'interval99' | 'work50' | 'work99' | 'inflight', number[]> = {
+    const samples: Record<'interval50' | 'interval99' | 'work50' | 'work99' | 'inflight', number[]> = {
       interval50: [],
       interval99: [],
       work50: [],
@@ -130,8 +130,8 @@ async function frames(browser: Browser, url: string): Promise<Figure[]> {
     for (let run = 0; run < RUNS; run++) {
       const page = await open(browser, url);
       const from = 6 * SECOND;
-      const lasts = (pace === 1 ? 30 : 2) * SECOND;
-      await openPlannedRun(page, { latency: 200_000 }, workload(from, from + 3 * SECOND + lasts, 100), from + 3 * SECOND);
+      const duration = (pace === 1 ? 30 : 2) * SECOND;
+      await openPlannedRun(page, { latency: 200_000 }, workload(from, from + 3 * SECOND + duration, 100), from + 3 * SECOND);
       await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline', '__metadata'] });
       const painter = await recordDrawTimes(page);
       const inFlight = await page.evaluate(
@@ -152,34 +152,34 @@ async function frames(browser: Browser, url: string): Promise<Figure[]> {
         { pace, lasts: RUN_MS },
       );
       // Drops the first half second, while playback starts, and the last redraws, which belong to the pause.
-      const works = workPerFrame((await browser.stopTracing()).toString()).slice(15);
+      const workTimes = workPerFrame((await browser.stopTracing()).toString()).slice(15);
       const stamps = (await painter.evaluate(() => (globalThis as unknown as DrawTimesScope).drawn)).slice(30, -3);
       const intervals = stamps.slice(1).map((stamp, i) => stamp - (stamps[i] ?? stamp));
-      of.interval50.push(quantile(intervals, 0.5));
-      of.interval99.push(quantile(intervals, 0.99));
-      of.work50.push(quantile(works, 0.5));
-      of.work99.push(quantile(works, 0.99));
-      of.inflight.push(median(inFlight));
+      samples.interval50.push(quantile(intervals, 0.5));
+      samples.interval99.push(quantile(intervals, 0.99));
+      samples.work50.push(quantile(workTimes, 0.5));
+      samples.work99.push(quantile(workTimes, 0.99));
+      samples.inflight.push(median(inFlight));
       const paused = await whilePaused(page);
       pausedPaints.push(paused.paints);
-      pausedFrames.push(paused.asked);
+      pausedFrames.push(paused.frameRequests);
       log(
         `speed ${name}, run ${run + 1}: ${intervals.length} frames, ${median(inFlight)} in flight, interval ${quantile(intervals, 0.5).toFixed(1)} / ` +
-          `${quantile(intervals, 0.99).toFixed(1)} ms, work ${quantile(works, 0.5).toFixed(2)} / ${quantile(works, 0.99).toFixed(2)} ms, ` +
-          `paused ${paused.paints} paints, ${paused.asked} frames, load ${load()}`,
+          `${quantile(intervals, 0.99).toFixed(1)} ms, work ${quantile(workTimes, 0.5).toFixed(2)} / ${quantile(workTimes, 0.99).toFixed(2)} ms, ` +
+          `paused ${paused.paints} paints, ${paused.frameRequests} frames, load ${load()}`,
       );
       await page.context().close();
     }
     const id = `ui/members=5/inflight=200/speed=${name}`;
     figures.push(
-      { id: `${id}/inflight`, value: median(of.inflight), unit: 'count' },
-      { id: `${id}/interval-p50`, value: median(of.interval50), unit: 'ms' },
-      { id: `${id}/interval-p99`, value: median(of.interval99), unit: 'ms' },
-      { id: `${id}/work-p50`, value: median(of.work50), unit: 'ms' },
-      { id: `${id}/work-p99`, value: median(of.work99), unit: 'ms' },
+      { id: `${id}/inflight`, value: median(samples.inflight), unit: 'count' },
+      { id: `${id}/interval-p50`, value: median(samples.interval50), unit: 'ms' },
+      { id: `${id}/interval-p99`, value: median(samples.interval99), unit: 'ms' },
+      { id: `${id}/work-p50`, value: median(samples.work50), unit: 'ms' },
+      { id: `${id}/work-p99`, value: median(samples.work99), unit: 'ms' },
     );
-    worst.interval99 = Math.max(worst.interval99, median(of.interval99));
-    worst.work50 = Math.max(worst.work50, median(of.work50));
+    worst.interval99 = Math.max(worst.interval99, median(samples.interval99));
+    worst.work50 = Math.max(worst.work50, median(samples.work50));
   }
   return [
     ...figures,
@@ -191,14 +191,14 @@ async function frames(browser: Browser, url: string): Promise<Figure[]> {
 }
 
 /** Counts painter calls and requested animation frames during two paused seconds. */
-async function whilePaused(page: Page): Promise<{ readonly paints: number; readonly asked: number }> {
+async function whilePaused(page: Page): Promise<{ readonly paints: number; readonly frameRequests: number }> {
   return page.evaluate(async () => {
     const { etcdscope } = window as unknown as { etcdscope: ScriptingApi };
     const wait = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
     await wait(1_500); // the frame loop idles on briefly after a pause
-    const before = { paints: etcdscope.paints(), asked: window.bench.asked };
+    const before = { paints: etcdscope.paints(), frameRequests: window.bench.frameRequests };
     await wait(2_000);
-    return { paints: etcdscope.paints() - before.paints, asked: window.bench.asked - before.asked };
+    return { paints: etcdscope.paints() - before.paints, frameRequests: window.bench.frameRequests - before.frameRequests };
   });
 }
 
@@ -268,7 +268,7 @@ async function inspection(browser: Browser, url: string): Promise<Figure[]> {
   await openPlannedRun(page, {}, workload(2 * SECOND, end, 5), end);
   await page.evaluate(() => (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run().prove());
   const scriptsBefore = await loadedScripts(page);
-  const { messages, open: opening, pans } = await measureDiagram(page);
+  const { messages, open: openTime, pans } = await measureDiagram(page);
   const inspections = await measureInspector(page, end);
   log(`inspector: ${inspections.map((ms) => ms.toFixed(0)).join(' ')} ms, load ${load()}`);
   // The diagram's and the inspector's code is what opening them has loaded.
@@ -279,7 +279,7 @@ async function inspection(browser: Browser, url: string): Promise<Figure[]> {
   await page.context().close();
   return [
     { id: 'ui/diagram/messages', value: messages, unit: 'count' },
-    { id: 'ui/diagram/open', value: opening, unit: 'ms' },
+    { id: 'ui/diagram/open', value: openTime, unit: 'ms' },
     ...pans.flatMap(({ zoom, intervals }) => [
       { id: `ui/diagram/pan/zoom=${zoom}/interval-p50`, value: quantile(intervals, 0.5), unit: 'ms' },
       { id: `ui/diagram/pan/zoom=${zoom}/interval-p99`, value: quantile(intervals, 0.99), unit: 'ms' },
@@ -301,11 +301,11 @@ async function open(browser: Browser, url: string): Promise<Page> {
   await page.addInitScript(() => {
     // Poses as a returning user, so that first-visit hints are not measured.
     localStorage.setItem('etcdscope.settings', JSON.stringify({ theme: 'light', language: 'en', visits: 9, chipsDone: [] }));
-    const counters: PageCounters = { asked: 0, alive: 0 };
+    const counters: PageCounters = { frameRequests: 0, alive: 0 };
     window.bench = counters;
     const request = window.requestAnimationFrame.bind(window);
     window.requestAnimationFrame = (callback) => {
-      counters.asked++;
+      counters.frameRequests++;
       return request(callback);
     };
     const poll = () => {
@@ -384,19 +384,19 @@ interface TraceEvent {
 /** Main-thread CPU time per frame in ms, from the end of one frame's task to the end of the next. */
 function workPerFrame(trace: string): number[] {
   const { traceEvents } = JSON.parse(trace) as { readonly traceEvents: readonly TraceEvent[] }; // Chromium's own format
-  const mains = new Set(
+  const mainThreads = new Set(
     traceEvents
       .filter((event) => event.name === 'thread_name' && event.args?.name === 'CrRendererMain')
       .map((event) => `${event.pid} ${event.tid}`),
   );
-  const onMain = traceEvents.filter((event) => event.ph === 'X' && mains.has(`${event.pid} ${event.tid}`));
+  const onMain = traceEvents.filter((event) => event.ph === 'X' && mainThreads.has(`${event.pid} ${event.tid}`));
   const callbacks = onMain.filter((event) => event.name === 'FireAnimationFrame').sort((a, b) => a.ts - b.ts);
   const thread = callbacks[0];
   if (thread === undefined) throw new Error('the trace has no frame');
   const tasks = onMain
     .filter((event) => event.pid === thread.pid && event.tid === thread.tid && /RunTask$/.test(event.name))
     .sort((a, b) => a.ts - b.ts);
-  const works: number[] = [];
+  const workTimes: number[] = [];
   let work = 0;
   let next = 0;
   let coveredUntil = 0;
@@ -411,10 +411,10 @@ function workPerFrame(trace: string): number[] {
       next++;
     }
     if (!isFrame) continue;
-    works.push(work / 1_000);
+    workTimes.push(work / 1_000);
     work = 0;
   }
-  return works;
+  return workTimes;
 }
 
 /** Heap usage in bytes of the page and of each worker, by role, after garbage collection. */
@@ -435,11 +435,11 @@ async function heapsOf(page: Page): Promise<ReadonlyMap<string, number>> {
   return heaps;
 }
 
-let asked = 0;
+let lastMessageId = 0;
 
 /** Sends a CDP command to a worker through its page's session. */
 function sendToWorker(session: CDPSession, sessionId: string, method: string): Promise<unknown> {
-  const id = ++asked;
+  const id = ++lastMessageId;
   return new Promise((fulfil) => {
     const listen = (event: { readonly message: string }) => {
       const answer = JSON.parse(event.message) as { readonly id?: number; readonly result?: unknown };

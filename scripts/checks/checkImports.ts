@@ -222,10 +222,10 @@ function checkSource(root: string, source: Source): Violation[] {
 }
 
 function packageImportError(layer: Layer, specifier: string): string | undefined {
-  const admitted = layer.packages.some((name) =>
+  const isAllowed = layer.packages.some((name) =>
     name.endsWith(':') ? specifier.startsWith(name) : specifier === name || specifier.startsWith(`${name}/`),
   );
-  return admitted ? undefined : `${layer.folder} must not import ${specifier}`;
+  return isAllowed ? undefined : `${layer.folder} must not import ${specifier}`;
 }
 
 function fileImportError(root: string, from: string, layer: Layer, specifier: string): string | undefined {
@@ -239,9 +239,9 @@ function fileImportError(root: string, from: string, layer: Layer, specifier: st
   const module = target.slice(`src/${other.folder}/`.length).replace(/\.tsx?$/, '');
   const rule = layer.mayImport.find((entry) => entry.split(':')[0] === other.folder);
   if (rule === undefined) return `${layer.folder} must not import ${other.folder}${rankHint(layer, other)}`;
-  const named = rule.split(':')[1]?.split(',') ?? [];
-  if (module === 'index' || named.includes(module)) return undefined;
-  if (named.length > 0) return `from ${other.folder}, ${layer.folder} may import only ${named.join(', ')}`;
+  const allowedModules = rule.split(':')[1]?.split(',') ?? [];
+  if (module === 'index' || allowedModules.includes(module)) return undefined;
+  if (allowedModules.length > 0) return `from ${other.folder}, ${layer.folder} may import only ${allowedModules.join(', ')}`;
   return `imports an internal module of ${other.folder}: import its index.ts`;
 }
 

@@ -28,11 +28,11 @@ export interface BundleSize {
 /** Measures the build in `folder`. Throws if a referenced file is missing. */
 export function measureBundle(folder: string): BundleSize {
   const firstView = new Map<string, number>();
-  const later = new Map<string, number>();
+  const lazyFiles = new Map<string, number>();
   const fonts = new Map<string, number>();
   const lazyQueue: string[] = [];
   const add = (file: string, into: Map<string, number>): void => {
-    if (firstView.has(file) || later.has(file)) return;
+    if (firstView.has(file) || lazyFiles.has(file)) return;
     const content = readFileSync(join(folder, file));
     into.set(file, gzipSync(content, { level: 9 }).length);
     for (const { kind, specifier } of referencesOf(file, content.toString())) {
@@ -43,8 +43,8 @@ export function measureBundle(folder: string): BundleSize {
     }
   };
   add('index.html', firstView);
-  for (let file = lazyQueue.shift(); file !== undefined; file = lazyQueue.shift()) add(file, later);
-  return { firstView, lazy: later, fonts };
+  for (let file = lazyQueue.shift(); file !== undefined; file = lazyQueue.shift()) add(file, lazyFiles);
+  return { firstView, lazy: lazyFiles, fonts };
 }
 
 /** Total size in bytes. */

@@ -74,8 +74,8 @@ async function connect(args: readonly string[]): Promise<{ readonly message: str
   return { message, target: cluster.connect() };
 }
 
-/** Runs an etcdctl command and returns its output. @param isEnough interrupts a streaming command */
-function runEtcdctl(target: ConsoleTarget, line: string, isEnough?: (printed: string) => boolean): Promise<string> {
+/** Runs an etcdctl command and returns its output. @param shouldStop interrupts a streaming command */
+function runEtcdctl(target: ConsoleTarget, line: string, shouldStop?: (printed: string) => boolean): Promise<string> {
   return new Promise((fulfil) => {
     const program = etcdctl(line.split(' '), { env: {}, endpoints: [endpoint], isPiped: true });
     let poll: NodeJS.Timeout | undefined;
@@ -85,10 +85,10 @@ function runEtcdctl(target: ConsoleTarget, line: string, isEnough?: (printed: st
         setImmediate(() => fulfil(utf8Decode(run.stdout + run.stderr.replace(/^\{"level".*\n/gm, ''))));
       },
     });
-    if (isEnough === undefined) return;
+    if (shouldStop === undefined) return;
     const until = Date.now() + TIMEOUT_MS;
     poll = setInterval(() => {
-      if (isEnough(run.stdout) || Date.now() > until) run.running.interrupt();
+      if (shouldStop(run.stdout) || Date.now() > until) run.running.interrupt();
     }, 20);
   });
 }
@@ -109,22 +109,22 @@ async function connectWhenReady(args: readonly string[]): Promise<ConsoleTarget>
   }
 }
 
-async function refuses(what: string, args: readonly string[], advice: RegExp): Promise<void> {
+async function expectConnectError(what: string, args: readonly string[], advice: RegExp): Promise<void> {
   expect(what, (await connect(args)).message, advice);
 }
 
-async function all(): Promise<void> {
+async function runChecks(): Promise<void> {
   await start();
   const plain = await connectWhenReady(TLS);
   for (const line of ['user add root:secret', 'role add root', 'user grant-role root root', 'auth enable'])
     expect(line, await runEtcdctl(plain, line), /\S/);
 
-  await refuses('no TLS', [`--endpoints=${endpoint}`], /https:\/\/.*--cacert FILE/);
-  await refuses('no CA certificate', [`--endpoints=https://${endpoint}`], /--cacert FILE/);
-  await refuses('a wrong CA', [`--endpoints=${endpoint}`, `--cacert=${others.cert}`], /--cacert FILE/);
-  await refuses('no user', TLS, /--user NAME/);
-  await refuses('a wrong password', [...TLS, '--user=root', '--password=no'], /--user or the password is wrong/);
-  await refuses('an unknown user', [...TLS, '--user=nobody:secret'], /--user or the password is wrong/);
+  await expectConnectError('no TLS', [`--endpoints=${endpoint}`], /https:\/\/.*--cacert FILE/);
+  await expectConnectError('no CA certificate', [`--endpoints=https://${endpoint}`], /--cacert FILE/);
+  await expectConnectError('a wrong CA', [`--endpoints=${endpoint}`, `--cacert=${others.cert}`], /--cacert FILE/);
+  await expectConnectError('no user', TLS, /--user NAME/);
+  await expectConnectError('a wrong password', [...TLS, '--user=root', '--password=no'], /--user or the password is wrong/);
+  await expectConnectError('an unknown user', [...TLS, '--user=nobody:secret'], /--user or the password is wrong/);
 
   const target = await connectWhenReady(AS_ROOT);
   expect('a put', await runEtcdctl(target, 'put name etcd'), 'OK\n');
@@ -133,27 +133,31 @@ async function all(): Promise<void> {
   // After a reconnect, etcd's clients may repeat the last revision, so it must concern another key.
   await runEtcdctl(target, 'put other x');
   await sleep((TOKEN_TTL + 2) * 1_000);
-  const seen = runEtcdctl(target, 'watch name', (printed) => printed.includes('back'));
+  const watchOutput = runEtcdctl(target, 'watch name', (printed) => printed.includes('back'));
   await sleep(500);
   await stop();
   expect('a get while the member is down', await runEtcdctl(target, 'get name --command-timeout=1s'), /Error: /);
   await start();
   await connectWhenReady(AS_ROOT);
   expect('a put after the restart', await runEtcdctl(target, 'put name back'), 'OK\n');
-  expect('a watch across the restart', await seen, 'PUT\nname\nback\n');
+  expect('a watch across the restart', await watchOutput, 'PUT\nname\nback\n');
 
   await stop();
   await start('--client-cert-auth', '--trusted-ca-file', ours.cert);
   await connectWhenReady([...AS_ROOT, `--cert=${root.cert}`, `--key=${root.key}`]);
-  await refuses('no client certificate', AS_ROOT, /--cert FILE --key FILE/);
+  await expectConnectError('no client certificate', AS_ROOT, /--cert FILE --key FILE/);
   const { cert, key } = others.issue('root');
-  await refuses('an untrusted client certificate', [...AS_ROOT, `--cert=${cert}`, `--key=${key}`], /--cert FILE --key FILE/);
-  const certified = await connectWhenReady([...TLS, `--cert=${root.cert}`, `--key=${root.key}`]);
-  expect('a user by certificate alone', await runEtcdctl(certified, 'get name'), 'name\nback\n');
+  await expectConnectError(
+    'an untrusted client certificate',
+    [...AS_ROOT, `--cert=${cert}`, `--key=${key}`],
+    /--cert FILE --key FILE/,
+  );
+  const certTarget = await connectWhenReady([...TLS, `--cert=${root.cert}`, `--key=${root.key}`]);
+  expect('a user by certificate alone', await runEtcdctl(certTarget, 'get name'), 'name\nback\n');
 }
 
 try {
-  await all();
+  await runChecks();
 } finally {
   for (const cluster of open) cluster.close();
   await stop();

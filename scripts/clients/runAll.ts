@@ -132,7 +132,7 @@ async function testLive(): Promise<void> {
   const program = join(folder, 'console.mjs');
   chmodSync(program, 0o755);
   const isOld = execFileSync(process.env.ETCD, ['--version'], { encoding: 'utf8' }).startsWith('etcd Version: 3.4.');
-  for (const name of LIVE) await replay(name, 'replayAgainstRealEtcd.ts', program, isOld ? withoutNewer(name) : undefined);
+  for (const name of LIVE) await replay(name, 'replayAgainstRealEtcd.ts', program, isOld ? withoutNewerCommands(name) : undefined);
   console.log('with TLS and users:');
   const tlsTest = spawn(process.execPath, ['--import', 'tsx', 'scripts/clients/liveTlsAndAuth.ts'], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -143,7 +143,7 @@ async function testLive(): Promise<void> {
 }
 
 /** Writes a copy of a session without the steps that etcd 3.4 does not support, and returns its path. */
-function withoutNewer(name: string): string {
+function withoutNewerCommands(name: string): string {
   const session = JSON.parse(readFileSync(join(SESSIONS, name), 'utf8')) as { steps: Step[]; records: (Step & { n: number })[] };
   const isOld = ({ args = [] }: Step) => !args.join(' ').endsWith(SINCE_3_5);
   const records = session.records.filter(isOld).map((record, i) => ({ ...record, n: i + 1 }));
@@ -155,11 +155,11 @@ function withoutNewer(name: string): string {
 /** Replays one session in its own process, and adds its step counts to the tally. */
 async function replay(
   name: string,
-  player = 'replayWithRealEtcdctl.ts',
+  replayScript = 'replayWithRealEtcdctl.ts',
   etcdctl = join(folder, 'etcdctl'),
   session = join(SESSIONS, name),
 ): Promise<void> {
-  const run = `${process.execPath} --import tsx scripts/clients/${player}`;
+  const run = `${process.execPath} --import tsx scripts/clients/${replayScript}`;
   const words = ['tests/recorded/etcdctl/compare.mjs', '--run', run, '-v', session];
   const env = { ...process.env, ETCDCTL: etcdctl, LIMIT: '600' };
   const compare = spawn(process.execPath, words, { env, stdio: ['ignore', 'pipe', 'inherit'] });

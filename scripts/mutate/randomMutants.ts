@@ -45,17 +45,17 @@ const DECLARATION = /^\s*(?:import|export \*|export type|type|interface|\||reado
  * Draws `count` single-change mutants, without replacement, from all sites in all files.
  *
  * @param sources text by file
- * @param draw returns a random integer below its argument
+ * @param randomInt returns a random integer below its argument
  */
 export function randomMutants(
   sources: ReadonlyMap<string, string>,
   count: number,
-  draw: (below: number) => number,
+  randomInt: (below: number) => number,
 ): readonly Mutant[] {
   const sites = [...sources].flatMap(([file, text]) => sitesOf(file, text));
   const mutants: Mutant[] = [];
   while (mutants.length < count && sites.length > 0) {
-    const [site] = sites.splice(draw(sites.length), 1);
+    const [site] = sites.splice(randomInt(sites.length), 1);
     if (site === undefined) break;
     const text = sources.get(site.file) ?? '';
     mutants.push({ id: `drawn/${mutants.length + 1}`, description: describe(text, site), edits: [editOf(text, site)] });
@@ -73,7 +73,7 @@ function sitesOf(file: string, text: string): Site[] {
     for (let at = masked.indexOf(from); at >= 0; at = masked.indexOf(from, at + 1)) {
       if (from !== 'if (') add(at, from.length, to);
       else {
-        const close = closing(masked, at + 3);
+        const close = closingParenIndex(masked, at + 3);
         add(at + 4, close - at - 4, [`!(${text.slice(at + 4, close)})`]);
       }
     }
@@ -94,7 +94,7 @@ function mask(text: string): string {
   return text.replace(literal, (part) => part.replace(/[^\n]/g, '_'));
 }
 
-function closing(masked: string, open: number): number {
+function closingParenIndex(masked: string, open: number): number {
   let depth = 0;
   for (let at = open; at < masked.length; at++) {
     if (masked[at] === '(') depth++;

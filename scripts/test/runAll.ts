@@ -68,23 +68,23 @@ const QUICK: readonly Stage[] = [[staticChecks('--skip=nursery/noFloatingPromise
  */
 export function tallyVitest(report: string, exitCode: number): Tally {
   const { numPassedTests, numTotalTests } = JSON.parse(report) as { numPassedTests: number; numTotalTests: number }; // its documented form
-  return settle({ passed: numPassedTests, failed: numTotalTests - numPassedTests }, exitCode);
+  return withExitCode({ passed: numPassedTests, failed: numTotalTests - numPassedTests }, exitCode);
 }
 
 /** Tallies a Vitest run that was filtered by tag, where the report lists the excluded tests as pending. */
 export function tallyTagged(report: string, exitCode: number): Tally {
   const { numPassedTests, numFailedTests } = JSON.parse(report) as { numPassedTests: number; numFailedTests: number }; // its documented form
-  return settle({ passed: numPassedTests, failed: numFailedTests }, exitCode);
+  return withExitCode({ passed: numPassedTests, failed: numFailedTests }, exitCode);
 }
 
 /** Tallies a Playwright JSON report by the same rules. A flaky test counts as failed. */
 export function tallyPlaywright(report: string, exitCode: number): Tally {
   const { stats } = JSON.parse(report) as { stats: { expected: number; unexpected: number; flaky: number; skipped: number } }; // its documented form
-  return settle({ passed: stats.expected, failed: stats.unexpected + stats.flaky + stats.skipped }, exitCode);
+  return withExitCode({ passed: stats.expected, failed: stats.unexpected + stats.flaky + stats.skipped }, exitCode);
 }
 
 /** A suite that exits non-zero or runs no tests counts as one failure, even if no test failed. */
-function settle(tally: Tally, exitCode: number): Tally {
+function withExitCode(tally: Tally, exitCode: number): Tally {
   const isEmpty = tally.passed + tally.failed === 0;
   return tally.failed === 0 && (exitCode !== 0 || isEmpty) ? { ...tally, failed: 1 } : tally;
 }

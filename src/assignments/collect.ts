@@ -48,13 +48,13 @@ export function collect(assignment: Assignment | undefined, received: readonly R
   const skipped: Rejected[] = [];
 
   /** @returns why it is not kept */
-  function keep(submission: Submission, source: string, assignment: Assignment): RejectionCause | undefined {
+  function accept(submission: Submission, source: string, assignment: Assignment): RejectionCause | undefined {
     const { name, title } = submission;
     if (submission.assignment !== digest) return { code: 'otherAssignment', name, title, hasSameTitle: title === assignment.title };
-    if (!fits(submission, assignment)) return { code: 'mismatch' };
+    if (!matchesAssignment(submission, assignment)) return { code: 'mismatch' };
     const key = digestOf(submission);
-    const of = sources.get(key);
-    if (of !== undefined) return { code: 'duplicate', of };
+    const firstSource = sources.get(key);
+    if (firstSource !== undefined) return { code: 'duplicate', of: firstSource };
     sources.set(key, source);
     entries.push({ source, submission, name: comparableName(name), work: workKeyOf(assignment, submission) });
     return undefined;
@@ -66,7 +66,7 @@ export function collect(assignment: Assignment | undefined, received: readonly R
     if (!read.ok) list.push({ source, cause: read.error });
     else if (assignment === undefined) continue;
     else if (read.value.type === 'submission') {
-      const cause = keep(read.value.submission, source, assignment);
+      const cause = accept(read.value.submission, source, assignment);
       if (cause !== undefined) list.push({ source, cause });
     } else if (digestOf(read.value.assignment) === digest) list.push({ source, cause: { code: 'onlyAssignment' } });
     else rejected.push({ source, cause: { code: 'assignment', title: read.value.assignment.title } });
@@ -83,7 +83,7 @@ export function collect(assignment: Assignment | undefined, received: readonly R
   return { accepted, rejected, skipped };
 }
 
-function fits({ items }: Submission, assignment: Assignment): boolean {
+function matchesAssignment({ items }: Submission, assignment: Assignment): boolean {
   if (items.length !== assignment.items.length) return false;
   return assignment.items.every((item, i) => {
     const { answers = [], attempt } = items[i] ?? {};

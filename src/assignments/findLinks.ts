@@ -24,8 +24,8 @@ const PROOFPOINT = /-23(?:assignment|submission)-3D[\w-]+/g;
 /** A rule such as that above a quoted mail. */
 const DASHES = '-'.repeat(8);
 
-/** @param most a link's largest length */
-export function* findLinks(source: string, most: number): Generator<LinkText> {
+/** @param maxLength a link's largest length */
+export function* findLinks(source: string, maxLength: number): Generator<LinkText> {
   const text = source
     .replace(SOFT_BREAK, '')
     .replace(PROOFPOINT, (link) => link.replaceAll('-', '%'))
@@ -33,17 +33,17 @@ export function* findLinks(source: string, most: number): Generator<LinkText> {
       block.replace(PERCENT_ESCAPE, (_, high, low) => String.fromCharCode(Number.parseInt(high + low, 16))),
     );
   for (const start of text.matchAll(START)) {
-    const pieces = piecesAt(text, start.index + start[0].length, most);
+    const pieces = piecesAt(text, start.index + start[0].length, maxLength);
     // In Markdown and in code, an asterisk is no sign of a link.
     if (start[0].startsWith('*') && !/^\d[\w-]{20}/.test(pieces.join(''))) continue;
     yield { type: start[1] === undefined ? 'submission' : 'assignment', pieces };
   }
 }
 
-function piecesAt(text: string, index: number, most: number): readonly string[] {
+function piecesAt(text: string, index: number, maxLength: number): readonly string[] {
   const pieces: string[] = [];
   PIECE.lastIndex = index;
-  for (let remaining = most; remaining > 0; ) {
+  for (let remaining = maxLength; remaining > 0; ) {
     const word = PIECE.exec(text)?.[1]?.slice(0, remaining) ?? '';
     const [piece = ''] = word.split(DASHES, 1);
     if (piece !== '') pieces.push(piece);

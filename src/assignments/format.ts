@@ -3,12 +3,12 @@ import { assert, fail, ok, type Result, sha256, utf8Encode } from '../base/index
 import { type Challenge, challengeOf, runWithChallenge } from '../lessons/challenges/challenge.ts';
 import {
   ANSWERS,
-  BOTH,
+  BILINGUAL_TEXT,
   type CheckContext,
+  childContextOf,
   EMBEDDED_RUN,
   errorAt,
   type FormatError,
-  inside,
   integer,
   isObject,
   type Json,
@@ -55,7 +55,9 @@ const TITLE = text(MAX_TITLE_LENGTH);
 const CHALLENGE: Shape<Challenge> = {
   check: (json, context) =>
     EMBEDDED_RUN.check(json, context) ??
-    (EMBEDDED_RUN.read(json).challenge === undefined ? errorAt(inside(context, 'challenge'), { code: 'missing' }) : undefined),
+    (EMBEDDED_RUN.read(json).challenge === undefined
+      ? errorAt(childContextOf(context, 'challenge'), { code: 'missing' })
+      : undefined),
   read(json) {
     const challenge = challengeOf(EMBEDDED_RUN.read(json));
     assert(challenge !== undefined, 'a checked run has a challenge');
@@ -69,14 +71,14 @@ const CHALLENGE: Shape<Challenge> = {
 const ITEM = variants<'type', Item>('type', {
   lesson: record<Omit<LessonItem, 'type'>>({
     id: optional(TITLE),
-    title: required(BOTH),
-    look: optional(BOTH),
+    title: required(BILINGUAL_TEXT),
+    look: optional(BILINGUAL_TEXT),
     scenes: required(list(EMBEDDED_RUN, { least: 1, most: MAX_SCENES })),
   }),
   challenge: record<Omit<ChallengeItem, 'type'>>({
     id: optional(TITLE),
-    title: required(BOTH),
-    story: optional(BOTH),
+    title: required(BILINGUAL_TEXT),
+    story: optional(BILINGUAL_TEXT),
     challenge: required(CHALLENGE),
   }),
   question: record<Omit<QuestionItem, 'type'>>({ text: required(LOCALIZED_TEXT), answers: required(ANSWERS) }),

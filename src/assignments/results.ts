@@ -45,15 +45,17 @@ export function gradedOf(assignment: Assignment, accepted: Accepted, verdicts: V
   return { ...accepted, items, passed, right };
 }
 
-function resultOf(item: Item, given: readonly (number | undefined)[], verdict: Verdict | undefined): ItemResult {
+function resultOf(item: Item, chosenAnswers: readonly (number | undefined)[], verdict: Verdict | undefined): ItemResult {
   if (item.type === 'challenge') {
     if (verdict === undefined) return { type: 'challenge', isPassed: false };
     const seconds = Math.max(0, verdict.at - item.challenge.run.end) / SECOND;
     return { type: 'challenge', isPassed: isPassed(verdict), verdict, seconds: Number(seconds.toFixed(3)) };
   }
   const questions = questionsOf(item);
-  const count = questions.filter(({ answers }, q) => answers.some(({ isRight }, index) => isRight && index === given[q])).length;
-  return { type: 'questions', answers: questions.map((_, q) => given[q]), right: { count, of: questions.length } };
+  const count = questions.filter(({ answers }, q) =>
+    answers.some(({ isRight }, index) => isRight && index === chosenAnswers[q]),
+  ).length;
+  return { type: 'questions', answers: questions.map((_, q) => chosenAnswers[q]), right: { count, of: questions.length } };
 }
 
 function sum(scores: readonly Score[]): Score {

@@ -53,8 +53,8 @@ export function between(prng: Prng, low: number, high: number): number {
 }
 
 /** True `count` times out of `of` on average. */
-export function chance(prng: Prng, count: number, of: number): boolean {
-  return below(prng, of) < count;
+export function chance(prng: Prng, count: number, outOf: number): boolean {
+  return below(prng, outOf) < count;
 }
 
 /** Draws one item uniformly. */

@@ -59,7 +59,7 @@ export function pack(roots: readonly unknown[]): Packed {
 
 /** Returns a function that deserializes one root. References shared between roots stay shared. Throws on malformed data. */
 export function unpack(packed: Packed): (root: number) => unknown {
-  const input: Reader = { ...packed, at: 0, blanks: packed.shapes.map(templateOf), known: new Map(), texts: [] };
+  const input: Reader = { ...packed, at: 0, templates: packed.shapes.map(templateOf), known: new Map(), texts: [] };
   return (root) => {
     const start = packed.roots[root];
     assert(start !== undefined, 'a root has a place', { root });
@@ -72,7 +72,7 @@ interface Writer {
   size: number;
   readonly doubles: DataView<ArrayBuffer>;
   /** The offset of each object written so far. */
-  readonly places: Map<object, number>;
+  readonly offsets: Map<object, number>;
   readonly shapes: (readonly string[])[];
   readonly shapeTree: ShapeNode;
   readonly textIds: Map<string, number>;
@@ -92,7 +92,7 @@ function createWriter(): Writer {
     bytes: new Uint8Array(1 << 16),
     size: 0,
     doubles: new DataView(new ArrayBuffer(8)),
-    places: new Map(),
+    offsets: new Map(),
     shapes: [],
     shapeTree: { shape: -1, next: new Map() },
     textIds: new Map(),
@@ -119,15 +119,15 @@ function write(out: Writer, value: unknown): void {
 }
 
 function writeObject(out: Writer, value: object): void {
-  const place = out.places.get(value);
-  if (place !== undefined) {
-    const tag = out.bytes[place] as number; // the offset was recorded when the tag was written
-    if (tag < SHARED) out.bytes[place] = tag + SHARED;
+  const position = out.offsets.get(value);
+  if (position !== undefined) {
+    const tag = out.bytes[position] as number; // the offset was recorded when the tag was written
+    if (tag < SHARED) out.bytes[position] = tag + SHARED;
     writeByte(out, TAG.again);
-    writeVarint(out, place);
+    writeVarint(out, position);
     return;
   }
-  out.places.set(value, out.size);
+  out.offsets.set(value, out.size);
   if (Array.isArray(value)) {
     writeByte(out, TAG.array);
     writeVarint(out, value.length);
@@ -215,7 +215,7 @@ function shapeId(out: Writer, names: readonly string[]): number {
 interface Reader extends Packed {
   at: number;
   /** One template object per shape. Copying it gives all objects of that shape one hidden class, however many fields they have. */
-  readonly blanks: readonly Readonly<Record<string, unknown>>[];
+  readonly templates: readonly Readonly<Record<string, unknown>>[];
   /** Shared objects by offset, with their end offsets. `end` is 0 while the object is still being read. */
   readonly known: Map<number, { readonly value: object; readonly end: number }>;
   /** Cache of decoded strings, by id. */
@@ -226,16 +226,16 @@ function templateOf(names: readonly string[]): Readonly<Record<string, unknown>>
   return JSON.parse(`{${names.map((name) => `${JSON.stringify(name)}:null`)}}`);
 }
 
-function readAt(input: Reader, place: number): unknown {
-  const back = input.at;
-  input.at = place;
+function readAt(input: Reader, position: number): unknown {
+  const savedOffset = input.at;
+  input.at = position;
   const value = read(input);
-  input.at = back;
+  input.at = savedOffset;
   return value;
 }
 
 function read(input: Reader): unknown {
-  const place = input.at;
+  const position = input.at;
   const first = readByte(input);
   if (first >= SMALL) return first - SMALL;
   switch (first) {
@@ -253,7 +253,7 @@ function read(input: Reader): unknown {
       return -readVarint(input);
     case TAG.double:
       input.at += 8;
-      return new DataView(input.bytes.buffer, input.bytes.byteOffset + place + 1, 8).getFloat64(0);
+      return new DataView(input.bytes.buffer, input.bytes.byteOffset + position + 1, 8).getFloat64(0);
     case TAG.text:
       return readText(input, readVarint(input));
     case TAG.bigint:
@@ -263,47 +263,47 @@ function read(input: Reader): unknown {
       return input.known.get(other)?.value ?? readAt(input, other);
     }
     default:
-      return first < SHARED ? readObject(input, first, undefined) : readShared(input, place, first - SHARED);
+      return first < SHARED ? readObject(input, first, undefined) : readShared(input, position, first - SHARED);
   }
 }
 
 /** Reads a shared object, or skips over it if a back reference has already caused it to be read. */
-function readShared(input: Reader, place: number, tag: number): object {
-  const before = input.known.get(place);
-  if (before !== undefined) {
-    input.at = before.end;
-    return before.value;
+function readShared(input: Reader, position: number, tag: number): object {
+  const cached = input.known.get(position);
+  if (cached !== undefined) {
+    input.at = cached.end;
+    return cached.value;
   }
-  const value = readObject(input, tag, place);
-  input.known.set(place, { value, end: input.at });
+  const value = readObject(input, tag, position);
+  input.known.set(position, { value, end: input.at });
   return value;
 }
 
-/** @param place the offset of a shared object, which is registered before its contents are read so that cycles resolve */
-function readObject(input: Reader, tag: number, place: number | undefined): object {
+/** @param position the offset of a shared object, which is registered before its contents are read so that cycles resolve */
+function readObject(input: Reader, tag: number, position: number | undefined): object {
   const count = readVarint(input);
   if (tag === TAG.record) {
-    const record: Record<string, unknown> = { ...input.blanks[count] };
-    if (place !== undefined) input.known.set(place, { value: record, end: 0 });
+    const record: Record<string, unknown> = { ...input.templates[count] };
+    if (position !== undefined) input.known.set(position, { value: record, end: 0 });
     const names = input.shapes[count] as readonly string[]; // every shape id has its names
     for (let i = 0; i < names.length; i++) record[names[i] as string] = read(input); // i < length
     return record;
   }
   if (tag === TAG.array) {
     const list: unknown[] = [];
-    if (place !== undefined) input.known.set(place, { value: list, end: 0 });
+    if (position !== undefined) input.known.set(position, { value: list, end: 0 });
     for (let i = 0; i < count; i++) list.push(read(input));
     return list;
   }
   if (tag === TAG.map) {
     const map = new Map<unknown, unknown>();
-    if (place !== undefined) input.known.set(place, { value: map, end: 0 });
+    if (position !== undefined) input.known.set(position, { value: map, end: 0 });
     for (let i = 0; i < count; i++) map.set(read(input), read(input));
     return map;
   }
   assert(tag === TAG.set, 'a value begins with a tag');
   const set = new Set<unknown>();
-  if (place !== undefined) input.known.set(place, { value: set, end: 0 });
+  if (position !== undefined) input.known.set(position, { value: set, end: 0 });
   for (let i = 0; i < count; i++) set.add(read(input));
   return set;
 }

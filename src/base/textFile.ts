@@ -45,10 +45,10 @@ function readUtf16(file: Bytes, start: number, order: 'little' | 'big'): Result<
   }
   const text = parts.join('');
   // An odd byte count or a lone surrogate means that the file is truncated or is not text.
-  const lone = /[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/.exec(text)?.index;
-  if (lone === undefined && (file.length - start) % 2 === 0) return ok(withLineFeeds(text));
-  const good = lone ?? text.length;
-  return fail({ encoding: 'UTF-16', line: linesOf(text.slice(0, good)).length, byte: start + 2 * good + 1 });
+  const loneSurrogateAt = /[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/.exec(text)?.index;
+  if (loneSurrogateAt === undefined && (file.length - start) % 2 === 0) return ok(withLineFeeds(text));
+  const validLength = loneSurrogateAt ?? text.length;
+  return fail({ encoding: 'UTF-16', line: linesOf(text.slice(0, validLength)).length, byte: start + 2 * validLength + 1 });
 }
 
 /** Position of the first byte that is not valid UTF-8, or -1. */

@@ -89,7 +89,7 @@ interface SubchannelState {
   unacked: number;
   hasBackpressure: boolean;
   /** Characters received and not yet acknowledged. */
-  taken: number;
+  receivedSinceAck: number;
 }
 
 /** @param end the page numbers its subchannels 1, 3, 5, …, the server 2, 4, 6, … */
@@ -108,7 +108,7 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
   };
 
   const register = (id: number, handler: SubchannelHandler): SubchannelState => {
-    const open = { handler, unacked: 0, hasBackpressure: false, taken: 0 };
+    const open = { handler, unacked: 0, hasBackpressure: false, receivedSinceAck: 0 };
     subchannels.set(id, open);
     return open;
   };
@@ -141,32 +141,32 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
     const open = subchannels.get(id);
     if (open === undefined) return; // it was in flight when this end closed the subchannel
     open.handler.onMessage(message);
-    open.taken += length;
-    if (open.taken < ACK_AFTER || !subchannels.has(id)) return;
-    send({ line: id, taken: open.taken });
-    open.taken = 0;
+    open.receivedSinceAck += length;
+    if (open.receivedSinceAck < ACK_AFTER || !subchannels.has(id)) return;
+    send({ line: id, taken: open.receivedSinceAck });
+    open.receivedSinceAck = 0;
   }
 
-  function acknowledge(id: number, taken: number): void {
+  function acknowledge(id: number, ackedLength: number): void {
     const open = subchannels.get(id);
     if (open === undefined) return;
-    open.unacked -= taken;
+    open.unacked -= ackedLength;
     if (!open.hasBackpressure || open.unacked > MAX_UNACKED / 2) return;
     open.hasBackpressure = false;
     open.handler.onDrain?.();
   }
 
-  function lose(): void {
+  function failAll(): void {
     if (isLost) return;
     isLost = true;
-    const left = [...subchannels.values()];
+    const remaining = [...subchannels.values()];
     subchannels.clear();
-    for (const { handler } of left) handler.onEnd(LOST);
+    for (const { handler } of remaining) handler.onEnd(LOST);
   }
 
   function close(): void {
     socket.close();
-    lose();
+    failAll();
   }
 
   return {
@@ -193,7 +193,7 @@ export function createChannel(end: 'page' | 'server', socket: { send(text: strin
       } else if ('taken' in frame) acknowledge(id, frame.taken);
       else deliver(id, frame.message, text.length);
     },
-    onSocketClose: lose,
+    onSocketClose: failAll,
   };
 }
 

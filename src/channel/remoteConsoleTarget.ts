@@ -29,24 +29,24 @@ const CONNECTION_REFUSED = { code: 'connectionRefused' } as const;
 /** Serves a subchannel with a target. Open calls are paused on backpressure, and cancelled when the subchannel ends. */
 export function serveTarget(target: ConsoleTarget, subchannel: Subchannel): SubchannelHandler {
   const open = new Map<number, TargetHandle>();
-  let isBehind = false;
+  let hasBackpressure = false;
 
   function hold(isHeld: boolean): void {
-    isBehind = isHeld;
+    hasBackpressure = isHeld;
     for (const handle of open.values()) handle.hold?.(isHeld);
   }
 
   /** @param begin starts the call; it may send the last response before it returns */
   function start(id: number, begin: (respond: (response: ResponseBody, isLast: boolean) => void) => TargetHandle): void {
-    let isOver = false;
+    let isFinished = false;
     const handle = begin((response, isLast) => {
-      isOver ||= isLast;
+      isFinished ||= isLast;
       if (isLast) open.delete(id);
       if (!subchannel.send({ ...response, id, now: target.now() } satisfies ProxyResponse)) hold(true);
     });
-    if (isOver) return;
+    if (isFinished) return;
     open.set(id, handle);
-    if (isBehind) handle.hold?.(true);
+    if (hasBackpressure) handle.hold?.(true);
   }
 
   return {
@@ -94,9 +94,9 @@ function withLocalWatchIds(call: TargetCall, open: ReadonlyMap<number, TargetHan
 
 /** A call that awaits responses. */
 interface PendingCall {
-  take(response: ProxyResponse): void;
+  onResponse(response: ProxyResponse): void;
   /** The subchannel has ended; no response will come. */
-  lose(): void;
+  onLost(): void;
 }
 
 export interface RemoteTarget {
@@ -113,7 +113,7 @@ export function openRemoteTarget(channel: Channel, service: string, greeting: un
   const pending = new Map<number, PendingCall>();
   let ids = 0;
   let now = 0;
-  let isGone = false;
+  let isClosed = false;
   const subchannel = channel.open(service, greeting, {
     onMessage(message) {
       const response = message as ProxyResponse; // serveTarget sends nothing else
@@ -121,13 +121,13 @@ export function openRemoteTarget(channel: Channel, service: string, greeting: un
       const pendingCall = pending.get(response.id);
       const isLast = response.is === 'event' ? response.event.type === 'end' : response.is !== 'failed';
       if (isLast) pending.delete(response.id);
-      pendingCall?.take(response);
+      pendingCall?.onResponse(response);
     },
     onEnd() {
-      isGone = true;
-      const left = [...pending.values()];
+      isClosed = true;
+      const remaining = [...pending.values()];
       pending.clear();
-      for (const pendingCall of left) pendingCall.lose();
+      for (const pendingCall of remaining) pendingCall.onLost();
     },
   });
 
@@ -147,35 +147,35 @@ export function openRemoteTarget(channel: Channel, service: string, greeting: un
     target: {
       now: () => now,
       request(call, onReply, onFailed) {
-        if (isGone) return settleNow(() => onReply({ ok: false, error: CONNECTION_REFUSED }));
+        if (isClosed) return settleNow(() => onReply({ ok: false, error: CONNECTION_REFUSED }));
         return send(
           { ask: 'request', call },
           {
-            take(response) {
+            onResponse(response) {
               if (response.is === 'reply') onReply(response.outcome);
               else if (response.is === 'failed') onFailed?.(response.failed);
             },
-            lose: () => onReply({ ok: false, error: CONNECTION_LOST }),
+            onLost: () => onReply({ ok: false, error: CONNECTION_LOST }),
           },
         );
       },
       openStream(stream, onEvent, onFailed) {
-        if (isGone) return settleNow(() => onEvent({ type: 'end', error: CONNECTION_REFUSED }));
+        if (isClosed) return settleNow(() => onEvent({ type: 'end', error: CONNECTION_REFUSED }));
         return send(
           { ask: 'stream', stream },
           {
-            take(response) {
+            onResponse(response) {
               if (response.is === 'event') onEvent(response.event);
               else if (response.is === 'failed') onFailed?.(response.failed);
             },
-            lose: () => onEvent({ type: 'end', error: CONNECTION_LOST }),
+            onLost: () => onEvent({ type: 'end', error: CONNECTION_LOST }),
           },
         );
       },
       sleep(duration, onDone) {
         // Wakes at once; the program's next call reports the lost connection.
-        if (isGone) return settleNow(onDone);
-        return send({ ask: 'sleep', duration }, { take: onDone, lose: onDone });
+        if (isClosed) return settleNow(onDone);
+        return send({ ask: 'sleep', duration }, { onResponse: onDone, onLost: onDone });
       },
     },
     end: () => subchannel.end(),

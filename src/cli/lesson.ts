@@ -97,11 +97,11 @@ async function compileBuiltIn(only: readonly string[]): Promise<boolean> {
     print(id, lesson.compiled.report);
     write(lessonFile(lesson));
   }
-  for (const [heads, compileOne] of [
+  for (const [catalogEntries, compileOne] of [
     [catalog.drills, compileDrill],
     [catalog.scenes, compileScene],
   ] as const) {
-    for (const { id } of heads.filter(isChosen)) {
+    for (const { id } of catalogEntries.filter(isChosen)) {
       const { report, file } = await compileOne(id);
       print(id, report);
       write(file);
@@ -119,9 +119,12 @@ async function compileBuiltIn(only: readonly string[]): Promise<boolean> {
 /** Lists the compiled catalog, because an installed package has no sources. */
 function formatCatalog(isJson: boolean): string {
   const groups = (['lessons', 'drills', 'scenes'] as const).map((name) => [name, CATALOG[name]] as const);
-  if (isJson) return `${JSON.stringify(Object.fromEntries(groups.map(([name, heads]) => [name, heads.map(({ id }) => id)])))}\n`;
+  if (isJson)
+    return `${JSON.stringify(Object.fromEntries(groups.map(([name, catalogEntries]) => [name, catalogEntries.map(({ id }) => id)])))}\n`;
   return groups
-    .map(([name, heads]) => `${name}:\n${heads.map(({ id, title }) => `  ${id.padEnd(16)} ${title.en}\n`).join('')}`)
+    .map(
+      ([name, catalogEntries]) => `${name}:\n${catalogEntries.map(({ id, title }) => `  ${id.padEnd(16)} ${title.en}\n`).join('')}`,
+    )
     .join('');
 }
 

@@ -38,8 +38,8 @@ async function start(args: ParsedArgs, port: number): Promise<void> {
   const config = await readConnectionConfig(args, process.env);
   const root = `${packageRoot()}dist`;
   if (!existsSync(`${root}/index.html`)) throw new UsageError('the page is not built: npm run build');
-  const { address, faults } = await startLive(config, { root, port });
-  for (const fault of faults) process.stderr.write(`${fault}\n`);
+  const { address, problems } = await startLive(config, { root, port });
+  for (const fault of problems) process.stderr.write(`${fault}\n`);
   process.stdout.write(`${address}\n`);
   if (!args.flags.has('no-open') && process.stdout.isTTY) openBrowser(address);
 }

@@ -141,25 +141,25 @@ async function runAndPrint(config: SimConfig): Promise<number> {
     const injected = sumOf(results, 'injected');
     process.stdout.write(`faults: ${CHAOS_KINDS.map((kind) => `${injected[kind] ?? 0} ${kind}`).join(', ')}\n`);
   }
-  const broken = results.filter(({ report }) => report.violations.length > 0).length;
+  const failedCount = results.filter(({ report }) => report.violations.length > 0).length;
   if (config.isJson) process.stdout.write(`${JSON.stringify(toJson(results, config))}\n`);
   else if (results.length > 1) {
     if (isMany) process.stdout.write(`all: ${formatCounts(sumOf(results))}\n`);
-    process.stdout.write(`${results.length} runs, ${broken} broken\n`);
+    process.stdout.write(`${results.length} runs, ${failedCount} broken\n`);
   }
   const exceptions = describeExceptions(results.map(({ report }) => report));
   if (!config.isJson && exceptions !== '')
-    process.stdout.write(`${broken > 0 ? 'also' : 'invariants hold, except'}: ${exceptions}\n`);
-  return broken > 0 ? 1 : 0;
+    process.stdout.write(`${failedCount > 0 ? 'also' : 'invariants hold, except'}: ${exceptions}\n`);
+  return failedCount > 0 ? 1 : 0;
 }
 
 /** A single run's fields are at the top level; several runs are listed in `runs`. */
 function toJson(results: readonly RunResult[], config: SimConfig): Record<string, unknown> {
-  const runs = results.map(({ report: { ran, ...report }, counts, injected }) => ({
+  const runs = results.map(({ report: { elapsed, ...report }, counts, injected }) => ({
     ...report,
     counts,
     injected,
-    ranMicroseconds: ran,
+    ranMicroseconds: elapsed,
   }));
   const [only] = runs;
   const settings =
@@ -178,14 +178,14 @@ function toJson(results: readonly RunResult[], config: SimConfig): Record<string
   return runs.length === 1 && only !== undefined ? { ...options, ...only } : { ...options, runs };
 }
 
-function print({ report, counts, again }: RunResult): void {
-  const { seed, members, ran, violations, thrown, traceHash } = report;
-  const lines = [`seed ${seed}: ${members} members, ${(ran / SECOND).toFixed(1)} virtual seconds, trace ${traceHash}`];
+function print({ report, counts, rerunFlags }: RunResult): void {
+  const { seed, members, elapsed, violations, thrown, traceHash } = report;
+  const lines = [`seed ${seed}: ${members} members, ${(elapsed / SECOND).toFixed(1)} virtual seconds, trace ${traceHash}`];
   lines.push(`  ${formatCounts(counts)}`);
   for (const violation of violations.slice(0, 20)) lines.push(...violationLines(violation));
   if (violations.length > 20) lines.push(`  and ${violations.length - 20} more`);
   for (const stack of thrown) lines.push(stack);
-  if (violations.length > 0) lines.push(`  again: npm run sim -- ${again}`);
+  if (violations.length > 0) lines.push(`  again: npm run sim -- ${rerunFlags}`);
   process.stdout.write(`${lines.join('\n')}\n`);
 }
 

@@ -34,7 +34,13 @@ export type { FailedAttempt } from './program/clientRetryWarnings.ts';
 export { type CollectedRun, collectRun } from './program/collectOutput.ts';
 export type { ConsoleTarget, TargetCall, TargetHandle, TargetStream } from './program/consoleTarget.ts';
 export { defaultPut, defaultWatch, rangeRequest } from './program/defaultRequests.ts';
-export { diagnoseHint, isOpenHint, type OpenHint, settledIndexOf, withSettledIndex } from './program/diagnoseHint.ts';
+export {
+  diagnoseHint,
+  isUnknownOutcomeHint,
+  settledIndexOf,
+  type UnknownOutcomeHint,
+  withSettledIndex,
+} from './program/diagnoseHint.ts';
 export type { FaultResult, MemberUrls, OutcomeOf, Program, Reply, RestoreFlags, StreamEvent } from './program/effects.ts';
 export { memberAt, withLocalhostAs, withoutBrackets } from './program/endpointAddress.ts';
 export type { Failure, Hint } from './program/hints.ts';

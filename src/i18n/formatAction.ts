@@ -20,6 +20,6 @@ export function formatAction(
     done,
     active: texts.active?.(subject) ?? done,
     branch: texts.branch?.(subject) ?? done,
-    leftOut: texts.leftOut(subject),
+    branchWithout: texts.branchWithout(subject),
   };
 }

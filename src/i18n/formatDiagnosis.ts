@@ -32,18 +32,20 @@ function formatAdvice(messages: Messages, member: string, advice: readonly Advic
   const { diagnoses } = messages;
   const [first] = advice;
   if (first === undefined) return undefined;
-  if (first.repairs.length === 0 && first.ask === undefined) return diagnoses.retry(member, first.isAtOnce, isPast);
-  const ways = advice.flatMap((way) => {
+  if (first.repairs.length === 0 && first.retryAt === undefined) return diagnoses.retry(member, first.isAtOnce, isPast);
+  const options = advice.flatMap((option) => {
     // Members of which any one may be started, or resumed, are listed after one verb.
-    const alike = advice.filter((other) => other === way || (verbOf(way) !== undefined && verbOf(other) === verbOf(way)));
-    if (alike[0] !== way) return [];
-    const steps = way.repairs.map((fault, i) => {
-      const names = alike.flatMap(({ repairs }) => repairs[i]?.members.map(nameOf) ?? []);
+    const sameVerb = advice.filter(
+      (other) => other === option || (verbOf(option) !== undefined && verbOf(other) === verbOf(option)),
+    );
+    if (sameVerb[0] !== option) return [];
+    const steps = option.repairs.map((fault, i) => {
+      const names = sameVerb.flatMap(({ repairs }) => repairs[i]?.members.map(nameOf) ?? []);
       return diagnoses.repair(fault.is, names, describeFault(messages, fault));
     });
-    return diagnoses.allSteps([...new Set(steps)], way.ask);
+    return diagnoses.allSteps([...new Set(steps)], option.retryAt);
   });
-  return diagnoses.advice(ways, isPast);
+  return diagnoses.advice(options, isPast);
 }
 
 function describeFault(messages: Messages, fault: ActionDescription): string {

@@ -42,7 +42,7 @@ export function formatEvent(messages: Messages, event: SequenceEvent): string {
   const parts = [clauseOf(messages, event)];
   if (event.type === 'message' && event.effect !== undefined) parts.push(texts.effects[event.effect]);
   if ((event.type === 'message' || event.type === 'request') && event.loss !== undefined)
-    parts.push(texts.lost[event.loss.by](nameOf(event.type === 'message' ? event.to : event.member)));
+    parts.push(texts.lost[event.loss.cause](nameOf(event.type === 'message' ? event.to : event.member)));
   return texts.sentences(parts);
 }
 
@@ -68,7 +68,12 @@ function clauseOf(messages: Messages, event: SequenceEvent): string {
     case 'role':
       return texts.role.changes(nameOf(event.member), roleChanges(texts, event));
     case 'refusal':
-      return texts.refusal.of(nameOf(event.member), nameOf(event.candidate), event.refusal.isAnswered, reasonOf(texts, event));
+      return texts.refusal.sentence(
+        nameOf(event.member),
+        nameOf(event.candidate),
+        event.refusal.isAnswered,
+        reasonOf(texts, event),
+      );
     case 'boot':
       return texts.boot(nameOf(event.member));
     case 'stop':

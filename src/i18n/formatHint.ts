@@ -36,7 +36,7 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'unknownFlag':
       return hints.unknownFlag(hint.command, hint.suggestion);
     case 'meant':
-      return hints.meant(hint.line);
+      return hints.didYouMean(hint.line);
     case 'ttl':
       return hints.ttl(hint.seconds, hint.put);
     case 'missingValue':
@@ -106,8 +106,10 @@ export function formatHint(messages: Messages, hint: Hint): string {
       return formatDeadline(messages, hints, hint);
     case 'unhealthy': {
       const { unhealthy } = hints;
-      const apart = hint.apart === undefined ? '' : unhealthy.apart(hint.apart.stopped, hint.apart.cut);
-      return [unhealthy[hint.request], apart === '' ? unhealthy.wait : apart].join(hints.sentenceSeparator);
+      const unreachableMembers = hint.apart === undefined ? '' : unhealthy.unreachableMembers(hint.apart.stopped, hint.apart.cut);
+      return [unhealthy[hint.request], unreachableMembers === '' ? unhealthy.wait : unreachableMembers].join(
+        hints.sentenceSeparator,
+      );
     }
     case 'notLeader':
       return hints.notLeader(hint.leader);
@@ -135,7 +137,7 @@ function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { 
   // The write was committed despite the timeout, so the cause does not matter.
   if (outcome === 'committed') return hints.outcome.committed;
   const seconds = (timeout ?? 0) / 1_000_000;
-  const retry = diagnosis?.advice.find(({ repairs, ask }) => repairs.length === 0 && ask === undefined);
+  const retry = diagnosis?.advice.find(({ repairs, retryAt }) => repairs.length === 0 && retryAt === undefined);
   const isShort = diagnosis !== undefined && retry?.isAtOnce === true && timeout !== undefined && seconds < SHORT_TIMEOUT_SECONDS;
   const cause = isShort ? hints.timeoutTooShort(diagnosis.member, String(seconds)) : formatCause(messages, hints, hint);
   const hasFact = isShort || hint.unreached !== undefined || (diagnosis?.request ?? diagnosis?.obstacle) !== undefined;
@@ -165,13 +167,13 @@ function joinSentences({ sentenceSeparator }: Hints, ...sentences: readonly stri
 
 /** Describes a write's outcome at the time of the error and, once known, whether it was later committed or lost. */
 function formatOutcome(
-  { outcome: text, since, sentenceSeparator: gap }: Hints,
+  { outcome: text, since, sentenceSeparator: separator }: Hints,
   outcome: NonNullable<Failure['outcome']>,
   { open }: Failure,
 ): string {
   const became = open?.became;
   if (became === undefined) return text[outcome];
-  return text[outcome] + gap + (became > 0 ? since.committed(became) : since.lost);
+  return text[outcome] + separator + (became > 0 ? since.committed(became) : since.lost);
 }
 
 /** Errors after which a write may or may not have been committed. */
@@ -187,7 +189,7 @@ const INDETERMINATE_ERRORS: ReadonlySet<string> = new Set([
 const SHORT_TIMEOUT_SECONDS = 1;
 
 function formatNothingFound(hints: Hints, hint: Extract<Hint, { readonly code: 'nothingFound' }>): string {
-  const { nothingFound: text, sentenceSeparator: gap } = hints;
+  const { nothingFound: text, sentenceSeparator: separator } = hints;
   const { range, revision, isFiltered, isOwnStore, isThereNow } = hint;
   if (isFiltered) return text.filtered;
   const why = (): string => {
@@ -206,15 +208,15 @@ function formatNothingFound(hints: Hints, hint: Extract<Hint, { readonly code: '
         return text.backwards(range.key, range.end);
     }
   };
-  return isOwnStore && range.is !== 'backwards' ? why() + gap + text.ownStore : why();
+  return isOwnStore && range.is !== 'backwards' ? why() + separator + text.ownStore : why();
 }
 
 /** Classifies a lookalike character, such as a curly quote or full-width punctuation. */
-function lookalikeKind(found: string, meant: string): keyof Hints['lookalike'] {
+function lookalikeKind(found: string, intended: string): keyof Hints['lookalike'] {
   if (found.startsWith('&')) return 'entity';
-  if (meant === ' ') return 'blank';
-  if (meant.startsWith('-') && meant.length > 1) return 'flag';
-  return /[\uff01-\uff5e]/.test(found) && !/["']/.test(meant) ? 'fullWidth' : 'quote';
+  if (intended === ' ') return 'blank';
+  if (intended.startsWith('-') && intended.length > 1) return 'flag';
+  return /[\uff01-\uff5e]/.test(found) && !/["']/.test(intended) ? 'fullWidth' : 'quote';
 }
 
 /** Lists the endpoints by member name, without the scheme and the default client port. */

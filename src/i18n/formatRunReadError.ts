@@ -41,7 +41,7 @@ export function formatRunReadError(messages: Messages, refusal: RunReadError): F
 
 /** Names a character that cannot be seen or looks like another, and says what to write instead. */
 function formatUnexpected(texts: LazyMessages['runReadErrors'], found: string): string {
-  if (found === '') return texts.ends;
+  if (found === '') return texts.unexpectedEnd;
   if (/[ -~]/.test(found)) return texts.syntax(found);
   // Outside a string, these are white space.
   if (/[\n\r]/.test(found)) return texts.lineBreakInString;

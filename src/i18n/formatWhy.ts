@@ -26,8 +26,8 @@ export function formatWhy(messages: Messages, nameOf: (member: number) => string
   const wording: Wording = { name, clock, action: (action) => formatAction(messages, action, name).done };
   const sentencesOf = (reason: Reason): Sentences => {
     // The table has a function for each type, which the type checker cannot correlate with the reason's own type.
-    const word = texts.reasons[reason.type] as (reason: Reason, wording: Wording) => Sentences;
-    return word(reason, wording);
+    const toSentences = texts.reasons[reason.type] as (reason: Reason, wording: Wording) => Sentences;
+    return toSentences(reason, wording);
   };
   return {
     labels: texts.labels,

@@ -1,7 +1,7 @@
 /** The built-in lessons, drills and scenes (lazy-loaded), and the condition language. */
 import type { SavedRun } from '../runs/index.ts';
 import type { UnsafeSwitch } from '../sim/index.ts';
-import heads from './compiled/heads.json';
+import catalogJson from './compiled/heads.json';
 import { PATHS, type PathId } from './course.ts';
 import type { Catalog, Drill, LabRun, Lesson, LessonSummary } from './types.ts';
 
@@ -10,16 +10,16 @@ export { challengeOf, runWithChallenge } from './challenges/challenge.ts';
 export { Judge } from './challenges/judge.ts';
 export { judgeChallenge } from './challenges/judgeChallenge.ts';
 export { isPassed, type Outcome, type Verdict } from './challenges/verdict.ts';
-export { CLUSTER_FUNCTIONS, factsOf, type RunMoment } from './conditions/clusterFunctions.ts';
+export { CLUSTER_FUNCTIONS, environmentOf, type RunPoint } from './conditions/clusterFunctions.ts';
 export { type ConditionError, describeUnknown } from './conditions/errors.ts';
-export { describeActual, type Expression, holds, type Value, type Vocabulary } from './conditions/evaluate.ts';
+export { describeActual, type Environment, type Expression, holds, type Value } from './conditions/evaluate.ts';
 export { compileGoal } from './conditions/goal.ts';
 export { compileCondition, type Scope, type Signature } from './conditions/typeCheck.ts';
 export { CHAPTERS, PATH_IDS, PATHS, type PathId } from './course.ts';
 export type { CompiledDrill, CompiledLesson } from './load.ts';
 export type { BilingualText, Catalog, Challenge, Lesson, LessonSummary } from './types.ts';
 
-export const CATALOG: Catalog = heads;
+export const CATALOG: Catalog = catalogJson;
 
 /** The lessons are in the order of their chapters. */
 export const { lessons: LESSONS, drills: DRILLS, scenes: SCENES } = CATALOG;

@@ -40,8 +40,8 @@ export async function loadLabRun(name: UnsafeSwitch): Promise<LabRun> {
 }
 
 /** Throws if one of its runs is invalid. */
-export function readLesson({ scenes, challenge, ...head }: CompiledLesson): Lesson {
-  return { ...head, scenes: scenes.map(runOf), challenge: { ...challenge, run: runOf(challenge.run) } };
+export function readLesson({ scenes, challenge, ...summary }: CompiledLesson): Lesson {
+  return { ...summary, scenes: scenes.map(runOf), challenge: { ...challenge, run: runOf(challenge.run) } };
 }
 
 function runOf(json: Json): SavedRun {

@@ -7,7 +7,7 @@ export { type FaultContext, parseDuration } from './faults/row/operands.ts';
 export { FAULTS } from './faults/table.ts';
 export { FAULT_HELP, FAULT_WORDS, type FaultLine, faultsOfLine, parseFaultLine } from './faults/text.ts';
 export { ANSWERS, LOCALIZED_TEXT } from './format/annotations.ts';
-export { BOTH } from './format/challenge.ts';
+export { BILINGUAL_TEXT } from './format/challenge.ts';
 export { EMBEDDED_RUN } from './format/embeddedRun.ts';
 export { commonPrefixLength, journalShape } from './format/journal.ts';
 export { type FormatError, readRun, writeRun } from './format/run.ts';
@@ -42,8 +42,8 @@ export { print as printJson } from './validation/printJson.ts';
 export { flag, integer, pattern, text, word } from './validation/scalars.ts';
 export {
   type CheckContext,
+  childContextOf,
   errorAt,
-  inside,
   isObject,
   type Json,
   type JsonObject,

@@ -36,9 +36,9 @@ export function encodeLink(json: string, version: number, format: LinkFormat): R
   if (text.length > format.maxJsonBytes)
     return fail({ code: 'long', unit: 'bytes', count: text.length, most: format.maxJsonBytes });
   const payload = `${version}${toBase64Url(compress(text, format.model()))}`;
-  const address = payload + checksum(payload);
-  const [count, most] = [address.length, format.maxCharacters];
-  return count > most ? fail({ code: 'long', unit: 'characters', count, most }) : ok(address);
+  const linkText = payload + checksum(payload);
+  const [count, most] = [linkText.length, format.maxCharacters];
+  return count > most ? fail({ code: 'long', unit: 'characters', count, most }) : ok(linkText);
 }
 
 /** Ignores white space and trailing punctuation. @returns the JSON */
@@ -46,16 +46,16 @@ export function decodeLink(text: string, format: LinkFormat): Result<string, Run
   const { latestVersion, maxJsonBytes } = format;
   const [count, most] = [text.length, format.maxCharacters];
   if (count > most) return fail({ code: 'long', unit: 'characters', count, most });
-  const address = text.replace(/\s/g, '').replace(/[^\w]+$/, '');
-  const version = Number(/^[1-9]/.exec(address)?.[0] ?? 0);
+  const linkText = text.replace(/\s/g, '').replace(/[^\w]+$/, '');
+  const version = Number(/^[1-9]/.exec(linkText)?.[0] ?? 0);
   if (version > latestVersion) return fail({ code: 'newer', version, known: latestVersion });
-  const payload = address.slice(0, -CHECKSUM_LENGTH);
+  const payload = linkText.slice(0, -CHECKSUM_LENGTH);
   const compressed =
-    payload === '' || checksum(payload) !== address.slice(-CHECKSUM_LENGTH) ? undefined : fromBase64Url(payload.slice(1));
+    payload === '' || checksum(payload) !== linkText.slice(-CHECKSUM_LENGTH) ? undefined : fromBase64Url(payload.slice(1));
   if (version === 0 || compressed === undefined) return fail({ code: 'damaged' });
-  const packed = decompress(compressed, format.model(), maxJsonBytes);
-  if (packed === undefined) return fail({ code: 'long', unit: 'bytes', count: maxJsonBytes + 1, most: maxJsonBytes });
-  return ok(utf8Decode(packed));
+  const decompressed = decompress(compressed, format.model(), maxJsonBytes);
+  if (decompressed === undefined) return fail({ code: 'long', unit: 'bytes', count: maxJsonBytes + 1, most: maxJsonBytes });
+  return ok(utf8Decode(decompressed));
 }
 
 const CHECKSUM_LENGTH = 4;

@@ -15,21 +15,21 @@ const VERSION = 1;
 export type ResponseHashes = Map<number, Hash>;
 
 /** Hashes `ReleasedOutput.notifications` in order, without its timing. */
-export function hashResponses(answers: ResponseHashes, notifications: readonly ClientNotification[]): void {
+export function hashResponses(responses: ResponseHashes, notifications: readonly ClientNotification[]): void {
   for (const item of notifications) {
     if (item.type === 'begin' || item.type === 'failed') continue; // neither is a result
-    const hash = answers.get(item.call) ?? createHash();
-    answers.set(item.call, hash);
+    const hash = responses.get(item.call) ?? createHash();
+    responses.set(item.call, hash);
     if (item.type === 'message') hashValue(hash, hashableResponse(item.response));
     else if (item.outcome.type === 'ok') hashValue(hash, hashableResponse(item.outcome.response));
     else hashValue(hash, item.outcome);
   }
 }
 
-/** The digest at the run's current time. @param answers all responses so far */
-export function resultDigest({ hosts }: Pick<InlineRun, 'hosts'>, answers: ResponseHashes): string {
+/** The digest at the run's current time. @param responses all responses so far */
+export function resultDigest({ hosts }: Pick<InlineRun, 'hosts'>, responses: ResponseHashes): string {
   const hash = createHash();
-  for (const [call, callHash] of [...answers].sort(([a], [b]) => a - b)) hashValue(hash, [call, hashDigest(callHash)]);
+  for (const [call, callHash] of [...responses].sort(([a], [b]) => a - b)) hashValue(hash, [call, hashDigest(callHash)]);
   for (const [ordinal, host] of [...hosts].sort(([a], [b]) => a - b)) {
     hashNumber(hash, ordinal);
     hashMember(hash, host);

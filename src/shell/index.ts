@@ -23,8 +23,8 @@ export function createScripts({ reportsHiddenErrors = false } = {}): Scripts {
     startClock: (now) => {
       source = now;
     },
-    owns: (name) => isShellName(name) || functions.has(name),
-    takes: (line, env) => {
+    isShellCommand: (name) => isShellName(name) || functions.has(name),
+    needsShell: (line, env) => {
       const isEmpty = (name: string) => name.startsWith('$') && (env[name.slice(1)] ?? '') === '';
       const uses = (name: string) => new RegExp(`\\$\\{?${name.slice(1)}\\b`).test(line);
       return (

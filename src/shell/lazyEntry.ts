@@ -21,9 +21,9 @@ export function createBash(
 ): ScriptShell & Pick<Scripts, 'save' | 'read' | 'hasFolder' | 'hasUserData'> {
   const session = new SessionState(functions, missingValues, clock);
   session.reportsHiddenErrors = reportsHiddenErrors;
-  for (const [path, data, written] of files) session.save(path, data, written);
+  for (const [path, data, mtime] of files) session.save(path, data, mtime);
   return {
-    createPasteChecker: (env) => session.judgePaste(env),
+    createPasteChecker: (env) => session.createPasteChecker(env),
     hasOptionsOrTraps: () => session.hasRules(),
     hasJobs: () => session.jobs.running().length > 0,
     isBusy: () => session.jobs.running().some(({ program }) => program.waiting() === undefined),

@@ -20,15 +20,15 @@ import { SHELL, STREAMS_VARIABLE, TRACED } from './rewrite/trackRedirections.ts'
 import { rewriteErrorHandling } from './session/errorHandling.ts';
 import type { Job } from './session/jobs.ts';
 import { showResult } from './session/routeOutput.ts';
-import { type Context, type Host, isOfShell, never, variablesIn } from './session/scriptHostInterface.ts';
+import { type Context, type Host, isInternalVariable, never, variablesIn } from './session/scriptHostInterface.ts';
 import type { SessionState } from './session/sessionState.ts';
 import { toBytes } from './system/binaryText.ts';
-import { largestCut } from './system/parseSize.ts';
+import { largestHeadSize } from './system/parseSize.ts';
 import { HOME } from './system/paths.ts';
 import { HOSTNAME } from './utilities/randomAndSystemInfo.ts';
 
 /** A background job: already rewritten statements of the parent script. */
-interface Part {
+interface JobScript {
   readonly statements: readonly StatementNode[];
   readonly jobs: StatementNode[];
   readonly folder: string;
@@ -43,24 +43,24 @@ export class ScriptRun implements RunningProgram, Host {
   readonly target: ConsoleTarget;
   readonly io: ProgramIo;
   readonly shell: string;
-  readonly #part: Part | undefined;
+  readonly #part: JobScript | undefined;
   readonly #abort = new AbortController();
   /** The foreground program, or else the current wait. A script waits for one thing at a time. */
   #program: RunningProgram | undefined;
   /** The program that `timeout` has signalled last. */
   #signalled: RunningProgram | undefined;
-  #pause: { readonly asked: () => Waiting | undefined; readonly cancel: () => void } | undefined;
+  #pause: { readonly getWaiting: () => Waiting | undefined; readonly cancel: () => void } | undefined;
   readonly #kills: (() => void)[] = [];
   /** The stream letters of an enclosing command such as `bash -c` or `xargs`. */
-  #around = '';
+  #outerStreams = '';
   /** The background statements, indexed as `__job N` refers to them. */
   readonly #jobs: StatementNode[];
   #functions: readonly StatementNode[] = [];
   /** The initial variables, and the variables as the most recent command saw them. */
-  #before: ReadonlyMap<string, string> = new Map();
-  #seen: readonly [name: string, value: string][] = [];
+  #initialVariables: ReadonlyMap<string, string> = new Map();
+  #lastVariables: readonly [name: string, value: string][] = [];
   /** The last line has run, so the shell did not exit early. */
-  #isWhole = false;
+  #isFinished = false;
   /** Interrupted: no further command starts. */
   #isStopped = false;
   #isOver = false;
@@ -68,7 +68,7 @@ export class ScriptRun implements RunningProgram, Host {
   #typed: Bytes = '';
   #isClosed = false;
 
-  constructor(session: SessionState, script: Script, target: ConsoleTarget, io: ProgramIo, part?: Part) {
+  constructor(session: SessionState, script: Script, target: ConsoleTarget, io: ProgramIo, part?: JobScript) {
     this.session = session;
     this.script = script;
     this.target = target;
@@ -88,7 +88,7 @@ export class ScriptRun implements RunningProgram, Host {
 
   waiting(): Waiting | undefined {
     if (this.#isOver) return undefined;
-    return this.#program === undefined ? this.#pause?.asked() : this.#program.waiting();
+    return this.#program === undefined ? this.#pause?.getWaiting() : this.#program.waiting();
   }
 
   write(data: Bytes): void {
@@ -135,15 +135,15 @@ export class ScriptRun implements RunningProgram, Host {
       return;
     }
     this.#isStopped = true;
-    const seen = this.#seen;
-    if (seen.length > 0) this.#keep(seen);
+    const lastVariables = this.#lastVariables;
+    if (lastVariables.length > 0) this.#keep(lastVariables);
     const program = this.#program;
     this.#program = undefined;
     const trap = signal === 'SIGINT' ? this.session.traps.get('INT') : undefined;
     if (trap === undefined || trap === '') this.#end(exit);
     else {
       this.session.traps.delete('INT');
-      void this.#runTrap(trap, Object.fromEntries(seen)).then(() => {
+      void this.#runTrap(trap, Object.fromEntries(lastVariables)).then(() => {
         this.session.traps.set('INT', trap);
         this.#end(exit);
       });
@@ -167,10 +167,10 @@ export class ScriptRun implements RunningProgram, Host {
     };
   }
 
-  async waitFor(until: Promise<unknown>, asked: () => Waiting | undefined, cancel = () => {}): Promise<void> {
+  async waitFor(until: Promise<unknown>, getWaiting: () => Waiting | undefined, cancel = () => {}): Promise<void> {
     if (this.#isStopped) return await never();
-    this.#pause = { asked, cancel };
-    this.io.waiting?.(asked());
+    this.#pause = { getWaiting, cancel };
+    this.io.waiting?.(getWaiting());
     await until;
     this.#pause = undefined;
     this.io.waiting?.(undefined);
@@ -179,16 +179,16 @@ export class ScriptRun implements RunningProgram, Host {
   async sleep(duration: number): Promise<void> {
     const since = this.target.now();
     const waiting: Waiting = { for: 'sleep', since, until: since + duration };
-    let isPast = false;
+    let hasElapsed = false;
     let cancel = (): void => {};
-    const past = new Promise<void>((resolve) => {
+    const elapsed = new Promise<void>((resolve) => {
       const handle = this.target.sleep(duration, () => {
-        isPast = true;
+        hasElapsed = true;
         resolve();
       });
       cancel = () => handle.cancel();
     });
-    await this.waitFor(past, () => (isPast ? undefined : waiting), cancel);
+    await this.waitFor(elapsed, () => (hasElapsed ? undefined : waiting), cancel);
   }
 
   takeTyped(): { readonly data: Bytes; readonly isClosed: boolean } {
@@ -202,18 +202,18 @@ export class ScriptRun implements RunningProgram, Host {
   }
 
   variables(): Record<string, string> {
-    return Object.fromEntries(this.#seen);
+    return Object.fromEntries(this.#lastVariables);
   }
 
   streamsOf(context: Context): string {
-    return this.#around + (context.env.get(STREAMS_VARIABLE) ?? '');
+    return this.#outerStreams + (context.env.get(STREAMS_VARIABLE) ?? '');
   }
 
   async withStreams<T>(streams: string, work: () => Promise<T>): Promise<T> {
-    const around = this.#around;
-    this.#around = streams;
+    const outerStreams = this.#outerStreams;
+    this.#outerStreams = streams;
     const result = await work();
-    this.#around = around;
+    this.#outerStreams = outerStreams;
     return result;
   }
 
@@ -222,13 +222,13 @@ export class ScriptRun implements RunningProgram, Host {
   }
 
   finish(arrays: readonly string[]): void {
-    this.#isWhole = true;
-    if (this.#part === undefined) this.session.keepArrays(arrays);
+    this.#isFinished = true;
+    if (this.#part === undefined) this.session.saveArrays(arrays);
   }
 
   startJob(job: StatementNode, text: string, context: Context): Job {
     const { backgroundIo, options } = this.script;
-    const part: Part = { statements: [...this.#functions, job], jobs: this.#jobs, folder: context.cwd };
+    const part: JobScript = { statements: [...this.#functions, job], jobs: this.#jobs, folder: context.cwd };
     const script: Script = { ...this.script, text: PART, options: { ...options, env: variablesIn(context) }, status: 0 };
     const target = pausable(this.target);
     return this.session.jobs.start(
@@ -285,7 +285,7 @@ export class ScriptRun implements RunningProgram, Host {
         maxWorkUnits: 1e12,
       },
     });
-    this.#before = new Map([...Object.entries(before), ...Object.entries(bash.getEnv())]);
+    this.#initialVariables = new Map([...Object.entries(before), ...Object.entries(bash.getEnv())]);
     bash.registerTransformPlugin({ name: 'ends', transform: ({ ast, metadata }) => ({ ast: this.#prepare(ast), metadata }) });
     const lines = [
       ...session.options.map((option) => `set -o ${option}`),
@@ -297,14 +297,14 @@ export class ScriptRun implements RunningProgram, Host {
       text,
       `${INTERNAL_COMMANDS.end} $? "$(declare -a)" "$(declare -A)"`,
     ];
-    const whole = preprocessSource(lines.filter((line) => line !== '').join('\n'));
-    const result = await bash.exec(whole, { rawScript: true, signal: this.#abort.signal });
+    const source = preprocessSource(lines.filter((line) => line !== '').join('\n'));
+    const result = await bash.exec(source, { rawScript: true, signal: this.#abort.signal });
     if (this.#isStopped) return await never();
     // The shell's own output; commands have already written theirs.
     if (result.stdout !== '') this.io.stdout(toBytes(result.stdout), undefined);
     if (result.stderr !== '') this.io.stderr(toBytes(result.stderr));
     // just-bash discards the variables of a script that exits early.
-    const env = this.#isWhole ? result.env : { ...result.env, ...this.variables() };
+    const env = this.#isFinished ? result.env : { ...result.env, ...this.variables() };
     if (this.#part === undefined) await this.#persistState(text, env);
     else await this.#runTraps([...session.allTraps.takeInner(this.shell), session.allTraps.take(this.shell)], env);
     return { code: result.exitCode, signal: undefined };
@@ -315,10 +315,10 @@ export class ScriptRun implements RunningProgram, Host {
     const { session } = this;
     session.define(text);
     session.folder = env.PWD ?? session.folder;
-    session.keepOptions(env.SHELLOPTS ?? '');
+    session.saveOptions(env.SHELLOPTS ?? '');
     session.isTraced = env[TRACED] === '1';
     this.#keep(Object.entries(env));
-    if (this.#isWhole) return;
+    if (this.#isFinished) return;
     const traps = [...session.allTraps.takeInner(''), session.traps.get('EXIT')];
     session.resetAfterExit();
     await this.#runTraps(traps, env);
@@ -327,7 +327,7 @@ export class ScriptRun implements RunningProgram, Host {
 
   /** Rewrites the script, and replaces the placeholder with a job's statements. */
   #prepare(ast: ScriptNode): ScriptNode {
-    this.session.fs.provide(largestCut(ast.statements.map(({ sourceText }) => sourceText).join('\n')));
+    this.session.fs.sizeDevices(largestHeadSize(ast.statements.map(({ sourceText }) => sourceText).join('\n')));
     rewriteErrorHandling(ast, this.session);
     rewrite(ast, this.session, this.#jobs);
     this.#functions = [...this.#functions, ...ast.statements.filter(isDefinition)];
@@ -340,7 +340,7 @@ export class ScriptRun implements RunningProgram, Host {
   /** Records the variables before each command. @returns false if the script has been stopped */
   #beforeCommand(context: Context): boolean {
     if (this.#isStopped) return false;
-    this.#seen = [...context.env];
+    this.#lastVariables = [...context.env];
     return true;
   }
 
@@ -349,11 +349,11 @@ export class ScriptRun implements RunningProgram, Host {
   }
 
   async #runTrap(text: string, env: Readonly<Record<string, string>>): Promise<void> {
-    const variables = Object.fromEntries(Object.entries(env).filter(([name]) => !isOfShell(name)));
+    const variables = Object.fromEntries(Object.entries(env).filter(([name]) => !isInternalVariable(name)));
     const options = { ...this.script.options, env: variables };
     const part = this.#part === undefined ? undefined : { ...this.#part, statements: this.#partOf(text) };
-    const alone: Script = { ...this.script, text: part === undefined ? text : PART, options, onShellExit: () => {} };
-    const script = this.shell === '' ? alone : withVariable(alone, SHELL, this.shell);
+    const baseScript: Script = { ...this.script, text: part === undefined ? text : PART, options, onShellExit: () => {} };
+    const script = this.shell === '' ? baseScript : withVariable(baseScript, SHELL, this.shell);
     await new Promise<void>((resolve) => {
       this.#program = new ScriptRun(this.session, script, this.target, { ...this.io, exited: () => resolve() }, part);
     });
@@ -371,8 +371,9 @@ export class ScriptRun implements RunningProgram, Host {
   #keep(variables: readonly (readonly [name: string, value: string])[]): void {
     if (this.#part !== undefined) return;
     const { options, setEnv } = this.script;
-    const isUserVariable = (name: string, value: string) => Object.hasOwn(options.env, name) || this.#before.get(name) !== value;
-    setEnv(Object.fromEntries(variables.filter(([name, value]) => !isOfShell(name) && isUserVariable(name, value))));
+    const isUserVariable = (name: string, value: string) =>
+      Object.hasOwn(options.env, name) || this.#initialVariables.get(name) !== value;
+    setEnv(Object.fromEntries(variables.filter(([name, value]) => !isInternalVariable(name) && isUserVariable(name, value))));
   }
 }
 

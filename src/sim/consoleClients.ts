@@ -28,7 +28,7 @@ interface CallOptions {
 }
 
 /** An attempt that failed, with the address that the client is, or was, connected to. */
-interface FailedAt {
+interface AttemptFailure {
   readonly attempt: number;
   /** undefined if it never connected. */
   readonly peer: string | undefined;
@@ -37,7 +37,7 @@ interface FailedAt {
 }
 
 /** A client notification with a response or an outcome. */
-type Delivered = Extract<ClientNotification, { type: 'message' | 'end' }>;
+type ResponseNotification = Extract<ClientNotification, { type: 'message' | 'end' }>;
 
 type StreamEvent =
   | { readonly type: 'message'; readonly response: StreamResponse }
@@ -62,12 +62,12 @@ export interface Caller {
       readonly requireLeader?: boolean | undefined;
     },
     onReply: (outcome: CallOutcome) => void,
-    onFailed?: (failed: FailedAt) => void,
+    onFailed?: (failed: AttemptFailure) => void,
   ): Handle;
   openStream(
     stream: CallOptions & { readonly request: StreamRequest; readonly requireLeader: boolean },
     onEvent: (event: StreamEvent) => void,
-    onFailed?: (failed: FailedAt) => void,
+    onFailed?: (failed: AttemptFailure) => void,
   ): Handle;
   sleep(duration: SimTime, onDone: () => void): Handle;
   /** Reports whether the journal has paused this client: now, and at the time of each change. Replaces an earlier listener. */
@@ -144,8 +144,8 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
     client: number,
     { endpoints, token, login, once }: CallOptions,
     spec: { readonly request: ApiRequest; readonly timeout: SimTime | undefined; readonly requireLeader: boolean },
-    onNotification: (notifications: Delivered) => void,
-    onFailed: ((failed: FailedAt) => void) | undefined,
+    onNotification: (notifications: ResponseNotification) => void,
+    onFailed: ((failed: AttemptFailure) => void) | undefined,
   ): Handle | undefined {
     const known = resuming?.client === client ? resuming.calls.shift() : undefined;
     const call = known ?? nextCall++;
@@ -174,7 +174,7 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
       request(options, onReply, onFailed) {
         const { request, timeout, requireLeader = false } = options;
         const spec = { request, timeout, requireLeader };
-        const onNotification = (notifications: Delivered) => {
+        const onNotification = (notifications: ResponseNotification) => {
           if (notifications.type !== 'end') return;
           const { outcome } = notifications;
           if (outcome.type === 'ok') {
@@ -189,7 +189,7 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
       },
       openStream(options, onEvent, onFailed) {
         const spec = { request: options.request, timeout: undefined, requireLeader: options.requireLeader };
-        const onNotification = (notifications: Delivered) => {
+        const onNotification = (notifications: ResponseNotification) => {
           if (notifications.type === 'message') onEvent({ type: 'message', response: notifications.response });
           else onEvent({ type: 'end', error: notifications.outcome.type === 'error' ? notifications.outcome.error : undefined });
         };
@@ -244,11 +244,11 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
       }
       wake(live());
       instant = undefined;
-      const left = resuming.calls;
+      const remainingCalls = resuming.calls;
       resuming = undefined;
       const ended = new Set(replayed.filter(({ type }) => type === 'end').map(({ call }) => call));
-      for (const call of left) if (!ended.has(call)) act({ type: 'cancel', call });
-      return left.length === 0;
+      for (const call of remainingCalls) if (!ended.has(call)) act({ type: 'cancel', call });
+      return remainingCalls.length === 0;
     },
   };
 

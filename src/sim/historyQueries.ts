@@ -176,7 +176,7 @@ export function watchEventsAt(
 export function leasesAt(history: History, time: SimTime): { readonly clock: number; readonly leases: readonly HistoricLease[] } {
   let best: Host | undefined;
   for (const [, host] of [...runAt(history, time).hosts].sort(([a], [b]) => a - b)) {
-    if (best === undefined || knowsLeasesBetter(host, best)) best = host;
+    if (best === undefined || isBetterLeaseSource(host, best)) best = host;
   }
   if (best === undefined) return { clock: 0, leases: [] };
   const { leases, lessor } = best.member;
@@ -251,7 +251,7 @@ export function digestsAt(history: History, time: SimTime): string[] {
 }
 
 /** A deposed leader and its successor can both be primary lessors for a while; the higher term wins. */
-function knowsLeasesBetter({ member: a }: Host, { member: b }: Host): boolean {
+function isBetterLeaseSource({ member: a }: Host, { member: b }: Host): boolean {
   if (a.lessor.isPrimary !== b.lessor.isPrimary) return a.lessor.isPrimary;
   return a.lessor.isPrimary ? a.raft.term > b.raft.term : a.appliedIndex > b.appliedIndex;
 }

@@ -49,9 +49,9 @@ function sharedSnapshots(): (disk: Disk) => Disk {
 /** @param journal the whole journal, or only the entries that have not been executed */
 export function deserializeKernel(stored: SerializedKernel, scenario: Scenario, journal: readonly JournalEntry[]): Kernel {
   // Executed entries that are not given remain holes, so that `order` stays valid.
-  const whole = new Array<JournalEntry>(stored.done);
-  for (const entry of journal) whole[entry.order] = entry;
-  return { ...stored, scenario, rules: rulesOf(scenario.unsafe), journal: whole };
+  const fullJournal = new Array<JournalEntry>(stored.done);
+  for (const entry of journal) fullJournal[entry.order] = entry;
+  return { ...stored, scenario, rules: rulesOf(scenario.unsafe), journal: fullJournal };
 }
 
 /** The result shares the host's state, as with {@link serializeKernel}. */

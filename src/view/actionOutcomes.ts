@@ -44,7 +44,7 @@ export function outcomesOf(recording: Recording): RunOutcomes {
   const byCall = new Map<number, ActionOutcome>();
   const leaders = new Set<number>();
   /** The start times of the workload's open requests, and the number that have succeeded since the last action. */
-  const begunAt = new Map<number, number>();
+  const startedAt = new Map<number, number>();
   let successes = 0;
   let firstLeader = 0;
   let term = 0;
@@ -62,8 +62,8 @@ export function outcomesOf(recording: Recording): RunOutcomes {
     const isElected = row.kind === ROW_KIND.role && RoleRow.isLeader(row) && !leaders.has(row.a);
     if (isElected) leaders.add(row.a);
     else if (row.kind === ROW_KIND.stop || (row.kind === ROW_KIND.role && !RoleRow.isLeader(row))) leaders.delete(row.a);
-    const rise = row.kind === ROW_KIND.role ? Math.max(0, row.term - term) : 0;
-    term += rise;
+    const termIncrease = row.kind === ROW_KIND.role ? Math.max(0, row.term - term) : 0;
+    term += termIncrease;
     const request = row.kind === ROW_KIND.end ? byCall.get(row.ref) : undefined;
     if (request !== undefined) {
       request.result = RESULTS[EndRow.outcomeCode(row)] ?? 'error';
@@ -71,19 +71,19 @@ export function outcomesOf(recording: Recording): RunOutcomes {
     }
     const last = actions.at(-1);
     if (last === undefined) continue;
-    last.terms += rise;
+    last.terms += termIncrease;
     last.leaders = leaders.size;
     if (isElected) last.electionTime ??= row.time - last.at;
     if (row.kind === ROW_KIND.stop && StopRow.reason(row) !== 'crash') last.exits++;
     if (row.kind === ROW_KIND.snapshot && SnapshotRow.isFromLeader(row)) last.snapshots = true;
     if (row.kind === ROW_KIND.compact) last.compacts = true;
-    if (row.kind === ROW_KIND.call && isWorkloadCall(row.ref) && !begunAt.has(row.ref)) begunAt.set(row.ref, row.time);
+    if (row.kind === ROW_KIND.call && isWorkloadCall(row.ref) && !startedAt.has(row.ref)) startedAt.set(row.ref, row.time);
     if (row.kind !== ROW_KIND.end || !isWorkloadCall(row.ref)) continue;
     if (EndRow.outcomeCode(row) === OUTCOME_CODE.ok) {
       const mean = last.workloadTime ?? 0;
-      last.workloadTime = mean + (row.time - (begunAt.get(row.ref) ?? row.time) - mean) / ++successes;
+      last.workloadTime = mean + (row.time - (startedAt.get(row.ref) ?? row.time) - mean) / ++successes;
     } else if (EndRow.outcomeCode(row) !== OUTCOME_CODE.canceled) last.workloadFails = true;
-    begunAt.delete(row.ref);
+    startedAt.delete(row.ref);
   }
   return { firstLeader, actions };
 }

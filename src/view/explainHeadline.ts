@@ -142,9 +142,16 @@ function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame,
       activity: undefined,
       why: { type: 'learnsNewTerm', old: old.name, from: from.name, term: from.term, claims },
     };
-  const silence = timeSinceQuorumContact(frame, old);
-  const soon = claims.length > 0 && silence >= STEP_DOWN_WARNING * timingOf(frame, old.ordinal).electionTimeout;
-  const why: Rationale = { type: 'stepsDown', old: old.name, silence, soon, current: current.name, claims: soon ? claims : [] };
+  const sinceQuorumContact = timeSinceQuorumContact(frame, old);
+  const isImminent = claims.length > 0 && sinceQuorumContact >= STEP_DOWN_WARNING * timingOf(frame, old.ordinal).electionTimeout;
+  const why: Rationale = {
+    type: 'stepsDown',
+    old: old.name,
+    sinceQuorumContact,
+    isImminent,
+    current: current.name,
+    claims: isImminent ? claims : [],
+  };
   return { leaderStatus, activity: undefined, why };
 }
 
@@ -155,11 +162,11 @@ function explainCutOff(frame: Frame, leader: MemberFrame): Explanation {
     claims.length > 0 ? { type: 'cutOffLeader', leader: name, term, claims } : { type: 'leads', leader: name, term };
   const election = explainElection(frame);
   if (election !== undefined) return { leaderStatus, ...election };
-  const silence = timeSinceQuorumContact(frame, leader);
+  const sinceQuorumContact = timeSinceQuorumContact(frame, leader);
   const { have: reached, needed, side } = countReached(frame, leader);
   const isHeard = isHeardByQuorum(frame, leader);
   const obstacle = explainBlocked(frame)?.why ?? explainCommitDelay(frame, leader);
-  const why: Rationale = obstacle ?? { type: 'hearsNoQuorum', leader: name, isHeard, reached, needed, side, silence };
+  const why: Rationale = obstacle ?? { type: 'hearsNoQuorum', leader: name, isHeard, reached, needed, side, sinceQuorumContact };
   return { leaderStatus, activity: waitingActivity(frame), why };
 }
 

@@ -110,9 +110,9 @@ function foldLink(fold: Fold, row: Row): void {
   const wasLinked = isLinked(fold.cut, a, b);
   fold.cut[linkIndex(a, b)] = LinkRow.isCut(row);
   fold.topology++;
-  const isWhole = isLinked(fold.cut, a, b);
-  if (wasLinked && !isWhole) fold.linkCutAt[pair] = time;
-  else if (!wasLinked && isWhole) {
+  const isLinkedNow = isLinked(fold.cut, a, b);
+  if (wasLinked && !isLinkedNow) fold.linkCutAt[pair] = time;
+  else if (!wasLinked && isLinkedNow) {
     const linkCutAt = fold.linkCutAt[pair] ?? 0;
     // The connection was lost if the cut outlasted the transport's timeout, or if either process has restarted since.
     const wasDisconnected =

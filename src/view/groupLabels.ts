@@ -1,11 +1,11 @@
 /** The data of the labels on a partition's groups. */
-import { type Claiming, claimCommit, claimNoCommit, leaderWithQuorum, modelOf } from './availability/index.ts';
+import { claimCommit, claimNoCommit, leaderWithQuorum, modelOf, type WithClaims } from './availability/index.ts';
 import type { Frame, Island } from './frame/frame.ts';
 
 /** Whether an island can commit under its leader, can elect a leader first, or can do neither. */
 export type IslandAbility = 'commit' | 'elect' | 'none' | 'uncertain';
 
-export function groupLabelOf(frame: Frame, island: Island): Claiming & { readonly ability: IslandAbility } {
+export function groupLabelOf(frame: Frame, island: Island): WithClaims & { readonly ability: IslandAbility } {
   const model = modelOf(frame);
   const members = frame.members.filter(({ ordinal }) => island.members.includes(ordinal));
   const commits = claimCommit(model, members);

@@ -45,7 +45,7 @@ export * from './electionTimers.ts';
 export { mainVoteRejection, toVoteRejection } from './explain/voteRejections.ts';
 export type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from './explainHeadline.ts';
 export { explain } from './explainHeadline.ts';
-export { endingOf } from './fold/faults/messages.ts';
+export { repairOf } from './fold/faults/messages.ts';
 export { activeFaultsOf, describeAction, describeFault, undoFault } from './fold/faults/table.ts';
 export { STOP_WORKLOAD } from './fold/faults/workload.ts';
 export type { ReadResult } from './fold/readResults.ts';
@@ -102,12 +102,12 @@ export { BACKUP_FILE, membersToRestore, restoreFaults } from './restoreFaults.ts
 export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
 export { catchUp } from './selectors/catchUp.ts';
 export { betterEndpoint, type RequestNeed, reconfigAllowedAt } from './selectors/chooseEndpoint.ts';
-export { committedTerm, fateOf, finalFateOf, isDoomed } from './selectors/entryFate.ts';
-export type { Crown, LogCell, LogGrid, LogRow } from './selectors/logGrid.ts';
+export { cannotBeCommitted, committedTerm, fateOf, finalFateOf } from './selectors/entryFate.ts';
+export type { LeaderMarkStyle, LogCell, LogGrid, LogRow } from './selectors/logGrid.ts';
 export {
-  crownOf,
   fillAt,
   isCompacted,
+  leaderMarkOf,
   logGrid,
   logWindow,
   newestIndex,

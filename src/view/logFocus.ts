@@ -101,7 +101,7 @@ function headlineIndex(frame: Frame): number | undefined {
   const { why } = explain(frame);
   if (why.type === 'overwrites') return why.conflicts[0]?.index;
   if (why.type === 'snapshot') return why.index ?? why.compacted;
-  if (why.type === 'lags') return why.has + 1;
+  if (why.type === 'lags') return why.matchIndex + 1;
   if (why.type === 'refused') return why.refused.type === 'newerLog' ? why.refused.candidateIndex : undefined;
   return 'index' in why ? why.index : undefined;
 }

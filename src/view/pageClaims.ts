@@ -1,6 +1,6 @@
 /** Collects the claims of everything that the page would show for a frame. */
 
-import type { Claim, Claiming } from './availability/index.ts';
+import type { Claim, WithClaims } from './availability/index.ts';
 import { diagnoseRequest } from './diagnosis/index.ts';
 import { explain } from './explainHeadline.ts';
 import type { Frame } from './frame/frame.ts';
@@ -16,6 +16,6 @@ export function claimsOf(frame: Frame): readonly Claim[] {
   return parts.filter(isClaiming).flatMap(({ claims }) => claims);
 }
 
-function isClaiming<Part extends object | undefined>(part: Part): part is Part & Claiming {
+function isClaiming<Part extends object | undefined>(part: Part): part is Part & WithClaims {
   return part !== undefined && 'claims' in part;
 }

@@ -12,7 +12,7 @@ import { freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
 import { refusalsOf } from './frame/recentVoteRefusals.ts';
 import { catchUp } from './selectors/catchUp.ts';
 import { isResponseObsolete } from './selectors/election.ts';
-import { crownOf, fillAt, isCompacted, newestIndex } from './selectors/logGrid.ts';
+import { fillAt, isCompacted, leaderMarkOf, newestIndex } from './selectors/logGrid.ts';
 
 /** The label next to a member, as a message key. An ordinary follower has none. */
 export type RoleLabel =
@@ -46,7 +46,7 @@ export function roleLabelOf(frame: Frame, member: MemberFrame): RoleLabel | unde
   if (member.isLearner) return { type: 'learner' };
   switch (member.role) {
     case 'leader':
-      return { type: crownOf(frame, member) === 'hollow' ? 'oldLeader' : 'leader' };
+      return { type: leaderMarkOf(frame, member) === 'hollow' ? 'oldLeader' : 'leader' };
     case 'candidate':
       return { type: 'candidate' };
     case 'preCandidate':
@@ -222,7 +222,7 @@ export type UnavailableReason =
 /** A membership action on a member. `against` says why it is unavailable now, if it is. */
 export interface MembershipOption {
   readonly id: 'makeLeader' | 'promote' | 'replace' | 'remove';
-  readonly against: UnavailableReason | undefined;
+  readonly disabledReason: UnavailableReason | undefined;
 }
 
 /** A learner must have this fraction of the leader's log to be promoted. etcd: readyPercentThreshold. */
@@ -232,18 +232,21 @@ export function membershipOptions(frame: Frame, member: MemberFrame): readonly M
   if (membershipStatusOf(member) === 'removed') return [];
   const leader = topLeader(frame);
   const actions: MembershipOption[] = [];
-  if (member.isLearner) actions.push({ id: 'promote', against: whyNotPromotable(member, leader) });
+  if (member.isLearner) actions.push({ id: 'promote', disabledReason: whyNotPromotable(member, leader) });
   // Compare ordinals, because `member` may come from an earlier frame.
   else if (member.ordinal !== leader?.ordinal)
-    actions.push({ id: 'makeLeader', against: whyNotTransferable(frame, member, leader) });
+    actions.push({ id: 'makeLeader', disabledReason: whyNotTransferable(frame, member, leader) });
   const voters = votersOf(frame);
   if (member.isVoter && voters.length > 1) {
     const full = freeSlot(frame) === undefined;
-    actions.push({ id: 'replace', against: leader === undefined ? { type: 'noLeader' } : full ? { type: 'full' } : undefined });
+    actions.push({
+      id: 'replace',
+      disabledReason: leader === undefined ? { type: 'noLeader' } : full ? { type: 'full' } : undefined,
+    });
   }
-  const against: UnavailableReason | undefined =
+  const disabledReason: UnavailableReason | undefined =
     leader === undefined ? { type: 'noLeader' } : member.isVoter && voters.length === 1 ? { type: 'lastVoter' } : undefined;
-  actions.push({ id: 'remove', against });
+  actions.push({ id: 'remove', disabledReason });
   return actions;
 }
 

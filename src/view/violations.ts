@@ -23,8 +23,8 @@ export function firstViolations(violations: readonly Violation[]): readonly Firs
 /** The latest of the {@link firstViolations} up to `time`; a risk only if there is no damage. At one instant, a lost write goes first. */
 export function latestViolation(violations: readonly Violation[], time: number): FirstViolation | undefined {
   const past = firstViolations(violations).filter(({ violation }) => violation.time <= time);
-  const damage = past.filter(({ isRisk }) => !isRisk);
-  const latest = damage.filter(({ violation }) => violation.time === damage.at(-1)?.violation.time);
+  const breaches = past.filter(({ isRisk }) => !isRisk);
+  const latest = breaches.filter(({ violation }) => violation.time === breaches.at(-1)?.violation.time);
   return latest.find(({ invariant }) => invariant === 'durability') ?? latest[0] ?? past.at(-1);
 }
 

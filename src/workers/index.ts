@@ -54,7 +54,7 @@ export type {
   UnsafeSwitch,
   Violation,
   WallLine,
-  WriteFate,
+  WriteOutcome,
 } from '../sim/index.ts';
 export {
   INVARIANTS,

@@ -45,15 +45,15 @@ export function pack(content: Bytes | Buffer): PackedEntry {
 
 /** Names are bytes, and are not marked as UTF-8. */
 export function zip(entries: Readonly<Record<Bytes, Bytes | PackedEntry>>): Bytes {
-  const two = (...values: number[]) => values.map((value) => String.fromCharCode(value & 255, (value >>> 8) & 255)).join('');
-  const four = (...values: number[]) => values.map((value) => two(value, value >>> 16)).join('');
+  const uint16s = (...values: number[]) => values.map((value) => String.fromCharCode(value & 255, (value >>> 8) & 255)).join('');
+  const uint32s = (...values: number[]) => values.map((value) => uint16s(value, value >>> 16)).join('');
   let [files, directory] = ['', ''];
   for (const [name, entry] of Object.entries(entries)) {
     const { packed, size, crc, flags = 0, method = 8 } = typeof entry === 'string' ? pack(entry) : entry;
-    const header = two(20, flags, method, 0, 33) + four(crc, packed.length, size) + two(name.length, 0);
-    directory += `PK\x01\x02${two(20)}${header}${two(0, 0, 0)}${four(0, files.length)}${name}`;
+    const header = uint16s(20, flags, method, 0, 33) + uint32s(crc, packed.length, size) + uint16s(name.length, 0);
+    directory += `PK\x01\x02${uint16s(20)}${header}${uint16s(0, 0, 0)}${uint32s(0, files.length)}${name}`;
     files += `PK\x03\x04${header}${name}${packed.toString('latin1')}`;
   }
   const count = Object.keys(entries).length;
-  return `${files}${directory}PK\x05\x06${two(0, 0, count, count)}${four(directory.length, files.length)}${two(0)}`;
+  return `${files}${directory}PK\x05\x06${uint16s(0, 0, count, count)}${uint32s(directory.length, files.length)}${uint16s(0)}`;
 }

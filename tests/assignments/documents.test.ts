@@ -38,9 +38,12 @@ describe('an assignment', () => {
   it('has the same digest for its teacher and its students, with every built-in lesson and drill', async () => {
     const lessons = await Promise.all(LESSONS.map(({ id }) => loadLesson(id)));
     const drills = await Promise.all(DRILLS.map(({ id }) => loadDrill(id)));
-    const made: Assignment = { title: 'All', items: [...lessons.map(lessonItem), ...[...lessons, ...drills].map(challengeItem)] };
-    const file = writeDocumentFile(made);
-    expect(file.ok && digestOf(assignmentIn(file.value))).toBe(digestOf(made));
+    const fullAssignment: Assignment = {
+      title: 'All',
+      items: [...lessons.map(lessonItem), ...[...lessons, ...drills].map(challengeItem)],
+    };
+    const file = writeDocumentFile(fullAssignment);
+    expect(file.ok && digestOf(assignmentIn(file.value))).toBe(digestOf(fullAssignment));
   });
 
   it('can be reduced to one language', () => {

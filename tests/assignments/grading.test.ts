@@ -110,11 +110,22 @@ describe('grading', () => {
 });
 
 it('flags the same answers, actions and times under another name, unless they can be equal by chance', () => {
-  const work = (name: string, at: number | undefined, end = 7, answers = [0]) =>
+  const submissionOf = (name: string, at: number | undefined, end = 7, answers = [0]) =>
     submissionFile({ name, items: [{ answers }, at === undefined ? {} : { attempt: { journal: [{ at, start: 2 }], end } }, {}] });
   const files = [
-    ...[work('Ann', 2.1), work('Bo', 2.1, 9), work('ANN', 2.1), work('Later', 2.100001), work('Other answer', 2.1, 7, [1])],
-    ...[work('At the start 1', 2), work('At the start 2', 2), work('Answers 1', undefined), work('Answers 2', undefined)],
+    ...[
+      submissionOf('Ann', 2.1),
+      submissionOf('Bo', 2.1, 9),
+      submissionOf('ANN', 2.1),
+      submissionOf('Later', 2.100001),
+      submissionOf('Other answer', 2.1, 7, [1]),
+    ],
+    ...[
+      submissionOf('At the start 1', 2),
+      submissionOf('At the start 2', 2),
+      submissionOf('Answers 1', undefined),
+      submissionOf('Answers 2', undefined),
+    ],
   ];
   const { accepted } = collect(ASSIGNMENT, receive(Object.fromEntries(files.entries())));
   expect(accepted.map(({ identicalTo }) => identicalTo.join())).toEqual(['Bo', 'Ann,ANN', 'Bo', '', '', '', '', '', '']);

@@ -76,8 +76,8 @@ it.each([
 ])('passes an attempt that %s', (_, seconds) => {
   // The cluster is down until shortly before the start, which takes no rows.
   const start = seconds * SECOND;
-  const ofAll = (type: 'crash' | 'restart') => [1, 2, 3].map((member) => ({ type, member }));
-  const setup = [...journalOf(ofAll('crash'), 1), ...journalOf(ofAll('restart'), start - 5 * SECOND)];
+  const actionsForAll = (type: 'crash' | 'restart') => [1, 2, 3].map((member) => ({ type, member }));
+  const setup = [...journalOf(actionsForAll('crash'), 1), ...journalOf(actionsForAll('restart'), start - 5 * SECOND)];
   const challenge = { ...challengeAt(start, STORM_SCENARIO, setup), goal: 'since() > 6s && leaders() == 1' };
   const verdict = judgeChallenge(challenge, [...setup, ...journalOf([putAtLeader(1, 'x', '1')], start)]);
   expect([verdict.outcome, verdict.at > start + SECOND]).toEqual(['solved', true]);

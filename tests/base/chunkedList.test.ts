@@ -45,9 +45,9 @@ describe('a chunked list', () => {
   it('behaves like a plain array, and so do its clones, under any sequence of operations', { tags: 'long' }, () => {
     let serial = 0;
     const run = (start: number, operations: readonly Operation[]): void => {
-      const family: Pair[] = [{ list: createChunks<number>(start), model: { start, items: [] } }];
+      const pairs: Pair[] = [{ list: createChunks<number>(start), model: { start, items: [] } }];
       for (const step of operations) {
-        const pair = family[step.on % family.length] as Pair; // a family has at least one member
+        const pair = pairs[step.on % pairs.length] as Pair; // a family has at least one member
         const { list, model } = pair;
         if (step.type === 'push') {
           for (let i = 0; i < step.count; i++) {
@@ -55,7 +55,7 @@ describe('a chunked list', () => {
             model.items.push(serial);
           }
         } else if (step.type === 'clone') {
-          family.push({ list: cloneChunks(list), model: { start: model.start, items: model.items.slice() } });
+          pairs.push({ list: cloneChunks(list), model: { start: model.start, items: model.items.slice() } });
         } else {
           const count = Math.round(step.share * model.items.length);
           if (step.type === 'truncate') {
@@ -67,7 +67,7 @@ describe('a chunked list', () => {
             model.items.splice(0, count);
           }
         }
-        for (const each of family) check(each);
+        for (const each of pairs) check(each);
       }
     };
     fc.assert(fc.property(fc.nat(600), fc.array(operation, { maxLength: 25 }), run), { numRuns: 150 });

@@ -9,7 +9,7 @@ function draw(prng: Prng, count: number): number[] {
 
 /** A reference implementation of sfc32 from PractRand, using 64-bit integers truncated to 32 bits. */
 function referenceDraw(state: Prng, count: number): number[] {
-  const cut = (value: bigint) => value & 0xffff_ffffn;
+  const toUint32 = (value: bigint) => value & 0xffff_ffffn;
   let [a, b, c, counter] = [state.a, state.b, state.c, state.counter].map((word) => BigInt(word >>> 0)) as [
     bigint,
     bigint,
@@ -17,11 +17,11 @@ function referenceDraw(state: Prng, count: number): number[] {
     bigint,
   ];
   return Array.from({ length: count }, () => {
-    const result = cut(a + b + counter);
-    counter = cut(counter + 1n);
+    const result = toUint32(a + b + counter);
+    counter = toUint32(counter + 1n);
     a = b ^ (b >> 9n);
-    b = cut(c + (c << 3n));
-    c = cut((cut(c << 21n) | (c >> 11n)) + result);
+    b = toUint32(c + (c << 3n));
+    c = toUint32((toUint32(c << 21n) | (c >> 11n)) + result);
     return Number(result);
   });
 }
@@ -120,10 +120,11 @@ describe('a range', () => {
 
 it('chance is true at the given rate, including always and never', () => {
   const prng = createPrng(5, 'chance');
-  const times = (count: number, of: number) => Array.from({ length: 10_000 }, () => chance(prng, count, of)).filter(Boolean).length;
-  expect(times(0, 7)).toBe(0);
-  expect(times(7, 7)).toBe(10_000);
-  expect(Math.abs(times(1, 4) - 2500)).toBeLessThan(150); // 3.5 standard deviations
+  const countHits = (count: number, outOf: number) =>
+    Array.from({ length: 10_000 }, () => chance(prng, count, outOf)).filter(Boolean).length;
+  expect(countHits(0, 7)).toBe(0);
+  expect(countHits(7, 7)).toBe(10_000);
+  expect(Math.abs(countHits(1, 4) - 2500)).toBeLessThan(150); // 3.5 standard deviations
 });
 
 it('pick reaches every item', () => {

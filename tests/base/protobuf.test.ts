@@ -18,7 +18,7 @@ test.each([
 });
 
 test('varints round-trip and have the computed size', { tags: 'long' }, () => {
-  const bits = fc.nat(63).chain((most) => fc.bigInt({ min: 1n, max: 2n ** BigInt(most + 1) - 1n }));
+  const bits = fc.nat(63).chain((topBit) => fc.bigInt({ min: 1n, max: 2n ** BigInt(topBit + 1) - 1n }));
   fc.assert(
     fc.property(bits, (value) => {
       const id = toId64(value);

@@ -30,15 +30,15 @@ const data: fc.Arbitrary<unknown> = fc.letrec((tie) => ({
 })).value;
 
 /** A complete description of a value, as a reference for which values the digest must distinguish. */
-function spell(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(spell).join()}]`;
-  if (value instanceof Map) return `Map(${[...value].map(([key, item]) => `${spell(key)}:${spell(item)}`).join()})`;
+function canonicalText(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(canonicalText).join()}]`;
+  if (value instanceof Map) return `Map(${[...value].map(([key, item]) => `${canonicalText(key)}:${canonicalText(item)}`).join()})`;
   if (typeof value === 'bigint') return `${value}n`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   const record = value as Record<string, unknown>; // any object is a record of its own fields
   return `{${Object.keys(record)
     .sort()
-    .map((key) => `${key}:${spell(record[key])}`)
+    .map((key) => `${key}:${canonicalText(record[key])}`)
     .join()}}`;
 }
 
@@ -56,9 +56,9 @@ describe('a digest', () => {
     fc.assert(
       fc.property(data, (value) => {
         const digest = digestOf(value);
-        const spelled = spell(value);
-        expect(seen.get(digest) ?? spelled).toBe(spelled);
-        seen.set(digest, spelled);
+        const canonical = canonicalText(value);
+        expect(seen.get(digest) ?? canonical).toBe(canonical);
+        seen.set(digest, canonical);
       }),
       { numRuns: 5000 },
     );
@@ -105,15 +105,15 @@ describe('a digest', () => {
 
   it('avalanches: changing one input bit flips about half of the output bits', () => {
     const bits = (text: string) => BigInt(`0x${text}`);
-    const turned: number[] = [];
+    const flippedBits: number[] = [];
     for (let i = 0; i < 500; i++) {
       const difference = bits(digestOf(i)) ^ bits(digestOf(i ^ (1 << (i % 20))));
-      turned.push([...difference.toString(2)].filter((digit) => digit === '1').length);
+      flippedBits.push([...difference.toString(2)].filter((digit) => digit === '1').length);
     }
-    const mean = turned.reduce((sum, count) => sum + count, 0) / turned.length;
+    const mean = flippedBits.reduce((sum, count) => sum + count, 0) / flippedBits.length;
     expect(mean).toBeGreaterThan(31);
     expect(mean).toBeLessThan(33);
-    expect(Math.min(...turned)).toBeGreaterThan(10);
+    expect(Math.min(...flippedBits)).toBeGreaterThan(10);
   });
 });
 

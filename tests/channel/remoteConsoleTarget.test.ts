@@ -9,7 +9,7 @@ const settled = () => new Promise((fulfil) => setImmediate(fulfil));
 
 /** A fake cluster that responds only when the test does, and numbers its calls from 41. */
 function createCluster() {
-  const asked: TargetCall['request'][] = [];
+  const requests: TargetCall['request'][] = [];
   const cancelled: number[] = [];
   const replies: Parameters<ConsoleTarget['request']>[1][] = [];
   let id = 40;
@@ -20,14 +20,14 @@ function createCluster() {
   const target: ConsoleTarget = {
     now: () => 7,
     request(call, onReply) {
-      asked.push(call.request);
+      requests.push(call.request);
       replies.push(onReply);
       return handle();
     },
     openStream: handle,
     sleep: handle,
   };
-  return { target, asked, replies, cancelled };
+  return { target, asked: requests, replies, cancelled };
 }
 
 function setUp() {
@@ -56,12 +56,12 @@ it('forwards requests and responses, and translates watch ids', async () => {
 it('ends open calls when the channel closes', async () => {
   const { target, cancelled, page } = setUp();
   const outcomes: unknown[] = [];
-  const ask = () => target.request({ ...CALL, request: { type: 'health' } as never }, (outcome) => outcomes.push(outcome));
-  ask();
+  const sendRequest = () => target.request({ ...CALL, request: { type: 'health' } as never }, (outcome) => outcomes.push(outcome));
+  sendRequest();
   await settled();
   page.close();
   await settled();
-  ask();
+  sendRequest();
   expect(cancelled).toEqual([41]);
   expect(outcomes).toEqual([
     { ok: false, error: { code: 'connectionLost' } },

@@ -42,14 +42,14 @@ function save(name: string, content: Buffer): string {
   return path;
 }
 
-describe.each(ENCODINGS)('saved %s', (_, saved) => {
+describe.each(ENCODINGS)('saved %s', (_, encode) => {
   test('a session has the same steps', () => {
-    const { steps } = readSession(save('session.json', saved(SESSION)));
+    const { steps } = readSession(save('session.json', encode(SESSION)));
     expect(steps).toMatchObject([{ type: 'run', args: ['put', 'naïve', '数 🙂'] }]);
   });
 
   test('a data-driven file passes, and is written again in UTF-8 with line feeds', () => {
-    const path = save('quorum/joint.txt', saved(DATA));
+    const path = save('quorum/joint.txt', encode(DATA));
     expect(checkDataFile(path)).toBeUndefined();
     expect(rewriteDataFile(path).trimEnd()).toBe(DATA.trimEnd());
   });

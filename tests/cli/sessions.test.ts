@@ -10,7 +10,7 @@ import { readSession } from '../../src/cli/transcript/readSessionFile.ts';
 import { playSession } from '../../src/cli/transcript/sessionPlayer.ts';
 import { advanceInline, checkReleased, createInlineRun, createMonitor, type InlineRun } from '../../src/sim/index.ts';
 
-interface Played {
+interface Transcript {
   readonly head: unknown;
   readonly records: readonly { readonly group?: unknown; readonly n?: unknown }[];
 }
@@ -22,8 +22,8 @@ interface Difference {
 
 /** tests/recorded/etcdctl/normalize.mjs: both sides go through it. */
 interface Normalizer {
-  normalize(played: Played, options: { readonly dropClientLog: boolean }): Played;
-  diff(a: Played, b: Played): readonly Difference[];
+  normalize(played: Transcript, options: { readonly dropClientLog: boolean }): Transcript;
+  diff(a: Transcript, b: Transcript): readonly Difference[];
 }
 
 /** Accepted differences, as `session: step field`, each with its reason. */
@@ -71,14 +71,14 @@ test.each(names)('%s', (name) => {
     'stream terminated by RST_STREAM with error code: CANCEL',
     'context deadline exceeded',
   );
-  const session = JSON.parse(text) as Played; // our own recording
+  const session = JSON.parse(text) as Transcript; // our own recording
   let run: InlineRun | undefined;
   const { head, records } = playSession(readSession(file.pathname), (_, played) => {
     run = played;
   });
-  const mine = records.map((record) => ({ ...record, group: session.records[0]?.group }));
+  const actualRecords = records.map((record) => ({ ...record, group: session.records[0]?.group }));
   const options = { dropClientLog: false };
-  const differences = diff(normalize(session, options), normalize({ head, records: mine }, options));
+  const differences = diff(normalize(session, options), normalize({ head, records: actualRecords }, options));
   expect(differences.filter(({ key, field }) => !ALLOWED.has(`${name}: ${key} ${field}`))).toEqual([]);
   expect(records.length).toBe(session.records.length);
   const code = DIVERGING.get(name);
@@ -96,11 +96,11 @@ test.each(names)('%s', (name) => {
 const typed = new URL('../e2e/typed/', import.meta.url);
 
 test.each(readdirSync(typed).sort())('typed: %s', (name) => {
-  const session = JSON.parse(readFileSync(new URL(name, typed), 'utf8')) as Played; // our own recording
+  const session = JSON.parse(readFileSync(new URL(name, typed), 'utf8')) as Transcript; // our own recording
   const { head, records } = playSession(readSession(new URL(name, typed).pathname));
-  const mine = records.map((record) => ({ ...record, group: session.records[0]?.group }));
+  const actualRecords = records.map((record) => ({ ...record, group: session.records[0]?.group }));
   const options = { dropClientLog: true };
-  expect(diff(normalize(session, options), normalize({ head, records: mine }, options))).toEqual([]);
+  expect(diff(normalize(session, options), normalize({ head, records: actualRecords }, options))).toEqual([]);
   expect(records.length).toBe(session.records.length);
 });
 

@@ -7,7 +7,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
 type Command = 'bench' | 'serve' | 'shell' | 'sim' | 'trace' | 'transcript';
 
-export interface Ran {
+export interface CliResult {
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
@@ -31,7 +31,7 @@ export function scriptOf(command: Command): string {
 }
 
 /** @param input its standard input */
-export function runCli(command: Command, args: readonly string[], input: string | Buffer = ''): Ran {
-  const ran = spawnSync(process.execPath, [scriptOf(command), ...args], { cwd: ROOT, encoding: 'utf8', input });
-  return { code: ran.status, stdout: ran.stdout, stderr: ran.stderr };
+export function runCli(command: Command, args: readonly string[], input: string | Buffer = ''): CliResult {
+  const result = spawnSync(process.execPath, [scriptOf(command), ...args], { cwd: ROOT, encoding: 'utf8', input });
+  return { code: result.status, stdout: result.stdout, stderr: result.stderr };
 }

@@ -112,15 +112,16 @@ it('writes ShiViz clocks that count from 1 and follow exactly the messages', { t
   expect([delimiter, matches.length, log.length]).toEqual(['', events.length, 2 * events.length]);
   type Clock = Record<string, number>;
   const latest = new Map<string, Clock>();
-  const carried = new Map<string | null, Clock>();
+  const messageClocks = new Map<string | null, Clock>();
   for (const [i, { id, kind, cause }] of events.entries()) {
     const { host = '', clock = '' } = matches[i]?.groups ?? {};
     const expected: Clock = { ...latest.get(host) };
-    for (const [other, time] of Object.entries(carried.get(cause) ?? {})) expected[other] = Math.max(time, expected[other] ?? 0);
+    for (const [other, time] of Object.entries(messageClocks.get(cause) ?? {}))
+      expected[other] = Math.max(time, expected[other] ?? 0);
     expected[host] = (latest.get(host)?.[host] ?? 0) + 1;
     expect(JSON.parse(clock), id).toEqual(expected);
     latest.set(host, expected);
-    if (['message', 'request', 'response'].includes(kind)) carried.set(id, expected);
+    if (['message', 'request', 'response'].includes(kind)) messageClocks.set(id, expected);
   }
   expect([...latest.keys()].sort()).toEqual(['c1', 'n1', 'n2', 'n3', 'user']);
   expect(Object.keys(latest.get('c1') ?? {})).toContain('n1');

@@ -194,8 +194,8 @@ describe('every form of step', () => {
   });
 
   test('reports a step that cannot be played', () => {
-    const twice = { args: ['watch', 'k'], background: true, name: 'w' };
-    expect(() => play(1, [twice, twice])).toThrow('session.json: steps[1].name "w" is still running');
+    const watchStep = { args: ['watch', 'k'], background: true, name: 'w' };
+    expect(() => play(1, [watchStep, watchStep])).toThrow('session.json: steps[1].name "w" is still running');
   });
 });
 

@@ -8,25 +8,25 @@ export function anyMessage<T>(type: Message<T>, depth: number): fc.Arbitrary<T> 
   const fields = type.fields.filter(({ kind }) => depth > 0 || kind !== 'message');
   const drawn = fc.record(Object.fromEntries(fields.map((field) => [field.property, fc.option(anyField(field, depth))])));
   return drawn.map((record) => {
-    const held: Record<string, unknown> = { ...type.defaults };
+    const result: Record<string, unknown> = { ...type.defaults };
     const taken = new Set<string>();
     for (const { property, oneof } of fields) {
       const value = record[property] ?? undefined;
       if (value === undefined || taken.has(oneof)) continue;
       if (oneof !== '') taken.add(oneof);
-      held[property] = value;
+      result[property] = value;
     }
-    return messageOf(type, held) as T; // by its own description
+    return messageOf(type, result) as T; // by its own description
   });
 }
 
 function anyField(field: ResolvedField, depth: number): fc.Arbitrary<unknown> {
   const value = anyValue(field, depth);
-  const isThere = (item: unknown) => item !== undefined; // one of several messages, but none of them
-  return field.isList ? fc.array(value, { maxLength: 3 }).map((items) => items.filter(isThere)) : value;
+  const isDefined = (item: unknown) => item !== undefined; // one of several messages, but none of them
+  return field.isList ? fc.array(value, { maxLength: 3 }).map((items) => items.filter(isDefined)) : value;
 }
 
-function anyValue({ kind, words, message }: ResolvedField, depth: number): fc.Arbitrary<unknown> {
+function anyValue({ kind, enumNames, message }: ResolvedField, depth: number): fc.Arbitrary<unknown> {
   switch (kind) {
     case 'message':
       return anyMessage(message(), depth - 1);
@@ -48,6 +48,6 @@ function anyValue({ kind, words, message }: ResolvedField, depth: number): fc.Ar
     case 'id':
       return fc.bigInt({ min: 0n, max: (1n << 64n) - 1n }).map(toId64);
     case 'enum':
-      return fc.constantFrom(...words);
+      return fc.constantFrom(...enumNames);
   }
 }

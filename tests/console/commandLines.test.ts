@@ -8,7 +8,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { prefixEnd } from '../../src/base/index.ts';
-import { answering, loadNormalize, run } from './support.ts';
+import { loadNormalize, run, stubTarget } from './support.ts';
 
 interface Line {
   readonly args: readonly string[];
@@ -23,18 +23,18 @@ const lines = JSON.parse(readFileSync(new URL('testdata/commandLines.json', impo
 test(`${lines.length} recorded command lines`, () => {
   expect(lines.length).toBeGreaterThan(300);
   for (const line of lines) {
-    const ran = run(
+    const result = run(
       line.args,
-      answering(() => ({ ok: false, error: { code: 'deadlineExceeded' } })),
+      stubTarget(() => ({ ok: false, error: { code: 'deadlineExceeded' } })),
     );
-    const help = /^NAME:\n {2}(.*?) - /.exec(ran.stdout)?.[1];
-    const mine = {
+    const help = /^NAME:\n {2}(.*?) - /.exec(result.stdout)?.[1];
+    const actual = {
       args: line.args,
-      exit: ran.exit,
-      stderr: ran.stderr,
-      ...(help === undefined ? { stdout: ran.stdout } : { help }),
+      exit: result.exit,
+      stderr: result.stderr,
+      ...(help === undefined ? { stdout: result.stdout } : { help }),
     };
-    expect(mine).toEqual(line);
+    expect(actual).toEqual(line);
   }
 });
 
@@ -43,19 +43,19 @@ const more = readLines<Line>('moreCommandLines.json');
 test(`${more.length} other command lines, without a server`, () => {
   expect(more.length).toBeGreaterThan(600);
   for (const line of more) {
-    const ran = run(
+    const result = run(
       line.args,
-      answering(() => ({ ok: false, error: { code: 'deadlineExceeded' } })),
+      stubTarget(() => ({ ok: false, error: { code: 'deadlineExceeded' } })),
       { env: { ETCDCTL_ENDPOINTS: '127.0.0.1:1' } },
     );
-    const help = /^NAME:\n {2}(.*?) - /.exec(ran.stdout)?.[1];
-    const mine = {
+    const help = /^NAME:\n {2}(.*?) - /.exec(result.stdout)?.[1];
+    const actual = {
       args: line.args,
-      exit: ran.exit,
-      stderr: withoutLog(ran.stderr).replace(/took [\d.]+[µm]?s/g, 'took T'),
-      ...(help === undefined ? { stdout: ran.stdout } : { help }),
+      exit: result.exit,
+      stderr: withoutLog(result.stderr).replace(/took [\d.]+[µm]?s/g, 'took T'),
+      ...(help === undefined ? { stdout: result.stdout } : { help }),
     };
-    expect(mine).toEqual(line);
+    expect(actual).toEqual(line);
   }
 });
 
@@ -76,10 +76,10 @@ test(`${txnLines.length} lines of txn`, async () => {
     return normalize({ head: {}, records: [record] }, { dropClientLog: true }).records[0]?.stderr;
   };
   for (const { kind, line, exit, stderr } of txnLines) {
-    const target = answering(() => ({ ok: false, error: { code: 'deadlineExceeded' } }));
-    const ran = run(['txn'], target, { stdin: kind === 'compare' ? `${line}\n\n\n\n` : `\n${line}\n\n\n` });
-    const isAsked = target.asked.some(({ type }) => type === 'txn');
-    expect([line, isAsked ? null : ran.exit, isAsked ? '' : shape(ran.stderr)]).toEqual([line, exit, shape(stderr)]);
+    const target = stubTarget(() => ({ ok: false, error: { code: 'deadlineExceeded' } }));
+    const result = run(['txn'], target, { stdin: kind === 'compare' ? `${line}\n\n\n\n` : `\n${line}\n\n\n` });
+    const isTxnSent = target.requests.some(({ type }) => type === 'txn');
+    expect([line, isTxnSent ? null : result.exit, isTxnSent ? '' : shape(result.stderr)]).toEqual([line, exit, shape(stderr)]);
   }
 });
 
@@ -96,11 +96,11 @@ function readLines<T>(file: string): readonly T[] {
 }
 
 test('an unknown help topic is quoted as Go does', () => {
-  const ran = run(
+  const result = run(
     ['help', 'bogus', 'a`', 'b"c', 'x'],
-    answering(() => ({ ok: false, error: { code: 'stopped' } })),
+    stubTarget(() => ({ ok: false, error: { code: 'stopped' } })),
   );
-  expect(ran.stderr).toBe('Unknown help topic [`bogus` "a`" `b"c` `x`]\n');
+  expect(result.stderr).toBe('Unknown help topic [`bogus` "a`" `b"c` `x`]\n');
 });
 
 test('the end of a prefix', () => {

@@ -29,7 +29,7 @@ function outcome(run: CollectedRun) {
   return { stdout: utf8Decode(run.stdout), stderr: utf8Decode(run.stderr), exit: run.exit?.code ?? run.exit?.signal };
 }
 
-function ask(model: ModelEtcd, line: string, stdin = ''): string {
+function runCommand(model: ModelEtcd, line: string, stdin = ''): string {
   const run = start(model, line, stdin);
   model.pass(model.now() + 20 * SECOND, () => run.exit !== undefined);
   return utf8Decode(run.stdout + run.stderr);
@@ -48,7 +48,7 @@ describe('locks', () => {
     first.running.interrupt();
     expect(outcome(first)).toMatchObject({ stdout: expect.stringMatching(/^L\/[0-9a-f]{16}\n\n$/), stderr: '', exit: 0 });
     expect(utf8Decode(second.stdout)).toMatch(/^L\/[0-9a-f]{16}\n\n$/);
-    expect(ask(model, 'get L/ --prefix --keys-only').trim()).toBe(utf8Decode(second.stdout).trim());
+    expect(runCommand(model, 'get L/ --prefix --keys-only').trim()).toBe(utf8Decode(second.stdout).trim());
   });
 
   test('Ctrl-C while waiting deletes the key', () => {
@@ -58,20 +58,20 @@ describe('locks', () => {
     wait(model, 1);
     waiting.running.interrupt();
     expect(outcome(waiting)).toEqual({ stdout: '', stderr: 'Error: context canceled\n', exit: 1 });
-    expect(ask(model, 'get L/ --prefix --count-only -w fields')).toContain('"Count" : 1\n');
+    expect(runCommand(model, 'get L/ --prefix --count-only -w fields')).toContain('"Count" : 1\n');
   });
 
   test('a revoked lease ends the commands that use it at the next keep-alive', () => {
     const model = newModel();
     const lock = start(model, 'lock M');
     wait(model, 1);
-    ask(model, `lease revoke ${utf8Decode(lock.stdout).trim().slice(2)}`);
+    runCommand(model, `lease revoke ${utf8Decode(lock.stdout).trim().slice(2)}`);
     expect(lock.exit).toBeUndefined();
     wait(model, 5);
     expect(outcome(lock)).toMatchObject({ stderr: 'Error: session expired\n', exit: 1 });
     const elect = start(model, 'elect M v');
     wait(model, 1);
-    ask(model, `lease revoke ${utf8Decode(elect.stdout).split('\n')[0]?.slice(2)}`);
+    runCommand(model, `lease revoke ${utf8Decode(elect.stdout).split('\n')[0]?.slice(2)}`);
     wait(model, 25);
     expect(outcome(elect)).toMatchObject({ stderr: 'Error: elect: session expired\n', exit: 1 });
   });
@@ -81,26 +81,26 @@ describe('locks', () => {
     const lock = start(model, 'lock L --ttl=5');
     wait(model, 60);
     lock.running.interrupt();
-    expect(ask(model, 'lease list')).toContain('found 1 leases');
+    expect(runCommand(model, 'lease list')).toContain('found 1 leases');
     wait(model, 6);
-    expect(ask(model, 'lease list')).toBe('found 0 leases\n');
+    expect(runCommand(model, 'lease list')).toBe('found 0 leases\n');
   });
 
   test('etcdctl itself runs while a lock is held, which is kept alive', () => {
     const model = newModel();
-    expect(ask(model, 'lock L --ttl=3 etcdctl put a b')).toBe('OK\n');
+    expect(runCommand(model, 'lock L --ttl=3 etcdctl put a b')).toBe('OK\n');
     const held = start(model, 'lock L --ttl=3 etcdctl watch a');
     wait(model, 30);
-    ask(model, 'put a c');
+    runCommand(model, 'put a c');
     held.running.interrupt();
     expect(outcome(held)).toEqual({ stdout: 'PUT\na\nc\n', stderr: 'Error: signal: interrupt\n', exit: 255 });
-    expect(ask(model, 'get L/ --prefix')).toBe('');
+    expect(runCommand(model, 'get L/ --prefix')).toBe('');
   });
 
   test('unknown programs', () => {
     const model = newModel();
-    expect(ask(model, 'lock L ls')).toBe('Error: exec: "ls": executable file not found in $PATH\n');
-    expect(ask(model, 'lock L ./run')).toBe('Error: fork/exec ./run: no such file or directory\n');
+    expect(runCommand(model, 'lock L ls')).toBe('Error: exec: "ls": executable file not found in $PATH\n');
+    expect(runCommand(model, 'lock L ./run')).toBe('Error: fork/exec ./run: no such file or directory\n');
   });
 });
 
@@ -168,13 +168,13 @@ describe('several endpoints', () => {
 
   test('status, hash and defrag continue after an endpoint that does not respond', () => {
     const model = newModel();
-    expect(ask(model, `endpoint hashkv ${both}`)).toBe(
+    expect(runCommand(model, `endpoint hashkv ${both}`)).toBe(
       `${ENDPOINT}, 3836316991, 1\nFailed to get the hash of endpoint n9:2379 (context deadline exceeded)\nError: context deadline exceeded\n`,
     );
-    expect(ask(model, `endpoint status -w json --endpoints=n9:2379`)).toBe(
+    expect(runCommand(model, `endpoint status -w json --endpoints=n9:2379`)).toBe(
       'null\nFailed to get the status of endpoint n9:2379 (context deadline exceeded)\n',
     );
-    expect(ask(model, `defrag ${both}`)).toMatch(
+    expect(runCommand(model, `defrag ${both}`)).toMatch(
       /^Finished defragmenting etcd member\[n1:2379\]\. took [\d.µ]+s\nFailed to defragment etcd member\[n9:2379\]\. took 5[\d.]*s\. \(context deadline exceeded\)\n$/,
     );
   });
@@ -196,12 +196,12 @@ test('snapshot save delivers a file', () => {
   const lines = shell.state().lines.map((line) => ('text' in line ? line.text : line.kind));
   // The restore hint appears after saving, and for the commands that moved to etcdutl.
   expect(lines.slice(-3)).toEqual(['Snapshot saved at /tmp/s.db', 'Server version 3.6.0', 'hint']);
-  const hinted = () => shell.state().lines.flatMap((line) => (line.kind === 'hint' ? [line.hint.code] : []));
+  const hintCodes = () => shell.state().lines.flatMap((line) => (line.kind === 'hint' ? [line.hint.code] : []));
   shell.submit('snapshot restore s.db');
   shell.submit('snapshot --help');
-  expect(hinted()).toEqual(['restoreHere', 'oldApi']);
+  expect(hintCodes()).toEqual(['restoreHere', 'oldApi']);
   expect(lines.filter((line) => line.startsWith('{"level":"info"'))).toHaveLength(6);
-  expect(ask(model, 'snapshot save /nosuch/s.db')).toBe(
+  expect(runCommand(model, 'snapshot save /nosuch/s.db')).toBe(
     'Error: could not open /nosuch/s.db.part (open /nosuch/s.db.part: no such file or directory)\n',
   );
 });
@@ -210,7 +210,7 @@ test('watch output lines carry the revision of their event', () => {
   const model = newModel();
   const shell = createShell(model, [ENDPOINT], {}, () => {});
   shell.submit('watch a --prefix');
-  for (const line of ['put a 1', 'put b 2', 'put ab 3', 'del a']) ask(model, line);
+  for (const line of ['put a 1', 'put b 2', 'put ab 3', 'del a']) runCommand(model, line);
   const reported = () => shell.state().lines.flatMap((line) => (line.kind === 'stdout' ? [[line.text, line.revision]] : []));
   const events = [
     ['PUT', 2],
@@ -240,7 +240,7 @@ describe('interactive watch', () => {
   test('events that come while a program runs are not lost', () => {
     const model = newModel();
     const watch = start(model, 'watch a -- etcdctl put b x');
-    for (const value of ['1', '2']) ask(model, `put a ${value}`);
+    for (const value of ['1', '2']) runCommand(model, `put a ${value}`);
     watch.running.interrupt();
     expect(outcome(watch)).toEqual({ stdout: 'PUT\na\n1\nOK\nPUT\na\n2\nOK\n', stderr: '', exit: 'SIGINT' });
   });
@@ -248,7 +248,7 @@ describe('interactive watch', () => {
   test('a program that fails ends it', () => {
     const model = newModel();
     const watch = start(model, 'watch a -- sh -c "exit 3"');
-    ask(model, 'put a 1');
+    runCommand(model, 'put a 1');
     expect(outcome(watch)).toEqual({
       stdout: 'PUT\na\n1\n',
       stderr: 'command ["sh" "-c" "exit 3"] error (exit status 3)\n',
@@ -258,8 +258,8 @@ describe('interactive watch', () => {
 
   test('a cancelled watch is reported, and the others continue', () => {
     const model = newModel();
-    for (const value of ['1', '2', '3']) ask(model, `put a ${value}`);
-    ask(model, 'compaction 4');
+    for (const value of ['1', '2', '3']) runCommand(model, `put a ${value}`);
+    runCommand(model, 'compaction 4');
     const watch = start(model, 'watch -i', 'watch a --rev=1\nwatch b\nprogress\n', true);
     expect(outcome(watch)).toEqual({
       stdout: 'progress notify: 4\n',
@@ -271,12 +271,12 @@ describe('interactive watch', () => {
 
 test('simple sh -c scripts', () => {
   const model = newModel();
-  expect(ask(model, 'echo a  "b  c"')).toBe('a b  c\n');
+  expect(runCommand(model, 'echo a  "b  c"')).toBe('a b  c\n');
   expect(outcome(start(model, 'exit 7')).exit).toBe(7);
   expect(outcome(start(model, 'false')).exit).toBe(1);
-  expect(ask(model, `sh -c 'echo "a\\tb" \\$x'`)).toBe('a\tb $x\n');
-  expect(ask(model, `sh -c 'ls'`)).toBe('sh: 1: ls: not found\n');
-  expect(ask(model, `sh -c 'echo a | cat'`)).toBe('sh: | at column 8 is not supported in this console\n');
+  expect(runCommand(model, `sh -c 'echo "a\\tb" \\$x'`)).toBe('a\tb $x\n');
+  expect(runCommand(model, `sh -c 'ls'`)).toBe('sh: 1: ls: not found\n');
+  expect(runCommand(model, `sh -c 'echo a | cat'`)).toBe('sh: | at column 8 is not supported in this console\n');
   expect(utf8Decode(start(model, 'X="1 2" echo $X').stdout)).toBe('\n');
 });
 
@@ -301,7 +301,7 @@ test('a lock is kept while its command sleeps', () => {
   const model = newModel();
   const lock = start(model, 'lock a --ttl=2 sleep 8');
   wait(model, 7);
-  expect(ask(model, 'get a/ --prefix --keys-only')).toMatch(/^a\//);
+  expect(runCommand(model, 'get a/ --prefix --keys-only')).toMatch(/^a\//);
   wait(model, 2);
   expect(outcome(lock)).toEqual({ stdout: '', stderr: '', exit: 0 });
 });
@@ -310,7 +310,7 @@ test('a password is asked for where there is none', () => {
   const model = newModel();
   const added = start(model, 'user add root', 'pw\npw\n');
   expect(utf8Decode(added.stdout)).toBe('Password of root: \nType password of root again for confirmation: \nUser root created\n');
-  ask(model, 'auth enable');
+  runCommand(model, 'auth enable');
   expect(outcome(start(model, '--user root get a', 'pw\n'))).toEqual({ stdout: 'Password: \n', stderr: '', exit: 0 });
   expect(outcome(start(model, '--user root get a', 'wrong\n'))).toMatchObject({ exit: 2 });
 });

@@ -261,9 +261,9 @@ const SHELL = fc.oneof(
 const corrupted = (line: fc.Arbitrary<string>): fc.Arbitrary<string> =>
   fc
     .tuple(line, fc.nat(200), one('', '', '"', "'", '\\', '=', '-', ' ', '\u0000', '\u{1f511}', '\ud800', '\r', '--'))
-    .map(([text, place, into]) => {
+    .map(([text, place, replacement]) => {
       const at = text.length === 0 ? 0 : place % text.length;
-      return text.slice(0, at) + into + text.slice(at + 1);
+      return text.slice(0, at) + replacement + text.slice(at + 1);
     });
 
 const GRAMMATICAL = fc.oneof(

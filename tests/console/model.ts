@@ -101,16 +101,16 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
   // Operations inside one transaction: `main` is the revision of what it writes, `wrote` what it has written so far.
   interface Transaction {
     readonly main: number;
-    wrote: number;
+    writeCount: number;
   }
   const transact = <T>(body: (transaction: Transaction) => T): T => {
-    const transaction = { main: revision + 1, wrote: 0 };
+    const transaction = { main: revision + 1, writeCount: 0 };
     const result = body(transaction);
-    if (transaction.wrote > 0) revision = transaction.main;
+    if (transaction.writeCount > 0) revision = transaction.main;
     for (const watcher of [...watchers]) serve(watcher, false);
     return result;
   };
-  const headOf = ({ main, wrote }: Transaction): ResponseHeader => header(wrote > 0 ? main : main - 1);
+  const headOf = ({ main, writeCount }: Transaction): ResponseHeader => header(writeCount > 0 ? main : main - 1);
 
   const range = (request: RangeRequest, transaction: Transaction): RangeResponse => {
     if (request.key === '') throw new Refusal('emptyKey');
@@ -120,13 +120,13 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
       .filter((kv) => inRange(kv.key, request))
       .sort((a, b) => (a.key < b.key ? -1 : 1));
     const { length } = found;
-    const within = (value: number, least: number, most: number) => (least === 0 || value >= least) && (most === 0 || value <= most);
+    const within = (value: number, min: number, max: number) => (min === 0 || value >= min) && (max === 0 || value <= max);
     found = found.filter(
       (kv) =>
         within(kv.modRevision, request.minModRevision, request.maxModRevision) &&
         within(kv.createRevision, request.minCreateRevision, request.maxCreateRevision),
     );
-    const by = {
+    const sortKeyOf = {
       key: (kv: KeyValue) => kv.key,
       value: (kv: KeyValue) => kv.value,
       version: (kv: KeyValue) => kv.version,
@@ -135,7 +135,7 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
     }[request.sortTarget];
     const sign = request.sortOrder === 'descend' ? -1 : 1;
     if (request.sortOrder !== 'none' || request.sortTarget !== 'key')
-      found.sort((a, b) => (by(a) < by(b) ? -sign : by(a) > by(b) ? sign : 0));
+      found.sort((a, b) => (sortKeyOf(a) < sortKeyOf(b) ? -sign : sortKeyOf(a) > sortKeyOf(b) ? sign : 0));
     const kvs = request.limit > 0 ? found.slice(0, request.limit) : found;
     return {
       type: 'range',
@@ -155,7 +155,7 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
     if (lease !== ZERO_ID && !leases.has(lease)) throw new Refusal('leaseNotFound');
     if (old !== undefined) leases.get(old.lease)?.keys.delete(request.key);
     leases.get(lease)?.keys.add(request.key);
-    transaction.wrote++;
+    transaction.writeCount++;
     const kv: KeyValue = {
       key: request.key,
       createRevision: old?.createRevision ?? main,
@@ -170,32 +170,32 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
   const remove = (request: DeleteRangeRequest, transaction: Transaction) => {
     if (request.key === '') throw new Refusal('emptyKey');
     const { main } = transaction;
-    const gone = [...at(main).values()].filter((kv) => inRange(kv.key, request)).sort((a, b) => (a.key < b.key ? -1 : 1));
-    for (const old of gone) {
+    const deletedPairs = [...at(main).values()].filter((kv) => inRange(kv.key, request)).sort((a, b) => (a.key < b.key ? -1 : 1));
+    for (const old of deletedPairs) {
       leases.get(old.lease)?.keys.delete(old.key);
       const kv = { key: old.key, createRevision: 0, modRevision: main, version: 0, value: '', lease: ZERO_ID };
       write(main, { type: 'delete', kv, prevKv: old });
-      transaction.wrote++;
+      transaction.writeCount++;
     }
-    const prevKvs = request.prevKv ? gone : [];
-    return { type: 'deleteRange', header: headOf(transaction), deleted: gone.length, prevKvs } as const;
+    const prevKvs = request.prevKv ? deletedPairs : [];
+    return { type: 'deleteRange', header: headOf(transaction), deleted: deletedPairs.length, prevKvs } as const;
   };
   const holds = (compare: Compare, main: number): boolean => {
     const kv = at(main).get(compare.key);
     const order = (a: number | string, b: number | string) => (a < b ? 'less' : a > b ? 'greater' : 'equal');
-    let is: string;
+    let ordering: string;
     if (compare.target === 'value') {
       if (kv === undefined) return false;
-      is = order(kv.value, compare.value);
-    } else if (compare.target === 'version') is = order(kv?.version ?? 0, compare.version);
-    else if (compare.target === 'create') is = order(kv?.createRevision ?? 0, compare.createRevision);
-    else if (compare.target === 'mod') is = order(kv?.modRevision ?? 0, compare.modRevision);
-    else is = order(kv?.lease ?? ZERO_ID, compare.lease);
-    return compare.result === 'notEqual' ? is !== 'equal' : is === compare.result;
+      ordering = order(kv.value, compare.value);
+    } else if (compare.target === 'version') ordering = order(kv?.version ?? 0, compare.version);
+    else if (compare.target === 'create') ordering = order(kv?.createRevision ?? 0, compare.createRevision);
+    else if (compare.target === 'mod') ordering = order(kv?.modRevision ?? 0, compare.modRevision);
+    else ordering = order(kv?.lease ?? ZERO_ID, compare.lease);
+    return compare.result === 'notEqual' ? ordering !== 'equal' : ordering === compare.result;
   };
   const txn = (request: TxnRequest): UnaryResponse => {
     if ([...request.compare].some(({ key }) => key === '')) throw new Refusal('emptyKey');
-    for (const branch of [request.success, request.failure]) refuseDoubles(branch);
+    for (const branch of [request.success, request.failure]) refuseDuplicateKeys(branch);
     return transact((transaction) => {
       const succeeded = request.compare.every((compare) => holds(compare, transaction.main));
       const branch = succeeded ? request.success : request.failure;
@@ -257,7 +257,7 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
   const authorize = (request: UnaryRequest | TxnOperation, user: Bytes): void => {
     const own = users.get(user)?.roles ?? new Set();
     if (own.has('root')) return;
-    const may = (wanted: 'read' | 'write', { key, rangeEnd }: { key: Bytes; rangeEnd: Bytes }): void => {
+    const requirePermission = (wanted: 'read' | 'write', { key, rangeEnd }: { key: Bytes; rangeEnd: Bytes }): void => {
       const permissions = [...own].flatMap((role) => roles.get(role) ?? []);
       const covers = (one: Permission): boolean => {
         if (one.access !== wanted && one.access !== 'readwrite') return false;
@@ -269,17 +269,17 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
     };
     switch (request.type) {
       case 'range':
-        may('read', request);
+        requirePermission('read', request);
         break;
       case 'put':
-        may('write', { key: request.key, rangeEnd: '' });
+        requirePermission('write', { key: request.key, rangeEnd: '' });
         break;
       case 'deleteRange':
-        if (request.prevKv) may('read', request);
-        may('write', request);
+        if (request.prevKv) requirePermission('read', request);
+        requirePermission('write', request);
         break;
       case 'txn':
-        for (const compare of request.compare) may('read', compare);
+        for (const compare of request.compare) requirePermission('read', compare);
         for (const operation of [...request.success, ...request.failure]) authorize(operation, user);
         return;
       case 'authUserGet':
@@ -511,9 +511,9 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
       const reaches = call.endpoints.some((endpoint) => clientUrl.endsWith(endpoint.replace(/^https?:\/\//, '')));
       if (!reaches) {
         if (call.timeout === undefined) return { id: undefined, cancel: () => {} };
-        const late = { at: time + call.timeout, wake: () => onReply({ ok: false, error: { code: 'deadlineExceeded' } }) };
-        timers.add(late);
-        return { id: undefined, cancel: () => timers.delete(late) };
+        const deadlineTimer = { at: time + call.timeout, wake: () => onReply({ ok: false, error: { code: 'deadlineExceeded' } }) };
+        timers.add(deadlineTimer);
+        return { id: undefined, cancel: () => timers.delete(deadlineTimer) };
       }
       let outcome: CallOutcome;
       try {
@@ -585,7 +585,7 @@ function inRange(key: Bytes, { key: first, rangeEnd }: { readonly key: Bytes; re
 }
 
 /** One transaction may write a key once, and not what it deletes. */
-function refuseDoubles(operations: readonly TxnOperation[]): void {
+function refuseDuplicateKeys(operations: readonly TxnOperation[]): void {
   const puts = new Set<Bytes>();
   for (const operation of operations) {
     if (operation.type === 'put' && puts.has(operation.key)) throw new Refusal('duplicateKey');

@@ -36,12 +36,12 @@ test.each([
   ],
   ['etcdctl snapshot status a.db --write-out=table', undefined, 'status a.db --write-out=table'],
   ['etcdctl -w table snapshot status a.db', undefined, 'status -w table a.db'],
-])('a command that moved to etcdutl: %s', async (line, flag, today) => {
+])('a command that moved to etcdutl: %s', async (line, flag, replacement) => {
   const { out, err, hints } = await enter(line);
   expect(err.trimEnd()).toBe(flag === undefined ? '' : `Error: unknown flag: ${flag}`);
   expect(out).toMatch(/^NAME:\n\s+snapshot - /);
   expect(hints).toEqual([expect.stringMatching(/^snapshot \w+ belongs to an older etcdctl\. Use: etcdutl snapshot /)]);
-  expect(hints[0]).toMatch(new RegExp(` ${today}$`));
+  expect(hints[0]).toMatch(new RegExp(` ${replacement}$`));
 });
 
 test('the suggested replacement for snapshot restore runs', async () => {

@@ -57,10 +57,10 @@ test('negative numbers, including enums, take ten bytes', () => {
 });
 
 test('an oversized number is clamped', () => {
-  const most = { ok: true, value: { type: 'hashKv', revision: Number.MAX_SAFE_INTEGER } };
-  expect(decode(REQUESTS.hashKv, `\x08${'\xff'.repeat(8)}\x7f`)).toEqual(most);
-  const least = { ok: true, value: { type: 'hashKv', revision: Number.MIN_SAFE_INTEGER } };
-  expect(decode(REQUESTS.hashKv, `\x08${'\x80'.repeat(9)}\x01`)).toEqual(least);
+  const largest = { ok: true, value: { type: 'hashKv', revision: Number.MAX_SAFE_INTEGER } };
+  expect(decode(REQUESTS.hashKv, `\x08${'\xff'.repeat(8)}\x7f`)).toEqual(largest);
+  const smallest = { ok: true, value: { type: 'hashKv', revision: Number.MIN_SAFE_INTEGER } };
+  expect(decode(REQUESTS.hashKv, `\x08${'\x80'.repeat(9)}\x01`)).toEqual(smallest);
 });
 
 test('reads packed and unpacked lists, and skips unknown fields', () => {

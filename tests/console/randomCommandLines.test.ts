@@ -28,10 +28,10 @@ import { createModelEtcd, type ModelEtcd } from './model.ts';
 
 const LINES = scaled(10_000);
 const SEED = Number(process.env.PROPERTY_SEED ?? 20);
-const LINES_OF_A_SESSION = 25;
+const LINES_PER_SESSION = 25;
 const SECOND = 1_000_000;
 /** A line that exceeds this count is considered to loop forever. */
-const MOST_EFFECTS = 200_000;
+const MAX_EFFECTS = 200_000;
 
 const REFUSALS: readonly ApiErrorCode[] = [
   'deadlineExceeded',
@@ -61,15 +61,15 @@ interface Session {
 
 const SESSION: fc.Arbitrary<Session> = fc.record({
   lines: fc.array(fc.record({ line: LINE, typed: fc.array(TYPED, { maxLength: 5 }) }), {
-    minLength: LINES_OF_A_SESSION,
-    maxLength: LINES_OF_A_SESSION,
+    minLength: LINES_PER_SESSION,
+    maxLength: LINES_PER_SESSION,
   }),
   refuseOneIn: fc.constantFrom(0, 0, 0, 1, 3, 7),
   refusal: fc.nat(REFUSALS.length - 1),
 });
 
 /** The prefixes of error lines from etcdctl, its library, curl and a shell. */
-const FORMS = [
+const ERROR_PATTERNS = [
   /^bash: \S+: command not found$/, // a blank in etcdctl leaves the name of a program that runs elsewhere
   /^bash: (?:line 1: )?syntax error(?:: unexpected end of file$| near unexpected token `)/, // PowerShell's backquotes and `$A=`
   /^Error: /,
@@ -88,7 +88,7 @@ const FORMS = [
 ];
 
 /** A target that counts calls and may reject them. */
-function doubting(
+function flakyTarget(
   model: ModelEtcd,
   { refuseOneIn, refusal }: Session,
 ): { readonly target: ConsoleTarget; newLine(line: string): void } {
@@ -97,7 +97,7 @@ function doubting(
   /** A mirror into its own prefix never ends, and with instant responses it would not even let time advance. */
   let latency = 0;
   const count = () => {
-    if (++effects > MOST_EFFECTS) throw new Error('it goes round in circles');
+    if (++effects > MAX_EFFECTS) throw new Error('it goes round in circles');
   };
   return {
     newLine: (line) => {
@@ -156,7 +156,7 @@ function canEnd(waiting: Waiting | undefined, now: number): boolean {
 }
 
 /** Describes a problem with a line's output; undefined if there is none. */
-function faultOf(
+function problemOf(
   lines: readonly SessionLine[],
   exit: { readonly code: number | undefined } | undefined,
   line: string,
@@ -173,7 +173,7 @@ function faultOf(
   if (!Number.isInteger(exit.code) || exit.code < 0 || exit.code > 255) return `its exit code is ${exit.code}`;
   const output = texts.filter((one) => one.kind === 'stderr' && one.text !== '' && !isLogOrProgressLine(one.text));
   const [first] = output;
-  if (first !== undefined && !FORMS.some((form) => form.test(first.text))) return `it says ${JSON.stringify(first.text)}`;
+  if (first !== undefined && !ERROR_PATTERNS.some((form) => form.test(first.text))) return `it says ${JSON.stringify(first.text)}`;
   // Programs other than etcdctl may fail silently.
   if (exit.code !== 0 && texts.length === 0 && !/false|exit|curl|sh/.test(line))
     return `it fails with ${exit.code} and says nothing`;
@@ -196,7 +196,7 @@ test(`${LINES} lines at the prompt, seed ${SEED}`, () => {
   fc.assert(
     fc.property(SESSION, (session) => {
       const model = createModelEtcd('ecd84297f868e01a', 'http://127.0.0.1:2379');
-      const { target, newLine } = doubting(model, session);
+      const { target, newLine } = flakyTarget(model, session);
       const shell = createShell(target, ['127.0.0.1:2379'], {}, () => {});
       for (const one of session.lines) {
         newLine(one.line);
@@ -206,14 +206,14 @@ test(`${LINES} lines at the prompt, seed ${SEED}`, () => {
         const finished = after.finished.filter(({ command }) => command >= before.nextCommand);
         const exit = finished.at(-1)?.exit;
         const printed = after.lines.filter(({ number }) => number >= before.nextLine);
-        const fault = faultOf(printed, finished.length === 1 ? exit : undefined, `${one.line} ${one.typed.join(' ')}`);
-        expect(fault, `${JSON.stringify(one.line)} typed into: ${JSON.stringify(one.typed)}`).toBeUndefined();
+        const problem = problemOf(printed, finished.length === 1 ? exit : undefined, `${one.line} ${one.typed.join(' ')}`);
+        expect(problem, `${JSON.stringify(one.line)} typed into: ${JSON.stringify(one.typed)}`).toBeUndefined();
         if (exit?.code === 0) succeeded++;
         else if (exit?.code === undefined) interrupted++;
         else failed++;
       }
     }),
-    { seed: SEED, numRuns: Math.ceil(LINES / LINES_OF_A_SESSION) },
+    { seed: SEED, numRuns: Math.ceil(LINES / LINES_PER_SESSION) },
   );
   // The generator is useful only if many lines succeed and many fail.
   expect(succeeded / LINES).toBeGreaterThan(0.1);

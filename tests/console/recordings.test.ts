@@ -9,7 +9,7 @@ import { ZERO_ID } from '../../src/base/index.ts';
 import type { CallOutcome, UnaryRequest } from '../../src/engine/server/api/index.ts';
 import { createModelEtcd } from './model.ts';
 import { playSteps } from './replaySession.ts';
-import { answering, loadNormalize, loadSession, type RecordedCommand, type RecordedStep, run, sessionNames } from './support.ts';
+import { loadNormalize, loadSession, type RecordedCommand, type RecordedStep, run, sessionNames, stubTarget } from './support.ts';
 
 const normalize = await loadNormalize();
 const header = { clusterId: ZERO_ID, memberId: ZERO_ID, revision: 1, raftTerm: 1 };
@@ -54,11 +54,11 @@ describe('without a server', () => {
       for (const record of records) {
         if (record.args === undefined || !needsNoServer(record)) continue;
         const setting = { stdin: record.stdin ?? '', ...(record.env === undefined ? {} : { env: record.env }) };
-        const target = answering(emptyAnswer);
-        const ran = run(record.args, target, setting);
-        if (target.asked.some((request) => !emptyAnswer(request).ok)) continue;
-        const mine = { ...record, stdout: ran.stdout, stderr: ran.stderr, exit: ran.exit };
-        const [actual] = normalize({ head, records: [mine] }, { dropClientLog: true }).records;
+        const target = stubTarget(emptyAnswer);
+        const result = run(record.args, target, setting);
+        if (target.requests.some((request) => !emptyAnswer(request).ok)) continue;
+        const replayed = { ...record, stdout: result.stdout, stderr: result.stderr, exit: result.exit };
+        const [actual] = normalize({ head, records: [replayed] }, { dropClientLog: true }).records;
         const [expected] = normalize({ head, records: [record] }, { dropClientLog: true }).records;
         if (actual === undefined || expected === undefined) throw new Error('one record in, one record out');
         expect(comparable(actual), `${file}#${record.n} ${JSON.stringify(record.args)}`).toEqual(comparable(expected));
@@ -72,7 +72,7 @@ describe('without a server', () => {
 });
 
 /** Steps that a model of one member cannot play. */
-function isBeyond(step: RecordedStep): boolean {
+function isUnsupported(step: RecordedStep): boolean {
   return step.http !== undefined || step.member !== undefined;
 }
 
@@ -98,7 +98,7 @@ describe('against a model of etcd', () => {
     const session = loadSession(file);
     if (session.members !== 1 || LEFT_OUT[file] !== undefined) continue;
     // Up to the first step that is beyond the model.
-    const end = session.steps.findIndex(isBeyond);
+    const end = session.steps.findIndex(isUnsupported);
     const steps = end < 0 ? session.steps : session.steps.slice(0, end);
     if (steps.length < 3) continue;
     test(`${file}, ${steps.length} steps`, () => {

@@ -7,7 +7,7 @@ import type { RecordedStep } from './support.ts';
 const MS = 1000;
 
 /** One command, as its record has it; undefined for a step that was left out. */
-export interface Played {
+export interface CommandRecord {
   readonly args: readonly string[];
   readonly stdout: string;
   readonly stderr: string;
@@ -21,8 +21,8 @@ interface Background {
 }
 
 /** @param endpoint of the one member. Throws on steps that it does not know (HTTP, faults). */
-export function playSteps(steps: readonly RecordedStep[], model: ModelEtcd, endpoint: string): Played[] {
-  const played: Played[] = [];
+export function playSteps(steps: readonly RecordedStep[], model: ModelEtcd, endpoint: string): CommandRecord[] {
+  const played: CommandRecord[] = [];
   const background = new Map<string, Background>();
   const member = model.memberId.toString(16);
   const variables = new Map([

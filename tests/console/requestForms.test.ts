@@ -11,15 +11,15 @@ import { REQUESTS } from '../../src/engine/server/codec/messages.ts';
 import { scaled } from '../scale.ts';
 import { put } from '../sim/support.ts';
 import { anyMessage } from './anyMessage.ts';
-import { answering, run } from './support.ts';
+import { run, stubTarget } from './support.ts';
 
 /** The first request that a command sends. A here-document is its standard input. */
 function requestOf(command: string): UnaryRequest {
   const [line = '', stdin = ''] = command.replace(/\nEOF$/, '\n').split(" <<'EOF'\n");
   const tokens = tokenize(line);
-  const target = answering(() => ({ ok: false, error: { code: 'permissionDenied' } }));
+  const target = stubTarget(() => ({ ok: false, error: { code: 'permissionDenied' } }));
   if (tokens.ok) run(tokens.value.words.slice(1), target, { stdin });
-  const [request] = target.asked;
+  const [request] = target.requests;
   if (request === undefined) throw new Error(`no request from ${command}`);
   return request;
 }

@@ -73,7 +73,7 @@ export function loadSession(file: string): RecordedSession {
 }
 
 /** A command's result in the format of the recordings. */
-export interface Ran {
+export interface CommandResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly exit: number | null;
@@ -85,18 +85,18 @@ export interface Ran {
 
 const noHandle = { id: undefined, cancel: () => {} };
 
-/** Virtual µs after which the clock of {@link answering} stops, so anything still waiting waits forever. */
+/** Virtual µs after which the clock of {@link stubTarget} stops, so anything still waiting waits forever. */
 const END_OF_TIME = 3600_000_000;
 
 /** A target that answers every call at once, opens streams that stay silent, and lets time pass only in sleeps, for an hour. */
-export function answering(answer: (request: UnaryRequest) => CallOutcome): ConsoleTarget & { readonly asked: UnaryRequest[] } {
+export function stubTarget(answer: (request: UnaryRequest) => CallOutcome): ConsoleTarget & { readonly requests: UnaryRequest[] } {
   let time = 0;
-  const asked: UnaryRequest[] = [];
+  const requests: UnaryRequest[] = [];
   return {
-    asked,
+    requests,
     now: () => time,
     request: (call, onReply) => {
-      asked.push(call.request);
+      requests.push(call.request);
       onReply(answer(call.request));
       return noHandle;
     },
@@ -116,7 +116,7 @@ export function run(
   args: readonly string[],
   target: ConsoleTarget,
   setting: { readonly stdin?: string; readonly env?: CommandOptions['env'] } = {},
-): Ran {
+): CommandResult {
   const program = etcdctl(args, { env: setting.env ?? {}, endpoints: ['127.0.0.1:2379'] });
   const collected = collectRun(program, target, utf8Encode(setting.stdin ?? ''), false);
   collected.running.interrupt();

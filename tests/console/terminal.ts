@@ -5,7 +5,7 @@ import { type CollectedRun, collectRun, compileLine, type Hint, memberAt, withLo
 import { advanceInline, createInlineRun, freshScenario, type Scenario, SECOND } from '../../src/sim/index.ts';
 
 export interface Terminal {
-  readonly stage: InlineDriver;
+  readonly driver: InlineDriver;
   /** Starts a line. @param stdin what is typed after it; left out: standard input is closed */
   start(line: string, stdin?: string): CollectedRun;
   /** Runs a line to its end, or for `seconds`. @param stdin all that it can read */
@@ -28,32 +28,32 @@ const NAMES = Array.from({ length: 9 }, (_, i) => `n${i + 1}`);
 export function openTerminal(members: number, changes: Partial<Scenario> = {}): Terminal {
   const run = createInlineRun({ ...freshScenario(members, 1), ...changes });
   advanceInline(run, 4 * SECOND);
-  const stage = createInlineDriver(run, (endpoint) => memberAt(endpoint, NAMES));
+  const driver = createInlineDriver(run, (endpoint) => memberAt(endpoint, NAMES));
   const begin = (line: string, stdin: string, isOpen: boolean) => {
     const { program } = compileLine(line, { env: {}, endpoints: ['n1:2379'] });
-    return collectRun(program, withLocalhostAs(stage.createTarget(), 'n1:2379'), utf8Encode(stdin), isOpen);
+    return collectRun(program, withLocalhostAs(driver.createTarget(), 'n1:2379'), utf8Encode(stdin), isOpen);
   };
   return {
-    stage,
+    driver,
     start: (line, stdin) => begin(line, stdin ?? '', stdin !== undefined),
     type: (line, seconds = 20, stdin = '') => {
-      const ran = begin(line, stdin, false);
-      stage.pass(run.kernel.now + seconds * SECOND, () => ran.exit !== undefined);
-      const exit = ran.exit?.code;
-      ran.running.kill();
-      const took = ((ran.until ?? run.kernel.now) - ran.since) / SECOND;
-      return { out: utf8Decode(ran.stdout), err: utf8Decode(ran.stderr), exit, hints: ran.hints, took };
+      const collected = begin(line, stdin, false);
+      driver.advanceTo(run.kernel.now + seconds * SECOND, () => collected.exit !== undefined);
+      const exit = collected.exit?.code;
+      collected.running.kill();
+      const took = ((collected.until ?? run.kernel.now) - collected.since) / SECOND;
+      return { out: utf8Decode(collected.stdout), err: utf8Decode(collected.stderr), exit, hints: collected.hints, took };
     },
   };
 }
 
 /** Lets time go by. */
-export function pass({ stage }: Terminal, seconds: number): void {
-  stage.pass(stage.run.kernel.now + seconds * SECOND);
+export function pass({ driver }: Terminal, seconds: number): void {
+  driver.advanceTo(driver.run.kernel.now + seconds * SECOND);
 }
 
 /** Returns a line's output, or a description of its failure. */
-export function ask({ type }: Terminal, line: string, stdin = ''): string {
+export function outputOf({ type }: Terminal, line: string, stdin = ''): string {
   const { out, err, exit } = type(line, 30, stdin);
   return exit === 0 ? out : (err.split('\n').find((text) => text.startsWith('Error: ')) ?? `exit ${exit}`);
 }

@@ -7,29 +7,29 @@
  */
 import { describe, expect, test } from 'vitest';
 import { actInline } from '../../src/sim/index.ts';
-import { ask, openTerminal, pass, type Terminal } from './terminal.ts';
+import { openTerminal, outputOf, pass, type Terminal } from './terminal.ts';
 
 function keysOf(terminal: Terminal, line: string): string {
-  return ask(terminal, `${line} --keys-only`)
+  return outputOf(terminal, `${line} --keys-only`)
     .split('\n')
     .filter((key) => key !== '')
     .join(' ');
 }
 
 function leaderOf(terminal: Terminal, members: readonly number[]): number | undefined {
-  return members.find((n) => / true, false, /.test(ask(terminal, `--endpoints=n${n}:2379 endpoint status`)));
+  return members.find((n) => / true, false, /.test(outputOf(terminal, `--endpoints=n${n}:2379 endpoint status`)));
 }
 
 describe('keys', () => {
   test('TestKVPut: a put key is read back once', () => {
     const terminal = openTerminal(3);
-    expect(ask(terminal, 'put foo bar')).toBe('OK\n');
-    expect(JSON.parse(ask(terminal, 'get foo -w json'))).toMatchObject({ count: 1, kvs: [{ key: 'Zm9v', value: 'YmFy' }] });
+    expect(outputOf(terminal, 'put foo bar')).toBe('OK\n');
+    expect(JSON.parse(outputOf(terminal, 'get foo -w json'))).toMatchObject({ count: 1, kvs: [{ key: 'Zm9v', value: 'YmFy' }] });
   });
 
   test('TestKVGet: ranges, limits, revisions and every order', () => {
     const terminal = openTerminal(3);
-    for (const key of ['a', 'b', 'c', 'c', 'c', 'foo', 'foo/abc', 'fop']) ask(terminal, `put ${key} bar`);
+    for (const key of ['a', 'b', 'c', 'c', 'c', 'foo', 'foo/abc', 'fop']) outputOf(terminal, `put ${key} bar`);
     const all = 'a b c foo foo/abc fop';
     for (const [line, keys] of [
       ['get a', 'a'],
@@ -56,8 +56,8 @@ describe('keys', () => {
   test('TestKVDelete: a key, a range, a prefix, --from-key, and a missing key', () => {
     const terminal = openTerminal(1);
     const deletion = (line: string) => {
-      for (const key of ['a', 'b', 'c', 'c/abc', 'd']) ask(terminal, `put ${key} bar`);
-      return [ask(terminal, `del ${line}`), keysOf(terminal, 'get "" --prefix')];
+      for (const key of ['a', 'b', 'c', 'c/abc', 'd']) outputOf(terminal, `put ${key} bar`);
+      return [outputOf(terminal, `del ${line}`), keysOf(terminal, 'get "" --prefix')];
     };
     expect(deletion('a')).toEqual(['1\n', 'b c c/abc d']);
     expect(deletion('a c --range')).toEqual(['2\n', 'c c/abc d']);
@@ -69,19 +69,19 @@ describe('keys', () => {
 
   test('TestKVGetNoQuorum: without a quorum a serializable read works, a linearizable one ends with its deadline', () => {
     const terminal = openTerminal(3);
-    ask(terminal, 'put foo bar');
-    for (const member of [2, 3]) actInline(terminal.stage.run, { type: 'crash', member });
-    expect(ask(terminal, 'get foo --consistency=s')).toBe('foo\nbar\n');
-    expect(ask(terminal, 'get foo --command-timeout=3s')).toBe('Error: context deadline exceeded');
+    outputOf(terminal, 'put foo bar');
+    for (const member of [2, 3]) actInline(terminal.driver.run, { type: 'crash', member });
+    expect(outputOf(terminal, 'get foo --consistency=s')).toBe('foo\nbar\n');
+    expect(outputOf(terminal, 'get foo --command-timeout=3s')).toBe('Error: context deadline exceeded');
   });
 
   test('TestTxnSucc, TestTxnFail: both branches, several conditions, keys with blanks and quotes', () => {
     const terminal = openTerminal(1);
-    ask(terminal, 'put key1 value1');
-    ask(terminal, 'put key2 value2');
-    ask(terminal, `put 'key "with" blanks' value3`);
+    outputOf(terminal, 'put key1 value1');
+    outputOf(terminal, 'put key2 value2');
+    outputOf(terminal, `put 'key "with" blanks' value3`);
     const txn = (...parts: readonly string[][]) =>
-      ask(terminal, 'txn', parts.map((part) => `${part.join('\n')}${part.length > 0 ? '\n' : ''}\n`).join(''));
+      outputOf(terminal, 'txn', parts.map((part) => `${part.join('\n')}${part.length > 0 ? '\n' : ''}\n`).join(''));
     expect(txn(['value("key1") != "value2"', 'value("key2") != "value1"'], ['get key1', 'get key2'], [])).toBe(
       'SUCCESS\n\nkey1\nvalue1\n\nkey2\nvalue2\n',
     );
@@ -92,22 +92,22 @@ describe('keys', () => {
         [],
       ),
     ).toBe('SUCCESS\n\nkey1\nvalue1\n\nkey2\nvalue2\n\nOK\n');
-    expect(ask(terminal, `get 'key "with" space'`)).toBe('key "with" space\nvalue #\n');
+    expect(outputOf(terminal, `get 'key "with" space'`)).toBe('key "with" space\nvalue #\n');
     expect(txn(['version("key \\"with\\" blanks") = "1"'], ['get "key \\"with\\" blanks"'], [])).toBe(
       'SUCCESS\n\nkey "with" blanks\nvalue3\n',
     );
     expect(txn(['version("key") < "0"'], ['put key success'], ['put key fail'])).toBe('FAILURE\n\nOK\n');
     expect(txn(['value("key1") != "value1"'], ['put key1 success'], ['put key1 "fail once"'])).toBe('FAILURE\n\nOK\n');
-    expect(ask(terminal, 'get key1')).toBe('key1\nfail once\n');
+    expect(outputOf(terminal, 'get key1')).toBe('key1\nfail once\n');
   });
 
   test('TestWatch: a key, a range, a prefix, from a revision on; in order', () => {
     const received = (words: string, puts: readonly string[], before: readonly string[] = []) => {
       const terminal = openTerminal(1);
-      for (const line of before) ask(terminal, line);
+      for (const line of before) outputOf(terminal, line);
       const watch = terminal.start(`watch ${words}`);
       pass(terminal, 0.5);
-      for (const line of puts) ask(terminal, line);
+      for (const line of puts) outputOf(terminal, line);
       pass(terminal, 0.5);
       return watch.stdout.trimEnd().split('\n').join(' ');
     };
@@ -125,13 +125,13 @@ describe('keys', () => {
 
 describe('leases', () => {
   const grant = (terminal: Terminal, ttl: number) =>
-    /^lease (\w+) granted with TTL\((\d+)s\)/.exec(ask(terminal, `lease grant ${ttl}`))?.[1] ?? '';
+    /^lease (\w+) granted with TTL\((\d+)s\)/.exec(outputOf(terminal, `lease grant ${ttl}`))?.[1] ?? '';
 
   test('TestLeaseGrantTimeToLive: reports the granted TTL and the keys', () => {
     const terminal = openTerminal(1);
     const id = grant(terminal, 10);
-    ask(terminal, `put foo bar --lease=${id}`);
-    expect(ask(terminal, `lease timetolive ${id} --keys`)).toMatch(
+    outputOf(terminal, `put foo bar --lease=${id}`);
+    expect(outputOf(terminal, `lease timetolive ${id} --keys`)).toMatch(
       /^lease \w+ granted with TTL\(10s\), remaining\((9|10)s\), attached keys\(\[foo\]\)\n$/,
     );
   });
@@ -139,54 +139,57 @@ describe('leases', () => {
   test.each([0, 1, 3])('TestLeaseGrantAndList: a list of %i', (count) => {
     const terminal = openTerminal(3);
     const ids = Array.from({ length: count }, () => grant(terminal, 50)).sort();
-    expect(ask(terminal, 'lease list')).toBe([`found ${count} leases`, ...ids, ''].join('\n'));
+    expect(outputOf(terminal, 'lease list')).toBe([`found ${count} leases`, ...ids, ''].join('\n'));
   });
 
   test('TestLeaseGrantTimeToLiveExpired: an expired lease deletes its key', () => {
     const terminal = openTerminal(1);
     const id = grant(terminal, 2);
-    ask(terminal, `put foo bar --lease=${id}`);
+    outputOf(terminal, `put foo bar --lease=${id}`);
     pass(terminal, 4);
-    expect([ask(terminal, `lease timetolive ${id}`), ask(terminal, 'get foo')]).toEqual([`lease ${id} already expired\n`, '']);
+    expect([outputOf(terminal, `lease timetolive ${id}`), outputOf(terminal, 'get foo')]).toEqual([
+      `lease ${id} already expired\n`,
+      '',
+    ]);
   });
 
   test('TestLeaseGrantKeepAliveOnce: one keep-alive renews the TTL', () => {
     const terminal = openTerminal(1);
     const id = grant(terminal, 4);
-    ask(terminal, `put foo bar --lease=${id}`);
+    outputOf(terminal, `put foo bar --lease=${id}`);
     pass(terminal, 2.5);
-    expect(ask(terminal, `lease keep-alive --once ${id}`)).toBe(`lease ${id} keepalived with TTL(4)\n`);
+    expect(outputOf(terminal, `lease keep-alive --once ${id}`)).toBe(`lease ${id} keepalived with TTL(4)\n`);
     pass(terminal, 2.5);
-    expect(ask(terminal, 'get foo')).toBe('foo\nbar\n');
+    expect(outputOf(terminal, 'get foo')).toBe('foo\nbar\n');
     pass(terminal, 3.5);
-    expect(ask(terminal, 'get foo')).toBe('');
+    expect(outputOf(terminal, 'get foo')).toBe('');
   });
 
   test('TestLeaseGrantRevoke: a revoked lease deletes its keys', () => {
     const terminal = openTerminal(1);
     const id = grant(terminal, 100);
-    ask(terminal, `put foo bar --lease=${id}`);
-    expect(ask(terminal, `lease revoke ${id}`)).toBe(`lease ${id} revoked\n`);
-    expect([ask(terminal, 'get foo'), ask(terminal, 'lease list')]).toEqual(['', 'found 0 leases\n']);
+    outputOf(terminal, `put foo bar --lease=${id}`);
+    expect(outputOf(terminal, `lease revoke ${id}`)).toBe(`lease ${id} revoked\n`);
+    expect([outputOf(terminal, 'get foo'), outputOf(terminal, 'lease list')]).toEqual(['', 'found 0 leases\n']);
   });
 });
 
 describe('the store', () => {
   test.each(['', ' --physical'])('TestCompact: older revisions cannot be read, and repeating it fails;%s', (flag) => {
     const terminal = openTerminal(1);
-    for (const value of [1, 2, 3]) ask(terminal, `put key val${value}`);
-    expect(ask(terminal, 'get key --rev=3')).toBe('key\nval2\n');
-    expect(ask(terminal, `compact 4${flag}`)).toBe('compacted revision 4\n');
+    for (const value of [1, 2, 3]) outputOf(terminal, `put key val${value}`);
+    expect(outputOf(terminal, 'get key --rev=3')).toBe('key\nval2\n');
+    expect(outputOf(terminal, `compact 4${flag}`)).toBe('compacted revision 4\n');
     const refused = 'Error: etcdserver: mvcc: required revision has been compacted';
-    expect([ask(terminal, 'get key --rev=3'), ask(terminal, `compact 4${flag}`)]).toEqual([refused, refused]);
+    expect([outputOf(terminal, 'get key --rev=3'), outputOf(terminal, `compact 4${flag}`)]).toEqual([refused, refused]);
   });
 
   test('TestDefragOnline: all members, while they serve', () => {
     const terminal = openTerminal(3);
-    for (let i = 0; i < 10; i++) ask(terminal, `put key${i} value`);
-    ask(terminal, 'compact 11');
+    for (let i = 0; i < 10; i++) outputOf(terminal, `put key${i} value`);
+    outputOf(terminal, 'compact 11');
     const line = (n: number) => new RegExp(`^Finished defragmenting etcd member\\[(http://)?n${n}:2379\\]\\. took `);
-    const lines = ask(terminal, 'defrag --endpoints=n1:2379,n2:2379,n3:2379').trimEnd().split('\n');
+    const lines = outputOf(terminal, 'defrag --endpoints=n1:2379,n2:2379,n3:2379').trimEnd().split('\n');
     for (const n of [1, 2, 3]) expect(lines[n - 1]).toMatch(line(n));
     expect(keysOf(terminal, 'get key --prefix --limit=1')).toBe('key0');
   });
@@ -196,31 +199,31 @@ describe('the store', () => {
     const fill = 'x'.repeat(20_000);
     let refused = '';
     for (let i = 0; i < 20 && refused === ''; i++) {
-      const output = ask(terminal, `put key${i} ${fill}`);
+      const output = outputOf(terminal, `put key${i} ${fill}`);
       if (output !== 'OK\n') refused = output;
     }
     expect(refused).toBe('Error: etcdserver: mvcc: database space exceeded');
-    expect(ask(terminal, 'alarm list')).toMatch(/^memberID:\d+ alarm:NOSPACE \n$/);
-    actInline(terminal.stage.run, { type: 'crash', member: 1 });
+    expect(outputOf(terminal, 'alarm list')).toMatch(/^memberID:\d+ alarm:NOSPACE \n$/);
+    actInline(terminal.driver.run, { type: 'crash', member: 1 });
     pass(terminal, 1);
-    actInline(terminal.stage.run, { type: 'restart', member: 1 });
+    actInline(terminal.driver.run, { type: 'restart', member: 1 });
     pass(terminal, 4);
-    expect(ask(terminal, 'alarm list')).toMatch(/^memberID:\d+ alarm:NOSPACE \n$/);
-    expect(ask(terminal, 'put key x')).toBe('Error: etcdserver: mvcc: database space exceeded');
-    ask(terminal, 'del key --prefix');
-    const { header } = JSON.parse(ask(terminal, 'get key -w json'));
-    ask(terminal, `compact ${header.revision} --physical`);
+    expect(outputOf(terminal, 'alarm list')).toMatch(/^memberID:\d+ alarm:NOSPACE \n$/);
+    expect(outputOf(terminal, 'put key x')).toBe('Error: etcdserver: mvcc: database space exceeded');
+    outputOf(terminal, 'del key --prefix');
+    const { header } = JSON.parse(outputOf(terminal, 'get key -w json'));
+    outputOf(terminal, `compact ${header.revision} --physical`);
     pass(terminal, 1);
-    ask(terminal, 'defrag');
-    expect(ask(terminal, 'alarm disarm')).toMatch(/^memberID:\d+ alarm:NOSPACE \n$/);
-    expect([ask(terminal, 'alarm list'), ask(terminal, 'put key x')]).toEqual(['', 'OK\n']);
+    outputOf(terminal, 'defrag');
+    expect(outputOf(terminal, 'alarm disarm')).toMatch(/^memberID:\d+ alarm:NOSPACE \n$/);
+    expect([outputOf(terminal, 'alarm list'), outputOf(terminal, 'put key x')]).toEqual(['', 'OK\n']);
   });
 
   const hashes = (terminal: Terminal) =>
-    JSON.parse(ask(terminal, 'endpoint hashkv --endpoints=n1:2379,n2:2379,n3:2379 -w json')).map(
+    JSON.parse(outputOf(terminal, 'endpoint hashkv --endpoints=n1:2379,n2:2379,n3:2379 -w json')).map(
       ({ HashKV }: { HashKV: { hash: number; compact_revision?: number } }) => [HashKV.hash, HashKV.compact_revision],
     );
-  const allAlike = (terminal: Terminal) => {
+  const expectEqualHashes = (terminal: Terminal) => {
     const all = hashes(terminal);
     expect(all).toHaveLength(3);
     expect(all.every((one: unknown) => JSON.stringify(one) === JSON.stringify(all[0]))).toBe(true);
@@ -229,56 +232,56 @@ describe('the store', () => {
 
   test('TestEndpointHashKV: members agree, and another store has another hash', () => {
     const terminal = openTerminal(3);
-    ask(terminal, 'put key1 value1');
-    const first = allAlike(terminal);
-    ask(terminal, 'put key2 value2');
-    expect(allAlike(terminal)).not.toBe(first);
+    outputOf(terminal, 'put key1 value1');
+    const first = expectEqualHashes(terminal);
+    outputOf(terminal, 'put key2 value2');
+    expect(expectEqualHashes(terminal)).not.toBe(first);
   });
 
   test('TestVerifyHashKVAfterCompact: at each revision from the compacted one on', () => {
     const terminal = openTerminal(3);
-    for (let i = 0; i < 4; i++) ask(terminal, `put key${i % 2} value${i}`);
-    ask(terminal, 'del key0');
-    ask(terminal, 'put key0 again');
+    for (let i = 0; i < 4; i++) outputOf(terminal, `put key${i % 2} value${i}`);
+    outputOf(terminal, 'del key0');
+    outputOf(terminal, 'put key0 again');
     for (const revision of [3, 6]) {
-      ask(terminal, `compact ${revision} --physical`);
+      outputOf(terminal, `compact ${revision} --physical`);
       pass(terminal, 0.5);
-      allAlike(terminal);
+      expectEqualHashes(terminal);
     }
   });
 
   test('TestVerifyHashKVAfterTwoCompactsOnTombstone: hashes agree after two compactions at tombstones', () => {
     const terminal = openTerminal(3);
-    for (const line of ['put foo 1', 'del foo', 'put foo 2', 'del foo', 'put foo 3']) ask(terminal, line);
+    for (const line of ['put foo 1', 'del foo', 'put foo 2', 'del foo', 'put foo 3']) outputOf(terminal, line);
     for (const revision of [3, 5]) {
-      ask(terminal, `compact ${revision} --physical`);
+      outputOf(terminal, `compact ${revision} --physical`);
       pass(terminal, 0.5);
-      allAlike(terminal);
+      expectEqualHashes(terminal);
     }
   });
 
   test('TestVerifyHashKVAfterCompactOnLastTombstone: hashes agree after compacting at the last tombstone, and after a restart', () => {
     const terminal = openTerminal(3);
-    for (const line of ['put foo 1', 'put foo 2', 'del foo']) ask(terminal, line);
-    ask(terminal, 'compact 4 --physical');
+    for (const line of ['put foo 1', 'put foo 2', 'del foo']) outputOf(terminal, line);
+    outputOf(terminal, 'compact 4 --physical');
     pass(terminal, 0.5);
-    allAlike(terminal);
-    actInline(terminal.stage.run, { type: 'crash', member: 2 });
+    expectEqualHashes(terminal);
+    actInline(terminal.driver.run, { type: 'crash', member: 2 });
     pass(terminal, 1);
-    actInline(terminal.stage.run, { type: 'restart', member: 2 });
+    actInline(terminal.driver.run, { type: 'restart', member: 2 });
     pass(terminal, 4);
-    ask(terminal, 'put bar 1');
-    allAlike(terminal);
+    outputOf(terminal, 'put bar 1');
+    expectEqualHashes(terminal);
   });
 
   test('TestVerifyHashKVAfterCompactAndDefrag: a defragmentation changes no hash', () => {
     const terminal = openTerminal(3);
-    for (const line of ['put foo 1', 'put foo 2', 'del foo', 'put bar 1']) ask(terminal, line);
-    ask(terminal, 'compact 4 --physical');
+    for (const line of ['put foo 1', 'put foo 2', 'del foo', 'put bar 1']) outputOf(terminal, line);
+    outputOf(terminal, 'compact 4 --physical');
     pass(terminal, 0.5);
-    const before = allAlike(terminal);
-    ask(terminal, 'defrag --endpoints=n1:2379,n2:2379,n3:2379');
-    expect(allAlike(terminal)).toBe(before);
+    const before = expectEqualHashes(terminal);
+    outputOf(terminal, 'defrag --endpoints=n1:2379,n2:2379,n3:2379');
+    expect(expectEqualHashes(terminal)).toBe(before);
   });
 });
 
@@ -286,7 +289,7 @@ describe('members', () => {
   test('TestEndpointStatus, TestStatus: one line per member, with one leader', () => {
     const terminal = openTerminal(3);
     const all = JSON.parse(
-      ask(terminal, 'endpoint status --endpoints=n1:2379,n2:2379,n3:2379 -w json').replace(/:(\d{15,})/g, ':"$1"'),
+      outputOf(terminal, 'endpoint status --endpoints=n1:2379,n2:2379,n3:2379 -w json').replace(/:(\d{15,})/g, ':"$1"'),
     );
     expect(all.map(({ Endpoint }: { Endpoint: string }) => Endpoint.replace('http://', ''))).toEqual([
       'n1:2379',
@@ -309,7 +312,7 @@ describe('members', () => {
 
   test('TestEndpointHealth: every member is healthy', () => {
     const terminal = openTerminal(3);
-    const lines = ask(terminal, 'endpoint health --endpoints=n1:2379,n2:2379,n3:2379').trimEnd().split('\n').sort();
+    const lines = outputOf(terminal, 'endpoint health --endpoints=n1:2379,n2:2379,n3:2379').trimEnd().split('\n').sort();
     for (const [i, line] of lines.entries())
       expect(line).toMatch(new RegExp(`^n${i + 1}:2379 is healthy: successfully committed proposal: took = `));
     expect(lines).toHaveLength(3);
@@ -319,7 +322,7 @@ describe('members', () => {
     const terminal = openTerminal(3);
     const first = leaderOf(terminal, [1, 2, 3]) ?? 0;
     expect(first).toBeGreaterThan(0);
-    actInline(terminal.stage.run, { type: 'crash', member: first });
+    actInline(terminal.driver.run, { type: 'crash', member: first });
     pass(terminal, 5);
     const rest = [1, 2, 3].filter((n) => n !== first);
     expect(rest).toContain(leaderOf(terminal, rest));
@@ -329,7 +332,7 @@ describe('members', () => {
     'TestMemberList, TestMemberListSerializable: lists all members;%s',
     (flag) => {
       const terminal = openTerminal(3);
-      const { members } = JSON.parse(ask(terminal, `member list -w json${flag}`));
+      const { members } = JSON.parse(outputOf(terminal, `member list -w json${flag}`));
       expect(members.map(({ name }: { name: string }) => name).sort()).toEqual(['n1', 'n2', 'n3']);
       expect(
         members.every(
@@ -342,10 +345,10 @@ describe('members', () => {
 
   test('TestMemberListSerializable: only a serializable list works without a quorum', () => {
     const terminal = openTerminal(3);
-    for (const member of [2, 3]) actInline(terminal.stage.run, { type: 'crash', member });
+    for (const member of [2, 3]) actInline(terminal.driver.run, { type: 'crash', member });
     pass(terminal, 3);
-    expect(ask(terminal, 'member list --consistency=s').trimEnd().split('\n')).toHaveLength(3);
-    expect(ask(terminal, 'member list --command-timeout=3s')).toMatch(/^Error: /);
+    expect(outputOf(terminal, 'member list --consistency=s').trimEnd().split('\n')).toHaveLength(3);
+    expect(outputOf(terminal, 'member list --command-timeout=3s')).toMatch(/^Error: /);
   });
 
   const ADDRESS = '--peer-urls=http://n5:2380';
@@ -357,22 +360,22 @@ describe('members', () => {
   ])('TestMemberAdd: %s', (_, flag, seconds, answer) => {
     const terminal = openTerminal(3);
     pass(terminal, seconds);
-    expect(ask(terminal, `member add n5 ${ADDRESS}${flag}`)).toContain(answer);
+    expect(outputOf(terminal, `member add n5 ${ADDRESS}${flag}`)).toContain(answer);
   });
 
   test('TestMemberRemove: an unknown member, before and after members are connected long enough, and the serving member', () => {
     const terminal = openTerminal(3);
-    const idOf = (n: number) => new RegExp(`(\\w+), started, n${n},`).exec(ask(terminal, 'member list'))?.[1] ?? '';
+    const idOf = (n: number) => new RegExp(`(\\w+), started, n${n},`).exec(outputOf(terminal, 'member list'))?.[1] ?? '';
     const leader = leaderOf(terminal, [1, 2, 3]) ?? 0;
     const [second, third] = [1, 2, 3].filter((n) => n !== leader);
-    expect(ask(terminal, 'member remove 1234')).toBe('Error: etcdserver: member not found');
+    expect(outputOf(terminal, 'member remove 1234')).toBe('Error: etcdserver: member not found');
     pass(terminal, 6);
-    expect(ask(terminal, `member remove ${idOf(second ?? 0)} --endpoints=n${leader}:2379`)).toMatch(
+    expect(outputOf(terminal, `member remove ${idOf(second ?? 0)} --endpoints=n${leader}:2379`)).toMatch(
       /^Member [ \w]{16} removed from cluster [ \w]{16}\n$/,
     );
-    expect(ask(terminal, `member list --endpoints=n${leader}:2379`).trimEnd().split('\n')).toHaveLength(2);
-    const own = new RegExp(`(\\w+), started, n${third},`).exec(ask(terminal, `member list --endpoints=n${leader}:2379`))?.[1];
-    expect(ask(terminal, `member remove ${own} --endpoints=n${third}:2379`)).toMatch(
+    expect(outputOf(terminal, `member list --endpoints=n${leader}:2379`).trimEnd().split('\n')).toHaveLength(2);
+    const own = new RegExp(`(\\w+), started, n${third},`).exec(outputOf(terminal, `member list --endpoints=n${leader}:2379`))?.[1];
+    expect(outputOf(terminal, `member remove ${own} --endpoints=n${third}:2379`)).toMatch(
       /^(Member [ \w]{16} removed|Error: etcdserver: server stopped)/,
     );
   });

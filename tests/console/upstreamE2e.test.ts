@@ -6,103 +6,103 @@
  */
 import { describe, expect, test } from 'vitest';
 import { actInline } from '../../src/sim/index.ts';
-import { ask, openTerminal, pass, type Terminal } from './terminal.ts';
+import { openTerminal, outputOf, pass, type Terminal } from './terminal.ts';
 
 const ALL = '--endpoints=n1:2379,n2:2379,n3:2379';
-const LATE = 'Error: context deadline exceeded';
+const DEADLINE_ERROR = 'Error: context deadline exceeded';
 
 function leaderOf(terminal: Terminal): number {
-  return [1, 2, 3].find((n) => / true, false, /.test(ask(terminal, `--endpoints=n${n}:2379 endpoint status`))) ?? 0;
+  return [1, 2, 3].find((n) => / true, false, /.test(outputOf(terminal, `--endpoints=n${n}:2379 endpoint status`))) ?? 0;
 }
 
 function idOf(terminal: Terminal, name: string, where = ''): string {
-  return new RegExp(`(\\w+), \\w+, ${name},`).exec(ask(terminal, `member list ${where}`))?.[1] ?? '';
+  return new RegExp(`(\\w+), \\w+, ${name},`).exec(outputOf(terminal, `member list ${where}`))?.[1] ?? '';
 }
 
 describe('keys', () => {
   test('TestCtlV3PutTimeout, TestCtlV3GetTimeout, TestCtlV3DelTimeout, TestCtlV3RoleAddTimeout: a zero timeout fails at once', () => {
     const terminal = openTerminal(1);
     for (const line of ['put foo bar', 'get foo', 'del foo'])
-      expect(ask(terminal, `${line} --command-timeout=0s`), line).toBe(LATE);
-    expect(ask(terminal, 'get foo')).toBe('');
+      expect(outputOf(terminal, `${line} --command-timeout=0s`), line).toBe(DEADLINE_ERROR);
+    expect(outputOf(terminal, 'get foo')).toBe('');
     // Role commands ignore that flag.
-    expect(ask(terminal, 'role add root --command-timeout=0s')).toBe('Role root created\n');
+    expect(outputOf(terminal, 'role add root --command-timeout=0s')).toBe('Role root created\n');
   });
 
   test('TestCtlV3WatchTimeout: a watch has no deadline', () => {
     const terminal = openTerminal(1);
     const watch = terminal.start('watch foo --command-timeout=0s');
     pass(terminal, 1);
-    ask(terminal, 'put foo bar');
+    outputOf(terminal, 'put foo bar');
     expect([watch.exit, watch.stdout]).toEqual([undefined, 'PUT\nfoo\nbar\n']);
   });
 
   test('TestCtlV3PutIgnoreValue, TestCtlV3PutIgnoreLease: keeps the value or lease of an existing key', () => {
     const terminal = openTerminal(1);
-    const id = /lease (\w+)/.exec(ask(terminal, 'lease grant 100'))?.[1];
-    expect(ask(terminal, 'put foo --ignore-value')).toBe('Error: etcdserver: key not found');
-    expect(ask(terminal, 'put foo bar --ignore-lease')).toBe('Error: etcdserver: key not found');
-    ask(terminal, `put foo bar --lease=${id}`);
-    expect([ask(terminal, 'put foo bar2 --ignore-lease'), ask(terminal, 'put foo --ignore-value --ignore-lease')]).toEqual([
-      'OK\n',
-      'OK\n',
-    ]);
-    expect(ask(terminal, 'get foo')).toBe('foo\nbar2\n');
-    expect(ask(terminal, `lease timetolive ${id} --keys`)).toContain('attached keys([foo])');
-    expect(ask(terminal, 'put foo --ignore-value')).toBe('OK\n');
-    expect(ask(terminal, `lease timetolive ${id} --keys`)).toContain('attached keys([])');
-    expect(ask(terminal, 'put foo x --ignore-value')).toMatch(/^Error: put command needs only 1 argument/);
+    const id = /lease (\w+)/.exec(outputOf(terminal, 'lease grant 100'))?.[1];
+    expect(outputOf(terminal, 'put foo --ignore-value')).toBe('Error: etcdserver: key not found');
+    expect(outputOf(terminal, 'put foo bar --ignore-lease')).toBe('Error: etcdserver: key not found');
+    outputOf(terminal, `put foo bar --lease=${id}`);
+    expect([
+      outputOf(terminal, 'put foo bar2 --ignore-lease'),
+      outputOf(terminal, 'put foo --ignore-value --ignore-lease'),
+    ]).toEqual(['OK\n', 'OK\n']);
+    expect(outputOf(terminal, 'get foo')).toBe('foo\nbar2\n');
+    expect(outputOf(terminal, `lease timetolive ${id} --keys`)).toContain('attached keys([foo])');
+    expect(outputOf(terminal, 'put foo --ignore-value')).toBe('OK\n');
+    expect(outputOf(terminal, `lease timetolive ${id} --keys`)).toContain('attached keys([])');
+    expect(outputOf(terminal, 'put foo x --ignore-value')).toMatch(/^Error: put command needs only 1 argument/);
   });
 
   test('TestCtlV3GetFormat, TestCtlV3GetRev: output formats and past revisions', () => {
     const terminal = openTerminal(1);
-    ask(terminal, 'put abc 123');
-    ask(terminal, 'put abc 456');
-    expect(ask(terminal, 'get abc --rev=2')).toBe('abc\n123\n');
-    expect(ask(terminal, 'get abc -w fields --rev=2')).toMatch(
+    outputOf(terminal, 'put abc 123');
+    outputOf(terminal, 'put abc 456');
+    expect(outputOf(terminal, 'get abc --rev=2')).toBe('abc\n123\n');
+    expect(outputOf(terminal, 'get abc -w fields --rev=2')).toMatch(
       /^"ClusterID" : \d+\n"MemberID" : \d+\n"Revision" : 3\n"RaftTerm" : \d+\n"Key" : "abc"\n"CreateRevision" : 2\n"ModRevision" : 2\n"Version" : 1\n"Value" : "123"\n"Lease" : 0\n"More" : false\n"Count" : 1\n$/,
     );
-    expect(JSON.parse(ask(terminal, 'get abc -w json')).kvs).toEqual([
+    expect(JSON.parse(outputOf(terminal, 'get abc -w json')).kvs).toEqual([
       { key: 'YWJj', create_revision: 2, mod_revision: 3, version: 2, value: 'NDU2' },
     ]);
-    expect(ask(terminal, 'get abc --print-value-only')).toBe('456\n');
-    expect(ask(terminal, 'get abc -w protobuf')).toContain('abc');
+    expect(outputOf(terminal, 'get abc --print-value-only')).toBe('456\n');
+    expect(outputOf(terminal, 'get abc -w protobuf')).toContain('abc');
   });
 
   test('TestCtlV3GetMinMaxCreateModRev, TestCtlV3GetKeysOnly, TestCtlV3GetCountOnly: revision filters, keys only and count only', () => {
     const terminal = openTerminal(1);
-    for (const line of ['put key1 val1', 'put key2 val2', 'put key1 val3', 'put key4 val4']) ask(terminal, line);
+    for (const line of ['put key1 val1', 'put key2 val2', 'put key1 val3', 'put key4 val4']) outputOf(terminal, line);
     for (const [flag, keys] of [
       ['--min-create-rev=3', 'key2 key4'],
       ['--max-create-rev=3', 'key1 key2'],
       ['--min-mod-rev=4', 'key1 key4'],
       ['--max-mod-rev=3', 'key2'],
     ])
-      expect(ask(terminal, `get key --prefix --keys-only ${flag}`).split('\n').filter(Boolean).join(' '), flag).toBe(keys);
-    expect(ask(terminal, 'get key1 --keys-only')).toBe('key1\n\n');
-    expect(ask(terminal, 'get key --prefix --count-only')).toMatch(/^Error: --count-only is only for `--write-out=fields`$/);
-    expect(ask(terminal, 'get key --prefix --count-only -w fields')).toMatch(/"Count" : 3\n$/);
+      expect(outputOf(terminal, `get key --prefix --keys-only ${flag}`).split('\n').filter(Boolean).join(' '), flag).toBe(keys);
+    expect(outputOf(terminal, 'get key1 --keys-only')).toBe('key1\n\n');
+    expect(outputOf(terminal, 'get key --prefix --count-only')).toMatch(/^Error: --count-only is only for `--write-out=fields`$/);
+    expect(outputOf(terminal, 'get key --prefix --count-only -w fields')).toMatch(/"Count" : 3\n$/);
   });
 
   test('TestCtlV3LeaseKeepAlive: prints each renewal', () => {
     const terminal = openTerminal(1);
-    const id = /lease (\w+)/.exec(ask(terminal, 'lease grant 10'))?.[1];
-    const keeping = terminal.start(`lease keep-alive ${id}`);
+    const id = /lease (\w+)/.exec(outputOf(terminal, 'lease grant 10'))?.[1];
+    const keepAlive = terminal.start(`lease keep-alive ${id}`);
     pass(terminal, 9);
-    const lines = keeping.stdout.split('\n').filter((line) => line === `lease ${id} keepalived with TTL(10)`);
+    const lines = keepAlive.stdout.split('\n').filter((line) => line === `lease ${id} keepalived with TTL(10)`);
     expect(lines.length).toBeGreaterThanOrEqual(2);
     expect(lines.length).toBeLessThanOrEqual(4);
-    expect(ask(terminal, `lease keep-alive --once ${id}`)).toBe(`lease ${id} keepalived with TTL(10)\n`);
+    expect(outputOf(terminal, `lease keep-alive --once ${id}`)).toBe(`lease ${id} keepalived with TTL(10)\n`);
   });
 });
 
 describe('watch', () => {
   const received = (line: string, input?: string): string => {
     const terminal = openTerminal(1);
-    ask(terminal, 'put key before');
+    outputOf(terminal, 'put key before');
     const watch = terminal.start(line, input);
     pass(terminal, 0.7);
-    for (const put of ['put key value', 'put key9 other']) ask(terminal, put);
+    for (const put of ['put key value', 'put key9 other']) outputOf(terminal, put);
     pass(terminal, 0.7);
     return watch.exit === undefined
       ? watch.stdout
@@ -160,9 +160,9 @@ describe('locks, elections and leaders', () => {
 
   test('TestCtlV3LockWithCmd: passes the key to the command, returns its exit code and releases the lock', () => {
     const terminal = openTerminal(1);
-    expect(ask(terminal, `lock a -- sh -c 'echo $ETCD_LOCK_KEY'`)).toMatch(/^a\/[0-9a-f]+\n$/);
+    expect(outputOf(terminal, `lock a -- sh -c 'echo $ETCD_LOCK_KEY'`)).toMatch(/^a\/[0-9a-f]+\n$/);
     expect(terminal.type(`lock a -- sh -c 'exit 7'`).exit).toBe(7);
-    expect(ask(terminal, 'get a/ --prefix')).toBe('');
+    expect(outputOf(terminal, 'get a/ --prefix')).toBe('');
   });
 
   test('TestCtlV3Elect: the next candidate is elected when the first resigns', () => {
@@ -185,9 +185,11 @@ describe('locks, elections and leaders', () => {
     const [to = 0, third = 0] = [1, 2, 3].filter((n) => n !== leader);
     const target = idOf(terminal, `n${to}`);
     const followers = `--endpoints=n${to}:2379,n${third}:2379`;
-    expect(ask(terminal, `move-leader ${target} ${followers}`)).toMatch(/^Error: no leader endpoint given at \[/);
-    expect(ask(terminal, `move-leader 1234 ${ALL}`)).toBe('Error: etcdserver: bad leader transferee');
-    expect(ask(terminal, `move-leader ${target} ${ALL}`)).toMatch(new RegExp(`^Leadership transferred from \\w+ to ${target}\n$`));
+    expect(outputOf(terminal, `move-leader ${target} ${followers}`)).toMatch(/^Error: no leader endpoint given at \[/);
+    expect(outputOf(terminal, `move-leader 1234 ${ALL}`)).toBe('Error: etcdserver: bad leader transferee');
+    expect(outputOf(terminal, `move-leader ${target} ${ALL}`)).toMatch(
+      new RegExp(`^Leadership transferred from \\w+ to ${target}\n$`),
+    );
     pass(terminal, 1);
     expect(leaderOf(terminal)).toBe(to);
   });
@@ -196,7 +198,7 @@ describe('locks, elections and leaders', () => {
 describe('members', () => {
   test('TestCtlV3MemberList, TestCtlV3MemberListWithHex, TestCtlV3ConsistentMemberList: simple and hex JSON output, equal on all members', () => {
     const terminal = openTerminal(3);
-    const list = ask(terminal, 'member list');
+    const list = outputOf(terminal, 'member list');
     expect(
       list
         .trimEnd()
@@ -208,8 +210,8 @@ describe('members', () => {
       'ID, started, n2, n2:2380, n2:2379, false',
       'ID, started, n3, n3:2380, n3:2379, false',
     ]);
-    for (const n of [2, 3]) expect(ask(terminal, `member list --endpoints=n${n}:2379`)).toBe(list);
-    const { members } = JSON.parse(ask(terminal, 'member list -w json --hex'));
+    for (const n of [2, 3]) expect(outputOf(terminal, `member list --endpoints=n${n}:2379`)).toBe(list);
+    const { members } = JSON.parse(outputOf(terminal, 'member list -w json --hex'));
     expect(members.map(({ ID }: { ID: string }) => ID)).toEqual(
       list
         .trimEnd()
@@ -220,31 +222,31 @@ describe('members', () => {
 
   test('TestCtlV3MemberAdd, TestCtlV3MemberAddAsLearner, TestCtlV3MemberUpdate: adds a member and updates its peer URLs', () => {
     const terminal = openTerminal(1);
-    expect(ask(terminal, 'member add n4 --learner --peer-urls=http://n4:2380')).toMatch(
+    expect(outputOf(terminal, 'member add n4 --learner --peer-urls=http://n4:2380')).toMatch(
       /^Member [ \w]{16} added as learner to cluster [ \w]{16}\n\nETCD_NAME="n4"\nETCD_INITIAL_CLUSTER=".*n4=http:\/\/n4:2380.*"\nETCD_INITIAL_ADVERTISE_PEER_URLS="http:\/\/n4:2380"\nETCD_INITIAL_CLUSTER_STATE="existing"\n$/,
     );
-    const learner = /(\w+), unstarted, , http:\/\/n4:2380, , true/.exec(ask(terminal, 'member list'))?.[1];
-    expect(ask(terminal, `member update ${learner} --peer-urls=http://n7:2380`)).toMatch(
+    const learner = /(\w+), unstarted, , http:\/\/n4:2380, , true/.exec(outputOf(terminal, 'member list'))?.[1];
+    expect(outputOf(terminal, `member update ${learner} --peer-urls=http://n7:2380`)).toMatch(
       /^Member [ \w]{16} updated in cluster [ \w]{16}\n$/,
     );
-    expect(ask(terminal, 'member list')).toContain(`${learner}, unstarted, , http://n7:2380, , true`);
-    expect(ask(terminal, 'member update')).toBe('Error: member ID is not provided');
-    expect(ask(terminal, `member remove ${learner}`)).toMatch(/^Member [ \w]{16} removed/);
-    expect(ask(terminal, 'member add n5 --peer-urls=http://n5:2380')).toMatch(/^Member [ \w]{16} added to cluster/);
+    expect(outputOf(terminal, 'member list')).toContain(`${learner}, unstarted, , http://n7:2380, , true`);
+    expect(outputOf(terminal, 'member update')).toBe('Error: member ID is not provided');
+    expect(outputOf(terminal, `member remove ${learner}`)).toMatch(/^Member [ \w]{16} removed/);
+    expect(outputOf(terminal, 'member add n5 --peer-urls=http://n5:2380')).toMatch(/^Member [ \w]{16} added to cluster/);
   });
 
   test('TestCtlV3MemberAddAsLearnerWithOneMemberDown, TestRemoveNonExistingMember: adds with one member down; rejects an unknown ID', () => {
     const terminal = openTerminal(3);
     pass(terminal, 6);
     const down = [1, 2, 3].find((n) => n !== leaderOf(terminal)) ?? 0;
-    actInline(terminal.stage.run, { type: 'crash', member: down });
+    actInline(terminal.driver.run, { type: 'crash', member: down });
     pass(terminal, 6);
     const rest = `--endpoints=${[1, 2, 3]
       .filter((n) => n !== down)
       .map((n) => `n${n}:2379`)
       .join(',')}`;
-    expect(ask(terminal, `member remove 1234 ${rest}`)).toBe('Error: etcdserver: member not found');
-    expect(ask(terminal, `member add n4 --learner --peer-urls=http://n4:2380 ${rest}`)).toBe(
+    expect(outputOf(terminal, `member remove 1234 ${rest}`)).toBe('Error: etcdserver: member not found');
+    expect(outputOf(terminal, `member add n4 --learner --peer-urls=http://n4:2380 ${rest}`)).toBe(
       'Error: etcdserver: unhealthy cluster',
     );
   });
@@ -256,23 +258,25 @@ describe('members', () => {
     const terminal = openTerminal(3);
     pass(terminal, 6);
     const leader = leaderOf(terminal);
-    const gone = [1, 2, 3].find((n) => n !== leader) ?? 0;
+    const replaced = [1, 2, 3].find((n) => n !== leader) ?? 0;
     const rest = `--endpoints=n${leader}:2379`;
-    expect(ask(terminal, `member remove ${idOf(terminal, `n${gone}`)} ${rest}`)).toMatch(/^Member [ \w]{16} removed/);
+    expect(outputOf(terminal, `member remove ${idOf(terminal, `n${replaced}`)} ${rest}`)).toMatch(/^Member [ \w]{16} removed/);
     pass(terminal, 6);
-    expect(ask(terminal, `member add n${gone}${flag} --peer-urls=http://n${gone}:2380 ${rest}`)).toMatch(/^Member [ \w]{16} added/);
-    expect(ask(terminal, `put after replacement ${rest}`)).toBe('OK\n');
-    expect(ask(terminal, `member list ${rest}`)).toContain(`unstarted, , http://n${gone}:2380, , ${flag !== ''}`);
+    expect(outputOf(terminal, `member add n${replaced}${flag} --peer-urls=http://n${replaced}:2380 ${rest}`)).toMatch(
+      /^Member [ \w]{16} added/,
+    );
+    expect(outputOf(terminal, `put after replacement ${rest}`)).toBe('OK\n');
+    expect(outputOf(terminal, `member list ${rest}`)).toContain(`unstarted, , http://n${replaced}:2380, , ${flag !== ''}`);
   });
 
   test('TestCtlV3MemberPromoteWithAuth: requires root', () => {
     const terminal = openTerminal(1);
     for (const line of ['user add root:r', 'role add root', 'user grant-role root root', 'user add u:p', 'auth enable'])
-      ask(terminal, line);
-    expect(ask(terminal, 'member add n4 --learner --peer-urls=http://n4:2380 --user root:r')).toMatch(/added as learner/);
-    const id = /(\w+), unstarted/.exec(ask(terminal, 'member list --user root:r'))?.[1];
-    expect(ask(terminal, `member promote ${id} --user u:p`)).toBe('Error: etcdserver: permission denied');
-    expect(ask(terminal, `member promote ${id} --user root:r`)).toBe(
+      outputOf(terminal, line);
+    expect(outputOf(terminal, 'member add n4 --learner --peer-urls=http://n4:2380 --user root:r')).toMatch(/added as learner/);
+    const id = /(\w+), unstarted/.exec(outputOf(terminal, 'member list --user root:r'))?.[1];
+    expect(outputOf(terminal, `member promote ${id} --user u:p`)).toBe('Error: etcdserver: permission denied');
+    expect(outputOf(terminal, `member promote ${id} --user root:r`)).toBe(
       'Error: etcdserver: can only promote a learner member which is in sync with leader',
     );
   });
@@ -288,22 +292,22 @@ describe('auth', () => {
       'role grant-permission reader readwrite z --from-key',
       'auth enable',
     ])
-      expect(ask(terminal, line), line).not.toMatch(/^Error/);
-    expect(ask(terminal, 'endpoint health --user u:p')).toMatch(/is healthy: successfully committed proposal/);
-    const mine = terminal.start('watch key --prefix --user u:p');
+      expect(outputOf(terminal, line), line).not.toMatch(/^Error/);
+    expect(outputOf(terminal, 'endpoint health --user u:p')).toMatch(/is healthy: successfully committed proposal/);
+    const userWatch = terminal.start('watch key --prefix --user u:p');
     expect(terminal.type('watch other --user u:p', 2).err).toContain('permission denied');
-    ask(terminal, 'put key1 v --user root:r');
+    outputOf(terminal, 'put key1 v --user root:r');
     pass(terminal, 0.5);
-    expect(mine.stdout).toBe('PUT\nkey1\nv\n');
+    expect(userWatch.stdout).toBe('PUT\nkey1\nv\n');
     expect([
-      ask(terminal, 'put z1 v --user u:p'),
-      ask(terminal, 'get z --from-key --user u:p'),
-      ask(terminal, 'del zz --from-key --user u:p'),
+      outputOf(terminal, 'put z1 v --user u:p'),
+      outputOf(terminal, 'get z --from-key --user u:p'),
+      outputOf(terminal, 'del zz --from-key --user u:p'),
     ]).toEqual(['OK\n', 'z1\nv\n', '0\n']);
-    expect(ask(terminal, 'get k --from-key --user u:p')).toBe('Error: etcdserver: permission denied');
-    expect(ask(terminal, 'role revoke-permission reader z --from-key --user root:r')).toMatch(
+    expect(outputOf(terminal, 'get k --from-key --user u:p')).toBe('Error: etcdserver: permission denied');
+    expect(outputOf(terminal, 'role revoke-permission reader z --from-key --user root:r')).toMatch(
       /^Permission of range \[z, <open ended> is revoked from role reader\n$/,
     );
-    expect(ask(terminal, 'put z1 v --user u:p')).toBe('Error: etcdserver: permission denied');
+    expect(outputOf(terminal, 'put z1 v --user u:p')).toBe('Error: etcdserver: permission denied');
   });
 });

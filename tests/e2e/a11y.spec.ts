@@ -55,9 +55,9 @@ for (const theme of ['light', 'black'] as const) {
     await checkDialog();
     await page.keyboard.press('Escape');
 
-    const choosing = page.waitForEvent('filechooser');
+    const fileChooser = page.waitForEvent('filechooser');
     await chooseMenuItem(page, 'cluster', 'restore');
-    await (await choosing).setFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('notes') });
+    await (await fileChooser).setFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('notes') });
     await expect(page.getByRole('dialog', { name: 'notes.txt cannot be restored' })).toBeVisible();
     await checkDialog();
     await page.keyboard.press('Escape');

@@ -37,10 +37,10 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await button(page, 'Start · Lesson: The leader crashes').click();
     await button(page, 'Skip').click();
     await expect(answers).toBeVisible();
-    const askedAt = await inPage(page, (run) => run.playhead());
+    const questionTime = await inPage(page, (run) => run.playhead());
     await page.keyboard.press('m');
     await page.keyboard.press('Shift+ArrowRight');
-    await expect.poll(() => inPage(page, (run) => [run.playhead(), run.live() > run.playhead()])).toEqual([askedAt, true]);
+    await expect.poll(() => inPage(page, (run) => [run.playhead(), run.live() > run.playhead()])).toEqual([questionTime, true]);
     expect(await inPage(page, (run) => JSON.stringify(run.state().about))).not.toMatch(/timeout|isRight/);
     await expect(page.locator('[data-region="writer"], [data-action="mark"]')).toHaveCount(0);
     await answers.getByRole('button', { name: /one missed heartbeat/ }).click();

@@ -92,9 +92,9 @@ test('a submission from either tab holds everything that was done in both', asyn
     const steps = ['answer', 'answer', 'attempt', 'attempt', 'reload', 'name'];
     while (steps.length > 0) {
       const [step] = steps.splice(below(prng, steps.length), 1);
-      const [tab, watching] = below(prng, 2) === 0 ? [page, other] : [other, page];
+      const [tab, observerTab] = below(prng, 2) === 0 ? [page, other] : [other, page];
       await test.step(`seed ${seed}: ${step} in tab ${tab === page ? 1 : 2}`, async () => {
-        await showHandIn(watching); // it is open before the change
+        await showHandIn(observerTab); // it is open before the change
         if (step === 'answer') {
           const [question, choice] = [model.answers.lastIndexOf(undefined), below(prng, 2)];
           await answer(tab, question, choice);
@@ -109,7 +109,7 @@ test('a submission from either tab holds everything that was done in both', asyn
           await tab.reload();
           await expect(button(tab, 'Tasks')).toBeVisible();
         }
-        await expect.poll(() => handedIn(watching)).toEqual(model);
+        await expect.poll(() => handedIn(observerTab)).toEqual(model);
       });
     }
     for (const tab of [page, other]) {
@@ -150,9 +150,9 @@ test('without storage the page says so, asks before it unloads, and hands in the
   for (const tab of [page, other]) {
     await expect(tab.getByRole('alert').filter({ hasText: 'cannot store your progress' })).toBeVisible();
     await expect(tab.getByRole('dialog')).not.toContainText('is kept');
-    const asked = tab.waitForEvent('dialog').then(async (dialog) => dialog.dismiss().then(() => dialog.type()));
+    const dialogType = tab.waitForEvent('dialog').then(async (dialog) => dialog.dismiss().then(() => dialog.type()));
     await tab.evaluate(() => void setTimeout(() => location.reload()));
-    expect(await asked).toBe('beforeunload');
+    expect(await dialogType).toBe('beforeunload');
   }
   await other.close();
 

@@ -37,12 +37,12 @@ test('output', async ({ page, context }) => {
         .filter({ hasText: text })
         .evaluate((line) => getComputedStyle(line).color);
     expect(await colour(/retrying of unary invoker failed/)).not.toBe(await colour(/^Error/));
-    const aside = page.getByRole('log').locator('[data-diagnostic]');
-    const height = async () => (await aside.boundingBox())?.height ?? 0;
+    const diagnostic = page.getByRole('log').locator('[data-diagnostic]');
+    const height = async () => (await diagnostic.boundingBox())?.height ?? 0;
     const initialHeight = await height();
-    await aside.click();
+    await diagnostic.click();
     expect(await height()).toBeGreaterThan(initialHeight * 1.9);
-    await aside.click();
+    await diagnostic.click();
     expect(await height()).toBe(initialHeight);
   });
 
@@ -124,8 +124,8 @@ test('input and completion', async ({ page }) => {
     await typeLine(page, 'set name maya');
     await expect(log.getByText('Use: put name maya')).toBeInViewport({ ratio: 1 });
     await typeLine(page, 'echo done');
-    const leftBelow = () => log.evaluate((element) => element.scrollHeight - element.clientHeight - element.scrollTop);
-    await expect.poll(leftBelow).toBeLessThan(2);
+    const distanceToBottom = () => log.evaluate((element) => element.scrollHeight - element.clientHeight - element.scrollTop);
+    await expect.poll(distanceToBottom).toBeLessThan(2);
     await log.focus();
     await page.keyboard.type('lock --');
     await expect(prompt(page)).toHaveValue('lock --');
@@ -133,7 +133,7 @@ test('input and completion', async ({ page }) => {
     const completions = page.getByRole('status').filter({ hasText: '--ttl=' }).getByRole('button');
     // The command's own flags come before the global ones.
     await expect(completions.first()).toHaveText('--ttl=');
-    await expect.poll(leftBelow).toBeLessThan(2);
+    await expect.poll(distanceToBottom).toBeLessThan(2);
   });
 });
 
@@ -149,13 +149,13 @@ test('the console opens on request, keeps its height, never covers the stage, an
     if (box === null) throw new Error(`${name} has no box`);
     return box;
   };
-  const expectApart = async () => {
+  const expectNoOverlap = async () => {
     const [stage, console] = [await boxOf('stage'), await boxOf('prompt')];
     expect(stage.y + stage.height).toBeLessThanOrEqual(console.y);
     expect(stage.height).toBeGreaterThan(149);
     return console.height;
   };
-  const collapsed = await expectApart();
+  const collapsed = await expectNoOverlap();
 
   // The collapsed console shows an error without growing.
   const members = await inPage(page, (run) => run.frame().members.length);
@@ -163,15 +163,15 @@ test('the console opens on request, keeps its height, never covers the stage, an
   await actionButton(page, 'put').click();
   await advanceUntilAnswered(page);
   await expect(prompt(page)).toHaveAttribute('placeholder', 'Error: context deadline exceeded');
-  expect(await expectApart()).toBe(collapsed);
+  expect(await expectNoOverlap()).toBe(collapsed);
 
   await page.keyboard.press('/');
   await expect(prompt(page)).toBeFocused();
   await expect(page.getByRole('log')).toContainText('Error: context deadline exceeded');
-  const open = await expectApart();
+  const open = await expectNoOverlap();
   expect(open).toBeGreaterThan(collapsed);
   await typeLine(page, 'help get');
-  expect(await expectApart()).toBe(open);
+  expect(await expectNoOverlap()).toBe(open);
   // Entering a command scrolls back to the end.
   const log = page.getByRole('log');
   await log.evaluate((element) => element.scrollTo(0, 0));
@@ -180,5 +180,5 @@ test('the console opens on request, keeps its height, never covers the stage, an
 
   await actionButton(page, 'cutLink').click();
   await expect(region.getByRole('log')).toBeVisible();
-  expect(await expectApart()).toBe(open);
+  expect(await expectNoOverlap()).toBe(open);
 });

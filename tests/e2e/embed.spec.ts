@@ -56,23 +56,23 @@ test('embedded frames show their regions, leave keys to the host page, and pause
   await expect.poll(() => page.title()).toBe('PageDown');
 
   // A page opened without an opener raises no popup event.
-  const [whole] = await Promise.all([page.context().waitForEvent('page'), first.locator('[data-action="whole"]').click()]);
-  await whole.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
-  await expect(whole.locator('[data-region="topbar"]')).toBeVisible();
+  const [fullPage] = await Promise.all([page.context().waitForEvent('page'), first.locator('[data-action="whole"]').click()]);
+  await fullPage.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
+  await expect(fullPage.locator('[data-region="topbar"]')).toBeVisible();
 });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 700 }, hasTouch: true, isMobile: true });
   test('touches go to the host page until the frame is tapped', async ({ page, baseURL }) => {
     const [frame] = await openSlide(page, baseURL, 1);
-    const [held, reached] = [
+    const [capturesInput, hitTagName] = [
       () => frame?.locator('main').getAttribute('data-held'),
       // A point on a link or a member.
       () => frame?.evaluate(() => document.elementFromPoint(200, 120)?.tagName),
     ];
-    expect([await held(), await reached()]).toEqual(['false', 'MAIN']);
+    expect([await capturesInput(), await hitTagName()]).toEqual(['false', 'MAIN']);
     await frame?.locator('main').tap({ position: { x: 10, y: 10 } });
-    await expect.poll(held).toBe('true');
-    expect(await reached()).not.toBe('MAIN');
+    await expect.poll(capturesInput).toBe('true');
+    expect(await hitTagName()).not.toBe('MAIN');
   });
 });

@@ -47,7 +47,7 @@ test('an external put is shown on the stage, waits while the run is paused, and 
   const first = await dialMember(page, 1);
 
   // The run is paused, so the request waits.
-  const put = first.ask(PUT, { 1: 'from', 2: 'outside' });
+  const put = first.unary(PUT, { 1: 'from', 2: 'outside' });
   await expect(bar(page)).toContainText('1 request is waiting');
   await expect(page.getByText('put from outside').first()).toBeVisible();
   // A request that is cancelled meanwhile is dropped.
@@ -79,8 +79,8 @@ test('an external put is shown on the stage, waits while the run is paused, and 
       ),
     });
   });
-  await expect(first.ask(PUT, { 1: 'from', 2: 'nowhere' })).rejects.toThrow(/^14: etcdserver: request timed out/);
-  await (await dialMember(page, 4)).ask(PUT, { 1: 'from', 2: 'the other side' });
+  await expect(first.unary(PUT, { 1: 'from', 2: 'nowhere' })).rejects.toThrow(/^14: etcdserver: request timed out/);
+  await (await dialMember(page, 4)).unary(PUT, { 1: 'from', 2: 'the other side' });
 
   // After a reload the run continues, on the same ports.
   const before = await endpoints(page);
@@ -88,12 +88,12 @@ test('an external put is shown on the stage, waits while the run is paused, and 
   await expect(bar(page)).toContainText('No clients connected');
   expect(await endpoints(page)).toEqual(before);
   const fourth = await dialMember(page, 4);
-  expect(await fourth.ask(RANGE, { 1: 'from', 4: 0 })).toContain('the other side');
+  expect(await fourth.unary(RANGE, { 1: 'from', 4: 0 })).toContain('the other side');
 
   const dropped = new Promise((resolve) => fourth.session.once('close', resolve));
   await bar(page).getByRole('button', { name: 'Close the ports' }).click();
   await dropped;
   const late = dial(before[3] ?? '');
   clients.push(late);
-  await expect(late.ask(RANGE, { 1: 'from' })).rejects.toThrow('-1');
+  await expect(late.unary(RANGE, { 1: 'from' })).rejects.toThrow('-1');
 });

@@ -61,7 +61,7 @@ async function openSite(headers: Readonly<Record<string, string>> = {}): Promise
   return site;
 }
 
-const shield = (page: Page) => page.locator('[data-invariants]');
+const invariantBadge = (page: Page) => page.locator('[data-invariants]');
 const failure = (page: Page) => page.locator('[data-failure="run"]');
 
 for (const [language, part] of [
@@ -82,7 +82,7 @@ for (const [language, part] of [
     const heading = language === 'en' ? 'Part of this page failed to load' : '部分页面加载失败';
     await expect(page.getByRole('alert').getByRole('heading', { name: heading })).toBeVisible();
     await expect(page.getByText(language === 'en' ? 'Starting the cluster' : '正在启动集群')).toHaveCount(0);
-    await expect(shield(page)).toContainText(language === 'en' ? 'Not checked' : '未检查');
+    await expect(invariantBadge(page)).toContainText(language === 'en' ? 'Not checked' : '未检查');
     if (part === 'entry' || part === 'bus') await expectAccessible(page, { within: '[data-failure]' }); // once in each language
     // Once the file is back, the suggested reload works.
     site.missing = [];
@@ -91,7 +91,7 @@ for (const [language, part] of [
       .click();
     await ready(page);
     await expect(failure(page)).toHaveCount(0);
-    await expect(shield(page)).toHaveAttribute('data-invariants', 'hold');
+    await expect(invariantBadge(page)).toHaveAttribute('data-invariants', 'hold');
     site.close();
   });
 }
@@ -99,7 +99,7 @@ for (const [language, part] of [
 test('a missing chunk of a query or of a dialog’s worker is reported in place, and the run continues', async ({ page }) => {
   const site = await openSite();
   await openUnseeded(page, site.url);
-  await expect(shield(page)).toHaveAttribute('data-invariants', 'hold'); // although the run has never played
+  await expect(invariantBadge(page)).toHaveAttribute('data-invariants', 'hold'); // although the run has never played
   const expectReported = async (within: Locator) => {
     const alert = within.getByRole('alert').filter({ hasText: ENGLISH.panels.missing }).first();
     await expect(alert.getByRole('button', { name: ENGLISH.chrome.reload })).toBeVisible();
@@ -109,7 +109,7 @@ test('a missing chunk of a query or of a dialog’s worker is reported in place,
   await advanceUntilAnswered(page);
   await page.getByRole('button', { name: 'Why?' }).first().click();
   await expectReported(panel(page, 'inspector'));
-  await expect(shield(page)).toHaveAttribute('data-invariants', 'hold');
+  await expect(invariantBadge(page)).toHaveAttribute('data-invariants', 'hold');
   await expect(failure(page)).toHaveCount(0);
 
   const dialog = page.getByRole('dialog');
@@ -162,7 +162,7 @@ test('a new cluster that cannot start keeps the previous one, and a failed run k
   await inPage(page, (run) => run.act({ type: 'crash', member: 99 }));
   await advanceBy(page, SECOND);
   await expect(failure(page)).toContainText('You can still review the run so far');
-  await expect(shield(page)).toHaveAttribute('data-invariants', 'unchecked');
+  await expect(invariantBadge(page)).toHaveAttribute('data-invariants', 'unchecked');
   await inPage(page, (run) => run.seek(4_000_000));
   await expect(page.locator('[data-region="stage"]')).toBeVisible();
   site.close();

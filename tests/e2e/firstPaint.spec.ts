@@ -5,17 +5,22 @@ import { inPage, pause } from './helpers.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
-interface Seen {
+interface Observations {
   /** Member positions, roles and theme; one entry per change. */
-  readonly pictures: { readonly places: string; readonly roles: string; readonly look: string; readonly statement: string }[];
+  readonly frames: {
+    readonly positions: string;
+    readonly roles: string;
+    readonly appearance: string;
+    readonly statement: string;
+  }[];
   /** Layout shifts below the top bar. */
-  readonly jumps: string[];
+  readonly layoutShifts: string[];
   /** The explanations below the headline; one entry per change. */
   readonly reasons: string[];
 }
 declare global {
   interface Window {
-    seen: Seen;
+    seen: Observations;
   }
 }
 /** The DOM library lacks it. */
@@ -24,19 +29,19 @@ interface LayoutShift extends PerformanceEntry {
 }
 
 /** Inspects the page in every frame until playback has started. */
-async function recordFirstFrames(page: Page, address: string, settings: object): Promise<Seen> {
+async function recordFirstFrames(page: Page, address: string, settings: object): Promise<Observations> {
   await page.addInitScript((stored) => {
     localStorage.setItem('etcdscope.settings', JSON.stringify(stored));
-    const seen: Seen = { pictures: [], jumps: [], reasons: [] };
+    const seen: Observations = { frames: [], layoutShifts: [], reasons: [] };
     new PerformanceObserver((list) => {
       for (const entry of list.getEntries() as LayoutShift[]) {
         // The top bar is excluded, because its speed label changes when playback starts.
         for (const { node, previousRect, currentRect } of entry.sources)
           if (node?.parentElement?.closest('main') != null)
-            seen.jumps.push(`${node.nodeName} "${node.textContent}" ${JSON.stringify([previousRect, currentRect])}`);
+            seen.layoutShifts.push(`${node.nodeName} "${node.textContent}" ${JSON.stringify([previousRect, currentRect])}`);
       }
     }).observe({ type: 'layout-shift', buffered: true });
-    const look = () => {
+    const sampleFrame = () => {
       const run = window.etcdscope?.run();
       // First the static placeholder, then the app; never both and never neither.
       const shown = [document.getElementById('opening'), document.querySelector('#root:not(:empty)')].filter(
@@ -46,22 +51,22 @@ async function recordFirstFrames(page: Page, address: string, settings: object):
         const members = [...page.querySelectorAll('[data-first-member], [data-stage-member]')];
         const { x, y } = members[0]?.closest('svg')?.getBoundingClientRect() ?? { x: 0, y: 0 };
         const { dataset } = document.documentElement;
-        const picture = {
-          places: [Math.round(x), Math.round(y), ...members.map((member) => member.getAttribute('transform'))].join(' '),
+        const frame = {
+          positions: [Math.round(x), Math.round(y), ...members.map((member) => member.getAttribute('transform'))].join(' '),
           roles: members.map((member) => `${member.getAttribute('data-health')} ${member.getAttribute('data-role')}`).join(', '),
-          look: `${dataset.theme} ${dataset.mode}`,
+          appearance: `${dataset.theme} ${dataset.mode}`,
           statement: page.querySelector('[data-region="statement"] h2')?.textContent ?? '',
         };
-        if (JSON.stringify(picture) !== JSON.stringify(seen.pictures.at(-1))) seen.pictures.push(picture);
+        if (JSON.stringify(frame) !== JSON.stringify(seen.frames.at(-1))) seen.frames.push(frame);
         const reason = page.querySelector('[data-region="statement"] h2 + p')?.textContent;
         if (reason && reason !== seen.reasons.at(-1)) seen.reasons.push(reason);
       }
       const isPlaying = run?.state().phase === 'ready' && run.playhead() > 4_100_000;
       // A copy, because the observer continues, and playback soon changes the texts.
       if (isPlaying && document.getElementById('opening') === null) window.seen = structuredClone(seen);
-      else requestAnimationFrame(look);
+      else requestAnimationFrame(sampleFrame);
     };
-    requestAnimationFrame(look);
+    requestAnimationFrame(sampleFrame);
   }, settings);
   await page.goto(address);
   await page.waitForFunction(() => window.seen !== undefined);
@@ -71,23 +76,28 @@ async function recordFirstFrames(page: Page, address: string, settings: object):
 
 const SETTINGS = { theme: 'light', language: 'en', visits: 9, chipsDone: [] };
 const CASES = [
-  { name: 'a first visit', settings: {}, look: 'light desktop', leads: 'leads' },
+  { name: 'a first visit', settings: {}, appearance: 'light desktop', leads: 'leads' },
   {
     name: 'a dark page in 中文',
     settings: { ...SETTINGS, theme: 'dark', language: 'zh' },
-    look: 'dark desktop',
+    appearance: 'dark desktop',
     leads: '当前 Leader',
   },
   {
     name: 'presentation mode',
     settings: { ...SETTINGS, hall: true, sizes: { column: 500 } },
-    look: 'light projector',
+    appearance: 'light projector',
     leads: 'leads',
   },
 ];
 
 /** Expects the placeholder and then the app, with the same positions and roles. */
-async function expectOneCluster(page: Page, { pictures, jumps }: Seen, look: string, leads: string): Promise<void> {
+async function expectOneCluster(
+  page: Page,
+  { frames, layoutShifts }: Observations,
+  appearance: string,
+  leaderText: string,
+): Promise<void> {
   const roles = await inPage(page, (run) =>
     run
       .frame()
@@ -95,18 +105,18 @@ async function expectOneCluster(page: Page, { pictures, jumps }: Seen, look: str
       .join(', '),
   );
   expect(roles).toContain('up leader');
-  const places = pictures[0]?.places;
-  expect(places?.match(/translate/g)).toHaveLength(5);
-  expect(pictures).toEqual([
-    { places, roles, look, statement: '' },
-    { places, roles, look, statement: expect.stringContaining(leads) },
+  const positions = frames[0]?.positions;
+  expect(positions?.match(/translate/g)).toHaveLength(5);
+  expect(frames).toEqual([
+    { positions, roles, appearance: appearance, statement: '' },
+    { positions, roles, appearance: appearance, statement: expect.stringContaining(leaderText) },
   ]);
-  expect(jumps).toEqual([]);
+  expect(layoutShifts).toEqual([]);
 }
 
-for (const { name, settings, look, leads } of CASES) {
+for (const { name, settings, appearance, leads } of CASES) {
   test(`${name} starts with the cluster`, async ({ page }) => {
-    await expectOneCluster(page, await recordFirstFrames(page, './', settings), look, leads);
+    await expectOneCluster(page, await recordFirstFrames(page, './', settings), appearance, leads);
   });
 }
 
@@ -119,13 +129,13 @@ test.describe('on a phone', () => {
 });
 
 test('another seed starts with its members in place, without roles until they are known', async ({ page }) => {
-  const { pictures, jumps, reasons } = await recordFirstFrames(page, './?seed=7', SETTINGS);
-  expect(new Set(pictures.map(({ places }) => places)).size).toBe(1);
-  expect(pictures[0]?.roles).toBe(Array(5).fill('stopped follower').join(', '));
-  expect(pictures.at(-1)?.roles).toContain('up leader');
+  const { frames, layoutShifts, reasons } = await recordFirstFrames(page, './?seed=7', SETTINGS);
+  expect(new Set(frames.map(({ positions }) => positions)).size).toBe(1);
+  expect(frames[0]?.roles).toBe(Array(5).fill('stopped follower').join(', '));
+  expect(frames.at(-1)?.roles).toContain('up leader');
   // No frame explains the cluster as it was before it started.
   expect(reasons.filter((reason) => !reason.includes('web worker'))).toEqual([expect.stringContaining('It sends a heartbeat')]);
-  expect(jumps).toEqual([]);
+  expect(layoutShifts).toEqual([]);
 });
 
 test('few files are loaded before the first paint', async ({ page }) => {

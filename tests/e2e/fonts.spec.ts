@@ -7,7 +7,7 @@ import { ignoreFontDeadlines } from './realTime.ts';
 declare global {
   interface Window {
     /** Layout shifts while the cluster started. */
-    jumps?: string[];
+    layoutShifts?: string[];
   }
 }
 
@@ -20,16 +20,16 @@ function families(page: Page): Promise<string[]> {
 test('the bundled fonts are used from the first render on', async ({ page }) => {
   await ignoreFontDeadlines(page.context());
   await page.addInitScript(() => {
-    const jumps: string[] = [];
-    window.jumps = jumps;
+    const layoutShifts: string[] = [];
+    window.layoutShifts = layoutShifts;
     new PerformanceObserver((list) => {
       if (window.etcdscope?.run().state().phase !== 'starting') return;
-      for (const entry of list.getEntries()) jumps.push(JSON.stringify(entry));
+      for (const entry of list.getEntries()) layoutShifts.push(JSON.stringify(entry));
     }).observe({ type: 'layout-shift', buffered: true });
   });
   await openPage(page);
   expect(await families(page)).toEqual(FAMILIES);
-  expect(await page.evaluate(() => window.jumps)).toEqual([]);
+  expect(await page.evaluate(() => window.layoutShifts)).toEqual([]);
   // Canvases use them too.
   const widths = await page.evaluate(() => {
     const context = document.createElement('canvas').getContext('2d');
@@ -46,11 +46,11 @@ test('the bundled fonts are used from the first render on', async ({ page }) => 
 
 test('fonts that arrive late are not applied', async ({ page }) => {
   let release = () => {};
-  const late = new Promise<void>((fulfil) => {
+  const fontsReleased = new Promise<void>((fulfil) => {
     release = fulfil;
   });
   await page.route('**/*.woff2', async (route) => {
-    await late;
+    await fontsReleased;
     await route.continue();
   });
   // The load event would wait for the fonts.

@@ -13,7 +13,7 @@ export interface PageOptions {
   readonly theme?: 'light' | 'dark' | 'black';
   readonly language?: 'en' | 'zh';
   /** Shows the hint chips, as on a second visit, which has no welcome banner. */
-  readonly chips?: boolean;
+  readonly hints?: boolean;
   /** Shows the welcome banner. */
   readonly firstVisit?: boolean;
   readonly presentation?: boolean;
@@ -21,8 +21,8 @@ export interface PageOptions {
 
 /** Opens the page with a seed, so that every load starts a new run. The run is paused at exactly its opening time. */
 export async function openPage(page: Page, options: PageOptions = {}): Promise<void> {
-  const { seed = 1, theme = 'light', language = 'en', chips = false, firstVisit = false, presentation = false } = options;
-  await setInitialSettings(page, { theme, language, visits: firstVisit ? 0 : chips ? 1 : 9, chipsDone: [], hall: presentation });
+  const { seed = 1, theme = 'light', language = 'en', hints = false, firstVisit = false, presentation = false } = options;
+  await setInitialSettings(page, { theme, language, visits: firstVisit ? 0 : hints ? 1 : 9, chipsDone: [], hall: presentation });
   await openPaused(page, `./?seed=${seed}`);
 }
 
@@ -97,7 +97,7 @@ export function inPage<T, Arg = undefined>(page: Page, callback: (run: Run, arg:
 
 /** Advances virtual time, µs. */
 export async function advanceBy(page: Page, duration: number): Promise<void> {
-  await inPage(page, (run, by) => run.advanceTo(run.live() + by), duration);
+  await inPage(page, (run, delta) => run.advanceTo(run.live() + delta), duration);
 }
 
 /** `advanceTo` checks its stop condition this often, virtual µs. */
@@ -204,12 +204,12 @@ export function consoleLines(page: Page): Promise<{ readonly kind: string; reado
     .evaluateAll((lines) => lines.map((line) => ({ kind: line.getAttribute('data-kind') ?? '', text: line.textContent ?? '' })));
 }
 
-/** Drags a file over the page and drops it. @param invitation the text that the page shows during the drag */
+/** Drags a file over the page and drops it. @param dropHint the text that the page shows during the drag */
 export async function drop(
   page: Page,
   name: string,
   buffer: Buffer,
-  invitation = 'Drop a run file to open it, a snapshot to restore a new cluster, or submissions to grade them',
+  dropHint = 'Drop a run file to open it, a snapshot to restore a new cluster, or submissions to grade them',
 ): Promise<void> {
   const transfer = await page.evaluateHandle(
     ({ name, bytes }) => {
@@ -220,9 +220,9 @@ export async function drop(
     { name, bytes: [...buffer] },
   );
   await page.dispatchEvent('[data-region="stage"]', 'dragover', { dataTransfer: transfer });
-  await expect(page.getByText(invitation)).toBeVisible();
+  await expect(page.getByText(dropHint)).toBeVisible();
   await page.dispatchEvent('[data-region="stage"]', 'drop', { dataTransfer: transfer });
-  await expect(page.getByText(invitation)).toBeHidden();
+  await expect(page.getByText(dropHint)).toBeHidden();
 }
 
 /** A member's item in the visually hidden list that mirrors the stage; its attributes hold the member's state. */
@@ -262,14 +262,14 @@ export async function leaderOf(page: Page): Promise<{ readonly leader: number; r
 /** Reads the keys of an IndexedDB object store or, given `key`, the values with that key. */
 function readStore(page: Page, database: string, store: string, key?: string): Promise<readonly unknown[]> {
   return page.evaluate(
-    async ([name, part, only]) => {
+    async ([name, storeName, onlyKey]) => {
       // Opening a missing database would create it, without the page's object stores.
       if ((await indexedDB.databases()).every((each) => each.name !== name)) return [];
       const done = <T>(request: IDBRequest<T>) =>
         new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)));
       const db = await done(indexedDB.open(name));
-      const records = db.transaction(part).objectStore(part);
-      const found = await done<unknown[]>(only === undefined ? (records.getAllKeys() as IDBRequest) : records.getAll(only));
+      const records = db.transaction(storeName).objectStore(storeName);
+      const found = await done<unknown[]>(onlyKey === undefined ? (records.getAllKeys() as IDBRequest) : records.getAll(onlyKey));
       db.close();
       return found;
     },
@@ -291,10 +291,10 @@ export async function storedValue(page: Page, database: string, store: string, k
 export async function blockStoreWrites(page: Page, database: string, store: string): Promise<void> {
   await expect.poll(() => storedKeys(page, database, store)).not.toEqual([]);
   await page.evaluate(
-    async ([name, part]) => {
+    async ([name, storeName]) => {
       const opening = indexedDB.open(name);
       await new Promise((resolve) => opening.addEventListener('success', resolve));
-      const held = opening.result.transaction(part, 'readwrite').objectStore(part);
+      const held = opening.result.transaction(storeName, 'readwrite').objectStore(storeName);
       const keepAlive = (): void => held.count().addEventListener('success', keepAlive);
       keepAlive();
     },

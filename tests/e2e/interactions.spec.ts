@@ -99,7 +99,7 @@ test('the second click of a double click is ignored if the button has changed', 
 });
 
 /** Advances until a message is in the middle of its link, where a click would otherwise cut the link. */
-async function messageHalfWay(page: Page): Promise<{ readonly link: Locator; readonly says: string }> {
+async function messageHalfWay(page: Page): Promise<{ readonly link: Locator; readonly label: string }> {
   await advanceUntil(page, (run) => run.frame().flights.some(({ sentAt, arrivesAt }) => (sentAt + arrivesAt) / 2 > run.live()), {
     stride: 3_000,
   });
@@ -114,12 +114,12 @@ async function messageHalfWay(page: Page): Promise<{ readonly link: Locator; rea
     return first;
   });
   const link = page.locator(`[data-link="${Math.min(from, to)}-${Math.max(from, to)}"]`);
-  return { link, says: `n${from} → n${to}` };
+  return { link, label: `n${from} → n${to}` };
 }
 
 test('clicking a message inspects it and does not cut its link', async ({ page }) => {
   await openQuiet(page);
-  const { link, says } = await messageHalfWay(page);
+  const { link, label } = await messageHalfWay(page);
   await link.click();
   const inspector = panel(page, 'inspector');
   await expect(inspector).toContainText('Heartbeat');
@@ -127,7 +127,7 @@ test('clicking a message inspects it and does not cut its link', async ({ page }
   // It stays selected after it has arrived.
   await advanceBy(page, 50_000);
   await expect(inspector.locator('[data-fate="received"]')).toBeVisible();
-  await expect(inspector).toContainText(says);
+  await expect(inspector).toContainText(label);
   await page.keyboard.press('Escape');
   await expect(inspector).toHaveCount(0);
   await link.click();
@@ -152,7 +152,7 @@ test('menus and links', async ({ page }) => {
         (run) =>
           run
             .frame()
-            .cut.map((is, at) => (is ? at : -1))
+            .cut.map((isCut, at) => (isCut ? at : -1))
             .filter((at) => at >= 0).length,
       );
     const link = page.locator('[data-link="1-3"]');
@@ -275,10 +275,10 @@ test('moving through time', async ({ page }) => {
     }
 
     // Step back to the start of the last example put.
-    const begins = await inPage(page, (run) => run.timeline().events.findLast(({ kind }) => kind === 'call')?.time ?? 0);
+    const callTime = await inPage(page, (run) => run.timeline().events.findLast(({ kind }) => kind === 'call')?.time ?? 0);
     const playhead = () => inPage(page, (run) => run.playhead());
-    while ((await playhead()) > begins) await page.keyboard.press('ArrowLeft');
-    expect(await playhead()).toBe(begins);
+    while ((await playhead()) > callTime) await page.keyboard.press('ArrowLeft');
+    expect(await playhead()).toBe(callTime);
     expect(await inPage(page, (run) => run.frame().calls.at(-1)?.state)).toBe('open');
     await page.keyboard.press('l');
     await page.keyboard.press('Space');
@@ -300,9 +300,9 @@ test.describe('by touch', () => {
       const { x, y } = await middleOf(link);
       await page.touchscreen.tap(x, y);
     };
-    const { link, says } = await messageHalfWay(page);
+    const { link, label } = await messageHalfWay(page);
     await tap(link);
-    await expect(panel(page, 'inspector')).toContainText(says);
+    await expect(panel(page, 'inspector')).toContainText(label);
     expect(await pendingActions(page)).toEqual([]);
     await phoneTab(page, 'Cluster').tap();
 

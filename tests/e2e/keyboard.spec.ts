@@ -33,8 +33,8 @@ test('the partition scenario by keyboard only', async ({ page }) => {
     await page.keyboard.press('Enter');
     await advanceBy(page, 1_000);
     await expect(page.locator('li[data-island]')).toHaveCount(2);
-    const ofLeader = page.locator(`li[data-island][data-quorum="false"]`);
-    expect((await ofLeader.getAttribute('data-members'))?.split(' ')).toContain(String(leader));
+    const leaderIsland = page.locator(`li[data-island][data-quorum="false"]`);
+    expect((await leaderIsland.getAttribute('data-members'))?.split(' ')).toContain(String(leader));
   });
 
   await test.step("/ focuses the console, and the tab's menu chooses its member", async () => {
@@ -90,7 +90,7 @@ test('the partition scenario by keyboard only', async ({ page }) => {
     await page.keyboard.press('Enter');
     await advanceBy(page, 1_000);
     await expect(link).toBeFocused();
-    for (const [label, then] of [
+    for (const [label, nextFocus] of [
       ['Set latency to 200 ms', page.getByRole('button', { name: 'Link n1–n3, slow: 200 ms. Press to cut' })],
       ['Reset latency', link],
     ] as const) {
@@ -100,7 +100,7 @@ test('the partition scenario by keyboard only', async ({ page }) => {
       await expect(page.getByRole('menuitem', { name: label })).toBeFocused();
       await page.keyboard.press('Enter');
       await advanceBy(page, 1_000);
-      await expect(then).toBeFocused();
+      await expect(nextFocus).toBeFocused();
     }
   });
 

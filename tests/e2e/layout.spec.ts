@@ -20,7 +20,7 @@ import {
   coveredControls,
   coveredMenuItems,
   expectLayout,
-  expectRoomForRing,
+  expectSpaceForRing,
   expectUnscrolled,
   MIN_PRESENTATION_FONT_SIZE,
   recordCanvasFonts,
@@ -81,8 +81,13 @@ async function resize(page: Page, size: Size): Promise<void> {
   });
 }
 
-/** Checks the layout at each size. @param whole the regions that must not need scrolling on a desktop */
-async function expectLayoutAt(page: Page, state: string, sizes: readonly Size[], whole = ['statement', 'log']): Promise<void> {
+/** Checks the layout at each size. @param unscrolledRegions the regions that must not need scrolling on a desktop */
+async function expectLayoutAt(
+  page: Page,
+  state: string,
+  sizes: readonly Size[],
+  unscrolledRegions = ['statement', 'log'],
+): Promise<void> {
   await closeToast(page);
   const isPresenting = (await page.locator('html').getAttribute('data-mode')) === 'projector';
   for (const size of sizes) {
@@ -90,8 +95,8 @@ async function expectLayoutAt(page: Page, state: string, sizes: readonly Size[],
       await resize(page, size);
       await expectLayout(page, size, isPresenting ? MIN_PRESENTATION_FONT_SIZE : undefined);
       if (size === PHONE) return;
-      await expectRoomForRing(page);
-      await expectUnscrolled(page, whole);
+      await expectSpaceForRing(page);
+      await expectUnscrolled(page, unscrolledRegions);
     });
   }
 }
@@ -226,13 +231,13 @@ test('a wide table scrolls, and roles and terms stay readable beside it', BUNDLE
 
 test('neither the headline’s length nor pending actions move the ring or the buttons', BUNDLED_FONTS, async ({ page }) => {
   await openPage(page);
-  const places = async () => [
+  const positions = async () => [
     await region(page, 'stage').boundingBox(),
     (await page.locator('[data-cluster-action]').first().boundingBox())?.y,
   ];
-  const above = await places();
+  const above = await positions();
   await openConsole(page);
-  const beside = await places();
+  const beside = await positions();
   await inPage(page, (run) => {
     const members = [1, 2, 3, 4, 5];
     run.act({ type: 'cut', cause: 'hand', links: members.flatMap((a) => members.flatMap((b) => (a === b ? [] : [[a, b]]))) });
@@ -242,9 +247,9 @@ test('neither the headline’s length nor pending actions move the ring or the b
     await page.locator('button[data-cluster-action="put"]').click();
     await expect(page.locator('[data-waiting]').first()).toHaveAttribute('data-waiting', String(times));
   }
-  expect(await places()).toEqual(beside);
+  expect(await positions()).toEqual(beside);
   await closeConsole(page);
-  await expect.poll(places).toEqual(above);
+  await expect.poll(positions).toEqual(above);
   await expectLayoutAt(page, 'five pre-candidates', [DESKTOP, PHONE]);
 });
 
@@ -259,12 +264,12 @@ test(
     await pauseWhenReady(page);
     const edge = (name: string) => page.locator(`[data-edge="${name}"]`);
     const expectSize = (name: string, size: number) => expect(edge(name)).toHaveAttribute('aria-valuenow', String(size));
-    const drag = async (name: string, by: { readonly x: number; readonly y: number }) => {
+    const drag = async (name: string, offset: { readonly x: number; readonly y: number }) => {
       const box = await edge(name).boundingBox();
       if (box === null) throw new Error(`no edge of ${name}`);
       await page.mouse.move(box.x + 4, box.y + 4);
       await page.mouse.down();
-      await page.mouse.move(box.x + 4 + by.x, box.y + 4 + by.y, { steps: 2 });
+      await page.mouse.move(box.x + 4 + offset.x, box.y + 4 + offset.y, { steps: 2 });
       await page.mouse.up();
     };
 
@@ -292,7 +297,7 @@ test(
     await expect(dockTab(page, 'timeline')).toHaveAttribute('aria-expanded', 'true');
     await expectSize('console', 324);
     await expectSize('column', 536);
-    await expectRoomForRing(page);
+    await expectSpaceForRing(page);
     await edge('column').dblclick();
     await expectSize('column', 440);
   },

@@ -11,7 +11,7 @@ const MIN_FONT_SIZE = 12;
 export const MIN_PRESENTATION_FONT_SIZE = 16;
 
 interface Box {
-  readonly what: string;
+  readonly label: string;
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -19,7 +19,7 @@ interface Box {
 }
 
 interface Disc {
-  readonly what: string;
+  readonly label: string;
   readonly x: number;
   readonly y: number;
   readonly radius: number;
@@ -66,7 +66,7 @@ export async function recordCanvasFonts(page: Page): Promise<void> {
 function measure(page: Page, minFontSize: number): Promise<Measurements> {
   return page.evaluate(
     ({ smallest: minFontSize }) => {
-      const boxOf = (what: string, { x, y, width, height }: DOMRect) => ({ what, x, y, width, height });
+      const boxOf = (label: string, { x, y, width, height }: DOMRect) => ({ label, x, y, width, height });
       const isVisible = (element: Element) => {
         if (element.closest('.visually-hidden, dialog:not([open])') !== null) return false;
         // Not the root element, which fixtures.ts makes transparent.
@@ -95,10 +95,10 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
         .filter((element) => isVisible(element) && isScrolledIntoView(element))
         .map((element) => boxOf(element.getAttribute('aria-label') ?? element.textContent ?? '', element.getBoundingClientRect()));
 
-      const marks = (what: string, selector: string) =>
+      const marks = (label: string, selector: string) =>
         [...root.querySelectorAll(`[data-stage-member] ${selector}`)]
           .filter(isVisible)
-          .map((element, i) => boxOf(`${what} ${i}`, element.getBoundingClientRect()));
+          .map((element, i) => boxOf(`${label} ${i}`, element.getBoundingClientRect()));
       const cells = marks('entry', 'g[data-fill]');
       // They are drawn on the outermost ring.
       const tallies = marks('votes', 'g[data-tally]');
@@ -106,11 +106,11 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
       const discs = [...root.querySelectorAll('[data-stage-member]')].filter(isVisible).flatMap((element) => {
         const circle = element.querySelector('circle')?.getBoundingClientRect();
         if (circle === undefined) return [];
-        const what = `n${element.getAttribute('data-stage-member')}`;
-        return [{ what, x: circle.x + circle.width / 2, y: circle.y + circle.height / 2, radius: circle.width / 2 - 6 }];
+        const label = `n${element.getAttribute('data-stage-member')}`;
+        return [{ label, x: circle.x + circle.width / 2, y: circle.y + circle.height / 2, radius: circle.width / 2 - 6 }];
       });
 
-      const texts: { what: string; x: number; y: number; width: number; height: number }[] = [];
+      const texts: { label: string; x: number; y: number; width: number; height: number }[] = [];
       const clipped: string[] = [];
       const small: string[] = [];
       const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
@@ -133,11 +133,12 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
           let mayScroll = false;
           let hasEllipsis = false;
           for (let each: Element | null = element; each !== null && each !== root; each = each.parentElement) {
-            const around = getComputedStyle(each);
-            if (around.textOverflow === 'ellipsis') hasEllipsis = true;
-            if (around.overflowX === 'visible' && around.overflowY === 'visible') continue;
+            const ancestorStyle = getComputedStyle(each);
+            if (ancestorStyle.textOverflow === 'ellipsis') hasEllipsis = true;
+            if (ancestorStyle.overflowX === 'visible' && ancestorStyle.overflowY === 'visible') continue;
             if (each instanceof SVGElement && !(each instanceof SVGSVGElement)) continue;
-            if (around.overflowX === 'auto' || around.overflowY === 'auto' || around.overflowY === 'scroll') mayScroll = true;
+            if (ancestorStyle.overflowX === 'auto' || ancestorStyle.overflowY === 'auto' || ancestorStyle.overflowY === 'scroll')
+              mayScroll = true;
             const box = each.getBoundingClientRect();
             visible = {
               left: Math.max(visible.left, box.left),
@@ -152,12 +153,12 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
             right: Math.min(innerWidth, visible.right),
             bottom: Math.min(innerHeight, visible.bottom),
           };
-          const lost = { x: rect.width - (visible.right - visible.left), y: rect.height - (visible.bottom - visible.top) };
-          if (!mayScroll && !hasEllipsis && (lost.x > 1 || lost.y > 4))
-            clipped.push(`${text}: ${lost.x.toFixed(1)} × ${lost.y.toFixed(1)} px`);
+          const clippedSize = { x: rect.width - (visible.right - visible.left), y: rect.height - (visible.bottom - visible.top) };
+          if (!mayScroll && !hasEllipsis && (clippedSize.x > 1 || clippedSize.y > 4))
+            clipped.push(`${text}: ${clippedSize.x.toFixed(1)} × ${clippedSize.y.toFixed(1)} px`);
           if (visible.right > visible.left && visible.bottom > visible.top)
             texts.push({
-              what: text,
+              label: text,
               x: visible.left,
               y: visible.top,
               width: visible.right - visible.left,
@@ -184,7 +185,7 @@ function overlaps(boxes: readonly Box[], tolerance: number): string[] {
       const width = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
       const height = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y);
       return width > tolerance && height > tolerance
-        ? [`${a.what} and ${b.what} share ${width.toFixed(1)} × ${height.toFixed(1)} px`]
+        ? [`${a.label} and ${b.label} share ${width.toFixed(1)} × ${height.toFixed(1)} px`]
         : [];
     }),
   );
@@ -195,12 +196,14 @@ function onDiscs(discs: readonly Disc[], boxes: readonly Box[], tolerance: numbe
   return discs.flatMap((disc) =>
     boxes.flatMap((box) => {
       const middle = Math.hypot(box.x + box.width / 2 - disc.x, box.y + box.height / 2 - disc.y);
-      if (middle < disc.radius * 0.6 || /^[A-Z]$/.test(box.what)) return [];
+      if (middle < disc.radius * 0.6 || /^[A-Z]$/.test(box.label)) return [];
       const nearest = Math.hypot(
         Math.max(box.x - disc.x, 0, disc.x - box.x - box.width),
         Math.max(box.y - disc.y, 0, disc.y - box.y - box.height),
       );
-      return nearest < disc.radius - tolerance ? [`${box.what} lies ${(disc.radius - nearest).toFixed(1)} px on ${disc.what}`] : [];
+      return nearest < disc.radius - tolerance
+        ? [`${box.label} lies ${(disc.radius - nearest).toFixed(1)} px on ${disc.label}`]
+        : [];
     }),
   );
 }
@@ -208,7 +211,7 @@ function onDiscs(discs: readonly Disc[], boxes: readonly Box[], tolerance: numbe
 function outside(boxes: readonly Box[], size: { readonly width: number; readonly height: number }): string[] {
   return boxes
     .filter(({ x, y, width, height }) => x < -0.5 || y < -0.5 || x + width > size.width + 0.5 || y + height > size.height + 0.5)
-    .map(({ what }) => what);
+    .map(({ label }) => label);
 }
 
 /** The violations of each layout rule. */
@@ -249,7 +252,7 @@ export async function expectLayout(
 /** The box that the ring is promised in every desktop window from 1280×600 up, px. */
 const MIN_STAGE = { width: 420, height: 300 };
 
-export async function expectRoomForRing(page: Page): Promise<void> {
+export async function expectSpaceForRing(page: Page): Promise<void> {
   const box = await page.locator('[data-region="stage"]').boundingBox();
   expect.soft(box?.width, 'the width of the stage').toBeGreaterThanOrEqual(MIN_STAGE.width);
   expect.soft(box?.height, 'the height of the stage').toBeGreaterThanOrEqual(MIN_STAGE.height);

@@ -111,7 +111,7 @@ test(
 
     const removed = leader;
     await pressInMenu(page, removed, 'Remove from cluster');
-    await advanceUntil(page, (run, gone) => run.frame().members[gone - 1]?.health === 'stopped', { arg: removed });
+    await advanceUntil(page, (run, ordinal) => run.frame().members[ordinal - 1]?.health === 'stopped', { arg: removed });
     await expect(stageMember(page, removed)).toHaveCount(0);
     await expect(memberState(page, removed)).toHaveCount(0);
     await expect(row(page, removed)).toHaveCount(0);
@@ -131,7 +131,7 @@ test('by menu: a voter is replaced through joint consensus', async ({ page }) =>
   await pressInMenu(page, leaving, 'Replace with n6 (joint consensus)');
   await advanceUntil(page, (run) => run.frame().config.votersOutgoing.length > 0);
   await expect(page.locator('[data-joint]')).toBeVisible();
-  await advanceUntil(page, (run, gone) => run.frame().members[gone - 1]?.health === 'stopped', { arg: leaving });
+  await advanceUntil(page, (run, ordinal) => run.frame().members[ordinal - 1]?.health === 'stopped', { arg: leaving });
   await expect(page.locator('[data-joint]')).toHaveCount(0);
   await expect(memberState(page, 6)).toHaveAttribute('data-membership', 'voter');
   await expect(stageMember(page, leaving)).toHaveCount(0);
@@ -187,8 +187,8 @@ test('a session whose member was removed says so, and offers another member', as
   const id = (await runLine(page, 'member list')).find((line) => line.includes(', n2, '))?.split(',')[0];
   expect(await runLine(page, `member remove ${id}`)).toEqual([expect.stringMatching(/ removed from cluster /)]);
   await advanceUntil(page, (run) => run.frame().members[1]?.health === 'stopped');
-  const instead = page.getByRole('button', { name: /^Connect to n\d$/ });
-  await expect(instead).toHaveCount(0);
+  const reconnectButton = page.getByRole('button', { name: /^Connect to n\d$/ });
+  await expect(reconnectButton).toHaveCount(0);
   await sessionTab(page, 2).click();
   await expect(prompt(page)).toHaveAccessibleName('etcdctl, n2');
   await expect(prompt(page)).toHaveAttribute('placeholder', 'n2 was removed from the cluster.');
@@ -198,7 +198,7 @@ test('a session whose member was removed says so, and offers another member', as
   await expect
     .poll(async () => (await consoleLines(page)).at(-1)?.text)
     .toMatch(/^n2 had been removed from the cluster\. To recover from this, connect to n\d\.$/);
-  await instead.click();
+  await reconnectButton.click();
   await expect(prompt(page)).toHaveAccessibleName(/^etcdctl, n[^2]$/);
   expect(await runLine(page, 'put a 1')).toEqual(['OK']);
 });

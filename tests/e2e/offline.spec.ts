@@ -46,12 +46,12 @@ test(
     expect(updated).not.toBe(worker);
     writeFileSync(join(root, 'sw.js'), updated);
     await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-    const offer = page.getByRole('button', { name: '更新' });
-    await expect(offer).toBeVisible();
+    const updateButton = page.getByRole('button', { name: '更新' });
+    await expect(updateButton).toBeVisible();
     await page.reload(); // a reload must not install it
     await pauseWhenReady(page);
     expect(await page.title()).not.toContain('newer');
-    await offer.click();
+    await updateButton.click();
     await expect.poll(() => page.title()).toContain('newer');
     await pauseWhenReady(page);
     await server.close();

@@ -16,14 +16,14 @@ import { actionButton } from './navigation.ts';
 
 test('a glossary tooltip, the label on example data, and the first step in the help', async ({ page }) => {
   await openPage(page);
-  const meaning = page.getByRole('tooltip');
+  const tooltip = page.getByRole('tooltip');
   await page
     .getByRole('heading', { name: /leads term 2/ })
     .getByRole('button', { name: 'term' })
     .click();
-  await expect(meaning).toHaveText(/^term A numbered period that begins with an election/);
+  await expect(tooltip).toHaveText(/^term A numbered period that begins with an election/);
   await page.keyboard.press('Escape');
-  await expect(meaning).toBeHidden();
+  await expect(tooltip).toBeHidden();
 
   await advanceUntil(page, (run) => run.frame().calls.some((call) => call.value === 'green'), { stride: 1_000 });
   await expect(page.locator('[data-region="stage"]').getByText('example data', { exact: true })).toBeVisible();
@@ -34,7 +34,7 @@ test('a glossary tooltip, the label on example data, and the first step in the h
   await help.getByRole('button', { name: 'quorum' }).press('Enter');
   await expect(help.getByRole('tooltip')).toContainText('More than half of the voters');
   await page.keyboard.press('Escape');
-  await expect(meaning).toBeHidden();
+  await expect(tooltip).toBeHidden();
   await expect(help).toBeVisible();
   await help.getByRole('button', { name: 'Crash leader' }).click();
   await expect(help).toBeHidden();
@@ -42,23 +42,23 @@ test('a glossary tooltip, the label on example data, and the first step in the h
 });
 
 test('hint chips appear with their tool, do not look like faults, and disappear', async ({ page }) => {
-  await openPage(page, { chips: true });
+  await openPage(page, { hints: true });
   await advanceUntilAnswered(page);
   await advanceBy(page, SECOND);
-  const chip = page.locator('[data-first-run-hint]');
+  const hint = page.locator('[data-first-run-hint]');
   const link = page.locator('[data-link="1-3"]');
   const middle = await link.evaluate((element) => {
     const { x, y, width, height } = element.getBoundingClientRect();
     return { x: x + width / 2, y: y + height / 2 };
   });
-  await expect(chip).toHaveCount(0);
+  await expect(hint).toHaveCount(0);
   await page.mouse.move(middle.x, middle.y);
-  await expect(chip).toHaveText('click to cut');
+  await expect(hint).toHaveText('click to cut');
   await page.mouse.move(600, 20);
-  await expect(chip).toHaveCount(0);
+  await expect(hint).toHaveCount(0);
 
   await actionButton(page, 'split').click();
-  await expect(chip).toHaveText('drag to partition');
+  await expect(hint).toHaveText('drag to partition');
   const line = page.locator('[data-state="suggested"]');
   // A real wall has another colour.
   expect(await line.evaluate((element) => getComputedStyle(element).stroke)).not.toBe(
@@ -68,7 +68,7 @@ test('hint chips appear with their tool, do not look like faults, and disappear'
     }),
   );
   await page.keyboard.press('Escape');
-  await expect(chip).toHaveCount(0);
+  await expect(hint).toHaveCount(0);
   await expect(line).toHaveCount(0);
 });
 

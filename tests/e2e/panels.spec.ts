@@ -17,18 +17,18 @@ test('keys: every version, the store at earlier revisions, and one revision high
   await runLine(page, 'del fruit');
   await runLine(page, 'put fruit pear');
   const versions = await inPage(page, async (run) => (await run.storeAt(1, run.live(), 'fruit')).keys[0]?.versions ?? []);
-  const [apple = 0, gone = 0, pear = 0] = versions.map((version) => version.modRevision);
+  const [apple = 0, deletion = 0, pear = 0] = versions.map((version) => version.modRevision);
   await openPanel(page, 'keys');
   const keys = panel(page, 'keys');
   await expect(keys).toBeFocused();
   await expect(keys.locator('[data-key="fruit"] [data-bar]')).toHaveCount(3);
-  await expect(bar(page, 'fruit', gone)).toHaveAttribute('data-kind', 'deleted');
+  await expect(bar(page, 'fruit', deletion)).toHaveAttribute('data-kind', 'deleted');
   const row = keys.getByRole('row').filter({ hasText: 'fruit' });
   await expect(row).toContainText('pear');
 
   const ruler = keys.getByRole('slider');
   await ruler.press('ArrowLeft');
-  await expect(row).toContainText(`deleted at ${gone}`);
+  await expect(row).toContainText(`deleted at ${deletion}`);
   await ruler.press('ArrowLeft');
   await expect(row).toContainText('apple');
   await ruler.press('End');
@@ -73,7 +73,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
   const command = lines.filter({ hasText: 'put fruit apple' });
   const cell = page.locator(`td[data-member="1"][data-index="${index}"]`);
   const mini = page.locator(`[data-stage-member="2"] g[data-index="${index}"]`);
-  const watching = panel(page, 'watches').locator('li[data-call]');
+  const watchItem = panel(page, 'watches').locator('li[data-call]');
   const asRow = panel(page, 'keys').locator(`tr[data-key="fruit"]`);
   const showTab = (client: number) => page.locator(`[role="tab"][data-client="${client}"]`).click();
 
@@ -82,7 +82,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
     await expect(page.locator(`[data-stage-member] g[data-index="${index}"][data-related]`)).toHaveCount(5);
     await expect(bar(page, 'fruit', apple)).toHaveAttribute('data-related', /selected|related/);
     await expect(bar(page, 'fruit', pear)).not.toHaveAttribute('data-related', /./);
-    await expect(watching).toHaveAttribute('data-related', 'true');
+    await expect(watchItem).toHaveAttribute('data-related', 'true');
     if (client === 1) await expect(lines.and(page.locator('[data-related]'))).toHaveText(['PUT', 'fruit', 'apple']);
     else await expect(lines.and(page.locator('[data-related]'))).toHaveText([/put fruit apple$/, 'OK']);
   };
@@ -132,7 +132,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
     await pressShortcut(page, 'Escape');
     await expect(page.locator('td[data-related]')).toHaveCount(0);
     // The watch's position is the store's latest revision.
-    const position = watching.getByRole('button', { name: `Select revision ${pear}` });
+    const position = watchItem.getByRole('button', { name: `Select revision ${pear}` });
     await position.hover();
     await expect(bar(page, 'fruit', pear)).toHaveAttribute('data-related', 'related');
     await position.press('Enter');

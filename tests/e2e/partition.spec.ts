@@ -200,9 +200,9 @@ test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WOR
     await expect(memberState(page, crashed)).toHaveAttribute('data-term', String(crashedTerm));
     await expect(memberState(page, crashed)).toHaveAttribute('data-last', String(logBefore));
     await expect(logCell(page, crashed, stale)).toHaveAttribute('data-term', String(second.term));
-    const then = await inPage(page, (run, member) => run.memberAt(member, run.playhead()), crashed);
-    expect(then.isUp).toBe(true);
-    expect(then.pairs.find((pair) => pair.key === 'color')?.value).toBe('amber');
+    const pastState = await inPage(page, (run, member) => run.memberAt(member, run.playhead()), crashed);
+    expect(pastState.isUp).toBe(true);
+    expect(pastState.pairs.find((pair) => pair.key === 'color')?.value).toBe('amber');
     await expectMemberWorkers(page, 5); // rewinding only moves the playhead
     await backToLiveButton(page).click();
     await expect(memberState(page, crashed)).toHaveAttribute('data-value', 'violet');

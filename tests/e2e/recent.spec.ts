@@ -60,13 +60,13 @@ async function replacing(page: Page, action: () => Promise<unknown>): Promise<vo
 }
 
 /** Enters a command. It waits for play, which is enough to make the run the user's work. */
-async function work(page: Page, name: string): Promise<void> {
+async function enterCommand(page: Page, name: string): Promise<void> {
   await typeLine(page, `put mine ${name}`);
-  await expect.poll(() => workOf(page)).toContain(name);
+  await expect.poll(() => commandNamesOf(page)).toContain(name);
 }
 
 /** The values that were put under `mine` in the run on the page. */
-function workOf(page: Page): Promise<readonly string[]> {
+function commandNamesOf(page: Page): Promise<readonly string[]> {
   return inPage(page, (run) =>
     [...run.journal().map(({ action }) => action), ...run.undone()].flatMap((action) =>
       action.type === 'call' && action.request.type === 'put' && action.request.key === 'mine' ? [action.request.value] : [],
@@ -95,56 +95,56 @@ test('in a random sequence of replacements, undo and reload, every run that was 
     .map((step) => ({ step, order: below(prng, 1_000) }))
     .sort((a, b) => a.order - b.order)
     .map(({ step }) => step);
-  const trail = `SEED=${seed}: ${steps.join(', ')}`;
+  const failureContext = `SEED=${seed}: ${steps.join(', ')}`;
 
   // The model: the names of the user's runs, ordered by when each was last on the page.
   let model = ['run0'];
   await openUnseeded(page);
-  await work(page, 'run0');
+  await enterCommand(page, 'run0');
   for (const step of steps) {
-    const [before] = await workOf(page);
+    const [before] = await commandNamesOf(page);
     const previous = model.findLast((name) => name !== before);
     const replace = replacements[step];
     if (replace !== undefined) await replacing(page, replace);
     else if (step === 'reload') {
       await whenAutosaving(page);
       await reload(page);
-      await expect.poll(async () => (await workOf(page))[0], trail).toBe(before);
+      await expect.poll(async () => (await commandNamesOf(page))[0], failureContext).toBe(before);
     } else if (step === 'undo') {
       // Without a toast there is nothing to undo.
       const undo = await page.evaluateHandle(() => document.querySelector<HTMLElement>('[data-action="undo"]'));
       if (undo.asElement() !== null) await replacing(page, () => undo.evaluate((button) => button?.click()));
     } else if (step === 'back' && previous !== undefined) {
       await replacing(page, () => backButton(page).click());
-      expect(await workOf(page), trail).toEqual([previous]);
+      expect(await commandNamesOf(page), failureContext).toEqual([previous]);
     } else if (step === 'work') {
       await replacing(page, () => chooseClusterSize(page, 1));
-      await work(page, `run${model.length}`);
+      await enterCommand(page, `run${model.length}`);
     }
-    const [now] = await workOf(page);
+    const [now] = await commandNamesOf(page);
     if (now !== undefined) model = [...model.filter((name) => name !== now), now];
-    await expect(backButton(page), trail).toHaveCount(model.some((name) => name !== now) ? 1 : 0);
+    await expect(backButton(page), failureContext).toHaveCount(model.some((name) => name !== now) ? 1 : 0);
   }
 
   await replacing(page, () => chooseClusterSize(page, 1));
   for (const name of model) {
     await openMyRuns(page);
     await replacing(page, () => recentRunList(page).getByText(`put mine ${name}`).click());
-    expect(await workOf(page), trail).toEqual([name]);
-    expect((await consoleLines(page)).map(({ text }) => text).join(), trail).toContain(`put mine ${name}`);
+    expect(await commandNamesOf(page), failureContext).toEqual([name]);
+    expect((await consoleLines(page)).map(({ text }) => text).join(), failureContext).toContain(`put mine ${name}`);
   }
   await openMyRuns(page);
-  await expect(recentRunList(page).getByRole('listitem'), trail).toHaveCount(model.length - 1);
+  await expect(recentRunList(page).getByRole('listitem'), failureContext).toHaveCount(model.length - 1);
 });
 
 test('Undo in the tutorial returns to the run from before the tutorial, and the exercise is kept too', async ({ page }) => {
   await openUnseeded(page);
-  await work(page, 'own');
+  await enterCommand(page, 'own');
   await replacing(page, () => openTutorialRow(page, 10));
-  await work(page, 'exercise');
+  await enterCommand(page, 'exercise');
   for (let i = 0; i < 3; i++) await replacing(page, () => nextTutorialRow(page));
   await replacing(page, () => page.keyboard.press('Escape').then(() => page.locator('[data-action="undo"]').click()));
-  expect(await workOf(page)).toEqual(['own']);
+  expect(await commandNamesOf(page)).toEqual(['own']);
   await expect(page.locator('[data-region="tutorial"]')).toHaveCount(0);
   await openMyRuns(page);
   await expect(recentRunList(page).getByRole('listitem')).toHaveText([/put mine exercise/]);
@@ -166,7 +166,7 @@ test('a link in the address of a reload keeps the run of the tab with its branch
   await openTimeline(page);
   await expect(branches).toHaveCount(0);
   await replacing(page, () => backButton(page).click());
-  expect(await workOf(page)).toEqual(['first']);
+  expect(await commandNamesOf(page)).toEqual(['first']);
   await expect(branches).toHaveCount(2);
 });
 
@@ -190,10 +190,10 @@ test('without Web Locks, a duplicated tab and its duplicate stay apart from the 
     await pauseWhenReady(copy);
     tabs.push(copy);
   }
-  for (const [i, tab] of tabs.entries()) await work(tab, `tab${i}`);
+  for (const [i, tab] of tabs.entries()) await enterCommand(tab, `tab${i}`);
   for (const [i, tab] of tabs.entries()) {
     await reload(tab);
-    expect(await workOf(tab)).toEqual(['shared', `tab${i}`]);
+    expect(await commandNamesOf(tab)).toEqual(['shared', `tab${i}`]);
   }
   expect(await whenAutosaving(page)).toBe(name);
   expect(await storedKeys(page, 'etcdscope', 'places')).toHaveLength(3);
@@ -233,20 +233,20 @@ test('failed writes are retried, and the messages about them are true', async ({
   const next = await context.newPage();
   await openUnseeded(next);
   await replacing(next, () => recoverButton(next).click());
-  expect(await workOf(next)).toEqual(faults);
+  expect(await commandNamesOf(next)).toEqual(faults);
 });
 
 test('a seeded page starts fresh at every load, with the edited run one click away and listed once', async ({ page }) => {
   await openUnseeded(page, './?seed=7');
-  await work(page, 'seeded');
+  await enterCommand(page, 'seeded');
   await expect.poll(() => storedKeys(page, 'etcdscope', 'places')).toHaveLength(1);
   for (let i = 0; i < 2; i++) {
     await reload(page);
-    expect(await workOf(page)).toEqual([]);
+    expect(await commandNamesOf(page)).toEqual([]);
     await expect(backButton(page)).toHaveAccessibleName('Back to my run · Five members · put mine seeded');
   }
   await replacing(page, () => backButton(page).click());
-  expect(await workOf(page)).toEqual(['seeded']);
+  expect(await commandNamesOf(page)).toEqual(['seeded']);
   // The run came from the records of a closed tab.
   await replacing(page, () => chooseClusterSize(page, 1));
   await openMyRuns(page);
@@ -271,23 +271,23 @@ test('work survives a simulator failure, and a database that opens only later', 
 
   await page.evaluate(() => sessionStorage.setItem('fault', 'open'));
   await reload(page);
-  await work(page, 'second');
+  await enterCommand(page, 'second');
   await expect(page.getByRole('alert')).toContainText('Autosave failed');
   await page.evaluate(() => sessionStorage.removeItem('fault'));
   await expect(page.getByText('Autosave resumed')).toBeVisible();
   await reload(page);
-  expect(await workOf(page)).toEqual(['second']);
+  expect(await commandNamesOf(page)).toEqual(['second']);
   await expect(backButton(page)).toHaveAccessibleName(/^My previous run/);
   await replacing(page, () => backButton(page).click());
-  expect(await workOf(page)).toEqual(['first']);
+  expect(await commandNamesOf(page)).toEqual(['first']);
 });
 
 test('a run saved after a deletion gets a new id, and the list warns of eviction and exports every run', async ({ page }) => {
   await page.addInitScript(removeSecureApis);
   await openUnseeded(page);
-  await work(page, 'replaced');
+  await enterCommand(page, 'replaced');
   await replacing(page, () => chooseClusterSize(page, 1));
-  await work(page, 'current');
+  await enterCommand(page, 'current');
   await closeToast(page);
   await openMyRuns(page);
   const saved = savedRunList(page).locator('[data-saved]');

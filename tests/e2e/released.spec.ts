@@ -26,8 +26,8 @@ for (const release of readdirSync(new URL('../released/recorded', import.meta.ur
     const { fields: recordedFields, ...recordedValues }: ScriptResult = jsonOf(`${release}/page.json`);
     const { fields: currentFields, ...currentValues } = await page.evaluate<ScriptResult>(fileOf(`${release}/page.js`).toString());
     expect(currentValues).toMatchObject(recordedValues);
-    const missing = Object.entries(recordedFields).flatMap(([of, fields]) =>
-      fields.filter((field) => !currentFields[of]?.includes(field)).map((field) => `${of}: ${field}`),
+    const missing = Object.entries(recordedFields).flatMap(([objectName, fields]) =>
+      fields.filter((field) => !currentFields[objectName]?.includes(field)).map((field) => `${objectName}: ${field}`),
     );
     expect(missing).toEqual([]);
   });
@@ -185,9 +185,9 @@ test('npm start -- --port builds the page, serves it there and prints only the a
 test('npm start shows a build error, and serves nothing', () => {
   const cwd = copyOfCheckout();
   writeFileSync(join(cwd, 'index.html'), '<script type="module" src="/missing.ts"></script>');
-  const ran = spawnSync('npm', ['start', '--silent', '--', '--port', '0'], { cwd, encoding: 'utf8' });
+  const result = spawnSync('npm', ['start', '--silent', '--', '--port', '0'], { cwd, encoding: 'utf8' });
   rmSync(cwd, { recursive: true });
-  expect(ran).toMatchObject({ status: 1, stdout: '', stderr: expect.stringContaining('missing.ts') });
+  expect(result).toMatchObject({ status: 1, stdout: '', stderr: expect.stringContaining('missing.ts') });
 });
 
 /**

@@ -62,12 +62,12 @@ async function idOfCluster(page: Page): Promise<string> {
 async function chooseSnapshot(page: Page, name: string, buffer: Buffer): Promise<void> {
   await menuButton(page, 'cluster').focus();
   await page.keyboard.press('Enter');
-  const choosing = page.waitForEvent('filechooser');
+  const fileChooser = page.waitForEvent('filechooser');
   const item = menuItem(page, 'restore');
   for (let presses = 0; presses < 20 && !(await item.evaluate((element) => element === document.activeElement)); presses++)
     await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await (await choosing).setFiles({ name, mimeType: 'application/octet-stream', buffer });
+  await (await fileChooser).setFiles({ name, mimeType: 'application/octet-stream', buffer });
 }
 
 test('a restored cluster has the same hashes, and the previous cluster can be brought back', MEMBER_WORKERS, async ({ page }) => {

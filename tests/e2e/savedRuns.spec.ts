@@ -23,17 +23,17 @@ test('a run is saved under a name, deleted, undeleted and opened after a reload'
   await openMyRuns(page);
   await runNameField(page).fill('n2 is <b>down</b> 了');
   await page.keyboard.press('Enter');
-  const mine = savedRunList(page).getByRole('button', { name: /^n2 is <b>down<\/b> 了 \d/ });
-  await expect(mine).toBeVisible();
+  const savedRunButton = savedRunList(page).getByRole('button', { name: /^n2 is <b>down<\/b> 了 \d/ });
+  await expect(savedRunButton).toBeVisible();
 
   await openPage(page, { seed: 3 });
   expect(await stateOf(page)).not.toEqual(saved);
   await openMyRuns(page);
   await page.getByRole('button', { name: /: rename, save as a file, delete$/ }).click();
   await page.getByRole('menuitem', { name: 'Delete' }).click();
-  await expect(mine).toBeHidden();
+  await expect(savedRunButton).toBeHidden();
   await page.getByRole('button', { name: 'Undo' }).click();
-  await mine.click();
+  await savedRunButton.click();
   await expect.poll(() => inPage(page, (run) => run.scenario.seed)).toBe(1);
   await ready(page);
   await inPage(page, (run) => run.whenIdle());
@@ -107,14 +107,14 @@ test('an exported image has names, fonts and messages in flight, and makes no re
   // A heartbeat is a small open circle.
   expect(svg).toMatch(/d="M5 0A5 5 [^"]*" fill="#fbfaf7"/);
 
-  const alone = await context.newPage();
+  const svgPage = await context.newPage();
   const requested: string[] = [];
-  alone.on('request', (request) => requested.push(request.url()));
-  await alone.route('**/alone.svg', (route) => route.fulfill({ contentType: 'image/svg+xml', body: svg }));
-  await alone.goto('./alone.svg');
-  const faces = await alone.evaluate(
+  svgPage.on('request', (request) => requested.push(request.url()));
+  await svgPage.route('**/alone.svg', (route) => route.fulfill({ contentType: 'image/svg+xml', body: svg }));
+  await svgPage.goto('./alone.svg');
+  const faces = await svgPage.evaluate(
     'document.fonts.ready.then((fonts) => [...fonts].map((face) => face.family + " " + face.status).sort())',
   );
   expect(faces).toEqual(['Inter loaded', 'JetBrains Mono loaded']);
-  expect(requested.filter((url) => !url.startsWith('data:'))).toEqual([alone.url()]);
+  expect(requested.filter((url) => !url.startsWith('data:'))).toEqual([svgPage.url()]);
 });

@@ -150,10 +150,10 @@ test('a partition and its consoles survive reloads and an upgrade of the databas
         new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)));
       const db = await done(indexedDB.open('etcdscope'));
       const names = ['places', 'scenarios', 'journals', 'sessions'];
-      const look = db.transaction(names);
+      const transaction = db.transaction(names);
       const stores = await Promise.all(
         names.map(async (name) => {
-          const store = look.objectStore(name);
+          const store = transaction.objectStore(name);
           const [keys, values] = await Promise.all([done(store.getAllKeys()), done(store.getAll())]);
           return { name, keys, values };
         }),
@@ -196,8 +196,10 @@ function keysByStore(page: Page): Promise<Readonly<Record<string, readonly unkno
       new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)));
     const db = await done(indexedDB.open('etcdscope'));
     const names = [...db.objectStoreNames];
-    const look = db.transaction(names);
-    const all = await Promise.all(names.map(async (name) => [name, await done(look.objectStore(name).getAllKeys())] as const));
+    const transaction = db.transaction(names);
+    const all = await Promise.all(
+      names.map(async (name) => [name, await done(transaction.objectStore(name).getAllKeys())] as const),
+    );
     db.close();
     return Object.fromEntries(all);
   });
@@ -222,12 +224,12 @@ async function checkResume(page: Page, workerCount: number): Promise<void> {
   const members = await inPage(page, (run) => run.digestsAt(7_000_000));
 
   await page.addInitScript(() => {
-    const look = () => {
+    const poll = () => {
       const until = window.etcdscope?.run().state().missing?.until;
-      if (until === undefined) setTimeout(look);
+      if (until === undefined) setTimeout(poll);
       else document.documentElement.dataset.resumed = String(until);
     };
-    look();
+    poll();
   });
   await reload(page);
   expect(await summaryOf(page)).toEqual(before);

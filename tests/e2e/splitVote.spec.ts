@@ -56,10 +56,10 @@ test('by keyboard; a single election timeout is ignored', async ({ page }) => {
   const { member, term } = await begin(page);
   await stageMember(page, member).focus();
   await page.keyboard.press('Enter');
-  const alone = page.getByRole('menuitem', { name: /^Trigger election timeout/ });
-  await expect(alone).toContainText(/Members that get n\d’s heartbeats will ignore it/);
+  const singleTimeoutItem = page.getByRole('menuitem', { name: /^Trigger election timeout/ });
+  await expect(singleTimeoutItem).toContainText(/Members that get n\d’s heartbeats will ignore it/);
   for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowDown');
-  await expect(alone).toBeFocused();
+  await expect(singleTimeoutItem).toBeFocused();
   await page.keyboard.press('Enter');
   await advanceBy(page, 500_000);
   expect((await leaderOf(page)).term).toBe(term - 1);

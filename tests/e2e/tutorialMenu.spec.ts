@@ -23,8 +23,8 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
   // The row's command is filled in but not run, on a prepared cluster whose second session already watches.
   await search.fill('第一个终端 job2');
   await search.press('Enter');
-  const guide = page.getByRole('region', { name: 'Tutorial' });
-  await expect(guide).toContainText('Tutorial 54/56Writes in the first terminal appear in the second');
+  const tutorial = page.getByRole('region', { name: 'Tutorial' });
+  await expect(tutorial).toContainText('Tutorial 54/56Writes in the first terminal appear in the second');
   const prompt = page.getByRole('textbox', { name: 'etcdctl, n1' });
   await expect(prompt).toHaveValue('put /cron/jobs/job2 {111}');
   await ready(page);
@@ -45,7 +45,7 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
   await expect(page.locator('[data-exhibit="goProgram"]')).toBeVisible();
   await expect(page.getByRole('heading', { name: 'The watch is connected to n2.' })).toHaveCount(0);
   await page.keyboard.press('Escape');
-  await guide.getByRole('button', { name: 'Tutorial 56/56' }).click();
+  await tutorial.getByRole('button', { name: 'Tutorial 56/56' }).click();
   await expect(page.getByText('3 of 56 visited')).toBeVisible();
   await page.keyboard.press('Escape');
 
@@ -59,13 +59,13 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
   expect(Math.max(0, ...toastTops), 'the toast is off the server log').toBeLessThan(serverLog?.y ?? 0);
   await whenAutosaving(page);
   await page.reload();
-  await expect(guide).toContainText('Tutorial 47/56');
+  await expect(tutorial).toContainText('Tutorial 47/56');
   await expect(marked).toBeInViewport();
 
   // A phone runs the command from the bar, and opens the console for its output.
   await page.setViewportSize({ width: 390, height: 844 });
-  await guide.getByRole('button', { name: 'Run', exact: true }).click();
+  await tutorial.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page.getByRole('log')).toContainText('"MemberID" : 8e9e05c52164694d');
   // The click fails if the console covers the bar.
-  await guide.getByRole('button', { name: 'Start over' }).click({ trial: true });
+  await tutorial.getByRole('button', { name: 'Start over' }).click({ trial: true });
 });

@@ -6,7 +6,7 @@ import { actionButton, putHereButton } from './navigation.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
-async function dragLabel(page: Page, by: { readonly x: number; readonly y: number }): Promise<void> {
+async function dragLabel(page: Page, offset: { readonly x: number; readonly y: number }): Promise<void> {
   // A moved wall briefly fades out at its old position.
   const label = page.locator('[data-wall] [role="button"]');
   await expect(label).toHaveCount(1);
@@ -16,9 +16,9 @@ async function dragLabel(page: Page, by: { readonly x: number; readonly y: numbe
   await page.mouse.move(x, y);
   await page.mouse.down();
   // The stage captures the pointer with the first move, which must therefore stay on it.
-  await page.mouse.move(x + Math.sign(by.x) * 10, y + Math.sign(by.y) * 10);
+  await page.mouse.move(x + Math.sign(offset.x) * 10, y + Math.sign(offset.y) * 10);
   await expect(page.locator('[data-drawing="true"]')).toBeVisible();
-  await page.mouse.move(x + by.x, y + by.y, { steps: 3 });
+  await page.mouse.move(x + offset.x, y + offset.y, { steps: 3 });
   await page.mouse.up();
   await advanceBy(page, 1_000);
 }
@@ -81,8 +81,8 @@ test('moving a wall', async ({ page }) => {
     const width = (await page.locator('[data-region="stage"]').boundingBox())?.width ?? 0;
     const { leader } = await leaderOf(page);
     const x = await page.locator(`[data-stage-member="${leader}"] circle`).first().boundingBox();
-    const towards = (x?.x ?? 0) > width / 2 ? -1 : 1;
-    await dragLabel(page, { x: towards * width * 0.36, y: 0 });
+    const direction = (x?.x ?? 0) > width / 2 ? -1 : 1;
+    await dragLabel(page, { x: direction * width * 0.36, y: 0 });
     await expect(page.locator('[data-wall]')).toHaveCount(1);
     await expect.poll(() => islands(page)).not.toEqual(before);
     expect(await islands(page)).toHaveLength(2);
@@ -93,7 +93,7 @@ test('moving a wall', async ({ page }) => {
     await expect.poll(() => islands(page)).toEqual(before);
     expect(await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })))).toEqual(original);
 
-    await dragLabel(page, { x: -towards * width, y: 0 });
+    await dragLabel(page, { x: -direction * width, y: 0 });
     await expect(page.locator('[data-wall]')).toHaveCount(0);
     await expect.poll(() => islands(page)).toHaveLength(0); // islands are listed only during a partition
 
@@ -126,13 +126,13 @@ test('a wall does not cross the label of a pending request', async ({ page }) =>
     await putHereButton(page).click();
     await advanceBy(page, 3_000);
     const crossed = await page.evaluate(() => {
-      const words = document.querySelector('[data-region="stage"] p[data-state="open"]')?.getBoundingClientRect();
+      const noteBox = document.querySelector('[data-region="stage"] p[data-state="open"]')?.getBoundingClientRect();
       const line = document.querySelector<SVGPathElement>('[data-wall] > path');
       const matrix = line?.getScreenCTM();
-      if (words === undefined || line === null || matrix == null) return undefined;
+      if (noteBox === undefined || line === null || matrix == null) return undefined;
       const length = line.getTotalLength();
       return Array.from({ length: 400 }, (_, i) => line.getPointAtLength((length * i) / 399).matrixTransform(matrix)).some(
-        ({ x, y }) => x > words.left && x < words.right && y > words.top && y < words.bottom,
+        ({ x, y }) => x > noteBox.left && x < noteBox.right && y > noteBox.top && y < noteBox.bottom,
       );
     });
     expect(crossed, `at n${member}`).not.toBe(true);

@@ -37,9 +37,9 @@ describe.each(LANGUAGES)('$name', ({ language }) => {
   test('has no unused descriptions', async () => {
     const etcdctl = etcdctlHelpMessages(await loadMessages(language));
     const used = new Set(helpKeys().flatMap((key) => placesOf(key).map(([area, name]) => `${area} ${name}`)));
-    const there = (['commands', 'descriptions', 'examples', 'flags', 'remarks'] as const).flatMap((area) =>
+    const defined = (['commands', 'descriptions', 'examples', 'flags', 'remarks'] as const).flatMap((area) =>
       Object.keys(etcdctl[area]).map((name) => `${area} ${name}`),
     );
-    expect(there.filter((name) => !used.has(name))).toEqual([]);
+    expect(defined.filter((name) => !used.has(name))).toEqual([]);
   });
 });

@@ -53,17 +53,17 @@ async function expectTolerant(scenes: readonly SceneSource[]): Promise<void> {
 function playWithStepsBack({ scenario, journal, digests, marks, end }: SavedRun): void {
   expect(digests.at(-1)?.at).toBe(end);
   const questions = marks.filter(({ type }) => type === 'question').map(({ at }) => at);
-  const playOn = (run: InlineRun, answers: ResponseHashes, isFirst: boolean) => {
+  const playToEnd = (run: InlineRun, answers: ResponseHashes, isFirst: boolean) => {
     for (const [i, { at, digest }] of digests.entries()) {
       if (at <= run.kernel.now) continue;
       hashResponses(answers, advanceInline(run, at).notifications);
       expect([i, resultDigest(run, answers)]).toEqual([i, digest]);
       if (!isFirst || !questions.includes(at)) continue;
       const known = [...answers].map(([call, hash]) => [call, { ...hash }] as const);
-      playOn(cloneInlineRun(run), new Map(known), false);
+      playToEnd(cloneInlineRun(run), new Map(known), false);
     }
   };
-  playOn(createInlineRun(scenario, { journal }), new Map(), true);
+  playToEnd(createInlineRun(scenario, { journal }), new Map(), true);
 }
 
 function expectUpToDate({ path, text }: CompiledFile): void {
@@ -78,8 +78,8 @@ describe.each(LESSONS)('$id', ({ id }) => {
     const { source, compiled } = lesson;
     expectUpToDate(lessonFile(lesson));
     expect(failuresOf(compiled.report)).toEqual([]);
-    const { solution = [], temptation = [], hints = [] } = source.challenge ?? {};
-    expect([solution, temptation, hints].map((list) => list.length > 0)).toEqual([true, true, true]);
+    const { solution = [], wrongSolution = [], hints = [] } = source.challenge ?? {};
+    expect([solution, wrongSolution, hints].map((list) => list.length > 0)).toEqual([true, true, true]);
     await expectTolerant(source.scenes);
   });
   it('plays to its digests, also after a step back', async () => {

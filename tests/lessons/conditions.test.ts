@@ -1,7 +1,7 @@
 /** Parsing, type checking and evaluation of lesson conditions, on a hand-built frame. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { CLUSTER_FUNCTIONS, compileCondition, compileGoal, describeActual, factsOf, holds } from '../../src/lessons/index.ts';
+import { CLUSTER_FUNCTIONS, compileCondition, compileGoal, describeActual, environmentOf, holds } from '../../src/lessons/index.ts';
 import { frameOf, memberOf } from '../view/buildFrame.ts';
 
 const members = [memberOf(1, '1 1 2', 2, { role: 'leader' }), memberOf(2, '1 1', 1), memberOf(3, '1', 1, { health: 'stopped' })];
@@ -11,11 +11,11 @@ changes.set('x', [
   { index: 1, key: 'x', value: 'old' },
   { index: 2, key: 'x', value: 'new' },
 ]);
-const seen = {
+const observation = {
   frame: frameOf(members, { changes }),
   journal: [{ at: 0, order: 0, action: { type: 'crash', member: 3 } as const }],
 };
-const facts = factsOf(seen);
+const facts = environmentOf(observation);
 
 const compile = (text: string) => compileCondition(text, { functions: CLUSTER_FUNCTIONS, members: [1, 2, 3], commands: [] });
 
@@ -134,7 +134,7 @@ it.each([
 
 it('evaluates a goal for the page', () => {
   const goals = ['leader() == n1', 'leader() == n9', 'commit(n3) == 0'].map((text) => compileGoal(text));
-  expect(goals.map((goal) => goal.ok && holds(goal.value, factsOf(seen)))).toEqual([true, false, false]);
+  expect(goals.map((goal) => goal.ok && holds(goal.value, environmentOf(observation)))).toEqual([true, false, false]);
 });
 
 it('fuzz: any text is rejected at a position inside it, or evaluates without an exception', { tags: 'long' }, () => {

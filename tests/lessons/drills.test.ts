@@ -86,7 +86,7 @@ async function attempt(id: string, lines: readonly string[]) {
   expect(report.filter(({ isFailure }) => isFailure)).toEqual([]);
   const { challenge } = await loadDrill(id);
   const { outcome, miss } = judgeChallenge(challenge, [...player.run.kernel.journal], player.at + 1);
-  return { outcome, feedback: challenge.missed[miss ?? -1]?.text.en, frame: player.seen().frame };
+  return { outcome, feedback: challenge.missed[miss ?? -1]?.text.en, frame: player.currentMoment().frame };
 }
 
 const STATUS = ['wait 3s', 'n2$ put /status ok', 'wait 200ms'];

@@ -9,7 +9,7 @@ import {
   type Challenge,
   CLUSTER_FUNCTIONS,
   challengeOf,
-  factsOf,
+  environmentOf,
   Judge,
   judgeChallenge,
   runWithChallenge,
@@ -40,7 +40,7 @@ import { createFrameBuilder, createRecording, project, record } from '../../src/
 import { openInlineRun, put } from '../ui/inlineRun.ts';
 
 const START = 2 * SECOND;
-const both = (text: string) => ({ en: text, zh: text });
+const bilingual = (text: string) => ({ en: text, zh: text });
 const run: SavedRun = {
   title: '',
   scenario: { ...freshScenario(3, 1), jitter: 0, electionTimeouts: { 1: [10], 2: [13], 3: [19] } },
@@ -52,7 +52,7 @@ const run: SavedRun = {
   digests: [],
 };
 const BASE: Challenge = {
-  text: both('Elect n2.'),
+  text: bilingual('Elect n2.'),
   goal: 'leader() == n2',
   allowed: ACTION_KINDS,
   limit: 3 * SECOND,
@@ -103,8 +103,8 @@ const CASES: readonly (readonly [string, Partial<Challenge>, Script, Partial<Ver
     {
       always: 'count(n => true) == 3',
       missed: [
-        { when: 'false', text: both('') },
-        { when: 'did(pause)', text: both('') },
+        { when: 'false', text: bilingual('') },
+        { when: 'did(pause)', text: bilingual('') },
       ],
     },
     [
@@ -137,10 +137,10 @@ describe.each(CASES)('%s', (_, rules, script, expected) => {
     expect(verdict).toMatchObject(expected);
     const page = openInlineRun(run.scenario, journal, 5.1 * SECOND);
     const prng = createPrng(1, 'steps');
-    for (const most of [20_000, 5 * SECOND]) {
+    for (const maxStep of [20_000, 5 * SECOND]) {
       const judge = new Judge(challenge, page.recording());
       for (let until = START; judge.verdict === undefined && until < page.live(); ) {
-        until = Math.min(page.live(), until + 1 + below(prng, most));
+        until = Math.min(page.live(), until + 1 + below(prng, maxStep));
         judge.advance(
           journal.filter(({ at }) => at < until),
           until,
@@ -177,7 +177,7 @@ it('has no condition function whose value depends on how far the run has been re
     const released = advanceInline(growing, at + 1);
     record(recording, { ...released, rows: packRows(released.rows) }, at + 1);
     const [now, later] = builders.map((builder) => {
-      const facts = factsOf({ frame: project(builder, at), journal: journal.filter((entry) => entry.at <= at) });
+      const facts = environmentOf({ frame: project(builder, at), journal: journal.filter((entry) => entry.at <= at) });
       const functions = Object.entries(CLUSTER_FUNCTIONS);
       return functions.map(([name, { parameters }]) => [
         name,
@@ -248,8 +248,8 @@ it('stops at the 2,001st action', () => {
 
 describe('a run file', () => {
   const challenge: Challenge = { ...BASE, always: 'true', allowed: ['stop'], hints: [{ en: 'Crash n1.', zh: '让 n1 宕机。' }] };
-  const held = runWithChallenge(challenge);
-  const attempt = { ...held, journal: journalOf([[2, crash(1)]]), end: 4 * SECOND };
+  const challengeRun = runWithChallenge(challenge);
+  const attempt = { ...challengeRun, journal: journalOf([[2, crash(1)]]), end: 4 * SECOND };
 
   it('keeps the challenge apart from the attempt, also in a link', () => {
     const link = encodeRunLink(attempt);
@@ -261,7 +261,12 @@ describe('a run file', () => {
   });
 
   it('is of version 2, unless the run has left the start and so loses the challenge', () => {
-    const runs = [held, { ...held, journal: [] }, { ...held, journal: journalOf([[1.9, crash(1)]]) }, { ...held, end: START - 1 }];
+    const runs = [
+      challengeRun,
+      { ...challengeRun, journal: [] },
+      { ...challengeRun, journal: journalOf([[1.9, crash(1)]]) },
+      { ...challengeRun, end: START - 1 },
+    ];
     const written = runs.map((each) => writeRun(each) as JsonObject); // a run is an object
     expect(written.map(({ format, challenge }) => [format, challenge !== undefined])).toEqual([
       ['etcdscope run 2', true],

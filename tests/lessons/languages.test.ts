@@ -7,9 +7,9 @@ const CHINESE = /\p{Script=Han}/u;
 /** Commands are identical in both languages. */
 const commandsIn = (text: string) => [...text.matchAll(/`([^`]+)`/g)].map(([, command]) => command);
 
-function expectBoth(saying: MarkText | BilingualText): void {
-  expect(saying).toEqual({ en: expect.any(String), zh: expect.any(String) });
-  const { en, zh } = saying as BilingualText; // as was just seen
+function expectBilingual(bilingual: MarkText | BilingualText): void {
+  expect(bilingual).toEqual({ en: expect.any(String), zh: expect.any(String) });
+  const { en, zh } = bilingual as BilingualText; // as was just seen
   expect(en).not.toMatch(CHINESE);
   expect(en.trim()).toBe(en);
   expect(zh.trim()).toBe(zh);
@@ -20,13 +20,13 @@ function expectBoth(saying: MarkText | BilingualText): void {
 }
 
 function expectMark(mark: Mark): void {
-  expectBoth(mark.text);
+  expectBilingual(mark.text);
   if (mark.type === 'caption') return;
   expect(mark.answers.length).toBeGreaterThanOrEqual(3);
   expect(mark.answers.filter(({ isRight }) => isRight)).toHaveLength(1);
   for (const { text, why } of mark.answers) {
-    expectBoth(text);
-    expectBoth(why);
+    expectBilingual(text);
+    expectBilingual(why);
   }
 }
 
@@ -35,7 +35,8 @@ describe.each(LESSONS)('$id', ({ id, title, minutes }) => {
     const lesson = await loadLesson(id);
     expect(lesson).toMatchObject({ id, title, minutes });
     const { text, why, hints, missed } = lesson.challenge;
-    for (const each of [title, lesson.look, text, why, ...hints, ...missed.map((miss) => miss.text)]) if (each) expectBoth(each);
+    for (const each of [title, lesson.look, text, why, ...hints, ...missed.map((miss) => miss.text)])
+      if (each) expectBilingual(each);
     const marks = lesson.scenes.flatMap((scene) => scene.marks);
     for (const mark of marks) expectMark(mark);
     expect(marks.some(({ type }) => type === 'question')).toBe(true);
@@ -50,8 +51,8 @@ it('fills a class of 45 minutes with eight lessons', () => {
 });
 
 it.each(SCENES)('$id is named and says in one sentence what to try', ({ title, text }) => {
-  expectBoth(title);
-  expectBoth(text);
+  expectBilingual(title);
+  expectBilingual(text);
   expect(text.en.match(/[.!?]( |$)/g)).toHaveLength(1);
   expect(text.zh.match(/[。！？]/g)).toHaveLength(1);
 });

@@ -4,7 +4,7 @@ import type { Bytes, Id64 } from '../../src/base/index.ts';
 import type { AlarmType, ApiRequest, Compare, Permission, TxnOperation } from '../../src/engine/server/index.ts';
 
 type Type = ApiRequest['type'];
-type Of<Name extends Type> = Extract<ApiRequest, { readonly type: Name }>;
+type RequestOf<Name extends Type> = Extract<ApiRequest, { readonly type: Name }>;
 
 /** Usually text, sometimes invalid UTF-8. */
 export const anyBytes: fc.Arbitrary<Bytes> = fc.oneof(
@@ -69,7 +69,7 @@ const compare: fc.Arbitrary<Compare> = fc.oneof(
   fc.record({ ...condition, target: fc.constant('value' as const), value: anyBytes }),
   fc.record({ ...condition, target: fc.constant('lease' as const), lease: anyId }),
 );
-const txn: fc.Arbitrary<Of<'txn'>> = fc.letrec<{ txn: Of<'txn'>; operations: TxnOperation[] }>((tie) => ({
+const txn: fc.Arbitrary<RequestOf<'txn'>> = fc.letrec<{ txn: RequestOf<'txn'>; operations: TxnOperation[] }>((tie) => ({
   operations: fc.array(
     fc.oneof({ maxDepth: 3 }, put, range, deleteRange, fc.record({ type: fc.constant('empty' as const) }), tie('txn')),
     { maxLength: 2 },
@@ -89,7 +89,7 @@ const permission: fc.Arbitrary<Permission> = fc.record({
 });
 
 /** One generator for each request type; a new type must be added here. */
-const REQUESTS: { readonly [Name in Type]: fc.Arbitrary<Of<Name>> } = {
+const REQUESTS: { readonly [Name in Type]: fc.Arbitrary<RequestOf<Name>> } = {
   put,
   range,
   deleteRange,

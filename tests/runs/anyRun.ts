@@ -16,7 +16,7 @@ const member = fc.integer({ min: 1, max: 9 });
 const moment = fc.integer({ min: 0, max: 600 * SECOND });
 const delay = fc.oneof(fc.constantFrom(10_000, 5_000_000), fc.integer({ min: 10_000, max: 10 * SECOND }));
 const flag = fc.boolean();
-const many = (most: number) => fc.integer({ min: 1, max: most });
+const countUpTo = (max: number) => fc.integer({ min: 1, max: max });
 
 const links = fc
   .uniqueArray(fc.tuple(member, member), { selector: String, maxLength: 20 })
@@ -26,15 +26,15 @@ const anyLinks = fc.oneof(links, bothWays);
 const cause = fc.oneof(
   fc.constant('hand' as const),
   member.map((each) => `isolate:${each}` as const),
-  many(99).map((each) => `wall:${each}` as const),
+  countUpTo(99).map((each) => `wall:${each}` as const),
 );
-const part = fc.integer({ min: -100, max: 10_100 }).map((each) => each / 10_000);
+const coordinate = fc.integer({ min: -100, max: 10_100 }).map((each) => each / 10_000);
 
 const call = fc
   .record(
     {
       type: fc.constant('call' as const),
-      client: many(5),
+      client: countUpTo(5),
       call: fc.constant(0),
       endpoints: fc.oneof(fc.constant([1]), fc.array(fc.integer({ min: 0, max: 9 }), { maxLength: 3 })),
       request: anyRequest,
@@ -54,21 +54,29 @@ const anyAction: fc.Arbitrary<Action> = fc.oneof(
   fc.record({ type: fc.constantFrom('crash' as const, 'restart' as const, 'pause' as const, 'resume' as const), member }),
   fc.record({ type: fc.constant('electionTimeout' as const), members: fc.array(member, { maxLength: 3 }) }),
   fc.record(
-    { type: fc.constant('cut' as const), cause, links: anyLinks, wall: fc.record({ x1: part, y1: part, x2: part, y2: part }) },
+    {
+      type: fc.constant('cut' as const),
+      cause,
+      links: anyLinks,
+      wall: fc.record({ x1: coordinate, y1: coordinate, x2: coordinate, y2: coordinate }),
+    },
     { requiredKeys: ['type', 'cause', 'links'] },
   ),
-  fc.record({ type: fc.constant('slow' as const), links: anyLinks, latency: many(10 ** 9) }, { requiredKeys: ['type', 'links'] }),
+  fc.record(
+    { type: fc.constant('slow' as const), links: anyLinks, latency: countUpTo(10 ** 9) },
+    { requiredKeys: ['type', 'links'] },
+  ),
   fc.record({ type: fc.constant('heal' as const), cause: fc.oneof(fc.constant('all' as const), cause), links: anyLinks }),
-  fc.record({ type: fc.constant('cancel' as const), call: many(20) }),
+  fc.record({ type: fc.constant('cancel' as const), call: countUpTo(20) }),
 );
 
 /** Call numbers are unique but unordered. */
 const anyJournal = fc
   .tuple(fc.array(fc.tuple(moment, anyAction), { maxLength: 12 }), fc.boolean())
-  .map(([acts, isReversed]): readonly JournalEntry[] => {
-    const times = acts.map(([at]) => at).sort((a, b) => a - b);
-    return acts.map(([, action], order) => {
-      const number = isReversed ? acts.length - order : order + 1;
+  .map(([entries, isReversed]): readonly JournalEntry[] => {
+    const times = entries.map(([at]) => at).sort((a, b) => a - b);
+    return entries.map(([, action], order) => {
+      const number = isReversed ? entries.length - order : order + 1;
       return { at: times[order] ?? 0, order, action: action.type === 'call' ? { ...action, call: number } : action };
     });
   });
@@ -103,7 +111,7 @@ const anyScenario = fc
       preVote: flag,
       checkQuorum: flag,
       boot: fc.constantFrom('lean' as const, 'etcd' as const),
-      snapshotCount: many(20_000),
+      snapshotCount: countUpTo(20_000),
       catchUpEntries: fc.integer({ min: 0, max: 9_000 }),
       electionTimeouts: fc.dictionary(fc.constantFrom('1', '2', '9'), fc.array(fc.integer({ min: 10, max: 30 }), { minLength: 1 })),
       logs: anyLogs,
@@ -113,16 +121,16 @@ const anyScenario = fc
           logLevel: fc.constantFrom('debug' as const, 'info' as const),
           autoCompaction: fc.oneof(
             fc.record({ mode: fc.constant('periodic' as const), period: delay }),
-            fc.record({ mode: fc.constant('revision' as const), retention: many(1_000) }),
+            fc.record({ mode: fc.constant('revision' as const), retention: countUpTo(1_000) }),
           ),
           bcryptCost: fc.integer({ min: 4, max: 5 }),
-          authTokenTtl: many(1_000),
+          authTokenTtl: countUpTo(1_000),
           featureGates: fc.constantFrom(['LeaseCheckpoint' as const], []),
         },
         { requiredKeys: [] },
       ),
       quotaBytes: fc.constantFrom(-1, 16_000_000),
-      bandwidth: many(10 ** 9),
+      bandwidth: countUpTo(10 ** 9),
       naming: fc.constantFrom('explorer' as const, 'loopback' as const),
     },
     { requiredKeys: [] },
@@ -158,22 +166,22 @@ const anyLine: fc.Arbitrary<ConsoleLine> = fc.oneof(
       until: moment,
       exit: fc.constantFrom(0, 1, 255),
       signal: fc.constantFrom('SIGINT' as const, 'SIGKILL' as const),
-      calls: fc.array(many(9), { maxLength: 2 }),
+      calls: fc.array(countUpTo(9), { maxLength: 2 }),
     },
     { requiredKeys: ['at', 'typed', 'exit', 'calls'] },
   ),
   fc.record({ at: moment, read: anyText }),
-  fc.record({ at: moment, out: anyText, revision: many(99) }, { requiredKeys: ['at', 'out'] }),
+  fc.record({ at: moment, out: anyText, revision: countUpTo(99) }, { requiredKeys: ['at', 'out'] }),
   fc.record({ at: moment, err: anyText }),
   fc.record({ at: moment, hint: anyText }),
 );
 const anyTab = fc.record(
   {
-    client: many(9),
+    client: countUpTo(9),
     member,
     history: fc.array(anyText, { maxLength: 4 }),
     lines: fc.array(anyLine, { maxLength: 4 }),
-    running: fc.record({ line: anyText, calls: fc.array(many(9), { maxLength: 2 }) }),
+    running: fc.record({ line: anyText, calls: fc.array(countUpTo(9), { maxLength: 2 }) }),
   },
   { requiredKeys: ['client', 'member', 'history', 'lines'] },
 );
@@ -186,12 +194,12 @@ export const anyRun: fc.Arbitrary<SavedRun> = fc
     scenario: anyScenario,
     journal: anyJournal,
     isPlaying: flag,
-    stands: fc.tuple(fc.constantFrom(0, 1, 5 * SECOND), fc.constantFrom(0, 1, 7 * SECOND)),
+    offsets: fc.tuple(fc.constantFrom(0, 1, 5 * SECOND), fc.constantFrom(0, 1, 7 * SECOND)),
     tabs: fc.array(anyTab, { maxLength: 3 }),
     marks: inOrder(anyMark),
     digests: inOrder(fc.record({ at: moment, digest: fc.constant('1:0123456789abcdef') })),
   })
-  .map(({ isPlaying, stands: [after, back], tabs, ...rest }): SavedRun => {
+  .map(({ isPlaying, offsets: [after, back], tabs, ...rest }): SavedRun => {
     const end = (rest.journal.at(-1)?.at ?? 0) + after;
     const consoles = { tabs, front: Math.max(0, tabs.length - 1), ...(isPlaying ? { isOpen: true } : {}) };
     return { ...rest, end, place: { at: Math.max(0, end - back), isPlaying }, consoles };

@@ -40,7 +40,7 @@ function damage(text: string, prng: Prng, letters: string): string {
 }
 
 /** Counts the outcomes. */
-function judge(read: Read, counts: Map<string, number>): void {
+function checkResult(read: Read, counts: Map<string, number>): void {
   const code = read.ok ? 'run' : read.error.code === 'content' ? `content ${read.error.problem.code}` : read.error.code;
   counts.set(code, (counts.get(code) ?? 0) + 1);
   if (!read.ok) return;
@@ -54,7 +54,7 @@ function damageMany(texts: readonly string[], letters: string, count: number, re
   const prng = createPrng(count, 'damage');
   for (let i = 0; i < count; i++) {
     const text = damage(texts[i % texts.length] ?? '', prng, letters);
-    if (!texts.includes(text)) judge(read(text), counts);
+    if (!texts.includes(text)) checkResult(read(text), counts);
   }
   return counts;
 }
@@ -97,7 +97,7 @@ describe('a crafted link', () => {
     for (let i = 0; i < scaled(300); i++) {
       const bytes = Array.from({ length: below(prng, 60) }, () => String.fromCharCode(below(prng, 256))).join('');
       const text = decompress(bytes, primedModel(), 2_000);
-      judge(text === undefined ? fail({ code: 'damaged' }) : readRunFile(text), counts);
+      checkResult(text === undefined ? fail({ code: 'damaged' }) : readRunFile(text), counts);
     }
     expect(counts.get('run') ?? 0).toBe(0);
   });

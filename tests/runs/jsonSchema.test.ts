@@ -12,7 +12,7 @@ import { isValid } from './jsonSchema.ts';
 import { longDemo } from './lectures.ts';
 
 /** Problems that span several fields, which a schema cannot express. */
-const BEYOND: readonly Problem['code'][] = ['order', 'twice', 'latency', 'logs', 'flags', 'snapshot', 'answer'];
+const BEYOND_SCHEMA: readonly Problem['code'][] = ['order', 'twice', 'latency', 'logs', 'flags', 'snapshot', 'answer'];
 const SCHEMA = runSchema(1);
 
 it('is as released for version 1', () => {
@@ -29,10 +29,10 @@ const written = fc.property(anyRun, (run) => {
 it('takes what is written', () => fc.assert(written, { seed: 1, numRuns: 3 }));
 it('takes all that is written', { tags: 'long' }, () => fc.assert(written, { seed: 2, numRuns: 500 }));
 
-it('refuses what is refused', () => judgeMany([longDemo(1, 10)], 20));
-it('refuses all that is refused', { tags: 'long' }, () => judgeMany(fc.sample(anyRun, { seed: 3, numRuns: 100 }), 1_000));
+it('refuses what is refused', () => checkMutations([longDemo(1, 10)], 20));
+it('refuses all that is refused', { tags: 'long' }, () => checkMutations(fc.sample(anyRun, { seed: 3, numRuns: 100 }), 1_000));
 
-function judgeMany(runs: readonly Parameters<typeof writeRunFile>[0][], count: number): void {
+function checkMutations(runs: readonly Parameters<typeof writeRunFile>[0][], count: number): void {
   const files = runs.map((run) => utf8Decode(writeRunFile(run)));
   const prng = createPrng(count, 'schema');
   const verdicts = { taken: 0, refused: 0 };
@@ -41,8 +41,8 @@ function judgeMany(runs: readonly Parameters<typeof writeRunFile>[0][], count: n
     const text = JSON.stringify(changed);
     const read = readRunFile(utf8Encode(text));
     const problem = !read.ok && read.error.code === 'content' ? read.error.problem : undefined;
-    const isBeyond = problem !== undefined && (BEYOND.includes(problem.code) || isLoop(problem));
-    if (isBeyond) continue;
+    const isBeyondSchema = problem !== undefined && (BEYOND_SCHEMA.includes(problem.code) || isLoop(problem));
+    if (isBeyondSchema) continue;
     expect(isValid(SCHEMA, changed), `${JSON.stringify(read.ok || read.error)} ${text}`).toBe(read.ok);
     verdicts[read.ok ? 'taken' : 'refused']++;
   }

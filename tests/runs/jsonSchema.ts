@@ -3,12 +3,12 @@ type Schema = { readonly [keyword: string]: unknown };
 
 const ANNOTATION_KEYWORDS = ['$schema', 'title', 'description', 'default', 'definitions'];
 
-export function isValid(whole: Schema, value: unknown, schema: Schema = whole): boolean {
-  const fits = (part: unknown, item: unknown) => isValid(whole, item, part as Schema); // schemas hold schemas
+export function isValid(root: Schema, value: unknown, schema: Schema = root): boolean {
+  const fits = (part: unknown, item: unknown) => isValid(root, item, part as Schema); // schemas hold schemas
   return Object.entries(schema).every(([keyword, rule]): boolean => {
     switch (keyword) {
       case '$ref':
-        return fits((whole.definitions as Schema)[String(rule).replace('#/definitions/', '')], value);
+        return fits((root.definitions as Schema)[String(rule).replace('#/definitions/', '')], value);
       case 'type':
         return rule === 'integer' ? Number.isInteger(value) : typeOf(value) === rule;
       case 'const':

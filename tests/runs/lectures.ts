@@ -12,17 +12,17 @@ export function preparedState(seed: number): SavedRun {
   lecture.type(1, putOf('stock', '4'));
   lecture.act({ type: 'crash', member: 4 });
   lecture.act(wall(lecture.prng, 1));
-  return lecture.keep('What a majority is for');
+  return lecture.save('What a majority is for');
 }
 
 /** Ten minutes of typed commands, with an occasional fault and repair. */
-export function longDemo(seed: number, acts: number): SavedRun {
+export function longDemo(seed: number, actionCount: number): SavedRun {
   const lecture = createLecture(seed);
   const { prng } = lecture;
   const keys = ['/app/db', '/app/cache', 'counter', 'lock', 'users/alice', 'users/bob', 'flag'];
   const values = ['10.0.0.5:5432', 'on', 'off', '17', '18', 'hello world', '{"role":"admin"}', 'Zürich', '你好'];
   const pick = (from: readonly string[]) => from[below(prng, from.length)] ?? '';
-  for (let i = 0; i < acts; i++) {
+  for (let i = 0; i < actionCount; i++) {
     const tab = below(prng, 2);
     const member = 1 + below(prng, 5);
     const kind = below(prng, 20);
@@ -36,7 +36,7 @@ export function longDemo(seed: number, acts: number): SavedRun {
     else if (kind < 19) lecture.act(wall(prng, i));
     else lecture.act({ type: 'heal', cause: 'all', links: everyLink(5) });
   }
-  return lecture.keep('');
+  return lecture.save('');
 }
 
 interface Lecture {
@@ -44,7 +44,7 @@ interface Lecture {
   /** In one of the two consoles. */
   type(tab: number, request: ApiRequest): void;
   act(action: Action): void;
-  keep(title: string): SavedRun;
+  save(title: string): SavedRun;
 }
 
 /** The page's initial state: the example keys are written, and the consoles are clients 2 and 3. */
@@ -78,7 +78,7 @@ function createLecture(seed: number): Lecture {
       history[tab]?.push(callText(request));
       ask(tab + 2, tab + 1, request);
     },
-    keep(title) {
+    save(title) {
       const tabs = history.map((lines, i): ConsoleTab => ({ client: i + 2, member: i + 1, history: lines, lines: [] }));
       return {
         title,

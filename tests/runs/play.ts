@@ -7,9 +7,9 @@ export function play(
   { scenario, journal }: SavedRun,
   until: SimTime,
   stride = until,
-): { readonly trace: string; readonly meaning: string } {
+): { readonly trace: string; readonly result: string } {
   const run = createInlineRun(scenario, { journal: journal.filter(({ at }) => at < until) });
   const answers: ResponseHashes = new Map();
   while (run.kernel.now < until) hashResponses(answers, advanceInline(run, Math.min(until, run.kernel.now + stride)).notifications);
-  return { trace: traceDigest(run.kernel.hash), meaning: resultDigest(run, answers) };
+  return { trace: traceDigest(run.kernel.hash), result: resultDigest(run, answers) };
 }

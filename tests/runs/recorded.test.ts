@@ -48,7 +48,7 @@ describe.each(NAMES)('%s', (name) => {
     const run = open(name);
     expect(run.digests.at(-1)?.at).toBe(run.end);
     for (const { at, digest } of run.digests) {
-      expect([at, play(run, at).meaning]).toEqual([at, CORRECTED[`${name} ${at}`]?.digest ?? digest]);
+      expect([at, play(run, at).result]).toEqual([at, CORRECTED[`${name} ${at}`]?.digest ?? digest]);
     }
   });
 });

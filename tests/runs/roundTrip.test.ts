@@ -10,7 +10,7 @@ import { preparedState } from './lectures.ts';
 import { play } from './play.ts';
 
 /** Round-trips through both forms. */
-function sendOn(run: SavedRun): SavedRun {
+function roundTrip(run: SavedRun): SavedRun {
   const address = encodeRunLink(run);
   expect(address.ok && address.value).toMatch(/^1[\w-]*[A-Za-z0-9]$/);
   const opened = decodeRunLink(address.ok ? address.value : '');
@@ -21,7 +21,7 @@ function sendOn(run: SavedRun): SavedRun {
 }
 
 const sameRun = fc.property(anyRun, (run) => {
-  expect(sendOn(run)).toEqual(run);
+  expect(roundTrip(run)).toEqual(run);
 });
 
 it('comes back as it was', { tags: 'long' }, () => fc.assert(sameRun, { seed: 2, numRuns: scaled(200) }));
@@ -29,7 +29,7 @@ it('comes back as it was', { tags: 'long' }, () => fc.assert(sameRun, { seed: 2,
 it('plays as it did', { tags: 'long' }, () => {
   const samePlay = fc.property(anyRun, (run) => {
     const until = Math.min(run.end, 20 * SECOND);
-    expect(play(sendOn(run), until)).toEqual(play(run, until));
+    expect(play(roundTrip(run), until)).toEqual(play(run, until));
   });
   fc.assert(samePlay, { seed: 3, numRuns: scaled(30) });
 });
@@ -46,7 +46,7 @@ describe('a run that begins with a snapshot', () => {
 
   it('comes back with it', { tags: 'long' }, () => {
     for (const run of [from({ snapshot }), from({ snapshot, restoreOptions: { bumpRevision: 9, markCompacted: true } })])
-      expect(sendOn(run)).toEqual(run);
+      expect(roundTrip(run)).toEqual(run);
   });
 
   it.each<Partial<Scenario>>([

@@ -89,7 +89,7 @@ const PARTS = ['tests/engine/kv', 'tests/engine/raft'];
 const files = readdirSync('tests', { recursive: true, encoding: 'utf8' })
   .map((path) => `tests/${path.replaceAll('\\', '/')}`)
   .filter((path) => path.endsWith('.test.ts') && !path.startsWith('tests/scripts/'));
-const elsewhere = files.filter((path) => !PARTS.some((part) => path.startsWith(`${part}/`)));
+const otherFiles = files.filter((path) => !PARTS.some((part) => path.startsWith(`${part}/`)));
 
 function citedIn(paths: readonly string[], form: RegExp): ReadonlySet<string> {
   const found = paths.flatMap((path) => [...readFileSync(path, 'utf8').matchAll(form)]);
@@ -99,10 +99,10 @@ function citedIn(paths: readonly string[], form: RegExp): ReadonlySet<string> {
 const namesIn = (...lists: readonly string[]) => lists.flatMap((list) => list.trim().split(/\s+/));
 
 test.each([
-  ['etcd-io/etcd:tests/common', namesIn(COMMON), elsewhere],
-  ['etcd-io/etcd:tests/e2e', namesIn(E2E), elsewhere],
-  ['etcd-io/etcd:server/lease', namesIn(LEASE), elsewhere],
-  ['etcd-io/etcd:server/etcdserver/api/v3compactor', namesIn(COMPACTOR), elsewhere],
+  ['etcd-io/etcd:tests/common', namesIn(COMMON), otherFiles],
+  ['etcd-io/etcd:tests/e2e', namesIn(E2E), otherFiles],
+  ['etcd-io/etcd:server/lease', namesIn(LEASE), otherFiles],
+  ['etcd-io/etcd:server/etcdserver/api/v3compactor', namesIn(COMPACTOR), otherFiles],
   [
     'etcd-io/etcd:server/storage/mvcc',
     namesIn(...Object.values(STORE)),

@@ -112,7 +112,7 @@ test('programs and files of a real machine get a hint to their equivalent', asyn
 
 test('obsolete etcdctl commands and flags get a hint to the current ones', async () => {
   const enter = openPrompt();
-  for (const [line, today] of [
+  for (const [line, replacement] of [
     ['etcdctl ls /app', 'get /app --prefix --keys-only'],
     ['set /app/name etcd', 'put /app/name etcd'],
     ['mk name "a b"', "put name 'a b'"],
@@ -123,7 +123,7 @@ test('obsolete etcdctl commands and flags get a hint to the current ones', async
     ['get /app --recursive', '--prefix'],
     ['get a --peers=n1:2379', '--endpoints'],
   ] as const)
-    expect((await enter(line)).hint, line).toMatch(new RegExp(`belongs to an older etcdctl\\. Use: ${today}$`));
+    expect((await enter(line)).hint, line).toMatch(new RegExp(`belongs to an older etcdctl\\. Use: ${replacement}$`));
   // The shell has its own ls, for its own files.
   expect((await enter('ls /app')).hint).toContain('get /app --prefix --keys-only');
   expect((await enter('set -- a b; echo $2')).out).toBe('b\n');
@@ -221,9 +221,9 @@ test('a file is saved at its path, or the missing directory is named', async () 
     '../root/g.db',
   ];
   // Once before there is a shell, and once with it.
-  for (const begin of ['true', 'cd /tmp | cat']) {
+  for (const setupLine of ['true', 'cd /tmp | cat']) {
     const enter = openPrompt();
-    await enter(begin);
+    await enter(setupLine);
     for (const path of paths) expect((await enter(`snapshot save ${path}`)).out, path).toMatch(/^Snapshot saved at [./]/);
     for (const path of paths) expect((await enter(`etcdutl snapshot status ${path}`)).out, path).toMatch(/^[\da-f]+, 1, 0, /);
     expect((await enter('ls ~')).out).toBe('a.db\nb.db\nc.db\nf.db\ng.db\n');
@@ -269,8 +269,8 @@ test('a full store lists the recovery steps in order', () => {
 });
 
 test('no abbreviation of an etcdctl command is taken for a missing program', () => {
-  const beginnings = ROOT.children.flatMap(({ name }) => Array.from(name, (_, at) => name.slice(0, at + 1)));
-  expect(beginnings.filter(isHostProgram)).toEqual([]);
+  const prefixes = ROOT.children.flatMap(({ name }) => Array.from(name, (_, at) => name.slice(0, at + 1)));
+  expect(prefixes.filter(isHostProgram)).toEqual([]);
 });
 
 test('Tab replaces a member name with its id', async () => {

@@ -228,11 +228,11 @@ describe('a shell', () => {
 describe('virtual time', () => {
   test('sleep, date, time and timeout', async () => {
     const prompt = openPrompt();
-    const began = prompt.terminal.now();
+    const startedAt = prompt.terminal.now();
     const [loop] = await prompt.paste('for i in 1 2 3; do date +%s; sleep 10; done', 60);
     const [first = 0, second = 0, third = 0] = (loop?.out ?? '').split('\n').map(Number);
     expect([second - first, third - second]).toEqual([10, 10]);
-    expect(prompt.terminal.now() - began).toBeGreaterThanOrEqual(30_000_000);
+    expect(prompt.terminal.now() - startedAt).toBeGreaterThanOrEqual(30_000_000);
     expect((await prompt.paste('time sleep 1.5'))[0]?.err).toBe('\nreal\t0m1.500s\nuser\t0m0.000s\nsys\t0m0.000s\n');
     const [watched] = await prompt.paste('timeout 5 etcdctl watch k | wc -l; echo $?', 9);
     expect([watched?.out, watched?.exit]).toEqual(['0\n0\n', 0]);
@@ -247,11 +247,11 @@ describe('virtual time', () => {
     ['a watch into a file', 'watch k > f', 0.3],
   ])('Ctrl-C ends %s, and what was behind it does not run', async (_, text, seconds) => {
     const prompt = openPrompt();
-    const began = prompt.terminal.now();
+    const startedAt = prompt.terminal.now();
     const entered = await prompt.paste(`${text}\nput after 1`, 0.2);
     expect(entered.map(({ exit }) => exit)).toEqual([130]);
     expect(entered[0]?.hints).toEqual(['interrupted']);
-    expect(prompt.terminal.now() - began).toBeLessThan(seconds * 1_000_000);
+    expect(prompt.terminal.now() - startedAt).toBeLessThan(seconds * 1_000_000);
     expect(Object.keys(await prompt.store())).not.toContain('after');
   });
 
@@ -272,8 +272,8 @@ describe('virtual time', () => {
   });
 
   test('a program that catches Ctrl-C exits by itself, and the script continues', async () => {
-    const [held] = await openPrompt().paste('etcdctl lock l; echo "then $?"');
-    expect([held?.out, held?.exit]).toEqual([expect.stringMatching(/^l\/[0-9a-f]+\n\nthen 0\n$/), 0]);
+    const [lockResult] = await openPrompt().paste('etcdctl lock l; echo "then $?"');
+    expect([lockResult?.out, lockResult?.exit]).toEqual([expect.stringMatching(/^l\/[0-9a-f]+\n\nthen 0\n$/), 0]);
   });
 
   test('head ends a watch after its lines', async () => {
@@ -315,11 +315,11 @@ describe('input to commands', () => {
     const { shell } = terminal;
     shell.submit('user add root\nput a 1');
     for (const typed of ['secret', 'secret']) {
-      await terminal.pass(1_000_000);
+      await terminal.advanceBy(1_000_000);
       expect(shell.state().running).toMatchObject({ line: 'user add root', waiting: { for: 'input', secret: true } });
       shell.submit(typed);
     }
-    await terminal.pass(1_000_000);
+    await terminal.advanceBy(1_000_000);
     expect(await store()).toEqual({ a: '1' });
     expect((await paste('user list'))[0]?.out).toBe('root\n');
   });
@@ -402,9 +402,9 @@ describe('refused pastes', () => {
       'put x 1 ;; put y 1',
     ];
     const prompt = openPrompt();
-    const around = fc.array(fc.constantFrom(...good), { maxLength: 4 });
+    const validLines = fc.array(fc.constantFrom(...good), { maxLength: 4 });
     await fc.assert(
-      fc.asyncProperty(around, fc.constantFrom(...bad), around, async (before, fault, after) => {
+      fc.asyncProperty(validLines, fc.constantFrom(...bad), validLines, async (before, fault, after) => {
         const entered = await prompt.paste([...before, fault, ...after].join('\n'));
         expect(entered.map(({ exit }) => exit)).toEqual([2]);
         expect(await prompt.store()).toEqual({});

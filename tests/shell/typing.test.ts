@@ -15,9 +15,9 @@ function openTyping() {
   const shell = withMultilineInput(terminal.shell);
   const enter = async (...lines: readonly string[]) => {
     for (const line of lines) await shell.enter(line);
-    await terminal.pass(SECOND);
+    await terminal.advanceBy(SECOND);
   };
-  return { shell, enter, store, pass: () => terminal.pass(SECOND) };
+  return { shell, enter, store, pass: () => terminal.advanceBy(SECOND) };
 }
 
 describe('a command over several lines', () => {
@@ -124,9 +124,9 @@ test('Tab completes the same in a terminal as in the page', async () => {
 test('the up arrow recalls whole entries, without the input of commands', async () => {
   const { terminal, paste } = openPrompt();
   await paste('for i in 1 2; do\nput k$i $i\ndone\nuser add bob\nsecret\nsecret\nget k1');
-  const kept = historyOf(terminal.shell);
-  expect(kept).toEqual(['get k1', 'user add bob', 'for i in 1 2; do⏎put k$i $i⏎done']);
-  expect(decodeNewlines(kept.at(-1) ?? '')).toBe('for i in 1 2; do\nput k$i $i\ndone');
+  const history = historyOf(terminal.shell);
+  expect(history).toEqual(['get k1', 'user add bob', 'for i in 1 2; do⏎put k$i $i⏎done']);
+  expect(decodeNewlines(history.at(-1) ?? '')).toBe('for i in 1 2; do\nput k$i $i\ndone');
 });
 
 test('every incomplete construct prompts for another line', async () => {

@@ -155,12 +155,12 @@ describe('a read', () => {
     expect(endOf(cluster, second)?.outcome.type).toBe('ok');
     expect(endOf(cluster, linearizable)).toBeUndefined();
     expect(valuesOf(endOf(cluster, serializable))).toEqual(['old']);
-    const there = ask(cluster, get('k'), [other]);
+    const majorityRead = ask(cluster, get('k'), [other]);
     const stale = ask(cluster, get('k', { serializable: true }), [old]);
     healAll(cluster);
     pass(cluster, 5 * SECOND);
     expect(valuesOf(endOf(cluster, stale))).toEqual(['old']);
-    expect(valuesOf(endOf(cluster, there))).toEqual(['new']);
+    expect(valuesOf(endOf(cluster, majorityRead))).toEqual(['new']);
   });
 
   test('at a follower waits until the follower has applied what was committed when it was asked', () => {
@@ -229,8 +229,10 @@ describe('a watch', () => {
     pass(cluster, 8 * SECOND);
     const end = endOf(cluster, stream);
     expect(end?.outcome).toMatchObject({ type: 'error', error: { code: 'noLeader' } });
-    const orphaned = cluster.rows.find((row) => row.kind === ROW_KIND.role && row.a === one && row.r === 0 && row.time > 4_200_000);
-    const waited = (end?.time ?? 0) - (orphaned?.time ?? 0);
+    const leaderLostRow = cluster.rows.find(
+      (row) => row.kind === ROW_KIND.role && row.a === one && row.r === 0 && row.time > 4_200_000,
+    );
+    const waited = (end?.time ?? 0) - (leaderLostRow?.time ?? 0);
     expect(waited).toBeGreaterThan(2 * SECOND);
     expect(waited).toBeLessThan(4 * SECOND);
     expect(endOf(cluster, waitingCall)).toBeUndefined();

@@ -86,18 +86,18 @@ describe('the run is bit-identical', () => {
   });
 
   test('with actions submitted at odd boundaries, and replayed from the resulting journal', () => {
-    const byHand = createInlineRun(plan.scenario);
+    const manualRun = createInlineRun(plan.scenario);
     let next = 0;
-    for (let step = 0; byHand.kernel.now < END; step++) {
-      advanceInline(byHand, Math.min(END, byHand.kernel.now + 1 + ((step * 7_919) % 33_333)));
-      for (let entry = plan.journal[next]; entry !== undefined && entry.at <= byHand.kernel.now; entry = plan.journal[++next]) {
-        actInline(byHand, entry.action);
+    for (let step = 0; manualRun.kernel.now < END; step++) {
+      advanceInline(manualRun, Math.min(END, manualRun.kernel.now + 1 + ((step * 7_919) % 33_333)));
+      for (let entry = plan.journal[next]; entry !== undefined && entry.at <= manualRun.kernel.now; entry = plan.journal[++next]) {
+        actInline(manualRun, entry.action);
       }
     }
     expect(next).toBe(plan.journal.length);
-    const { journal } = byHand.kernel;
+    const { journal } = manualRun.kernel;
     expect(journal.some(({ at }, i) => at !== plan.journal[i]?.at)).toBe(true);
-    const live = resultOf(byHand);
+    const live = resultOf(manualRun);
     for (const pacing of ['horizons', 'oneByOne'] as const) expect(resultOf(play(pacing, journal, END))).toEqual(live);
   });
 
@@ -129,15 +129,15 @@ describe('a member that throws', () => {
     actKernel(run.kernel, callAt(1, 1));
     const released = advanceInline(run, 12 * SECOND);
     expect(released.thrown.map(({ message }) => message)).toEqual(['planted']);
-    const [thrown] = released.thrown;
-    expect(thrown?.stack).toContain('planted');
+    const [exception] = released.thrown;
+    expect(exception?.stack).toContain('planted');
     const stops = released.rows.filter((row) => row.kind === ROW_KIND.stop);
-    expect(stops.map(({ a, p, time }) => ({ a, p, time }))).toEqual([{ a: thrown?.member, p: 1, time: thrown?.time }]);
+    expect(stops.map(({ a, p, time }) => ({ a, p, time }))).toEqual([{ a: exception?.member, p: 1, time: exception?.time }]);
     expect(digestsInline(run).filter((digest) => digest === '')).toHaveLength(1);
-    actInline(run, callAt(2, 1 + ((thrown?.member ?? 0) % 5)));
+    actInline(run, callAt(2, 1 + ((exception?.member ?? 0) % 5)));
     const after = advanceInline(run, 20 * SECOND);
     expect(after.notifications.map((notifications) => notifications.type === 'end' && notifications.outcome.type)).toEqual(['ok']);
-    actInline(run, { type: 'restart', member: thrown?.member ?? 0 });
+    actInline(run, { type: 'restart', member: exception?.member ?? 0 });
     advanceInline(run, 22 * SECOND);
     expect(digestsInline(run).filter((digest) => digest === '')).toHaveLength(0);
   });
@@ -158,8 +158,8 @@ describe('a member that throws', () => {
     expect(runs.map((run) => run.hosts.size)).toEqual([runs[0]?.hosts.size, runs[0]?.hosts.size]);
     const [first, second] = runs.map(resultOf);
     expect(second).toEqual(first);
-    const thrown = advanceInline(createInlineRun(plan.scenario, { journal: plan.journal, rules }), END).thrown;
-    expect(thrown.length).toBeGreaterThan(0);
+    const exceptions = advanceInline(createInlineRun(plan.scenario, { journal: plan.journal, rules }), END).thrown;
+    expect(exceptions.length).toBeGreaterThan(0);
   });
 });
 

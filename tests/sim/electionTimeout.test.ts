@@ -38,7 +38,7 @@ describe('one timer', () => {
     act(cluster, { type: 'resume', member });
     pass(cluster, SECOND);
     expect(cluster.rows.slice(before).filter(({ time }) => time < resumedAt)).toEqual([]);
-    expect(cluster.thrown).toEqual([]);
+    expect(cluster.failedMembers).toEqual([]);
   });
 
   test('is ignored while a leader is heard: the member campaigns and becomes a follower again', () => {
@@ -100,9 +100,9 @@ describe('several timers at once', () => {
   ])('of %i members %i campaign: each votes for itself, and none wins', (members, count) => {
     for (let seed = 1; seed <= 12; seed++) {
       const { cluster, term } = splitVote(members, count, seed);
-      const output = `seed ${seed}`;
-      expect(roles(cluster.rows, CANDIDATE, term).length, output).toBe(count);
-      expect(roles(cluster.rows, LEADER, term), output).toEqual([]);
+      const label = `seed ${seed}`;
+      expect(roles(cluster.rows, CANDIDATE, term).length, label).toBe(count);
+      expect(roles(cluster.rows, LEADER, term), label).toEqual([]);
     }
   });
 
@@ -147,14 +147,14 @@ test('a triggered timeout has the same effect as a natural one', () => {
   const rows = [...advanceInline(natural, 3 * SECOND).rows];
   const first = rows.find((row) => row.kind === ROW_KIND.role && row.p === 1);
   if (first === undefined) throw new Error('no member campaigns in the first three seconds');
-  const reported = createInlineRun(freshScenario(3, 5));
-  advanceInline(reported, first.time - 1);
+  const triggered = createInlineRun(freshScenario(3, 5));
+  advanceInline(triggered, first.time - 1);
   const action: Action = { type: 'electionTimeout', members: [first.a] };
-  actInline(reported, action);
+  actInline(triggered, action);
   const sends = (all: readonly Row[], from: number) =>
     all
       .filter((row) => row.kind === ROW_KIND.send && row.a === first.a && row.time >= from)
       .slice(0, 2)
       .map(({ time, b, term, index, p }) => [time - from, b, term, index, p]);
-  expect(sends(advanceInline(reported, 3 * SECOND).rows, first.time - 1)).toEqual(sends(rows, first.time));
+  expect(sends(advanceInline(triggered, 3 * SECOND).rows, first.time - 1)).toEqual(sends(rows, first.time));
 });

@@ -62,7 +62,7 @@ test('reports stores and watches at a past time, and how watches ended', () => {
   const leader = leaderOf(cluster);
   ask(cluster, put('color', 'red'), [leader]);
   pass(cluster, SECOND);
-  const began = cluster.run.kernel.now;
+  const startedAt = cluster.run.kernel.now;
   const call = ask(cluster, watch('color', 2), [leader], { timeout: undefined, client: 2 });
   pass(cluster, SECOND);
   ask(cluster, put('color', 'blue'), [leader]);
@@ -78,15 +78,15 @@ test('reports stores and watches at a past time, and how watches ended', () => {
 
   const values = (time: number) => storeAt(history, leader, time, limits).histories.map((key) => key.versions.map((v) => v.value));
   expect(values(now)).toEqual([['red', 'blue']]);
-  expect(values(began)).toEqual([['red']]);
+  expect(values(startedAt)).toEqual([['red']]);
   expect(storeAt(history, leader, now, { ...limits, prefix: 'x' }).keyCount).toBe(0);
   expect(storeAt(history, follower, now, limits)).toMatchObject({ isUp: false, histories: [] });
 
-  expect(watchesAt(history, began)).toEqual({ open: [], away: [], ended: [] });
+  expect(watchesAt(history, startedAt)).toEqual({ open: [], away: [], ended: [] });
   // Just opened: its history comes with the next tick.
-  const behind = watchesAt(history, began + 2_000).open[0];
+  const behind = watchesAt(history, startedAt + 2_000).open[0];
   expect(behind).toMatchObject({ call, client: 2, member: leader, state: 'unsynced', minRevision: 2, revision: 2, missed: 1 });
-  expect(watchesAt(history, began + SECOND).open[0]).toMatchObject({ state: 'synced', missed: 0 });
+  expect(watchesAt(history, startedAt + SECOND).open[0]).toMatchObject({ state: 'synced', missed: 0 });
   const after = watchesAt(history, now);
   expect(after.open).toEqual([]);
   expect(after.ended).toMatchObject([{ call, reason: '', compactRevision: 0 }]);
@@ -103,10 +103,10 @@ test('a watch whose member is gone is reported from its client, with the revisio
   const received = cluster.run.kernel.now;
   act(cluster, { type: 'crash', member: follower });
   pass(cluster, SECOND);
-  const alone = cluster.run.kernel.now;
+  const disconnectedAt = cluster.run.kernel.now;
   act(cluster, { type: 'restart', member: follower });
   pass(cluster, 6 * SECOND);
-  const back = cluster.run.kernel.now;
+  const reconnectedAt = cluster.run.kernel.now;
   act(cluster, { type: 'cancel', call });
   pass(cluster, SECOND);
   const { now, journal, scenario } = cluster.run.kernel;
@@ -114,8 +114,8 @@ test('a watch whose member is gone is reported from its client, with the revisio
   replayHistory(history, journal, now);
 
   expect(watchesAt(history, received)).toMatchObject({ open: [{ call, member: follower }], away: [] });
-  expect(watchesAt(history, alone)).toMatchObject({ open: [], away: [{ call, client: 2, nextRevision: 3 }], ended: [] });
-  expect(watchesAt(history, back)).toMatchObject({ open: [{ call, member: follower }], away: [] });
+  expect(watchesAt(history, disconnectedAt)).toMatchObject({ open: [], away: [{ call, client: 2, nextRevision: 3 }], ended: [] });
+  expect(watchesAt(history, reconnectedAt)).toMatchObject({ open: [{ call, member: follower }], away: [] });
   expect(watchesAt(history, now)).toMatchObject({ open: [], away: [], ended: [{ call }] });
 });
 

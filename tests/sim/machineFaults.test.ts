@@ -140,7 +140,7 @@ test('a clock that changes during a pause does not run backwards after it', () =
   pass(cluster, SECOND);
   act(cluster, { type: 'resume', member: 1 });
   pass(cluster, SECOND);
-  expect(cluster.thrown).toEqual([]);
+  expect(cluster.failedMembers).toEqual([]);
 });
 
 test.each([
@@ -178,7 +178,7 @@ test.each([1, 2, 3, 4])('random faults give the same run with any pacing and aft
     pass(cluster, below(prng, 2) * below(prng, 600 * MILLISECOND));
   }
   pass(cluster, SECOND);
-  expect(cluster.thrown).toEqual([]);
+  expect(cluster.failedMembers).toEqual([]);
   const { scenario, journal, now, hash } = cluster.run.kernel;
   const first = createInlineRun(scenario, { journal, pacing: 'oneByOne' });
   advanceInline(first, 10 * SECOND);

@@ -47,7 +47,7 @@ function call(cluster: Cluster, request: ApiRequest, endpoint: number, seconds =
   return outcome.type === 'error' ? outcome.error.code : outcome.type;
 }
 
-function done(cluster: Cluster, request: ApiRequest, endpoint: number): UnaryResponse {
+function mustCall(cluster: Cluster, request: ApiRequest, endpoint: number): UnaryResponse {
   const result = call(cluster, request, endpoint);
   if (typeof result === 'string') throw new Error(`${request.type} ended with ${result}`);
   return result;
@@ -60,7 +60,7 @@ const add = (ordinal: number, isLearner = false): ApiRequest => ({
 });
 
 function membersOf(cluster: Cluster, endpoint: number): readonly MemberInfo[] {
-  const list = done(cluster, { type: 'memberList', linearizable: true }, endpoint);
+  const list = mustCall(cluster, { type: 'memberList', linearizable: true }, endpoint);
   return list.type === 'memberList' ? list.members : [];
 }
 
@@ -200,7 +200,7 @@ describe('snapshots', () => {
     expect(messagesOf(cluster, watching).flatMap(({ events }) => events.map(({ kv }) => kv.value))).toEqual(
       Array.from({ length: 10 }, (_, i) => `v${7 * i + 1}`),
     );
-    expect(cluster.thrown).toEqual([]);
+    expect(cluster.failedMembers).toEqual([]);
   });
 
   it('delay compaction while they are in flight and for half a minute after', () => {
@@ -226,7 +226,7 @@ describe('membership', () => {
     const cluster = settled(3, SMALL);
     const leader = leaderOf(cluster);
     putMany(cluster, 60, leader);
-    const added = done(cluster, add(4, true), leader);
+    const added = mustCall(cluster, add(4, true), leader);
     expect(added).toMatchObject({
       type: 'memberAdd',
       header: { revision: 0 },
@@ -248,21 +248,21 @@ describe('membership', () => {
     expect(call(cluster, { type: 'moveLeader', targetId: idOf(cluster, 4) }, leader)).toBe('badLeaderTransferee');
 
     const [follower = 0] = followersOf(cluster);
-    const promoted = done(cluster, { type: 'memberPromote', id: idOf(cluster, 4) }, follower); // forwarded to the leader
+    const promoted = mustCall(cluster, { type: 'memberPromote', id: idOf(cluster, 4) }, follower); // forwarded to the leader
     expect(promoted).toMatchObject({ type: 'memberPromote' });
     pass(cluster, SECOND);
     expect(memberIn(cluster, 4).raft.tracker.config.voters).toHaveLength(4);
     expect(memberIn(cluster, 4).raft.isLearner).toBe(false);
     expect(call(cluster, { type: 'memberPromote', id: idOf(cluster, 4) }, leader)).toBe('memberNotLearner');
     expect(call(cluster, put('after', 'all'), 4)).toMatchObject({ type: 'put' });
-    expect(cluster.thrown).toEqual([]);
+    expect(cluster.failedMembers).toEqual([]);
   });
 
   it('adds a voter, which catches up from the log, in a lean cluster as well', () => {
     for (const boot of ['etcd', 'lean'] as const) {
       const cluster = settled(1, { boot });
       putMany(cluster, 5, 1);
-      done(cluster, add(2), 1);
+      mustCall(cluster, add(2), 1);
       pass(cluster, SECOND);
       // One of two is no quorum: there is no progress until the second has started.
       expect(call(cluster, put('a', 'b'), 1)).not.toMatchObject({ type: 'put' });
@@ -274,7 +274,7 @@ describe('membership', () => {
           .map(({ name }) => name)
           .sort(),
       ).toEqual(['n1', 'n2']);
-      expect(cluster.thrown).toEqual([]);
+      expect(cluster.failedMembers).toEqual([]);
     }
   });
 
@@ -294,21 +294,21 @@ describe('membership', () => {
     expect(call(cluster, { type: 'memberUpdate', id: idOf(cluster, 1), peerUrls: ['http://n2:2380'] }, leader)).toBe(
       'peerUrlExists',
     );
-    done(cluster, add(4, true), leader);
+    mustCall(cluster, add(4, true), leader);
     expect(call(cluster, add(5, true), leader)).toBe('tooManyLearners');
     // An id is the hash of the URL and the second: within one second the same URL is the same id.
     pass(cluster, SECOND - (cluster.run.kernel.now % SECOND));
     const second = Math.floor(cluster.run.kernel.now / SECOND);
-    done(cluster, add(6), leader);
+    mustCall(cluster, add(6), leader);
     expect(call(cluster, add(6), leader)).toBe('memberExists');
     // An id that was removed never comes back.
-    done(cluster, { type: 'memberRemove', id: idOf(cluster, 6) }, leader);
+    mustCall(cluster, { type: 'memberRemove', id: idOf(cluster, 6) }, leader);
     expect(call(cluster, add(6), leader)).toBe('memberNotFound');
     expect(Math.floor(cluster.run.kernel.now / SECOND)).toBe(second);
     pass(cluster, SECOND);
-    done(cluster, add(6), leader);
+    mustCall(cluster, add(6), leader);
     // Three have started: a fourth voter was one that has not, a fifth may come, a sixth may not.
-    done(cluster, add(7), leader);
+    mustCall(cluster, add(7), leader);
     expect(call(cluster, add(8), leader)).toBe('notEnoughStartedMembers');
   });
 
@@ -328,44 +328,44 @@ describe('membership', () => {
   it('removes a member, which exits a second later and cannot return; its slot can be reused', () => {
     const cluster = settled(3);
     const leader = leaderOf(cluster);
-    const [gone = 0] = followersOf(cluster);
-    const id = idOf(cluster, gone);
+    const [removed = 0] = followersOf(cluster);
+    const id = idOf(cluster, removed);
     const at = cluster.run.kernel.now;
-    expect(done(cluster, { type: 'memberRemove', id }, leader)).toMatchObject({ members: [{}, {}] });
+    expect(mustCall(cluster, { type: 'memberRemove', id }, leader)).toMatchObject({ members: [{}, {}] });
     pass(cluster, 2 * SECOND);
-    const stop = cluster.rows.find((row) => row.kind === ROW_KIND.stop && row.a === gone);
+    const stop = cluster.rows.find((row) => row.kind === ROW_KIND.stop && row.a === removed);
     expect(stop?.p).toBe(2);
     expect((stop?.time ?? 0) - at).toBeGreaterThan(SECOND);
     expect(memberIn(cluster, leader).raft.tracker.config.voters).toHaveLength(2);
-    act(cluster, { type: 'restart', member: gone });
+    act(cluster, { type: 'restart', member: removed });
     pass(cluster, 4 * SECOND);
-    expect(cluster.run.hosts.has(gone)).toBe(false);
+    expect(cluster.run.hosts.has(removed)).toBe(false);
 
     pass(cluster, 3 * SECOND);
-    done(cluster, add(gone), leader);
-    expect(idOf(cluster, gone)).not.toBe(id);
-    act(cluster, { type: 'restart', member: gone });
+    mustCall(cluster, add(removed), leader);
+    expect(idOf(cluster, removed)).not.toBe(id);
+    act(cluster, { type: 'restart', member: removed });
     pass(cluster, 4 * SECOND);
-    expect(memberIn(cluster, gone).config.id).not.toBe(id);
-    expect(call(cluster, put('a', 'b'), gone)).toMatchObject({ type: 'put' });
-    expect(cluster.thrown).toEqual([]);
+    expect(memberIn(cluster, removed).config.id).not.toBe(id);
+    expect(call(cluster, put('a', 'b'), removed)).toMatchObject({ type: 'put' });
+    expect(cluster.failedMembers).toEqual([]);
   });
 
   it('removes a member that is away, which learns of it when it campaigns', () => {
     const cluster = settled(3);
     const leader = leaderOf(cluster);
-    const [gone = 0] = followersOf(cluster);
-    const id = idOf(cluster, gone);
-    isolate(cluster, [gone]);
+    const [removed = 0] = followersOf(cluster);
+    const id = idOf(cluster, removed);
+    isolate(cluster, [removed]);
     pass(cluster, 7 * SECOND);
-    done(cluster, { type: 'memberRemove', id }, leader);
+    mustCall(cluster, { type: 'memberRemove', id }, leader);
     act(cluster, {
       type: 'heal',
       cause: 'hand',
       links: [1, 2, 3].flatMap((a) => [1, 2, 3].flatMap((b) => (a === b ? [] : [[a, b] as const]))),
     });
     pass(cluster, 4 * SECOND);
-    expect(cluster.run.hosts.has(gone)).toBe(false);
+    expect(cluster.run.hosts.has(removed)).toBe(false);
   });
 
   it('removes its leader, which responds and exits, and the others elect a new one', () => {
@@ -385,12 +385,12 @@ describe('membership', () => {
     expect(cluster.run.hosts.has(5)).toBe(false);
     expect(call(cluster, get('a'), 5)).toBe('timeout');
     // A member whose address matches no slot still counts, although it never runs.
-    done(cluster, { type: 'memberAdd', peerUrls: ['http://elsewhere:2380'], isLearner: false }, leaderOf(cluster));
+    mustCall(cluster, { type: 'memberAdd', peerUrls: ['http://elsewhere:2380'], isLearner: false }, leaderOf(cluster));
     pass(cluster, 2 * SECOND);
     const config = cluster.rows.findLast((row) => row.kind === ROW_KIND.config);
     expect(config).toMatchObject({ p: 0b111, b: 1 });
     expect(call(cluster, put('a', 'b'), 1)).toMatchObject({ type: 'put' });
-    expect(cluster.thrown).toEqual([]);
+    expect(cluster.failedMembers).toEqual([]);
   });
 });
 
@@ -431,7 +431,7 @@ describe('replacing a voter', () => {
     const leader = leaderOf(cluster);
     const [leaving = 0, remaining = 0] = followersOf(cluster);
     const since = cluster.rows.length;
-    const answer = done(cluster, replace(cluster, leaving, 4), remaining); // proposed by a follower
+    const answer = mustCall(cluster, replace(cluster, leaving, 4), remaining); // proposed by a follower
     expect(answer).toMatchObject({ type: 'memberReplace', member: { peerUrls: ['http://n4:2380'], isLearner: false } });
     act(cluster, { type: 'restart', member: 4 });
     pass(cluster, 4 * SECOND);
@@ -454,7 +454,7 @@ describe('replacing a voter', () => {
     expect(cluster.rows.some(({ kind, a, p }) => kind === ROW_KIND.stop && a === leaving && p === 2)).toBe(true);
     expect(call(cluster, put('a', 'b'), 4)).toMatchObject({ type: 'put' });
     expect(memberIn(cluster, 4).kv.revision).toBe(memberIn(cluster, leader).kv.revision);
-    expect(cluster.thrown).toEqual([]);
+    expect(cluster.failedMembers).toEqual([]);
   });
 
   it('stalls while one of the two majorities is missing, and completes when it returns', () => {
@@ -464,10 +464,10 @@ describe('replacing a voter', () => {
     const request = replace(cluster, leaving, 6); // while all are running
     // Of the five, three are left: enough of the old. Of the new, one of three is the leaving one: two are no majority of five.
     isolate(cluster, [second, third]);
-    const asked = ask(cluster, request, [leader], { timeout: 20 * SECOND });
+    const replaceCall = ask(cluster, request, [leader], { timeout: 20 * SECOND });
     pass(cluster, SECOND / 2);
     expect(memberIn(cluster, leader).raft.tracker.config.votersOutgoing).toHaveLength(5);
-    expect(endOf(cluster, asked)?.outcome.type).toBe('ok'); // the change itself needed the old majority only
+    expect(endOf(cluster, replaceCall)?.outcome.type).toBe('ok'); // the change itself needed the old majority only
     const blocked = ask(cluster, put('joint', 'value'), [leader], { timeout: 20 * SECOND });
     pass(cluster, SECOND / 4);
     expect(endOf(cluster, blocked)).toBeUndefined();

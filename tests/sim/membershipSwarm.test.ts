@@ -32,16 +32,16 @@ function runOf(seed: number) {
 describe('clusters that change their members', () => {
   it(`complete ${SEEDS} random runs without violating an invariant`, () => {
     const total: Record<string, number> = {};
-    const complaints: string[] = [];
+    const failures: string[] = [];
     for (let seed = 1; seed <= SEEDS; seed++) {
       const { report, counts } = runChurn(runOf(seed));
       for (const [what, count] of Object.entries({ ...report.counts, ...counts })) total[what] = (total[what] ?? 0) + count;
       for (const violation of report.violations) {
-        complaints.push(`${describeViolation(violation)}\n  again: npm run sim -- --lives --seed ${seed}`);
+        failures.push(`${describeViolation(violation)}\n  again: npm run sim -- --lives --seed ${seed}`);
       }
     }
     console.info(`${SEEDS} lives:`, JSON.stringify(total));
-    expect(complaints).toEqual([]);
+    expect(failures).toEqual([]);
     const common: (keyof Counts | keyof ChurnCounts)[] = [
       'changes',
       'joints',
@@ -89,8 +89,8 @@ describe('clusters that change their members', () => {
 
   it('are the same run by horizons, one by one, and in the historian', () => {
     for (let seed = 1; seed <= scaled(6); seed++) {
-      const life = runOf(seed);
-      const { run } = runChurn({ ...life, rules: ETCD_RULES }); // as a worker, which cannot be sent rules
+      const options = runOf(seed);
+      const { run } = runChurn({ ...options, rules: ETCD_RULES }); // as a worker, which cannot be sent rules
       const { scenario, journal, now } = run.kernel;
       const again = createInlineRun(scenario, { journal, pacing: 'oneByOne' });
       advanceInline(again, now);

@@ -6,7 +6,7 @@ import { controlContextOf } from '../../src/cli/serve/controlContext.ts';
 import { applySettings, faultsOfLine, parseFaultLine } from '../../src/runs/index.ts';
 import { hostLines } from '../../src/sim/host/index.ts';
 import { actInline, freshScenario, SECOND, traceDigest } from '../../src/sim/index.ts';
-import { ask, openTerminal, pass, type Terminal } from '../console/terminal.ts';
+import { openTerminal, outputOf, pass, type Terminal } from '../console/terminal.ts';
 import { summarizeLine, summarizeMetrics } from '../recorded/peers/summarize.mjs';
 
 type Log = readonly (readonly [seconds: number, text: string])[];
@@ -36,7 +36,7 @@ function openCluster(): Terminal {
   return terminal;
 }
 
-function inject({ stage: { run } }: Terminal, text: string): void {
+function inject({ driver: { run } }: Terminal, text: string): void {
   const line = parseFaultLine(text);
   const faults = line?.ok === true ? faultsOfLine(line.value, controlContextOf(run)) : line;
   if (faults?.ok !== true) throw new Error(`not a fault: ${text}`);
@@ -46,7 +46,7 @@ function inject({ stage: { run } }: Terminal, text: string): void {
 /** Takes each step at the time at which it was recorded. */
 function play(steps: readonly string[], times: readonly number[]): Observations {
   const terminal = openCluster();
-  const { kernel, hosts } = terminal.stage.run;
+  const { kernel, hosts } = terminal.driver.run;
   const begin = kernel.now;
   const names = new Map(kernel.members.map(({ id, ordinal }) => [formatHex(id), `n${ordinal}`]));
   const looks: Observations['looks'][number][] = [];
@@ -56,7 +56,7 @@ function play(steps: readonly string[], times: readonly number[]): Observations 
     return exit === 0 ? { metrics: summarizeMetrics(out, names) } : null;
   };
   const respond = (step: string, n: number, command: string) => {
-    const text = ask(terminal, `etcdctl --endpoints=n${n}:2379 ${command}`);
+    const text = outputOf(terminal, `etcdctl --endpoints=n${n}:2379 ${command}`);
     responses.push([`${step} at n${n}`, text.startsWith('Error') ? text : 'OK']);
   };
   const logs = MEMBERS.map((): Log[number][] => []);
@@ -75,13 +75,13 @@ function play(steps: readonly string[], times: readonly number[]): Observations 
     const until = Math.max(kernel.now + 1, begin + Math.round((times[i] ?? 0) * SECOND));
     // A member retains only its latest lines.
     while (kernel.now < until) {
-      terminal.stage.pass(Math.min(until, kernel.now + 100 * SECOND));
+      terminal.driver.advanceTo(Math.min(until, kernel.now + 100 * SECOND));
       collectLines();
     }
     if (step === 'look') looks.push(MEMBERS.map(observe));
     else if (step === 'add') respond(step, 1, 'member add n4 --learner --peer-urls=http://n4:2380');
     else if (step === 'put') respond(step, 1, 'put a 1');
-    else if (step === 'grant') lease = ask(terminal, 'etcdctl lease grant 600').split(' ')[1] ?? '';
+    else if (step === 'grant') lease = outputOf(terminal, 'etcdctl lease grant 600').split(' ')[1] ?? '';
     else if (step === 'keep-alive') for (const n of [1, 2]) respond(step, n, `lease keep-alive --once ${lease}`);
     else if (!step.startsWith('wait')) inject(terminal, step);
   }
@@ -155,5 +155,5 @@ test('a run that reads the metrics during a cut keeps the trace digest that it h
     pass(terminal, 40);
     expect(terminal.type('curl -s n1:2379/metrics').exit).toBe(0);
   }
-  expect(traceDigest(terminal.stage.run.kernel.hash)).toBe('d32c71ddffeb3853');
+  expect(traceDigest(terminal.driver.run.kernel.hash)).toBe('d32c71ddffeb3853');
 });

@@ -3,7 +3,7 @@
  * accept the preset state and still detect violations against it.
  */
 import { describe, expect, it } from 'vitest';
-import { advanceAndCheck, conclude, observe } from '../../src/cli/sim/checkedRun.ts';
+import { advanceAndCheck, finishRun, observe } from '../../src/cli/sim/checkedRun.ts';
 import { raftLastIndex, raftTermAt } from '../../src/engine/raft/index.ts';
 import {
   type Action,
@@ -43,7 +43,7 @@ it('Figure 7: one leader makes all logs like its own', { tags: 'long' }, () => {
   const observed = observe(run);
   advanceAndCheck(observed, 6 * SECOND);
   expect(termsOf(run)).toEqual(FIGURE_7.map(() => '11144556668'));
-  expect(conclude(observed, 1, [1, 2, 3, 4, 5, 6, 7])).toMatchObject({ violations: [], thrown: [] });
+  expect(finishRun(observed, 1, [1, 2, 3, 4, 5, 6, 7])).toMatchObject({ violations: [], thrown: [] });
 });
 
 describe('Figure 8', () => {
@@ -62,7 +62,7 @@ describe('Figure 8', () => {
   };
   const links = [2, 3, 4, 5].flatMap((other) => [[1, other] as const, [other, 1] as const]);
   /** n1 copies entry 2 to n3 and dies before its own first entry gets there; then n5 comes back. */
-  const story: readonly (readonly [ms: number, Action])[] = [
+  const script: readonly (readonly [ms: number, Action])[] = [
     [1, { type: 'crash', member: 5 }],
     [1, { type: 'crash', member: 4 }],
     [2_013, { type: 'cut', cause: 'isolate:1', links }],
@@ -72,9 +72,9 @@ describe('Figure 8', () => {
     [9_000, { type: 'heal', cause: 'all', links }],
     [9_000, { type: 'restart', member: 1 }],
   ];
-  const journal = story.map(([ms, action], order): JournalEntry => ({ at: ms * MILLISECOND, order, action }));
+  const journal = script.map(([ms, action], order): JournalEntry => ({ at: ms * MILLISECOND, order, action }));
 
-  const tell = (...unsafe: UnsafeSwitch[]) => {
+  const playScript = (...unsafe: UnsafeSwitch[]) => {
     const run = createInlineRun(withSwitches(scenario, unsafe), { journal });
     const observed = observe(run);
     advanceAndCheck(observed, 2_012 * MILLISECOND + 1);
@@ -84,14 +84,14 @@ describe('Figure 8', () => {
   };
 
   it('an entry on a majority is replaced, and no invariant is violated', { tags: 'long' }, () => {
-    const { onMajority, broken, after } = tell();
+    const { onMajority, broken, after } = playScript();
     expect(onMajority).toEqual(['124', '124', '12']);
     expect(after).toEqual(Array(5).fill('135'));
     expect(broken).toEqual([]);
   });
 
   it('treating it as committed is caught', { tags: 'long' }, () => {
-    const { broken } = tell('commit-old-term-entries');
+    const { broken } = playScript('commit-old-term-entries');
     expect(broken).toContain('leaderCompleteness');
   });
 });

@@ -68,7 +68,7 @@ const lease = toId64(7);
 /** Some versions, a deletion, a compaction, a lease and a user. */
 function fill(cluster: Cluster): void {
   const leader = leaderOf(cluster);
-  const asked = [
+  const requests = [
     put('color', 'red'),
     put('color', 'green'),
     { type: 'deleteRange' as const, key: 'color', rangeEnd: '', prevKv: false },
@@ -78,7 +78,7 @@ function fill(cluster: Cluster): void {
     { type: 'compaction' as const, revision: 3, physical: true },
     { type: 'authUserAdd' as const, name: 'u', password: 'p', noPassword: false },
   ];
-  for (const request of asked) answer(cluster, request as Parameters<typeof ask>[1], leader);
+  for (const request of requests) answer(cluster, request as Parameters<typeof ask>[1], leader);
 }
 
 const saved = createLedCluster(3, { scenario: { boot: 'etcd' } });
@@ -118,7 +118,7 @@ test.each(['etcd', 'lean'] as const)(
     expect(answer(cluster, { type: 'authUserList' }, leader)).toMatchObject({ users: ['u'] });
     expect(answer(cluster, get('color', { revision: 4 }), 1)).toMatchObject({ kvs: [] });
     expect(answer(cluster, put('color', 'amber'), 1)).toMatchObject({ header: { revision: 7 } });
-    expect(cluster.thrown).toEqual([]);
+    expect(cluster.failedMembers).toEqual([]);
   },
 );
 
@@ -163,8 +163,8 @@ test('a restored run is the same run with every driver, and in the past', () => 
   pass(live, SECOND);
   const { scenario, journal, now, hash } = live.run.kernel;
   // The scenario travels as JSON and by structured clone.
-  const travelled: Scenario = JSON.parse(JSON.stringify(structuredClone(scenario)));
-  const oneByOne = createInlineRun(travelled, { journal, pacing: 'oneByOne' });
+  const roundTripped: Scenario = JSON.parse(JSON.stringify(structuredClone(scenario)));
+  const oneByOne = createInlineRun(roundTripped, { journal, pacing: 'oneByOne' });
   advanceInline(oneByOne, now);
   expect(traceDigest(oneByOne.kernel.hash)).toBe(traceDigest(hash));
   expect(digestsInline(oneByOne)).toEqual(digestsInline(live.run));
@@ -253,7 +253,7 @@ describe('TestRestoreCompactionRevBump', () => {
     answer(cluster, { type: 'compaction', revision: 1007, physical: true }, leader);
     pass(cluster, SECOND);
     for (const member of [1, 2, 3]) expect(hashOf(cluster, member)).toMatchObject({ hash: 335_431_361, compactRevision: 1007 });
-    expect(cluster.thrown).toEqual([]);
+    expect(cluster.failedMembers).toEqual([]);
   });
 
   test('it survives crashes, and can be saved and bumped again', () => {
@@ -290,22 +290,24 @@ describe('TestRestoreCompactionRevBump', () => {
   });
 
   test('etcdutl’s error messages, verbatim', () => {
-    const output = (bump: string, markCompacted: boolean) => readRestoreOptions(bump, markCompacted, 6);
+    const readOptions = (bump: string, markCompacted: boolean) => readRestoreOptions(bump, markCompacted, 6);
     const refused = (error: string) => ({ ok: false, error });
-    expect(output('', false)).toEqual({ ok: true, value: { bumpRevision: 0, markCompacted: false } });
-    expect(output('0', false)).toEqual({ ok: true, value: { bumpRevision: 0, markCompacted: false } });
-    expect(output('1000', true)).toEqual({ ok: true, value: { bumpRevision: 1000, markCompacted: true } });
+    expect(readOptions('', false)).toEqual({ ok: true, value: { bumpRevision: 0, markCompacted: false } });
+    expect(readOptions('0', false)).toEqual({ ok: true, value: { bumpRevision: 0, markCompacted: false } });
+    expect(readOptions('1000', true)).toEqual({ ok: true, value: { bumpRevision: 1000, markCompacted: true } });
     for (const [bump, mark] of [
       ['5', false],
       ['0', true],
       ['', true],
     ] as const)
-      expect(output(bump, mark)).toEqual(refused('--mark-compacted required if --revision-bump > 0'));
+      expect(readOptions(bump, mark)).toEqual(refused('--mark-compacted required if --revision-bump > 0'));
     const flag = 'for "--bump-revision" flag: strconv.ParseUint: parsing';
     for (const bump of ['-1', 'x', '1.5', '1e3', ' 1'])
-      expect(output(bump, true)).toEqual(refused(`invalid argument "${bump}" ${flag} "${bump}": invalid syntax`));
-    const much = String(2 ** 52 - 5);
-    expect(output(much, true)).toEqual(refused(`invalid argument "${much}" ${flag} "${much}": value out of range`));
+      expect(readOptions(bump, true)).toEqual(refused(`invalid argument "${bump}" ${flag} "${bump}": invalid syntax`));
+    const hugeBump = String(2 ** 52 - 5);
+    expect(readOptions(hugeBump, true)).toEqual(
+      refused(`invalid argument "${hugeBump}" ${flag} "${hugeBump}": value out of range`),
+    );
     expect(() => restore(1, file, { bumpRevision: 5, markCompacted: false })).toThrow('--mark-compacted required');
   });
 
@@ -313,8 +315,8 @@ describe('TestRestoreCompactionRevBump', () => {
     const live = restore(3, file, bump);
     answer(live, put('foo', 'new'), leaderOf(live));
     const { scenario, journal, now, hash } = live.run.kernel;
-    const travelled: Scenario = JSON.parse(JSON.stringify(structuredClone(scenario)));
-    const oneByOne = createInlineRun(travelled, { journal, pacing: 'oneByOne' });
+    const roundTripped: Scenario = JSON.parse(JSON.stringify(structuredClone(scenario)));
+    const oneByOne = createInlineRun(roundTripped, { journal, pacing: 'oneByOne' });
     advanceInline(oneByOne, now);
     expect(traceDigest(oneByOne.kernel.hash)).toBe(traceDigest(hash));
     const history = createHistory(scenario);

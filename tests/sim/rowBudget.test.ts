@@ -14,7 +14,7 @@ import {
   SECOND,
   traceDigest,
 } from '../../src/sim/index.ts';
-import { createKernel, enqueue, memberOf, type Queued, sortedInbox } from '../../src/sim/kernel/state.ts';
+import { createKernel, enqueue, memberOf, type QueuedDelivery, sortedInbox } from '../../src/sim/kernel/state.ts';
 
 const WORKLOAD: Action = { type: 'workload', rate: 100, reads: 50, keys: 10 };
 const DAY = 86_400 * SECOND;
@@ -55,7 +55,10 @@ test.each(RUNS)(
 
 test('an inbox that is filled far out of order is read in order, and equal entries keep theirs', () => {
   const member = memberOf(createKernel(freshScenario(1, 1)), 1);
-  const entries = Array.from({ length: 300 }, (_, ref) => ({ time: (ref * 37) % 100, source: 1, sequence: 0, ref }) as Queued); // only these are read
+  const entries = Array.from(
+    { length: 300 },
+    (_, ref) => ({ time: (ref * 37) % 100, source: 1, sequence: 0, ref }) as QueuedDelivery,
+  ); // only these are read
   for (const entry of entries) enqueue(member, entry);
   expect(sortedInbox(member)).toEqual(entries.toSorted((a, b) => a.time - b.time));
 });

@@ -25,12 +25,12 @@ import { scaled } from '../scale.ts';
 /**
  * A deserialized copy.
  *
- * @param isWhole it gets the whole journal, not only the remaining entries
+ * @param hasFullJournal it gets the whole journal, not only the remaining entries
  */
-function sent(run: InlineRun, isWhole: boolean): InlineRun {
+function roundTrip(run: InlineRun, hasFullJournal: boolean): InlineRun {
   const { scenario, journal, done } = run.kernel;
   const read = unpack(structuredClone(pack([serializeCluster(run)])));
-  return deserializeCluster(read(0) as SerializedCluster, scenario, isWhole ? journal : journal.slice(done));
+  return deserializeCluster(read(0) as SerializedCluster, scenario, hasFullJournal ? journal : journal.slice(done));
 }
 
 test('continues as if it had never stopped', () => {
@@ -44,7 +44,7 @@ test('continues as if it had never stopped', () => {
         let run = createInlineRun(scenario, { journal });
         for (const [i, stop] of [...stops].sort((a, b) => a - b).entries()) {
           advanceInline(run, Math.round(stop * end));
-          run = sent(run, i % 2 === 0);
+          run = roundTrip(run, i % 2 === 0);
         }
         advanceInline(run, end);
         expect(traceDigest(run.kernel.hash)).toBe(traceDigest(whole.kernel.hash));

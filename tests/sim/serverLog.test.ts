@@ -34,9 +34,9 @@ describe("a member's log", () => {
   it('reports the start of a one-member cluster, line for line', () => {
     const id = '5440ff22fe632778';
     const lines = linesOf(createLedCluster(1, { scenario: ETCD }), 1);
-    const opening = lines.filter((line) => !line.startsWith('Opening '));
+    const startupLines = lines.filter((line) => !line.startsWith('Opening '));
     const port = 'Running http and grpc server on single port. This is not recommended for production.';
-    expect(opening.slice(0, 22)).toEqual([
+    expect(startupLines.slice(0, 22)).toEqual([
       port,
       'Running: ',
       'Initialize and start etcd server',
@@ -147,10 +147,13 @@ describe("a member's log", () => {
     pass(cluster, SECOND);
     act(cluster, { type: 'restart', member: 4 });
     pass(cluster, 3 * SECOND);
-    const asked = Array.from({ length: 3 }, () => ['started HTTP pipelining with remote peer', 'added new remote peer']).flat();
+    const pipelineLines = Array.from({ length: 3 }, () => [
+      'started HTTP pipelining with remote peer',
+      'added new remote peer',
+    ]).flat();
     const lines = linesOf(cluster, 4);
     const at = lines.indexOf('enabled backend quota with default value') + 1;
-    expect(lines.slice(at, at + 8)).toEqual([...asked, 'starting remote peer', 'started HTTP pipelining with remote peer']);
+    expect(lines.slice(at, at + 8)).toEqual([...pipelineLines, 'starting remote peer', 'started HTTP pipelining with remote peer']);
     expectInOrder(lines, ['set initial cluster version', 'Failed to detect schema version', 'failed to update storage version']);
     expect(lines).not.toContain('updated storage version');
     pass(cluster, 4 * SECOND);

@@ -38,7 +38,7 @@ const OLD = 'authRevisionOld';
 const INVALID = 'invalidAuthToken';
 
 /** Sends a request with a token. Returns the response, or the error code. */
-function asked(cluster: Cluster, request: Request, member: number, token?: Bytes) {
+function sendAndWait(cluster: Cluster, request: Request, member: number, token?: Bytes) {
   const call = ask(cluster, request, [member], { token });
   pass(cluster, SECOND / 2);
   const outcome = endOf(cluster, call)?.outcome;
@@ -46,12 +46,12 @@ function asked(cluster: Cluster, request: Request, member: number, token?: Bytes
 }
 
 function login(cluster: Cluster, member: number, name = 'root'): Bytes {
-  const response = asked(cluster, { type: 'authenticate', name, password: 'pw' }, member);
+  const response = sendAndWait(cluster, { type: 'authenticate', name, password: 'pw' }, member);
   if (typeof response !== 'object' || response.type !== 'authenticate') throw new Error(String(response));
   return response.token;
 }
 
-function guarded(members: number, ttl: string, logLevel: 'debug' | 'info' = 'info'): Cluster {
+function createAuthCluster(members: number, ttl: string, logLevel: 'debug' | 'info' = 'info'): Cluster {
   const authToken = `jwt,priv-key=hush-hush,sign-method=HS256,ttl=${ttl},colour=red`;
   const cluster = createLedCluster(members, { scenario: { boot: 'etcd', options: { authToken, logLevel } } });
   const leader = leaderOf(cluster);
@@ -61,7 +61,7 @@ function guarded(members: number, ttl: string, logLevel: 'debug' | 'info' = 'inf
     put('color', 'red'),
     { type: 'authEnable' },
   ];
-  for (const request of setup) expect(asked(cluster, request, leader)).toBeTypeOf('object');
+  for (const request of setup) expect(sendAndWait(cluster, request, leader)).toBeTypeOf('object');
   return cluster;
 }
 
@@ -73,71 +73,72 @@ const lines = (cluster: Cluster, member: number) => {
 };
 
 test('any member accepts another’s token, even after all have restarted, until it expires', () => {
-  const cluster = guarded(3, '20s');
+  const cluster = createAuthCluster(3, '20s');
   const token = login(cluster, 1);
-  const madeAt = cluster.run.kernel.now;
+  const issuedAt = cluster.run.kernel.now;
   for (const member of [1, 2, 3]) {
-    expect(asked(cluster, put('color', `by ${member}`), member, token)).toMatchObject({ type: 'put' });
-    expect(asked(cluster, get('color'), member, `Bearer ${token}`)).toMatchObject({ kvs: [{ value: `by ${member}` }] });
+    expect(sendAndWait(cluster, put('color', `by ${member}`), member, token)).toMatchObject({ type: 'put' });
+    expect(sendAndWait(cluster, get('color'), member, `Bearer ${token}`)).toMatchObject({ kvs: [{ value: `by ${member}` }] });
   }
   for (const member of [1, 2, 3]) act(cluster, { type: 'crash', member });
   pass(cluster, SECOND);
   for (const member of [1, 2, 3]) act(cluster, { type: 'restart', member });
   pass(cluster, 5 * SECOND);
-  for (const member of [1, 2, 3]) expect(asked(cluster, get('color'), member, token)).toMatchObject({ kvs: [{ value: 'by 3' }] });
+  for (const member of [1, 2, 3])
+    expect(sendAndWait(cluster, get('color'), member, token)).toMatchObject({ kvs: [{ value: 'by 3' }] });
   // Its use does not keep it alive.
-  pass(cluster, madeAt + 21 * SECOND - cluster.run.kernel.now);
-  for (const member of [1, 2, 3]) expect(asked(cluster, get('color'), member, token)).toBe(INVALID);
-  expect(asked(cluster, get('color'), 1)).toBe('userEmpty');
-  expect(cluster.thrown).toEqual([]);
+  pass(cluster, issuedAt + 21 * SECOND - cluster.run.kernel.now);
+  for (const member of [1, 2, 3]) expect(sendAndWait(cluster, get('color'), member, token)).toBe(INVALID);
+  expect(sendAndWait(cluster, get('color'), 1)).toBe('userEmpty');
+  expect(cluster.failedMembers).toEqual([]);
 });
 
 test('a change of users invalidates it for keys, but not for root-only operations', () => {
-  const cluster = guarded(3, '5m');
+  const cluster = createAuthCluster(3, '5m');
   const token = login(cluster, 2);
-  expect(asked(cluster, { type: 'authRoleAdd', name: 'r' }, 1, token)).toBeTypeOf('object');
+  expect(sendAndWait(cluster, { type: 'authRoleAdd', name: 'r' }, 1, token)).toBeTypeOf('object');
   for (const member of [1, 2, 3]) {
-    expect(asked(cluster, get('color'), member, token)).toBe(OLD);
-    expect(asked(cluster, get('color', { serializable: true }), member, token)).toBe(OLD);
-    expect(asked(cluster, put('color', 'blue'), member, token)).toBe(OLD);
-    expect(asked(cluster, { type: 'authUserList' }, member, token)).toMatchObject({ users: ['root'] });
+    expect(sendAndWait(cluster, get('color'), member, token)).toBe(OLD);
+    expect(sendAndWait(cluster, get('color', { serializable: true }), member, token)).toBe(OLD);
+    expect(sendAndWait(cluster, put('color', 'blue'), member, token)).toBe(OLD);
+    expect(sendAndWait(cluster, { type: 'authUserList' }, member, token)).toMatchObject({ users: ['root'] });
   }
 });
 
 test('a member that has not applied a change rejects reads with a token issued after it', () => {
-  const cluster = guarded(3, '5m');
+  const cluster = createAuthCluster(3, '5m');
   const leader = leaderOf(cluster);
   const [late = 0] = followersOf(cluster);
   isolate(cluster, [late]);
   const before = login(cluster, leader);
-  expect(asked(cluster, { type: 'authRoleAdd', name: 'r' }, leader, before)).toBeTypeOf('object');
+  expect(sendAndWait(cluster, { type: 'authRoleAdd', name: 'r' }, leader, before)).toBeTypeOf('object');
   const after = login(cluster, leader);
-  expect(asked(cluster, get('color', { serializable: true }), late, before)).toMatchObject({ kvs: [{ value: 'red' }] });
-  expect(asked(cluster, get('color', { serializable: true }), late, after)).toBe(OLD);
+  expect(sendAndWait(cluster, get('color', { serializable: true }), late, before)).toMatchObject({ kvs: [{ value: 'red' }] });
+  expect(sendAndWait(cluster, get('color', { serializable: true }), late, after)).toBe(OLD);
   const compare = { key: 'color', rangeEnd: '', result: 'equal' as const, target: 'version' as const, version: 1 };
   const txn = { type: 'txn' as const, compare: [compare], success: [], failure: [] };
   const read = { ...get('color', { serializable: true }) } as Extract<Request, { type: 'range' }>; // as it was made
-  expect(asked(cluster, { ...txn, success: [read] }, late, after)).toBe(OLD);
+  expect(sendAndWait(cluster, { ...txn, success: [read] }, late, after)).toBe(OLD);
 });
 
 test('a member logs the tokens that it issues and rejects, and unknown options', () => {
-  const cluster = guarded(1, '5m', 'debug');
+  const cluster = createAuthCluster(1, '5m', 'debug');
   const token = login(cluster, 1);
-  expect(asked(cluster, get('color'), 1, `${token}x`)).toBe(INVALID);
+  expect(sendAndWait(cluster, get('color'), 1, `${token}x`)).toBe(INVALID);
   const output = lines(cluster, 1);
-  const about = output.filter(({ message }) => /token|JWT/.test(message) && message !== 'authenticated a user');
-  expect(about.map(({ level, message, fields }) => [level, message, ...fields.slice(0, 2)])).toEqual([
+  const tokenLines = output.filter(({ message }) => /token|JWT/.test(message) && message !== 'authenticated a user');
+  expect(tokenLines.map(({ level, message, fields }) => [level, message, ...fields.slice(0, 2)])).toEqual([
     ['warn', 'unknown JWT options', ['keys', ['colour']]],
     ['debug', 'created/assigned a new JWT token', ['user-name', 'root'], ['revision', 3]],
     ['warn', 'failed to parse a JWT token', ['error', 'token signature is invalid: signature is invalid']],
     ['warn', 'invalid auth token', ['token-fingerprint', expect.stringMatching(/^[0-9a-f]{12}$/)]],
   ]);
-  const [, made] = about;
+  const [, createdLine] = tokenLines;
   const authenticated = output.find(({ message }) => message === 'authenticated a user');
-  expect(authenticated?.fields[1]).toEqual(made?.fields[2]);
+  expect(authenticated?.fields[1]).toEqual(createdLine?.fields[2]);
   // An expired lease is revoked as root, with an internal token.
-  const { length } = about;
-  asked(cluster, { type: 'leaseGrant', id: '0000000000000007' as never, ttl: 2 }, 1, token); // an id
+  const { length } = tokenLines;
+  sendAndWait(cluster, { type: 'leaseGrant', id: '0000000000000007' as never, ttl: 2 }, 1, token); // an id
   pass(cluster, 8 * SECOND);
   const later = lines(cluster, 1).filter(({ message }) => /JWT/.test(message));
   expect(later.slice(length - 1).map(({ message, fields }) => [message, fields[0]])).toEqual([
@@ -146,9 +147,9 @@ test('a member logs the tokens that it issues and rejects, and unknown options',
 });
 
 test('such a run is the same run one delivery after the other, and in the past', () => {
-  const cluster = guarded(3, '2s');
+  const cluster = createAuthCluster(3, '2s');
   const token = login(cluster, 2);
-  asked(cluster, put('color', 'blue'), 3, token);
+  sendAndWait(cluster, put('color', 'blue'), 3, token);
   pass(cluster, 3 * SECOND);
   // The library logs in again, because this token is no longer accepted.
   const call = ask(cluster, put('color', 'green'), [1, 2, 3], { token, login: { name: 'root', password: 'pw' } });
@@ -174,9 +175,9 @@ test('a watch survives authentication being turned off and on repeatedly', () =>
     { type: 'authUserGrantRole', user: 'root', role: 'root' },
     { type: 'authEnable' },
   ];
-  for (const request of setup) asked(cluster, request, 1);
-  const who = { token: login(cluster, 1), login: { name: 'root', password: 'pw' } };
-  const call = ask(cluster, watch('color'), [1], { ...who, timeout: undefined });
+  for (const request of setup) sendAndWait(cluster, request, 1);
+  const credentials = { token: login(cluster, 1), login: { name: 'root', password: 'pw' } };
+  const call = ask(cluster, watch('color'), [1], { ...credentials, timeout: undefined });
   pass(cluster, SECOND);
   const restart = () => {
     act(cluster, { type: 'crash', member: 1 });
@@ -184,11 +185,11 @@ test('a watch survives authentication being turned off and on repeatedly', () =>
     pass(cluster, 8 * SECOND);
   };
   for (let round = 1; round <= 3; round++) {
-    expect(asked(cluster, { type: 'authDisable' }, 1, login(cluster, 1))).toBeTypeOf('object');
+    expect(sendAndWait(cluster, { type: 'authDisable' }, 1, login(cluster, 1))).toBeTypeOf('object');
     restart(); // it is opened again without a token
-    expect(asked(cluster, { type: 'authEnable' }, 1)).toBeTypeOf('object');
+    expect(sendAndWait(cluster, { type: 'authEnable' }, 1)).toBeTypeOf('object');
     restart(); // and with a new one
-    expect(asked(cluster, put('color', `${round}`), 1, login(cluster, 1))).toBeTypeOf('object');
+    expect(sendAndWait(cluster, put('color', `${round}`), 1, login(cluster, 1))).toBeTypeOf('object');
   }
   const events = messagesOf(cluster, call).flatMap((message) => message.events.map(({ kv }) => kv.value));
   expect(events).toEqual(['1', '2', '3']);

@@ -61,7 +61,7 @@ test.each([
   ['quicker than everything else', 3 * MILLISECOND],
 ])('members run ahead as far as links allow that are %s', (_, latency) => {
   const allMembers = [1, 2, 3, 4, 5, 6, 7, 8, 9];
-  const acts: [SimTime, Action][] = [
+  const actions: [SimTime, Action][] = [
     [3 * SECOND, { type: 'slow', links: allMembers.flatMap((a) => bothWays(a, allMembers.slice(a))), latency }],
     ...[3.1, 3.3, 3.7, 5.1, 6.2].map((at, i): [SimTime, Action] => [at * SECOND, put(i + 1)]),
     [4 * SECOND, { type: 'crash', member: 2 }],
@@ -69,7 +69,7 @@ test.each([
     [5.5 * SECOND, { type: 'restart', member: 2 }],
     [6 * SECOND, { type: 'slow', links: bothWays(3, allMembers.slice(3)) }],
   ];
-  const journal = acts.sort(([a], [b]) => a - b).map(([at, action], order): JournalEntry => ({ at, order, action }));
+  const journal = actions.sort(([a], [b]) => a - b).map(([at, action], order): JournalEntry => ({ at, order, action }));
   const ends = (['horizons', 'oneByOne'] as const).map((pacing) => {
     const run = createInlineRun(freshScenario(5, 7), { journal, pacing });
     advanceInline(run, 9 * SECOND);

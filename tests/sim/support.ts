@@ -28,7 +28,7 @@ export interface Cluster {
   readonly notifications: ClientNotification[];
   readonly entries: EntryRecord[];
   readonly changes: ChangeNote[];
-  readonly thrown: number[];
+  readonly failedMembers: number[];
   calls: number;
 }
 
@@ -44,7 +44,7 @@ export function createCluster(
   const scenario = { ...freshScenario(members, options.seed ?? 1), ...options.scenario };
   const { rules, pacing } = options;
   const run = createInlineRun(scenario, { ...(rules && { rules }), ...(pacing && { pacing }) });
-  return { run, rows: [], notifications: [], entries: [], changes: [], thrown: [], calls: 0 };
+  return { run, rows: [], notifications: [], entries: [], changes: [], failedMembers: [], calls: 0 };
 }
 
 /** A cluster with a leader, a few virtual seconds in. */
@@ -62,7 +62,7 @@ export function pass(cluster: Cluster, duration: SimTime): void {
   cluster.changes.push(...released.changes);
   cluster.notifications.push(...released.notifications);
   cluster.entries.push(...released.entries);
-  cluster.thrown.push(...released.thrown.map(({ member }) => member));
+  cluster.failedMembers.push(...released.thrown.map(({ member }) => member));
 }
 
 export function act(cluster: Cluster, action: Action): void {
@@ -93,8 +93,8 @@ export function ask(
   const call = ++cluster.calls;
   const timeout = 'timeout' in options ? options.timeout : 5 * SECOND;
   const { requireLeader = false, client = 1, token, login } = options;
-  const who = { ...(token !== undefined && { token }), ...(login !== undefined && { login }) };
-  act(cluster, { type: 'call', client, call, endpoints, request, timeout, requireLeader, text: '', ...who });
+  const credentials = { ...(token !== undefined && { token }), ...(login !== undefined && { login }) };
+  act(cluster, { type: 'call', client, call, endpoints, request, timeout, requireLeader, text: '', ...credentials });
   return call;
 }
 

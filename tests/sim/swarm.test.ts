@@ -23,23 +23,21 @@ function optionsOf(seed: number): PlanOptions {
 }
 
 /** Describes a failure and how to reproduce it. */
-function complaint(report: Report, command: string): string[] {
+function failuresOf(report: Report, command: string): string[] {
   return report.violations.map((violation) => `${describeViolation(violation)}\n  again: ${command}`);
 }
 
 test(`${SEEDS} seeds`, () => {
   const totals: Record<string, number> = {};
-  const complaints: string[] = [];
+  const failures: string[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) {
     const options = optionsOf(seed);
     const report = runExperiment(planRun(options));
     for (const [name, count] of Object.entries(report.counts)) totals[name] = (totals[name] ?? 0) + count;
-    complaints.push(
-      ...complaint(report, `npm run sim -- --seed ${seed} --members ${options.members} --storage ${options.storage}`),
-    );
+    failures.push(...failuresOf(report, `npm run sim -- --seed ${seed} --members ${options.members} --storage ${options.storage}`));
   }
   console.log(`over ${SEEDS} seeds:`, JSON.stringify(totals));
-  expect(complaints).toEqual([]);
+  expect(failures).toEqual([]);
   const total = (name: keyof Counts) => totals[name] ?? 0;
   expect(total('writesAnswered')).toBeGreaterThanOrEqual(43 * SEEDS);
   expect(total('readsAnswered')).toBeGreaterThanOrEqual(21 * SEEDS);
@@ -51,16 +49,16 @@ test(`${SEEDS} seeds`, () => {
 });
 
 test('pauses and uneven links as well, 1 to 7 members', () => {
-  const complaints: string[] = [];
+  const failures: string[] = [];
   for (let seed = 1; seed <= scaled(14); seed++) {
     const faults = new Set<FaultKind>(['crash', 'cut', 'partition', 'pause', 'uneven']);
     const members = 1 + (seed % 7);
     const report = runExperiment(planRun({ ...optionsOf(seed), members, faults }));
     const command = `npm run sim -- --seed ${seed} --members ${members} --faults crash,cut,partition,pause,uneven`;
-    complaints.push(...complaint(report, command));
+    failures.push(...failuresOf(report, command));
     expect(report.counts.writesAnswered).toBeGreaterThan(10);
   }
-  expect(complaints).toEqual([]);
+  expect(failures).toEqual([]);
 });
 
 // Each line holds the options of a run that once failed, and the bug that it found.
@@ -78,5 +76,5 @@ test.each(regressions)('regression: %s', (line) => {
     clients: Number(clients),
     rate: Number(rate),
   };
-  expect(complaint(runExperiment(planRun(options)), line)).toEqual([]);
+  expect(failuresOf(runExperiment(planRun(options)), line)).toEqual([]);
 });

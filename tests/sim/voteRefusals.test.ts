@@ -41,9 +41,9 @@ test('a member that cannot hear its leader campaigns forever, and those that can
   act(cluster, { type: 'cut', cause: 'hand', links: [[leader, disconnected]] });
   pass(cluster, 5 * SECOND);
   expect(why(cluster)).toBe(`n${other} ignored n${disconnected}: it had heard from leader n${leader} within the last 0.1 s.`);
-  const asked = cluster.rows.filter((row) => row.kind === ROW_KIND.refusal && row.b === disconnected);
-  expect(new Set(asked.map((row) => row.a))).toEqual(new Set([leader, other]));
-  for (const { a, q, r, ref } of asked) expect([q, ref, a === leader || r <= 110 * MILLISECOND]).toEqual([leader, 0, true]);
+  const rejections = cluster.rows.filter((row) => row.kind === ROW_KIND.refusal && row.b === disconnected);
+  expect(new Set(rejections.map((row) => row.a))).toEqual(new Set([leader, other]));
+  for (const { a, q, r, ref } of rejections) expect([q, ref, a === leader || r <= 110 * MILLISECOND]).toEqual([leader, 0, true]);
 });
 
 test('a member that is blocked in fsync ignores a request long after it last heard its leader', () => {
@@ -104,18 +104,21 @@ test('one vote per term: a rival candidate has voted for itself', () => {
 
 test('a failed vote request stays visible, even if the leader is heard again immediately', () => {
   const cluster = createLedCluster(3);
-  const [eager = 0, other = 0] = followersOf(cluster);
+  const [candidate = 0, other = 0] = followersOf(cluster);
   // Shortly before the next heartbeat.
   const heartbeats = () => cluster.rows.filter((row) => row.kind === ROW_KIND.send && row.p === MESSAGE_CODE.heartbeat).length;
   for (const before = heartbeats(); heartbeats() === before; ) pass(cluster, MILLISECOND);
   pass(cluster, 80 * MILLISECOND);
-  act(cluster, { type: 'electionTimeout', members: [eager] });
-  const hasLeader = () => frameOf(cluster).members[eager - 1]?.leader !== 0;
-  const hasAsked = () => cluster.rows.some((row) => row.kind === ROW_KIND.refusal && row.b === eager);
-  while (!hasAsked() || !hasLeader()) pass(cluster, MILLISECOND);
+  act(cluster, { type: 'electionTimeout', members: [candidate] });
+  const hasLeader = () => frameOf(cluster).members[candidate - 1]?.leader !== 0;
+  const wasRejected = () => cluster.rows.some((row) => row.kind === ROW_KIND.refusal && row.b === candidate);
+  while (!wasRejected() || !hasLeader()) pass(cluster, MILLISECOND);
   const frame = frameOf(cluster);
   expect(why(cluster)).toMatch(/ignored n/);
-  expect(roleLabelOf(frame, frame.members[other - 1] as Frame['members'][number])).toEqual({ type: 'ignored', name: `n${eager}` });
+  expect(roleLabelOf(frame, frame.members[other - 1] as Frame['members'][number])).toEqual({
+    type: 'ignored',
+    name: `n${candidate}`,
+  });
   expect(speedModeOf(frame)).toBe('decide');
   pass(cluster, 100 * MILLISECOND);
   expect(why(cluster)).not.toMatch(/ignored n/);

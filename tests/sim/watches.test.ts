@@ -43,7 +43,7 @@ interface World {
   readonly prng: Prng;
   readonly stored: Map<string, StoredVersion>;
   /** By member: the revision up to which it has been read. */
-  readonly looked: Map<number, number>;
+  readonly collectedRevisions: Map<number, number>;
   revision: number;
   readonly watches: Map<number, WatchRequest>;
   /** Those that their clients ended. */
@@ -51,12 +51,12 @@ interface World {
 }
 
 /** Collects the changes that members have applied. They are committed, so all members agree on them. */
-function look(world: World): void {
+function collectVersions(world: World): void {
   for (const [ordinal, { member }] of world.cluster.run.hosts) {
     counts.victims += member.kv.watchers.victims.size;
     const revision = currentRevision(member.kv);
-    if (world.looked.get(ordinal) === revision) continue;
-    world.looked.set(ordinal, revision);
+    if (world.collectedRevisions.get(ordinal) === revision) continue;
+    world.collectedRevisions.set(ordinal, revision);
     world.revision = Math.max(world.revision, revision);
     for (const version of kvState(member.kv).versions) {
       const id = `${version.kv.modRevision}/${version.sub}`;
@@ -68,7 +68,7 @@ function look(world: World): void {
 }
 
 /** The list of all changes. It is complete, because no compaction goes beyond what has been read. */
-function truthOf({ stored, revision }: World): Model {
+function modelOf({ stored, revision }: World): Model {
   const model = createModel();
   const inOrder = [...stored.values()].sort((a, b) => a.kv.modRevision - b.kv.modRevision || a.sub - b.sub);
   for (const change of inOrder) {
@@ -80,7 +80,7 @@ function truthOf({ stored, revision }: World): Model {
   return model;
 }
 
-function disturb(world: World): void {
+function injectFault(world: World): void {
   const { cluster, prng } = world;
   const members = cluster.run.kernel.members.map(({ ordinal }) => ordinal);
   const member = chance(prng, 1, 3) ? leaderOf(cluster) || 1 : pick(prng, members);
@@ -151,7 +151,7 @@ function clientOf({ cluster }: World, call: number): number {
 }
 
 /** Checks what a client received on one watch. */
-function check({ cluster, cancelled }: World, truth: Model, call: number, asked: WatchRequest): void {
+function check({ cluster, cancelled }: World, truth: Model, call: number, watchRequest: WatchRequest): void {
   const messages = messagesOf(cluster, call);
   const attempts = cluster.rows.filter(({ kind, ref }) => kind === ROW_KIND.call && ref === call).length;
   counts.watches++;
@@ -168,8 +168,10 @@ function check({ cluster, cancelled }: World, truth: Model, call: number, asked:
   const from = created.header.revision;
   // Disconnected before any event, it resumes from its creation revision, not after it, as etcd's client does.
   const mayRepeat =
-    attempts > 1 && asked.startRevision === 0 && rest.find(({ events }) => events.length > 0)?.events[0]?.kv.modRevision === from;
-  let next = asked.startRevision > 0 ? asked.startRevision : mayRepeat ? from : from + 1;
+    attempts > 1 &&
+    watchRequest.startRevision === 0 &&
+    rest.find(({ events }) => events.length > 0)?.events[0]?.kv.modRevision === from;
+  let next = watchRequest.startRevision > 0 ? watchRequest.startRevision : mayRepeat ? from : from + 1;
   let isOpen = true;
   for (const { header, created: isCreated, canceled, compactRevision, events } of rest) {
     expectEqual([isCreated, isOpen], [false, true]);
@@ -179,14 +181,14 @@ function check({ cluster, cancelled }: World, truth: Model, call: number, asked:
       counts.compacted++;
       isOpen = false;
     } else if (events.length === 0) {
-      expect(modelEvents(truth, asked, next, header.revision)).toEqual([]);
+      expect(modelEvents(truth, watchRequest, next, header.revision)).toEqual([]);
       next = Math.max(next, header.revision + 1);
       counts.progress++;
     } else {
       const last = events.at(-1)?.kv.modRevision ?? 0;
       expectEqual(
         events.map(({ type, kv }) => ({ type, kv })),
-        modelEvents(truth, asked, next, last),
+        modelEvents(truth, watchRequest, next, last),
       );
       if (header.revision < last) expect.fail(`revision ${header.revision} in the header of event ${last}`);
       for (const { kv, prevKv } of events)
@@ -195,7 +197,7 @@ function check({ cluster, cancelled }: World, truth: Model, call: number, asked:
       counts.events += events.length;
     }
   }
-  if (end === undefined) expect(modelEvents(truth, asked, next, truth.revision)).toEqual([]);
+  if (end === undefined) expect(modelEvents(truth, watchRequest, next, truth.revision)).toEqual([]);
   // Only its client ends a watch, unless the server gives a reason.
   if (end?.type === 'canceled') expect(!isOpen || cancelled.has(call)).toBe(true);
   else expect(isOpen).toBe(true);
@@ -213,16 +215,16 @@ function run(seed: number): void {
     cluster,
     prng,
     stored: new Map(),
-    looked: new Map(),
+    collectedRevisions: new Map(),
     revision: 1,
     watches: new Map(),
     cancelled: new Set(),
   };
   for (let step = 0; step < 150; step++) {
-    if (chance(prng, 1, 8)) disturb(world);
+    if (chance(prng, 1, 8)) injectFault(world);
     else request(world);
     pass(cluster, between(prng, 1, 100) * MILLISECOND);
-    look(world);
+    collectVersions(world);
   }
   healAll(cluster);
   for (const { ordinal } of cluster.run.kernel.members) {
@@ -231,11 +233,11 @@ function run(seed: number): void {
   }
   for (let second = 0; second < 10; second++) {
     pass(cluster, SECOND);
-    look(world);
+    collectVersions(world);
   }
-  expect(cluster.thrown).toEqual([]);
+  expect(cluster.failedMembers).toEqual([]);
   counts.snapshots += cluster.rows.filter(({ kind, p }) => kind === ROW_KIND.send && p === MESSAGE_CODE.snapshot).length;
-  const truth = truthOf(world);
+  const truth = modelOf(world);
   for (const [call, watch] of world.watches) check(world, truth, call, watch);
 }
 

@@ -47,17 +47,17 @@ const FAULT_JOURNAL = journalOf(
 it('sends its rate in every second, with its share of reads and its keys, until it is changed or stopped', () => {
   const journal = journalOf([3, workload(70, 25)], [5, workload(7, 100, 1)], [6, workload(0)]);
   const { notifications, rows } = advanceInline(createInlineRun(scenario, { journal }), 8 * SECOND);
-  const begun = notifications.filter((item) => item.type === 'begin');
-  const inSecond = (second: number) => begun.filter(({ time }) => Math.floor(time / SECOND) === second);
+  const begins = notifications.filter((item) => item.type === 'begin');
+  const inSecond = (second: number) => begins.filter(({ time }) => Math.floor(time / SECOND) === second);
   expect([2, 3, 4, 5, 6].map((second) => inSecond(second).length)).toEqual([0, 70, 70, 7, 0]);
-  const first = begun.slice(0, 140).map(({ action }) => action);
+  const first = begins.slice(0, 140).map(({ action }) => action);
   expect(first.filter(({ request }) => request.type === 'range').length / 140).toBeCloseTo(0.25, 0.7);
   expect(new Set(first.map(({ text }) => text.split(' ')[1]))).toEqual(new Set(['load/1', 'load/2', 'load/3']));
   expect(new Set(first.map(({ endpoints }) => endpoints[0])).size).toBe(3);
   expect(new Set(inSecond(5).map(({ action }) => action.text))).toEqual(new Set(['get load/1']));
   expect(notifications.filter((item) => item.type === 'end' && item.outcome.type === 'ok')).toHaveLength(147);
   const texts = rows.filter(({ kind }) => kind === ROW_KIND.call).map(({ ref, index }) => workloadCallText(ref, index));
-  expect(texts).toEqual(begun.map(({ action }) => action.text));
+  expect(texts).toEqual(begins.map(({ action }) => action.text));
 });
 
 it('gives the same trace with either pacing, in any steps, and from copies and checkpoints', () => {

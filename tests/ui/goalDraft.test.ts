@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import {
   draftOf,
   type GoalDraft,
+  inBothLanguages,
   newDraft,
   problemsOf,
   rulesOf,
-  typed,
   withGoal,
   withTemplate,
 } from '../../src/ui/learn/challenge/editor/goalDraft.ts';
@@ -27,11 +27,13 @@ it('fills in a valid goal that is not reached yet, for each template and value',
 });
 
 it('keeps a typed task when the template changes', () => {
-  expect(withTemplate({ ...draft, text: typed('Mine'), hasOwnText: true }, start, 'term').text).toEqual(typed('Mine'));
+  expect(withTemplate({ ...draft, text: inBothLanguages('Mine'), hasOwnText: true }, start, 'term').text).toEqual(
+    inBothLanguages('Mine'),
+  );
 });
 
 it('names what is wrong, with a condition’s error in both languages', () => {
-  expect(problems({ goal: 'leader() == n1', always: 'leaders() == 0', text: typed(' '), seconds: '0' })).toEqual([
+  expect(problems({ goal: 'leader() == n1', always: 'leaders() == 0', text: inBothLanguages(' '), seconds: '0' })).toEqual([
     'holdsAtStart',
     'missing',
     'failsAtStart',
@@ -46,7 +48,7 @@ it('names what is wrong, with a condition’s error in both languages', () => {
 it('edits a challenge without losing its translations, and drops its feedback with its goal', () => {
   const rules = {
     ...rulesOf({ ...draft, seconds: '９０', hints: { en: 'One\n\n Two ', zh: '一\n二' } }),
-    missed: [{ when: 'true', text: typed('No') }],
+    missed: [{ when: 'true', text: inBothLanguages('No') }],
   };
   expect(rules).toMatchObject({ limit: 90_000_000, hints: [{ zh: '一' }, { en: 'Two', zh: '二' }] });
   expect(rulesOf(draftOf(rules))).toEqual(rules);

@@ -57,9 +57,9 @@ it.each(['healed', 'election'] as const)('ends a term’s leadership when its le
   const run = createSceneRun(scene);
   onTestFinished(run.dispose);
   const { bands, segments } = run.timeline();
-  const led = segments.find(({ member, role }) => member === 1 && role === 'leader');
-  const band = bands.find(({ term }) => term === led?.term);
-  const end = led?.to ?? 0;
+  const leaderSegment = segments.find(({ member, role }) => member === 1 && role === 'leader');
+  const band = bands.find(({ term }) => term === leaderSegment?.term);
+  const end = leaderSegment?.to ?? 0;
   expect([end - 1, end].map((time) => band && bandLeaderAt(band, time))).toEqual([1, 0]);
 });
 

@@ -102,8 +102,8 @@ export function frameOf(members: readonly MemberFrame[], more: Partial<Frame> = 
 /** The committed terms, from a member that knows the commit. */
 export function committedOf(members: readonly MemberFrame[]): Chunks<number> {
   const committed = logOf('');
-  const knowing = [...members].sort((a, b) => b.commitIndex - a.commitIndex)[0];
-  if (knowing !== undefined) extendCommitted(committed, knowing.log, knowing.commitIndex);
+  const mostCommitted = [...members].sort((a, b) => b.commitIndex - a.commitIndex)[0];
+  if (mostCommitted !== undefined) extendCommitted(committed, mostCommitted.log, mostCommitted.commitIndex);
   return committed;
 }
 
@@ -150,9 +150,9 @@ export function cutBetween(a: readonly number[], b: readonly number[]): boolean[
 }
 
 /** What entries did to keys: index, key, value (undefined = deleted). */
-export function changesOf(...told: readonly (readonly [number, string, string | undefined])[]): Frame['changes'] {
+export function changesOf(...writes: readonly (readonly [number, string, string | undefined])[]): Frame['changes'] {
   const changes = new Map<string, ChangeNote[]>();
-  for (const [index, key, value] of told) changes.set(key, [...(changes.get(key) ?? []), { index, key, value }]);
+  for (const [index, key, value] of writes) changes.set(key, [...(changes.get(key) ?? []), { index, key, value }]);
   return changes;
 }
 

@@ -54,12 +54,12 @@ it('goes to the leader from a member that is stopped, removed, a learner, or cut
 });
 
 it('goes to a running voter if there is no leader, and stays with one that is running', () => {
-  const nobody = { role: 'follower', leader: 0 } as const;
-  const frame = ledByFive({ 1: { health: 'stopped' }, 5: nobody });
+  const leaderless = { role: 'follower', leader: 0 } as const;
+  const frame = ledByFive({ 1: { health: 'stopped' }, 5: leaderless });
   expect(betterEndpoint(frame, 1)?.health).toBe('up');
   expect(betterEndpoint(frame, 2)).toBeUndefined();
-  const most = { health: 'stopped' } as const;
-  const lost = ledByFive({ 1: most, 2: most, 5: most });
+  const stopped = { health: 'stopped' } as const;
+  const lost = ledByFive({ 1: stopped, 2: stopped, 5: stopped });
   expect(betterEndpoint(lost, 1)?.name).toBe('n3');
   expect(betterEndpoint(lost, 3)).toBeUndefined();
 });
@@ -67,47 +67,47 @@ it('goes to a running voter if there is no leader, and stays with one that is ru
 it('sends a transfer to the leader only, and an addition to a member that has been connected long enough', () => {
   expect(betterEndpoint(ledByFive(), 1, { type: 'lead' })?.name).toBe('n5');
   expect(betterEndpoint(ledByFive(), 5, { type: 'lead' })).toBeUndefined();
-  const back = ledByFive({ 1: { since: 58 * SECOND } });
-  expect(betterEndpoint(back, 1, { type: 'add' })?.name).toBe('n5');
-  expect(betterEndpoint(back, 1)).toBeUndefined();
+  const restarted = ledByFive({ 1: { since: 58 * SECOND } });
+  expect(betterEndpoint(restarted, 1, { type: 'add' })?.name).toBe('n5');
+  expect(betterEndpoint(restarted, 1)).toBeUndefined();
 });
 
 it('predicts when each member accepts a membership change', { tags: 'long' }, () => {
   const run = createInlineRun(freshScenario(5, 3));
   const recording = createRecording(5);
   const frameBuilder = createFrameBuilder(recording, NAMES);
-  const both = (a: number, others: readonly number[]) =>
+  const bothWays = (a: number, others: readonly number[]) =>
     others.flatMap((b): [number, number][] => [
       [a, b],
       [b, a],
     ]);
-  const acts: readonly (readonly [number, Action])[] = [
+  const actions: readonly (readonly [number, Action])[] = [
     [7, { type: 'crash', member: 1 }],
     [8, { type: 'restart', member: 1 }],
     // Healed before any member has noticed, and long after.
-    [15, { type: 'cut', cause: 'hand', links: both(2, [1, 3, 4, 5]) }],
-    [17, { type: 'heal', cause: 'hand', links: both(2, [1, 3, 4, 5]) }],
-    [24, { type: 'cut', cause: 'hand', links: both(3, [1, 2, 4, 5]) }],
-    [31, { type: 'heal', cause: 'hand', links: both(3, [1, 2, 4, 5]) }],
+    [15, { type: 'cut', cause: 'hand', links: bothWays(2, [1, 3, 4, 5]) }],
+    [17, { type: 'heal', cause: 'hand', links: bothWays(2, [1, 3, 4, 5]) }],
+    [24, { type: 'cut', cause: 'hand', links: bothWays(3, [1, 2, 4, 5]) }],
+    [31, { type: 'heal', cause: 'hand', links: bothWays(3, [1, 2, 4, 5]) }],
   ];
   const answers: string[] = [];
   for (let at = 3.5; at < 40; at += 1) {
-    for (const [when, action] of acts) if (when > at - 1 && when <= at) actInline(run, action);
+    for (const [when, action] of actions) if (when > at - 1 && when <= at) actInline(run, action);
     const released = advanceInline(run, at * SECOND);
     record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
     const frame = project(frameBuilder, run.kernel.now - 1);
     for (const member of [1, 2, 3]) {
-      const asked = frame.members[member - 1];
-      if (asked === undefined || asked.health !== 'up') continue;
+      const endpoint = frame.members[member - 1];
+      if (endpoint === undefined || endpoint.health !== 'up') continue;
       for (const need of [{ type: 'add' }, { type: 'remove', member: 5 }] as const) {
-        const opens = memberAcceptsReconfigAt(frame, asked, need) ?? Number.POSITIVE_INFINITY;
-        if (Math.abs(opens - frame.time) < 100 * MILLISECOND) continue;
+        const acceptsAt = memberAcceptsReconfigAt(frame, endpoint, need) ?? Number.POSITIVE_INFINITY;
+        if (Math.abs(acceptsAt - frame.time) < 100 * MILLISECOND) continue;
         // An isolated member has not noticed yet; it is not asked.
         const isCutOff = (at > 15 && at < 17 && member === 2) || (at > 24 && at < 31);
         if (isCutOff) continue;
         const answer = isRefused(run, member, need);
         answers.push(`${answer}`);
-        expect({ at, member, need: need.type, refused: opens > frame.time }).toEqual({
+        expect({ at, member, need: need.type, refused: acceptsAt > frame.time }).toEqual({
           at,
           member,
           need: need.type,

@@ -117,12 +117,13 @@ describe('watches', () => {
   });
 
   it('covers the keys of its range', () => {
-    const concerned = (change: Partial<OpenWatch>) => ['/', '/a', '/a/b', '/b'].filter((key) => watchCoversKey(watch(change), key));
-    expect(concerned({})).toEqual(['/a']);
-    expect(concerned({ range: 'prefix' })).toEqual(['/a', '/a/b']);
-    expect(concerned({ range: 'from' })).toEqual(['/a', '/a/b', '/b']);
-    expect(concerned({ range: 'range', rangeEnd: '/b' })).toEqual(['/a', '/a/b']);
-    expect(concerned({ range: 'all' })).toHaveLength(4);
+    const coveredKeys = (change: Partial<OpenWatch>) =>
+      ['/', '/a', '/a/b', '/b'].filter((key) => watchCoversKey(watch(change), key));
+    expect(coveredKeys({})).toEqual(['/a']);
+    expect(coveredKeys({ range: 'prefix' })).toEqual(['/a', '/a/b']);
+    expect(coveredKeys({ range: 'from' })).toEqual(['/a', '/a/b', '/b']);
+    expect(coveredKeys({ range: 'range', rangeEnd: '/b' })).toEqual(['/a', '/a/b']);
+    expect(coveredKeys({ range: 'all' })).toHaveLength(4);
   });
 });
 

@@ -51,7 +51,7 @@ describe('columns', () => {
   it('never lose the commit line to a long uncommitted tail, and count what is beyond', () => {
     const frame = frameOf([memberOf(1, '1 '.repeat(40), 10, leader), memberOf(2, '1 1', 2), memberOf(3, '1 1', 2)]);
     const grid = logGrid(frame, { columns: 4, last: undefined });
-    expect([grid.first, grid.last, grid.highestCommitIndex, grid.beyond]).toEqual([9, 12, 10, 28]);
+    expect([grid.first, grid.last, grid.highestCommitIndex, grid.entriesAfter]).toEqual([9, 12, 10, 28]);
   });
 
   it('scroll back as far as the first entry and no further', () => {
@@ -69,7 +69,7 @@ describe('islands', () => {
       ['B', true, ['n3', 'n4', 'n5']],
     ]);
     const rows = grid.groups.flatMap((group) => group.rows);
-    expect(rows.map((row) => row.crown)).toEqual(['hollow', 'none', 'none', 'solid', 'none']);
+    expect(rows.map((row) => row.leaderMark)).toEqual(['hollow', 'none', 'none', 'solid', 'none']);
     expect(
       rows.map((row) => row.cells.map((cell) => `${cell.term}${cell.replacedBy === 0 ? '' : `>${cell.replacedBy}`}`).join(' ')),
     ).toEqual(['3 3>4 0', '3 3>4 0', '3 4 0', '3 4 4', '3 4 0']);

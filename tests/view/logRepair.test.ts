@@ -5,7 +5,7 @@ import type { Frame, MemberFrame } from '../../src/view/index.ts';
 import { flightOf, frameOf, logOf, memberOf } from './buildFrame.ts';
 import { type Place, pageSentences } from './pageSentences.tsx';
 
-const say = (frame: Frame, place: Place) =>
+const textOf = (frame: Frame, place: Place) =>
   pageSentences(frame, [place])
     .map(([, sentence]) => sentence)
     .join(' ');
@@ -22,20 +22,20 @@ describe('Figure 7', () => {
 
   it('names each conflicting follower with its own index', () => {
     const leader = memberOf(1, '1 1 1 4 4 5 5 6 6 6 8', 3, { role: 'leader' });
-    expect(say(frameOf([leader, ...followers]), 'statement')).toBe(
+    expect(textOf(frameOf([leader, ...followers]), 'statement')).toBe(
       'n1 leads term 8. Log conflict on n4, n5, n6 and n7. n1 overwrites uncommitted entries: on n7 from index 4, on n6 from 6, on n4 and n5 from 11.',
     );
   });
 
   it('does not call an entry open if no member without it can be elected', () => {
-    const card = say(frameOf([memberOf(1, '1 1 1 4 4 5 5 6 6 6', 3), ...followers]), 'needed');
+    const card = textOf(frameOf([memberOf(1, '1 1 1 4 4 5 5 6 6 6', 3), ...followers]), 'needed');
     expect(card).toContain('term 2: on 1 disk. No member that has it can be elected');
     expect(card).toContain('term 4: on 6 disks. Every member that can be elected has it.');
   });
 
   it('calls both entries open while a holder of either can be elected', () => {
     const frame = frameOf(['1 2', '1 2', '1 3'].map((terms, i) => memberOf(i + 1, terms, 1)));
-    expect(say(frame, 'needed').match(/The next leader may keep it or overwrite it/g)).toHaveLength(2);
+    expect(textOf(frame, 'needed').match(/The next leader may keep it or overwrite it/g)).toHaveLength(2);
   });
 });
 
@@ -56,15 +56,15 @@ describe('a snapshot', () => {
 
   it('has no index until it is sent, then that of the message, and is not mentioned once it is installed', () => {
     const late = memberOf(3, '1', 1);
-    expect(say(frameWith(late), 'statement')).toContain('n1 has compacted its log up to index 4, so n3 needs a snapshot.');
+    expect(textOf(frameWith(late), 'statement')).toContain('n1 has compacted its log up to index 4, so n3 needs a snapshot.');
     const sent = frameWith(late, [flightOf({ kind: 'snapshot', index: 8 })]);
-    expect(say(sent, 'statement')).toContain('so it sends n3 a snapshot at index 8.');
-    expect(say(sent, 'needed')).toContain('n1 sends n3 a snapshot at index 8.');
-    expect(say(frameWith(compactedMember(3, 8)), 'statement')).not.toMatch(/snapshot|catching up/);
+    expect(textOf(sent, 'statement')).toContain('so it sends n3 a snapshot at index 8.');
+    expect(textOf(sent, 'needed')).toContain('n1 sends n3 a snapshot at index 8.');
+    expect(textOf(frameWith(compactedMember(3, 8)), 'statement')).not.toMatch(/snapshot|catching up/);
   });
 
   it('is needed by a long log whose conflict lies in the compacted part', () => {
     const diverged = memberOf(3, '1 2 2 2 2 2', 1, { term: 1 });
-    expect(say(frameWith(diverged), 'statement')).toContain('so n3 needs a snapshot.');
+    expect(textOf(frameWith(diverged), 'statement')).toContain('so n3 needs a snapshot.');
   });
 });

@@ -5,10 +5,10 @@ import { ENGLISH } from '../../src/i18n/index.ts';
 import { roleName } from '../../src/ui/regions/console/endpoint/RoleGlyph.tsx';
 import {
   catchUp,
-  crownOf,
   explain,
   type Frame,
   freeSlot,
+  leaderMarkOf,
   logGrid,
   memberState,
   membershipStatusOf,
@@ -17,7 +17,7 @@ import {
 } from '../../src/view/index.ts';
 import { frameOf, islandOf, memberOf } from './buildFrame.ts';
 
-const learning = { isVoter: false, isLearner: true };
+const learner = { isVoter: false, isLearner: true };
 const config = (voters: readonly number[], more: Partial<Frame['config']> = {}): Frame['config'] => ({
   index: 1,
   voters,
@@ -36,7 +36,7 @@ it('counts only voters: a learner that has the entry does not count', () => {
       memberOf(1, '1 1 1', 2, { role: 'leader', progress: [undefined, ack(2), ack(2), ack(3)] }),
       memberOf(2, '1 1', 2),
       memberOf(3, '1 1', 2),
-      memberOf(4, '1 1 1', 2, learning),
+      memberOf(4, '1 1 1', 2, learner),
     ],
     { config: config([1, 2, 3], { learners: [4] }), quorum: 2, islands: [islandOf('A', [1, 2, 3, 4], 3, 1)] },
   );
@@ -92,12 +92,12 @@ it('marks compacted entries, with the snapshot at their end, and does not treat 
 });
 
 it('hides a removed member once it has exited, and gives the next one the lowest free slot', () => {
-  const gone = memberOf(2, '1', 1, { isVoter: false, health: 'stopped' });
-  const frame = frameOf([memberOf(1, '1', 1), gone, memberOf(3, '1', 1, { ...learning, hasStarted: false, health: 'stopped' })]);
+  const removed = memberOf(2, '1', 1, { isVoter: false, health: 'stopped' });
+  const frame = frameOf([memberOf(1, '1', 1), removed, memberOf(3, '1', 1, { ...learner, hasStarted: false, health: 'stopped' })]);
   expect(frame.members.map(membershipStatusOf)).toEqual(['voter', 'removed', 'joining']);
   expect(presentOrdinals(frame)).toEqual([1, 3]);
   expect(freeSlot(frame)).toBe(4);
-  const nine = frameOf(Array.from({ length: 9 }, (_, i) => (i === 1 ? gone : memberOf(i + 1, '1', 1))));
+  const nine = frameOf(Array.from({ length: 9 }, (_, i) => (i === 1 ? removed : memberOf(i + 1, '1', 1))));
   expect(freeSlot(nine)).toBe(2);
 });
 
@@ -106,14 +106,14 @@ it('labels members in menus as on the stage: one that never ran is not stopped, 
     memberOf(1, '1', 1, { role: 'leader' }),
     memberOf(2, '1', 1),
     memberOf(3, '1', 1, { health: 'stopped' }),
-    memberOf(4, '1', 1, learning),
-    memberOf(5, '', 0, { ...learning, health: 'stopped', hasStarted: false }),
+    memberOf(4, '1', 1, learner),
+    memberOf(5, '', 0, { ...learner, health: 'stopped', hasStarted: false }),
     memberOf(6, '1', 1, { isVoter: false, health: 'stopped' }),
     memberOf(7, '2', 1, { role: 'leader' }),
   ]);
   const texts = frame.members.map((member) => {
-    const standing = { ...member, crown: crownOf(frame, member), state: memberState(member) };
-    return roleName(ENGLISH, standing);
+    const labeled = { ...member, leaderMark: leaderMarkOf(frame, member), state: memberState(member) };
+    return roleName(ENGLISH, labeled);
   });
   expect(texts).toEqual(['stale leader', 'follower', 'down', 'learner', 'not started', 'removed', 'leader']);
 });

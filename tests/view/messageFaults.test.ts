@@ -70,7 +70,7 @@ it.each<[string, Fault[], string]>([
   ['held appends', [{ type: 'hold', message: 'MsgApp', links: ALL }], 'none'],
   ['a paused follower', [{ type: 'pause', member: 2 }], 'none'],
   ['a stalled disk', [{ type: 'disk', member: 2, syncTime: 'stall' }], 'none'],
-])('the majority of a partition is said to commit only if it does, with %s', (_, faults, power) => {
+])('the majority of a partition is said to commit only if it does, with %s', (_, faults, ability) => {
   const cluster = ledByN1();
   act(cluster, { type: 'cut', cause: 'hand', links: ALL.filter((link) => link.includes(3)) });
   for (const fault of faults) act(cluster, fault);
@@ -78,8 +78,8 @@ it.each<[string, Fault[], string]>([
   ask(cluster, put('a', '1'), [1]);
   pass(cluster, 300 * MILLISECOND);
   const { frame } = viewOf(cluster);
-  expect(frame.islands.map((island) => islandAbility(frame, island))).toEqual([power, 'none']);
-  expect(frame.highestCommitIndex > before).toBe(power === 'commit');
+  expect(frame.islands.map((island) => islandAbility(frame, island))).toEqual([ability, 'none']);
+  expect(frame.highestCommitIndex > before).toBe(ability === 'commit');
 });
 
 it('a dropped AppendEntries is repaired after a rejection, and a second drop finds nothing', () => {
@@ -164,7 +164,7 @@ it('a dropped snapshot is reported to the leader, which sends another', () => {
   const snapshots = viewOf(cluster).events.flatMap((event) =>
     event.type === 'message' && event.message === 'snapshot' ? event : [],
   );
-  expect(snapshots.map(({ loss }) => loss?.by)).toEqual(['dropped', undefined]);
+  expect(snapshots.map(({ loss }) => loss?.cause)).toEqual(['dropped', undefined]);
 });
 
 it.each([1, 2])('random faults give the same run with any pacing, and each message is drawn with its outcome (seed %i)', (seed) => {
@@ -207,7 +207,7 @@ it.each([1, 2])('random faults give the same run with any pacing, and each messa
     const flight = log.flightOf(event.flight, event.at);
     const isReceived = event.loss === undefined && event.arrivesAt < now;
     expect(flight?.receive?.at).toBe(isReceived ? event.arrivesAt : undefined);
-    expect(flight?.loss?.reason).toBe(event.loss?.by);
+    expect(flight?.loss?.reason).toBe(event.loss?.cause);
     if (event.effect !== undefined && event.effect !== 'duplicated') expect(flight?.faults.at(-1)?.effect).toBe(event.effect);
   }
 });

@@ -31,7 +31,7 @@ export function observeActions(
     readonly stride?: number;
     readonly options?: ServerOptions;
   },
-  look: (moment: Moment) => void,
+  onMoment: (moment: Moment) => void,
 ): void {
   const { scenario, journal, openAt } = freshRunSetup(5, seed);
   const run = createInlineRun({ ...scenario, ...(options && { options }) }, { journal });
@@ -47,7 +47,7 @@ export function observeActions(
     const { rows } = run.kernel.hash;
     const moment = advance(at + stride * MILLISECOND);
     idle = run.kernel.hash.rows > rows ? 0 : idle + 1;
-    if (idle % IDLE_STRIDES === 0) look(moment);
+    if (idle % IDLE_STRIDES === 0) onMoment(moment);
   }
 }
 

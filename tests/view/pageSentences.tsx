@@ -3,7 +3,7 @@
  * with its islands, member labels and menus, call labels, vote refusals, log cells, log repairs and console hints.
  */
 import { renderToStaticMarkup } from 'react-dom/server';
-import { diagnoseHint, type OpenHint, settledIndexOf, withSettledIndex } from '../../src/console/index.ts';
+import { diagnoseHint, settledIndexOf, type UnknownOutcomeHint, withSettledIndex } from '../../src/console/index.ts';
 import { ENGLISH, formatHint, type Messages, progressMessages } from '../../src/i18n/index.ts';
 import { AppProvider, type AppServices, MessagesProvider } from '../../src/ui/core/appContext.tsx';
 import { createSelection } from '../../src/ui/core/stores/selection.ts';
@@ -77,7 +77,7 @@ const PLACES = {
   hint: (frame: Frame, messages: Messages) => [
     ...frame.members.filter(isPresent).flatMap(({ name }) => hintsAt(frame, messages, name)),
     ...frame.calls.filter(({ kind }) => kind === 'put').flatMap((call) => outcomeOf(frame, messages, call)),
-    ...[...frame.entryOfCall.values()].slice(-3).flatMap((entry) => sinceOf(frame, messages, entry)),
+    ...[...frame.entryOfCall.values()].slice(-3).flatMap((entry) => laterOutcomeOf(frame, messages, entry)),
   ],
 };
 export type Place = keyof typeof PLACES;
@@ -106,10 +106,10 @@ function QuorumCard({ fact, messages }: { readonly fact: ReturnType<typeof quoru
 
 function StageTexts({ frame, messages }: { readonly frame: Frame; readonly messages: Messages }) {
   const key = followedKey(frame) ?? '';
-  const word = (of: Parameters<typeof roleLabel>[0]) => roleLabel(of, messages.stage);
+  const roleText = (role: Parameters<typeof roleLabel>[0]) => roleLabel(role, messages.stage);
   const members = frame.members
     .filter(isPresent)
-    .map((member) => memberView(frame, member, { key, window: [], shaded: false, word }));
+    .map((member) => memberView(frame, member, { key, window: [], shaded: false, roleText }));
   return (
     <>
       <MessagesProvider messages={messages}>
@@ -117,10 +117,10 @@ function StageTexts({ frame, messages }: { readonly frame: Frame; readonly messa
       </MessagesProvider>
       <ul>
         {members
-          .filter((member) => member.word !== '')
+          .filter((member) => member.roleText !== '')
           .map((member) => (
             <li key={member.ordinal}>
-              {member.name}: {member.word}
+              {member.name}: {member.roleText}
             </li>
           ))}
       </ul>
@@ -131,11 +131,11 @@ function StageTexts({ frame, messages }: { readonly frame: Frame; readonly messa
 /** The hints in a member's menu: what an action will do, or why it is unavailable. */
 function menuOf(frame: Frame, messages: Messages, member: MemberFrame): readonly string[] {
   const run = { scenario: { checkQuorum: true } };
-  const needs = { frame, messages: messages.stage, run } as unknown as MemberMenuContext; // nothing is pressed
-  return memberMenuItems(member, needs)
+  const context = { frame, messages: messages.stage, run } as unknown as MemberMenuContext; // nothing is pressed
+  return memberMenuItems(member, context)
     .flat()
     .flatMap(({ text, note, disabledReason, choice }) => {
-      const offered = choice?.offer(choice.members.map(({ ordinal }) => ordinal)).note;
+      const offered = choice?.actionFor(choice.members.map(({ ordinal }) => ordinal)).note;
       return [note, disabledReason, offered].flatMap((wording) =>
         wording === undefined ? [] : `${member.name}, ${text}: ${wording}`,
       );
@@ -152,8 +152,8 @@ function outcomeOf(frame: Frame, messages: Messages, call: CallFrame): readonly 
 }
 
 /** The current hint for a write that was open earlier. */
-function sinceOf(frame: Frame, messages: Messages, { call, index, term }: EntryText): readonly string[] {
-  const hint: OpenHint = { code: 'refused', error: 'timeout', outcome: 'open', open: { call } };
+function laterOutcomeOf(frame: Frame, messages: Messages, { call, index, term }: EntryText): readonly string[] {
+  const hint: UnknownOutcomeHint = { code: 'refused', error: 'timeout', outcome: 'open', open: { call } };
   return sentencesOf(formatHint(messages, withSettledIndex(hint, settledIndexOf(frame, hint))))
     .filter((sentence) => sentence.startsWith('It was later'))
     .map((sentence) => `Entry ${index} of term ${term}: ${sentence}`);

@@ -6,7 +6,7 @@ import { diagnoseRequest, type Frame, type MemberFrame, quorumStatusOf } from '.
 import { callOf, logOf, quietFrame } from './buildFrame.ts';
 import { pageSentences } from './pageSentences.tsx';
 
-function pausing(...paused: number[]): Frame {
+function frameWithPaused(...paused: number[]): Frame {
   const frame = quietFrame(3, 1, { calls: [callOf(2)] });
   return { ...frame, time: 1_000_000, faults: { ...frame.faults, paused } };
 }
@@ -14,15 +14,15 @@ function pausing(...paused: number[]): Frame {
 const textOf = (frame: Frame) => pageSentences(frame, ['statement', 'needed']).map(([, sentence]) => sentence);
 
 test('the headline and the quorum card', () => {
-  expect(textOf(pausing(2))).toEqual(
+  expect(textOf(frameWithPaused(2))).toEqual(
     expect.arrayContaining(['n2 is paused, so it cannot respond.', 'Resume n2, or connect to n3.']),
   );
-  expect(textOf({ ...pausing(2), calls: [] })).toContain('Entry 3 applied on 3 of 3 members');
-  expect(textOf(pausing(2, 3))).toContain('Resume n2 or n3.');
+  expect(textOf({ ...frameWithPaused(2), calls: [] })).toContain('Entry 3 applied on 3 of 3 members');
+  expect(textOf(frameWithPaused(2, 3))).toContain('Resume n2 or n3.');
 });
 
 test('a voter’s row on the quorum card', () => {
-  const frame = { ...pausing(3), calls: [] };
+  const frame = { ...frameWithPaused(3), calls: [] };
   const leader = { ...(frame.members[0] as MemberFrame), log: logOf('1 1 1 1') };
   const status = quorumStatusOf({ ...frame, members: frame.members.with(0, leader) });
   expect(JSON.stringify(status)).toContain('"name":"n3","state":"paused"');
@@ -31,7 +31,7 @@ test('a voter’s row on the quorum card', () => {
 test('the hint after a timeout', async () => {
   const hintAt = (messages: typeof ENGLISH, frame: Frame, member: number) =>
     formatDiagnosis(messages, diagnoseRequest(frame, frame.members[member - 1] as MemberFrame, 'write'), true);
-  const hints = (messages: typeof ENGLISH) => [hintAt(messages, pausing(2), 2), hintAt(messages, pausing(2, 3), 1)];
+  const hints = (messages: typeof ENGLISH) => [hintAt(messages, frameWithPaused(2), 2), hintAt(messages, frameWithPaused(2, 3), 1)];
   expect(hints(ENGLISH)).toEqual([expect.stringMatching(/^n2 was paused\..*resume n2/), expect.stringMatching(/resume n2 or n3/)]);
   expect(hints(await loadMessages('zh'))).toEqual([
     expect.stringMatching(/n2 已暂停/),

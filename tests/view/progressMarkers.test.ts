@@ -35,21 +35,21 @@ it('Step stops at every rejection and retry of Figure 7, and the caption compare
     captions.add(describeRepair(progressMessages(ENGLISH), frame, 1, 0));
     expect(followedKey(frame)).toBeUndefined();
   }
-  const about = (name: string) => [...captions].filter((caption) => caption?.includes(name));
-  expect(about('n2').slice(0, 2)).toEqual([
+  const captionsFor = (name: string) => [...captions].filter((caption) => caption?.includes(name));
+  expect(captionsFor('n2').slice(0, 2)).toEqual([
     'n2 rejected prevLogIndex 10: it has no such entry. Its hint is its last entry that could match: index 9, term 6.',
     'n1 lowers n2’s nextIndex from 11 to 10 and retries. Here the hint saves nothing: the paper also decrements it by one.',
   ]);
-  expect(about('n3')[1]).toBe(
+  expect(captionsFor('n3')[1]).toBe(
     'n1 lowers n3’s nextIndex from 11 to 5: etcd jumps to just after the hint’s index, 4. The paper would decrement it to 10.',
   );
-  expect(about('n6')[1]).toContain('from 11 to 6: etcd jumps over all entries newer than the hint’s term, 4.');
-  expect(about('n7')).toEqual([
+  expect(captionsFor('n6')[1]).toContain('from 11 to 6: etcd jumps over all entries newer than the hint’s term, 4.');
+  expect(captionsFor('n7')).toEqual([
     'n7 rejected prevLogIndex 10: it has term 3 there, n1 has 6. Its hint is its last entry that could match: index 10, term 3.',
     'n1 lowers n7’s nextIndex from 11 to 4: etcd jumps over all entries newer than the hint’s term, 3. The paper would decrement it to 10.',
     'n7 accepted after 1 retry: its matchIndex is now 11. Decrementing by one would have taken 7.',
   ]);
-  expect([...about('n4'), ...about('n5')]).toEqual([]);
+  expect([...captionsFor('n4'), ...captionsFor('n5')]).toEqual([]);
 });
 
 const leaderWith = (...peers: readonly PeerProgress[]) =>

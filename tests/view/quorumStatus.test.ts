@@ -251,24 +251,32 @@ describe('otherwise', () => {
   });
 
   it('a call is overwritten once its entry is replaced everywhere, but not while a running member still holds it', () => {
-    const doomed = call(1, { index: 2, term: 1 });
+    const staleWrite = call(1, { index: 2, term: 1 });
     const replaced = [memberOf(1, '1 2', 2), leaderOf2(), memberOf(3, '1 2', 2)];
-    expect(quorumStatusOf(frameOf(replaced, { calls: [doomed] }))).toMatchObject({ type: 'overwritten', index: 2, term: 1, by: 2 });
-    const held = [memberOf(1, '1 1', 1), leaderOf2(), memberOf(3, '1 2', 2)];
-    expect(quorumStatusOf(frameOf(held, { calls: [doomed] }))).toMatchObject({ type: 'logConflict', index: 2 });
-    expect(replacedBy(frameOf(held), doomed)).toBe(0);
+    expect(quorumStatusOf(frameOf(replaced, { calls: [staleWrite] }))).toMatchObject({
+      type: 'overwritten',
+      index: 2,
+      term: 1,
+      by: 2,
+    });
+    const conflicting = [memberOf(1, '1 1', 1), leaderOf2(), memberOf(3, '1 2', 2)];
+    expect(quorumStatusOf(frameOf(conflicting, { calls: [staleWrite] }))).toMatchObject({ type: 'logConflict', index: 2 });
+    expect(replacedBy(frameOf(conflicting), staleWrite)).toBe(0);
   });
 
   it('a read asks, has its leader confirmed, and is answered; lost messages do none of it', () => {
     const members = [leaderOf(3, '1', 1, [1, 1]), memberOf(2, '1', 1), memberOf(3, '1', 1)];
     const calls = [call(2, { kind: 'get', phase: { type: 'readIndex' } })];
-    const needs = (flights: readonly Flight[]) => quorumStatusOf(frameOf(members, { calls, flights }));
-    const ask = flight('readIndex', 2, 1, 0, 900);
-    expect(needs([ask])).toMatchObject({ type: 'read', phase: 'asks', leader: 'n1', member: 'n2', others: 1 });
-    expect(needs([flight('heartbeat', 1, 3, 0, 900, { carriesRead: true })])).toMatchObject({ type: 'read', phase: 'confirms' });
-    expect(needs([flight('readIndexAnswer', 1, 2, 0, 900)])).toMatchObject({ type: 'read', phase: 'answers' });
-    expect(needs([{ ...ask, lostAt: 500 }])).toMatchObject({ type: 'idle' });
-    expect(needs([])).toMatchObject({ type: 'idle' });
+    const statusWith = (flights: readonly Flight[]) => quorumStatusOf(frameOf(members, { calls, flights }));
+    const readIndexRequest = flight('readIndex', 2, 1, 0, 900);
+    expect(statusWith([readIndexRequest])).toMatchObject({ type: 'read', phase: 'asks', leader: 'n1', member: 'n2', others: 1 });
+    expect(statusWith([flight('heartbeat', 1, 3, 0, 900, { carriesRead: true })])).toMatchObject({
+      type: 'read',
+      phase: 'confirms',
+    });
+    expect(statusWith([flight('readIndexAnswer', 1, 2, 0, 900)])).toMatchObject({ type: 'read', phase: 'answers' });
+    expect(statusWith([{ ...readIndexRequest, lostAt: 500 }])).toMatchObject({ type: 'idle' });
+    expect(statusWith([])).toMatchObject({ type: 'idle' });
   });
 
   it('the first timer decides when there is no leader', () => {

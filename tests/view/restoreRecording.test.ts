@@ -31,7 +31,7 @@ import {
 const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const STRIDE = SECOND / 4;
 
-function begin() {
+function createView() {
   const recording = createRecording(5);
   return { recording, frameBuilder: createFrameBuilder(recording, NAMES), timeline: createTimelineBuilder(5) };
 }
@@ -47,21 +47,21 @@ test('a view checkpoint replaces all rows before it', () => {
       const options = { members: 5, duration: 8 * SECOND, clients: 3, rate: 10 };
       const plan = planRun({ ...options, seed, faults: new Set(FAULT_KINDS) });
       const run = createInlineRun(plan.scenario, { journal: plan.journal });
-      const whole = begin();
-      const grown = createViewCheckpoint(5);
-      const context = createViewCheckpointContext(grown, (order) => plan.journal[order]?.action);
+      const whole = createView();
+      const liveCheckpoint = createViewCheckpoint(5);
+      const context = createViewCheckpointContext(liveCheckpoint, (order) => plan.journal[order]?.action);
       const increments: (Increment & { now: number })[] = [];
-      const later = begin();
+      const later = createView();
       for (let i = 0; i < 44; i++) {
         if (i === stop) {
-          const picture = unpack(pack([grown]))(0) as ViewCheckpoint;
+          const checkpoint = unpack(pack([liveCheckpoint]))(0) as ViewCheckpoint;
           const { now } = run.kernel;
-          restoreRecording(later.frameBuilder, later.timeline, picture, plan.journal.slice(0, run.kernel.done), now);
+          restoreRecording(later.frameBuilder, later.timeline, checkpoint, plan.journal.slice(0, run.kernel.done), now);
           expect(updateTimeline(later.timeline, later.recording)).toEqual(updateTimeline(whole.timeline, whole.recording));
           expect(summaryOf(project(later.frameBuilder, now))).toEqual(summaryOf(project(whole.frameBuilder, now)));
         }
         const released = advanceInline(run, run.kernel.now + STRIDE);
-        updateViewCheckpoint(grown, released, context);
+        updateViewCheckpoint(liveCheckpoint, released, context);
         const increment = { ...released, rows: packRows(released.rows), now: run.kernel.now };
         increments.push(increment);
         for (const { recording } of i < stop ? [whole] : [whole, later]) record(recording, increment, run.kernel.now);

@@ -24,79 +24,79 @@ function play(seed: number, until: number, ...timedActions: readonly TimedAction
 
 /** @param stride virtual ms between two samples */
 function playSlowly(stride: number, seed: number, until: number, ...timedActions: readonly TimedActions[]): readonly string[] {
-  const story: string[] = [];
+  const sentences: string[] = [];
   const failures = new Set<string>();
   let before: readonly string[] = [];
   observeActions({ seed, until, timedActions, stride }, (moment) => {
     const now = pageSentences(moment.frame).map(([place, sentence]) => `${place}: ${sentence}`);
-    story.push(...now.filter((sentence) => !before.includes(sentence)));
+    sentences.push(...now.filter((sentence) => !before.includes(sentence)));
     before = now;
     for (const fact of wrongFacts(moment)) failures.add(`${moment.frame.time} µs: ${fact}`);
   });
   expect([...failures].slice(0, 20)).toEqual([]);
-  return story;
+  return sentences;
 }
 
 it('the loser of a PreVote may win the term, and the text follows the front runner', () => {
-  const story = play(
+  const sentences = play(
     11,
     5_400,
     [4_110, { type: 'crash', member: 1 }],
     [4_200, { type: 'electionTimeout', members: [2] }],
     [5_240, { type: 'electionTimeout', members: [2] }],
   );
-  const lost = story.indexOf('needed: n2 cannot get enough pre-votes.');
+  const lost = sentences.indexOf('needed: n2 cannot get enough pre-votes.');
   expect(lost).toBeGreaterThan(0);
-  expect(story.indexOf('statement: n2 leads term 3.')).toBeGreaterThan(lost);
-  expect(story).not.toContain('needed: n2 cannot win term 3.');
+  expect(sentences.indexOf('statement: n2 leads term 3.')).toBeGreaterThan(lost);
+  expect(sentences).not.toContain('needed: n2 cannot win term 3.');
 });
 
 it('the loser of a PreVote is not mentioned while another candidate collects the winning votes', () => {
-  const story = play(7, 5_330, [4_300, { type: 'crash', member: 3 }]);
-  const wins = story.indexOf('needed: PreVote: n5 needs 3 pre-votes');
+  const sentences = play(7, 5_330, [4_300, { type: 'crash', member: 3 }]);
+  const wins = sentences.indexOf('needed: PreVote: n5 needs 3 pre-votes');
   expect(
-    story.slice(wins).filter((sentence) => /^(?:statement|needed): .*(?:ignored|rejected|not elected)/.test(sentence)),
+    sentences.slice(wins).filter((sentence) => /^(?:statement|needed): .*(?:ignored|rejected|not elected)/.test(sentence)),
   ).toEqual([]);
-  expect(story).toContain('statement: n5 leads term 3.');
+  expect(sentences).toContain('statement: n5 leads term 3.');
 });
 
 it('a split vote: no winner, the reason, and what comes next', () => {
-  const story = play(11, 5_500, [4_300, { type: 'crash', member: 1 }, { type: 'electionTimeout', members: [2, 3, 4, 5] }]);
-  expect(story).toContain('statement: Split vote in term 3.');
-  expect(story).toContain('statement: n2, n3, n4 and n5 voted for themselves, but a leader needs 3.');
-  expect(story).toContain('statement: n2 times out first.');
-  expect(story).toContain('needed: No candidate can win term 3.');
-  expect(story).toContain('statement: n2 leads term 4.');
+  const sentences = play(11, 5_500, [4_300, { type: 'crash', member: 1 }, { type: 'electionTimeout', members: [2, 3, 4, 5] }]);
+  expect(sentences).toContain('statement: Split vote in term 3.');
+  expect(sentences).toContain('statement: n2, n3, n4 and n5 voted for themselves, but a leader needs 3.');
+  expect(sentences).toContain('statement: n2 times out first.');
+  expect(sentences).toContain('needed: No candidate can win term 3.');
+  expect(sentences).toContain('statement: n2 leads term 4.');
 });
 
 it('a write in the minority has the same fate in every region, even after its deadline', () => {
-  const story = play(7, 9_700, [4_450, WALL, putAt(3, 4, 'color', 'blue')]);
-  const committed = story.findIndex((sentence) => /^needed: At 16: no-op, term 3: committed/.test(sentence));
-  const after = story.slice(committed);
+  const sentences = play(7, 9_700, [4_450, WALL, putAt(3, 4, 'color', 'blue')]);
+  const committed = sentences.findIndex((sentence) => /^needed: At 16: no-op, term 3: committed/.test(sentence));
+  const after = sentences.slice(committed);
   expect(after).toContain('hint: put color blue: The write is lost and will never commit.');
   expect(after.filter((sentence) => /knows no leader|may still be committed|was unknown/.test(sentence))).toEqual([]);
 });
 
 it('a write in the majority that is forwarded to the old leader is lost, and the new leader never has it', () => {
-  const story = play(7, 9_000, [4_450, WALL, putAt(1, 4, 'color', 'blue')]);
-  const elected = story.findIndex((sentence) => /^statement: n\d leads term 3/.test(sentence));
+  const sentences = play(7, 9_000, [4_450, WALL, putAt(1, 4, 'color', 'blue')]);
+  const elected = sentences.findIndex((sentence) => /^statement: n\d leads term 3/.test(sentence));
   expect(elected).toBeGreaterThan(0);
-  expect(story.slice(elected)).toContain('statement: n1 forwarded the request to n3, but the message is lost.');
-  expect(story.slice(elected).filter((sentence) => /forwards the request|request waits there/.test(sentence))).toEqual([]);
+  expect(sentences.slice(elected)).toContain('statement: n1 forwarded the request to n3, but the message is lost.');
+  expect(sentences.slice(elected).filter((sentence) => /forwards the request|request waits there/.test(sentence))).toEqual([]);
 });
 
 it('a write in the majority is described while the minority campaigns in vain', () => {
-  const story = play(7, 10_000, [4_450, WALL], [9_300, putAt(1, 4, 'color', 'blue')]);
-  const asks = story.findIndex((sentence) => /^statement: n[23] .*in PreVote/.test(sentence));
-  expect(asks).toBeGreaterThan(0);
-  expect(story.slice(asks)).toContain('statement: A put is committed.');
+  const sentences = play(7, 10_000, [4_450, WALL], [9_300, putAt(1, 4, 'color', 'blue')]);
+  const preVoteIndex = sentences.findIndex((sentence) => /^statement: n[23] .*in PreVote/.test(sentence));
+  expect(preVoteIndex).toBeGreaterThan(0);
+  expect(sentences.slice(preVoteIndex)).toContain('statement: A put is committed.');
 });
 
 it('a put: missing disk writes and missing acknowledgements are counted separately', () => {
-  const story = playSlowly(1, 7, 4_200);
-  const sent = story.indexOf('needed: n4 persisted it, and the ack is in flight.');
-  expect(story.slice(sent - 2, sent + 1)).toContain('needed: 1 more member must persist it.');
-  expect(story).toContain('needed: It needs 2 more acks.');
+  const sentences = playSlowly(1, 7, 4_200);
+  const sent = sentences.indexOf('needed: n4 persisted it, and the ack is in flight.');
+  expect(sentences.slice(sent - 2, sent + 1)).toContain('needed: 1 more member must persist it.');
+  expect(sentences).toContain('needed: It needs 2 more acks.');
 });
 
 it('a retried call has waited since its first attempt', () => {
@@ -117,9 +117,9 @@ it('a retried call has waited since its first attempt', () => {
 
 it('a member that was added and never ran has not started; one that was stopped is stopped', () => {
   const added = { type: 'memberAdd', peerUrls: ['http://n6:2380'], isLearner: false } as const;
-  const story = play(7, 10_300, [9_000, askAt(1, 4, added)], [9_900, { type: 'crash', member: 5 }]);
-  const waits = story.indexOf('statement: n6 has not started yet.');
+  const sentences = play(7, 10_300, [9_000, askAt(1, 4, added)], [9_900, { type: 'crash', member: 5 }]);
+  const waits = sentences.indexOf('statement: n6 has not started yet.');
   expect(waits).toBeGreaterThan(0);
-  expect(story.indexOf('statement: n5 is down.')).toBeGreaterThan(waits);
-  expect(story).toContain('stage: n6, not started, last index 0 on disk');
+  expect(sentences.indexOf('statement: n5 is down.')).toBeGreaterThan(waits);
+  expect(sentences).toContain('stage: n6, not started, last index 0 on disk');
 });

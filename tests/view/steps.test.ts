@@ -20,13 +20,13 @@ import {
 import { createFrameBuilder, createRecording, type Frame, project, record, stepLimitOf } from '../../src/view/index.ts';
 
 /** The visible differences between frames. Messages count by kind only, because acknowledgements repeat. */
-function look(frame: Frame): string {
+function summaryOf(frame: Frame): string {
   const members = frame.members.map(({ role, term, vote, log, durableIndex, commitIndex }) =>
     [role, term, vote, log.end, durableIndex, commitIndex].join(' '),
   );
   const calls = frame.calls.map(({ state, answer }) => [state, answer !== undefined].join(' '));
-  const flying = frame.flights.map(({ kind, carriesRead }) => `${kind} ${carriesRead}`).filter((kind) => !kind.startsWith('ack'));
-  return JSON.stringify([members, calls, [...new Set(flying)].sort()]);
+  const inFlight = frame.flights.map(({ kind, carriesRead }) => `${kind} ${carriesRead}`).filter((kind) => !kind.startsWith('ack'));
+  return JSON.stringify([members, calls, [...new Set(inFlight)].sort()]);
 }
 
 type Request = Extract<Action, { type: 'call' }>['request'];
@@ -55,16 +55,16 @@ it('of a put at a follower: forwarded, appended, persisted by the leader, then b
     };
     let frame = advance(6 * SECOND);
     const leader = leaderInline(run);
-    const [asked, request] = [leader === 1 ? 2 : 1, PUT];
-    const call = { type: 'call', client: 1, call: 1, endpoints: [asked], request } as const;
+    const [endpoint, request] = [leader === 1 ? 2 : 1, PUT];
+    const call = { type: 'call', client: 1, call: 1, endpoints: [endpoint], request } as const;
     actInline(run, { ...call, timeout: 5 * SECOND, requireLeader: false, text: 'put' });
     const seen: string[] = [];
     const steps: string[] = [];
     for (let step = 0; step < 24; step++) {
       const { stop, until } = step === 0 ? { stop: 'decision' as const, until: Number.POSITIVE_INFINITY } : stepLimitOf(frame);
       frame = advance(Math.min(until + 1, run.kernel.now + 10 * SECOND), stop);
-      expect(look(frame), `seed ${seed}, step ${step}`).not.toBe(seen.at(-1));
-      seen.push(look(frame));
+      expect(summaryOf(frame), `seed ${seed}, step ${step}`).not.toBe(seen.at(-1));
+      seen.push(summaryOf(frame));
       const at = frame.members[leader - 1];
       const others = frame.members.filter(({ ordinal }) => ordinal !== leader);
       if (frame.flights.some(({ kind }) => kind === 'forward')) steps.push('handed over');

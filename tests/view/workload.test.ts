@@ -64,7 +64,7 @@ it('keeps real time, one headline and one kind of card while the workload is ser
   for (let time = 3.1 * SECOND; time < 5 * SECOND; time += 7 * MILLISECOND) {
     const frame = project(frames, time);
     const status = quorumStatusOf(frame);
-    seen.add(JSON.stringify([speedModeOf(frame), explain(frame), status.type === 'idle' && status.agree, frame.calls]));
+    seen.add(JSON.stringify([speedModeOf(frame), explain(frame), status.type === 'idle' && status.upToDate, frame.calls]));
   }
   expect([...seen]).toHaveLength(1);
   expect(speedModeOf(frames.frame)).toBe('wait');

@@ -40,12 +40,12 @@ export function normalizeMail(mail: Bytes): Bytes {
 /**
  * Splits at the separators of an mbox file, and between mails that were concatenated without any.
  *
- * @param most the number of mails after which the rest is dropped
+ * @param maxMails the number of mails after which the rest is dropped
  */
-export function splitMails(file: Bytes, most: number): readonly Bytes[] {
+export function splitMails(file: Bytes, maxMails: number): readonly Bytes[] {
   const mails: Bytes[] = [];
-  for (let rest of file.search(MAILBOX_LINE) === 0 ? file.split(MAILBOX_LINE, most + 1).slice(1) : [file])
-    while (rest !== '' && mails.length < most) {
+  for (let rest of file.search(MAILBOX_LINE) === 0 ? file.split(MAILBOX_LINE, maxMails + 1).slice(1) : [file])
+    while (rest !== '' && mails.length < maxMails) {
       const length = lengthOfMail(rest);
       mails.push(rest.slice(0, length));
       rest = rest.slice(length);

@@ -47,7 +47,7 @@ export function unreadable(error: unknown): DocumentError {
   return { code: 'unreadable', message: error instanceof Error ? error.message : String(error) };
 }
 
-export function named(source: string, error: DocumentError, role?: 'extra'): readonly Received[] {
+export function failedInput(source: string, error: DocumentError, role?: 'extra'): readonly Received[] {
   return [{ source, read: fail(error), role }];
 }
 

@@ -27,10 +27,10 @@ export async function parseMail(data: Uint8Array): Promise<Mail | undefined> {
 }
 
 function attachmentOf({ filename, mimeType, disposition, related, content }: Attachment, index: number): MailAttachment {
-  const isPicture = mimeType.startsWith('image/') && (related === true || disposition !== 'attachment');
+  const isInlineImage = mimeType.startsWith('image/') && (related === true || disposition !== 'attachment');
   return {
     name: filename || `${index + 1} (${mimeType})`,
     data: new Uint8Array(content as ArrayBuffer), // a string only with the option `attachmentEncoding`
-    isMailPart: isPicture || /(?:pkcs7|pgp)-signature$/.test(mimeType),
+    isMailPart: isInlineImage || /(?:pkcs7|pgp)-signature$/.test(mimeType),
   };
 }

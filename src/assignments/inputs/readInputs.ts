@@ -11,23 +11,23 @@ import { decodeText, isUtf16 } from './decodeText.ts';
 import { isSystemFile, readFolder } from './folder.ts';
 import { formatOf, hasMarkup, normalizeMail, splitMails } from './formats.ts';
 import {
+  failedInput,
   type Input,
   type InputFile,
   LIMITS,
   MAX_ENTRY_BYTES,
   MAX_INPUT_BYTES,
-  named,
   overLimit,
   tooLarge,
   unreadable,
 } from './input.ts';
-import { type Budget, isNothing, readTexts } from './readTexts.ts';
+import { type Budget, isEmptyResult, readTexts } from './readTexts.ts';
 import type { ZipEntry } from './zip.ts';
 
 type Results = Promise<readonly Received[]>;
 
 /** Where a file is read. */
-interface Place {
+interface ReadContext {
   readonly source: string;
   /** The number of archives and mails around it. */
   readonly depth: number;
@@ -43,44 +43,46 @@ export async function readInputs(inputs: readonly Input[]): Results {
 
 async function readFile(file: InputFile): Results {
   const { name: source, size = 0 } = file;
-  if (size > MAX_INPUT_BYTES) return named(source, tooLarge(size, MAX_INPUT_BYTES));
+  if (size > MAX_INPUT_BYTES) return failedInput(source, tooLarge(size, MAX_INPUT_BYTES));
   let data: Uint8Array;
   try {
     data = await file.read();
   } catch (error) {
-    return named(source, unreadable(error));
+    return failedInput(source, unreadable(error));
   }
-  if (data.length > MAX_INPUT_BYTES) return named(source, tooLarge(data.length, MAX_INPUT_BYTES));
+  if (data.length > MAX_INPUT_BYTES) return failedInput(source, tooLarge(data.length, MAX_INPUT_BYTES));
   const budget = { unpacked: LIMITS.unpacked, parts: LIMITS.parts, lines: LIMITS.lines, readLink: documentLinkReader() };
   const received = await readData(data, { source, depth: 0, budget });
   const [first, second] = received;
   // The teacher's own file or link often lies among the submissions. In a mail or a page, it is what a student has sent instead of one.
   const isAssignment = first?.read.ok === true && first.read.value.type === 'assignment' && second === undefined;
-  const isOwn = isAssignment && (formatOf(data) === 'json' || /^\s*[^\s<]+\s*$/.test(decodeText(data)));
-  return isOwn ? [{ ...first, role: 'extra' }] : received;
+  const isAssignmentOnly = isAssignment && (formatOf(data) === 'json' || /^\s*[^\s<]+\s*$/.test(decodeText(data)));
+  return isAssignmentOnly ? [{ ...first, role: 'extra' }] : received;
 }
 
-async function readData(data: Uint8Array, place: Place): Results {
-  const { source, depth, budget } = place;
+async function readData(data: Uint8Array, readContext: ReadContext): Results {
+  const { source, depth, budget } = readContext;
   const format = formatOf(data);
-  if (format === 'archive') return named(source, { code: 'archive' });
+  if (format === 'archive') return failedInput(source, { code: 'archive' });
   if (format === 'zip' || format === 'mail' || format === 'mailbox') {
-    if (depth >= LIMITS.depth) return named(source, overLimit('depth'));
-    if (format === 'zip') return readZip(data, place);
+    if (depth >= LIMITS.depth) return failedInput(source, overLimit('depth'));
+    if (format === 'zip') return readZip(data, readContext);
     const bytes = normalizeMail(isUtf16(data) ? utf8Encode(decodeText(data)) : bytesOfOctets(data));
     const mails = splitMails(bytes, budget.parts + 2);
-    return withRepeatsSkipped(await (format === 'mail' && mails.length === 1 ? readMail(bytes, place) : readMailbox(mails, place)));
+    return withRepeatsSkipped(
+      await (format === 'mail' && mails.length === 1 ? readMail(bytes, readContext) : readMailbox(mails, readContext)),
+    );
   }
-  if (data.length > MAX_FILE_BYTES) return named(source, tooLarge(data.length, MAX_FILE_BYTES));
+  if (data.length > MAX_FILE_BYTES) return failedInput(source, tooLarge(data.length, MAX_FILE_BYTES));
   if (format === 'opaque') {
     // Without its NULs, UTF-16 reads as ASCII.
     const text = bytesOfOctets(data.filter((byte) => byte !== 0));
-    return ifNothing(readTexts(source, [text], budget), { code: 'opaque' });
+    return withErrorIfEmpty(readTexts(source, [text], budget), { code: 'opaque' });
   }
   if (format === 'json') {
     // Decoded strictly, so that a student's name is never misread.
     const json = readText(bytesOfOctets(data));
-    return json.ok ? readTexts(source, [json.value], budget) : named(source, { code: 'encoding', problem: json.error });
+    return json.ok ? readTexts(source, [json.value], budget) : failedInput(source, { code: 'encoding', problem: json.error });
   }
   const text = decodeText(data);
   return readTexts(source, hasMarkup(text) ? [await textOfHtml(text), text] : [text], budget);
@@ -90,86 +92,90 @@ async function textOfHtml(html: string): Promise<string> {
   return (await import('./html.ts')).textOfHtml(html);
 }
 
-function ifNothing(received: readonly Received[], error: DocumentError): readonly Received[] {
-  return received.map((each) => (isNothing(each) ? { ...each, read: fail(error) } : each));
+function withErrorIfEmpty(received: readonly Received[], error: DocumentError): readonly Received[] {
+  return received.map((each) => (isEmptyResult(each) ? { ...each, read: fail(error) } : each));
 }
 
-function inside({ source, depth, budget }: Place, name: string): Place {
+function childContext({ source, depth, budget }: ReadContext, name: string): ReadContext {
   return { source: `${source}/${name}`, depth: depth + 1, budget };
 }
 
 /** An entry that is too large is named and never unpacked. If the others exceed the budget, none is. */
-async function readZip(data: Uint8Array, place: Place): Results {
-  const { source, budget } = place;
+async function readZip(data: Uint8Array, readContext: ReadContext): Results {
+  const { source, budget } = readContext;
   const listed = await (await import('./zip.ts')).listZip(data, budget.parts);
-  if (!listed.ok) return named(source, listed.error);
+  if (!listed.ok) return failedInput(source, listed.error);
   budget.parts -= listed.value.length;
   const isOffice = listed.value.some(({ name }) => name === '[Content_Types].xml' || name === 'META-INF/manifest.xml');
   const entries = listed.value.filter(({ name }) => (isOffice ? /\.(?:xml|rels)$/.test(name) : !isSystemFile(name)));
-  if (entries.length === 0) return named(source, { code: 'empty' });
+  if (entries.length === 0) return failedInput(source, { code: 'empty' });
   const size = entries.reduce((sum, { size }) => sum + (size > MAX_ENTRY_BYTES && !isOffice ? 0 : size), 0);
-  if (isOffice && size > MAX_ENTRY_BYTES) return named(source, tooLarge(size, MAX_ENTRY_BYTES));
-  if (size > budget.unpacked) return named(source, overLimit('unpacked'));
+  if (isOffice && size > MAX_ENTRY_BYTES) return failedInput(source, tooLarge(size, MAX_ENTRY_BYTES));
+  if (size > budget.unpacked) return failedInput(source, overLimit('unpacked'));
   budget.unpacked -= size;
-  if (isOffice) return readOfficeDocument(entries, place);
+  if (isOffice) return readOfficeDocument(entries, readContext);
   const received: Received[] = [];
   for (const entry of entries) {
-    const within = inside(place, entry.name);
+    const entryContext = childContext(readContext, entry.name);
     const unpacked = entry.size > MAX_ENTRY_BYTES ? fail(tooLarge(entry.size, MAX_ENTRY_BYTES)) : await entry.unpack();
-    received.push(...(unpacked.ok ? await readData(unpacked.value, within) : named(within.source, unpacked.error)));
+    received.push(
+      ...(unpacked.ok ? await readData(unpacked.value, entryContext) : failedInput(entryContext.source, unpacked.error)),
+    );
   }
   return received;
 }
 
 /** It is one input, with the text of all its XML files. */
-async function readOfficeDocument(entries: readonly ZipEntry[], { source, budget }: Place): Results {
+async function readOfficeDocument(entries: readonly ZipEntry[], { source, budget }: ReadContext): Results {
   const files: string[] = [];
   for (const entry of entries) {
     const unpacked = await entry.unpack();
-    if (!unpacked.ok) return named(source, unpacked.error);
+    if (!unpacked.ok) return failedInput(source, unpacked.error);
     files.push(decodeText(unpacked.value));
   }
-  return ifNothing(readTexts(source, [await textOfHtml(files.join('\n'))], budget), { code: 'opaque' });
+  return withErrorIfEmpty(readTexts(source, [await textOfHtml(files.join('\n'))], budget), { code: 'opaque' });
 }
 
-async function readMailbox(mails: readonly Bytes[], place: Place): Results {
-  const { source, budget } = place;
-  if (mails.length > budget.parts) return named(source, overLimit('parts'));
+async function readMailbox(mails: readonly Bytes[], readContext: ReadContext): Results {
+  const { source, budget } = readContext;
+  if (mails.length > budget.parts) return failedInput(source, overLimit('parts'));
   budget.parts -= mails.length;
   const received: Received[] = [];
   for (const [i, mail] of mails.entries())
-    received.push(...(await readMail(mail, { ...place, source: `${source} #${i + 1}` }, true)));
+    received.push(...(await readMail(mail, { ...readContext, source: `${source} #${i + 1}` }, true)));
   return received;
 }
 
-/** @param namesSender the mail has no file name by which the teacher could find it */
-async function readMail(bytes: Bytes, outer: Place, namesSender = false): Results {
-  if (bytes.length > MAX_FILE_BYTES) return named(outer.source, tooLarge(bytes.length, MAX_FILE_BYTES));
+/** @param includeSender the mail has no file name by which the teacher could find it */
+async function readMail(bytes: Bytes, outer: ReadContext, includeSender = false): Results {
+  if (bytes.length > MAX_FILE_BYTES) return failedInput(outer.source, tooLarge(bytes.length, MAX_FILE_BYTES));
   for (let at = bytes.indexOf('\n'); at >= 0; at = bytes.indexOf('\n', at + 1)) outer.budget.lines--;
-  if (outer.budget.lines < 0) return named(outer.source, overLimit('lines'));
+  if (outer.budget.lines < 0) return failedInput(outer.source, overLimit('lines'));
   const mail = await (await import('./mail.ts')).parseMail(octetsOf(bytes));
-  if (mail === undefined) return named(outer.source, { code: 'damagedMail' });
-  const place = namesSender && mail.from !== '' ? { ...outer, source: `${outer.source} (${mail.from})` } : outer;
-  const { source, budget } = place;
-  if (mail.attachments.length > budget.parts) return named(source, overLimit('parts'));
+  if (mail === undefined) return failedInput(outer.source, { code: 'damagedMail' });
+  const readContext = includeSender && mail.from !== '' ? { ...outer, source: `${outer.source} (${mail.from})` } : outer;
+  const { source, budget } = readContext;
+  if (mail.attachments.length > budget.parts) return failedInput(source, overLimit('parts'));
   budget.parts -= mail.attachments.length;
 
   const attached: Received[] = [];
   for (const { name, data, isMailPart } of mail.attachments) {
-    const within = inside(place, name);
-    attached.push(...(isMailPart ? named(within.source, { code: 'mailPart' }, 'extra') : await readData(data, within)));
+    const entryContext = childContext(readContext, name);
+    attached.push(
+      ...(isMailPart ? failedInput(entryContext.source, { code: 'mailPart' }, 'extra') : await readData(data, entryContext)),
+    );
   }
-  const isAnswered = attached.some(({ role }) => role === undefined);
+  const hasAttachedWork = attached.some(({ role }) => role === undefined);
   const versions = [mail.text, await textOfHtml(mail.html), mail.subject];
-  const written = ifNothing(readTexts(source, versions, budget, isAnswered), { code: 'emptyMail' });
-  const received = [...written, ...attached];
+  const fromBody = withErrorIfEmpty(readTexts(source, versions, budget, hasAttachedWork), { code: 'emptyMail' });
+  const received = [...fromBody, ...attached];
   // Text that only resembles a mail, or has more after it, may have links outside the mail's parts.
   const known = new Set(received.map(submissionKey));
-  const outside = readTexts(source, [bytes], { ...budget }).filter(
+  const fromRawMail = readTexts(source, [bytes], { ...budget }).filter(
     (each) => submissionKey(each) !== undefined && !known.has(submissionKey(each)),
   );
-  const isSuperseded = ({ read }: Received) => outside.length > 0 && !read.ok && read.error.code === 'emptyMail';
-  return [...received.filter((each) => !isSuperseded(each)), ...outside];
+  const isSuperseded = ({ read }: Received) => fromRawMail.length > 0 && !read.ok && read.error.code === 'emptyMail';
+  return [...received.filter((each) => !isSuperseded(each)), ...fromRawMail];
 }
 
 function submissionKey({ read }: Received): string | undefined {

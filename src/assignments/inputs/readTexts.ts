@@ -2,7 +2,7 @@
 import { documentsIn, type Found } from '../documents.ts';
 import type { LinkReader } from '../linkReader.ts';
 import type { Received } from '../model.ts';
-import { named, overLimit } from './input.ts';
+import { failedInput, overLimit } from './input.ts';
 
 /** The remaining limits of one file, shared with the files nested in it. */
 export interface Budget {
@@ -16,16 +16,21 @@ const LINK_END_LENGTH = 10;
 
 /**
  * Takes the intact links of all versions, and the errors of the best one: a link may be damaged in only one of them.
- * @param isAnswered an attachment stands for the mail, so its text needs no submission
+ * @param hasAttachedWork an attachment stands for the mail, so its text needs no submission
  */
-export function readTexts(source: string, versions: readonly string[], budget: Budget, isAnswered = false): readonly Received[] {
+export function readTexts(
+  source: string,
+  versions: readonly string[],
+  budget: Budget,
+  hasAttachedWork = false,
+): readonly Received[] {
   const results: Found[][] = [];
   for (const text of versions) {
     const found: Found[] = [];
     for (const each of documentsIn(text, budget.readLink)) {
       if (found.push(each) > budget.parts + 1) {
         budget.parts = 0;
-        return named(source, overLimit('parts'));
+        return failedInput(source, overLimit('parts'));
       }
     }
     results.push(found);
@@ -33,10 +38,10 @@ export function readTexts(source: string, versions: readonly string[], budget: B
   const [best = [], ...others] = results.sort(byQuality);
   const intact = others.flat().filter(({ read }) => read.ok);
   const hasLinks = intact.length > 0;
-  const all = [...best.filter((each) => !(isNothing(each) && (hasLinks || isAnswered))), ...intact];
+  const all = [...best.filter((each) => !(isEmptyResult(each) && (hasLinks || hasAttachedWork))), ...intact];
   const found = [...new Map(all.map((each) => [each.read.ok ? each.read.value : each, each])).values()];
   budget.parts = Math.max(0, budget.parts - found.filter(({ link }) => link !== undefined).length);
-  const hasWork = isAnswered || found.some((each) => !isAssignment(each));
+  const hasWork = hasAttachedWork || found.some((each) => !isAssignment(each));
   return found.map((each, i) => ({
     source: found.length === 1 ? source : `${source} #${i + 1}`,
     read: each.read,
@@ -50,7 +55,7 @@ function isAssignment({ read, link }: Found): boolean {
 }
 
 /** The text has no document, not even a damaged one. */
-export function isNothing({ read }: Pick<Found, 'read'>): boolean {
+export function isEmptyResult({ read }: Pick<Found, 'read'>): boolean {
   return !read.ok && (read.error.code === 'foreign' || read.error.code === 'empty');
 }
 
@@ -58,8 +63,8 @@ export function isNothing({ read }: Pick<Found, 'read'>): boolean {
 function byQuality(a: readonly Found[], b: readonly Found[]): number {
   const scoresOf = (found: readonly Found[]) => [
     found.filter((each) => each.read.ok && !isAssignment(each)).length,
-    Number(found.some((each) => !isNothing(each) && !isAssignment(each))),
-    Number(!found.every(isNothing)),
+    Number(found.some((each) => !isEmptyResult(each) && !isAssignment(each))),
+    Number(!found.every(isEmptyResult)),
     -found.filter(({ read }) => !read.ok).length,
     Number(found.some(({ read }) => read.ok || read.error.code !== 'empty')),
   ];

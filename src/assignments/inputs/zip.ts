@@ -19,8 +19,8 @@ export interface ZipEntry {
   unpack(): Promise<Result<Uint8Array, DocumentError>>;
 }
 
-/** @param most the number of entries above which the archive is refused */
-export async function listZip(data: Uint8Array, most: number): Promise<Result<readonly ZipEntry[], DocumentError>> {
+/** @param maxEntries the number of entries above which the archive is refused */
+export async function listZip(data: Uint8Array, maxEntries: number): Promise<Result<readonly ZipEntry[], DocumentError>> {
   const reader = new ZipReader(new Uint8ArrayReader(data), {
     useWebWorkers: false,
     checkCrc32: true,
@@ -33,7 +33,7 @@ export async function listZip(data: Uint8Array, most: number): Promise<Result<re
   let count = 0;
   try {
     for await (const entry of reader.getEntriesGenerator()) {
-      if (++count > most) return fail(overLimit('parts'));
+      if (++count > maxEntries) return fail(overLimit('parts'));
       if (!entry.directory) entries.push({ name: entry.filename, size: entry.uncompressedSize, unpack: () => unpack(entry) });
     }
   } catch (error) {

@@ -101,7 +101,7 @@ function handleAddNodes(environment: Environment, args: CommandArguments): strin
   if (readOnly !== undefined && readOnly !== 'safe' && readOnly !== 'lease-based') {
     return `invalid read-only option ${quoteGo(utf8Encode(readOnly))}`;
   }
-  const given: { -readonly [Name in keyof RaftConfig]?: RaftConfig[Name] | undefined } = {
+  const givenOptions: { -readonly [Name in keyof RaftConfig]?: RaftConfig[Name] | undefined } = {
     maxInflightMsgs: args.number('inflight'),
     asyncStorageWrites: args.boolean('async-storage-writes'),
     preVote: args.boolean('prevote'),
@@ -112,7 +112,7 @@ function handleAddNodes(environment: Environment, args: CommandArguments): strin
     readOnlyOption: readOnly === undefined ? undefined : readOnly === 'safe' ? 'safe' : 'leaseBased',
   };
   // Options that the command does not set keep their defaults.
-  const options: Partial<RaftConfig> = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
+  const options: Partial<RaftConfig> = Object.fromEntries(Object.entries(givenOptions).filter(([, value]) => value !== undefined));
   const ids = (key: string) => (args.values(key) ?? []).map((value) => toId64(args.toNumber(value)));
   const index = args.number('index') ?? 0;
   const confState = { ...EMPTY_CONF_STATE, voters: ids('voters'), learners: ids('learners') };

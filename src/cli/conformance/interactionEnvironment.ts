@@ -81,7 +81,7 @@ export function addNodes(
     const storage = createStorage();
     if (snapshot !== undefined) applySnapshot(storage, snapshot);
     const first = snapshot ?? EMPTY_SNAPSHOT;
-    storage.offered = first;
+    storage.snapshotOverride = first;
     const config = raftConfig({
       electionTicks: 3,
       heartbeatTicks: 1,
@@ -112,15 +112,15 @@ export function withNode<T>(environment: Environment, node: Node, call: (raft: R
 
 export function processReady(environment: Environment, node: Node): string | undefined {
   const { output } = environment;
-  const done = withNode(environment, node, ready);
-  write(output, describeReady(done));
+  const rd = withNode(environment, node, ready);
+  write(output, describeReady(rd));
   const isAsync = node.raft.config.asyncStorageWrites;
   if (!isAsync) {
-    const error = persist(node, done.hardState, done.entries, done.snapshot);
+    const error = persist(node, rd.hardState, rd.entries, rd.snapshot);
     if (error !== undefined) return error;
-    applyEntries(environment, node, done.committedEntries);
+    applyEntries(environment, node, rd.committedEntries);
   }
-  for (const message of done.messages) {
+  for (const message of rd.messages) {
     if (message.to === APPEND_THREAD) node.appendWork.push(message);
     else if (message.to === APPLY_THREAD) node.applyWork.push(message);
     else environment.messages.push(message);
@@ -223,13 +223,13 @@ function flushLog(environment: Environment, node: Node): void {
 function processThread(
   environment: Environment,
   work: Message[],
-  idle: string,
+  idleText: string,
   perform: (message: Message) => string | undefined,
 ): string | undefined {
   const { output } = environment;
   const item = work.shift();
   if (item === undefined) {
-    write(output, idle);
+    write(output, idleText);
     return undefined;
   }
   const { responses } = item;
@@ -272,6 +272,6 @@ function applyEntries(environment: Environment, node: Node, entries: readonly En
     }
     const snapshot: Snapshot = { index: entry.index, term: entry.term, confState, data: last.data + update };
     node.history.push(snapshot);
-    node.storage.offered = snapshot;
+    node.storage.snapshotOverride = snapshot;
   }
 }

@@ -32,7 +32,7 @@ export const COMMAND_FUNCTIONS = {
 } as const satisfies Readonly<Record<string, Signature>>;
 
 /** Hints that mean that the command line is wrong, as opposed to an outcome that a lesson may want to show. */
-const MISTAKES: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
+const USAGE_ERROR_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'meant',
   'ttl',
   ...(['unknownCommand', 'unknownFlag', 'dashValue', 'usage', 'memberId', 'dropped', 'oldApi', 'unset', 'noEndpoints'] as const),
@@ -51,7 +51,7 @@ interface Command {
   /** Of the last part that has exited; a multi-line command has several. */
   exit: { readonly isOk: boolean; readonly at: SimTime };
   hasSentRequest: boolean;
-  mistake: Hint | undefined;
+  usageErrorHint: Hint | undefined;
   /** The endpoints of a request, if none of them belongs to a member. */
   unknownEndpoints?: readonly string[];
   /** Numbers of lines that `takeOutput` has returned. */
@@ -144,7 +144,7 @@ export class CommandRunner {
       stderr: '',
       exit: { isOk: true, at: startedAt },
       hasSentRequest: false,
-      mistake: undefined,
+      usageErrorHint: undefined,
       reported: { stdout: 0, stderr: 0 },
     };
     this.#byName.set(line.name, command);
@@ -163,7 +163,7 @@ export class CommandRunner {
       const why = this.#whyUnrunnable(command);
       if (why === undefined) continue;
       const { node, command: text } = command.line;
-      node.refuse([`cannot run “${text.split('\n')[0]}”: ${why}`, describeFullWidth(text)].filter(Boolean).join('; '));
+      node.fail([`cannot run “${text.split('\n')[0]}”: ${why}`, describeFullWidth(text)].filter(Boolean).join('; '));
     }
     this.#changed.clear();
   }
@@ -219,14 +219,14 @@ export class CommandRunner {
     this.#changed.add(command);
     if (action.type === 'output') command[action.to] += action.data;
     else if (action.type === 'started') command.hasSentRequest = true;
-    else if (action.type === 'hint' && MISTAKES.has(action.hint.code)) command.mistake ??= action.hint;
+    else if (action.type === 'hint' && USAGE_ERROR_HINTS.has(action.hint.code)) command.usageErrorHint ??= action.hint;
     else if (action.type === 'exited') command.exit = { isOk: action.exit.code === 0, at: action.at };
   }
 
   #whyUnrunnable(command: Command): string | undefined {
-    const { line, shell, mistake, exit, hasSentRequest } = command;
+    const { line, shell, usageErrorHint, exit, hasSentRequest } = command;
     const errors = linesOf(command.stderr);
-    if (mistake !== undefined) return [errors[0], formatHint(ENGLISH, mistake)].filter(Boolean).join('; ');
+    if (usageErrorHint !== undefined) return [errors[0], formatHint(ENGLISH, usageErrorHint)].filter(Boolean).join('; ');
     if (command.unknownEndpoints !== undefined) return `no member listens at ${command.unknownEndpoints.join(', ')}`;
     if (shell.state().running?.waiting?.for === 'input')
       return 'it waits for typed input; pass an argument, a pipe or a here-document';
@@ -236,7 +236,7 @@ export class CommandRunner {
     // The shell and its utilities prefix errors with their own name. A pipeline's exit code may hide these.
     const utilityError = errors.find((error) => {
       const [, name] = /^([\w.-]+): /.exec(error) ?? [];
-      return name !== undefined && (name === 'bash' || (this.#scripts.owns(name) && line.command.includes(name)));
+      return name !== undefined && (name === 'bash' || (this.#scripts.isShellCommand(name) && line.command.includes(name)));
     });
     const failedLocally = !isRunning(command) && !exit.isOk && !hasSentRequest;
     return utilityError ?? (failedLocally ? errors[0] : undefined);

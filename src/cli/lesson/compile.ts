@@ -36,7 +36,7 @@ export async function compile({ title, scenes, challenge }: LessonSource): Promi
 /** The challenge opens where its steps end. Its solution and its temptation are played, and judged as a user's attempt is. */
 export async function compileChallenge(title: BilingualText, source: ChallengeSource, report: ReportEntry[]): Promise<Challenge> {
   const opening = await withBackup(source, report);
-  const { text, why, show, goal, always, impossibleAfter, allowed, limit, hints, solution, temptation, missed } = source;
+  const { text, why, show, goal, always, impossibleAfter, allowed, limit, hints, solution, wrongSolution, missed } = source;
   const { player } = await playScene(opening, report);
   const { at } = player;
   const challenge: Challenge = {
@@ -61,11 +61,11 @@ export async function compileChallenge(title: BilingualText, source: ChallengeSo
   if (goal === undefined) return challenge;
 
   const attempt = async (steps: readonly Step[]): Promise<Verdict> => {
-    const user = (await playScene(opening, [])).player;
-    user.abandonCommands();
-    await playSteps(user, steps, report);
-    const verdict = judgeChallenge(challenge, [...user.run.kernel.journal], user.at + 1);
-    await user.drainCommands();
+    const attemptPlayer = (await playScene(opening, [])).player;
+    attemptPlayer.abandonCommands();
+    await playSteps(attemptPlayer, steps, report);
+    const verdict = judgeChallenge(challenge, [...attemptPlayer.run.kernel.journal], attemptPlayer.at + 1);
+    await attemptPlayer.drainCommands();
     return verdict;
   };
   if (solution.length > 0) {
@@ -73,8 +73,8 @@ export async function compileChallenge(title: BilingualText, source: ChallengeSo
     if (impossibleAfter && verdict.outcome === 'solved') fail(goal, 'the solution reaches a goal that is said to be impossible');
     else if (!isPassed(verdict)) fail(impossibleAfter ?? goal, `the solution does not reach the goal${describeFailure(verdict)}`);
   }
-  if (temptation.length > 0) {
-    const verdict = await attempt(temptation);
+  if (wrongSolution.length > 0) {
+    const verdict = await attempt(wrongSolution);
     const hasFeedback = verdict.miss !== undefined || verdict.outcome === 'forbidden' || verdict.outcome === 'violated';
     if (isPassed(verdict)) fail(goal, 'the temptation reaches the goal');
     else if (missed.length > 0 && !hasFeedback)
@@ -88,8 +88,8 @@ export async function withBackup({ backup, opening }: ChallengeSource, report: R
   if (backup === undefined) return opening;
   const { player } = await playScene(backup, report);
   await player.drainCommands();
-  const snapshot = (await player.commands.files.read(BACKUP_FILE)) ?? backup.node.refuse(`must run snapshot save ${BACKUP_FILE}`);
-  if (snapshotStatus(snapshot) === undefined) backup.node.refuse(`${BACKUP_FILE} is not a snapshot`);
+  const snapshot = (await player.commands.files.read(BACKUP_FILE)) ?? backup.node.fail(`must run snapshot save ${BACKUP_FILE}`);
+  if (snapshotStatus(snapshot) === undefined) backup.node.fail(`${BACKUP_FILE} is not a snapshot`);
   return { ...opening, scenario: { ...opening.scenario, snapshot } };
 }
 
@@ -139,7 +139,7 @@ async function playSteps(player: ScenePlayer, steps: readonly Step[], report: Re
   const marks: Mark[] = [];
   for (const step of steps) {
     const log = (text: string, isFailure = false) => {
-      const headline = ENGLISH.headline.statement(explain(player.seen().frame));
+      const headline = ENGLISH.headline.statement(explain(player.currentMoment().frame));
       report.push({ line: step.node.line, at: player.at, text, notes: [headline, ...player.commands.takeOutput()], isFailure });
     };
     switch (step.type) {
@@ -168,7 +168,8 @@ async function playSteps(player: ScenePlayer, steps: readonly Step[], report: Re
         // Each mark gets its own moment, so that an answer is never shown together with its question.
         if (marks.at(-1)?.at === player.at) await player.advanceTo(player.at + MILLISECOND);
         const { type, text } = step.mark;
-        const show = step.show && resolveShow(step.show, player.seen(), player.run, (name) => player.commands.clientOf(name));
+        const show =
+          step.show && resolveShow(step.show, player.currentMoment(), player.run, (name) => player.commands.clientOf(name));
         if (typeof show === 'string') log(`show: ${show}`, true);
         marks.push({ ...step.mark, ...(typeof show === 'object' && { show }), at: player.at });
         log(`${type === 'question' ? 'ask' : 'say'} ${typeof text === 'string' ? text : text.en}`);
@@ -184,11 +185,11 @@ async function playSteps(player: ScenePlayer, steps: readonly Step[], report: Re
 /** Replays the journal to compute the digests at each mark and at the end. @param trace digest that the replay must reproduce */
 function digestsOf({ scenario, journal, marks, end }: SavedRun, trace: string): SavedRun['digests'] {
   const run = createInlineRun(scenario, { journal });
-  const answers: ResponseHashes = new Map();
+  const responseHashes: ResponseHashes = new Map();
   const moments = [...new Set([...marks.map(({ at }) => at), end])];
   const digests = moments.map((at) => {
-    hashResponses(answers, advanceInline(run, at).notifications);
-    return { at, digest: resultDigest(run, answers) };
+    hashResponses(responseHashes, advanceInline(run, at).notifications);
+    return { at, digest: resultDigest(run, responseHashes) };
   });
   assert(traceDigest(run.kernel.hash) === trace, 'a journal repeats what was played', { end });
   return digests;

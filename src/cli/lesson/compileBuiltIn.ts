@@ -48,7 +48,7 @@ export function readCatalog(): Catalog {
     lessons: readFolder('.', readSource)
       .map(({ id, node, chapter, minutes, title }) => ({
         id,
-        chapter: chapter || node.refuse('chapter is missing'),
+        chapter: chapter || node.fail('chapter is missing'),
         minutes,
         title,
       }))
@@ -100,7 +100,7 @@ export function lessonFile({ id, source, compiled: { scenes, challenge } }: Buil
     title,
     ...(look === undefined ? {} : { look }),
     scenes: scenes.map((run) => writeRun(run)),
-    challenge: challenge === undefined ? node.refuse('challenge is missing') : { ...challenge, run: writeRun(challenge.run) },
+    challenge: challenge === undefined ? node.fail('challenge is missing') : { ...challenge, run: writeRun(challenge.run) },
   };
   return jsonFile(`lessons/${id}`, json);
 }
@@ -108,7 +108,7 @@ export function lessonFile({ id, source, compiled: { scenes, challenge } }: Buil
 /** The contents of `compiled/lab.json`. Each run opens at its first caption. */
 export function compiledLabFile(runs: readonly BuiltInLesson[]): string {
   const entries = runs.map(({ id, source: { node, title }, compiled }) => {
-    const run = compiled.scenes[0] ?? node.refuse('has no steps');
+    const run = compiled.scenes[0] ?? node.fail('has no steps');
     const place = { at: run.marks[0]?.at ?? run.place.at, isPlaying: false };
     return [basename(id), { title, run: writeRun({ ...run, place }) }];
   });

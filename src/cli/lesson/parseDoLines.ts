@@ -59,19 +59,19 @@ function splitLines(node: YamlNode): readonly YamlNode[] {
     if (heredocEnd === undefined) heredocEnd = /(?<!<)<<-? *['"]?([A-Za-z_]\w*)/.exec(line)?.[1];
     else if (text === heredocEnd) heredocEnd = undefined;
   }
-  return parts.length === 0 ? node.refuse('is empty') : parts.map(({ text, offset }) => node.part(text, offset));
+  return parts.length === 0 ? node.fail('is empty') : parts.map(({ text, offset }) => node.part(text, offset));
 }
 
 function readActionLine(node: YamlNode): ActionLine {
   const text = node.text();
   const [, name = text, member, command] = COMMAND.exec(text) ?? [];
   if (command !== undefined) {
-    if (command === '') node.refuse('the command is missing');
+    if (command === '') node.fail('the command is missing');
     // The prompt accepts any punctuation in a Chinese word. A full-width operator, or an ideographic space before a flag, is still a mistake.
     const found = lookalikeIn(command)?.found ?? /[｜＄＆＜＞]|\u3000(?=[!-~])/.exec(command.replace(/'[^']*'|"[^"]*"/g, ''))?.[0];
     if (found !== undefined) {
       const why = describeFullWidth(found) ?? describeFullWidth(command) ?? `${found} is not ASCII`;
-      node.refuse(`${why}, or put it inside ASCII quotes if it is part of a value`);
+      node.fail(`${why}, or put it inside ASCII quotes if it is part of a value`);
     }
     return { type: 'command', node, name, member: Number(member), command };
   }
@@ -79,21 +79,21 @@ function readActionLine(node: YamlNode): ActionLine {
   if (word === 'wait') return { type: 'wait', node, duration: readDuration(node, rest) };
   if (word === 'replace') {
     const [, removed, added] =
-      /^n?([1-9]) +n?([1-9])$/.exec(rest) ?? node.refuseSyntax('expected the old and the new member: replace n3 n4');
+      /^n?([1-9]) +n?([1-9])$/.exec(rest) ?? node.failSyntax('expected the old and the new member: replace n3 n4');
     return { type: 'replace', node, removed: Number(removed), added: Number(added) };
   }
   const isDestroyed = word === 'destroy';
   const fault = parseFaultLine(isDestroyed ? `wipe ${rest}` : text);
   if (fault === undefined) {
     const unknown = describeUnknown('action', text.split(' ')[0] ?? '', WORDS);
-    return node.refuseSyntax(`${unknown}; a command starts with its member: n1$ put x 1`);
+    return node.failSyntax(`${unknown}; a command starts with its member: n1$ put x 1`);
   }
-  return fault.ok ? { type: 'fault', node, fault: fault.value, isDestroyed } : node.refuseSyntax(fault.error.en);
+  return fault.ok ? { type: 'fault', node, fault: fault.value, isDestroyed } : node.failSyntax(fault.error.en);
 }
 
 /** Reads `300ms` or `1.5s`, which is all or part of the node's text. */
 export function readDuration(node: YamlNode, text = node.text()): SimTime {
-  return parseDuration(text) ?? node.refuseSyntax(`expected a time with the unit ms or s, such as 300ms or 5s, not “${text}”`);
+  return parseDuration(text) ?? node.failSyntax(`expected a time with the unit ms or s, such as 300ms or 5s, not “${text}”`);
 }
 
 /** Ordinals of the existing members that a line names, including the variables `$n1` to `$n9` of a command. */
@@ -112,6 +112,6 @@ export function actionsOf(
 ): readonly Action[] {
   const members = run.kernel.members.map(({ ordinal }) => ordinal);
   const actions = faultsOfLine(fault, { ...controlContextOf(run), dialect: 'lesson', members, hasClient });
-  if (!actions.ok) return node.refuse(actions.error.en);
+  if (!actions.ok) return node.fail(actions.error.en);
   return actions.value.map((action) => (isDestroyed && action.type === 'wipe' ? { ...action, isDestroyed } : action));
 }

@@ -62,7 +62,7 @@ export interface ChallengeSource {
   /** Steps that must pass. */
   readonly solution: readonly Step[];
   /** Plausible steps that must not pass. */
-  readonly temptation: readonly Step[];
+  readonly wrongSolution: readonly Step[];
   /** Feedback for attempts that miss the goal. */
   readonly missed: readonly { readonly when: Condition; readonly text: BilingualText }[];
 }
@@ -108,11 +108,11 @@ export function readSource(text: string, file: string): LessonSource {
   const members = new Set<number>();
   const source: LessonSource = {
     node,
-    title: readTitle(title ?? node.refuse('title is missing')),
+    title: readTitle(title ?? node.fail('title is missing')),
     chapter: chapter === undefined ? 0 : readChapter(chapter),
     minutes: minutes === undefined ? 0 : readMinutes(minutes),
-    look: look && readBoth(look),
-    scenes: readScenes(steps ?? node.refuse('steps is missing'), base, members),
+    look: look && readBilingualText(look),
+    scenes: readScenes(steps ?? node.fail('steps is missing'), base, members),
     challenge: challenge && readChallenge(challenge, challenge.fields(...CHALLENGE_KEYS), base, members),
   };
   checkScenarioMembers(scenario, members);
@@ -123,7 +123,7 @@ export function readMenuScene(text: string, file: string): MenuSceneSource {
   const node = readYaml(text, file, [...ALL_KEYS, 'order']);
   const { title, order, ...fields } = node.fields('title', 'order', ...CHALLENGE_KEYS);
   return {
-    title: readTitle(title ?? node.refuse('title is missing')),
+    title: readTitle(title ?? node.fail('title is missing')),
     order: readOrder(order),
     challenge: readChallenge(node, fields, DEFAULT_SCENARIO, new Set()),
   };
@@ -132,13 +132,13 @@ export function readMenuScene(text: string, file: string): MenuSceneSource {
 export function readDrill(text: string, file: string): DrillSource {
   const node = readYaml(text, file, [...ALL_KEYS, 'order', 'story']);
   const fields = node.fields('title', 'order', 'minutes', 'story', 'scenario', 'challenge');
-  const required = (key: keyof typeof fields) => fields[key] ?? node.refuse(`${key} is missing`);
+  const required = (key: keyof typeof fields) => fields[key] ?? node.fail(`${key} is missing`);
   const challenge = required('challenge');
   return {
     title: readTitle(required('title')),
     order: readOrder(fields.order),
     minutes: readMinutes(required('minutes')),
-    story: readBoth(required('story')),
+    story: readBilingualText(required('story')),
     challenge: readChallenge(
       challenge,
       challenge.fields(...CHALLENGE_KEYS),
@@ -180,16 +180,16 @@ function readChallenge(
   allMembers: Set<number>,
 ): ChallengeSource {
   const { text, why, show, goal, always, impossibleAfter, allowed, limit, hints, missed } = fields;
-  if (goal === undefined) for (const key of GOAL_KEYS) fields[key]?.refuse('has no effect without a goal');
-  if (why === undefined) impossibleAfter?.refuse('needs why, to explain that the goal cannot be reached');
-  for (const list of [hints, missed]) list?.oneOrMore()[MAX_HINTS]?.refuse(`at most ${MAX_HINTS} entries are possible`);
+  if (goal === undefined) for (const key of GOAL_KEYS) fields[key]?.fail('has no effect without a goal');
+  if (why === undefined) impossibleAfter?.fail('needs why, to explain that the goal cannot be reached');
+  for (const list of [hints, missed]) list?.oneOrMore()[MAX_HINTS]?.fail(`at most ${MAX_HINTS} entries are possible`);
   const { scenario } = readRunPart(node, { scenario: mergeScenario(base, fields.scenario) }, 1);
   const openingReader = new StepReader(scenario.members);
   const members = new Set<number>();
   const readSteps = (list: YamlNode | undefined, reader: StepReader): readonly Step[] => {
     const steps = (list?.items() ?? []).map((step) => {
       const { say, ask, scene } = stepFields(step);
-      (say ?? ask ?? scene)?.refuse('has no effect in a challenge');
+      (say ?? ask ?? scene)?.fail('has no effect in a challenge');
       return reader.read(step);
     });
     for (const member of reader.members) members.add(member);
@@ -197,14 +197,14 @@ function readChallenge(
   };
   const steps = readSteps(fields.steps, openingReader);
   const solution = readSteps(fields.solution, openingReader.fork());
-  const temptation = readSteps(fields.temptation, openingReader.fork());
+  const wrongSolution = readSteps(fields.temptation, openingReader.fork());
   checkScenarioMembers(fields.scenario, members);
   for (const member of members) allMembers.add(member);
   // The page evaluates these conditions, and the user's commands have no names there.
   const scope = { functions: CLUSTER_FUNCTIONS, members: [...members], commands: [] };
   return {
-    text: readBoth(text ?? node.refuse('text is missing')),
-    why: why && readBoth(why),
+    text: readBilingualText(text ?? node.fail('text is missing')),
+    why: why && readBilingualText(why),
     show: show && readView(show),
     backup: fields.backup && { node: fields.backup, scenario, steps: readSteps(fields.backup, new StepReader(scenario.members)) },
     opening: { node, scenario, steps },
@@ -213,14 +213,14 @@ function readChallenge(
     impossibleAfter: impossibleAfter && readCondition(impossibleAfter, scope),
     allowed: allowed === undefined ? ACTION_KINDS : readAllowed(allowed),
     limit: limit === undefined ? DEFAULT_CHALLENGE_LIMIT : readLimit(limit),
-    hints: (hints?.items() ?? []).map(readBoth),
+    hints: (hints?.items() ?? []).map(readBilingualText),
     solution,
-    temptation,
+    wrongSolution,
     missed: (missed?.items() ?? []).map((item) => {
       const miss = item.fields('when', 'text');
       return {
-        when: readCondition(miss.when ?? item.refuse('when is missing'), scope),
-        text: readBoth(miss.text ?? item.refuse('text is missing')),
+        when: readCondition(miss.when ?? item.fail('when is missing'), scope),
+        text: readBilingualText(miss.text ?? item.fail('text is missing')),
       };
     }),
   };
@@ -231,7 +231,7 @@ function readAllowed(list: YamlNode): readonly ActionKind[] {
   const known: readonly string[] = ACTION_KINDS;
   const names = list.items().map((item) => {
     const name = item.text();
-    return known.includes(name) ? name : item.refuse(describeFullWidth(name) ?? describeUnknown('kind of action', name, known));
+    return known.includes(name) ? name : item.fail(describeFullWidth(name) ?? describeUnknown('kind of action', name, known));
   });
   return ACTION_KINDS.filter((kind) => names.includes(kind));
 }
@@ -242,13 +242,13 @@ function readLimit(node: YamlNode): SimTime {
   const limit = minutes === undefined ? readDuration(node) : Number(minutes) * 60 * SECOND;
   return limit >= MILLISECOND && limit <= MAX_CHALLENGE_LIMIT
     ? limit
-    : node.refuse(`must be from 1ms to ${MAX_CHALLENGE_LIMIT / SECOND}s`);
+    : node.fail(`must be from 1ms to ${MAX_CHALLENGE_LIMIT / SECOND}s`);
 }
 
 function mergeScenario(base: JsonObject, overrides: YamlNode | undefined): JsonObject {
   const json = overrides?.json() ?? null;
   if (overrides === undefined || json === null) return base;
-  if (!overrides.isMapping()) overrides.refuseSyntax('expected a mapping, such as {members: 5}');
+  if (!overrides.isMapping()) overrides.failSyntax('expected a mapping, such as {members: 5}');
   const scenario = { ...base, ...(json as JsonObject) }; // a mapping, as checked
   readRunPart(overrides, { scenario }, 1);
   return scenario;
@@ -263,28 +263,28 @@ function checkScenarioMembers(scenario: YamlNode | undefined, members: ReadonlyS
 }
 
 function readTitle(node: YamlNode): BilingualText {
-  const title = readBoth(node);
+  const title = readBilingualText(node);
   readRunPart(node, { title: runTitle(title) }, 1);
   return title;
 }
 
 function readChapter(node: YamlNode): number {
   const chapter = Number(node.text());
-  return CHAPTERS[chapter - 1] === undefined ? node.refuseSyntax(`expected a number from 1 to ${CHAPTERS.length}`) : chapter;
+  return CHAPTERS[chapter - 1] === undefined ? node.failSyntax(`expected a number from 1 to ${CHAPTERS.length}`) : chapter;
 }
 
 /** Without an order, an entry comes last. */
 function readOrder(node: YamlNode | undefined): number {
   if (node === undefined) return Number.MAX_SAFE_INTEGER;
-  return /^\d+$/.test(node.text()) ? Number(node.text()) : node.refuseSyntax('expected a whole number');
+  return /^\d+$/.test(node.text()) ? Number(node.text()) : node.failSyntax('expected a whole number');
 }
 
 function readMinutes(node: YamlNode): number {
   const minutes = Number(node.text());
-  return Number.isInteger(minutes) && minutes > 0 ? minutes : node.refuseSyntax('expected a whole number of minutes');
+  return Number.isInteger(minutes) && minutes > 0 ? minutes : node.failSyntax('expected a whole number of minutes');
 }
 
-function readBoth(node: YamlNode): BilingualText {
+function readBilingualText(node: YamlNode): BilingualText {
   const localized = readNarration(node);
   return typeof localized === 'string' ? { en: localized, zh: localized } : localized;
 }

@@ -42,11 +42,11 @@ export function stepFields(node: YamlNode): Readonly<Partial<Record<(typeof STEP
   const fields = node.fields(...STEP_KEYS);
   const [kind, secondKind] = Object.keys(fields).filter((key) => key in STEP_OPTIONS);
   if (kind === undefined || secondKind !== undefined)
-    return node.refuse(`a step has exactly one of ${Object.keys(STEP_OPTIONS).join(', ')}, and starts with its own dash`);
+    return node.fail(`a step has exactly one of ${Object.keys(STEP_OPTIONS).join(', ')}, and starts with its own dash`);
   for (const [key, value] of Object.entries(fields)) {
     if (key === kind || STEP_OPTIONS[kind]?.includes(key)) continue;
     const kinds = Object.keys(STEP_OPTIONS).filter((other) => STEP_OPTIONS[other]?.includes(key));
-    value.refuse(`has no effect on ${kind}; it belongs to ${kinds.join(' or ')}`);
+    value.fail(`has no effect on ${kind}; it belongs to ${kinds.join(' or ')}`);
   }
   return fields;
 }
@@ -74,7 +74,7 @@ export class StepReader {
     const { until, within, expect, say, ask, of, show, answers, do: actions } = stepFields(node);
     if (until !== undefined) {
       const limit = within === undefined ? DEFAULT_WITHIN : readDuration(within);
-      if (limit > MAX_WAIT) within?.refuse(`is too long: at most ${MAX_WAIT / SECOND}s`);
+      if (limit > MAX_WAIT) within?.fail(`is too long: at most ${MAX_WAIT / SECOND}s`);
       return { node, type: 'until', condition: this.#readCondition(until), within: limit };
     }
     if (actions !== undefined) return { node, type: 'do', lines: readActionLines(actions).map((line) => this.#check(line)) };
@@ -87,7 +87,7 @@ export class StepReader {
       ...(of && { of: of.text() }),
       ...(answers && { answers: answers.items().map(readAnswer) }),
     };
-    const [mark = node.refuse('is not a caption or a question')] = readRunPart(node, { marks: [json] }, 2).marks;
+    const [mark = node.fail('is not a caption or a question')] = readRunPart(node, { marks: [json] }, 2).marks;
     if (of !== undefined && /^n\d$/.test(of.text())) checkMember(of, Number(of.text().slice(1)), this.members);
     return { node, type: 'mark', mark, show: show && readShow(show, [...this.members], [...this.#commands]) };
   }
@@ -100,12 +100,12 @@ export class StepReader {
   #check(line: ActionLine): ActionLine {
     if (line.type === 'wait') {
       this.#waited += line.duration;
-      if (this.#waited > MAX_WAIT) line.node.refuse(`the scene is too long: its waits may add up to at most ${MAX_WAIT / SECOND}s`);
+      if (this.#waited > MAX_WAIT) line.node.fail(`the scene is too long: its waits may add up to at most ${MAX_WAIT / SECOND}s`);
       return line;
     }
     for (const member of membersIn(line)) checkMember(line.node, member, this.members);
     if (line.type === 'replace') {
-      if (this.members.has(line.added)) line.node.refuse(`n${line.added} is a member already`);
+      if (this.members.has(line.added)) line.node.fail(`n${line.added} is a member already`);
       this.members.add(line.added);
     }
     if (line.type === 'command') {
@@ -125,7 +125,7 @@ function membersAddedBy(command: string): readonly number[] {
 
 export function checkMember(node: YamlNode, member: number, members: ReadonlySet<number>): void {
   const names = [...members].map((known) => `n${known}`);
-  if (!members.has(member)) node.refuse(describeUnknown('member', `n${member}`, names));
+  if (!members.has(member)) node.fail(describeUnknown('member', `n${member}`, names));
 }
 
 export function readCondition(node: YamlNode, scope: Scope): Condition {
@@ -135,9 +135,9 @@ export function readCondition(node: YamlNode, scope: Scope): Condition {
   const { at, message } = compiled.error;
   const comment = node.comment();
   if (comment !== undefined && /['"]/.test(text.charAt(at)) && !text.includes(text.charAt(at), at + 1))
-    return node.refuse(`“${comment}” is a YAML comment, even after a quote: put the whole condition in quotes`);
+    return node.fail(`“${comment}” is a YAML comment, even after a quote: put the whole condition in quotes`);
   const where = at === text.length ? `the end of “${text.slice(-30)}”` : `“${text.slice(at, at + 30)}”`;
-  return node.refuse(`${message.en}, at ${where.replace(/\s+/g, ' ')}`);
+  return node.fail(`${message.en}, at ${where.replace(/\s+/g, ' ')}`);
 }
 
 /** One text, or a mapping with `en` and `zh`. If only one language is given, it is shown in both. */
@@ -145,7 +145,7 @@ export function readNarration(node: YamlNode): MarkText {
   if (!node.isMapping()) return node.prose();
   const { en, zh } = node.fields('en', 'zh');
   if (en !== undefined && zh !== undefined) return { en: en.prose(), zh: zh.prose() };
-  return (en ?? zh)?.prose() ?? node.refuse('needs en or zh');
+  return (en ?? zh)?.prose() ?? node.fail('needs en or zh');
 }
 
 function readAnswer(node: YamlNode): Json {

@@ -4,7 +4,7 @@
  */
 import { formatHex, ZERO_ID } from '../../base/index.ts';
 import { describeApiError, memberAt } from '../../console/index.ts';
-import { describeActual, factsOf, holds, type RunMoment, type Vocabulary } from '../../lessons/index.ts';
+import { describeActual, type Environment, environmentOf, holds, type RunPoint } from '../../lessons/index.ts';
 import {
   type Action,
   actInline,
@@ -86,14 +86,14 @@ export class ScenePlayer {
     if (scenario.snapshot !== undefined) this.commands.files.save(BACKUP_FILE, scenario.snapshot);
     // As if the user confirmed the page's dialog at once.
     this.commands.onRestore = (snapshot, { bump, initialCluster }) => {
-      const { frame } = this.#seenAt(this.run.kernel.now - 1);
+      const { frame } = this.#momentAt(this.run.kernel.now - 1);
       const restore = { snapshot, members: membersToRestore(frame, scenario, initialCluster), bumpRevision: Number(bump) };
       for (const fault of restoreFaults(frame, scenario, restore)) actInline(this.run, fault);
     };
   }
 
-  seen(): RunMoment {
-    return this.#seenAt(this.at);
+  currentMoment(): RunPoint {
+    return this.#momentAt(this.at);
   }
 
   /** Simulates up to and including `at`. */
@@ -157,7 +157,7 @@ export class ScenePlayer {
     const { members } = this.run.kernel;
     // The reader assumed that every earlier `member add` succeeds.
     const missing = membersIn(line).find((member) => !this.#isMember(member));
-    if (missing !== undefined) line.node.refuse(`n${missing} is not a member: no member add for it has succeeded yet`);
+    if (missing !== undefined) line.node.fail(`n${missing} is not a member: no member add for it has succeeded yet`);
     if (line.type === 'fault')
       for (const action of actionsOf(line, this.run, (client) => this.commands.hasClient(client))) actInline(this.run, action);
     else if (line.type === 'replace') this.#replace(line);
@@ -170,7 +170,7 @@ export class ScenePlayer {
   /** Sends the request to the leader. If it is refused, the lesson fails. */
   #replace({ node, removed, added }: ReplaceLine): void {
     const { members, scenario } = this.run.kernel;
-    const leader = leaderInline(this.run) || node.refuse('there is no leader');
+    const leader = leaderInline(this.run) || node.fail('there is no leader');
     const request = {
       type: 'memberReplace',
       id: members[removed - 1]?.id ?? ZERO_ID,
@@ -178,7 +178,7 @@ export class ScenePlayer {
     } as const;
     const call = { endpoints: [`n${leader}:2379`], request, timeout: undefined, token: undefined };
     this.#callers.of(REPLACE_CLIENT).request(call, (outcome) => {
-      if (!outcome.ok) node.refuse(`cannot replace n${removed}: ${describeApiError(outcome.error).text}`);
+      if (!outcome.ok) node.fail(`cannot replace n${removed}: ${describeApiError(outcome.error).text}`);
     });
   }
 
@@ -192,12 +192,12 @@ export class ScenePlayer {
     return [...this.run.kernel.places.values()].includes(ordinal);
   }
 
-  #vocabulary(): Vocabulary {
-    const facts = factsOf(this.seen());
+  #vocabulary(): Environment {
+    const facts = environmentOf(this.currentMoment());
     return { ...facts, call: (name, args) => this.commands.call(name, String(args[0]), this.at) ?? facts.call(name, args) };
   }
 
-  #seenAt(time: SimTime): RunMoment {
+  #momentAt(time: SimTime): RunPoint {
     const { journal, done } = this.run.kernel;
     return { frame: project(this.#projector, time), journal: journal.slice(0, done) };
   }

@@ -1,6 +1,6 @@
 /** The `show` key of a step: reads it, and finds the log line, entry, request or message that it names when the scene plays. */
 import { formatHex } from '../../base/index.ts';
-import { describeUnknown, type RunMoment } from '../../lessons/index.ts';
+import { describeUnknown, type RunPoint } from '../../lessons/index.ts';
 import { type ShownView, VIEW_NAMES } from '../../runs/index.ts';
 import { hostLines, type InlineRun, type SimTime, toServerLine } from '../../sim/index.ts';
 import { type FlightKind, logTerm, passesFilter, topLeader } from '../../view/index.ts';
@@ -34,10 +34,10 @@ export function readShow(node: YamlNode, members: readonly number[], commands: r
   const fields: Partial<Record<(typeof KEYS)[number], YamlNode>> = node.isMapping() ? node.fields(...KEYS) : { view: node };
   const { view: viewNode, member, ...subjects } = fields;
   const { line, entry, command, message } = subjects;
-  const view = readView(viewNode ?? node.refuse('view is missing'));
-  Object.values(subjects)[1]?.refuse('a view shows only one of line, entry, command and message');
-  if (view !== 'memberLog') line?.refuse('has no effect on this view; it belongs to memberLog');
-  if (entry !== undefined && !/^[1-9]\d*$/.test(entry.text())) entry.refuse('expected a log index');
+  const view = readView(viewNode ?? node.fail('view is missing'));
+  Object.values(subjects)[1]?.fail('a view shows only one of line, entry, command and message');
+  if (view !== 'memberLog') line?.fail('has no effect on this view; it belongs to memberLog');
+  if (entry !== undefined && !/^[1-9]\d*$/.test(entry.text())) entry.fail('expected a log index');
   if (command !== undefined) oneOf(command, 'command', commands);
   if (message !== undefined) oneOf(message, 'message type', Object.keys(MESSAGE_KINDS));
   const names = members.map((ordinal) => `n${ordinal}`);
@@ -50,7 +50,7 @@ export function readView(node: YamlNode): ShownView['view'] {
 
 function oneOf<T extends string>(node: YamlNode, what: string, known: readonly T[]): T {
   const name = node.text();
-  return known.find((each) => each === name) ?? node.refuse(describeUnknown(what, name, known));
+  return known.find((each) => each === name) ?? node.fail(describeUnknown(what, name, known));
 }
 
 /**
@@ -59,7 +59,7 @@ function oneOf<T extends string>(node: YamlNode, what: string, known: readonly T
  */
 export function resolveShow(
   { view, member, line, entry, command, message }: ShowSource,
-  { frame, journal }: RunMoment,
+  { frame, journal }: RunPoint,
   run: InlineRun,
   clientOf: (command: string) => number,
 ): ShownView | string {

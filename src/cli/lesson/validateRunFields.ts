@@ -14,5 +14,5 @@ export function readRunPart(node: YamlNode, part: JsonObject, depth: number): Sa
   assert(read.error.code === 'content', 'the format field is valid');
   const { trail, problem } = read.error;
   const { why } = formatRunReadError(ENGLISH, { code: 'content', path: '', line: 0, problem });
-  return node.refuseAt(keysOf(trail).slice(depth), why);
+  return node.failAt(keysOf(trail).slice(depth), why);
 }

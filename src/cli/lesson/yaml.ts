@@ -38,20 +38,20 @@ export class YamlNode {
     this.#name = name;
     this.line = line;
     this.#node = (node && file.aliases.get(node)) ?? node;
-    if (isAlias(node) && ++file.aliasUses > MAX_ALIAS_USES) this.refuse('too many aliases');
+    if (isAlias(node) && ++file.aliasUses > MAX_ALIAS_USES) this.fail('too many aliases');
   }
 
-  refuse(why: string): never {
+  fail(why: string): never {
     throw new UsageError(`${this.#file.name}:${this.line}: ${this.#name === '' ? '' : `${this.#name}: `}${why}`);
   }
 
   /** Rejects a text that should have been syntax. If it contains full-width punctuation, that is named as the cause. */
-  refuseSyntax(why: string): never {
-    return this.refuse(describeFullWidth(this.text()) ?? why);
+  failSyntax(why: string): never {
+    return this.fail(describeFullWidth(this.text()) ?? why);
   }
 
   /** Rejects a descendant. If `path` does not exist, the line is that of its nearest ancestor. */
-  refuseAt(path: readonly (string | number)[], why: string): never {
+  failAt(path: readonly (string | number)[], why: string): never {
     let found: YamlNode = this;
     let cause: string | undefined;
     for (const key of path) {
@@ -61,7 +61,7 @@ export class YamlNode {
       cause = describeFullWidth(`${key} ${isScalar(child.#node) ? (child.#node.source ?? '') : ''}`);
     }
     const name = [this.#name, ...path].filter((part) => part !== '').join('.');
-    return new YamlNode(this.#file, null, name, found.line).refuse(cause === undefined ? why : `${why} ${cause}`);
+    return new YamlNode(this.#file, null, name, found.line).fail(cause === undefined ? why : `${why} ${cause}`);
   }
 
   isMapping(): boolean {
@@ -80,17 +80,16 @@ export class YamlNode {
   text(): string {
     const node = this.#node;
     if (node !== null && !isScalar(node))
-      return this.refuse(`expected a text; if it starts with [ or { or has a colon, ${QUOTE_HINT}`);
+      return this.fail(`expected a text; if it starts with [ or { or has a colon, ${QUOTE_HINT}`);
     const text = node?.source ?? '';
     if (text.trim() !== '' || node?.type === 'QUOTE_DOUBLE' || node?.type === 'QUOTE_SINGLE') return text;
-    return this.refuse(`is empty; if the text starts with #, > or |, ${QUOTE_HINT}`);
+    return this.fail(`is empty; if the text starts with #, > or |, ${QUOTE_HINT}`);
   }
 
   /** A text for the reader. `Rule #1` is rejected, because YAML would drop `#1` as a comment. */
   prose(): string {
     const [comment] = /^#[^\s#]\S*/.exec(this.comment() ?? '') ?? [];
-    if (comment !== undefined)
-      this.refuse(`“${comment}” starts a YAML comment: ${QUOTE_HINT}, or add a space after # for a comment`);
+    if (comment !== undefined) this.fail(`“${comment}” starts a YAML comment: ${QUOTE_HINT}, or add a space after # for a comment`);
     return this.text();
   }
 
@@ -109,7 +108,7 @@ export class YamlNode {
   /** The items of a non-empty list, or the node itself. */
   oneOrMore(): readonly YamlNode[] {
     const items = isSeq(this.#node) ? this.items(this.#name) : [this];
-    return items.length === 0 ? this.refuse('is empty') : items;
+    return items.length === 0 ? this.fail('is empty') : items;
   }
 
   /** The values of a mapping by key. Rejects any other key. */
@@ -121,7 +120,7 @@ export class YamlNode {
       if (key !== undefined) fields[key] = child;
       else {
         const hint = isMap(this.#node) && this.#node.flow ? `; if a text has a comma, ${QUOTE_HINT}` : '';
-        new YamlNode(this.#file, null, '', child.line).refuse(describeFullWidth(name) ?? describeUnknown('key', name, keys) + hint);
+        new YamlNode(this.#file, null, '', child.line).fail(describeFullWidth(name) ?? describeUnknown('key', name, keys) + hint);
       }
     }
     return fields;
@@ -135,7 +134,7 @@ export class YamlNode {
   }
 
   #refuseKind(why: string): never {
-    return this.refuse((isScalar(this.#node) ? describeFullWidth(this.#node.source?.charAt(0) ?? '') : undefined) ?? why);
+    return this.fail((isScalar(this.#node) ? describeFullWidth(this.#node.source?.charAt(0) ?? '') : undefined) ?? why);
   }
 
   /** The entries of a mapping, including merged ones (`<<: *base`); empty for any other node. */
@@ -147,7 +146,7 @@ export class YamlNode {
       if (name !== '<<') entries.set(name, child);
       else
         for (const base of child.oneOrMore()) {
-          if (!base.isMapping()) base.refuse('expected an alias of a mapping');
+          if (!base.isMapping()) base.fail('expected an alias of a mapping');
           for (const [merged, node] of base.entries()) if (!entries.has(merged)) entries.set(merged, node);
         }
     }
@@ -186,13 +185,13 @@ export function readYaml(text: string, name: string, keys: readonly string[]): Y
     const [, special] = /(?:: |- ) *([>|*&@`%'"[{]|[-?](?= ))/.exec(line) ?? [];
     const cause = error.code === 'BLOCK_AS_IMPLICIT_KEY' ? 'has a colon' : special && `starts with ${special}`;
     const fullWidth = /[[\]{}［］｛｝【】]/.test(line) ? describeFullWidth(line) : undefined;
-    refuseAtOffset(file, at, [message, cause && `if a text ${cause}, ${QUOTE_HINT}`, fullWidth].filter(Boolean).join('; '));
+    failAtOffset(file, at, [message, cause && `if a text ${cause}, ${QUOTE_HINT}`, fullWidth].filter(Boolean).join('; '));
   }
   resolveAliases(file, document);
   return new YamlNode(file, document.contents, '', 1);
 }
 
-function refuseAtOffset({ name, lines }: YamlFile, offset: number, why: string): never {
+function failAtOffset({ name, lines }: YamlFile, offset: number, why: string): never {
   throw new UsageError(`${name}:${lines.linePos(offset).line}: ${why}`);
 }
 
@@ -216,7 +215,7 @@ function checkKeySyntax(file: YamlFile, document: Document, keys: readonly strin
       const hasNoSpace = /:\S$/.test(match[0]);
       const written = code.slice(match.index, match.index + match[0].length - (hasNoSpace ? 1 : 0));
       const why = describeFullWidth(written) ?? (hasNoSpace ? `“${written.trim()}” needs a space after the colon` : undefined);
-      if (why !== undefined) refuseAtOffset(file, offset, why);
+      if (why !== undefined) failAtOffset(file, offset, why);
     }
     offset += line.length + 1;
   }
@@ -232,8 +231,8 @@ function resolveAliases(file: YamlFile, document: Document): void {
         const target = anchors.get(node.source);
         const at = node.range?.[0] ?? 0;
         if (target === undefined)
-          refuseAtOffset(file, at, `*${node.source} is an alias without an anchor; if it is text, ${QUOTE_HINT}`);
-        if (ancestors.includes(target)) refuseAtOffset(file, at, `*${node.source} refers to itself`);
+          failAtOffset(file, at, `*${node.source} is an alias without an anchor; if it is text, ${QUOTE_HINT}`);
+        if (ancestors.includes(target)) failAtOffset(file, at, `*${node.source} refers to itself`);
         file.aliases.set(node, target);
         unused.delete(target);
       } else if (node.anchor !== undefined) {
@@ -243,5 +242,5 @@ function resolveAliases(file: YamlFile, document: Document): void {
     },
   });
   for (const { anchor, range } of unused)
-    refuseAtOffset(file, range?.[0] ?? 0, `&${anchor} is an anchor that is never used; if it is text, ${QUOTE_HINT}`);
+    failAtOffset(file, range?.[0] ?? 0, `&${anchor} is an anchor that is never used; if it is text, ${QUOTE_HINT}`);
 }

@@ -59,7 +59,7 @@ export function openCluster({ endpoints, security, login }: ConnectionConfig): R
     listener: ((failed: FailedAttempt) => void) | undefined,
   ): ((failed: FailedAttempt) => void) | undefined {
     return (failed) => {
-      if (failed.of === undefined && !STALE_TOKEN_CODES.includes(failed.error.code)) listener?.(failed);
+      if (failed.step === undefined && !STALE_TOKEN_CODES.includes(failed.error.code)) listener?.(failed);
     };
   }
 
@@ -159,13 +159,13 @@ type StreamListener = Parameters<ConsoleTarget['openStream']>[1];
 
 /** Cancels a snapshot that is too large for a tab, as soon as its size is known. */
 function limitSnapshotSize(emit: StreamListener, stop: () => void): StreamListener {
-  let isOver = false;
+  let isFinished = false;
   return (event) => {
-    if (isOver) return;
+    if (isFinished) return;
     const part = event.type === 'message' && event.response.type === 'snapshot' ? event.response : undefined;
-    isOver = part !== undefined && part.remainingBytes > MAX_SNAPSHOT_BYTES;
-    emit(isOver ? { type: 'end', error: SNAPSHOT_TOO_LARGE } : event);
-    if (isOver) stop();
+    isFinished = part !== undefined && part.remainingBytes > MAX_SNAPSHOT_BYTES;
+    emit(isFinished ? { type: 'end', error: SNAPSHOT_TOO_LARGE } : event);
+    if (isFinished) stop();
   };
 }
 

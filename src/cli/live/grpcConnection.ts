@@ -35,11 +35,11 @@ export interface GrpcClientCall {
 }
 
 export interface GrpcConnection {
-  /** @param keepsSending leaves the request stream open for further messages */
+  /** @param isClientStreaming leaves the request stream open for further messages */
   open(
-    question: GrpcRequest,
+    grpcRequest: GrpcRequest,
     headers: Readonly<Record<string, string>>,
-    keepsSending: boolean,
+    isClientStreaming: boolean,
     listener: CallListener,
   ): GrpcClientCall;
   /** The error of the last connection attempt; undefined if it succeeded. */
@@ -65,8 +65,8 @@ const TOO_LARGE: GrpcStatus = {
 export function createGrpcConnection(endpoint: string, tlsConfig: TlsConfig | undefined): GrpcConnection {
   let opening: Promise<ClientHttp2Session> | undefined;
   let current: ClientHttp2Session | undefined;
-  let refusal: NodeJS.ErrnoException | undefined;
-  const silent = new WeakSet<ClientHttp2Session>();
+  let lastConnectError: NodeJS.ErrnoException | undefined;
+  const timedOutSessions = new WeakSet<ClientHttp2Session>();
   const openStreams = new Set<ClientHttp2Stream>();
 
   function dial(): Promise<ClientHttp2Session> {
@@ -87,7 +87,7 @@ export function createGrpcConnection(endpoint: string, tlsConfig: TlsConfig | un
       const pings = setInterval(() => {
         if (openStreams.size === 0 || session.destroyed) return;
         pingTimeout = setTimeout(() => {
-          silent.add(session);
+          timedOutSessions.add(session);
           session.destroy();
         }, PING_TIMEOUT_MS);
         session.ping(() => clearTimeout(pingTimeout));
@@ -113,23 +113,23 @@ export function createGrpcConnection(endpoint: string, tlsConfig: TlsConfig | un
   }
 
   return {
-    open(question, headers, keepsSending, listener) {
+    open(grpcRequest, headers, isClientStreaming, listener) {
       let stream: ClientHttp2Stream | undefined;
-      let isOver = false;
+      let isFinished = false;
       let isHeld = false;
       const end = (notify: () => void) => {
-        if (isOver) return;
-        isOver = true;
+        if (isFinished) return;
+        isFinished = true;
         notify();
       };
       const startCall = (session: ClientHttp2Session) => {
-        refusal = undefined;
-        if (isOver) return;
+        lastConnectError = undefined;
+        if (isFinished) return;
         if (session.destroyed || session.closed) return end(() => listener.onLost(false));
         listener.onSent();
         const request = session.request({
           ':method': 'POST',
-          ':path': question.path,
+          ':path': grpcRequest.path,
           'content-type': 'application/grpc',
           te: 'trailers',
           ...headers,
@@ -146,11 +146,11 @@ export function createGrpcConnection(endpoint: string, tlsConfig: TlsConfig | un
         request.on('close', () => {
           openStreams.delete(request);
           const status = statusOf(received);
-          end(() => (status === undefined ? listener.onLost(silent.has(session)) : listener.onEnd(status)));
+          end(() => (status === undefined ? listener.onLost(timedOutSessions.has(session)) : listener.onEnd(status)));
         });
         readFrames(request, {
           maxSize: MAX_MESSAGE,
-          isOver: () => isOver,
+          isFinished: () => isFinished,
           onMessage: (message) => listener.onMessage(message),
           onError: (status) => {
             end(() => listener.onEnd(status.code === RESOURCE_EXHAUSTED ? TOO_LARGE : status));
@@ -160,12 +160,12 @@ export function createGrpcConnection(endpoint: string, tlsConfig: TlsConfig | un
         // A server may end a watch or keep-alive without resetting the stream, which then stays open until this side ends too.
         request.on('end', () => request.end());
         if (isHeld) request.pause();
-        request.write(encodeFrame(question.message));
-        if (!keepsSending) request.end();
+        request.write(encodeFrame(grpcRequest.message));
+        if (!isClientStreaming) request.end();
       };
       dial()
         .then(startCall, (error: NodeJS.ErrnoException) => {
-          refusal = error;
+          lastConnectError = error;
           end(listener.onConnectError);
         })
         // Node throws on a header that it cannot send, such as a malformed token.
@@ -178,12 +178,12 @@ export function createGrpcConnection(endpoint: string, tlsConfig: TlsConfig | un
           else stream?.resume();
         },
         cancel() {
-          isOver = true;
+          isFinished = true;
           stream?.close(constants.NGHTTP2_CANCEL);
         },
       };
     },
-    connectError: () => refusal,
+    connectError: () => lastConnectError,
     close: () => current?.destroy(),
   };
 }

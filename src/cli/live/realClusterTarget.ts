@@ -58,7 +58,7 @@ export function createRealTarget(connectionTo: (endpoint: string) => GrpcConnect
 
   function begin(
     spec: { readonly endpoints: readonly string[] } & Pick<CallSpec, 'token' | 'login' | 'once'>,
-    what: Pick<CallSpec, 'request' | 'timeout' | 'requireLeader'>,
+    callOptions: Pick<CallSpec, 'request' | 'timeout' | 'requireLeader'>,
     onUpdate: (update: Exclude<CallUpdate, { readonly type: 'failed' }>) => void,
     onFailed: ((failed: FailedAttempt) => void) | undefined,
   ): TargetHandle {
@@ -67,9 +67,9 @@ export function createRealTarget(connectionTo: (endpoint: string) => GrpcConnect
     listeners.set(call, (update) => {
       if (update.type !== 'failed') return onUpdate(update);
       const { attempt, peer, error, of } = update;
-      onFailed?.({ attempt, peer: knownEndpoints[peer - 1], error, of });
+      onFailed?.({ attempt, peer: knownEndpoints[peer - 1], error, step: of });
     });
-    applyEffects(beginCall(client, { call, endpoints: spec.endpoints.map(ordinalOf), token, login, once, ...what }));
+    applyEffects(beginCall(client, { call, endpoints: spec.endpoints.map(ordinalOf), token, login, once, ...callOptions }));
     return {
       id: call,
       cancel() {
@@ -156,16 +156,16 @@ export function createRealTarget(connectionTo: (endpoint: string) => GrpcConnect
       if (error.code === 'learnerNotSupported' && skipsLearner(call, member)) dispatch({ type: 'unreachable', call, attempt });
       else dispatch({ type: 'refuse', call, attempt, error });
     };
-    let question: GrpcRequest | undefined;
+    let grpcRequest: GrpcRequest | undefined;
     try {
-      question = encodeGrpcRequest(request);
+      grpcRequest = encodeGrpcRequest(request);
     } catch (error) {
       // The request comes from a page, unchecked, and this may run from a timer.
       wait(call, 0, () => refuse({ code: 'foreign', grpc: 'InvalidArgument', text: `malformed request: ${String(error)}` }));
       return;
     }
     const connection = connectionTo(knownEndpoints[member - 1] ?? '');
-    if (question === undefined || connection === undefined) {
+    if (grpcRequest === undefined || connection === undefined) {
       wait(call, 0, () => refuse({ code: 'foreign', grpc: 'Unimplemented', text: GRPC_ONLY }));
       return;
     }
@@ -177,7 +177,7 @@ export function createRealTarget(connectionTo: (endpoint: string) => GrpcConnect
       refuse,
       lost: () => dispatch({ type: 'lost', call, attempt }),
     });
-    const grpcCall = connection.open(question, headers, request.type === 'watch' || request.type === 'leaseKeepAlive', {
+    const grpcCall = connection.open(grpcRequest, headers, request.type === 'watch' || request.type === 'leaseKeepAlive', {
       onSent() {
         isSent = true;
       },

@@ -10,19 +10,19 @@ export interface LiveServer {
   /** The page's URL. */
   readonly address: string;
   /** Warnings about endpoints that do not work, while others do. */
-  readonly faults: readonly string[];
+  readonly problems: readonly string[];
   close(): Promise<void>;
 }
 
 /** Throws `UsageError` if no endpoint works or authentication fails. */
-export async function startLive(config: ConnectionConfig, where: Pick<ServeOptions, 'root' | 'port'>): Promise<LiveServer> {
+export async function startLive(config: ConnectionConfig, serveOptions: Pick<ServeOptions, 'root' | 'port'>): Promise<LiveServer> {
   const cluster = openCluster(config);
   try {
-    const faults = await preflight(cluster, config);
-    const server = await serve({ ...where, onPage: (page) => offerCluster(page, cluster, config) });
+    const problems = await preflight(cluster, config);
+    const server = await serve({ ...serveOptions, onPage: (page) => offerCluster(page, cluster, config) });
     return {
       address: `${server.url}?live`,
-      faults,
+      problems,
       async close() {
         await server.close();
         cluster.close();

@@ -77,28 +77,28 @@ export const ETCD_OPTIONS: Required<KnownOptions> = {
 };
 
 /** Replaces etcd's flags by ours, and creates the `--data-dir`. Throws {@link UsageError}. @param warn takes a line for standard error */
-export function translateEtcdFlags(words: ParsedArgs, warn: (line: string) => void): ParsedArgs {
+export function translateEtcdFlags(args: ParsedArgs, warn: (line: string) => void): ParsedArgs {
   const values = new Map<string, string>();
   const ignored: string[] = [];
-  for (const [typed, value] of words.values) {
+  for (const [typed, value] of args.values) {
     const flag = typed.replace(EXPERIMENTAL, '');
     const why = REFUSED.find(([flags]) => flags.includes(flag))?.[1];
     if (why !== undefined && value !== 'false') throw new UsageError(`--${typed} is not supported: ${why}`);
-    const [valid, otherwise] = VALID[flag] ?? [];
-    if (valid?.test(value) === false) throw new UsageError(`--${typed} ${value} is not supported: ${otherwise}`);
+    const [valid, advice] = VALID[flag] ?? [];
+    if (valid?.test(value) === false) throw new UsageError(`--${typed} ${value} is not supported: ${advice}`);
     if (WITHOUT_EFFECT.includes(flag)) ignored.push(`--${typed}`);
     else values.set(flag, value);
   }
-  const translate = (flag: string, ours: string, convert: (value: string) => string) => {
+  const translate = (flag: string, serveFlag: string, convert: (value: string) => string) => {
     const value = values.get(flag);
     if (value === undefined) return;
-    if (values.has(ours)) throw new UsageError(`either --${flag} or --${ours}`);
-    values.set(ours, convert(value));
+    if (values.has(serveFlag)) throw new UsageError(`either --${flag} or --${serveFlag}`);
+    values.set(serveFlag, convert(value));
   };
   translate('listen-client-urls', 'port', (urls) => portOf(urls, warn));
   translate('data-dir', 'keep', keepFileIn);
   if (ignored.length > 0) warn(`no effect here: ${ignored.join(', ')} (members are n1, n2, … in one process; see --members)`);
-  return { ...words, values };
+  return { ...args, values };
 }
 
 function portOf(urls: string, warn: (line: string) => void): string {

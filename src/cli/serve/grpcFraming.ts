@@ -14,7 +14,7 @@ export interface FrameReader {
   /** Whether the stream's `grpc-encoding` is gzip. */
   readonly isGzip?: boolean;
   /** Once this returns true, further data is discarded. */
-  readonly isOver: () => boolean;
+  readonly isFinished: () => boolean;
   readonly onMessage: (message: Bytes) => void;
   /** Called for a malformed or oversized message. */
   readonly onError: (status: GrpcStatus) => void;
@@ -22,47 +22,50 @@ export interface FrameReader {
   readonly onEnd?: (isTruncated: boolean) => void;
 }
 
-export function readFrames(stream: Readable, { maxSize, isGzip = false, isOver, onMessage, onError, onEnd }: FrameReader): void {
+export function readFrames(
+  stream: Readable,
+  { maxSize, isGzip = false, isFinished, onMessage, onError, onEnd }: FrameReader,
+): void {
   let parts: Buffer[] = [];
   let length = 0;
-  let wanted = PREFIX;
+  let neededBytes = PREFIX;
   stream.on('data', (part: Buffer) => {
-    if (isOver()) return;
+    if (isFinished()) return;
     parts.push(part);
     length += part.length;
-    while (length >= wanted && !isOver()) {
+    while (length >= neededBytes && !isFinished()) {
       const [first] = parts;
       const whole = parts.length === 1 && first !== undefined ? first : Buffer.concat(parts);
       const size = whole.readUInt32BE(1);
       if (size > maxSize)
         return onError({ code: RESOURCE_EXHAUSTED, message: `grpc: received message larger than max (${size} vs. ${maxSize})` });
       parts = [whole];
-      wanted = PREFIX + size;
-      if (length < wanted) return;
-      const message = unpack(whole.readUInt8(0), isGzip, whole.subarray(PREFIX, wanted), maxSize);
-      parts = [whole.subarray(wanted)];
-      length -= wanted;
-      wanted = PREFIX;
+      neededBytes = PREFIX + size;
+      if (length < neededBytes) return;
+      const message = unpack(whole.readUInt8(0), isGzip, whole.subarray(PREFIX, neededBytes), maxSize);
+      parts = [whole.subarray(neededBytes)];
+      length -= neededBytes;
+      neededBytes = PREFIX;
       if (typeof message !== 'string') return onError(message);
       onMessage(message);
     }
   });
   stream.on('end', () => {
-    if (!isOver()) onEnd?.(length > 0);
+    if (!isFinished()) onEnd?.(length > 0);
   });
 }
 
 /** @param format the frame's first byte: 0 is uncompressed, 1 compressed @returns the message, or grpc-go's error */
-function unpack(format: number, isGzip: boolean, bytes: Buffer, most: number): Bytes | GrpcStatus {
+function unpack(format: number, isGzip: boolean, bytes: Buffer, maxBytes: number): Bytes | GrpcStatus {
   if (format === 0) return bytes.toString('latin1');
   if (format > 1) return { code: INTERNAL, message: `grpc: received unexpected payload format ${format}` };
   if (!isGzip) return { code: INTERNAL, message: 'grpc: compressed flag set with identity or empty encoding' };
   try {
-    return gunzipSync(bytes, { maxOutputLength: most }).toString('latin1');
+    return gunzipSync(bytes, { maxOutputLength: maxBytes }).toString('latin1');
   } catch (error) {
     const isTooLarge = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE'; // zlib throws nothing else
     return isTooLarge
-      ? { code: RESOURCE_EXHAUSTED, message: `grpc: received message after decompression larger than max ${most}` }
+      ? { code: RESOURCE_EXHAUSTED, message: `grpc: received message after decompression larger than max ${maxBytes}` }
       : { code: INTERNAL, message: 'grpc: failed to decompress the message: gzip: invalid header' };
   }
 }

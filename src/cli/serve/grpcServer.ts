@@ -33,11 +33,11 @@ export function serveGrpc(stream: ServerHttp2Stream, headers: IncomingHttpHeader
     stream.resume();
     return;
   }
-  let isOver = false;
+  let isFinished = false;
   let status = OK;
   const end = (finalStatus: GrpcStatus) => {
-    if (isOver) return;
-    isOver = true;
+    if (isFinished) return;
+    isFinished = true;
     status = finalStatus;
     if (isClosed(stream)) return;
     // No RST_STREAM for a client that is still sending: it would overtake the trailers, and gRPC clients stop by themselves.
@@ -56,7 +56,7 @@ export function serveGrpc(stream: ServerHttp2Stream, headers: IncomingHttpHeader
       if (unsubscribe !== undefined) stream.on('close', unsubscribe);
     },
     send(message) {
-      if (isOver || isClosed(stream)) return true;
+      if (isFinished || isClosed(stream)) return true;
       if (!stream.headersSent) {
         stream.respond(HEAD, { waitForTrailers: true });
         stream.on('wantTrailers', () => stream.sendTrailers(trailersOf(status)));
@@ -78,14 +78,14 @@ export function serveGrpc(stream: ServerHttp2Stream, headers: IncomingHttpHeader
   readFrames(stream, {
     maxSize: maxMessage,
     isGzip: headers['grpc-encoding'] === 'gzip',
-    isOver: () => isOver,
+    isFinished: () => isFinished,
     onMessage: guard((message) => handler.message(message)),
     onError: refuse,
     onEnd: guard((isTruncated) => (isTruncated ? refuse({ code: INTERNAL, message: 'unexpected EOF' }) : handler.halfClose())),
   });
   const cancel = guard(() => {
-    if (!isOver) handler.cancel();
-    isOver = true;
+    if (!isFinished) handler.cancel();
+    isFinished = true;
   });
   stream.on('close', cancel);
   const timeoutMs = timeoutOf(headers);

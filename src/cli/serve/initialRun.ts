@@ -20,7 +20,7 @@ import { withSettings } from './memberFlags.ts';
 const HEAD_START = 10 * SECOND;
 
 /** Latencies of loopback and a fast disk, in µs: a response takes about as long as its computation. */
-const QUICK = { latency: 50, jitter: 10, clientLatency: 1, diskSync: 50 } as const;
+const FAST_TIMINGS = { latency: 50, jitter: 10, clientLatency: 1, diskSync: 50 } as const;
 
 export interface ServedRunOptions {
   readonly settings?: Partial<SettingValues> | undefined;
@@ -42,7 +42,10 @@ export function createServedRun({
   settings = {},
   snapshot,
 }: ServedRunOptions): InlineRun {
-  const configured = withSettings({ ...freshScenario(members, seed), ...QUICK, options, boot: 'etcd', clientPorts }, settings);
+  const configured = withSettings(
+    { ...freshScenario(members, seed), ...FAST_TIMINGS, options, boot: 'etcd', clientPorts },
+    settings,
+  );
   // The first election takes up to two election timeouts.
   const headStart = HEAD_START + 2 * Math.max(0, (configured.options?.electionTimeout ?? 0) - 2 * SECOND);
   const scenario: Scenario = { ...configured, epoch: Date.now() - headStart / 1_000 };

@@ -10,8 +10,8 @@ import type { SnapshotRecord } from './rebuildStore.ts';
 
 /** Throws if the header is damaged. */
 export function createVersion1Parser(header: string): KeepParser {
-  const { scenario, founding } = parseHeader(header);
-  let base = founding;
+  const { scenario, initialSnapshot } = parseHeader(header);
+  let base = initialSnapshot;
   let isFirstRecord = true;
   const entries: Entry[] = [];
 
@@ -50,11 +50,11 @@ function parseJson<T>(text: string): T | null | undefined {
   }
 }
 
-function parseHeader(header: string): { readonly scenario: Scenario; readonly founding: SnapshotRecord | undefined } {
+function parseHeader(header: string): { readonly scenario: Scenario; readonly initialSnapshot: SnapshotRecord | undefined } {
   try {
     const { scenario }: { scenario: Scenario } = JSON.parse(header); // the next two lines throw unless it is one
     assertScenario(scenario);
-    return { scenario, founding: initialDiskRecords(scenario)[0]?.find((record) => record.type === 'snapshot') };
+    return { scenario, initialSnapshot: initialDiskRecords(scenario)[0]?.find((record) => record.type === 'snapshot') };
   } catch {
     throw new Error('the header is malformed');
   }

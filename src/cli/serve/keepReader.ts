@@ -42,10 +42,10 @@ function parserFor(path: string, start: Buffer): (header: string) => KeepParser 
   if (version !== undefined) {
     const parser = PARSERS[version];
     if (parser !== undefined) return parser;
-    throw damage(path, 1, `format version ${version} is unknown: the header is damaged, or a newer etcdscope wrote it`);
+    throw corruptionError(path, 1, `format version ${version} is unknown: the header is damaged, or a newer etcdscope wrote it`);
   }
   if (/^(\xff\xfe|\xfe\xff)/.test(start.toString('latin1', 0, 2)))
-    throw damage(path, 1, 'the file is in UTF-16: convert it to UTF-8');
+    throw corruptionError(path, 1, 'the file is in UTF-16: convert it to UTF-8');
   throw new FileError(`${path} is not what --keep writes, or line 1 is damaged; the file was not changed`);
 }
 
@@ -63,7 +63,7 @@ function parse(
     try {
       return step();
     } catch (error) {
-      throw damage(path, lineNumber, messageOf(error));
+      throw corruptionError(path, lineNumber, messageOf(error));
     }
   };
   let lacksNewline = false;
@@ -77,7 +77,7 @@ function parse(
     else checked(() => parser?.add(text));
     intactLines++;
   }
-  if (parser === undefined) throw damage(path, 1, 'the header is missing');
+  if (parser === undefined) throw corruptionError(path, 1, 'the header is missing');
   const state = restore(path, lineNumber, checked(parser.finish));
   const lost = parser.writtenLines - intactLines;
   const loss = `the file was cut short, and its last ${lost === 1 ? 'record is' : `${lost} records are`} lost`;
@@ -94,10 +94,10 @@ function restore(path: string, lastLine: number, log: ReturnType<KeepParser['fin
   } catch {
     // Only damage in a file without checksums gets here.
   }
-  throw damage(path, lastLine, 'the records up to this line do not form a valid store');
+  throw corruptionError(path, lastLine, 'the records up to this line do not form a valid store');
 }
 
-function damage(path: string, line: number, reason: string): FileError {
+function corruptionError(path: string, line: number, reason: string): FileError {
   return new FileError(`${path}: line ${line}: ${reason}; the file was not changed`);
 }
 

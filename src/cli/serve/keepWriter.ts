@@ -57,7 +57,7 @@ export function createKeepWriter(path: string, warn: (message: string) => void =
   /** The size limit, and the compaction that had finished when the store was measured for it. */
   let limit = { bytes: 0, compaction: 0 };
 
-  function keep(member: Member, generation: number): void {
+  function writeChanges(member: Member, generation: number): void {
     const isNewCluster = generation !== savedGeneration;
     if (!isNewCluster && member.appliedIndex < savedIndex) return; // the members that were ahead have stopped
     const entries = file === undefined || isNewCluster ? undefined : appliedEntriesAfter(member, savedIndex);
@@ -73,9 +73,9 @@ export function createKeepWriter(path: string, warn: (message: string) => void =
   /** If the path no longer leads to the open file as it was written, the next start would not see an append. @returns whether it rewrote */
   function recreateIfChanged(member: Member): boolean {
     if (file === undefined) return false;
-    const open = fstatSync(file, { bigint: true });
+    const openStats = fstatSync(file, { bigint: true });
     const found = statSync(path, { bigint: true, throwIfNoEntry: false });
-    if (found?.dev === open.dev && found.ino === open.ino && found.size === BigInt(tail.size)) return false;
+    if (found?.dev === openStats.dev && found.ino === openStats.ino && found.size === BigInt(tail.size)) return false;
     release();
     target = followLinks(path);
     const backupPath = `${target}.replaced-${Date.now()}`;
@@ -86,11 +86,11 @@ export function createKeepWriter(path: string, warn: (message: string) => void =
     return true;
   }
 
-  function append(open: number, entries: readonly Entry[]): void {
+  function append(fd: number, entries: readonly Entry[]): void {
     try {
-      tail = writeRecords(open, tail, entries.map(entryRecord));
+      tail = writeRecords(fd, tail, entries.map(entryRecord));
     } catch (error) {
-      attempt(() => ftruncateSync(open, tail.size)); // if this fails too, the next start drops the torn line
+      attempt(() => ftruncateSync(fd, tail.size)); // if this fails too, the next start drops the torn line
       throw error;
     }
   }
@@ -138,7 +138,7 @@ export function createKeepWriter(path: string, warn: (message: string) => void =
   }
 
   return {
-    persist: (member, generation = 0) => guarded(() => keep(member, generation)),
+    persist: (member, generation = 0) => guarded(() => writeChanges(member, generation)),
     close: () =>
       guarded(() => {
         if (savedMember !== undefined) recreateIfChanged(savedMember);

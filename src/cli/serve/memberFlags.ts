@@ -53,20 +53,20 @@ function describeError(error: SettingError, text: string): string {
 }
 
 /** Throws {@link UsageError}. */
-export function memberOptionsOf(words: ParsedArgs): MemberOptions {
-  const autoCompaction = autoCompactionOf(words.values.get('auto-compaction-mode'), words.values.get('auto-compaction-retention'));
-  const has = (flag: (typeof OPTION_FLAGS)[number]) => words.values.has(flag);
+export function memberOptionsOf(args: ParsedArgs): MemberOptions {
+  const autoCompaction = autoCompactionOf(args.values.get('auto-compaction-mode'), args.values.get('auto-compaction-retention'));
+  const has = (flag: (typeof OPTION_FLAGS)[number]) => args.values.has(flag);
   const options: MemberOptions = {
     ...(autoCompaction && { autoCompaction }),
-    ...(has('auth-token-ttl') && { authTokenTtl: integerOption(words, 'auth-token-ttl', 0, 1, 2 ** 31) }),
-    ...(has('bcrypt-cost') && { bcryptCost: integerOption(words, 'bcrypt-cost', 0, 4, 31) }),
-    ...(has('feature-gates') && { featureGates: featureGatesOf(words.values.get('feature-gates') ?? '') }),
-    ...(has('max-learners') && { maxLearners: integerOption(words, 'max-learners', 0, 1, 9) }),
-    ...(has('max-request-bytes') && { maxRequestBytes: integerOption(words, 'max-request-bytes', 0, 1, 2 ** 28) }),
-    ...(has('max-txn-ops') && { maxTxnOps: integerOption(words, 'max-txn-ops', 0, 1, 1_000_000) }),
-    ...(has('strict-reconfig-check') && { strictReconfigCheck: words.values.get('strict-reconfig-check') === 'true' }),
+    ...(has('auth-token-ttl') && { authTokenTtl: integerOption(args, 'auth-token-ttl', 0, 1, 2 ** 31) }),
+    ...(has('bcrypt-cost') && { bcryptCost: integerOption(args, 'bcrypt-cost', 0, 4, 31) }),
+    ...(has('feature-gates') && { featureGates: featureGatesOf(args.values.get('feature-gates') ?? '') }),
+    ...(has('max-learners') && { maxLearners: integerOption(args, 'max-learners', 0, 1, 9) }),
+    ...(has('max-request-bytes') && { maxRequestBytes: integerOption(args, 'max-request-bytes', 0, 1, 2 ** 28) }),
+    ...(has('max-txn-ops') && { maxTxnOps: integerOption(args, 'max-txn-ops', 0, 1, 1_000_000) }),
+    ...(has('strict-reconfig-check') && { strictReconfigCheck: args.values.get('strict-reconfig-check') === 'true' }),
     ...(has('watch-progress-notify-interval') && {
-      watchProgressNotifyInterval: timeOf(words, 'watch-progress-notify-interval'),
+      watchProgressNotifyInterval: timeOf(args, 'watch-progress-notify-interval'),
     }),
   };
   const fault = optionsError(options);

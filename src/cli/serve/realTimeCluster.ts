@@ -41,20 +41,20 @@ export interface LiveOptions {
   /** The ordinal of the member that listens at an address; 0: none. */
   readonly ordinalOf: (endpoint: string) => number;
   /** The ordinal of a member that was added to the cluster; 0: it has none. */
-  readonly placeOf: (member: MemberInfo) => number;
+  readonly ordinalOfMember: (member: MemberInfo) => number;
   /** Called after every advance, before its responses go to clients. Returning false withholds them and stops the cluster. */
   readonly onReleased?: (released: ReleasedOutput) => boolean;
   readonly firstCall?: number;
 }
 
 /** @param run continues from its current time */
-export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, firstCall = 1 }: LiveOptions): LiveCluster {
+export function startCluster(run: InlineRun, { ordinalOf, ordinalOfMember, onReleased, firstCall = 1 }: LiveOptions): LiveCluster {
   const { kernel } = run;
   let pace = 1;
   /** The reference point that maps wall time to virtual time. */
-  let since = { wall: performance.now(), virtual: kernel.now };
+  let clockOrigin = { wall: performance.now(), virtual: kernel.now };
   let timer: NodeJS.Timeout | undefined;
-  let soon: NodeJS.Immediate | undefined;
+  let immediate: NodeJS.Immediate | undefined;
   let isStopped = false;
   const states: MemberState[] = [];
   const listeners: ((ordinal: number, state: MemberState) => void)[] = [];
@@ -64,7 +64,7 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
   /** Callbacks for the loss of a leader, each with the ordinal of its member. */
   const leaderlessListeners = new Map<() => void, number>();
   /** Calls with a pending response, except watches. */
-  const awaited = new Set<number>();
+  const pendingCalls = new Set<number>();
   /** Client actions queued while time stands still: each would advance it by a microsecond. */
   const held: Action[] = [];
 
@@ -80,16 +80,16 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
     firstCall,
     memberAdded(member) {
       // A new member starts at once, as on the page.
-      const place = placeOf(member);
+      const place = ordinalOfMember(member);
       if (place > 0) act({ type: 'restart', member: place });
     },
   });
 
   function act(action: Action): void {
     actInline(run, action);
-    if (action.type === 'call' && action.request.type !== 'watch') awaited.add(action.call);
+    if (action.type === 'call' && action.request.type !== 'watch') pendingCalls.add(action.call);
     clearTimeout(timer);
-    soon ??= setImmediate(pump);
+    immediate ??= setImmediate(pump);
   }
 
   function hold(action: Action): void {
@@ -100,21 +100,21 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
   }
 
   /** The virtual time that corresponds to the wall clock. */
-  function due(): SimTime {
-    return since.virtual + Math.floor((performance.now() - since.wall) * 1_000 * pace);
+  function targetTime(): SimTime {
+    return clockOrigin.virtual + Math.floor((performance.now() - clockOrigin.wall) * 1_000 * pace);
   }
 
   function pump(): void {
-    if (soon !== undefined) clearImmediate(soon);
-    soon = undefined;
-    let until = due();
+    if (immediate !== undefined) clearImmediate(immediate);
+    immediate = undefined;
+    let until = targetTime();
     if (until - kernel.now > MAX_CATCH_UP * Math.max(1, pace)) {
       until = kernel.now + MAX_CATCH_UP;
-      since = { wall: performance.now(), virtual: until };
+      clockOrigin = { wall: performance.now(), virtual: until };
     }
     advanceTo(until);
     const end = until + LEAD_MS * 1_000 * pace;
-    for (let next = nextEvent(kernel); awaited.size > 0 && next < end && !isStopped; next = nextEvent(kernel))
+    for (let next = nextEvent(kernel); pendingCalls.size > 0 && next < end && !isStopped; next = nextEvent(kernel))
       advanceTo(Math.min(end, next + STRIDE));
     notifyMemberStates();
     schedule();
@@ -129,20 +129,20 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
         isStopped = true;
         return;
       }
-      for (const item of released.notifications) if (item.type === 'end') awaited.delete(item.call);
+      for (const item of released.notifications) if (item.type === 'end') pendingCalls.delete(item.call);
       callers.dispatch(released.notifications, kernel.now);
     }
   }
 
   /** Schedules the next pump for the next event. */
   function schedule(): void {
-    if (isStopped || soon !== undefined) return;
+    if (isStopped || immediate !== undefined) return;
     clearTimeout(timer);
     if (pace === 0) return;
     const next = Math.min(nextEvent(kernel), callers.nextWake(Number.NEGATIVE_INFINITY));
-    const wait = (next - due()) / 1_000 / pace;
-    const early = awaited.size > 0 ? LEAD_MS : 0;
-    if (wait <= early) soon = setImmediate(pump);
+    const wait = (next - targetTime()) / 1_000 / pace;
+    const early = pendingCalls.size > 0 ? LEAD_MS : 0;
+    if (wait <= early) immediate = setImmediate(pump);
     else timer = setTimeout(pump, Math.min(wait - early, 1_000));
   }
 
@@ -161,8 +161,8 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
   }
 
   function notifyLeaderless(ordinal: number): void {
-    for (const [listener, of] of leaderlessListeners) {
-      if (of !== ordinal) continue;
+    for (const [listener, listenerOrdinal] of leaderlessListeners) {
+      if (listenerOrdinal !== ordinal) continue;
       leaderlessListeners.delete(listener);
       listener();
     }
@@ -202,16 +202,16 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
     pace: () => pace,
     setPace(next) {
       pump(); // events due so far happen at the old speed
-      since = { wall: performance.now(), virtual: kernel.now };
+      clockOrigin = { wall: performance.now(), virtual: kernel.now };
       pace = next;
       if (pace > 0) for (const action of held.splice(0)) act(action);
       schedule();
     },
     stop() {
       clearTimeout(timer);
-      if (soon !== undefined) clearImmediate(soon);
-      soon = undefined;
-      advanceTo(due());
+      if (immediate !== undefined) clearImmediate(immediate);
+      immediate = undefined;
+      advanceTo(targetTime());
       isStopped = true;
     },
   };

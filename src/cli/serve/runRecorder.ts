@@ -44,8 +44,8 @@ export interface Recorder {
   /** Call after every advance, with the actions that it carried out. */
   record(actions: readonly JournalEntry[]): void;
   /** The time from which the run can be replayed; 0: from its start. */
-  since(): SimTime;
-  /** The run from {@link since} on. */
+  startTime(): SimTime;
+  /** The run from {@link startTime} on. */
   recording(): Recording;
   /** The current store and faults, without requests; undefined if no member has ever run. */
   current(): Recording | undefined;
@@ -95,7 +95,7 @@ export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Re
       segments = [segment, next];
       segmentBytes = 0;
     },
-    since: () => segments[0].from,
+    startTime: () => segments[0].from,
     recording: () =>
       recordingOf(
         segments[0],

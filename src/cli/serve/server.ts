@@ -52,7 +52,7 @@ export interface Server {
 interface Instance {
   readonly cluster: LiveCluster;
   readonly recorder: Recorder;
-  readonly keeper: KeepWriter | undefined;
+  readonly keepWriter: KeepWriter | undefined;
 }
 
 /** Throws {@link UsageError} if a file is invalid, cannot be written, or is locked by another process. */
@@ -80,13 +80,13 @@ function lockKeepFile(path: string): () => void {
 }
 
 async function openServer(options: ServerOptions): Promise<Server> {
-  const { members: wanted, port, seed: firstSeed, options: memberOptions = {}, keep, run: path } = options;
+  const { members: requestedMembers, port, seed: firstSeed, options: memberOptions = {}, keep, run: path } = options;
   const print = (message: string) => void process.stderr.write(`${message}\n`);
   const restoredState = keep === undefined ? undefined : readKeepFile(keep, options.warn ?? print);
   if (restoredState !== undefined && path !== undefined)
     throw new UsageError(`${keep} already holds a store: --run needs a new --keep file`);
   const savedRun = path === undefined ? undefined : readRun(path, 'serve');
-  const members = savedRun?.scenario.members ?? wanted;
+  const members = savedRun?.scenario.members ?? requestedMembers;
   const ports = await openPorts(portsFrom(port, members), members, MAX_MEMBERS, print);
   if (options.isPortRequired === true && port !== 0 && ports.numbers[0] !== port) {
     await ports.close();
@@ -112,15 +112,15 @@ async function openServer(options: ServerOptions): Promise<Server> {
   function begin(run: InlineRun, restored?: StateSnapshot): Instance {
     const lastCall = run.kernel.journal.reduce((last, { action }) => Math.max(last, action.type === 'call' ? action.call : 0), 0);
     const recorder = createRecorder(run, restored !== undefined && exceedsRunFile(restored) ? restored : undefined);
-    const keeper = keep === undefined ? undefined : createKeepWriter(keep, options.warn ?? print);
+    const keepWriter = keep === undefined ? undefined : createKeepWriter(keep, options.warn ?? print);
     const persist = () => {
-      const member = keeper && newestMember(run);
-      if (member !== undefined) keeper?.persist(member, run.kernel.membership.generation);
+      const member = keepWriter && newestMember(run);
+      if (member !== undefined) keepWriter?.persist(member, run.kernel.membership.generation);
     };
     persist();
     const cluster = startCluster(run, {
       ordinalOf: (endpoint) => endpoints.indexOf(endpoint) + 1,
-      placeOf: ({ id }) => run.kernel.places.get(id) ?? 0,
+      ordinalOfMember: ({ id }) => run.kernel.places.get(id) ?? 0,
       firstCall: lastCall + 1,
       onReleased({ actions }) {
         recorder.record(actions);
@@ -134,15 +134,15 @@ async function openServer(options: ServerOptions): Promise<Server> {
       },
     });
     ports.serve(cluster);
-    return { cluster, recorder, keeper };
+    return { cluster, recorder, keepWriter };
   }
 
-  function end({ cluster, keeper }: Instance): void {
+  function end({ cluster, keepWriter }: Instance): void {
     cluster.stop();
-    keeper?.close();
+    keepWriter?.close();
   }
 
-  async function obey(line: string): Promise<ControlResponse> {
+  async function executeLine(line: string): Promise<ControlResponse> {
     const command = parseControlLine(line, controlContextOf(instance.cluster.run));
     if (!command.ok) return { ok: false, error: command.error };
     const { value } = command;
@@ -167,13 +167,13 @@ async function openServer(options: ServerOptions): Promise<Server> {
         break;
       }
       case 'status':
-        return { ...now(), ...statusOf(instance, endpoints) };
+        return { ...okResponse(), ...statusOf(instance, endpoints) };
     }
     await ports.settled();
-    return now();
+    return okResponse();
   }
 
-  function now(): ControlResponse & { readonly ok: true } {
+  function okResponse(): ControlResponse & { readonly ok: true } {
     return { ok: true, at: instance.cluster.run.kernel.now / SECOND };
   }
 
@@ -181,11 +181,11 @@ async function openServer(options: ServerOptions): Promise<Server> {
     return encodeRun(instance.recorder, warn);
   }
 
-  const control = await openControl(obey, save);
+  const control = await openControl(executeLine, save);
   return {
     endpoints: endpoints.slice(0, members),
     control: control.url,
-    execute: obey,
+    execute: executeLine,
     save,
     failure,
     async close() {
@@ -215,6 +215,6 @@ function statusOf({ cluster, recorder }: Instance, endpoints: readonly string[])
     pace: cluster.pace(),
     leader: leader === 0 ? null : `n${leader}`,
     members,
-    repeatableFrom: recorder.since() / SECOND,
+    repeatableFrom: recorder.startTime() / SECOND,
   };
 }

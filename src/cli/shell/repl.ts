@@ -18,7 +18,7 @@ export async function runRepl(terminal: Terminal): Promise<void> {
   const shell = withMultilineInput(terminal.shell);
   const isRunning = () => shell.state().running !== undefined;
   /** Lines that arrive within one frame are entered as one paste; undefined: Ctrl-D. */
-  let entered: (string | undefined)[] = [];
+  let inputQueue: (string | undefined)[] = [];
   let needsPrompt = true;
   /** The array that readline uses, newest first. */
   const history: string[] = [];
@@ -31,11 +31,11 @@ export async function runRepl(terminal: Terminal): Promise<void> {
       history,
       completer: (line: string) => completeLine(line, terminal),
     });
-    lines.on('line', (line) => entered.push(decodeNewlines(line)));
-    lines.on('close', () => entered.push(undefined));
+    lines.on('line', (line) => inputQueue.push(decodeNewlines(line)));
+    lines.on('close', () => inputQueue.push(undefined));
     lines.on('SIGINT', () => {
       process.stdout.write('^C\n');
-      entered = [];
+      inputQueue = [];
       shell.interrupt();
       // Clears the typed line: Ctrl-E, Ctrl-U.
       lines.write(null, { ctrl: true, name: 'e' });
@@ -46,8 +46,8 @@ export async function runRepl(terminal: Terminal): Promise<void> {
   };
 
   for (let lines = listen(); ; await setTimeout(FRAME_MS)) {
-    const end = entered.indexOf(undefined);
-    const typed = entered.splice(0, end < 0 ? entered.length : end);
+    const end = inputQueue.indexOf(undefined);
+    const typed = inputQueue.splice(0, end < 0 ? inputQueue.length : end);
     const exit = EXIT.exec(typed.join('\n'));
     if (exit !== null && !isRunning() && shell.pendingLines() === '') {
       if (exit[1] !== undefined) process.exitCode = Number(exit[1]);
@@ -58,11 +58,11 @@ export async function runRepl(terminal: Terminal): Promise<void> {
       await shell.enter(typed.join('\n'));
       needsPrompt = true;
     }
-    await terminal.pass(FRAME_MS * MILLISECOND);
+    await terminal.advanceBy(FRAME_MS * MILLISECOND);
     if (end >= 0) {
       if (!isRunning() && shell.pendingLines() === '') return;
       // Ctrl-D was meant for the running command, but has also closed readline.
-      entered.shift();
+      inputQueue.shift();
       shell.endOfInput();
       lines = listen();
     }
@@ -83,9 +83,9 @@ export function historyOf(shell: Pick<Shell, 'state'>): string[] {
 
 /** Tab completion as on the page, in readline's format: the candidates, and the text that they replace. */
 export function completeLine(line: string, terminal: Terminal): [string[], string] {
-  const completion = complete(line, line.length, { ...terminal.known(''), faultWords: nextFaultWords });
+  const completion = complete(line, line.length, { ...terminal.completionData(''), faultWords: nextFaultWords });
   const { from, candidates } =
-    completion.wanted === undefined ? completion : complete(line, line.length, terminal.known(completion.wanted.prefix));
+    completion.query === undefined ? completion : complete(line, line.length, terminal.completionData(completion.query.prefix));
   // Appends a space to a unique candidate, unless it ends in `=` or `/`.
   const completed = candidates.map((candidate) =>
     candidates.length === 1 && !/[=/]$/.test(candidate) ? `${candidate} ` : candidate,

@@ -68,7 +68,7 @@ const MAX_SLEEP = 3600 * SECOND;
 export class Terminal {
   readonly shell: Shell;
   readonly #run: InlineRun;
-  readonly #stage: InlineDriver;
+  readonly #driver: InlineDriver;
   /** Reports what background jobs have printed since the last command ended. */
   readonly #flushJobOutput: () => void;
   readonly #giveHint: (hint: Hint) => void;
@@ -80,7 +80,7 @@ export class Terminal {
     const { epoch } = scenario;
     this.#frame = createLatestFrame(scenario, members, NAMES);
     this.#frame.add(advanceInline(this.#run, SETTLE), SETTLE);
-    this.#stage = createInlineDriver(this.#run, (endpoint) => memberAt(endpoint, NAMES), {
+    this.#driver = createInlineDriver(this.#run, (endpoint) => memberAt(endpoint, NAMES), {
       onAdvance: this.#frame.add,
       // A new member starts at once, as on the page.
       memberAdded: ({ peerUrls }) => {
@@ -99,7 +99,7 @@ export class Terminal {
       output = { stdout: '', stderr: '', hints: [] };
     };
     this.shell = createShell(
-      this.#stage.createTarget(),
+      this.#driver.createTarget(),
       ['n1:2379'],
       {
         scripts: createScripts(),
@@ -140,11 +140,11 @@ export class Terminal {
   }
 
   /** Advances virtual time by `duration` µs, or until `isOver`. Time stands still while the shell computes. */
-  async pass(duration: number, isOver: () => boolean = () => false): Promise<void> {
+  async advanceBy(duration: number, isDone: () => boolean = () => false): Promise<void> {
     const until = this.now() + duration;
-    while (this.now() < until && !isOver()) {
+    while (this.now() < until && !isDone()) {
       if (this.shell.isBusy()) await setImmediate();
-      else this.#stage.pass(until, () => isOver() || this.shell.isBusy());
+      else this.#driver.advanceTo(until, () => isDone() || this.shell.isBusy());
     }
   }
 
@@ -156,44 +156,44 @@ export class Terminal {
     this.shell.submit(text);
     for (let { running } = this.#state(); running !== undefined; { running } = this.#state()) {
       const current = running.command;
-      const isOver = () => this.#state().running?.command !== current;
+      const isDone = () => this.#state().running?.command !== current;
       const startedAt = this.now();
-      await this.#passAwake(timeout, isOver);
+      await this.#passAwake(timeout, isDone);
       // No more input will come.
-      if (!isOver() && this.#wantsMore()) {
+      if (!isDone() && this.#wantsMore()) {
         this.shell.endOfInput();
-        await this.pass(timeout, () => isOver() || this.#wantsMore());
-        if (!isOver() && this.#wantsMore()) continue;
+        await this.advanceBy(timeout, () => isDone() || this.#wantsMore());
+        if (!isDone() && this.#wantsMore()) continue;
       }
       // A call is allowed to reach its own deadline, so that its error is printed.
       const { waiting } = this.#state().running ?? {};
-      if (!isOver() && waiting?.for === 'call' && waiting.until !== undefined)
-        await this.pass(waiting.until - this.now(), () => this.#state().running?.waiting !== waiting);
+      if (!isDone() && waiting?.for === 'call' && waiting.until !== undefined)
+        await this.advanceBy(waiting.until - this.now(), () => this.#state().running?.waiting !== waiting);
       // A command that has its response exits now; a script may continue.
-      await this.pass(1, isOver);
-      if (isOver()) continue;
+      await this.advanceBy(1, isDone);
+      if (isDone()) continue;
       const count = countCommands(this.#state().queue);
       if (count > 0) this.#giveHint({ code: 'interrupted', seconds: Math.round((this.now() - startedAt) / SECOND), count });
       this.shell.interrupt();
-      await this.pass(timeout, isOver);
+      await this.advanceBy(timeout, isDone);
       // A script may trap the first interrupt, but not the second.
-      if (!isOver()) this.shell.interrupt();
-      await this.pass(timeout, isOver);
+      if (!isDone()) this.shell.interrupt();
+      await this.advanceBy(timeout, isDone);
     }
-    await this.pass(timeout, () => !this.shell.hasJobs());
+    await this.advanceBy(timeout, () => !this.shell.hasJobs());
     this.#flushJobOutput();
   }
 
   /** Advances by up to `timeout`. If more commands are queued, long sleeps do not count toward it, up to {@link MAX_SLEEP}. */
-  async #passAwake(timeout: number, isOver: () => boolean): Promise<void> {
+  async #passAwake(timeout: number, isDone: () => boolean): Promise<void> {
     const end = this.now() + MAX_SLEEP;
-    for (let left = timeout; left > 0 && this.now() < end && !isOver() && !this.#wantsMore(); ) {
+    for (let left = timeout; left > 0 && this.now() < end && !isDone() && !this.#wantsMore(); ) {
       const { running, queue } = this.#state();
       const waiting = running?.waiting;
       const startedAt = this.now();
       const isAsleep = queue.length > 0 && waiting?.for === 'sleep' && waiting.until - waiting.since > MIN_SLEEP;
       const duration = isAsleep ? waiting.until - startedAt + 1 : left;
-      await this.pass(duration, () => isOver() || this.#state().running?.waiting !== waiting);
+      await this.advanceBy(duration, () => isDone() || this.#state().running?.waiting !== waiting);
       if (!isAsleep) left -= this.now() - startedAt;
     }
   }
@@ -204,7 +204,7 @@ export class Terminal {
   }
 
   /** The names at the first member, for tab completion. @param prefix filters the keys */
-  known(prefix: string): CompletionData {
+  completionData(prefix: string): CompletionData {
     const { keys, leases, members, users, roles } = namesOf(this.#run.hosts.get(1), utf8Encode(prefix), MAX_KEYS);
     const present = this.#frame.get().members.filter(isPresent);
     return {

@@ -28,7 +28,7 @@ import { violationLines } from './describeViolation.ts';
 const TIME_AFTER_LAST_ACTION = 10 * SECOND;
 
 export interface CheckedFile extends InvariantReport {
-  readonly ran: SimTime;
+  readonly elapsed: SimTime;
   readonly traceHash: string;
   readonly violations: readonly Violation[];
 }
@@ -40,10 +40,10 @@ export function checkSavedRun({ scenario, journal, end }: SavedRun, maxRows = MA
   const until = (journal.at(-1)?.at ?? 0) < end ? end : end + TIME_AFTER_LAST_ACTION;
   while (run.kernel.now < until && !isAtRowBudget(run.kernel))
     checkReleased(monitor, advanceInline(run, Math.min(until, run.kernel.now + SECOND)));
-  const ran = run.kernel.now;
+  const elapsed = run.kernel.now;
   // A run that was saved at its budget is complete at `end`, even with an action pending there.
-  if (ran < until && ran !== end) throw rowBudgetError(maxRows, ran);
-  return { ...invariantReport(monitor, run), ran, traceHash: traceDigest(run.kernel.hash), violations: violationsOf(monitor) };
+  if (elapsed < until && elapsed !== end) throw rowBudgetError(maxRows, elapsed);
+  return { ...invariantReport(monitor, run), elapsed, traceHash: traceDigest(run.kernel.hash), violations: violationsOf(monitor) };
 }
 
 /** Throws {@link UsageError} for a bad file. @returns the exit code and what to print */
@@ -63,13 +63,13 @@ function violatedIn({ violations }: CheckedFile): string[] {
 }
 
 function toJson({ scenario }: SavedRun, checked: CheckedFile): object {
-  const { ran, invariants, ...report } = checked;
+  const { elapsed, invariants, ...report } = checked;
   return {
     ok: report.violations.length === 0,
     seed: scenario.seed,
     members: scenario.members,
     unsafe: switchesOf(scenario),
-    ranMicroseconds: ran,
+    ranMicroseconds: elapsed,
     violated: violatedIn(checked),
     invariants: invariants.map(({ invariant, checks, undecided }) => ({ invariant, checks, undecided })),
     ...report,
@@ -80,15 +80,15 @@ function toJson({ scenario }: SavedRun, checked: CheckedFile): object {
 const seconds = (time: SimTime): string => `${(time / SECOND).toFixed(3)} s`;
 
 function describe(path: string, { scenario }: SavedRun, checked: CheckedFile): string[] {
-  const { ran, traceHash, invariants, violations, availability, baselines, panics } = checked;
+  const { elapsed, traceHash, invariants, violations, availability, baselines, panics } = checked;
   const unsafe = switchesOf(scenario);
   const checks = invariants.reduce((sum, each) => sum + each.checks, 0);
   const undecided = invariants.reduce((sum, each) => sum + each.undecided, 0);
   const { leaderlessTotal, leaderlessLongest, oldestWaiting } = availability;
   const waiting =
-    oldestWaiting === undefined ? '' : `; call ${oldestWaiting.call} has waited for ${seconds(ran - oldestWaiting.since)}`;
+    oldestWaiting === undefined ? '' : `; call ${oldestWaiting.call} has waited for ${seconds(elapsed - oldestWaiting.since)}`;
   return [
-    `${path}: ${scenario.members} members, ${(ran / SECOND).toFixed(1)} virtual seconds, trace ${traceHash}`,
+    `${path}: ${scenario.members} members, ${(elapsed / SECOND).toFixed(1)} virtual seconds, trace ${traceHash}`,
     ...(unsafe.length > 0 ? [`  unsafe: ${unsafe.join(', ')}`] : []),
     `  ${checks} checks, ${undecided} undecided`,
     `  no leader for ${seconds(leaderlessTotal)}, at most ${seconds(leaderlessLongest)} at a time${waiting}`,

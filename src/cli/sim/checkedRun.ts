@@ -49,7 +49,7 @@ export interface Report extends Exceptions {
   readonly seed: number;
   readonly members: number;
   /** Total virtual duration, µs. */
-  readonly ran: SimTime;
+  readonly elapsed: SimTime;
   readonly traceHash: string;
   readonly digests: readonly string[];
   readonly counts: Counts;
@@ -62,7 +62,7 @@ export interface CheckedRun {
   readonly run: InlineRun;
   readonly monitor: Monitor;
   readonly history: ClientHistory;
-  readonly thrown: string[];
+  readonly errorStacks: string[];
   /** Called at least once per virtual second. */
   readonly onProgress: ((now: SimTime) => void) | undefined;
   /** Receives all trace rows. */
@@ -77,20 +77,20 @@ export function observe(run: InlineRun, onProgress?: CheckedRun['onProgress'], o
     run,
     monitor: createMonitor(run),
     history: createClientHistory(run.kernel.scenario.logs),
-    thrown: [],
+    errorStacks: [],
     onProgress,
     onRows,
   };
 }
 
 /** Advances the run to `until`, checking each trace row. */
-export function advanceAndCheck({ run, monitor, history, thrown, onProgress, onRows }: CheckedRun, until: SimTime): void {
+export function advanceAndCheck({ run, monitor, history, errorStacks, onProgress, onRows }: CheckedRun, until: SimTime): void {
   while (run.kernel.now < until) {
     const released = advanceInline(run, Math.min(until, run.kernel.now + STRIDE));
     checkReleased(monitor, released);
     onRows?.(released.rows);
     recordClientCalls(history, released.actions, released.notifications);
-    for (const { stack } of released.thrown) thrown.push(stack);
+    for (const { stack } of released.thrown) errorStacks.push(stack);
     onProgress?.(run.kernel.now);
   }
 }
@@ -101,8 +101,8 @@ export function advanceAndCheck({ run, monitor, history, thrown, onProgress, onR
  * @param nextCall the first unused call number
  * @param ordinals the members that are read and must agree; empty if the quorum is permanently lost
  */
-export function conclude(checked: CheckedRun, nextCall: number, ordinals: readonly number[]): Report {
-  const { run, monitor, history, thrown } = checked;
+export function finishRun(checked: CheckedRun, nextCall: number, ordinals: readonly number[]): Report {
+  const { run, monitor, history, errorStacks } = checked;
   const { kernel } = run;
   const expected = sendReadBacks(run, ordinals, [...history.calls.values()], nextCall);
   advanceAndCheck(checked, kernel.now + 6 * SECOND);
@@ -116,25 +116,25 @@ export function conclude(checked: CheckedRun, nextCall: number, ordinals: readon
     if (violation !== undefined) violations.push(violation);
   }
 
-  const work = [...history.calls.values()].filter((call) => call.call < nextCall || isWorkloadCall(call.call));
-  const answered = work.filter((call) => call.outcome?.type === 'ok');
+  const workloadCalls = [...history.calls.values()].filter((call) => call.call < nextCall || isWorkloadCall(call.call));
+  const answered = workloadCalls.filter((call) => call.outcome?.type === 'ok');
   const writes = answered.filter(({ request }) => request.type !== 'range').length;
   const { elections, crashes, committed, overwritten, lost, snapshots } = monitor.cluster.seen;
   return {
     seed: kernel.scenario.seed,
     members: kernel.scenario.members,
-    ran: kernel.now,
+    elapsed: kernel.now,
     traceHash: traceDigest(kernel.hash),
     digests: digestsInline(run),
     violations,
     ...exceptionsIn(invariantReport(monitor, run)),
-    thrown,
+    thrown: errorStacks,
     counts: {
       rows: kernel.hash.rows,
-      calls: work.length,
+      calls: workloadCalls.length,
       writesAnswered: writes,
       readsAnswered: answered.length - writes,
-      unanswered: work.length - answered.length,
+      unanswered: workloadCalls.length - answered.length,
       readBack: expected.size,
       leaderChanges: Math.max(0, elections - 1),
       crashes,

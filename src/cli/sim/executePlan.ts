@@ -1,6 +1,6 @@
 /** Executes a planned run under all invariant checkers, then reads back every acknowledged write. */
 import { createInlineRun, type KernelRules, ordinalsUpTo, type Pacing, SECOND, type SimTime } from '../../sim/index.ts';
-import { advanceAndCheck, conclude, observe, type Report } from './checkedRun.ts';
+import { advanceAndCheck, finishRun, observe, type Report } from './checkedRun.ts';
 import type { Plan } from './randomPlan.ts';
 
 export interface ExperimentOptions {
@@ -11,7 +11,7 @@ export interface ExperimentOptions {
 }
 
 /** Time after healing: longer than an election, and than any call that is still open. */
-const QUIET = 8 * SECOND;
+const SETTLE_TIME = 8 * SECOND;
 
 /** Runs a plan to its end. Deterministic: the same plan gives the same report. */
 export function runExperiment(plan: Omit<Plan, 'faults'>, options: ExperimentOptions = {}): Report {
@@ -23,6 +23,6 @@ export function runExperiment(plan: Omit<Plan, 'faults'>, options: ExperimentOpt
     ...(pacing === undefined ? {} : { pacing }),
   });
   const observed = observe(run, onProgress);
-  advanceAndCheck(observed, healedAt + QUIET);
-  return conclude(observed, plan.nextCall, ordinalsUpTo(scenario.members));
+  advanceAndCheck(observed, healedAt + SETTLE_TIME);
+  return finishRun(observed, plan.nextCall, ordinalsUpTo(scenario.members));
 }

@@ -28,7 +28,7 @@ import {
   type SimTime,
   StopRow,
 } from '../../sim/index.ts';
-import { advanceAndCheck, type CheckedRun, conclude, observe, type Report } from './checkedRun.ts';
+import { advanceAndCheck, type CheckedRun, finishRun, observe, type Report } from './checkedRun.ts';
 import { drawRequest, healAll, restoreAll } from './randomPlan.ts';
 
 export interface ChurnOptions {
@@ -78,27 +78,27 @@ export const PATCHED_RULES: KernelRules = {
     mustConfirmRead: (option, isSingleVoter, isVoter) => option === 'safe' && !(isSingleVoter && isVoter),
   },
 };
-const BEGIN = 8 * SECOND;
+const START_TIME = 8 * SECOND;
 const CALL_TIMEOUT = 5 * SECOND;
 
 /** Deterministic: the same options give the same report. */
 export function runChurn({ seed, members, duration, rules = PATCHED_RULES, pacing, onProgress }: ChurnOptions): ChurnResult {
   const run = createInlineRun(scenarioOf(seed, members), { rules, ...(pacing === undefined ? {} : { pacing }) });
   const rows: Row[] = [];
-  const checked = observe(run, onProgress, (some) => rows.push(...some));
+  const checked = observe(run, onProgress, (newRows) => rows.push(...newRows));
   const prng = createPrng(seed, 'life');
   const calls = { next: 1 };
-  advanceAndCheck(checked, BEGIN);
-  while (run.kernel.now < BEGIN + duration) {
+  advanceAndCheck(checked, START_TIME);
+  while (run.kernel.now < START_TIME + duration) {
     takeRandomAction(run, calls, prng);
     advanceAndCheck(checked, run.kernel.now + 1 + below(prng, SECOND));
   }
   // Two rounds: a member that was added while others were down can join only after they are back.
-  for (const rest of [3 * SECOND, 14 * SECOND]) {
+  for (const settleTime of [3 * SECOND, 14 * SECOND]) {
     for (const { action } of restoreAll(MAX_MEMBERS, run.kernel.now)) actInline(run, action);
-    advanceAndCheck(checked, run.kernel.now + rest);
+    advanceAndCheck(checked, run.kernel.now + settleTime);
   }
-  const report = conclude(checked, calls.next, voterOrdinals(run));
+  const report = finishRun(checked, calls.next, voterOrdinals(run));
   return { report, counts: countsOf(checked, rows), run };
 }
 
@@ -193,12 +193,12 @@ function takeRandomAction(run: InlineRun, calls: { next: number }, prng: Prng): 
 function countsOf({ history }: CheckedRun, rows: readonly Row[]): ChurnCounts {
   const configRows = rows.filter(({ kind }) => kind === ROW_KIND.config);
   const configs = new Set(configRows.map((row) => `${row.index} ${ConfigRow.voters(row)} ${ConfigRow.learners(row)}`));
-  const moved = [...history.calls.values()].filter(
+  const transferCalls = [...history.calls.values()].filter(
     ({ outcome }) => outcome?.type === 'ok' && outcome.response.type === 'moveLeader',
   );
   return {
     changes: configs.size - 1,
-    transfers: moved.length,
+    transfers: transferCalls.length,
     joints: new Set(configRows.filter((row) => ConfigRow.votersOutgoing(row) !== 0).map(({ index }) => index)).size,
     joins: rows.filter((row) => row.kind === ROW_KIND.boot && BootRow.isJoining(row)).length,
     exits: rows.filter((row) => row.kind === ROW_KIND.stop && StopRow.reason(row) === 'removed').length,

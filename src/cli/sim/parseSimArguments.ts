@@ -68,8 +68,8 @@ export function readSeedOptions(args: ParsedArgs): SeedOptions {
 export function readSimConfig(args: ParsedArgs): SimConfig {
   const shared = readSeedOptions(args);
   if (args.flags.has('lives')) {
-    const drawn = ['faults', 'clients', 'rate', 'storage', 'quota', 'unsafe'].find((option) => args.values.has(option));
-    if (drawn !== undefined) throw new UsageError(`--lives cannot be combined with --${drawn}`);
+    const conflicting = ['faults', 'clients', 'rate', 'storage', 'quota', 'unsafe'].find((option) => args.values.has(option));
+    if (conflicting !== undefined) throw new UsageError(`--lives cannot be combined with --${conflicting}`);
     const members = args.values.has('members') ? integerOption(args, 'members', 5, 1, 9) : undefined;
     return { ...shared, type: 'lives', members, duration: durationOf(args.values.get('duration') ?? '30s') };
   }
@@ -84,8 +84,8 @@ export function readSimConfig(args: ParsedArgs): SimConfig {
     unsafe: unsafeOption(args),
   };
   if (faults !== 'chaos') return { ...shared, type: 'plans', common: { ...common, members, storage, faults: faultsOf(faults) } };
-  const given = { ...(args.values.has('members') && { members }), ...(args.values.has('storage') && { storage }) };
-  return { ...shared, type: 'chaos', common: { ...common, ...given } };
+  const overrides = { ...(args.values.has('members') && { members }), ...(args.values.has('storage') && { storage }) };
+  return { ...shared, type: 'chaos', common: { ...common, ...overrides } };
 }
 
 function seedsOf(args: ParsedArgs): { readonly first: number; readonly last: number } {

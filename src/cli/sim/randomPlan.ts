@@ -56,14 +56,14 @@ export interface Plan {
 }
 
 /** Faults and calls start once a leader could have been elected. */
-const BEGIN = 2 * SECOND;
+const START_TIME = 2 * SECOND;
 const KEYS = 6;
 const CALL_TIMEOUT = 5 * SECOND;
 
 /** Faults and each client have their own random stream, so that adding a client does not change the faults. */
 export function planRun(options: PlanOptions): Plan {
   const { seed, members, duration, snapshotCount } = options;
-  const end = BEGIN + duration;
+  const end = START_TIME + duration;
   const scenario = {
     ...withSwitches(freshScenario(members, seed), options.unsafe ?? []),
     storageWrites: options.storage ?? 'sync',
@@ -77,7 +77,7 @@ export function planRun(options: PlanOptions): Plan {
     members: ordinalsUpTo(members),
     clients: ordinalsUpTo(options.clients),
     kinds,
-    start: BEGIN,
+    start: START_TIME,
     end,
   });
   const actions: { readonly at: SimTime; readonly action: Action }[] = [
@@ -138,7 +138,7 @@ function drawCalls({ seed, members, clients, rate }: PlanOptions, end: SimTime):
   let call = 0;
   for (let client = 1; client <= clients; client++) {
     const prng = createPrng(seed, `work ${client}`);
-    for (let at = BEGIN + below(prng, 2 * gap); at < end; at += 1 + below(prng, 2 * gap)) {
+    for (let at = START_TIME + below(prng, 2 * gap); at < end; at += 1 + below(prng, 2 * gap)) {
       call++;
       actions.push({
         at,

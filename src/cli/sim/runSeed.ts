@@ -12,22 +12,22 @@ export interface RunResult {
   /** The number of faults, by kind. Undefined with `--lives`. */
   readonly injected?: Readonly<Record<string, number>>;
   /** The arguments that reproduce the run. */
-  readonly again: string;
+  readonly rerunFlags: string;
 }
 
 export function runSeed(config: SimConfig, seed: number, onProgress: (now: SimTime) => void = () => {}): RunResult {
   if (config.type === 'lives') {
     const members = config.members ?? initialSizeOf(seed);
     const { report, counts } = runChurn({ seed, members, duration: config.duration, onProgress });
-    const again = `--lives --seed ${seed} --members ${members} ${durationFlag(config.duration)}`;
-    return { report, counts: { ...report.counts, ...counts }, again };
+    const rerunFlags = `--lives --seed ${seed} --members ${members} ${durationFlag(config.duration)}`;
+    return { report, counts: { ...report.counts, ...counts }, rerunFlags };
   }
   const options: PlanOptions = config.type === 'chaos' ? { ...drawMix(seed), ...config.common, seed } : { ...config.common, seed };
   const plan = planRun(options);
   const report = runExperiment(plan, { onProgress });
   const { members, duration, faults, clients, rate, storage, quotaBytes, unsafe = [] } = options;
   const kinds = config.type === 'chaos' ? 'chaos' : faults.size === 0 ? 'none' : [...faults].join(',');
-  const work = `--faults ${kinds} --clients ${clients} --rate ${rate} --storage ${storage}${quotaBytes === undefined ? '' : ` --quota ${quotaBytes}`}`;
+  const workloadFlags = `--faults ${kinds} --clients ${clients} --rate ${rate} --storage ${storage}${quotaBytes === undefined ? '' : ` --quota ${quotaBytes}`}`;
   const injected = CHAOS_KINDS.filter((kind) => faults.has(kind)).map((kind) => [
     kind,
     plan.faults.filter((each) => each === kind).length,
@@ -36,7 +36,7 @@ export function runSeed(config: SimConfig, seed: number, onProgress: (now: SimTi
     report,
     counts: { ...report.counts },
     injected: Object.fromEntries(injected),
-    again: `--seed ${seed} --members ${members} ${durationFlag(duration)} ${work}${unsafe.length === 0 ? '' : ` --unsafe ${unsafe.join(',')}`}`,
+    rerunFlags: `--seed ${seed} --members ${members} ${durationFlag(duration)} ${workloadFlags}${unsafe.length === 0 ? '' : ` --unsafe ${unsafe.join(',')}`}`,
   };
 }
 

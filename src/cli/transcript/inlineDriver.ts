@@ -14,7 +14,7 @@ export interface InlineDriver {
   /** Creates a separate client for each process. */
   createTarget(): Caller;
   /** Advances virtual time to `until`, or until `isOver` returns true after an event. */
-  pass(until: SimTime, isOver?: () => boolean): void;
+  advanceTo(until: SimTime, isDone?: () => boolean): void;
 }
 
 interface DriverHooks extends Pick<Parameters<typeof createCallers>[0], 'memberAdded'> {
@@ -38,8 +38,8 @@ export function createInlineDriver(
   return {
     run,
     createTarget: () => callers.of(++clients),
-    pass(until, isOver = () => false) {
-      while (live() < until && !isOver()) {
+    advanceTo(until, isDone = () => false) {
+      while (live() < until && !isDone()) {
         // An overdue sleeper is woken immediately.
         const next = Math.min(until, Math.max(live(), callers.nextWake(Number.NEGATIVE_INFINITY)));
         // Stopping at each trace row lets a waiting program continue in the microsecond after its response.

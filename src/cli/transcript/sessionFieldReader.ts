@@ -27,7 +27,7 @@ export interface Reader {
 }
 
 /** Documentation and recorded results: accepted anywhere, and not needed to play a session. */
-const INERT_FIELDS: readonly unknown[] = ['note', 'head', 'records'];
+const IGNORED_FIELDS: readonly unknown[] = ['note', 'head', 'records'];
 
 /** @param warnings receives one line for each ignored field */
 export function createReader(file: string, json: Json | undefined, warnings: string[], trail?: JsonPath): Reader {
@@ -35,8 +35,8 @@ export function createReader(file: string, json: Json | undefined, warnings: str
   function parse<T>(shape: Shape<T>): T {
     const ignored: ShapeError[] = [];
     const invalid = shape.check(json ?? null, { trail, ignored });
-    const unknown = ignored.filter((field) => !INERT_FIELDS.includes(field.trail?.key));
-    const error = unknown.find(({ problem }) => 'suggestion' in problem && !INERT_FIELDS.includes(problem.suggestion)) ?? invalid;
+    const unknown = ignored.filter((field) => !IGNORED_FIELDS.includes(field.trail?.key));
+    const error = unknown.find(({ problem }) => 'suggestion' in problem && !IGNORED_FIELDS.includes(problem.suggestion)) ?? invalid;
     if (error !== undefined) throw new UsageError(message(error.trail, describeProblem(error.problem)));
     warnings.push(...unknown.map((field) => message(field.trail, 'has no effect here and is ignored')));
     return shape.read(json ?? null);
@@ -44,7 +44,7 @@ export function createReader(file: string, json: Json | undefined, warnings: str
   return {
     json,
     // Indexing any JSON value by a string or a number gives JSON or undefined.
-    at: (key) => createReader(file, (json as Readonly<Record<string, Json>> | null)?.[key], warnings, { up: trail, key }),
+    at: (key) => createReader(file, (json as Readonly<Record<string, Json>> | null)?.[key], warnings, { parent: trail, key }),
     parse,
     read: (fields) => parse(record(fields, 'ignored')),
     reject(why) {

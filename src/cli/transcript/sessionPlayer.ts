@@ -60,7 +60,7 @@ export function playSession(session: Session, onStep: (done: number, run: Inline
     onStep(i, run);
     player.play(step, i);
   }
-  player.interruptRest();
+  player.interruptBackground();
   return { head: player.head, records: player.records };
 }
 
@@ -98,7 +98,7 @@ class Player {
   readonly records: StepRecord[] = [];
   readonly #session: Session;
   readonly #run: InlineRun;
-  readonly #stage: InlineDriver;
+  readonly #driver: InlineDriver;
   readonly #background = new Map<string, Background>();
   readonly #variables = new Map<string, string>();
 
@@ -108,7 +108,7 @@ class Player {
     const { members } = clusterOf(run.kernel.scenario);
     const endpoints = members.map((member) => addressOf(member.clientUrls[0] ?? ''));
     this.head = { endpoints, members: members.map((member) => shortHex(member.id)) };
-    this.#stage = createInlineDriver(run, (endpoint) => endpoints.indexOf(addressOf(endpoint)) + 1);
+    this.#driver = createInlineDriver(run, (endpoint) => endpoints.indexOf(addressOf(endpoint)) + 1);
     endpoints.forEach((endpoint, i) => void this.#variables.set(`ep${i}`, endpoint));
     this.head.members.forEach((id, i) => void this.#variables.set(`m${i}`, id));
     this.#variables.set('epAll', endpoints.join(','));
@@ -127,7 +127,7 @@ class Player {
         break;
       case 'write':
         this.#wait(MANUAL_DELAY_MS);
-        this.#background.get(step.name)?.collected.running.write(utf8Encode(this.#fill(step.stdin)));
+        this.#background.get(step.name)?.collected.running.write(utf8Encode(this.#substitute(step.stdin)));
         this.#wait(step.waitMs);
         break;
       case 'stop':
@@ -142,12 +142,12 @@ class Player {
         this.#fault(step.members, step.verb);
         break;
       case 'http':
-        this.#ask(step);
+        this.#sendHttp(step);
     }
   }
 
   /** Interrupts the background commands that are still running. */
-  interruptRest(): void {
+  interruptBackground(): void {
     for (const background of this.#background.values()) {
       const signal = this.#interrupt(background.collected, 'SIGINT') ?? this.#kill(background.collected);
       this.#recordCommand(background.step, background.args, background.collected, { signal });
@@ -156,18 +156,18 @@ class Player {
   }
 
   #runToEnd(step: Extract<Step, { type: 'run' }>): void {
-    const began = this.#run.kernel.now;
+    const startedAt = this.#run.kernel.now;
     for (let attempt = 0; ; attempt++) {
       const until = this.#run.kernel.now + step.timeoutMs * MILLISECOND;
       const { collected, args } = this.#launch(step, false);
-      this.#stage.pass(until, () => collected.exit !== undefined);
+      this.#driver.advanceTo(until, () => collected.exit !== undefined);
       const signal = this.#kill(collected);
       if (collected.exit?.code !== 0 && attempt < step.retry) {
         this.#wait(1_000);
         continue;
       }
       this.#capture(step, collected);
-      const elapsedMs = Math.round((this.#run.kernel.now - began) / MILLISECOND);
+      const elapsedMs = Math.round((this.#run.kernel.now - startedAt) / MILLISECOND);
       this.#recordCommand(step, args, collected, { signal, ...(step.timed ? { elapsedMs } : {}) });
       return;
     }
@@ -184,25 +184,25 @@ class Player {
 
   #launch(step: CommandStep, stdinOpen: boolean): { readonly collected: CollectedRun; readonly args: readonly string[] } {
     this.#wait(START_MS);
-    const args = step.args.map((word) => this.#fill(word));
+    const args = step.args.map((word) => this.#substitute(word));
     const endpoints = this.#endpointsOf(step.endpoints, step.args);
     const env: Record<string, string> = endpoints === undefined ? {} : { ETCDCTL_ENDPOINTS: endpoints };
-    for (const [name, value] of Object.entries(step.env)) env[name] = this.#fill(value);
+    for (const [name, value] of Object.entries(step.env)) env[name] = this.#substitute(value);
     const program = etcdctl(args, { env, endpoints: ['127.0.0.1:2379'], isPiped: true });
-    const stdin = utf8Encode(this.#fill(step.stdin));
-    return { collected: collectRun(program, this.#stage.createTarget(), stdin, stdinOpen), args };
+    const stdin = utf8Encode(this.#substitute(step.stdin));
+    return { collected: collectRun(program, this.#driver.createTarget(), stdin, stdinOpen), args };
   }
 
   /** Sends an HTTP request to the first member. */
-  #ask(step: Extract<Step, { type: 'http' }>): void {
+  #sendHttp(step: Extract<Step, { type: 'http' }>): void {
     const http = {
       method: step.method,
-      path: this.#fill(step.path),
-      ...(step.body === undefined ? {} : { body: this.#fill(step.body) }),
+      path: this.#substitute(step.path),
+      ...(step.body === undefined ? {} : { body: this.#substitute(step.body) }),
     };
     // As in the recordings, variables are substituted only in the token.
     const headers = Object.entries(step.headers);
-    const token = step.token === undefined ? [] : [['Authorization', this.#fill(step.token)] as const];
+    const token = step.token === undefined ? [] : [['Authorization', this.#substitute(step.token)] as const];
     const answer: { head: HttpHead | undefined; body: Bytes } = { head: undefined, body: '' };
     const request: HttpRequest = {
       method: http.method,
@@ -211,17 +211,17 @@ class Player {
       body: utf8Encode(http.body ?? ''),
     };
     const program = exchange(request, this.head.endpoints[0] ?? '', answer);
-    const collected = collectRun(program, this.#stage.createTarget(), '', false);
+    const collected = collectRun(program, this.#driver.createTarget(), '', false);
     const timeout = (step.streamMs ?? HTTP_TIMEOUT_MS) * MILLISECOND;
-    this.#stage.pass(this.#run.kernel.now + timeout, () => collected.exit !== undefined);
-    const isCut = collected.exit === undefined;
-    if (isCut) this.#interrupt(collected, 'SIGINT');
+    this.#driver.advanceTo(this.#run.kernel.now + timeout, () => collected.exit !== undefined);
+    const isStillRunning = collected.exit === undefined;
+    if (isStillRunning) this.#interrupt(collected, 'SIGINT');
     this.#kill(collected);
     // The recorder speaks only HTTP, so it records nothing after a protocol upgrade.
-    const isOther = answer.head?.status === 101;
-    const head = isOther ? undefined : answer.head;
-    const response = isOther ? '' : utf8Decode(answer.body);
-    this.#learn(step.capture, response);
+    const isUpgrade = answer.head?.status === 101;
+    const head = isUpgrade ? undefined : answer.head;
+    const response = isUpgrade ? '' : utf8Decode(answer.body);
+    this.#captureVariables(step.capture, response);
     const header = (name: string) => head?.headers.find(([other]) => other === name)?.[1] ?? null;
     this.#record({
       http,
@@ -229,7 +229,7 @@ class Player {
       contentType: header('Content-Type'),
       cors: header('Access-Control-Allow-Origin'),
       response,
-      ...(isCut && step.streamMs === undefined ? { error: 'timeout' } : {}),
+      ...(isStillRunning && step.streamMs === undefined ? { error: 'timeout' } : {}),
     });
   }
 
@@ -245,7 +245,7 @@ class Player {
         this.#wait(300);
       }
       signal = this.#interrupt(collected, step.signal, step.timeoutMs * MILLISECOND);
-    } else this.#stage.pass(this.#run.kernel.now + step.timeoutMs * MILLISECOND, () => collected.exit !== undefined);
+    } else this.#driver.advanceTo(this.#run.kernel.now + step.timeoutMs * MILLISECOND, () => collected.exit !== undefined);
     signal ??= this.#kill(collected);
     this.#background.delete(step.name);
     this.#recordCommand(background.step, args, collected, { signal });
@@ -260,7 +260,7 @@ class Player {
       return signal;
     }
     collected.running.interrupt();
-    this.#stage.pass(this.#run.kernel.now + timeout, () => exit() !== undefined);
+    this.#driver.advanceTo(this.#run.kernel.now + timeout, () => exit() !== undefined);
     return exit()?.signal === undefined ? undefined : signal;
   }
 
@@ -271,11 +271,15 @@ class Player {
     return 'SIGKILL';
   }
 
-  #fault(who: readonly number[] | 'leader' | 'followers', verb: FaultVerb): void {
+  #fault(targets: readonly number[] | 'leader' | 'followers', verb: FaultVerb): void {
     this.#lookAround();
     const leader = this.head.endpoints.indexOf(this.#variables.get('leaderEp') ?? '');
     const indexes =
-      who === 'leader' ? [leader] : who === 'followers' ? this.head.members.map((_, i) => i).filter((i) => i !== leader) : who;
+      targets === 'leader'
+        ? [leader]
+        : targets === 'followers'
+          ? this.head.members.map((_, i) => i).filter((i) => i !== leader)
+          : targets;
     for (const index of indexes) {
       if (index < 0) continue; // there has never been a leader
       const member = index + 1;
@@ -284,7 +288,7 @@ class Player {
   }
 
   #wait(ms: number): void {
-    this.#stage.pass(this.#run.kernel.now + ms * MILLISECOND);
+    this.#driver.advanceTo(this.#run.kernel.now + ms * MILLISECOND);
   }
 
   /** Updates the leader and follower variables. Without a leader they keep their values, as in the recordings. */
@@ -301,8 +305,8 @@ class Player {
   }
 
   #endpointsOf(choice: EndpointChoice, args: readonly string[]): string | undefined {
-    const asksAll = args.some((word) => word === 'endpoint' || word === 'move-leader' || word === 'defrag');
-    const chosen = choice ?? (asksAll ? 'all' : 0);
+    const usesAllEndpoints = args.some((word) => word === 'endpoint' || word === 'move-leader' || word === 'defrag');
+    const chosen = choice ?? (usesAllEndpoints ? 'all' : 0);
     const { endpoints } = this.head;
     if (typeof chosen === 'number') return endpoints[chosen];
     if (chosen === 'leader' || chosen === 'followers') this.#lookAround();
@@ -317,19 +321,19 @@ class Player {
       case 'followers':
         return endpoints.filter((endpoint) => endpoint !== leader).join(',');
       default:
-        return this.#fill(chosen);
+        return this.#substitute(chosen);
     }
   }
 
-  #fill(text: string): string {
+  #substitute(text: string): string {
     return text.replace(/\{\{(\w+)\}\}/g, (whole, name: string) => this.#variables.get(name) ?? whole);
   }
 
   #capture(step: CommandStep, collected: CollectedRun): void {
-    this.#learn(step.capture, utf8Decode(collected.stdout));
+    this.#captureVariables(step.capture, utf8Decode(collected.stdout));
   }
 
-  #learn(capture: Capture, text: string): void {
+  #captureVariables(capture: Capture, text: string): void {
     for (const [name, pattern] of Object.entries(capture)) {
       const match = pattern.exec(text);
       this.#variables.set(name, match === null ? `UNCAPTURED_${name}` : (match[1] ?? ''));
@@ -340,9 +344,9 @@ class Player {
     step: CommandStep,
     args: readonly string[],
     collected: CollectedRun,
-    how: { readonly signal?: string | undefined; readonly elapsedMs?: number },
+    details: { readonly signal?: string | undefined; readonly elapsedMs?: number },
   ): void {
-    const signal = how.signal ?? collected.exit?.signal;
+    const signal = details.signal ?? collected.exit?.signal;
     this.#record({
       ...(step.note === undefined ? {} : { note: step.note }),
       args,
@@ -350,7 +354,7 @@ class Player {
       stderr: utf8Decode(collected.stderr),
       exit: collected.exit?.code ?? null,
       ...(signal === undefined ? {} : { signal }),
-      ...(how.elapsedMs === undefined ? {} : { elapsedMs: how.elapsedMs }),
+      ...(details.elapsedMs === undefined ? {} : { elapsedMs: details.elapsedMs }),
       ...(step.type === 'start' ? { background: step.name } : {}),
     });
   }

@@ -217,20 +217,22 @@ function* callAndPrint<R extends AuthRequest>(
   if (!client.ok) return client.error;
   const response = yield* callOrExit(client.value, request, undefined);
   if (!response.ok) return response.error;
-  const shown: AuthResponse = response.value;
-  if (shown.type === 'authenticate' || shown.type === 'authEnable' || shown.type === 'authDisable') return EXIT.success;
-  return yield* display(shown, client.value, simple?.(response.value));
+  const authResponse: AuthResponse = response.value;
+  if (authResponse.type === 'authenticate' || authResponse.type === 'authEnable' || authResponse.type === 'authDisable')
+    return EXIT.success;
+  return yield* display(authResponse, client.value, simple?.(response.value));
 }
 
-function* oneArgument(context: CommandContext, missing: Bytes): Steps<Result<Bytes, ExitCode>> {
+function* oneArgument(context: CommandContext, usageMessage: Bytes): Steps<Result<Bytes, ExitCode>> {
   const [argument] = context.args;
-  if (argument === undefined || context.args.length !== 1) return fail(yield* exitWithUsage(context, missing));
+  if (argument === undefined || context.args.length !== 1) return fail(yield* exitWithUsage(context, usageMessage));
   return ok(argument);
 }
 
-function* twoArguments(context: CommandContext, missing: Bytes): Steps<Result<readonly [Bytes, Bytes], ExitCode>> {
+function* twoArguments(context: CommandContext, usageMessage: Bytes): Steps<Result<readonly [Bytes, Bytes], ExitCode>> {
   const [first, second] = context.args;
-  if (first === undefined || second === undefined || context.args.length !== 2) return fail(yield* exitWithUsage(context, missing));
+  if (first === undefined || second === undefined || context.args.length !== 2)
+    return fail(yield* exitWithUsage(context, usageMessage));
   return ok([first, second]);
 }
 
@@ -239,8 +241,8 @@ function* readPassword(context: CommandContext, name: Bytes, isInteractive: bool
   if (!isInteractive) return ok(/^[ \t]*([^ \t\r]*)/.exec((yield* readLine()) ?? '')?.[1] ?? '');
   const password = yield* askPassword(context, `Password of ${name}: `);
   if (password === '') return fail(yield* exitWithUsage(context, 'empty password'));
-  const again = yield* askPassword(context, `Type password of ${name} again for confirmation: `);
-  if (again !== password) return fail(yield* exitWithUsage(context, 'given passwords are different'));
+  const confirmation = yield* askPassword(context, `Type password of ${name} again for confirmation: `);
+  if (confirmation !== password) return fail(yield* exitWithUsage(context, 'given passwords are different'));
   return ok(password);
 }
 

@@ -89,7 +89,7 @@ export function* runInShell(words: readonly Bytes[], env: Environment, etcdctl: 
 }
 
 /** Prints a syntax error and returns 2, as shells do. @param line the line number; omitted for single-line input */
-export function* refuseLine(error: TokenizeError, who = 'Error', line?: number): Steps<ExitCode> {
+export function* reportTokenizeError(error: TokenizeError, errorPrefix = 'Error', line?: number): Steps<ExitCode> {
   const where = `at ${line === undefined ? '' : `line ${line}, `}column ${error.at + 1}`;
   const text =
     error.code === 'unclosedQuote'
@@ -97,7 +97,7 @@ export function* refuseLine(error: TokenizeError, who = 'Error', line?: number):
       : error.code === 'trailingBackslash'
         ? `syntax error: the line ends in a backslash ${where}`
         : `${error.construct} ${where} is not supported in this console`;
-  yield* printError(utf8Encode(`${who}: ${text}\n`));
+  yield* printError(utf8Encode(`${errorPrefix}: ${text}\n`));
   yield* emitHint(error);
   return 2;
 }
@@ -117,7 +117,7 @@ function* shell(args: readonly Bytes[], env: Environment, etcdctl: RunEtcdctl): 
   for (const command of splitScript(utf8Decode(script))) {
     if (command.after !== 'all' && (code === 0) !== (command.after === 'success')) continue;
     const tokens = tokenize(command.text, variablesOf(variables, code));
-    if (!tokens.ok) return yield* refuseLine({ ...tokens.error, at: tokens.error.at + command.at }, 'sh');
+    if (!tokens.ok) return yield* reportTokenizeError({ ...tokens.error, at: tokens.error.at + command.at }, 'sh');
     const { assignments, words } = tokens.value;
     const own = { ...variables, ...Object.fromEntries(assignments) };
     if (words.length === 0) {
@@ -152,9 +152,9 @@ function* reportMissingFiles(names: readonly Bytes[]): Steps<ExitCode> {
 /** `sleep SECONDS …`: waits for the sum of the intervals. */
 function* sleep(intervals: readonly Bytes[]): Steps<ExitCode> {
   const seconds = intervals.map((interval) => /^(\d+(?:\.\d*)?|\.\d+)s?$/.exec(interval)?.[1]);
-  const wrong = intervals[seconds.indexOf(undefined)];
-  if (intervals.length === 0 || wrong !== undefined) {
-    const text = wrong === undefined ? 'missing operand' : `invalid time interval '${wrong}'`;
+  const invalidInterval = intervals[seconds.indexOf(undefined)];
+  if (intervals.length === 0 || invalidInterval !== undefined) {
+    const text = invalidInterval === undefined ? 'missing operand' : `invalid time interval '${invalidInterval}'`;
     yield* printError(`sleep: ${text}\nTry 'sleep --help' for more information.\n`);
     return 1;
   }

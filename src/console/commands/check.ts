@@ -80,12 +80,12 @@ interface Load {
   progress(done: number, elapsed: number): number;
   readonly total: number;
   /** µs between progress bar updates. */
-  readonly barEvery: number;
+  readonly barInterval: number;
 }
 
 /** The latency of each write in seconds, error counts by message, and the total duration. */
 interface Report {
-  readonly took: readonly number[];
+  readonly latencies: readonly number[];
   readonly errors: ReadonlyMap<Bytes, number>;
   readonly seconds: number;
 }
@@ -97,7 +97,7 @@ export function* checkPerf(context: CommandContext): Steps<ExitCode> {
   if (size === undefined) return yield* rejectUnknownLoad(context);
   const { limit, clients } = RATES[size];
   const prefix = textFlag(flags, CHECK_PERF.prefix);
-  const opened = yield* openEmpty(context, prefix, (text) => `'${text}'`);
+  const opened = yield* openWithEmptyPrefix(context, prefix, (text) => `'${text}'`);
   if ('exit' in opened) return opened.exit;
   const { client } = opened;
   const report = yield* runLoad(client, {
@@ -110,7 +110,7 @@ export function* checkPerf(context: CommandContext): Steps<ExitCode> {
     },
     progress: (_, elapsed) => Math.min(RATE_SECONDS, Math.floor(elapsed / SECOND)),
     total: RATE_SECONDS,
-    barEvery: SECOND,
+    barInterval: SECOND,
   });
   const removed = yield* callThroughInterrupt(
     client,
@@ -129,7 +129,7 @@ export function* checkDatascale(context: CommandContext): Steps<ExitCode> {
   if (size === undefined) return yield* rejectUnknownLoad(context);
   const { limit, clients } = SCALES[size];
   const prefix = textFlag(context.flags, CHECK_DATASCALE.prefix);
-  const opened = yield* openEmpty(context, prefix, (text) => text);
+  const opened = yield* openWithEmptyPrefix(context, prefix, (text) => text);
   if ('exit' in opened) return opened.exit;
   const { client } = opened;
   const before = yield* storeSize(client, 'before');
@@ -142,7 +142,7 @@ export function* checkDatascale(context: CommandContext): Steps<ExitCode> {
     dueAt: (sent) => (sent < limit ? 0 : undefined),
     progress: (done) => done,
     total: limit,
-    barEvery: SECOND / 5,
+    barInterval: SECOND / 5,
   });
   const after = yield* storeSize(client, 'after');
   if (after === undefined) return EXIT.error;
@@ -164,7 +164,7 @@ export function* checkDatascale(context: CommandContext): Steps<ExitCode> {
 }
 
 /** Opens a client and checks that no keys exist under the prefix. @param quote quotes the delete command in the error message */
-function* openEmpty(
+function* openWithEmptyPrefix(
   context: CommandContext,
   prefix: Bytes,
   quote: (text: Bytes) => Bytes,
@@ -232,53 +232,53 @@ function* callThroughInterrupt<R extends UnaryRequest>(
 /** Runs a workload with at most `clients` puts in flight, and shows its progress. The first interrupt stops it. */
 function* runLoad(client: Client, load: Load): Steps<Report> {
   yield { type: 'catchInterrupt' };
-  const began = yield* now();
+  const startedAt = yield* now();
   const started = new Map<number, number>();
-  const took: number[] = [];
+  const latencies: number[] = [];
   const errors = new Map<Bytes, number>();
   let sent = 0;
   let last = 0;
-  let isOver = false;
-  let shown = '';
-  let at = began;
-  let nextUpdate = began;
+  let isFinished = false;
+  let lastBar = '';
+  let at = startedAt;
+  let nextUpdate = startedAt;
   const show = function* (): Steps<void> {
-    const bar = renderBar(load.progress(took.length, at - began), load.total, at - began);
-    if (bar !== shown) yield* printError(`\r${bar}`);
-    shown = bar;
-    while (nextUpdate <= at) nextUpdate += load.barEvery;
+    const bar = renderBar(load.progress(latencies.length, at - startedAt), load.total, at - startedAt);
+    if (bar !== lastBar) yield* printError(`\r${bar}`);
+    lastBar = bar;
+    while (nextUpdate <= at) nextUpdate += load.barInterval;
   };
   for (;;) {
     if (at >= nextUpdate) yield* show();
-    const due = isOver ? undefined : load.dueAt(sent, last);
+    const due = isFinished ? undefined : load.dueAt(sent, last);
     if (due === undefined && started.size === 0) break;
-    const isFree = due !== undefined && started.size < load.clients;
-    if (isFree && due <= at - began) {
+    const canSend = due !== undefined && started.size < load.clients;
+    if (canSend && due <= at - startedAt) {
       started.set(++sent, at);
-      last = at - began;
+      last = at - startedAt;
       yield { type: 'begin', call: sent, connection: client, request: pairOf(load.pairs, sent), timeout: undefined };
       continue;
     }
-    const until = Math.min(nextUpdate, isFree ? began + due : Number.POSITIVE_INFINITY);
+    const until = Math.min(nextUpdate, canSend ? startedAt + due : Number.POSITIVE_INFINITY);
     const reply = yield { type: 'receive', input: false, until };
     at = yield* now();
-    if (reply.type === 'interrupted') isOver = true;
+    if (reply.type === 'interrupted') isFinished = true;
     if (reply.type !== 'answer') continue;
-    took.push((at - (started.get(reply.call) ?? at)) / SECOND);
+    latencies.push((at - (started.get(reply.call) ?? at)) / SECOND);
     started.delete(reply.call);
     if (!reply.outcome.ok) count(errors, reply.outcome.error);
   }
   yield* show();
   yield* printError('\n');
-  return { took, errors, seconds: (at - began) / SECOND };
+  return { latencies, errors, seconds: (at - startedAt) / SECOND };
 }
 
 function* printVerdict(report: Report, limit: number): Steps<ExitCode> {
-  const { took, errors, seconds } = report;
-  const rate = took.length / Math.max(seconds, 1e-6);
-  const slowest = took.reduce((most, one) => Math.max(most, one), 0);
-  const mean = took.reduce((sum, one) => sum + one, 0) / Math.max(1, took.length);
-  const stddev = Math.sqrt(took.reduce((sum, one) => sum + (one - mean) ** 2, 0) / Math.max(1, took.length));
+  const { latencies, errors, seconds } = report;
+  const rate = latencies.length / Math.max(seconds, 1e-6);
+  const slowest = latencies.reduce((most, one) => Math.max(most, one), 0);
+  const mean = latencies.reduce((sum, one) => sum + one, 0) / Math.max(1, latencies.length);
+  const stddev = Math.sqrt(latencies.reduce((sum, one) => sum + (one - mean) ** 2, 0) / Math.max(1, latencies.length));
   if (errors.size > 0) yield* printErrors(report);
   const isFast = rate / limit > 0.9;
   const writes = Math.floor(rate) + 1;

@@ -155,9 +155,9 @@ export function* configureClient(
 ): Steps<
   Result<{ readonly client: Client; readonly login: Login | undefined; readonly dialTimeout: number | undefined }, ExitCode>
 > {
-  const settled = yield* applyEnvironment(context);
-  if (!settled.ok) return settled;
-  const flags = settled.value;
+  const resolvedFlags = yield* applyEnvironment(context);
+  if (!resolvedFlags.ok) return resolvedFlags;
+  const flags = resolvedFlags.value;
   const endpoints = (flags.lists.get(GLOBAL.endpoints.name) ?? context.options.endpoints).map((one) => one.trim());
   if (boolFlag(flags, GLOBAL.debug)) yield* printError(describeEnvironment(context, flags, endpoints));
   const domain = textFlag(flags, GLOBAL.discoverySrv);
@@ -220,19 +220,19 @@ export function* resolveTls(
 ): Steps<Result<Connection['tls'], ExitCode>> {
   const [cert, key, cacert] = [textFlag(flags, specs.cert), textFlag(flags, specs.key), textFlag(flags, specs.cacert)];
   const file = [cert, key, cacert].find((name) => name !== '' && !CERTIFICATE.test(name)) ?? '';
-  const skips = specs.insecureSkipVerify !== undefined && boolFlag(flags, specs.insecureSkipVerify);
-  const isTrusting = cert !== '' || cacert !== '' || (skips && endpoints.some((endpoint) => /^https:/i.test(endpoint)));
+  const skipsVerify = specs.insecureSkipVerify !== undefined && boolFlag(flags, specs.insecureSkipVerify);
+  const usesTls = cert !== '' || cacert !== '' || (skipsVerify && endpoints.some((endpoint) => /^https:/i.test(endpoint)));
   const fault =
     (cert === '') !== (key === '')
       ? `KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`
       : file === ''
         ? undefined
         : `open ${file}: no such file or directory`;
-  if (fault === undefined && isTrusting) {
+  if (fault === undefined && usesTls) {
     yield* emitHint({ code: 'uncheckedTls' });
     return ok('unchecked');
   }
-  const tls = !boolFlag(flags, specs.insecureTransport) || skips;
+  const tls = !boolFlag(flags, specs.insecureTransport) || skipsVerify;
   if (fault === undefined && !tls) return ok(false);
   const exit = fault === undefined ? undefined : yield* exitWithError(EXIT.badArgs, fault);
   yield* emitHint({ code: 'noTls' });
@@ -263,11 +263,15 @@ function describeEnvironment(context: CommandContext, flags: ParsedFlags, endpoi
 }
 
 /** Builds credentials from `name[:password]` and `--password`, prompting if needed. Undefined if the name or password is empty. */
-export function* readLogin(context: CommandContext, user: Bytes, given: Bytes, prompt: Bytes): Steps<Login | undefined> {
+export function* readLogin(context: CommandContext, user: Bytes, givenPassword: Bytes, prompt: Bytes): Steps<Login | undefined> {
   const colon = user.indexOf(':');
-  const hasBoth = user !== '' && given === '' && colon >= 0;
+  const hasBoth = user !== '' && givenPassword === '' && colon >= 0;
   const name = hasBoth ? user.slice(0, colon) : user;
-  const password = hasBoth ? user.slice(colon + 1) : user !== '' && given === '' ? yield* askPassword(context, prompt) : given;
+  const password = hasBoth
+    ? user.slice(colon + 1)
+    : user !== '' && givenPassword === ''
+      ? yield* askPassword(context, prompt)
+      : givenPassword;
   return name === '' || password === '' ? undefined : { name, password };
 }
 

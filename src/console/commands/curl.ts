@@ -68,14 +68,14 @@ function* readFile(path: Bytes): Steps<Bytes | undefined> {
 function* fetchOne(options: CurlOptions, text: Bytes, body: Bytes | undefined): Steps<ExitCode> {
   const url = parseCurlUrl(text, options.keepsPath);
   if (!url.ok) return yield* reportError(options, url.error);
-  const since = yield* now();
+  const startedAt = yield* now();
   let { target } = url.value;
   for (let redirects = 0; ; redirects++) {
     const transfer: Transfer = { head: undefined, received: 0, bodyParts: [] };
-    const error = yield* exchange(options, { ...url.value, target }, body, since, transfer);
+    const error = yield* exchange(options, { ...url.value, target }, body, startedAt, transfer);
     if (error === 'interrupted') return EXIT_INTERRUPTED;
     const status = transfer.head?.status ?? 0;
-    const location = options.follows && status === 307 ? headerOf(transfer.head?.headers ?? [], 'Location') : undefined;
+    const location = options.followsRedirects && status === 307 ? headerOf(transfer.head?.headers ?? [], 'Location') : undefined;
     if (error === undefined && location !== undefined) {
       if (redirects >= MAX_REDIRECTS)
         return yield* reportError(options, { code: 47, text: `Maximum (${MAX_REDIRECTS}) redirects followed` });
@@ -88,7 +88,7 @@ function* fetchOne(options: CurlOptions, text: Bytes, body: Bytes | undefined): 
     }
     yield* print(writeOut(options.writeOut, status, transfer.received));
     if (error !== undefined) return yield* reportError(options, error);
-    if (options.fails && status >= 400)
+    if (options.failsOnHttpError && status >= 400)
       return yield* reportError(options, { code: 22, text: `The requested URL returned error: ${status}` });
     return 0;
   }
@@ -99,7 +99,7 @@ function* hasParentFolder(path: Bytes): Steps<boolean> {
   const folder = /^[\s\S]*(?=\/)/.exec(path)?.[0];
   if (folder === undefined) return true;
   const found = yield { type: 'findFolder', path: utf8Decode(folder) || '/' };
-  return found.type !== 'folder' || found.isThere !== false;
+  return found.type !== 'folder' || found.exists !== false;
 }
 
 function* reportWriteError(options: CurlOptions, path: Bytes): Steps<ExitCode> {

@@ -87,9 +87,9 @@ export function* endpointsOf(
 }
 
 function* checkHealth(client: Client, endpoint: Bytes, timeout: number): Steps<EndpointHealth> {
-  const began = yield* now();
+  const startedAt = yield* now();
   const read = yield* callWithin(client, rangeRequest('health', ''), timeout);
-  const took = (yield* now()) - began;
+  const took = (yield* now()) - startedAt;
   // "Permission denied" still proves that a quorum responded.
   if (!read.ok && read.error.code !== 'permissionDenied') return { endpoint, took, error: describeApiError(read.error).text };
   const alarms = yield* callWithin(client, { type: 'alarm', action: 'get', memberId: ZERO_ID, alarm: 'none' }, timeout - took);

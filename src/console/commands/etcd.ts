@@ -16,7 +16,7 @@ const FLAGS = ['listen-client-urls', 'advertise-client-urls', 'name', 'data-dir'
 const CLIENT_URL = /^http:\/\/(?:[\w.-]{1,100}|\[[\da-f:]{1,40}\]):2379$/;
 const MAX_URLS = 9;
 
-interface Refusal {
+interface FlagError {
   readonly message: string;
   readonly hint?: Hint;
 }
@@ -38,20 +38,20 @@ export function* etcd(args: readonly string[]): Program {
 }
 
 /** Go's syntax: one or two dashes, and the value after `=` or in the next word. */
-function parseFlags(args: readonly string[]): Result<ReadonlyMap<string, string>, Refusal> {
+function parseFlags(args: readonly string[]): Result<ReadonlyMap<string, string>, FlagError> {
   const flags = new Map<string, string>();
   for (let at = 0; at < args.length; at++) {
-    const [, name, joined] = /^--?([^=]+)(?:=(.*))?$/s.exec(args[at] ?? '') ?? [];
+    const [, name, inlineValue] = /^--?([^=]+)(?:=(.*))?$/s.exec(args[at] ?? '') ?? [];
     if (name === undefined) return fail({ message: `"${args[at]}" is not a valid flag` });
     if (!FLAGS.includes(name)) return unsupported(`--${name}`);
-    const value = joined ?? args[++at];
+    const value = inlineValue ?? args[++at];
     if (value === undefined) return fail({ message: `flag needs an argument: -${name}` });
     flags.set(name, value);
   }
   return ok(flags);
 }
 
-function urlsOf(flags: ReadonlyMap<string, string>): Result<MemberUrls, Refusal> {
+function urlsOf(flags: ReadonlyMap<string, string>): Result<MemberUrls, FlagError> {
   if (flags.has('listen-client-urls') && !flags.has('advertise-client-urls'))
     return fail({ message: '--advertise-client-urls is required when --listen-client-urls is set explicitly' });
   for (const [name, value] of flags) {
@@ -61,7 +61,7 @@ function urlsOf(flags: ReadonlyMap<string, string>): Result<MemberUrls, Refusal>
   return ok({ peerUrls: [DEFAULT_PEER_URL], clientUrls: (flags.get('advertise-client-urls') ?? DEFAULT_CLIENT_URL).split(',') });
 }
 
-function unsupported(what: string): Result<never, Refusal> {
+function unsupported(what: string): Result<never, FlagError> {
   return fail({
     message: `etcd: ${what} is not supported here`,
     hint: { code: what === '--force-new-cluster' ? 'forceNewCluster' : 'singleMember' },

@@ -123,7 +123,7 @@ function* restore(files: readonly Bytes[], flags: ParsedFlags, options: CommandO
   if (!cluster.split(',').some((member) => member.startsWith(`${name}=`)))
     return yield* exitWithError(EXIT.error, `couldn't find local name ${goQuote(name)} in the initial cluster configuration`);
   const before = yield { type: 'findFolder', path: utf8Decode(`${dataDir}/member`) };
-  if (before.type === 'folder' && before.isThere === true)
+  if (before.type === 'folder' && before.exists === true)
     return yield* exitWithError(EXIT.error, `data-dir ${goQuote(dataDir)} not empty or could not be read`);
   const fields = { path: file, 'wal-dir': walDir, 'data-dir': dataDir, 'snap-dir': `${dataDir}/member/snap` };
   const logFields = `{${Object.entries(fields)
@@ -143,7 +143,7 @@ function* restore(files: readonly Bytes[], flags: ParsedFlags, options: CommandO
     [`${dataDir}/member/snap/${SNAP(cluster.split(',').length)}`]: '',
     [`${dataDir}/member/snap/db`]: saved.data,
   };
-  for (const [path, data] of Object.entries(outputFiles)) yield { type: 'keep', path: utf8Decode(path), data };
+  for (const [path, data] of Object.entries(outputFiles)) yield { type: 'writeFile', path: utf8Decode(path), data };
   yield* log('snapshot/v3_snapshot.go:333', 'restored snapshot', logFields);
   const initialCluster = cluster === DEFAULT_CLUSTER ? undefined : cluster;
   yield { type: 'offerRestore', path: utf8Decode(file), bump: textFlag(flags, FLAGS.bump), initialCluster };
@@ -154,7 +154,7 @@ function* restore(files: readonly Bytes[], flags: ParsedFlags, options: CommandO
 function* openSnapshot(file: Bytes, missing: (path: Bytes) => Bytes): Steps<OpenedSnapshot | ExitCode> {
   const reply = yield { type: 'openSnapshot', path: utf8Decode(file) };
   const found = reply.type === 'snapshot' ? reply.found : undefined;
-  if (found !== undefined && found !== 'strange') return found;
+  if (found !== undefined && found !== 'invalid') return found;
   const exit = yield* exitWithError(EXIT.error, found === undefined ? missing(file) : 'invalid database');
   yield* emitHint({ code: 'noSnapshot' });
   return exit;

@@ -96,7 +96,7 @@ export function* leaseKeepAlive(context: CommandContext): Steps<ExitCode> {
   const keeper = createLeaseKeeper(client, lease.value, durationFlag(client.flags, GLOBAL.dialTimeout), yield* now());
   for (;;) {
     const event = yield* nextKeeperEvent(keeper);
-    if (event.type === 'kept') {
+    if (event.type === 'renewed') {
       const exit = yield* display(event.response, client);
       if (exit !== EXIT.success) return exit;
     }
@@ -113,13 +113,13 @@ function exitForLeaseError(client: Client, request: UnaryRequest['type'], error:
   return exitForError(client, request, error, undefined, { code: EXIT.badConnection });
 }
 
-function* leaseArgument(context: CommandContext, missing: Bytes): Steps<Result<Id64, ExitCode>> {
+function* leaseArgument(context: CommandContext, usageMessage: Bytes): Steps<Result<Id64, ExitCode>> {
   const [typed] = context.args;
-  if (typed === undefined || context.args.length !== 1) return fail(yield* exitWithUsage(context, missing));
+  if (typed === undefined || context.args.length !== 1) return fail(yield* exitWithUsage(context, usageMessage));
   const lease = parseGoInt(typed, 16);
   if (lease.ok) return ok(toId64(BigInt.asUintN(64, lease.value)));
-  const fault = `strconv.ParseInt: parsing ${goQuote(typed)}: ${lease.error}`;
-  return fail(yield* exitWithUsage(context, `bad lease ID arg (${fault}), expecting ID in Hex`));
+  const parseError = `strconv.ParseInt: parsing ${goQuote(typed)}: ${lease.error}`;
+  return fail(yield* exitWithUsage(context, `bad lease ID arg (${parseError}), expecting ID in Hex`));
 }
 
 function describeTimeToLive({ id, ttl, grantedTtl, keys }: LeaseTimeToLiveResponse, withKeys: boolean): Bytes {

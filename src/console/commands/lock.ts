@@ -126,31 +126,31 @@ function* openSession(
 function* acquire(keeper: LeaseKeeper, prefix: Bytes): Steps<Result<Candidate, AcquireFailure>> {
   const key = prefix + formatHex(keeper.lease);
   const owner = rangeOf(prefix, { sortTarget: 'create', sortOrder: 'ascend', limit: 1 });
-  const entered = yield* putCandidateKey(keeper, key, '', [owner]);
-  if (!entered.ok) return entered;
-  const { candidate, response } = entered.value;
+  const putResult = yield* putCandidateKey(keeper, key, '', [owner]);
+  if (!putResult.ok) return putResult;
+  const { candidate, response } = putResult.value;
   const first = response.responses[1];
   assert(first?.type === 'range', 'the owner was asked for');
   const isOwner = first.kvs.length === 0 || first.kvs[0]?.createRevision === candidate.revision;
   if (isOwner) return ok(candidate);
-  const waited = yield* waitForOthers(keeper, prefix, candidate.revision - 1);
-  if (!waited.ok) return yield* withdraw(keeper, key, waited.error);
-  const still = yield* callWithKeepAlive(keeper, readKey(key));
-  if (still === INTERRUPTED) return yield* withdraw(keeper, key, INTERRUPTED);
-  if (!still.ok) return yield* withdraw(keeper, key, still.error);
+  const waitResult = yield* waitForOthers(keeper, prefix, candidate.revision - 1);
+  if (!waitResult.ok) return yield* withdraw(keeper, key, waitResult.error);
+  const recheck = yield* callWithKeepAlive(keeper, readKey(key));
+  if (recheck === INTERRUPTED) return yield* withdraw(keeper, key, INTERRUPTED);
+  if (!recheck.ok) return yield* withdraw(keeper, key, recheck.error);
   // The lease expired during the wait, which deleted the key.
-  if (still.response.kvs.length === 0) return fail('sessionExpired');
-  return ok({ ...candidate, header: still.response.header });
+  if (recheck.response.kvs.length === 0) return fail('sessionExpired');
+  return ok({ ...candidate, header: recheck.response.header });
 }
 
 function* campaign(keeper: LeaseKeeper, prefix: Bytes, proposal: Bytes): Steps<Result<Candidate, AcquireFailure>> {
   const key = prefix + formatHex(keeper.lease);
-  const entered = yield* putCandidateKey(keeper, key, proposal, []);
-  if (!entered.ok) return entered;
-  const { candidate } = entered.value;
-  const waited = yield* waitForOthers(keeper, prefix, candidate.revision - 1);
-  if (waited.ok) return ok(candidate);
-  return waited.error === INTERRUPTED ? yield* withdraw(keeper, key, waited.error) : fail(waited.error);
+  const putResult = yield* putCandidateKey(keeper, key, proposal, []);
+  if (!putResult.ok) return putResult;
+  const { candidate } = putResult.value;
+  const waitResult = yield* waitForOthers(keeper, prefix, candidate.revision - 1);
+  if (waitResult.ok) return ok(candidate);
+  return waitResult.error === INTERRUPTED ? yield* withdraw(keeper, key, waitResult.error) : fail(waitResult.error);
 }
 
 /** Creates the candidate's key with the session's lease, or reads it if it already exists. */
@@ -180,8 +180,8 @@ function* waitForOthers(keeper: LeaseKeeper, prefix: Bytes, maxCreateRevision: n
     if (!found.ok) return fail(found.error);
     const [before] = found.response.kvs;
     if (before === undefined) return ok(undefined);
-    const gone = yield* waitForDelete(keeper, before.key, found.response.header.revision);
-    if (gone !== undefined) return fail(gone);
+    const waitFailure = yield* waitForDelete(keeper, before.key, found.response.header.revision);
+    if (waitFailure !== undefined) return fail(waitFailure);
   }
 }
 
@@ -189,15 +189,15 @@ function* waitForDelete(keeper: LeaseKeeper, key: Bytes, startRevision: number):
   const stream = yield* openKeeperStream(keeper, defaultWatch(key, '', startRevision));
   for (;;) {
     const event = yield* nextStreamEvent(keeper, stream);
-    const ended = endOf(event);
-    const isGone =
+    const endReason = endOf(event);
+    const isDeleted =
       event !== INTERRUPTED &&
       event.type === 'message' &&
       event.response.type === 'watch' &&
       event.response.events.some(({ type }) => type === 'delete');
-    if (ended === undefined && !isGone) continue;
+    if (endReason === undefined && !isDeleted) continue;
     yield { type: 'close', stream };
-    return ended;
+    return endReason;
   }
 }
 
@@ -212,10 +212,10 @@ function* runHolding(context: CommandContext, keeper: LeaseKeeper, held: Candida
   const own = { ETCD_LOCK_KEY: utf8Decode(held.key), ETCD_LOCK_REV: String(held.header.revision) };
   const result: { error: Bytes | undefined; code: ExitCode } = { error: 'signal: interrupt', code: -1 };
   function* child(): Program {
-    const ran = yield* execute(command, { ...context.options.env, ...own }, context.etcdctl);
-    result.error = ran.error;
-    result.code = ran.code;
-    return ran.code;
+    const execResult = yield* execute(command, { ...context.options.env, ...own }, context.etcdctl);
+    result.error = execResult.error;
+    result.code = execResult.code;
+    return execResult.code;
   }
   // On a terminal an interrupt reaches both processes. Otherwise only etcdctl gets it, and waits for the command.
   yield* runChildProgram(keeper, child(), context.options.isPiped);
@@ -231,12 +231,12 @@ function* runHolding(context: CommandContext, keeper: LeaseKeeper, held: Candida
 }
 
 /** Prints the candidate's key. Returns an exit code only on failure. */
-function* showKey(client: Client, keeper: LeaseKeeper, key: Bytes, lost: string | undefined): Steps<ExitCode | undefined> {
-  const shown = yield* callWithKeepAlive(keeper, readKey(key));
-  if (shown === INTERRUPTED) return yield* exitForFailure(client, INTERRUPTED);
-  if (!shown.ok) return yield* exitForFailure(client, shown.error);
-  if (shown.response.kvs.length === 0 && lost !== undefined) return yield* exitWithError(EXIT.error, lost);
-  const exit = yield* display(shown.response, client);
+function* showKey(client: Client, keeper: LeaseKeeper, key: Bytes, lostMessage: string | undefined): Steps<ExitCode | undefined> {
+  const readResult = yield* callWithKeepAlive(keeper, readKey(key));
+  if (readResult === INTERRUPTED) return yield* exitForFailure(client, INTERRUPTED);
+  if (!readResult.ok) return yield* exitForFailure(client, readResult.error);
+  if (readResult.response.kvs.length === 0 && lostMessage !== undefined) return yield* exitWithError(EXIT.error, lostMessage);
+  const exit = yield* display(readResult.response, client);
   return exit === EXIT.success ? undefined : exit;
 }
 
@@ -252,14 +252,14 @@ function* hold(keeper: LeaseKeeper): Steps<boolean> {
 
 /** Deletes the candidate's key. @param revision if given, deletes the key only if this is its create revision */
 function* release(client: Client, keeper: LeaseKeeper, key: Bytes, revision?: number): Steps<ExitCode> {
-  const gone = defaultDelete(key);
+  const waitFailure = defaultDelete(key);
   const outcome =
     revision === undefined
-      ? yield* callWithKeepAlive(keeper, gone)
+      ? yield* callWithKeepAlive(keeper, waitFailure)
       : yield* callWithKeepAlive(keeper, {
           type: 'txn',
           compare: [{ key, rangeEnd: '', result: 'equal', target: 'create', createRevision: revision }],
-          success: [gone],
+          success: [waitFailure],
           failure: [],
         });
   if (outcome !== INTERRUPTED && !outcome.ok) return yield* exitForFailure(client, outcome.error);
@@ -268,30 +268,30 @@ function* release(client: Client, keeper: LeaseKeeper, key: Bytes, revision?: nu
 
 /** Prints each leader and each of its proclamations until interrupted. */
 function* observe(client: Client, keeper: LeaseKeeper, prefix: Bytes): Steps<ExitCode> {
-  const lost = () => exitWithError(EXIT.error, 'elect: observer lost');
+  const lostMessage = () => exitWithError(EXIT.error, 'elect: observer lost');
   for (;;) {
     const found = yield* callWithKeepAlive(keeper, rangeOf(prefix, { sortTarget: 'create', sortOrder: 'ascend', limit: 1 }));
     if (found === INTERRUPTED) return EXIT.success;
-    if (!found.ok) return yield* lost();
+    if (!found.ok) return yield* lostMessage();
     let { header } = found.response;
     let [leader] = found.response.kvs;
     if (leader === undefined) {
       const first = yield* firstPut(keeper, prefix, header.revision);
       if (first === INTERRUPTED) return EXIT.success;
-      if (first === undefined) return yield* lost();
+      if (first === undefined) return yield* lostMessage();
       leader = first.kv;
       header = { ...first.header, revision: leader.modRevision };
     }
     yield* display(observed(header, leader), client);
     const stream = yield* openKeeperStream(keeper, defaultWatch(leader.key, '', header.revision + 1));
-    for (let isGone = false; !isGone; ) {
+    for (let isDeleted = false; !isDeleted; ) {
       const event = yield* nextStreamEvent(keeper, stream);
       if (event === INTERRUPTED) return EXIT.success;
-      if (endOf(event) !== undefined) return yield* lost();
+      if (endOf(event) !== undefined) return yield* lostMessage();
       if (event.type !== 'message' || event.response.type !== 'watch') continue;
       for (const { type, kv } of event.response.events) {
         if (type === 'delete') {
-          isGone = true;
+          isDeleted = true;
           break;
         }
         yield* display(observed({ ...event.response.header, revision: kv.modRevision }, kv), client);

@@ -46,8 +46,8 @@ export function* alarmDisarm(context: CommandContext): Steps<ExitCode> {
   if (!found.ok) return found.error;
   const alarms: AlarmMember[] = [];
   for (const { memberId, alarm } of found.value.alarms) {
-    const left = until - (yield* now());
-    const response = yield* callOrExit(client, { type: 'alarm', action: 'deactivate', memberId, alarm }, left);
+    const remaining = until - (yield* now());
+    const response = yield* callOrExit(client, { type: 'alarm', action: 'deactivate', memberId, alarm }, remaining);
     if (!response.ok) return response.error;
     alarms.push(...response.value.alarms);
   }
@@ -66,9 +66,9 @@ export function* defrag(context: CommandContext): Steps<ExitCode> {
   if (!endpoints.ok) return endpoints.error;
   let exit: ExitCode = EXIT.success;
   for (const endpoint of endpoints.value) {
-    const began = yield* now();
+    const startedAt = yield* now();
     const outcome = yield* callWithin({ ...client.value, endpoints: [endpoint] }, { type: 'defragment' }, timeout);
-    const took = formatGoDuration((yield* now()) - began);
+    const took = formatGoDuration((yield* now()) - startedAt);
     const member = `etcd member[${utf8Encode(endpoint)}]. took ${took}`;
     if (outcome.ok) yield* print(`Finished defragmenting ${member}\n`);
     else {
@@ -121,10 +121,10 @@ export function* snapshotSave(context: CommandContext): Steps<ExitCode> {
   if (!configured.ok) return configured.error;
   const { client: unauthenticated, login, dialTimeout } = configured.value;
   // A snapshot can be slow, so there is no deadline unless the flag or a valid environment variable sets one.
-  const isTimed =
+  const hasTimeout =
     unauthenticated.flags.values.has(GLOBAL.commandTimeout.name) &&
     !unauthenticated.flags.unparsable.has(GLOBAL.commandTimeout.name);
-  const timeout = isTimed ? durationFlag(unauthenticated.flags, GLOBAL.commandTimeout) : undefined;
+  const timeout = hasTimeout ? durationFlag(unauthenticated.flags, GLOBAL.commandTimeout) : undefined;
   const [endpoint, ...others] = unauthenticated.endpoints;
   if (endpoint === undefined || others.length > 0) {
     const names = unauthenticated.endpoints.map(utf8Encode).join(' ');
@@ -137,10 +137,10 @@ export function* snapshotSave(context: CommandContext): Steps<ExitCode> {
   const part = `${path}.part`;
   const folder = /^[\s\S]*(?=\/)/.exec(path)?.[0];
   const found = folder === undefined ? undefined : yield { type: 'findFolder', path: utf8Decode(folder) || '/' };
-  const isThere = found?.type === 'folder' ? found.isThere : undefined;
-  if (isThere === false || (isThere === undefined && !isWritable(path))) {
+  const folderExists = found?.type === 'folder' ? found.exists : undefined;
+  if (folderExists === false || (folderExists === undefined && !isWritable(path))) {
     const exit = yield* exitWithError(EXIT.interrupted, `could not open ${part} (open ${part}: no such file or directory)`);
-    if (isThere === false) yield* emitHint({ code: 'noFolder', folder: quoteWord(utf8Decode(folder ?? '')) });
+    if (folderExists === false) yield* emitHint({ code: 'noFolder', folder: quoteWord(utf8Decode(folder ?? '')) });
     return exit;
   }
   const log = function* (caller: string, msg: string, fields = '', logger = '', level = 'info'): Steps<void> {
@@ -148,9 +148,9 @@ export function* snapshotSave(context: CommandContext): Steps<ExitCode> {
       `{"level":"${level}","ts":"${yield* timestamp(context)}",${logger}"caller":"${caller}","msg":"${msg}"${fields}}\n`,
     );
   };
-  const library = '"logger":"client",';
+  const clientLogger = '"logger":"client",';
   yield* log('snapshot/v3_snapshot.go:83', 'created temporary db file', `,"path":${goJsonString(part)}`);
-  const began = yield* now();
+  const startedAt = yield* now();
   yield {
     type: 'open',
     stream: 1,
@@ -164,9 +164,9 @@ export function* snapshotSave(context: CommandContext): Steps<ExitCode> {
   for (;;) {
     const reply = yield timeout === undefined
       ? { type: 'receive', input: false }
-      : { type: 'receive', input: false, until: began + timeout };
+      : { type: 'receive', input: false, until: startedAt + timeout };
     const error =
-      reply.type === 'late'
+      reply.type === 'timedOut'
         ? ({ code: 'deadlineExceeded' } as const)
         : reply.type === 'event' && reply.event.type === 'end'
           ? reply.event.error
@@ -174,11 +174,11 @@ export function* snapshotSave(context: CommandContext): Steps<ExitCode> {
     if (error !== undefined) {
       // Errors on an open stream are printed in gRPC's form, not converted to etcd errors.
       const grpcText = wireError(error, endpoint);
-      const wrap = (text: Bytes) => (reply.type === 'late' ? text : utf8Encode(grpcText));
-      if (reply.type !== 'late') {
-        if (parts.length === 0) yield* log(`${MAINTENANCE}:236`, 'opened snapshot stream; downloading', '', library);
+      const wrap = (text: Bytes) => (reply.type === 'timedOut' ? text : utf8Encode(grpcText));
+      if (reply.type !== 'timedOut') {
+        if (parts.length === 0) yield* log(`${MAINTENANCE}:236`, 'opened snapshot stream; downloading', '', clientLogger);
         const errorField = `,"error":${goJsonString(utf8Encode(grpcText))}`;
-        yield* log(`${MAINTENANCE}:304`, 'failed to receive from snapshot stream; closing', errorField, library, 'warn');
+        yield* log(`${MAINTENANCE}:304`, 'failed to receive from snapshot stream; closing', errorField, clientLogger, 'warn');
       }
       return yield* exitForError(client, 'status', error, timeout, { wrap, code: EXIT.interrupted });
     }
@@ -186,15 +186,15 @@ export function* snapshotSave(context: CommandContext): Steps<ExitCode> {
     const { response } = reply.event;
     if (response.type !== 'snapshot') continue;
     if (parts.length === 0) {
-      yield* log(`${MAINTENANCE}:236`, 'opened snapshot stream; downloading', '', library);
+      yield* log(`${MAINTENANCE}:236`, 'opened snapshot stream; downloading', '', clientLogger);
       yield* log('snapshot/v3_snapshot.go:96', 'fetching snapshot', at);
     }
     parts.push(response.blob);
     if (response.version !== '') version = response.version;
   }
   const data = parts.join('');
-  const took = formatGoDuration((yield* now()) - began);
-  yield* log(`${MAINTENANCE}:302`, 'completed snapshot read; closing', '', library);
+  const took = formatGoDuration((yield* now()) - startedAt);
+  yield* log(`${MAINTENANCE}:302`, 'completed snapshot read; closing', '', clientLogger);
   const fields = `${at},"size":"${goSize(data.length)}","took":"${took}","etcd-version":"${version}"`;
   yield* log('snapshot/v3_snapshot.go:111', 'fetched snapshot', fields);
   if (path === '')

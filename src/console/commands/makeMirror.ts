@@ -67,14 +67,14 @@ export function* makeMirror(context: CommandContext): Steps<ExitCode> {
   const source = yield* openClient(context);
   if (!source.ok) return source.error;
   const prefix = textFlag(flags, MAKE_MIRROR.prefix);
-  const wanted = textFlag(flags, MAKE_MIRROR.destPrefix);
-  const hasNone = boolFlag(flags, MAKE_MIRROR.noDestPrefix);
-  if (hasNone && wanted !== '')
+  const destPrefixFlag = textFlag(flags, MAKE_MIRROR.destPrefix);
+  const hasNoDestPrefix = boolFlag(flags, MAKE_MIRROR.noDestPrefix);
+  if (hasNoDestPrefix && destPrefixFlag !== '')
     return yield* exitWithUsage(context, '`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one');
   // With `--rev`, the watch starts at that revision and the initial copy is skipped.
   const from = Math.max(0, intFlag(flags, MAKE_MIRROR.rev) - 1);
   // As in etcdctl, the destination prefix defaults to the source prefix only when there is an initial copy.
-  const destPrefix = from === 0 && !hasNone && wanted === '' ? prefix : wanted;
+  const destPrefix = from === 0 && !hasNoDestPrefix && destPrefixFlag === '' ? prefix : destPrefixFlag;
   if (destPrefix.startsWith(prefix)) yield* emitHint({ code: 'mirrorsItself' });
   const mirror: Mirror = {
     source: source.value,
@@ -116,7 +116,7 @@ function* copyBase(mirror: Mirror): Steps<Result<number, ApiError>> {
     if (!page.ok) return fail(page.error);
     const { kvs, more } = page.response;
     for (const kv of kvs) {
-      const copied = yield* callWithReports(mirror, mirror.destination, defaultPut(copyOf(mirror, kv.key), kv.value, ZERO_ID));
+      const copied = yield* callWithReports(mirror, mirror.destination, defaultPut(destKeyOf(mirror, kv.key), kv.value, ZERO_ID));
       if (!copied.ok) return fail(copied.error);
       mirror.total++;
     }
@@ -157,14 +157,14 @@ function transactionsOf(mirror: Mirror, { events }: WatchResponse): TxnOperation
       operations = [];
     }
     last = kv.modRevision;
-    const copy = copyOf(mirror, kv.key);
+    const copy = destKeyOf(mirror, kv.key);
     operations.push(type === 'put' ? defaultPut(copy, kv.value, ZERO_ID) : defaultDelete(copy));
     mirror.total++;
   }
   return operations.length === 0 ? transactions : [...transactions, operations];
 }
 
-function copyOf({ prefix, destPrefix }: Mirror, key: Bytes): Bytes {
+function destKeyOf({ prefix, destPrefix }: Mirror, key: Bytes): Bytes {
   const at = key.indexOf(prefix);
   return at < 0 ? key : key.slice(0, at) + destPrefix + key.slice(at + prefix.length);
 }
@@ -195,7 +195,7 @@ function* nextEvent(mirror: Mirror): Steps<Extract<Reply, { type: 'event' }>> {
 
 function* receive(mirror: Mirror): Steps<Reply> {
   const reply = yield { type: 'receive', input: false, until: mirror.nextReport };
-  if (reply.type === 'late') {
+  if (reply.type === 'timedOut') {
     yield* print(`${mirror.total}\n`);
     mirror.nextReport += REPORT_EVERY;
   }

@@ -47,11 +47,11 @@ export function* memberAdd(context: CommandContext): Steps<ExitCode> {
   const response = yield* callOrExit(client.value, { type: 'memberAdd', peerUrls: peerUrls.value, isLearner }, timeout);
   if (!response.ok) return response.error;
   const { member, members, header } = response.value;
-  const as = isLearner ? 'added as learner to' : 'added to';
+  const addedText = isLearner ? 'added as learner to' : 'added to';
   const exit = yield* display(
     response.value,
     client.value,
-    `Member ${padId(member.id)} ${as} cluster ${padId(header.clusterId)}\n`,
+    `Member ${padId(member.id)} ${addedText} cluster ${padId(header.clusterId)}\n`,
   );
   if (client.value.writer !== 'simple') return exit;
   const cluster = members.flatMap(({ id, name: known, peerUrls: memberUrls }) =>
@@ -116,8 +116,8 @@ function* memberArgument(context: CommandContext): Steps<Result<Id64, ExitCode>>
   if (typed === undefined || context.args.length !== 1) return fail(yield* exitWithUsage(context, 'member ID is not provided'));
   const id = parseGoUint(typed, 16);
   if (id.ok) return ok(toId64(id.value));
-  const fault = `strconv.ParseUint: parsing ${goQuote(typed)}: ${id.error}`;
-  return fail(yield* exitWithoutId(typed, `bad member ID arg (${fault}), expecting ID in Hex`));
+  const parseError = `strconv.ParseUint: parsing ${goQuote(typed)}: ${id.error}`;
+  return fail(yield* exitWithoutId(typed, `bad member ID arg (${parseError}), expecting ID in Hex`));
 }
 
 function describeChange(id: Id64, what: string, clusterId: Id64): Bytes {
@@ -133,8 +133,8 @@ function padId(id: Id64): string {
 function* readUrls(typed: Bytes): Steps<Result<MemberInfo['peerUrls'], ExitCode>> {
   const urls = typed.split(',');
   for (const url of urls) {
-    const fault = validateUrl(url.trim());
-    if (fault !== undefined) return fail(yield* exitWithError(EXIT.error, fault));
+    const parseError = validateUrl(url.trim());
+    if (parseError !== undefined) return fail(yield* exitWithError(EXIT.error, parseError));
   }
   return ok(urls.map(utf8Decode));
 }

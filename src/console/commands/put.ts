@@ -36,8 +36,8 @@ export function* putRequest(
   const leaseText = textFlag(flags, PUT.lease);
   const lease = parseGoInt(leaseText, 16);
   if (!lease.ok) {
-    const fault = `strconv.ParseInt: parsing ${goQuote(leaseText)}: ${lease.error}`;
-    return fail(yield* exitWithUsage(context, `bad lease ID (${fault}), expecting ID in Hex`));
+    const parseError = `strconv.ParseInt: parsing ${goQuote(leaseText)}: ${lease.error}`;
+    return fail(yield* exitWithUsage(context, `bad lease ID (${parseError}), expecting ID in Hex`));
   }
   return ok({
     type: 'put',

@@ -71,8 +71,8 @@ function* readCompare(line: Bytes): Steps<Result<Compare, ExitCode>> {
   const { text, isPanic } = compare.error;
   const typed = utf8Decode(line);
   if (isPanic) {
-    const instead = suggestCompare(typed);
-    return fail(yield* panic(text, instead === undefined ? undefined : { code: 'txnCompare', instead }));
+    const suggestion = suggestCompare(typed);
+    return fail(yield* panic(text, suggestion === undefined ? undefined : { code: 'txnCompare', instead: suggestion }));
   }
   const exit = yield* exitWithError(EXIT.invalidInput, text);
   yield* emitHint(hintForCompare(typed));

@@ -42,10 +42,10 @@ export function parseCompare(line: Bytes): Result<Compare, CompareError> {
     case 'mod': {
       if (!number.ok) return invalid(`invalid txn compare request: ${line}`);
       if (result === undefined) return panic('Unknown result op');
-      const wanted = toSafe(number.value);
-      if (target.startsWith('v')) return ok({ ...common, target: 'version', version: wanted });
-      if (target.startsWith('c')) return ok({ ...common, target: 'create', createRevision: wanted });
-      return ok({ ...common, target: 'mod', modRevision: wanted });
+      const operand = toSafe(number.value);
+      if (target.startsWith('v')) return ok({ ...common, target: 'version', version: operand });
+      if (target.startsWith('c')) return ok({ ...common, target: 'create', createRevision: operand });
+      return ok({ ...common, target: 'mod', modRevision: operand });
     }
     case 'val':
     case 'value':

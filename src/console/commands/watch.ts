@@ -76,12 +76,12 @@ export function* watch(context: CommandContext): Steps<ExitCode> {
   for (;;) {
     const reply = yield* nextKeeperEvent(keeper);
     assert(reply.type === 'event', 'a watch receives from its stream', { reply: reply.type });
-    const shown = yield* handleEvent(context, client.value, keeper, open, reply.event);
-    if (shown === 'goesOn') continue;
-    if (shown !== 'canceled') return shown;
-    const ended = yield* exitWithError(EXIT.interrupted, 'watch is canceled by the server');
+    const eventResult = yield* handleEvent(context, client.value, keeper, open, reply.event);
+    if (eventResult === 'continue') continue;
+    if (eventResult !== 'canceled') return eventResult;
+    const exitCode = yield* exitWithError(EXIT.interrupted, 'watch is canceled by the server');
     yield* hintAtEnd(client.value, open.request, reply.event);
-    return ended;
+    return exitCode;
   }
 }
 
@@ -97,9 +97,9 @@ function* watchInteractively(context: CommandContext, variables: KeyVariables): 
     if (reply.type === 'event') {
       const open = watches.get(reply.stream);
       assert(open !== undefined, 'a stream is a watch', { stream: reply.stream });
-      const shown = yield* handleEvent(context, client, keeper, open, reply.event);
-      if (shown === 'goesOn') continue;
-      if (shown !== 'canceled') return shown;
+      const eventResult = yield* handleEvent(context, client, keeper, open, reply.event);
+      if (eventResult === 'continue') continue;
+      if (eventResult !== 'canceled') return eventResult;
       // The session continues without this watch.
       watches.delete(reply.stream);
       yield { type: 'close', stream: reply.stream };
@@ -116,7 +116,7 @@ function* watchInteractively(context: CommandContext, variables: KeyVariables): 
       // Without a watch, etcd's client sends the request on a new stream whose responses are never read.
       if (watches.size === 0) continue;
       // The outcome is ignored: a stream that is lost meanwhile is reopened.
-      yield { type: 'askProgress', streams: [...watches.keys()] };
+      yield { type: 'requestProgress', streams: [...watches.keys()] };
     } else if (command !== 'watch') yield* printError(`Invalid command ${line} (only support watch)\n`);
     else if (words.length < 2 && variables.key === '')
       yield* printError(`Invalid command ${line} (command type or key is not provided)\n`);
@@ -146,10 +146,10 @@ function* handleEvent(
   keeper: LeaseKeeper,
   open: OpenWatch,
   event: StreamEvent,
-): Steps<ExitCode | 'goesOn' | 'canceled'> {
+): Steps<ExitCode | 'continue' | 'canceled'> {
   const response = toResponse(event);
   // The creation response prints nothing unless the watch was rejected.
-  if (response.created && !response.canceled) return 'goesOn';
+  if (response.created && !response.canceled) return 'continue';
   if (response.canceled) yield* printError(`watch was canceled (${describeEnd(response)})\n`);
   else if (response.events.length === 0) yield* print(`progress notify: ${response.header.revision}\n`);
   const exit = yield* showEvents(response, client);
@@ -163,11 +163,11 @@ function* handleEvent(
         ETCD_WATCH_KEY: utf8Decode(goQuote(kv.key)),
         ETCD_WATCH_VALUE: utf8Decode(goQuote(kv.value)),
       };
-      const failed = yield* runForEvent(context, keeper, open.exec, env);
-      if (failed !== undefined) return failed;
+      const failureCode = yield* runForEvent(context, keeper, open.exec, env);
+      if (failureCode !== undefined) return failureCode;
     }
   }
-  return response.canceled ? 'canceled' : 'goesOn';
+  return response.canceled ? 'canceled' : 'continue';
 }
 
 /** Prints events separately with the `simple` writer, so each is tagged with its revision. Other writers use the last revision. */

@@ -46,7 +46,7 @@ export interface HttpSink {
 }
 
 /** How an exchange ended: completed, connection refused or lost, timed out, or abandoned by the client. */
-export type HttpEnd = 'done' | 'refused' | 'lost' | 'late' | 'interrupted';
+export type HttpEnd = 'done' | 'refused' | 'lost' | 'timedOut' | 'interrupted';
 
 /** Maps a connection error to the end of the exchange; undefined for other errors. */
 export function connectionEnd(code: ApiErrorCode): HttpEnd | undefined {

@@ -72,26 +72,27 @@ function* lock(connection: Connection, request: AcquireRequest): Steps<Concurren
   const prefix = `${request.name}/`;
   const key = prefix + signedHex(lease.value);
   const owner = rangeUnder(prefix, { sortTarget: 'create', sortOrder: 'ascend', limit: 1 });
-  const entered = yield* callMember(connection, putCandidateKey(key, '', lease.value, [owner]));
-  if (!entered.ok) return entered.error;
-  const [ownKeyResponse, oldest] = entered.value.responses;
-  const revision = ownKeyResponse?.type === 'range' ? (ownKeyResponse.kvs[0]?.createRevision ?? 0) : entered.value.header.revision;
-  const isFree = oldest?.type === 'range' && (oldest.kvs.length === 0 || oldest.kvs[0]?.createRevision === revision);
-  if (isFree) return okResult(LockResponse, { header: entered.value.header, key });
-  const waited = yield* waitForOthers(connection, prefix, revision - 1);
-  if (!waited.ok) {
+  const putResult = yield* callMember(connection, putCandidateKey(key, '', lease.value, [owner]));
+  if (!putResult.ok) return putResult.error;
+  const [ownKeyResponse, oldest] = putResult.value.responses;
+  const revision =
+    ownKeyResponse?.type === 'range' ? (ownKeyResponse.kvs[0]?.createRevision ?? 0) : putResult.value.header.revision;
+  const isOwner = oldest?.type === 'range' && (oldest.kvs.length === 0 || oldest.kvs[0]?.createRevision === revision);
+  if (isOwner) return okResult(LockResponse, { header: putResult.value.header, key });
+  const waitResult = yield* waitForOthers(connection, prefix, revision - 1);
+  if (!waitResult.ok) {
     yield* callMember(connection, defaultDelete(key));
-    return waited.error;
+    return waitResult.error;
   }
-  const still = yield* callMember(connection, rangeRequest(key, ''));
-  if (!still.ok) return still.error;
-  if (still.value.kvs.length === 0) return unknownError('mutex: session is expired');
-  return okResult(LockResponse, { header: still.value.header, key });
+  const recheck = yield* callMember(connection, rangeRequest(key, ''));
+  if (!recheck.ok) return recheck.error;
+  if (recheck.value.kvs.length === 0) return unknownError('mutex: session is expired');
+  return okResult(LockResponse, { header: recheck.value.header, key });
 }
 
 function* unlock(connection: Connection, { key }: { readonly key: Bytes }): Steps<ConcurrencyResult> {
-  const gone = yield* callMember(connection, defaultDelete(key));
-  return gone.ok ? okResult(HeaderResponse, { header: gone.value.header }) : gone.error;
+  const deleteResult = yield* callMember(connection, defaultDelete(key));
+  return deleteResult.ok ? okResult(HeaderResponse, { header: deleteResult.value.header }) : deleteResult.error;
 }
 
 function* campaign(connection: Connection, request: AcquireRequest & { readonly value: Bytes }): Steps<ConcurrencyResult> {
@@ -99,9 +100,9 @@ function* campaign(connection: Connection, request: AcquireRequest & { readonly 
   const lease = yield* session(connection, request.lease);
   if (!lease.ok) return lease.error;
   const key = `${name}/${signedHex(lease.value)}`;
-  const entered = yield* callMember(connection, putCandidateKey(key, value, lease.value, []));
-  if (!entered.ok) return entered.error;
-  const { header, responses } = entered.value;
+  const putResult = yield* callMember(connection, putCandidateKey(key, value, lease.value, []));
+  if (!putResult.ok) return putResult.error;
+  const { header, responses } = putResult.value;
   const [ownKeyResponse] = responses;
   const before = ownKeyResponse?.type === 'range' ? ownKeyResponse.kvs[0] : undefined;
   const revision = before?.createRevision ?? header.revision;
@@ -109,11 +110,11 @@ function* campaign(connection: Connection, request: AcquireRequest & { readonly 
     const updated = yield* updateLeaderValue(connection, key, revision, value, lease.value);
     if (!updated.ok) return updated.error;
   }
-  const waited = yield* waitForOthers(connection, `${name}/`, revision - 1);
-  if (!waited.ok) {
-    if (waited.error.type === 'end' && waited.error.end === 'interrupted')
+  const waitResult = yield* waitForOthers(connection, `${name}/`, revision - 1);
+  if (!waitResult.ok) {
+    if (waitResult.error.type === 'end' && waitResult.error.end === 'interrupted')
       yield* callMember(connection, ifCreated(key, revision, [defaultDelete(key)], []));
-    return waited.error;
+    return waitResult.error;
   }
   return okResult(CampaignResponse, { header, leader: { name, key, rev: revision, lease: lease.value } });
 }
@@ -124,12 +125,12 @@ interface LeaderArgument {
 
 function* proclaim(
   connection: Connection,
-  { leader: own, value }: LeaderArgument & { readonly value: Bytes },
+  { leader: leaderKey, value }: LeaderArgument & { readonly value: Bytes },
 ): Steps<ConcurrencyResult> {
-  if (own === undefined) return unknownError('"leader" field must be provided');
-  const lease = yield* session(connection, own.lease);
+  if (leaderKey === undefined) return unknownError('"leader" field must be provided');
+  const lease = yield* session(connection, leaderKey.lease);
   if (!lease.ok) return lease.error;
-  const updated = yield* updateLeaderValue(connection, own.key, own.rev, value, lease.value);
+  const updated = yield* updateLeaderValue(connection, leaderKey.key, leaderKey.rev, value, lease.value);
   return updated.ok ? okResult(HeaderResponse, { header: updated.value }) : updated.error;
 }
 
@@ -140,11 +141,11 @@ function* leader(connection: Connection, { name }: { readonly name: Bytes }): St
   return kvs[0] === undefined ? unknownError('election: no leader') : okResult(LeaderResponse, { header, kv: kvs[0] });
 }
 
-function* resign(connection: Connection, { leader: own }: LeaderArgument): Steps<ConcurrencyResult> {
-  if (own === undefined) return unknownError('"leader" field must be provided');
-  const lease = yield* session(connection, own.lease);
+function* resign(connection: Connection, { leader: leaderKey }: LeaderArgument): Steps<ConcurrencyResult> {
+  if (leaderKey === undefined) return unknownError('"leader" field must be provided');
+  const lease = yield* session(connection, leaderKey.lease);
   if (!lease.ok) return lease.error;
-  const done = yield* callMember(connection, ifCreated(own.key, own.rev, [defaultDelete(own.key)], []));
+  const done = yield* callMember(connection, ifCreated(leaderKey.key, leaderKey.rev, [defaultDelete(leaderKey.key)], []));
   return done.ok ? okResult(HeaderResponse, { header: done.value.header }) : done.error;
 }
 
@@ -165,26 +166,26 @@ export function observeElection(connection: Connection, name: Bytes): (sink: Mes
       let [kv] = found.value.kvs;
       if (kv === undefined) {
         const { key, rangeEnd } = keyRange(prefix, true, false, '');
-        const first = yield* firstOf(connection, stream++, { key, rangeEnd, startRevision: header.revision }, 'put');
+        const first = yield* waitForEvent(connection, stream++, { key, rangeEnd, startRevision: header.revision }, 'put');
         if (!first.ok) return first.error;
         kv = first.value.kv;
         header = { ...first.value.header, revision: kv.modRevision };
       }
       yield* show(header, kv);
-      const watched = stream++;
-      yield* openWatch(connection, watched, { key: kv.key, rangeEnd: '', startRevision: header.revision + 1 });
-      for (let isGone = false; !isGone; ) {
-        const message = yield* nextMessage(watched);
+      const watchStream = stream++;
+      yield* openWatch(connection, watchStream, { key: kv.key, rangeEnd: '', startRevision: header.revision + 1 });
+      for (let isDeleted = false; !isDeleted; ) {
+        const message = yield* nextMessage(watchStream);
         if (!message.ok) return message.error.type === 'end' ? message.error : STREAM_DONE;
         for (const event of message.value.events) {
           if (event.type === 'delete') {
-            isGone = true;
+            isDeleted = true;
             break;
           }
           yield* show({ ...message.value.header, revision: event.kv.modRevision }, event.kv);
         }
       }
-      yield { type: 'close', stream: watched };
+      yield { type: 'close', stream: watchStream };
     }
   };
 }
@@ -218,8 +219,8 @@ function* waitForOthers(connection: Connection, prefix: Bytes, maxCreateRevision
     const [before] = found.value.kvs;
     if (before === undefined) return ok(undefined);
     const range = { key: before.key, rangeEnd: '', startRevision: found.value.header.revision };
-    const gone = yield* firstOf(connection, stream, range, 'delete');
-    if (!gone.ok) return gone;
+    const deleteEvent = yield* waitForEvent(connection, stream, range, 'delete');
+    if (!deleteEvent.ok) return deleteEvent;
   }
 }
 
@@ -230,7 +231,7 @@ interface WatchRange {
 }
 
 /** Watches for the first event of a type. */
-function* firstOf(
+function* waitForEvent(
   connection: Connection,
   stream: number,
   range: WatchRange,

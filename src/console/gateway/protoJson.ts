@@ -110,11 +110,11 @@ class Reader {
     if (depth >= MAX_DEPTH) throw new DecodeError('exceeded max recursion depth');
     const open = this.#read();
     if (open.kind !== '{') throw this.#unexpected(open);
-    const held: Record<string, unknown> = { ...type.defaults };
+    const properties: Record<string, unknown> = { ...type.defaults };
     const seen = new Set<string>();
     for (;;) {
       const name = this.#read();
-      if (name.kind === '}') return messageOf(type, held);
+      if (name.kind === '}') return messageOf(type, properties);
       // A field may be given by its JSON name or its proto name.
       const field =
         type.fields.find((one) => jsonName(one.name) === name.text) ?? type.fields.find((one) => one.name === name.text);
@@ -132,24 +132,24 @@ class Reader {
         if (seen.has(field.oneof)) throw this.#fault(name.at, `error parsing ${name.raw}, oneof ${field.oneof} is already set`);
         seen.add(field.oneof);
       }
-      if (field.isList) this.#list(held, field, depth);
-      else setDecodedField(held, field, this.#value(field, depth));
+      if (field.isList) this.#list(properties, field, depth);
+      else setDecodedField(properties, field, this.#value(field, depth));
     }
   }
 
-  #list(held: Record<string, unknown>, field: ResolvedField, depth: number): void {
+  #list(properties: Record<string, unknown>, field: ResolvedField, depth: number): void {
     const open = this.#read();
     if (open.kind !== '[') throw this.#unexpected(open);
-    while (this.#peek().kind !== ']') setDecodedField(held, field, this.#value(field, depth));
+    while (this.#peek().kind !== ']') setDecodedField(properties, field, this.#value(field, depth));
     this.#read();
   }
 
   /** Returns undefined for an unknown enum name. */
   #value(field: ResolvedField, depth: number): unknown {
-    const { kind, name, words } = field;
+    const { kind, name, enumNames } = field;
     if (kind === 'message') return this.message(field.message(), depth + 1);
     const token = this.#read();
-    if (kind === 'enum' && token.kind === 'string') return words.find((word) => enumValueName(word) === token.text);
+    if (kind === 'enum' && token.kind === 'string') return enumNames.find((word) => enumValueName(word) === token.text);
     const value = scalar(field, token);
     if (value !== undefined) return value;
     throw this.#fault(token.at, `invalid value for ${PROTO_TYPES[kind] ?? kind} field ${jsonName(name)}: ${token.raw}`);
@@ -261,7 +261,7 @@ function jsonName(field: string): string {
 /** The proto type names of kinds that have a different representation here. */
 const PROTO_TYPES: { readonly [K in Kind]?: string } = { text: 'string', lease: 'int64', id: 'uint64' };
 
-function scalar({ kind, words }: ResolvedField, token: Token): unknown {
+function scalar({ kind, enumNames }: ResolvedField, token: Token): unknown {
   switch (kind) {
     case 'bool':
       return token.kind === 'bool' ? token.raw === 'true' : undefined;
@@ -273,19 +273,19 @@ function scalar({ kind, words }: ResolvedField, token: Token): unknown {
       return token.kind === 'string' ? readBase64(token.text) : undefined;
     case 'enum': {
       const number = token.kind === 'number' ? integer(token.raw, -(1n << 31n), 1n << 31n) : undefined;
-      return number === undefined ? undefined : (words[Number(number)] ?? Number(number));
+      return number === undefined ? undefined : (enumNames[Number(number)] ?? Number(number));
     }
     case 'uint32':
     case 'uint64':
     case 'id':
-      return held(kind, integer(digitsOf(token), 0n, kind === 'uint32' ? 1n << 32n : 1n << 64n));
+      return toInternalValue(kind, integer(digitsOf(token), 0n, kind === 'uint32' ? 1n << 32n : 1n << 64n));
     default:
-      return held(kind, integer(digitsOf(token), -(1n << 63n), 1n << 63n));
+      return toInternalValue(kind, integer(digitsOf(token), -(1n << 63n), 1n << 63n));
   }
 }
 
 /** Converts an integer to its internal representation. */
-function held(kind: Kind, value: bigint | undefined): unknown {
+function toInternalValue(kind: Kind, value: bigint | undefined): unknown {
   if (value === undefined) return undefined;
   return kind === 'lease' || kind === 'id' ? toId64(BigInt.asUintN(64, value)) : clampToSafeInteger(Number(value));
 }

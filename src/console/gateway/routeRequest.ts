@@ -123,8 +123,8 @@ function* serveUnary(exchange: Exchange, decodedRequest: UnaryWireRequest): Step
 }
 
 function* serveConcurrency(exchange: Exchange, method: ConcurrencyMethod, decodedRequest: unknown): Steps<HttpEnd> {
-  const late: ConcurrencyResult = { type: 'error', status: grpcStatusOf({ code: 'deadlineExceeded' }) };
-  const result = yield* withTimeout(exchange.timeout, method.handle(exchange.connection, decodedRequest), late);
+  const timeoutResult: ConcurrencyResult = { type: 'error', status: grpcStatusOf({ code: 'deadlineExceeded' }) };
+  const result = yield* withTimeout(exchange.timeout, method.handle(exchange.connection, decodedRequest), timeoutResult);
   if (result.type === 'end') return result.end;
   const page = result.type === 'ok' ? okResponse(encodeProtoJson(result.message, result.value)) : errorResponse(result.status);
   return yield* sendResponse(exchange.sink, exchange.method, page);

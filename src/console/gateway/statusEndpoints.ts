@@ -38,7 +38,7 @@ function* endWithError({ sink, method }: StatusEndpointRequest, error: ApiError)
 
 /** Creates a handler that inspects the member and renders the result. */
 function page(
-  show: (request: StatusEndpointRequest, member: InspectResponse) => Steps<HttpResponse | HttpEnd>,
+  render: (request: StatusEndpointRequest, member: InspectResponse) => Steps<HttpResponse | HttpEnd>,
   anyMethod = false,
 ): Handler {
   return function* (request) {
@@ -47,7 +47,7 @@ function page(
     const outcome = yield* call(connection, { type: 'inspect' }, undefined);
     if (!outcome.ok) return yield* endWithError(request, outcome.error);
     if (!anyMethod && request.method !== 'GET') return yield* sendResponse(request.sink, request.method, NOT_ALLOWED);
-    const response = yield* show({ ...request, connection }, outcome.response);
+    const response = yield* render({ ...request, connection }, outcome.response);
     return typeof response === 'string' ? response : yield* sendResponse(request.sink, request.method, response);
   };
 }
@@ -77,7 +77,7 @@ function* variables(_: StatusEndpointRequest, member: InspectResponse): Steps<Ht
 function healthHandler(
   page: HealthRequest['page'],
   part: string | undefined,
-  show: (request: StatusEndpointRequest, health: HealthResponse) => HttpResponse,
+  render: (request: StatusEndpointRequest, health: HealthResponse) => HttpResponse,
 ): Handler {
   return function* (request) {
     if (request.method !== 'GET') return yield* sendResponse(request.sink, request.method, NOT_ALLOWED);
@@ -86,7 +86,7 @@ function healthHandler(
     const healthRequest = { type: 'health' as const, page, part, excluded, serializable };
     const outcome = yield* call({ ...request.connection, token: undefined }, healthRequest, undefined);
     if (!outcome.ok) return yield* endWithError(request, outcome.error);
-    return yield* sendResponse(request.sink, request.method, show(request, outcome.response));
+    return yield* sendResponse(request.sink, request.method, render(request, outcome.response));
   };
 }
 
@@ -96,14 +96,14 @@ const health = healthHandler('health', undefined, (_, { isHealthy, reason }) =>
     : plainError(503, `{"health":"false","reason":"${reason}"}`),
 );
 
-const SNIFF: HttpHeader = ['X-Content-Type-Options', 'nosniff'];
+const NO_SNIFF: HttpHeader = ['X-Content-Type-Options', 'nosniff'];
 
 /** Serves /livez or /readyz. The line for each check is shown with `?verbose`, and always on failure. */
 function checks(page: HealthRequest['page'], part: string | undefined): Handler {
   return healthHandler(page, part, (request, { isHealthy, reason }) => {
     if (!isHealthy) return plainError(503, reason);
     const isVerbose = request.query.some(([name]) => name === 'verbose');
-    return { status: 200, headers: [TEXT_TYPE, SNIFF], body: `${isVerbose ? reason : ''}ok\n` };
+    return { status: 200, headers: [TEXT_TYPE, NO_SNIFF], body: `${isVerbose ? reason : ''}ok\n` };
   });
 }
 

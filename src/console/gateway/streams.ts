@@ -80,33 +80,33 @@ export function* beginStream(exchange: Exchange, parts: (send: StreamSink) => St
  *
  * @param timeout µs; undefined = none
  */
-export function* withTimeout<T>(timeout: number | undefined, steps: Steps<T>, late: T): Steps<T> {
+export function* withTimeout<T>(timeout: number | undefined, steps: Steps<T>, timeoutResult: T): Steps<T> {
   if (timeout === undefined) return yield* steps;
-  if (timeout <= 0) return late;
+  if (timeout <= 0) return timeoutResult;
   const until = (yield* now()) + timeout;
   const streams = new Set<StreamNumber>();
-  let catches = false;
-  let isLate = false;
+  let catchesInterrupts = false;
+  let hasTimedOut = false;
   let step = steps.next({ type: 'done' });
   while (step.done !== true) {
     const effect = step.value;
-    if (effect.type === 'catchInterrupt') catches = true;
+    if (effect.type === 'catchInterrupt') catchesInterrupts = true;
     if (effect.type === 'open') streams.add(effect.stream);
     if (effect.type === 'close') streams.delete(effect.stream);
-    const mayWait = effect.type === 'receive' && !isLate && until < (effect.until ?? Number.POSITIVE_INFINITY);
+    const mayWait = effect.type === 'receive' && !hasTimedOut && until < (effect.until ?? Number.POSITIVE_INFINITY);
     const reply: Reply = yield mayWait ? { ...effect, until } : effect;
-    if (!mayWait || reply.type !== 'late') {
+    if (!mayWait || reply.type !== 'timedOut') {
       step = steps.next(reply);
       continue;
     }
-    isLate = true;
-    if (!catches) {
+    hasTimedOut = true;
+    if (!catchesInterrupts) {
       for (const stream of streams) yield { type: 'close', stream };
-      return late;
+      return timeoutResult;
     }
     step = steps.next({ type: 'interrupted' });
   }
-  return isLate ? late : step.value;
+  return hasTimedOut ? timeoutResult : step.value;
 }
 
 /** Serves lease keep-alives, one response per request. An unknown lease gets a TTL of 0. */

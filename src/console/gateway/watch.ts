@@ -40,7 +40,7 @@ export function* serveWatch(exchange: Exchange): Steps<HttpEnd> {
     const watch: WatchStream = { exchange, sink, ids: new Map(), streams: 0, nextId: 0, header: undefined };
     for (;;) {
       const message = exchange.body.take(WatchRequest);
-      const end = yield* message.ok && message.value !== undefined ? handleRequest(watch, message.value) : takeNext(watch);
+      const end = yield* message.ok && message.value !== undefined ? handleRequest(watch, message.value) : handleNextReply(watch);
       if (end !== undefined) return end;
     }
   });
@@ -52,17 +52,17 @@ function* handleRequest(watch: WatchStream, message: WatchStreamRequest): Steps<
   const { create, cancel, progress } = message;
   if (create !== undefined) return yield* open(watch, create);
   if (cancel !== undefined) return yield* close(watch, cancel.watchId);
-  if (progress !== undefined && watch.ids.size > 0) return yield* askProgress(watch);
+  if (progress !== undefined && watch.ids.size > 0) return yield* requestProgress(watch);
   return undefined;
 }
 
 /** Requests progress. All watches respond or none does, before the request completes, and one response is forwarded. */
-function* askProgress(watch: WatchStream): Steps<StreamEnd | undefined> {
-  yield { type: 'askProgress', streams: [...watch.ids.keys()] };
+function* requestProgress(watch: WatchStream): Steps<StreamEnd | undefined> {
+  yield { type: 'requestProgress', streams: [...watch.ids.keys()] };
   const until = yield* now();
   for (let isSent = false; ; ) {
     const reply = yield { type: 'receive', input: false, until };
-    if (reply.type === 'late') return undefined;
+    if (reply.type === 'timedOut') return undefined;
     assert(reply.type === 'event', 'only messages are waited for', { reply: reply.type });
     const { stream, event } = reply;
     if (event.type === 'message' && event.response.type === 'watch' && isProgress(event.response)) {
@@ -70,7 +70,7 @@ function* askProgress(watch: WatchStream): Steps<StreamEnd | undefined> {
       isSent = true;
       continue;
     }
-    const end = yield* take(watch, stream, event);
+    const end = yield* handleEvent(watch, stream, event);
     if (end !== undefined) return end;
   }
 }
@@ -100,7 +100,7 @@ function* open(watch: WatchStream, { watchId: requestedId = ZERO_ID, ...request 
       yield* send(watch, { ...event.response, canceled: true, cancelReason }, NO_WATCH);
       return undefined;
     }
-    const end = yield* take(watch, reply.stream, event);
+    const end = yield* handleEvent(watch, reply.stream, event);
     if (end !== undefined) return end;
   }
   if (requestedId === ZERO_ID && watch.ids.has(stream)) watch.nextId++;
@@ -119,7 +119,7 @@ function* close(watch: WatchStream, id: Id64): Steps<undefined> {
 }
 
 /** Waits for a watch response or for more of the body. */
-function* takeNext(watch: WatchStream): Steps<StreamEnd | undefined> {
+function* handleNextReply(watch: WatchStream): Steps<StreamEnd | undefined> {
   const { body } = watch.exchange;
   const reply = yield { type: 'receive', input: body.isOpen };
   if (reply.type === 'line') {
@@ -127,12 +127,12 @@ function* takeNext(watch: WatchStream): Steps<StreamEnd | undefined> {
     return undefined;
   }
   assert(reply.type === 'event', 'only messages are waited for', { reply: reply.type });
-  return yield* take(watch, reply.stream, reply.event);
+  return yield* handleEvent(watch, reply.stream, reply.event);
 }
 
 type WatchEventReply = Extract<Reply, { readonly type: 'event' }>['event'];
 
-function* take(watch: WatchStream, stream: StreamNumber, event: WatchEventReply): Steps<StreamEnd | undefined> {
+function* handleEvent(watch: WatchStream, stream: StreamNumber, event: WatchEventReply): Steps<StreamEnd | undefined> {
   const id = watch.ids.get(stream);
   if (event.type === 'end') {
     watch.ids.delete(stream);

@@ -28,8 +28,8 @@ export function proxiedRequest(request: HttpRequest): HttpRequest | undefined {
   if (!/^\/v3(beta)?\//.test(target) || !isUpgrade(request) || rejectInvalidUpgrade(request) !== undefined) return undefined;
   const cookie = /(?:^|;) *token="?([^;"]*)/.exec(headerOf(headers, 'Cookie') ?? '')?.[1];
   const token = cookie ?? /Bearer, *(.*)/.exec(headerOf(headers, 'Sec-WebSocket-Protocol') ?? '')?.[1];
-  const passed: HttpHeader[] = token === undefined ? [] : [['Authorization', `Bearer ${token}`]];
-  return { method: 'POST', target, headers: passed, body: '', isBodyOpen: true };
+  const authHeaders: HttpHeader[] = token === undefined ? [] : [['Authorization', `Bearer ${token}`]];
+  return { method: 'POST', target, headers: authHeaders, body: '', isBodyOpen: true };
 }
 
 /** Returns the error response for an invalid handshake, or undefined if it is valid. */
@@ -79,6 +79,6 @@ function handshakeError(status: number): HttpResponse {
 
 /** Whether a comma-separated header contains a token, ignoring case. */
 function hasToken(headers: readonly HttpHeader[], name: string, token: string): boolean {
-  const isIn = (list: string) => list.split(',').some((part) => part.trim().toLowerCase() === token);
-  return headers.some(([other, value]) => other.toLowerCase() === name.toLowerCase() && isIn(value));
+  const includesToken = (list: string) => list.split(',').some((part) => part.trim().toLowerCase() === token);
+  return headers.some(([other, value]) => other.toLowerCase() === name.toLowerCase() && includesToken(value));
 }

@@ -27,7 +27,7 @@ export interface GrpcCall {
   /** If true, a member without a leader rejects the call. */
   readonly requireLeader: boolean;
   /** Registers a callback for when the member has no leader, until the call ends. Omitted if the transport cannot tell. */
-  whenLeaderless?(hear: () => void): void;
+  whenLeaderless?(listener: () => void): void;
   /** @returns false on backpressure; {@link GrpcHandler.drained} is called when the client has caught up */
   send(message: Bytes): boolean;
   /** Ends the call. @param status defaults to OK */
@@ -57,8 +57,8 @@ export function failCall(call: GrpcCall, error: ApiError): undefined {
 export function readMessage<T>(call: GrpcCall, type: Message<T>, bytes: Bytes, isUnary = false): T | undefined {
   const read = decode(type, bytes);
   if (read.ok) return read.value;
-  const what = isUnary ? 'error unmarshalling request' : 'failed to unmarshal the received message';
-  call.end({ code: INTERNAL, message: `grpc: ${what}: ${read.error}` });
+  const errorPrefix = isUnary ? 'error unmarshalling request' : 'failed to unmarshal the received message';
+  call.end({ code: INTERNAL, message: `grpc: ${errorPrefix}: ${read.error}` });
   return undefined;
 }
 

@@ -85,16 +85,16 @@ function singleRequest<T>(
   start: (args: T) => Pick<TargetHandle, 'cancel'> | undefined,
 ): GrpcHandler {
   let active: Pick<TargetHandle, 'cancel'> | undefined;
-  let hasBegun = false;
+  let hasStarted = false;
   return {
     message(bytes) {
-      if (hasBegun) return;
-      hasBegun = true;
+      if (hasStarted) return;
+      hasStarted = true;
       const args = readMessage(call, type, bytes, true);
       if (args !== undefined) active = start(args);
     },
     halfClose() {
-      if (!hasBegun) call.end({ code: UNKNOWN, message: 'EOF' });
+      if (!hasStarted) call.end({ code: UNKNOWN, message: 'EOF' });
     },
     cancel: () => active?.cancel(),
     drained() {},

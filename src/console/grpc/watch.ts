@@ -25,11 +25,11 @@ interface Watch {
   /** The creation response has been sent. */
   isCreated: boolean;
   /** The client cancelled it before the creation response was sent. */
-  isUnwanted: boolean;
+  isCancelPending: boolean;
   /** The revision at which it resumes. */
   nextRevision: number;
   /** Pending progress requests. Either all watches respond or none does, and only one response is forwarded. */
-  readonly asked: Set<ProgressRequest>;
+  readonly pendingProgress: Set<ProgressRequest>;
 }
 
 interface ProgressRequest {
@@ -88,9 +88,9 @@ class WatchStream implements GrpcHandler {
       isDuplicate: requestedId !== ZERO_ID && isTaken(requestedId),
       handle: undefined,
       isCreated: false,
-      isUnwanted: false,
+      isCancelPending: false,
       nextRevision: 0,
-      asked: new Set(),
+      pendingProgress: new Set(),
     };
     this.#watches.add(watch);
     if (!this.#isBehind) this.#open(watch);
@@ -128,7 +128,7 @@ class WatchStream implements GrpcHandler {
     if (response.canceled) this.#watches.delete(watch);
     this.#send(response, response.created && response.canceled ? NO_WATCH : watch.id);
     this.#note(watch, response);
-    if (watch.isUnwanted && this.#watches.has(watch)) this.#giveUp(watch.id);
+    if (watch.isCancelPending && this.#watches.has(watch)) this.#giveUp(watch.id);
   }
 
   /** Records the revision to resume from after backpressure, as etcd's client library does. */
@@ -141,9 +141,9 @@ class WatchStream implements GrpcHandler {
 
   /** Sends a progress notification. A requested one is sent once for all watches. */
   #sendProgress(watch: Watch, response: WatchResponse): void {
-    const [progress] = watch.asked;
+    const [progress] = watch.pendingProgress;
     if (progress !== undefined) {
-      watch.asked.delete(progress);
+      watch.pendingProgress.delete(progress);
       if (progress.isAnswered) return;
       progress.isAnswered = true;
     }
@@ -154,7 +154,7 @@ class WatchStream implements GrpcHandler {
     const watch = [...this.#watches].find((other) => other.id === id && !other.isDuplicate);
     if (watch === undefined) return;
     if (this.#header === undefined || !watch.isCreated) {
-      watch.isUnwanted = true;
+      watch.isCancelPending = true;
       return;
     }
     this.#close(watch);
@@ -171,13 +171,13 @@ class WatchStream implements GrpcHandler {
     const watches = open.flatMap(({ handle }) => handle?.id ?? []);
     if (watches.length === 0) return;
     const progress: ProgressRequest = { isAnswered: false };
-    for (const watch of open) watch.asked.add(progress);
+    for (const watch of open) watch.pendingProgress.add(progress);
     const { endpoint, token, target } = this.#call;
     const request = { type: 'watchProgress', watches } as const;
     target.request({ endpoints: [endpoint], token, once: true, request, timeout: undefined }, () => {
       // This reply follows the watches' notifications. A member ignores the request while a watch is unsynced, so none will come
       // later.
-      for (const watch of open) watch.asked.delete(progress);
+      for (const watch of open) watch.pendingProgress.delete(progress);
     });
   }
 

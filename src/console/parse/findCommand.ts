@@ -60,11 +60,11 @@ export function commandName(path: readonly CommandSpec[]): string {
 /** Returns the closest name within an edit distance of two. */
 export function nearest(typed: string, names: readonly string[]): string | undefined {
   let best: string | undefined;
-  let least = 3;
+  let minDistance = 3;
   for (const name of names) {
     const distance = editDistance(typed, name);
-    if (distance < least) {
-      least = distance;
+    if (distance < minDistance) {
+      minDistance = distance;
       best = name;
     }
   }

@@ -49,9 +49,9 @@ export function renderHelp(path: readonly CommandSpec[], texts: HelpTexts, shows
   const own = [...spec.flags, ...spec.persistent].map((flag) => ({ flag, command: isRoot ? undefined : command }));
   if (showsHelpFlag) own.push({ flag: HELP_FLAG, command: undefined });
   if (own.length > 0) sections.push(['OPTIONS', flagBlock(own, texts)]);
-  const inherited = path.slice(0, -1).flatMap((above) => {
-    const owner = above === ROOT ? undefined : commandName(path.slice(0, path.indexOf(above) + 1));
-    return above.persistent.map((flag) => ({ flag, command: owner }));
+  const inherited = path.slice(0, -1).flatMap((ancestor) => {
+    const owner = ancestor === ROOT ? undefined : commandName(path.slice(0, path.indexOf(ancestor) + 1));
+    return ancestor.persistent.map((flag) => ({ flag, command: owner }));
   });
   if (inherited.length > 0) sections.push(['GLOBAL OPTIONS', flagBlock(inherited, texts)]);
   return sections
@@ -73,15 +73,15 @@ export function renderUsage(path: readonly CommandSpec[], texts: HelpTexts): str
       const start = flag.shorthand === undefined ? `      --${flag.name}` : `  -${flag.shorthand}, --${flag.name}`;
       const initial =
         flag.initial === '' || flag.initial === 'false' || (flag.initial === '0' && flag.kind === 'int') ? '' : flag.initial;
-      const shown = initial === '' ? '' : ` (default ${flag.kind === 'string' ? `"${initial}"` : initial})`;
-      return [flag.kind === 'bool' ? start : `${start} ${flag.kind}`, `${text}${shown}`];
+      const defaultText = initial === '' ? '' : ` (default ${flag.kind === 'string' ? `"${initial}"` : initial})`;
+      return [flag.kind === 'bool' ? start : `${start} ${flag.kind}`, `${text}${defaultText}`];
     });
   const flags = `Flags:\n${columns(rows)}`;
   if (spec.children.length === 0) return `Usage:\n   ${usageOf(spec, command, texts)} [flags]\n\n${flags}`;
   const children = [...spec.children].sort((a, b) => byText(a.name, b.name));
-  const below = columns(children.map(({ name }) => [`  ${name}`, texts({ kind: 'command', command: name })]));
+  const childList = columns(children.map(({ name }) => [`  ${name}`, texts({ kind: 'command', command: name })]));
   const more = 'Use " [command] --help" for more information about a command.\n';
-  return `Usage:\n   [command]\n\nAvailable Commands:\n${below}\n${flags}\n${more}`;
+  return `Usage:\n   [command]\n\nAvailable Commands:\n${childList}\n${flags}\n${more}`;
 }
 
 /** Like {@link renderUsage}, preceded by the command's description. */

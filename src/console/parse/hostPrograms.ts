@@ -2,8 +2,8 @@
 
 import type { Hint, HostFeature } from '../program/hints.ts';
 import { replacementCommand } from './legacyCommands.ts';
-import { hintForCommand } from './meantLines.ts';
 import { isEtcdctl } from './normalizeInvocation.ts';
+import { hintForCommand } from './suggestCommands.ts';
 import { quoteWord } from './tokenize.ts';
 
 const PROGRAMS_BY_FEATURE: Readonly<Record<HostFeature, string>> = {
@@ -22,8 +22,8 @@ const PROGRAMS_BY_FEATURE: Readonly<Record<HostFeature, string>> = {
 };
 
 const PROGRAMS: ReadonlyMap<string, HostFeature> = new Map(
-  Object.entries(PROGRAMS_BY_FEATURE).flatMap(([shownBy, names]) =>
-    names.split(' ').map((name) => [name, shownBy as HostFeature] as const),
+  Object.entries(PROGRAMS_BY_FEATURE).flatMap(([feature, names]) =>
+    names.split(' ').map((name) => [name, feature as HostFeature] as const),
   ), // Object.entries widens the keys
 );
 
@@ -90,12 +90,12 @@ export function hintForFailedProgram(
   const isRootList = name === 'ls' && args.includes('/');
   if (exitCode === 0 && !isEmptyList && !isRootList) return undefined;
   for (const arg of args) {
-    const [, shownBy] = FILES.find(([pattern]) => pattern.test(arg)) ?? [];
+    const [, feature] = FILES.find(([pattern]) => pattern.test(arg)) ?? [];
     // diff and grep also fail when the file exists, so check the message.
-    if (shownBy !== undefined && (isEmptyList || /No such file/.test(stderr))) return { code: 'noFile', shownBy };
+    if (feature !== undefined && (isEmptyList || /No such file/.test(stderr))) return { code: 'noFile', shownBy: feature };
   }
-  const today = /^(?:ls|rm|rmdir)$/.test(name) ? replacementCommand([name, ...args]) : undefined;
-  return today === undefined ? undefined : { code: 'keysInstead', today };
+  const replacement = /^(?:ls|rm|rmdir)$/.test(name) ? replacementCommand([name, ...args]) : undefined;
+  return replacement === undefined ? undefined : { code: 'keysInstead', today: replacement };
 }
 
 function baseName(name: string): string {

@@ -11,10 +11,10 @@ const SHELL = /^(?:[^=\s]*\/)?(?:ba|da|a|k|z)?sh$/;
 
 /** Removes sudo and container wrappers from a command, and the directory from `etcdctl`. */
 export function stripWrappers({ assignments, words }: TokenizedLine): TokenizedLine {
-  const { first, set } = locateCommand(words);
+  const { first, assignmentCount } = locateCommand(words);
   const [name = '', ...args] = words.slice(first);
   return {
-    assignments: first === 0 ? assignments : [...assignments, ...words.slice(first - set, first).map(toAssignment)],
+    assignments: first === 0 ? assignments : [...assignments, ...words.slice(first - assignmentCount, first).map(toAssignment)],
     words: words.length === first ? [] : [canonicalProgramName(name), ...args],
   };
 }
@@ -36,7 +36,7 @@ export function isEtcdctl(name: string): boolean {
  *
  * @returns the index of the command, and the number of variable assignments directly before it
  */
-export function locateCommand(words: readonly string[]): { readonly first: number; readonly set: number } {
+export function locateCommand(words: readonly string[]): { readonly first: number; readonly assignmentCount: number } {
   let first = 0;
   if (words[0] === 'sudo') {
     first = 1;
@@ -44,13 +44,13 @@ export function locateCommand(words: readonly string[]): { readonly first: numbe
     while (ASSIGNMENT.test(words[first] ?? '')) first++;
   }
   if (CONTAINER_TOOLS.test(words[first] ?? '')) {
-    const runs = words.findIndex((word, at) => at > first && RUN_SUBCOMMANDS.test(word));
-    const inside = words.findIndex((word, at) => at > runs && isWrappedCommand(word, words[at + 1]));
-    if (runs > 0 && inside > 0) first = inside;
+    const subcommandIndex = words.findIndex((word, at) => at > first && RUN_SUBCOMMANDS.test(word));
+    const commandIndex = words.findIndex((word, at) => at > subcommandIndex && isWrappedCommand(word, words[at + 1]));
+    if (subcommandIndex > 0 && commandIndex > 0) first = commandIndex;
   }
-  let set = 0;
-  while (set < first && ASSIGNMENT.test(words[first - set - 1] ?? '')) set++;
-  return { first, set };
+  let assignmentCount = 0;
+  while (assignmentCount < first && ASSIGNMENT.test(words[first - assignmentCount - 1] ?? '')) assignmentCount++;
+  return { first, assignmentCount };
 }
 
 function isWrappedCommand(word: string, next = ''): boolean {

@@ -20,7 +20,7 @@ export interface PastedInput {
   readonly isShort?: boolean;
 }
 
-const NOTHING: PastedInput = { count: 0, lines: [], isSecret: false, isDistinguishable: false };
+const NO_INPUT: PastedInput = { count: 0, lines: [], isSecret: false, isDistinguishable: false };
 
 /** The prompt that `txn -i` prints before each block. */
 const HEADING = /^(?:compares|(?:success|failure) requests \([^)]*\)):\s*$/;
@@ -28,14 +28,14 @@ const HEADING = /^(?:compares|(?:success|failure) requests \([^)]*\)):\s*$/;
 /** @param line a complete command @param linesBelow returns the lines pasted after it */
 export function pastedInputOf(line: string, linesBelow: () => readonly string[]): PastedInput {
   const command = parseEtcdctlLine(line, () => 'x');
-  if (command === undefined || boolFlag(command.flags, HELP_FLAG)) return NOTHING;
+  if (command === undefined || boolFlag(command.flags, HELP_FLAG)) return NO_INPUT;
   const { name, path, flags } = command;
   const { args } = flags;
   const user = textFlag(flags, GLOBAL.user);
   const login = user !== '' && !user.includes(':') && textFlag(flags, GLOBAL.password) === '' ? 1 : 0;
   switch (name) {
     case 'txn':
-      return args.length === 0 ? readBlocks(linesBelow()) : NOTHING;
+      return args.length === 0 ? readBlocks(linesBelow()) : NO_INPUT;
     case 'put':
       return args.length === 1 && !boolFlag(flags, PUT.ignoreValue) ? upToCommand(linesBelow()) : readPasswords(linesBelow, login);
     case 'watch':
@@ -50,19 +50,19 @@ export function pastedInputOf(line: string, linesBelow: () => readonly string[])
     case 'user passwd':
       return readPasswords(linesBelow, login + (boolFlag(flags, USER_PASSWD.interactive) ? 2 : 1));
     default:
-      return path.length > 1 && path.at(-1)?.children.length === 0 ? readPasswords(linesBelow, login) : NOTHING;
+      return path.length > 1 && path.at(-1)?.children.length === 0 ? readPasswords(linesBelow, login) : NO_INPUT;
   }
 }
 
 /** Reads up to the third empty line. Headings mean that the text was copied from a terminal; empty lines may precede the first. */
 function readBlocks(below: readonly string[]): PastedInput {
   const heading = below.findIndex((line) => HEADING.test(line));
-  const isCopied = heading >= 0 && below.slice(0, heading).every((line) => line.trim() === '');
+  const hasHeadings = heading >= 0 && below.slice(0, heading).every((line) => line.trim() === '');
   const lines: string[] = [];
-  let count = isCopied ? heading : 0;
+  let count = hasHeadings ? heading : 0;
   for (let blocks = 0; blocks < 3 && count < below.length; count++) {
     const line = below[count] ?? '';
-    if (isCopied && HEADING.test(line)) continue;
+    if (hasHeadings && HEADING.test(line)) continue;
     lines.push(line);
     if (line.trim() === '') blocks++;
   }
@@ -80,7 +80,7 @@ function upToCommand(lines: readonly string[]): PastedInput {
 }
 
 function readPasswords(linesBelow: () => readonly string[], count: number): PastedInput {
-  if (count === 0) return NOTHING;
+  if (count === 0) return NO_INPUT;
   const below = linesBelow();
   const end = below.findIndex((line) => line.trim() === '' || isCommandLine(line));
   const lines = below.slice(0, end < 0 ? count : Math.min(count, end));

@@ -32,11 +32,11 @@ export function splitScript(script: string): ScriptCommand[] {
     const rest = script.slice(i);
     const quoted = /^(?:\\[\s\S]|'[^']*'|"(?:[^"\\]|\\[\s\S])*")/.exec(rest)?.[0];
     const isWordStart = text === '' || /[ \t\n]$/.test(text);
-    const between = quoted === undefined ? /^(?:&&|\|\||;(?!;)|\n)/.exec(rest)?.[0] : undefined;
+    const separator = quoted === undefined ? /^(?:&&|\|\||;(?!;)|\n)/.exec(rest)?.[0] : undefined;
     const redirection = quoted === undefined ? /^([12]?)> ?(&[12]|\/dev\/null)(?![^ \t\n;&|<>])/.exec(rest) : null;
-    if (between !== undefined) {
-      i += between.length;
-      end(between === '&&' ? 'success' : between === '||' ? 'failure' : 'all', i);
+    if (separator !== undefined) {
+      i += separator.length;
+      end(separator === '&&' ? 'success' : separator === '||' ? 'failure' : 'all', i);
     } else if (redirection !== null && (redirection[1] === '' || isWordStart)) {
       const sink = SINKS[redirection[2] ?? ''];
       // Order matters: `>/dev/null 2>&1` differs from `2>&1 >/dev/null`.

@@ -169,8 +169,8 @@ function printSimple(response: PrintedResponse, options: PrintOptions): Bytes {
 
 /** Formats an alarm in protobuf text format, including the trailing space. */
 export function describeAlarm({ memberId, alarm }: AlarmResponse['alarms'][number]): Bytes {
-  const who = memberId === ZERO_ID ? '' : `memberID:${formatDecimal(memberId)} `;
-  return who + (alarm === 'none' ? '' : `alarm:${String(alarm).toUpperCase()} `);
+  const memberField = memberId === ZERO_ID ? '' : `memberID:${formatDecimal(memberId)} `;
+  return memberField + (alarm === 'none' ? '' : `alarm:${String(alarm).toUpperCase()} `);
 }
 
 /** `role get` and each role of `user get --detail`. */

@@ -72,7 +72,7 @@ function goJson<T>(message: Message<T>, value: NoInfer<T>): Bytes {
   return messageJson(message, value, jsonValue);
 }
 
-function jsonValue({ kind, words, message }: ResolvedField, value: unknown): Bytes {
+function jsonValue({ kind, enumNames, message }: ResolvedField, value: unknown): Bytes {
   switch (kind) {
     case 'message': {
       const inner = goJson(message(), value);
@@ -86,7 +86,7 @@ function jsonValue({ kind, words, message }: ResolvedField, value: unknown): Byt
     case 'text':
       return goJsonString(utf8Encode(value as string));
     case 'enum':
-      return String(typeof value === 'string' ? words.indexOf(value) : value);
+      return String(typeof value === 'string' ? enumNames.indexOf(value) : value);
     default:
       return formatScalar(kind, value);
   }

@@ -18,7 +18,7 @@ export interface FailedAttempt {
    * The step that failed. `logIn`: re-authentication during the call. `renewal`: no new token could be obtained, which ends the
    * call. Omitted: the call itself.
    */
-  readonly of?: 'logIn' | 'renewal' | undefined;
+  readonly step?: 'logIn' | 'renewal' | undefined;
 }
 
 /** The call that an attempt belongs to, and the process that made it. */
@@ -43,7 +43,7 @@ const RENEWAL_TRACE = ['stacktrace', 'go.etcd.io/etcd/client/v3.(*Client).stream
  */
 export function formatAttemptLog(call: LoggedCall, failed: FailedAttempt, ts: string): Bytes {
   const isStream = call.request === 'watch' || call.request === 'snapshot';
-  const method = methodOf(failed.of === undefined ? call.request : 'authenticate');
+  const method = methodOf(failed.step === undefined ? call.request : 'authenticate');
   if (method === undefined) return '';
   const [first = ''] = call.endpoints;
   // Hash the process number to 28 bits, and derive an ephemeral port from that.
@@ -63,7 +63,7 @@ export function formatAttemptLog(call: LoggedCall, failed: FailedAttempt, ts: st
       ['msg', msg],
     ] as const;
   const write = (fields: readonly (readonly [string, string])[]) => fields.map(([name, value]) => `"${name}":${logString(value)}`);
-  if (failed.of === 'renewal') {
+  if (failed.step === 'renewal') {
     const errorField = ['error', describeApiError(failed.error).text] as const;
     const fields = isStream
       ? [...head('error', 120, 'clientv3/retry_interceptor: getToken failed'), errorField, RENEWAL_TRACE]
@@ -82,10 +82,10 @@ export function formatAttemptLog(call: LoggedCall, failed: FailedAttempt, ts: st
 /** Formats an error as gRPC does, with its status code. */
 export function wireError(error: ApiError, endpoint: string): string {
   if (error.code === 'connectionRefused') {
-    const why = endpoint.startsWith('https://')
+    const reason = endpoint.startsWith('https://')
       ? 'transport: authentication handshake failed: EOF'
       : `transport: Error while dialing: dial tcp ${bareAddress(endpoint)}: connect: connection refused`;
-    return `rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = "${why}"`;
+    return `rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = "${reason}"`;
   }
   const { grpc, text } = describeApiError(error);
   return text.startsWith('rpc error: ') ? text : `rpc error: code = ${grpc} desc = ${text}`;

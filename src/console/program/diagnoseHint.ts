@@ -17,18 +17,18 @@ import type { Failure, Hint } from './hints.ts';
 /** The model answers for reads and writes. These requests can fail for reasons of their own, so they get no advice. */
 const UNMODELLED_REQUESTS = /^(?:member(?!List)|moveLeader)/;
 
-/** @param own the address that localhost resolves to @param client the client that sent the request */
-export function diagnoseHint(frame: Frame, hint: Hint, own: string | undefined, client = 0): Hint {
+/** @param ownEndpoint the address that localhost resolves to @param client the client that sent the request */
+export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | undefined, client = 0): Hint {
   const names = frame.members.map(({ name }) => name);
   const endpoints = ('endpoints' in hint && hint.endpoints) || [];
-  const tried = endpoints.flatMap((endpoint) => frame.members[memberAt(endpoint, names, own) - 1] ?? []);
+  const tried = endpoints.flatMap((endpoint) => frame.members[memberAt(endpoint, names, ownEndpoint) - 1] ?? []);
   const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch') ?? frame.failedCalls?.[client];
-  const failure = (request: string, asked: CallFrame | undefined): Failure => {
+  const failure = (request: string, failedCall: CallFrame | undefined): Failure => {
     // A request of an isolated client may never have been sent, so the latest one in the frame need not be the one that failed.
     if (frame.faults.isolatedClients.includes(client))
       return endpoints.length > 0 ? { unreached: { type: 'isolatedClient', client } } : {};
     if (endpoints.length === 0 || tried.length > 0)
-      return { ...diagnosisOf(frame, request, tried, asked), ...outcomeOf(frame, asked) };
+      return { ...diagnosisOf(frame, request, tried, failedCall), ...outcomeOf(frame, failedCall) };
     const members = frame.members.filter(isPresent).map(({ name }) => endpointOf(name));
     return { unreached: { type: 'unknownAddress', address: endpoints.join(','), members } };
   };
@@ -39,8 +39,12 @@ export function diagnoseHint(frame: Frame, hint: Hint, own: string | undefined, 
       return { ...hint, ...failure('range', undefined) };
     case 'refused': {
       const size = call === undefined ? 0 : call.key.length + call.value.length;
-      const room = hint.error === 'noSpace' ? nextSpaceRecoveryStep(frame, size) : undefined;
-      return { ...hint, ...failure(call?.kind === 'get' ? 'range' : 'put', call), ...(room !== undefined && { room }) };
+      const recoveryStep = hint.error === 'noSpace' ? nextSpaceRecoveryStep(frame, size) : undefined;
+      return {
+        ...hint,
+        ...failure(call?.kind === 'get' ? 'range' : 'put', call),
+        ...(recoveryStep !== undefined && { room: recoveryStep }),
+      };
     }
     case 'unhealthy':
       return tried[0] === undefined ? hint : { ...hint, apart: unreachableVoters(frame, tried[0]) };
@@ -70,14 +74,14 @@ function outcomeOf(frame: Frame, call: CallFrame | undefined): Failure {
 }
 
 /** A hint about a write whose outcome was unknown when the hint was printed. */
-export type OpenHint = Extract<Hint, { readonly code: 'deadline' | 'refused' }> & Required<Pick<Failure, 'open'>>;
+export type UnknownOutcomeHint = Extract<Hint, { readonly code: 'deadline' | 'refused' }> & Required<Pick<Failure, 'open'>>;
 
-export function isOpenHint(hint: Hint): hint is OpenHint {
+export function isUnknownOutcomeHint(hint: Hint): hint is UnknownOutcomeHint {
   return (hint.code === 'deadline' || hint.code === 'refused') && hint.open !== undefined;
 }
 
 /** The write's log index if it has committed since, 0 if it was lost, undefined if it is still unknown. */
-export function settledIndexOf(frame: Frame, { open }: OpenHint): number | undefined {
+export function settledIndexOf(frame: Frame, { open }: UnknownOutcomeHint): number | undefined {
   const entry = frame.entryOfCall.get(open.call);
   if (entry === undefined) return undefined;
   // A forced new cluster reuses terms and indexes, so its log says nothing about a later entry of the old one.
@@ -87,7 +91,7 @@ export function settledIndexOf(frame: Frame, { open }: OpenHint): number | undef
   return end === 'committed' ? entry.index : end === 'lost' ? 0 : undefined;
 }
 
-export function withSettledIndex(hint: OpenHint, settledIndex: number | undefined): Hint {
+export function withSettledIndex(hint: UnknownOutcomeHint, settledIndex: number | undefined): Hint {
   return { ...hint, open: { ...hint.open, became: settledIndex } };
 }
 

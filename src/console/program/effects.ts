@@ -96,13 +96,13 @@ export type Effect =
     }
   /** Logs a call that failed in the client before or after reaching a member, like any other failed attempt. */
   | {
-      readonly type: 'failedHere';
+      readonly type: 'clientFailure';
       readonly connection: Connection;
       readonly request: UnaryRequest['type'];
       readonly error: ApiError;
     }
   /** Requests a progress notification on these watch streams. The reply is that of a call. */
-  | { readonly type: 'askProgress'; readonly streams: readonly StreamNumber[] }
+  | { readonly type: 'requestProgress'; readonly streams: readonly StreamNumber[] }
   /**
    * Waits for the first of: an event on an open stream, the outcome of a call started with `begin`, a line of standard input (with
    * `input`), or the virtual time `until`. With `secret`, the input is not echoed.
@@ -121,7 +121,7 @@ export type Effect =
   /** Delivers a file to the user; in a browser it is downloaded. */
   | { readonly type: 'save'; readonly path: string; readonly data: Bytes }
   /** Writes a file to the session's file system, creating its parent folders. */
-  | { readonly type: 'keep'; readonly path: string; readonly data: Bytes }
+  | { readonly type: 'writeFile'; readonly path: string; readonly data: Bytes }
   /** Checks whether a folder exists. */
   | { readonly type: 'findFolder'; readonly path: string }
   | { readonly type: 'readFile'; readonly path: string }
@@ -181,7 +181,7 @@ export type Reply =
   /** To `receive`: a call started with `begin` has completed. */
   | { readonly type: 'answer'; readonly call: CallNumber; readonly outcome: CallOutcome }
   /** To `receive` with `until`. */
-  | { readonly type: 'late' }
+  | { readonly type: 'timedOut' }
   /** To `call` and `askProgress`. */
   | { readonly type: 'outcome'; readonly outcome: CallOutcome }
   /** To `receive`. */
@@ -193,13 +193,13 @@ export type Reply =
   /** To `readInput`: everything, newlines kept. */
   | { readonly type: 'input'; readonly data: Bytes }
   /** To `findFolder`; undefined if there is no file system. */
-  | { readonly type: 'folder'; readonly isThere: boolean | undefined }
+  | { readonly type: 'folder'; readonly exists: boolean | undefined }
   /** To `readFile`; undefined if the file does not exist. */
   | { readonly type: 'file'; readonly data: Bytes | undefined }
   /** To `fault`. */
   | { readonly type: 'fault'; readonly result: FaultResult }
   /** To `openSnapshot`: undefined if the file does not exist, `strange` if it is not a snapshot. */
-  | { readonly type: 'snapshot'; readonly found: OpenedSnapshot | 'strange' | undefined };
+  | { readonly type: 'snapshot'; readonly found: OpenedSnapshot | 'invalid' | undefined };
 
 /** One run of a command. */
 export type Program = Generator<Effect, ExitCode, Reply>;
@@ -279,7 +279,7 @@ function* failInClient(
   request: UnaryRequest,
   error: ApiError,
 ): Steps<{ readonly ok: false; readonly error: ApiError }> {
-  yield { type: 'failedHere', connection, request: request.type, error };
+  yield { type: 'clientFailure', connection, request: request.type, error };
   return { ok: false, error };
 }
 
@@ -331,7 +331,7 @@ export function* runConcurrently<T>(parts: readonly Steps<T>[]): Steps<T[]> {
         return;
       }
       assert(
-        effect.type === 'write' || effect.type === 'hint' || effect.type === 'now' || effect.type === 'failedHere',
+        effect.type === 'write' || effect.type === 'hint' || effect.type === 'now' || effect.type === 'clientFailure',
         'side by side, parts only call',
         {
           effect: effect.type,

@@ -27,10 +27,10 @@ export function bareEndpoint(endpoint: string): string | undefined {
  * Returns the 1-based position of the member that listens at an address, or 0 if none does.
  *
  * @param names the member names, in order
- * @param own the address that localhost resolves to, if any
+ * @param ownEndpoint the address that localhost resolves to, if any
  */
-export function memberAt(endpoint: string, names: readonly string[], own?: string): number {
-  const bare = bareEndpoint(own === undefined ? endpoint : resolveLoopback(endpoint, own));
+export function memberAt(endpoint: string, names: readonly string[], ownEndpoint?: string): number {
+  const bare = bareEndpoint(ownEndpoint === undefined ? endpoint : resolveLoopback(endpoint, ownEndpoint));
   return 1 + names.findIndex((name) => bare === endpointOf(name));
 }
 
@@ -40,20 +40,20 @@ export function endpointOf(name: string): string {
 }
 
 /** Maps a loopback address on the client port to `own`; other addresses are unchanged. */
-function resolveLoopback(endpoint: string, own: string): string {
+function resolveLoopback(endpoint: string, ownEndpoint: string): string {
   const bare = bareEndpoint(endpoint);
-  return bare?.endsWith(`:${PORT}`) && LOOPBACK_HOST.test(bare.slice(0, -`:${PORT}`.length)) ? own : endpoint;
+  return bare?.endsWith(`:${PORT}`) && LOOPBACK_HOST.test(bare.slice(0, -`:${PORT}`.length)) ? ownEndpoint : endpoint;
 }
 
 /** Wraps a target so that localhost resolves to the member at `own`. Failed attempts report the endpoint as it was typed. */
-export function withLocalhostAs(target: ConsoleTarget, own: string | undefined): ConsoleTarget {
-  if (own === undefined) return target;
+export function withLocalhostAs(target: ConsoleTarget, ownEndpoint: string | undefined): ConsoleTarget {
+  if (ownEndpoint === undefined) return target;
   const resolve = <T extends { readonly endpoints: readonly string[] }>(request: T): T => ({
     ...request,
-    endpoints: request.endpoints.map((endpoint) => resolveLoopback(endpoint, own)),
+    endpoints: request.endpoints.map((endpoint) => resolveLoopback(endpoint, ownEndpoint)),
   });
   const typed = (endpoints: readonly string[], peer: string | undefined): string | undefined =>
-    endpoints.find((endpoint) => endpoint === peer || resolveLoopback(endpoint, own) === peer);
+    endpoints.find((endpoint) => endpoint === peer || resolveLoopback(endpoint, ownEndpoint) === peer);
   return {
     now: () => target.now(),
     sleep: (duration, onDone) => target.sleep(duration, onDone),

@@ -2,7 +2,7 @@
 import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
 import type { Diagnosis, UnreachableVoters, WriteOutcome } from '../../view/index.ts';
 
-/** Discriminated by `code`. Run files store a hint's text, not this data. */
+/** Discriminated by `code`. Run files store a hint's text, but autosave stores this data, so codes and fields keep their spelling. */
 export type Hint =
   /** A flag requests TLS or names a TLS file, but members do not support TLS and the file does not exist. */
   | { readonly code: 'noTls' }

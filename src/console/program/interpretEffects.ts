@@ -43,7 +43,7 @@ class Runner implements RunningProgram {
   /** The pending call or sleep, or the timeout of a pending `receive`. */
   #pending: TargetHandle | undefined;
   /** `caught`: the next interrupt becomes a reply. `given`: it has arrived and is delivered when the program next blocks. */
-  #interrupts: 'deadly' | 'caught' | 'given' = 'deadly';
+  #interrupts: 'fatal' | 'caught' | 'pending' = 'fatal';
   /** An effect that waits for stream events or standard input. */
   #parked: Extract<Effect, { type: 'receive' | 'readInput' }> | undefined;
   #waiting: Waiting | undefined;
@@ -81,7 +81,7 @@ class Runner implements RunningProgram {
   interrupt(): void {
     if (this.#ended) return;
     if (this.#interrupts === 'caught') {
-      this.#interrupts = 'given';
+      this.#interrupts = 'pending';
       this.#deliverInterrupt();
     } else if (this.#parked?.type === 'receive' && this.#parked.secret !== undefined) {
       const { interruptMessage } = this.#parked.secret;
@@ -131,7 +131,7 @@ class Runner implements RunningProgram {
       const file = await this.#io.load?.(path);
       if (file === undefined) return undefined;
       const status = await this.#io.readSnapshot?.(file);
-      return status === undefined ? 'strange' : { ...status, data: file };
+      return status === undefined ? 'invalid' : { ...status, data: file };
     } catch {
       return undefined;
     }
@@ -153,12 +153,12 @@ class Runner implements RunningProgram {
         this.#io.save?.(baseName(effect.path), effect.data, effect.path);
         this.advance({ type: 'done' });
         return;
-      case 'keep':
+      case 'writeFile':
         this.#io.disk?.save(effect.path, effect.data);
         this.advance({ type: 'done' });
         return;
       case 'findFolder':
-        this.advance({ type: 'folder', isThere: this.#io.disk?.hasFolder(effect.path) });
+        this.advance({ type: 'folder', exists: this.#io.disk?.hasFolder(effect.path) });
         return;
       case 'readFile':
         void this.#readFile(effect.path).then((data) => this.advance({ type: 'file', data }));
@@ -209,7 +209,7 @@ class Runner implements RunningProgram {
         this.advance({ type: 'done' });
         return;
       }
-      case 'askProgress': {
+      case 'requestProgress': {
         const handles = effect.streams.map((stream) => this.#streams.get(stream));
         const watches = handles.flatMap((handle) => (handle?.id === undefined ? [] : [handle.id]));
         const endpoints = this.#endpoints;
@@ -222,7 +222,7 @@ class Runner implements RunningProgram {
         );
         return;
       }
-      case 'failedHere': {
+      case 'clientFailure': {
         const { connection, request, error } = effect;
         // The client has connected by now, unless the deadline had already passed.
         const peer = error.code === 'deadlineExceeded' ? undefined : connection.endpoints[0];
@@ -319,21 +319,21 @@ class Runner implements RunningProgram {
   }
 
   #wakeLate(effect: Effect, after: number): void {
-    let isLate = false;
+    let hasTimedOut = false;
     const handle = this.#target.sleep(Math.max(0, after), () => {
-      isLate = true;
+      hasTimedOut = true;
       if (this.#parked !== effect) return;
       this.#parked = undefined;
       this.#pending = undefined;
-      this.advance({ type: 'late' });
+      this.advance({ type: 'timedOut' });
     });
-    if (!isLate) this.#pending = handle;
+    if (!hasTimedOut) this.#pending = handle;
   }
 
   /** Delivers a caught interrupt if the program is blocked. */
   #deliverInterrupt(): void {
-    if (this.#interrupts !== 'given' || (this.#parked === undefined && this.#pending === undefined)) return;
-    this.#interrupts = 'deadly';
+    if (this.#interrupts !== 'pending' || (this.#parked === undefined && this.#pending === undefined)) return;
+    this.#interrupts = 'fatal';
     this.#parked = undefined;
     this.advance({ type: 'interrupted' });
   }

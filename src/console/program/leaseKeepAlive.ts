@@ -57,7 +57,7 @@ export interface LeaseKeeper {
 /** The result of {@link nextKeeperEvent}. */
 export type KeeperEvent =
   | Exclude<Reply, { type: 'done' | 'time' | 'outcome' | 'input' }>
-  | { readonly type: 'kept'; readonly response: LeaseKeepAliveResponse }
+  | { readonly type: 'renewed'; readonly response: LeaseKeepAliveResponse }
   /** Reported once: the lease is gone, or no response arrived within its TTL. */
   | { readonly type: 'expired' };
 
@@ -91,7 +91,7 @@ export function* nextKeeperEvent(keeper: LeaseKeeper, input = false, until = Num
   for (;;) {
     const wake = Math.min(keeper.tick ?? until, until);
     const reply = yield Number.isFinite(wake) ? { type: 'receive', input, until: wake } : { type: 'receive', input };
-    if (reply.type === 'late') {
+    if (reply.type === 'timedOut') {
       if (wake < (keeper.tick ?? Number.POSITIVE_INFINITY)) return reply;
       const expired = yield* tick(keeper);
       if (expired !== undefined) return expired;
@@ -110,7 +110,7 @@ export function* nextKeeperEvent(keeper: LeaseKeeper, input = false, until = Num
       const at = yield* now();
       keeper.due = at + (response.ttl * 1_000_000) / 3;
       keeper.deadline = at + response.ttl * 1_000_000;
-      return { type: 'kept', response };
+      return { type: 'renewed', response };
     }
     assert(
       reply.type === 'answer' ||
@@ -165,7 +165,7 @@ export function* nextStreamEvent(keeper: LeaseKeeper, stream: StreamNumber): Ste
 export function* runChildProgram(keeper: LeaseKeeper, child: Program, ignoresInterrupts = false): Steps<number | undefined> {
   const [calls, streams] = [keeper.calls + CHILD_NUMBER_OFFSET, keeper.streams + CHILD_NUMBER_OFFSET];
   const open = new Set<StreamNumber>();
-  let catches = false;
+  let catchesInterrupts = false;
   let step = child.next({ type: 'done' });
   while (step.done !== true) {
     const effect = step.value;
@@ -186,17 +186,17 @@ export function* runChildProgram(keeper: LeaseKeeper, child: Program, ignoresInt
         open.delete(effect.stream + streams);
         reply = yield { ...effect, stream: effect.stream + streams };
         break;
-      case 'askProgress':
+      case 'requestProgress':
         reply = yield { ...effect, streams: effect.streams.map((stream) => stream + streams) };
         break;
       case 'catchInterrupt':
-        catches = true;
+        catchesInterrupts = true;
         reply = yield effect;
         break;
       default:
         reply = yield effect;
     }
-    if (reply.type === 'interrupted' && !catches) {
+    if (reply.type === 'interrupted' && !catchesInterrupts) {
       for (const stream of open) yield { type: 'close', stream };
       return undefined;
     }
@@ -217,7 +217,7 @@ function* nextForChild(
   for (;;) {
     const event = yield* nextKeeperEvent(keeper, input, until);
     const isForParent =
-      event.type === 'kept' ||
+      event.type === 'renewed' ||
       event.type === 'expired' ||
       (event.type === 'answer' && event.call <= calls) ||
       (event.type === 'event' && event.stream <= streams);

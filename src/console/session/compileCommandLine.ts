@@ -18,7 +18,7 @@ import {
   userPasswd,
   userRevokeRole,
 } from '../commands/auth.ts';
-import { isProgram, refuseLine, runInShell, variablesOf } from '../commands/builtInPrograms.ts';
+import { isProgram, reportTokenizeError, runInShell, variablesOf } from '../commands/builtInPrograms.ts';
 import { checkDatascale, checkPerf } from '../commands/check.ts';
 import { type CommandContext, type CommandOptions, EXIT, exitWithError } from '../commands/commandHelpers.ts';
 import { compaction } from '../commands/compaction.ts';
@@ -48,8 +48,8 @@ import { goBackquote, goQuote } from '../parse/goText.ts';
 import { API_VERSION, ETCDCTL_VERSION, fallbackHelpTexts, renderHelp } from '../parse/help.ts';
 import { formatMissingProgram, hintForProgram, isHostProgram } from '../parse/hostPrograms.ts';
 import { replacementCommand, replacementFlag, toEtcdutlCommand } from '../parse/legacyCommands.ts';
-import { hintForCommand, hintForFlag } from '../parse/meantLines.ts';
 import { stripWrappers } from '../parse/normalizeInvocation.ts';
+import { hintForCommand, hintForFlag } from '../parse/suggestCommands.ts';
 import { tokenize } from '../parse/tokenize.ts';
 import { changeVariables } from '../parse/variables.ts';
 import { type ExitCode, emitHint, type Program, print, printError, type Steps } from '../program/effects.ts';
@@ -126,7 +126,7 @@ const COMMANDS: ReadonlyMap<string, (context: CommandContext) => Steps<ExitCode>
  */
 export function compileLine(line: string, options: CommandOptions, status: ExitCode = 0): CompiledLine {
   const tokens = tokenize(escapeFaultOperators(line), variablesOf(options.env, status));
-  if (!tokens.ok) return { program: refuseLine(tokens.error), env: options.env };
+  if (!tokens.ok) return { program: reportTokenizeError(tokens.error), env: options.env };
   const { assignments, words } = stripWrappers(tokens.value);
   const env = assignments.length === 0 ? options.env : { ...options.env, ...Object.fromEntries(assignments) };
   if (words.length === 0) return { program: emptyProgram(), env };
@@ -164,11 +164,11 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
       suggestions.length === 0 ? '' : `\n\nDid you mean this?\n${suggestions.map((name) => `\t${name}\n`).join('')}`;
     yield* printError(`Error: unknown command ${goQuote(typed)} for "etcdctl"${suggestionText}\nRun 'etcdctl --help' for usage.\n`);
     const line = args.slice(args.indexOf(utf8Decode(typed)));
-    const today = replacementCommand(line);
+    const replacement = replacementCommand(line);
     yield* emitHint(
-      today === undefined
+      replacement === undefined
         ? (hintForCommand(line) ?? { code: 'unknownCommand', typed, suggestions })
-        : oldApi(utf8Decode(typed), today),
+        : oldApi(utf8Decode(typed), replacement),
     );
     return EXIT.error;
   }
@@ -178,18 +178,23 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
   const help = options.helpTexts ?? fallbackHelpTexts;
   const flags = parseFlags([...visibleFlags(path), HELP_FLAG], found.value.words);
   const etcdutlCommand = name === 'snapshot' ? toEtcdutlCommand(args) : undefined;
-  const moved = etcdutlCommand === undefined ? undefined : oldApi(`snapshot ${etcdutlCommand.command}`, etcdutlCommand.today);
+  const etcdutlHint = etcdutlCommand === undefined ? undefined : oldApi(`snapshot ${etcdutlCommand.command}`, etcdutlCommand.today);
   if (!flags.ok) {
     const names = visibleFlags(path).map((flag) => flag.name);
-    return yield* reportFlagError(path, flags.error, help, moved ?? hintForFlag(name, args, flags.error.unknown ?? '', names));
+    return yield* reportFlagError(
+      path,
+      flags.error,
+      help,
+      etcdutlHint ?? hintForFlag(name, args, flags.error.unknown ?? '', names),
+    );
   }
   if (boolFlag(flags.value, HELP_FLAG) || spec.children.length > 0) {
     yield* print(utf8Encode(renderHelp(path, help)));
-    yield* emitHint(moved);
+    yield* emitHint(etcdutlHint);
     return EXIT.success;
   }
   if (name === 'help') return yield* helpCommand(flags.value.args, help);
-  const inherited = path.slice(1, -1).flatMap((above) => above.persistent);
+  const inherited = path.slice(1, -1).flatMap((ancestor) => ancestor.persistent);
   const context: CommandContext = {
     name,
     flags: flags.value,
@@ -213,8 +218,8 @@ function* reportMissingProgram(words: readonly string[]): Program {
   return 127;
 }
 
-function oldApi(typed: string, today: string): Hint {
-  return { code: 'oldApi', typed, today: today === '' ? undefined : today };
+function oldApi(typed: string, replacement: string): Hint {
+  return { code: 'oldApi', typed, today: replacement === '' ? undefined : replacement };
 }
 
 /** `completion SHELL`: prints no script, because the console has its own completion. */
@@ -270,10 +275,10 @@ function* reportFlagError(
   yield* print(utf8Encode(renderHelp(path, words)));
   yield* printError('\n');
   const typed = error.unknown;
-  const today = typed === undefined ? undefined : replacementFlag(typed);
+  const replacement = typed === undefined ? undefined : replacementFlag(typed);
   if (specific !== undefined) yield* emitHint(specific);
   else if (typed === undefined) yield* emitHint({ code: 'usage', command });
-  else if (today !== undefined) yield* emitHint(oldApi(typed.replace(/=[\s\S]*$/, ''), today));
+  else if (replacement !== undefined) yield* emitHint(oldApi(typed.replace(/=[\s\S]*$/, ''), replacement));
   else if (!typed.startsWith('--')) yield* emitHint({ code: 'dashValue', command, typed });
   else {
     const suggestion = nearest(

@@ -1,7 +1,7 @@
 /** Hints that say what a typed line is missing: a key, or input that the command would otherwise take from the next lines. */
 import { utf8Decode } from '../../base/index.ts';
 import { parseEtcdctlLine } from '../parse/classifyLine.ts';
-import { hintForMissingValue } from '../parse/meantLines.ts';
+import { hintForMissingValue } from '../parse/suggestCommands.ts';
 import type { Hint } from '../program/hints.ts';
 import type { ProgramIo } from '../program/programIo.ts';
 
@@ -26,6 +26,6 @@ export function withInputHint(line: string, io: ProgramIo): ProgramIo {
 export function hintForMissingKey(line: string): Hint | undefined {
   const parsed = parseEtcdctlLine(line);
   if (parsed === undefined || !/^(?:get|watch|del)$/.test(parsed.name) || parsed.flags.args.length > 0) return undefined;
-  const meant = line.trim().replace(/--(?:prefix|from-key)\b/, `${parsed.name === 'del' ? 'KEY' : '""'} $&`);
-  return meant === line.trim() ? undefined : { code: 'meant', line: meant };
+  const suggestion = line.trim().replace(/--(?:prefix|from-key)\b/, `${parsed.name === 'del' ? 'KEY' : '""'} $&`);
+  return suggestion === line.trim() ? undefined : { code: 'meant', line: suggestion };
 }

@@ -13,11 +13,11 @@ export interface Scripts extends Disk {
   /** @param now returns the wall-clock time (µs since 1970) that corresponds to the virtual time */
   startClock(now: () => number): void;
   /** Whether a first word belongs to the shell: a keyword, a program, or a function defined earlier. */
-  owns(name: string): boolean;
+  isShellCommand(name: string): boolean;
   /**
    * Whether a line of plain words still needs the shell, e.g. `lock NAME ./job.sh`, or for a variable only the shell can expand.
    */
-  takes(line: string, env: CommandOptions['env']): boolean;
+  needsShell(line: string, env: CommandOptions['env']): boolean;
   /** The shell, if it has been loaded. */
   loaded(): ScriptShell | undefined;
   /** Rejects if loading fails, and may then be called again. */

@@ -1,6 +1,6 @@
 /** Drives a console session: dispatches actions to the reducer, compiles each entry, and runs it against a target. */
 import { type Bytes, unreachable, utf8Encode } from '../../base/index.ts';
-import { refuseLine } from '../commands/builtInPrograms.ts';
+import { reportTokenizeError } from '../commands/builtInPrograms.ts';
 import type { ConsoleTarget } from '../program/consoleTarget.ts';
 import { type ExitCode, emitHint, type Program, printError } from '../program/effects.ts';
 import { withLocalhostAs } from '../program/endpointAddress.ts';
@@ -49,8 +49,8 @@ export interface Shell {
 }
 
 export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timestampOf'> {
-  /** Adds the current state of the cluster to a hint. @param own the address that localhost resolves to */
-  readonly enrichHint?: (hint: Hint, own: string | undefined) => Hint;
+  /** Adds the current state of the cluster to a hint. @param ownEndpoint the address that localhost resolves to */
+  readonly enrichHint?: (hint: Hint, ownEndpoint: string | undefined) => Hint;
   /** The cluster is real rather than simulated, so localhost is not mapped to a member. */
   readonly isReal?: boolean;
   /** Delivers a file that a command created to the user. If omitted, files are discarded. */
@@ -100,8 +100,8 @@ export function createShell(
 
   scripts?.startClock(() => {
     const now = target.now();
-    const wall = Date.parse(timestampOf?.(now) ?? '');
-    return Number.isNaN(wall) ? now : wall * 1000 + (now % 1000);
+    const wallTimeMs = Date.parse(timestampOf?.(now) ?? '');
+    return Number.isNaN(wallTimeMs) ? now : wallTimeMs * 1000 + (now % 1000);
   });
 
   /** Commands to perform. They are drained in a loop, so a long paste does not grow the stack. */
@@ -121,15 +121,15 @@ export function createShell(
     performing = false;
   };
 
-  const checkPlain = createSyntaxChecker((name) => scripts?.owns(name) === true);
+  const checkPlain = createSyntaxChecker((name) => scripts?.isShellCommand(name) === true);
   const check: SyntaxChecker = (text) => {
     const verdict = checkPlain(text);
-    return verdict.is === 'whole' && scripts?.takes(text, state.env) === true ? { is: 'shell' } : verdict;
+    return verdict.is === 'complete' && scripts?.needsShell(text, state.env) === true ? { is: 'shell' } : verdict;
   };
   /** Without a shell, a line that needs one counts as complete and reports its own error when it runs. */
   const checkWithFallback: SyntaxChecker = (text) => {
     const verdict = check(text);
-    return verdict.is === 'shell' && scripts === undefined ? { is: 'whole' } : verdict;
+    return verdict.is === 'shell' && scripts === undefined ? { is: 'complete' } : verdict;
   };
 
   const submit = (text: string): void => {
@@ -139,9 +139,9 @@ export function createShell(
   /** Dispatches the output of background jobs, regardless of the running command. */
   const dispatchBackground = (action: Extract<SessionAction, { type: 'output' | 'hint' }>): void => {
     listen(action);
-    dispatch({ ...action, isBeside: true });
+    dispatch({ ...action, isBackground: true });
   };
-  const beside: Script['backgroundIo'] = {
+  const backgroundIo: Script['backgroundIo'] = {
     stdout: (data, revision) => dispatchBackground({ type: 'output', to: 'stdout', data, revision, at: target.now() }),
     stderr: (data) => dispatchBackground({ type: 'output', to: 'stderr', data, at: target.now() }),
     hint: (hint) => dispatchBackground({ type: 'hint', hint: enrichHint(hint, state.endpoints[0]), at: target.now() }),
@@ -157,11 +157,11 @@ export function createShell(
       listen(action);
       dispatch(action);
     };
-    const [own] = state.endpoints;
-    const localTarget = withLocalhostAs(target, isReal ? undefined : own);
-    let isLeft = false;
+    const [ownEndpoint] = state.endpoints;
+    const localTarget = withLocalhostAs(target, isReal ? undefined : ownEndpoint);
+    let hasShellExited = false;
     const leaveShell = (): void => {
-      isLeft = true;
+      hasShellExited = true;
       const count = countCommands(state.queue);
       if (count > 0) report({ type: 'hint', hint: { code: 'leftOut', count }, at: target.now() });
     };
@@ -178,12 +178,12 @@ export function createShell(
       ...(offerRestore === undefined ? {} : { offerRestore }),
       ...(startMember === undefined ? {} : { startMember }),
       ...(loadFaults === undefined ? {} : { loadFaults }),
-      hint: (hint) => report({ type: 'hint', hint: enrichHint(hint, own), at: target.now() }),
+      hint: (hint) => report({ type: 'hint', hint: enrichHint(hint, ownEndpoint), at: target.now() }),
       started: (id) => report({ type: 'started', id }),
       waiting: (waiting) => report({ type: 'waiting', waiting, at: target.now() }),
-      exited: (exit) => report({ type: 'exited', exit, isLeft, at: target.now() }),
+      exited: (exit) => report({ type: 'exited', exit, hasShellExited, at: target.now() }),
     });
-    const run = (what: Program) => runProgram(what, localTarget, io);
+    const run = (toRun: Program) => runProgram(toRun, localTarget, io);
     const options = {
       env: state.env,
       endpoints: state.endpoints,
@@ -219,11 +219,11 @@ export function createShell(
       if (entries.length === 1 && first?.is === 'refused') program = run(reportRejected(first.refusal));
       else if (entries.length === 1 && first?.text === entry.text)
         program = script = shell.run(
-          { text: entry.text, options, status: statusOf(state), setEnv, backgroundIo: beside, onShellExit: leaveShell },
+          { text: entry.text, options, status: statusOf(state), setEnv, backgroundIo: backgroundIo, onShellExit: leaveShell },
           localTarget,
           io,
         );
-      else dispatch({ type: 'unfold', entries, at: target.now() });
+      else dispatch({ type: 'expandScript', entries, at: target.now() });
     };
     const shell = scripts.loaded();
     if (shell !== undefined) {
@@ -297,7 +297,7 @@ export function createShell(
 function combineCheckers(check: SyntaxChecker, checkScript: PasteChecker): SyntaxChecker {
   return (text) => {
     const verdict = check(text);
-    return verdict.is === 'shell' || verdict.is === 'whole' ? checkScript(text, verdict.is === 'whole') : verdict;
+    return verdict.is === 'shell' || verdict.is === 'complete' ? checkScript(text, verdict.is === 'complete') : verdict;
   };
 }
 
@@ -305,20 +305,20 @@ function combineCheckers(check: SyntaxChecker, checkScript: PasteChecker): Synta
 function loadingPlaceholder(
   loading: Promise<ScriptShell>,
   io: ProgramIo,
-  then: (shell: ScriptShell | undefined) => void,
+  onLoaded: (shell: ScriptShell | undefined) => void,
 ): RunningProgram {
-  let isOver = false;
+  let isSettled = false;
   const end = (signal: 'SIGINT' | 'SIGKILL'): void => {
-    if (isOver) return;
-    isOver = true;
+    if (isSettled) return;
+    isSettled = true;
     io.exited({ code: undefined, signal });
   };
-  const go = (shell: ScriptShell | undefined): void => {
-    if (isOver) return;
-    isOver = true;
-    then(shell);
+  const settle = (shell: ScriptShell | undefined): void => {
+    if (isSettled) return;
+    isSettled = true;
+    onLoaded(shell);
   };
-  loading.then(go, () => go(undefined));
+  loading.then(settle, () => settle(undefined));
   return {
     waiting: () => undefined,
     write: () => {},
@@ -333,7 +333,7 @@ function* reportRejected({ fault, line, isPart }: RejectedInput): Program {
   if (fault.code === 'shell') {
     yield* printError(utf8Encode(`bash: ${isPart ? `line ${line}: ` : ''}${fault.text}\n`));
     yield* emitHint(fault.hint);
-  } else exit = yield* refuseLine(fault, 'Error', isPart ? line : undefined);
+  } else exit = yield* reportTokenizeError(fault, 'Error', isPart ? line : undefined);
   if (isPart) yield* emitHint({ code: 'nothingRan' });
   return exit;
 }

@@ -88,7 +88,7 @@ export type SessionAction =
   /** Enter, or a paste. If the running command is reading, it receives `text`; otherwise the entries run in order. */
   | { readonly type: 'submit'; readonly text: string; readonly entries: readonly Entry[]; readonly at: number }
   /** From the driver: replaces the running script with these entries, as if each had been entered separately. */
-  | { readonly type: 'unfold'; readonly entries: readonly Entry[]; readonly at: number }
+  | { readonly type: 'expandScript'; readonly entries: readonly Entry[]; readonly at: number }
   | { readonly type: 'historyUp' }
   | { readonly type: 'historyDown' }
   /** Ctrl-L. */
@@ -110,14 +110,14 @@ export type SessionAction =
       readonly data: Bytes;
       readonly revision?: number | undefined;
       /** The output is from a background job, so it may arrive while no command is running. */
-      readonly isBeside?: boolean;
+      readonly isBackground?: boolean;
       readonly at: number;
     }
-  | { readonly type: 'hint'; readonly hint: Hint; readonly isBeside?: boolean; readonly at: number }
+  | { readonly type: 'hint'; readonly hint: Hint; readonly isBackground?: boolean; readonly at: number }
   | { readonly type: 'started'; readonly id: number }
   | { readonly type: 'waiting'; readonly waiting: Waiting | undefined; readonly at: number }
   /** `isLeft`: the shell itself has exited, so the queue is dropped. */
-  | { readonly type: 'exited'; readonly exit: ProgramExit; readonly isLeft?: boolean; readonly at: number };
+  | { readonly type: 'exited'; readonly exit: ProgramExit; readonly hasShellExited?: boolean; readonly at: number };
 
 /** A side effect for the driver to perform after an action, in order. */
 export type SessionCommand =
@@ -159,8 +159,8 @@ export function stepSession(state: SessionState, action: SessionAction): Session
       return submit(state, action);
     case 'resume':
       return state.running === undefined ? runNext(state, action.at) : withoutCommands(state);
-    case 'unfold':
-      return unfold(state, action.entries, action.at);
+    case 'expandScript':
+      return expandScript(state, action.entries, action.at);
     case 'historyUp':
       return withoutCommands(walkHistory(state, -1));
     case 'historyDown':
@@ -180,10 +180,10 @@ export function stepSession(state: SessionState, action: SessionAction): Session
       return cut(state, action.at);
     case 'output':
       // Ignore late output from a command that a `cut` removed.
-      if (state.running === undefined && action.isBeside !== true) return withoutCommands(state);
+      if (state.running === undefined && action.isBackground !== true) return withoutCommands(state);
       return withoutCommands(addOutput(state, action));
     case 'hint':
-      if ((state.running === undefined && action.isBeside !== true) || isRepeatedHint(state, action.hint))
+      if ((state.running === undefined && action.isBackground !== true) || isRepeatedHint(state, action.hint))
         return withoutCommands(state);
       return withoutCommands(
         addLine(
@@ -199,7 +199,7 @@ export function stepSession(state: SessionState, action: SessionAction): Session
       if (state.running === undefined) return withoutCommands(state);
       return feedQueuedInput({ ...state, running: { ...state.running, waiting: action.waiting } }, action.at);
     case 'exited':
-      return exited(action.isLeft === true ? { ...state, queue: [] } : state, action.exit, action.at);
+      return exited(action.hasShellExited === true ? { ...state, queue: [] } : state, action.exit, action.at);
     default:
       return unreachable(action);
   }
@@ -258,13 +258,13 @@ function addToHistory(history: readonly string[], entries: readonly Entry[]): re
   return updated.slice(-MAX_HISTORY);
 }
 
-function unfold(state: SessionState, entries: readonly Entry[], at: number): SessionStep {
+function expandScript(state: SessionState, entries: readonly Entry[], at: number): SessionStep {
   const { running } = state;
   if (running === undefined) return withoutCommands(state);
   const lines = state.lines.filter((line) => line.command !== running.command);
-  const place = state.history.lastIndexOf(running.line);
+  const historyIndex = state.history.lastIndexOf(running.line);
   const history = addToHistory(
-    state.history.filter((_, index) => index !== place),
+    state.history.filter((_, index) => index !== historyIndex),
     entries,
   );
   const queue = [...entries, ...state.queue];
@@ -286,8 +286,12 @@ function feedQueuedInput(state: SessionState, at: number): SessionStep {
   // Never consume a command as a password; prompt the user instead.
   if (entry.is === 'command' && (entry.isUnread || (wantsSecret(state) && isCommandLine(entry.text))))
     return withoutCommands(state);
-  const place = entry.is === 'input' ? -1 : state.history.lastIndexOf(entry.text);
-  return sendInput({ ...state, queue, history: state.history.filter((_, index) => index !== place) }, splitLines(entry.text), at);
+  const historyIndex = entry.is === 'input' ? -1 : state.history.lastIndexOf(entry.text);
+  return sendInput(
+    { ...state, queue, history: state.history.filter((_, index) => index !== historyIndex) },
+    splitLines(entry.text),
+    at,
+  );
 }
 
 /** Takes entries from the queue until one starts running. Blank lines only echo a prompt; unread passwords are dropped. */
@@ -329,11 +333,11 @@ function cut(state: SessionState, at: number): SessionStep {
   return { state: { ...closeOpenLine({ ...state, lines }), running: undefined, finished, queue: [] }, commands };
 }
 
-function walkHistory(state: SessionState, by: 1 | -1): SessionState {
+function walkHistory(state: SessionState, direction: 1 | -1): SessionState {
   // A partly typed password would be saved as the draft.
   if (wantsSecret(state)) return state;
   const at = state.historyAt ?? state.history.length;
-  const to = at + by;
+  const to = at + direction;
   if (to < 0 || to > state.history.length) return state;
   const draft = state.historyAt === undefined ? state.input : state.draft;
   const entry = state.history[to];

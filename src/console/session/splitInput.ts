@@ -57,12 +57,12 @@ export interface ShellSyntaxError {
 
 /** The result of checking whether a text is a complete command. */
 export type SyntaxVerdict =
-  | { readonly is: 'whole' }
+  | { readonly is: 'complete' }
   /** The command continues on the next line, at least up to a line that contains `until`. */
   | { readonly is: 'open'; readonly until?: string | undefined; readonly fault: InputError }
   /** The shell's parser is needed to decide. */
   | { readonly is: 'shell' }
-  | { readonly is: 'wrong'; readonly fault: InputError };
+  | { readonly is: 'invalid'; readonly fault: InputError };
 
 export type SyntaxChecker = (text: string) => SyntaxVerdict;
 
@@ -104,7 +104,7 @@ interface ParsedCommand {
 }
 
 interface ParseFailure {
-  readonly verdict: Exclude<SyntaxVerdict, { is: 'whole' }>;
+  readonly verdict: Exclude<SyntaxVerdict, { is: 'complete' }>;
   readonly next: number;
 }
 
@@ -127,8 +127,8 @@ function takeCommand(
   const first = lines[at] ?? '';
   let text = isWindows ? fromWindows(first) : withCmdVariables(first);
   let next = at + 1;
-  const foreign = windowsSyntaxError(first, isWindows, next < lines.length);
-  if (foreign !== undefined) return { verdict: { is: 'wrong', fault: foreign }, next };
+  const windowsError = windowsSyntaxError(first, isWindows, next < lines.length);
+  if (windowsError !== undefined) return { verdict: { is: 'invalid', fault: windowsError }, next };
   let verdict = check(text);
   while (verdict.is === 'open' && next < lines.length) {
     const { until = '' } = verdict;
@@ -139,7 +139,7 @@ function takeCommand(
     }
     verdict = check(text);
   }
-  if (verdict.is !== 'whole') return { verdict, next };
+  if (verdict.is !== 'complete') return { verdict, next };
   const { lines: read, count, isSecret, isDistinguishable, isShort = false } = pastedInputOf(text, () => lines.slice(next));
   const command: Entry = { is: 'command', text, isUnread: isCopied };
   if (isCopied && !isDistinguishable) return { entries: [command], next, isShort };
@@ -153,17 +153,18 @@ function takeCommand(
 
 /** Detects unsupported PowerShell or cmd syntax in the first line of a command. */
 function windowsSyntaxError(line: string, isWindows: boolean, hasMore: boolean): ShellSyntaxError | undefined {
-  const fault = (message: string, hint?: Hint): ShellSyntaxError => ({ code: 'shell', text: message, hint, line: 1 });
+  const syntaxError = (message: string, hint?: Hint): ShellSyntaxError => ({ code: 'shell', text: message, hint, line: 1 });
   if (hasPowerShellContinuation(line))
-    return fault('syntax error: unexpected end of file', { code: 'powerShell', found: '`', meant: '\\' });
+    return syntaxError('syntax error: unexpected end of file', { code: 'powerShell', found: '`', meant: '\\' });
   if (hasMore && hasCmdContinuation(line))
-    return fault('syntax error: unexpected end of file', { code: 'powerShell', found: '^', meant: '\\' });
-  const unclear = ambiguousCmdVariableIn(line);
-  if (unclear !== undefined) return fault(`set: ${unclear}: only a value without blanks, or one in quotes, is known here`);
+    return syntaxError('syntax error: unexpected end of file', { code: 'powerShell', found: '^', meant: '\\' });
+  const ambiguousVariable = ambiguousCmdVariableIn(line);
+  if (ambiguousVariable !== undefined)
+    return syntaxError(`set: ${ambiguousVariable}: only a value without blanks, or one in quotes, is known here`);
   const found = powerShellIn(line, isWindows);
   if (found === undefined) return undefined;
   const message = /^[\w.-]+$/.test(found) ? `${found}: command not found` : `syntax error near unexpected token \`${found}'`;
-  return fault(message, { code: 'powerShell', found });
+  return syntaxError(message, { code: 'powerShell', found });
 }
 
 function rejectPaste(text: string, { verdict }: ParseFailure, line: number, isPart: boolean): Entry {
@@ -186,14 +187,14 @@ export function createSyntaxChecker(isShellCommand: (name: string) => boolean): 
       const { words } = stripWrappers(tokens.value);
       const [name = ''] = words;
       // `kill` needs the shell's job table, and `unset -f` its functions.
-      const isOfShell = name === 'kill' || (/^(?:export|unset)$/.test(name) && changeVariables(words, {}) === undefined);
-      const isScript = isOfShell || releaseStepOf(words) !== undefined || (isShellCommand(name) && !bypassesShell(words));
-      return { is: isScript || needsShellEcho(words) || needsShell(text, variables) ? 'shell' : 'whole' };
+      const needsShellState = name === 'kill' || (/^(?:export|unset)$/.test(name) && changeVariables(words, {}) === undefined);
+      const isScript = needsShellState || releaseStepOf(words) !== undefined || (isShellCommand(name) && !bypassesShell(words));
+      return { is: isScript || needsShellEcho(words) || needsShell(text, variables) ? 'shell' : 'complete' };
     }
     const entity = entityIn(text);
-    if (entity !== undefined) return { is: 'wrong', fault: entityError(entity) };
-    const left = placeholdersIn(text);
-    if (left !== undefined) return { is: 'wrong', fault: placeholderError(text, left) };
+    if (entity !== undefined) return { is: 'invalid', fault: entityError(entity) };
+    const placeholders = placeholdersIn(text);
+    if (placeholders !== undefined) return { is: 'invalid', fault: placeholderError(text, placeholders) };
     const { error } = tokens;
     if (error.code === 'unsupportedShell') return { is: 'shell' };
     return { is: 'open', fault: error, until: error.code === 'unclosedQuote' ? error.quote : undefined };

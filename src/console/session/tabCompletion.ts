@@ -15,7 +15,7 @@ export interface Completion {
   /** Quoted if necessary, at most {@link MAX_CANDIDATES}. Flags are in table order, everything else is sorted. */
   readonly candidates: readonly string[];
   /** The cluster data that this position needs, if any. */
-  readonly wanted: CompletionQuery | undefined;
+  readonly query: CompletionQuery | undefined;
   /** Display names for candidates that are IDs. */
   readonly labels?: ReadonlyMap<string, string> | undefined;
 }
@@ -117,31 +117,31 @@ export function complete(line: string, cursor: number, known: CompletionData): C
   const from = wordStart(line, cursor);
   const before = tokenize(escapeFaultOperators(line.slice(0, from)), () => '');
   const typed = readWord(line.slice(from, cursor));
-  if (!before.ok || typed === undefined) return { from, to: cursor, candidates: [], wanted: undefined };
+  if (!before.ok || typed === undefined) return { from, to: cursor, candidates: [], query: undefined };
   const { words } = before.value;
   if (words[0] === 'fault' && known.faultWords === undefined)
-    return { from, to: cursor, candidates: [], wanted: { kind: 'faultWords', prefix: typed } };
-  const offer: Offer =
+    return { from, to: cursor, candidates: [], query: { kind: 'faultWords', prefix: typed } };
+  const suggestions: Suggestions =
     words[0] === 'fault'
-      ? { place: known.faultWords?.(words.slice(1)) }
+      ? { source: known.faultWords?.(words.slice(1)) }
       : words[0] === 'curl'
-        ? offerUrls(typed, known)
-        : offerFor(words, typed);
-  const { place, head = '' } = offer;
-  const available = place === undefined ? [] : typeof place === 'string' ? known[place] : place;
+        ? suggestUrls(typed, known)
+        : suggestionsFor(words, typed);
+  const { source, head = '' } = suggestions;
+  const available = source === undefined ? [] : typeof source === 'string' ? known[source] : source;
   const rest = typed.slice(head.length);
-  const called = place === 'members' ? known.memberNames : undefined;
-  const fits = (candidate: string) => candidate.startsWith(rest) || called?.get(candidate)?.startsWith(rest) === true;
+  const labels = source === 'members' ? known.memberNames : undefined;
+  const fits = (candidate: string) => candidate.startsWith(rest) || labels?.get(candidate)?.startsWith(rest) === true;
   const fitting = [...new Set(available.filter((candidate) => fits(candidate) && head + candidate !== ''))];
-  const candidates = (offer.isOrdered === true ? fitting : fitting.sort(byText))
+  const candidates = (suggestions.isOrdered === true ? fitting : fitting.sort(byText))
     .slice(0, MAX_CANDIDATES)
     .map((candidate) => quoteAfter(head, candidate));
   return {
     from,
     to: cursor,
     candidates,
-    wanted: typeof place === 'string' ? { kind: place, prefix: rest } : undefined,
-    labels: called,
+    query: typeof source === 'string' ? { kind: source, prefix: rest } : undefined,
+    labels: labels,
   };
 }
 
@@ -155,43 +155,43 @@ export function commonPrefix(candidates: readonly string[]): string {
 }
 
 /** The candidates for a position. `head` is the typed part that precedes them: a flag's name, or earlier list elements. */
-interface Offer {
-  readonly place: CandidateSource | undefined;
+interface Suggestions {
+  readonly source: CandidateSource | undefined;
   readonly head?: string;
   /** Keep the candidates' order instead of sorting them. */
   readonly isOrdered?: boolean;
 }
 
-function offerFor(line: readonly string[], typed: string): Offer {
+function suggestionsFor(line: readonly string[], typed: string): Suggestions {
   const isFirst = line.length === 0;
-  if (isFirst && typed.startsWith('ETCDCTL_')) return { place: GLOBAL_FLAGS.map((spec) => `${variableOf(spec.name)}=`) };
+  if (isFirst && typed.startsWith('ETCDCTL_')) return { source: GLOBAL_FLAGS.map((spec) => `${variableOf(spec.name)}=`) };
   const words = line[0] === 'etcdctl' ? line.slice(1) : line;
   const found = findCommand(words.map(utf8Encode));
-  if (!found.ok) return { place: undefined };
+  if (!found.ok) return { source: undefined };
   const { path, words: rest } = found.value;
   const specs = [...visibleFlags(path), HELP_FLAG];
   if (!rest.includes('--')) {
     const awaiting = flagAwaitingValue(rest.at(-1), specs);
-    if (awaiting !== undefined) return offerValue(awaiting, '', typed);
-    if (typed.startsWith('-')) return offerFlags(specs, rest, typed);
+    if (awaiting !== undefined) return suggestValue(awaiting, '', typed);
+    if (typed.startsWith('-')) return suggestFlags(specs, rest, typed);
   }
   const command = path.at(-1) ?? ROOT; // a path is never empty
   if (command.children.length > 0) {
     const names = command.children.map((child) => child.name);
-    return { place: isFirst ? [...names, ...PROGRAMS] : names };
+    return { source: isFirst ? [...names, ...PROGRAMS] : names };
   }
   const name = commandName(path);
   const flags = parseFlags(specs, rest);
-  if (!flags.ok || boolFlag(flags.value, HELP_FLAG)) return { place: undefined };
-  if (name === 'help') return { place: childrenNamed(rest) };
-  return { place: ARGUMENTS[name]?.[flags.value.args.length] };
+  if (!flags.ok || boolFlag(flags.value, HELP_FLAG)) return { source: undefined };
+  if (name === 'help') return { source: childrenNamed(rest) };
+  return { source: ARGUMENTS[name]?.[flags.value.args.length] };
 }
 
 /** Completes member addresses for curl, and after an address, its HTTP paths. */
-function offerUrls(typed: string, known: CompletionData): Offer {
+function suggestUrls(typed: string, known: CompletionData): Suggestions {
   const host = /^(?:http:\/\/)?[^/]+(?=\/)/.exec(typed)?.[0];
-  if (host === undefined || typed.startsWith('-')) return typed.startsWith('-') ? { place: undefined } : { place: urlsOf(known) };
-  return { place: [...STATUS_ENDPOINTS.keys(), ...[...UNARY_METHODS.keys()].map((path) => `/v3${path}`)], head: host };
+  if (host === undefined || typed.startsWith('-')) return typed.startsWith('-') ? { source: undefined } : { source: urlsOf(known) };
+  return { source: [...STATUS_ENDPOINTS.keys(), ...[...UNARY_METHODS.keys()].map((path) => `/v3${path}`)], head: host };
 }
 
 function urlsOf({ endpoints }: CompletionData): string[] {
@@ -216,23 +216,23 @@ function flagAwaitingValue(word: string | undefined, specs: readonly FlagSpec[])
 }
 
 /** Completes unused flags, with `=` if they take a value. After the `=`, completes the value. */
-function offerFlags(specs: readonly FlagSpec[], rest: readonly string[], typed: string): Offer {
+function suggestFlags(specs: readonly FlagSpec[], rest: readonly string[], typed: string): Suggestions {
   const equals = typed.indexOf('=');
   if (equals > 0) {
     const spec = specs.find((one) => `--${one.name}` === typed.slice(0, equals));
-    return spec === undefined ? { place: undefined } : offerValue(spec, typed.slice(0, equals + 1), typed);
+    return spec === undefined ? { source: undefined } : suggestValue(spec, typed.slice(0, equals + 1), typed);
   }
   const used = (spec: FlagSpec) => rest.some((word) => word === `--${spec.name}` || word.startsWith(`--${spec.name}=`));
   const isOpen = (spec: FlagSpec) => !used(spec) || spec.kind === 'list';
   // The command's own flags come before the global ones.
-  return { place: specs.filter(isOpen).map((spec) => `--${spec.name}${spec.kind === 'bool' ? '' : '='}`), isOrdered: true };
+  return { source: specs.filter(isOpen).map((spec) => `--${spec.name}${spec.kind === 'bool' ? '' : '='}`), isOrdered: true };
 }
 
 /** @param head the flag with its `=`, where its value is part of the same word */
-function offerValue(spec: FlagSpec, head: string, typed: string): Offer {
-  if (spec.kind === 'bool') return { place: ['false', 'true'], head };
+function suggestValue(spec: FlagSpec, head: string, typed: string): Suggestions {
+  if (spec.kind === 'bool') return { source: ['false', 'true'], head };
   const comma = spec.kind === 'list' ? typed.lastIndexOf(',') + 1 : 0;
-  return { place: VALUES[spec.name], head: typed.slice(0, Math.max(head.length, comma)) };
+  return { source: VALUES[spec.name], head: typed.slice(0, Math.max(head.length, comma)) };
 }
 
 /** Returns the start of the word at or just before the cursor. Quoted spaces do not end a word. */

@@ -17,8 +17,8 @@ export function withLineHints(line: string, context: LineContext, io: ProgramIo)
     const names = suggestsMissingArgument(hint) ? unsetVariablesIn(line, env) : [];
     const isAddress = (name: string) => new RegExp(`--endpoints[= ]\\S*\\$\\{?${name}\\b`).test(line);
     const set = names.map((name) => `${name}=${isAddress(name) ? endpoints.join(',') : 'VALUE'}`);
-    const meant = hint.code === 'usage' ? hintForMissingKey(line) : undefined;
-    io.hint(names.length === 0 ? (meant ?? hint) : { code: 'unset', names, line: set.join(' ') });
+    const missingKeyHint = hint.code === 'usage' ? hintForMissingKey(line) : undefined;
+    io.hint(names.length === 0 ? (missingKeyHint ?? hint) : { code: 'unset', names, line: set.join(' ') });
   };
   const wrapped = withLookalikeHint(line, { ...io, hint: onHint });
   return context.queue.length > 0 ? wrapped : withInputHint(line, wrapped);

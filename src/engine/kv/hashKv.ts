@@ -21,11 +21,11 @@ export function hashKv(kv: Kv, revision: number): Result<HashKvResult, RevisionE
   if (error !== undefined) return fail(error);
   const hashRevision = revision === 0 ? kv.revision : revision;
   // If no key is live, etcd skips nothing: every version that the last compaction retained is hashed.
-  const keptAt = hasLiveKey(kv, hashRevision) ? hashRevision : kv.compactRevision;
+  const retentionRevision = hasLiveKey(kv, hashRevision) ? hashRevision : kv.compactRevision;
   let crc = startHash();
   visitVersionsFrom(kv.log, 0, (version) => {
     if (version.kv.modRevision > hashRevision) return false;
-    crc = hashVersion(crc, version, kv.compactRevision, () => survivesCompaction(kv, version, keptAt));
+    crc = hashVersion(crc, version, kv.compactRevision, () => survivesCompaction(kv, version, retentionRevision));
     return true;
   });
   return ok({ hash: finishHash(crc), compactRevision: kv.compactRevision, hashRevision });

@@ -12,7 +12,7 @@ export interface KeyHistory {
   /** Oldest first; a deletion has version 0. */
   readonly versions: readonly KeyValue[];
   /** Older readable versions were omitted because of the limit. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
 }
 
 /**
@@ -72,9 +72,9 @@ function historyOf(kv: Kv, newest: Version, limit: number): KeyHistory {
     // The version that was current at the compact revision is readable, but earlier ones are not.
     const before = oldest.kv.modRevision <= kv.compactRevision ? undefined : versionAt(kv.log, oldest.previous);
     if (before === undefined || (isTombstone(before) && before.kv.modRevision <= kv.compactRevision)) break;
-    if (versions.length === limit) return { key: newest.kv.key, versions: versions.reverse(), isCut: true };
+    if (versions.length === limit) return { key: newest.kv.key, versions: versions.reverse(), isTruncated: true };
     versions.push(before.kv);
     oldest = before;
   }
-  return { key: newest.kv.key, versions: versions.reverse(), isCut: false };
+  return { key: newest.kv.key, versions: versions.reverse(), isTruncated: false };
 }

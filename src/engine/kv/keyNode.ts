@@ -17,7 +17,7 @@ export type KeyNode = KeyLeaf | KeyInner;
 interface NodeBase {
   readonly owner: Owner;
   /** numbers[i] is `abbreviateKey(key i, skip)`. */
-  readonly numbers: number[];
+  readonly abbreviations: number[];
   /** Length of the prefix common to all keys in the node. */
   skip: number;
 }
@@ -37,7 +37,7 @@ export interface KeyInner extends NodeBase {
   /** shared[i]: a lower bound on the common prefix length of keys[i] and keys[i + 1]. Unused for the first and last child. */
   readonly shared: number[];
   /** lives[i]: the number of live (not deleted) keys below children[i]. */
-  readonly lives: number[];
+  readonly liveCounts: number[];
 }
 
 /** Maximum number of keys in a leaf. */
@@ -47,24 +47,24 @@ const INNER_SIZE = 256;
 
 export function createLeaf(
   owner: Owner,
-  numbers: number[],
+  abbreviations: number[],
   skip: number,
   newest: Version[],
   pairs: (KeyValue | undefined)[],
 ): KeyLeaf {
-  return { owner, numbers, skip, newest, pairs, children: undefined };
+  return { owner, abbreviations, skip, newest, pairs, children: undefined };
 }
 
 export function createInner(
   owner: Owner,
   keys: Bytes[],
-  numbers: number[],
+  abbreviations: number[],
   skip: number,
   children: KeyNode[],
   shared: number[],
-  lives: number[],
+  liveCounts: number[],
 ): KeyInner {
-  return { owner, keys, numbers, skip, children, shared, lives };
+  return { owner, keys, abbreviations, skip, children, shared, liveCounts };
 }
 
 /** Returns a mutable node, copying it if necessary, whose abbreviated keys are valid for a common prefix of `shared` bytes. */
@@ -76,9 +76,17 @@ export function ownNode(node: KeyNode, owner: Owner, shared: number): KeyNode {
 
 function copyNode(node: KeyNode, owner: Owner): KeyNode {
   const { skip } = node;
-  const numbers = node.numbers.slice();
-  if (node.children === undefined) return createLeaf(owner, numbers, skip, node.newest.slice(), node.pairs.slice());
-  return createInner(owner, node.keys.slice(), numbers, skip, node.children.slice(), node.shared.slice(), node.lives.slice());
+  const abbreviations = node.abbreviations.slice();
+  if (node.children === undefined) return createLeaf(owner, abbreviations, skip, node.newest.slice(), node.pairs.slice());
+  return createInner(
+    owner,
+    node.keys.slice(),
+    abbreviations,
+    skip,
+    node.children.slice(),
+    node.shared.slice(),
+    node.liveCounts.slice(),
+  );
 }
 
 export function ownChild(node: KeyInner, owner: Owner, index: number, shared: number): KeyNode {
@@ -91,17 +99,17 @@ export function ownChild(node: KeyInner, owner: Owner, index: number, shared: nu
 /** Moves the items from `middle` on into a new node. */
 export function splitOff(node: KeyNode, middle: number): KeyNode {
   const { owner, skip } = node;
-  const numbers = node.numbers.splice(middle);
+  const abbreviations = node.abbreviations.splice(middle);
   return node.children === undefined
-    ? createLeaf(owner, numbers, skip, node.newest.splice(middle), node.pairs.splice(middle))
+    ? createLeaf(owner, abbreviations, skip, node.newest.splice(middle), node.pairs.splice(middle))
     : createInner(
         owner,
         node.keys.splice(middle),
-        numbers,
+        abbreviations,
         skip,
         node.children.splice(middle),
         node.shared.splice(middle),
-        node.lives.splice(middle),
+        node.liveCounts.splice(middle),
       );
 }
 
@@ -115,7 +123,7 @@ export function keyAt(node: KeyNode, index: number): Bytes {
 }
 
 export function sizeOf(node: KeyNode): number {
-  return node.numbers.length;
+  return node.abbreviations.length;
 }
 
 /** The maximum number of keys or children. */
@@ -131,7 +139,7 @@ export function countLive(node: KeyNode): number {
   let count = 0;
   if (node.children === undefined) {
     for (const pair of node.pairs) if (pair !== undefined) count++;
-  } else for (const live of node.lives) count += live;
+  } else for (const live of node.liveCounts) count += live;
   return count;
 }
 
@@ -144,7 +152,7 @@ export function childPrefixLength(node: KeyInner, index: number, shared: number)
 export function recomputeAbbreviations(node: KeyNode, skip: number): void {
   const size = node.children === undefined ? node.newest.length : node.children.length;
   node.skip = skip;
-  for (let i = 0; i < size; i++) node.numbers[i] = abbreviateKey(keyAt(node, i), skip);
+  for (let i = 0; i < size; i++) node.abbreviations[i] = abbreviateKey(keyAt(node, i), skip);
 }
 
 /** The three bytes after the first `skip`, as a number. Among keys with the same prefix, a smaller number means a smaller key. */
@@ -162,14 +170,14 @@ export function commonPrefixLength(a: Bytes, b: Bytes): number {
 }
 
 /** The first index whose key is >= `key`. `key` must lie within the node's bounds, whose common prefix has `shared` bytes. */
-export function lowerBound({ numbers, skip, newest, pairs }: KeyLeaf, key: Bytes, shared: number): number {
+export function lowerBound({ abbreviations, skip, newest, pairs }: KeyLeaf, key: Bytes, shared: number): number {
   const canAbbreviate = skip <= shared;
   const number = canAbbreviate ? abbreviateKey(key, skip) : 0;
   let low = 0;
   let high = newest.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    const other = canAbbreviate ? (numbers[middle] as number) : 0; // middle < newest.length
+    const other = canAbbreviate ? (abbreviations[middle] as number) : 0; // middle < newest.length
     if (other < number || (other === number && (pairs[middle] ?? (newest[middle] as Version).kv).key < key)) low = middle + 1;
     else high = middle;
   }
@@ -177,14 +185,14 @@ export function lowerBound({ numbers, skip, newest, pairs }: KeyLeaf, key: Bytes
 }
 
 /** The index of the child that covers `key`: the last whose bound is <= `key`. Preconditions as for {@link lowerBound}. */
-export function childIndex({ keys, numbers, skip }: KeyInner, key: Bytes, shared: number): number {
+export function childIndex({ keys, abbreviations, skip }: KeyInner, key: Bytes, shared: number): number {
   const canAbbreviate = skip <= shared;
   const number = canAbbreviate ? abbreviateKey(key, skip) : 0;
   let low = 1;
   let high = keys.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    const other = canAbbreviate ? (numbers[middle] as number) : 0; // middle < keys.length
+    const other = canAbbreviate ? (abbreviations[middle] as number) : 0; // middle < keys.length
     if (other < number || (other === number && (keys[middle] as Bytes) <= key)) low = middle + 1;
     else high = middle;
   }

@@ -94,7 +94,7 @@ export function updateNewest(root: KeyNode, owner: Owner, key: Bytes, change: (n
     newest[index] = after;
     pairs[index] = pair;
   } else {
-    insertAt(node.numbers, index, abbreviateKey(key, node.skip));
+    insertAt(node.abbreviations, index, abbreviateKey(key, node.skip));
     insertAt(newest, index, after);
     insertAt(pairs, index, pair);
   }
@@ -145,11 +145,11 @@ function collect(
     }
     return;
   }
-  const { lives } = node;
+  const { liveCounts } = node;
   const first = start === undefined ? 0 : childIndex(node, start, shared);
   const stop = stopAt(node, end);
   for (let i = first; i < stop && into.length < limit; i++) {
-    if (lives[i] === 0) continue;
+    if (liveCounts[i] === 0) continue;
     const below = i === first ? start : undefined;
     collect(childAt(node, i), below, childPrefixLength(node, i, shared), i === stop - 1 ? end : undefined, limit, into);
   }
@@ -188,7 +188,7 @@ function removeBelow(node: KeyNode, owner: Owner, key: Bytes, shared: number): v
     const version = node.newest[index];
     assert(version?.kv.key === key, 'only a key in the index is removed', { key });
     assert(isTombstone(version), 'only a deleted key is removed', { key });
-    node.numbers.splice(index, 1);
+    node.abbreviations.splice(index, 1);
     node.newest.splice(index, 1);
     node.pairs.splice(index, 1);
     return;
@@ -207,10 +207,10 @@ function removeBelow(node: KeyNode, owner: Owner, key: Bytes, shared: number): v
 function removeChild(node: KeyInner, index: number): void {
   if (index > 0) node.shared[index - 1] = Math.min(node.shared[index - 1] ?? 0, node.shared[index] ?? 0);
   node.keys.splice(index, 1);
-  node.numbers.splice(index, 1);
+  node.abbreviations.splice(index, 1);
   node.children.splice(index, 1);
   node.shared.splice(index, 1);
-  node.lives.splice(index, 1);
+  node.liveCounts.splice(index, 1);
 }
 
 /** Merges child `index + 1` into child `index`. */
@@ -230,9 +230,9 @@ function mergeWithNext(node: KeyInner, owner: Owner, index: number, shared: numb
     left.keys.push(bound, ...right.keys.slice(1));
     left.children.push(...right.children);
     left.shared.push(commonPrefixLength(bound, right.keys[1] ?? ''), ...right.shared.slice(1));
-    left.lives.push(...right.lives);
+    left.liveCounts.push(...right.liveCounts);
   }
-  node.lives[index] = (node.lives[index] ?? 0) + (node.lives[index + 1] ?? 0);
+  node.liveCounts[index] = (node.liveCounts[index] ?? 0) + (node.liveCounts[index + 1] ?? 0);
   removeChild(node, index + 1);
   recomputeAbbreviations(left, childPrefixLength(node, index, shared));
 }
@@ -248,22 +248,22 @@ function splitChild(node: KeyInner, owner: Owner, index: number, key: Bytes, sha
   const right = splitOff(child, middle);
   const moved = countLive(right);
   insertAt(node.keys, index + 1, bound);
-  insertAt(node.numbers, index + 1, abbreviateKey(bound, node.skip));
+  insertAt(node.abbreviations, index + 1, abbreviateKey(bound, node.skip));
   insertAt(node.children, index + 1, right);
   insertAt(node.shared, index + 1, commonPrefixLength(bound, node.keys[index + 2] ?? ''));
-  insertAt(node.lives, index + 1, moved);
+  insertAt(node.liveCounts, index + 1, moved);
   node.shared[index] = index === 0 ? 0 : commonPrefixLength(node.keys[index] as Bytes, bound); // index < keys.length
-  node.lives[index] = (node.lives[index] ?? 0) - moved;
+  node.liveCounts[index] = (node.liveCounts[index] ?? 0) - moved;
   recomputeAbbreviations(child, childPrefixLength(node, index, shared));
   recomputeAbbreviations(right, childPrefixLength(node, index + 1, shared));
 }
 
-function addLive(root: KeyNode, key: Bytes, by: number): void {
+function addLive(root: KeyNode, key: Bytes, delta: number): void {
   let node = root;
   let shared = 0;
   while (node.children !== undefined) {
     const index = childIndex(node, key, shared);
-    node.lives[index] = (node.lives[index] ?? 0) + by;
+    node.liveCounts[index] = (node.liveCounts[index] ?? 0) + delta;
     shared = childPrefixLength(node, index, shared);
     node = childAt(node, index);
   }
@@ -275,7 +275,7 @@ function countLiveBelow(root: KeyNode, key: Bytes): number {
   let shared = 0;
   while (node.children !== undefined) {
     const index = childIndex(node, key, shared);
-    for (let i = 0; i < index; i++) count += node.lives[i] as number; // i < lives.length
+    for (let i = 0; i < index; i++) count += node.liveCounts[i] as number; // i < lives.length
     shared = childPrefixLength(node, index, shared);
     node = childAt(node, index);
   }

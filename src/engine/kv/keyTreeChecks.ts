@@ -27,7 +27,7 @@ export function searchCost(root: KeyNode, key: Bytes): SearchCost {
 
 /** Adds a binary search in one node that began at `from` and ended at `found`. */
 function withSearch(cost: SearchCost, node: KeyNode, key: Bytes, shared: number, from: number, found: number): SearchCost {
-  const { numbers, skip } = node;
+  const { abbreviations, skip } = node;
   const number = abbreviateKey(key, skip);
   let { comparisons, keys } = cost;
   let low = from;
@@ -35,7 +35,7 @@ function withSearch(cost: SearchCost, node: KeyNode, key: Bytes, shared: number,
   while (low < high) {
     const middle = (low + high) >>> 1;
     comparisons++;
-    if (skip > shared || numbers[middle] === number) keys++;
+    if (skip > shared || abbreviations[middle] === number) keys++;
     if (middle < found) low = middle + 1;
     else high = middle;
   }

@@ -45,7 +45,7 @@ export interface VersionLog {
   owner: Owner;
   chunks: VersionChunk[];
   /** firsts[i] is the position of the first version of chunks[i]. */
-  firsts: number[];
+  firstPositions: number[];
   nextPosition: number;
 }
 
@@ -53,12 +53,12 @@ export interface VersionLog {
 export const CHUNK_SIZE = 256;
 
 export function createVersionLog(owner: Owner): VersionLog {
-  return { owner, chunks: [], firsts: [], nextPosition: 0 };
+  return { owner, chunks: [], firstPositions: [], nextPosition: 0 };
 }
 
 /** Returns a copy that shares every chunk, and the chunk list until either side changes it. Both stores must take new owners. */
 export function cloneVersionLog(log: VersionLog): VersionLog {
-  return { owner: log.owner, chunks: log.chunks, firsts: log.firsts, nextPosition: log.nextPosition };
+  return { owner: log.owner, chunks: log.chunks, firstPositions: log.firstPositions, nextPosition: log.nextPosition };
 }
 
 /** Estimates a version's size in etcd's storage format: a 17-byte revision key, the key and value, and the numeric fields. */
@@ -91,7 +91,7 @@ export function appendVersion(
   const chunk = log.chunks[last];
   if (chunk === undefined || chunk.versions.length >= CHUNK_SIZE) {
     log.chunks.push({ owner, versions: [version], digest: undefined });
-    log.firsts.push(version.position);
+    log.firstPositions.push(version.position);
   } else if (chunk.owner === owner) {
     chunk.versions.push(version);
     chunk.digest = undefined;
@@ -111,7 +111,7 @@ export function versionAt(log: VersionLog, position: number): Version | undefine
   if (chunk === undefined) return undefined;
   const { versions } = chunk;
   // Where nothing was dropped from the chunk, the offset is known.
-  const dense = versions[position - (log.firsts[at] ?? 0)];
+  const dense = versions[position - (log.firstPositions[at] ?? 0)];
   if (dense?.position === position) return dense;
   let low = 0;
   let high = versions.length;
@@ -193,7 +193,7 @@ export function sweepChunk(
       if (keep(version)) remaining.push(version);
     }
   }
-  const next = reachedEnd ? undefined : log.firsts[at + 1];
+  const next = reachedEnd ? undefined : log.firstPositions[at + 1];
   if (remaining.length < chunk.versions.length) replaceChunk(log, owner, at, remaining);
   return { visited, next };
 }
@@ -238,25 +238,33 @@ function linkVersion(log: VersionLog, newest: Version | undefined, kv: KeyValue,
     return { kv, sub, position, previous: newest.position, jump: newest.position, span: 1, jumpSpan: newest.span };
   }
   // If the jump target was compacted, so were all older versions, and the list ends there.
-  const over = versionAt(log, newest.jump);
+  const jumpTarget = versionAt(log, newest.jump);
   const span = 2 * newest.span + 1;
-  return { kv, sub, position, previous: newest.position, jump: over?.jump ?? NO_POSITION, span, jumpSpan: over?.jumpSpan ?? 0 };
+  return {
+    kv,
+    sub,
+    position,
+    previous: newest.position,
+    jump: jumpTarget?.jump ?? NO_POSITION,
+    span,
+    jumpSpan: jumpTarget?.jumpSpan ?? 0,
+  };
 }
 
 /** Number of the last chunk that begins at or before `position`; 0 if all begin later. */
 function chunkOf(log: VersionLog, position: number): number {
-  const { firsts } = log;
-  const last = firsts.length - 1;
-  const lastFirst = firsts[last];
+  const { firstPositions } = log;
+  const last = firstPositions.length - 1;
+  const lastFirst = firstPositions[last];
   if (lastFirst === undefined || position >= lastFirst) return Math.max(0, last);
   // The newest chunks are full: count back from the end, then check.
   const guess = last - Math.ceil((lastFirst - position) / CHUNK_SIZE);
-  if (guess >= 0 && (firsts[guess] as number) <= position && position < (firsts[guess + 1] as number)) return guess; // guess < last
+  if (guess >= 0 && (firstPositions[guess] as number) <= position && position < (firstPositions[guess + 1] as number)) return guess; // guess < last
   let low = 0;
   let high = last;
   while (low < high) {
     const middle = (low + high + 1) >>> 1;
-    if ((firsts[middle] as number) <= position)
+    if ((firstPositions[middle] as number) <= position)
       low = middle; // middle <= last
     else high = middle - 1;
   }
@@ -269,21 +277,21 @@ function replaceChunk(log: VersionLog, owner: Owner, at: number, versions: Versi
   const before = log.chunks[at - 1];
   if (first === undefined) {
     log.chunks.splice(at, 1);
-    log.firsts.splice(at, 1);
+    log.firstPositions.splice(at, 1);
   } else if (before !== undefined && before.versions.length + versions.length <= CHUNK_SIZE / 2) {
     // Merge sparse neighbours, so that the chunk list shrinks with the log.
     log.chunks.splice(at - 1, 2, { owner, versions: before.versions.concat(versions), digest: undefined });
-    log.firsts.splice(at, 1);
+    log.firstPositions.splice(at, 1);
   } else {
     log.chunks[at] = { owner, versions, digest: undefined };
-    log.firsts[at] = first.position;
+    log.firstPositions[at] = first.position;
   }
 }
 
 function ownChunkList(log: VersionLog, owner: Owner): void {
   if (log.owner === owner) return;
   log.chunks = log.chunks.slice();
-  log.firsts = log.firsts.slice();
+  log.firstPositions = log.firstPositions.slice();
   log.owner = owner;
 }
 

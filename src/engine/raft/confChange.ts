@@ -32,8 +32,8 @@ export function applySimpleChange(
   operations: readonly ConfChangeOperation[],
 ): Result<Membership, string> {
   const draft = createDraft(from);
-  const broken = invariantError(from);
-  if (broken !== undefined) return fail(broken);
+  const violation = invariantError(from);
+  if (violation !== undefined) return fail(violation);
   if (draft.outgoing.length > 0) return fail("can't apply simple config change in joint config");
   const error = applyOperations(context, draft, operations);
   if (error !== undefined) return fail(error);
@@ -67,8 +67,8 @@ export function enterJoint(
   operations: readonly ConfChangeOperation[],
 ): Result<Membership, string> {
   const draft = createDraft(from);
-  const broken = invariantError(from);
-  if (broken !== undefined) return fail(broken);
+  const violation = invariantError(from);
+  if (violation !== undefined) return fail(violation);
   if (draft.outgoing.length > 0) return fail('config is already joint');
   if (draft.voters.length === 0) return fail("can't make a zero-voter config joint");
   draft.outgoing = draft.voters.slice();
@@ -81,8 +81,8 @@ export function enterJoint(
 /** Leaves a joint configuration, retaining the incoming half. Errors use etcd's text. */
 export function leaveJoint(from: Membership): Result<Membership, string> {
   const draft = createDraft(from);
-  const broken = invariantError(from);
-  if (broken !== undefined) return fail(broken);
+  const violation = invariantError(from);
+  if (violation !== undefined) return fail(violation);
   if (draft.outgoing.length === 0) return fail("can't leave a non-joint config");
   for (const id of draft.learnersNext) {
     insert(draft.learners, id);
@@ -187,8 +187,8 @@ function finish(draft: Draft): Result<Membership, string> {
     autoLeave: draft.autoLeave,
   };
   const membership = { config, progress: draft.progress };
-  const broken = invariantError(membership);
-  return broken === undefined ? ok(membership) : fail(broken);
+  const violation = invariantError(membership);
+  return violation === undefined ? ok(membership) : fail(violation);
 }
 
 function applyOperations(context: ChangeContext, draft: Draft, operations: readonly ConfChangeOperation[]): string | undefined {

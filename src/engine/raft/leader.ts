@@ -48,7 +48,7 @@ export function stepLeader(raft: Raft, message: Message): StepError | undefined 
   switch (message.type) {
     case 'MsgAppResp':
       peer.recentActive = true;
-      if (message.reject) handleRefusal(raft, peer, message);
+      if (message.reject) handleRejection(raft, peer, message);
       else handleAcknowledgement(raft, peer, message);
       break;
     case 'MsgHeartbeatResp':
@@ -81,7 +81,7 @@ function checkQuorum(raft: Raft): void {
 }
 
 /** Handles a rejected append by moving `nextIndex` back, skipping whole terms. Raft §5.3. */
-function handleRefusal(raft: Raft, peer: Progress, message: Message): void {
+function handleRejection(raft: Raft, peer: Progress, message: Message): void {
   writeLine(raft.lines, DEBUG, 'appendRefused', [raft.id, message.rejectHint, message.logTerm, message.from, message.index]);
   let hint = message.rejectHint;
   // The follower's hint skips its own later terms. Leader entries with a term above the hint's cannot match either.

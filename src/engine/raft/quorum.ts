@@ -11,7 +11,7 @@ import type { LogIndex, MemberId } from './types.ts';
 export function quorumIndex(rules: RaftRules, acks: LogIndex[], count: number): LogIndex {
   if (count === 0) return Number.POSITIVE_INFINITY;
   const rank = count - rules.quorumSize(count); // 1 <= quorum size <= count
-  if (count > FEW) return select(acks, count, rank);
+  if (count > INSERTION_SORT_MAX) return select(acks, count, rank);
   // Insertion sort: a configuration has a handful of voters, and their indexes are nearly equal.
   for (let i = 1; i < count; i++) {
     const value = acks[i] as LogIndex; // i < count
@@ -23,7 +23,7 @@ export function quorumIndex(rules: RaftRules, acks: LogIndex[], count: number): 
 }
 
 /** Above this many voters, quickselect replaces the sort. */
-const FEW = 24;
+const INSERTION_SORT_MAX = 24;
 
 /** Quickselect (C. A. R. Hoare's FIND, 1961): returns the value at `rank` in sorted order. Reorders the first `count` items. */
 function select(acks: LogIndex[], count: number, rank: number): LogIndex {

@@ -12,9 +12,9 @@ import type { LogIndex, MemberId, Message } from './types.ts';
 
 /** Handles MsgReadIndex on the leader. It is postponed until the leader has committed an entry of its own term. */
 export function handleReadIndex(raft: Raft, request: Message): void {
-  const alone = isSingleVoter(raft.tracker.config);
-  if (!alone && !mayTakeReads(raft)) raft.postponedReads.push(request);
-  else serveRead(raft, request, alone);
+  const hasSingleVoter = isSingleVoter(raft.tracker.config);
+  if (!hasSingleVoter && !mayTakeReads(raft)) raft.postponedReads.push(request);
+  else serveRead(raft, request, hasSingleVoter);
 }
 
 /** Serves the postponed reads after the commit index has advanced. */
@@ -47,10 +47,10 @@ function mayTakeReads(raft: Raft): boolean {
   return raft.rules.mayTakeReads(termAt(raft.log, raft.log.committed), raft.term);
 }
 
-function serveRead(raft: Raft, request: Message, alone: boolean): void {
+function serveRead(raft: Raft, request: Message, hasSingleVoter: boolean): void {
   const index = raft.log.committed;
-  const isOneOfThem = isVoter(raft.tracker.config, raft.id);
-  if (!raft.rules.mustConfirmRead(raft.config.readOnlyOption, alone, isOneOfThem)) {
+  const isSelfVoter = isVoter(raft.tracker.config, raft.id);
+  if (!raft.rules.mustConfirmRead(raft.config.readOnlyOption, hasSingleVoter, isSelfVoter)) {
     answerRead(raft, request, index);
     return;
   }

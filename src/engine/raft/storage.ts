@@ -31,7 +31,7 @@ export interface MemoryStorage {
    * Overrides the snapshot sent to lagging followers: undefined = `snapshot`; 'unavailable' = etcd's
    * ErrSnapshotTemporarilyUnavailable.
    */
-  offered: Snapshot | 'unavailable' | undefined;
+  snapshotOverride: Snapshot | 'unavailable' | undefined;
 }
 
 export function createStorage(): MemoryStorage {
@@ -41,7 +41,7 @@ export function createStorage(): MemoryStorage {
     compactedIndex: 0,
     compactedTerm: 0,
     entries: createChunks<Entry>(1),
-    offered: undefined,
+    snapshotOverride: undefined,
   };
 }
 
@@ -53,7 +53,7 @@ export function cloneStorage(storage: MemoryStorage): MemoryStorage {
     compactedIndex: storage.compactedIndex,
     compactedTerm: storage.compactedTerm,
     entries: cloneChunks(storage.entries),
-    offered: storage.offered,
+    snapshotOverride: storage.snapshotOverride,
   };
 }
 
@@ -107,8 +107,8 @@ export function storageEntries(
 
 /** The snapshot that a leader sends to a lagging follower. */
 export function storageSnapshot(storage: MemoryStorage): Result<Snapshot, StorageError> {
-  if (storage.offered === 'unavailable') return fail('snapshotTemporarilyUnavailable');
-  return ok(storage.offered ?? storage.snapshot);
+  if (storage.snapshotOverride === 'unavailable') return fail('snapshotTemporarilyUnavailable');
+  return ok(storage.snapshotOverride ?? storage.snapshot);
 }
 
 export function setHardState(storage: MemoryStorage, hardState: HardState): void {

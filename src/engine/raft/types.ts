@@ -287,5 +287,5 @@ export type VoteRefusal = { readonly candidate: MemberId; readonly isAnswered: b
   /** It knows a live leader, possibly itself. Thesis §4.2.3. */
   | { readonly type: 'hearsLeader'; readonly term: Term; readonly lead: MemberId }
   /** The candidate's term is older than the voter's. Raft §5.1. */
-  | { readonly type: 'laterTerm'; readonly term: Term; readonly asked: Term }
+  | { readonly type: 'laterTerm'; readonly term: Term; readonly requestTerm: Term }
 );

@@ -11,11 +11,11 @@ export function recordVoteRefusal(
   type: VoteRefusal['type'],
   isAnswered = true,
 ): void {
-  const who = { candidate, isAnswered };
+  const common = { candidate, isAnswered };
   switch (type) {
     case 'newerLog':
       raft.refusals.push({
-        ...who,
+        ...common,
         type,
         lastTerm: lastTerm(raft.log),
         lastIndex: lastIndex(raft.log),
@@ -24,13 +24,13 @@ export function recordVoteRefusal(
       });
       return;
     case 'voted':
-      raft.refusals.push({ ...who, type, term: raft.term, vote: raft.vote });
+      raft.refusals.push({ ...common, type, term: raft.term, vote: raft.vote });
       return;
     case 'hearsLeader':
-      raft.refusals.push({ ...who, type, term: raft.term, lead: raft.lead });
+      raft.refusals.push({ ...common, type, term: raft.term, lead: raft.lead });
       return;
     case 'laterTerm':
-      raft.refusals.push({ ...who, type, term: raft.term, asked: term });
+      raft.refusals.push({ ...common, type, term: raft.term, requestTerm: term });
   }
 }
 

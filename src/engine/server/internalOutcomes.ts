@@ -7,9 +7,9 @@ import type { Member } from './state/memberState.ts';
 
 /** Handles all queued outcomes. A handler can start a write that fails immediately, hence the loop. */
 export function handleInternalOutcomes(member: Member): void {
-  while (member.writes.ownOutcomes.length > 0) {
-    const outcomes = member.writes.ownOutcomes;
-    member.writes.ownOutcomes = [];
+  while (member.writes.internalOutcomes.length > 0) {
+    const outcomes = member.writes.internalOutcomes;
+    member.writes.internalOutcomes = [];
     for (const outcome of outcomes) {
       const { request } = outcome;
       switch (request.type) {

@@ -88,7 +88,7 @@ export function handleInput(member: Member, input: MemberInput, now: number): re
       break;
     case 'synced':
       onSynced(member, input.position);
-      if (member.clock.owesTick) tickRaft(member);
+      if (member.clock.hasPendingTick) tickRaft(member);
       break;
     case 'unreachable':
       onUnreachable(member, input.peer);
@@ -146,8 +146,8 @@ export function observePeer(
  */
 function tickRaft(member: Member): void {
   const { clock } = member;
-  clock.owesTick = !mayTakeReady(member);
-  if (clock.owesTick) return;
+  clock.hasPendingTick = !mayTakeReady(member);
+  if (clock.hasPendingTick) return;
   clock.tickedAt = member.now;
   tick(member.raft);
 }

@@ -85,7 +85,7 @@ function dispatch(member: Member, incoming: IncomingRequest): ApiErrorCode | und
   if (request.type === 'watch') return beginWatch(member, { ...incoming, request });
   if (requireLeader && member.raft.lead === ZERO_ID) return 'noLeader';
   // The quota is checked before the request is validated or authorized.
-  if (isCharged(request) && !fitsQuota(member, request)) return raiseNoSpaceAlarm(member, call);
+  if (countsTowardQuota(request) && !fitsQuota(member, request)) return raiseNoSpaceAlarm(member, call);
   const validationError = validateRequest(request, member.config.options);
   if (validationError !== undefined) return validationError;
   const info = defersAuth(request) ? ok(ANONYMOUS) : authInfoOf(member, token);
@@ -179,7 +179,7 @@ function dispatch(member: Member, incoming: IncomingRequest): ApiErrorCode | und
 }
 
 /** Is a request charged to the quota? */
-function isCharged(request: IncomingRequest['request']): request is PutRequest | TxnRequest | LeaseGrantRequest {
+function countsTowardQuota(request: IncomingRequest['request']): request is PutRequest | TxnRequest | LeaseGrantRequest {
   return request.type === 'put' || request.type === 'txn' || request.type === 'leaseGrant';
 }
 

@@ -4,7 +4,7 @@ import type { ActionDescription } from '../../view/index.ts';
 /** An `ActionDescription` with the members' names. `who` is the first name; '' if there is none. */
 export interface ActionSubject extends Pick<ActionDescription, 'text' | 'variant'> {
   readonly names: readonly string[];
-  readonly who: string;
+  readonly name: string;
   /** `n1–n2`; '' unless there are exactly two members. */
   readonly link: string;
 }
@@ -21,14 +21,14 @@ export interface ActionTexts {
   /** The name of a branch that has the action. Default: the toast. */
   branch?(subject: ActionSubject): string;
   /** The name of a branch that lacks it. */
-  leftOut(subject: ActionSubject): string;
+  branchWithout(subject: ActionSubject): string;
 }
 
 /** @param nameOf a member's name by ordinal */
 export function subjectOf({ is: _, members, ...rest }: ActionDescription, nameOf: (member: number) => string): ActionSubject {
   const names = members.map(nameOf);
   const ends = members.length === 2 ? members.toSorted((a, b) => a - b) : [];
-  return { ...rest, names, who: names[0] ?? '', link: ends.map(nameOf).join('–') };
+  return { ...rest, names, name: names[0] ?? '', link: ends.map(nameOf).join('–') };
 }
 
 /** A sentence names this many active faults, and counts the rest. */

@@ -6,7 +6,7 @@ export const branches = {
   at: (done: string, seconds: string) => `${done} at ${seconds} s`,
   /** The branches have the same actions so far. */
   same: (seconds: string) => `from ${seconds} s`,
-  shown: (name: string) => `${name}, current branch`,
+  current: (name: string) => `${name}, current branch`,
   more: (name: string) => `Actions for “${name}”`,
   compare: 'Compare side by side',
   rename: 'Rename',

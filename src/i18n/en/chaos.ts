@@ -6,9 +6,9 @@ export const chaos = {
   command: 'Chaos…',
   commandNote: 'Random faults from a seed',
   close: 'Close',
-  about: 'About one random fault per virtual second, each repaired within 3.5 s. The same seed gives the same faults.',
+  description: 'About one random fault per virtual second, each repaired within 3.5 s. The same seed gives the same faults.',
   fields: { seed: 'Seed', duration: 'Duration (s)' },
-  invalid: (field: string, least: number, most: number) => `${field}: enter a whole number from ${least} to ${most}.`,
+  invalid: (field: string, min: number, max: number) => `${field}: enter a whole number from ${min} to ${max}.`,
   start: 'Start chaos',
   stop: 'Stop chaos',
   started: (seed: number, seconds: number) =>

@@ -5,7 +5,7 @@ const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'e
 export const chrome = {
   scene: (members: number) => (members === 1 ? 'One member' : `${capitalize(NUMBERS[members] ?? String(members))} members`),
   /** A toast for election timeouts that were preceded by crashes. */
-  afterStopping: (stopped: readonly string[], done: string) => `${stopped.join(', ')} crashed, ${done}`,
+  afterCrashing: (stopped: readonly string[], done: string) => `${stopped.join(', ')} crashed, ${done}`,
   rejoined: (name: string) => `${name} reconnected`,
   /** For several links cut by one drawn line. */
   cutLinks: (count: number) => `Cut ${NUMBERS[count] ?? count} links`,
@@ -19,7 +19,7 @@ export const chrome = {
   undo: 'Undo',
   undone: (done: string) => `Undone: ${done}.`,
   /** Names the things that undo does not restore. */
-  lost: {
+  undoCaveats: {
     memory: 'Its in-memory state is still lost.',
     lead: 'It must win an election to be leader again.',
     messages: 'Dropped messages are not recovered.',
@@ -35,7 +35,8 @@ export const chrome = {
   addedMember: (name: string) => `Adding ${name} as a voter`,
   promoted: (name: string) => `Promoting ${name}`,
   removed: (name: string) => `Removing ${name}`,
-  replaced: (name: string, by: string) => `Replacing ${name} with ${by} (joint consensus; not available in etcdctl)`,
+  replaced: (name: string, replacement: string) =>
+    `Replacing ${name} with ${replacement} (joint consensus; not available in etcdctl)`,
   refused: (reason: string) => `Rejected: ${reason}`,
   refusedUntil: (reason: string, clock: string) => `Rejected: ${reason}. Retry at ${clock}, 5 s after the members connected`,
   movedLeader: (name: string) => `Transferring leadership to ${name}`,
@@ -68,14 +69,14 @@ export const chrome = {
   pausedAtLatest: 'Paused at the latest state',
   backToLive: 'Back to live',
   starting: 'Starting the cluster …',
-  startingWhy: 'Each member runs in its own web worker.',
+  startingDetail: 'Each member runs in its own web worker.',
   restoring: 'Restoring the run …',
-  restoringWhy: 'Replaying its history up to the saved position.',
+  restoringDetail: 'Replaying its history up to the saved position.',
   quickActions: 'Quick actions',
-  stopLeader: 'Crash leader',
-  stopNamed: (name: string) => `Crash leader ${name}`,
+  crashLeader: 'Crash leader',
+  crashNamedLeader: (name: string) => `Crash leader ${name}`,
   stop: (name: string) => `Crash ${name}`,
-  stopShort: 'Crash',
+  crashShort: 'Crash',
   start: (name: string) => `Start ${name}`,
   cutLink: 'Cut a link',
   cutShort: 'Cut',
@@ -88,9 +89,9 @@ export const chrome = {
   faultsTitle: 'Active faults, chaos and background workload',
   healTitle: 'Restore connectivity between all members',
   startTitle: 'Start the process from the state on its disk',
-  stopTitle: 'Kill the process (kill -9): memory is lost, the disk is kept',
+  crashTitle: 'Kill the process (kill -9): memory is lost, the disk is kept',
   cutTitle: 'Then click the link to cut',
-  splitTitle: 'Then drag a line across the cluster',
+  partitionTitle: 'Then drag a line across the cluster',
   putTitle: 'Run a put in the console for the key shown under the members',
   noLeader: 'There is no leader',
   modes: {
@@ -105,16 +106,16 @@ export const chrome = {
   waitFor: (first: string, more: number) => (more === 0 ? first : `${first} and ${more} more`),
   waitCall: 'a command',
   waitCancel: 'cancel a command',
-  memberThrew: (name: string, message: string) => `${name} stopped with an internal error: ${message}`,
+  memberFailed: (name: string, message: string) => `${name} stopped with an internal error: ${message}`,
   replayMismatch: 'Replaying this run gave a different result. This is a bug in etcdscope.',
-  rowLimit: (most: number) =>
-    `The run is too long: the limit is ${most.toLocaleString('en')} trace rows (recorded events), or fewer if messages multiply.`,
+  rowLimit: (max: number) =>
+    `The run is too long: the limit is ${max.toLocaleString('en')} trace rows (recorded events), or fewer if messages multiply.`,
   timeLimit: 'The run has reached the limit of 24 virtual hours.',
   atLimit: 'The simulation has stopped here. You can still review, save and share the run, or rewind and start a branch.',
   runFailed: 'The simulation stopped: a worker failed',
-  runFailedWhy: 'This is a bug in etcdscope.',
+  runFailedDetail: 'This is a bug in etcdscope.',
   loadFailed: 'Part of this page failed to load',
-  loadFailedWhy: 'The site was updated or the connection was lost. Reload the page to continue your run.',
+  loadFailedDetail: 'The site was updated or the connection was lost. Reload the page to continue your run.',
   canStillReview: 'You can still review the run so far until you leave the page.',
   reload: 'Reload the page',
   failureDetails: 'Error details',
@@ -122,7 +123,7 @@ export const chrome = {
   timelineValue: (clock: string, band: string) => (band === '' ? clock : `${clock}, ${band}`),
   band: (term: number, leader: string) => (leader === '' ? `term ${term}: no leader` : `term ${term}: leader ${leader}`),
   bandShort: (term: number) => `term ${term}`,
-  eventThrew: (name: string) => `${name} failed`,
+  memberFailedEvent: (name: string) => `${name} failed`,
   lane: (name: string, role: string, term: number) => `${name}: ${role}, term ${term}`,
   roles: {
     follower: 'follower',

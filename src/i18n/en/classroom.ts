@@ -3,7 +3,8 @@ import { lazyGroup } from './lazyGroup.ts';
 
 export const classroom = {
   title: 'Class mode',
-  lead: 'This window switches to large text without controls, for the projector. A second window has your speaker notes, the answers, and the Next, Back and Reveal buttons. With a single or mirrored screen, close that window and the buttons move here.',
+  intro:
+    'This window switches to large text without controls, for the projector. A second window has your speaker notes, the answers, and the Next, Back and Reveal buttons. With a single or mirrored screen, close that window and the buttons move here.',
   projectorNote:
     'The projector shows this run’s notes and questions in full. Only your window shows unrevealed answers, the next note and the remaining time.',
   annotationsNote:

@@ -57,7 +57,7 @@ export const clientHistory = {
     sameRevision: (first: string, second: string, revision: number) =>
       `${first} and ${second} both report revision ${revision}, but a write needs a revision after those of all operations before it.`,
     responses: (operations: readonly string[]) => `No order of the operations explains ${operations.join(' together with ')}.`,
-    part: 'It is part of the violation.',
+    partOfViolation: 'It is part of the violation.',
   },
 };
 

@@ -36,12 +36,12 @@ export const commands = {
   maximize: 'Maximize',
   resetLayout: 'Reset to the default layout',
   stepEvent: 'Next event',
-  of: (subject: string, action: string) => `${subject}: ${action}`,
+  withSubject: (subject: string, action: string) => `${subject}: ${action}`,
   palette: {
     title: 'Search actions, lessons and terms',
     placeholder: 'crash n2, Figure 8, quorum, 任期 …',
-    nothing: 'No results. Try fewer words, in English or Chinese.',
-    gone: (command: string) => `No longer possible: ${command}`,
+    noResults: 'No results. Try fewer words, in English or Chinese.',
+    unavailable: (command: string) => `No longer possible: ${command}`,
     close: 'Close',
   },
 };

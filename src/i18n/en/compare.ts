@@ -14,8 +14,8 @@ export const compare = {
   /** Added to both timelines as a caption, which holds both languages. */
   firstMark: { en: 'First difference', zh: '首个差异' },
   outcomeMark: { en: 'First different outcome', zh: '首个不同的结果' },
-  ofRuns: { first: 'First difference', same: 'No difference' },
-  ofOutcomes: { first: 'First different outcome', same: 'Same outcomes' },
+  runDifference: { first: 'First difference', same: 'No difference' },
+  outcomeDifference: { first: 'First different outcome', same: 'Same outcomes' },
   /** After the first difference. */
   sameState: 'Roles, logs, links and open requests match at this point',
   sameNow: 'Identical at this point',

@@ -2,7 +2,7 @@
 import { lazyGroup } from './lazyGroup.ts';
 
 /** Alternatives to shell constructs that the console does not support. */
-const INSTEAD: Readonly<Record<string, string>> = {
+const ALTERNATIVES: Readonly<Record<string, string>> = {
   '&': 'Open a second console with + to run commands concurrently.',
   ';': 'Enter one command per line.',
   '&&': 'Enter one command per line.',
@@ -14,7 +14,7 @@ export const consoleHints = {
     suggestions.length === 0 ? 'help lists every command.' : `Did you mean ${suggestions.join(' or ')}?`,
   unknownFlag: (command: string, suggestion: string | undefined) =>
     suggestion === undefined ? `${command} --help lists its flags.` : `Did you mean ${suggestion}?`,
-  meant: (line: string) => `Did you mean: ${line}`,
+  didYouMean: (line: string) => `Did you mean: ${line}`,
   ttl: (seconds: string, put: string) =>
     `A key expires with its lease. Run lease grant ${seconds}, then use the ID that it prints: ${put} --lease=ID`,
   missingValue: (instead: string) =>
@@ -29,7 +29,7 @@ export const consoleHints = {
   unclosedQuote: (quote: string) => `Close it with another ${quote}, or escape it: \\${quote}`,
   trailingBackslash: 'Remove it, or double it for a literal backslash.',
   unsupportedShell: (construct: string) =>
-    `This is etcdctl, not a shell: ${construct} is not supported. ${INSTEAD[construct] ?? 'Quote it if it is part of a value.'}`,
+    `This is etcdctl, not a shell: ${construct} is not supported. ${ALTERNATIVES[construct] ?? 'Quote it if it is part of a value.'}`,
   endless: (command: string) =>
     `${command} never exits, and the command that reads its output waits for the end. Use timeout 5 ${command} …, or pipe it to a command that reads line by line: grep, jq, head, while read.`,
   longArgument: 'An argument is limited to 128 KiB. Pass the value on standard input: … | etcdctl put KEY',
@@ -61,21 +61,23 @@ export const consoleHints = {
   },
   without: (name: string, command: string) => `${name} is not needed here: ${command}`,
   noInternet: 'Only the members are reachable from here: n1:2379 and so on.',
-  oldApi: (typed: string, today: string | undefined) =>
-    `${typed} belongs to an older etcdctl. ${today === undefined ? 'It is no longer needed.' : `Use: ${today}`}`,
-  keysInstead: (today: string) => `That command works on the shell’s files. For keys, use: ${today}`,
+  oldApi: (typed: string, replacement: string | undefined) =>
+    `${typed} belongs to an older etcdctl. ${replacement === undefined ? 'It is no longer needed.' : `Use: ${replacement}`}`,
+  keysInstead: (replacement: string) => `That command works on the shell’s files. For keys, use: ${replacement}`,
   lookalike: {
     blank: (found: string) => `The line contains a character that only looks like a space (${found}). Retype the space.`,
-    quote: (found: string, meant: string) =>
-      `The shell treats ${found} as an ordinary character, not a quote. Use ${meant} instead.`,
-    flag: (found: string, meant: string) => `${found} starts with a typographic dash, so it is not a flag. Use ${meant} instead.`,
-    fullWidth: (found: string, meant: string) => `${found} is a full-width character. The command line expects ${meant} here.`,
-    entity: (found: string, meant: string) => `${found} is the HTML entity for ${meant}. Use ${meant} instead.`,
+    quote: (found: string, intended: string) =>
+      `The shell treats ${found} as an ordinary character, not a quote. Use ${intended} instead.`,
+    flag: (found: string, intended: string) =>
+      `${found} starts with a typographic dash, so it is not a flag. Use ${intended} instead.`,
+    fullWidth: (found: string, intended: string) =>
+      `${found} is a full-width character. The command line expects ${intended} here.`,
+    entity: (found: string, intended: string) => `${found} is the HTML entity for ${intended}. Use ${intended} instead.`,
   },
   powerShell: (found: string) =>
     `${found} is PowerShell syntax, and this console is bash. Write a loop as for i in 1 2 3; do …; done and a variable as name="value".`,
-  powerShellContinuation: (found: string, meant: string) =>
-    `A trailing ${found} is the line continuation of ${found === '^' ? 'cmd' : 'PowerShell'}. Use ${meant} instead.`,
+  powerShellContinuation: (found: string, intended: string) =>
+    `A trailing ${found} is the line continuation of ${found === '^' ? 'cmd' : 'PowerShell'}. Use ${intended} instead.`,
   dropped: (words: string, instead: string | undefined) =>
     `etcdctl ignored ${words}.${instead === undefined ? '' : ` Try: ${instead}`}`,
   txnCompare: (instead: string) =>
@@ -111,10 +113,10 @@ export const consoleHints = {
   /** `revision` 0 means the latest revision. */
   nothingFound: {
     all: (revision: number) => (revision === 0 ? 'The store is empty.' : `At revision ${revision} the store was empty.`),
-    key: (key: string, revision: number, isThereNow: boolean | undefined) =>
+    key: (key: string, revision: number, existsNow: boolean | undefined) =>
       revision === 0
         ? `Key ${key} does not exist.`
-        : `${key} did not exist at revision ${revision}${isThereNow === undefined ? '. Omit --rev to read the latest revision.' : isThereNow ? ': it does now.' : ', and does not now.'}`,
+        : `${key} did not exist at revision ${revision}${existsNow === undefined ? '. Omit --rev to read the latest revision.' : existsNow ? ': it does now.' : ', and does not now.'}`,
     prefix: (prefix: string, revision: number) =>
       revision === 0 ? `No key begins with ${prefix}.` : `At revision ${revision} no key began with ${prefix}.`,
     from: (key: string, revision: number) =>
@@ -151,7 +153,7 @@ export const consoleHints = {
     memberAdd: 'etcd adds a member only if enough voters for a quorum of the enlarged cluster have been connected for 5 s.',
     memberRemove: 'etcd removes a running member only if a quorum of the remaining members has been connected for 5 s.',
     wait: 'Retry 5 s of virtual time after the last member connected.',
-    apart: (stopped: readonly string[], cut: readonly string[]) =>
+    unreachableMembers: (stopped: readonly string[], cut: readonly string[]) =>
       [
         ...stopped.map((name) => `${name} was not running.`),
         ...(cut.length === 0 ? [] : [`The link to ${cut.join(' and ')} was cut.`]),

@@ -59,13 +59,13 @@ export const diagnoses = {
   sentenceSeparator: ' ',
   request: describeRequest,
   obstacle,
-  faults: (named: readonly string[], more: number, isPast: boolean) =>
-    `Active faults${isPast ? ' at that point' : ''}: ${named.join('; ')}${more > 0 ? `; and ${more} more` : ''}.`,
+  faults: (descriptions: readonly string[], more: number, isPast: boolean) =>
+    `Active faults${isPast ? ' at that point' : ''}: ${descriptions.join('; ')}${more > 0 ? `; and ${more} more` : ''}.`,
   repair,
   allSteps: (repairs: readonly string[], ask: string | undefined) =>
     [...repairs, ...(ask === undefined ? [] : [`connect to ${ask}`])].join(' and '),
-  advice: (ways: readonly string[], isPast: boolean) => {
-    const text = ways.join(', or ');
+  advice: (options: readonly string[], isPast: boolean) => {
+    const text = options.join(', or ');
     return isPast ? `To recover from this, ${text}.` : `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
   },
   retry: (member: string, isAtOnce: boolean, isPast: boolean): string => {

@@ -8,7 +8,7 @@ export const goCode = {
   code: 'Go program',
   copy: 'Copy code',
   copied: 'Copied',
-  nothing: 'Run a command first. The last request is shown here as a Go program.',
+  noRequest: 'Run a command first. The last request is shown here as a Go program.',
   noProgram: (line: string) => `${line} has no short Go equivalent.`,
   close: 'Close',
 };

@@ -28,8 +28,8 @@ export const goalEditor = {
   missing: 'This is required.',
   holdsAtStart: 'This is already true at the start.',
   failsAtStart: 'This is not true at the start.',
-  badLimit: (most: number) => `Enter a whole number from 1 to ${most}.`,
-  tooManyHints: (most: number) => `At most ${most} hints are possible.`,
+  badLimit: (max: number) => `Enter a whole number from 1 to ${max}.`,
+  tooManyHints: (max: number) => `At most ${max} hints are possible.`,
   errorAt: (message: string, excerpt: string) => `${excerpt === '' ? 'At the end' : `At “${excerpt}”`}: ${message}`,
   help: 'How to write a condition',
   examples: {

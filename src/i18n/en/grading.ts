@@ -1,7 +1,7 @@
 /** Messages of grading, for the page and for `etcdscope grade`, and the errors of assignment and submission files. */
 import { lazyGroup } from './lazyGroup.ts';
 
-const counted = (count: number, one: string, many: string) => `${count} ${count === 1 ? one : many}`;
+const formatCount = (count: number, one: string, many: string) => `${count} ${count === 1 ? one : many}`;
 
 export const grading = {
   title: 'Grade submissions',
@@ -17,12 +17,12 @@ export const grading = {
   assignment: 'Assignment',
   untitled: 'Untitled',
   assignmentOption: (title: string, digest: string, submissions: number) =>
-    `${title} (${digest}): ${counted(submissions, 'submission', 'submissions')}`,
+    `${title} (${digest}): ${formatCount(submissions, 'submission', 'submissions')}`,
   needsAssignment: (count: number, title: string) =>
-    `${counted(count, 'submission is', 'submissions are')} waiting. Add your own file or link of the assignment “${title}”: challenges are replayed from it.`,
+    `${formatCount(count, 'submission is', 'submissions are')} waiting. Add your own file or link of the assignment “${title}”: challenges are replayed from it.`,
   progress: (done: number, count: number) => `Replaying: ${done} of ${count}`,
   summary: (graded: number, rejected: number) =>
-    `${counted(graded, 'submission', 'submissions')} graded${rejected === 0 ? '' : `, ${rejected} not graded`}.`,
+    `${formatCount(graded, 'submission', 'submissions')} graded${rejected === 0 ? '' : `, ${rejected} not graded`}.`,
   tooSlow: (names: readonly string[]) =>
     `An attempt that was too slow to replay scores 0. Open it on the page to see its verdict: ${names.join(', ')}.`,
   failed: (details: string) => `Grading has stopped: ${details}`,
@@ -91,20 +91,20 @@ export const grading = {
     manyDamagedLinks: 'This link was not checked, because the file has too many damaged links. Add it by itself.',
     onlyAssignment: 'This has the assignment itself, and no submission.',
     limit: {
-      unpacked: (most: number) => `Too large when unpacked: the limit for one file is ${most.toLocaleString('en')} bytes.`,
-      depth: (most: number) => `Archives and mails are nested too deeply: the limit is ${most} levels.`,
-      parts: (most: number) =>
-        `Too many entries, mails, attachments and links: the limit for one file is ${most.toLocaleString('en')}.`,
-      lines: (most: number) => `Too many lines of mail: the limit for one file is ${most.toLocaleString('en')}.`,
-      files: (most: number) => `Too many files: the limit for one folder is ${most.toLocaleString('en')}.`,
+      unpacked: (max: number) => `Too large when unpacked: the limit for one file is ${max.toLocaleString('en')} bytes.`,
+      depth: (max: number) => `Archives and mails are nested too deeply: the limit is ${max} levels.`,
+      parts: (max: number) =>
+        `Too many entries, mails, attachments and links: the limit for one file is ${max.toLocaleString('en')}.`,
+      lines: (max: number) => `Too many lines of mail: the limit for one file is ${max.toLocaleString('en')}.`,
+      files: (max: number) => `Too many files: the limit for one folder is ${max.toLocaleString('en')}.`,
     },
     unreadable: (message: string) => `The file cannot be read: ${message}`,
     newer: (version: number, known: number) =>
       `This is from a newer etcdscope: it has format ${version}, and this version reads formats up to ${known}.`,
     long: {
-      bytes: (most: number) => `Too large: the limit is ${most.toLocaleString('en')} bytes.`,
-      characters: (most: number) => `Too long for a link: the limit is ${most.toLocaleString('en')} characters. Use a file.`,
-      things: (most: number) => `Too many values: the limit is ${most.toLocaleString('en')}.`,
+      bytes: (max: number) => `Too large: the limit is ${max.toLocaleString('en')} bytes.`,
+      characters: (max: number) => `Too long for a link: the limit is ${max.toLocaleString('en')} characters. Use a file.`,
+      things: (max: number) => `Too many values: the limit is ${max.toLocaleString('en')}.`,
     },
     at: (why: string, where: string) => `${why} (${where})`,
     otherAssignment: (name: string, title: string) => `${name} handed this in for another assignment, “${title}”.`,

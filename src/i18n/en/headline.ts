@@ -186,18 +186,20 @@ function why(reason: Rationale): string {
     case 'compacted':
       return `Revisions before ${reason.revision} can no longer be read or watched. Current values are unaffected.`;
     case 'stepsDown': {
-      if (reason.silence === 0) return `${reason.old} does not know that a majority elected ${reason.current}.`;
-      const silent = `${reason.old} has not heard from a majority for ${seconds(reason.silence)}`;
-      return `${silent}${reason.soon ? ' and is about to step down' : ''}. A majority elected ${reason.current}.`;
+      if (reason.sinceQuorumContact === 0) return `${reason.old} does not know that a majority elected ${reason.current}.`;
+      const silent = `${reason.old} has not heard from a majority for ${seconds(reason.sinceQuorumContact)}`;
+      return `${silent}${reason.isImminent ? ' and is about to step down' : ''}. A majority elected ${reason.current}.`;
     }
     case 'learnsNewTerm':
       return `${reason.old} steps down when the next message from ${reason.from} brings term ${reason.term}.`;
     case 'hearsNoQuorum': {
-      const of = `${reason.reached} of the ${reason.needed} ${reason.side === undefined ? 'voters it needs' : `${reason.side} voters it needs in joint consensus`}`;
+      const reachedOfNeeded = `${reason.reached} of the ${reason.needed} ${reason.side === undefined ? 'voters it needs' : `${reason.side} voters it needs in joint consensus`}`;
       const reach = reason.isHeard
-        ? `A majority hears ${reason.leader}, but responses are lost: it has ${of}`
-        : `${reason.leader} reaches ${of}`;
-      return reason.silence === 0 ? `${reach}.` : `${reach} and has not heard from a majority for ${seconds(reason.silence)}.`;
+        ? `A majority hears ${reason.leader}, but responses are lost: it has ${reachedOfNeeded}`
+        : `${reason.leader} reaches ${reachedOfNeeded}`;
+      return reason.sinceQuorumContact === 0
+        ? `${reach}.`
+        : `${reach} and has not heard from a majority for ${seconds(reason.sinceQuorumContact)}.`;
     }
     case 'overwrites': {
       const ranges = reason.conflicts.map(({ members, index }, i) => `${list(members)} from ${i === 0 ? 'index ' : ''}${index}`);
@@ -206,7 +208,7 @@ function why(reason: Rationale): string {
     case 'neverCommitted':
       return `The request’s entry ${reason.index} of term ${reason.term} is not committed, and ${reason.leader} does not have it.`;
     case 'lags':
-      return `${reason.member}’s log matches up to index ${reason.has} of ${reason.last}. ${reason.leader} sends it the rest.`;
+      return `${reason.member}’s log matches up to index ${reason.matchIndex} of ${reason.last}. ${reason.leader} sends it the rest.`;
     case 'snapshot': {
       const compacted = `${reason.leader} has compacted its log up to index ${reason.compacted}`;
       return reason.index === undefined
@@ -271,9 +273,10 @@ function connected(reached: number): string {
   return reached === 1 ? 'no voter reaches another' : `at most ${reached} are connected`;
 }
 
-function onMajority({ index, asked, follows, cannotHearLeader, isPropagating }: Reason<'onMajority'>): string {
-  const mayRespond = `, so ${asked} can respond${follows ? ' once it has applied it' : ''}`;
-  const then = asked === undefined ? '' : cannotHearLeader ? `, but ${asked} is cut off and does not know it yet` : mayRespond;
+function onMajority({ index, endpoint, follows, cannotHearLeader, isPropagating }: Reason<'onMajority'>): string {
+  const mayRespond = `, so ${endpoint} can respond${follows ? ' once it has applied it' : ''}`;
+  const then =
+    endpoint === undefined ? '' : cannotHearLeader ? `, but ${endpoint} is cut off and does not know it yet` : mayRespond;
   return `A majority has persisted entry ${index}${then}.${isPropagating ? ' The commit index reaches the followers next.' : ''}`;
 }
 
@@ -293,11 +296,12 @@ function refused(reason: VoteRejection): string {
       return `${reason.voter} ignored ${reason.candidate}: it was the leader itself.`;
     case 'hearsLeader': {
       const { voters, leader, candidate, ago, isAnswered } = reason;
-      const who = `${list(voters)} ${isAnswered ? 'rejected' : 'ignored'} ${candidate}: ${voters.length === 1 ? 'it' : 'they'}`;
+      const rejection = `${list(voters)} ${isAnswered ? 'rejected' : 'ignored'} ${candidate}: ${voters.length === 1 ? 'it' : 'they'}`;
       if (reason.overdue === 'ticks')
-        return `${who} still followed ${leader}, having counted too few ticks for an election timeout.`;
-      if (reason.overdue === 'fsync') return `${who} still followed ${leader}, because a member blocked in fsync does not tick.`;
-      return `${who} had heard from leader ${leader} within the last ${seconds(Math.ceil(ago / 100_000) * 100_000)}.`;
+        return `${rejection} still followed ${leader}, having counted too few ticks for an election timeout.`;
+      if (reason.overdue === 'fsync')
+        return `${rejection} still followed ${leader}, because a member blocked in fsync does not tick.`;
+      return `${rejection} had heard from leader ${leader} within the last ${seconds(Math.ceil(ago / 100_000) * 100_000)}.`;
     }
     default:
       return unreachable(reason);
@@ -322,10 +326,10 @@ function describeTolerance(reason: Reason<'faultTolerance'>): string {
     : `${quorum}: it is lost if ${list(reason.critical, 'or')} fails.`;
 }
 
-function votes({ candidate, needed, granted, coming, unaware }: Reason<'votes'>): string {
+function votes({ candidate, needed, granted, votesInFlight, unaware }: Reason<'votes'>): string {
   const has = ['is persisting its own', 'has its own'][granted] ?? `has ${granted}`;
-  const senders = coming.map((name) => `${name}’s`);
-  const inFlight = coming.length === 0 ? '' : `; ${listWithVerb(senders, 'is', 'are')} in flight`;
+  const senders = votesInFlight.map((name) => `${name}’s`);
+  const inFlight = votesInFlight.length === 0 ? '' : `; ${listWithVerb(senders, 'is', 'are')} in flight`;
   const behind = unaware.length === 0 ? '' : ` ${listWithVerb(unaware, 'has', 'have')} not seen this term yet.`;
   return `${candidate} needs ${plural(needed, 'vote')} and ${has}${inFlight}.${behind}`;
 }

@@ -12,7 +12,7 @@ export const imageExport = {
     to: 'To',
     outside: (newest: number) => `Enter whole numbers from 1 to ${newest}.`,
     reversed: 'The first index is greater than the last.',
-    tooMany: (most: number) => `An image holds at most ${most} indexes.`,
+    tooMany: (max: number) => `An image holds at most ${max} indexes.`,
   },
   pixels: (width: number, height: number) => `${width} × ${height}`,
   copy: 'Copy',

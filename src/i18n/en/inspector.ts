@@ -236,14 +236,14 @@ export const inspector = {
   },
   wall: {
     title: (clock: string) => `Partition of ${clock}`,
-    gone: 'This partition is not in place at the playhead.',
+    inactive: 'This partition is not in place at the playhead.',
     links: 'Links that it cuts',
     groups: 'Groups',
     why: 'Why is the network partitioned?',
   },
   revision: {
     title: (revision: number) => `Revision ${revision}`,
-    what: 'Every write that changes the store gets the next revision.',
+    definition: 'Every write that changes the store gets the next revision.',
     origin: 'Produced by',
     unknown: 'No log entry has produced this revision up to the playhead.',
   },

@@ -17,7 +17,7 @@ const statements: Readonly<Record<Invariant, string>> = {
   leases: 'A lease does not expire before its TTL, and its keys are deleted together.',
 };
 
-const counted = (count: number, one: string, many = `${one}s`) => `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
+const formatCount = (count: number, one: string, many = `${one}s`) => `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
 
 export const invariants = {
   upTo: (clock: string) => `up to ${clock}`,
@@ -35,18 +35,18 @@ export const invariants = {
       restore: 'the restore',
       clock: `the leader’s clock ran fast (${name})`,
     }[cause];
-    if (cause === 'clock') return `${counted(count, 'lease')} ended early, because ${excuse}`;
-    if (kind === 'lostWrite') return `${counted(count, 'acknowledged write')} lost to ${excuse}`;
-    if (kind === 'lostEntry') return `${counted(count, 'committed entry', 'committed entries')} lost to ${excuse}`;
+    if (cause === 'clock') return `${formatCount(count, 'lease')} ended early, because ${excuse}`;
+    if (kind === 'lostWrite') return `${formatCount(count, 'acknowledged write')} lost to ${excuse}`;
+    if (kind === 'lostEntry') return `${formatCount(count, 'committed entry', 'committed entries')} lost to ${excuse}`;
     return `${invariant} broken by ${excuse}`;
   },
-  undecidedChecks: (count: number, invariant: string) => `${counted(count, 'check')} of ${invariant} undecided`,
+  undecidedChecks: (count: number, invariant: string) => `${formatCount(count, 'check')} of ${invariant} undecided`,
   excusedWhy:
     'This damage is real, but no violation: Raft assumes that no data is discarded, and leases assume accurate clock rates.',
   marks: { holds: 'Holds', excused: 'Holds, except for excused damage', undecided: 'Holds where it could be decided' },
   groups: { raft: 'Raft (Figure 3 of the paper)', etcd: 'etcd' },
   statements,
-  checks: (count: number) => (count === 0 ? 'nothing to check yet' : counted(count, 'check')),
+  checks: (count: number) => (count === 0 ? 'nothing to check yet' : formatCount(count, 'check')),
   undecided: (count: number) => `${count.toLocaleString('en')} undecided`,
   undecidedWhy: 'A check is undecided if the evidence is incomplete, as for a response from a cluster that was replaced.',
   goTo: (state: string, clock: string) => `${state} at ${clock}`,
@@ -74,7 +74,7 @@ export const invariants = {
           : `The cluster was restored from a snapshot, and starts again at revision ${revision}.`,
     })[cause],
   loss: ({ fromIndex, entryCount, writeCount }: Loss) =>
-    `Lost: committed ${entries(fromIndex, fromIndex + entryCount - 1)}${writeCount === 0 ? '' : `, with ${counted(writeCount, 'acknowledged write')}`}.`,
+    `Lost: committed ${entries(fromIndex, fromIndex + entryCount - 1)}${writeCount === 0 ? '' : `, with ${formatCount(writeCount, 'acknowledged write')}`}.`,
   noLoss: 'No committed entry was lost at this point.',
   more: (count: number) => `and ${count} more`,
 

@@ -9,7 +9,7 @@ export const log = {
   zoomOut: 'Zoom out: show more entries',
   progress: 'nextIndex and matchIndex',
   member: 'Member',
-  beyond: (more: number) => `+${more} more`,
+  moreMembers: (more: number) => `+${more} more`,
   committedTo: (index: number) => `committed to ${index}`,
   nothingCommitted: 'nothing committed',
   index: (index: number) => `Index ${index}`,
@@ -29,7 +29,7 @@ export const log = {
     preCandidate: 'pre-cand.',
     stopped: 'down',
   },
-  crown: { solid: 'leader', hollow: 'stale leader' },
+  leaderMark: { solid: 'leader', hollow: 'stale leader' },
   entry: {
     noop: (term: number) => `no-op entry from the new leader of term ${term}`,
     put: (key: string, value: string) => `put ${key} = ${value}`,

@@ -2,26 +2,29 @@
 import type { MessageActionName } from '../../view/index.ts';
 import type { ActionSubject, ActionTexts } from './actionTexts.ts';
 
-function on({ names, who, link, variant }: ActionSubject): string {
+function describeLinks({ names, name, link, variant }: ActionSubject): string {
   if (variant === 'oneWay' || variant === 'absent') return `on ${names.join(' → ')}`;
-  return link !== '' ? `on ${link}` : who === '' ? 'on several links' : `on links of ${who}`;
+  return link !== '' ? `on ${link}` : name === '' ? 'on several links' : `on links of ${name}`;
 }
 
 function single(verb: string, done: string): ActionTexts {
-  const what = (subject: ActionSubject) => `${subject.text === 'peer' ? 'peer call' : subject.text} ${on(subject)}`;
+  const describeMessage = (subject: ActionSubject) =>
+    `${subject.text === 'peer' ? 'peer call' : subject.text} ${describeLinks(subject)}`;
   return {
     label: ({ text, variant }) => (variant === 'absent' ? [`${verb}: no effect`, 'no effect'] : [`${verb} one ${text}`, verb]),
     done: (subject) =>
-      subject.variant === 'absent' ? `Nothing to ${verb}: that ${what(subject)} was not in flight` : `${done} one ${what(subject)}`,
-    leftOut: ({ text }) => `${text} not ${done.toLowerCase()}`,
+      subject.variant === 'absent'
+        ? `Nothing to ${verb}: that ${describeMessage(subject)} was not in flight`
+        : `${done} one ${describeMessage(subject)}`,
+    branchWithout: ({ text }) => `${text} not ${done.toLowerCase()}`,
   };
 }
 
 function random(word: string, noun: string, active: (amount: string) => string): ActionTexts {
   return {
     label: ({ text }) => (text === '' ? [`end ${noun}`] : [`${word} ${text}`, word]),
-    done: (subject) => `${subject.text === '' ? `Ended ${noun}` : active(subject.text)} ${on(subject)}`,
-    leftOut: ({ text }) => (text === '' ? `${noun} not ended` : `no ${noun}`),
+    done: (subject) => `${subject.text === '' ? `Ended ${noun}` : active(subject.text)} ${describeLinks(subject)}`,
+    branchWithout: ({ text }) => (text === '' ? `${noun} not ended` : `no ${noun}`),
   };
 }
 
@@ -31,23 +34,23 @@ export const messageActions: Readonly<Record<MessageActionName, ActionTexts>> = 
   duplicateMessage: single('duplicate', 'Duplicated'),
   dropNext: {
     label: ({ text }) => [`drop next ${text}`, 'drop next'],
-    done: (subject) => `Dropping the next ${subject.text} ${on(subject)}`,
-    leftOut: ({ text }) => `${text} not dropped`,
+    done: (subject) => `Dropping the next ${subject.text} ${describeLinks(subject)}`,
+    branchWithout: ({ text }) => `${text} not dropped`,
   },
   drop: {
     label: ({ text }) => [`drop ${text}`, 'drop'],
-    done: (subject) => `Dropping every ${subject.text} ${on(subject)}`,
-    leftOut: ({ text }) => `${text} not dropped`,
+    done: (subject) => `Dropping every ${subject.text} ${describeLinks(subject)}`,
+    branchWithout: ({ text }) => `${text} not dropped`,
   },
   hold: {
     label: ({ text }) => [`hold ${text}`, 'hold'],
-    done: (subject) => `Holding every ${subject.text} ${on(subject)}`,
-    leftOut: ({ text }) => `${text} not held`,
+    done: (subject) => `Holding every ${subject.text} ${describeLinks(subject)}`,
+    branchWithout: ({ text }) => `${text} not held`,
   },
   release: {
     label: ({ text }) => (text === '' ? ['release'] : [`release ${text}`, 'release']),
-    done: (subject) => `Released ${subject.text || 'messages'} ${on(subject)}`,
-    leftOut: ({ text }) => `${text || 'messages'} not released`,
+    done: (subject) => `Released ${subject.text || 'messages'} ${describeLinks(subject)}`,
+    branchWithout: ({ text }) => `${text || 'messages'} not released`,
   },
   loss: random('loss', 'message loss', (share) => `Losing ${share} of the messages`),
   duplicate: random('duplicate', 'duplication', (share) => `Duplicating ${share} of the messages`),

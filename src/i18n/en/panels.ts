@@ -57,12 +57,12 @@ export const panels = {
   showOther: (name: string) => `Show ${name} instead`,
   keys: {
     at: (revision: number) => `revision ${revision}`,
-    hue: 'colour: term of the write',
+    colourLegend: 'colour: term of the write',
     find: 'Key prefix',
     findShort: 'prefix',
     more: (shown: number, all: number) => `Showing ${shown} of ${all} keys. Filter by prefix to find the others.`,
-    ribbons: 'Version history of all keys',
-    ribbon: (key: string) => `Versions of ${key}`,
+    versionHistory: 'Version history of all keys',
+    keyVersions: (key: string) => `Versions of ${key}`,
     value: (key: string, value: string, version: number, revision: number, term: number) =>
       `${key} = ${value}, version ${version}, revision ${revision}${term === 0 ? '' : `, term ${term}`}`,
     deletion: (key: string, revision: number, term: number) =>
@@ -93,7 +93,7 @@ export const panels = {
     emptyTitle: 'No keys yet',
     emptyWhy: 'Keys appear here with their version history.',
     emptyAction: 'Put a key',
-    nothing: (prefix: string) => `No key begins with ${prefix}.`,
+    noMatches: (prefix: string) => `No key begins with ${prefix}.`,
     notYet: (revision: number) => `There were no keys at revision ${revision}.`,
   },
   watches: {
@@ -106,14 +106,14 @@ export const panels = {
     catchingUp: 'Catching up',
     catchingUpWhy: (at: number, revision: number, missed: string) =>
       `at revision ${at} of ${revision}, reading history; pending: ${missed}`,
-    heldUp: 'Blocked',
-    heldUpWhy: (at: number, revision: number, missed: string) =>
+    blocked: 'Blocked',
+    blockedWhy: (at: number, revision: number, missed: string) =>
       `at revision ${at} of ${revision}, stream buffer full; pending: ${missed}`,
     missed: (count: number) => (count === 1 ? '1 event' : count >= 1000 ? '1,000 events or more' : `${count} events`),
     ahead: 'Waiting',
     aheadWhy: (start: number, revision: number) => `for revision ${start}; the store is at ${revision}`,
-    away: 'Disconnected',
-    awayWhy: (next: number) =>
+    disconnected: 'Disconnected',
+    disconnectedWhy: (next: number) =>
       next === 0 ? 'the client is reconnecting' : `the client is reconnecting, to resume from revision ${next}`,
     cancelled: 'Cancelled',
     compactedWhy: (from: number) => `compacted: restart from revision ${from}`,
@@ -139,17 +139,17 @@ export const panels = {
     only: { put: 'puts only', delete: 'deletes only' },
     withPrevious: 'with prev_kv',
     open: 'Active',
-    over: 'Ended',
+    endedHeading: 'Ended',
   },
   leases: {
     emptyTitle: 'No leases yet',
     emptyWhy: 'A lease has a time to live (TTL). When it expires, its keys are deleted.',
     emptyAction: 'Grant a 60 s lease',
-    left: (seconds: string, ttl: string) => `${seconds} of ${ttl} s`,
-    leftWhy: (leader: string) => `by the clock of leader ${leader}`,
+    remaining: (seconds: string, ttl: string) => `${seconds} of ${ttl} s`,
+    remainingWhy: (leader: string) => `by the clock of leader ${leader}`,
     /** Shown after an election, which restarts the lease's TTL. */
-    leftAfterReset: (seconds: string) => `${seconds} s left`,
-    leftAfterResetWhy: (leader: string) => `new leader ${leader} reset the TTL, plus a grace period`,
+    remainingAfterReset: (seconds: string) => `${seconds} s left`,
+    remainingAfterResetWhy: (leader: string) => `new leader ${leader} reset the TTL, plus a grace period`,
     paused: 'Paused',
     pausedWhy: 'leases cannot expire without a leader',
     expired: 'Expired',
@@ -168,6 +168,6 @@ export const panels = {
     empty: 'No log lines yet.',
     none: 'No matching lines.',
     earlier: (count: number) => `${count} earlier lines`,
-    go: 'Jump to this time',
+    jumpToTime: 'Jump to this time',
   },
 };

@@ -6,8 +6,8 @@ export const persistence = {
   lessons: 'Lessons',
   tutorial: 'Tutorial · 入门教程',
   opened: (title: string, ignored: readonly string[]) => {
-    const said = title === '' ? 'Opened a run' : `Opened: ${title}`;
-    return ignored.length === 0 ? said : `${said}. Ignored unknown fields: ${ignored.join(', ')}`;
+    const message = title === '' ? 'Opened a run' : `Opened: ${title}`;
+    return ignored.length === 0 ? message : `${message}. Ignored unknown fields: ${ignored.join(', ')}`;
   },
   openCancelled: 'Opening the run was cancelled',
   storageUnavailable: 'Browser storage is unavailable: changes are lost on reload.',

@@ -30,10 +30,12 @@ export const progress = {
   },
   fellBack: ({ leader, follower }: Names, { from, to }: LogRepair) =>
     `${leader} was sending to ${follower} without waiting for acks. It resets nextIndex from ${from} to matchIndex + 1 = ${to} and retries.`,
-  /** @param byPaper the retries that decrementing would have taken, if they can be compared */
-  matched: ({ follower }: Names, match: number, retries: number, byPaper: number | undefined) => {
+  /** @param paperRetries the retries that decrementing would have taken, if they can be compared */
+  matched: ({ follower }: Names, match: number, retries: number, paperRetries: number | undefined) => {
     const result = `${follower} accepted after ${plural(retries, 'retry', 'retries')}: its matchIndex is now ${match}.`;
-    return byPaper === undefined || byPaper === retries ? result : `${result} Decrementing by one would have taken ${byPaper}.`;
+    return paperRetries === undefined || paperRetries === retries
+      ? result
+      : `${result} Decrementing by one would have taken ${paperRetries}.`;
   },
 };
 

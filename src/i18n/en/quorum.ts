@@ -47,8 +47,9 @@ export const quorum = {
   commitJoint: (index: number) => `Entry ${index} needs both majorities`,
   nextAck: 'The next ack commits it.',
   /** `asked` is the member that responds to the client, or '' if there is none. */
-  nextAckWhy: (leader: string, from: string, index: number, asked: string) => {
-    const then = asked === '' ? '' : asked === leader ? ' and responds' : `, and ${asked} responds once it has applied it too`;
+  nextAckWhy: (leader: string, from: string, index: number, responder: string) => {
+    const then =
+      responder === '' ? '' : responder === leader ? ' and responds' : `, and ${responder} responds once it has applied it too`;
     return `With ${from}’s ack, ${leader} commits and applies entry ${index}${then}.`;
   },
   onlyReceivedAcks: (leader: string, onDisk: number, index: number) =>
@@ -132,12 +133,13 @@ export const quorum = {
   },
   remedy: ({ members, count, verb, heals }: Remedy) => {
     if (count === 0) return heals ? 'Heal the cut links.' : '';
-    const whom = count === 1 ? list(members, 'or') : count === members.length ? list(members) : `any ${count} of ${list(members)}`;
-    return `${{ start: 'Start', resume: 'Resume', either: 'Start or resume' }[verb]} ${whom}${heals ? ', and heal the cut links' : ''}.`;
+    const targets =
+      count === 1 ? list(members, 'or') : count === members.length ? list(members) : `any ${count} of ${list(members)}`;
+    return `${{ start: 'Start', resume: 'Resume', either: 'Start or resume' }[verb]} ${targets}${heals ? ', and heal the cut links' : ''}.`;
   },
   faults: describeFaults,
-  callWaits: (call: string, asked: string, ends: boolean) =>
-    `${call} waits until ${asked} is part of a quorum${ends ? ' or the client times out' : ''}.`,
+  callWaits: (call: string, responder: string, hasTimeout: boolean) =>
+    `${call} waits until ${responder} is part of a quorum${hasTimeout ? ' or the client times out' : ''}.`,
 
   conflict: (index: number) => `Log conflict at index ${index}`,
   conflictEntry: (what: string, term: number) => `${what}, term ${term}:`,

@@ -4,7 +4,7 @@ import { lazyGroup } from './lazyGroup.ts';
 
 type Texts = Readonly<Record<Recovery['problem'], (recovery: Recovery) => string>>;
 
-const what: Texts = {
+const problems: Texts = {
   wiped: ({ name }) => `${name} has lost its data, including its votes and the entries that it acknowledged.`,
   alreadyBootstrapped: ({ name }) => `${name} exited with status 1: it has run before, but its data is gone.`,
   noPeers: ({ name }) => `${name} exited with status 1: no peer responded with the member list.`,
@@ -21,7 +21,7 @@ function lost(count: number): string {
 
 export const recovery = {
   title: 'Recovery',
-  what,
+  what: problems,
   steps: (name: string) => `To bring ${name} back:`,
   remove: (name: string) => `Remove ${name}`,
   add: (name: string) => `Add ${name} again`,

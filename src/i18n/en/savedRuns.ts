@@ -43,7 +43,7 @@ export const savedRuns = {
     outdated: 'Autosave stopped because another tab has a newer etcdscope. Reload this tab to continue with your changes.',
   },
   autosaveResumed: 'Autosave resumed',
-  gone: (name: string) => `${name} no longer exists: another tab may have deleted it.`,
+  notFound: (name: string) => `${name} no longer exists: another tab may have deleted it.`,
 };
 
 export const savedRunsMessages = lazyGroup('savedRuns', savedRuns);

@@ -42,10 +42,10 @@ export const snapshotRestore = {
   empty: 'The file is empty.',
   truncated: 'The file is truncated.',
   tooLong: 'Data was appended to the file after it was saved.',
-  sizes: (from: number, to: number, said: number, size: number) =>
-    `Expected size (bytes ${from} – ${to}): ${said.toLocaleString('en')} bytes.\nActual size: ${size.toLocaleString('en')} bytes.`,
-  large: (size: number, most: number) =>
-    `The file has ${size.toLocaleString('en')} bytes. The limit is ${most.toLocaleString('en')}, because every member keeps a full copy.`,
+  sizes: (from: number, to: number, expected: number, size: number) =>
+    `Expected size (bytes ${from} – ${to}): ${expected.toLocaleString('en')} bytes.\nActual size: ${size.toLocaleString('en')} bytes.`,
+  large: (size: number, max: number) =>
+    `The file has ${size.toLocaleString('en')} bytes. The limit is ${max.toLocaleString('en')}, because every member keeps a full copy.`,
   edited: (how: string) =>
     `A text editor saved this file ${how}. Snapshots are binary, and the damage cannot be undone: choose the original file from snapshot save.`,
   editedAs: {
@@ -55,8 +55,8 @@ export const snapshotRestore = {
     text: 'with its hash re-encoded as text',
   },
   changed: 'The file was modified after it was saved: its hash does not match.',
-  hashes: (at: number, said: string, is: string) =>
-    `SHA-256 of bytes 1 – ${at.toLocaleString('en')}:\n${is}\nBytes ${(at + 1).toLocaleString('en')} – ${(at + 32).toLocaleString('en')} contain:\n${said}`,
+  hashes: (at: number, expected: string, actual: string) =>
+    `SHA-256 of bytes 1 – ${at.toLocaleString('en')}:\n${actual}\nBytes ${(at + 1).toLocaleString('en')} – ${(at + 32).toLocaleString('en')} contain:\n${expected}`,
   invalidContents: 'The hash matches, but the snapshot’s contents are invalid. First error:',
   unreadable: 'The browser could not read the file:',
 };

@@ -159,8 +159,8 @@ export const stage = {
   removeWall: (sides: string) => `Heal partition ${sides}`,
   /** Label of one side of a partition. `elect`: it has a quorum but no leader yet. */
   groupAbility: { commit: 'can commit', elect: 'can elect', none: 'cannot commit', uncertain: 'uncertain' },
-  island: (label: string, names: string, reached: number, needed: number, power: IslandAbility) =>
-    `Group ${label}: ${names}; ${reached} ${reached === 1 ? 'voter' : 'voters'}, quorum is ${needed}, ${{ commit: 'can commit', elect: 'can elect a leader', none: 'cannot commit', uncertain: 'may or may not commit' }[power]}`,
+  island: (label: string, names: string, reached: number, needed: number, ability: IslandAbility) =>
+    `Group ${label}: ${names}; ${reached} ${reached === 1 ? 'voter' : 'voters'}, quorum is ${needed}, ${{ commit: 'can commit', elect: 'can elect a leader', none: 'cannot commit', uncertain: 'may or may not commit' }[ability]}`,
 
   /** Shown below a request that the page sent as an example. */
   example: 'example data',

@@ -9,7 +9,7 @@ export const tutorial = {
   visited: (visited: number, all: number) => `${visited} of ${all} visited`,
   isVisited: 'visited',
   continueAt: (row: number) => `Continue at topic ${row}`,
-  nothing: 'No matching topics.',
+  noMatches: 'No matching topics.',
   close: 'Close',
   /** Names the target that a row opens. */
   lesson: (title: string) => `Lesson: ${title}`,

@@ -33,7 +33,7 @@ export const why = {
 
 export const whyMessages = lazyGroup('why', why);
 
-const STANDINGS = {
+const MEMBER_STATES = {
   StateLeader: 'the leader',
   StateCandidate: 'a candidate',
   StatePreCandidate: 'a pre-candidate',
@@ -58,28 +58,28 @@ const CALL_QUESTIONS = {
   canceled: 'Why did this request end?',
 };
 
-function question(asked: WhyQuestion, { name }: Wording): string {
-  switch (asked.type) {
+function question(query: WhyQuestion, { name }: Wording): string {
+  switch (query.type) {
     case 'role':
-      return `Why is ${name(asked.member)} ${STANDINGS[asked.role]}?`;
+      return `Why is ${name(query.member)} ${MEMBER_STATES[query.role]}?`;
     case 'term':
-      return `Why is ${name(asked.member)} in term ${asked.term}?`;
+      return `Why is ${name(query.member)} in term ${query.term}?`;
     case 'election':
-      return `Why did ${name(asked.winner)} win term ${asked.term} and not ${name(asked.other)}?`;
+      return `Why did ${name(query.winner)} win term ${query.term} and not ${name(query.other)}?`;
     case 'quorum':
-      return `${asked.isReached ? 'Which voters does' : 'Why does'} ${name(asked.member)} ${asked.isReached ? 'reach' : 'reach no quorum'}?`;
+      return `${query.isReached ? 'Which voters does' : 'Why does'} ${name(query.member)} ${query.isReached ? 'reach' : 'reach no quorum'}?`;
     case 'lag':
-      return `Why is ${name(asked.member)} behind?`;
+      return `Why is ${name(query.member)} behind?`;
     case 'alarm':
       return 'Why is there an alarm?';
     case 'faults':
       return 'Which faults are in effect?';
     case 'entry':
-      return ENTRY_QUESTIONS[asked.state];
+      return ENTRY_QUESTIONS[query.state];
     case 'call':
-      return CALL_QUESTIONS[asked.state];
+      return CALL_QUESTIONS[query.state];
     case 'vote':
-      return `Why was this ${voteNoun(asked.isPreVote)} ${asked.outcome === 'granted' ? '' : 'request '}${asked.outcome}?`;
+      return `Why was this ${voteNoun(query.isPreVote)} ${query.outcome === 'granted' ? '' : 'request '}${query.outcome}?`;
     case 'sent':
       return 'Why was this message sent?';
     case 'messageFault':
@@ -93,6 +93,6 @@ function question(asked: WhyQuestion, { name }: Wording): string {
     case 'event':
       return 'Why did this happen?';
     default:
-      return unreachable(asked);
+      return unreachable(query);
   }
 }

@@ -35,7 +35,7 @@ const NOTICES = {
   disconnected: 'is disconnected',
 };
 
-const ENDINGS = { ok: 'succeeded', error: 'failed', timeout: 'timed out', canceled: 'was canceled' };
+const OUTCOMES = { ok: 'succeeded', error: 'failed', timeout: 'timed out', canceled: 'was canceled' };
 
 export const whyEvents: SentenceTable<EventReason> = {
   start: () => ['The cluster started.'],
@@ -276,7 +276,7 @@ export const whyEvents: SentenceTable<EventReason> = {
     `The client’s attempt${member === 0 ? '' : ` at ${name(member)}`} failed with “${text}”.`,
     ERROR_CAUSES[code] ?? '',
   ],
-  callEnded: ({ outcome }) => [`The request ${ENDINGS[outcome]}.`],
+  callEnded: ({ outcome }) => [`The request ${OUTCOMES[outcome]}.`],
 };
 
 function timer(timeout: number): string {
@@ -287,20 +287,20 @@ function voteCheck({ member, candidate, isPreVote, outcome, check, votedAt }: Re
   const other = name(candidate);
   switch (check.type) {
     case 'voteGranted': {
-      const free = isPreVote ? '' : 'It had not voted for another candidate, and ';
+      const voteClause = isPreVote ? '' : 'It had not voted for another candidate, and ';
       const { candidateLast: theirs, ownLast: own } = check;
-      const ends =
+      const logEnds =
         theirs.term === own.term && theirs.index === own.index
           ? `both end at ${position(own)}`
           : `it ends at ${position(theirs)}, and ${name(member)}’s at ${position(own)}`;
-      return `${free}${other}’s log is at least as up to date as its own: ${ends}.`;
+      return `${voteClause}${other}’s log is at least as up to date as its own: ${logEnds}.`;
     }
     case 'logBehind': {
-      const decides =
+      const comparison =
         check.ownLast.term === check.candidateLast.term
           ? 'with equal last terms, the longer log wins'
           : 'the later last term wins, whatever the lengths';
-      return `Its log ends at ${position(check.ownLast)}, and ${other}’s at ${position(check.candidateLast)}; ${decides}.`;
+      return `Its log ends at ${position(check.ownLast)}, and ${other}’s at ${position(check.candidateLast)}; ${comparison}.`;
     }
     case 'alreadyVoted':
       return `It has one vote in term ${check.term}, and had given it to ${check.vote === member ? 'itself' : name(check.vote)}${votedAt === undefined ? '' : ` at ${clock(votedAt)}`}.`;

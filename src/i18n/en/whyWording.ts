@@ -11,8 +11,8 @@ export interface Wording {
 /** The first sentence must be complete in itself, because a chain shows only that one. */
 export type Sentences = readonly [summary: string, detail?: string];
 
-export type SentenceTable<Of extends Reason> = {
-  readonly [Type in Of['type']]: (reason: ReasonOf<Type>, wording: Wording) => Sentences;
+export type SentenceTable<R extends Reason> = {
+  readonly [Type in R['type']]: (reason: ReasonOf<Type>, wording: Wording) => Sentences;
 };
 
 /** "0.3 ms", "12 ms" or "1.25 s"; the same in every language. */

@@ -9,8 +9,8 @@ export const workload = {
   lead: (prefix: string, timeoutSeconds: number) =>
     `A client sends puts and linearizable reads for the keys ${prefix}1, ${prefix}2, … to random members, and gives up on a request after ${timeoutSeconds} s. The timeline charts its throughput, latency and errors.`,
   fields: { rate: 'Requests per second', reads: 'Share of reads (%)', keys: 'Number of keys' },
-  range: (least: number, most: number) => `${least} to ${most}`,
-  invalid: (least: number, most: number) => `Enter a whole number from ${least} to ${most}.`,
+  range: (min: number, max: number) => `${min} to ${max}`,
+  invalid: (min: number, max: number) => `Enter a whole number from ${min} to ${max}.`,
   start: 'Start',
   apply: 'Apply',
   stop: 'Stop workload',

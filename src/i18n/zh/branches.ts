@@ -5,7 +5,7 @@ export const branches: typeof english = {
   tree: '本次运行的分支',
   at: (done, seconds) => `${done}（${seconds} 秒）`,
   same: (seconds) => `从 ${seconds} 秒开始`,
-  shown: (name) => `${name}，当前分支`,
+  current: (name) => `${name}，当前分支`,
   more: (name) => `“${name}”的更多操作`,
   compare: '并排对比',
   rename: '重命名',

@@ -51,6 +51,6 @@ export const clientHistory: typeof english = {
     sameRevision: (first, second, revision) =>
       `${first}和${second}的 revision 都是 ${revision}，但写入的 revision 必须大于排在它之前的所有操作。`,
     responses: (operations) => `无论怎样排列操作，都无法解释${operations.join('与')}的结果。`,
-    part: '它是冲突的操作之一。',
+    partOfViolation: '它是冲突的操作之一。',
   },
 };

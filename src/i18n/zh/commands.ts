@@ -36,12 +36,12 @@ export const commands: typeof english = {
   maximize: '最大化',
   resetLayout: '恢复默认布局',
   stepEvent: '下一个事件',
-  of: (subject, action) => `${subject}：${action}`,
+  withSubject: (subject, action) => `${subject}：${action}`,
   palette: {
     title: '搜索操作、课程和术语',
     placeholder: '宕机 n2、图 8、任期、quorum…',
-    nothing: '没有结果。试试减少关键词，中英文都可以。',
-    gone: (command) => `集群状态已变化，无法执行：${command}`,
+    noResults: '没有结果。试试减少关键词，中英文都可以。',
+    unavailable: (command) => `集群状态已变化，无法执行：${command}`,
     close: '关闭',
   },
 };

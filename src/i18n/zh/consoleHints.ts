@@ -13,7 +13,7 @@ export const consoleHints: typeof english = {
     suggestions.length === 0 ? '输入 help 可查看所有命令。' : `是不是想用 ${suggestions.join(' 或 ')}？`,
   unknownFlag: (command, suggestion) =>
     suggestion === undefined ? `用 ${command} --help 查看可用选项。` : `是不是想用 ${suggestion}？`,
-  meant: (line) => `你要输入的可能是：${line}`,
+  didYouMean: (line) => `你要输入的可能是：${line}`,
   ttl: (seconds, put) => `key 的过期靠租约实现。先运行 lease grant ${seconds}，再用它输出的 ID：${put} --lease=ID`,
   missingValue: (instead) => `缺少 value，put 正在从标准输入读取，按 Ctrl-D 结束，按 Ctrl-C 取消。也可以写在同一行：${instead}`,
   txnInput: 'txn 正在等待三段输入，每段以空行结束：比较条件、success 请求、failure 请求。按 Ctrl-C 取消。',
@@ -124,7 +124,7 @@ export const consoleHints: typeof english = {
     memberAdd: '添加节点前，etcd 要求持续连接满 5 秒的投票节点足以构成扩容后的多数派。',
     memberRemove: '移除运行中的节点前，etcd 要求其余节点中的多数派已持续连接满 5 秒。',
     wait: '请在最后一个节点连上 5 秒（虚拟时间）后重试。',
-    apart: (stopped, cut) =>
+    unreachableMembers: (stopped, cut) =>
       [
         ...stopped.map((name) => `当时 ${name} 未运行。`),
         ...(cut.length === 0 ? [] : [`当时到 ${cut.join('、')} 的链路已切断。`]),

@@ -74,7 +74,8 @@ export const events: typeof english = {
     losesLeader: '不再有已知的 Leader',
   },
   refusal: {
-    of: (voter, candidate, isAnswered, reason) => `${voter} ${isAnswered ? '拒绝' : '忽略'} ${candidate} 的投票请求，因为${reason}`,
+    sentence: (voter, candidate, isAnswered, reason) =>
+      `${voter} ${isAnswered ? '拒绝' : '忽略'} ${candidate} 的投票请求，因为${reason}`,
     newerLog: (term, index, candidateTerm, candidateIndex) =>
       `自己的日志比对方新（自己：任期 ${term}、索引 ${index}；对方：任期 ${candidateTerm}、索引 ${candidateIndex}）`,
     voted: (name, term) => `它在任期 ${term} 已投给${name === undefined ? '自己' : ` ${name}`}`,

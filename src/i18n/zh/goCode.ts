@@ -8,7 +8,7 @@ export const goCode: typeof english = {
   code: 'Go 程序',
   copy: '复制代码',
   copied: '已复制',
-  nothing: '请先执行一条命令，这里会显示最近一次请求对应的 Go 代码。',
+  noRequest: '请先执行一条命令，这里会显示最近一次请求对应的 Go 代码。',
   noProgram: (line) => `${line} 没有简短的 Go 等价写法。`,
   close: '关闭',
 };

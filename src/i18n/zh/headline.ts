@@ -190,9 +190,9 @@ function why(reason: Rationale): string {
     case 'compacted':
       return `revision ${reason.revision} 之前的历史已无法读取或 watch，各 key 的当前值不受影响。`;
     case 'stepsDown': {
-      if (reason.silence === 0) return `${reason.old} 还不知道多数派已选出 ${reason.current}。`;
-      const silent = `${reason.old} 已有 ${seconds(reason.silence)}没收到多数派的响应`;
-      return `${silent}${reason.soon ? '，即将退为 Follower' : ''}。多数派已选出 ${reason.current}。`;
+      if (reason.sinceQuorumContact === 0) return `${reason.old} 还不知道多数派已选出 ${reason.current}。`;
+      const silent = `${reason.old} 已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
+      return `${silent}${reason.isImminent ? '，即将退为 Follower' : ''}。多数派已选出 ${reason.current}。`;
     }
     case 'learnsNewTerm':
       return `${reason.old} 一收到 ${reason.from} 的消息就会发现任期 ${reason.term}，随即退为 Follower。`;
@@ -201,7 +201,7 @@ function why(reason: Rationale): string {
       const reach = reason.isHeard
         ? `${reason.leader} 的消息发得出去，响应却回不来：双向连通的节点${count}`
         : `${reason.leader} 能连通的节点${count}`;
-      const silent = reason.silence === 0 ? '' : `；已有 ${seconds(reason.silence)}没收到多数派的响应`;
+      const silent = reason.sinceQuorumContact === 0 ? '' : `；已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
       return `${majorityOf(reason.side)}${reach}${silent}。`;
     }
     case 'overwrites': {
@@ -211,7 +211,7 @@ function why(reason: Rationale): string {
     case 'neverCommitted':
       return `请求对应的日志 ${reason.index}（任期 ${reason.term}）没有提交，${reason.leader} 上也没有这一条。`;
     case 'lags':
-      return `${reason.member} 的日志同步到索引 ${reason.has}，${reason.leader} 已到 ${reason.last}，正在补发。`;
+      return `${reason.member} 的日志同步到索引 ${reason.matchIndex}，${reason.leader} 已到 ${reason.last}，正在补发。`;
     case 'snapshot': {
       const compacted = `${reason.leader} 的日志已压缩到索引 ${reason.compacted}`;
       return reason.index === undefined
@@ -269,9 +269,9 @@ function connected(reached: number): string {
   return reached === 1 ? '最多只能凑到 1 个' : `最多只有 ${reached} 个连通`;
 }
 
-function onMajority({ index, asked, follows, cannotHearLeader, isPropagating }: Reason<'onMajority'>): string {
-  const mayRespond = `，${asked} ${follows ? '应用后即可' : '可以'}响应客户端`;
-  const then = asked === undefined ? '' : cannotHearLeader ? `，但 ${asked} 收不到 Leader 的消息，还不知道` : mayRespond;
+function onMajority({ index, endpoint, follows, cannotHearLeader, isPropagating }: Reason<'onMajority'>): string {
+  const mayRespond = `，${endpoint} ${follows ? '应用后即可' : '可以'}响应客户端`;
+  const then = endpoint === undefined ? '' : cannotHearLeader ? `，但 ${endpoint} 收不到 Leader 的消息，还不知道` : mayRespond;
   return `日志 ${index} 已在多数派落盘${then}。${isPropagating ? 'commit index 随后同步给 Follower。' : ''}`;
 }
 
@@ -321,9 +321,9 @@ function describeTolerance(reason: Reason<'faultTolerance'>): string {
     : `${quorum}，${reason.critical.join('、')} ${reason.critical.length > 1 ? '中任何一个' : '一旦'}故障就凑不齐。`;
 }
 
-function votes({ candidate, needed, granted, coming, unaware }: Reason<'votes'>): string {
+function votes({ candidate, needed, granted, votesInFlight, unaware }: Reason<'votes'>): string {
   const has = ['自己的一票正在落盘', '目前只有自己的一票'][granted] ?? `目前 ${granted} 票`;
-  const inFlight = coming.length === 0 ? '' : `，${list(coming)} 的票还在路上`;
+  const inFlight = votesInFlight.length === 0 ? '' : `，${list(votesInFlight)} 的票还在路上`;
   const behind = unaware.length === 0 ? '' : `${list(unaware)} 还不知道新任期。`;
   return `${candidate} 需要 ${needed} 票，${has}${inFlight}。${behind}`;
 }

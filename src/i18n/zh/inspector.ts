@@ -224,14 +224,14 @@ export const inspector: typeof english = {
   },
   wall: {
     title: (clock) => `${clock} 产生的网络分区`,
-    gone: '当前时刻不存在这个分区。',
+    inactive: '当前时刻不存在这个分区。',
     links: '被切断的链路',
     groups: '各分组',
     why: '为什么出现网络分区？',
   },
   revision: {
     title: (revision) => `revision ${revision}`,
-    what: '每次改变存储内容的写入都会得到下一个 revision。',
+    definition: '每次改变存储内容的写入都会得到下一个 revision。',
     origin: '来源',
     unknown: '到当前时刻为止，没有哪条日志产生了这个 revision。',
   },

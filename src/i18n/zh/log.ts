@@ -10,7 +10,7 @@ export const log: typeof english = {
   zoomOut: '缩小：显示更多条目',
   progress: 'nextIndex 和 matchIndex',
   member: '节点',
-  beyond: (more) => `还有 ${more} 条`,
+  moreMembers: (more) => `还有 ${more} 条`,
   committedTo: (index) => `已提交到 ${index}`,
   nothingCommitted: '尚无提交',
   index: (index) => `索引 ${index}`,
@@ -28,7 +28,7 @@ export const log: typeof english = {
     preCandidate: 'PreCand.',
     stopped: '已停止',
   },
-  crown: { solid: 'Leader', hollow: '旧 Leader' },
+  leaderMark: { solid: 'Leader', hollow: '旧 Leader' },
   entry: {
     noop: (term) => `空条目（no-op），由任期 ${term} 的新 Leader 写入`,
     put: (key, value) => `put ${key} = ${value}`,

@@ -3,9 +3,9 @@ import type { ActionSubject, ActionTexts } from '../en/actionTexts.ts';
 import type { messageActions as english } from '../en/messageActions.ts';
 
 /** Follows a Chinese character, so a name brings its own space. */
-function on({ names, who, link, variant }: ActionSubject): string {
+function on({ names, name, link, variant }: ActionSubject): string {
   if (variant === 'oneWay' || variant === 'absent') return ` ${names.join(' → ')} 上`;
-  return link !== '' ? ` ${link} 上` : who === '' ? '多条链路上' : ` ${who} 的链路上`;
+  return link !== '' ? ` ${link} 上` : name === '' ? '多条链路上' : ` ${name} 的链路上`;
 }
 
 function single(verb: string): ActionTexts {
@@ -16,7 +16,7 @@ function single(verb: string): ActionTexts {
       subject.variant === 'absent'
         ? `${verb}未生效：当时${on(subject)}没有这条${what(subject.text)}`
         : `已${verb}${on(subject)}的一条${what(subject.text)}`,
-    leftOut: ({ text }) => `未${verb}${what(text)}`,
+    branchWithout: ({ text }) => `未${verb}${what(text)}`,
   };
 }
 
@@ -24,7 +24,7 @@ function random(noun: string, active: (amount: string) => string): ActionTexts {
   return {
     label: ({ text }) => (text === '' ? [`结束${noun}`] : [`${noun} ${text}`, noun]),
     done: (subject) => (subject.text === '' ? `已结束${on(subject)}的${noun}` : `${on(subject).trim()}${active(subject.text)}`),
-    leftOut: ({ text }) => (text === '' ? `未结束${noun}` : `无${noun}`),
+    branchWithout: ({ text }) => (text === '' ? `未结束${noun}` : `无${noun}`),
   };
 }
 
@@ -35,22 +35,22 @@ export const messageActions: typeof english = {
   dropNext: {
     label: ({ text }) => [`丢弃下一条 ${text}`, '丢弃下一条'],
     done: (subject) => `丢弃${on(subject)}的下一条 ${subject.text}`,
-    leftOut: ({ text }) => `未丢弃 ${text}`,
+    branchWithout: ({ text }) => `未丢弃 ${text}`,
   },
   drop: {
     label: ({ text }) => [`丢弃 ${text}`, '丢弃'],
     done: (subject) => `丢弃${on(subject)}的所有 ${subject.text}`,
-    leftOut: ({ text }) => `未丢弃 ${text}`,
+    branchWithout: ({ text }) => `未丢弃 ${text}`,
   },
   hold: {
     label: ({ text }) => [`扣留 ${text}`, '扣留'],
     done: (subject) => `扣留${on(subject)}的所有 ${subject.text}`,
-    leftOut: ({ text }) => `未扣留 ${text}`,
+    branchWithout: ({ text }) => `未扣留 ${text}`,
   },
   release: {
     label: ({ text }) => (text === '' ? ['放行'] : [`放行 ${text}`, '放行']),
     done: (subject) => `已放行${on(subject)}的${subject.text === '' ? '消息' : ` ${subject.text}`}`,
-    leftOut: ({ text }) => (text === '' ? '未放行消息' : `未放行 ${text}`),
+    branchWithout: ({ text }) => (text === '' ? '未放行消息' : `未放行 ${text}`),
   },
   loss: random('丢包', (share) => `随机丢弃 ${share} 的消息`),
   duplicate: random('重复', (share) => `随机重复 ${share} 的消息`),

@@ -19,7 +19,7 @@ export const runReadErrors: typeof english = {
     `JSON 格式错误：此处不应出现${CHARACTER_NAMES[code] ?? (isSpace ? '特殊空格' : '不可见字符')}（${code}），${isSpace ? '请改为普通空格' : '请删除'}。`,
   lineBreakInString: 'JSON 格式错误：字符串中不能换行。请用 " 结束字符串，或把换行写成 \\n。',
   tabInString: 'JSON 格式错误：字符串中不能有制表符，请写成 \\t。',
-  ends: 'JSON 格式错误：内容不完整。',
+  unexpectedEnd: 'JSON 格式错误：内容不完整。',
   foreign: '这不是 etcdscope 的运行记录：文件应以“"format": "etcdscope run 1"”开头。',
   newer: (version, known) =>
     `该记录来自更新版本的 etcdscope（格式 ${version}），本页最高支持格式 ${known}。请刷新页面或使用最新版本。`,

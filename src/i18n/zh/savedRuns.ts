@@ -41,5 +41,5 @@ export const savedRuns: typeof english = {
     outdated: '另一个标签页运行着新版 etcdscope，自动保存已停止。刷新本页即可继续，改动会保留。',
   },
   autosaveResumed: '自动保存已恢复',
-  gone: (name) => `${name} 已不存在，可能已在其他标签页中删除。`,
+  notFound: (name) => `${name} 已不存在，可能已在其他标签页中删除。`,
 };

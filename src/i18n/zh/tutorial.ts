@@ -9,7 +9,7 @@ export const tutorial: typeof english = {
   visited: (visited, all) => `已看 ${visited}/${all}`,
   isVisited: '已看',
   continueAt: (row) => `从第 ${row} 条继续`,
-  nothing: '没有匹配的内容。',
+  noMatches: '没有匹配的内容。',
   close: '关闭',
   lesson: (title) => `课程：${title}`,
   scene: (title) => `场景：${title}`,

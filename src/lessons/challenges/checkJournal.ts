@@ -17,10 +17,10 @@ export interface JournalCheck {
 
 export function checkJournal({ run, allowed }: Challenge, journal: readonly JournalEntry[]): JournalCheck {
   const setup = run.journal;
-  const same = commonPrefixLength(setup, journal);
-  const next = journal[same]?.at ?? Number.POSITIVE_INFINITY;
-  if (same < setup.length || next < run.end)
-    return { accepted: same, rejection: { outcome: 'changedStart', at: Math.min(next, setup[same]?.at ?? next) } };
+  const prefixLength = commonPrefixLength(setup, journal);
+  const next = journal[prefixLength]?.at ?? Number.POSITIVE_INFINITY;
+  if (prefixLength < setup.length || next < run.end)
+    return { accepted: prefixLength, rejection: { outcome: 'changedStart', at: Math.min(next, setup[prefixLength]?.at ?? next) } };
 
   const used = new Set(setup.flatMap(({ action }) => (action.type === 'call' ? [action.call] : [])));
   // Ctrl-C reaches only the calls of a console.
@@ -33,11 +33,11 @@ export function checkJournal({ run, allowed }: Challenge, journal: readonly Jour
   };
 
   let latest = run.end;
-  for (let accepted = same; accepted < journal.length; accepted++) {
+  for (let accepted = prefixLength; accepted < journal.length; accepted++) {
     const { at, action } = journal[accepted] as JournalEntry; // in range
     if (!Number.isSafeInteger(at) || at < latest) return { accepted, rejection: { outcome: 'invalid', at: latest } };
     latest = at;
-    if (accepted - same === MAX_ATTEMPT_ACTIONS) return { accepted, rejection: { outcome: 'tooLong', at } };
+    if (accepted - prefixLength === MAX_ATTEMPT_ACTIONS) return { accepted, rejection: { outcome: 'tooLong', at } };
     if (!isPossible(action) || kindOf(action) === undefined) return { accepted, rejection: { outcome: 'invalid', at } };
     const kind = forbiddenKind(allowed, [action]);
     if (kind !== undefined) return { accepted, rejection: { outcome: 'forbidden', at, kind } };

@@ -5,7 +5,7 @@
  */
 import { type JournalEntry, MILLISECOND, ROW_KIND, type SimTime } from '../../sim/index.ts';
 import { createFrameBuilder, type FrameBuilder, project, type Recording, recordedRow } from '../../view/index.ts';
-import { factsOf } from '../conditions/clusterFunctions.ts';
+import { environmentOf } from '../conditions/clusterFunctions.ts';
 import { type Expression, holds } from '../conditions/evaluate.ts';
 import { compileGoal } from '../conditions/goal.ts';
 import type { Challenge } from './challenge.ts';
@@ -28,7 +28,7 @@ export class Judge {
   readonly #executed: JournalEntry[] = [];
   #firstRow: number | undefined;
   /** All moments before this time have been evaluated. */
-  judged: SimTime;
+  judgedUntil: SimTime;
   /** Index into `missed` of the latest feedback. */
   miss: number | undefined;
   verdict: Verdict | undefined;
@@ -37,13 +37,13 @@ export class Judge {
   constructor(challenge: Challenge, recording: Recording) {
     this.#challenge = challenge;
     this.#frames = createFrameBuilder(recording, []);
-    this.judged = challenge.run.end;
+    this.judgedUntil = challenge.run.end;
     const { goal, always, impossibleAfter, missed } = challenge;
     for (const text of [goal, always, impossibleAfter, ...missed.map(({ when }) => when)]) {
       if (text === undefined) continue;
       const compiled = compileGoal(text);
       if (compiled.ok) this.#conditions.set(text, compiled.value);
-      else this.verdict = { outcome: 'unreadable', at: this.judged };
+      else this.verdict = { outcome: 'unreadable', at: this.judgedUntil };
     }
   }
 
@@ -57,7 +57,7 @@ export class Judge {
     if (this.#check?.length !== journal.length) this.#check = { ...checkJournal(this.#challenge, journal), length: journal.length };
     const { rejection } = this.#check;
     while (this.verdict === undefined) {
-      const at = this.#nextMoment();
+      const at = this.#nextEvaluationTime();
       if (rejection !== undefined && rejection.at <= at && rejection.at < until) this.verdict = rejection;
       else if (at < until) this.#evaluate(journal, at);
       else break;
@@ -65,12 +65,12 @@ export class Judge {
     return this.verdict;
   }
 
-  #nextMoment(): SimTime {
+  #nextEvaluationTime(): SimTime {
     const { run, limit } = this.#challenge;
     const { recording, fold } = this.#frames;
-    const sample = Math.min(run.end + Math.ceil((this.judged - run.end) / SAMPLE_INTERVAL) * SAMPLE_INTERVAL, run.end + limit);
+    const sample = Math.min(run.end + Math.ceil((this.judgedUntil - run.end) / SAMPLE_INTERVAL) * SAMPLE_INTERVAL, run.end + limit);
     // The first moment is the start itself. After it, the fold stands at the first row that has not been evaluated.
-    if (this.judged === run.end) return sample;
+    if (this.judgedUntil === run.end) return sample;
     for (let position = fold.position; position < recording.count; position++) {
       const { time, kind } = recordedRow(recording, position);
       if (time >= sample) break;
@@ -85,9 +85,9 @@ export class Judge {
     const executed = this.#executed;
     for (let entry = journal[executed.length]; entry !== undefined && entry.at <= at; entry = journal[executed.length])
       executed.push(entry);
-    const facts = factsOf({ frame: project(this.#frames, at), journal: executed });
+    const facts = environmentOf({ frame: project(this.#frames, at), journal: executed });
     const isTrue = (text: string) => holds(this.#conditions.get(text) as Expression, facts); // compiled by the constructor
-    this.judged = at + 1;
+    this.judgedUntil = at + 1;
     this.#firstRow ??= this.#frames.fold.position;
     const miss = missed.findIndex(({ when }) => isTrue(when));
     if (miss >= 0) this.miss = miss;

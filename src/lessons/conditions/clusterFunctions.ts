@@ -13,13 +13,13 @@ import {
   type MemberFrame,
   topLeader,
 } from '../../view/index.ts';
-import type { Value, Vocabulary } from './evaluate.ts';
+import type { Environment, Value } from './evaluate.ts';
 import { leaseCount, removalCount, restoreBump, timeSinceAlarm } from './operations.ts';
 import { compactedRevision, keyRevisions, revisionAfter } from './revisions.ts';
 import type { Signature } from './typeCheck.ts';
 
 /** A run at one moment. */
-export interface RunMoment {
+export interface RunPoint {
   readonly frame: Frame;
   /** The actions up to that moment. */
   readonly journal: readonly JournalEntry[];
@@ -28,62 +28,62 @@ export interface RunMoment {
 /** Members are ordinals (0 = none), and times are in µs. */
 const FUNCTIONS = {
   /** The leader of the highest term. */
-  leader: ({ frame }: RunMoment) => topLeader({ members: running(frame) })?.ordinal ?? 0,
+  leader: ({ frame }: RunPoint) => topLeader({ members: running(frame) })?.ordinal ?? 0,
   /** Number of running members that consider themselves leader. */
-  leaders: ({ frame }: RunMoment) => running(frame).filter(({ role }) => role === 'leader').length,
+  leaders: ({ frame }: RunPoint) => running(frame).filter(({ role }) => role === 'leader').length,
   /** `stopped` for any member that is not running, including a paused one. */
-  role: (moment: RunMoment, n: Value) => (isUp(moment, n) ? (memberOf(moment, n)?.role ?? '') : 'stopped'),
-  term: (moment: RunMoment, n: Value) => memberOf(moment, n)?.term ?? 0,
+  role: (point: RunPoint, n: Value) => (isUp(point, n) ? (memberOf(point, n)?.role ?? '') : 'stopped'),
+  term: (point: RunPoint, n: Value) => memberOf(point, n)?.term ?? 0,
   /** The member it voted for in its current term. */
-  vote: (moment: RunMoment, n: Value) => memberOf(moment, n)?.vote ?? 0,
-  commit: (moment: RunMoment, n: Value) => memberOf(moment, n)?.commitIndex ?? 0,
-  applied: (moment: RunMoment, n: Value) => memberOf(moment, n)?.appliedIndex ?? 0,
+  vote: (point: RunPoint, n: Value) => memberOf(point, n)?.vote ?? 0,
+  commit: (point: RunPoint, n: Value) => memberOf(point, n)?.commitIndex ?? 0,
+  applied: (point: RunPoint, n: Value) => memberOf(point, n)?.appliedIndex ?? 0,
   /** Index of the first entry that it has not compacted. */
-  first: (moment: RunMoment, n: Value) => memberOf(moment, n)?.firstIndex ?? 0,
+  first: (point: RunPoint, n: Value) => memberOf(point, n)?.firstIndex ?? 0,
   /** Index of its last entry. */
-  last: (moment: RunMoment, n: Value) => lastOf(memberOf(moment, n)),
-  termAt: (moment: RunMoment, n: Value, index: Value) => termAt(memberOf(moment, n), Number(index)),
+  last: (point: RunPoint, n: Value) => lastOf(memberOf(point, n)),
+  termAt: (point: RunPoint, n: Value, index: Value) => termAt(memberOf(point, n), Number(index)),
   /** The terms of all its entries, concatenated. */
-  terms: (moment: RunMoment, n: Value) => {
-    const member = memberOf(moment, n);
+  terms: (point: RunPoint, n: Value) => {
+    const member = memberOf(point, n);
     return Array.from({ length: lastOf(member) }, (_, i) => termAt(member, i + 1)).join('');
   },
   /** The leader's match index for a member. */
-  match: (moment: RunMoment, leader: Value, n: Value) => memberOf(moment, leader)?.progress[Number(n) - 1]?.match ?? 0,
+  match: (point: RunPoint, leader: Value, n: Value) => memberOf(point, leader)?.progress[Number(n) - 1]?.match ?? 0,
   /** Number of snapshots from leaders that it has installed. */
-  snaps: (moment: RunMoment, n: Value) => memberOf(moment, n)?.snapshotsInstalled ?? 0,
+  snaps: (point: RunPoint, n: Value) => memberOf(point, n)?.snapshotsInstalled ?? 0,
   /** Number of voters, running or not, in the latest configuration that any member has applied. */
-  voters: ({ frame: { config } }: RunMoment) => config.voters.length + config.unplacedVoters,
-  removals: ({ frame, journal }: RunMoment) => removalCount(frame, journal),
-  leases: (moment: RunMoment, n: Value) => leaseCount(moment.frame, memberOf(moment, n)?.appliedIndex ?? 0),
-  sinceAlarm: ({ frame }: RunMoment) => timeSinceAlarm(frame),
-  bumped: ({ frame, journal }: RunMoment) => restoreBump(frame, journal),
-  quorum: ({ frame }: RunMoment) => frame.quorum,
-  isVoter: (moment: RunMoment, n: Value) => memberOf(moment, n)?.isVoter ?? false,
-  isLearner: (moment: RunMoment, n: Value) => memberOf(moment, n)?.isLearner ?? false,
+  voters: ({ frame: { config } }: RunPoint) => config.voters.length + config.unplacedVoters,
+  removals: ({ frame, journal }: RunPoint) => removalCount(frame, journal),
+  leases: (point: RunPoint, n: Value) => leaseCount(point.frame, memberOf(point, n)?.appliedIndex ?? 0),
+  sinceAlarm: ({ frame }: RunPoint) => timeSinceAlarm(frame),
+  bumped: ({ frame, journal }: RunPoint) => restoreBump(frame, journal),
+  quorum: ({ frame }: RunPoint) => frame.quorum,
+  isVoter: (point: RunPoint, n: Value) => memberOf(point, n)?.isVoter ?? false,
+  isLearner: (point: RunPoint, n: Value) => memberOf(point, n)?.isLearner ?? false,
   /** A key's value in a member's own store; '' if the key is absent. */
-  kv: (moment: RunMoment, n: Value, key: Value) => valueAt(moment, Number(n), String(key)) ?? '',
+  kv: (point: RunPoint, n: Value, key: Value) => valueAt(point, Number(n), String(key)) ?? '',
   /** Number of keys with this prefix in a member's own store. */
-  keys: (moment: RunMoment, n: Value, prefix: Value) =>
-    [...new Set([...moment.frame.initialStore.values.keys(), ...moment.frame.changes.keys()])].filter(
-      (key) => key.startsWith(String(prefix)) && valueAt(moment, Number(n), key) !== undefined,
+  keys: (point: RunPoint, n: Value, prefix: Value) =>
+    [...new Set([...point.frame.initialStore.values.keys(), ...point.frame.changes.keys()])].filter(
+      (key) => key.startsWith(String(prefix)) && valueAt(point, Number(n), key) !== undefined,
     ).length,
   /** Whether a member's own store has a key that has not been written since the latest restore or forced start. */
-  inherited: (moment: RunMoment, n: Value, key: Value) => {
-    const member = memberOf(moment, n);
-    const applied = member && appliedValue(moment.frame, member, String(key));
-    return applied?.value !== undefined && applied.index <= (moment.frame.newCluster?.index ?? 0);
+  inherited: (point: RunPoint, n: Value, key: Value) => {
+    const member = memberOf(point, n);
+    const applied = member && appliedValue(point.frame, member, String(key));
+    return applied?.value !== undefined && applied.index <= (point.frame.newCluster?.index ?? 0);
   },
   /** The revision of a member's own store. */
-  rev: (moment: RunMoment, n: Value) => revisionAfter(moment.frame, memberOf(moment, n)?.appliedIndex ?? 0),
+  rev: (point: RunPoint, n: Value) => revisionAfter(point.frame, memberOf(point, n)?.appliedIndex ?? 0),
   /** A key's version, create_revision and mod_revision in a member's own store; 0 if the key is absent. */
-  ver: (moment: RunMoment, n: Value, key: Value) => keyRevisions(moment.frame, memberOf(moment, n), String(key)).version,
-  create: (moment: RunMoment, n: Value, key: Value) => keyRevisions(moment.frame, memberOf(moment, n), String(key)).create,
-  mod: (moment: RunMoment, n: Value, key: Value) => keyRevisions(moment.frame, memberOf(moment, n), String(key)).mod,
+  ver: (point: RunPoint, n: Value, key: Value) => keyRevisions(point.frame, memberOf(point, n), String(key)).version,
+  create: (point: RunPoint, n: Value, key: Value) => keyRevisions(point.frame, memberOf(point, n), String(key)).create,
+  mod: (point: RunPoint, n: Value, key: Value) => keyRevisions(point.frame, memberOf(point, n), String(key)).mod,
   /** The revision that a member's own store was last compacted at. */
-  compacted: (moment: RunMoment, n: Value) => compactedRevision(moment.frame, memberOf(moment, n)?.appliedIndex ?? 0),
+  compacted: (point: RunPoint, n: Value) => compactedRevision(point.frame, memberOf(point, n)?.appliedIndex ?? 0),
   /** Whether a transaction that repeats an earlier one exactly has just been answered. */
-  retried: ({ frame, journal }: RunMoment) => {
+  retried: ({ frame, journal }: RunPoint) => {
     const txns = journal.flatMap(({ action }) => (action.type === 'call' && action.request.type === 'txn' ? [action] : []));
     return frame.calls.some(({ id, kind, state }) => {
       const request = kind === 'txn' && state === 'ok' ? txns.find(({ call }) => call === id)?.request : undefined;
@@ -91,12 +91,12 @@ const FUNCTIONS = {
     });
   },
   /** Time since the run began. */
-  now: ({ frame }: RunMoment) => frame.time,
+  now: ({ frame }: RunPoint) => frame.time,
   /** Number of actions of this kind so far. */
-  did: ({ journal }: RunMoment, verb: Value) =>
+  did: ({ journal }: RunPoint, verb: Value) =>
     journal.filter(({ action }) => action.type === (ACTION_TYPES[String(verb)] ?? verb)).length,
   /** Number of terms between the entry that last changed a key and the next committed entry: how long the write stayed undecided. */
-  outlived: ({ frame }: RunMoment, key: Value) => {
+  outlived: ({ frame }: RunPoint, key: Value) => {
     // On the page, `changes` also holds those of later moments.
     const applied = Math.max(...frame.members.map(({ appliedIndex }) => appliedIndex));
     const index = frame.changes.get(String(key))?.findLast((change) => change.index <= applied)?.index ?? 0;
@@ -104,9 +104,9 @@ const FUNCTIONS = {
     return index === 0 || next === 0 ? 0 : next - committedTerm(frame, index);
   },
   /** Time since the last fault or repair. Client requests do not count. */
-  since: ({ frame, journal }: RunMoment) => frame.time - (journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0),
+  since: ({ frame, journal }: RunPoint) => frame.time - (journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0),
   /** Time since the current partition began; 0 if there is none. */
-  parted: ({ frame, journal }: RunMoment) => {
+  parted: ({ frame, journal }: RunPoint) => {
     const last = journal.findLast(({ action }) => action.type === 'cut' || action.type === 'heal');
     return frame.islands.length > 1 && last !== undefined ? frame.time - last.at : 0;
   },
@@ -114,16 +114,16 @@ const FUNCTIONS = {
    * Latency of the slowest put that has just succeeded; 0 if there is none. Puts that began before the last fault or repair do not
    * count.
    */
-  answered: ({ frame, journal }: RunMoment) => {
+  answered: ({ frame, journal }: RunPoint) => {
     const changedAt = journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0;
     const puts = frame.calls.filter(({ kind, state, begunAt }) => kind === 'put' && state === 'ok' && begunAt >= changedAt);
     return Math.max(0, ...puts.map(({ begunAt, endedAt }) => endedAt - begunAt));
   },
   /** Number of distinct values that simultaneous serializable reads of one key have just returned. */
-  answers: (moment: RunMoment) =>
+  answers: (point: RunPoint) =>
     Math.max(
       0,
-      ...serializableReads(moment).map((reads) => new Set(reads.map(({ member, key }) => valueAt(moment, member, key))).size),
+      ...serializableReads(point).map((reads) => new Set(reads.map(({ member, key }) => valueAt(point, member, key))).size),
     ),
 } as const;
 
@@ -172,16 +172,16 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
 };
 
 /** Binds the cluster functions to one moment of a run. */
-export function factsOf(moment: RunMoment): Vocabulary {
-  const functions: Readonly<Record<string, (moment: RunMoment, ...args: readonly Value[]) => Value>> = FUNCTIONS;
+export function environmentOf(point: RunPoint): Environment {
+  const functions: Readonly<Record<string, (point: RunPoint, ...args: readonly Value[]) => Value>> = FUNCTIONS;
   return {
     call(name, args) {
       const fn = functions[name];
       assert(fn !== undefined, 'a condition is type-checked before it is evaluated', { name });
-      const reason = whyNoValue(moment, name, args);
-      return reason === undefined ? fn(moment, ...args) : { reason };
+      const reason = whyNoValue(point, name, args);
+      return reason === undefined ? fn(point, ...args) : { reason };
     },
-    running: running(moment.frame).map(({ ordinal }) => ordinal),
+    running: running(point.frame).map(({ ordinal }) => ordinal),
   };
 }
 
@@ -190,21 +190,21 @@ const REVISIONS: readonly string[] = ['rev', 'ver', 'create', 'mod', 'compacted'
 /** The functions that read a member's volatile state. Its term, vote and log are on its disk, and can be read while it is stopped. */
 const VOLATILE: ReadonlySet<string> = new Set(['commit', 'applied', 'match', 'kv', 'keys', 'inherited', ...REVISIONS]);
 
-function whyNoValue(moment: RunMoment, name: string, args: readonly Value[]): string | undefined {
+function whyNoValue(point: RunPoint, name: string, args: readonly Value[]): string | undefined {
   const signatures: Readonly<Record<string, Signature>> = CLUSTER_FUNCTIONS;
   for (const ordinal of args.filter((_, i) => signatures[name]?.parameters[i] === 'member')) {
     if (ordinal === 0) return `${name} was called with no member (0)`;
-    const member = memberOf(moment, ordinal);
+    const member = memberOf(point, ordinal);
     if (member === undefined || !(member.hasStarted || isPresent(member))) return `n${ordinal} is not a member`;
   }
-  const member = VOLATILE.has(name) ? memberOf(moment, args[0] ?? 0) : undefined;
+  const member = VOLATILE.has(name) ? memberOf(point, args[0] ?? 0) : undefined;
   if (member === undefined) return undefined;
-  if (REVISIONS.includes(name) && isRestored(moment)) return 'the cluster was restored from a snapshot';
+  if (REVISIONS.includes(name) && isRestored(point)) return 'the cluster was restored from a snapshot';
   if (member.health !== 'up') return `n${member.ordinal} is stopped`;
   return name === 'match' && member.role !== 'leader' ? `n${member.ordinal} is not a leader` : undefined;
 }
 
-function isRestored({ frame, journal }: RunMoment): boolean {
+function isRestored({ frame, journal }: RunPoint): boolean {
   return frame.initialStore.index > 0 || journal.some(({ action }) => action.type === 'restore' && action.snapshot !== undefined);
 }
 
@@ -217,12 +217,12 @@ function running(frame: Frame): readonly MemberFrame[] {
   return frame.members.filter(({ health, ordinal }) => health === 'up' && !isPaused(frame, ordinal));
 }
 
-function memberOf({ frame }: RunMoment, ordinal: Value): MemberFrame | undefined {
+function memberOf({ frame }: RunPoint, ordinal: Value): MemberFrame | undefined {
   return frame.members[Number(ordinal) - 1];
 }
 
-function isUp(moment: RunMoment, ordinal: Value): boolean {
-  return running(moment.frame).some((member) => member.ordinal === Number(ordinal));
+function isUp(point: RunPoint, ordinal: Value): boolean {
+  return running(point.frame).some((member) => member.ordinal === Number(ordinal));
 }
 
 function lastOf(member: MemberFrame | undefined): number {
@@ -233,21 +233,21 @@ function termAt(member: MemberFrame | undefined, index: number): number {
   return member === undefined ? 0 : logTerm(member.log, index);
 }
 
-function valueAt(moment: RunMoment, ordinal: number, key: string): string | undefined {
-  const member = memberOf(moment, ordinal);
-  return member && appliedValue(moment.frame, member, key).value;
+function valueAt(point: RunPoint, ordinal: number, key: string): string | undefined {
+  const member = memberOf(point, ordinal);
+  return member && appliedValue(point.frame, member, key).value;
 }
 
 /** Serializable reads that have just been answered, grouped by key and start time. */
-function serializableReads({ frame, journal }: RunMoment): readonly (readonly CallFrame[])[] {
-  const own = new Set(
+function serializableReads({ frame, journal }: RunPoint): readonly (readonly CallFrame[])[] {
+  const serializableCalls = new Set(
     journal.flatMap(({ action }) =>
       action.type === 'call' && action.request.type === 'range' && action.request.serializable ? [action.call] : [],
     ),
   );
   const groups = new Map<string, CallFrame[]>();
   for (const call of frame.calls) {
-    if (call.state !== 'ok' || !own.has(call.id)) continue;
+    if (call.state !== 'ok' || !serializableCalls.has(call.id)) continue;
     const group = `${call.begunAt} ${call.key}`;
     groups.set(group, [...(groups.get(group) ?? []), call]);
   }

@@ -31,7 +31,7 @@ interface Binary {
   readonly isTime?: boolean;
 }
 
-export interface Vocabulary {
+export interface Environment {
   call(name: string, args: readonly Value[]): Value | NoValue;
   /** Ordinals of the running members, over which `all`, `any` and `count` range. */
   readonly running: readonly number[];
@@ -39,17 +39,17 @@ export interface Vocabulary {
 
 type Bindings = ReadonlyMap<string, Value>;
 
-export function holds(expression: Expression, vocabulary: Vocabulary): boolean {
-  return toBoolean(evaluate(expression, vocabulary, new Map())) === true;
+export function holds(expression: Expression, environment: Environment): boolean {
+  return toBoolean(evaluate(expression, environment, new Map())) === true;
 }
 
 /** The computed side of the first comparison that fails, for "expected …, and found …". */
-export function describeActual(expression: Expression, vocabulary: Vocabulary): string {
+export function describeActual(expression: Expression, environment: Environment): string {
   const binary = expression.type === 'binary' ? expression : undefined;
-  if (binary?.operator === '&&') return describeActual(holds(binary.left, vocabulary) ? binary.right : binary.left, vocabulary);
-  const whole = evaluate(expression, vocabulary, new Map());
+  if (binary?.operator === '&&') return describeActual(holds(binary.left, environment) ? binary.right : binary.left, environment);
+  const whole = evaluate(expression, environment, new Map());
   const side = binary?.left.type === 'constant' ? binary.right : binary?.left;
-  const value = side === undefined || isNoValue(whole) ? whole : evaluate(side, vocabulary, new Map());
+  const value = side === undefined || isNoValue(whole) ? whole : evaluate(side, environment, new Map());
   if (isNoValue(value)) return `no value: ${value.reason}`;
   if (typeof value === 'string') return `“${value}”`;
   if (binary?.isTime !== true) return String(value);
@@ -69,21 +69,21 @@ function combine(values: readonly (boolean | NoValue)[], decisive: boolean): boo
   return values.includes(decisive) ? decisive : (values.find(isNoValue) ?? !decisive);
 }
 
-function evaluate(expression: Expression, vocabulary: Vocabulary, bindings: Bindings): Value | NoValue {
+function evaluate(expression: Expression, environment: Environment, bindings: Bindings): Value | NoValue {
   switch (expression.type) {
     case 'constant':
       return expression.value;
     case 'variable':
       return bindings.get(expression.name) ?? 0;
     case 'not': {
-      const operand = evaluate(expression.operand, vocabulary, bindings);
+      const operand = evaluate(expression.operand, environment, bindings);
       return isNoValue(operand) ? operand : !operand;
     }
     case 'call': {
-      const args = expression.args.map((arg) => evaluate(arg, vocabulary, bindings));
+      const args = expression.args.map((arg) => evaluate(arg, environment, bindings));
       return (
         args.find(isNoValue) ??
-        vocabulary.call(
+        environment.call(
           expression.name,
           args.flatMap((arg) => (isNoValue(arg) ? [] : [arg])),
         )
@@ -93,14 +93,14 @@ function evaluate(expression: Expression, vocabulary: Vocabulary, bindings: Bind
     case 'any':
     case 'count': {
       const { type, parameter, body } = expression;
-      const results = vocabulary.running.map((member) =>
-        toBoolean(evaluate(body, vocabulary, new Map([...bindings, [parameter, member]]))),
+      const results = environment.running.map((member) =>
+        toBoolean(evaluate(body, environment, new Map([...bindings, [parameter, member]]))),
       );
       return type === 'count' ? (results.find(isNoValue) ?? results.filter(Boolean).length) : combine(results, type === 'any');
     }
     case 'binary': {
       const { operator, left, right } = expression;
-      const [a, b] = [evaluate(left, vocabulary, bindings), evaluate(right, vocabulary, bindings)];
+      const [a, b] = [evaluate(left, environment, bindings), evaluate(right, environment, bindings)];
       if (operator === '&&' || operator === '||') return combine([toBoolean(a), toBoolean(b)], operator === '||');
       return isNoValue(a) ? a : isNoValue(b) ? b : applyOperator(operator, a, b);
     }

@@ -39,7 +39,7 @@ export function compileCondition(text: string, scope: Scope): Result<Expression,
   return checker.error === undefined ? ok(expression) : fail(checker.error);
 }
 
-interface Typed extends Omit<Signature, 'parameters'> {
+interface TypedExpression extends Omit<Signature, 'parameters'> {
   readonly expression: Expression;
 }
 
@@ -62,7 +62,7 @@ class Checker {
     return this.#fail(node, ERRORS.notACondition(result)).expression;
   }
 
-  #infer(node: Syntax): Typed {
+  #infer(node: Syntax): TypedExpression {
     switch (node.type) {
       case 'number':
       case 'time':
@@ -85,7 +85,7 @@ class Checker {
   }
 
   /** A bare word whose context does not say what type it has. */
-  #word(node: LiteralNode): Typed {
+  #word(node: LiteralNode): TypedExpression {
     const { text } = node;
     if (this.#variables.includes(text)) return { expression: { type: 'variable', name: text }, result: 'member' };
     if (text === 'true' || text === 'false') return { expression: constant(text === 'true'), result: 'boolean' };
@@ -97,7 +97,7 @@ class Checker {
     return Object.hasOwn(this.#scope.functions, word) ? ERRORS.missingCall(word) : undefined;
   }
 
-  #call(node: Extract<Syntax, { type: 'call' }>): Typed {
+  #call(node: Extract<Syntax, { type: 'call' }>): TypedExpression {
     const { name, args } = node;
     const quantifier = QUANTIFIERS.find((candidate) => candidate === name);
     if (quantifier !== undefined) {
@@ -119,7 +119,7 @@ class Checker {
     return { ...signature, expression: { type: 'call', name, args: checked } };
   }
 
-  #binary(node: Extract<Syntax, { type: 'binary' }>): Typed {
+  #binary(node: Extract<Syntax, { type: 'binary' }>): TypedExpression {
     const { operator } = node;
     if (operator === '&&' || operator === '||') {
       const [left, right] = [this.condition(node.left), this.condition(node.right)];
@@ -195,7 +195,7 @@ class Checker {
     }
   }
 
-  #fail({ at }: Syntax, message: BilingualText): Typed {
+  #fail({ at }: Syntax, message: BilingualText): TypedExpression {
     this.error ??= { at, message };
     return { expression: constant(false), result: 'boolean' };
   }

@@ -7,20 +7,20 @@ import { learn, type Model, predict } from './model.ts';
 
 /** Terminates the text, which contains no other zero byte. */
 const END = 0;
-const MOST = 0xffff_ffff;
+const MAX_UINT32 = 0xffff_ffff;
 
-/** @param text must not contain a zero byte @param odds the model, which is updated in place */
-export function compress(text: Bytes, odds: Model): Bytes {
+/** @param text must not contain a zero byte @param model the model, which is updated in place */
+export function compress(text: Bytes, model: Model): Bytes {
   const out: number[] = [];
-  let [low, high] = [0, MOST];
+  let [low, high] = [0, MAX_UINT32];
   for (let at = 0; at <= text.length; at++) {
-    const letter = at === text.length ? END : text.charCodeAt(at);
+    const symbol = at === text.length ? END : text.charCodeAt(at);
     for (let shift = 7; shift >= 0; shift--) {
-      const middle = split(low, high, predict(odds));
-      const bit = (letter >> shift) & 1 ? 1 : 0;
+      const middle = split(low, high, predict(model));
+      const bit = (symbol >> shift) & 1 ? 1 : 0;
       if (bit === 1) high = middle;
       else low = middle + 1;
-      learn(odds, bit);
+      learn(model, bit);
       for (; (low ^ high) >>> 24 === 0; high = ((high << 8) | 255) >>> 0) {
         out.push(high >>> 24);
         low = (low << 8) >>> 0;
@@ -35,34 +35,34 @@ export function compress(text: Bytes, odds: Model): Bytes {
   return out.map((byte) => String.fromCharCode(byte)).join('');
 }
 
-/** @param odds in the same state as for {@link compress} @returns undefined as soon as the text exceeds `most` bytes */
-export function decompress(bytes: Bytes, odds: Model, most: number): Bytes | undefined {
+/** @param model in the same state as for {@link compress} @returns undefined as soon as the text exceeds `most` bytes */
+export function decompress(bytes: Bytes, model: Model, maxBytes: number): Bytes | undefined {
   const out: string[] = [];
-  let [low, high, value] = [0, MOST, 0];
+  let [low, high, value] = [0, MAX_UINT32, 0];
   let at = 0;
   const next = () => (at < bytes.length ? bytes.charCodeAt(at++) : 0);
   for (let i = 0; i < 4; i++) value = ((value << 8) | next()) >>> 0;
-  while (out.length <= most) {
-    let letter = 0;
+  while (out.length <= maxBytes) {
+    let symbol = 0;
     for (let i = 0; i < 8; i++) {
-      const middle = split(low, high, predict(odds));
+      const middle = split(low, high, predict(model));
       const bit = value <= middle ? 1 : 0;
       if (bit === 1) high = middle;
       else low = middle + 1;
-      learn(odds, bit);
-      letter = letter * 2 + bit;
+      learn(model, bit);
+      symbol = symbol * 2 + bit;
       for (; (low ^ high) >>> 24 === 0; high = ((high << 8) | 255) >>> 0) {
         low = (low << 8) >>> 0;
         value = ((value << 8) | next()) >>> 0;
       }
     }
-    if (letter === END) return out.join('');
-    out.push(String.fromCharCode(letter));
+    if (symbol === END) return out.join('');
+    out.push(String.fromCharCode(symbol));
   }
   return undefined;
 }
 
 /** Upper end of the subinterval for a 1 bit. */
-function split(low: number, high: number, chance: number): number {
-  return low + Math.floor(((high - low) * chance) / 65_536);
+function split(low: number, high: number, probability: number): number {
+  return low + Math.floor(((high - low) * probability) / 65_536);
 }

@@ -5,12 +5,12 @@
 import { utf8Encode } from '../../base/index.ts';
 import { cloneModel, type Model, trainModel } from './model.ts';
 
-let learned: Model | undefined;
+let trainedModel: Model | undefined;
 
 /** A fresh copy of the primed model. */
 export function primedModel(): Model {
-  learned ??= trainModel(SAMPLE);
-  return cloneModel(learned);
+  trainedModel ??= trainModel(SAMPLE);
+  return cloneModel(trainedModel);
 }
 
 /** Like {@link primedModel}, for a format that embeds runs and has a text of its own. */

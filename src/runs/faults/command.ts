@@ -38,8 +38,8 @@ export function readFaultCommand(line: string, context: FaultContext, language: 
   const [word = '', ...others] = line.split(' ');
   const error = (text: FaultText, exit: 1 | 2): FaultCommand => ({ faults: [], output: `fault: ${text[language]}\n`, exit });
   if (word === 'help' || [word, ...others].some((each) => each === '' || each === '--help' || each === '-h')) {
-    const own = FORMS.filter((form) => wordsOf(form).includes(word)).map(({ example, help }) => [example, help] as const);
-    const rows = (own.length > 0 ? own : FAULT_HELP).map(([example, help]) => [example, help[language]] as const);
+    const matching = FORMS.filter((form) => wordsOf(form).includes(word)).map(({ example, help }) => [example, help] as const);
+    const rows = (matching.length > 0 ? matching : FAULT_HELP).map(([example, help]) => [example, help[language]] as const);
     return {
       faults: [],
       output: [USAGE[language], formatFaultHelp(rows), FAULT_NOTES[language]].join('\n'),

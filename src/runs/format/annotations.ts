@@ -37,7 +37,7 @@ export const ANSWERS: Shape<readonly Answer[]> = {
     ANSWER_LIST.check(json, context) ??
     (ANSWER_LIST.read(json).some(({ isRight }) => isRight) ? undefined : errorAt(context, { code: 'answer' })),
 };
-const OF = optional(word(...TOPICS), 'The member or part of the page to point at');
+const TOPIC_FIELD = optional(word(...TOPICS), 'The member or part of the page to point at');
 
 const NUMBER = integer(0, Number.MAX_SAFE_INTEGER);
 const SHOWN_VIEW = record<ShownView>(
@@ -62,14 +62,14 @@ function markShape(version: FormatVersion): Shape<Mark> {
   const shown = { show: optional(SHOWN_VIEW, 'The view to open') };
   const added = (version === 1 ? {} : shown) as typeof shown; // an optional field may be missing
   const caption = record<MarkFields & { readonly say: MarkText }>(
-    { at: required(MOMENT), say: required(LOCALIZED_TEXT, 'A caption'), of: OF, ...added },
+    { at: required(MOMENT), say: required(LOCALIZED_TEXT, 'A caption'), of: TOPIC_FIELD, ...added },
     'ignored',
   );
   const question = record<MarkFields & { readonly ask: MarkText; readonly answers: readonly Answer[] }>(
     {
       at: required(MOMENT),
       ask: required(LOCALIZED_TEXT, 'A question; playback pauses at it'),
-      of: OF,
+      of: TOPIC_FIELD,
       ...added,
       answers: required(ANSWERS),
     },
@@ -80,15 +80,15 @@ function markShape(version: FormatVersion): Shape<Mark> {
     read(json) {
       if (isQuestion(json)) {
         const { at, ask, of, show, answers } = question.read(json);
-        return { type: 'question', at, text: ask, ...(of && { of }), ...(show && { show }), answers };
+        return { type: 'question', at, text: ask, ...(of && { topic: of }), ...(show && { show }), answers };
       }
       const { at, say, of, show } = caption.read(json);
-      return { type: 'caption', at, text: say, ...(of && { of }), ...(show && { show }) };
+      return { type: 'caption', at, text: say, ...(of && { topic: of }), ...(show && { show }) };
     },
     write(mark) {
-      const { at, text, of, show } = mark;
-      if (mark.type === 'caption') return caption.write({ at, say: text, of, show });
-      return question.write({ at, ask: text, of, show, answers: mark.answers });
+      const { at, text, topic, show } = mark;
+      if (mark.type === 'caption') return caption.write({ at, say: text, of: topic, show });
+      return question.write({ at, ask: text, of: topic, show, answers: mark.answers });
     },
     schema: { anyOf: [caption.schema, question.schema] },
   };

@@ -13,29 +13,29 @@ import { LOCALIZED_TEXT } from './annotations.ts';
 export type ChallengeFields = Omit<RunChallenge, 'setup'>;
 
 /** A single text stands for both languages. */
-export const BOTH: Shape<BilingualText> = {
+export const BILINGUAL_TEXT: Shape<BilingualText> = {
   ...LOCALIZED_TEXT,
   read(json) {
     const localized = LOCALIZED_TEXT.read(json);
     return typeof localized === 'string' ? { en: localized, zh: localized } : localized;
   },
-  write: (both) => LOCALIZED_TEXT.write(both.en === both.zh ? both.en : both),
+  write: (bilingual) => LOCALIZED_TEXT.write(bilingual.en === bilingual.zh ? bilingual.en : bilingual),
 };
 const CONDITION = text(MAX_CONDITION_LENGTH);
-const MISS = record<Miss>({ when: required(CONDITION), text: required(BOTH) });
+const MISS = record<Miss>({ when: required(CONDITION), text: required(BILINGUAL_TEXT) });
 
 /** Unknown fields are refused, because ignoring a misspelled rule would change the verdict. */
 export const CHALLENGE = record<ChallengeFields>({
   at: required(MOMENT, 'When an attempt starts, in seconds'),
-  text: required(BOTH, 'The task'),
-  story: optional(BOTH, 'An incident report, shown before the task'),
-  why: optional(BOTH, 'Shown when the challenge is passed'),
+  text: required(BILINGUAL_TEXT, 'The task'),
+  story: optional(BILINGUAL_TEXT, 'An incident report, shown before the task'),
+  why: optional(BILINGUAL_TEXT, 'Shown when the challenge is passed'),
   show: optional(word(...VIEW_NAMES), 'The view to open'),
   goal: required(CONDITION, 'The condition to make true'),
   always: optional(CONDITION, 'A condition that must hold throughout'),
   impossibleAfter: optional(CONDITION, 'For a goal that cannot be reached: when the user has tried enough'),
   allowed: withDefault(list(word(...ACTION_KINDS), { most: ACTION_KINDS.length }), ACTION_KINDS, 'The allowed kinds of actions'),
   limit: withDefault(scaled(SECOND, MILLISECOND, MAX_CHALLENGE_LIMIT), DEFAULT_CHALLENGE_LIMIT, 'The longest attempt, in seconds'),
-  hints: withDefault(list(BOTH, { most: MAX_HINTS }), [], 'Shown one by one on request'),
+  hints: withDefault(list(BILINGUAL_TEXT, { most: MAX_HINTS }), [], 'Shown one by one on request'),
   missed: withDefault(list(MISS, { most: MAX_HINTS }), [], 'Feedback while the goal is not reached'),
 });

@@ -6,7 +6,7 @@ import { FAULTS } from '../faults/table.ts';
 import { MAX_JOURNAL_ENTRIES } from '../model/limits.ts';
 import { type FormatVersion, LATEST_FORMAT_VERSION } from '../model/savedRun.ts';
 import { list } from '../validation/containers.ts';
-import { type CheckContext, errorAt, inside, type Json, type Shape, type ShapeError } from '../validation/shape.ts';
+import { type CheckContext, childContextOf, errorAt, type Json, type Shape, type ShapeError } from '../validation/shape.ts';
 import { type CompactEntry, compactEntryShape } from './journalEntry.ts';
 import { shorthandKeyOf } from './shorthand.ts';
 
@@ -39,19 +39,19 @@ export function commonPrefixLength(a: readonly JournalEntry[], b: readonly Journ
 }
 
 function compact(journal: readonly JournalEntry[]): readonly CompactEntry[] {
-  let before = 0;
+  let lastCall = 0;
   return journal.map(({ at, action }) => {
-    const entry = entryOf(action, before + 1);
-    if (action.type === 'call') before = action.call;
+    const entry = entryOf(action, lastCall + 1);
+    if (action.type === 'call') lastCall = action.call;
     return { at, ...entry };
   });
 }
 
 function expand(entries: readonly CompactEntry[]): readonly JournalEntry[] {
-  let before = 0;
+  let lastCall = 0;
   return entries.map((entry, order) => {
-    const action = actionOf(entry, before + 1);
-    if (action.type === 'call') before = action.call;
+    const action = actionOf(entry, lastCall + 1);
+    if (action.type === 'call') lastCall = action.call;
     return { at: entry.at, order, action };
   });
 }
@@ -59,21 +59,24 @@ function expand(entries: readonly CompactEntry[]): readonly JournalEntry[] {
 /** Checks that entries are in time order and that call numbers are unique. */
 function checkOrder(journal: readonly JournalEntry[], json: readonly Json[], context: CheckContext): ShapeError | undefined {
   const calls = new Set<number>();
-  let before = 0;
+  let previousTime = 0;
   for (const { at, order, action } of journal) {
-    const act = inside(context, order);
-    if (at < before) return errorAt(inside(act, 'at'), { code: 'order' });
-    before = at;
+    const entryContext = childContextOf(context, order);
+    if (at < previousTime) return errorAt(childContextOf(entryContext, 'at'), { code: 'order' });
+    previousTime = at;
     if (action.type !== 'call') continue;
     if (calls.has(action.call))
-      return errorAt(hasNumber(json[order]) ? inside(act, 'call') : act, { code: 'twice', value: action.call });
+      return errorAt(hasCallNumber(json[order]) ? childContextOf(entryContext, 'call') : entryContext, {
+        code: 'twice',
+        value: action.call,
+      });
     calls.add(action.call);
   }
   return undefined;
 }
 
-function hasNumber(act: Json | undefined): boolean {
-  return typeof act === 'object' && act !== null && 'call' in act;
+function hasCallNumber(entry: Json | undefined): boolean {
+  return typeof entry === 'object' && entry !== null && 'call' in entry;
 }
 
 /** @param nextCall the default call number */
@@ -109,15 +112,15 @@ function callEntryOf(call: Call, nextCall: number): Omit<CompactEntry, 'at'> {
   const { request, endpoints, token, login, once } = call;
   return {
     [shorthandKeyOf(request) ?? 'ask']: request,
-    client: unless(call.client, 1),
+    client: omitDefault(call.client, 1),
     to: endpoints.length === 1 && endpoints[0] === 1 ? undefined : endpoints,
-    call: unless(call.call, nextCall),
-    timeout: unless(call.timeout ?? 'never', defaultTimeout(request)),
-    requireLeader: unless(call.requireLeader, request.type === 'watch'),
+    call: omitDefault(call.call, nextCall),
+    timeout: omitDefault(call.timeout ?? 'never', defaultTimeout(request)),
+    requireLeader: omitDefault(call.requireLeader, request.type === 'watch'),
     token,
     login,
     once,
-    text: unless(call.text, callText(request)),
+    text: omitDefault(call.text, callText(request)),
   };
 }
 
@@ -126,6 +129,6 @@ function defaultTimeout({ type }: ApiRequest): number | 'never' {
   return type === 'watch' || type === 'snapshot' ? 'never' : 5 * SECOND;
 }
 
-function unless<T>(value: T, usual: T): T | undefined {
-  return value === usual ? undefined : value;
+function omitDefault<T>(value: T, defaultValue: T): T | undefined {
+  return value === defaultValue ? undefined : value;
 }

@@ -8,7 +8,7 @@ import type { FormatVersion } from '../model/savedRun.ts';
 import { BYTES, CALL, CLIENT, duration, ENTRY_TIME, TEXT } from '../notation/sharedShapes.ts';
 import { list, optional, record, required, withDefault } from '../validation/containers.ts';
 import { flag, integer } from '../validation/scalars.ts';
-import { errorAt, inside, isObject, type JsonObject, type Shape, unknownField } from '../validation/shape.ts';
+import { childContextOf, errorAt, isObject, type JsonObject, type Shape, unknownField } from '../validation/shape.ts';
 import { REQUEST } from './requests.ts';
 import { type ShorthandKey, shorthand } from './shorthand.ts';
 
@@ -71,10 +71,10 @@ export function compactEntryShape(version: FormatVersion): Shape<CompactEntry> {
       const [word, another] = ACTION_KEYS.filter((each) => json[each] !== undefined);
       for (const name of word === undefined ? Object.keys(json) : []) {
         const problem = unknownField(name, ACTION_KEYS);
-        if (problem.suggestion !== undefined) return errorAt(inside(context, name), problem);
+        if (problem.suggestion !== undefined) return errorAt(childContextOf(context, name), problem);
       }
       if (word === undefined || another !== undefined) return errorAt(context, { code: 'act', words: keys });
-      if (!keys.includes(word)) return errorAt(inside(context, word), { code: 'version', version: versionOfKey(word) });
+      if (!keys.includes(word)) return errorAt(childContextOf(context, word), { code: 'version', version: versionOfKey(word) });
       return shapeOf(word).check(json, context);
     },
     read: (json) => shapeOf(actionKeyOf(json as JsonObject)).read(json), // as checked
@@ -98,13 +98,13 @@ function shapeOf(key: string): Shape<CompactEntry> {
 }
 
 /** A list of numbers; a single one is written without brackets. */
-function oneOrMore<T extends number>(each: Shape<T>): Shape<readonly T[]> {
-  const several = list(each, { most: 100 });
+function oneOrMore<T extends number>(itemShape: Shape<T>): Shape<readonly T[]> {
+  const several = list(itemShape, { most: 100 });
   return {
-    check: (json, context) => (Array.isArray(json) ? several : each).check(json, context),
-    read: (json) => (Array.isArray(json) ? several.read(json) : [each.read(json)]),
-    write: (values) => (values.length === 1 && values[0] !== undefined ? each.write(values[0]) : several.write(values)),
-    schema: { anyOf: [each.schema, several.schema] },
+    check: (json, context) => (Array.isArray(json) ? several : itemShape).check(json, context),
+    read: (json) => (Array.isArray(json) ? several.read(json) : [itemShape.read(json)]),
+    write: (values) => (values.length === 1 && values[0] !== undefined ? itemShape.write(values[0]) : several.write(values)),
+    schema: { anyOf: [itemShape.schema, several.schema] },
   };
 }
 

@@ -7,7 +7,7 @@ import { flag, id64, integer, word } from '../validation/scalars.ts';
 import type { Shape } from '../validation/shape.ts';
 import { DELETE_RANGE, KV_DEFINITIONS, PUT, RANGE, TXN } from './kvRequests.ts';
 
-const NOTHING = record({});
+const NO_FIELDS = record({});
 const TEXTS = list(TEXT, { most: 100 });
 const CALL = integer(1, Number.MAX_SAFE_INTEGER);
 const byId = record({ id: required(id64) });
@@ -44,43 +44,43 @@ export const REQUEST = named('request', () =>
     leaseRevoke: byId,
     leaseKeepAlive: byId,
     leaseTimeToLive: record({ id: required(id64), keys: withDefault(flag, false) }),
-    leaseLeases: NOTHING,
+    leaseLeases: NO_FIELDS,
     memberList: record({ linearizable: withDefault(flag, true) }),
     memberAdd: record({ peerUrls: required(TEXTS), isLearner: withDefault(flag, false) }),
     memberRemove: byId,
     memberUpdate: record({ id: required(id64), peerUrls: required(TEXTS) }),
     memberPromote: byId,
     memberReplace: record({ id: required(id64), peerUrls: required(TEXTS) }),
-    status: NOTHING,
-    hash: NOTHING,
+    status: NO_FIELDS,
+    hash: NO_FIELDS,
     hashKv: record({ revision: withDefault(NUMBER, 0) }),
     alarm: record({
       action: withDefault(word('get', 'activate', 'deactivate'), 'get'),
       memberId: withDefault(id64, ZERO_ID),
       alarm: withDefault(wordOrNumber('none', 'nospace', 'corrupt'), 'none'),
     }),
-    defragment: NOTHING,
+    defragment: NO_FIELDS,
     moveLeader: record({ targetId: required(id64) }),
     downgrade: record({ action: required(word('validate', 'enable', 'cancel')), version: withDefault(TEXT, '') }),
     snapshot: record<Omit<SnapshotRequest, 'type'>>({ isWhole: optional(flag, 'Whether it is for etcd’s own client') }),
-    authEnable: NOTHING,
-    authDisable: NOTHING,
-    authStatus: NOTHING,
+    authEnable: NO_FIELDS,
+    authDisable: NO_FIELDS,
+    authStatus: NO_FIELDS,
     authenticate: nameAndPassword,
     authUserAdd: record({ name: required(BYTES), password: withDefault(BYTES, ''), noPassword: withDefault(flag, false) }),
     authUserGet: byName,
-    authUserList: NOTHING,
+    authUserList: NO_FIELDS,
     authUserDelete: byName,
     authUserChangePassword: nameAndPassword,
     authUserGrantRole: userAndRole,
     authUserRevokeRole: userAndRole,
     authRoleAdd: byName,
     authRoleGet: byRole,
-    authRoleList: NOTHING,
+    authRoleList: NO_FIELDS,
     authRoleDelete: byRole,
     authRoleGrantPermission: record({ name: required(BYTES), permission: optional(PERMISSION) }),
     authRoleRevokePermission: record({ role: required(BYTES), key: required(BYTES), rangeEnd: withDefault(BYTES, '') }),
-    inspect: NOTHING,
+    inspect: NO_FIELDS,
     health: record({
       page: required(word('health', 'livez', 'readyz')),
       part: optional(TEXT),

@@ -16,8 +16,8 @@ import { type Fields, list, optional, record, required, withDefault } from '../v
 import { flag, integer, text, word } from '../validation/scalars.ts';
 import {
   type CheckContext,
+  childContextOf,
   errorAt,
-  inside,
   isObject,
   type Json,
   type JsonObject,
@@ -156,8 +156,8 @@ export function readRun(json: Json): Result<{ readonly run: SavedRun; readonly i
   const run: SavedRun = {
     ...rest,
     consoles: { ...rest.consoles, front: Math.min(rest.consoles.front, Math.max(0, rest.consoles.tabs.length - 1)) },
-    marks: inOrder(rest.marks),
-    digests: inOrder(rest.digests),
+    marks: sortByTime(rest.marks),
+    digests: sortByTime(rest.digests),
     end,
     place: { at: place.at ?? end, isPlaying: place.isPlaying },
     ...(challenge && { challenge: { ...challenge, setup: rest.journal.filter(({ at }) => at < challenge.at) } }),
@@ -165,13 +165,13 @@ export function readRun(json: Json): Result<{ readonly run: SavedRun; readonly i
   const isEndValid = end >= lastAction && end >= run.place.at && end >= (challenge?.at ?? 0);
   return isEndValid
     ? ok({ run, ignored: context.ignored })
-    : fail({ code: 'content', ...errorAt(inside(context, 'end'), { code: 'order' }) });
+    : fail({ code: 'content', ...errorAt(childContextOf(context, 'end'), { code: 'order' }) });
 }
 
 function lastActionTime({ journal }: Pick<SavedRun, 'journal'>): SimTime {
   return journal.at(-1)?.at ?? 0;
 }
 
-function inOrder<T extends { readonly at: SimTime }>(moments: readonly T[]): readonly T[] {
+function sortByTime<T extends { readonly at: SimTime }>(moments: readonly T[]): readonly T[] {
   return [...moments].sort((a, b) => a.at - b.at);
 }

@@ -25,7 +25,15 @@ import type { FormatVersion } from '../model/savedRun.ts';
 import { BYTES, duration, MEMBER, NUMBER, TEXT } from '../notation/sharedShapes.ts';
 import { type Fields, list, optional, record, required, variants, withDefault } from '../validation/containers.ts';
 import { flag, integer, scaled, word } from '../validation/scalars.ts';
-import { type CheckContext, errorAt, inside, isObject, type Json, type Shape, type ShapeError } from '../validation/shape.ts';
+import {
+  type CheckContext,
+  childContextOf,
+  errorAt,
+  isObject,
+  type Json,
+  type Shape,
+  type ShapeError,
+} from '../validation/shape.ts';
 import { byLink, byMember } from './perMemberSettings.ts';
 
 const COUNT = integer(1, Number.MAX_SAFE_INTEGER);
@@ -123,7 +131,7 @@ export function scenarioShape(version: FormatVersion): Shape<Scenario> {
     read,
     check(json, context) {
       const newer = version === 1 && isObject(json) ? ['unsafe', 'firstMemberUrls'].find((field) => field in json) : undefined;
-      if (newer !== undefined) return errorAt(inside(context, newer), { code: 'version', version: 2 });
+      if (newer !== undefined) return errorAt(childContextOf(context, newer), { code: 'version', version: 2 });
       return fields.check(json, context) ?? checkConsistency(read(json), context);
     },
   };
@@ -132,15 +140,15 @@ export function scenarioShape(version: FormatVersion): Shape<Scenario> {
 /** Checks the constraints that span several fields. */
 function checkConsistency(scenario: Scenario, context: CheckContext): ShapeError | undefined {
   const { latency, jitter, uneven, options, snapshot, restoreOptions } = scenario;
-  if (latency <= jitter) return errorAt(inside(context, 'latency'), { code: 'latency' });
-  if (Object.values(uneven).some((time) => time <= jitter)) return errorAt(inside(context, 'uneven'), { code: 'latency' });
-  if (!areLogsPossible(scenario)) return errorAt(inside(context, 'logs'), { code: 'logs' });
+  if (latency <= jitter) return errorAt(childContextOf(context, 'latency'), { code: 'latency' });
+  if (Object.values(uneven).some((time) => time <= jitter)) return errorAt(childContextOf(context, 'uneven'), { code: 'latency' });
+  if (!areLogsPossible(scenario)) return errorAt(childContextOf(context, 'logs'), { code: 'logs' });
   const why = options && optionsError(options);
-  if (why !== undefined) return errorAt(inside(context, 'options'), { code: 'flags', why });
+  if (why !== undefined) return errorAt(childContextOf(context, 'options'), { code: 'flags', why });
   const saved = snapshot === undefined ? undefined : decodeSnapshotFile(snapshot);
-  if (saved?.ok === false) return errorAt(inside(context, 'snapshot'), { code: 'snapshot' });
+  if (saved?.ok === false) return errorAt(childContextOf(context, 'snapshot'), { code: 'snapshot' });
   if (restoreOptions === undefined) return undefined;
   const { bumpRevision, markCompacted } = restoreOptions;
   const isValid = saved !== undefined && readRestoreOptions(String(bumpRevision), markCompacted, saved.value.kv.revision).ok;
-  return isValid ? undefined : errorAt(inside(context, 'restoreOptions'), { code: 'snapshot' });
+  return isValid ? undefined : errorAt(childContextOf(context, 'restoreOptions'), { code: 'snapshot' });
 }

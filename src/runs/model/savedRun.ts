@@ -118,7 +118,7 @@ export interface Caption {
   readonly type: 'caption';
   readonly at: SimTime;
   readonly text: MarkText;
-  readonly of?: Topic;
+  readonly topic?: Topic;
   readonly show?: ShownView;
 }
 
@@ -127,7 +127,7 @@ export interface Question {
   readonly type: 'question';
   readonly at: SimTime;
   readonly text: MarkText;
-  readonly of?: Topic;
+  readonly topic?: Topic;
   readonly show?: ShownView;
   /** Two or more; at least one is correct. */
   readonly answers: readonly Answer[];

@@ -18,5 +18,5 @@ export const MOMENT: Shape<SimTime> = scaled(SECOND, 0, MAX_RUN_TIME);
 export const ENTRY_TIME = required(MOMENT, 'Seconds since the start');
 /** A century, so that a double in seconds still resolves microseconds. */
 export const MAX_DURATION: SimTime = 100 * 365 * 24 * 3600 * SECOND;
-/** In seconds. @param least µs */
-export const duration = (least: SimTime): Shape<SimTime> => scaled(SECOND, least, MAX_DURATION);
+/** In seconds. @param min µs */
+export const duration = (min: SimTime): Shape<SimTime> => scaled(SECOND, min, MAX_DURATION);

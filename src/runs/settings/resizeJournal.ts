@@ -89,13 +89,13 @@ function leastCutMember({ links, cause }: { readonly links: Links; readonly caus
 }
 
 /** Gives the additional members the same cut links as `model`. */
-function copiesOf(links: Links, model: number, additional: readonly number[]): readonly LinkCopy[] {
+function copiesOf(links: Links, template: number, additional: readonly number[]): readonly LinkCopy[] {
   return links
-    .filter((link) => link.includes(model))
+    .filter((link) => link.includes(template))
     .flatMap((original) =>
       additional.map((member): LinkCopy => {
         const [from, to] = original;
-        return { original, link: from === model ? [member, to] : [from, member] };
+        return { original, link: from === template ? [member, to] : [from, member] };
       }),
     )
     .filter(({ link }) => link[0] !== link[1] && !hasLink(links, ...link));

@@ -1,8 +1,17 @@
 /** Shapes of containers: lists, records and tagged unions. */
-import { type CheckContext, errorAt, inside, isObject, type Json, type JsonObject, type Shape, unknownField } from './shape.ts';
+import {
+  type CheckContext,
+  childContextOf,
+  errorAt,
+  isObject,
+  type Json,
+  type JsonObject,
+  type Shape,
+  unknownField,
+} from './shape.ts';
 
 export function list<T>(
-  each: Shape<T>,
+  itemShape: Shape<T>,
   { least = 0, most }: { readonly least?: number; readonly most: number },
 ): Shape<readonly T[]> {
   return {
@@ -11,68 +20,68 @@ export function list<T>(
       if (json.length < least) return errorAt(context, { code: 'short', least });
       if (json.length > most) return errorAt(context, { code: 'long', most });
       for (const [i, item] of json.entries()) {
-        const error = each.check(item, inside(context, i));
+        const error = itemShape.check(item, childContextOf(context, i));
         if (error !== undefined) return error;
       }
       return undefined;
     },
-    read: (json) => (json as readonly Json[]).map((item) => each.read(item)), // as checked
-    write: (values) => values.map((value) => each.write(value)),
-    schema: { type: 'array', items: each.schema, ...(least > 0 && { minItems: least }), maxItems: most },
+    read: (json) => (json as readonly Json[]).map((item) => itemShape.read(item)), // as checked
+    write: (values) => values.map((value) => itemShape.write(value)),
+    schema: { type: 'array', items: itemShape.schema, ...(least > 0 && { minItems: least }), maxItems: most },
   };
 }
 
 /** An object with arbitrary keys. */
-export function dictionary<T>(each: Shape<T>): Shape<Readonly<Record<string, T>>> {
+export function dictionary<T>(itemShape: Shape<T>): Shape<Readonly<Record<string, T>>> {
   const mapValues = <A, B>(values: Readonly<Record<string, A>>, convert: (value: A) => B) =>
     Object.fromEntries(Object.entries(values).map(([name, value]) => [name, convert(value)]));
   return {
     check(json, context) {
       if (!isObject(json)) return errorAt(context, { code: 'kind', expected: 'object' });
-      return Object.entries(json).flatMap(([name, item]) => each.check(item, inside(context, name)) ?? [])[0];
+      return Object.entries(json).flatMap(([name, item]) => itemShape.check(item, childContextOf(context, name)) ?? [])[0];
     },
-    read: (json) => mapValues(json as JsonObject, each.read), // as checked
-    write: (values) => mapValues(values, each.write),
-    schema: { type: 'object', additionalProperties: each.schema },
+    read: (json) => mapValues(json as JsonObject, itemShape.read), // as checked
+    write: (values) => mapValues(values, itemShape.write),
+    schema: { type: 'object', additionalProperties: itemShape.schema },
   };
 }
 
 /** A field of a record. */
 export interface Field<T> {
   /** The default; undefined for a required field. */
-  readonly usual: { readonly value: T } | undefined;
+  readonly fallback: { readonly value: T } | undefined;
   check: Shape<T>['check'];
   read(json: Json): T;
   write(value: T): Json;
   readonly schema: JsonObject;
 }
 
-/** A required field. @param about its description in the JSON Schema */
-export function required<T>(shape: Shape<T>, about?: string): Field<T> {
-  return { ...shape, schema: describe(shape.schema, about), usual: undefined };
+/** A required field. @param description its description in the JSON Schema */
+export function required<T>(shape: Shape<T>, description?: string): Field<T> {
+  return { ...shape, schema: withDescription(shape.schema, description), fallback: undefined };
 }
 
 /** A field with a default, which is omitted when written. */
-export function withDefault<T>(shape: Shape<T>, value: T, about?: string): Field<T> {
-  const schema = { ...describe(shape.schema, about), default: shape.write(value) };
-  return { ...shape, schema, usual: { value } };
+export function withDefault<T>(shape: Shape<T>, value: T, description?: string): Field<T> {
+  const schema = { ...withDescription(shape.schema, description), default: shape.write(value) };
+  return { ...shape, schema, fallback: { value } };
 }
 
 /** An optional field without a default. */
-export function optional<T>(shape: Shape<T>, about?: string): Field<T | undefined> {
+export function optional<T>(shape: Shape<T>, description?: string): Field<T | undefined> {
   return {
     check: shape.check,
     read: shape.read,
     write: (value) => (value === undefined ? null : shape.write(value)), // undefined is as usual, and never written
-    schema: describe(shape.schema, about),
-    usual: { value: undefined },
+    schema: withDescription(shape.schema, description),
+    fallback: { value: undefined },
   };
 }
 
 export type Fields<T> = { readonly [Name in keyof T]-?: Field<T[Name]> };
 
-/** @param others how unknown fields are treated: `refused` where ignoring one would change the simulation */
-export function record<T extends object>(fields: Fields<T>, others: 'refused' | 'ignored' = 'refused'): Shape<T> {
+/** @param unknownFields how unknown fields are treated: `refused` where ignoring one would change the simulation */
+export function record<T extends object>(fields: Fields<T>, unknownFields: 'refused' | 'ignored' = 'refused'): Shape<T> {
   const entries = Object.entries(fields) as [keyof T & string, Field<T[keyof T]>][]; // each under its name
   const known = new Set<string>(entries.map(([name]) => name));
   return {
@@ -83,19 +92,19 @@ export function record<T extends object>(fields: Fields<T>, others: 'refused' | 
         // Next to the field that it resembles, an ignorable field is more likely an annotation than a misspelling.
         const problem = unknownField(
           name,
-          others === 'refused' ? [...known] : [...known].filter((other) => json[other] === undefined),
+          unknownFields === 'refused' ? [...known] : [...known].filter((other) => json[other] === undefined),
         );
-        const error = errorAt(inside(context, name), problem);
+        const error = errorAt(childContextOf(context, name), problem);
         // A misspelled required field is reported as the misspelling, not as missing.
-        const isRequired = entries.some(([other, { usual }]) => other === problem.suggestion && usual === undefined);
-        if (others === 'refused' || isRequired) return error;
+        const isRequired = entries.some(([other, { fallback }]) => other === problem.suggestion && fallback === undefined);
+        if (unknownFields === 'refused' || isRequired) return error;
         context.ignored.push(error);
       }
       for (const [name, field] of entries) {
         const item = json[name];
-        const there = inside(context, name);
-        if (item === undefined && field.usual === undefined) return errorAt(there, { code: 'missing' });
-        const error = item === undefined ? undefined : field.check(item, there);
+        const childContext = childContextOf(context, name);
+        if (item === undefined && field.fallback === undefined) return errorAt(childContext, { code: 'missing' });
+        const error = item === undefined ? undefined : field.check(item, childContext);
         if (error !== undefined) return error;
       }
       return undefined;
@@ -105,26 +114,26 @@ export function record<T extends object>(fields: Fields<T>, others: 'refused' | 
       const value: Partial<T> = {};
       for (const [name, field] of entries) {
         const item = given[name];
-        const own = item === undefined ? field.usual?.value : field.read(item);
-        if (own !== undefined) value[name] = own as T[typeof name]; // read by this field's shape
+        const fieldValue = item === undefined ? field.fallback?.value : field.read(item);
+        if (fieldValue !== undefined) value[name] = fieldValue as T[typeof name]; // read by this field's shape
       }
       return value as T; // every field is set or optional
     },
     write(value) {
       const json: Record<string, Json> = {};
       for (const [name, field] of entries) {
-        const own = value[name];
-        if (own === undefined || own === field.usual?.value) continue;
-        const written = field.write(own);
-        if (field.usual?.value === undefined || !isSame(written, field.write(field.usual.value))) json[name] = written;
+        const fieldValue = value[name];
+        if (fieldValue === undefined || fieldValue === field.fallback?.value) continue;
+        const written = field.write(fieldValue);
+        if (field.fallback?.value === undefined || !isSame(written, field.write(field.fallback.value))) json[name] = written;
       }
       return json;
     },
     schema: {
       type: 'object',
       properties: Object.fromEntries(entries.map(([name, { schema }]) => [name, schema])),
-      required: entries.filter(([, { usual }]) => usual === undefined).map(([name]) => name),
-      ...(others === 'refused' && { additionalProperties: false }),
+      required: entries.filter(([, { fallback }]) => fallback === undefined).map(([name]) => name),
+      ...(unknownFields === 'refused' && { additionalProperties: false }),
     },
   };
 }
@@ -145,7 +154,7 @@ export function variants<Tag extends string, T extends { readonly [Name in Tag]:
       if (!isObject(json)) return errorAt(context, { code: 'kind', expected: 'object' });
       const { name, rest } = split(json);
       const shape = typeof name === 'string' ? byName.get(name) : undefined;
-      return shape === undefined ? errorAt(inside(context, tag), { code: 'word', words }) : shape.check(rest, context);
+      return shape === undefined ? errorAt(childContextOf(context, tag), { code: 'word', words }) : shape.check(rest, context);
     },
     read(json) {
       const { name, rest } = split(json);
@@ -165,10 +174,10 @@ export interface Named<T> extends Shape<T> {
 }
 
 export function named<T>(name: string, make: () => Shape<T>): Named<T> {
-  let made: Shape<T> | undefined;
+  let cached: Shape<T> | undefined;
   const shape = () => {
-    made ??= make();
-    return made;
+    cached ??= make();
+    return cached;
   };
   return {
     check: (json, context: CheckContext) => shape().check(json, context),
@@ -184,8 +193,8 @@ function tagged(tag: string, name: string, schema: JsonObject): JsonObject {
   return { ...schema, properties, required: [tag, ...(schema.required as readonly string[])] };
 }
 
-function describe(schema: JsonObject, about: string | undefined): JsonObject {
-  return about === undefined ? schema : { ...schema, description: about };
+function withDescription(schema: JsonObject, description: string | undefined): JsonObject {
+  return description === undefined ? schema : { ...schema, description: description };
 }
 
 function isSame(a: Json, b: Json): boolean {

@@ -15,31 +15,40 @@ export interface JsonError {
 /** Deeper than any run; bounds the recursion. */
 const MAX_DEPTH = 100;
 
-/** @param most maximum number of values */
-export function parseJson(text: string, most: number): Result<Json, JsonError> {
-  const parser: Parser = { text, most, at: 0, depth: 0, problem: undefined, path: [], reached: 0, found: 0 };
+/** @param maxValues maximum number of values */
+export function parseJson(text: string, maxValues: number): Result<Json, JsonError> {
+  const parser: Parser = { text, maxValues, at: 0, depth: 0, problem: undefined, path: [], matchedDepth: 0, foundOffset: 0 };
   const json = parseAll(parser);
   return json === undefined ? fail(parser.problem ?? { code: 'text', at: parser.at }) : ok(json);
 }
 
 /** Offset of the value at a path, or of its nearest existing ancestor. The text must be valid for {@link parseJson}. */
 export function findInJson(text: string, path: readonly (string | number)[]): number {
-  const parser: Parser = { text, most: Number.POSITIVE_INFINITY, at: 0, depth: 0, problem: undefined, path, reached: 0, found: 0 };
+  const parser: Parser = {
+    text,
+    maxValues: Number.POSITIVE_INFINITY,
+    at: 0,
+    depth: 0,
+    problem: undefined,
+    path,
+    matchedDepth: 0,
+    foundOffset: 0,
+  };
   parseAll(parser);
-  return parser.found;
+  return parser.foundOffset;
 }
 
 interface Parser {
   readonly text: string;
   readonly path: readonly (string | number)[];
   /** Number of values that may still follow. */
-  most: number;
+  maxValues: number;
   at: number;
   depth: number;
   problem: JsonError | undefined;
   /** Number of path segments matched so far, and the offset of the last one. */
-  reached: number;
-  found: number;
+  matchedDepth: number;
+  foundOffset: number;
 }
 
 function parseAll(parser: Parser): Json | undefined {
@@ -52,7 +61,7 @@ function parseAll(parser: Parser): Json | undefined {
 /** Returns undefined on an error, with `at` pointing at it. */
 function parseValue(parser: Parser): Json | undefined {
   skipSpace(parser);
-  if (--parser.most < 0) return stop(parser, 'many', parser.at);
+  if (--parser.maxValues < 0) return stop(parser, 'many', parser.at);
   switch (parser.text[parser.at]) {
     case '{':
       return parseRecord(parser);
@@ -114,10 +123,10 @@ function parseItems(parser: Parser, end: string, parseItem: () => boolean): bool
 
 /** Parses a child value, and records its offset if it is on the requested path. */
 function parseChild(parser: Parser, key: string | number, at: number): Json | undefined {
-  const { path, depth, reached } = parser;
-  if (reached !== depth - 1 || path[reached] !== key) return parseValue(parser);
-  parser.reached++;
-  parser.found = at;
+  const { path, depth, matchedDepth } = parser;
+  if (matchedDepth !== depth - 1 || path[matchedDepth] !== key) return parseValue(parser);
+  parser.matchedDepth++;
+  parser.foundOffset = at;
   return parseValue(parser);
 }
 
@@ -131,10 +140,10 @@ function parseString(parser: Parser): string | undefined {
     if (code < 0x20) return moveTo(parser, end);
     if (code !== 0x5c) continue;
     isPlain = false;
-    const size = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
-    size.lastIndex = end;
-    if (!size.test(text)) return moveTo(parser, end);
-    end = size.lastIndex - 1;
+    const escape = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
+    escape.lastIndex = end;
+    if (!escape.test(text)) return moveTo(parser, end);
+    end = escape.lastIndex - 1;
   }
   if (end >= text.length) return moveTo(parser, text.length);
   parser.at = end + 1;
@@ -143,9 +152,9 @@ function parseString(parser: Parser): string | undefined {
 
 /** A number, `true`, `false` or `null`. */
 function parseLiteral(parser: Parser): Json | undefined {
-  const form = /(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)(?![\w.])/y;
-  form.lastIndex = parser.at;
-  const word = form.exec(parser.text)?.[0];
+  const pattern = /(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)(?![\w.])/y;
+  pattern.lastIndex = parser.at;
+  const word = pattern.exec(parser.text)?.[0];
   if (word === undefined) return undefined;
   parser.at += word.length;
   return JSON.parse(word);

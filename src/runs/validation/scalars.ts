@@ -9,15 +9,15 @@ export function integer(least: number, most: number): Shape<number> {
 }
 
 /** An integer in memory and a decimal in the file: 4,160,000 µs is 4.16 seconds. Finer fractions are rounded. */
-export function scaled(parts: number, least: number, most: number): Shape<number> {
+export function scaled(scale: number, least: number, most: number): Shape<number> {
   return {
     check(json, context) {
-      const problem = checkRange(json, least / parts, most / parts);
+      const problem = checkRange(json, least / scale, most / scale);
       return problem && errorAt(context, problem);
     },
-    read: (json) => Math.round((json as number) * parts), // a number, as checked
-    write: (value) => value / parts,
-    schema: { type: 'number', minimum: least / parts, maximum: most / parts },
+    read: (json) => Math.round((json as number) * scale), // a number, as checked
+    write: (value) => value / scale,
+    schema: { type: 'number', minimum: least / scale, maximum: most / scale },
   };
 }
 
@@ -47,9 +47,9 @@ export function word<const W extends string>(...words: readonly W[]): Shape<W> {
 }
 
 /** A string that matches `form`; `expected` names it in errors. */
-export function pattern<T extends string>(expected: Kind, form: RegExp): Shape<T> {
-  return plain({ type: 'string', pattern: form.source }, (json) =>
-    typeof json === 'string' && form.test(json) ? undefined : kind(expected),
+export function pattern<T extends string>(expected: Kind, regex: RegExp): Shape<T> {
+  return plain({ type: 'string', pattern: regex.source }, (json) =>
+    typeof json === 'string' && regex.test(json) ? undefined : kind(expected),
   );
 }
 
@@ -61,9 +61,9 @@ const BASE64 = /^[A-Za-z0-9+/]*={0,2}$/;
 export const bytes: Shape<Bytes> = {
   check(json, context) {
     if (typeof json === 'string') return undefined;
-    const coded = base64In(json);
-    const isCoded = coded !== undefined && coded.length % 4 === 0 && BASE64.test(coded);
-    return isCoded ? undefined : errorAt(context, kind('bytes'));
+    const encoded = base64In(json);
+    const isBase64 = encoded !== undefined && encoded.length % 4 === 0 && BASE64.test(encoded);
+    return isBase64 ? undefined : errorAt(context, kind('bytes'));
   },
   read: (json) => (typeof json === 'string' ? utf8Encode(json) : (base64Decode(base64In(json) ?? '') ?? '')), // as checked
   write(value) {

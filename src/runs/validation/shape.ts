@@ -9,7 +9,7 @@ export interface JsonObject {
 
 /** A JSON path, as a linked list from the leaf to the root. */
 export interface JsonPath {
-  readonly up: JsonPath | undefined;
+  readonly parent: JsonPath | undefined;
   readonly key: string | number;
 }
 
@@ -35,8 +35,8 @@ export interface Shape<T> {
 }
 
 /** The context of a child value. */
-export function inside(context: CheckContext, key: string | number): CheckContext {
-  return { trail: { up: context.trail, key }, ignored: context.ignored };
+export function childContextOf(context: CheckContext, key: string | number): CheckContext {
+  return { trail: { parent: context.trail, key }, ignored: context.ignored };
 }
 
 export function errorAt({ trail }: CheckContext, problem: Problem): ShapeError {
@@ -75,7 +75,7 @@ export function pathOf(trail: JsonPath | undefined): string {
 /** The path's keys from the root to the leaf. */
 export function keysOf(trail: JsonPath | undefined): readonly (string | number)[] {
   const keys: (string | number)[] = [];
-  for (let step = trail; step !== undefined; step = step.up) keys.push(step.key);
+  for (let step = trail; step !== undefined; step = step.parent) keys.push(step.key);
   return keys.reverse();
 }
 

@@ -16,7 +16,7 @@ import { failed } from '../system/commandResult.ts';
 import { readBytes, saveBytes } from '../system/fileSystem.ts';
 
 /** Linux's limit for one argument, in bytes: MAX_ARG_STRLEN without the NUL. */
-const LONGEST_ARGUMENT = 131_071;
+const MAX_ARGUMENT_LENGTH = 131_071;
 
 interface StartedProgram {
   readonly program: RunningProgram;
@@ -31,9 +31,9 @@ export function startConsoleProgram(
   context: Context,
   print: (to: 'stdout' | 'stderr', data: Bytes) => boolean,
 ): StartedProgram {
-  const marks = host.streamsOf(context);
-  const stdin = stdinBytes(context.stdin, marks);
-  const isPiped = hasPipedInput(marks) || stdin !== '';
+  const streams = host.streamsOf(context);
+  const stdin = stdinBytes(context.stdin, streams);
+  const isPiped = hasPipedInput(streams) || stdin !== '';
   const options: CommandOptions = {
     ...host.script.options,
     env: variablesIn(context),
@@ -42,7 +42,7 @@ export function startConsoleProgram(
   };
   // bash drops NUL bytes from arguments.
   const plain = words.map((each) => each.replaceAll('\0', ''));
-  const files: Promise<void>[] = [];
+  const fileWrites: Promise<void>[] = [];
   const { cwd } = context;
   const { fs } = host.session;
   let end = (_exit: ProgramExit): void => {};
@@ -59,12 +59,12 @@ export function startConsoleProgram(
     },
     // Hints about an empty result are for the user, so they are dropped when a script captures the output.
     hint: (hint) => {
-      if (!marks.includes('o') || !/^(?:nothingFound|noSuchKey)$/.test(hint.code)) host.io.hint(hint);
+      if (!streams.includes('o') || !/^(?:nothingFound|noSuchKey)$/.test(hint.code)) host.io.hint(hint);
     },
     load: (path) => readBytes(fs, cwd, path),
     disk: host.session.diskAt(cwd),
     save: (name, data, path) => {
-      files.push(saveBytes(fs, cwd, path, data));
+      fileWrites.push(saveBytes(fs, cwd, path, data));
       host.io.save?.(name, data, path);
     },
     // Do not prompt the user for input that comes from a pipe.
@@ -72,19 +72,19 @@ export function startConsoleProgram(
       const isForInput = waiting?.for === 'input' || (waiting?.for === 'stream' && waiting.input);
       if (!isPiped || !isForInput) host.io.waiting?.(waiting);
     },
-    exited: (how) => end(how),
+    exited: (programExit) => end(programExit),
   };
   const program = runProgram(programOf(plain, options), host.target, io);
-  const given = isPiped ? { data: stdin, isClosed: true } : host.takeTyped();
-  program.write(given.data);
-  if (given.isClosed) program.closeInput();
-  return { program, exit: exit.then(async (how) => Promise.all(files).then(() => how)) };
+  const initialInput = isPiped ? { data: stdin, isClosed: true } : host.takeTyped();
+  program.write(initialInput.data);
+  if (initialInput.isClosed) program.closeInput();
+  return { program, exit: exit.then(async (programExit) => Promise.all(fileWrites).then(() => programExit)) };
 }
 
 /** Runs a program to its end. */
 export async function runConsoleProgram(host: Host, words: readonly string[], context: Context): Promise<ExecResult> {
   const streams = host.streamsOf(context);
-  if (words.some((each) => toBytes(each).length > LONGEST_ARGUMENT))
+  if (words.some((each) => toBytes(each).length > MAX_ARGUMENT_LENGTH))
     return host.show(failed('bash: /usr/local/bin/etcdctl: Argument list too long', 126), streams, { code: 'longArgument' });
   const head = /h(\d+),/.exec(streams)?.[1];
   const captured = { stdout: '', stderr: '' };

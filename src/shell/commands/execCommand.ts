@@ -14,25 +14,25 @@ export async function runWithExecCommand(host: Host, { kind, words, command }: E
   const queue: Bytes[] = [];
   let exit: ProgramExit | undefined;
   let wake = (): void => {};
-  const asked = kind === 'lock' ? [...words, '--write-out=json'] : [...words, ...PRINT_EVENT_ARGS];
-  const started = startConsoleProgram(host, ['etcdctl', ...asked], context, (to, data) => {
+  const etcdctlArgs = kind === 'lock' ? [...words, '--write-out=json'] : [...words, ...PRINT_EVENT_ARGS];
+  const started = startConsoleProgram(host, ['etcdctl', ...etcdctlArgs], context, (to, data) => {
     if (to === 'stderr') return false;
     queue.push(data);
     wake();
     return true;
   });
   const { program } = started;
-  void started.exit.then((how) => {
-    exit = how;
+  void started.exit.then((programExit) => {
+    exit = programExit;
     wake();
   });
   host.onStop(() => program.interrupt());
   context.signal?.addEventListener('abort', () => program.interrupt());
   const printed = { ...exitWith(0), stdoutKind: 'text' as const };
   const show = (result: ExecResult): void => {
-    const left = host.show(result, streams);
-    printed.stdout += left.stdout;
-    printed.stderr += left.stderr;
+    const captured = host.show(result, streams);
+    printed.stdout += captured.stdout;
+    printed.stderr += captured.stderr;
   };
   for (;;) {
     while (queue.length === 0 && exit === undefined) {
@@ -75,9 +75,9 @@ export async function runForEvents(host: Host, command: readonly string[], conte
   const printed = { ...exitWith(0), stdoutKind: 'text' as const };
   for (const event of eventsIn(stdinBytes(context.stdin, streams))) {
     const result = typeof event === 'string' ? { ...exitWith(0), stdout: event } : await runFor(host, command, event, context);
-    const left = host.show(result, streams);
-    printed.stdout += left.stdout;
-    printed.stderr += left.stderr;
+    const captured = host.show(result, streams);
+    printed.stdout += captured.stdout;
+    printed.stderr += captured.stderr;
   }
   return printed;
 }
@@ -90,14 +90,14 @@ async function runFor(
 ): Promise<ExecResult> {
   const { cwd, env, exec } = context;
   // As prefix assignments, the variables are exported to the command's children.
-  const set = Object.entries(variables).map(([variable, value]) => `${variable}='${value.replaceAll("'", "'\\''")}' `);
+  const assignments = Object.entries(variables).map(([variable, value]) => `${variable}='${value.replaceAll("'", "'\\''")}' `);
   const run = async () =>
-    (await exec?.(set.join('') + quoteWord(name), { cwd, env: Object.fromEntries(env), args })) ?? exitWith(127);
+    (await exec?.(assignments.join('') + quoteWord(name), { cwd, env: Object.fromEntries(env), args })) ?? exitWith(127);
   return await host.withStreams(host.streamsOf(context), run);
 }
 
-/** The environment for a lock's command. @param answer etcdctl's JSON output, which has the lock's key */
-function variablesOf(answer: Bytes): Record<string, string> {
-  const { header, kvs } = JSON.parse(answer) as { header?: { revision?: number }; kvs?: { key?: string }[] }; // etcdctl's own form
+/** The environment for a lock's command. @param response etcdctl's JSON output, which has the lock's key */
+function variablesOf(response: Bytes): Record<string, string> {
+  const { header, kvs } = JSON.parse(response) as { header?: { revision?: number }; kvs?: { key?: string }[] }; // etcdctl's own form
   return { ETCD_LOCK_KEY: utf8Decode(atob(kvs?.[0]?.key ?? '')), ETCD_LOCK_REV: String(header?.revision ?? '') };
 }

@@ -22,16 +22,16 @@ export async function waitForJobs(host: Host, args: readonly string[], shell: st
   const parsed = parseOptions('bash: wait', 'n f', args);
   if (!parsed.ok) return parsed.error;
   const { options, operands: names } = parsed.value;
-  const firstToEnd = async (among: readonly Job[]): Promise<number> => {
+  const firstToEnd = async (candidates: readonly Job[]): Promise<number> => {
     const since = host.target.now();
-    const end = Promise.race(among.map((job) => job.end));
-    const isWaiting = () => among.every((job) => job.status === undefined);
+    const end = Promise.race(candidates.map((job) => job.end));
+    const isWaiting = () => candidates.every((job) => job.status === undefined);
     await host.waitFor(end, () => (isWaiting() ? { for: 'stream', since, input: false } : undefined));
     return await end;
   };
   if (options.some(([name]) => name === 'n')) {
-    const among = names.length === 0 ? jobs.running(shell) : names.flatMap((name) => jobs.find(name) ?? []);
-    return exitWith(among.length === 0 ? 127 : await firstToEnd(among));
+    const candidates = names.length === 0 ? jobs.running(shell) : names.flatMap((name) => jobs.find(name) ?? []);
+    return exitWith(candidates.length === 0 ? 127 : await firstToEnd(candidates));
   }
   if (names.length === 0) for (const job of jobs.running(shell)) await firstToEnd([job]);
   let status = 0;

@@ -16,7 +16,7 @@ export class OutputStream {
   /** The downstream `while` loop has read the whole batch. */
   isDrained = true;
   /** The number of lines that a downstream `head` has passed. */
-  taken = 0;
+  headCount = 0;
 
   constructor(host: Host, words: readonly string[], context: Context) {
     const { program, exit } = startConsoleProgram(host, words, context, (to, data) => {
@@ -26,15 +26,15 @@ export class OutputStream {
       return true;
     });
     this.#program = program;
-    void exit.then((how) => {
-      this.#exit = how;
+    void exit.then((programExit) => {
+      this.#exit = programExit;
       this.#wake();
     });
     host.onStop(() => program.kill());
   }
 
   /** Waits for a complete line. Fails once the stream has ended. */
-  async more(host: Host, isLoop: boolean): Promise<ExecResult> {
+  async waitForOutput(host: Host, isLoop: boolean): Promise<ExecResult> {
     if (isLoop && !this.isDrained) this.end();
     while (!this.#lines.includes('\n') && this.#exit === undefined) {
       const detach = host.attachForeground(this.#program);
@@ -62,9 +62,9 @@ export class OutputStream {
   /** `head -n COUNT` across all batches. */
   head(context: Context, count: number): string {
     const lines = stdinBytes(context.stdin, '').split(/(?<=\n)/);
-    const passed = lines.slice(0, Math.max(0, count - this.taken));
-    this.taken += passed.length;
-    if (this.taken >= count) this.end();
+    const passed = lines.slice(0, Math.max(0, count - this.headCount));
+    this.headCount += passed.length;
+    if (this.headCount >= count) this.end();
     return toText(passed.join(''));
   }
 

@@ -63,7 +63,7 @@ export function commandsOf(
   jobs: Parameters<Host['startJob']>[0][],
   beforeCommand: (context: Context) => boolean,
 ): CustomCommand[] {
-  const own = (name: string, run: Run): CustomCommand =>
+  const define = (name: string, run: Run): CustomCommand =>
     defineCommand(name, async (args, context) => {
       if (!beforeCommand(context)) return await never();
       const displayName = name === INTERNAL_COMMANDS.wait ? 'wait' : name;
@@ -87,10 +87,10 @@ export function commandsOf(
     return host.show(result, streams, BUNDLED.has(name) ? hintForFailedProgram(name, args, result) : undefined);
   };
   let iterations = 0;
-  let flow: OutputStream | undefined;
-  const clocks: number[] = [];
+  let outputStream: OutputStream | undefined;
+  const startTimes: number[] = [];
 
-  const miss = (words: string[], context: Context): ExecResult => {
+  const commandNotFound = (words: string[], context: Context): ExecResult => {
     const hint = hintForProgram(words);
     // `nohup ./etcd > etcd.log 2>&1 &`: show the hint that etcd is already running even if stderr is redirected.
     const isAlwaysShown = host.session.reportsHiddenErrors || (hint.code === 'notHere' && hint.shownBy === 'start');
@@ -128,7 +128,7 @@ export function commandsOf(
   };
 
   const bundled = [...BUNDLED].map((name) =>
-    own(name, async (args, context) => {
+    define(name, async (args, context) => {
       const streams = host.streamsOf(context);
       const allButLast = name === 'head' ? negativeHead(args) : undefined;
       if (allButLast !== undefined) return await tool(name, allButLast, args, context);
@@ -137,22 +137,24 @@ export function commandsOf(
       const raw = BYTEWISE.has(name) ? await callRaw(name, adapted, context, streams) : undefined;
       if (raw !== undefined) return raw;
       const isShell = name === 'bash' || name === 'sh';
-      const inner = isShell ? await readChildScript(args, readerOf(context, streams)) : undefined;
+      const childScript = isShell ? await readChildScript(args, readerOf(context, streams)) : undefined;
       const sources = host.sources();
-      const shared = [...host.session.exportedFunctions].map((each) => `${sources.get(each) ?? ''}\n`).join('');
-      const missing = inner === undefined ? undefined : host.session.missingIn(inner.text, host.session.exportedFunctions);
+      const exportedSource = [...host.session.exportedFunctions].map((each) => `${sources.get(each) ?? ''}\n`).join('');
+      const missing =
+        childScript === undefined ? undefined : host.session.missingIn(childScript.text, host.session.exportedFunctions);
       if (missing !== undefined)
-        return host.show(failed(`${inner?.name}: line ${missing.line}: ${missing.text}`, 127), streams, missing.hint);
-      const words = inner === undefined ? adapted : ['-c', shared + inner.text, inner.name, ...inner.args];
+        return host.show(failed(`${childScript?.name}: line ${missing.line}: ${missing.text}`, 127), streams, missing.hint);
+      const words =
+        childScript === undefined ? adapted : ['-c', exportedSource + childScript.text, childScript.name, ...childScript.args];
       const call = () => callBundled(name, words, context, streams);
       const result = await host.withStreams(streams, () =>
-        isShell ? inShell(context, sourcesIn(host.session.read(inner?.text ?? '')?.statements ?? []), call) : call(),
+        isShell ? inShell(context, sourcesIn(host.session.read(childScript?.text ?? '')?.statements ?? []), call) : call(),
       );
       return host.show(adaptResult(name, args, result), streams, hintForFailedProgram(name, args, result));
     }),
   );
-  const ours = ['etcdctl', 'etcdutl', 'curl', 'fault', ...COMMAND_NAMES].map((name) =>
-    own(name, async (args, context) => {
+  const consoleCommands = ['etcdctl', 'etcdutl', 'curl', 'fault', ...COMMAND_NAMES].map((name) =>
+    define(name, async (args, context) => {
       const streams = host.streamsOf(context);
       if (name === 'watch' && isWatchUtility(args)) return host.show(await repeatCommand(host, args, context, streams), streams);
       const held = findExecCommand(
@@ -164,12 +166,12 @@ export function commandsOf(
         : runWithExecCommand(host, held, context));
     }),
   );
-  const tools = [...TOOLS].map(([name, run]) => own(name, (args, context) => tool(name, run, args, context)));
+  const tools = [...TOOLS].map(([name, run]) => define(name, (args, context) => tool(name, run, args, context)));
   return [
     ...bundled,
-    ...ours,
+    ...consoleCommands,
     ...tools,
-    own('xargs', async (args, context) => {
+    define('xargs', async (args, context) => {
       const { cwd, env, exec } = context;
       const streams = host.streamsOf(context);
       const run = async ([name = '', ...words]: readonly string[]) =>
@@ -177,16 +179,16 @@ export function commandsOf(
       return host.show(await host.withStreams(streams, () => runXargs(args, readerOf(context, streams), run)), streams);
     }),
     // A script does not clear the scrollback.
-    own('clear', async () => exitWith(0)),
-    own('dd', async (args, context) => {
+    define('clear', async () => exitWith(0)),
+    define('dd', async (args, context) => {
       const { stdin, fs, cwd } = context;
       const streams = host.streamsOf(context);
       const readDevice = (path: string, size: number) => host.session.fs.readDevice(path, size);
       return host.show(await runDd(args, stdinBytes(stdin, streams), fs, cwd, readDevice), streams);
     }),
-    own('flock', (args, context) => runLocked(host, args, context)),
-    own(INTERNAL_COMMANDS.look, async (_args, context) => exitWith(statusIn(context))),
-    own(INTERNAL_COMMANDS.share, async ([flag = '', ...names]) => {
+    define('flock', (args, context) => runLocked(host, args, context)),
+    define(INTERNAL_COMMANDS.look, async (_args, context) => exitWith(statusIn(context))),
+    define(INTERNAL_COMMANDS.exportFunction, async ([flag = '', ...names]) => {
       for (const each of names)
         flag.includes('n') ? host.session.exportedFunctions.delete(each) : host.session.exportedFunctions.add(each);
       return exitWith(0);
@@ -198,39 +200,39 @@ export function commandsOf(
         statusResult.stdout += await runAction(action, host.sources(), context);
       return statusResult;
     }),
-    own(FAILED, async ([status = '', line = ''], context) => {
+    define(FAILED, async ([status = '', line = ''], context) => {
       const { allTraps, traps, sharesErrorTrap } = host.session;
-      const own = allTraps.of(context.env.get(SHELL) ?? '').get('ERR');
-      const action = context.env.get(TESTED) === '1' ? undefined : (own ?? (sharesErrorTrap ? traps.get('ERR') : undefined));
+      const shellTrap = allTraps.of(context.env.get(SHELL) ?? '').get('ERR');
+      const action = context.env.get(TESTED) === '1' ? undefined : (shellTrap ?? (sharesErrorTrap ? traps.get('ERR') : undefined));
       const lines =
         action === undefined
           ? []
           : [`${INTERNAL_COMMANDS.begin} ${status} && :`, action.replace(/\$(?:LINENO\b|\{LINENO\})/g, line)];
       return { ...exitWith(0), stdout: [...lines, `${INTERNAL_COMMANDS.begin} ${status}`].join('\n'), stdoutKind: 'text' };
     }),
-    own(INTERNAL_COMMANDS.closed, async (descriptors, context) => {
+    define(INTERNAL_COMMANDS.closed, async (descriptors, context) => {
       for (const each of descriptors) host.session.locks.close(host.shell, each);
       return exitWith(statusIn(context));
     }),
-    own('timeout', (args, context) => runWithTimeout(host, args, context)),
-    own('trap', async (args, context) => {
+    define('timeout', (args, context) => runWithTimeout(host, args, context)),
+    define('trap', async (args, context) => {
       const traps = host.session.allTraps.of(context.env.get(SHELL) ?? '');
       return host.show(setTrap(traps, args), host.streamsOf(context));
     }),
-    own(INTERNAL_COMMANDS.wait, (args, context) => waitForJobs(host, args, context.env.get(SHELL) ?? '')),
-    own('jobs', async (args, context) =>
+    define(INTERNAL_COMMANDS.wait, (args, context) => waitForJobs(host, args, context.env.get(SHELL) ?? '')),
+    define('jobs', async (args, context) =>
       host.show({ ...exitWith(0), stdout: host.session.jobs.list(args.includes('-p')) }, host.streamsOf(context)),
     ),
-    own('fg', (args) => resumeInForeground(host, args)),
-    own('bg', async (args, context) => host.show(resumeInBackground(host, args), host.streamsOf(context))),
-    own('disown', async () => exitWith(0)),
-    own('kill', async (args, context) => {
+    define('fg', (args) => resumeInForeground(host, args)),
+    define('bg', async (args, context) => host.show(resumeInBackground(host, args), host.streamsOf(context))),
+    define('disown', async () => exitWith(0)),
+    define('kill', async (args, context) => {
       const words = ['kill', ...args];
       const missing = { ...exitWith(1), stderr: formatMissingProgram(words) };
       const result = await killJobs(host, args);
       return host.show(result ?? missing, host.streamsOf(context), result === undefined ? hintForProgram(words) : undefined);
     }),
-    own(INTERNAL_COMMANDS.job, async ([number = '', text = ''], context) => {
+    define(INTERNAL_COMMANDS.job, async ([number = '', text = ''], context) => {
       const job = jobs[Number(number)];
       if (job === undefined) return failed('bash: no such job');
       const { pid } = host.startJob(job, text, context);
@@ -244,67 +246,67 @@ export function commandsOf(
     defineCommand(ARITHMETIC.check, async (args, context) =>
       host.show(await checkArithmetic(args, context, statusIn(context)), host.streamsOf(context)),
     ),
-    own(ARITHMETIC.let, async (args, context) => host.show(await runLet(args, context), host.streamsOf(context))),
-    own(ARITHMETIC.test, async (args, context) => host.show(await runTest(args, context), host.streamsOf(context))),
-    own(INTERNAL_COMMANDS.begin, async ([status]) => exitWith(Number(status))),
-    own(INTERNAL_COMMANDS.end, async ([status, ...arrays]) => {
+    define(ARITHMETIC.let, async (args, context) => host.show(await runLet(args, context), host.streamsOf(context))),
+    define(ARITHMETIC.test, async (args, context) => host.show(await runTest(args, context), host.streamsOf(context))),
+    define(INTERNAL_COMMANDS.begin, async ([status]) => exitWith(Number(status))),
+    define(INTERNAL_COMMANDS.end, async ([status, ...arrays]) => {
       host.finish(arrays);
       return exitWith(Number(status));
     }),
-    own(INTERNAL_COMMANDS.usageError, async ([message = ''], context) => host.show(failed(message, 2), host.streamsOf(context))),
-    own(INTERNAL_COMMANDS.missing, async (words, context) => {
+    define(INTERNAL_COMMANDS.usageError, async ([message = ''], context) => host.show(failed(message, 2), host.streamsOf(context))),
+    define(INTERNAL_COMMANDS.missing, async (words, context) => {
       const step = releaseStepOf(words);
       if (step !== undefined) return await runReleaseStep(host, step, context);
       const isServer = host.io.startMember !== undefined && serverArgumentsOf(words) !== undefined;
-      return isServer ? await runConsoleProgram(host, words, context) : miss(words, context);
+      return isServer ? await runConsoleProgram(host, words, context) : commandNotFound(words, context);
     }),
-    own(INTERNAL_COMMANDS.unneeded, async (words, context) => ({ ...miss(words, context), exitCode: 0 })),
-    own(INTERNAL_COMMANDS.turn, async (_args, context) => {
+    define(INTERNAL_COMMANDS.unneeded, async (words, context) => ({ ...commandNotFound(words, context), exitCode: 0 })),
+    define(INTERNAL_COMMANDS.iteration, async (_args, context) => {
       if (++iterations % ITERATIONS_PER_PAUSE === 0) await host.sleep(PAUSE_DURATION);
       return exitWith(statusIn(context));
     }),
-    own(INTERNAL_COMMANDS.clock, async ([form], context) => {
-      if (form === undefined) clocks.push(host.target.now());
+    define(INTERNAL_COMMANDS.clock, async ([form], context) => {
+      if (form === undefined) startTimes.push(host.target.now());
       else {
-        const took = host.target.now() - (clocks.pop() ?? 0);
-        host.show({ stdout: '', stderr: formatTime(took, form === 'posix'), exitCode: 0 }, '');
+        const elapsed = host.target.now() - (startTimes.pop() ?? 0);
+        host.show({ stdout: '', stderr: formatTime(elapsed, form === 'posix'), exitCode: 0 }, '');
       }
       return exitWith(statusIn(context));
     }),
-    own(INTERNAL_COMMANDS.seconds, async ([from]) => {
+    define(INTERNAL_COMMANDS.seconds, async ([from]) => {
       const seconds = Math.floor(host.target.now() / 1_000_000);
       if (from !== undefined) host.session.secondsOrigin = seconds - Number(from);
       return { ...exitWith(0), stdout: String(seconds - host.session.secondsOrigin) };
     }),
-    own(INTERNAL_COMMANDS.random, async () => ({ ...exitWith(0), stdout: String(below(clock.random(), 32_768)) })),
-    own(INTERNAL_COMMANDS.text, async (words) => ({
+    define(INTERNAL_COMMANDS.random, async () => ({ ...exitWith(0), stdout: String(below(clock.random(), 32_768)) })),
+    define(INTERNAL_COMMANDS.text, async (words) => ({
       ...exitWith(0),
       stdout: host.session.rewriteText(words.join(' '), jobs),
       stdoutKind: 'text',
     })),
-    own(INTERNAL_COMMANDS.file, async ([path = ''], { cwd }) => {
+    define(INTERNAL_COMMANDS.file, async ([path = ''], { cwd }) => {
       const copy = await copyText(files, cwd, path, (text) => {
         host.session.define(text);
         return host.session.rewriteText(text, jobs);
       });
       return { ...exitWith(0), stdout: copy };
     }),
-    own(INTERNAL_COMMANDS.beginFlow, async (words, context) => {
-      flow = new OutputStream(host, words, context);
+    define(INTERNAL_COMMANDS.beginStream, async (words, context) => {
+      outputStream = new OutputStream(host, words, context);
       return exitWith(0);
     }),
-    own(INTERNAL_COMMANDS.more, async ([reader]) => (await flow?.more(host, reader === 'loop')) ?? exitWith(1)),
-    own(INTERNAL_COMMANDS.lines, async () => ({ ...exitWith(0), stdout: flow?.take() ?? '', stdoutKind: 'text' })),
-    own(INTERNAL_COMMANDS.dry, async () => {
-      if (flow !== undefined) flow.isDrained = true;
+    define(INTERNAL_COMMANDS.more, async ([reader]) => (await outputStream?.waitForOutput(host, reader === 'loop')) ?? exitWith(1)),
+    define(INTERNAL_COMMANDS.lines, async () => ({ ...exitWith(0), stdout: outputStream?.take() ?? '', stdoutKind: 'text' })),
+    define(INTERNAL_COMMANDS.drained, async () => {
+      if (outputStream !== undefined) outputStream.isDrained = true;
       return exitWith(1);
     }),
-    own(INTERNAL_COMMANDS.head, async ([count], context) => {
-      return host.show({ ...exitWith(0), stdout: flow?.head(context, Number(count)) ?? '' }, host.streamsOf(context));
+    define(INTERNAL_COMMANDS.head, async ([count], context) => {
+      return host.show({ ...exitWith(0), stdout: outputStream?.head(context, Number(count)) ?? '' }, host.streamsOf(context));
     }),
-    own(INTERNAL_COMMANDS.react, (words, context) => runForEvents(host, words, context)),
-    own(INTERNAL_COMMANDS.enough, async () => {
-      flow?.end();
+    define(INTERNAL_COMMANDS.execForEvents, (words, context) => runForEvents(host, words, context)),
+    define(INTERNAL_COMMANDS.stop, async () => {
+      outputStream?.end();
       return exitWith(0);
     }),
   ];

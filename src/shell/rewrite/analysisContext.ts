@@ -23,9 +23,9 @@ export interface ScriptError {
 export const CONTAINER_TOOLS = /^(?:kubectl|docker|docker-compose|podman|nerdctl|crictl|oc|minikube)$/;
 
 /** True if no such command exists. A path to the user's own script does not count as missing. */
-export function isMissing(name: string, around: Pick<AnalysisContext, 'knows'>): boolean {
+export function isMissing(name: string, context: Pick<AnalysisContext, 'knows'>): boolean {
   const plain = name.replace(/^\/(?:usr\/)?(?:local\/)?s?bin\//, '');
-  return !around.knows(plain) && (!plain.includes('/') || isHostProgram(plain));
+  return !context.knows(plain) && (!plain.includes('/') || isHostProgram(plain));
 }
 
 /** Names of the functions that a script defines. */

@@ -96,7 +96,7 @@ export function rewriteArithmetic(script: ScriptNode, parse: (text: string) => S
     const text = expression.originalText?.replace(/([<>]) =/g, '$1=') ?? '';
     if (!assigns(text) || text.search(ELEMENT) < 0) return { ...command(ARITHMETIC.let), args: [quoted(text)] };
     const check = (checked: WordNode) => [setVariable('__checked', { type: 'Word', parts: call(ARITHMETIC.check, checked) })];
-    return group(guarded<CommandNode>(text, { type: 'ArithmeticCommand', expression, redirections: [] }, check).map(alone));
+    return group(guarded<CommandNode>(text, { type: 'ArithmeticCommand', expression, redirections: [] }, check).map(toStatement));
   };
 
   /** `INIT; __first=1; while (( __first )) || UPDATE; __first=; CONDITION; do BODY; done`, so that `continue` reaches the update. */
@@ -105,9 +105,9 @@ export function rewriteArithmetic(script: ScriptNode, parse: (text: string) => S
     const orTrue = (expression: Expression | null) => (expression === null ? command(':') : evaluation(expression));
     const first: WordNode = { type: 'Word', parts: [{ type: 'ParameterExpansion', parameter: FIRST, operation: null }] };
     const isFirst: CommandNode = { type: 'ConditionalCommand', expression: { type: 'CondWord', word: first }, redirections: [] };
-    const test = [either(isFirst, orTrue(update)), alone(setVariable(FIRST, word(''))), alone(orTrue(condition))];
+    const test = [either(isFirst, orTrue(update)), toStatement(setVariable(FIRST, word(''))), toStatement(orTrue(condition))];
     const repeat: CommandNode = { type: 'While', condition: test, body, redirections: [] };
-    return group([either(orTrue(init), command(':')), alone(setVariable(FIRST, word('1'))), alone(repeat)]);
+    return group([either(orTrue(init), command(':')), toStatement(setVariable(FIRST, word('1'))), toStatement(repeat)]);
   };
 
   /** Variables declared with `-i`, whose values just-bash evaluates itself. */
@@ -207,16 +207,16 @@ function quoteParts({ parts }: WordNode): WordNode {
   return { type: 'Word', parts: parts.map(quote) };
 }
 
-function alone(one: CommandNode): StatementNode {
-  return statement(pipeline(one));
+function toStatement(node: CommandNode): StatementNode {
+  return statement(pipeline(node));
 }
 
 function group(body: StatementNode[]): CommandNode {
   return { type: 'Group', body, redirections: [] };
 }
 
-function substitution(one: CommandNode): Part {
-  return { type: 'CommandSubstitution', body: { type: 'Script', statements: [alone(one)] }, legacy: false };
+function substitution(node: CommandNode): Part {
+  return { type: 'CommandSubstitution', body: { type: 'Script', statements: [toStatement(node)] }, legacy: false };
 }
 
 function setVariable(name: string, value: WordNode): SimpleCommandNode {

@@ -1,7 +1,7 @@
 /** Extracts the script of `bash FILE`, `bash -ec TEXT` or `… | bash`, so that it is preprocessed like the outer script. */
 import { preprocessSource } from './preprocess.ts';
 
-interface Inner {
+interface ChildScript {
   readonly text: string;
   /** The value of `$0`. */
   readonly name: string;
@@ -12,7 +12,7 @@ interface Inner {
 export async function readChildScript(
   args: readonly string[],
   read: (path: string | undefined) => Promise<string | undefined>,
-): Promise<Inner | undefined> {
+): Promise<ChildScript | undefined> {
   let at = 0;
   let options = '';
   for (; /^[-+][a-zA-Z]+$/.test(args[at] ?? ''); at++) {
@@ -20,18 +20,18 @@ export async function readChildScript(
     if (letters.endsWith('o')) options += ` ${letters} ${args[++at] ?? ''}`;
     else options += ` ${letters}`;
   }
-  const isText = /c/.test(options.replace(/ \w+(?= |$)/g, ''));
+  const isInline = /c/.test(options.replace(/ \w+(?= |$)/g, ''));
   const isPiped = / -\w*s/.test(options);
-  const given = isPiped ? undefined : args[at];
+  const operand = isPiped ? undefined : args[at];
   const rest = args.slice(isPiped ? at : at + 1);
   if (args.some((arg) => arg.startsWith('--'))) return undefined;
-  const text = isText ? given : await read(given);
+  const text = isInline ? operand : await read(operand);
   if (text === undefined) return undefined;
   const inheritedOptions = options.replace(/(?<= [-+]\w*)[cslir]/g, '').replace(/ [-+](?= |$)/g, '');
   const set = inheritedOptions === '' ? '' : `set${inheritedOptions}; `;
   return {
     text: set + preprocessSource(text.replace(/^#!.*/, '')),
-    name: isText ? (rest[0] ?? 'bash') : (given ?? 'bash'),
-    args: isText ? rest.slice(1) : rest,
+    name: isInline ? (rest[0] ?? 'bash') : (operand ?? 'bash'),
+    args: isInline ? rest.slice(1) : rest,
   };
 }

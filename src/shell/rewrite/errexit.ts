@@ -16,35 +16,40 @@ export function setsErrexit(node: unknown): boolean {
   return Object.values(node).some(setsErrexit);
 }
 
-/** @param statements changed in place @param keep the internal command that exits with a given status */
-export function suspendErrexit(statements: readonly StatementNode[], isFunction: (name: string) => boolean, keep: string): void {
+/** @param statements changed in place @param statusCommand the internal command that exits with a given status */
+export function suspendErrexit(
+  statements: readonly StatementNode[],
+  isFunction: (name: string) => boolean,
+  statusCommand: string,
+): void {
   const visit = (node: unknown): void => {
     if (Array.isArray(node)) node.forEach(visit);
     else if (typeof node === 'object' && node !== null) {
       for (const part of Object.values(node)) visit(part);
-      if (isNode(node)) ease(node);
+      if (isNode(node)) suspendIn(node);
     }
   };
 
-  const ease = (node: TreeNode): void => {
+  const suspendIn = (node: TreeNode): void => {
     if (node.type === 'Statement') {
       for (const [at, each] of node.pipelines.entries())
-        if ((at < node.pipelines.length - 1 || each.negated) && runsMore(each)) node.pipelines[at] = asCondition(each, keep);
+        if ((at < node.pipelines.length - 1 || each.negated) && runsSeveralCommands(each))
+          node.pipelines[at] = asCondition(each, statusCommand);
     } else if (node.type === 'CommandSubstitution' && node.body.statements.length > 1)
       node.body.statements.unshift(statement(pipeline(command('set', '+e'))));
   };
 
   /** A single program has no later command that could be skipped. */
-  const runsMore = ({ commands }: PipelineNode): boolean =>
+  const runsSeveralCommands = ({ commands }: PipelineNode): boolean =>
     commands.some((each) => each.type !== 'SimpleCommand' || isFunction(literalOf(each.name) ?? ''));
 
   visit(statements);
 }
 
 /** `if P; then :; else __begin $? && :; fi`. */
-function asCondition(tested: PipelineNode, keep: string): PipelineNode {
+function asCondition(tested: PipelineNode, statusCommand: string): PipelineNode {
   const status: WordNode = { type: 'Word', parts: [{ type: 'ParameterExpansion', parameter: '?', operation: null }] };
-  const saveStatus = statement([pipeline({ ...command(keep), args: [status] }), pipeline(command(':'))], ['&&']);
+  const saveStatus = statement([pipeline({ ...command(statusCommand), args: [status] }), pipeline(command(':'))], ['&&']);
   const clause = { condition: [statement({ ...tested, negated: false })], body: [statement(pipeline(command(':')))] };
   return { ...pipeline({ type: 'If', clauses: [clause], elseBody: [saveStatus], redirections: [] }), negated: tested.negated };
 }

@@ -13,22 +13,22 @@ export const TESTED = '__tested';
 /** Whether a script sets an ERR trap, and whether functions inherit it (`set -E`). */
 export function errorTrapIn(script: TreeNode): { readonly isSet: boolean; readonly isInherited: boolean } {
   let [isSet, isInherited] = [false, false];
-  const look = (node: unknown): void => {
-    if (Array.isArray(node)) node.forEach(look);
+  const scan = (node: unknown): void => {
+    if (Array.isArray(node)) node.forEach(scan);
     else if (typeof node === 'object' && node !== null) {
       if (isNode(node) && node.type === 'SimpleCommand') {
         const [name, ...args] = wordsOf(node);
         isSet ||= name === 'trap' && args.slice(1).some((arg) => /^ERR$/i.test(arg));
         isInherited ||= name === 'set' && args.some((arg) => /^-\w*E/.test(arg) || arg === 'errtrace');
       }
-      Object.values(node).forEach(look);
+      Object.values(node).forEach(scan);
     }
   };
-  look(script);
+  scan(script);
   return { isSet, isInherited };
 }
 
-interface Followed {
+interface ErrorTrapOptions {
   /** Functions and subshells inherit the trap. */
   readonly isInherited: boolean;
   readonly isFunction: (name: string) => boolean;
@@ -37,7 +37,10 @@ interface Followed {
 }
 
 /** @param statements changed in place */
-export function insertErrorTraps(statements: readonly StatementNode[], { isInherited, isFunction, linesBefore }: Followed): void {
+export function insertErrorTraps(
+  statements: readonly StatementNode[],
+  { isInherited, isFunction, linesBefore }: ErrorTrapOptions,
+): void {
   const visit = (node: unknown, isTested: boolean): void => {
     if (Array.isArray(node)) for (const item of node) visit(item, isTested);
     else if (isNode(node)) visitNode(node, isTested);
@@ -87,8 +90,8 @@ export function insertErrorTraps(statements: readonly StatementNode[], { isInher
     if (last === undefined) return;
     for (const each of node.pipelines) visit(each.commands, isTested || each !== last || each.negated);
     if (isTested || last.negated || !failsItself(last)) return;
-    const followed = statement([{ ...last }, pipeline(follow(lineOf(last) - linesBefore))], ['||']);
-    Object.assign(last, pipeline({ type: 'Group', body: [followed], redirections: [] }), { timed: false, pipeStderr: [] });
+    const withTrap = statement([{ ...last }, pipeline(trapCall(lineOf(last) - linesBefore))], ['||']);
+    Object.assign(last, pipeline({ type: 'Group', body: [withTrap], redirections: [] }), { timed: false, pipeStderr: [] });
   };
 
   visit(statements, false);
@@ -97,15 +100,15 @@ export function insertErrorTraps(statements: readonly StatementNode[], { isInher
 /** Other compound commands fail only through the commands inside them. */
 function failsItself({ commands }: PipelineNode): boolean {
   const [first, ...others] = commands;
-  const isOwn = (one: CommandNode) => /^(?:SimpleCommand|Subshell|ConditionalCommand|ArithmeticCommand)$/.test(one.type);
-  return others.length > 0 || (first !== undefined && isOwn(first));
+  const triggersTrap = (one: CommandNode) => /^(?:SimpleCommand|Subshell|ConditionalCommand|ArithmeticCommand)$/.test(one.type);
+  return others.length > 0 || (first !== undefined && triggersTrap(first));
 }
 
 /** `eval "$(__failed $? LINE)"`. */
-function follow(line: number): SimpleCommandNode {
+function trapCall(line: number): SimpleCommandNode {
   const status: WordNode = { type: 'Word', parts: [{ type: 'ParameterExpansion', parameter: '?', operation: null }] };
-  const asked: SimpleCommandNode = { ...command(FAILED), args: [status, word(String(line))] };
-  const body: ScriptNode = { type: 'Script', statements: [statement(pipeline(asked))] };
+  const failedCommand: SimpleCommandNode = { ...command(FAILED), args: [status, word(String(line))] };
+  const body: ScriptNode = { type: 'Script', statements: [statement(pipeline(failedCommand))] };
   const messageWord: WordNode = {
     type: 'Word',
     parts: [{ type: 'DoubleQuoted', parts: [{ type: 'CommandSubstitution', body, legacy: false }] }],

@@ -11,7 +11,7 @@ export interface ExecCommand {
 }
 
 /** Programs that the console's etcdctl runs without the shell. */
-const PLAIN = /^(?:\/(?:usr\/)?bin\/)?(?:echo|true|false|sleep|curl|etcdctl)$/;
+const DIRECT_PROGRAMS = /^(?:\/(?:usr\/)?bin\/)?(?:echo|true|false|sleep|curl|etcdctl)$/;
 /** Syntax that the console's own `sh -c` lacks: pipes, substitutions, files and loops. */
 const NEEDS_SHELL =
   /`|\$[({]|(?<!\|)\|(?!\|)|<|>(?!&|\s*\/dev\/null)|(?<![&>])&(?![&\d])|(?:^|[;&|\s])(?:for|while|until|if|case|\{|\()(?=\s|$)/;
@@ -21,18 +21,18 @@ export function findExecCommand(words: readonly string[], isKnown: (name: string
   const dashes = words.indexOf('--');
   const before = dashes < 0 ? words : words.slice(0, dashes);
   let kind = endlessCommand(before);
-  let [own, command] = [before, dashes < 0 ? [] : words.slice(dashes + 1)];
+  let [etcdctlWords, command] = [before, dashes < 0 ? [] : words.slice(dashes + 1)];
   // `lock NAME ./job.sh`
   for (let at = 2; dashes < 0 && at < words.length; at++) {
     if (endlessCommand(words.slice(0, at)) !== 'lock' || words[at]?.startsWith('-')) continue;
-    [kind, own, command] = ['lock', words.slice(0, at), words.slice(at)];
+    [kind, etcdctlWords, command] = ['lock', words.slice(0, at), words.slice(at)];
     break;
   }
   const [name, option, text = ''] = command;
-  if ((kind !== 'lock' && kind !== 'watch') || name === undefined || PLAIN.test(name)) return undefined;
+  if ((kind !== 'lock' && kind !== 'watch') || name === undefined || DIRECT_PROGRAMS.test(name)) return undefined;
   const isShell = /^(?:\/(?:usr\/)?bin\/)?(?:ba)?sh$/.test(name);
   if (isShell ? option === '-c' && !NEEDS_SHELL.test(text) : !isKnown(name)) return undefined;
-  return { kind, words: own, command };
+  return { kind, words: etcdctlWords, command };
 }
 
 /** Whether a line runs such a command, or watch(1). */

@@ -5,15 +5,15 @@ import { isNode, literalOf, type Redirection } from './syntaxTree.ts';
 export function openForLocks(script: unknown): void {
   const locked = new Set<string>();
   const opened: Redirection[] = [];
-  const look = (node: unknown): void => {
-    if (Array.isArray(node)) node.forEach(look);
+  const visit = (node: unknown): void => {
+    if (Array.isArray(node)) node.forEach(visit);
     else if (typeof node === 'object' && node !== null) {
       if (isNode(node) && 'redirections' in node) opened.push(...node.redirections);
       if (isNode(node) && node.type === 'SimpleCommand' && literalOf(node.name) === 'flock')
         locked.add(literalOf(node.args.at(-1)) ?? '');
-      Object.values(node).forEach(look);
+      Object.values(node).forEach(visit);
     }
   };
-  look(script);
+  visit(script);
   for (const each of opened) if (each.operator === '<' && locked.has(String(each.fd))) each.operator = '<>';
 }

@@ -7,29 +7,29 @@ import type { Assignment } from './syntaxTree.ts';
 
 /** Replaces each substitution with a variable. @returns the assignments of those variables */
 export function hoistSubstitutions(part: unknown, parse: (text: string) => ScriptNode | undefined): Assignment[] {
-  const taken: Assignment[] = [];
-  const look = (value: unknown): void => {
-    if (Array.isArray(value)) value.forEach(look);
+  const hoisted: Assignment[] = [];
+  const visit = (value: unknown): void => {
+    if (Array.isArray(value)) value.forEach(visit);
     else if (typeof value === 'object' && value !== null) {
       // Nested commands are handled when they are visited.
       if ('type' in value && (value.type === 'CommandSubstitution' || value.type === 'ProcessSubstitution')) return;
-      const body = isInSum(value) ? parse(value.command) : undefined;
-      if (body === undefined) Object.values(value).forEach(look);
+      const body = isArithmeticSubstitution(value) ? parse(value.command) : undefined;
+      if (body === undefined) Object.values(value).forEach(visit);
       else {
-        const name = `__sum${taken.length}`;
-        taken.push({ type: 'Assignment', name, value: printedBy(body), append: false, array: null });
+        const name = `__sum${hoisted.length}`;
+        hoisted.push({ type: 'Assignment', name, value: toSubstitution(body), append: false, array: null });
         Object.assign(value, { type: 'ArithVariable', name, hasDollarPrefix: false });
       }
     }
   };
-  look(part);
-  return taken;
+  visit(part);
+  return hoisted;
 }
 
-function printedBy(body: ScriptNode): WordNode {
+function toSubstitution(body: ScriptNode): WordNode {
   return { type: 'Word', parts: [{ type: 'DoubleQuoted', parts: [{ type: 'CommandSubstitution', body, legacy: false }] }] };
 }
 
-function isInSum(value: object): value is { readonly type: 'ArithCommandSubst'; readonly command: string } {
+function isArithmeticSubstitution(value: object): value is { readonly type: 'ArithCommandSubst'; readonly command: string } {
   return 'type' in value && value.type === 'ArithCommandSubst';
 }

@@ -8,8 +8,8 @@ export function normalizeInvocation(command: SimpleCommandNode): void {
   if (command.name === null) return;
   skipWrappers(command);
   const words = [command.name, ...command.args];
-  const { first, set } = locateCommand(words.map((each) => literalOf(each) ?? literalPrefixOf(each)));
-  for (const each of words.slice(first - set, first)) command.assignments.push(toAssignment(each));
+  const { first, assignmentCount } = locateCommand(words.map((each) => literalOf(each) ?? literalPrefixOf(each)));
+  for (const each of words.slice(first - assignmentCount, first)) command.assignments.push(toAssignment(each));
   command.name = words[first] ?? null;
   command.args = words.slice(first + 1);
   if (first > 0) skipWrappers(command);

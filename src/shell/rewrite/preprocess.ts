@@ -61,10 +61,10 @@ function splitDeclarations(plain: string): string {
     const names = words.map((each) => (arrays.includes(each) ? each.slice(0, each.search(/\+?=/)) : each));
     const declared = [name, ...names].join(' ');
     // A read-only array gets its values before it becomes read-only.
-    const isFixed = name === 'readonly' || words.some((each) => /^-\w*r/.test(each));
+    const isReadonly = name === 'readonly' || words.some((each) => /^-\w*r/.test(each));
     const kind = words.some((each) => /^-\w*A/.test(each)) ? '-A' : '-a';
     const first = [name === 'local' ? name : 'declare', kind, ...names.filter((each) => /^\w+$/.test(each))].join(' ');
-    const parts = isFixed ? [first, ...arrays, declared] : [declared, ...arrays];
+    const parts = isReadonly ? [first, ...arrays, declared] : [declared, ...arrays];
     done += `${plain.slice(at, index)}{ ${parts.join('; ')}; }`;
     at = end;
   }

@@ -41,19 +41,19 @@ import {
 export const INTERNAL_COMMANDS = {
   ...STREAM_COMMANDS,
   begin: '__begin',
-  beginFlow: STREAM_COMMANDS.begin,
+  beginStream: STREAM_COMMANDS.begin,
   end: '__end',
   missing: '__missing',
   /** Like `missing`, but exits with 0. */
   unneeded: '__unneeded',
   /** Prints its argument as an error, and exits with 2. */
   usageError: '__usage_error',
-  turn: '__turn',
+  iteration: '__turn',
   clock: '__clock',
   job: '__job',
   wait: '__wait',
   /** `export -f`. */
-  share: '__share',
+  exportFunction: '__share',
   seconds: '__seconds',
   random: '__random',
   look: '__look',
@@ -78,15 +78,15 @@ const SILENT = new Set('local declare typeset export readonly return break conti
  * @param jobs receives the background statements; `__job N` starts the Nth
  * @returns the first unsupported construct
  */
-export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: StatementNode[] = []): ScriptError | undefined {
+export function rewrite(script: ScriptNode, context: AnalysisContext, jobs: StatementNode[] = []): ScriptError | undefined {
   const defined = new Set<string>();
   const scriptErrors: ScriptError[] = [];
   let subshells = 0;
   /** Commands that `withInternalCommands` has already wrapped. */
-  const inner = new Set<CommandNode>();
+  const wrapped = new Set<CommandNode>();
   /** The current command's line; `outside` is the enclosing command's, because a substitution numbers its own lines. */
   let line = 1;
-  let outside: number | undefined;
+  let outerLine: number | undefined;
 
   const visit = (node: unknown, streams: Streams): void => {
     if (Array.isArray(node)) for (const item of node) visit(item, streams);
@@ -108,10 +108,10 @@ export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: State
         return;
       case 'CommandSubstitution':
       case 'ProcessSubstitution': {
-        const before = outside;
-        outside ??= line;
+        const before = outerLine;
+        outerLine ??= line;
         visitParts(node, { ...streams, output: true });
-        outside = before;
+        outerLine = before;
         return;
       }
       case 'Subshell': {
@@ -128,7 +128,8 @@ export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: State
         if (/SECONDS|EPOCH|RANDOM|\$\(|`/.test(node.originalText ?? '')) node.originalText = '';
         break;
       case 'ArithVariable':
-        if (CLOCKS.has(node.name)) Object.assign(node, { type: 'ArithCommandSubst', command: CLOCKS.get(node.name)?.join(' ') });
+        if (CLOCK_VARIABLES.has(node.name))
+          Object.assign(node, { type: 'ArithCommandSubst', command: CLOCK_VARIABLES.get(node.name)?.join(' ') });
         else return;
         break;
       case 'Assignment':
@@ -147,7 +148,7 @@ export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: State
         return;
       case 'For':
         // Without a word list, just-bash would split the positional parameters.
-        node.words ??= [{ type: 'Word', parts: [{ type: 'DoubleQuoted', parts: [ALL] }] }];
+        node.words ??= [{ type: 'Word', parts: [{ type: 'DoubleQuoted', parts: [ALL_ARGUMENTS] }] }];
         visitLoop(node, streams);
         return;
       case 'While':
@@ -161,7 +162,7 @@ export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: State
 
   const visitLoop = (node: Extract<CommandNode, { readonly type: 'For' | 'While' | 'Until' }>, streams: Streams): void => {
     visitParts(node, redirected(streams, node.redirections));
-    node.body.unshift(statement(pipeline(command(INTERNAL_COMMANDS.turn))));
+    node.body.unshift(statement(pipeline(command(INTERNAL_COMMANDS.iteration))));
   };
 
   const visitParts = (node: object, streams: Streams): void => {
@@ -179,16 +180,16 @@ export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: State
   const visitPipeline = (node: PipelineNode, streams: Streams): void => {
     for (const each of node.commands) if (each.type === 'SimpleCommand') normalizeInvocation(each);
     // Drop the later stages: a grep would fail on the empty output.
-    if (outside !== undefined && isUnneeded(node.commands[0])) node.commands.length = 1;
-    const flow = rewriteStream(node.commands, streams.output, (name) => defined.has(name) || around.knows(name));
-    if (flow !== undefined) Object.assign(node, { commands: [flow], pipeStderr: [] });
+    if (outerLine !== undefined && isUnneeded(node.commands[0])) node.commands.length = 1;
+    const streamLoop = rewriteStream(node.commands, streams.output, (name) => defined.has(name) || context.knows(name));
+    if (streamLoop !== undefined) Object.assign(node, { commands: [streamLoop], pipeStderr: [] });
     const { commands, pipeStderr = [] } = node;
     for (const [at, command] of commands.entries()) {
-      const each = inner.has(command) ? command : withInternalCommands(command);
-      inner.add(command);
+      const each = wrapped.has(command) ? command : withInternalCommands(command);
+      wrapped.add(command);
       commands[at] = each;
       const next = commands[at + 1];
-      const own: Streams = {
+      const commandStreams: Streams = {
         ...streams,
         input: streams.input || at > 0,
         isFile: streams.isFile && at === 0,
@@ -196,14 +197,14 @@ export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: State
         errors: streams.errors || pipeStderr[at] === true,
       };
       const traced = each.type === 'SimpleCommand' ? splitTracing(each) : undefined;
-      const sums = each.type === 'ArithmeticCommand' ? hoistSubstitutions(each, around.read) : [];
+      const hoisted = each.type === 'ArithmeticCommand' ? hoistSubstitutions(each, context.read) : [];
       if (traced !== undefined) commands[at] = traced;
-      else if (sums.length > 0) {
-        const body = [assign(sums), each].map((one) => statement(pipeline(one)));
-        visit(body, own);
+      else if (hoisted.length > 0) {
+        const body = [assign(hoisted), each].map((one) => statement(pipeline(one)));
+        visit(body, commandStreams);
         commands[at] = { type: 'Group', body, redirections: [] };
-      } else if (each.type === 'SimpleCommand') visitSimple(each, own, linesOfHead(next));
-      else visit(each, own);
+      } else if (each.type === 'SimpleCommand') visitSimple(each, commandStreams, linesOfHead(next));
+      else visit(each, commandStreams);
       commands[at] = reportClosedDescriptors(commands[at] ?? each);
     }
     if (node.timed === true) rewriteTimed(node);
@@ -212,63 +213,67 @@ export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: State
   /** `POD=$(kubectl get pod …)`: the name is not needed here, so the missing program must not trigger `set -e`. */
   const isUnneeded = (one: CommandNode | undefined): boolean => {
     const name = one?.type === 'SimpleCommand' ? literalOf(one.name) : undefined;
-    return name !== undefined && CONTAINER_TOOLS.test(name) && !defined.has(name) && isMissing(name, around);
+    return name !== undefined && CONTAINER_TOOLS.test(name) && !defined.has(name) && isMissing(name, context);
   };
 
   const visitSimple = (node: SimpleCommandNode, outer: Streams, head: number | undefined): void => {
-    if (outside === undefined) line = lineOf(node);
-    node.assignments.unshift(...hoistSubstitutions(node, around.read));
+    if (outerLine === undefined) line = lineOf(node);
+    node.assignments.unshift(...hoistSubstitutions(node, context.read));
     const streams = redirected(outer, node.redirections);
     visitParts(node, outer);
     const reject = (text: string, hint?: Hint): void => {
-      scriptErrors.push({ text, hint, line: outside ?? lineOf(node) });
+      scriptErrors.push({ text, hint, line: outerLine ?? lineOf(node) });
     };
     const [called = '', ...args] = wordsOf(node);
     const usageError = defined.has(called) ? undefined : checkBuiltinOptions(called, args);
     if (usageError !== undefined)
       [node.name, node.args] = [word(INTERNAL_COMMANDS.usageError), [quotedWord(usageError.stderr.trim())]];
     const name = literalOf(node.name);
-    if (name === 'export' && /^-\w*f/.test(literalOf(node.args[0]) ?? '')) node.name = word(INTERNAL_COMMANDS.share);
+    if (name === 'export' && /^-\w*f/.test(literalOf(node.args[0]) ?? '')) node.name = word(INTERNAL_COMMANDS.exportFunction);
     if (name === 'eval') node.args = [substitution(INTERNAL_COMMANDS.text, node.args)];
     if (name === 'source' || name === '.') node.args.splice(0, 1, substitution(INTERNAL_COMMANDS.file, node.args.slice(0, 1)));
     if (streams.isKnown && !streams.input && readsKeyboard(node))
       reject(`${name} takes its input from a pipe or a file here, not what is typed`);
-    const never = name === 'trap' ? wordsOf(node).find((each, at) => at > 1 && /^(?:DEBUG|RETURN)$/.test(each)) : undefined;
-    if (never !== undefined) reject(`trap: ${never} never comes here, EXIT, INT and ERR do`);
+    const unsupportedSignal =
+      name === 'trap' ? wordsOf(node).find((each, at) => at > 1 && /^(?:DEBUG|RETURN)$/.test(each)) : undefined;
+    if (unsupportedSignal !== undefined) reject(`trap: ${unsupportedSignal} never comes here, EXIT, INT and ERR do`);
     if (name === 'exec' && node.args.length === 0 && node.redirections.some(({ fd }) => (fd ?? 1) < 3))
       reject('exec does not redirect what follows here: { COMMANDS; } > FILE does');
     if (name === undefined || SILENT.has(name)) {
       if (node.name === null || name !== undefined) return;
       // `$CMD get a`, `"$@"`: after an empty command name, just-bash splits the next word into name and arguments.
       node.args.unshift(node.name);
-      node.name = { type: 'Word', parts: [{ type: 'ParameterExpansion', parameter: STREAMS_VARIABLE, operation: NOTHING }] };
+      node.name = {
+        type: 'Word',
+        parts: [{ type: 'ParameterExpansion', parameter: STREAMS_VARIABLE, operation: EXPAND_TO_EMPTY }],
+      };
     } else if (/^\.{0,2}\//.test(name) && !/^(?:\/usr)?\/bin\//.test(name) && !isHostProgram(name)) {
       node.args.unshift(word(name));
       node.name = word('bash');
     } else if (name === 'wait') node.name = word(INTERNAL_COMMANDS.wait);
-    else if (!defined.has(name) && isMissing(name, around)) {
-      const missing = outside !== undefined && isUnneeded(node) ? INTERNAL_COMMANDS.unneeded : INTERNAL_COMMANDS.missing;
+    else if (!defined.has(name) && isMissing(name, context)) {
+      const missing = outerLine !== undefined && isUnneeded(node) ? INTERNAL_COMMANDS.unneeded : INTERNAL_COMMANDS.missing;
       node.args.unshift(word(name));
       node.name = word(missing);
     }
-    const endless = outer.output && streams.output && head === undefined ? streamingCommandName(node) : undefined;
-    if (endless !== undefined)
-      reject(`${endless} does not end, and its output is waited for`, { code: 'endless', command: endless });
+    const streamingName = outer.output && streams.output && head === undefined ? streamingCommandName(node) : undefined;
+    if (streamingName !== undefined)
+      reject(`${streamingName} does not end, and its output is waited for`, { code: 'endless', command: streamingName });
     markStreams(node, streams, head);
   };
 
   collectFunctions(script, defined);
   openForLocks(script);
-  rewriteArithmetic(script, around.read);
+  rewriteArithmetic(script, context.read);
   visit(script, TERMINAL);
   return scriptErrors[0];
 }
 
 /** `$@`. */
-const ALL = { type: 'ParameterExpansion', parameter: '@', operation: null } as const;
+const ALL_ARGUMENTS = { type: 'ParameterExpansion', parameter: '@', operation: null } as const;
 
 /** Variables that are computed on each use, with the command that computes them. */
-const CLOCKS: ReadonlyMap<string, readonly [name: string, ...args: string[]]> = new Map([
+const CLOCK_VARIABLES: ReadonlyMap<string, readonly [name: string, ...args: string[]]> = new Map([
   ['SECONDS', [INTERNAL_COMMANDS.seconds]],
   ['EPOCHSECONDS', ['date', '+%s']],
   ['EPOCHREALTIME', ['date', '+%s.%6N']],
@@ -276,14 +281,14 @@ const CLOCKS: ReadonlyMap<string, readonly [name: string, ...args: string[]]> = 
 ]);
 
 function rewriteClockVariable(node: Extract<TreeNode, { readonly type: 'ParameterExpansion' }>): void {
-  const [name, ...args] = CLOCKS.get(node.parameter) ?? [];
+  const [name, ...args] = CLOCK_VARIABLES.get(node.parameter) ?? [];
   if (name === undefined || node.operation !== null) return;
   const body: ScriptNode = { type: 'Script', statements: [statement(pipeline(command(name, ...args)))] };
   Object.assign(node, { type: 'CommandSubstitution', body, legacy: false });
 }
 
 /** `${X+}`, which is empty whether or not X is set. */
-const NOTHING: Operation = { type: 'UseAlternative', word: { type: 'Word', parts: [] }, checkEmpty: false };
+const EXPAND_TO_EMPTY: Operation = { type: 'UseAlternative', word: { type: 'Word', parts: [] }, checkEmpty: false };
 
 function quotedWord(value: string): WordNode {
   return { type: 'Word', parts: [{ type: 'SingleQuoted', value }] };
@@ -312,21 +317,21 @@ function group(...commands: CommandNode[]): CommandNode {
 }
 
 /** `( flock 200; … ) 200>FILE`: closing the descriptor releases the lock. */
-function reportClosedDescriptors(around: CommandNode): CommandNode {
-  const isExec = around.type === 'SimpleCommand' && literalOf(around.name) === 'exec' && around.args.length === 0;
-  if (around.type === 'FunctionDef' || (around.type === 'SimpleCommand' && !isExec)) return around;
+function reportClosedDescriptors(node: CommandNode): CommandNode {
+  const isExec = node.type === 'SimpleCommand' && literalOf(node.name) === 'exec' && node.args.length === 0;
+  if (node.type === 'FunctionDef' || (node.type === 'SimpleCommand' && !isExec)) return node;
   const isClosed = ({ target }: Redirection) => target.type === 'Word' && /^-$/.test(literalOf(target) ?? '') === isExec;
-  const closed = around.redirections.filter((each) => (each.fd ?? 0) > 2 && isClosed(each)).map(({ fd }) => String(fd));
-  if (closed.length === 0) return around;
-  return group(around, command(INTERNAL_COMMANDS.closed, ...closed));
+  const closed = node.redirections.filter((each) => (each.fd ?? 0) > 2 && isClosed(each)).map(({ fd }) => String(fd));
+  if (closed.length === 0) return node;
+  return group(node, command(INTERNAL_COMMANDS.closed, ...closed));
 }
 
 /** `time` in virtual time: reads the clock before and after the pipeline. */
 function rewriteTimed(node: PipelineNode): void {
   const inner: PipelineNode = { ...node, timed: false };
   const form = node.timePosix === true ? 'posix' : 'bash';
-  const look = (...args: string[]): StatementNode => statement(pipeline(command(INTERNAL_COMMANDS.clock, ...args)));
-  const group: CommandNode = { type: 'Group', body: [look(), statement(inner), look(form)], redirections: [] };
+  const clockCall = (...args: string[]): StatementNode => statement(pipeline(command(INTERNAL_COMMANDS.clock, ...args)));
+  const group: CommandNode = { type: 'Group', body: [clockCall(), statement(inner), clockCall(form)], redirections: [] };
   Object.assign(node, { timed: false, negated: false, commands: [group], pipeStderr: [] });
 }
 
@@ -345,16 +350,16 @@ function splitTracing(node: SimpleCommandNode): CommandNode | undefined {
   const others = isLong
     ? args.flatMap((arg, place) => (place === at ? [] : place === at - 1 ? [arg.slice(0, -1)] : [arg]))
     : args.map((arg, place) => (place === at ? arg.replace('x', '') : arg));
-  const left = others.filter((arg) => !/^[-+]?$/.test(arg));
+  const remaining = others.filter((arg) => !/^[-+]?$/.test(arg));
   const assignment: SimpleCommandNode = { ...command(''), name: null };
   assignment.assignments.push({ type: 'Assignment', name: TRACED, value: word(isOn ? '1' : ''), append: false, array: null });
   const body = [statement(pipeline(assignment))];
-  if (left.length > 0) body.push(statement(pipeline(command('set', ...left))));
+  if (remaining.length > 0) body.push(statement(pipeline(command('set', ...remaining))));
   return { type: 'Group', body, redirections: [] };
 }
 
 /** just-bash silently truncates a range after 10,000 items. */
-const LONGEST_RANGE = 10_000;
+const MAX_RANGE_LENGTH = 10_000;
 
 function isUnsafeRange(item: BraceItem): boolean {
   return item.type === 'Range' && [item.start, item.end].some((end) => typeof end === 'number' && !Number.isSafeInteger(end));
@@ -366,10 +371,10 @@ function splitRange(item: BraceItem): BraceItem[] {
   const { start, end } = item;
   const step = Math.max(1, Math.abs(item.step ?? 1)) * (end < start ? -1 : 1);
   const count = Math.floor((end - start) / step) + 1;
-  if (count <= LONGEST_RANGE) return [item];
-  return Array.from({ length: Math.ceil(count / LONGEST_RANGE) }, (_, at): BraceItem => {
-    const first = start + at * LONGEST_RANGE * step;
-    const last = at + 1 < count / LONGEST_RANGE ? first + (LONGEST_RANGE - 1) * step : end;
+  if (count <= MAX_RANGE_LENGTH) return [item];
+  return Array.from({ length: Math.ceil(count / MAX_RANGE_LENGTH) }, (_, at): BraceItem => {
+    const first = start + at * MAX_RANGE_LENGTH * step;
+    const last = at + 1 < count / MAX_RANGE_LENGTH ? first + (MAX_RANGE_LENGTH - 1) * step : end;
     const part: BraceItem = { type: 'Range', start: first, end: last, step };
     return { type: 'Word', word: { type: 'Word', parts: [{ type: 'BraceExpansion', items: [part] }] } };
   });

@@ -16,11 +16,11 @@ export const STREAM_COMMANDS = {
   more: '__more',
   lines: '__lines',
   /** The downstream loop has read the whole batch. */
-  dry: '__dry',
+  drained: '__dry',
   head: '__head',
   /** Runs a watch's command for each event. */
-  react: '__react',
-  enough: '__enough',
+  execForEvents: '__react',
+  stop: '__enough',
 } as const;
 
 /** The name of a command that runs until it is interrupted; undefined for any other. */
@@ -38,36 +38,36 @@ export function streamingCommandName(command: SimpleCommandNode): string | undef
 
 /**
  * The pipeline as a loop over batches; undefined if it does not stream, or a later stage needs all its input.
- * @param isAwaited the pipeline's own output is captured
+ * @param isCaptured the pipeline's own output is captured
  * @param isKnown see {@link findExecCommand}
  */
 export function rewriteStream(
   commands: readonly CommandNode[],
-  isAwaited: boolean,
+  isCaptured: boolean,
   isKnown: (name: string) => boolean,
 ): CommandNode | undefined {
   const [first, ...others] = commands;
   if (first?.type !== 'SimpleCommand' || streamingCommandName(first) === undefined) return undefined;
   const intoFile = first.redirections.filter(isOutput);
-  const behind: CommandNode[] = [...others];
+  const downstream: CommandNode[] = [...others];
   if (intoFile.length > 0) {
     if (others.length > 0) return undefined;
-    behind.push({ ...command('cat'), redirections: intoFile });
+    downstream.push({ ...command('cat'), redirections: intoFile });
   }
-  const last = behind.at(-1);
-  if (last === undefined || !behind.every((each, at) => readsLines(each, at === behind.length - 1))) return undefined;
+  const last = downstream.at(-1);
+  if (last === undefined || !downstream.every((each, at) => readsLines(each, at === downstream.length - 1))) return undefined;
   const lines = linesOfHead(last);
-  const isFound = last.type === 'SimpleCommand' && /^grep( .*)? -\w*(?:q|m ?1)\b/.test(wordsOf(last).join(' '));
-  if (isAwaited && lines === undefined && !isFound) return undefined;
-  if (lines !== undefined) behind.splice(-1, 1, command(STREAM_COMMANDS.head, String(lines)));
+  const stopsAtMatch = last.type === 'SimpleCommand' && /^grep( .*)? -\w*(?:q|m ?1)\b/.test(wordsOf(last).join(' '));
+  if (isCaptured && lines === undefined && !stopsAtMatch) return undefined;
+  if (lines !== undefined) downstream.splice(-1, 1, command(STREAM_COMMANDS.head, String(lines)));
 
-  const emptied = behind.flatMap(appendOnly);
+  const truncations = downstream.flatMap(appendOnly);
   const isLoop = last.type === 'While';
-  if (isLoop) asksForMore(last.condition);
+  if (isLoop) reportEndOfBatch(last.condition);
   const words = first.name === null ? first.args : [first.name, ...first.args];
-  const dashes = reactionOf(first, isKnown);
-  const reaction = dashes === undefined ? [] : [{ ...command(STREAM_COMMANDS.react), args: words.slice(dashes + 1) }];
-  const batch = pipeline(command(STREAM_COMMANDS.lines), ...reaction, ...behind);
+  const dashes = execSeparatorIndex(first, isKnown);
+  const execStage = dashes === undefined ? [] : [{ ...command(STREAM_COMMANDS.execForEvents), args: words.slice(dashes + 1) }];
+  const batch = pipeline(command(STREAM_COMMANDS.lines), ...execStage, ...downstream);
   const source: SimpleCommandNode = {
     ...first,
     name: command(STREAM_COMMANDS.begin).name,
@@ -77,14 +77,14 @@ export function rewriteStream(
   const loop: CommandNode = {
     type: 'While',
     condition: [statement(pipeline(command(STREAM_COMMANDS.more, isLoop ? 'loop' : '')))],
-    body: [isFound ? statement([batch, pipeline(command(STREAM_COMMANDS.enough))], ['&&']) : statement(batch)],
+    body: [stopsAtMatch ? statement([batch, pipeline(command(STREAM_COMMANDS.stop))], ['&&']) : statement(batch)],
     redirections: [],
   };
-  return { type: 'Subshell', body: [...emptied, statement(pipeline(source)), statement(pipeline(loop))], redirections: [] };
+  return { type: 'Subshell', body: [...truncations, statement(pipeline(source)), statement(pipeline(loop))], redirections: [] };
 }
 
 /** The position of `--` in `watch k -- CMD`, if CMD needs the shell. */
-function reactionOf(command: SimpleCommandNode, isKnown: (name: string) => boolean): number | undefined {
+function execSeparatorIndex(command: SimpleCommandNode, isKnown: (name: string) => boolean): number | undefined {
   const words = wordsOf(command);
   return findExecCommand(words[0] === 'etcdctl' ? words.slice(1) : words, isKnown)?.kind === 'watch'
     ? words.indexOf('--')
@@ -133,33 +133,33 @@ function readsLines(reader: CommandNode, isLast: boolean): boolean {
 /** Makes a command append to the files that it would overwrite for each batch. @returns statements that truncate them once */
 function appendOnly(writer: CommandNode): StatementNode[] {
   if (writer.type === 'FunctionDef') return [];
-  const emptied: StatementNode[] = [];
-  const empty = (target: Redirection['target']): void => {
-    const nothing: SimpleCommandNode = {
+  const truncations: StatementNode[] = [];
+  const truncate = (target: Redirection['target']): void => {
+    const noOp: SimpleCommandNode = {
       ...command(':'),
       redirections: [{ type: 'Redirection', fd: null, operator: '>', target }],
     };
-    emptied.push(statement(pipeline(nothing)));
+    truncations.push(statement(pipeline(noOp)));
   };
   for (const each of writer.redirections)
     if (isOutput(each) && each.operator !== '>>') {
-      empty(each.target);
+      truncate(each.target);
       each.operator = '>>';
     }
   if (writer.type === 'SimpleCommand') {
     const [name, ...args] = wordsOf(writer);
     if (name === 'tee' && !args.some((arg) => /^(?:-\w*a|--append)/.test(arg))) {
-      for (const [at, arg] of writer.args.entries()) if (!args[at]?.startsWith('-')) empty(arg);
+      for (const [at, arg] of writer.args.entries()) if (!args[at]?.startsWith('-')) truncate(arg);
       writer.args.unshift(word('-a'));
     }
   }
-  return emptied;
+  return truncations;
 }
 
 /** `while read l` continues with the next batch; only a `break` ends it. */
-function asksForMore(condition: StatementNode[]): void {
+function reportEndOfBatch(condition: StatementNode[]): void {
   const last = condition.at(-1);
   if (last === undefined) return;
-  last.pipelines.push(pipeline(command(STREAM_COMMANDS.dry)));
+  last.pipelines.push(pipeline(command(STREAM_COMMANDS.drained)));
   last.operators.push('||');
 }

@@ -64,7 +64,7 @@ export function statement(pipelines: PipelineNode | PipelineNode[], operators: S
 }
 
 /** The name of a statement's first command. */
-export function beginningOf({ pipelines }: StatementNode): string | undefined {
+export function firstCommandName({ pipelines }: StatementNode): string | undefined {
   const first = pipelines[0]?.commands[0];
   return first?.type === 'SimpleCommand' ? literalOf(first.name) : undefined;
 }
@@ -95,14 +95,14 @@ export function nameOf(statement: StatementNode | undefined): string | undefined
 /** A node's line number, from 1. */
 export function lineOf(node: unknown): number {
   let line = 0;
-  const look = (value: unknown): void => {
+  const visit = (value: unknown): void => {
     if (line > 0) return;
-    if (Array.isArray(value)) value.forEach(look);
+    if (Array.isArray(value)) value.forEach(visit);
     else if (typeof value === 'object' && value !== null) {
       if ('line' in value && typeof value.line === 'number') line = value.line;
-      else Object.values(value).forEach(look);
+      else Object.values(value).forEach(visit);
     }
   };
-  look(node);
+  visit(node);
   return Math.max(1, line);
 }

@@ -43,8 +43,8 @@ export const TERMINAL: Streams = {
 };
 
 /** Applies a command's redirections. `2>&1` follows stdout, and `>&2` follows stderr. */
-export function redirected(ends: Streams, redirections: readonly Redirection[]): Streams {
-  let { input, isFile, output, errors, isError } = ends;
+export function redirected(streams: Streams, redirections: readonly Redirection[]): Streams {
+  let { input, isFile, output, errors, isError } = streams;
   for (const { operator, fd, target } of redirections) {
     const to = target.type === 'Word' ? literalOf(target) : undefined;
     if (operator.startsWith('<')) {
@@ -57,26 +57,26 @@ export function redirected(ends: Streams, redirections: readonly Redirection[]):
     else if (fd === 2) errors = true;
     else if ((fd ?? 1) === 1) output = true;
   }
-  return { ...ends, input, isFile, output, errors, isError };
+  return { ...streams, input, isFile, output, errors, isError };
 }
 
 /** Whether stdin comes from a pipe or a file instead of the keyboard. */
-export function hasPipedInput(marks: string): boolean {
-  return /[if]/.test(marks);
+export function hasPipedInput(streamFlags: string): boolean {
+  return /[if]/.test(streamFlags);
 }
 
-/** Standard input as bytes. @param marks the command's stream letters; the last one about stdin counts */
-export function stdinBytes(stdin: unknown, marks: string): Bytes {
+/** Standard input as bytes. @param streamFlags the command's stream letters; the last one about stdin counts */
+export function stdinBytes(stdin: unknown, streamFlags: string): Bytes {
   const given = String(stdin);
-  return marks.lastIndexOf('f') > marks.lastIndexOf('i') ? given : unescapeBytes(given);
+  return streamFlags.lastIndexOf('f') > streamFlags.lastIndexOf('i') ? given : unescapeBytes(given);
 }
 
 /** Adds the prefix variable to a command. @param head the number of lines that a following `head` takes */
-export function markStreams(command: SimpleCommandNode, ends: Streams, head: number | undefined): void {
-  const { input, isFile, output, errors, isError } = ends;
+export function markStreams(command: SimpleCommandNode, streams: Streams, head: number | undefined): void {
+  const { input, isFile, output, errors, isError } = streams;
   const letters = `${input ? (isFile ? 'f' : 'i') : ''}${output ? 'o' : ''}${errors ? 'e' : ''}${isError && !output ? 's' : ''}`;
-  const marks = letters + (head === undefined ? '' : `h${head},`);
-  if (marks !== '') command.assignments.push(appendAssignment(STREAMS_VARIABLE, marks));
+  const streamFlags = letters + (head === undefined ? '' : `h${head},`);
+  if (streamFlags !== '') command.assignments.push(appendAssignment(STREAMS_VARIABLE, streamFlags));
 }
 
 /** The assignment `NAME=${NAME-}TEXT`. */

@@ -5,7 +5,7 @@ interface Lock {
   readonly shell: string;
   /** Undefined for `flock FILE COMMAND`. */
   readonly descriptor: string | undefined;
-  readonly free: Promise<void>;
+  readonly released: Promise<void>;
   readonly release: () => void;
 }
 
@@ -14,19 +14,19 @@ export class Locks {
   readonly #held = new Map<string, Lock>();
 
   /** Resolves when the lock is released; undefined if it is free or this descriptor already holds it. */
-  heldFrom(shell: string, descriptor: string | undefined, path: string): Promise<void> | undefined {
+  whenReleased(shell: string, descriptor: string | undefined, path: string): Promise<void> | undefined {
     const lock = this.#held.get(path);
-    return descriptor !== undefined && lock?.shell === shell && lock.descriptor === descriptor ? undefined : lock?.free;
+    return descriptor !== undefined && lock?.shell === shell && lock.descriptor === descriptor ? undefined : lock?.released;
   }
 
   /** False if it was already held. */
   take(shell: string, path: string, descriptor: string | undefined): boolean {
     if (this.#held.has(path)) return false;
     let release = (): void => {};
-    const free = new Promise<void>((resolve) => {
+    const released = new Promise<void>((resolve) => {
       release = resolve;
     });
-    this.#held.set(path, { shell, descriptor, free, release });
+    this.#held.set(path, { shell, descriptor, released, release });
     return true;
   }
 

@@ -36,31 +36,31 @@ export class Jobs {
   /** Signals that stopped jobs will handle when they resume, by pid. */
   readonly #pending = new Map<number, string>();
 
-  /** @param begin starts the program, and calls `exited` once @param say prints a notification */
+  /** @param begin starts the program, and calls `exited` once @param notify prints a notification */
   start(
     text: string,
     shell: string,
     target: PausableTarget,
     begin: (exited: (exit: ProgramExit) => void, pid: number) => RunningProgram,
-    say: (text: string) => void,
+    notify: (text: string) => void,
   ): Job {
     const number = Math.max(0, ...this.#all.map((job) => job.number)) + 1;
     const pid = FIRST_PID + this.#started++;
-    if (shell === '') say(`[${number}] ${pid}\n`);
+    if (shell === '') notify(`[${number}] ${pid}\n`);
     let end = (_status: number): void => {};
-    const whole = new Promise<number>((resolve) => {
+    const finished = new Promise<number>((resolve) => {
       end = resolve;
     });
     const program = begin(({ code, signal }) => {
       const sent = this.#sent.get(pid) ?? (signal === 'SIGKILL' ? 'KILL' : 'INT');
       job.status = code ?? SIGNALS[sent]?.status ?? 1;
       const state = code === undefined ? SIGNALS[sent]?.description : code === 0 ? 'Done' : `Exit ${code}`;
-      if (shell === '') say(`${this.#name(job)}  ${(state ?? '').padEnd(24)}${text}\n`);
+      if (shell === '') notify(`${this.#name(job)}  ${(state ?? '').padEnd(24)}${text}\n`);
       this.#ended.set(pid, job.status);
       this.#all = this.#all.filter((other) => other !== job);
       end(job.status);
     }, pid);
-    const job: Job = { number, pid, text, shell, program, target, status: undefined, end: whole };
+    const job: Job = { number, pid, text, shell, program, target, status: undefined, end: finished };
     this.#all = [...this.#all, job];
     return job;
   }

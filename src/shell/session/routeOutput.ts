@@ -8,20 +8,20 @@ export function showResult(io: ProgramIo, result: ExecResult, streams: string, h
   const { stderr, exitCode, internalStdinConsumed } = result;
   const isBytes = result.stdoutKind === 'bytes' || (result.stdoutKind === undefined && result.stdoutEncoding === 'binary');
   const stdout = isBytes ? toText(result.stdout) : result.stdout;
-  const left: ExecResult = {
+  const captured: ExecResult = {
     stdout: '',
     stderr: '',
     exitCode,
     ...(internalStdinConsumed === undefined ? {} : { internalStdinConsumed }),
   };
-  if (streams.includes('o')) Object.assign(left, { stdout, stdoutKind: 'text' });
+  if (streams.includes('o')) Object.assign(captured, { stdout, stdoutKind: 'text' });
   else if (stdout !== '') {
     if (streams.includes('s')) io.stderr(toBytes(stdout));
     else io.stdout(toBytes(stdout), undefined);
   }
-  if (streams.includes('e')) left.stderr = stderr;
+  if (streams.includes('e')) captured.stderr = stderr;
   else if (stderr !== '') io.stderr(toBytes(stderr));
   // Show a hint only if its subject is visible: an error, or an empty list.
   if (hint !== undefined && !streams.includes(exitCode === 0 ? 'o' : 'e')) io.hint(hint);
-  return left;
+  return captured;
 }

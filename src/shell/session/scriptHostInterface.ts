@@ -21,8 +21,8 @@ export interface Host {
   sources(): ReadonlyMap<string, string>;
   /** Makes a program the foreground program, which gets input and Ctrl-C. @returns a function that detaches it */
   attachForeground(program: RunningProgram): () => void;
-  /** Waits without a foreground program; Ctrl-C ends the script. @param asked returns undefined once the wait is over */
-  waitFor(until: Promise<unknown>, asked: () => Waiting | undefined, cancel?: () => void): Promise<void>;
+  /** Waits without a foreground program; Ctrl-C ends the script. @param getWaiting returns undefined once the wait is over */
+  waitFor(until: Promise<unknown>, getWaiting: () => Waiting | undefined, cancel?: () => void): Promise<void>;
   /** Sleeps in virtual time, µs. */
   sleep(duration: number): Promise<void>;
   /** Takes the input that was typed before any program read it. */
@@ -54,10 +54,10 @@ export function never(): Promise<never> {
 const SHELL_VARIABLES: ReadonlySet<string> = new Set('? _ PWD OLDPWD OPTIND SHELLOPTS BASHOPTS'.split(' '));
 
 /** True for variables set by just-bash or by the rewriter, not by the user. */
-export function isOfShell(name: string): boolean {
+export function isInternalVariable(name: string): boolean {
   return SHELL_VARIABLES.has(name) || name.startsWith('__');
 }
 
 export function variablesIn(context: Context): Record<string, string> {
-  return Object.fromEntries([...context.env].filter(([name]) => !isOfShell(name)));
+  return Object.fromEntries([...context.env].filter(([name]) => !isInternalVariable(name)));
 }

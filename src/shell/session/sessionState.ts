@@ -15,7 +15,7 @@ import { literalOf, nameOf } from '../rewrite/syntaxTree.ts';
 import type { Clock } from '../system/clock.ts';
 import { SHELL_BUILTINS, SHELL_PROGRAMS } from '../system/commandNames.ts';
 import { Files, toBuffer } from '../system/fileSystem.ts';
-import { largestCut } from '../system/parseSize.ts';
+import { largestHeadSize } from '../system/parseSize.ts';
 import { HOME } from '../system/paths.ts';
 import { TOOLS } from '../utilities/utilityTable.ts';
 import { Locks } from './fileLocks.ts';
@@ -23,7 +23,7 @@ import { Jobs } from './jobs.ts';
 import { Traps } from './traps.ts';
 
 /** just-bash's error messages for incomplete input. */
-const OPEN = /Expected (\w+), got EOF|got EOF|looking for matching [`'](.)/;
+const UNEXPECTED_EOF = /Expected (\w+), got EOF|got EOF|looking for matching [`'](.)/;
 /** The closing word for each token that the parser can expect. */
 const ENDINGS: Readonly<Record<string, string>> = { DONE: 'done', FI: 'fi', ESAC: 'esac', RBRACE: '}', RPAREN: ')' };
 /** A sentinel appended to a text. The text is complete if the sentinel parses as a command of its own. */
@@ -82,12 +82,12 @@ export class SessionState {
     };
   }
 
-  /** @param written the modification time; now by default */
-  save(path: string, data: Bytes, written = this.clock.stamp()): void {
-    const whole = this.fs.resolvePath(this.folder, path);
+  /** @param mtime the modification time; now by default */
+  save(path: string, data: Bytes, mtime = this.clock.stamp()): void {
+    const fullPath = this.fs.resolvePath(this.folder, path);
     try {
-      this.fs.mkdirSync(whole.slice(0, whole.lastIndexOf('/')) || '/', { recursive: true });
-      this.fs.writeFileSync(whole, toBuffer(data), undefined, { mtime: written });
+      this.fs.mkdirSync(fullPath.slice(0, fullPath.lastIndexOf('/')) || '/', { recursive: true });
+      this.fs.writeFileSync(fullPath, toBuffer(data), undefined, { mtime: mtime });
     } catch {
       // The file system is full; the user still gets the file as a download.
     }
@@ -107,7 +107,7 @@ export class SessionState {
   }
 
   /** @param all the value of `$SHELLOPTS` */
-  keepOptions(all: string): void {
+  saveOptions(all: string): void {
     this.options = all.split(':').filter((option) => PERSISTENT_OPTIONS.has(option));
   }
 
@@ -135,8 +135,8 @@ export class SessionState {
   }
 
   /** @param declared what `declare -a` and `declare -A` print */
-  keepArrays(declared: readonly string[]): void {
-    this.arrays = declared.map(defineAgain).join('\n').trim();
+  saveArrays(declared: readonly string[]): void {
+    this.arrays = declared.map(toRedeclaration).join('\n').trim();
   }
 
   knows(name: string): boolean {
@@ -164,7 +164,7 @@ export class SessionState {
     if (!/[|&`<>$]|\(\(|\blet\b|-(?:eq|ne|[lg][te])\b/.test(text)) return text;
     const { script } = this.#read(text);
     if (script === undefined) return text;
-    this.fs.provide(largestCut(text));
+    this.fs.sizeDevices(largestHeadSize(text));
     rewrite(script, this, jobs);
     return printScript(script);
   }
@@ -172,18 +172,18 @@ export class SessionState {
   /**
    * Creates the checker for one paste. It tracks the functions that earlier commands define and the values that they leave empty.
    */
-  judgePaste(env: Readonly<Record<string, string>>): PasteChecker {
+  createPasteChecker(env: Readonly<Record<string, string>>): PasteChecker {
     const defined = new Set<string>();
     // Skip variables that the user has set since.
     const missingValues: MissingValues = new Map(
       [...this.missingValues].filter(([name]) => (env[name.replace('$', '')] ?? '') === ''),
     );
     let knowsAll = false;
-    const around: AnalysisContext = { read: this.read, knows: (name) => knowsAll || defined.has(name) || this.knows(name) };
+    const context: AnalysisContext = { read: this.read, knows: (name) => knowsAll || defined.has(name) || this.knows(name) };
     return (text, isPlain) => {
-      if (isPlain) return missingValues.size === 0 ? { is: 'whole' } : this.#judgeValues(text, around, missingValues);
-      const verdict = this.#judge(text, around, missingValues);
-      if (verdict.is === 'whole') {
+      if (isPlain) return missingValues.size === 0 ? { is: 'complete' } : this.#checkValues(text, context, missingValues);
+      const verdict = this.#checkSyntax(text, context, missingValues);
+      if (verdict.is === 'complete') {
         collectFunctions(this.read(text), defined);
         knowsAll ||= DEFINES_FUNCTIONS_AT_RUN_TIME.test(text);
       }
@@ -199,36 +199,37 @@ export class SessionState {
   }
 
   /** Checks a line of plain words, in which only the variables can be at fault. */
-  #judgeValues(text: string, around: AnalysisContext, missingValues: MissingValues): SyntaxVerdict {
+  #checkValues(text: string, context: AnalysisContext, missingValues: MissingValues): SyntaxVerdict {
     const script = this.read(text);
-    const scriptError = script === undefined ? undefined : findMissingValue(script, around, missingValues);
-    return scriptError === undefined ? { is: 'whole' } : { is: 'wrong', fault: { code: 'shell', ...scriptError } };
+    const scriptError = script === undefined ? undefined : findMissingValue(script, context, missingValues);
+    return scriptError === undefined ? { is: 'complete' } : { is: 'invalid', fault: { code: 'shell', ...scriptError } };
   }
 
-  #judge(text: string, around: AnalysisContext, missingValues: MissingValues): SyntaxVerdict {
+  #checkSyntax(text: string, context: AnalysisContext, missingValues: MissingValues): SyntaxVerdict {
     const open: SyntaxVerdict = {
       is: 'open',
       until: undefined,
       fault: { code: 'shell', text: 'syntax error: unexpected end of file', hint: undefined, line: text.split('\n').length },
     };
-    const alone = this.#read(text);
-    const behind = this.#read(`${text}\n${SENTINEL}\n`);
+    const parsed = this.#read(text);
+    const withSentinel = this.#read(`${text}\n${SENTINEL}\n`);
     // The sentinel was absorbed, so the text continues on the next line: `a &&`, `a \\`.
-    if (behind.fault === undefined && nameOf(behind.script.statements.at(-1)) !== SENTINEL) return open;
-    if (alone.fault !== undefined) {
-      const { message, line } = alone.fault;
-      if (/unexpected token `select'/.test(message)) return wrong('select waits for somebody to choose: use for, or case', line);
+    if (withSentinel.fault === undefined && nameOf(withSentinel.script.statements.at(-1)) !== SENTINEL) return open;
+    if (parsed.fault !== undefined) {
+      const { message, line } = parsed.fault;
+      if (/unexpected token `select'/.test(message))
+        return syntaxError('select waits for somebody to choose: use for, or case', line);
       if (/here-document/.test(message)) return { ...open, until: /<<-?\s*(['"\\]?)([\w.-]+)\1/.exec(text)?.[2] };
       // A function's body may begin in the next line.
-      const ending = OPEN.exec(message) ?? OPEN.exec(behind.fault?.message ?? '');
+      const ending = UNEXPECTED_EOF.exec(message) ?? UNEXPECTED_EOF.exec(withSentinel.fault?.message ?? '');
       if (ending !== null || /\(\)\s*$/.test(text)) return { ...open, until: ENDINGS[ending?.[1] ?? ''] ?? ending?.[2] };
-      return wrong(message.replace(/^(?:Parse error at \d+:\d+|line \d+): /, ''), line);
+      return syntaxError(message.replace(/^(?:Parse error at \d+:\d+|line \d+): /, ''), line);
     }
-    const { script } = alone;
-    const late = script.statements.find((statement) => statement.deferredError !== undefined);
-    if (late?.deferredError !== undefined) return wrong(late.deferredError.message, late.line ?? 1);
-    const scriptError = findMissingValue(script, around, missingValues) ?? rewrite(script, around);
-    return scriptError === undefined ? { is: 'whole' } : { is: 'wrong', fault: { code: 'shell', ...scriptError } };
+    const { script } = parsed;
+    const deferred = script.statements.find((statement) => statement.deferredError !== undefined);
+    if (deferred?.deferredError !== undefined) return syntaxError(deferred.deferredError.message, deferred.line ?? 1);
+    const scriptError = findMissingValue(script, context, missingValues) ?? rewrite(script, context);
+    return scriptError === undefined ? { is: 'complete' } : { is: 'invalid', fault: { code: 'shell', ...scriptError } };
   }
 
   #trackIntegers({ name }: SimpleCommandNode, sourceText: string): void {
@@ -244,7 +245,7 @@ export class SessionState {
     this.definitions.delete(name);
   }
 
-  #read(text: string): Read {
+  #read(text: string): ParseResult {
     try {
       return { script: this.parse(text), fault: undefined };
     } catch (error) {
@@ -255,20 +256,20 @@ export class SessionState {
 }
 
 /** Turns the output of `declare -a` into plain assignments, because just-bash splits values that follow `declare`. */
-function defineAgain(declared: string): string {
+function toRedeclaration(declared: string): string {
   return declared
     .replace(/^declare -a (?:PIPESTATUS|BASH_\w+|FUNCNAME|DIRSTACK|GROUPS)=.*$/gm, '')
     .replace(/^declare -a (\w+)=/gm, '$1=')
     .replace(/^declare -A (\w+)=/gm, 'declare -A $1\n$1=');
 }
 
-type Read =
+type ParseResult =
   | { readonly script: ScriptNode; readonly fault: undefined }
   | { readonly script: undefined; readonly fault: { readonly message: string; readonly line: number } };
 
-function wrong(message: string, line: number): SyntaxVerdict {
+function syntaxError(message: string, line: number): SyntaxVerdict {
   const text = message.startsWith('syntax error') ? message : `syntax error: ${message}`;
-  return { is: 'wrong', fault: { code: 'shell', text, hint: undefined, line } };
+  return { is: 'invalid', fault: { code: 'shell', text, hint: undefined, line } };
 }
 
 /** The names of all commands that a rewritten script can call. */

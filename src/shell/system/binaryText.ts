@@ -6,9 +6,9 @@ import { type Bytes, decodeRune, utf8Encode } from '../../base/index.ts';
 
 /** U+EF80 … U+EFFF stand for the bytes 0x80 … 0xFF. */
 const OFFSET = 0xef00;
-const CARRIED = /[\uef80-\uefff]/;
+const ESCAPED = /[\uef80-\uefff]/;
 /** The UTF-8 prefixes of those characters. */
-const CARRIED_BYTES = /\xee[\xbe\xbf]/;
+const ESCAPED_BYTES = /\xee[\xbe\xbf]/;
 
 /** Decodes any bytes losslessly; {@link toBytes} is the inverse. */
 export function toText(bytes: Bytes): string {
@@ -17,8 +17,8 @@ export function toText(bytes: Bytes): string {
   let count = 0;
   for (let at = 0; at < bytes.length; ) {
     const { code, size } = decodeRune(bytes, at);
-    const isOurs = code >= OFFSET + 0x80 && code <= OFFSET + 0xff;
-    if (code < 0 || isOurs) for (let i = at; i < at + size; i++) units[count++] = OFFSET + bytes.charCodeAt(i);
+    const isInEscapeRange = code >= OFFSET + 0x80 && code <= OFFSET + 0xff;
+    if (code < 0 || isInEscapeRange) for (let i = at; i < at + size; i++) units[count++] = OFFSET + bytes.charCodeAt(i);
     else if (code < 0x10000) units[count++] = code;
     else {
       units[count++] = 0xd800 + ((code - 0x10000) >> 10);
@@ -30,12 +30,12 @@ export function toText(bytes: Bytes): string {
 }
 
 export function toBytes(text: string): Bytes {
-  return CARRIED.test(text) ? unescapeBytes(utf8Encode(text)) : utf8Encode(text);
+  return ESCAPED.test(text) ? unescapeBytes(utf8Encode(text)) : utf8Encode(text);
 }
 
 /** Unescapes the UTF-8 bytes that came through a pipe. */
 export function unescapeBytes(piped: Bytes): Bytes {
-  if (!CARRIED_BYTES.test(piped)) return piped;
+  if (!ESCAPED_BYTES.test(piped)) return piped;
   const bytes = new Uint8Array(piped.length);
   let count = 0;
   for (let at = 0; at < piped.length; at++) {

@@ -2,7 +2,7 @@
 import { createPrng, type Prng } from '../../base/index.ts';
 
 /** Readings may run ahead of the source by this many µs. A larger gap means that time was rewound, as by a new branch. */
-const LEAD = 1_000_000;
+const MAX_DRIFT = 1_000_000;
 
 export class Clock {
   readonly #source: () => number;
@@ -20,7 +20,7 @@ export class Clock {
    */
   now(): number {
     const now = this.#source();
-    this.#last = this.#last > now + LEAD ? now : Math.max(now, this.#last + 1);
+    this.#last = this.#last > now + MAX_DRIFT ? now : Math.max(now, this.#last + 1);
     return this.#last;
   }
 

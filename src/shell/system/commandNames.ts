@@ -9,9 +9,9 @@ const PROGRAMS =
 
 export const SHELL_PROGRAMS: readonly string[] = PROGRAMS.split(' ');
 export const SHELL_BUILTINS: readonly string[] = BUILTINS.split(' ');
-const OWN: ReadonlySet<string> = new Set([...KEYWORDS.split(' '), ...SHELL_BUILTINS, ...SHELL_PROGRAMS]);
+const SHELL_NAMES: ReadonlySet<string> = new Set([...KEYWORDS.split(' '), ...SHELL_BUILTINS, ...SHELL_PROGRAMS]);
 
 /** Also true for a path under /bin or /usr/bin, and for a relative path to a script. */
 export function isShellName(name: string): boolean {
-  return OWN.has(name.replace(/^(?:\/usr)?\/bin\//, '')) || /^\.\.?\//.test(name);
+  return SHELL_NAMES.has(name.replace(/^(?:\/usr)?\/bin\//, '')) || /^\.\.?\//.test(name);
 }

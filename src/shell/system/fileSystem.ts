@@ -12,7 +12,7 @@ const TOTAL_SIZE = 64 * 1024 * 1024;
 /** Devices are endless; reading a whole one returns this many bytes, or as many as the script needs. */
 const DEVICE_SIZE = 64 * 1024;
 /** Larger than any valid request. */
-const LARGEST_COPY = 16 * 1024 * 1024;
+const MAX_COPY_SIZE = 16 * 1024 * 1024;
 
 const DEVICES: ReadonlyMap<string, (random: Prng) => number> = new Map([
   ['/dev/urandom', (random: Prng) => next(random) & 0xff],
@@ -46,8 +46,8 @@ export class Files extends InMemoryFs {
   }
 
   /** Sizes the devices for a script. @param largest its largest `head -c`; a filter may drop most random bytes before that */
-  provide(largest: number): void {
-    this.deviceSize = Math.min(Math.max(this.deviceSize, DEVICE_SIZE, largest * 5), LARGEST_COPY);
+  sizeDevices(largest: number): void {
+    this.deviceSize = Math.min(Math.max(this.deviceSize, DEVICE_SIZE, largest * 5), MAX_COPY_SIZE);
   }
 
   override async readFile(path: string, options?: Parameters<InMemoryFs['readFile']>[1]): Promise<string> {
@@ -130,7 +130,7 @@ export async function runDd(
   if (Number.isNaN(block)) return fail(`invalid number: '${options.get('bs')}'`);
   const from = options.get('if');
   const path = from === undefined ? undefined : files.resolvePath(folder, from);
-  const size = Math.min(Number.isNaN(count) ? LARGEST_COPY : block * count, LARGEST_COPY);
+  const size = Math.min(Number.isNaN(count) ? MAX_COPY_SIZE : block * count, MAX_COPY_SIZE);
   let data: Bytes;
   try {
     data = path === undefined ? stdin : join(readDevice(path, size) ?? (await files.readFileBuffer(path)));

@@ -11,7 +11,7 @@ export function sizeOf(text: string): number {
 }
 
 /** The largest `head -c` size in a script. A size known only at run time counts as larger than a valid request. */
-export function largestCut(script: string): number {
-  const cuts = [...script.matchAll(/\bhead\b[^|;\n]*?\s(?:-c\s*|--bytes[= ])"?([^\s"|;)]+)/g)].map(([, size = '']) => size);
-  return Math.max(0, ...cuts.map((size) => (size.startsWith('$') ? 2 * 1024 * 1024 : sizeOf(size) || 0)));
+export function largestHeadSize(script: string): number {
+  const sizes = [...script.matchAll(/\bhead\b[^|;\n]*?\s(?:-c\s*|--bytes[= ])"?([^\s"|;)]+)/g)].map(([, size = '']) => size);
+  return Math.max(0, ...sizes.map((size) => (size.startsWith('$') ? 2 * 1024 * 1024 : sizeOf(size) || 0)));
 }

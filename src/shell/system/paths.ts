@@ -2,11 +2,11 @@
 
 export const HOME = '/root';
 
-const FRESH =
+const INITIAL_FOLDERS =
   '/tmp /root /home /etc /opt /srv /mnt /media /run /usr/local/bin /var/backups /var/cache /var/lib /var/log /var/tmp'.split(' ');
 
 /** Including their ancestors. */
-export const FOLDERS: readonly string[] = [...new Set(FRESH.flatMap((folder) => foldersOf(`${folder}/x`)))];
+export const FOLDERS: readonly string[] = [...new Set(INITIAL_FOLDERS.flatMap((folder) => foldersOf(`${folder}/x`)))];
 
 /** A file's ancestor directories, from the root. @param path absolute */
 export function foldersOf(path: string): string[] {

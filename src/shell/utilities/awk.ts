@@ -32,9 +32,9 @@ export async function runAwk(args: readonly string[], run: RunOriginal, read: Re
   const assignments = parsed.value.options.map(([option, value]) => (option === 'F' ? `FS=${value}` : value));
   // Assignments before the first file take effect after the BEGIN blocks.
   const firstFile = operands.findIndex((operand) => !/^[A-Za-z_]\w*=/.test(operand));
-  const late = operands.splice(0, firstFile < 0 ? operands.length : firstFile);
+  const operandAssignments = operands.splice(0, firstFile < 0 ? operands.length : firstFile);
   const tokens: string[] = program.match(TOKEN) ?? [];
-  const missing = findUnsupported(tokens, [...assignments, ...late]);
+  const missing = findUnsupported(tokens, [...assignments, ...operandAssignments]);
   if (missing !== undefined) return unsupported('awk', missing);
 
   const variables: string[] = [];
@@ -50,7 +50,7 @@ export async function runAwk(args: readonly string[], run: RunOriginal, read: Re
   const parts = [
     begin(['__FS = " "', ...assignments.map(assign)]),
     rewriteSeparators(forceStringComparisons(tokens).join('').match(TOKEN) ?? []),
-    begin(late.map(assign)),
+    begin(operandAssignments.map(assign)),
     FUNCTIONS_ADDED,
   ];
   const files = operands.join() === '-' ? [] : operands;
@@ -88,7 +88,7 @@ function forceStringComparisons(given: readonly string[]): readonly string[] {
     if (!/^(?:[=!<>]=|[<>])$/.test(token)) continue;
     const [first, last] = [edgeOf(at, -1), edgeOf(at, 1)];
     const operands = [given.slice(first, at), given.slice(at + 1, last + 1)].map((operand) => operand.join('').trim());
-    const statement = given.slice(given.findLastIndex((each, place) => place < at && /^[{;\n]$/.test(each)) + 1, at);
+    const statement = given.slice(given.findLastIndex((each, index) => index < at && /^[{;\n]$/.test(each)) + 1, at);
     const isInParentheses = given[first - 1] === '(' || given[last + 1] === ')';
     const isRedirection =
       token.length === 1 &&
@@ -116,7 +116,7 @@ function findUnsupported(tokens: readonly string[], assignments: readonly string
 /** Turns `FS = VALUE` into `__setFS(VALUE)` and any other `FS` into `__FS`, and sends the arguments of `split` through `__cut`. */
 function rewriteSeparators(given: readonly string[]): string {
   const tokens = [...given];
-  const nextAfter = (at: number) => given.findIndex((each, place) => place > at && /\S/.test(each));
+  const nextAfter = (at: number) => given.findIndex((each, index) => index > at && /\S/.test(each));
   /** The position of the token that ends the expression. */
   const endOf = (from: number): number => {
     let end = from;

@@ -8,14 +8,14 @@ interface Decimal {
 }
 
 /** An error that the real bc reports too; it continues with the next statement. */
-class Fault extends Error {}
+class BcError extends Error {}
 /** Valid bc that is not implemented here. */
 class Unsupported extends Error {}
 
 /** Statements, functions, arrays, strings, increments and boolean operators. */
 const UNSUPPORTED = /\b(?:if|else|for|while|define|print|read|limits|warranty)\b|[a-z]\w*(?=\s*[([])|\+\+|--|&&|\|\||!(?!=)|["{]/;
 
-const BINDS: Readonly<Record<string, number>> = {
+const PRECEDENCE: Readonly<Record<string, number>> = {
   '<': 1,
   '>': 1,
   '<=': 1,
@@ -30,10 +30,10 @@ const BINDS: Readonly<Record<string, number>> = {
   '^': 4,
 };
 
-/** @param isLong `-l`, which sets the scale to 20 */
-export function calculate(script: string, isLong: boolean): ExecResult {
+/** @param usesMathLibrary `-l`, which sets the scale to 20 */
+export function calculate(script: string, usesMathLibrary: boolean): ExecResult {
   const variables = new Map([
-    ['scale', integer(isLong ? 20n : 0n)],
+    ['scale', integer(usesMathLibrary ? 20n : 0n)],
     ['ibase', integer(10n)],
     ['obase', integer(10n)],
   ]);
@@ -58,7 +58,7 @@ export function calculate(script: string, isLong: boolean): ExecResult {
         exitCode = 2;
         break;
       }
-      if (!(error instanceof Fault)) throw error;
+      if (!(error instanceof BcError)) throw error;
       stderr += `(standard_in) 1: ${error.message}\n`;
     }
   }
@@ -77,33 +77,33 @@ function evaluate(expression: string, variables: ReadonlyMap<string, Decimal>): 
     }
     if (token === '(') {
       const inner = binary(operand(), 0);
-      if (tokens[at++] !== ')') throw new Fault('syntax error');
+      if (tokens[at++] !== ')') throw new BcError('syntax error');
       return inner;
     }
     if (/^[a-z]/.test(token)) return variables.get(token) ?? { digits: 0n, scale: 0 };
-    if (!/[\dA-Z]/.test(token)) throw new Fault('syntax error');
+    if (!/[\dA-Z]/.test(token)) throw new BcError('syntax error');
     return parseNumber(token, Number(variables.get('ibase')?.digits));
   };
   /** Precedence climbing: consumes operators of at least the precedence `least`. */
-  const binary = (first: Decimal, least: number): Decimal => {
+  const binary = (first: Decimal, minPrecedence: number): Decimal => {
     let left = first;
     for (;;) {
       const operator = tokens[at] ?? '';
-      const binds = BINDS[operator];
-      if (binds === undefined || binds < least) return left;
+      const precedence = PRECEDENCE[operator];
+      if (precedence === undefined || precedence < minPrecedence) return left;
       at++;
-      left = apply(operator, left, binary(operand(), operator === '^' ? binds : binds + 1), places);
+      left = apply(operator, left, binary(operand(), operator === '^' ? precedence : precedence + 1), places);
     }
   };
   const value = binary(operand(), 0);
-  if (at < tokens.length) throw new Fault('syntax error');
+  if (at < tokens.length) throw new BcError('syntax error');
   return value;
 }
 
 function apply(operator: string, a: Decimal, b: Decimal, places: number): Decimal {
   const scale = Math.max(a.scale, b.scale);
   const [left, right] = [atScale(a, scale).digits, atScale(b, scale).digits];
-  const truth = (is: boolean): Decimal => ({ digits: is ? 1n : 0n, scale: 0 });
+  const fromBoolean = (condition: boolean): Decimal => ({ digits: condition ? 1n : 0n, scale: 0 });
   switch (operator) {
     case '+':
       return { digits: left + right, scale };
@@ -116,7 +116,7 @@ function apply(operator: string, a: Decimal, b: Decimal, places: number): Decima
       );
     case '/':
     case '%': {
-      if (right === 0n) throw new Fault('Divide by zero');
+      if (right === 0n) throw new BcError('Divide by zero');
       const quotient = { digits: (left * 10n ** BigInt(places)) / right, scale: places };
       if (operator === '/') return quotient;
       const rest = Math.max(a.scale, b.scale + places);
@@ -133,17 +133,17 @@ function apply(operator: string, a: Decimal, b: Decimal, places: number): Decima
       );
     }
     case '<':
-      return truth(left < right);
+      return fromBoolean(left < right);
     case '>':
-      return truth(left > right);
+      return fromBoolean(left > right);
     case '<=':
-      return truth(left <= right);
+      return fromBoolean(left <= right);
     case '>=':
-      return truth(left >= right);
+      return fromBoolean(left >= right);
     case '!=':
-      return truth(left !== right);
+      return fromBoolean(left !== right);
     default:
-      return truth(left === right);
+      return fromBoolean(left === right);
   }
 }
 

@@ -16,13 +16,13 @@ export function checksumTool(name: string, hash: (bytes: Bytes) => Bytes): Tool 
     const has = (option: string) => parsed.value.options.some(([given]) => given === option);
     const result: ExecResult = { stdout: '', stderr: '', exitCode: 0, stdoutKind: 'text' };
     if (has('help')) return { ...result, stdout: `Usage: ${name} [-b | -t] [-c [--quiet | --status]] [FILE]...\n` };
-    const complain = (text: string): void => {
+    const reportError = (text: string): void => {
       result.stderr += `${name}: ${text}\n`;
       result.exitCode = 1;
     };
     const read = async (path: string): Promise<Bytes | undefined> => {
       const data = path === '-' ? stdin() : await readBytes(fs, folder, path);
-      if (data === undefined) complain(`${path}: No such file or directory`);
+      if (data === undefined) reportError(`${path}: No such file or directory`);
       return data;
     };
     const checksumOf: ChecksumOf = (path) => read(path).then((data) => (data === undefined ? undefined : hexEncode(hash(data))));
@@ -38,11 +38,11 @@ export function checksumTool(name: string, hash: (bytes: Bytes) => Bytes): Tool 
       if (list === undefined) continue;
       const verdicts = await verify(toText(list), hash('').length, checksumOf);
       const mismatches = verdicts.filter(({ verdict }) => verdict === 'FAILED').length;
-      if (verdicts.length === 0) complain(`${path}: no properly formatted checksum lines found`);
+      if (verdicts.length === 0) reportError(`${path}: no properly formatted checksum lines found`);
       if (mismatches > 0) result.exitCode = 1;
       if (has('status')) continue;
       for (const { file, verdict } of verdicts) if (verdict !== 'OK' || !has('quiet')) result.stdout += `${file}: ${verdict}\n`;
-      if (mismatches > 0) complain(`WARNING: ${mismatches} computed checksum${mismatches === 1 ? '' : 's'} did NOT match`);
+      if (mismatches > 0) reportError(`WARNING: ${mismatches} computed checksum${mismatches === 1 ? '' : 's'} did NOT match`);
     }
     return result;
   };

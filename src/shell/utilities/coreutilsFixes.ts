@@ -57,8 +57,8 @@ function adaptSizes(args: readonly string[]): string[] {
 function adaptPrintf(args: readonly string[]): string[] {
   const at = args[0] === '-v' ? 2 : args[0] === '--' ? 1 : 0;
   const takesEscapes = /%b/.test(args[at] ?? '');
-  return args.map((arg, place) =>
-    place === at ? readHighEscapes(arg, 'quoted') : takesEscapes && place > at ? readHighEscapes(arg, 'echo') : arg,
+  return args.map((arg, index) =>
+    index === at ? readHighEscapes(arg, 'quoted') : takesEscapes && index > at ? readHighEscapes(arg, 'echo') : arg,
   );
 }
 
@@ -87,18 +87,18 @@ export function parseNegativeHead(
     const [, flag = '', count = ''] = /^(?:-([nc])|--(?:lines|bytes)=)(-.+)$/.exec(arg) ?? [];
     return count === '' ? [arg] : [`-${flag === '' ? (arg.startsWith('--b') ? 'c' : 'n') : flag}`, count];
   });
-  const at = words.findIndex((each, place) => /^-[nc]$/.test(words[place - 1] ?? '') && /^-\d/.test(each));
+  const at = words.findIndex((each, index) => /^-[nc]$/.test(words[index - 1] ?? '') && /^-\d/.test(each));
   if (at < 0) return undefined;
   return {
     unit: words[at - 1] === '-c' ? 'c' : 'n',
     count: sizeOf((words[at] ?? '').slice(1)),
-    others: words.filter((_, place) => place !== at && place !== at - 1),
+    others: words.filter((_, index) => index !== at && index !== at - 1),
   };
 }
 
-/** Formats a duration as bash's `time` does. @param took µs */
-export function formatTime(took: number, isPosix: boolean): string {
-  const seconds = took / 1_000_000;
+/** Formats a duration as bash's `time` does. @param elapsed µs */
+export function formatTime(elapsed: number, isPosix: boolean): string {
+  const seconds = elapsed / 1_000_000;
   if (isPosix) return `real ${seconds.toFixed(2)}\nuser 0.00\nsys 0.00\n`;
   return `\nreal\t${Math.floor(seconds / 60)}m${(seconds % 60).toFixed(3)}s\nuser\t0m0.000s\nsys\t0m0.000s\n`;
 }

@@ -17,103 +17,103 @@ const UNIT = `(${Object.keys(UNITS).join('|')})s?\\b`;
 const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
 const MONTH = `(${MONTHS.join('|')})[a-z]*\\.?`;
 const DAYS = 'sun mon tue wed thu fri sat'.split(' ');
-const WORDS: Readonly<Record<string, number>> = { now: 0, today: 0, yesterday: -1, tomorrow: 1 };
-const COUNTS: Readonly<Record<string, number>> = { next: 1, last: -1, this: 0 };
+const DAY_OFFSETS: Readonly<Record<string, number>> = { now: 0, today: 0, yesterday: -1, tomorrow: 1 };
+const RELATIVE_COUNTS: Readonly<Record<string, number>> = { next: 1, last: -1, this: 0 };
 
 /** The parser's state. */
-interface Read {
+interface ParsedDate {
   day: readonly [year: number, month: number, day: number] | undefined;
   /** µs since midnight. Undefined means the current time, or midnight if a day is given. */
   time: number | undefined;
   /** The time zone's offset from UTC, in µs. */
-  ahead: number;
+  zoneOffset: number;
   months: number;
   micros: number;
   weekday: readonly [day: number, count: number] | undefined;
 }
 
-type Form = readonly [form: RegExp, take: (read: Read, found: readonly (string | undefined)[]) => void];
+type Form = readonly [form: RegExp, take: (parsed: ParsedDate, found: readonly (string | undefined)[]) => void];
 
 const FORMS: readonly Form[] = [
-  [/^(\d{4})-(\d{1,2})-(\d{1,2})(?:t(?=\d))?/, (read, [, ...parts]) => setDay(read, parts)],
-  [/^(\d{4})(\d\d)(\d\d)(?!\d)/, (read, [, ...parts]) => setDay(read, parts)],
-  [/^(\d{1,2})\/(\d{1,2})\/(\d{4})/, (read, [, month, day, year]) => setDay(read, [year, month, day])],
+  [/^(\d{4})-(\d{1,2})-(\d{1,2})(?:t(?=\d))?/, (parsed, [, ...parts]) => setDay(parsed, parts)],
+  [/^(\d{4})(\d\d)(\d\d)(?!\d)/, (parsed, [, ...parts]) => setDay(parsed, parts)],
+  [/^(\d{1,2})\/(\d{1,2})\/(\d{4})/, (parsed, [, month, day, year]) => setDay(parsed, [year, month, day])],
   [
     /^(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?(?:\s*([ap])\.?m\b\.?)?(?:\s*([+-])(\d\d?)(?::?(\d\d))?(?!\d))?/,
-    (read, [, hour, minute, second = 0, fraction = 0, half, sign, zoneHours, zoneMinutes = 0]) => {
-      const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (half === 'p' ? 12 : 0);
-      read.time = ((hours * 60 + Number(minute)) * 60 + Number(`${second}.${fraction}`)) * SECOND;
-      if (sign !== undefined) read.ahead = Number(`${sign}1`) * (Number(zoneHours) * 60 + Number(zoneMinutes)) * 60 * SECOND;
+    (parsed, [, hour, minute, second = 0, fraction = 0, meridiem, sign, zoneHours, zoneMinutes = 0]) => {
+      const hours = meridiem === undefined ? Number(hour) : (Number(hour) % 12) + (meridiem === 'p' ? 12 : 0);
+      parsed.time = ((hours * 60 + Number(minute)) * 60 + Number(`${second}.${fraction}`)) * SECOND;
+      if (sign !== undefined) parsed.zoneOffset = Number(`${sign}1`) * (Number(zoneHours) * 60 + Number(zoneMinutes)) * 60 * SECOND;
     },
   ],
   [
     /^(\d{1,2})\s*([ap])\.?m\b\.?/,
-    (read, [, hour, half]) => {
-      read.time = ((Number(hour) % 12) + (half === 'p' ? 12 : 0)) * 3600 * SECOND;
+    (parsed, [, hour, meridiem]) => {
+      parsed.time = ((Number(hour) % 12) + (meridiem === 'p' ? 12 : 0)) * 3600 * SECOND;
     },
   ],
   [/^(?:utc|gmt|z)\b/, () => {}],
-  [new RegExp(`^(\\d{1,2})[ -]${MONTH}(?:[ -](\\d{4}))?`), (read, [, day, name, year]) => setDay(read, [year, name, day])],
-  [new RegExp(`^${MONTH} (\\d{1,2})(?!\\d|:)(?:,? (\\d{4}))?`), (read, [, name, day, year]) => setDay(read, [year, name, day])],
+  [new RegExp(`^(\\d{1,2})[ -]${MONTH}(?:[ -](\\d{4}))?`), (parsed, [, day, name, year]) => setDay(parsed, [year, name, day])],
+  [new RegExp(`^${MONTH} (\\d{1,2})(?!\\d|:)(?:,? (\\d{4}))?`), (parsed, [, name, day, year]) => setDay(parsed, [year, name, day])],
   [
     new RegExp(`^(?:([+-]?)\\s*(\\d+)\\s*|(next|last|this) )?${UNIT}( ago\\b)?`),
-    (read, [, sign, digits, word, unit = '', ago]) => {
+    (parsed, [, sign, digits, word, unit = '', ago]) => {
       const count =
-        (word === undefined ? Number(`${sign ?? ''}${digits ?? 1}`) : (COUNTS[word] ?? 0)) * (ago === undefined ? 1 : -1);
+        (word === undefined ? Number(`${sign ?? ''}${digits ?? 1}`) : (RELATIVE_COUNTS[word] ?? 0)) * (ago === undefined ? 1 : -1);
       const [months, micros] = UNITS[unit] ?? [0, 0];
-      read.months += count * months;
-      read.micros += count * micros;
+      parsed.months += count * months;
+      parsed.micros += count * micros;
     },
   ],
   [
     new RegExp(`^(?:(next|last|this) )?(${DAYS.join('|')})[a-z]*`),
-    (read, [, word = 'this', name = '']) => {
-      read.weekday = [DAYS.indexOf(name), COUNTS[word] ?? 0];
+    (parsed, [, word = 'this', name = '']) => {
+      parsed.weekday = [DAYS.indexOf(name), RELATIVE_COUNTS[word] ?? 0];
     },
   ],
   [
     /^(now|today|yesterday|tomorrow)\b/,
-    (read, [, name = '']) => {
-      read.micros += (WORDS[name] ?? 0) * 86_400 * SECOND;
+    (parsed, [, name = '']) => {
+      parsed.micros += (DAY_OFFSETS[name] ?? 0) * 86_400 * SECOND;
     },
   ],
   [
     /^(noon|midnight)\b/,
-    (read, [, name]) => {
-      read.time = name === 'noon' ? 43_200 * SECOND : 0;
+    (parsed, [, name]) => {
+      parsed.time = name === 'noon' ? 43_200 * SECOND : 0;
     },
   ],
 ];
 
-function setDay(read: Read, [year, month = '', day]: readonly (string | undefined)[]): void {
+function setDay(parsed: ParsedDate, [year, month = '', day]: readonly (string | undefined)[]): void {
   const named = MONTHS.indexOf(month);
-  read.day = [Number(year ?? Number.NaN), named < 0 ? Number(month) - 1 : named, Number(day)];
+  parsed.day = [Number(year ?? Number.NaN), named < 0 ? Number(month) - 1 : named, Number(day)];
 }
 
 /** Parses the value of `-d` into µs since 1970; undefined if it is invalid. @param now µs since 1970 */
 export function readDate(text: string, now: number): number | undefined {
-  let left = text.toLowerCase().replace(/\s+/g, ' ').trim();
-  const read: Read = { day: undefined, time: undefined, ahead: 0, months: 0, micros: 0, weekday: undefined };
-  const stamp = /^@(-?\d+(?:\.\d+)?)$/.exec(left)?.[1];
+  let remaining = text.toLowerCase().replace(/\s+/g, ' ').trim();
+  const parsed: ParsedDate = { day: undefined, time: undefined, zoneOffset: 0, months: 0, micros: 0, weekday: undefined };
+  const stamp = /^@(-?\d+(?:\.\d+)?)$/.exec(remaining)?.[1];
   if (stamp !== undefined) return Math.round(Number(stamp) * SECOND);
-  while (left !== '') {
-    const form = FORMS.find(([each]) => each.test(left));
-    const found = form?.[0].exec(left);
+  while (remaining !== '') {
+    const form = FORMS.find(([each]) => each.test(remaining));
+    const found = form?.[0].exec(remaining);
     if (form === undefined || found == null) return undefined;
-    form[1](read, found);
-    left = left.slice(found[0].length).replace(/^[ ,]+/, '');
+    form[1](parsed, found);
+    remaining = remaining.slice(found[0].length).replace(/^[ ,]+/, '');
   }
   const start = new Date(Math.floor(now / 1000));
-  const [year, month, day] = read.day ?? [start.getUTCFullYear(), start.getUTCMonth(), start.getUTCDate()];
-  const ofDay = now - Date.UTC(start.getUTCFullYear(), start.getUTCMonth(), start.getUTCDate()) * 1000;
-  const time = read.time ?? (read.day === undefined && read.weekday === undefined ? ofDay : 0);
-  const whole = Date.UTC(Number.isNaN(year) ? start.getUTCFullYear() : year, month + read.months, day + daysTo(read, start));
-  const at = whole * 1000 + time - read.ahead + read.micros;
+  const [year, month, day] = parsed.day ?? [start.getUTCFullYear(), start.getUTCMonth(), start.getUTCDate()];
+  const timeOfDay = now - Date.UTC(start.getUTCFullYear(), start.getUTCMonth(), start.getUTCDate()) * 1000;
+  const time = parsed.time ?? (parsed.day === undefined && parsed.weekday === undefined ? timeOfDay : 0);
+  const midnight = Date.UTC(Number.isNaN(year) ? start.getUTCFullYear() : year, month + parsed.months, day + daysTo(parsed, start));
+  const at = midnight * 1000 + time - parsed.zoneOffset + parsed.micros;
   return Number.isNaN(at) || month > 11 || day > 31 ? undefined : at;
 }
 
 /** `monday` is the next one, today included; `next monday` is not today. */
-function daysTo({ weekday }: Read, start: Date): number {
+function daysTo({ weekday }: ParsedDate, start: Date): number {
   if (weekday === undefined) return 0;
   const [day, count] = weekday;
   const ahead = (day - start.getUTCDay() + 7) % 7;
@@ -128,11 +128,11 @@ export function adaptDate(args: readonly string[], now: number, zone: string | u
   for (let at = 0; at < args.length; at++) {
     const arg = args[at] ?? '';
     const [, joined] = /^(?:-d|--date=)([\s\S]+)$/.exec(arg) ?? [];
-    const [, precise = 'date'] = /^(?:-I|--iso-8601=?|--rfc-3339=)(\w+)$/.exec(arg) ?? [];
+    const [, precision = 'date'] = /^(?:-I|--iso-8601=?|--rfc-3339=)(\w+)$/.exec(arg) ?? [];
     if (joined !== undefined) given = joined;
     else if (arg === '-d' || arg === '--date') given = args[++at] ?? '';
     else if (arg.startsWith('+')) format = arg.slice(1);
-    else if (/^(?:-I|--iso-8601|--rfc-3339)/.test(arg)) format = isoFormat(precise, arg.startsWith('--rfc') ? ' ' : 'T');
+    else if (/^(?:-I|--iso-8601|--rfc-3339)/.test(arg)) format = isoFormat(precision, arg.startsWith('--rfc') ? ' ' : 'T');
     else flags.push(arg);
   }
   const isUtc = zone === undefined || zone === '' || flags.some((flag) => /^(?:-u|--utc|--universal)$/.test(flag));
@@ -143,15 +143,15 @@ export function adaptDate(args: readonly string[], now: number, zone: string | u
   return [...flags, '-d', `@${Math.floor(at / SECOND)}`, ...shown];
 }
 
-function isoFormat(precise: string, between: string): string {
+function isoFormat(precision: string, separator: string): string {
   const times: Readonly<Record<string, string>> = {
     hours: '%H',
     minutes: '%H:%M',
     seconds: '%H:%M:%S',
-    ns: `%H:%M:%S${between === ' ' ? '.' : ','}%N`,
+    ns: `%H:%M:%S${separator === ' ' ? '.' : ','}%N`,
   };
-  const time = times[precise === 'second' ? 'seconds' : precise];
-  return time === undefined ? '%Y-%m-%d' : `%Y-%m-%d${between}${time}%:z`;
+  const time = times[precision === 'second' ? 'seconds' : precision];
+  return time === undefined ? '%Y-%m-%d' : `%Y-%m-%d${separator}${time}%:z`;
 }
 
 /** Expands the directives that just-bash lacks: fractions of a second and unpadded numbers. */

@@ -62,15 +62,15 @@ export function evaluateArithmetic(text: string, scope: Scope, depth = 0): bigin
       },
     };
   };
-  const until = (closer: string): Term => {
+  const parseUntil = (closer: string): Term => {
     const inner = list();
     if (accept(closer) === undefined) throw syntaxError(`missing \`${closer}'`);
     return { value: inner.value };
   };
 
   const primary = (): Term => {
-    if (accept('(')) return until(')');
-    if (accept('[')) return { ...until(']'), assign: () => {} };
+    if (accept('(')) return parseUntil(')');
+    if (accept('[')) return { ...parseUntil(']'), assign: () => {} };
     const [token = ''] = tokens;
     if (!/^\w/.test(token)) throw syntaxError('syntax error: operand expected');
     tokens.shift();
@@ -103,7 +103,7 @@ export function evaluateArithmetic(text: string, scope: Scope, depth = 0): bigin
   const assignment = (): Term => {
     const left = binary(0);
     if (accept('?')) {
-      const [ifTrue, ifFalse] = [until(':'), assignment()];
+      const [ifTrue, ifFalse] = [parseUntil(':'), assignment()];
       return { value: () => (left.value() === 0n ? ifFalse : ifTrue).value() };
     }
     return ASSIGNMENT.test(tokens[0] ?? '') ? update(left, tokens.shift()?.slice(0, -1) ?? '', assignment().value) : left;

@@ -10,8 +10,8 @@ export async function touch(args: readonly string[], { fs, folder, now }: ToolIn
   let at = now();
   let creates = true;
   const paths: string[] = [];
-  for (let place = 0; place < args.length; place++) {
-    const arg = args[place] ?? '';
+  for (let index = 0; index < args.length; index++) {
+    const arg = args[index] ?? '';
     const [, letters = '', rest] = /^-([acmfh]*)(?:[drt](.*))?$/s.exec(arg) ?? [];
     const [, long, joined] = /^--(date|reference)(?:=([\s\S]*))?$/.exec(arg) ?? [];
     if (letters.includes('c') || arg === '--no-create') creates = false;
@@ -20,8 +20,8 @@ export async function touch(args: readonly string[], { fs, folder, now }: ToolIn
       continue;
     }
     const kind = long?.[0] ?? arg[letters.length + 1];
-    const value = (joined ?? rest) || (args[++place] ?? '');
-    const found = kind === 'r' ? await writtenAt(fs, folder, value) : readDate(kind === 't' ? plainStamp(value) : value, now());
+    const value = (joined ?? rest) || (args[++index] ?? '');
+    const found = kind === 'r' ? await mtimeOf(fs, folder, value) : readDate(kind === 't' ? plainStamp(value) : value, now());
     if (found === undefined)
       return failed(
         kind === 'r'
@@ -32,13 +32,13 @@ export async function touch(args: readonly string[], { fs, folder, now }: ToolIn
   }
   if (paths.length === 0) return failed('touch: missing file operand');
   for (const path of paths) {
-    const whole = fs.resolvePath(folder, path);
-    const isThere = await fs.exists(whole);
-    if (!isThere && !creates) continue;
-    const parent = whole.slice(0, whole.lastIndexOf('/')) || '/';
+    const fullPath = fs.resolvePath(folder, path);
+    const exists = await fs.exists(fullPath);
+    if (!exists && !creates) continue;
+    const parent = fullPath.slice(0, fullPath.lastIndexOf('/')) || '/';
     if (!(await fs.exists(parent))) return failed(`touch: cannot touch '${path}': No such file or directory`);
-    if (!isThere) await fs.writeFile(whole, '');
-    await fs.utimes(whole, new MicrosecondDate(at), new MicrosecondDate(at));
+    if (!exists) await fs.writeFile(fullPath, '');
+    await fs.utimes(fullPath, new MicrosecondDate(at), new MicrosecondDate(at));
   }
   return exitWith(0);
 }
@@ -52,7 +52,7 @@ function plainStamp(stamp: string): string {
 }
 
 /** µs since 1970; undefined if the file does not exist. */
-async function writtenAt(fs: IFileSystem, folder: string, path: string): Promise<number | undefined> {
+async function mtimeOf(fs: IFileSystem, folder: string, path: string): Promise<number | undefined> {
   try {
     return Math.round((await fs.stat(fs.resolvePath(folder, path))).mtime.getTime() * 1000);
   } catch {
@@ -65,7 +65,7 @@ const AGES: Readonly<Record<string, number>> = { '-mtime': 86_400, '-mmin': 60 }
 /** `find -mtime +7`: just-bash would use the real clock, so age tests become `-newer` with a reference file at the cutoff. */
 async function compareTimes(args: readonly string[], fs: IFileSystem, start: number): Promise<string[]> {
   let count = 0;
-  const standIn = async (micros: number): Promise<string> => {
+  const referenceFile = async (micros: number): Promise<string> => {
     const path = `/dev/time${count++}`;
     await fs.writeFile(path, '');
     await fs.utimes(path, new MicrosecondDate(micros), new MicrosecondDate(micros));
@@ -78,12 +78,12 @@ async function compareTimes(args: readonly string[], fs: IFileSystem, start: num
     const [, sign, digits] = /^([+-]?)(\d+)$/.exec(next) ?? [];
     const unit = AGES[arg];
     const date = arg === '-newermt' ? readDate(next, start) : undefined;
-    if (date !== undefined) adapted.push('-newer', await standIn(date));
+    if (date !== undefined) adapted.push('-newer', await referenceFile(date));
     else if (unit === undefined || digits === undefined) {
       adapted.push(arg);
       continue;
     } else {
-      const before = (age: number) => standIn(start - age * unit * 1_000_000);
+      const before = (age: number) => referenceFile(start - age * unit * 1_000_000);
       const age = Number(digits);
       if (sign === '-') adapted.push('-newer', await before(age));
       // Ages are whole days: +7 means at least 8 days old.
@@ -109,8 +109,8 @@ export async function adaptTimes(
   if (at < 0) return adaptDate(args, clock.now(), env.get('TZ'));
   const joined = args[at]?.startsWith('--') === true;
   const path = joined ? (args[at] ?? '').slice('--reference='.length) : (args[at + 1] ?? '');
-  const written = await writtenAt(fs, cwd, path);
-  const others = args.filter((_, place) => place !== at && (joined || place !== at + 1));
+  const written = await mtimeOf(fs, cwd, path);
+  const others = args.filter((_, index) => index !== at && (joined || index !== at + 1));
   // If the file is missing, `date` reports it.
   return written === undefined ? args : adaptDate(others, written, env.get('TZ'));
 }
@@ -130,9 +130,9 @@ function fillTimes(args: string[], clock: Clock): string[] {
   const values = args.slice(at + 1);
   const rounds = Math.max(1, Math.ceil(values.length / areTimes.length));
   const now = String(Math.floor(clock.now() / 1_000_000));
-  const filled = Array.from({ length: rounds * areTimes.length }, (_, place) => {
-    const value = values[place] ?? '';
-    return areTimes[place % areTimes.length] === true && /^(?:-[12])?$/.test(value) ? now : value;
+  const filled = Array.from({ length: rounds * areTimes.length }, (_, index) => {
+    const value = values[index] ?? '';
+    return areTimes[index % areTimes.length] === true && /^(?:-[12])?$/.test(value) ? now : value;
   });
   return [...args.slice(0, at + 1), ...filled];
 }

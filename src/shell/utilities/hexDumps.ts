@@ -15,7 +15,7 @@ export function readFlags(args: readonly string[]): { readonly flags: readonly s
 }
 
 /** `xxd`, `xxd -p`, `xxd -r`, `xxd -r -p`. */
-export function dumpPairs(given: readonly string[], data: Bytes): Bytes | undefined {
+export function xxd(given: readonly string[], data: Bytes): Bytes | undefined {
   const flags = given.map((flag) => flag.slice(1)).join('');
   if (!/^(?:ps?|r|l\d+)*$/.test(flags)) return undefined;
   const cut = data.slice(0, Number(/l(\d+)/.exec(flags)?.[1] ?? data.length));
@@ -39,22 +39,22 @@ export function dumpPairs(given: readonly string[], data: Bytes): Bytes | undefi
 }
 
 /** `hexdump -C`, and plain `hexdump` with its little-endian 16-bit words. */
-export function dumpWords(flags: readonly string[], data: Bytes): Bytes | undefined {
+export function hexdump(flags: readonly string[], data: Bytes): Bytes | undefined {
   if (flags.some((flag) => !/^-[Cv]+$/.test(flag))) return undefined;
   if (data === '') return '';
   const isCanonical = flags.some((flag) => flag.includes('C'));
-  const isAll = flags.some((flag) => flag.includes('v'));
+  const showsRepeats = flags.some((flag) => flag.includes('v'));
   const offset = (at: number): string => at.toString(16).padStart(isCanonical ? 8 : 7, '0');
-  return collapse(data, isAll, offset, (row) => {
+  return collapse(data, showsRepeats, offset, (row) => {
     const codes = hexOf(row);
     if (!isCanonical) return ` ${wordsOf(row, 16, 4).join(' ').padEnd(39)}`;
-    const [before, behind] = [codes.slice(0, 8).join(' '), codes.slice(8).join(' ')];
-    return `  ${before.padEnd(23)}  ${behind.padEnd(23)}  |${visible(row)}|`;
+    const [firstHalf, secondHalf] = [codes.slice(0, 8).join(' '), codes.slice(8).join(' ')];
+    return `  ${firstHalf.padEnd(23)}  ${secondHalf.padEnd(23)}  |${visible(row)}|`;
   });
 }
 
 /** `od`, `od -c`, `od -An -tx1`. */
-export function dumpOctal(flags: readonly string[], data: Bytes): Bytes | undefined {
+export function od(flags: readonly string[], data: Bytes): Bytes | undefined {
   const letters = flags.map((flag) => flag.slice(1));
   const [type = 'o2', ...more] = letters.filter((flag) => /^(?:t\w\d?|[bcx])$/.test(flag));
   const cell = more.length === 0 ? CELLS[type.replace(/^t/, '')] : undefined;
@@ -68,7 +68,7 @@ export function dumpOctal(flags: readonly string[], data: Bytes): Bytes | undefi
   return base === undefined ? shown.slice(0, -1) : shown;
 }
 
-const NAMED: Readonly<Record<string, string>> = {
+const CHARACTER_ESCAPES: Readonly<Record<string, string>> = {
   '\0': '\\0',
   '\x07': '\\a',
   '\b': '\\b',
@@ -79,20 +79,20 @@ const NAMED: Readonly<Record<string, string>> = {
   '\r': '\\r',
 };
 
-const each = (show: (code: number) => string) => (row: Bytes) => Array.from(row, (byte) => show(byte.charCodeAt(0)));
-const octal = each((code) => ` ${code.toString(8).padStart(3, '0')}`);
+const mapBytes = (show: (code: number) => string) => (row: Bytes) => Array.from(row, (byte) => show(byte.charCodeAt(0)));
+const octal = mapBytes((code) => ` ${code.toString(8).padStart(3, '0')}`);
 const words = (base: number, width: number) => (row: Bytes) => wordsOf(row, base, width).map((word) => ` ${word}`);
 const characters = (row: Bytes): string[] =>
   Array.from(row, (byte) =>
-    (NAMED[byte] ?? (/[ -~]/.test(byte) ? byte : byte.charCodeAt(0).toString(8).padStart(3, '0'))).padStart(4),
+    (CHARACTER_ESCAPES[byte] ?? (/[ -~]/.test(byte) ? byte : byte.charCodeAt(0).toString(8).padStart(3, '0'))).padStart(4),
   );
 
 /** Formats a row, by od's type name. */
 const CELLS: Readonly<Record<string, (row: Bytes) => string[]>> = {
-  x1: each((code) => ` ${code.toString(16).padStart(2, '0')}`),
+  x1: mapBytes((code) => ` ${code.toString(16).padStart(2, '0')}`),
   o1: octal,
   b: octal,
-  u1: each((code) => String(code).padStart(4)),
+  u1: mapBytes((code) => String(code).padStart(4)),
   c: characters,
   x2: words(16, 4),
   x: words(16, 4),
@@ -100,10 +100,10 @@ const CELLS: Readonly<Record<string, (row: Bytes) => string[]>> = {
 };
 
 /** Prints each row after its offset, and collapses repeated rows into `*`. */
-function collapse(data: Bytes, isAll: boolean, offset: (at: number) => string, show: (row: Bytes) => string): string {
+function collapse(data: Bytes, showsRepeats: boolean, offset: (at: number) => string, show: (row: Bytes) => string): string {
   const rows = rowsOf(data);
   const lines = rows.map((row, at) => {
-    if (isAll || row !== rows[at - 1]) return `${offset(at * 16)}${show(row)}\n`;
+    if (showsRepeats || row !== rows[at - 1]) return `${offset(at * 16)}${show(row)}\n`;
     return row === rows[at - 2] ? '' : '*\n';
   });
   return `${lines.join('')}${offset(data.length)}\n`;

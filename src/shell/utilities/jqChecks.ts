@@ -113,7 +113,7 @@ interface CheckedFilter {
 
 /** @param standIns for the 64-bit integers of the input and the filter */
 export function addChecks(filter: string, standIns: ReadonlyMap<string, string>): CheckedFilter {
-  const hasIds = standIns.size > 0;
+  const hasBigIntegers = standIns.size > 0;
   const usesPaths = USES_PATHS.test(filter.replace(/"(?:[^"\\]|\\.)*"/g, ''));
   const seen: string[] = [];
   let at = 0;
@@ -125,7 +125,7 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
       const part = filter.slice(at, at + (filter[at] === '\\' ? 2 : 1));
       at += part.length;
       if (part !== '\\(') text += part;
-      else text += hasIds ? `\\((${readUntil(')')} | __text)` : `\\(${readUntil(')')}`;
+      else text += hasBigIntegers ? `\\((${readUntil(')')} | __text)` : `\\(${readUntil(')')}`;
       if (part === '"') break;
     }
     return text;
@@ -165,20 +165,20 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
   const checkOperand = (tokens: readonly string[], before: string, after: string, isTopLevel: boolean): string => {
     const isAssigned = ASSIGNMENT.test(after);
     const mayBePath = usesPaths && (isAssigned || !isTopLevel);
-    if (hasIds && /^[-+*/%]=$/.test(after)) unsupported = `${after} on input with an integer beyond 2^53`;
+    if (hasBigIntegers && /^[-+*/%]=$/.test(after)) unsupported = `${after} on input with an integer beyond 2^53`;
     // just-bash computes wrong paths for these.
     if (isAssigned && /^\(.*\|/s.test(tokens[0] ?? '')) unsupported = 'assignment to a pipeline';
     const touchesIf =
       (before === 'end' && OPERATOR.test(tokens[0] ?? '')) || (after === 'if' && OPERATOR.test(tokens.at(-1) ?? ''));
-    if (hasIds && touchesIf) unsupported = 'arithmetic on an if without parentheses, on input with an integer beyond 2^53';
+    if (hasBigIntegers && touchesIf) unsupported = 'arithmetic on an if without parentheses, on input with an integer beyond 2^53';
     if (isAssigned && tokens.includes('?')) unsupported = 'assignment to a path with ?';
     if (tokens[0] === 'path' && /[,|]|\[\s*\]/.test(tokens[1] ?? '')) unsupported = 'this form of path';
     const isPlain = !/^(?:as|def|label|\?\/\/)$/.test(before);
     const isCall = (name: string) =>
       ACCEPTED.has(name) && isPlain && after !== ':' && !new RegExp(`def\\s+${name}\\b`).test(filter);
     let needsInput = false;
-    const checked = tokens.map((token, place) => {
-      const [previous = '', next = ''] = [tokens[place - 1], tokens[place + 1]];
+    const checked = tokens.map((token, index) => {
+      const [previous = '', next = ''] = [tokens[index - 1], tokens[index + 1]];
       const isSuffix = token.startsWith('[') && /[\w.)\]}"?]$/.test(previous) && !mayBePath;
       // just-bash evaluates an index with the indexed value as its input. Two rewrites rely on that, the third corrects it.
       if (isSuffix && /^\[\s*\]$/.test(token) && next !== '?') return '[__indexes]';
@@ -187,8 +187,9 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
         needsInput = true;
         return `[$__input | ${token.slice(1)}`;
       }
-      if (/^@(?:base64|uri|html)$/.test(token) && !next.startsWith('"')) return `(${hasIds ? '__text | ' : ''}tostring | ${token})`;
-      if (hasIds && isPlain && after !== ':' && !next.startsWith('"')) {
+      if (/^@(?:base64|uri|html)$/.test(token) && !next.startsWith('"'))
+        return `(${hasBigIntegers ? '__text | ' : ''}tostring | ${token})`;
+      if (hasBigIntegers && isPlain && after !== ':' && !next.startsWith('"')) {
         if (TO_TEXT.test(token)) return `(${token === '@tsv' ? '__expect("@tsv"; "array") | ' : ''}${token} | __digits)`;
         if (token === 'tonumber' || token === 'fromjson')
           return `(${token === 'fromjson' ? '__expect("fromjson"; "string") | ' : ''}__parsed | ${token})`;
@@ -202,10 +203,10 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
       if (token.startsWith('(') && isCall(previous)) return `${token})`;
       return isCall(token) && !next.startsWith('"') ? check(token) + (next.startsWith('(') ? '' : ')') : token;
     });
-    const spaced = checked.map((token, place) =>
-      /^[[?]/.test(token) || (token.startsWith('.') && place > 0) || tokens[place - 1] === '.' ? token : ` ${token}`,
+    const spaced = checked.map((token, index) =>
+      /^[[?]/.test(token) || (token.startsWith('.') && index > 0) || tokens[index - 1] === '.' ? token : ` ${token}`,
     );
-    const guarded = hasIds ? guardOperands(spaced) : spaced;
+    const guarded = hasBigIntegers ? guardOperands(spaced) : spaced;
     const text = guarded.join('');
     // `as` extends to the end of the pipeline, so the check fits only at the start of a stage.
     if (isAssigned && /^(?:\||then|else|)$/.test(before)) return checkIterations(text) + text;
@@ -224,7 +225,7 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
   const binds = seen.some((token) => /^(?:as|def|label)$/.test(token));
   const freeVariables = binds ? [] : seen.filter((token) => /^\$\w/.test(token)).map((token) => token.slice(1));
   return {
-    filter: (hasIds ? integerDefinitions(standIns) : '') + DEFINITIONS + (rewritten.trim() || '.'),
+    filter: (hasBigIntegers ? integerDefinitions(standIns) : '') + DEFINITIONS + (rewritten.trim() || '.'),
     freeVariables,
     unsupported,
   };

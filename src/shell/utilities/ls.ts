@@ -8,7 +8,7 @@ interface Entry {
   readonly stat: FsStat;
 }
 
-const LONG: Readonly<Record<string, string>> = {
+const LONG_OPTIONS: Readonly<Record<string, string>> = {
   all: 'a',
   'almost-all': 'A',
   directory: 'd',
@@ -22,7 +22,7 @@ const LONG: Readonly<Record<string, string>> = {
   'sort=none': 'U',
   'file-type': 'F',
 };
-const KNOWN = /^[1aAlhtSrRdFpUcuogmnN]*$/;
+const KNOWN_FLAGS = /^[1aAlhtSrRdFpUcuogmnN]*$/;
 const HALF_A_YEAR = 15_778_476_000;
 
 export async function list(args: readonly string[], input: ToolInput): Promise<ExecResult> {
@@ -31,16 +31,16 @@ export async function list(args: readonly string[], input: ToolInput): Promise<E
   for (const [at, arg] of args.entries()) {
     const long = /^--(?!color(?:=(?:auto|never))?$)(.+)$/.exec(arg)?.[1];
     if (args.slice(0, at).includes('--') || !/^-./.test(arg)) paths.push(arg);
-    else if (long !== undefined && LONG[long] === undefined) return wrong(`unrecognized option '${arg}'`);
-    else if (long !== undefined) flags += LONG[long];
+    else if (long !== undefined && LONG_OPTIONS[long] === undefined) return usageError(`unrecognized option '${arg}'`);
+    else if (long !== undefined) flags += LONG_OPTIONS[long];
     else if (/^-[^-]/.test(arg)) flags += arg.slice(1);
   }
-  const unsupported = [...flags].find((flag) => !KNOWN.test(flag));
-  if (unsupported !== undefined) return wrong(`invalid option -- '${unsupported}'`);
+  const unsupported = [...flags].find((flag) => !KNOWN_FLAGS.test(flag));
+  if (unsupported !== undefined) return usageError(`invalid option -- '${unsupported}'`);
   return await new Listing(flags, input).print(paths.length === 0 ? ['.'] : paths);
 }
 
-function wrong(text: string): ExecResult {
+function usageError(text: string): ExecResult {
   return { stdout: '', stderr: `ls: ${text}\nTry 'ls --help' for more information.\n`, exitCode: 2 };
 }
 
@@ -59,15 +59,15 @@ class Listing {
     let stderr = '';
     for (const path of paths) {
       // `.` and `link/` name the directory, even if it was entered through a symbolic link.
-      const follows = !this.#has('l') || /(?:^|\/)\.\.?$|\/$/.test(path);
-      const entry = await this.#look(path, this.#input.fs.resolvePath(this.#input.folder, path), follows);
+      const followsLinks = !this.#has('l') || /(?:^|\/)\.\.?$|\/$/.test(path);
+      const entry = await this.#look(path, this.#input.fs.resolvePath(this.#input.folder, path), followsLinks);
       if (entry === undefined) stderr += `ls: cannot access '${path}': No such file or directory\n`;
       else if (entry.stat.isDirectory && !this.#has('d')) folders.push(entry);
       else files.push(entry);
     }
     const blocks = files.length > 0 ? [this.#rows(this.#sorted(files))] : [];
-    const hasHeads = paths.length > 1 || this.#has('R');
-    for (const folder of this.#sorted(folders)) blocks.push(...(await this.#open(folder, hasHeads)));
+    const hasHeadings = paths.length > 1 || this.#has('R');
+    for (const folder of this.#sorted(folders)) blocks.push(...(await this.#open(folder, hasHeadings)));
     return { stdout: blocks.join('\n'), stderr, exitCode: stderr === '' ? 0 : 2 };
   }
 
@@ -75,11 +75,11 @@ class Listing {
     return this.#flags.includes(flag);
   }
 
-  async #look(name: string, path: string, follows: boolean): Promise<Entry | undefined> {
+  async #look(name: string, path: string, followsLinks: boolean): Promise<Entry | undefined> {
     const { fs } = this.#input;
     try {
-      const own = await fs.lstat(path);
-      const stat = own.isSymbolicLink && follows ? await fs.stat(path).catch(() => own) : own;
+      const linkStat = await fs.lstat(path);
+      const stat = linkStat.isSymbolicLink && followsLinks ? await fs.stat(path).catch(() => linkStat) : linkStat;
       return { name, path, stat: stat.isDirectory ? { ...stat, size: 4096 } : stat };
     } catch {
       return undefined;
@@ -87,19 +87,19 @@ class Listing {
   }
 
   /** Lists a directory, and with `-R` its subdirectories. */
-  async #open({ name, path, stat }: Entry, hasHead: boolean): Promise<string[]> {
-    const inside: Entry[] = [];
+  async #open({ name, path, stat }: Entry, hasHeading: boolean): Promise<string[]> {
+    const children: Entry[] = [];
     for (const each of await this.#input.fs.readdir(path)) {
       const entry = await this.#look(each, `${path === '/' ? '' : path}/${each}`, false);
-      if (entry !== undefined && (!each.startsWith('.') || this.#has('a') || this.#has('A'))) inside.push(entry);
+      if (entry !== undefined && (!each.startsWith('.') || this.#has('a') || this.#has('A'))) children.push(entry);
     }
-    const above = this.#has('a') ? ['.', '..'].map((each): Entry => ({ name: each, path: `${path}/${each}`, stat })) : [];
-    const sorted = this.#sorted([...above, ...inside]);
+    const dotEntries = this.#has('a') ? ['.', '..'].map((each): Entry => ({ name: each, path: `${path}/${each}`, stat })) : [];
+    const sorted = this.#sorted([...dotEntries, ...children]);
     const total = this.#has('l') ? `total ${sorted.reduce((sum, each) => sum + Math.ceil(each.stat.size / 4096) * 4, 0)}\n` : '';
-    const blocks = [`${hasHead ? `${name}:\n` : ''}${total}${this.#rows(sorted)}`];
+    const blocks = [`${hasHeading ? `${name}:\n` : ''}${total}${this.#rows(sorted)}`];
     if (this.#has('R'))
       for (const each of sorted)
-        if (each.stat.isDirectory && !above.includes(each))
+        if (each.stat.isDirectory && !dotEntries.includes(each))
           blocks.push(...(await this.#open({ ...each, name: `${name.replace(/\/$/, '')}/${each.name}` }, true)));
     return blocks;
   }
@@ -114,8 +114,8 @@ class Listing {
 
   #rows(entries: readonly Entry[]): string {
     const names = entries.map(({ name, stat }) => {
-      const sign = this.#has('F') || this.#has('p') ? (stat.isDirectory ? '/' : '') : '';
-      return name + (sign === '' && this.#has('F') && stat.isFile && (stat.mode & 0o111) !== 0 ? '*' : sign);
+      const suffix = this.#has('F') || this.#has('p') ? (stat.isDirectory ? '/' : '') : '';
+      return name + (suffix === '' && this.#has('F') && stat.isFile && (stat.mode & 0o111) !== 0 ? '*' : suffix);
     });
     if (this.#has('m')) return names.length === 0 ? '' : `${names.join(', ')}\n`;
     if (!/[lgon]/.test(this.#flags)) return names.map((name) => `${name}\n`).join('');
@@ -130,14 +130,14 @@ class Listing {
   /** Shows the year instead of the time for dates more than six months away. */
   #time({ mtime }: FsStat): string {
     const [, day = '', month = '', year = '', time = ''] = /^\w+, (\d+) (\w+) (\d+) (\d+:\d+)/.exec(mtime.toUTCString()) ?? [];
-    const isNear = Math.abs(this.#input.now() / 1000 - mtime.getTime()) < HALF_A_YEAR;
-    return `${month} ${String(Number(day)).padStart(2)} ${isNear ? time : ` ${year}`}`;
+    const isRecent = Math.abs(this.#input.now() / 1000 - mtime.getTime()) < HALF_A_YEAR;
+    return `${month} ${String(Number(day)).padStart(2)} ${isRecent ? time : ` ${year}`}`;
   }
 }
 
 function modeOf({ mode, isDirectory, isSymbolicLink }: FsStat): string {
-  const rights = [...'rwxrwxrwx'].map((letter, at) => ((mode >> (8 - at)) & 1 ? letter : '-')).join('');
-  return (isDirectory ? 'd' : isSymbolicLink ? 'l' : '-') + rights;
+  const permissions = [...'rwxrwxrwx'].map((letter, at) => ((mode >> (8 - at)) & 1 ? letter : '-')).join('');
+  return (isDirectory ? 'd' : isSymbolicLink ? 'l' : '-') + permissions;
 }
 
 function humanSize(size: number): string {

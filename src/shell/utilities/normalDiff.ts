@@ -7,10 +7,10 @@ export function toNormalDiff(unified: string): string {
   let out = '';
   const flush = (): void => {
     if (removed.length + added.length === 0) return;
-    const what = removed.length === 0 ? 'a' : added.length === 0 ? 'd' : 'c';
+    const operation = removed.length === 0 ? 'a' : added.length === 0 ? 'd' : 'c';
     const count = (lines: readonly string[]): number => lines.filter((line) => !line.startsWith('\\')).length;
-    out += `${rangeOf(left, count(removed))}${what}${rangeOf(right, count(added))}\n${removed.join('')}`;
-    out += `${what === 'c' ? '---\n' : ''}${added.join('')}`;
+    out += `${rangeOf(left, count(removed))}${operation}${rangeOf(right, count(added))}\n${removed.join('')}`;
+    out += `${operation === 'c' ? '---\n' : ''}${added.join('')}`;
     [removed, added] = [[], []];
   };
   for (const line of unified.split('\n').slice(0, -1)) {

@@ -19,10 +19,10 @@ export async function runPrintf(args: readonly string[], run: (args: string[]) =
   let [unrolled, next, isFailed, isInvalid] = ['', 0, false, false];
 
   const integer = (text: string, isSigned: boolean): bigint => {
-    const { value, isWhole } = parseInteger(text);
+    const { value, isFullyParsed } = parseInteger(text);
     const [min, max] = isSigned ? [-(2n ** 63n), 2n ** 63n - 1n] : [1n - 2n ** 64n, 2n ** 64n - 1n];
-    isFailed ||= !isWhole;
-    if (!isWhole) warnings.push(`${text}: invalid number`);
+    isFailed ||= !isFullyParsed;
+    if (!isFullyParsed) warnings.push(`${text}: invalid number`);
     else if (value < min || value > max) warnings.push(`warning: ${text}: Numerical result out of range`);
     if (value < min || value > max) return isSigned && value < 0n ? min : max;
     return isSigned ? value : BigInt.asUintN(64, value);
@@ -54,10 +54,11 @@ export async function runPrintf(args: readonly string[], run: (args: string[]) =
     else digits = precision === 0 && value === 0n ? '' : digits.padStart(precision, '0');
     let prefix = value < 0n ? '-' : /[dif]/i.test(type) ? (/\+/.exec(flags) ?? / /.exec(flags) ?? [''])[0] : '';
     if (flags.includes('#')) prefix += radix === 16 && value !== 0n ? '0x' : radix === 8 && !digits.startsWith('0') ? '0' : '';
-    const isLeft = flags.includes('-') || width < 0;
-    if (flags.includes('0') && !isLeft && (precision < 0 || isLongFloat)) digits = digits.padStart(width - prefix.length, '0');
+    const isLeftAligned = flags.includes('-') || width < 0;
+    if (flags.includes('0') && !isLeftAligned && (precision < 0 || isLongFloat))
+      digits = digits.padStart(width - prefix.length, '0');
     passed.push(type === 'X' ? (prefix + digits).toUpperCase() : prefix + digits);
-    return `%${isLeft ? '-' : ''}${Math.abs(width) || ''}s`;
+    return `%${isLeftAligned ? '-' : ''}${Math.abs(width) || ''}s`;
   };
 
   // printf reuses its format until the operands run out. Unrolling it lets each operand have its own directive.
@@ -70,9 +71,9 @@ export async function runPrintf(args: readonly string[], run: (args: string[]) =
 }
 
 /** As strtoimax with base 0; `'a` is the character's code. */
-function parseInteger(text: string): { readonly value: bigint; readonly isWhole: boolean } {
-  if (/^['"]/.test(text)) return { value: BigInt(text.codePointAt(1) ?? 0), isWhole: true };
+function parseInteger(text: string): { readonly value: bigint; readonly isFullyParsed: boolean } {
+  if (/^['"]/.test(text)) return { value: BigInt(text.codePointAt(1) ?? 0), isFullyParsed: true };
   const [found = '', sign, digits = '0'] = /^\s*([-+]?)(0[xX][\da-fA-F]+|0[0-7]*|\d+)/.exec(text) ?? [];
   const magnitude = BigInt(digits.replace(/^0(?=\d)/, '0o'));
-  return { value: sign === '-' ? -magnitude : magnitude, isWhole: found === text };
+  return { value: sign === '-' ? -magnitude : magnitude, isFullyParsed: found === text };
 }

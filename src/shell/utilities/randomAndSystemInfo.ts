@@ -12,7 +12,7 @@ export const HOSTNAME = 'etcdscope';
 
 export const GENERATORS: readonly (readonly [name: string, run: Tool])[] = [
   ['uuidgen', async (_args, { random }) => outputLine(makeUuid(random))],
-  ['openssl', makeSecret],
+  ['openssl', runOpenssl],
   ['shuf', shuffle],
   ['uname', async (args) => outputLine(describeMachine(args))],
   ['nproc', async () => outputLine('2')],
@@ -39,7 +39,7 @@ function makeUuid(random: Prng): string {
 }
 
 /** `openssl rand -hex 16`; no other subcommand is supported. */
-async function makeSecret([command, ...args]: readonly string[], { random }: ToolInput): Promise<ExecResult> {
+async function runOpenssl([command, ...args]: readonly string[], { random }: ToolInput): Promise<ExecResult> {
   const count = Number(args.findLast((arg) => /^\d+$/.test(arg)));
   if (command !== 'rand' || Number.isNaN(count) || args.some((arg) => /^-(?!hex$|base64$)/.test(arg)))
     return failed('openssl: only openssl rand -hex N and openssl rand -base64 N are here');
@@ -91,22 +91,22 @@ const MACHINE = { s: 'Linux', n: HOSTNAME, r: '6.1.0', v: '#1 SMP', m: 'x86_64',
 
 function describeMachine(args: readonly string[]): string {
   const letters = args.map((arg) => arg.replace(/^-/, '')).join('');
-  const asked = Object.entries(MACHINE).filter(([letter]) =>
+  const requestedFields = Object.entries(MACHINE).filter(([letter]) =>
     letters.includes('a') ? !/[pi]/.test(letter) : letters.includes(letter),
   );
-  return asked.length === 0 ? MACHINE.s : asked.map(([, text]) => text).join(' ');
+  return requestedFields.length === 0 ? MACHINE.s : requestedFields.map(([, text]) => text).join(' ');
 }
 
 async function compare(args: readonly string[], { stdin, fs, folder }: ToolInput): Promise<ExecResult> {
   const isSilent = args.some((arg) => /^(?:-\w*s|--silent|--quiet)$/.test(arg));
   const [first = '-', second = '-'] = args.filter((arg) => arg === '-' || !arg.startsWith('-'));
-  const both: Bytes[] = [];
+  const contents: Bytes[] = [];
   for (const path of [first, second]) {
     const data = path === '-' ? stdin() : await readBytes(fs, folder, path);
     if (data === undefined) return failed(`cmp: ${path}: No such file or directory`, 2);
-    both.push(data);
+    contents.push(data);
   }
-  const [left = '', right = ''] = both;
+  const [left = '', right = ''] = contents;
   if (left === right) return exitWith(0);
   let at = 0;
   while (at < left.length && at < right.length && left[at] === right[at]) at++;

@@ -14,17 +14,17 @@ export async function adaptFilter(name: string, args: readonly string[], clock: 
       const splitArgs = args.flatMap((arg) =>
         arg.startsWith('--expression=') ? ['-e', arg.slice('--expression='.length)] : [arg],
       );
-      const { programs, others } = await takeFiles(splitArgs, read);
+      const { programs, others } = await readProgramFiles(splitArgs, read);
       const given = programs.flatMap((program) => ['-e', program.replace(/\n$/, '')]);
-      return adaptAt([...given, ...others], /^(?:-[nErsiuz]*e|--expression)$/, /^-[nErsuz]*e(?=.)/, keepBackslashes);
+      return adaptPrograms([...given, ...others], /^(?:-[nErsiuz]*e|--expression)$/, /^-[nErsuz]*e(?=.)/, escapeBackslashes);
     }
     case 'jq':
     case 'awk': {
-      const { programs, others } = await takeFiles(args, read);
+      const { programs, others } = await readProgramFiles(args, read);
       const whole = programs.length === 0 ? others : insertProgram(others, programs.join('\n'));
       const adapt = (program: string) =>
-        name === 'jq' ? defineFormats(program, () => clock.now()) : repeatChance(callLength(program), clock);
-      return adaptAt(whole, undefined, undefined, adapt);
+        name === 'jq' ? defineFormats(program, () => clock.now()) : makeDeterministic(addLengthArgument(program), clock);
+      return adaptPrograms(whole, undefined, undefined, adapt);
     }
     default:
       return [...args];
@@ -32,7 +32,7 @@ export async function adaptFilter(name: string, args: readonly string[], clock: 
 }
 
 /** Reads the programs named by `-f FILE`, `-nf FILE` and `--file=FILE`. A missing file is left for the utility to report. */
-async function takeFiles(args: readonly string[], read: Read) {
+async function readProgramFiles(args: readonly string[], read: Read) {
   const programs: string[] = [];
   const others: string[] = [];
   for (let at = 0; at < args.length; at++) {
@@ -55,12 +55,12 @@ async function takeFiles(args: readonly string[], read: Read) {
 /** Inserts the program before the first operand. */
 function insertProgram(args: readonly string[], program: string): string[] {
   let at = 0;
-  while (at < args.length && args[at]?.startsWith('-') === true && args[at] !== '-') at += 1 + (TAKES[args[at] ?? ''] ?? 0);
+  while (at < args.length && args[at]?.startsWith('-') === true && args[at] !== '-') at += 1 + (OPTION_ARITY[args[at] ?? ''] ?? 0);
   return [...args.slice(0, at), program, ...args.slice(at)];
 }
 
 /** The number of values that each option takes. */
-const TAKES: Readonly<Record<string, number>> = {
+const OPTION_ARITY: Readonly<Record<string, number>> = {
   '--arg': 2,
   '--argjson': 2,
   '--slurpfile': 2,
@@ -78,34 +78,39 @@ const TAKES: Readonly<Record<string, number>> = {
  * @param named an option followed by a program @param joined an option with one attached; otherwise the first operand is the
  * program
  */
-function adaptAt(args: readonly string[], named: RegExp | undefined, joined: RegExp | undefined, adapt: (text: string) => string) {
+function adaptPrograms(
+  args: readonly string[],
+  named: RegExp | undefined,
+  joined: RegExp | undefined,
+  adapt: (text: string) => string,
+) {
   const adapted = [...args];
-  let isNamed = args.some((arg) => named?.test(arg) || joined?.test(arg) || /^(?:-f|--file|--from-file)/.test(arg));
+  let hasProgram = args.some((arg) => named?.test(arg) || joined?.test(arg) || /^(?:-f|--file|--from-file)/.test(arg));
   for (let at = 0; at < args.length; at++) {
     const arg = args[at] ?? '';
     const head = joined?.exec(arg)?.[0];
     if (named?.test(arg)) {
       adapted[at + 1] = adapt(args[++at] ?? '');
     } else if (head !== undefined) adapted[at] = head + adapt(arg.slice(head.length));
-    else if (arg.startsWith('-') && arg !== '-') at += TAKES[arg] ?? 0;
-    else if (!isNamed) {
+    else if (arg.startsWith('-') && arg !== '-') at += OPTION_ARITY[arg] ?? 0;
+    else if (!hasProgram) {
       adapted[at] = adapt(arg);
-      isNamed = true;
+      hasProgram = true;
     }
   }
   return adapted;
 }
 
 /** `s/"/\\"/`: just-bash's sed collapses two backslashes into one before it interprets them. */
-function keepBackslashes(script: string): string {
-  let kept = '';
+function escapeBackslashes(script: string): string {
+  let output = '';
   let at = 0;
   const copy = (until: number): void => {
-    kept += script.slice(at, until);
+    output += script.slice(at, until);
     at = until;
   };
   /** The position after the next unescaped delimiter. */
-  const behind = (delimiter: string, from: number): number => {
+  const indexAfter = (delimiter: string, from: number): number => {
     let end = from;
     while (end < script.length && script[end] !== delimiter) end += script[end] === '\\' ? 2 : 1;
     return Math.min(end + 1, script.length);
@@ -114,13 +119,13 @@ function keepBackslashes(script: string): string {
   while (at < script.length) {
     const letter = script[at] ?? '';
     const delimiter = script[at + 1] ?? '';
-    if (letter === '/') copy(behind('/', at + 1));
-    else if (letter === '\\') copy(behind(delimiter, at + 2));
+    if (letter === '/') copy(indexAfter('/', at + 1));
+    else if (letter === '\\') copy(indexAfter(delimiter, at + 2));
     else if (letter === 's' || letter === 'y') {
-      copy(behind(delimiter, at + 2));
-      const end = behind(delimiter, at);
+      copy(indexAfter(delimiter, at + 2));
+      const end = indexAfter(delimiter, at);
       const replacement = script.slice(at, end);
-      kept +=
+      output +=
         letter === 'y'
           ? replacement
           : replacement.replace(/\\([\s\S])/g, (pair, next: string) => (next === '\\' ? '\\\\\\\\' : pair));
@@ -130,7 +135,7 @@ function keepBackslashes(script: string): string {
       if (script[at] === 'w') copy(lineEnd());
     } else if (/[aic]/.test(letter)) {
       const [text = letter] = /^(?:[^\\\n]|\\[\s\S])*\n?/.exec(script.slice(at)) ?? [];
-      kept += text.replaceAll('\\\\', '\\');
+      output += text.replaceAll('\\\\', '\\');
       at += text.length;
     } else if (/[rRwWbtT:#]/.test(letter)) {
       const end = lineEnd();
@@ -138,7 +143,7 @@ function keepBackslashes(script: string): string {
       copy(stop < 0 ? end : at + stop);
     } else copy(at + 1);
   }
-  return kept;
+  return output;
 }
 
 /** jq's formats for arrays, defined as jq defines them. */
@@ -159,39 +164,39 @@ function defineFormats(filter: string, now: () => number): string {
   for (const [format, [name, definition]] of Object.entries(FORMATS)) {
     if (!new RegExp(`${format}\\b`).test(filter)) continue;
     definitions += `${definition} `;
-    adapted = formatTexts(adapted, format, name).replace(new RegExp(`${format}\\b`, 'g'), name);
+    adapted = formatInterpolations(adapted, format, name).replace(new RegExp(`${format}\\b`, 'g'), name);
   }
   for (const format of ['@uri', '@base64', '@base64d', '@json', '@html', '@text', '@tsv'])
-    adapted = formatTexts(adapted, format, format);
+    adapted = formatInterpolations(adapted, format, format);
   return definitions + adapted.replace(/(^|[^\w.$"@])now(?![\w":])/g, (_, before: string) => `${before}${now() / 1_000_000}`);
 }
 
 /** `@sh "echo \(.a)"`: applies the format to each interpolation. */
-function formatTexts(filter: string, format: string, name: string): string {
+function formatInterpolations(filter: string, format: string, name: string): string {
   const head = new RegExp(`${format}\\s+"`, 'g');
-  let done = '';
+  let output = '';
   let at = 0;
   for (let found = head.exec(filter); found !== null; found = head.exec(filter)) {
-    done += `${filter.slice(at, found.index)}"`;
+    output += `${filter.slice(at, found.index)}"`;
     at = head.lastIndex;
     while (at < filter.length && filter[at] !== '"') {
       if (filter.startsWith('\\(', at)) {
-        const end = closing(filter, at + 2);
-        done += `\\((${filter.slice(at + 2, end)}) | ${name})`;
+        const end = closingParenIndex(filter, at + 2);
+        output += `\\((${filter.slice(at + 2, end)}) | ${name})`;
         at = end + 1;
       } else {
         const size = filter[at] === '\\' ? 2 : 1;
-        done += filter.slice(at, at + size);
+        output += filter.slice(at, at + size);
         at += size;
       }
     }
     head.lastIndex = at;
   }
-  return done + filter.slice(at);
+  return output + filter.slice(at);
 }
 
 /** The position of the parenthesis that closes the open one. */
-function closing(text: string, from: number): number {
+function closingParenIndex(text: string, from: number): number {
   let depth = 1;
   for (const { 0: found, index } of text.slice(from).matchAll(/"(?:[^"\\]|\\.)*"|[()]/g)) {
     if (found === '(') depth++;
@@ -201,15 +206,15 @@ function closing(text: string, from: number): number {
 }
 
 /** `length>2` is `length($0)>2`. */
-function callLength(program: string): string {
+function addLengthArgument(program: string): string {
   return program.replace(/"(?:[^"\\]|\\.)*"|(?<![\w$])length\b(?!\s*\()/g, (found) => (found === 'length' ? 'length($0)' : found));
 }
 
 /** The modulus of the Park-Miller generator behind `rand()`; the multiplier is 16807. */
-const ROUND = 2_147_483_647;
+const RANDOM_MODULUS = 2_147_483_647;
 
 /** Replaces `rand()` and `srand()` with a reproducible generator, and `systime()` with virtual time. */
-function repeatChance(program: string, clock: Clock): string {
+function makeDeterministic(program: string, clock: Clock): string {
   let usesRandom = false;
   const seconds = () => String(Math.floor(clock.now() / 1_000_000));
   const adapted = program.replace(
@@ -223,6 +228,6 @@ function repeatChance(program: string, clock: Clock): string {
   );
   if (!usesRandom) return adapted;
   return `${adapted}
-function __rand() { if (!__at) __at = ${1 + below(clock.random(), ROUND - 1)}; __at = __at * 16807 % ${ROUND}; return __at / ${ROUND} }
-function __srand(seed, before) { before = __seed + 0; __seed = seed; __at = 1 + (seed * 48271 % ${ROUND - 1} + ${ROUND - 1}) % ${ROUND - 1}; return before }`;
+function __rand() { if (!__at) __at = ${1 + below(clock.random(), RANDOM_MODULUS - 1)}; __at = __at * 16807 % ${RANDOM_MODULUS}; return __at / ${RANDOM_MODULUS} }
+function __srand(seed, before) { before = __seed + 0; __seed = seed; __at = 1 + (seed * 48271 % ${RANDOM_MODULUS - 1} + ${RANDOM_MODULUS - 1}) % ${RANDOM_MODULUS - 1}; return before }`;
 }

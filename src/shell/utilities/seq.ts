@@ -1,6 +1,6 @@
 /** `seq -f 'key%03g' 5`: formats the numbers that just-bash's seq generates. */
 
-interface Form {
+interface SeqFormat {
   readonly format: string;
   readonly separator: string;
   /** The remaining arguments. */
@@ -8,7 +8,7 @@ interface Form {
 }
 
 /** Undefined if no format is given. */
-export function parseSeqFormat(args: readonly string[]): Form | undefined {
+export function parseSeqFormat(args: readonly string[]): SeqFormat | undefined {
   const others: string[] = [];
   const found: Record<string, string> = {};
   for (let at = 0; at < args.length; at++) {
@@ -21,7 +21,7 @@ export function parseSeqFormat(args: readonly string[]): Form | undefined {
 }
 
 /** @param numbers one per line */
-export function formatSequence({ format, separator }: Form, numbers: string): string {
+export function formatSequence({ format, separator }: SeqFormat, numbers: string): string {
   const filled = numbers
     .split('\n')
     .slice(0, -1)

@@ -9,17 +9,17 @@ import { calculate } from './bc.ts';
 import { checksumTool } from './checksums.ts';
 import { parseNegativeHead } from './coreutilsFixes.ts';
 import { touch } from './fileTimes.ts';
-import { dumpOctal, dumpPairs, dumpWords, readFlags } from './hexDumps.ts';
+import { hexdump, od, readFlags, xxd } from './hexDumps.ts';
 import { list } from './ls.ts';
 import { unsupported } from './options.ts';
 import { GENERATORS } from './randomAndSystemInfo.ts';
 import type { Tool, ToolInput } from './utilityInterface.ts';
 
 export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
-  ['xxd', (args, input) => dump('xxd', args, input, dumpPairs)],
-  ['hexdump', (args, input) => dump('hexdump', args, input, dumpWords)],
-  ['hd', (args, input) => dump('hd', ['-C', ...args], input, dumpWords)],
-  ['od', (args, input) => dump('od', args, input, dumpOctal)],
+  ['xxd', (args, input) => dump('xxd', args, input, xxd)],
+  ['hexdump', (args, input) => dump('hexdump', args, input, hexdump)],
+  ['hd', (args, input) => dump('hd', ['-C', ...args], input, hexdump)],
+  ['od', (args, input) => dump('od', args, input, od)],
   ['ls', list],
   // Ubuntu's alias.
   ['ll', (args, input) => list(['-alF', ...args], input)],
@@ -30,11 +30,11 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
   ['yes', repeatLine],
   ['truncate', setSize],
   ['fallocate', setSize],
-  ['mktemp', makeFile],
-  ['whoami', async () => printed('root\n')],
-  ['id', async (args) => printed(args.some((arg) => /^-\w*u/.test(arg)) ? '0\n' : 'uid=0(root) gid=0(root) groups=0(root)\n')],
-  ['less', showAll],
-  ['more', showAll],
+  ['mktemp', makeTempFile],
+  ['whoami', async () => successWith('root\n')],
+  ['id', async (args) => successWith(args.some((arg) => /^-\w*u/.test(arg)) ? '0\n' : 'uid=0(root) gid=0(root) groups=0(root)\n')],
+  ['less', runPager],
+  ['more', runPager],
   [
     'bc',
     async (args, input) => {
@@ -49,7 +49,7 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
   ],
 ]);
 
-const ENOUGH_LINES = 100_000;
+const DEFAULT_MAX_LINES = 100_000;
 
 /** Concatenates files, or reads stdin if there are none. */
 async function readAll(name: string, paths: readonly string[], { stdin, fs, folder }: ToolInput): Promise<Bytes | ExecResult> {
@@ -67,7 +67,7 @@ function withoutFlags(args: readonly string[]): string[] {
   return args.filter((arg) => arg === '-' || !arg.startsWith('-'));
 }
 
-function printed(bytes: Bytes): ExecResult {
+function successWith(bytes: Bytes): ExecResult {
   return { stdout: toText(bytes), stderr: '', exitCode: 0, stdoutKind: 'text' };
 }
 
@@ -81,19 +81,19 @@ async function dump(
   const data = await readAll(name, paths, input);
   if (typeof data !== 'string') return data;
   const shown = show(flags, data);
-  return shown === undefined ? failed(`${name}: ${flags.join(' ')}: not known here`) : printed(shown);
+  return shown === undefined ? failed(`${name}: ${flags.join(' ')}: not known here`) : successWith(shown);
 }
 
-async function showAll(args: readonly string[], input: ToolInput): Promise<ExecResult> {
+async function runPager(args: readonly string[], input: ToolInput): Promise<ExecResult> {
   const data = await readAll('less', withoutFlags(args), input);
-  return typeof data === 'string' ? printed(data) : data;
+  return typeof data === 'string' ? successWith(data) : data;
 }
 
 /** `head -n -2`; undefined if just-bash's head can handle the arguments. */
 export function negativeHead(args: readonly string[]): Tool | undefined {
-  const asked = parseNegativeHead(args);
-  if (asked === undefined) return undefined;
-  const { unit, count, others } = asked;
+  const parsed = parseNegativeHead(args);
+  if (parsed === undefined) return undefined;
+  const { unit, count, others } = parsed;
   return async (_args, input) => {
     const option = others.find((arg) => /^-./.test(arg));
     if (option !== undefined) return unsupported('head', `${option} with a negative count`);
@@ -101,12 +101,12 @@ export function negativeHead(args: readonly string[]): Tool | undefined {
     if (typeof data !== 'string') return data;
     const parts = unit === 'c' ? data : data.split(/(?<=\n)/);
     const remaining = parts.slice(0, Math.max(0, parts.length - count));
-    return printed(typeof remaining === 'string' ? remaining : remaining.join(''));
+    return successWith(typeof remaining === 'string' ? remaining : remaining.join(''));
   };
 }
 
 /** `yes`: prints as many lines as a following `head` takes. */
-async function repeatLine(args: readonly string[], { lines = ENOUGH_LINES }: ToolInput): Promise<ExecResult> {
+async function repeatLine(args: readonly string[], { lines = DEFAULT_MAX_LINES }: ToolInput): Promise<ExecResult> {
   return { stdout: `${args.length === 0 ? 'y' : args.join(' ')}\n`.repeat(lines), stderr: '', exitCode: 0, stdoutKind: 'text' };
 }
 
@@ -127,12 +127,12 @@ async function setSize(args: readonly string[], { fs, folder }: ToolInput): Prom
 }
 
 /** `mktemp`, `mktemp -d`. */
-async function makeFile(args: readonly string[], { fs, folder }: ToolInput): Promise<ExecResult> {
-  const [form = '/tmp/tmp.XXXXXXXXXX'] = withoutFlags(args);
+async function makeTempFile(args: readonly string[], { fs, folder }: ToolInput): Promise<ExecResult> {
+  const [template = '/tmp/tmp.XXXXXXXXXX'] = withoutFlags(args);
   for (let count = 0; ; count++) {
     const path = fs.resolvePath(
       folder,
-      form.replace(/X{3,}/, (places) => count.toString(36).padStart(places.length, '0')),
+      template.replace(/X{3,}/, (places) => count.toString(36).padStart(places.length, '0')),
     );
     if (await fs.exists(path)) continue;
     if (args.some((arg) => /^-\w*d/.test(arg))) await fs.mkdir(path, { recursive: true });

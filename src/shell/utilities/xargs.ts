@@ -2,14 +2,14 @@
 import type { ExecResult } from 'just-bash/browser';
 import { exitWith, failed } from '../system/commandResult.ts';
 
-interface Asked {
+interface XargsOptions {
   /** By default, whitespace separates items and quotes group them. */
   delimiter: string | undefined;
   /** The placeholder of `-I`. */
-  place: string | undefined;
+  placeholder: string | undefined;
   items: number;
   lines: number;
-  skipsNothing: boolean;
+  noRunIfEmpty: boolean;
   isVerbose: boolean;
   file: string | undefined;
   end: string | undefined;
@@ -17,8 +17,8 @@ interface Asked {
 }
 
 /** Options that take a value, and their long names. */
-const VALUES = 'nILPdEa';
-const LONG: Readonly<Record<string, string>> = {
+const OPTIONS_WITH_VALUE = 'nILPdEa';
+const LONG_OPTIONS: Readonly<Record<string, string>> = {
   null: '0',
   'no-run-if-empty': 'r',
   verbose: 't',
@@ -33,29 +33,29 @@ const LONG: Readonly<Record<string, string>> = {
 };
 
 /** Parses the options; the rest is the command. @returns a string for an unknown option */
-function readAsked(args: readonly string[]): Asked | string {
-  const asked: Asked = {
+function parseXargsOptions(args: readonly string[]): XargsOptions | string {
+  const options: XargsOptions = {
     delimiter: undefined,
-    place: undefined,
+    placeholder: undefined,
     items: Number.POSITIVE_INFINITY,
     lines: Number.POSITIVE_INFINITY,
-    skipsNothing: false,
+    noRunIfEmpty: false,
     isVerbose: false,
     file: undefined,
     end: undefined,
     command: [],
   };
   const set = (letter: string, value: string): void => {
-    if (letter === '0') asked.delimiter = '\0';
-    else if (letter === 'r') asked.skipsNothing = true;
-    else if (letter === 't') asked.isVerbose = true;
-    else if (letter === 'n') asked.items = Number(value);
-    else if (letter === 'L') asked.lines = Number(value || 1);
-    else if (letter === 'I') asked.place = value || '{}';
+    if (letter === '0') options.delimiter = '\0';
+    else if (letter === 'r') options.noRunIfEmpty = true;
+    else if (letter === 't') options.isVerbose = true;
+    else if (letter === 'n') options.items = Number(value);
+    else if (letter === 'L') options.lines = Number(value || 1);
+    else if (letter === 'I') options.placeholder = value || '{}';
     else if (letter === 'd')
-      asked.delimiter = value.replace(/^\\([nt0\\])$/, (_, code: string) => ({ n: '\n', t: '\t', 0: '\0' })[code] ?? '\\');
-    else if (letter === 'a') asked.file = value;
-    else if (letter === 'E') asked.end = value;
+      options.delimiter = value.replace(/^\\([nt0\\])$/, (_, code: string) => ({ n: '\n', t: '\t', 0: '\0' })[code] ?? '\\');
+    else if (letter === 'a') options.file = value;
+    else if (letter === 'E') options.end = value;
   };
   let at = 0;
   for (; /^-./.test(args[at] ?? ''); at++) {
@@ -65,32 +65,33 @@ function readAsked(args: readonly string[]): Asked | string {
       break;
     }
     const [, name = '', joined] = /^--([\w-]+)(?:=([\s\S]*))?$/.exec(arg) ?? [];
-    const long = LONG[name];
+    const long = LONG_OPTIONS[name];
     if (name !== '') {
       if (long === undefined) return arg;
-      set(long, joined ?? (VALUES.includes(long) && long !== 'I' ? (args[++at] ?? '') : ''));
+      set(long, joined ?? (OPTIONS_WITH_VALUE.includes(long) && long !== 'I' ? (args[++at] ?? '') : ''));
       continue;
     }
-    for (let place = 1; place < arg.length; place++) {
-      const letter = arg[place] ?? '';
+    for (let placeholder = 1; placeholder < arg.length; placeholder++) {
+      const letter = arg[placeholder] ?? '';
       // `-i` and `-l` have their value joined, or none.
-      if (letter === 'i' || letter === 'l') set(letter === 'i' ? 'I' : 'L', arg.slice(place + 1));
-      else if (VALUES.includes(letter)) set(letter, place + 1 < arg.length ? arg.slice(place + 1) : (args[++at] ?? ''));
+      if (letter === 'i' || letter === 'l') set(letter === 'i' ? 'I' : 'L', arg.slice(placeholder + 1));
+      else if (OPTIONS_WITH_VALUE.includes(letter))
+        set(letter, placeholder + 1 < arg.length ? arg.slice(placeholder + 1) : (args[++at] ?? ''));
       else if (/[0rtx]/.test(letter)) set(letter, '');
       else return `-${letter}`;
       if (!/[0rtx]/.test(letter)) break;
     }
   }
-  asked.command = args.length > at ? args.slice(at) : ['echo'];
-  return asked;
+  options.command = args.length > at ? args.slice(at) : ['echo'];
+  return options;
 }
 
 /** The items of each line; undefined if a quote is not closed. */
 function readLines(text: string): string[][] | undefined {
   const lines: string[][] = [[]];
-  const form = /\n|[^\S\n]+|((?:\\[\s\S]|"[^"\n]*"|'[^'\n]*'|[^\s\\"'])+)|([\s\S])/g;
-  for (const [whole, item, wrong] of text.matchAll(form)) {
-    if (wrong !== undefined) return undefined;
+  const tokenPattern = /\n|[^\S\n]+|((?:\\[\s\S]|"[^"\n]*"|'[^'\n]*'|[^\s\\"'])+)|([\s\S])/g;
+  for (const [whole, item, unmatched] of text.matchAll(tokenPattern)) {
+    if (unmatched !== undefined) return undefined;
     if (whole === '\n') lines.push([]);
     else if (item !== undefined)
       lines
@@ -106,20 +107,22 @@ function readLines(text: string): string[][] | undefined {
 }
 
 /** The arguments of each call. */
-function callsOf(asked: Asked, text: string): string[][] | undefined {
-  const { delimiter, place, command, items } = asked;
-  if (place !== undefined) {
+function callsOf(options: XargsOptions, text: string): string[][] | undefined {
+  const { delimiter, placeholder, command, items } = options;
+  if (placeholder !== undefined) {
     const given = delimiter === undefined ? text.split('\n').map(unquoteLine) : split(text, delimiter);
     return given.includes(undefined)
       ? undefined
-      : given.flatMap((item = '') => (item === '' ? [] : [command.map((each) => each.replaceAll(place, () => item))]));
+      : given.flatMap((item = '') => (item === '' ? [] : [command.map((each) => each.replaceAll(placeholder, () => item))]));
   }
   let lines = delimiter === undefined ? readLines(text) : split(text, delimiter).map((item) => [item]);
   if (lines === undefined) return undefined;
-  const end = lines.findIndex((line) => asked.end !== undefined && line.includes(asked.end));
-  if (end >= 0) lines = [...lines.slice(0, end), (lines[end] ?? []).slice(0, lines[end]?.indexOf(asked.end ?? ''))];
-  const groups = Number.isFinite(asked.lines) ? chunks(lines, asked.lines).map((some) => some.flat()) : chunks(lines.flat(), items);
-  if (groups.length === 0) return asked.skipsNothing ? [] : [[...command]];
+  const end = lines.findIndex((line) => options.end !== undefined && line.includes(options.end));
+  if (end >= 0) lines = [...lines.slice(0, end), (lines[end] ?? []).slice(0, lines[end]?.indexOf(options.end ?? ''))];
+  const groups = Number.isFinite(options.lines)
+    ? chunks(lines, options.lines).map((some) => some.flat())
+    : chunks(lines.flat(), items);
+  if (groups.length === 0) return options.noRunIfEmpty ? [] : [[...command]];
   return groups.map((group) => [...command, ...group]);
 }
 
@@ -150,16 +153,16 @@ export async function runXargs(
   read: (path: string | undefined) => Promise<string | undefined>,
   run: (words: readonly string[]) => Promise<ExecResult>,
 ): Promise<ExecResult> {
-  const asked = readAsked(args);
-  if (typeof asked === 'string') return failed(`xargs: invalid option -- '${asked.replace(/^-+/, '')}'`);
-  const text = await read(asked.file);
-  if (text === undefined) return failed(`xargs: Cannot open input file ‘${asked.file}’: No such file or directory`);
-  const calls = callsOf(asked, text);
+  const options = parseXargsOptions(args);
+  if (typeof options === 'string') return failed(`xargs: invalid option -- '${options.replace(/^-+/, '')}'`);
+  const text = await read(options.file);
+  if (text === undefined) return failed(`xargs: Cannot open input file ‘${options.file}’: No such file or directory`);
+  const calls = callsOf(options, text);
   if (calls === undefined)
     return failed('xargs: unmatched quote; by default quotes are special to xargs unless you use the -0 option');
   const all = { ...exitWith(0), stdoutKind: 'text' as const };
   for (const words of calls) {
-    if (asked.isVerbose) all.stderr += `${words.join(' ')}\n`;
+    if (options.isVerbose) all.stderr += `${words.join(' ')}\n`;
     const result = await run(words);
     all.stdout += result.stdout;
     all.stderr += result.stderr;

@@ -9,7 +9,7 @@ import { entryMatcher } from './entryEvents.ts';
 import { callRef } from './eventRef.ts';
 import type { CausalEvent } from './events.ts';
 import type { RunState, SpanFilter } from './recording.ts';
-import { resolved, type Window, type Windows, windowAt, windowsWhere } from './windows.ts';
+import { resolvePlaceholders, type Window, type Windows, windowAt, windowsWhere } from './windows.ts';
 
 /** Of a long call, only this much of the time in which it was active is searched at its start and at its end. */
 const UNARY_HEAD = 12 * SECOND;
@@ -35,19 +35,19 @@ export function eventsOfCall(windows: Windows, call: number, until: SimTime): Ca
   const collect = (window: Window) => {
     for (const event of window.events) {
       if (event.at < begin.at || event.at >= until || !matches(window, event)) continue;
-      events.push(resolved(windows, window, event));
+      events.push(resolvePlaceholders(windows, window, event));
       if (event.kind === 'end') return true;
     }
     return false;
   };
-  let left = request.type === 'watch' ? STREAM_HEAD : UNARY_HEAD;
+  let remaining = request.type === 'watch' ? STREAM_HEAD : UNARY_HEAD;
   for (const window of windowsWhere(windows, begin.at, until, isActive)) {
     if (collect(window)) break;
-    left -= windows.length;
-    if (left > 0) continue;
+    remaining -= windows.length;
+    if (remaining > 0) continue;
     const tail: Window[] = [];
-    for (const late of windowsWhere(windows, window.end, until, isActive, 'backward'))
-      if (tail.unshift(late) * windows.length >= TAIL) break;
+    for (const tailWindow of windowsWhere(windows, window.end, until, isActive, 'backward'))
+      if (tail.unshift(tailWindow) * windows.length >= TAIL) break;
     tail.some(collect);
     break;
   }
@@ -87,7 +87,7 @@ function callMatcher(windows: Windows, call: number): (window: Window, event: Ca
       case 'message':
       case 'peerMessage': {
         const mayFollow = event.kind === 'peerMessage' || isFollowed(event.message);
-        const isOwn = mayFollow ? ids.has(resolved(windows, window, event).origin.id) : carriesEntry(event.message);
+        const isOwn = mayFollow ? ids.has(resolvePlaceholders(windows, window, event).origin.id) : carriesEntry(event.message);
         if (isOwn) flights.add(event.flight);
         return isOwn;
       }

@@ -6,7 +6,7 @@ import type { EventRef } from './eventRef.ts';
 import type { CausalEvent } from './events.ts';
 import { eventsWithGeneration, forcedBoots, originOf } from './generations.ts';
 import type { RunState, SpanFilter } from './recording.ts';
-import { resolved, type Windows, windowsWhere } from './windows.ts';
+import { resolvePlaceholders, type Windows, windowsWhere } from './windows.ts';
 
 /** Returns a predicate for an entry's events. It must be given all events in order, because it tracks who holds the entry. */
 export function entryMatcher({ term, index }: LogPosition): (event: CausalEvent) => boolean {
@@ -45,7 +45,7 @@ export function eventsOfEntry(windows: Windows, entry: LogPosition, until: SimTi
       const origin = originOf(boots, generation, entry.index);
       const own = found.get(origin) ?? { matches: entryMatcher(entry), events: [] };
       found.set(origin, own);
-      if (own.matches(event)) own.events.push(resolved(windows, window, event));
+      if (own.matches(event)) own.events.push(resolvePlaceholders(windows, window, event));
     }
   }
   const current = originOf(boots, Math.max(0, ...boots.keys()), entry.index);

@@ -13,7 +13,7 @@ import { eventsOfTerm, lastRoleChange } from './termEvents.ts';
 import {
   createWindows,
   type ReplaySource,
-  resolved,
+  resolvePlaceholders,
   searchUnit,
   stateBefore,
   type Window,
@@ -32,12 +32,12 @@ export function createEventLog<Run extends RunState>(source: ReplaySource<Run>, 
   function get(ref: EventRef): CausalEvent | undefined {
     const window = windowAt(windows, ref.at);
     const event = window && (window.recording.byId.get(ref.id) ?? enclosingEvent(window, ref));
-    return window && event && resolved(windows, window, event);
+    return window && event && resolvePlaceholders(windows, window, event);
   }
 
   function* between(from: SimTime, to: SimTime): Generator<CausalEvent> {
     for (const window of windowsBetween(windows, from, to)) {
-      for (const event of window.events) if (event.at >= from && event.at < to) yield resolved(windows, window, event);
+      for (const event of window.events) if (event.at >= from && event.at < to) yield resolvePlaceholders(windows, window, event);
     }
   }
 
@@ -63,7 +63,7 @@ export function createEventLog<Run extends RunState>(source: ReplaySource<Run>, 
     eventsOfCall: (call, until = Number.POSITIVE_INFINITY) => eventsOfCall(windows, call, until),
     eventsOfEntry: (term, index, until = Number.POSITIVE_INFINITY, known = undefined) =>
       eventsOfEntry(windows, { term, index }, until, known),
-    lastRoleChange: (member, time, of) => lastRoleChange(windows, member, time, of),
+    lastRoleChange: (member, time, field) => lastRoleChange(windows, member, time, field),
     eventsOfTerm: (term, until = Number.POSITIVE_INFINITY, member = undefined) => eventsOfTerm(windows, term, until, member),
     stateAt(member, time) {
       const { hosts, kernel } = stateBefore(windows, time);

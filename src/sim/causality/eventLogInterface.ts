@@ -25,7 +25,7 @@ export interface EventLog {
    */
   eventsOfEntry(term: number, index: number, until?: SimTime, known?: EventRef): CausalEvent[];
   /** The last change of a member's role or term before `time` (for `role`, also of its term), or the last change of any kind. */
-  lastRoleChange(member: number, time: SimTime, of: 'role' | 'term' | 'any'): EventOf<'role'> | undefined;
+  lastRoleChange(member: number, time: SimTime, field: 'role' | 'term' | 'any'): EventOf<'role'> | undefined;
   /**
    * The role changes into, within and out of a term, the votes and pre-votes for it, and its campaigns' timers, before `until`. If a
    * forced new cluster has reused the term, they are those of `member`'s cluster, or else of the latest one that elected a leader in it.

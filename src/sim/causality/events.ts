@@ -23,11 +23,11 @@ export type CausalEvent = EventRef & {
 export type EventKind = CausalEvent['kind'];
 export type EventOf<Kind extends EventKind> = Extract<CausalEvent, { readonly kind: Kind }>;
 
-interface AtMember {
+interface MemberFields {
   readonly member: number;
 }
 
-interface OfCall {
+interface CallFields {
   readonly client: number;
   readonly call: number;
 }
@@ -37,17 +37,17 @@ type RunEvent =
   /** `isIneffective`: the message that it names was not in flight. */
   | { readonly kind: 'action'; readonly order: number; readonly action: Action; readonly isIneffective?: true }
   /** Cause: the start or a restart action. `state` is the member's after it has read its disk. */
-  | (AtMember &
+  | (MemberFields &
       Pick<HostConfig, 'generation' | 'forcedFrom'> & {
         readonly kind: 'boot';
         readonly isJoining: boolean;
         readonly state: RaftState;
       })
   /** Cause: the crash action, the shutdown action, the start that failed, the news of its removal, or the input that threw. Entries after `state.durable` are lost. */
-  | (AtMember & { readonly kind: 'stop'; readonly reason: StopReason; readonly state: RaftState | undefined });
+  | (MemberFields & { readonly kind: 'stop'; readonly reason: StopReason; readonly state: RaftState | undefined });
 
 type TimerEvent = { readonly kind: 'timer' } & (
-  | (AtMember & {
+  | (MemberFields & {
       /** Cause: `resetBy`, unless that is this timer's previous expiry. */
       readonly timer: 'election';
       /** The randomized timeout that the member had drawn. It is counted in ticks, so the first may come early. */
@@ -63,9 +63,9 @@ type TimerEvent = { readonly kind: 'timer' } & (
       readonly term: number;
     })
   /** `tick` stands for any other periodic task of the server, and is recorded only if it has an effect. */
-  | (AtMember & { readonly timer: 'heartbeat' | 'tick' })
+  | (MemberFields & { readonly timer: 'heartbeat' | 'tick' })
   /** `active`: the members that responded since the last check, `interval` ago, and the leader itself. */
-  | (AtMember & {
+  | (MemberFields & {
       readonly timer: 'checkQuorum';
       readonly interval: SimTime;
       readonly active: readonly number[];
@@ -73,11 +73,11 @@ type TimerEvent = { readonly kind: 'timer' } & (
       readonly hasQuorum: boolean;
     })
   /** The member gives up on a request. Cause: its arrival. */
-  | (AtMember & OfCall & { readonly timer: 'request' })
+  | (MemberFields & CallFields & { readonly timer: 'request' })
   /** A request of the workload is due; `action` is the call that it makes. Cause: the workload's action. */
-  | (OfCall & { readonly timer: 'workload'; readonly action: CallAction })
+  | (CallFields & { readonly timer: 'workload'; readonly action: CallAction })
   /** The client's deadline, or the end of its backoff between two attempts. Cause: the call's action. */
-  | (OfCall & { readonly timer: 'deadline' | 'backoff' })
+  | (CallFields & { readonly timer: 'deadline' | 'backoff' })
 );
 
 interface InFlight {
@@ -88,7 +88,7 @@ interface InFlight {
   readonly to: number;
 }
 
-interface Sent extends InFlight {
+interface SentFields extends InFlight {
   /** When it reaches the receiver, unless it is lost or a fault changes that; see `EventLog.flightOf`. */
   readonly arrivesAt: SimTime;
   /** The event that produced it. It is also the cause, unless the message had to wait until its sender's state was durable. */
@@ -101,9 +101,9 @@ type LossReason = 'cut' | 'stopped' | 'absent' | LossEffect;
 
 type NetworkEvent =
   /** `isCopy`: the network made it as a duplicate, and its cause is the user's action. */
-  | (Sent & { readonly kind: 'message'; readonly message: Message; readonly isCopy?: true })
+  | (SentFields & { readonly kind: 'message'; readonly message: Message; readonly isCopy?: true })
   /** A message outside the Raft protocol. */
-  | (Sent & { readonly kind: 'peerMessage'; readonly message: PeerMessage })
+  | (SentFields & { readonly kind: 'peerMessage'; readonly message: PeerMessage })
   /** Cause: the message. `replies` are the messages that Raft produced, which may be sent later; see `EventLog.flightOf`. */
   | (InFlight & {
       readonly kind: 'receive';
@@ -127,7 +127,7 @@ type NetworkEvent =
       readonly sent: EventRef;
     })
   /** The transport reports on a peer. Recorded only if it has an effect. Cause: the loss, or the fault. */
-  | (AtMember & {
+  | (MemberFields & {
       readonly kind: 'notice';
       readonly notice: 'unreachable' | 'snapshotLost' | 'connected' | 'disconnected';
       readonly peer: number;
@@ -163,7 +163,7 @@ export type RoleReason =
 
 type ElectionEvent =
   /** A change of role, term, vote or known leader. Cause: the timer, message, vote, fsync or boot that `reason` names. */
-  | (AtMember & {
+  | (MemberFields & {
       readonly kind: 'role';
       readonly reason: RoleReason;
       /** At a boot, it equals `after`. */
@@ -174,7 +174,7 @@ type ElectionEvent =
       readonly config: Configuration;
     })
   /** A voter's decision. Cause: the receipt of the request. `term` is the term that the candidate asked for. */
-  | (AtMember & {
+  | (MemberFields & {
       readonly kind: 'vote';
       readonly candidate: number;
       readonly term: number;
@@ -197,7 +197,7 @@ type LogEvent =
    * Entries `index` … `last`, all of `term`, were added to the log in memory. A leader has one event per entry. Cause: the
    * proposal, the message, the election or the boot. `requestId` is set on a leader, for an entry that was proposed.
    */
-  | (AtMember & {
+  | (MemberFields & {
       readonly kind: 'append';
       readonly term: number;
       readonly index: number;
@@ -207,7 +207,7 @@ type LogEvent =
       readonly requestId: Id64 | undefined;
     })
   /** `removed`, from `index` on, conflicted with the leader's entry or snapshot `by`. Cause: the receipt of that message. */
-  | (AtMember & {
+  | (MemberFields & {
       readonly kind: 'truncate';
       readonly index: number;
       readonly removed: readonly Entry[];
@@ -216,7 +216,7 @@ type LogEvent =
       readonly leaderTerm: number;
     })
   /** An fsync ended. Cause: the last append, snapshot, vote or term that it made durable. `entries` lists each run of one term. */
-  | (AtMember & {
+  | (MemberFields & {
       readonly kind: 'fsync';
       readonly startedAt: SimTime;
       readonly entries: readonly { readonly term: number; readonly index: number; readonly last: number }[];
@@ -229,7 +229,7 @@ type LogEvent =
    * The commit index rose from `previous` to `index`, whose entry has `term`. Cause: on a leader, the acknowledgement or its own
    * fsync that completed the quorum; on a follower, the leader's message. `progress` is empty on a follower.
    */
-  | (AtMember & {
+  | (MemberFields & {
       readonly kind: 'commit';
       readonly previous: number;
       readonly index: number;
@@ -239,7 +239,7 @@ type LogEvent =
       readonly config: Configuration;
     })
   /** Cause: the commit that covered it. `entry` is undefined for a snapshot's state, and for entries replayed during a boot. */
-  | (AtMember & {
+  | (MemberFields & {
       readonly kind: 'apply';
       readonly index: number;
       readonly entry: Entry | undefined;
@@ -251,13 +251,13 @@ type LogEvent =
       readonly error: ApiErrorCode | undefined;
     })
   /** A snapshot from the leader replaced the log (cause: its receipt), or the member saved its own (cause: an apply). */
-  | (AtMember & { readonly kind: 'snapshot'; readonly term: number; readonly index: number; readonly isFromLeader: boolean })
+  | (MemberFields & { readonly kind: 'snapshot'; readonly term: number; readonly index: number; readonly isFromLeader: boolean })
   /** The entries up to `index` were dropped from memory. */
-  | (AtMember & { readonly kind: 'compact'; readonly index: number })
+  | (MemberFields & { readonly kind: 'compact'; readonly index: number })
   /** Cause: the apply of a configuration change, a snapshot or the boot. */
-  | (AtMember & { readonly kind: 'config'; readonly index: number; readonly config: Configuration })
+  | (MemberFields & { readonly kind: 'config'; readonly index: number; readonly config: Configuration })
   /** The leader found a lease expired since `expiredAt`. Cause: its grant, its last renewal, or this leader's first apply. */
-  | (AtMember & {
+  | (MemberFields & {
       readonly kind: 'leaseExpiry';
       readonly lease: Id64;
       /** Seconds, as granted. */
@@ -268,19 +268,24 @@ type LogEvent =
 
 type CallEvent =
   /** A client sends a request; attempts count from 1. Cause: the action, a failure, a backoff, or the response to a login. */
-  | (AtMember &
-      OfCall & { readonly kind: 'request'; readonly attempt: number; readonly request: ApiRequest; readonly arrivesAt: SimTime })
+  | (MemberFields &
+      CallFields & {
+        readonly kind: 'request';
+        readonly attempt: number;
+        readonly request: ApiRequest;
+        readonly arrivesAt: SimTime;
+      })
   /** No process took the request. Cause: the member's stop, or the request if the member has never run. */
-  | (AtMember & OfCall & { readonly kind: 'requestLoss' })
+  | (MemberFields & CallFields & { readonly kind: 'requestLoss' })
   /** Cause: the request. `state` is the member's on arrival. */
-  | (AtMember & OfCall & { readonly kind: 'arrival'; readonly state: RaftState })
+  | (MemberFields & CallFields & { readonly kind: 'arrival'; readonly state: RaftState })
   /** The client's cancellation reached the member. Recorded only if it has an effect. Cause: the call's action. */
-  | (AtMember & OfCall & { readonly kind: 'cancel' })
+  | (MemberFields & CallFields & { readonly kind: 'cancel' })
   /**
    * The member handed a write to Raft, which appends it or forwards it to `lead`. Cause: its arrival; for the member's own write
    * (`call` 0), a lease's expiry or the current input. `waitedFor` is the event that gave the member a leader, if it had none.
    */
-  | (AtMember & {
+  | (MemberFields & {
       readonly kind: 'proposal';
       readonly call: number;
       readonly requestId: Id64;
@@ -289,15 +294,15 @@ type CallEvent =
       readonly waitedFor: EventRef | null;
     })
   /** The member asks for a read index for these calls. Cause: the first one's arrival, or the timer of a retry. */
-  | (AtMember & { readonly kind: 'readIndex'; readonly calls: readonly number[]; readonly isRetry: boolean })
+  | (MemberFields & { readonly kind: 'readIndex'; readonly calls: readonly number[]; readonly isRetry: boolean })
   /** The calls are answered once `index` is applied. Cause: the leader's response, or the heartbeat response that made a quorum. */
-  | (AtMember & { readonly kind: 'readConfirmed'; readonly calls: readonly number[]; readonly index: number })
+  | (MemberFields & { readonly kind: 'readConfirmed'; readonly calls: readonly number[]; readonly index: number })
   /**
    * A member sends a response, a stream message such as a watch event, or an error. Cause: the apply, the confirmed read, the
    * request's timer, a change of leader, or the arrival. `txn` is set for a read-only transaction.
    */
-  | (AtMember &
-      OfCall & {
+  | (MemberFields &
+      CallFields & {
         readonly kind: 'response';
         readonly arrivesAt: SimTime;
         readonly response: ApiResponse | undefined;
@@ -305,11 +310,11 @@ type CallEvent =
         readonly txn: TxnOutcome | undefined;
       })
   /** A stream message reached the caller. Cause: the response. */
-  | (AtMember & OfCall & { readonly kind: 'delivery'; readonly response: StreamResponse })
+  | (MemberFields & CallFields & { readonly kind: 'delivery'; readonly response: StreamResponse })
   /** An attempt failed; `member` is 0 for an unknown address. Cause: the response, the lost request, the stop or the pause. */
-  | (AtMember & OfCall & { readonly kind: 'failure'; readonly attempt: number; readonly error: ApiError })
+  | (MemberFields & CallFields & { readonly kind: 'failure'; readonly attempt: number; readonly error: ApiError })
   /** Cause: the response, the last failure, the deadline or the user's cancellation. */
-  | (OfCall & { readonly kind: 'end'; readonly outcome: CallEnd });
+  | (CallFields & { readonly kind: 'end'; readonly outcome: CallEnd });
 
 /** A message and its fate. With neither `receive` nor `loss`, it is still in flight, is held, or waits at a paused member. */
 export interface Flight {

@@ -1,38 +1,40 @@
 /** Finds a message, its fate and the replies to it. */
 import { linkIndex } from '../environment/linkTable.ts';
-import type { Queued } from '../kernel/index.ts';
+import type { QueuedDelivery } from '../kernel/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { type EventRef, lossRef, messageRef, receiveRef } from './eventRef.ts';
 import type { CausalEvent, Flight } from './events.ts';
 import { unsentMessages } from './memberTrace.ts';
-import { changeOf, type RunState, sendingOf } from './recording.ts';
-import { endOf, resolved, stateBefore, type Window, type Windows, windowAt, windowsWhere } from './windows.ts';
+import { changeFilter, type RunState, sendFilter } from './recording.ts';
+import { endOf, resolvePlaceholders, stateBefore, type Window, type Windows, windowAt, windowsWhere } from './windows.ts';
 
 export function flightOf(windows: Windows, flight: number, sentAt: SimTime | undefined): Flight | undefined {
   const end = endOf(windows);
   const find = (window: Window | undefined, { id }: EventRef) => {
     const event = window?.recording.byId.get(id);
-    return window && event && resolved(windows, window, event);
+    return window && event && resolvePlaceholders(windows, window, event);
   };
   const sending = messageRef(flight, 0);
   let window = sentAt === undefined ? undefined : windowAt(windows, sentAt);
-  if (find(window, sending) === undefined) [window] = windowsWhere(windows, 0, end, sendingOf(flight));
+  if (find(window, sending) === undefined) [window] = windowsWhere(windows, 0, end, sendFilter(flight));
   const message = find(window, sending);
   if (window === undefined || (message?.kind !== 'message' && message?.kind !== 'peerMessage')) return undefined;
 
   const arrivalOrLossIn = (within: Window | undefined) => find(within, receiveRef(flight, 0)) ?? find(within, lossRef(flight, 0));
   /** Infinity while it is held; undefined once it has left the link and the receiver's inbox. */
   const arrivalIn = ({ kernel }: RunState) => {
-    const isSame = ({ from, ref }: Queued) => from > 0 && ref === flight;
+    const isSame = ({ from, ref }: QueuedDelivery) => from > 0 && ref === flight;
     if (kernel.messageFaults.held.get(linkIndex(message.from, message.to))?.some(isSame)) return Number.POSITIVE_INFINITY;
     return kernel.members[message.to - 1]?.inbox.find(isSame)?.time;
   };
   const faultsIn = (within: Window) =>
     within.events.flatMap((event) =>
-      event.kind === 'messageFault' && event.flight === flight ? resolved(windows, within, event) : [],
+      event.kind === 'messageFault' && event.flight === flight ? resolvePlaceholders(windows, within, event) : [],
     );
   const faults = faultsIn(window);
-  for (const later of arrivalOrLossIn(window) === undefined ? windowsWhere(windows, window.end, end, changeOf(arrivalIn)) : []) {
+  for (const later of arrivalOrLossIn(window) === undefined
+    ? windowsWhere(windows, window.end, end, changeFilter(arrivalIn))
+    : []) {
     window = later;
     faults.push(...faultsIn(later));
     if (arrivalOrLossIn(later) !== undefined) break;
@@ -52,7 +54,7 @@ function repliesTo(windows: Windows, first: Window, receive: NonNullable<Flight[
       if (event.at === receive.at && isPartOfStep(event) && origins.has(event.cause?.id ?? '')) origins.add(event.id);
       if ((event.kind !== 'message' && event.kind !== 'peerMessage') || event.from !== receive.to || event.at < receive.at)
         continue;
-      if (origins.has(resolved(windows, window, event).origin.id)) replies.push(event);
+      if (origins.has(resolvePlaceholders(windows, window, event).origin.id)) replies.push(event);
     }
   };
   collect(first);

@@ -1,7 +1,7 @@
 /** Tells apart the events of clusters that use the same terms and indexes: those before and after a forced new cluster (`KernelMember.generation`). */
 import type { SimTime } from '../run/scenario.ts';
 import type { CausalEvent, EventOf } from './events.ts';
-import { changeOf } from './recording.ts';
+import { changeFilter } from './recording.ts';
 import { stateBefore, type Window, type Windows, windowsWhere } from './windows.ts';
 
 export function hasGenerations({ source }: Windows): boolean {
@@ -23,7 +23,7 @@ export function* eventsWithGeneration(windows: Windows, window: Window, until: S
 export function forcedBoots(windows: Windows, until: SimTime): Map<number, EventOf<'boot'>> {
   const boots = new Map<number, EventOf<'boot'>>();
   if (!hasGenerations(windows)) return boots;
-  const filter = changeOf(({ kernel }) => kernel.lastEmittedChange.length);
+  const filter = changeFilter(({ kernel }) => kernel.lastEmittedChange.length);
   for (const { events } of windowsWhere(windows, 0, until, filter)) {
     for (const event of events)
       if (event.kind === 'boot' && event.forcedFrom && event.at < until) boots.set(event.generation, event);

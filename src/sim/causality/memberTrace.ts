@@ -8,7 +8,7 @@ import type { Kernel } from '../kernel/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { type EventRef, memberRef } from './eventRef.ts';
 import type { TxnOutcome } from './events.ts';
-import { changeOf, type EventBody, type Recording, recall, record, type SpanFilter } from './recording.ts';
+import { changeFilter, type EventBody, markedOrPlaceholder, type Recording, record, type SpanFilter } from './recording.ts';
 
 /** A member's output, recorded when it is produced. It becomes an event when the kernel sends it. */
 export interface Attribution {
@@ -20,7 +20,7 @@ export interface Attribution {
 }
 
 /** The input that a member is handling. */
-export interface Handling {
+export interface InputContext {
   readonly input: MemberInput | undefined;
   readonly time: SimTime;
   /** The input's event. A function if the event is recorded only when it has an effect. */
@@ -42,7 +42,7 @@ export interface MemberTrace {
   readonly ordinal: number;
   /** Prefix of the keys of this process's marks. */
   readonly prefix: string;
-  handling: Handling;
+  handling: InputContext;
   /** The event that produced each message that Raft has queued. */
   readonly origins: Map<Message, EventRef>;
   readonly attributions: Map<MemberOutput, Attribution>;
@@ -61,7 +61,7 @@ export interface MemberTrace {
   };
 }
 
-export function createMemberTrace(recording: Recording, kernel: Kernel, host: Host, handling: Handling): MemberTrace {
+export function createMemberTrace(recording: Recording, kernel: Kernel, host: Host, handling: InputContext): MemberTrace {
   const { config, member } = host;
   const { raft } = member;
   return {
@@ -86,7 +86,12 @@ export function createMemberTrace(recording: Recording, kernel: Kernel, host: Ho
   };
 }
 
-export function createHandling(host: Host, input: MemberInput | undefined, time: SimTime, trigger: Handling['trigger']): Handling {
+export function createInputContext(
+  host: Host,
+  input: MemberInput | undefined,
+  time: SimTime,
+  trigger: InputContext['trigger'],
+): InputContext {
   const { waitingProposals } = host.member.writes;
   return { input, time, trigger, latest: undefined, outputCount: 0, queued: [], waitingProposals };
 }
@@ -116,26 +121,30 @@ export function mark({ recording, prefix }: MemberTrace, key: string, ref: Event
  *
  * @param read a value of the member that changes with the mark. By default, every window in which the member ran is searched
  */
-export function marked({ recording, prefix, ordinal }: MemberTrace, key: string, read?: (member: Member) => unknown): EventRef {
+export function lastMarkedEvent(
+  { recording, prefix, ordinal }: MemberTrace,
+  key: string,
+  read?: (member: Member) => unknown,
+): EventRef {
   const known = recording.marks.get(prefix + key);
   if (known !== undefined) return known;
-  const hasBooted = changeOf(({ kernel }) => kernel.members[ordinal - 1]?.incarnation);
-  const hasChanged = changeOf(({ hosts }) => {
+  const hasBooted = changeFilter(({ kernel }) => kernel.members[ordinal - 1]?.incarnation);
+  const hasChanged = changeFilter(({ hosts }) => {
     const member = hosts.get(ordinal)?.member;
     return member && (read === undefined ? member.now : read(member));
   });
   const filter: SpanFilter = (before, after) => hasBooted(before, after) || hasChanged(before, after);
-  return recall(recording, [prefix + key, `${prefix}boot`], filter);
+  return markedOrPlaceholder(recording, [prefix + key, `${prefix}boot`], filter);
 }
 
 /** The arrival of a call's request at this process. */
 export function arrivalOf(trace: MemberTrace, call: number): EventRef {
-  return marked(trace, `arrival ${call}`);
+  return lastMarkedEvent(trace, `arrival ${call}`);
 }
 
 /** The last change of role, term, vote or leader. */
 export function lastRoleOf(trace: MemberTrace): EventRef {
-  return marked(trace, 'role', roleVersionOf);
+  return lastMarkedEvent(trace, 'role', roleVersionOf);
 }
 
 /** Differs between two states of a process if its role, term, vote or leader has changed in between, even if it changed back. */

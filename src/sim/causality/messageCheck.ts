@@ -89,7 +89,7 @@ export function voteCheckOf(host: Host, message: Message, { state }: StepStart):
         minTimeout: raft.config.electionTicks * tickLengthOf(host),
       };
     case 'laterTerm':
-      return { type: 'staleTerm', term: refusal.asked, currentTerm: refusal.term };
+      return { type: 'staleTerm', term: refusal.requestTerm, currentTerm: refusal.term };
   }
 }
 

@@ -71,7 +71,7 @@ export function markOf({ marks }: Recording, keys: readonly string[]): EventRef 
 }
 
 /** The event that was last marked with one of the keys, or a placeholder for it. If there is none, it becomes the start. */
-export function recall(recording: Recording, keys: readonly [string, ...string[]], filter: SpanFilter): EventRef {
+export function markedOrPlaceholder(recording: Recording, keys: readonly [string, ...string[]], filter: SpanFilter): EventRef {
   const known = markOf(recording, keys) ?? recording.placeholders.get(keys[0]);
   if (known !== undefined) return known;
   const placeholder = { ...START_REF };
@@ -81,12 +81,12 @@ export function recall(recording: Recording, keys: readonly [string, ...string[]
 }
 
 /** A filter for the spans over which a value differs. */
-export function changeOf(read: (run: RunState) => unknown): SpanFilter {
+export function changeFilter(read: (run: RunState) => unknown): SpanFilter {
   return (before, after) => read(before) !== read(after);
 }
 
 /** A filter for the span in which a message was sent. */
-export function sendingOf(flight: number): SpanFilter {
+export function sendFilter(flight: number): SpanFilter {
   const [sender, number] = [Math.floor(flight / MESSAGE_IDS_PER_MEMBER), flight % MESSAGE_IDS_PER_MEMBER];
-  return changeOf(({ kernel }) => (kernel.members[sender - 1]?.sent ?? 0) > number);
+  return changeFilter(({ kernel }) => (kernel.members[sender - 1]?.sent ?? 0) > number);
 }

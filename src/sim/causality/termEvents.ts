@@ -4,8 +4,8 @@ import type { SimTime } from '../run/scenario.ts';
 import type { CausalEvent, EventOf } from './events.ts';
 import { eventsWithGeneration, hasGenerations } from './generations.ts';
 import { roleVersionOf } from './memberTrace.ts';
-import { changeOf, type RunState, type SpanFilter } from './recording.ts';
-import { resolved, searchUnit, stateBefore, type Windows, windowsBetween, windowsWhere } from './windows.ts';
+import { changeFilter, type RunState, type SpanFilter } from './recording.ts';
+import { resolvePlaceholders, searchUnit, stateBefore, type Windows, windowsBetween, windowsWhere } from './windows.ts';
 
 /** A repeated PreVote round changes no state, so it is found only this many `searchUnit`s before a change. It covers an election timeout. */
 const LOOKBACK = 2;
@@ -19,20 +19,20 @@ export function lastRoleChange(
   windows: Windows,
   member: number,
   time: SimTime,
-  of: 'role' | 'term' | 'any',
+  field: 'role' | 'term' | 'any',
 ): EventOf<'role'> | undefined {
   const matches = (event: CausalEvent): event is EventOf<'role'> => {
     if (event.kind !== 'role' || event.member !== member || event.at >= time) return false;
     const { reason, before, after } = event;
-    return of === 'any' || reason === 'boot' || after.term !== before.term || (of === 'role' && after.role !== before.role);
+    return field === 'any' || reason === 'boot' || after.term !== before.term || (field === 'role' && after.role !== before.role);
   };
   const read = (run: RunState) => {
     const host = run.hosts.get(member);
-    return of === 'term' && host !== undefined ? `${host.config.incarnation} ${host.member.raft.term}` : versionOf(run, member);
+    return field === 'term' && host !== undefined ? `${host.config.incarnation} ${host.member.raft.term}` : versionOf(run, member);
   };
-  for (const window of windowsWhere(windows, 0, time, changeOf(read), 'backward')) {
+  for (const window of windowsWhere(windows, 0, time, changeFilter(read), 'backward')) {
     const event = window.events.findLast(matches);
-    if (event !== undefined) return resolved(windows, window, event);
+    if (event !== undefined) return resolvePlaceholders(windows, window, event);
   }
   return undefined;
 }
@@ -56,7 +56,7 @@ export function eventsOfTerm(windows: Windows, term: number, until: SimTime, mem
     )) {
       for (const [event, generation] of eventsWithGeneration(windows, window, until)) {
         byGeneration[generation] ??= [];
-        if (matches(event)) byGeneration[generation].push(resolved(windows, window, event));
+        if (matches(event)) byGeneration[generation].push(resolvePlaceholders(windows, window, event));
       }
     }
     searched = end;

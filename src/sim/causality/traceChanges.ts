@@ -9,10 +9,10 @@ import {
   arrivalOf,
   currentCause,
   emit,
+  lastMarkedEvent,
   lastRoleOf,
   type MemberTrace,
   mark,
-  marked,
   triggerOf,
 } from './memberTrace.ts';
 import { configurationOf, progressOf } from './raftState.ts';
@@ -113,7 +113,7 @@ export function traceServer(trace: MemberTrace, outputs: readonly MemberOutput[]
 }
 
 export function lastApplyOf(trace: MemberTrace): EventRef {
-  return marked(trace, 'apply', ({ appliedIndex }) => appliedIndex);
+  return lastMarkedEvent(trace, 'apply', ({ appliedIndex }) => appliedIndex);
 }
 
 /** Marks an apply as the source of the revisions that the store has gained. */
@@ -131,7 +131,12 @@ export function markApply(trace: MemberTrace, ref: EventRef): void {
 function traceInstalledState(trace: MemberTrace): void {
   const { appliedIndex: index, kv } = trace.host.member;
   const result = { entry: undefined, revision: currentRevision(kv), changes: [], txn: undefined, error: undefined };
-  const ref = emit(trace, marked(trace, `commit ${index}`), { kind: 'apply', member: trace.ordinal, index, ...result }, index);
+  const ref = emit(
+    trace,
+    lastMarkedEvent(trace, `commit ${index}`),
+    { kind: 'apply', member: trace.ordinal, index, ...result },
+    index,
+  );
   trace.handling.latest = ref;
   markApply(trace, ref);
 }
@@ -194,7 +199,7 @@ function responseCause(trace: MemberTrace, output: Response): EventRef {
   const { call } = output;
   if (output.type === 'stream' && output.response.type === 'watch') {
     const revision = output.response.events.at(-1)?.kv.modRevision;
-    if (revision !== undefined) return marked(trace, `revision ${revision}`, ({ kv }) => currentRevision(kv) >= revision);
+    if (revision !== undefined) return lastMarkedEvent(trace, `revision ${revision}`, ({ kv }) => currentRevision(kv) >= revision);
   }
   if (output.type !== 'refuse') return currentCause(trace);
   if (output.error.code === 'leaderChanged') return lastRoleOf(trace);

@@ -5,7 +5,7 @@ import { ADDRESS_SOURCE, CLIENT_SOURCE, type Kernel, type QueuedEvent, type RunO
 import type { SimTime } from '../run/scenario.ts';
 import { callRef, type EventRef, memberRef } from './eventRef.ts';
 import { callAction, lastAction, lastStop } from './faultCauses.ts';
-import { type Recording, recall, record } from './recording.ts';
+import { markedOrPlaceholder, type Recording, record } from './recording.ts';
 import { refusalRef, requestKey } from './traceInputs.ts';
 
 /** The key of a response, by the time and the sequence number of its row. */
@@ -83,7 +83,7 @@ function traceClientEvent(
   const response = () => {
     const sentAt = time - kernel.scenario.clientLatency;
     const key = responseKey(source, sentAt, queued.sequence);
-    return recall(recording, [key], (before, after) => before.kernel.now <= sentAt && sentAt < after.kernel.now);
+    return markedOrPlaceholder(recording, [key], (before, after) => before.kernel.now <= sentAt && sentAt < after.kernel.now);
   };
   switch (event.type) {
     case 'answer':

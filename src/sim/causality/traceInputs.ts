@@ -4,13 +4,13 @@ import { ZERO_ID } from '../../base/index.ts';
 import { currentRevision } from '../../engine/kv/index.ts';
 import type { MemberInput } from '../../engine/server/index.ts';
 import { type Delivery, ordinalOf } from '../host/index.ts';
-import { ADDRESS_SOURCE, type Queued } from '../kernel/index.ts';
+import { ADDRESS_SOURCE, type QueuedDelivery } from '../kernel/index.ts';
 import { type EventRef, receiveRef } from './eventRef.ts';
 import type { EventOf } from './events.ts';
 import { callAction, connectionAction, lastAction, lastStop, shutdownAction, snapshotLossAction } from './faultCauses.ts';
-import { emit, type Handling, type MemberTrace, mark, marked } from './memberTrace.ts';
+import { emit, type InputContext, lastMarkedEvent, type MemberTrace, mark } from './memberTrace.ts';
 import { raftStateOf } from './raftState.ts';
-import { changeOf, type Recording, recall, record, sendingOf } from './recording.ts';
+import { changeFilter, markedOrPlaceholder, type Recording, record, sendFilter } from './recording.ts';
 import { entriesOf, markApply, termRuns, traceCommit, traceConfig, traceCopiedEntries } from './traceChanges.ts';
 import { roleStateOf, traceRole } from './traceSteps.ts';
 
@@ -43,7 +43,7 @@ export function sentKey(flight: number): string {
 }
 
 export function sentRef(recording: Recording, flight: number): EventRef {
-  return recall(recording, [sentKey(flight)], sendingOf(flight));
+  return markedOrPlaceholder(recording, [sentKey(flight)], sendFilter(flight));
 }
 
 export function requestKey(call: number, member: number): string {
@@ -52,10 +52,10 @@ export function requestKey(call: number, member: number): string {
 
 /** The last request of a call to a member. */
 export function requestRef(recording: Recording, client: number, call: number, member: number): EventRef {
-  return recall(
+  return markedOrPlaceholder(
     recording,
     [requestKey(call, member)],
-    changeOf(({ kernel }) => kernel.clients.get(client)?.sequence),
+    changeFilter(({ kernel }) => kernel.clients.get(client)?.sequence),
   );
 }
 
@@ -67,17 +67,17 @@ export function refusalKey(member: number, sequence: number): string {
 /** The lost message or request that a notification reports. The kernel queues the notification right after the loss's row. */
 export function refusalRef(recording: Recording, { source, sequence }: Pick<Delivery, 'source' | 'sequence'>): EventRef {
   const member = source - ADDRESS_SOURCE;
-  const filter = changeOf(({ kernel }) => (kernel.members[member - 1]?.addressSequence ?? 0) >= sequence);
-  return recall(recording, [refusalKey(member, sequence - 1)], filter);
+  const filter = changeFilter(({ kernel }) => (kernel.members[member - 1]?.addressSequence ?? 0) >= sequence);
+  return markedOrPlaceholder(recording, [refusalKey(member, sequence - 1)], filter);
 }
 
 /** Records an input's event, or returns a function that records it. */
-export function traceInput(trace: MemberTrace, input: MemberInput, delivery: Delivery | undefined): Handling['trigger'] {
+export function traceInput(trace: MemberTrace, input: MemberInput, delivery: Delivery | undefined): InputContext['trigger'] {
   const { host, kernel, recording, ordinal: member } = trace;
   const { time } = trace.handling;
-  const { from = 0, ref: flight = 0, client = 0 }: Partial<Queued> = delivery ?? {};
-  const notice = (what: EventOf<'notice'>['notice'], peer: number, cause: () => EventRef) => () =>
-    emit(trace, cause(), { kind: 'notice', member, notice: what, peer }, `${what}.${peer}`);
+  const { from = 0, ref: flight = 0, client = 0 }: Partial<QueuedDelivery> = delivery ?? {};
+  const notice = (noticeKind: EventOf<'notice'>['notice'], peer: number, cause: () => EventRef) => () =>
+    emit(trace, cause(), { kind: 'notice', member, notice: noticeKind, peer }, `${noticeKind}.${peer}`);
   switch (input.type) {
     case 'tick':
       return () => emit(trace, null, { kind: 'timer', timer: 'tick', member }, 'tick');
@@ -117,7 +117,7 @@ export function traceInput(trace: MemberTrace, input: MemberInput, delivery: Del
       // A peer without a slot is reported by the member's own address, and no message is sent to it.
       const isRefusal = delivery !== undefined && delivery.source !== ADDRESS_SOURCE + member;
       return notice('unreachable', ordinalOf(host, input.peer), () =>
-        isRefusal ? refusalRef(recording, delivery) : marked(trace, 'boot', () => 0),
+        isRefusal ? refusalRef(recording, delivery) : lastMarkedEvent(trace, 'boot', () => 0),
       );
     }
     case 'snapshotLost': {
@@ -127,7 +127,7 @@ export function traceInput(trace: MemberTrace, input: MemberInput, delivery: Del
     case 'peer': {
       const peer = ordinalOf(host, input.peer) || (delivery?.source ?? 0) - ADDRESS_SOURCE;
       const { isConnected } = input;
-      const isCut = (delivery as Partial<Queued> | undefined)?.connection !== undefined; // every delivery comes from an inbox
+      const isCut = (delivery as Partial<QueuedDelivery> | undefined)?.connection !== undefined; // every delivery comes from an inbox
       const cause = () => (isConnected || isCut ? connectionAction(kernel, member, peer, isConnected) : lastStop(recording, peer));
       return notice(isConnected ? 'connected' : 'disconnected', peer, cause);
     }
@@ -154,5 +154,5 @@ function traceFsync(trace: MemberTrace, position: number): EventRef {
   else if (saved !== undefined) key = `write ${saved.position}`;
   const startedAt = host.lastSyncStartedAt;
   const snapshot = received ?? (saved === undefined ? 0 : disk.snapshotIndex);
-  return emit(trace, marked(trace, key), { kind: 'fsync', member, startedAt, entries, ballot, snapshot });
+  return emit(trace, lastMarkedEvent(trace, key), { kind: 'fsync', member, startedAt, entries, ballot, snapshot });
 }

@@ -6,7 +6,7 @@ import { decodeClusterCommand, decodeCommand, type ServerStep } from '../../engi
 import { virtualTime } from '../environment/machine.ts';
 import { clockOf } from '../host/index.ts';
 import type { EventRef } from './eventRef.ts';
-import { arrivalOf, currentCause, emit, type MemberTrace, mark, marked } from './memberTrace.ts';
+import { arrivalOf, currentCause, emit, lastMarkedEvent, type MemberTrace, mark } from './memberTrace.ts';
 import { amend } from './recording.ts';
 import { claimMessages, markApply, traceCommit, traceConfig, traceServer } from './traceChanges.ts';
 import { txnOutcomeOf } from './txnOutcome.ts';
@@ -37,7 +37,12 @@ export function traceServerStep(trace: MemberTrace, step: ServerStep): void {
     case 'readConfirmed': {
       traceServer(trace);
       const calls = step.reads.map(({ call }) => call).filter((call) => call > 0);
-      handling.latest = emit(trace, marked(trace, 'readState'), { kind: 'readConfirmed', member, calls, index: step.index });
+      handling.latest = emit(trace, lastMarkedEvent(trace, 'readState'), {
+        kind: 'readConfirmed',
+        member,
+        calls,
+        index: step.index,
+      });
       return;
     }
     case 'leaseTimerStarted':
@@ -53,7 +58,12 @@ function beginApply(trace: MemberTrace, entry: Entry): EventRef {
     type === 'EntryNormal' && data && decodeClusterCommand(data) === undefined ? decodeCommand(data).request : undefined;
   const txn = request?.type === 'txn' ? txnOutcomeOf(kv, request) : undefined;
   const result = { revision: currentRevision(kv), changes: [], txn, error: undefined };
-  return emit(trace, marked(trace, `commit ${index}`), { kind: 'apply', member: trace.ordinal, index, entry, ...result }, index);
+  return emit(
+    trace,
+    lastMarkedEvent(trace, `commit ${index}`),
+    { kind: 'apply', member: trace.ordinal, index, entry, ...result },
+    index,
+  );
 }
 
 function endApply(trace: MemberTrace, ref: EventRef): void {
@@ -81,6 +91,6 @@ function traceExpiry(trace: MemberTrace, lease: Id64): EventRef {
     expiredAt: virtualTime(clockOf(trace.host), lessor.endsAt.get(lease) ?? now),
     keys: [...(granted?.keys ?? [])].sort(byText),
   };
-  const cause = marked(trace, `lease ${lease}`, (member) => member.lessor.endsAt.get(lease));
+  const cause = lastMarkedEvent(trace, `lease ${lease}`, (member) => member.lessor.endsAt.get(lease));
   return emit(trace, cause, { kind: 'leaseExpiry', member: trace.ordinal, lease, ...facts }, lease);
 }

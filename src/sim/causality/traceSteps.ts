@@ -12,7 +12,7 @@ import { ordinalOf, requestIdOf, tickLengthOf } from '../host/index.ts';
 import { ROLE_CODE } from '../run/trace.ts';
 import type { EventRef } from './eventRef.ts';
 import type { RoleReason, RoleState } from './events.ts';
-import { arrivalOf, currentCause, emit, lastRoleOf, type MemberTrace, mark, marked, triggerOf } from './memberTrace.ts';
+import { arrivalOf, currentCause, emit, lastMarkedEvent, lastRoleOf, type MemberTrace, mark, triggerOf } from './memberTrace.ts';
 import { checkOf, type StepStart, stepStartOf, voteCheckOf } from './messageCheck.ts';
 import { configurationOf, ordinalsOf, type RaftState, raftStateOf, tallyOf } from './raftState.ts';
 import { amend } from './recording.ts';
@@ -61,7 +61,7 @@ function beginStep(trace: MemberTrace, message: Message): EventRef | undefined {
   const tick = tickLengthOf(host);
   switch (message.type) {
     case 'MsgHup': {
-      const resetBy = marked(trace, 'reset');
+      const resetBy = lastMarkedEvent(trace, 'reset');
       const { leaderHeardAt } = host;
       // `windows.ts` corrects `cause` and `isForced` once `resetBy` is known.
       const timer = { timeout: raft.randomizedElectionTimeout * tick, resetBy, isForced: false, leaderHeardAt };
@@ -128,10 +128,10 @@ function endStep(trace: MemberTrace, message: Message, step: Step, error: StepEr
   const decision = traceElection(trace, message, step, after, cause);
   if (raft.timeoutDraws !== step.timeoutDraws && message.type !== 'MsgHup') mark(trace, 'reset', decision ?? cause());
   let origin = isFromLeader ? undefined : decision;
-  let copied = { appended: 0, truncatedFrom: 0 };
+  let replicated = { appended: 0, truncatedFrom: 0 };
   if (isFromLeader) {
     mark(trace, 'reset', cause());
-    copied = traceReplication(trace, message, step, after, cause());
+    replicated = traceReplication(trace, message, step, after, cause());
   } else if (after.lastIndex > before.lastIndex) {
     for (const entry of entriesOf(trace, before.lastIndex + 1, after.lastIndex)) {
       const { term, index } = entry;
@@ -150,7 +150,11 @@ function endStep(trace: MemberTrace, message: Message, step: Step, error: StepEr
     const peer = step.progress && raft.tracker.progress.find(({ id }) => id === message.from);
     if (peer !== undefined && peer.state !== step.progress?.state) cause();
   } else if (isReceived(trace, message)) {
-    amend<'receive'>(recording, ref, { after, replies, check: checkOf(host, message, step, { after, replies, error, ...copied }) });
+    amend<'receive'>(recording, ref, {
+      after,
+      replies,
+      check: checkOf(host, message, step, { after, replies, error, ...replicated }),
+    });
   } else if (message.type === 'MsgProp') amend<'proposal'>(recording, ref, { isDropped: error !== undefined });
 }
 

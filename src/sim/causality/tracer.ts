@@ -10,11 +10,11 @@ import { actionRef, type EventRef, lossRef, memberRef, messageRef, START_REF } f
 import { cutAction, lastAction, lastStop, shutdownAction, stopKey } from './faultCauses.ts';
 import {
   type Attribution,
-  createHandling,
+  createInputContext,
   createMemberTrace,
+  lastMarkedEvent,
   type MemberTrace,
   mark,
-  marked,
   triggerOf,
   unsentMessages,
 } from './memberTrace.ts';
@@ -71,7 +71,7 @@ function createObserver(tracer: Tracer): RunObserver {
     },
     beforeInput(host, input, time, delivery) {
       const trace = members.get(host.config.ordinal) ?? resume(tracer, host, time);
-      trace.handling = createHandling(host, input, time, START_REF);
+      trace.handling = createInputContext(host, input, time, START_REF);
       trace.handling.trigger = traceInput(trace, input, delivery);
     },
     afterInput(host, outputs) {
@@ -100,7 +100,7 @@ function createObserver(tracer: Tracer): RunObserver {
 }
 
 function attach({ recording, kernel, members }: Tracer, host: Host, time: number): MemberTrace {
-  const trace = createMemberTrace(recording, kernel, host, createHandling(host, undefined, time, START_REF));
+  const trace = createMemberTrace(recording, kernel, host, createInputContext(host, undefined, time, START_REF));
   host.member.observer = (step) => traceServerStep(trace, step);
   host.member.raft.observer = createStepObserver(trace);
   members.set(trace.ordinal, trace);
@@ -111,7 +111,7 @@ function attach({ recording, kernel, members }: Tracer, host: Host, time: number
 function resume(tracer: Tracer, host: Host, time: number): MemberTrace {
   const trace = attach(tracer, host, time);
   for (const [position, message] of unsentMessages(host.member).entries())
-    trace.origins.set(message, marked(trace, `unsent ${position}`));
+    trace.origins.set(message, lastMarkedEvent(trace, `unsent ${position}`));
   return trace;
 }
 
@@ -197,7 +197,7 @@ function traceStop({ kernel, hosts, recording, members }: Tracer, row: Row): voi
   const hasThrown = reason === 'threw' || reason === 'panic';
   let cause = reason === 'shutdown' ? shutdownAction(kernel, member) : lastAction(kernel, () => true);
   if (trace !== undefined && hasThrown) cause = triggerOf(trace);
-  else if (trace !== undefined && reason === 'removed') cause = marked(trace, 'removal');
+  else if (trace !== undefined && reason === 'removed') cause = lastMarkedEvent(trace, 'removal');
   const state = host === undefined || hasThrown ? undefined : raftStateOf(host);
   const stop = record(recording, member, memberRef('stop', member, time), cause, { kind: 'stop', member, reason, state });
   recording.marks.set(stopKey(member), stop);

@@ -27,7 +27,7 @@ export interface ReplaySource<Run extends RunState = RunState> {
 export interface Window {
   readonly number: number;
   readonly end: SimTime;
-  /** In order. Their references may be placeholders; see {@link resolved}. */
+  /** In order. Their references may be placeholders; see {@link resolvePlaceholders}. */
   readonly events: readonly CausalEvent[];
   readonly recording: Recording;
 }
@@ -192,12 +192,12 @@ export function* windowsBetween(windows: Windows, from: SimTime, to: SimTime): G
 }
 
 /** Fills in the placeholders of a window's event, which may trace earlier windows. Call it before an event leaves the log. */
-export function resolved<Event extends CausalEvent>(windows: Windows, window: Window, event: Event): Event {
+export function resolvePlaceholders<Event extends CausalEvent>(windows: Windows, window: Window, event: Event): Event {
   const known: CausalEvent = event;
-  fill(windows, window, known.cause);
-  if ('origin' in known) fill(windows, window, known.origin);
-  if ('waitedFor' in known) fill(windows, window, known.waitedFor);
-  if ('sent' in known) fill(windows, window, known.sent);
+  resolvePlaceholder(windows, window, known.cause);
+  if ('origin' in known) resolvePlaceholder(windows, window, known.origin);
+  if ('waitedFor' in known) resolvePlaceholder(windows, window, known.waitedFor);
+  if ('sent' in known) resolvePlaceholder(windows, window, known.sent);
   if (known.kind === 'timer' && known.timer === 'election') {
     const { id } = known.resetBy;
     Object.assign(known, { isForced: id.startsWith('action:'), cause: id.includes(':election') ? null : known.resetBy });
@@ -205,7 +205,7 @@ export function resolved<Event extends CausalEvent>(windows: Windows, window: Wi
   return event;
 }
 
-function fill(windows: Windows, window: Window, ref: EventRef | null): void {
+function resolvePlaceholder(windows: Windows, window: Window, ref: EventRef | null): void {
   const { lookups } = window.recording;
   const lookup = ref && lookups.get(ref);
   if (!ref || !lookup) return;
@@ -213,7 +213,7 @@ function fill(windows: Windows, window: Window, ref: EventRef | null): void {
   for (const earlier of windowsWhere(windows, 0, window.number * windows.length, lookup.filter, 'backward')) {
     const found = markOf(earlier.recording, lookup.keys);
     if (found === undefined) continue;
-    fill(windows, earlier, found);
+    resolvePlaceholder(windows, earlier, found);
     Object.assign(ref, found);
     return;
   }

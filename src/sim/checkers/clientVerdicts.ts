@@ -1,14 +1,14 @@
 /** Adds the verdicts of the client checkers (`clients/`) to the monitor's findings, and excuses those that a wipe or a clock can have caused. */
 import { utf8Decode } from '../../base/index.ts';
 import { callRef, memberRef, START_REF } from '../causality/eventRef.ts';
-import type { ClientFact, Contradiction, Judge } from './clients/findings.ts';
+import type { ClientFact, Contradiction, VerdictListener } from './clients/findings.ts';
 import type { ClusterModel } from './clusterModel.ts';
 import type { Excuse, Fact } from './facts.ts';
 import { addExcused, addViolation, count } from './findings.ts';
 import { makeViolation, type Violation } from './violation.ts';
 import { excuseOfEntry, excuseOfMembers, excuseOfTerm } from './wipes.ts';
 
-export function judgeOf(cluster: ClusterModel): Judge {
+export function createVerdictListener(cluster: ClusterModel): VerdictListener {
   const { findings } = cluster;
   return {
     onVerdict(invariant, time, verdict, terms = []) {

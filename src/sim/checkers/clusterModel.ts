@@ -79,7 +79,7 @@ export interface MemberModel {
   /** While it reads its disk: its boot row, and the log that it must find. */
   booting: { readonly row: Row; readonly expected: Chunks<LogSlot>; readonly syncRow: Row } | undefined;
   /** A truncation while leader. It is no violation if the member steps down in the same instant. */
-  suspect: Row | undefined;
+  pendingTruncation: Row | undefined;
   isWiped: boolean;
   /** It was removed from the cluster, so a process that joins in its place is a new member. */
   isRemoved: boolean;
@@ -137,7 +137,7 @@ export interface ClusterModel {
   /** Some check has failed, so index and term may no longer identify an entry. */
   hasContradiction: boolean;
   /** Time of the pending `suspect` truncations; Infinity = none. */
-  suspectAt: SimTime;
+  pendingTruncationAt: SimTime;
   /** Event counts, which show that the checks were exercised. */
   readonly seen: { elections: number; crashes: number; overwritten: number; committed: number; lost: number; snapshots: number };
 }
@@ -165,7 +165,7 @@ export function createClusterModel(members: number, findings: Findings): Cluster
     wipes: [],
     config: { index: -1, slots: 0 },
     hasContradiction: false,
-    suspectAt: Number.POSITIVE_INFINITY,
+    pendingTruncationAt: Number.POSITIVE_INFINITY,
     seen: { elections: 0, crashes: 0, overwritten: 0, committed: 0, lost: 0, snapshots: 0 },
   };
 }
@@ -192,7 +192,7 @@ function createMemberModel(ordinal: number, config: VoterSets): MemberModel {
     elected: undefined,
     votes: new Map(),
     booting: undefined,
-    suspect: undefined,
+    pendingTruncation: undefined,
     isWiped: false,
     isRemoved: false,
     divergence: undefined,

@@ -13,7 +13,7 @@ import {
   type MemberModel,
   summaryOf,
 } from './clusterModel.ts';
-import { contradict } from './contradictions.ts';
+import { reportContradiction } from './contradictions.ts';
 import { forgetOldWrites, requireQuorum, requireWritesKept } from './durability.ts';
 import { requireInLeader } from './elections.ts';
 import { excuseOfEntry } from './wipes.ts';
@@ -24,7 +24,7 @@ export function commit(model: ClusterModel, member: MemberModel, row: Row): void
     const { index } = row;
     const facts = () =>
       [factAt(commitRow, { type: 'commitIndex', index: before }), factAt(row, { type: 'commitIndex', index })] as const;
-    contradict(model, { rule: 'committedStays', row, term: 0, index, facts });
+    reportContradiction(model, { rule: 'committedStays', row, term: 0, index, facts });
     return;
   }
   commitUpTo(model, member, row.index, row);
@@ -62,7 +62,7 @@ export function requireCommitted(model: ClusterModel, member: MemberModel, index
         factAt(row, { type: 'committed', entry: summaryOf(index, slot) }),
       ] as const;
     const direct = excuseOfEntry(model, index, Math.min(known.slot.term, slot.term));
-    const excuse = contradict(model, { rule: 'stateMachineSafety', row, term: slot.term, index, excuse: direct, facts });
+    const excuse = reportContradiction(model, { rule: 'stateMachineSafety', row, term: slot.term, index, excuse: direct, facts });
     if (excuse === undefined) return;
     if (member.elected === undefined || member.divergence !== undefined) {
       member.divergence ??= excuse;

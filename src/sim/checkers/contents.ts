@@ -18,11 +18,11 @@ export interface Contents {
   readonly appended: Map<Row, readonly (Entry | undefined)[]>;
   readonly applied: Map<Row, AppliedContents>;
   /** The messages of the exceptions that ended each member's processes, by ordinal. */
-  readonly thrown: Map<number, string[]>;
+  readonly exceptions: Map<number, string[]>;
 }
 
 export function createContents(): Contents {
-  return { appended: new Map(), applied: new Map(), thrown: new Map() };
+  return { appended: new Map(), applied: new Map(), exceptions: new Map() };
 }
 
 export function probeOf(contents: Contents): HostProbe {
@@ -38,7 +38,7 @@ export function probeOf(contents: Contents): HostProbe {
       contents.applied.set(row, { steps, totals });
     },
     onThrown(member, message) {
-      contents.thrown.set(member, [...(contents.thrown.get(member) ?? []), message]);
+      contents.exceptions.set(member, [...(contents.exceptions.get(member) ?? []), message]);
     },
   };
 }

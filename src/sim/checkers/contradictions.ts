@@ -18,7 +18,7 @@ export interface Contradiction {
 }
 
 /** @returns its excuse; undefined if it is a violation, or undecided */
-export function contradict(
+export function reportContradiction(
   model: ClusterModel,
   { rule, row, term, index, excuse: direct, facts }: Contradiction,
 ): Excuse | undefined {

@@ -13,7 +13,7 @@ import {
   summaryOf,
   type VoterSets,
 } from './clusterModel.ts';
-import { contradict } from './contradictions.ts';
+import { reportContradiction } from './contradictions.ts';
 import type { AcknowledgedWrite, EntrySummary, FactOrigin } from './facts.ts';
 import { addExcused, count } from './findings.ts';
 import { excuseOfCopy, excuseOfEntry } from './wipes.ts';
@@ -27,7 +27,7 @@ export function compareRestored(model: ClusterModel, { log }: MemberModel, booti
     if (slot === undefined || isSameEntry(slot, chunkAt(log, index))) continue;
     const facts = () =>
       [factAt(syncRow, { type: 'synced', index: syncRow.index }), factAt(row, { type: 'restartedWithout', index })] as const;
-    contradict(model, { rule: 'durability', row, term: slot.term, index, facts });
+    reportContradiction(model, { rule: 'durability', row, term: slot.term, index, facts });
     return;
   }
 }
@@ -35,32 +35,34 @@ export function compareRestored(model: ClusterModel, { log }: MemberModel, booti
 /** An entry that a leader commits must be on the disks of a majority, in both halves of a joint configuration. */
 export function requireQuorum(model: ClusterModel, leader: MemberModel, index: number, slot: LogSlot, row: Row): void {
   count(model.findings.checks.durability, row.time);
-  let holding = 0;
+  let holderMask = 0;
   for (const { ordinal, durable, log } of model.members)
-    if (durable >= index && (index < log.start || isSameEntry(slot, chunkAt(log, index)))) holding |= 1 << (ordinal - 1);
+    if (durable >= index && (index < log.start || isSameEntry(slot, chunkAt(log, index)))) holderMask |= 1 << (ordinal - 1);
   const hasQuorum = (mask: number) =>
     withoutMajority(leader.config, mask) === undefined ||
     (leader.configAt === row.time && withoutMajority(leader.configBefore, mask) === undefined);
-  const short = withoutMajority(leader.config, holding);
-  if (short === undefined || hasQuorum(holding)) return;
-  const excuses = model.members.map((member, i) => ((holding >> i) & 1 ? undefined : excuseOfCopy(model, member, index, slot)));
-  const counted = excuses.reduce((mask, excuse, i) => (excuse === undefined ? mask : mask | (1 << i)), holding);
+  const setWithoutMajority = withoutMajority(leader.config, holderMask);
+  if (setWithoutMajority === undefined || hasQuorum(holderMask)) return;
+  const excuses = model.members.map((member, i) => ((holderMask >> i) & 1 ? undefined : excuseOfCopy(model, member, index, slot)));
+  const counted = excuses.reduce((mask, excuse, i) => (excuse === undefined ? mask : mask | (1 << i)), holderMask);
   const excuse = hasQuorum(counted) ? excuses.find(Boolean) : undefined;
   const facts = () => {
-    const holders = model.members.map(({ ordinal }) => ordinal).filter((ordinal) => ((holding & short.mask) >> (ordinal - 1)) & 1);
+    const holders = model.members
+      .map(({ ordinal }) => ordinal)
+      .filter((ordinal) => ((holderMask & setWithoutMajority.mask) >> (ordinal - 1)) & 1);
     return [
-      factAt(row, { type: 'copies', index, holders, voters: short.size }),
+      factAt(row, { type: 'copies', index, holders, voters: setWithoutMajority.size }),
       factAt(row, { type: 'committed', entry: summaryOf(index, slot) }),
     ] as const;
   };
-  contradict(model, { rule: 'quorumCommit', row, term: slot.term, index, excuse, facts });
+  reportContradiction(model, { rule: 'quorumCommit', row, term: slot.term, index, excuse, facts });
 }
 
 /** The set of voters of which `holding` is no majority, if there is one. */
-function withoutMajority(config: VoterSets, holding: number): { readonly mask: number; readonly size: number } | undefined {
+function withoutMajority(config: VoterSets, holderMask: number): { readonly mask: number; readonly size: number } | undefined {
   const check = (mask: number, unplaced: number) => {
     const size = bitCount(mask) + unplaced;
-    return 2 * bitCount(mask & holding) > size ? undefined : { mask, size };
+    return 2 * bitCount(mask & holderMask) > size ? undefined : { mask, size };
   };
   return (
     check(config.voters, config.unplaced) ?? (config.outgoing === 0 ? undefined : check(config.outgoing, config.unplacedOutgoing))
@@ -122,7 +124,7 @@ function acknowledge(model: ClusterModel, origin: FactOrigin, record: EntryRecor
   }
   const facts = () => [factAt(known.row, { type: 'committed', entry: summaryOf(index, known.slot) }), write] as const;
   const excuse = excuseOfEntry(model, index, Math.min(term, known.slot.term));
-  contradict(model, { rule: 'lostWrite', row: origin, term, index, excuse, facts });
+  reportContradiction(model, { rule: 'lostWrite', row: origin, term, index, excuse, facts });
 }
 
 /**
@@ -141,7 +143,7 @@ export function requireWritesKept(model: ClusterModel, leader: MemberModel, inde
   const { term, index: lostIndex } = write.entry;
   const excuse = excuseOfEntry(model, lostIndex, Math.min(term, slot.term));
   // An excused loss is counted once.
-  if (contradict(model, { rule: 'lostWrite', row, term, index: lostIndex, excuse, facts })) acknowledged.delete(lostIndex);
+  if (reportContradiction(model, { rule: 'lostWrite', row, term, index: lostIndex, excuse, facts })) acknowledged.delete(lostIndex);
 }
 
 export function forgetOldWrites({ acknowledged, committed }: ClusterModel): void {

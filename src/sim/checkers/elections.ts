@@ -4,15 +4,15 @@ import { chunkAt } from '../../base/index.ts';
 import { RoleRow } from '../run/rowFields.ts';
 import type { Row } from '../run/trace.ts';
 import { type ClusterModel, type CommittedEntry, factAt, isSameEntry, type MemberModel, summaryOf } from './clusterModel.ts';
-import { contradict } from './contradictions.ts';
+import { reportContradiction } from './contradictions.ts';
 import { count } from './findings.ts';
 import { excuseOfEntry, excuseOfTerm, noteLeader, noteVote } from './wipes.ts';
 
 export function changeRole(model: ClusterModel, member: MemberModel, row: Row): void {
   const isLeader = RoleRow.isLeader(row);
   const staysLeader = isLeader && member.elected?.term === row.term;
-  if (staysLeader) settleSuspect(model, member);
-  member.suspect = undefined;
+  if (staysLeader) checkPendingTruncation(model, member);
+  member.pendingTruncation = undefined;
   member.term = row.term;
   member.highestTerm = Math.max(member.highestTerm, row.term);
   if (staysLeader) return;
@@ -33,7 +33,7 @@ function elect(model: ClusterModel, member: MemberModel, row: Row): void {
   if (first === undefined) model.leaders.set(term, row);
   else if (first.a !== row.a) {
     const facts = () => [factAt(first, { type: 'elected', term }), factAt(row, { type: 'elected', term })] as const;
-    contradict(model, { rule: 'electionSafety', row, term, index: 0, excuse: excuseOfTerm(model, term), facts });
+    reportContradiction(model, { rule: 'electionSafety', row, term, index: 0, excuse: excuseOfTerm(model, term), facts });
   }
   for (let index = Math.max(committed.start, member.log.start); index < committed.end; index++) {
     const entry = chunkAt(committed, index);
@@ -57,7 +57,14 @@ export function requireInLeader(model: ClusterModel, member: MemberModel, index:
     const leader = factAt(elected, { type: 'leaderLacks', term, index, found: slot && summaryOf(index, slot) });
     return row === elected ? ([commit, leader] as const) : ([leader, commit] as const);
   };
-  contradict(model, { rule: 'leaderCompleteness', row, term, index, excuse: excuseOfEntry(model, index, entry.slot.term), facts });
+  reportContradiction(model, {
+    rule: 'leaderCompleteness',
+    row,
+    term,
+    index,
+    excuse: excuseOfEntry(model, index, entry.slot.term),
+    facts,
+  });
   return false;
 }
 
@@ -77,21 +84,21 @@ export function recordVote(model: ClusterModel, voter: MemberModel, row: Row, ca
         factAt(first.row, { type: 'voted', term, candidate: first.candidate }),
         factAt(row, { type: 'voted', term, candidate }),
       ] as const;
-    contradict(model, { rule: 'oneVote', row, term, index: 0, facts });
+    reportContradiction(model, { rule: 'oneVote', row, term, index: 0, facts });
   }
 }
 
 /** Reports the leaders that truncated their logs in the last instant, and did not step down in it. */
-export function settleSuspects(model: ClusterModel): void {
-  model.suspectAt = Number.POSITIVE_INFINITY;
-  for (const member of model.members) settleSuspect(model, member);
+export function checkPendingTruncations(model: ClusterModel): void {
+  model.pendingTruncationAt = Number.POSITIVE_INFINITY;
+  for (const member of model.members) checkPendingTruncation(model, member);
 }
 
-function settleSuspect(model: ClusterModel, member: MemberModel): void {
-  const { suspect: row, elected, term } = member;
-  member.suspect = undefined;
+function checkPendingTruncation(model: ClusterModel, member: MemberModel): void {
+  const { pendingTruncation: row, elected, term } = member;
+  member.pendingTruncation = undefined;
   if (row === undefined || elected === undefined) return;
   const { index } = row;
   const facts = () => [factAt(elected, { type: 'elected', term }), factAt(row, { type: 'truncated', index })] as const;
-  contradict(model, { rule: 'leaderAppendOnly', row, term, index, facts });
+  reportContradiction(model, { rule: 'leaderAppendOnly', row, term, index, facts });
 }

@@ -71,11 +71,11 @@ export function count(series: CountSeries, time: SimTime, amount = 1): void {
   }
   times.push(time);
   totals.push(series.total);
-  if (times.length > MAX_POINTS) thin(series, Math.ceil((2 * time) / MAX_POINTS));
+  if (times.length > MAX_POINTS) downsample(series, Math.ceil((2 * time) / MAX_POINTS));
 }
 
 /** Keeps the last point of each interval of `spacing` µs. */
-function thin(series: CountSeries, spacing: SimTime): void {
+function downsample(series: CountSeries, spacing: SimTime): void {
   const { times, totals } = series;
   const intervalAt = (i: number) => Math.floor((times[i] ?? Number.POSITIVE_INFINITY) / spacing);
   const isKept = (_: number, i: number) => intervalAt(i) !== intervalAt(i + 1);
@@ -140,7 +140,7 @@ export function addViolation(findings: Findings, rule: CheckedInvariant, describ
   const known = findings.violations.filter((each) => each.rule === rule);
   if (known.length >= MAX_VIOLATIONS_PER_RULE) return;
   const violation = describe();
-  const culpritFact = violation.facts?.[1];
-  if (known.some(({ facts }) => facts?.[1].member === culpritFact?.member && facts?.[1].client === culpritFact?.client)) return;
+  const violatingFact = violation.facts?.[1];
+  if (known.some(({ facts }) => facts?.[1].member === violatingFact?.member && facts?.[1].client === violatingFact?.client)) return;
   findings.violations = [...findings.violations, violation].sort((a, b) => a.time - b.time);
 }

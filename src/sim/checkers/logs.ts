@@ -9,7 +9,7 @@ import type { Row } from '../run/trace.ts';
 import { type ClusterModel, factAt, isSameEntry, type LogSlot, type MemberModel, summaryOf } from './clusterModel.ts';
 import { requireCommitted } from './commits.ts';
 import { takeContents } from './contents.ts';
-import { contradict } from './contradictions.ts';
+import { reportContradiction } from './contradictions.ts';
 import { count } from './findings.ts';
 import { excuseOfOwnTerm, excuseOfTerm } from './wipes.ts';
 
@@ -51,7 +51,7 @@ function requireMatch(
   const facts = () => [factOf(known, knownBefore), factOf(slot, before)] as const;
   const { row, term } = slot;
   const direct = excuseOfTerm(model, term) ?? excuseOfOwnTerm(model, member, term);
-  const excuse = contradict(model, { rule: 'logMatching', row, term, index, excuse: direct, facts });
+  const excuse = reportContradiction(model, { rule: 'logMatching', row, term, index, excuse: direct, facts });
   for (const each of [other, member]) each.divergence ??= excuse;
 }
 
@@ -62,15 +62,15 @@ export function truncate(model: ClusterModel, member: MemberModel, row: Row): vo
   if (index <= commit) {
     const facts = () =>
       [factAt(commitRow, { type: 'commitIndex', index: commit }), factAt(row, { type: 'truncated', index })] as const;
-    contradict(model, { rule: 'committedStays', row, term: 0, index, facts });
+    reportContradiction(model, { rule: 'committedStays', row, term: 0, index, facts });
   }
   if (index < log.start) member.log = createChunks(index);
   else chunkTruncate(log, Math.min(log.end, index));
   member.durable = Math.min(member.durable, index - 1);
   if (member.elected === undefined) return;
   count(model.findings.checks.leaderAppendOnly, row.time);
-  member.suspect = row;
-  model.suspectAt = row.time;
+  member.pendingTruncation = row;
+  model.pendingTruncationAt = row.time;
 }
 
 /** Replaces the member's log with the last entry that its snapshot covers, which must be a committed one. */

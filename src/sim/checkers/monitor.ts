@@ -14,11 +14,11 @@ import { beginRestored, noteRestoredRevision } from './baselines.ts';
 import { checkClients } from './clients/checkClients.ts';
 import { savedRevisionOfRestore } from './clients/historyQuery.ts';
 import { type ClientChecker, createClientChecker } from './clients/state.ts';
-import { judgeOf } from './clientVerdicts.ts';
+import { createVerdictListener } from './clientVerdicts.ts';
 import { type ClusterModel, createClusterModel } from './clusterModel.ts';
 import { probeOf } from './contents.ts';
 import { recordOutcome, recordProposal } from './durability.ts';
-import { settleSuspects } from './elections.ts';
+import { checkPendingTruncations } from './elections.ts';
 import { createFindings, type Findings } from './findings.ts';
 import { checkRow } from './raftSafety.ts';
 
@@ -54,7 +54,7 @@ export function createMonitor(run: InlineRun): Monitor {
     scenario,
     findings,
     cluster,
-    clients: createClientChecker(scenario, judgeOf(cluster)),
+    clients: createClientChecker(scenario, createVerdictListener(cluster)),
     leaderless: [{ from: 0, to: Number.POSITIVE_INFINITY }],
     panics: [],
   };
@@ -85,7 +85,7 @@ export function checkReleased(monitor: Monitor, released: ReleasedOutput): void 
     observeRow(monitor, row);
   });
   recordOutcomesBefore(Number.POSITIVE_INFINITY);
-  settleSuspects(cluster);
+  checkPendingTruncations(cluster);
 }
 
 /** Timers and messages other than granted votes, which are all the rows of an idle cluster. */
@@ -109,7 +109,7 @@ function recordPanic(monitor: Monitor, row: Row): void {
   const reason = StopRow.reason(row);
   if (reason !== 'threw' && reason !== 'panic') return;
   const { a: member, time } = row;
-  const message = monitor.cluster.contents.thrown.get(member)?.shift() ?? '';
+  const message = monitor.cluster.contents.exceptions.get(member)?.shift() ?? '';
   const panic = { member, time, event: memberRef('stop', member, time), message, isBug: reason === 'threw' };
   monitor.panics = [...monitor.panics.slice(1 - MAX_PANICS), panic];
 }

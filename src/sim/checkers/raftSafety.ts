@@ -8,7 +8,7 @@ import { beginGeneration, forgetDisk, wipe } from './baselines.ts';
 import type { ClusterModel, MemberModel } from './clusterModel.ts';
 import { commit, commitRestored } from './commits.ts';
 import { compareRestored } from './durability.ts';
-import { changeRole, recordVote, settleSuspects } from './elections.ts';
+import { changeRole, checkPendingTruncations, recordVote } from './elections.ts';
 import { append, installSnapshot, truncate } from './logs.ts';
 import { apply } from './stateMachines.ts';
 import { recordJoin, recordRemovals } from './wipes.ts';
@@ -18,7 +18,7 @@ const FOREIGN_GENERATION = -1;
 
 /** Rows must come in trace order. */
 export function checkRow(model: ClusterModel, row: Row): void {
-  if (row.time > model.suspectAt) settleSuspects(model);
+  if (row.time > model.pendingTruncationAt) checkPendingTruncations(model);
   const member = row.a > 0 ? model.members[row.a - 1] : undefined;
   switch (row.kind) {
     case ROW_KIND.send:

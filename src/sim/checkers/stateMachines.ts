@@ -17,7 +17,7 @@ import {
   summaryOf,
 } from './clusterModel.ts';
 import { takeContents } from './contents.ts';
-import { contradict } from './contradictions.ts';
+import { reportContradiction } from './contradictions.ts';
 import type { StoreSummary } from './facts.ts';
 import { count } from './findings.ts';
 import { excuseOfEntry } from './wipes.ts';
@@ -65,7 +65,7 @@ function reportUncommitted(model: ClusterModel, { commitRow, commit, log }: Memb
       factAt(commitRow, { type: 'commitIndex', index: commit }),
       factAt(row, { type: 'applied', entry: summaryOf(index, chunkAt(log, index)) }),
     ] as const;
-  contradict(model, { rule: 'applyCommitted', row, term: 0, index, facts });
+  reportContradiction(model, { rule: 'applyCommitted', row, term: 0, index, facts });
 }
 
 function compare(model: ClusterModel, member: MemberModel, index: number, known: AppliedEntry, entry: AppliedEntry): void {
@@ -74,7 +74,7 @@ function compare(model: ClusterModel, member: MemberModel, index: number, known:
     const factOf = (each: AppliedEntry) => factAt({ ...each.row, index }, { type: 'applied', entry: summaryOf(index, each.slot) });
     const facts = () => [factOf(known), factOf(entry)] as const;
     const direct = excuseOfEntry(model, index, Math.min(known.slot.term, slot.term));
-    const excuse = contradict(model, { rule: 'stateMachineSafety', row, term: slot.term, index, excuse: direct, facts });
+    const excuse = reportContradiction(model, { rule: 'stateMachineSafety', row, term: slot.term, index, excuse: direct, facts });
     member.divergence ??= excuse;
   }
   const isCompactionSame = !known.totals || !entry.totals || known.totals.compactRevision === entry.totals.compactRevision;
@@ -94,7 +94,7 @@ function compare(model: ClusterModel, member: MemberModel, index: number, known:
     return factAt({ ...at, index }, { type: 'store', index, store });
   };
   const facts = () => [factOf(known), factOf(entry)] as const;
-  contradict(model, { rule: 'replicaAgreement', row, term: slot?.term ?? 0, index, facts });
+  reportContradiction(model, { rule: 'replicaAgreement', row, term: slot?.term ?? 0, index, facts });
 }
 
 /** True if either is unknown. */

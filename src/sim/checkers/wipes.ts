@@ -47,9 +47,9 @@ export function noteVote(model: ClusterModel, voter: MemberModel, term: number, 
   while (candidate === voter && chunkAt(log, last)?.term === term) last--;
   for (const wipe of wipesOf(model, voter)) {
     if (forbidsVote(wipe, term, candidate)) wipe.reusedTerms.add(term);
-    const forgotten = wipe.log.end - 1;
-    const advantage = termAt(wipe.log, forgotten) - termAt(log, last) || forgotten - last;
-    if (wipe.reusedTerms.has(term) || advantage > 0) takeEffect(wipe, candidate);
+    const wipedLastIndex = wipe.log.end - 1;
+    const logComparison = termAt(wipe.log, wipedLastIndex) - termAt(log, last) || wipedLastIndex - last;
+    if (wipe.reusedTerms.has(term) || logComparison > 0) takeEffect(wipe, candidate);
   }
 }
 

@@ -64,12 +64,12 @@ export function handleClientEvent(client: Client, event: ClientEvent): ClientEff
   switch (event.type) {
     case 'answer':
       if (call.isLoggingIn)
-        return loggedIn(client, call, event.response.type === 'authenticate' ? event.response.token : undefined);
+        return handleLoginSuccess(client, call, event.response.type === 'authenticate' ? event.response.token : undefined);
       return end(client, call, { type: 'ok', response: event.response });
     case 'refuse':
-      if (call.isLoggingIn) return notLoggedIn(client, call, event.error);
+      if (call.isLoggingIn) return handleLoginFailure(client, call, event.error);
       if (call.spec.login !== undefined && shouldRefreshToken(event.error)) return renew(client, call, event.error);
-      return failed(client, call, event.error, isSafeRetry(call.spec, event.error));
+      return handleFailure(client, call, event.error, isSafeRetry(call.spec, event.error));
     case 'stream':
       return handleStreamMessage(client, call, event.response);
     case 'unreachable':
@@ -79,12 +79,12 @@ export function handleClientEvent(client: Client, event: ClientEvent): ClientEff
       client.calls.set(event.call, { ...call, isPending: true });
       return [];
     case 'lost':
-      return failed(client, call, { code: 'connectionLost' }, isResumable(call.spec.request), needsNewToken(call));
+      return handleFailure(client, call, { code: 'connectionLost' }, isResumable(call.spec.request), needsNewToken(call));
     case 'silent':
       return [
         ...failProgressRequests(client, call),
         ...cancelAtMember(call),
-        ...failed(client, call, { code: 'connectionSilent' }, isResumable(call.spec.request), needsNewToken(call)),
+        ...handleFailure(client, call, { code: 'connectionSilent' }, isResumable(call.spec.request), needsNewToken(call)),
       ];
     case 'retry':
       return send(client, call);
@@ -188,13 +188,13 @@ function needsNewToken({ spec, isLoggingIn }: OpenCall): boolean {
 /** Retries a call with a new token. For a keep-alive the stream ends instead, and the next one starts by logging in. */
 function renew(client: Client, call: OpenCall, error: ApiError): ClientEffect[] {
   const { request, login, token } = call.spec;
-  if (request.type !== 'leaseKeepAlive' || login === undefined) return failed(client, call, error, true, true);
+  if (request.type !== 'leaseKeepAlive' || login === undefined) return handleFailure(client, call, error, true, true);
   client.stale.add(tokenKey(login, token));
-  return failed(client, call, error, false);
+  return handleFailure(client, call, error, false);
 }
 
 /** Sends the call itself, after getting a new token or learning that authentication is disabled. */
-function loggedIn(client: Client, call: OpenCall, token: Bytes | undefined): ClientEffect[] {
+function handleLoginSuccess(client: Client, call: OpenCall, token: Bytes | undefined): ClientEffect[] {
   const { login, token: first } = call.spec;
   assert(login !== undefined, 'a call that authenticates has credentials', { call: call.spec.call });
   client.renewed.set(tokenKey(login, first), token);
@@ -203,10 +203,10 @@ function loggedIn(client: Client, call: OpenCall, token: Bytes | undefined): Cli
 }
 
 /** Any login error except `authNotEnabled` ends the call, even a watch, because it is not a connection error. */
-function notLoggedIn(client: Client, call: OpenCall, error: ApiError): ClientEffect[] {
+function handleLoginFailure(client: Client, call: OpenCall, error: ApiError): ClientEffect[] {
   const { spec, member: peer } = call;
   const reported = reportAttempt(call, { attempt: 0, peer, error });
-  if (error.code === 'authNotEnabled') return [...reported, ...loggedIn(client, call, undefined)];
+  if (error.code === 'authNotEnabled') return [...reported, ...handleLoginSuccess(client, call, undefined)];
   const renewal: ClientEffect = { type: 'failed', call: spec.call, attempt: 0, peer, error, of: 'renewal' };
   return [...reported, renewal, ...end(client, call, { type: 'error', error })];
 }
@@ -216,7 +216,7 @@ function notLoggedIn(client: Client, call: OpenCall, error: ApiError): ClientEff
  *
  * @param logsIn the next attempt starts by requesting a new token
  */
-function failed(client: Client, before: OpenCall, error: ApiError, mayRetry: boolean, logsIn = false): ClientEffect[] {
+function handleFailure(client: Client, before: OpenCall, error: ApiError, mayRetry: boolean, logsIn = false): ClientEffect[] {
   const peer = before.member;
   const reported = reportAttempt(before, { attempt: before.failures, peer, error });
   const call = { ...before, isLoggingIn: logsIn };
@@ -250,12 +250,12 @@ function tryNext(client: Client, call: OpenCall): ClientEffect[] {
   const { reached, reconnectWait } = call;
   const wait = reached ? RETRY_WAIT : reconnectWait;
   const jitter = reached ? wait / 10 : reconnectWait > FIRST_RECONNECT_WAIT ? Math.round(wait / 5) : 0;
-  const longer = Math.min(MAX_RECONNECT_WAIT, Math.round(reconnectWait * 1.6));
+  const nextReconnectWait = Math.min(MAX_RECONNECT_WAIT, Math.round(reconnectWait * 1.6));
   const next = {
     ...call,
     at: 0,
     reached: false,
-    reconnectWait: reached ? reconnectWait : longer,
+    reconnectWait: reached ? reconnectWait : nextReconnectWait,
     isPausing: reached,
     isSettled: false,
   };

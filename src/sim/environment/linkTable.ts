@@ -42,19 +42,19 @@ export function isLinked(cut: readonly boolean[], a: number, b: number): boolean
 
 /** Groups members that are connected over two-way links. Groups, and the members in each, are sorted by ordinal. */
 export function connectedComponents(cut: readonly boolean[], members: readonly number[]): number[][] {
-  const left = new Set([...members].sort((a, b) => a - b));
-  const parts: number[][] = [];
-  for (const first of left) {
-    left.delete(first);
-    const part = [first];
-    for (const here of part) {
-      for (const other of left) {
-        if (!isLinked(cut, here, other)) continue;
-        left.delete(other);
-        part.push(other);
+  const unvisited = new Set([...members].sort((a, b) => a - b));
+  const components: number[][] = [];
+  for (const first of unvisited) {
+    unvisited.delete(first);
+    const component = [first];
+    for (const current of component) {
+      for (const other of unvisited) {
+        if (!isLinked(cut, current, other)) continue;
+        unvisited.delete(other);
+        component.push(other);
       }
     }
-    parts.push(part.sort((a, b) => a - b));
+    components.push(component.sort((a, b) => a - b));
   }
-  return parts;
+  return components;
 }

@@ -14,7 +14,7 @@ import { WRITE_PLAN } from './writePlan.ts';
 
 export type StoreKind = 'single' | 'async' | 'etcd';
 
-export type WriteFate =
+export type WriteOutcome =
   /** Acknowledged, and readable after the crash. */
   | 'kept'
   /** Acknowledged, and gone. */
@@ -31,7 +31,7 @@ export interface CrashOutcome {
   readonly members: number;
   readonly unsafe: readonly UnsafeSwitch[];
   /** Of each write, in order. */
-  readonly fates: readonly WriteFate[];
+  readonly fates: readonly WriteOutcome[];
   /** The mean time from request to OK, µs. Undefined: no write was acknowledged. */
   readonly meanLatency: number | undefined;
 }
@@ -70,15 +70,15 @@ function simulate(kind: StoreKind, scenario: Scenario, crashAt: SimTime): CrashO
 
   const read = sendAndWait(run, Math.min(2, scenario.members), rangeOf(PREFIX, prefixEnd(PREFIX)));
   assert(read.type === 'ok' && read.response.type === 'range', 'the store is readable after the crash', { kind, crashAt });
-  const left = new Set(read.response.kvs.map(({ key }) => key));
+  const survivingKeys = new Set(read.response.kvs.map(({ key }) => key));
   const acknowledged = notifications.filter((each) => each.type === 'end').filter(({ outcome }) => outcome.type === 'ok');
   const latencies: number[] = [];
-  const fates = writes.map((write): WriteFate => {
+  const fates = writes.map((write): WriteOutcome => {
     if (write === undefined) return 'notSent';
     const ok = acknowledged.find(({ call }) => call === write.call);
-    if (ok === undefined) return left.has(write.key) ? 'unansweredKept' : 'unansweredGone';
+    if (ok === undefined) return survivingKeys.has(write.key) ? 'unansweredKept' : 'unansweredGone';
     latencies.push(ok.time - write.sentAt);
-    return left.has(write.key) ? 'kept' : 'lost';
+    return survivingKeys.has(write.key) ? 'kept' : 'lost';
   });
   const meanLatency = latencies.length === 0 ? undefined : latencies.reduce((sum, each) => sum + each) / latencies.length;
   return { kind, members: scenario.members, unsafe: switchesOf(scenario), fates, meanLatency };

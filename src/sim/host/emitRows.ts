@@ -206,7 +206,7 @@ function refusalFields(host: Host, refusal: VoteRefusal, time: SimTime): Partial
     case 'hearsLeader':
       return { term: refusal.term, q: ordinalOf(host, refusal.lead), r: time - host.leaderHeardAt };
     case 'laterTerm':
-      return { term: refusal.term, q: refusal.asked };
+      return { term: refusal.term, q: refusal.requestTerm };
   }
 }
 
@@ -228,8 +228,8 @@ function emitFaultySync(host: Host, effects: Effects, time: SimTime): void {
 function emitTimer(host: Host, effects: Effects, time: SimTime): void {
   const { emitted } = host;
   const { raft } = host.member;
-  const left = Math.max(1, raft.randomizedElectionTimeout - raft.electionElapsed);
-  const expiresAt = timeAfterRaftTicks(host, left);
+  const ticksLeft = Math.max(1, raft.randomizedElectionTimeout - raft.electionElapsed);
+  const expiresAt = timeAfterRaftTicks(host, ticksLeft);
   const timerAt = raft.role === 'StateLeader' || expiresAt === Number.POSITIVE_INFINITY ? 0 : expiresAt;
   if (timerAt === emitted.timerAt) return;
   const isRestart = timerAt > 0 && raft.electionElapsed === 0;

@@ -5,19 +5,19 @@ import { type Machine, type MachineClock, type Machines, machineOf, wallClockErr
 import type { SimTime } from '../run/scenario.ts';
 import type { Host, Sync } from './state.ts';
 
-type OnMachine = Pick<Host, 'config' | 'machines'>;
+type HostMachines = Pick<Host, 'config' | 'machines'>;
 
-function ownMachine({ config, machines }: OnMachine): Machine {
+function ownMachine({ config, machines }: HostMachines): Machine {
   return machineOf(machines, config.ordinal);
 }
 
 /** The clock that the member reads. All times in its state are readings of this clock. */
-export function clockOf(host: OnMachine): MachineClock {
+export function clockOf(host: HostMachines): MachineClock {
   return ownMachine(host).clock;
 }
 
 /** Virtual µs between two ticks. */
-export function tickLengthOf(host: OnMachine): SimTime {
+export function tickLengthOf(host: HostMachines): SimTime {
   return Math.ceil(tickIntervalOf(host.config.member.options) / clockOf(host).rate);
 }
 
@@ -48,13 +48,13 @@ export function changeMachines(host: Host, machines: Machines, now: SimTime): vo
  */
 export function timeAfterRaftTicks(host: Host, ticks: number): SimTime {
   const length = tickLengthOf(host);
-  const { owesTick } = host.member.clock;
+  const { hasPendingTick } = host.member.clock;
   const doneAt = host.config.member.storageWrites === 'sync' ? faultySync(host)?.doneAt : undefined;
-  if (doneAt === undefined) return host.nextTick + (ticks - 1 - (owesTick ? 1 : 0)) * length;
+  if (doneAt === undefined) return host.nextTick + (ticks - 1 - (hasPendingTick ? 1 : 0)) * length;
   if (doneAt === Number.POSITIVE_INFINITY) return doneAt;
   const missed = Math.max(0, Math.ceil((doneAt - host.nextTick) / length));
-  const left = ticks - (owesTick || missed > 0 ? 1 : 0);
-  return left === 0 ? doneAt : host.nextTick + (missed + left - 1) * length;
+  const ticksLeft = ticks - (hasPendingTick || missed > 0 ? 1 : 0);
+  return ticksLeft === 0 ? doneAt : host.nextTick + (missed + ticksLeft - 1) * length;
 }
 
 /** A tick, with what the member's prober would measure of the other machines' wall clocks if any is wrong. */

@@ -108,7 +108,7 @@ export function bootHost(
   } catch (error) {
     return {
       host: undefined,
-      result: thrownResult(effects, 0, error, now, []),
+      result: exceptionResult(effects, 0, error, now, []),
     };
   }
 }
@@ -180,7 +180,7 @@ export function runHost(
       if (effects.hasExited)
         return { ...resultOf(undefined, effects, handled, { exitedAt: time }), lastLines: hostLines(host, time, time + 1) };
     } catch (error) {
-      return thrownResult(effects, handled, error, time, hostLines(host, time, time + 1));
+      return exceptionResult(effects, handled, error, time, hostLines(host, time, time + 1));
     }
   }
   assert(handled === deliveries.length, 'every delivery comes before the horizon', { handled, given: deliveries.length });
@@ -291,14 +291,14 @@ function recordAddedMembers(host: Host, members: readonly MemberInfo[]): void {
   host.added = new Map([...host.added, ...slots]);
 }
 
-function thrownResult(effects: Effects, handled: number, error: unknown, time: SimTime, lines: readonly HostLine[]): HostResult {
-  const result = resultOf(undefined, effects, handled, { thrown: describeThrown(error, time) });
+function exceptionResult(effects: Effects, handled: number, error: unknown, time: SimTime, lines: readonly HostLine[]): HostResult {
+  const result = resultOf(undefined, effects, handled, { thrown: describeException(error, time) });
   if (!(error instanceof RaftPanic)) return { ...result, lastLines: lines };
   const line = { level: 'panic', logger: 'raft', message: error.message, fields: [] } as const;
   return { ...result, lastLines: [...lines, { time, line }], isPanic: true };
 }
 
-function describeThrown(error: unknown, time: SimTime): NonNullable<HostResult['thrown']> {
+function describeException(error: unknown, time: SimTime): NonNullable<HostResult['thrown']> {
   if (error instanceof Error) return { time, message: error.message, stack: error.stack ?? '' };
   return { time, message: String(error), stack: '' };
 }

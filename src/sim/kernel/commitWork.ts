@@ -11,7 +11,7 @@ import { updateMembership } from './memberSlots.ts';
 import { sendMessage, sendPeer } from './messageTransport.ts';
 import { killProcess } from './processLifecycle.ts';
 import { addRow } from './releaseRows.ts';
-import { enqueue, type Kernel, type KernelMember, memberOf, type Queued } from './state.ts';
+import { enqueue, type Kernel, type KernelMember, memberOf, type QueuedDelivery } from './state.ts';
 import type { Work, WorkGenerator } from './workItems.ts';
 
 export function* performWork(kernel: Kernel, work: readonly Work[]): WorkGenerator {
@@ -56,7 +56,7 @@ function stopReason(
 }
 
 /** Always true for a round's deliveries, which come from an inbox; narrows the type. */
-function isQueued(delivery: Delivery): delivery is Queued {
+function isQueued(delivery: Delivery): delivery is QueuedDelivery {
   return 'incarnation' in delivery;
 }
 

@@ -8,7 +8,7 @@ import type { SimTime } from '../run/scenario.ts';
 import { asLost, MESSAGE_FAULT_CODE, makeRow, ROW_KIND, type Row } from '../run/trace.ts';
 import { loseSnapshot } from './lostSnapshots.ts';
 import { addRow } from './releaseRows.ts';
-import { enqueue, type Kernel, MESSAGE_IDS_PER_MEMBER, memberOf, type OrderedRule, type Queued } from './state.ts';
+import { enqueue, type Kernel, MESSAGE_IDS_PER_MEMBER, memberOf, type OrderedRule, type QueuedDelivery } from './state.ts';
 
 /** Where and when a fault acts. `source` and `sequence` order its rows, and `order` is that of the user's action. */
 export interface FaultSite {
@@ -21,7 +21,7 @@ export interface FaultSite {
   readonly order: number;
 }
 
-export function typeOf({ input }: Queued): LinkMessageType {
+export function typeOf({ input }: QueuedDelivery): LinkMessageType {
   return input.type === 'message' ? (input.message.type as LinkMessageType) : 'peer'; // Raft's local messages are never sent
 }
 
@@ -31,7 +31,7 @@ export function typeOf({ input }: Queued): LinkMessageType {
  *
  * @param send its send row, which has not been emitted yet
  */
-export function sendUnderRules(kernel: Kernel, queued: Queued, send: Row): void {
+export function sendUnderRules(kernel: Kernel, queued: QueuedDelivery, send: Row): void {
   const { time, b: to } = send;
   const { from, source, sequence } = queued;
   const state = kernel.messageFaults;
@@ -39,7 +39,7 @@ export function sendUnderRules(kernel: Kernel, queued: Queued, send: Row): void 
   const rules = state.rules.filter((rule) => (!('message' in rule) || rule.message === message) && hasLink(rule.links, from, to));
   const ruleOf = <Type extends OrderedRule['type']>(type: Type) =>
     rules.find((rule): rule is OrderedRule & { readonly type: Type } => rule.type === type);
-  const drawn = (type: 'loss' | 'duplicate') => {
+  const drawRule = (type: 'loss' | 'duplicate') => {
     const rule = ruleOf(type);
     return rule !== undefined && chance(streamOf(kernel, from, to), Math.round(rule.percent * 10_000), 1_000_000)
       ? rule
@@ -48,16 +48,16 @@ export function sendUnderRules(kernel: Kernel, queued: Queued, send: Row): void 
   const siteOf = ({ order }: OrderedRule): FaultSite => ({ kernel, from, to, time, source, sequence, order });
   const target = memberOf(kernel, to);
 
-  const dropper = ruleOf('dropNext') ?? ruleOf('drop') ?? drawn('loss');
-  addRow(kernel, source, sequence, dropper === undefined ? send : asLost(send));
-  if (dropper !== undefined) {
-    if (dropper.type === 'dropNext') state.rules = rulesAfterDropNext(state.rules, message, from, to);
-    reportLoss(siteOf(dropper), dropper.type === 'loss' ? MESSAGE_FAULT_CODE.lostAtRandom : MESSAGE_FAULT_CODE.dropped, queued);
+  const dropRule = ruleOf('dropNext') ?? ruleOf('drop') ?? drawRule('loss');
+  addRow(kernel, source, sequence, dropRule === undefined ? send : asLost(send));
+  if (dropRule !== undefined) {
+    if (dropRule.type === 'dropNext') state.rules = rulesAfterDropNext(state.rules, message, from, to);
+    reportLoss(siteOf(dropRule), dropRule.type === 'loss' ? MESSAGE_FAULT_CODE.lostAtRandom : MESSAGE_FAULT_CODE.dropped, queued);
     return;
   }
-  const holder = ruleOf('hold');
-  if (holder !== undefined) {
-    hold(siteOf(holder), queued);
+  const holdRule = ruleOf('hold');
+  if (holdRule !== undefined) {
+    hold(siteOf(holdRule), queued);
     return;
   }
   let sent = queued;
@@ -67,8 +67,8 @@ export function sendUnderRules(kernel: Kernel, queued: Queued, send: Row): void 
     reportFault(siteOf(reorder), MESSAGE_FAULT_CODE.reordered, sent.ref, sent.time);
   }
   enqueue(target, sent);
-  const duplicator = canDuplicate(message) ? drawn('duplicate') : undefined;
-  if (duplicator !== undefined) duplicate(siteOf(duplicator), sent);
+  const duplicateRule = canDuplicate(message) ? drawRule('duplicate') : undefined;
+  if (duplicateRule !== undefined) duplicate(siteOf(duplicateRule), sent);
 }
 
 /** Each link has its own stream, so the draws do not depend on the order in which members run. */
@@ -78,7 +78,7 @@ function streamOf({ messageFaults: { streams }, scenario }: Kernel, from: number
   return stream;
 }
 
-export function hold(site: FaultSite, queued: Queued): void {
+export function hold(site: FaultSite, queued: QueuedDelivery): void {
   const { held } = site.kernel.messageFaults;
   const waiting = held.get(linkIndex(site.from, site.to)) ?? [];
   if (waiting.length >= MAX_HELD_MESSAGES) {
@@ -90,7 +90,7 @@ export function hold(site: FaultSite, queued: Queued): void {
 }
 
 /** Queues a copy with an id of its own. It sets out now, and arrives at least half a latency after the original. */
-export function duplicate(site: FaultSite, original: Queued): void {
+export function duplicate(site: FaultSite, original: QueuedDelivery): void {
   const { kernel, from, to, time, source, sequence } = site;
   if (original.input.type !== 'message') return;
   const { message } = original.input;
@@ -105,7 +105,7 @@ export function duplicate(site: FaultSite, original: Queued): void {
   reportFault(site, MESSAGE_FAULT_CODE.duplicated, ref, arrival);
 }
 
-export function reportLoss(site: FaultSite, code: number, queued: Queued): void {
+export function reportLoss(site: FaultSite, code: number, queued: QueuedDelivery): void {
   reportFault(site, code, queued.ref);
   loseSnapshot(site.kernel, queued, memberOf(site.kernel, site.to), site.time, PEER_TIMEOUT);
 }

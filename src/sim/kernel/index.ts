@@ -14,7 +14,7 @@ export {
   MESSAGE_IDS_PER_MEMBER,
   type MemberException,
   memberCount,
-  type Queued,
+  type QueuedDelivery,
   type QueuedEvent,
   type ReleasedOutput,
   type RunObserver,

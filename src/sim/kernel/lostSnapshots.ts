@@ -1,10 +1,16 @@
 /** Reports a lost snapshot to its sender, which would otherwise wait for its receipt forever. */
 import type { MemberId } from '../../engine/raft/index.ts';
 import type { SimTime } from '../run/scenario.ts';
-import { ADDRESS_SOURCE, type Kernel, type KernelMember, memberOf, notifyMember, type Queued } from './state.ts';
+import { ADDRESS_SOURCE, type Kernel, type KernelMember, memberOf, notifyMember, type QueuedDelivery } from './state.ts';
 
 /** If a lost message is a snapshot or its receipt, notifies the snapshot's sender after a timeout, as its transport would. */
-export function loseSnapshot(kernel: Kernel, { input, from }: Queued, target: KernelMember, time: SimTime, after: SimTime): void {
+export function loseSnapshot(
+  kernel: Kernel,
+  { input, from }: QueuedDelivery,
+  target: KernelMember,
+  time: SimTime,
+  after: SimTime,
+): void {
   let sender: KernelMember;
   let peer: MemberId;
   if (input.type === 'peerMessage' && input.message.type === 'snapshotReceived') {

@@ -6,7 +6,7 @@ import { canDuplicate, type MessageFault, rulesAfter, type SingleMessageFault } 
 import type { SimTime } from '../run/scenario.ts';
 import { MESSAGE_FAULT_CODE } from '../run/trace.ts';
 import { duplicate, type FaultSite, hold, reportFault, reportLoss, typeOf } from './faultyLinks.ts';
-import { enqueue, type Kernel, memberOf, type Queued, sortedInbox } from './state.ts';
+import { enqueue, type Kernel, memberOf, type QueuedDelivery, sortedInbox } from './state.ts';
 
 export function executeMessageFault(kernel: Kernel, fault: MessageFault, { at, order }: JournalEntry): void {
   const siteOf = (from: number, to: number): FaultSite => {
@@ -21,7 +21,7 @@ export function executeMessageFault(kernel: Kernel, fault: MessageFault, { at, o
   const state = kernel.messageFaults;
   state.rules = rulesAfter(state.rules, { order, ...fault }); // with `order` last, every rule would get a shape of its own
   const message = 'message' in fault ? fault.message : undefined;
-  const matches = (queued: Queued) => message === undefined || typeOf(queued) === message;
+  const matches = (queued: QueuedDelivery) => message === undefined || typeOf(queued) === message;
   for (const [from, to] of fault.links) {
     const site = siteOf(from, to);
     if (fault.type === 'drop') {
@@ -35,7 +35,7 @@ export function executeMessageFault(kernel: Kernel, fault: MessageFault, { at, o
 /** Whether the message was there to act on. */
 function actOnMessage(site: FaultSite, fault: SingleMessageFault): boolean {
   const { kernel, from, to, time } = site;
-  const matches = (queued: Queued) => queued.ref === fault.id && typeOf(queued) === fault.message;
+  const matches = (queued: QueuedDelivery) => queued.ref === fault.id && typeOf(queued) === fault.message;
   if (fault.type === 'duplicateMessage' && !canDuplicate(fault.message)) return false;
   const [queued] = (fault.type === 'dropMessage' ? takeFromLink : takeInFlight)(kernel, from, to, time, matches);
   if (queued === undefined) return false;
@@ -49,7 +49,7 @@ function actOnMessage(site: FaultSite, fault: SingleMessageFault): boolean {
 }
 
 /** Held messages wait halfway along their link. They arrive in the order in which they were held, a microsecond apart. */
-function release(site: FaultSite, held: readonly Queued[]): void {
+function release(site: FaultSite, held: readonly QueuedDelivery[]): void {
   const link = linkOf(site.kernel.network, site.from, site.to);
   let arrival = site.time + Math.floor(link.latency / 2);
   for (const queued of held) {
@@ -58,7 +58,7 @@ function release(site: FaultSite, held: readonly Queued[]): void {
   }
 }
 
-function reschedule(site: FaultSite, code: number, queued: Queued, arrival: SimTime): void {
+function reschedule(site: FaultSite, code: number, queued: QueuedDelivery, arrival: SimTime): void {
   enqueue(memberOf(site.kernel, site.to), { ...queued, time: arrival });
   reportFault(site, code, queued.ref, arrival);
 }
@@ -69,21 +69,32 @@ export function takeFromLink(
   from: number,
   to: number,
   at: SimTime,
-  matches: (queued: Queued) => boolean,
-): Queued[] {
+  matches: (queued: QueuedDelivery) => boolean,
+): QueuedDelivery[] {
   return [...takeHeld(kernel, from, to, matches), ...takeInFlight(kernel, from, to, at, matches)];
 }
 
-function takeInFlight(kernel: Kernel, from: number, to: number, at: SimTime, matches: (queued: Queued) => boolean): Queued[] {
+function takeInFlight(
+  kernel: Kernel,
+  from: number,
+  to: number,
+  at: SimTime,
+  matches: (queued: QueuedDelivery) => boolean,
+): QueuedDelivery[] {
   const target = memberOf(kernel, to);
   // A message that has already reached a paused process is no longer on the link.
-  const isTaken = (queued: Queued) => queued.from === from && queued.time >= at && matches(queued);
+  const isTaken = (queued: QueuedDelivery) => queued.from === from && queued.time >= at && matches(queued);
   const taken = sortedInbox(target).filter(isTaken);
   target.inbox = target.inbox.filter((queued) => !isTaken(queued));
   return taken;
 }
 
-function takeHeld({ messageFaults: { held } }: Kernel, from: number, to: number, matches: (queued: Queued) => boolean): Queued[] {
+function takeHeld(
+  { messageFaults: { held } }: Kernel,
+  from: number,
+  to: number,
+  matches: (queued: QueuedDelivery) => boolean,
+): QueuedDelivery[] {
   const waiting = held.get(linkIndex(from, to)) ?? [];
   const remaining = waiting.filter((queued) => !matches(queued));
   if (remaining.length === 0) held.delete(linkIndex(from, to));

@@ -19,14 +19,14 @@ import {
   MESSAGE_IDS_PER_MEMBER,
   memberOf,
   notifyMember,
-  type Queued,
+  type QueuedDelivery,
   sortedInbox,
 } from './state.ts';
 
 /** Matches no process, so that a message for a member that no longer occupies its slot is refused. */
 const NO_INCARNATION = -1;
 
-const NO_DELIVERIES: readonly Queued[] = [];
+const NO_DELIVERIES: readonly QueuedDelivery[] = [];
 
 export function sendMessage(
   kernel: Kernel,
@@ -94,7 +94,7 @@ function transmit(
   const ref = member.ordinal * MESSAGE_IDS_PER_MEMBER + member.sent++;
   const r = isCut ? time - arrival : arrival - time;
   const row: Row = { time, kind: ROW_KIND.send, a: member.ordinal, b: target.ordinal, term, index, p, q, r, ref };
-  const queued: Queued = {
+  const queued: QueuedDelivery = {
     time: arrival,
     source: member.ordinal,
     sequence,
@@ -144,11 +144,11 @@ export function horizonBeforeRefusal(member: KernelMember, until: SimTime): SimT
 }
 
 /** Dequeues a member's deliveries before `until`. Those addressed to a process that is no longer running are refused here. */
-export function takeDeliveries(kernel: Kernel, member: KernelMember, until: SimTime): readonly Queued[] {
+export function takeDeliveries(kernel: Kernel, member: KernelMember, until: SimTime): readonly QueuedDelivery[] {
   if (member.isPaused) return NO_DELIVERIES;
   const inbox = sortedInbox(member);
   let count = 0;
-  while (count < inbox.length && (inbox[count] as Queued).time < until) count++; // count < length
+  while (count < inbox.length && (inbox[count] as QueuedDelivery).time < until) count++; // count < length
   if (count === 0) return NO_DELIVERIES;
   return inbox.splice(0, count).filter((delivery) => {
     const { connection } = delivery;
@@ -161,21 +161,21 @@ export function takeDeliveries(kernel: Kernel, member: KernelMember, until: SimT
 }
 
 /** Refuses a delivery because no process is listening. The sender is notified when the refusal has travelled back. */
-function refuseDelivery(kernel: Kernel, member: KernelMember, delivery: Queued): void {
+function refuseDelivery(kernel: Kernel, member: KernelMember, delivery: QueuedDelivery): void {
   const { time, from, ref } = delivery;
   const source = ADDRESS_SOURCE + member.ordinal;
   if (from > 0) {
     addRow(kernel, source, member.addressSequence++, makeRow(time, ROW_KIND.lost, { a: from, b: member.ordinal, ref }));
-    const back = linkOf(kernel.network, member.ordinal, from);
-    if (isLinkCut(back)) return;
+    const reverseLink = linkOf(kernel.network, member.ordinal, from);
+    if (isLinkCut(reverseLink)) return;
     const sender = memberOf(kernel, from);
     notifyMember(sender, {
-      time: drawArrival(kernel.network, back, time),
+      time: drawArrival(kernel.network, reverseLink, time),
       source,
       sequence: member.addressSequence++,
       input: { type: 'unreachable', peer: addresseeOf(delivery) ?? member.id },
     });
-    loseSnapshot(kernel, delivery, member, time, back.latency);
+    loseSnapshot(kernel, delivery, member, time, reverseLink.latency);
   } else if (delivery.client > 0 && delivery.input.type === 'request') {
     const { client, attempt } = delivery;
     addRow(kernel, source, member.addressSequence++, makeRow(time, ROW_KIND.drop, { a: client, b: member.ordinal, ref }));
@@ -187,6 +187,6 @@ function refuseDelivery(kernel: Kernel, member: KernelMember, delivery: Queued):
   }
 }
 
-function addresseeOf({ input }: Queued): MemberId | undefined {
+function addresseeOf({ input }: QueuedDelivery): MemberId | undefined {
   return input.type === 'message' ? input.message.to : undefined;
 }

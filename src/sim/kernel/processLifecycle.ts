@@ -9,7 +9,7 @@ import { clusterOf } from '../run/initialCluster.ts';
 import { addressOf, MAX_MEMBERS, type SimTime } from '../run/scenario.ts';
 import { notifyClient } from './clients.ts';
 import { compareOrder, filterEvents } from './eventQueue.ts';
-import { ADDRESS_SOURCE, type Kernel, type KernelMember, type Queued, sortedInbox } from './state.ts';
+import { ADDRESS_SOURCE, type Kernel, type KernelMember, type QueuedDelivery, sortedInbox } from './state.ts';
 import type { Work } from './workItems.ts';
 
 export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Extract<Work, { type: 'boot' }> {
@@ -107,9 +107,9 @@ function unpause(member: KernelMember, time: SimTime): void {
 }
 
 /** Drops requests that were sent and cancelled during the pause, because their connections were never established. */
-function withoutCancelled(inbox: readonly Queued[]): Queued[] {
-  const requests = new Map<number, Queued>();
-  const dropped = new Set<Queued>();
+function withoutCancelled(inbox: readonly QueuedDelivery[]): QueuedDelivery[] {
+  const requests = new Map<number, QueuedDelivery>();
+  const dropped = new Set<QueuedDelivery>();
   for (const queued of inbox) {
     if (queued.input.type === 'request') requests.set(queued.ref, queued);
     const request = queued.input.type === 'cancel' ? requests.get(queued.ref) : undefined;

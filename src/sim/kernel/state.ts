@@ -83,7 +83,7 @@ export interface ReleasedOutput {
   readonly thrown: readonly MemberException[];
 }
 
-export interface Queued {
+export interface QueuedDelivery {
   readonly time: SimTime;
   readonly source: number;
   readonly sequence: number;
@@ -124,7 +124,7 @@ export interface KernelMember {
   /** The end of its last process, with the log lines of that instant, which no host holds any more. */
   lastStop: { readonly time: SimTime; readonly lines: readonly HostLine[] } | undefined;
   /** Read it through {@link sortedInbox} where the order matters. */
-  inbox: Queued[];
+  inbox: QueuedDelivery[];
   isInboxSorted: boolean;
   disk: Disk;
   nextLocal: SimTime;
@@ -163,7 +163,7 @@ export type OrderedRule = MessageRule & { readonly order: number };
 export interface MessageFaults {
   rules: readonly OrderedRule[];
   /** By link index, oldest first. Each keeps the time at which it would have arrived. */
-  readonly held: Map<number, readonly Queued[]>;
+  readonly held: Map<number, readonly QueuedDelivery[]>;
   /** By link index; created by a link's first random fault. */
   readonly streams: Map<number, Prng>;
 }
@@ -363,17 +363,18 @@ function createMember(ordinal: number, id: MemberId, records: readonly DiskRecor
 /** An insertion that would move more entries is left to one sort, or a round in which messages multiply would take quadratic time. */
 const MAX_MOVED_ENTRIES = 32;
 
-export function enqueue(member: KernelMember, queued: Queued): void {
+export function enqueue(member: KernelMember, queued: QueuedDelivery): void {
   const { inbox } = member;
   let at = inbox.length;
-  if (at > MAX_MOVED_ENTRIES && compareOrder(inbox[at - 1 - MAX_MOVED_ENTRIES] as Queued, queued) > 0) member.isInboxSorted = false; // in range
+  if (at > MAX_MOVED_ENTRIES && compareOrder(inbox[at - 1 - MAX_MOVED_ENTRIES] as QueuedDelivery, queued) > 0)
+    member.isInboxSorted = false; // in range
   if (member.isInboxSorted)
-    for (; at > 0 && compareOrder(inbox[at - 1] as Queued, queued) > 0; at--) inbox[at] = inbox[at - 1] as Queued; // in range
+    for (; at > 0 && compareOrder(inbox[at - 1] as QueuedDelivery, queued) > 0; at--) inbox[at] = inbox[at - 1] as QueuedDelivery; // in range
   inbox[at] = queued;
 }
 
 /** The member's inbox, in the order of delivery. */
-export function sortedInbox(member: KernelMember): Queued[] {
+export function sortedInbox(member: KernelMember): QueuedDelivery[] {
   if (!member.isInboxSorted) member.inbox.sort(compareOrder);
   member.isInboxSorted = true;
   return member.inbox;
@@ -388,11 +389,11 @@ export function notifyMember(
     sequence,
     input,
     connection,
-  }: Pick<Queued, 'time' | 'source' | 'sequence' | 'input'> & {
-    readonly connection?: Queued['connection'] | undefined;
+  }: Pick<QueuedDelivery, 'time' | 'source' | 'sequence' | 'input'> & {
+    readonly connection?: QueuedDelivery['connection'] | undefined;
   },
 ): void {
   const { incarnation } = member;
-  const about = connection === undefined ? {} : { connection };
-  enqueue(member, { time, source, sequence, input, incarnation, from: 0, client: 0, attempt: 0, ref: 0, ...about });
+  const connectionField = connection === undefined ? {} : { connection };
+  enqueue(member, { time, source, sequence, input, incarnation, from: 0, client: 0, attempt: 0, ref: 0, ...connectionField });
 }

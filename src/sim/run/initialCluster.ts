@@ -36,7 +36,7 @@ export function initialDiskRecords(scenario: Scenario): readonly (readonly DiskR
   const saved = savedState(scenario);
   const { members } = clusterOf(scenario);
   if (saved === undefined) return members.map((_, i) => presetRecords(members, scenario.logs?.[i + 1]));
-  const records = restoredRecords(saved, unpublished(scenario, members), scenario.restoreOptions);
+  const records = restoredRecords(saved, withoutClientUrls(scenario, members), scenario.restoreOptions);
   return members.map(() => records);
 }
 
@@ -67,11 +67,11 @@ export function restoredClusterOf(scenario: Scenario, action: FaultOf<'restore'>
   if (!options.ok) return undefined;
   const addresses = ordinals.map((ordinal) => addressOf(scenario, ordinal));
   const cluster = identifyCluster(addresses, clusterToken({ ...scenario, snapshot }));
-  return { ordinals, cluster, records: restoredRecords(saved.value, unpublished(scenario, cluster.members), options.value) };
+  return { ordinals, cluster, records: restoredRecords(saved.value, withoutClientUrls(scenario, cluster.members), options.value) };
 }
 
 /** Members of a lean cluster do not publish their client URLs, so these are preset. */
-function unpublished({ boot }: Scenario, members: readonly MemberInfo[]): readonly MemberInfo[] {
+function withoutClientUrls({ boot }: Scenario, members: readonly MemberInfo[]): readonly MemberInfo[] {
   return boot === 'lean' ? members : members.map((member) => ({ ...member, clientUrls: [] }));
 }
 

@@ -4,7 +4,7 @@
  */
 import { assert } from '../../base/index.ts';
 import type { SimTime } from '../run/scenario.ts';
-import type { Find, SearchOptions, SearchReport, SearchTask } from './searchTask.ts';
+import type { SearchHit, SearchOptions, SearchReport, SearchTask } from './searchTask.ts';
 
 export type SearchState = {
   /** Schedules that have been run, and their total virtual time in µs. */
@@ -14,7 +14,7 @@ export type SearchState = {
   | { readonly phase: 'searching' | 'notFound' }
   | { readonly phase: 'shrinking'; readonly found: number; readonly actions: number }
   /** `isShrunk` is false if the time ran out first. */
-  | (Find & { readonly phase: 'found'; readonly isShrunk: boolean })
+  | (SearchHit & { readonly phase: 'found'; readonly isShrunk: boolean })
 );
 
 export interface Coordinator {
@@ -41,7 +41,7 @@ export function startCoordinator(
   const totals = { tries: 0, duration: 0 };
   let nextTry = 1;
   let running = 0;
-  let best: Find | undefined;
+  let best: SearchHit | undefined;
   let isStopped = false;
 
   function startBatch(worker: number): void {
@@ -62,7 +62,7 @@ export function startCoordinator(
     return shrinking(best);
   }
 
-  function shrinking({ found, counterexample }: Find): SearchState {
+  function shrinking({ found, counterexample }: SearchHit): SearchState {
     return { ...totals, phase: 'shrinking', found, actions: counterexample.journal.length };
   }
 

@@ -19,13 +19,13 @@ export type SearchTask = SearchOptions &
   );
 
 /** The try that ended a batch, with its counterexample before shrinking. */
-export interface Find {
+export interface SearchHit {
   readonly found: number;
   readonly counterexample: Counterexample;
 }
 
 export type SearchReport =
-  | { readonly type: 'batch'; readonly tries: number; readonly duration: SimTime; readonly find: Find | undefined }
+  | { readonly type: 'batch'; readonly tries: number; readonly duration: SimTime; readonly find: SearchHit | undefined }
   | { readonly type: 'shrinking' | 'shrunk'; readonly counterexample: Counterexample };
 
 export function runSearchTask(task: SearchTask, report: (report: SearchReport) => void): void {
@@ -37,7 +37,7 @@ export function runSearchTask(task: SearchTask, report: (report: SearchReport) =
   }
   let tries = 0;
   let duration = 0;
-  let find: Find | undefined;
+  let find: SearchHit | undefined;
   for (; tries < task.count && find === undefined; tries++) {
     const execution = executeSchedule(scheduleOf(task.first + tries));
     duration += execution.duration;

@@ -125,9 +125,10 @@ function* withoutPairs<T>(items: readonly T[]): Generator<T[]> {
 function* withShorterGaps(entries: Entries): Generator<Entries> {
   for (const [i, { at }] of entries.entries()) {
     const gap = at - (entries[i - 1]?.at ?? 0);
-    for (const by of [4 * SECOND, 2 * SECOND, SECOND, 400 * MILLISECOND, 100 * MILLISECOND]) {
+    for (const reduction of [4 * SECOND, 2 * SECOND, SECOND, 400 * MILLISECOND, 100 * MILLISECOND]) {
       // A tenth of a second is left, so that the order of the actions stays visible.
-      if (gap >= by + 100 * MILLISECOND) yield entries.map((entry, j) => (j < i ? entry : { ...entry, at: entry.at - by }));
+      if (gap >= reduction + 100 * MILLISECOND)
+        yield entries.map((entry, j) => (j < i ? entry : { ...entry, at: entry.at - reduction }));
     }
   }
 }

@@ -80,16 +80,16 @@ export function App({ app, messages }: { readonly app: AppServices; readonly mes
   return (
     <AppProvider app={app}>
       <SlotsContext value={SLOTS}>
-        <Layout first={messages} />
+        <Layout initialMessages={messages} />
       </SlotsContext>
     </AppProvider>
   );
 }
 
 /** Applies the settings and installs the global listeners, then renders the layout that fits the window. */
-function Layout({ first }: { readonly first: Messages }) {
+function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
   const language = useLanguage();
-  const messages = useLoadedMessages(language, first);
+  const messages = useLoadedMessages(language, initialMessages);
   useAppliedTheme();
   useApplyRegionSizes();
   useKeyboardShortcuts();
@@ -156,8 +156,10 @@ function useTallColumn(): boolean {
   const isBelowLog = usePanels(
     (panels) => panels.maxShown === 1 && shownPanels(panels).some((panel) => panel === 'inspector' || panel === 'invariants'),
   );
-  const hasRoom = useMedia(useSettings((settings) => settings.isPresentationMode) ? '(min-width: 1270px)' : '(min-width: 1000px)');
-  return isBelowLog && hasRoom;
+  const isWideEnough = useMedia(
+    useSettings((settings) => settings.isPresentationMode) ? '(min-width: 1270px)' : '(min-width: 1000px)',
+  );
+  return isBelowLog && isWideEnough;
 }
 
 /** The annotations move from the scrubber to the lanes while those are visible. */

@@ -11,14 +11,14 @@ export function ViolationAlert() {
   const latest = useLatestViolation();
   const stoppedAt = useRunState((state) => state.stoppedAt);
   const isViolated = useRunState((state) => state.phase === 'ready') && latest?.isRisk === false;
-  const shownIn = useRef(0);
+  const shownClusterKey = useRef(0);
   useEffect(() => {
     if (stoppedAt !== undefined) showInvariants(app);
   }, [app, stoppedAt]);
   // A run may open after its violation, and then has no stop.
   useEffect(() => {
-    if (!isViolated || shownIn.current === clusterKey) return;
-    shownIn.current = clusterKey;
+    if (!isViolated || shownClusterKey.current === clusterKey) return;
+    shownClusterKey.current = clusterKey;
     showInvariants(app);
   }, [app, isViolated, clusterKey]);
   const isStopped = latest !== undefined && latest.violation.time === stoppedAt;

@@ -53,8 +53,14 @@ else if (canStart) {
   const loading = loadInitialRun(window.location, resumes);
   const begin = (first: Run): AppServices => {
     // The scripting API is available at once; the first render waits for the fonts.
-    const { app, drawn } = mount(element, first, start, browserSettings(embed), installFonts(PRELOADED_FONTS, whenStarted(first)));
-    window.etcdscope = createScriptingApi(app, drawn);
+    const { app, rendered } = mount(
+      element,
+      first,
+      start,
+      browserSettings(embed),
+      installFonts(PRELOADED_FONTS, whenStarted(first)),
+    );
+    window.etcdscope = createScriptingApi(app, rendered);
     if (embed === undefined) recordReplacedRuns(app);
     app.pageState.setState({ isWelcomeOpen: showsWelcome({ search, hash }, app.settings.getState().visits - 1) });
     openLinksOnHashChange(app, embed !== undefined);
@@ -67,7 +73,7 @@ else if (canStart) {
     if (embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined)
       void Promise.all([loadLessonPlayer(app), assignmentsOpened]).then(([player]) => player?.resume(hasLink));
     if (resumes ? loading === undefined : embed === undefined)
-      void Promise.all([whenStarted(first), drawn.then(afterFirstPaint)]).then(() => enableAutosave(app, resumes));
+      void Promise.all([whenStarted(first), rendered.then(afterFirstPaint)]).then(() => enableAutosave(app, resumes));
     // Precaching must not compete with the first view. The development server's files change too often to cache.
     if (import.meta.env.PROD)
       setTimeout(

@@ -20,7 +20,7 @@ const loadBranchManager = lazyService(async (app) =>
 );
 
 /**
- * @param drawable delays the first render; omitted: render at once
+ * @param readyToRender delays the first render; omitted: render at once
  * @returns the app services, the React root for unmounting, and a promise of the first render
  */
 export function mount(
@@ -28,8 +28,8 @@ export function mount(
   first: Run,
   start: StartRun,
   settings: SettingsStore,
-  drawable?: Promise<unknown>,
-): { readonly app: AppServices; readonly root: Root; readonly drawn: Promise<void> } {
+  readyToRender?: Promise<unknown>,
+): { readonly app: AppServices; readonly root: Root; readonly rendered: Promise<void> } {
   const page = document.documentElement;
   const app = createAppServices(page, settings, first, start);
   app.branches.setState({ loadManager: () => loadBranchManager(app) });
@@ -37,18 +37,18 @@ export function mount(
   window.addEventListener('vite:preloadError', app.actions.reportChunkError);
   const root = createRoot(element);
   // Apply language, theme and sizes before the first render, so that nothing flashes.
-  const chosen = settings.getState();
-  const messages = loadMessages(chosen.language).catch(() => ENGLISH);
-  const drawn = Promise.all([messages, drawable]).then(([messages]) => {
-    applyLanguage(page, chosen.language);
-    applyTheme(page, chosen, app.tokens);
+  const initialSettings = settings.getState();
+  const messages = loadMessages(initialSettings.language).catch(() => ENGLISH);
+  const rendered = Promise.all([messages, readyToRender]).then(([messages]) => {
+    applyLanguage(page, initialSettings.language);
+    applyTheme(page, initialSettings, app.tokens);
     applyFontWidth(page, app.tokens);
-    applyRegionSizes(page, chosen.sizes);
+    applyRegionSizes(page, initialSettings.sizes);
     // Synchronous, so that no frame is painted between rendering and removing the first-paint placeholder.
     flushSync(() => root.render(<App app={app} messages={messages} />));
     document.getElementById('opening')?.remove();
   });
-  return { app, root, drawn };
+  return { app, root, rendered };
 }
 
 /** Settings persisted in localStorage; the language defaults to the browser's. @param embed overrides them without saving */
@@ -56,7 +56,7 @@ export function browserSettings(embed?: EmbedOptions): SettingsStore {
   const storage = WEB_STORAGE.settings;
   const language = navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en';
   if (embed === undefined) return createSettings(storage, {}, language);
-  const { theme, language: given } = embed;
-  const fixed = { ...(theme && { theme }), ...(given && { language: given }) };
+  const { theme, language: embedLanguage } = embed;
+  const fixed = { ...(theme && { theme }), ...(embedLanguage && { language: embedLanguage }) };
   return createSettings({ ...storage, write: () => false }, fixed, language);
 }

@@ -41,16 +41,16 @@ async function openDb(takeName: () => Promise<string>): Promise<AutosaveDb> {
   return (await Promise.all([opening, chunks]))[0];
 }
 
-/** Never rejects: if storage is unavailable, the page starts without a stored run. @param before this tab's previous name */
-export async function restoreTab(before: string | undefined): Promise<RestoredTab> {
+/** Never rejects: if storage is unavailable, the page starts without a stored run. @param previousName this tab's previous name */
+export async function restoreTab(previousName: string | undefined): Promise<RestoredTab> {
   try {
-    const db = await openDb(() => acquireTabName(before));
-    const stored = before === undefined ? undefined : await db.read(before);
-    if (before === undefined || stored === undefined) return { storedRun: undefined, start: (app) => startAutosave(app, db) };
+    const db = await openDb(() => acquireTabName(previousName));
+    const stored = previousName === undefined ? undefined : await db.read(previousName);
+    if (previousName === undefined || stored === undefined) return { storedRun: undefined, start: (app) => startAutosave(app, db) };
     const treeKey = WEB_STORAGE.branchTreeKey.read();
     const tree = treeKey === undefined ? undefined : await readTree(treeKey);
     const isInLesson = WEB_STORAGE.lessonPosition.read() !== undefined;
-    const { info, keys } = historyOf(before, stored, isInLesson);
+    const { info, keys } = historyOf(previousName, stored, isInLesson);
     const opened = reopenRun(stored);
     db.markAsStored(opened.run);
     return {
@@ -90,14 +90,14 @@ export async function restoreTab(before: string | undefined): Promise<RestoredTa
  * @param isNewTab offers the run of a closed tab
  */
 export async function autosaveNewRun(app: AppServices, isNewTab: boolean): Promise<void> {
-  const before = previousTabName();
+  const previousName = previousTabName();
   for (let failureCount = 1; ; failureCount++) {
     try {
       const db = await openDb(() => acquireTabName(undefined));
       // The key refers to the branches of the stored run, unless the new run has already branched.
       if (app.branches.getState().tree === undefined) WEB_STORAGE.branchTreeKey.write(undefined);
-      const stored = before === undefined ? undefined : await db.read(before);
-      if (before !== undefined && stored !== undefined) await keepStoredRun(app, before, stored);
+      const stored = previousName === undefined ? undefined : await db.read(previousName);
+      if (previousName !== undefined && stored !== undefined) await keepStoredRun(app, previousName, stored);
       return startAutosave(app, db, { isNewTab });
     } catch {
       reportWrite(app, 'run', failureCount, false);
@@ -110,8 +110,8 @@ export async function autosaveNewRun(app: AppServices, isNewTab: boolean): Promi
 async function keepStoredRun(app: AppServices, tab: string, run: TabRun): Promise<void> {
   await (await loadRecentManager(app))?.recordClosed({ tab, savedAt: run.savedAt, run });
   const { info, keys } = historyOf(tab, run, false);
-  const own = info.isEdited ? [recentKey(tab, info.id)] : [];
-  app.recent.setState((recent) => ({ keys: [...new Set([...keys, ...own, ...recent.keys])] }));
+  const editedRunKeys = info.isEdited ? [recentKey(tab, info.id)] : [];
+  app.recent.setState((recent) => ({ keys: [...new Set([...keys, ...editedRunKeys, ...recent.keys])] }));
 }
 
 /** Also adds the runs of closed tabs to the recent runs. If that fails, they stay where they are until the next visit. */

@@ -34,8 +34,8 @@ declare global {
   }
 }
 
-/** @param drawn resolves after the first render */
-export function createScriptingApi(app: AppServices, drawn: Promise<void>): ScriptingApi {
+/** @param rendered resolves after the first render */
+export function createScriptingApi(app: AppServices, rendered: Promise<void>): ScriptingApi {
   const { runs, scheduler } = app;
   let paints = 0;
   scheduler.register(() => {
@@ -51,7 +51,7 @@ export function createScriptingApi(app: AppServices, drawn: Promise<void>): Scri
     wake: () => scheduler.wake(),
     paints: () => paints,
     async whenIdle() {
-      await drawn;
+      await rendered;
       for (;;) {
         const { run } = runs.getState();
         const { phase, playing } = run.state();

@@ -15,9 +15,9 @@ type StartPage = (begin: (first: Run) => AppServices, start: () => Run) => void;
 
 /** @param resumes whether the page continues its tab's stored run @returns undefined: start a fresh cluster at once */
 export function loadInitialRun(location: Location, resumes: boolean): Promise<StartPage> | undefined {
-  const given = initialRunSource(location, resumes);
-  if (given === undefined) return undefined;
-  const { link, tab } = given;
+  const source = initialRunSource(location, resumes);
+  if (source === undefined) return undefined;
+  const { link, tab } = source;
   const loaded = Promise.all([import('./restoreTab.ts'), import('../session/importRun.ts')]);
   return loaded.then(
     async ([{ restoreTab }, { importRun, startImportedRun, warnIfReplayDiffers, readLink }]) => {
@@ -25,14 +25,14 @@ export function loadInitialRun(location: Location, resumes: boolean): Promise<St
       if (link !== undefined) removeLinkFromUrl();
       const restored = resumes ? await restoreTab(tab) : undefined;
       return (begin, start) => {
-        const own = restored?.storedRun;
-        const first = own ?? (read?.ok === true ? startImportedRun(read.value.run) : undefined);
+        const storedRun = restored?.storedRun;
+        const first = storedRun ?? (read?.ok === true ? startImportedRun(read.value.run) : undefined);
         const app = begin(first?.run ?? start());
-        if (own === undefined && first !== undefined) {
+        if (storedRun === undefined && first !== undefined) {
           app.attachSessions(first);
           app.recent.getState().track(first.run);
         }
-        if (own === undefined && read?.ok === true) {
+        if (storedRun === undefined && read?.ok === true) {
           const { run, ignored } = read.value;
           if (run.title !== '' || ignored.length > 0)
             app.toasts
@@ -42,7 +42,7 @@ export function loadInitialRun(location: Location, resumes: boolean): Promise<St
         }
         restored?.start(app);
         // The link replaces the tab's own run, which becomes a recent run. A damaged link is refused.
-        if (read !== undefined && (own !== undefined || !read.ok)) importRun(app, '', read);
+        if (read !== undefined && (storedRun !== undefined || !read.ok)) importRun(app, '', read);
       };
     },
     () => (begin, start) => begin(start()).actions.reportChunkError(),

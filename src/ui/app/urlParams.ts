@@ -21,18 +21,18 @@ export const CONTENT_PARAMS = ['lesson', 'drill', 'scene', 'lab'] as const;
 
 /** Numeric parameters with any other value are ignored. @param search `location.search` */
 export function readUrlParams(search: string): UrlParams {
-  const given = new URLSearchParams(search);
+  const params = new URLSearchParams(search);
   return {
     seed: numberIn(search, 'seed'),
     quotaBytes: numberIn(search, 'quota'),
-    embed: parseEmbedParams(given),
-    notes: given.get('notes') ?? undefined,
-    isLive: given.has('live'),
-    contentLink: CONTENT_PARAMS.map((kind) => ({ kind, id: given.get(kind) ?? '' })).find(({ id }) => id !== ''),
+    embed: parseEmbedParams(params),
+    notes: params.get('notes') ?? undefined,
+    isLive: params.has('live'),
+    contentLink: CONTENT_PARAMS.map((kind) => ({ kind, id: params.get(kind) ?? '' })).find(({ id }) => id !== ''),
   };
 }
 
 function numberIn(search: string, name: string): number | undefined {
-  const given = new URLSearchParams(search).get(name);
-  return given !== null && /^\d{1,9}$/.test(given) ? Number(given) : undefined;
+  const params = new URLSearchParams(search).get(name);
+  return params !== null && /^\d{1,9}$/.test(params) ? Number(params) : undefined;
 }

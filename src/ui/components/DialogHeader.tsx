@@ -2,7 +2,7 @@
 import { CloseButton } from './Button.tsx';
 import styles from './DialogHeader.module.css';
 
-interface DialogHeadProps {
+interface DialogHeaderProps {
   /** The id that the dialog's `labelledBy` refers to. */
   readonly id: string;
   readonly title: string;
@@ -11,7 +11,7 @@ interface DialogHeadProps {
   readonly onClose: () => void;
 }
 
-export function DialogHeader({ id, title, close, onClose }: DialogHeadProps) {
+export function DialogHeader({ id, title, close, onClose }: DialogHeaderProps) {
   return (
     <header className={styles.head}>
       <h2 id={id}>{title}</h2>

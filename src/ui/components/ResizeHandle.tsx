@@ -15,51 +15,53 @@ const LARGE_STEP = 64;
 /** Minimum sizes, px. */
 const MIN_SIZE: Readonly<Record<ResizableRegion, number>> = { column: 320, panels: 360, console: 150 };
 
-interface EdgeProps {
+interface ResizeHandleProps {
   /** The region to resize, which must be the handle's parent. */
   readonly region: ResizableRegion;
   readonly side: 'left' | 'top';
 }
 
-export function ResizeHandle({ region, side }: EdgeProps) {
+export function ResizeHandle({ region, side }: ResizeHandleProps) {
   const messages = useMessages().chrome;
   const { settings } = useApp();
-  const edge = useRef<HTMLHRElement>(null);
+  const handle = useRef<HTMLHRElement>(null);
   const [size, setSize] = useState(MIN_SIZE[region]);
-  const grip = useRef<{ readonly at: number; readonly size: number } | undefined>(undefined);
+  const dragStart = useRef<{ readonly at: number; readonly size: number } | undefined>(undefined);
 
   useEffect(() => {
-    const of = edge.current?.parentElement;
-    if (of == null) return;
-    const observer = new ResizeObserver(() => setSize(Math.round(extent(of, side))));
-    observer.observe(of);
+    const parent = handle.current?.parentElement;
+    if (parent == null) return;
+    const observer = new ResizeObserver(() => setSize(Math.round(extent(parent, side))));
+    observer.observe(parent);
     return () => observer.disconnect();
   }, [side]);
 
   /** Saves a size, clamped to what the layout allows. */
-  const commitSize = (wanted: number | undefined) => {
-    applyRegionSize(document.documentElement, region, wanted);
-    const of = edge.current?.parentElement;
-    const given = wanted === undefined || of == null ? wanted : Math.min(wanted, Math.round(extent(of, side)));
-    settings.getState().resize(region, given === undefined ? undefined : Math.max(MIN_SIZE[region], given));
+  const commitSize = (requested: number | undefined) => {
+    applyRegionSize(document.documentElement, region, requested);
+    const parent = handle.current?.parentElement;
+    const clamped = requested === undefined || parent == null ? requested : Math.min(requested, Math.round(extent(parent, side)));
+    settings.getState().resize(region, clamped === undefined ? undefined : Math.max(MIN_SIZE[region], clamped));
   };
   const sizeAt = (event: PointerEvent) => {
-    const { at, size: from } = grip.current ?? { at: 0, size };
+    const { at, size: from } = dragStart.current ?? { at: 0, size };
     return Math.max(MIN_SIZE[region], Math.round(from + at - (side === 'left' ? event.clientX : event.clientY)));
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const step = event.shiftKey ? LARGE_STEP : STEP;
-    const [more, less] = side === 'left' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
-    const wanted = { [more]: size + step, [less]: size - step, Home: MIN_SIZE[region], End: Number.MAX_SAFE_INTEGER }[event.key];
+    const [growKey, shrinkKey] = side === 'left' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
+    const requested = { [growKey]: size + step, [shrinkKey]: size - step, Home: MIN_SIZE[region], End: Number.MAX_SAFE_INTEGER }[
+      event.key
+    ];
     if (event.key === 'Enter') commitSize(undefined);
-    else if (wanted !== undefined) commitSize(Math.max(MIN_SIZE[region], wanted));
+    else if (requested !== undefined) commitSize(Math.max(MIN_SIZE[region], requested));
     else return;
     event.preventDefault();
     event.stopPropagation();
   };
   return (
     <hr
-      ref={edge}
+      ref={handle}
       className={styles.edge}
       tabIndex={0}
       data-side={side}
@@ -76,18 +78,18 @@ export function ResizeHandle({ region, side }: EdgeProps) {
         event.preventDefault(); // prevents text selection
         event.currentTarget.focus({ preventScroll: true });
         event.currentTarget.setPointerCapture(event.pointerId);
-        grip.current = { at: side === 'left' ? event.clientX : event.clientY, size };
+        dragStart.current = { at: side === 'left' ? event.clientX : event.clientY, size };
       }}
       onPointerMove={(event) => {
-        if (grip.current !== undefined) applyRegionSize(document.documentElement, region, sizeAt(event));
+        if (dragStart.current !== undefined) applyRegionSize(document.documentElement, region, sizeAt(event));
       }}
       onPointerUp={(event) => {
-        const moved = grip.current !== undefined && sizeAt(event) !== grip.current.size;
+        const moved = dragStart.current !== undefined && sizeAt(event) !== dragStart.current.size;
         if (moved) commitSize(sizeAt(event));
-        grip.current = undefined;
+        dragStart.current = undefined;
       }}
       onPointerCancel={() => {
-        grip.current = undefined;
+        dragStart.current = undefined;
         applyRegionSize(document.documentElement, region, settings.getState().sizes[region]);
       }}
       onDoubleClick={() => commitSize(undefined)}

@@ -12,18 +12,18 @@ export function Toasts({ isAtTop = false }: { readonly isAtTop?: boolean }) {
   const messages = useMessages();
   const { toasts } = useApp();
   const toast = useToasts((state) => state.current);
-  const [held, setHeld] = useState(false);
+  const [isTimerPaused, setTimerPaused] = useState(false);
   const message = toast?.text(messages);
 
   useEffect(() => {
-    if (toast === undefined || held) return;
+    if (toast === undefined || isTimerPaused) return;
     const timer = setTimeout(() => toasts.getState().dismiss(toast.id), DISMISS_AFTER_MS);
     return () => clearTimeout(timer);
-  }, [toast, held, toasts]);
+  }, [toast, isTimerPaused, toasts]);
 
   function dismiss(): void {
     if (toast !== undefined) toasts.getState().dismiss(toast.id);
-    setHeld(false);
+    setTimerPaused(false);
   }
 
   return (
@@ -36,10 +36,10 @@ export function Toasts({ isAtTop = false }: { readonly isAtTop?: boolean }) {
           initial={{ opacity: 0.3, y: -6 }}
           animate={{ opacity: 1, y: 0 }}
           transition={{ duration: 0.18, ease: 'easeOut' }}
-          onPointerEnter={() => setHeld(true)}
-          onPointerLeave={() => setHeld(false)}
-          onFocus={() => setHeld(true)}
-          onBlur={() => setHeld(false)}
+          onPointerEnter={() => setTimerPaused(true)}
+          onPointerLeave={() => setTimerPaused(false)}
+          onFocus={() => setTimerPaused(true)}
+          onBlur={() => setTimerPaused(false)}
         >
           <span className={styles.text}>{message}</span>
           {toast.undo !== undefined && (

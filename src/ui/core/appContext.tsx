@@ -38,7 +38,7 @@ export interface AppServices {
   /** A run's console sessions. Until its consoles exist, those that were attached to it. */
   readonly sessions: (run: Run) => Sessions | undefined;
   /** Attaches stored or imported sessions to a run, before its consoles are created. */
-  readonly attachSessions: (arrived: { readonly run: Run; readonly sessions: Sessions | undefined }) => void;
+  readonly attachSessions: (attachment: { readonly run: Run; readonly sessions: Sessions | undefined }) => void;
   /** The branches of the current run. */
   readonly branches: BranchStore;
   /** Which runs hold the user's work, and how to restore those that were replaced. */

@@ -39,8 +39,8 @@ function onFocus({ target, relatedTarget }: FocusEvent): void {
 }
 
 /** Sets `cause` until the event and its default action are over. */
-function setCause(now: typeof cause): void {
-  cause = now;
+function setCause(next: typeof cause): void {
+  cause = next;
   setTimeout(() => {
     cause = undefined;
   });

@@ -197,14 +197,14 @@ function useSelected<S, T>(
   equal: Equal<T> = Object.is,
 ): T {
   // Memoized, because React compares snapshots by identity and reads them several times per change.
-  const last = useRef<{ readonly from: S; readonly by: (state: S) => T; readonly value: T } | undefined>(undefined);
+  const last = useRef<{ readonly from: S; readonly selector: (state: S) => T; readonly value: T } | undefined>(undefined);
   const snapshot = () => {
     const from = source();
     const known = last.current;
-    if (known !== undefined && known.from === from && known.by === select) return known.value;
+    if (known !== undefined && known.from === from && known.selector === select) return known.value;
     const found = select(from);
     const value = known !== undefined && equal(known.value, found) ? known.value : found;
-    last.current = { from, by: select, value };
+    last.current = { from, selector: select, value };
     return value;
   };
   return useSyncExternalStore(subscribe, snapshot, snapshot); // the third argument is for server rendering

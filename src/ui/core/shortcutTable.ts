@@ -48,10 +48,10 @@ export const SHORTCUTS: readonly Shortcut[] = [
     run: openPalette,
   },
   { key: /^(.|Enter|Escape)$/, when: (press) => !isIn(press, 'dialog'), capture: () => true, run: typeIntoLoadingPalette },
-  { key: /^ $/, when: isSpaceFree, capture: isClicked, help: ['Space', 'play'], run: togglePlayback },
-  { key: /^ArrowLeft$/, when: areArrowsFree, capture: isClicked, help: ['← →', 'step'], run: stepBack },
-  { key: /^ArrowRight$/, when: areArrowsFree, capture: isClicked, help: ['Shift →', 'stepEvent'], run: stepForward },
-  { key: /^Page(Up|Down)$/, help: ['PgUp PgDn', 'goToAnnotation'], run: turnPage },
+  { key: /^ $/, when: isSpaceFree, capture: hasPointerFocus, help: ['Space', 'play'], run: togglePlayback },
+  { key: /^ArrowLeft$/, when: areArrowsFree, capture: hasPointerFocus, help: ['← →', 'step'], run: stepBack },
+  { key: /^ArrowRight$/, when: areArrowsFree, capture: hasPointerFocus, help: ['Shift →', 'stepEvent'], run: stepForward },
+  { key: /^Page(Up|Down)$/, help: ['PgUp PgDn', 'goToAnnotation'], run: goToAdjacentStep },
   { key: /^m$/, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
   { help: ['← ↑ ↓ →', 'moveWall'] },
   { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: focusConsole },
@@ -72,7 +72,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: ESCAPE, run: ({ selection }) => selection.getState().selected !== undefined && selection.getState().select(undefined) },
   // Before the console and a panel, which would close on Esc.
   { key: ESCAPE, when: isEscapeFree, capture: isInDockOrPanel, run: (app) => app.workbench.getState().restore() },
-  { key: ESCAPE, help: ['Esc', 'leave'], run: leavePast },
+  { key: ESCAPE, help: ['Esc', 'leave'], run: returnToLive },
   { key: ESCAPE, run: (app) => app.panels.getState().closeNewest() },
 
   { key: /^\?$/, help: ['?', 'help'], run: (app) => app.overlay.getState().open('help') },
@@ -97,13 +97,13 @@ export function isOnPage(press: KeyPress): boolean {
 }
 
 /** Playback keys go to playback even if a clicked control still has the focus, as a presenter expects. */
-function isClicked(press: KeyPress): boolean {
+function hasPointerFocus(press: KeyPress): boolean {
   return !press.isKeyboardFocus;
 }
 
 function isSpaceFree(press: KeyPress): boolean {
   const controls = 'button, a, summary, [role="button"], [role="tab"], [role="option"], [role="menu"]';
-  return !isTyping(press) && (isClicked(press) || !isIn(press, controls));
+  return !isTyping(press) && (hasPointerFocus(press) || !isIn(press, controls));
 }
 
 function areArrowsFree(press: KeyPress): boolean {
@@ -168,7 +168,7 @@ export function stepForward({ runs }: AppServices, { shiftKey }: Pick<KeyPress, 
 }
 
 /** Goes to the previous or next lesson step or annotation, if there is one. */
-function turnPage({ runs }: AppServices, { key }: KeyPress): boolean {
+function goToAdjacentStep({ runs }: AppServices, { key }: KeyPress): boolean {
   const isBack = key === 'PageUp';
   return navigateActivity(runs.getState().activity, isBack ? 'back' : 'next') || goToAnnotation(runs.getState().run, isBack);
 }
@@ -179,7 +179,7 @@ function focusConsole({ pageState }: AppServices): void {
 }
 
 /** Returns to live, but lets an open panel close first unless the timeline has the focus. */
-function leavePast({ runs, panels }: AppServices, press: KeyPress): boolean {
+function returnToLive({ runs, panels }: AppServices, press: KeyPress): boolean {
   const { run } = runs.getState();
   if (run.state().atLive || (panels.getState().open.length > 0 && !isIn(press, '[data-region="timeline"]'))) return false;
   run.backToLive();

@@ -9,7 +9,7 @@ import { followFirstKey } from './lessons/followFirstKey.ts';
 import { openLesson } from './lessons/openLesson.ts';
 
 /** @param wanted an id in lower case @returns false if there is no such content */
-type Open = (app: AppServices, wanted: string) => Promise<boolean>;
+type Open = (app: AppServices, requestedId: string) => Promise<boolean>;
 
 const CONTENT: Readonly<Record<ContentLink['kind'], Open>> = {
   lesson: fromList(LESSONS, (app, { id }) => openLesson(app, id)),
@@ -42,14 +42,14 @@ export async function openContent(app: AppServices, link: ContentLink): Promise<
   }
 }
 
-function fromList<Head extends { readonly id: string }>(
-  heads: readonly Head[],
-  open: (app: AppServices, head: Head) => Promise<void>,
+function fromList<Summary extends { readonly id: string }>(
+  summaries: readonly Summary[],
+  open: (app: AppServices, summary: Summary) => Promise<void>,
 ): Open {
-  return async (app, wanted) => {
-    const head = heads.find(({ id }) => id.toLowerCase() === wanted);
-    if (head !== undefined) await open(app, head);
-    return head !== undefined;
+  return async (app, requestedId) => {
+    const summary = summaries.find(({ id }) => id.toLowerCase() === requestedId);
+    if (summary !== undefined) await open(app, summary);
+    return summary !== undefined;
   };
 }
 

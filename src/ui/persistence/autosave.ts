@@ -116,7 +116,7 @@ function createCheckpoints(): Checkpoints {
   let owner: Run | undefined;
   /** Trace rows at the latest checkpoint. */
   let rows = 0;
-  let made: Checkpoint | undefined;
+  let pendingCheckpoint: Checkpoint | undefined;
   let cooldownUntil = 0;
 
   async function make(run: Run, calls: readonly number[]): Promise<void> {
@@ -125,15 +125,15 @@ function createCheckpoints(): Checkpoints {
     rows = run.recording().count;
     // A missing checkpoint loses nothing; it only makes a reload slower.
     const checkpoint = await run.checkpointAt(run.live(), calls).catch(() => undefined);
-    if (owner === run) made = checkpoint;
+    if (owner === run) pendingCheckpoint = checkpoint;
     cooldownUntil = startMs + (1 + COOLDOWN_FACTOR) * (performance.now() - startMs);
   }
 
   return {
-    hasNew: () => made !== undefined,
+    hasNew: () => pendingCheckpoint !== undefined,
     take(run, sessions) {
       if (owner !== run) {
-        made = undefined;
+        pendingCheckpoint = undefined;
         rows = 0;
         owner = run;
       }
@@ -143,8 +143,8 @@ function createCheckpoints(): Checkpoints {
           run,
           (sessions?.tabs ?? []).flatMap(({ session }) => session.running?.calls ?? []),
         );
-      const taken = made;
-      made = undefined;
+      const taken = pendingCheckpoint;
+      pendingCheckpoint = undefined;
       return taken;
     },
   };

@@ -61,7 +61,7 @@ export interface AutosaveDb {
   /** Declares that `run` continues this tab's stored run, whose journal then need not be written again. */
   markAsStored(run: Run): void;
   /** Sets the digests that are written with this run from now on. */
-  setDigests(run: Run, meant: StoredDigests): void;
+  setDigests(run: Run, digests: StoredDigests): void;
   /** Writes what has changed since the last time. After a rejection the next call writes it again. @param checkpoint a new one of this run */
   write(run: Run, context: RunContext, checkpoint?: Checkpoint): Promise<void>;
   /** Like `write`, but stashes the changes synchronously because the page is unloading. */
@@ -69,11 +69,11 @@ export interface AutosaveDb {
 }
 
 /** Tracks which parts of a run have been persisted. */
-interface Written {
+interface WrittenState {
   readonly run: Run;
   /** Number of journal entries written. Those before `whole` are in segments that will not be merged again. */
   readonly count: number;
-  readonly whole: number;
+  readonly mergedCount: number;
   readonly tabs: ReadonlySet<ConsoleTab>;
   readonly hasPlan: boolean;
 }
@@ -107,10 +107,10 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
   const ownName = await takeName();
   /** The last write failed, perhaps because the browser closed the connection. */
   let needsReconnect = false;
-  let written: Written | undefined;
+  let written: WrittenState | undefined;
   /** A write that merges the journal segments since the last checkpoint is in progress. */
   let isMerging = false;
-  let sampled: { readonly run: Run; readonly meant: StoredDigests } | undefined;
+  let sampled: { readonly run: Run; readonly digests: StoredDigests } | undefined;
   /** Journal length of this tab's own run when it was read. */
   let known: number | undefined;
 
@@ -126,23 +126,23 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
   }
 
   async function amend({ tab, savedAt }: TabRecord, part: Partial<TabRecord>): Promise<void> {
-    const change = db.transaction('places', 'readwrite');
-    const place = await change.store.get(tab);
-    if (place?.savedAt === savedAt) await change.store.put({ ...place, ...part });
-    await change.done;
+    const transaction = db.transaction('places', 'readwrite');
+    const place = await transaction.store.get(tab);
+    if (place?.savedAt === savedAt) await transaction.store.put({ ...place, ...part });
+    await transaction.done;
   }
 
   async function drop(tab: string): Promise<void> {
-    const change = db.transaction(STORES, 'readwrite');
-    const places = change.objectStore('places').delete(tab);
-    await Promise.all([places, ...dropParts(change, tab), change.done]);
+    const transaction = db.transaction(STORES, 'readwrite');
+    const places = transaction.objectStore('places').delete(tab);
+    await Promise.all([places, ...dropParts(transaction, tab), transaction.done]);
   }
 
   /** @param isWhole merge the segments since the last checkpoint into one; otherwise a long run would have thousands */
   function deltaOf(run: Run, { sessions, history }: RunContext, isWhole: boolean): AutosaveDelta {
     const isNew = written?.run !== run;
-    const before = written?.run === run ? written : { count: 0, whole: 0, tabs: new Set<ConsoleTab>(), hasPlan: false };
-    const first = isWhole ? before.whole : before.count;
+    const before = written?.run === run ? written : { count: 0, mergedCount: 0, tabs: new Set<ConsoleTab>(), hasPlan: false };
+    const first = isWhole ? before.mergedCount : before.count;
     const tabs = sessions?.tabs ?? [];
     const { exampleCalls } = run;
     const place: TabRecord = {
@@ -156,7 +156,7 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
       hasActed: run.hasActed(),
       about: run.state().annotations,
       history,
-      meant: sampled?.run === run ? sampled.meant : undefined,
+      meant: sampled?.run === run ? sampled.digests : undefined,
       sessions: sessions && {
         clients: tabs.map(({ client }) => client),
         active: sessions.active,
@@ -176,24 +176,24 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
 
   async function put({ place, scenario, first, news, tabs, checkpoint, plan }: AutosaveDelta): Promise<void> {
     const { tab } = place;
-    const change = db.transaction(STORES, 'readwrite');
-    await commitAll(change, (add) => {
-      add(change.objectStore('places').put(place));
+    const transaction = db.transaction(STORES, 'readwrite');
+    await commitAll(transaction, (add) => {
+      add(transaction.objectStore('places').put(place));
       if (scenario !== undefined) {
-        add(...dropParts(change, tab));
-        add(change.objectStore('scenarios').put(scenario, tab));
+        add(...dropParts(transaction, tab));
+        add(transaction.objectStore('scenarios').put(scenario, tab));
       }
       if (news.length > 0) {
-        add(change.objectStore('journals').delete(IDBKeyRange.bound([tab, first], [tab, []])));
-        add(change.objectStore('journals').put(news, [tab, first]));
+        add(transaction.objectStore('journals').delete(IDBKeyRange.bound([tab, first], [tab, []])));
+        add(transaction.objectStore('journals').put(news, [tab, first]));
       }
-      for (const each of tabs) add(change.objectStore('sessions').put(each, [tab, each.client]));
-      if (checkpoint !== undefined) add(change.objectStore('checkpoints').put(checkpoint, tab));
-      if (plan !== undefined) add(change.objectStore('plans').put(plan, tab));
+      for (const each of tabs) add(transaction.objectStore('sessions').put(each, [tab, each.client]));
+      if (checkpoint !== undefined) add(transaction.objectStore('checkpoints').put(checkpoint, tab));
+      if (plan !== undefined) add(transaction.objectStore('plans').put(plan, tab));
     });
   }
 
-  async function readStored(tab: string): Promise<Stored> {
+  async function readStored(tab: string): Promise<StoredParts> {
     const transaction = db.transaction(STORES);
     const [place, scenario, parts, tabs, checkpoint, plan] = await Promise.all([
       transaction.objectStore('places').get(tab),
@@ -208,14 +208,14 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
 
   return {
     async read(tab) {
-      const tail = unloadBuffer.take();
+      const unloadDelta = unloadBuffer.take();
       const stored = await readStored(tab);
-      const isNewer = tail?.place.tab === tab && tail.place.savedAt >= (stored.place?.savedAt ?? 0);
-      const serialized = runOf(isNewer ? withDelta(stored, tail) : stored);
+      const isNewer = unloadDelta?.place.tab === tab && unloadDelta.place.savedAt >= (stored.place?.savedAt ?? 0);
+      const serialized = runOf(isNewer ? withDelta(stored, unloadDelta) : stored);
       // If the tail cannot be stored now, the next write stores the whole run.
       const isStored =
         !isNewer ||
-        (await put(tail).then(
+        (await put(unloadDelta).then(
           () => true,
           () => false,
         ));
@@ -227,10 +227,10 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
     amend,
     prune,
     markAsStored(run) {
-      if (known !== undefined) written = { run, count: known, whole: known, tabs: new Set(), hasPlan: false };
+      if (known !== undefined) written = { run, count: known, mergedCount: known, tabs: new Set(), hasPlan: false };
     },
-    setDigests: (run, meant) => {
-      sampled = { run, meant };
+    setDigests: (run, digests) => {
+      sampled = { run, digests };
     },
     async write(run, context, checkpoint) {
       if (needsReconnect) {
@@ -246,8 +246,8 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
       await put(change).catch((error: unknown) => (isSmall ? put({ ...change, checkpoint: undefined }) : Promise.reject(error)));
       isMerging = false;
       needsReconnect = false;
-      const whole = isSmall ? length : written?.run === run ? written.whole : 0;
-      written = { run, count: length, whole, tabs: new Set(context.sessions?.tabs), hasPlan: true };
+      const mergedCount = isSmall ? length : written?.run === run ? written.mergedCount : 0;
+      written = { run, count: length, mergedCount, tabs: new Set(context.sessions?.tabs), hasPlan: true };
     },
     writeOnUnload(run, context) {
       const change = deltaOf(run, context, isMerging);
@@ -269,7 +269,7 @@ function dropParts(change: IDBPTransaction<Schema, typeof STORES, 'readwrite'>, 
 }
 
 /** The records of one tab. */
-interface Stored {
+interface StoredParts {
   readonly place: TabRecord | undefined;
   readonly scenario: Scenario | undefined;
   readonly journal: readonly JournalEntry[];
@@ -279,17 +279,17 @@ interface Stored {
 }
 
 /** Applies a change in memory, as `put` does in the database. */
-function withDelta(stored: Stored, { place, scenario, first, news, tabs, plan }: AutosaveDelta): Stored {
+function withDelta(stored: StoredParts, { place, scenario, first, news, tabs, plan }: AutosaveDelta): StoredParts {
   const base = scenario === undefined ? stored : { scenario, journal: [], tabs: [], checkpoint: undefined, plan: undefined };
   const journal = news.length > 0 ? [...base.journal.slice(0, first), ...news] : base.journal;
   return { ...base, place, journal, tabs: [...tabs, ...base.tabs], plan: plan ?? base.plan };
 }
 
-function runOf({ place, scenario, journal, tabs, checkpoint, plan }: Stored): TabRun | undefined {
+function runOf({ place, scenario, journal, tabs, checkpoint, plan }: StoredParts): TabRun | undefined {
   if (place === undefined || scenario === undefined) return undefined;
   const { sessions, hasActed = false, history, ...rest } = place;
-  const { exampleCalls, planned: noted } = place.examples;
-  const planned = plannedEntries({ journal: plan ?? noted, exampleCalls }, place.live, hasActed);
+  const { exampleCalls, planned: recordedPlan } = place.examples;
+  const planned = plannedEntries({ journal: plan ?? recordedPlan, exampleCalls }, place.live, hasActed);
   const open = (sessions?.clients ?? []).flatMap((client) => tabs.find((tab) => tab.client === client) ?? []);
   const examples = { exampleCalls, planned };
   return { ...rest, scenario, journal, examples, sessions: sessions && { ...sessions, tabs: open }, checkpoint, history };

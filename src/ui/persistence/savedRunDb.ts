@@ -19,10 +19,10 @@ export interface SavedRunDb {
   /** The newest first. */
   list(): Promise<readonly SavedRunSummary[]>;
   file(id: number): Promise<Bytes | undefined>;
-  /** Writes both atomically. @param note with the `id` of a deleted run to restore it, or without one for a new run */
-  put(note: Omit<SavedRunSummary, 'id'> & { readonly id?: number }, file: Bytes): Promise<SavedRunSummary>;
+  /** Writes both atomically. @param summary with the `id` of a deleted run to restore it, or without one for a new run */
+  put(summary: Omit<SavedRunSummary, 'id'> & { readonly id?: number }, file: Bytes): Promise<SavedRunSummary>;
   /** Updates a summary, unless another tab has deleted the run. */
-  change(note: SavedRunSummary): Promise<void>;
+  change(summary: SavedRunSummary): Promise<void>;
   delete(id: number): Promise<void>;
 }
 
@@ -43,26 +43,26 @@ export async function openSavedRunDb(): Promise<SavedRunDb> {
   });
   return {
     async list() {
-      const notes = (await db.getAll('notes')).flatMap((note) => parseSavedRunSummary(note) ?? []);
+      const notes = (await db.getAll('notes')).flatMap((summary) => parseSavedRunSummary(summary) ?? []);
       return notes.sort((a, b) => b.savedAt - a.savedAt || b.id - a.id);
     },
     file: (id) => db.get('files', id),
-    async put(given, file) {
-      const note: SavedRunSummary = { ...given, id: given.id ?? newSavedId() };
+    async put(input, file) {
+      const summary: SavedRunSummary = { ...input, id: input.id ?? newSavedId() };
       const attempt = async () => {
         const change = db.transaction(STORES, 'readwrite');
         await commitAll(change, (add) => {
-          add(change.objectStore('files').put(file, note.id));
-          add(change.objectStore('notes').put(note));
+          add(change.objectStore('files').put(file, summary.id));
+          add(change.objectStore('notes').put(summary));
         });
       };
       // The user is waiting, so it is retried only once.
       await attempt().catch(attempt);
-      return note;
+      return summary;
     },
-    async change(note) {
+    async change(summary) {
       const change = db.transaction('notes', 'readwrite');
-      if ((await change.store.getKey(note.id)) !== undefined) await change.store.put(note);
+      if ((await change.store.getKey(summary.id)) !== undefined) await change.store.put(summary);
       await change.done;
     },
     async delete(id) {

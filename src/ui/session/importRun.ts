@@ -54,11 +54,11 @@ export function importRun(app: AppServices, name: string, read: Result<ReadRun, 
 export function openSaved(
   app: AppServices,
   saved: SavedRun,
-  as: Pick<Replacement, 'activity' | 'info'>,
+  options: Pick<Replacement, 'activity' | 'info'>,
   ignored: readonly string[] = [],
 ): Run {
   const opened = startImportedRun(saved);
-  replaceRun(app, { ...opened, ...as, toast: (messages) => messages.persistence.opened(saved.title, ignored) });
+  replaceRun(app, { ...opened, ...options, toast: (messages) => messages.persistence.opened(saved.title, ignored) });
   void warnIfReplayDiffers(app, opened.run, saved.digests);
   return opened.run;
 }

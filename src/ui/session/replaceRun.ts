@@ -26,13 +26,13 @@ export interface Replacement {
 /** Ends the current activity, keeps the user's run, and shows the new run with its consoles. */
 export function replaceRun(app: AppServices, { run, activity = FREE, sessions, info, toast, isFinal }: Replacement): void {
   const { actions, pageState, recent, runs } = app;
-  const { activity: ended, before, setActivity } = runs.getState();
+  const { activity: endedActivity, previousRun, setActivity } = runs.getState();
   app.attachSessions({ run, sessions });
-  if (run !== before || info !== undefined) recent.getState().track(run, info);
+  if (run !== previousRun || info !== undefined) recent.getState().track(run, info);
   if (tutorialRowOf(activity) === undefined) {
     pageState.setState({ openingRow: undefined });
     // As a scene, the row's run is one that "Back to my run" and leaving a lesson return to.
-    if (ended.type === 'tutorial') setActivity(SCENE);
+    if (endedActivity.type === 'tutorial') setActivity(SCENE);
   }
   // On a phone, only this tab shows the cluster and the activity's text.
   pageState.getState().setTab('stage');
@@ -51,18 +51,18 @@ function makeCurrent(
   activity: Activity,
   { isSameCluster, isFinal = false }: { readonly isSameCluster: boolean; readonly isFinal?: boolean | undefined },
 ): void {
-  const { run: replaced, before, clusterKey } = runs.getState();
+  const { run: replaced, previousRun, clusterKey } = runs.getState();
   const wasPlaying = replaced.state().playing;
   replaced.pause();
   runs.setRuns({
     run,
     activity,
-    before: isFinal ? undefined : replaced,
+    previousRun: isFinal ? undefined : replaced,
     wasPlaying,
     clusterKey: clusterKey + (isSameCluster ? 0 : 1),
   });
   if (isFinal) replaced.dispose();
-  if (before !== run) before?.dispose();
+  if (previousRun !== run) previousRun?.dispose();
   scheduler.wake();
 }
 
@@ -73,15 +73,15 @@ export function resetCluster(app: AppServices, members: number): void {
 
 /** Returns to the previous run and its activity, or to a fresh cluster. The run plays if it did before. */
 export function returnToPreviousRun(app: AppServices, changes: Omit<Replacement, 'run'> = {}): void {
-  const { before, wasPlaying, start, activityOf } = app.runs.getState();
-  const run = before ?? start(DEFAULT_RUN.members);
+  const { previousRun, wasPlaying, start, activityOf } = app.runs.getState();
+  const run = previousRun ?? start(DEFAULT_RUN.members);
   replaceRun(app, { run, activity: activityOf(run), ...changes });
   if (wasPlaying) run.play();
 }
 
 /** Swaps the current and the previous run, with a toast whose Undo swaps them again. */
 export function swapRuns(app: AppServices): void {
-  if (app.runs.getState().before === undefined) return;
+  if (app.runs.getState().previousRun === undefined) return;
   returnToPreviousRun(app);
   app.toasts.getState().show({ text: (messages) => messages.chrome.returnedToPrevious, undo: () => swapRuns(app), tone: 'done' });
 }

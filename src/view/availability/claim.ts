@@ -7,7 +7,7 @@ import type { MemberFrame } from '../frame/frame.ts';
 import type { Group } from './groups.ts';
 import { canAnyCommit, canBeElected, catchesUp, isLeader, stepsDown } from './leadership.ts';
 import { type Model, modelAfter } from './model.ts';
-import { canServe, isAvailable, type RequestKind, servesAtOnce, type Tolerance } from './service.ts';
+import { canServe, isAvailable, type RequestKind, servesImmediately, type Tolerance } from './service.ts';
 
 /**
  * Each claim is about the `HORIZON` election timeouts after its frame, in which no fault is added or repaired except as it says.
@@ -41,7 +41,7 @@ export type Claim =
   | { readonly type: 'stepsDown'; readonly member: number; readonly term: number };
 
 /** Part of any data whose wording predicts or advises. */
-export interface Claiming {
+export interface WithClaims {
   readonly claims: readonly Claim[];
 }
 
@@ -62,7 +62,7 @@ export function claimSuccess(
 ): readonly Claim[] {
   const repaired = modelAfter(model, repairs);
   const answer = member === undefined ? isAvailable(repaired) : canServe(repaired, member, request);
-  const isAtOnce = member !== undefined && repairs.length === 0 && servesAtOnce(model, member, request);
+  const isAtOnce = member !== undefined && repairs.length === 0 && servesImmediately(model, member, request);
   return claimIf(answer === 'yes', { type: 'succeeds', request, member: member?.ordinal, repairs, isAtOnce });
 }
 

@@ -78,12 +78,12 @@ export function hasPendingChange(model: Model, group: Group): boolean {
         return true;
     return false;
   };
-  const bringsChange = ({ kind, from, to, term, index, arrivesAt, lostAt }: Flight) => {
+  const carriesChange = ({ kind, from, to, term, index, arrivesAt, lostAt }: Flight) => {
     const sender = frame.members[from - 1];
     if (kind !== 'append' || lostAt !== undefined || sender === undefined || !includes(group, to)) return false;
     return (Number.isFinite(arrivesAt) || carries(model, 'MsgApp', from, to) !== 'no') && hasChange(sender, index, term);
   };
-  return group.some((member) => hasChange(member, logEnd(member.log))) || frame.flights.some(bringsChange);
+  return group.some((member) => hasChange(member, logEnd(member.log))) || frame.flights.some(carriesChange);
 }
 
 /** Whether the group's configuration may change without a further quorum: a pending change may be committed already. */

@@ -16,7 +16,7 @@ import {
   latestConfig,
   mayLearnOfChange,
 } from './groups.ts';
-import { canPersist, canRun, conditionsOf, configOf, isMemberOf, isVoterIn, promptTime, statusOf } from './members.ts';
+import { canPersist, canRun, conditionsOf, configOf, isMemberOf, isVoterIn, maxHarmlessDelay, statusOf } from './members.ts';
 import { allOf, connects, delivers, exchanges } from './messages.ts';
 import type { Answer, Model } from './model.ts';
 
@@ -31,7 +31,7 @@ const HARMLESS_SWITCHES: readonly UnsafeSwitch[] = [
 ];
 
 /** Below this many bytes per second, a snapshot may take longer than the horizon. */
-const PROMPT_BANDWIDTH = 1_000_000;
+const MIN_SNAPSHOT_BANDWIDTH = 1_000_000;
 
 function isRaftIntact({ frame }: Model): boolean {
   return frame.unsafe.every((name) => HARMLESS_SWITCHES.includes(name));
@@ -58,7 +58,7 @@ export function replicates(model: Model, leader: MemberFrame, member: MemberFram
   const mayNeedSnapshot = matched + 1 < leader.firstIndex || leader.progress[member.ordinal - 1]?.state === 'snapshot';
   const getsSnapshot =
     allOf(delivers(model, 'MsgSnap', leader, member), delivers(model, 'peer', member, leader)) === 'yes' &&
-    model.frame.environment.bandwidth >= PROMPT_BANDWIDTH;
+    model.frame.environment.bandwidth >= MIN_SNAPSHOT_BANDWIDTH;
   // Only a heartbeat's response makes the leader send again what was lost.
   const isCertain =
     exchanges(model, 'MsgHeartbeat', leader, member) === 'yes' &&
@@ -72,7 +72,7 @@ export function replicates(model: Model, leader: MemberFrame, member: MemberFram
 export function keepsFollowing(model: Model, leader: MemberFrame, member: MemberFrame): boolean {
   if (member === leader) return true;
   const { timing, time } = model.frame;
-  const gap = timing.heartbeat / conditionsOf(model, leader).clockRate + 2 * promptTime(model);
+  const gap = timing.heartbeat / conditionsOf(model, leader).clockRate + 2 * maxHarmlessDelay(model);
   return (
     member.term <= leader.term &&
     member.role !== 'preCandidate' &&
@@ -95,7 +95,7 @@ export function isStable(model: Model, leader: MemberFrame): boolean {
     member === leader || time - (leader.heardAt[member.ordinal - 1] || leader.changedAt) < checkInterval / 2;
   const following = group.filter((member) => keepsFollowing(model, leader, member));
   const supporting = following.filter((member) => replicates(model, leader, member) === 'yes' && wasHeard(member));
-  if (!isQuorum(config, supporting) || checkInterval < 4 * promptTime(model) || hasPendingChange(model, group)) return false;
+  if (!isQuorum(config, supporting) || checkInterval < 4 * maxHarmlessDelay(model) || hasPendingChange(model, group)) return false;
   if (statusOf(model, leader)?.isTransferring === true || hasPendingRequest(model, [leader], 'leader')) return false;
   const isDisruptive = flights.some(
     ({ kind, term, lostAt }) => lostAt === undefined && (kind === 'timeoutNow' || (term > leader.term && kind !== 'preVote')),
@@ -133,24 +133,24 @@ export function electableMembers(model: Model, group: Group): Group {
     Math.abs(conditionsOf(model, member).clockRate - 1) <= 0.25 &&
     members.every((other) => connects(model, member.ordinal, other.ordinal) !== 'uncertain');
   if (!isRaftIntact(model) || !members.every(isRegular) || hasPendingChange(model, group)) return [];
-  if (model.frame.environment.bandwidth < PROMPT_BANDWIDTH && members.some(({ firstIndex }) => firstIndex > 1)) return [];
+  if (model.frame.environment.bandwidth < MIN_SNAPSHOT_BANDWIDTH && members.some(({ firstIndex }) => firstIndex > 1)) return [];
   const voters = members.filter((member) => isVoterIn(config, member));
-  const informed = voters.filter((member) => haveSameVoters(configOf(model, member), config));
+  const withLatestConfig = voters.filter((member) => haveSameVoters(configOf(model, member), config));
   // A voter with an older configuration helps only if it knows the candidates, and need not be elected itself.
-  const helping = voters.filter(
+  const usableVoters = voters.filter(
     (member) =>
-      informed.includes(member) ||
-      (informed.every((other) => isMemberOf(configOf(model, member), other)) &&
-        informed.some((other) => !hasNewerLog(member, other))),
+      withLatestConfig.includes(member) ||
+      (withLatestConfig.every((other) => isMemberOf(configOf(model, member), other)) &&
+        withLatestConfig.some((other) => !hasNewerLog(member, other))),
   );
-  const peersOf = (member: MemberFrame) => helping.filter((other) => connects(model, member.ordinal, other.ordinal) === 'yes');
+  const peersOf = (member: MemberFrame) => usableVoters.filter((other) => connects(model, member.ordinal, other.ordinal) === 'yes');
   const canWin = (member: MemberFrame) =>
     isQuorum(
       config,
       peersOf(member).filter((other) => !hasNewerLog(other, member)),
     );
   const isComplete = members.every((one) => members.every((other) => connects(model, one.ordinal, other.ordinal) === 'yes'));
-  if (!informed.some(canWin) || (!isComplete && !(timing.preVote && timing.checkQuorum))) return [];
+  if (!withLatestConfig.some(canWin) || (!isComplete && !(timing.preVote && timing.checkQuorum))) return [];
   // Without PreVote, a candidate that cannot win still resets the timers of those that can.
   if (!timing.preVote && !voters.every(canWin)) return [];
   const connected = voters.filter((member) => isQuorum(config, peersOf(member)));
@@ -159,7 +159,7 @@ export function electableMembers(model: Model, group: Group): Group {
   return mayLogsChange && connected.length < voters.length ? [] : connected;
 }
 
-export function isOnItsWay({ frame }: Model, kind: FlightKind, from: MemberFrame, to: MemberFrame): boolean {
+export function isInFlight({ frame }: Model, kind: FlightKind, from: MemberFrame, to: MemberFrame): boolean {
   return frame.flights.some(
     (flight) =>
       flight.kind === kind &&
@@ -181,12 +181,12 @@ export function canBeElected(model: Model, member: MemberFrame): Answer {
   if (!mayBeVoter) return 'no';
   const isCandidate = member.role === 'candidate';
   const hasVoted = (voter: MemberFrame) =>
-    isCandidate && (member.votes[voter.ordinal - 1] === 'granted' || isOnItsWay(model, 'voteGranted', voter, member));
+    isCandidate && (member.votes[voter.ordinal - 1] === 'granted' || isInFlight(model, 'voteGranted', voter, member));
   const mayVote = (voter: MemberFrame) =>
     canPersist(model, voter) !== 'no' &&
     delivers(model, 'MsgVoteResp', voter, member) !== 'no' &&
     (delivers(model, 'MsgVote', member, voter) !== 'no' ||
-      isOnItsWay(model, 'vote', member, voter) ||
+      isInFlight(model, 'vote', member, voter) ||
       (isCandidate && voter.vote === member.ordinal));
   const mayPreVote = (voter: MemberFrame) =>
     member.votes[voter.ordinal - 1] === 'granted' ||

@@ -32,7 +32,7 @@ export function isMemberOf(config: ConfigFrame, member: MemberFrame): boolean {
 }
 
 /** The longest message delay or fsync that certainly disturbs neither an election nor a request with etcdctl's timeout, µs. */
-export function promptTime({ frame }: Model): number {
+export function maxHarmlessDelay({ frame }: Model): number {
   return Math.min(frame.timing.electionTimeout / 8, 250_000);
 }
 
@@ -48,7 +48,7 @@ export function canRun(model: Model, member: MemberFrame): Answer {
   if (syncTime === Number.POSITIVE_INFINITY && isInFaultySync(model.frame, member)) return 'no';
   return process === 'exiting' ||
     data !== 'intact' ||
-    syncTime > promptTime(model) ||
+    syncTime > maxHarmlessDelay(model) ||
     mayPanic(model, member) ||
     mayExitAsRemoved(model, member)
     ? 'uncertain'
@@ -91,9 +91,9 @@ function mayPanic({ frame }: Model, member: MemberFrame): boolean {
   if (member.former !== undefined || member.ending === 'panic' || member.health === 'threw') return true;
   if (frame.unsafe.length === 0 && !frame.members.some(({ wasWiped }) => wasWiped)) return false;
   const { commitIndex, log } = member;
-  const isForgotten = member.wasWiped === true && logEnd(log) < frame.highestCommitIndex;
+  const hasLostEntries = member.wasWiped === true && logEnd(log) < frame.highestCommitIndex;
   return (
-    isForgotten ||
+    hasLostEntries ||
     frame.members.some((leader) => {
       if (leader.role !== 'leader' || leader === member) return false;
       if ((leader.progress[member.ordinal - 1]?.match ?? 0) > logEnd(log)) return true;

@@ -3,7 +3,7 @@
 import { hasLink, type LinkMessageType, MAX_MEMBERS, type MessageRule, RAFT_MESSAGE_TYPES } from '../../sim/index.ts';
 import { linkKey } from '../fold/faults/conditions.ts';
 import type { MemberFrame } from '../frame/frame.ts';
-import { canRun, horizonOf, promptTime } from './members.ts';
+import { canRun, horizonOf, maxHarmlessDelay } from './members.ts';
 import type { Answer, Model } from './model.ts';
 
 export type RaftRequest = 'MsgApp' | 'MsgHeartbeat' | 'MsgPreVote' | 'MsgVote' | 'MsgReadIndex';
@@ -40,7 +40,7 @@ export function carries(model: Model, type: LinkMessageType, from: number, to: n
     if (rule.type === 'loss' || (rule.type === 'dropNext' && rule.message === type)) return 'uncertain';
     if (rule.type === 'reorder') delay += rule.delay;
   }
-  const limit = promptTime(model);
+  const limit = maxHarmlessDelay(model);
   // A link keeps its order, so a message that was sent while it was slow delays the later ones.
   const isBacklogged = flights.some(
     (flight) => flight.from === from && flight.to === to && flight.arrivesAt - time > limit && Number.isFinite(flight.arrivesAt),
@@ -55,8 +55,8 @@ export function isOpen(model: Model, from: number, to: number): boolean {
 
 /** 'yes' if the link carries every type in time in both directions, 'no' if it carries none in either. */
 export function connects(model: Model, a: number, b: number): Answer {
-  const [there, back] = [linkAnswers(model, a, b), linkAnswers(model, b, a)];
-  return there.length === 1 && back.length === 1 && there[0] === back[0] ? allOf(...there) : 'uncertain';
+  const [forward, backward] = [linkAnswers(model, a, b), linkAnswers(model, b, a)];
+  return forward.length === 1 && backward.length === 1 && forward[0] === backward[0] ? allOf(...forward) : 'uncertain';
 }
 
 /** Keyed by `Conditions.cuts`, which models share as long as their links are the same. */

@@ -126,9 +126,9 @@ export function leaderWithQuorum(frame: Frame): MemberFrame | undefined {
 /** Of the voters that get no heartbeats, the one whose election timer expires first; undefined if none. Learners never campaign. */
 export function firstTimer(frame: Frame): MemberFrame | undefined {
   const leaders = activeLeaders(frame);
-  const isLed = (member: MemberFrame) =>
+  const hasLeader = (member: MemberFrame) =>
     leaders.some((leader) => member.leader === leader.ordinal && getsHeartbeats(frame, member, leader));
   return frame.members
-    .filter((member) => member.isVoter && isActive(frame, member) && member.timerAt > 0 && !isLed(member))
+    .filter((member) => member.isVoter && isActive(frame, member) && member.timerAt > 0 && !hasLeader(member))
     .sort((a, b) => a.timerAt - b.timerAt)[0];
 }

@@ -53,7 +53,7 @@ export function canServe(model: Model, member: MemberFrame, request: RequestKind
 }
 
 /** Whether the very next request succeeds, because no election has to come first. */
-export function servesAtOnce(model: Model, member: MemberFrame, request: RequestKind): boolean {
+export function servesImmediately(model: Model, member: MemberFrame, request: RequestKind): boolean {
   const leader = model.frame.members[member.leader - 1];
   const isReady =
     publicationOf(model, member) === undefined &&
@@ -139,8 +139,8 @@ function findTolerance(model: Model): Tolerance | undefined {
   const uniform = groupsOf(model).find((group) => isUniform(model, group));
   if (uniform === undefined && voters.length > MAX_ENUMERATED_VOTERS) return undefined;
   const without = (lost: Group): Answer => {
-    const isLeft = (member: MemberFrame) => !lost.includes(member);
-    if (uniform !== undefined) return isQuorum(model.frame.config, uniform.filter(isLeft)) ? 'yes' : 'no';
+    const remains = (member: MemberFrame) => !lost.includes(member);
+    if (uniform !== undefined) return isQuorum(model.frame.config, uniform.filter(remains)) ? 'yes' : 'no';
     return isAvailable(
       modelAfter(
         model,
@@ -169,9 +169,9 @@ function isUniform(model: Model, group: Group): boolean {
 }
 
 /** All subsets of the given size; at most 126 for nine members. */
-export function subsets<T>(of: readonly T[], size: number): readonly (readonly T[])[] {
+export function subsets<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
   if (size === 0) return [[]];
-  return of.flatMap((first, i) => subsets(of.slice(i + 1), size - 1).map((rest) => [first, ...rest]));
+  return items.flatMap((first, i) => subsets(items.slice(i + 1), size - 1).map((rest) => [first, ...rest]));
 }
 
 /** The stopped voters that can certainly be started. */

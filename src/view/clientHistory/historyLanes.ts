@@ -13,7 +13,7 @@ export interface HistoryLane extends Band {
   readonly rows: ReadonlyMap<number, Band>;
 }
 
-export interface LaneRoom {
+export interface LaneOptions {
   /** The number of labelled rows that fit. */
   readonly capacity: number;
   /** False if the bars are too short for labels anyway. */
@@ -36,14 +36,14 @@ interface Row {
 export function historyLanes(
   all: readonly HistoryBar[],
   visible: readonly HistoryBar[],
-  { capacity, wantsLabels, selected }: LaneRoom,
+  { capacity, wantsLabels, selected }: LaneOptions,
 ): readonly HistoryLane[] {
   const everyRow = rowsOf(all);
   const rows = everyRow.length <= capacity || visible.length === 0 ? everyRow : rowsOf(visible);
   const hasSelected = ({ bars }: Row) => Number(bars.some(({ operation }) => operation.call === selected));
-  const isUsers = ({ client }: Row) => Number(client !== WORKLOAD_CLIENT);
+  const isUserRow = ({ client }: Row) => Number(client !== WORKLOAD_CLIENT);
   const ranked = rows.toSorted(
-    (a, b) => hasSelected(b) - hasSelected(a) || isUsers(b) - isUsers(a) || b.bars.length - a.bars.length,
+    (a, b) => hasSelected(b) - hasSelected(a) || isUserRow(b) - isUserRow(a) || b.bars.length - a.bars.length,
   );
   const full = new Set(rows.length <= capacity ? rows : ranked.slice(0, wantsLabels ? Math.max(0, capacity - 1) : 0));
   const thinHeight = Math.max(1, capacity - full.size) / (rows.length - full.size);

@@ -37,19 +37,19 @@ export function visiblePart({ zoom, centre }: HistoryViewport, bounds: ViewportB
   const { scale, hasEarlier, hasLater } = bounds;
   const width = bounds.width / zoom;
   const wanted = centre === undefined ? scale.positionOf(playhead) - (1 - MARGIN) * width : scale.positionOf(centre) - width / 2;
-  const least = -(hasEarlier ? 0.5 : MARGIN) * width;
-  const most = scale.length - (hasLater ? 0.5 : 1 - MARGIN) * width;
-  return { left: Math.max(least, Math.min(most, wanted)), width };
+  const minLeft = -(hasEarlier ? 0.5 : MARGIN) * width;
+  const maxLeft = scale.length - (hasLater ? 0.5 : 1 - MARGIN) * width;
+  return { left: Math.max(minLeft, Math.min(maxLeft, wanted)), width };
 }
 
-/** @param share of the width; positive towards later times */
+/** @param fraction of the width; positive towards later times */
 export function panViewport(
   { zoom }: HistoryViewport,
   { scale }: ViewportBounds,
   part: VisiblePart,
-  share: number,
+  fraction: number,
 ): HistoryViewport {
-  return { zoom, centre: scale.timeAt(part.left + (0.5 + share) * part.width) };
+  return { zoom, centre: scale.timeAt(part.left + (0.5 + fraction) * part.width) };
 }
 
 /**

@@ -7,7 +7,7 @@ import {
   claimSuccess,
   type Model,
   type RequestKind,
-  servesAtOnce,
+  servesImmediately,
   startableVoters,
   sufficientRepairs,
 } from '../availability/index.ts';
@@ -31,29 +31,33 @@ export function adviceFor(
   kind: RequestKind,
   tried: readonly MemberFrame[],
 ): readonly ClaimedAdvice[] {
-  const claimed = (asked: MemberFrame, repairs: readonly ActiveFault[], ask: MemberFrame | undefined): readonly ClaimedAdvice[] =>
-    claimSuccess(model, asked, kind, undoAll(repairs)).map((claim) => ({
+  const claimedAdvice = (
+    endpoint: MemberFrame,
+    repairs: readonly ActiveFault[],
+    retryAt: MemberFrame | undefined,
+  ): readonly ClaimedAdvice[] =>
+    claimSuccess(model, endpoint, kind, undoAll(repairs)).map((claim) => ({
       claim,
       advice: {
         repairs: repairs.map(({ description }) => description),
-        ask: ask?.name,
+        retryAt: retryAt?.name,
         isAtOnce: claim.type === 'succeeds' && claim.isAtOnce,
       },
     }));
   if (canServe(model, member, kind) === 'yes') {
     const isAnyServing = tried.every((other) => other.health !== 'up' || canServe(model, other, kind) === 'yes');
-    return claimed(member, [], isAnyServing ? undefined : member);
+    return claimedAdvice(member, [], isAnyServing ? undefined : member);
   }
   const repairs = repairsOf(model);
-  const afterRepairs = (asked: MemberFrame, ask: MemberFrame | undefined): readonly ClaimedAdvice[] => {
-    const single = repairs.flatMap((repair) => claimed(asked, [repair], ask));
+  const afterRepairs = (endpoint: MemberFrame, retryAt: MemberFrame | undefined): readonly ClaimedAdvice[] => {
+    const single = repairs.flatMap((repair) => claimedAdvice(endpoint, [repair], retryAt));
     if (single.length > 0) return single.slice(0, MAX_SINGLE_REPAIRS);
-    const needed = sufficientRepairs(model, (repaired) => canServe(repaired, asked, kind));
+    const needed = sufficientRepairs(model, (repaired) => canServe(repaired, endpoint, kind));
     const isNeeded = ({ undo }: ActiveFault) => undo.some((fault) => needed?.some((other) => deepEqual(fault, other)));
-    return needed === undefined ? [] : claimed(asked, repairs.filter(isNeeded), ask);
+    return needed === undefined ? [] : claimedAdvice(endpoint, repairs.filter(isNeeded), retryAt);
   };
   const other = servingMember(model, kind, tried);
-  const options = [...afterRepairs(member, undefined), ...(other === undefined ? [] : claimed(other, [], other))];
+  const options = [...afterRepairs(member, undefined), ...(other === undefined ? [] : claimedAdvice(other, [], other))];
   // No repair helps a learner, a removed member or one that cannot start, but one may help a voter.
   const voter = model.frame.members.find((each) => each !== member && each.isVoter && each.health === 'up');
   return options.length > 0 || voter === undefined ? options : afterRepairs(voter, voter);
@@ -62,7 +66,7 @@ export function adviceFor(
 /** A member that certainly serves such a request: if possible one that needs no election first, was not tried, and is no leader. */
 export function servingMember(model: Model, kind: RequestKind, tried: readonly MemberFrame[]): MemberFrame | undefined {
   const rank = (member: MemberFrame) =>
-    (servesAtOnce(model, member, kind) ? 0 : 4) + (tried.includes(member) ? 2 : 0) + (member.role === 'leader' ? 1 : 0);
+    (servesImmediately(model, member, kind) ? 0 : 4) + (tried.includes(member) ? 2 : 0) + (member.role === 'leader' ? 1 : 0);
   return model.frame.members.filter((member) => canServe(model, member, kind) === 'yes').sort((a, b) => rank(a) - rank(b))[0];
 }
 

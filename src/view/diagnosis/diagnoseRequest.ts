@@ -27,7 +27,7 @@ export function diagnoseRequest(
   const model = modelOf(frame);
   const state = call?.member === member.ordinal ? requestStateOf(frame, call) : undefined;
   const options = adviceFor(model, member, kind, tried);
-  const isServing = options.some(({ advice }) => advice.repairs.length === 0 && (advice.ask ?? member.name) === member.name);
+  const isServing = options.some(({ advice }) => advice.repairs.length === 0 && (advice.retryAt ?? member.name) === member.name);
   const obstacle = isServing ? undefined : obstacleOf(model, member, state);
   const isExplained = isServing || (obstacle !== undefined && options.length > 0);
   const faults = isExplained ? [] : activeFaultsOf(frame).map(({ description }) => description);

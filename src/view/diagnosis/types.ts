@@ -1,9 +1,9 @@
 /** The diagnosis of a request that gets no response, for the quorum card and the console's hints. Members are identified by name. */
-import type { Claiming } from '../availability/claim.ts';
+import type { WithClaims } from '../availability/claim.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { RequestState } from '../selectors/requestState.ts';
 
-export interface Diagnosis extends Claiming {
+export interface Diagnosis extends WithClaims {
   /** The member that was asked. */
   readonly member: string;
   /** Where the request is, as recorded; undefined if that is unknown, or says no more than `obstacle`. */
@@ -38,7 +38,7 @@ export type Obstacle =
 /** End all of these faults, then send the request again: to `ask`, or else to the same member. */
 export interface Advice {
   readonly repairs: readonly ActionDescription[];
-  readonly ask: string | undefined;
+  readonly retryAt: string | undefined;
   /** The first attempt succeeds, because no election has to come first. */
   readonly isAtOnce: boolean;
 }

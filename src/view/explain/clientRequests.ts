@@ -18,19 +18,21 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
   const call = frame.calls.findLast((each) => operationOf(each) !== undefined && isInProgress(each, frame.time) && isCurrent(each));
   const operation = call === undefined ? undefined : operationOf(call);
   if (call === undefined || operation === undefined) return undefined;
-  const asked = frame.members[call.member - 1];
+  const endpoint = frame.members[call.member - 1];
   if (call.state === 'ok' || call.answer !== undefined) {
     const isCommitted = call.index > 0 && callFateOf(frame, call) === 'committed';
-    const why = isCommitted ? (explainEffect(frame, call) ?? onMajority(frame, leader, call)) : explainTolerance(frame, leader);
-    return { activity: answered(call, operation), why };
+    const why = isCommitted
+      ? (explainEffect(frame, call) ?? explainCommitted(frame, leader, call))
+      : explainTolerance(frame, leader);
+    return { activity: answeredActivity(call, operation), why };
   }
-  if (asked !== undefined && frame.time < call.arrivesAt)
-    return { activity: { type: 'asked', operation }, why: { type: 'sent', member: asked.name } };
+  if (endpoint !== undefined && frame.time < call.arrivesAt)
+    return { activity: { type: 'asked', operation }, why: { type: 'sent', member: endpoint.name } };
   if (call.index > 0 && call.index <= leader.commitIndex && callFateOf(frame, call) === 'committed') {
     const mayLearn = (model: Model) =>
-      asked === undefined || asked.commitIndex >= call.index || delivers(model, 'MsgApp', leader, asked) !== 'no';
-    const delay = explainSyncing(frame, [asked, leader]) ?? explainObstacle(frame, mayLearn);
-    return { activity: { type: 'committed', operation }, why: delay ?? onMajority(frame, leader, call) };
+      endpoint === undefined || endpoint.commitIndex >= call.index || delivers(model, 'MsgApp', leader, endpoint) !== 'no';
+    const delay = explainSyncing(frame, [endpoint, leader]) ?? explainObstacle(frame, mayLearn);
+    return { activity: { type: 'committed', operation }, why: delay ?? explainCommitted(frame, leader, call) };
   }
   if (call.index > 0 && chunkAt(leader.log, call.index) === call.term) {
     // An entry of an earlier term commits with the leader's no-op, not by counting its own replicas. Raft §5.4.2.
@@ -51,9 +53,9 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
   if (state.type !== 'readIndex') return { activity: waits, why: { type: 'request', state } };
   const isConfirming =
     state.leader === leader.name &&
-    asked !== undefined &&
-    reaches(frame, asked, leader) &&
-    exchanges(modelOf(frame), 'MsgReadIndex', asked, leader) !== 'no';
+    endpoint !== undefined &&
+    reaches(frame, endpoint, leader) &&
+    exchanges(modelOf(frame), 'MsgReadIndex', endpoint, leader) !== 'no';
   return {
     activity: { type: 'confirmingRead' },
     why: isConfirming ? { type: 'readChecks', leader: leader.name } : { type: 'request', state },
@@ -66,10 +68,10 @@ export function explainRecentWrite(frame: Frame, leader: MemberFrame): Finding |
   const internal = explainInternalWrite(frame, leader, call?.index ?? 0);
   if (internal !== undefined || call === undefined) return internal;
   const [operation, why] = [operationOf(call), explainEffect(frame, call)];
-  return operation && why && { activity: answered(call, operation), why };
+  return operation && why && { activity: answeredActivity(call, operation), why };
 }
 
-function answered({ answer }: CallFrame, operation: ClientOperation): ClusterActivity {
+function answeredActivity({ answer }: CallFrame, operation: ClientOperation): ClusterActivity {
   return {
     type: 'answered',
     operation,
@@ -77,12 +79,12 @@ function answered({ answer }: CallFrame, operation: ClientOperation): ClusterAct
   };
 }
 
-function onMajority(frame: Frame, leader: MemberFrame, { index, member: ordinal }: CallFrame): Rationale {
-  const asked = frame.members[ordinal - 1];
+function explainCommitted(frame: Frame, leader: MemberFrame, { index, member: ordinal }: CallFrame): Rationale {
+  const endpoint = frame.members[ordinal - 1];
   const isPropagating = frame.members.some((member) => member.commitIndex < index && reaches(frame, leader, member));
-  const name = asked !== undefined && isActive(frame, asked) ? asked.name : undefined;
-  const cannotHearLeader = asked !== undefined && asked.commitIndex < index && !hears(frame, asked, leader);
-  return { type: 'onMajority', asked: name, follows: asked !== leader, cannotHearLeader, index, isPropagating };
+  const name = endpoint !== undefined && isActive(frame, endpoint) ? endpoint.name : undefined;
+  const cannotHearLeader = endpoint !== undefined && endpoint.commitIndex < index && !hears(frame, endpoint, leader);
+  return { type: 'onMajority', endpoint: name, follows: endpoint !== leader, cannotHearLeader, index, isPropagating };
 }
 
 /** A leader commits no entry of an older term until one of its own term is committed. Raft §5.4.2. */

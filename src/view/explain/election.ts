@@ -11,11 +11,13 @@ import { mainVoteRejection } from './voteRejections.ts';
 /** Describes the election from the front runner's point of view; undefined if there is no candidate and no split vote. */
 export function explainElection(frame: Frame): Finding | undefined {
   const candidates = frame.members.filter((member) => isCampaigning(frame, member));
-  const front = frontRunner(frame, candidates);
+  const topCandidate = frontRunner(frame, candidates);
   const split = explainSplit(frame);
-  if (split !== undefined || front === undefined) return split;
-  const rivals = candidates.filter(({ role, term }) => role === front.role && term === front.term);
-  return front.role === 'candidate' ? explainCampaign(frame, front, rivals) : explainPreVote(frame, front, rivals);
+  if (split !== undefined || topCandidate === undefined) return split;
+  const rivals = candidates.filter(({ role, term }) => role === topCandidate.role && term === topCandidate.term);
+  return topCandidate.role === 'candidate'
+    ? explainCampaign(frame, topCandidate, rivals)
+    : explainPreVote(frame, topCandidate, rivals);
 }
 
 /** Several candidates have voted for themselves, and none is ahead or none can win. */
@@ -43,7 +45,7 @@ function explainCampaign(frame: Frame, candidate: MemberFrame, rivals: readonly 
       : { type: 'campaigns', candidate: candidate.name, term };
   const refused = canSucceed(frame, candidate) ? undefined : mainVoteRejection(frame, candidate);
   if (refused !== undefined) return { activity, why: { type: 'refused', refused } };
-  const coming = frame.flights.filter(
+  const votesInFlight = frame.flights.filter(
     (flight) =>
       flight.kind === 'voteGranted' && flight.to === candidate.ordinal && flight.term === term && flight.lostAt === undefined,
   );
@@ -53,9 +55,9 @@ function explainCampaign(frame: Frame, candidate: MemberFrame, rivals: readonly 
     candidate: candidate.name,
     granted: grantedTo(candidate),
     needed: quorumOf(ownConfig(frame, candidate)),
-    coming: nameAll(
+    votesInFlight: nameAll(
       frame,
-      coming.map((flight) => flight.from),
+      votesInFlight.map((flight) => flight.from),
     ),
     unaware: unaware.map((member) => member.name),
   };

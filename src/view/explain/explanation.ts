@@ -184,7 +184,7 @@ export type Rationale =
       readonly candidate: string;
       readonly granted: number;
       readonly needed: number;
-      readonly coming: readonly string[];
+      readonly votesInFlight: readonly string[];
       readonly unaware: readonly string[];
     }
   | { readonly type: 'refused'; readonly refused: VoteRejection }
@@ -211,7 +211,7 @@ export type Rationale =
    */
   | {
       readonly type: 'onMajority';
-      readonly asked: string | undefined;
+      readonly endpoint: string | undefined;
       readonly follows: boolean;
       readonly cannotHearLeader: boolean;
       readonly index: number;
@@ -220,8 +220,8 @@ export type Rationale =
   | {
       readonly type: 'stepsDown';
       readonly old: string;
-      readonly silence: number;
-      readonly soon: boolean;
+      readonly sinceQuorumContact: number;
+      readonly isImminent: boolean;
       readonly claims: readonly Claim[];
       readonly current: string;
     }
@@ -241,7 +241,7 @@ export type Rationale =
       readonly side: VoterCount['side'];
       readonly reached: number;
       readonly needed: number;
-      readonly silence: number;
+      readonly sinceQuorumContact: number;
     }
   /** A txn was committed and applied, and took its success or its failure branch. */
   | { readonly type: 'compareHeld' | 'compareFailed'; readonly index: number; readonly changes: KeyChanges }
@@ -257,7 +257,7 @@ export type Rationale =
     }
   /** A request's entry was appended by an earlier leader, and is missing from the current leader's log. */
   | { readonly type: 'neverCommitted'; readonly leader: string; readonly index: number; readonly term: number }
-  | { readonly type: 'lags'; readonly leader: string; readonly member: string; readonly has: number; readonly last: number }
+  | { readonly type: 'lags'; readonly leader: string; readonly member: string; readonly matchIndex: number; readonly last: number }
   /** The leader's log is compacted up to `compacted`. `index`: that of the snapshot, once it is in flight. Raft §7. */
   | {
       readonly type: 'snapshot';

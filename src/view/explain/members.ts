@@ -74,20 +74,20 @@ export function explainJoint(frame: Frame): Finding | undefined {
 
 export function explainFaults(frame: Frame, leader: MemberFrame): Finding | undefined {
   const members = frame.members.filter((member) => isPresent(member) && membershipStatusOf(member) !== 'removed');
-  const named = (some: readonly MemberFrame[]) => some.map((member) => member.name);
+  const namesOf = (some: readonly MemberFrame[]) => some.map((member) => member.name);
   const why = explainTolerance(frame, leader);
   const threw = members.filter((member) => member.health === 'threw');
-  if (threw.length > 0) return { activity: { type: 'threw', members: named(threw) }, why: { type: 'operational' } };
+  if (threw.length > 0) return { activity: { type: 'threw', members: namesOf(threw) }, why: { type: 'operational' } };
   const paused = members.filter((member) => absenceOf(frame, member) === 'paused');
-  if (paused.length > 0) return { activity: { type: 'paused', members: named(paused) }, why };
+  if (paused.length > 0) return { activity: { type: 'paused', members: namesOf(paused) }, why };
   const idle = members.filter((member) => !isActive(frame, member));
   const stopped = idle.filter((member) => idleState(member) === 'stopped');
-  if (stopped.length > 0) return { activity: { type: 'stopped', members: named(stopped) }, why };
-  if (idle.length > 0) return { activity: { type: 'joining', members: named(idle) }, why };
+  if (stopped.length > 0) return { activity: { type: 'stopped', members: namesOf(stopped) }, why };
+  if (idle.length > 0) return { activity: { type: 'joining', members: namesOf(idle) }, why };
   const notHearing = members.filter((member) => member !== leader && !hears(frame, member, leader));
   const notHeard = members.filter((member) => member !== leader && !notHearing.includes(member) && !hears(frame, leader, member));
   if (notHearing.length + notHeard.length > 0)
-    return { activity: { type: 'cutOff', notHearing: named(notHearing), notHeard: named(notHeard) }, why };
+    return { activity: { type: 'cutOff', notHearing: namesOf(notHearing), notHeard: namesOf(notHeard) }, why };
   const count = cutPairs(frame);
   return count === 0 ? undefined : { activity: { type: 'linksCut', count }, why };
 }
@@ -101,7 +101,7 @@ export function explainLag(frame: Frame, leader: MemberFrame): Finding | undefin
   const names = { leader: leader.name, member: lagging.name };
   const why: Rationale = isCompacted
     ? { type: 'snapshot', ...names, compacted: leader.firstIndex - 1, index: snapshotInFlight(frame, leader, lagging) }
-    : { type: 'lags', ...names, has: matchingIndex(frame, lagging, leader), last: logEnd(leader.log) };
+    : { type: 'lags', ...names, matchIndex: matchingIndex(frame, lagging, leader), last: logEnd(leader.log) };
   if (claims.length === 0) {
     const obstacle = explainObstacle(
       frame,

@@ -11,7 +11,7 @@ export function timeSinceQuorumContact(frame: Frame, leader: MemberFrame): numbe
   ordinals.sort((a, b) => heardAt(b) - heardAt(a));
   const last = ordinals.find((_, i) => hasQuorum(ownConfig(frame, leader), ordinals.slice(0, i + 1)));
   // Until it applied its configuration, another majority counted.
-  const silence = frame.time - Math.max(last === undefined ? leader.changedAt : heardAt(last), leader.configAt ?? 0);
+  const elapsed = frame.time - Math.max(last === undefined ? leader.changedAt : heardAt(last), leader.configAt ?? 0);
   const unit = frame.timing.electionTimeout < 500_000 ? 10_000 : 100_000;
-  return Math.max(0, Math.floor(silence / unit) * unit);
+  return Math.max(0, Math.floor(elapsed / unit) * unit);
 }

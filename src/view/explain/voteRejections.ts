@@ -17,8 +17,8 @@ export function mainVoteRejection(frame: Frame, candidate: MemberFrame): VoteRej
   if (first === undefined) return undefined;
   if (first.type !== 'hearsLeader') return toVoteRejection(frame, candidate, first);
   // Group the voters that follow the same leader for the same reason, leaving out the leader itself.
-  const alike = refusals.filter((other) => other.type === 'hearsLeader' && other.leader === first.leader);
-  const all = alike.filter((other) => other.voter !== first.leader);
+  const sameLeaderRefusals = refusals.filter((other) => other.type === 'hearsLeader' && other.leader === first.leader);
+  const all = sameLeaderRefusals.filter((other) => other.voter !== first.leader);
   const overdue = all.filter((other) => overdueCause(frame, other) !== undefined);
   const followers = overdue.length > 0 ? overdue : all;
   if (followers.length === 0) return toVoteRejection(frame, candidate, first);

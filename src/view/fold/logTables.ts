@@ -49,8 +49,8 @@ export function addToTables(
     for (const change of changes) if (isOwn(change) && !change.applied) addChange(tables, change);
     for (const row of rows) {
       if (row.kind === ROW_KIND.apply && ApplyRow.generation(row) === generation)
-        for (let back = 0; back < ApplyRow.writes(row); back++)
-          addRevision(tables, ApplyRow.revision(row) - back, row.index - back);
+        for (let offset = 0; offset < ApplyRow.writes(row); offset++)
+          addRevision(tables, ApplyRow.revision(row) - offset, row.index - offset);
     }
     const next = forcedBoots.find((row) => BootRow.generation(row) === generation + 1);
     if (next === undefined) continue;

@@ -25,10 +25,13 @@ import { foldInternalWrites } from './internalWrites.ts';
 import { withRepair } from './logRepair.ts';
 import { emptyLog, type Fold, type FoldContext, type FoldedMember, isFormer } from './state.ts';
 
-export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: FoldContext): void {
+export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseContext: FoldContext): void {
   if (row.kind === ROW_KIND.boot) member.generation = BootRow.generation(row);
   if (BootRow.isForced(row)) beginNewCluster(fold, row);
-  const context = member.generation === 0 ? given : { ...given, texts: (given.later?.[member.generation - 1] ?? given).texts };
+  const context =
+    member.generation === 0
+      ? baseContext
+      : { ...baseContext, texts: (baseContext.later?.[member.generation - 1] ?? baseContext).texts };
   // What a member of a replaced cluster commits is no part of the frame's committed log.
   const isCurrent = member.generation === (fold.newCluster?.generation ?? 0);
   switch (row.kind) {

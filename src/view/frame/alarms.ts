@@ -31,7 +31,7 @@ export function nextSpaceRecoveryStep(frame: Frame, size: number): SpaceRecovery
   if (leader === undefined || alarmAt(frame, leader) !== 'nospace') return undefined;
   // Any member that is still out of space would raise the alarm again.
   const stores = frame.members.flatMap((member) => storeOf(frame, member) ?? []);
-  if (stores.every(({ room }) => size < room)) return 'disarm';
+  if (stores.every(({ current }) => size < current)) return 'disarm';
   // While old versions occupy pages, a defragmented file would soon grow back.
   return stores.every(({ defragmented, compacted }) => size < defragmented && defragmented >= compacted) ? 'defrag' : 'compaction';
 }

@@ -6,6 +6,6 @@ export function progressOf({ sentAt, arrivesAt, course }: Flight, time: number):
   if (course === undefined) return (time - sentAt) / Math.max(1, arrivesAt - sentAt);
   const { since, start, until, end } = course;
   if (time < since) return time < sentAt ? -1 : (start * (time - sentAt)) / Math.max(1, since - sentAt);
-  const share = (time - since) / Math.max(1, until - since);
-  return start + (end - start) * (end < 1 ? Math.min(1, share) : share);
+  const fraction = (time - since) / Math.max(1, until - since);
+  return start + (end - start) * (end < 1 ? Math.min(1, fraction) : fraction);
 }

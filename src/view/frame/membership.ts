@@ -22,10 +22,10 @@ export type MemberState = MemberFrame['role'] | 'learner' | 'stopped' | 'joining
 
 /** The state shown in menus and lists: the role of a running voter, otherwise why the member is not one. */
 export function memberState(member: MemberFrame): MemberState {
-  const standing = membershipStatusOf(member);
-  if (standing === 'removed') return standing;
+  const status = membershipStatusOf(member);
+  if (status === 'removed') return status;
   if (member.health !== 'up') return idleState(member);
-  return standing === 'learner' ? standing : member.role;
+  return status === 'learner' ? status : member.role;
 }
 
 /** Whether the member is displayed: it is in the configuration, or has been removed but is still running. */
@@ -50,10 +50,10 @@ export interface QuorumHalf {
 /** The majorities that every decision needs: one, or two during joint consensus, the old one first. */
 export function quorumHalves({ config }: Pick<Frame, 'config'>): readonly QuorumHalf[] {
   const { voters, votersOutgoing, unplacedVoters, unplacedOutgoing } = config;
-  const half = (side: QuorumHalf['side'], of: readonly number[], unplaced: number): QuorumHalf => ({
+  const half = (side: QuorumHalf['side'], ordinals: readonly number[], unplaced: number): QuorumHalf => ({
     side,
-    voters: of,
-    needed: quorumAmong(config, of.length + unplaced),
+    voters: ordinals,
+    needed: quorumAmong(config, ordinals.length + unplaced),
   });
   const incoming = half('new', voters, unplacedVoters);
   return votersOutgoing.length === 0 ? [incoming] : [half('old', votersOutgoing, unplacedOutgoing), incoming];

@@ -13,14 +13,14 @@ export function linkFaultsAt(
   links: readonly (readonly [number, number])[],
 ): readonly LinkFault[] {
   /** For each directed link, the faults by their cause. */
-  const standing = new Map(
+  const activeByLink = new Map(
     links.flatMap(([a, b]) => [`${a}>${b}`, `${b}>${a}`]).map((link) => [link, new Map<string, LinkFault>()]),
   );
   const faults: LinkFault[] = [];
   for (const entry of journal) {
     const { action } = entry;
     if (entry.at > time || (action.type !== 'cut' && action.type !== 'heal' && action.type !== 'slow')) continue;
-    const affected = action.links.flatMap(([from, to]) => standing.get(`${from}>${to}`) ?? []);
+    const affected = action.links.flatMap(([from, to]) => activeByLink.get(`${from}>${to}`) ?? []);
     if (action.type === 'heal') {
       for (const causes of affected)
         for (const cause of causes.keys())
@@ -35,6 +35,6 @@ export function linkFaultsAt(
       else causes.set('slow', fault);
     }
   }
-  const inEffect = new Set([...standing.values()].flatMap((causes) => [...causes.values()]));
+  const inEffect = new Set([...activeByLink.values()].flatMap((causes) => [...causes.values()]));
   return faults.filter((fault) => inEffect.has(fault));
 }

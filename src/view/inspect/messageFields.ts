@@ -27,7 +27,7 @@ export type FieldMeaning =
 
 export interface MessageField {
   /** '' = the paper has no such field. */
-  readonly paper: string;
+  readonly paperName: string;
   /** The name in raftpb. */
   readonly etcd: string;
   /** etcd's value. The paper's `success` and `voteGranted` are the negation of `reject`. */
@@ -42,8 +42,8 @@ export function messageFields(message: Message, ordinalOf: OrdinalOf): readonly 
   const { type, index, logTerm, commit, entries, context, reject } = message;
   const isForNextTerm = type === 'MsgPreVote' || (type === 'MsgPreVoteResp' && !reject);
   const term = field('term', 'term', termValue(message.term), isForNextTerm ? 'proposedTerm' : 'senderTerm');
-  const from = (paper: string) => field(paper, 'from', membersValue(ordinalOf(message.from)));
-  const rejection = (paper: string) => field(paper, 'reject', { type: 'boolean', value: reject });
+  const from = (paperName: string) => field(paperName, 'from', membersValue(ordinalOf(message.from)));
+  const rejection = (paperName: string) => field(paperName, 'reject', { type: 'boolean', value: reject });
   const read = () => (context ? [field('', 'context', numberValue(decodePosition(context)), 'read')] : []);
   const readId = () => field('', 'entries', textValue(entries.map(({ data }) => hexOf(data ?? '')).join(' ')), 'readId');
   switch (type) {
@@ -104,8 +104,8 @@ export function isTermNotice({ type, reject, index }: Message): boolean {
 function snapshotFields({ snapshot }: Message, ordinalOf: OrdinalOf): readonly MessageField[] {
   if (snapshot === undefined) return [];
   const { voters, votersOutgoing, learners } = snapshot.confState;
-  const members = (paper: string, etcd: string, ids: readonly MemberId[]) =>
-    ids.length === 0 ? [] : [field(paper, `snapshot.${etcd}`, membersValue(...ids.map(ordinalOf).sort((a, b) => a - b)))];
+  const members = (paperName: string, etcd: string, ids: readonly MemberId[]) =>
+    ids.length === 0 ? [] : [field(paperName, `snapshot.${etcd}`, membersValue(...ids.map(ordinalOf).sort((a, b) => a - b)))];
   return [
     field('lastIncludedIndex', 'snapshot.index', numberValue(snapshot.index), 'snapshotIndex'),
     field('lastIncludedTerm', 'snapshot.term', termValue(snapshot.term), 'snapshotTerm'),
@@ -122,8 +122,8 @@ export function unusedFields(fields: readonly MessageField[]): readonly string[]
   return OPTIONAL_FIELDS.filter((name) => !fields.some(({ etcd }) => etcd.split('.')[0] === name));
 }
 
-function field(paper: string, etcd: string, value: FieldValue, meaning?: FieldMeaning): MessageField {
-  return { paper, etcd, value, meaning };
+function field(paperName: string, etcd: string, value: FieldValue, meaning?: FieldMeaning): MessageField {
+  return { paperName, etcd, value, meaning };
 }
 
 function hexOf(bytes: Bytes): string {

@@ -45,7 +45,7 @@ export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
     claims: claimNoCommit(model, frame.members),
     split,
     call: call === undefined ? undefined : stuckCall(call),
-    asked: frame.members[(call?.member ?? 0) - 1]?.name ?? '',
+    endpoint: frame.members[(call?.member ?? 0) - 1]?.name ?? '',
   };
 }
 
@@ -82,8 +82,9 @@ function isUndelivered(state: RequestState): boolean {
 
 export function overwrittenCallStatus(frame: Frame): QuorumStatusData | undefined {
   for (const call of frame.calls) {
-    const by = call.state === 'open' && call.answer === undefined ? replacedBy(frame, call) : 0;
-    if (by !== 0) return { type: 'overwritten', call: stuckCall(call), index: call.index, term: call.term, by };
+    const replacingTerm = call.state === 'open' && call.answer === undefined ? replacedBy(frame, call) : 0;
+    if (replacingTerm !== 0)
+      return { type: 'overwritten', call: stuckCall(call), index: call.index, term: call.term, replacingTerm };
   }
   return undefined;
 }
@@ -94,8 +95,8 @@ export function overwrittenCallStatus(frame: Frame): QuorumStatusData | undefine
  */
 export function replacedBy(frame: Frame, call: CallEntry): number {
   if (call.index === 0 || callFateOf(frame, call) !== 'replaced') return 0;
-  const held = frame.members.some((member) => member.health === 'up' && logTerm(member.log, call.index) === call.term);
-  return held ? 0 : committedTerm(frame, call.index);
+  const isInSomeLog = frame.members.some((member) => member.health === 'up' && logTerm(member.log, call.index) === call.term);
+  return isInSomeLog ? 0 : committedTerm(frame, call.index);
 }
 
 export function stuckCall({ id, kind, key, value, deadline }: CallFrame): StuckCall {

@@ -54,16 +54,16 @@ export function healthyStatus(frame: Frame, leader: MemberFrame): QuorumStatusDa
   const tolerance = toleranceOf(model);
   const claims = tolerance === undefined ? claimNoCommit(model, frame.members) : claimTolerance(tolerance);
   // The newest entries of a workload are still spreading. Naming the last that has spread keeps the count of members steady.
-  const spreading = voters.filter(
+  const catchingUp = voters.filter(
     (member) => reaches(frame, leader, member) && isRoutineTraffic(frame, leader, member.appliedIndex + 1, leader.commitIndex),
   );
-  const index = Math.min(leader.commitIndex, ...spreading.map((member) => member.appliedIndex));
+  const index = Math.min(leader.commitIndex, ...catchingUp.map((member) => member.appliedIndex));
   return {
     type: 'idle',
     leader: leader.name,
     term: leader.term,
     index,
-    agree: voters.filter((member) => member.health !== 'stopped' && member.appliedIndex >= index).length,
+    upToDate: voters.filter((member) => member.health !== 'stopped' && member.appliedIndex >= index).length,
     members: voters.length,
     learners: frame.members.filter((member) => member.isLearner).length,
     tolerated: tolerance?.tolerated,

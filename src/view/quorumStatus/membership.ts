@@ -18,7 +18,7 @@ export function catchUpStatus(frame: Frame, leader: MemberFrame): QuorumStatusDa
     type: 'catchUp',
     leader: leader.name,
     member: slowest.name,
-    has: matchingIndex(frame, slowest, leader),
+    matchIndex: matchingIndex(frame, slowest, leader),
     target: leader.commitIndex,
     state: needsSnapshot(frame, leader, slowest) ? 'snapshot' : progress.state === 'probe' ? 'probe' : 'replicate',
     others: lagging.length - 1,

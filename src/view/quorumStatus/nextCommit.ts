@@ -66,7 +66,7 @@ export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatu
     joint: halves.length > 1 ? halves : [],
     behind: end - index,
     olderEntries: index - leader.commitIndex - 1,
-    asked: respondingMember(frame, logTerm(leader.log, index), index),
+    endpoint: respondingMember(frame, logTerm(leader.log, index), index),
     possible: hasQuorum(
       ownConfig(frame, leader),
       reachable.map((member) => member.ordinal),
@@ -77,8 +77,8 @@ export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatu
 function respondingMember(frame: Frame, term: number, index: number): string {
   const { calls, members } = frame;
   const call = calls.find((each) => each.index === index && each.term === term && each.state === 'open');
-  const asked = call === undefined ? undefined : members[call.member - 1];
-  return asked !== undefined && isActive(frame, asked) ? asked.name : '';
+  const endpoint = call === undefined ? undefined : members[call.member - 1];
+  return endpoint !== undefined && isActive(frame, endpoint) ? endpoint.name : '';
 }
 
 /** The half of the configuration that is further from its majority. */
@@ -103,8 +103,8 @@ function diskState(frame: Frame, leader: MemberFrame, member: MemberFrame, index
       flight.term === leader.term &&
       flight.index >= index,
   );
-  const coming = acks.filter((flight) => flight.lostAt === undefined);
-  if (coming.length > 0) return coming.every(({ fault }) => fault === 'held') ? 'ackHeld' : 'ackSent'; // even if the member has stopped since
+  const acksInFlight = acks.filter((flight) => flight.lostAt === undefined);
+  if (acksInFlight.length > 0) return acksInFlight.every(({ fault }) => fault === 'held') ? 'ackHeld' : 'ackSent'; // even if the member has stopped since
   const absence = absenceOf(frame, member);
   if (absence !== undefined) return absence;
   const linked = reaches(frame, leader, member);

@@ -111,7 +111,7 @@ export type QuorumStatusData =
       /** Number of older-term entries that can only commit together with this one. Raft §5.4.2. */
       readonly olderEntries: number;
       /** The member that will respond to the client after applying it; '' = no client is waiting, or the member has stopped. */
-      readonly asked: string;
+      readonly endpoint: string;
       /** A quorum can still be reached by this leader. */
       readonly possible: boolean;
     }
@@ -167,7 +167,7 @@ export type QuorumStatusData =
       /** The oldest call that is blocked. */
       readonly call: StuckCall | undefined;
       /** The member that the call was sent to, which it waits for even if others recover. '' = no call. */
-      readonly asked: string;
+      readonly endpoint: string;
     }
   | {
       readonly type: 'logConflict';
@@ -210,13 +210,19 @@ export type QuorumStatusData =
       readonly claims: readonly Claim[];
     }
   /** An open call's entry has been overwritten by a committed one, so the call will get no response. Raft §5.3. */
-  | { readonly type: 'overwritten'; readonly call: StuckCall; readonly index: number; readonly term: number; readonly by: number }
+  | {
+      readonly type: 'overwritten';
+      readonly call: StuckCall;
+      readonly index: number;
+      readonly term: number;
+      readonly replacingTerm: number;
+    }
   | {
       readonly type: 'catchUp';
       readonly leader: string;
       readonly member: string;
       /** Its log matches the leader's up to this index, though the leader may not know yet. */
-      readonly has: number;
+      readonly matchIndex: number;
       readonly target: number;
       readonly state: 'probe' | 'replicate' | 'snapshot';
       readonly others: number;
@@ -247,7 +253,7 @@ export type QuorumStatusData =
       readonly term: number;
       readonly index: number;
       /** Number of voters that have applied everything up to `index`. */
-      readonly agree: number;
+      readonly upToDate: number;
       readonly members: number;
       readonly learners: number;
       /** Any this many voters may fail and another can still lead; undefined if that is uncertain. */

@@ -33,8 +33,8 @@ function holdingOf(frame: Frame, member: MemberFrame, term: number, index: numbe
   }
   const fill = fillAt(member, index);
   if (fill === undefined) return { type: 'absent' };
-  const held = logTerm(member.log, index);
-  if (held !== term) return { type: 'other', term: held };
+  const storedTerm = logTerm(member.log, index);
+  if (storedTerm !== term) return { type: 'other', term: storedTerm };
   const isApplied = fill === 'applied';
   return { type: 'log', onDisk: index <= member.durableIndex, isCommitted: isApplied || fill === 'committed', isApplied };
 }

@@ -134,12 +134,12 @@ function replicationSteps(log: EventLog, attempt: readonly CausalEvent[], member
   const commit = first(attempt, 'commit', commits);
   const cause = commit?.member === leader && commit.cause !== null ? log.get(commit.cause) : undefined;
   const follower = cause?.kind === 'receive' ? cause.from : 0;
-  const copied = first(attempt, 'append', (event) => event.member === follower && covers(event));
+  const replicated = first(attempt, 'append', (event) => event.member === follower && covers(event));
   const synced = first(attempt, 'fsync', (event) => event.member === follower && event.entries.some(covers));
   const steps: Step[] =
-    copied !== undefined && synced !== undefined
+    replicated !== undefined && synced !== undefined
       ? [
-          ['replicate', leader, follower, copied],
+          ['replicate', leader, follower, replicated],
           ['fsync', follower, follower, synced],
           ['acknowledge', follower, leader, commit],
         ]

@@ -1,5 +1,5 @@
 /** Selectors for members that lag behind the leader. */
-import { catchesUp, isOnItsWay, leaderWithQuorum, modelOf, reaches } from '../availability/index.ts';
+import { catchesUp, isInFlight, leaderWithQuorum, modelOf, reaches } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { matchingIndex } from '../frame/lookup.ts';
 import { snapshotInFlight } from '../frame/membership.ts';
@@ -14,13 +14,13 @@ export function catchUp(frame: Frame, member: MemberFrame): 'snapshot' | 'log' |
   if (leader === undefined || leader === member || !reaches(frame, leader, member)) return undefined;
   if (isSnapshotArriving(frame, leader, member)) return 'snapshot';
   const isFar = leader.commitIndex - matchingIndex(frame, member, leader) >= CATCH_UP_LAG;
-  const way = needsSnapshot(frame, leader, member) ? 'snapshot' : isFar ? 'log' : undefined;
-  return way !== undefined && catchesUp(modelOf(frame), leader, member) === 'yes' ? way : undefined;
+  const method = needsSnapshot(frame, leader, member) ? 'snapshot' : isFar ? 'log' : undefined;
+  return method !== undefined && catchesUp(modelOf(frame), leader, member) === 'yes' ? method : undefined;
 }
 
 /** Whether a snapshot is in flight, and is neither lost nor held. */
 export function isSnapshotArriving(frame: Frame, leader: MemberFrame, member: MemberFrame): boolean {
-  return isOnItsWay(modelOf(frame), 'snapshot', leader, member);
+  return isInFlight(modelOf(frame), 'snapshot', leader, member);
 }
 
 /** Whether the leader has compacted the entries that the member lacks, or a snapshot is in flight. */
@@ -30,9 +30,11 @@ export function needsSnapshot(frame: Frame, leader: MemberFrame, member: MemberF
 
 /** The reachable members that lack committed entries, the furthest behind first. */
 export function laggingMembers(frame: Frame, leader: MemberFrame): readonly MemberFrame[] {
-  const has = (member: MemberFrame) => matchingIndex(frame, member, leader);
+  const matchOf = (member: MemberFrame) => matchingIndex(frame, member, leader);
   return frame.members
     .filter((member) => (member.isVoter || member.isLearner) && member !== leader && reaches(frame, leader, member))
-    .filter((member) => has(member) < leader.commitIndex && !isRoutineTraffic(frame, leader, has(member) + 1, leader.commitIndex))
-    .sort((a, b) => has(a) - has(b));
+    .filter(
+      (member) => matchOf(member) < leader.commitIndex && !isRoutineTraffic(frame, leader, matchOf(member) + 1, leader.commitIndex),
+    )
+    .sort((a, b) => matchOf(a) - matchOf(b));
 }

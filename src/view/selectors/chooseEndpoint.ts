@@ -28,8 +28,8 @@ export function betterEndpoint(frame: Frame, member: number, need: RequestNeed =
   const current = frame.members[member - 1];
   const leader = leaderWithQuorum(frame);
   if (need.type === 'lead') {
-    const leads = leader ?? topLeader(frame);
-    return leads === current ? undefined : leads;
+    const anyLeader = leader ?? topLeader(frame);
+    return anyLeader === current ? undefined : anyLeader;
   }
   const running = frame.members.filter((one) => one.isVoter && one.health === 'up');
   const serving = running.filter((one) => (leader === undefined ? canLead(frame, one) : reaches(frame, one, leader)));
@@ -48,8 +48,8 @@ export function reconfigAllowedAt(frame: Frame, need: RequestNeed): number | und
   const leader = leaderWithQuorum(frame);
   if (leader === undefined || hasUnnoticedRestart(frame) || hasSlowLink(frame)) return undefined;
   const serving = frame.members.filter((one) => one.isVoter && reaches(frame, one, leader));
-  const opens = Math.min(...serving.map((one) => memberAcceptsReconfigAt(frame, one, need) ?? Number.POSITIVE_INFINITY));
-  return opens > frame.time && Number.isFinite(opens) ? opens : undefined;
+  const allowedAt = Math.min(...serving.map((one) => memberAcceptsReconfigAt(frame, one, need) ?? Number.POSITIVE_INFINITY));
+  return allowedAt > frame.time && Number.isFinite(allowedAt) ? allowedAt : undefined;
 }
 
 /** On a slow link the handshake takes longer than `MIN_CONNECTED_TIME` allows for. */
@@ -71,23 +71,23 @@ function hasUnnoticedRestart({ members, linkCutAt, time }: Frame): boolean {
 }
 
 /** When this member starts to accept a membership change: once enough voters have been connected to it for long enough. */
-export function memberAcceptsReconfigAt(frame: Frame, asked: MemberFrame, need: RequestNeed): number | undefined {
+export function memberAcceptsReconfigAt(frame: Frame, endpoint: MemberFrame, need: RequestNeed): number | undefined {
   const { voters } = frame.config;
   const all = voters.length + frame.config.unplacedVoters;
-  const majority = (of: number) => Math.floor(of / 2) + 1;
-  const among = need.type === 'replace' ? voters.filter((one) => one !== need.member) : voters;
+  const majority = (count: number) => Math.floor(count / 2) + 1;
+  const countedVoters = need.type === 'replace' ? voters.filter((one) => one !== need.member) : voters;
   let needed = 0;
   if (need.type === 'replace') needed = majority(all);
   else if (need.type === 'add') needed = all === 1 ? 0 : majority(all + 1);
   else if (need.type === 'remove') {
     const leaving = frame.members[need.member - 1];
     // Removing a learner or a disconnected member cannot cost the quorum.
-    const isConnected = leaving === asked || (leaving !== undefined && connectedSince(frame, asked, leaving) !== undefined);
+    const isConnected = leaving === endpoint || (leaving !== undefined && connectedSince(frame, endpoint, leaving) !== undefined);
     needed = leaving?.isVoter === true && isConnected ? majority(all - 1) + 1 : 0;
   }
   if (needed === 0) return 0;
-  const since = among
-    .flatMap((one) => (one === asked.ordinal ? 0 : (connectedSince(frame, asked, frame.members[one - 1]) ?? [])))
+  const since = countedVoters
+    .flatMap((one) => (one === endpoint.ordinal ? 0 : (connectedSince(frame, endpoint, frame.members[one - 1]) ?? [])))
     .sort((a, b) => a - b)[needed - 1];
   return since === undefined ? undefined : since + MIN_CONNECTED_TIME;
 }

@@ -73,13 +73,13 @@ export type CallEntry = Pick<CallFrame, 'member' | 'term' | 'index'>;
 
 /** The fate of a call's entry. A cluster that was replaced reuses the new one's terms and indexes, so there only the member's log counts. */
 export function callFateOf(frame: Frame, { member, term, index }: CallEntry): EntryFate {
-  const asked = frame.members[member - 1];
-  if (asked?.former === undefined) return fateOf(frame, term, index);
-  return index <= asked.commitIndex && logTerm(asked.log, index) === term ? 'committed' : 'open';
+  const endpoint = frame.members[member - 1];
+  if (endpoint?.former === undefined) return fateOf(frame, term, index);
+  return index <= endpoint.commitIndex && logTerm(endpoint.log, index) === term ? 'committed' : 'open';
 }
 
 /** Whether a call's entry can no longer be committed. */
-export function isDoomed(frame: Frame, call: CallEntry): boolean {
+export function cannotBeCommitted(frame: Frame, call: CallEntry): boolean {
   return call.index > 0 && ['replaced', 'lost'].includes(callFateOf(frame, call));
 }
 

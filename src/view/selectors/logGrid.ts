@@ -13,7 +13,7 @@ import { catchUp } from './catchUp.ts';
 import { committedTerm } from './entryFate.ts';
 
 /** The leader icon: solid for the current leader, hollow for a deposed leader that does not know it yet. */
-export type Crown = 'none' | 'solid' | 'hollow';
+export type LeaderMarkStyle = 'none' | 'solid' | 'hollow';
 
 /** One index of one member's log. */
 export interface LogCell {
@@ -45,7 +45,7 @@ export interface LogRow {
   readonly health: Health;
   readonly role: Role;
   readonly term: number;
-  readonly crown: Crown;
+  readonly leaderMark: LeaderMarkStyle;
   readonly membership: MembershipStatus;
   readonly catchingUp: 'snapshot' | 'log' | undefined;
   /** One per column, ascending. */
@@ -77,7 +77,7 @@ export interface LogGrid {
   /** The highest commit index that any member has known. */
   readonly highestCommitIndex: number;
   /** Number of entries after the last column. */
-  readonly beyond: number;
+  readonly entriesAfter: number;
   /** One group per island; a single group while the cluster is not partitioned. */
   readonly groups: readonly LogGroup[];
 }
@@ -104,7 +104,7 @@ export function fillAt(member: MemberFrame, index: number): Fill | undefined {
 }
 
 /** Solid for the leader with the highest term, hollow for any other member that considers itself leader. */
-export function crownOf(frame: Frame, member: MemberFrame): Crown {
+export function leaderMarkOf(frame: Frame, member: MemberFrame): LeaderMarkStyle {
   if (member.health !== 'up' || member.role !== 'leader') return 'none';
   return member.former !== undefined || topLeader(frame)?.term === member.term ? 'solid' : 'hollow';
 }
@@ -143,7 +143,7 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
     health: member.health,
     role: member.role,
     term: member.term,
-    crown: crownOf(frame, member),
+    leaderMark: leaderMarkOf(frame, member),
     membership: membershipStatusOf(member),
     catchingUp: catchUp(frame, member),
     cells: committed.map((termIfCommitted, at) => cellAt(frame, member, first + at, termIfCommitted)),
@@ -154,7 +154,7 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
     last,
     newest,
     highestCommitIndex: frame.highestCommitIndex,
-    beyond: Math.max(0, newest - last),
+    entriesAfter: Math.max(0, newest - last),
     groups: groupMembers(frame).map((group) => ({ ...group, rows: group.members.map(row) })),
   };
 }

@@ -1,7 +1,7 @@
 /** Where a request without a response is, and what has become of a write. Both are read from its recorded phase. */
 import { unreachable } from '../../base/index.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
-import { callFateOf, isDoomed } from './entryFate.ts';
+import { callFateOf, cannotBeCommitted } from './entryFate.ts';
 
 /** Members are identified by name. `member` is the one that the client has asked, unless stated otherwise. */
 export type RequestState =
@@ -26,15 +26,15 @@ export type RequestState =
 /** Undefined if the request is on its way, or its member serves it without Raft. */
 export function requestStateOf(frame: Frame, call: CallFrame): RequestState | undefined {
   const { phase } = call;
-  const asked = frame.members[call.member - 1];
+  const endpoint = frame.members[call.member - 1];
   const isCutOff = frame.faults.isolatedClients.includes(call.client);
-  if (asked === undefined || isCutOff) return { type: 'notConnected', isCutOff };
-  const { name: member, appliedIndex: applied } = asked;
-  const isPaused = frame.faults.paused.includes(asked.ordinal);
-  if (isPaused || hasStopped(asked)) return { type: 'notRunning', member, isPaused };
+  if (endpoint === undefined || isCutOff) return { type: 'notConnected', isCutOff };
+  const { name: member, appliedIndex: applied } = endpoint;
+  const isPaused = frame.faults.paused.includes(endpoint.ordinal);
+  if (isPaused || hasStopped(endpoint)) return { type: 'notRunning', member, isPaused };
   const nameOf = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
   // A process that has booted since the request arrived does not have it.
-  if (asked.since > call.arrivesAt && call.index === 0) return { type: 'notConnected', isCutOff };
+  if (endpoint.since > call.arrivesAt && call.index === 0) return { type: 'notConnected', isCutOff };
   switch (phase.type) {
     case 'notConnected':
       return { type: 'notConnected', isCutOff };
@@ -46,7 +46,7 @@ export function requestStateOf(frame: Frame, call: CallFrame): RequestState | un
       return { type: 'noLeader', member };
     case 'proposed':
       // A leader ignores a membership change without a trace.
-      return asked.role === 'leader' ? undefined : { type: 'proposed', member };
+      return endpoint.role === 'leader' ? undefined : { type: 'proposed', member };
     case 'forwarded':
     case 'lost':
     case 'dropped': {
@@ -57,7 +57,7 @@ export function requestStateOf(frame: Frame, call: CallFrame): RequestState | un
       if (callFateOf(frame, call) !== 'committed') return { type: 'appended', member, leader: nameOf(phase.leader) };
       return applied < call.index ? { type: 'committed', member, index: call.index, applied } : undefined;
     case 'readIndex':
-      return asked.leader === 0 ? { type: 'noLeader', member } : { type: 'readIndex', member, leader: nameOf(asked.leader) };
+      return endpoint.leader === 0 ? { type: 'noLeader', member } : { type: 'readIndex', member, leader: nameOf(endpoint.leader) };
     case 'apply':
       return applied < phase.index ? { type: 'readApply', member, index: phase.index, applied } : undefined;
     default:
@@ -80,21 +80,21 @@ export type WriteOutcome = 'committed' | 'lost' | 'open' | 'none';
 
 export function writeOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
   if (call.index > 0) {
-    if (isDoomed(frame, call)) return 'lost';
+    if (cannotBeCommitted(frame, call)) return 'lost';
     return callFateOf(frame, call) === 'committed' ? 'committed' : 'open';
   }
-  const asked = frame.members[call.member - 1];
-  if (asked === undefined || call.kind === 'get' || call.kind === 'memberList') return 'none';
-  const isGone = hasStopped(asked) || asked.since > call.arrivesAt;
+  const endpoint = frame.members[call.member - 1];
+  if (endpoint === undefined || call.kind === 'get' || call.kind === 'memberList') return 'none';
+  const isStoppedOrRestarted = hasStopped(endpoint) || endpoint.since > call.arrivesAt;
   switch (call.phase.type) {
     case 'sent':
-      return isGone || call.kind === 'other' ? 'none' : 'open';
+      return isStoppedOrRestarted || call.kind === 'other' ? 'none' : 'open';
     case 'ready':
     case 'leader':
       // It is discarded when the client's cancellation arrives, but a paused member reads earlier messages first.
-      return frame.faults.paused.includes(asked.ordinal) ? 'open' : 'lost';
+      return frame.faults.paused.includes(endpoint.ordinal) ? 'open' : 'lost';
     case 'proposed':
-      return isGone ? 'lost' : 'open';
+      return isStoppedOrRestarted ? 'lost' : 'open';
     case 'forwarded':
       return 'open';
     case 'lost':

@@ -20,9 +20,11 @@ export function safetyBreachOf(frame: Frame): SafetyBreach | undefined {
     const rivals = leaders.filter(({ term }) => term === leader.term);
     if (rivals.length > 1) return { type: 'sameTerm', leaders: namesOf(rivals), term: leader.term };
   }
-  const able = leaders.filter((leader) => reachesQuorum(frame, leader));
-  const apart = able.filter((one) => !frame.members.some((via) => able.some((other) => areLinked(frame, one, via, other))));
-  if (apart.length > 1) return { type: 'twoQuorums', leaders: namesOf(apart) };
+  const withQuorum = leaders.filter((leader) => reachesQuorum(frame, leader));
+  const disjoint = withQuorum.filter(
+    (one) => !frame.members.some((via) => withQuorum.some((other) => areLinked(frame, one, via, other))),
+  );
+  if (disjoint.length > 1) return { type: 'twoQuorums', leaders: namesOf(disjoint) };
   for (const member of running) {
     const isLatestLeader = member.role === 'leader' && member.term >= frame.lastLedTerm;
     const last = Math.min(logEnd(frame.committed), isLatestLeader ? Number.POSITIVE_INFINITY : member.commitIndex);

@@ -40,7 +40,7 @@ export function causalCone(index: SequenceIndex, pastOf: LanePoint, futureOf: La
   const futureFrom = (lane: Lane) => future[lane + LANE_OFFSET] ?? 0;
   const isDelivered = (id: number) => to[id] !== 0 && fate[id] === FATE.delivered;
   const arrivedInPast = (id: number) => isDelivered(id) && (end[id] ?? 0) <= pastUntil(to[id] ?? 0);
-  const beganInFuture = (id: number) => (at[id] ?? 0) >= futureFrom(from[id] ?? 0);
+  const startedInFuture = (id: number) => (at[id] ?? 0) >= futureFrom(from[id] ?? 0);
 
   past[pastOf.lane + LANE_OFFSET] = pastOf.at;
   for (let id = firstIdAfter(index, pastOf.at) - 1; id >= 0; id--) {
@@ -51,13 +51,13 @@ export function causalCone(index: SequenceIndex, pastOf: LanePoint, futureOf: La
     future[futureOf.lane + LANE_OFFSET] = futureOf.at;
     for (let id = firstIdFrom(index, futureOf.at); id < index.count; id++) {
       const receiver = to[id] ?? 0;
-      if ((end[id] ?? 0) < futureFrom(receiver) && isDelivered(id) && beganInFuture(id))
+      if ((end[id] ?? 0) < futureFrom(receiver) && isDelivered(id) && startedInFuture(id))
         future[receiver + LANE_OFFSET] = end[id] ?? 0;
     }
   }
   return {
     pastUntil,
     futureFrom,
-    includes: (id) => beganInFuture(id) || (to[id] === 0 ? (at[id] ?? 0) <= pastUntil(from[id] ?? 0) : arrivedInPast(id)),
+    includes: (id) => startedInFuture(id) || (to[id] === 0 ? (at[id] ?? 0) <= pastUntil(from[id] ?? 0) : arrivedInPast(id)),
   };
 }

@@ -36,7 +36,7 @@ export interface Loss {
   /** For a link that was cut before the message was sent: halfway through its flight, as on the stage. */
   readonly at: number;
   /** `cut`: the link was cut. `stopped`: the receiver's process was not running. Otherwise a message fault. */
-  readonly by: 'cut' | 'stopped' | LossEffect;
+  readonly cause: 'cut' | 'stopped' | LossEffect;
 }
 
 export interface RoleState {

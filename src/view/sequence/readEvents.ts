@@ -196,8 +196,8 @@ function roleOf(row: Row): RoleState {
 const FATES = Object.keys(FATE) as (keyof typeof FATE)[]; // by their codes, which count from 0
 
 function lossOf({ columns }: SequenceIndex, id: number): Loss | undefined {
-  const by = FATES[columns.fate[id] ?? 0] ?? 'delivered';
-  return by === 'delivered' ? undefined : { at: columns.end[id] ?? 0, by };
+  const cause = FATES[columns.fate[id] ?? 0] ?? 'delivered';
+  return cause === 'delivered' ? undefined : { at: columns.end[id] ?? 0, cause };
 }
 
 function textOf({ recording, orderOfCall, requestOfCall, columns }: SequenceIndex, call: number): string {

@@ -161,9 +161,9 @@ function forwardStatus(
   if (forward === undefined) return { reasons: [reasonOf(log, proposal)], cause: proposal.cause };
   const { loss, receive, faults = [] } = log.flightOf(forward.flight, forward.at) ?? {};
   const isDropped = receive?.kind === 'receive' && receive.check.type !== 'forwarded';
-  const ending = loss ?? (isDropped ? receive : undefined);
-  if (ending !== undefined && ending.at < cluster.time)
-    return { reasons: [reasonOf(log, ending), { type: 'notResent', member }], cause: ending };
+  const dropEvent = loss ?? (isDropped ? receive : undefined);
+  if (dropEvent !== undefined && dropEvent.at < cluster.time)
+    return { reasons: [reasonOf(log, dropEvent), { type: 'notResent', member }], cause: dropEvent };
   const fault = faults.findLast(({ at }) => at < cluster.time);
   if (fault?.effect === 'held') return { reasons: [reasonOf(log, fault)], cause: fault.cause };
   const inactive = inactivity(cluster, forward.to);

@@ -36,12 +36,12 @@ export function explainLag({ source, log, time }: WhyContext, leader: number, me
   // Without an active fault, the cause is what kept the first missing entry away when it was appended.
   const missing = logEnd(to.log) + 1;
   const [append] = faults ? [] : log.eventsOfEntry(logTerm(from.log, missing), missing, time);
-  const then = append && requestFaults(clusterStateAt(source, append.at), 'MsgApp', leader, [member]);
-  const earlier = append && then?.reasons.map((reason) => ({ ...reason, asOf: append.at }));
+  const faultsAtAppend = append && requestFaults(clusterStateAt(source, append.at), 'MsgApp', leader, [member]);
+  const earlier = append && faultsAtAppend?.reasons.map((reason) => ({ ...reason, asOf: append.at }));
   return {
     question: { type: 'lag', member },
     reasons: [...reasons, ...(faults?.reasons ?? earlier ?? [])],
-    cause: (faults ?? then)?.cause ?? append ?? null,
+    cause: (faults ?? faultsAtAppend)?.cause ?? append ?? null,
   };
 }
 

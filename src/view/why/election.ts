@@ -5,7 +5,7 @@ import { type ClusterState, clusterStateAt, countQuorum, type WhyContext } from 
 import { reasonOf } from './eventReasons.ts';
 import { inactivity, missingQuorum, reachedBy, withSlowDisk } from './obstacles.ts';
 import type { Reason } from './reasons.ts';
-import type { Finding, MemberStanding } from './subject.ts';
+import type { Finding, MemberRoleOrHealth } from './subject.ts';
 
 type ElectionTimer = Extract<EventOf<'timer'>, { timer: 'election' }>;
 type Outcome = Pick<Finding, 'reasons' | 'cause'>;
@@ -21,7 +21,7 @@ export function explainRole(context: WhyContext, member: number): Finding | unde
   const cluster = clusterStateAt(source, time);
   const state = cluster.members.get(member);
   const election = latestElection(context, cluster, state);
-  const finding = (role: MemberStanding, outcome: Outcome): Finding => ({
+  const finding = (role: MemberRoleOrHealth, outcome: Outcome): Finding => ({
     question: { type: 'role', member, role },
     ...outcome,
     election,
@@ -57,10 +57,10 @@ export function explainTerm({ log, time }: WhyContext, member: number): Finding 
 
 /** The election that a leader won; for any other member, the latest one whose winner is known to a running member. */
 function latestElection({ log, time }: WhyContext, cluster: ClusterState, own: MemberRaftState | undefined): Finding['election'] {
-  const led = [...cluster.members.values()].filter(({ lead }) => lead !== 0);
-  const known = own?.role === 'StateLeader' ? own : led.sort((a, b) => b.term - a.term)[0];
-  const won = known && log.eventsOfTerm(known.term, time, known.member).find((event) => isWin(event, known.term));
-  return won && electionOf(won);
+  const withLeader = [...cluster.members.values()].filter(({ lead }) => lead !== 0);
+  const known = own?.role === 'StateLeader' ? own : withLeader.sort((a, b) => b.term - a.term)[0];
+  const winEvent = known && log.eventsOfTerm(known.term, time, known.member).find((event) => isWin(event, known.term));
+  return winEvent && electionOf(winEvent);
 }
 
 function isWin(event: CausalEvent, term: number): event is EventOf<'role'> {
@@ -77,18 +77,18 @@ export function electionOf({ member: winner, after: { term }, config }: EventOf<
 export function explainElection(context: WhyContext, term: number, other: number): Finding | undefined {
   const { source, log, time } = context;
   const events = log.eventsOfTerm(term, time);
-  const won = events.find((event) => isWin(event, term));
-  if (won === undefined || won.member === other) return undefined;
-  const question = { type: 'election', term, winner: won.member, other } as const;
-  const candidacy = candidacyOf(events, won.member, term);
+  const winEvent = events.find((event) => isWin(event, term));
+  if (winEvent === undefined || winEvent.member === other) return undefined;
+  const question = { type: 'election', term, winner: winEvent.member, other } as const;
+  const candidacy = candidacyOf(events, winEvent.member, term);
   if (candidacy?.reason === 'transfer') return { question, reasons: [reasonOf(log, candidacy)], cause: candidacy.cause };
-  const timer = lastTimer(events, won.member, term, won.at);
-  if (timer === undefined) return { question, reasons: [reasonOf(log, won)], cause: won.cause };
+  const timer = lastTimer(events, winEvent.member, term, winEvent.at);
+  if (timer === undefined) return { question, reasons: [reasonOf(log, winEvent)], cause: winEvent.cause };
   const cluster = clusterStateAt(source, timer.at);
-  const attempt = lastTimer(events, other, term, won.at);
+  const attempt = lastTimer(events, other, term, winEvent.at);
   // A campaign from before the member last heard from a leader was not part of this election.
   const isRival = attempt !== undefined && attempt.at >= (cluster.members.get(other)?.leaderHeardAt ?? timer.at);
-  return { question, ...(isRival ? lostCampaign(context, events, won, timer, attempt) : noCampaign(cluster, timer, other)) };
+  return { question, ...(isRival ? lostCampaign(context, events, winEvent, timer, attempt) : noCampaign(cluster, timer, other)) };
 }
 
 function candidacyOf(events: readonly CausalEvent[], member: number, term: number): EventOf<'role'> | undefined {
@@ -109,24 +109,34 @@ function lastTimer(events: readonly CausalEvent[], member: number, term: number,
 function lostCampaign(
   { source, log }: WhyContext,
   events: readonly CausalEvent[],
-  won: EventOf<'role'>,
+  winEvent: EventOf<'role'>,
   timer: ElectionTimer,
   attempt: ElectionTimer,
 ): Outcome {
   const other = attempt.member;
-  const isPreVote = (candidacyOf(events, other, won.after.term)?.at ?? Number.POSITIVE_INFINITY) > won.at;
-  const ending = roleChanges(events, other).find(
+  const isPreVote = (candidacyOf(events, other, winEvent.after.term)?.at ?? Number.POSITIVE_INFINITY) > winEvent.at;
+  const endEvent = roleChanges(events, other).find(
     ({ at, before, after }) =>
-      at >= attempt.at && at <= won.at && before.role !== 'StateFollower' && after.role === 'StateFollower',
+      at >= attempt.at && at <= winEvent.at && before.role !== 'StateFollower' && after.role === 'StateFollower',
   );
-  const cluster = clusterStateAt(source, ending?.at ?? won.at);
+  const cluster = clusterStateAt(source, endEvent?.at ?? winEvent.at);
   const state = cluster.members.get(other);
   const obstacle = state === undefined ? inactivity(cluster, other) : missingQuorum(cluster, state);
   const granted = state && countQuorum(state.config, state.tally.granted);
   const counted: Reason[] =
     granted === undefined
       ? []
-      : [{ type: 'outvoted', winner: won.member, other, occurredAt: cluster.time, lag: attempt.at - timer.at, isPreVote, granted }];
+      : [
+          {
+            type: 'outvoted',
+            winner: winEvent.member,
+            other,
+            occurredAt: cluster.time,
+            lag: attempt.at - timer.at,
+            isPreVote,
+            granted,
+          },
+        ];
   if (obstacle !== undefined)
     return { reasons: [...counted, ...asOf(cluster, obstacle.reasons)], cause: obstacle.cause ?? attempt };
   const [refusal] = events
@@ -136,9 +146,9 @@ function lostCampaign(
     )
     .sort((a, b) => REFUSALS.indexOf(a.check.type) - REFUSALS.indexOf(b.check.type) || isOwnVote(a) - isOwnVote(b));
   if (refusal !== undefined) return { reasons: [...counted, reasonOf(log, refusal)], cause: refusal };
-  return ending === undefined
+  return endEvent === undefined
     ? { reasons: counted, cause: attempt }
-    : { reasons: [...counted, reasonOf(log, ending)], cause: ending };
+    : { reasons: [...counted, reasonOf(log, endEvent)], cause: endEvent };
 }
 
 /** A rival's vote for itself explains less than a vote that either could have got. */

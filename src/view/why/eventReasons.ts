@@ -56,9 +56,9 @@ function undatedReasonOf(log: EventLog, event: CausalEvent): UndatedEventReason 
     case 'loss': {
       const sent = log.get(event.sent);
       const since = event.cause?.at ?? event.at;
-      const how = event.reason === 'cut' && event.at > event.sent.at ? 'cutInFlight' : event.reason;
+      const lossReason = event.reason === 'cut' && event.at > event.sent.at ? 'cutInFlight' : event.reason;
       const message = sent?.kind === 'message' ? sent.message.type : undefined;
-      return { type: 'lost', from: event.from, to: event.to, message, how, since };
+      return { type: 'lost', from: event.from, to: event.to, message, how: lossReason, since };
     }
     case 'notice':
       return { type: 'notice', member: event.member, peer: event.peer, notice: event.notice };
@@ -225,12 +225,14 @@ export function responseReason(
   event: EventOf<'response'>,
   cause: CausalEvent | undefined,
   revision = 0,
-  named?: string,
+  wantedKey?: string,
 ): UndatedEventReason {
   const { member, response, error } = event;
   if (error !== undefined) return { type: 'errorResponse', member, ...errorFacts(error) };
   const events = response?.type === 'watch' ? response.events : [];
-  const first = events.find(({ kv }) => kv.modRevision >= revision && (named === undefined || utf8Decode(kv.key) === named));
+  const first = events.find(
+    ({ kv }) => kv.modRevision >= revision && (wantedKey === undefined || utf8Decode(kv.key) === wantedKey),
+  );
   if (first !== undefined) {
     const { key, version, modRevision } = first.kv;
     const isFresh = cause?.kind === 'apply' && cause.at === event.at && cause.revision === modRevision && cause.changes.length > 0;

@@ -19,22 +19,22 @@ export function faultsInEffect({ model: { frame }, run: { kernel } }: ClusterSta
     .flatMap((fault) => {
       // A crash before the member's latest start does not explain why it is down now.
       const from = fault.description.is === 'stop' ? (frame.members[(fault.description.members[0] ?? 0) - 1]?.since ?? 0) : 0;
-      const entry = executed.findLast(({ at, action }) => at >= from && isFault(action) && begins(action, fault));
+      const entry = executed.findLast(({ at, action }) => at >= from && isFault(action) && startsFault(action, fault));
       return entry === undefined ? [] : { ...fault, action: actionRef(entry) };
     })
     .sort((a, b) => a.action.at - b.action.at);
 }
 
-function begins(action: Fault, { description, undo }: ActiveFault): boolean {
+function startsFault(action: Fault, { description, undo }: ActiveFault): boolean {
   if (!isHarmful(action)) return false;
   const own = describeFault(action);
-  const isAlike = own.is === description.is && [description.text, ''].includes(own.text);
-  if (!('links' in action)) return deepEqual(own.members, description.members) && (isAlike || isSameClock(action, undo));
+  const isSameKind = own.is === description.is && [description.text, ''].includes(own.text);
+  if (!('links' in action)) return deepEqual(own.members, description.members) && (isSameKind || isSameClock(action, undo));
   return undo.some(
     (repair) =>
       'links' in repair &&
       repair.links.some((link) => hasLink(action.links, ...link)) &&
-      (action.type === 'cut' ? repair.type === 'heal' && repair.cause === action.cause : isAlike),
+      (action.type === 'cut' ? repair.type === 'heal' && repair.cause === action.cause : isSameKind),
   );
 }
 
@@ -47,15 +47,15 @@ function isSameClock(action: Fault, undo: readonly Fault[]): boolean {
  * The faults that make one of the answers worse by themselves, with all others repaired. The latest of those that make one `no`
  * comes last.
  */
-export function faultsAffecting(cluster: ClusterState, ask: (conditions: Model) => readonly Answer[]): FaultInEffect[] {
+export function faultsAffecting(cluster: ClusterState, evaluate: (conditions: Model) => readonly Answer[]): FaultInEffect[] {
   const all = faultsInEffect(cluster);
   // The messages that a slow link has delayed would outlast its repair.
   const model = { ...cluster.model, frame: { ...cluster.model.frame, flights: [] } };
-  const answersWith = (kept?: FaultInEffect) =>
-    ask(
+  const answersWith = (remainingFault?: FaultInEffect) =>
+    evaluate(
       modelAfter(
         model,
-        all.flatMap((fault) => (fault === kept ? [] : fault.undo)),
+        all.flatMap((fault) => (fault === remainingFault ? [] : fault.undo)),
       ),
     );
   const best = answersWith();

@@ -10,7 +10,7 @@ interface Headline {
   /** The entries up to the frame. */
   readonly journal: readonly JournalEntry[];
   /** The members that the line below the headline names, then those of the headline itself. */
-  readonly named: readonly MemberFrame[];
+  readonly mentioned: readonly MemberFrame[];
   readonly leader: MemberFrame | undefined;
 }
 
@@ -22,22 +22,23 @@ const entryOf = ({ log }: MemberFrame, index: number): WhySubject => ({ type: 'e
 const faults: Topic = () => [{ type: 'faults' }];
 
 /** How the leader was elected, or why the previous one no longer leads. */
-const leadership: Topic = ({ frame, named, leader }) => {
-  const member = leader ?? frame.members[frame.lastLeader - 1] ?? named[0];
+const leadership: Topic = ({ frame, mentioned, leader }) => {
+  const member = leader ?? frame.members[frame.lastLeader - 1] ?? mentioned[0];
   return member === undefined ? [] : [roleOf(member)];
 };
 
 const leaders: Topic = ({ frame }) => frame.members.filter(({ role, health }) => role === 'leader' && health === 'up').map(roleOf);
 
-const candidates: Topic = ({ named }) => named.filter(({ role }) => role === 'candidate' || role === 'preCandidate').map(roleOf);
+const candidates: Topic = ({ mentioned }) =>
+  mentioned.filter(({ role }) => role === 'candidate' || role === 'preCandidate').map(roleOf);
 
 /** The member whose request for votes was refused. */
-const refusal: Topic = ({ named }) => named.filter(({ refusals }) => refusals.length > 0).map(roleOf);
+const refusal: Topic = ({ mentioned }) => mentioned.filter(({ refusals }) => refusals.length > 0).map(roleOf);
 
 /** Of the leader that the headline names first; without one, of a running voter. */
-const quorum: Topic = ({ frame, named, leader }) => {
+const quorum: Topic = ({ frame, mentioned, leader }) => {
   const running = frame.members.filter(({ health, isVoter }) => health === 'up' && isVoter);
-  const member = named.find(({ role, health }) => role === 'leader' && health === 'up') ?? leader ?? running[0];
+  const member = mentioned.find(({ role, health }) => role === 'leader' && health === 'up') ?? leader ?? running[0];
   return member === undefined ? [{ type: 'faults' }] : [{ type: 'quorum', member: member.ordinal }];
 };
 
@@ -53,8 +54,8 @@ const configEntry: Topic = ({ leader, frame: { config } }) =>
   leader === undefined || config.index === 0 ? [] : [entryOf(leader, config.index)];
 
 /** The first entry that differs from the leader's, of the first named member that has one. */
-const conflict: Topic = ({ named, leader }) =>
-  named
+const conflict: Topic = ({ mentioned, leader }) =>
+  mentioned
     .flatMap((member) => {
       if (leader === undefined) return [];
       for (let index = Math.max(member.commitIndex + 1, leader.firstIndex); index <= logEnd(member.log); index++)
@@ -63,8 +64,8 @@ const conflict: Topic = ({ named, leader }) =>
     })
     .slice(0, 1);
 
-const lag: Topic = ({ named, leader }) => {
-  const member = named.find((each) => each !== leader);
+const lag: Topic = ({ mentioned, leader }) => {
+  const member = mentioned.find((each) => each !== leader);
   return leader === undefined || member === undefined ? [] : [{ type: 'lag', leader: leader.ordinal, member: member.ordinal }];
 };
 
@@ -78,7 +79,7 @@ const action =
     return entry === undefined ? [] : [{ type: 'event', ref: actionRef(entry) }];
   };
 
-const handover = action((each) => each.type === 'shutdown' || (each.type === 'call' && each.request.type === 'moveLeader'));
+const transferAction = action((each) => each.type === 'shutdown' || (each.type === 'call' && each.request.type === 'moveLeader'));
 
 /** By the type of the line below the headline. A question without an answer is not shown. */
 const TOPICS: Readonly<Record<Rationale['type'], readonly Topic[]>> = {
@@ -99,8 +100,8 @@ const TOPICS: Readonly<Record<Rationale['type'], readonly Topic[]>> = {
   splitVotes: [candidates, leadership],
   refused: [refusal, candidates, leadership],
   firstEntry: [lastEntry, leadership],
-  transfer: [handover, leadership],
-  shuttingDown: [handover, leadership],
+  transfer: [transferAction, leadership],
+  shuttingDown: [transferAction, leadership],
 
   sent: [request],
   forwarded: [request],
@@ -135,10 +136,10 @@ const TOPICS: Readonly<Record<Rationale['type'], readonly Topic[]>> = {
 export function headlineQuestions(frame: Frame, explanation: Explanation, journal: readonly JournalEntry[]): WhySubject[] {
   const { why, activity, leaderStatus } = explanation;
   const leader = topLeader(frame);
-  const named = [...new Set(stringsIn([why, activity, leaderStatus]))].flatMap(
+  const mentioned = [...new Set(stringsIn([why, activity, leaderStatus]))].flatMap(
     (name) => frame.members.find((member) => member.name === name) ?? [],
   );
-  const headline = { frame, named, leader, journal: journal.filter(({ at }) => at <= frame.time) };
+  const headline = { frame, mentioned, leader, journal: journal.filter(({ at }) => at <= frame.time) };
   const topics = [...TOPICS[why.type], ...(activity !== undefined && 'operation' in activity ? [request] : [])];
   const expiry: WhySubject[] =
     why.type === 'revoked' && leader !== undefined

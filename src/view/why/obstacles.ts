@@ -75,11 +75,11 @@ export function requestFaults(
 }
 
 /** Why a quorum does not or may not respond to a member; undefined if it certainly does, or if no fault is why it may not. */
-export function missingQuorum(cluster: ClusterState, state: MemberRaftState, asked?: RaftRequest): Status | undefined {
+export function missingQuorum(cluster: ClusterState, state: MemberRaftState, requestOverride?: RaftRequest): Status | undefined {
   const { member, config } = state;
   const inactive = inactivity(cluster, member);
   if (inactive !== undefined) return inactive;
-  const request = asked ?? REQUESTS[state.role];
+  const request = requestOverride ?? REQUESTS[state.role];
   const voters = [...new Set([...config.voters, ...config.votersOutgoing])];
   const reached = countQuorum(config, reachedBy(cluster, member));
   if (!reached.isMet) {

@@ -34,7 +34,7 @@ export type WhySubject =
 
 /** The question that an answer is headed with. It depends on the subject's state. */
 export type WhyQuestion =
-  | { readonly type: 'role'; readonly member: number; readonly role: MemberStanding }
+  | { readonly type: 'role'; readonly member: number; readonly role: MemberRoleOrHealth }
   | { readonly type: 'term'; readonly member: number; readonly term: number }
   | { readonly type: 'election'; readonly term: number; readonly winner: number; readonly other: number }
   | { readonly type: 'quorum'; readonly member: number; readonly isReached: boolean }
@@ -44,7 +44,7 @@ export type WhyQuestion =
   | { readonly type: 'vote'; readonly outcome: 'granted' | 'rejected' | 'ignored'; readonly isPreVote: boolean }
   | { readonly type: 'sent' | 'lost' | 'messageFault' | 'watchEvent' | 'lease' | 'event' | 'alarm' | 'faults' };
 
-export type MemberStanding = RaftRole | 'learner' | 'paused' | 'down';
+export type MemberRoleOrHealth = RaftRole | 'learner' | 'paused' | 'down';
 
 /** Where a rule is stated: in the Raft paper, in Ongaro's dissertation, or only in etcd. */
 export type Rule = { readonly source: 'paper' | 'thesis'; readonly section: string } | { readonly source: 'etcd' };

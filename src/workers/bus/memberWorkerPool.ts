@@ -84,8 +84,8 @@ export function createMemberPool(start: (member: number) => Worker): MemberPool 
       return failedResult(response.type === 'refused' ? response.reason : `unexpected response: ${response.type}`, '', at);
     } catch (error) {
       if (isChunkError(error)) throw error; // not a failure of the member
-      const thrown = error instanceof Error ? error : new Error(String(error));
-      return failedResult(thrown.message, thrown.stack ?? '', at);
+      const exception = error instanceof Error ? error : new Error(String(error));
+      return failedResult(exception.message, exception.stack ?? '', at);
     }
   }
 

@@ -30,7 +30,7 @@ export function startHistorian(init: WorkerInit): void {
   /** Client notifications after the checkpoint, buffered until the earlier ones have been replayed. */
   let bufferedEvents: (readonly ClientNotification[])[] = [];
   /** A second history with debug-level log lines, created on the first request for them. */
-  let detailed: History | undefined;
+  let cachedDebugHistory: History | undefined;
   let digests: DigestTracker = createDigestTracker();
   /** Loaded before anything is replayed from time 0. */
   let tracker: InvariantTracker | undefined;
@@ -58,8 +58,8 @@ export function startHistorian(init: WorkerInit): void {
   }
 
   function debugHistory(): History {
-    detailed = debugLevelHistory(startedWriter().history, detailed);
-    return detailed;
+    cachedDebugHistory = debugLevelHistory(startedWriter().history, cachedDebugHistory);
+    return cachedDebugHistory;
   }
 
   /** Receives the run's output in order, from time 0. */
@@ -92,7 +92,7 @@ export function startHistorian(init: WorkerInit): void {
           maxRows,
         );
       startedAt = from?.at ?? 0;
-      detailed = undefined;
+      cachedDebugHistory = undefined;
     },
     async replay(entries, until) {
       const invariants = await loadedTracker();

@@ -92,7 +92,7 @@ const QUERIES = {
   store({ history }, time, member: number, prefix: string): PastStore {
     const limits = { prefix: utf8Encode(prefix), maxKeys: MAX_KEYS, maxVersions: MAX_VERSIONS };
     const { histories, ...store } = storeAt(history, member, time, limits);
-    const keys = histories.map(({ key, versions, isCut }) => ({
+    const keys = histories.map(({ key, versions, isTruncated }) => ({
       key: utf8Decode(key),
       versions: versions.map(
         ({ createRevision, modRevision, version, value, lease }): PastVersion => ({
@@ -103,7 +103,7 @@ const QUERIES = {
           lease: lease === ZERO_ID ? '' : formatHex(lease),
         }),
       ),
-      isCut,
+      isCut: isTruncated,
     }));
     return { ...store, keys };
   },
@@ -160,9 +160,9 @@ const QUERIES = {
     return { lines: passing.slice(-MAX_LINES), earlier: Math.max(0, passing.length - MAX_LINES), names };
   },
   /** A log entry's content and result. `rivals`: terms that may have another entry at its index. */
-  async entry({ history, whenBackfilled }, time, term: number, index: number, rivals: readonly number[]) {
+  async entry({ history, whenBackfilled }, time, term: number, index: number, conflictingTerms: readonly number[]) {
     await whenBackfilled();
-    return entryReport(history, time, term, index, rivals);
+    return entryReport(history, time, term, index, conflictingTerms);
   },
   /** A client request's outcome, and where its time went. */
   async request({ history, whenBackfilled }, time, call: number) {

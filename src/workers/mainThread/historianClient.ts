@@ -48,14 +48,14 @@ interface Listener {
   onChecked(update: MonitorUpdate): void;
   onFailure(failure: WorkerFailure): void;
   /** Called when a query's chunk has failed to load. The replay and the other queries continue. */
-  onPartMissing(): void;
+  onChunkMissing(): void;
 }
 
 /** @param startWorker starts the historian; called lazily, so that the members' workers load first */
 export function createHistorianClient(
   { scenario, maxRows = MAX_RUN_ROWS }: Pick<RunSetup, 'scenario' | 'maxRows'>,
   startWorker: () => Worker,
-  { onCompared, onChecked, onFailure, onPartMissing }: Listener,
+  { onCompared, onChecked, onFailure, onChunkMissing }: Listener,
 ): HistorianClient {
   /** The historian's starting checkpoint, if any. The run counts as verified only after the part before it has been replayed. */
   let from: Checkpoint | undefined;
@@ -137,7 +137,7 @@ export function createHistorianClient(
   async function requestAt<T>(time: number, send: (control: Remote<HistorianControl>, time: number) => Promise<T>): Promise<T> {
     await sync();
     const response = send(historian().control, Math.min(time, replayedUntil));
-    response.catch((error: unknown) => isChunkError(error) && onPartMissing());
+    response.catch((error: unknown) => isChunkError(error) && onChunkMissing());
     return unlessFailed(response);
   }
 

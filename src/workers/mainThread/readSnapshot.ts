@@ -31,7 +31,7 @@ export interface SnapshotSummary {
 export type SnapshotReadError =
   | SnapshotFileError
   /** The file exceeds `most` bytes, the limit for a page. */
-  | { readonly code: 'large'; readonly size: number; readonly most: number }
+  | { readonly code: 'large'; readonly size: number; readonly maxSize: number }
   /** A text editor has changed the file irreversibly. */
   | { readonly code: 'edited'; readonly as: EditedAs };
 
@@ -59,16 +59,16 @@ export function precheckSnapshot(head: Bytes, tail: Bytes, size: number): Snapsh
   if (error.code === 'foreign') return diagnose(raw.error, head, tail);
   if (error.code !== 'size') return undefined;
   if (size < error.declared || size > error.declared + MAX_ADDED_BYTES) return diagnose({ ...error, size }, head, tail);
-  return size > MAX_SNAPSHOT_BYTES ? { code: 'large', size, most: MAX_SNAPSHOT_BYTES } : undefined;
+  return size > MAX_SNAPSHOT_BYTES ? { code: 'large', size, maxSize: MAX_SNAPSHOT_BYTES } : undefined;
 }
 
 /** Parses a snapshot file. Bytes added by an editor are removed if the hash then matches. */
-export function readSnapshot(given: Bytes): Result<SnapshotSummary, SnapshotReadError> {
-  const asGiven = decodeSnapshotFile(given);
-  if (asGiven.ok) return ok(summarize(given, asGiven.value));
-  const file = revertEditorChanges(given);
+export function readSnapshot(input: Bytes): Result<SnapshotSummary, SnapshotReadError> {
+  const decoded = decodeSnapshotFile(input);
+  if (decoded.ok) return ok(summarize(input, decoded.value));
+  const file = revertEditorChanges(input);
   const reverted = decodeSnapshotFile(file);
-  return reverted.ok ? ok(summarize(file, reverted.value)) : fail(diagnose(asGiven.error, given, given.slice(-PRECHECK_BYTES)));
+  return reverted.ok ? ok(summarize(file, reverted.value)) : fail(diagnose(decoded.error, input, input.slice(-PRECHECK_BYTES)));
 }
 
 function summarize(file: Bytes, { kv, leases, auth }: StateSnapshot): SnapshotSummary {

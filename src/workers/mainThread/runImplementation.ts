@@ -73,14 +73,14 @@ export function openPageRun(
     ordinalOf: (endpoint) => memberAt(endpoint, names),
     memberAdded({ peerUrls }) {
       // Start the new member immediately if its peer URL belongs to a simulated machine.
-      const place = 1 + addresses.findIndex((address) => address.peerUrls.some((url) => peerUrls.includes(url)));
-      if (place > 0) perform({ type: 'restart', member: place });
+      const ordinal = 1 + addresses.findIndex((address) => address.peerUrls.some((url) => peerUrls.includes(url)));
+      if (ordinal > 0) perform({ type: 'restart', member: ordinal });
     },
   });
   const historian = createHistorianClient(setup, () => startWorker('historian'), {
     onCompared: (replayCheck) => update({ replayCheck }),
     onChecked: trace.applyFindings,
-    onPartMissing: () => update({ isPartMissing: true }),
+    onChunkMissing: () => update({ isPartMissing: true }),
     onFailure: fail,
   });
   const actions = createActionSender({ clock, bus, publisher: trace.publisher, afterOpening: (act) => void opened.then(act) });

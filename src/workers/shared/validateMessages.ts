@@ -23,10 +23,10 @@ export function validateAdvance(message: unknown): string | undefined {
   return validateTime(message.until);
 }
 
-export function validateAction(given: unknown): string | undefined {
-  const error = checkAction(given);
+export function validateAction(input: unknown): string | undefined {
+  const error = checkAction(input);
   if (error === undefined) return undefined;
-  const value = keysOf(error.trail).reduce((parent, key) => Object(parent)[key], given);
+  const value = keysOf(error.trail).reduce((parent, key) => Object(parent)[key], input);
   return `${pathOf(error.trail) || 'an action'} must be ${describeExpected(error.problem)}, not ${formatValue(value)}`;
 }
 

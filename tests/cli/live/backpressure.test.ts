@@ -55,7 +55,7 @@ beforeAll(async () => {
   cluster = openCluster({ endpoints: [endpoint], security: undefined, login: undefined });
   server = await serve({
     root: 'public',
-    onPage: (page) => page.offer('live', (_, line) => serveTarget(cluster.connect(), line)),
+    onPage: (page) => page.offer('live', (_, subchannel) => serveTarget(cluster.connect(), subchannel)),
   });
 });
 
@@ -68,8 +68,8 @@ afterAll(async () => {
 /** A page's channel to the cluster, and its socket. */
 async function openPage(): Promise<{ readonly socket: WebSocket; readonly target: ConsoleTarget }> {
   const { origin } = new URL(server.url);
-  const asked = await fetch(`${server.url}${CHANNEL_PATH}`, { method: 'POST', headers: { origin } });
-  const { key } = (await asked.json()) as { key: string };
+  const keyResponse = await fetch(`${server.url}${CHANNEL_PATH}`, { method: 'POST', headers: { origin } });
+  const { key } = (await keyResponse.json()) as { key: string };
   const socket = new WebSocket(`${server.url.replace('http', 'ws')}${CHANNEL_PATH}?key=${key}`, { origin });
   const channel = createChannel('page', socket);
   socket.on('message', (text) => channel.receive(String(text)));
@@ -77,7 +77,7 @@ async function openPage(): Promise<{ readonly socket: WebSocket; readonly target
   return { socket, target: openRemoteTarget(channel, 'live', undefined).target };
 }
 
-function ask(target: ConsoleTarget, request: UnaryRequest): Promise<string> {
+function sendRequest(target: ConsoleTarget, request: UnaryRequest): Promise<string> {
   return new Promise((fulfil) => {
     target.request({ endpoints: [endpoint], request, timeout: undefined, token: undefined }, (outcome) =>
       fulfil(outcome.ok ? 'ok' : JSON.stringify(outcome.error)),
@@ -98,25 +98,25 @@ function takeSnapshot(target: ConsoleTarget, onBytes: (count: number) => void): 
 
 it('pauses a snapshot at the member while the page does not read', async () => {
   const [slow, quick] = [await openPage(), await openPage()];
-  let taken = 0;
+  let receivedBytes = 0;
   const end = takeSnapshot(slow.target, (count) => {
-    taken += count;
+    receivedBytes += count;
   });
   slow.socket.pause();
   for (let before = -1; before !== sent; ) {
     before = sent;
-    for (let i = 0; i < 50; i++) expect(await ask(quick.target, { type: 'leaseLeases' })).toBe('ok');
+    for (let i = 0; i < 50; i++) expect(await sendRequest(quick.target, { type: 'leaseLeases' })).toBe('ok');
   }
   expect(sent).toBeGreaterThan(0);
   expect(sent * PART.length).toBeLessThan(24 * MIB);
   slow.socket.resume();
   expect(await end).toEqual({ type: 'end', error: undefined });
-  expect(taken).toBe(size);
+  expect(receivedBytes).toBe(size);
 });
 
 it('refuses a response that is too large for a tab before it arrives', async () => {
   const { target } = await openPage();
-  expect(await ask(target, rangeRequest('all', ''))).toContain('the response exceeds the 64 MiB');
+  expect(await sendRequest(target, rangeRequest('all', ''))).toContain('the response exceeds the 64 MiB');
   size = 257 * MIB;
   sent = 0;
   const end = await takeSnapshot(target, () => undefined);

@@ -21,18 +21,20 @@ test('TLS files must have the right content, and the key must match the certific
       writeFileSync(join(folder, name), content);
       return join(folder, name);
     };
-    const both = fileURLToPath(new URL('member.pem', import.meta.url));
+    const certAndKeyPath = fileURLToPath(new URL('member.pem', import.meta.url));
     const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     const other = (locked: object) => String(privateKey.export({ type: 'pkcs8', format: 'pem', ...locked }));
     const [key, locked] = [file('key', other({})), file('locked', other({ cipher: 'aes-256-cbc', passphrase: 'secret' }))];
     const read = async (...words: readonly string[]) =>
       (await readConnectionConfig(parseCommandLine(['--endpoints=127.0.0.1:1', ...words], CONNECTION_OPTIONS), {})).security;
-    expect(Object.keys((await read(`--cacert=${both}`, `--cert=${both}`, `--key=${both}`)) ?? {})).toContain('key');
+    expect(
+      Object.keys((await read(`--cacert=${certAndKeyPath}`, `--cert=${certAndKeyPath}`, `--key=${certAndKeyPath}`)) ?? {}),
+    ).toContain('key');
     await expect(read(`--cacert=${file('text', 'hello')}`)).rejects.toThrow('text is not in PEM');
     await expect(read(`--cacert=${key}`)).rejects.toThrow('key holds no certificate');
-    await expect(read(`--cert=${both}`)).rejects.toThrow('--cert and --key must be given together');
-    await expect(read(`--cert=${both}`, `--key=${key}`)).rejects.toThrow('does not match --cert');
-    await expect(read(`--cert=${both}`, `--key=${locked}`)).rejects.toThrow('has a passphrase');
+    await expect(read(`--cert=${certAndKeyPath}`)).rejects.toThrow('--cert and --key must be given together');
+    await expect(read(`--cert=${certAndKeyPath}`, `--key=${key}`)).rejects.toThrow('does not match --cert');
+    await expect(read(`--cert=${certAndKeyPath}`, `--key=${locked}`)).rejects.toThrow('has a passphrase');
   } finally {
     rmSync(folder, { recursive: true });
   }

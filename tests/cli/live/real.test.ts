@@ -20,51 +20,54 @@ import { type ConsoleTarget, collectRun, compileLine, etcdctl } from '../../../s
 import type { StreamResponse } from '../../../src/engine/server/index.ts';
 
 const PEM = readFileSync(new URL('member.pem', import.meta.url));
-const CHECKED: TlsConfig = { ca: PEM, skipVerify: false };
+const VERIFIED_TLS: TlsConfig = { ca: PEM, skipVerify: false };
 
 let server: Server;
-let twin: LiveCluster;
-const closing: (() => void)[] = [];
+let simulatedCluster: LiveCluster;
+const cleanups: (() => void)[] = [];
 
 beforeAll(async () => {
   server = await startServer({ members: 3, port: 0, seed: 1 });
   const clientPorts = server.endpoints.map((endpoint) => Number(endpoint.split(':')[1]));
   const run = createServedRun({ members: 3, seed: 1, clientPorts, snapshot: undefined });
-  twin = startCluster(run, { ordinalOf: (endpoint) => server.endpoints.indexOf(endpoint) + 1, placeOf: () => 0 });
+  simulatedCluster = startCluster(run, {
+    ordinalOf: (endpoint) => server.endpoints.indexOf(endpoint) + 1,
+    ordinalOfMember: () => 0,
+  });
 });
 
 afterAll(async () => {
-  for (const close of closing) close();
-  twin.stop();
+  for (const close of cleanups) close();
+  simulatedCluster.stop();
   await server.close();
 });
 
 function open(endpoints: readonly string[], security?: TlsConfig, login?: { name: string; password: string }): RealCluster {
   const cluster = openCluster({ endpoints, security, login });
-  closing.push(cluster.close);
+  cleanups.push(cluster.close);
   return cluster;
 }
 
-interface Ran {
+interface CommandResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly code: number | undefined;
 }
 
 /** Runs a command until it exits or has printed enough lines. Drops the client library's log lines, which contain timestamps. */
-function run(target: ConsoleTarget, line: readonly string[], { stdin = '', lines = 0 } = {}): Promise<Ran> {
+function run(target: ConsoleTarget, line: readonly string[], { stdin = '', lines = 0 } = {}): Promise<CommandResult> {
   return new Promise((fulfil) => {
-    let enough: NodeJS.Timeout | undefined;
+    let pollTimer: NodeJS.Timeout | undefined;
     const program = etcdctl(line, { env: {}, endpoints: server.endpoints, isPiped: true });
     const collected = collectRun(program, target, utf8Encode(stdin), false, {
       onExit: ({ code }) => {
-        clearInterval(enough);
+        clearInterval(pollTimer);
         // It may exit before the call returns.
         setImmediate(() => fulfil({ stdout: collected.stdout, stderr: collected.stderr.replace(/^\{"level".*\n/gm, ''), code }));
       },
     });
     if (lines > 0 && collected.exit === undefined)
-      enough = setInterval(() => {
+      pollTimer = setInterval(() => {
         if (collected.stdout.split('\n').length > lines) collected.running.interrupt();
       }, 5);
   });
@@ -74,7 +77,7 @@ const TXN = 'value("name") = "etcd"\n\nput a b\nget name\n\ndel name\n\n';
 
 describe('etcdctl', () => {
   it('prints the same over HTTP/2 as against the simulated cluster', async () => {
-    const [real, simulated] = [open(server.endpoints).connect(), twin.connect().target];
+    const [real, simulated] = [open(server.endpoints).connect(), simulatedCluster.connect().target];
     const commands: readonly (readonly [line: string, how?: { stdin?: string; lines?: number }])[] = [
       ['put name etcd'],
       ['put name Zürich --prev-kv'],
@@ -108,10 +111,10 @@ describe('etcdctl', () => {
       ['del a --prefix --prev-kv'],
       ['put'],
     ];
-    const printed: Ran[] = [];
-    for (const [line, how] of commands) {
+    const printed: CommandResult[] = [];
+    for (const [line, runOptions] of commands) {
       const words = line.split(' ');
-      const [one, other] = await Promise.all([run(real, words, how), run(simulated, words, how)]);
+      const [one, other] = await Promise.all([run(real, words, runOptions), run(simulated, words, runOptions)]);
       expect([line, one]).toEqual([line, other]);
       printed.push(one);
     }
@@ -149,7 +152,7 @@ describe('etcdctl', () => {
 });
 
 it('reopens a watch with a new token when etcd 3.4 reports an expired one as permission denied', async () => {
-  await run(twin.connect().target, ['put', 'seen', 'x']);
+  await run(simulatedCluster.connect().target, ['put', 'seen', 'x']);
   let denials = 1;
   const denied: StreamResponse = {
     type: 'watch',
@@ -161,15 +164,15 @@ it('reopens a watch with a new token when etcd 3.4 reports an expired one as per
     compactRevision: 0,
   };
   const old: ConsoleTarget = {
-    ...twin.connect().target,
-    openStream(asked, onEvent) {
-      if (denials-- <= 0) return twin.connect().target.openStream({ ...asked, endpoints: server.endpoints }, onEvent);
+    ...simulatedCluster.connect().target,
+    openStream(call, onEvent) {
+      if (denials-- <= 0) return simulatedCluster.connect().target.openStream({ ...call, endpoints: server.endpoints }, onEvent);
       onEvent({ type: 'message', response: denied });
       return { id: undefined, cancel: () => undefined };
     },
   };
   const port = await openPort(0, endpointAt, () => ({ target: old, close: () => undefined }));
-  closing.push(() => void port.close());
+  cleanups.push(() => void port.close());
   const endpoint = endpointAt(port.port);
   const target = open([endpoint], undefined, { name: 'root', password: 'pw' }).connect();
   const watch = () => run(target, ['watch', 'seen', '--rev=5', `--endpoints=${endpoint}`], { lines: 1 });
@@ -206,19 +209,19 @@ it('supports the JSON gateway in the console, and explains that other HTTP endpo
 /** The first member behind a TLS proxy. */
 async function behindTls(options: TlsOptions = {}): Promise<string> {
   const [host = '', port] = (server.endpoints[0] ?? '').split(':');
-  const front = createServer({ cert: PEM, key: PEM, ALPNProtocols: ['h2'], ...options }, (socket) => {
+  const tlsProxy = createServer({ cert: PEM, key: PEM, ALPNProtocols: ['h2'], ...options }, (socket) => {
     const member = connect(Number(port), host);
     for (const each of [socket, member]) each.on('error', () => undefined);
     socket.pipe(member).pipe(socket);
   });
-  front.on('tlsClientError', () => undefined);
-  closing.push(() => front.close());
-  await new Promise<void>((fulfil) => front.listen(0, '127.0.0.1', fulfil));
-  return `127.0.0.1:${(front.address() as AddressInfo).port}`; // it listens on a port
+  tlsProxy.on('tlsClientError', () => undefined);
+  cleanups.push(() => tlsProxy.close());
+  await new Promise<void>((fulfil) => tlsProxy.listen(0, '127.0.0.1', fulfil));
+  return `127.0.0.1:${(tlsProxy.address() as AddressInfo).port}`; // it listens on a port
 }
 
 /** The preflight's complaint; '' if there is none. */
-async function complaint(endpoints: readonly string[], security?: TlsConfig): Promise<string> {
+async function connectionError(endpoints: readonly string[], security?: TlsConfig): Promise<string> {
   const access = { endpoints, security, login: undefined };
   try {
     return (await preflight(open(endpoints, security), access)).join('\n');
@@ -230,43 +233,43 @@ async function complaint(endpoints: readonly string[], security?: TlsConfig): Pr
 describe('a connection problem is reported with the flag that fixes it', () => {
   it('certificates', async () => {
     const endpoint = await behindTls();
-    expect(await complaint([endpoint], CHECKED)).toBe('');
-    expect(await complaint([endpoint], { skipVerify: true })).toBe('');
-    expect(await complaint([endpoint.replace('127.0.0.1', 'localhost')], CHECKED)).toContain(
+    expect(await connectionError([endpoint], VERIFIED_TLS)).toBe('');
+    expect(await connectionError([endpoint], { skipVerify: true })).toBe('');
+    expect(await connectionError([endpoint.replace('127.0.0.1', 'localhost')], VERIFIED_TLS)).toContain(
       'is for 127.0.0.1: use one of its names in --endpoints',
     );
-    expect(await complaint([endpoint], { skipVerify: false })).toMatch(/is not trusted.*--cacert FILE/);
-    expect(await complaint([endpoint])).toMatch(/without TLS.*https:\/\/.*--cacert FILE/);
-    expect(await complaint([server.endpoints[0] ?? ''], CHECKED)).toMatch(/does not use TLS/);
+    expect(await connectionError([endpoint], { skipVerify: false })).toMatch(/is not trusted.*--cacert FILE/);
+    expect(await connectionError([endpoint])).toMatch(/without TLS.*https:\/\/.*--cacert FILE/);
+    expect(await connectionError([server.endpoints[0] ?? ''], VERIFIED_TLS)).toMatch(/does not use TLS/);
     const strict = await behindTls({ requestCert: true, rejectUnauthorized: true, ca: PEM });
-    expect(await complaint([strict], CHECKED)).toMatch(/--cert FILE --key FILE/);
-    expect(await complaint([strict], { ...CHECKED, cert: PEM, key: PEM })).toBe('');
+    expect(await connectionError([strict], VERIFIED_TLS)).toMatch(/--cert FILE --key FILE/);
+    expect(await connectionError([strict], { ...VERIFIED_TLS, cert: PEM, key: PEM })).toBe('');
   });
 
   it('a server that is not etcd, and an etcd that is too old', async () => {
     const web = createHttp((_, response) => response.end('hello')).listen(0, '127.0.0.1');
-    closing.push(() => web.close());
+    cleanups.push(() => web.close());
     await once(web, 'listening');
-    expect(await complaint([`127.0.0.1:${(web.address() as AddressInfo).port}`])).toMatch(/does not speak gRPC/);
+    expect(await connectionError([`127.0.0.1:${(web.address() as AddressInfo).port}`])).toMatch(/does not speak gRPC/);
     const old: ConsoleTarget = {
-      ...twin.connect().target,
-      request(asked, onReply) {
-        return twin.connect().target.request({ ...asked, endpoints: server.endpoints }, (outcome) => {
+      ...simulatedCluster.connect().target,
+      request(call, onReply) {
+        return simulatedCluster.connect().target.request({ ...call, endpoints: server.endpoints }, (outcome) => {
           const isStatus = outcome.ok && outcome.response.type === 'status';
           onReply(isStatus ? { ok: true, response: { ...outcome.response, version: '3.3.27' } } : outcome);
         });
       },
     };
     const port = await openPort(0, endpointAt, () => ({ target: old, close: () => undefined }));
-    closing.push(() => void port.close());
-    expect(await complaint([endpointAt(port.port)])).toMatch(/is etcd 3.3.27: 3.4 or later/);
+    cleanups.push(() => void port.close());
+    expect(await connectionError([endpointAt(port.port)])).toMatch(/is etcd 3.3.27: 3.4 or later/);
   });
 
   it('a closed port, alone or among working endpoints', async () => {
-    const [gone = '', ...others] = server.endpoints;
+    const [stoppedEndpoint = '', ...others] = server.endpoints;
     await server.execute('stop 1');
-    expect(await complaint([gone])).toMatch(/connection refused at .*--endpoints/);
-    expect(await complaint([gone, ...others])).toMatch(/^connection refused at \S+ .*$/);
+    expect(await connectionError([stoppedEndpoint])).toMatch(/connection refused at .*--endpoints/);
+    expect(await connectionError([stoppedEndpoint, ...others])).toMatch(/^connection refused at \S+ .*$/);
     await server.execute('start 1');
   });
 });
@@ -307,13 +310,13 @@ it.each(['{"type":"nosuch"}', '{"type":"txn","compare":7,"success":[null]}', '{"
   'the malformed request %s from a page gets an error',
   async (json) => {
     // The first endpoint is unknown, so that the request is encoded later, from a timer.
-    const asked = {
+    const call = {
       endpoints: ['unknown:1', ...server.endpoints],
       request: JSON.parse(json),
       timeout: undefined,
       token: undefined,
     };
-    const outcome = await new Promise((resolve) => open(server.endpoints).connect().request(asked, resolve));
+    const outcome = await new Promise((resolve) => open(server.endpoints).connect().request(call, resolve));
     expect(outcome).toMatchObject({ ok: false });
   },
 );

@@ -33,16 +33,19 @@ beforeAll(async () => {
 });
 afterAll(() => server.close());
 
-interface Asking {
+interface RequestHeaders {
   readonly host?: string;
   readonly origin?: string | undefined;
 }
 
-const own = () => new URL(server.url);
+const serverUrl = () => new URL(server.url);
 
 /** The server's response to a key request. */
-function askKey({ host = own().host, origin = `http://${host}` }: Asking = {}): Promise<{ status: number; key?: string }> {
-  const { port, pathname } = own();
+function requestKey({
+  host = serverUrl().host,
+  origin = `http://${host}`,
+}: RequestHeaders = {}): Promise<{ status: number; key?: string }> {
+  const { port, pathname } = serverUrl();
   return new Promise((fulfil, reject) => {
     const headers = { host, ...(origin === '' ? {} : { origin }) };
     const sent = request({ host: '127.0.0.1', port, path: `${pathname}${CHANNEL_PATH}`, method: 'POST', headers }, (response) => {
@@ -57,7 +60,10 @@ function askKey({ host = own().host, origin = `http://${host}` }: Asking = {}): 
 }
 
 /** The page's end of the channel; undefined if the server refuses. */
-function connect(key: string, { host = own().host, origin = `http://${host}` }: Asking = {}): Promise<Channel | undefined> {
+function connect(
+  key: string,
+  { host = serverUrl().host, origin = `http://${host}` }: RequestHeaders = {},
+): Promise<Channel | undefined> {
   const address = `${server.url.replace('http', 'ws')}${CHANNEL_PATH}?key=${key}`;
   const socket = new WebSocket(address, { headers: { host }, origin });
   const channel = createChannel('page', socket);
@@ -73,7 +79,7 @@ function connect(key: string, { host = own().host, origin = `http://${host}` }: 
 }
 
 async function ownPage(): Promise<Channel> {
-  const channel = await connect((await askKey()).key ?? '');
+  const channel = await connect((await requestKey()).key ?? '');
   if (channel === undefined) throw new Error('the own page is let in');
   return channel;
 }
@@ -81,10 +87,10 @@ async function ownPage(): Promise<Channel> {
 /** The messages of a subchannel until it ends. */
 function collect(channel: Channel, service: string, messages: readonly unknown[]): Promise<readonly unknown[]> {
   return new Promise((fulfil) => {
-    const came: unknown[] = [];
+    const replies: unknown[] = [];
     const line = channel.open(service, 'hello', {
-      onMessage: (message) => came.push(message),
-      onEnd: (why) => fulfil([...came, { why }]),
+      onMessage: (message) => replies.push(message),
+      onEnd: (why) => fulfil([...replies, { why }]),
     });
     for (const message of messages) line.send(message);
   });
@@ -99,24 +105,24 @@ describe('access', () => {
     ['a name that was made to lead here', { host: 'example.org' }, 403],
     ['the address that others in the network have', { host: '192.0.2.7' }, 403],
     ['a client without an origin', { origin: '' }, 403],
-  ])('%s', async (_who, asking, status) => {
-    const answer = await askKey(asking);
+  ])('%s', async (_who, requestHeaders, status) => {
+    const answer = await requestKey(requestHeaders);
     expect(answer.status).toBe(status);
     expect(answer.key !== undefined).toBe(status === 200);
   });
 
   it('is denied to other machines, whatever their headers', () => {
-    const from = (remoteAddress: string) => ({
+    const requestFrom = (remoteAddress: string) => ({
       headers: { host: 'localhost:80', origin: 'http://localhost:80' },
       socket: { remoteAddress },
     });
-    const isIn = (address: string) => isOwnPage(from(address) as IncomingMessage); // it reads no other field
-    expect(['127.0.0.1', '::1', '::ffff:127.0.0.1'].map(isIn)).toEqual([true, true, true]);
-    expect(['192.0.2.7', '::ffff:192.0.2.7', '2001:db8::1'].map(isIn)).toEqual([false, false, false]);
+    const isAllowed = (address: string) => isOwnPage(requestFrom(address) as IncomingMessage); // it reads no other field
+    expect(['127.0.0.1', '::1', '::ffff:127.0.0.1'].map(isAllowed)).toEqual([true, true, true]);
+    expect(['192.0.2.7', '::ffff:192.0.2.7', '2001:db8::1'].map(isAllowed)).toEqual([false, false, false]);
   });
 
   it('needs the key, and the same origin again', async () => {
-    const { key = '' } = await askKey();
+    const { key = '' } = await requestKey();
     expect(await connect('')).toBeUndefined();
     expect(await connect(key.replace(/^./, (first) => (first === '0' ? '1' : '0')))).toBeUndefined();
     expect(await connect(key, { origin: 'https://example.org' })).toBeUndefined();
@@ -143,11 +149,11 @@ describe('subchannels', () => {
   it('end on both sides when the page disconnects', async () => {
     const page = await ownPage();
     received.length = 0;
-    let isThere: () => void = () => undefined;
+    let markGreeted: () => void = () => undefined;
     const greeted = new Promise<void>((fulfil) => {
-      isThere = fulfil;
+      markGreeted = fulfil;
     });
-    const ended = new Promise((fulfil) => page.open('echo', 'hello', { onMessage: isThere, onEnd: fulfil }));
+    const ended = new Promise((fulfil) => page.open('echo', 'hello', { onMessage: markGreeted, onEnd: fulfil }));
     await greeted;
     page.close();
     expect(await ended).toBe(LOST);
@@ -176,8 +182,8 @@ describe('malformed input', () => {
   ])('%j closes that channel only', async (texts) => {
     const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
     const other = await ownPage();
-    const socket = new WebSocket(`ws://${own().host}${own().pathname}${CHANNEL_PATH}?key=${(await askKey()).key}`, {
-      origin: own().origin,
+    const socket = new WebSocket(`ws://${serverUrl().host}${serverUrl().pathname}${CHANNEL_PATH}?key=${(await requestKey()).key}`, {
+      origin: serverUrl().origin,
     });
     await once(socket, 'open');
     for (const text of texts) socket.send(text);
@@ -192,6 +198,6 @@ describe('malformed input', () => {
     await once(socket, 'connect');
     socket.write(`GET /x HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: ${protocol}\r\n\r\n`);
     socket.resetAndDestroy();
-    expect((await askKey()).status).toBe(200);
+    expect((await requestKey()).status).toBe(200);
   });
 });

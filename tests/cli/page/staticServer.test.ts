@@ -10,7 +10,7 @@ import { type Server, serve, serveWithFallbackPort } from '../../../src/cli/page
 
 let folder: string;
 let server: Server;
-let below: Server;
+let subPathServer: Server;
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'etcdscope-serve-'));
@@ -26,11 +26,11 @@ beforeAll(async () => {
   writeFileSync(join(folder, 'dist/assets/style-1.css'), 'p{}');
   symlinkSync(join(folder, 'dist/loop'), join(folder, 'dist/loop'), 'junction');
   server = await serve({ root: join(folder, 'dist') });
-  below = await serve({ root: join(folder, 'dist'), base: '/some/where/' });
+  subPathServer = await serve({ root: join(folder, 'dist'), base: '/some/where/' });
 });
 
 afterAll(async () => {
-  await Promise.all([server.close(), below.close()]);
+  await Promise.all([server.close(), subPathServer.close()]);
   rmSync(folder, { recursive: true });
 });
 
@@ -56,7 +56,7 @@ function send(to: Server, path: string, method = 'GET'): Promise<Reply> {
 describe('existing files', () => {
   it('are served on the loopback interface, at a port that the system picks', () => {
     expect(server.url).toMatch(/^http:\/\/127\.0\.0\.1:[1-9]\d+\/$/);
-    expect(new URL(server.url).port).not.toBe(new URL(below.url).port);
+    expect(new URL(server.url).port).not.toBe(new URL(subPathServer.url).port);
   });
 
   it('are served at the requested port, or at another if it is taken', async () => {
@@ -153,13 +153,13 @@ describe('missing files', () => {
 
 describe('below a sub-path', () => {
   it('serves the page there and nowhere else', async () => {
-    expect(below.url).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/some\/where\/$/);
-    expect(await send(below, '/some/where/')).toMatchObject({ status: 200, body: '<title>page</title>' });
-    expect(await send(below, '/some/where/icon.svg')).toMatchObject({ status: 200, body: '<svg/>' });
-    expect(await send(below, '/icon.svg')).toMatchObject({ status: 404 });
-    expect(await send(below, '/some/whereicon.svg')).toMatchObject({ status: 404 });
-    expect(await send(below, '/some/where/../../icon.svg')).toMatchObject({ status: 404 });
-    expect(await send(below, '/some/where')).toMatchObject({ status: 308, headers: { location: '/some/where/' } });
+    expect(subPathServer.url).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/some\/where\/$/);
+    expect(await send(subPathServer, '/some/where/')).toMatchObject({ status: 200, body: '<title>page</title>' });
+    expect(await send(subPathServer, '/some/where/icon.svg')).toMatchObject({ status: 200, body: '<svg/>' });
+    expect(await send(subPathServer, '/icon.svg')).toMatchObject({ status: 404 });
+    expect(await send(subPathServer, '/some/whereicon.svg')).toMatchObject({ status: 404 });
+    expect(await send(subPathServer, '/some/where/../../icon.svg')).toMatchObject({ status: 404 });
+    expect(await send(subPathServer, '/some/where')).toMatchObject({ status: 308, headers: { location: '/some/where/' } });
   });
 });
 

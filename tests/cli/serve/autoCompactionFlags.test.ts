@@ -33,8 +33,8 @@ test('members compact automatically', { tags: 'long' }, () => {
     snapshot: undefined,
   });
   const put = { type: 'put', key: 'a', value: 'x', lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false } as const;
-  const asking = { client: 1, endpoints: [1], request: put, timeout: undefined, requireLeader: false, text: '' };
-  for (let call = 1; call <= 5; call++) actInline(run, { type: 'call', call, ...asking });
+  const callFields = { client: 1, endpoints: [1], request: put, timeout: undefined, requireLeader: false, text: '' };
+  for (let call = 1; call <= 5; call++) actInline(run, { type: 'call', call, ...callFields });
   // Every five minutes, as in etcd.
   advanceInline(run, 302 * SECOND);
   expect(run.hosts.get(1)?.member.kv.compactRevision).toBe(4);

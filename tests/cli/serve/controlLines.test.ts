@@ -4,7 +4,7 @@ import { CONTROL_HELP, parseControlLine } from '../../../src/cli/serve/controlLi
 import type { FaultContext } from '../../../src/runs/index.ts';
 
 /** Three members; the link from n1 to n2 is cut, and the one back is slow. */
-const SCENE: FaultContext = {
+const CONTEXT: FaultContext = {
   dialect: 'serve',
   members: [1, 2, 3],
   leader: 3,
@@ -53,8 +53,8 @@ test.each([
   ['time x0.5', { ok: true, value: { type: 'time', pace: 0.5 } }],
   ['seed 7', { ok: true, value: { type: 'reset', seed: 7 } }],
   ['reset', { ok: true, value: { type: 'reset' } }],
-])('%s', (line, order) => {
-  expect(parseControlLine(line, SCENE)).toEqual(order);
+])('%s', (line, parsed) => {
+  expect(parseControlLine(line, CONTEXT)).toEqual(parsed);
 });
 
 test.each([
@@ -62,15 +62,15 @@ test.each([
   ['slow leader 200ms', 4],
   ['slow 1ms', 6],
 ])('%s affects only links between existing members', (line, count) => {
-  const order = parseControlLine(line, SCENE);
-  const [action] = order.ok && order.value.type === 'act' ? order.value.actions : [];
+  const parsed = parseControlLine(line, CONTEXT);
+  const [action] = parsed.ok && parsed.value.type === 'act' ? parsed.value.actions : [];
   const links = action !== undefined && 'links' in action ? action.links : [];
   expect(links).toHaveLength(count);
   expect(Math.max(...links.flat())).toBe(3);
 });
 
 test('stop leader fails if there is no leader', () => {
-  expect(parseControlLine('stop leader', { ...SCENE, leader: 0 })).toEqual({ ok: false, error: 'there is no leader now' });
+  expect(parseControlLine('stop leader', { ...CONTEXT, leader: 0 })).toEqual({ ok: false, error: 'there is no leader now' });
 });
 
 test.each([
@@ -92,17 +92,17 @@ test.each([
   'time x1000',
   'seed x',
 ])('%s is refused, in one line', (line) => {
-  const order = parseControlLine(line, SCENE);
-  expect(order).toEqual({ ok: false, error: expect.stringMatching(/^.{10,}$/) });
+  const parsed = parseControlLine(line, CONTEXT);
+  expect(parsed).toEqual({ ok: false, error: expect.stringMatching(/^.{10,}$/) });
 });
 
 test('the error for an unknown command lists the valid ones', () => {
   const names = CONTROL_HELP.match(/^[a-z]+/gm) ?? [];
-  const order = parseControlLine('explode 2', SCENE);
-  expect(order.ok).toBe(false);
-  for (const name of [...names, 'start', 'seed']) expect(order).toMatchObject({ error: expect.stringContaining(name) });
+  const parsed = parseControlLine('explode 2', CONTEXT);
+  expect(parsed.ok).toBe(false);
+  for (const name of [...names, 'start', 'seed']) expect(parsed).toMatchObject({ error: expect.stringContaining(name) });
 });
 
 test('names a full-width character', () => {
-  expect(parseControlLine('loss 1-3 20％', SCENE)).toEqual({ ok: false, error: '“％” (U+FF05) is not ASCII: write % instead' });
+  expect(parseControlLine('loss 1-3 20％', CONTEXT)).toEqual({ ok: false, error: '“％” (U+FF05) is not ASCII: write % instead' });
 });

@@ -11,7 +11,7 @@ import { newRun, put, send, stateOf } from './keepSupport.ts';
 /** 6 MB as JSON: seven of them exceed a run file. */
 const ZEROS = '\0'.repeat(1_000_000);
 
-function saved(recorder: Recorder) {
+function saveAndRead(recorder: Recorder) {
   const warnings: string[] = [];
   const file = encodeRun(recorder, (warning) => warnings.push(warning));
   const read = readRunFile(file.toString('latin1'));
@@ -34,7 +34,7 @@ test('a run that fits is saved whole, without a warning', () => {
   const run = newRun();
   const recorder = createRecorder(run);
   recorder.record(send(run, put('a', '1')));
-  expect(saved(recorder)).toMatchObject({ run: { journal: [{ action: { type: 'call' } }] }, warning: '' });
+  expect(saveAndRead(recorder)).toMatchObject({ run: { journal: [{ action: { type: 'call' } }] }, warning: '' });
 });
 
 test.each([
@@ -46,10 +46,10 @@ test.each([
   recorder.record(send(run, { type: 'deleteRange', key: '0', rangeEnd: 'a', prevKv: false }));
   if (isCrashed) actInline(run, { type: 'crash', member: 1 });
   recorder.record(advanceInline(run, run.kernel.now + SECOND).actions);
-  const { run: kept, warning } = saved(recorder);
+  const { run: savedRun, warning } = saveAndRead(recorder);
   expect(warning).toContain('starts from the current store, compacted');
-  expect(kept.journal.map(({ action }) => action.type)).toEqual(isCrashed ? ['crash'] : []);
-  const again = replayRun({ ...kept, journal: [] }, [1]);
+  expect(savedRun.journal.map(({ action }) => action.type)).toEqual(isCrashed ? ['crash'] : []);
+  const again = replayRun({ ...savedRun, journal: [] }, [1]);
   expect([keysOf(again), stateOf(again).kv.revision]).toEqual([['small'], 10]);
 });
 
@@ -58,9 +58,9 @@ test('a run of more than a day starts from the current store, with its history',
   const recorder = createRecorder(run);
   for (const value of ['1', '2']) recorder.record(send(run, put('a', value)));
   run.kernel.now += MAX_RUN_TIME;
-  const { run: kept, warning } = saved(recorder);
+  const { run: savedRun, warning } = saveAndRead(recorder);
   expect(warning).toMatch(/starts from the current store$/);
-  expect(keysOf(replayRun(kept, [1]))).toEqual(['a', 'a']);
+  expect(keysOf(replayRun(savedRun, [1]))).toEqual(['a', 'a']);
 });
 
 test('a store that does not fit even without its history is refused with the limit', () => {

@@ -39,22 +39,22 @@ async function start(options: Partial<Parameters<typeof startServer>[0]> = {}): 
 }
 
 function client(server: Server, member: number): GrpcClient {
-  const made = dial(server.endpoints[member - 1] ?? '');
-  clients.push(made);
-  return made;
+  const dialed = dial(server.endpoints[member - 1] ?? '');
+  clients.push(dialed);
+  return dialed;
 }
 
 async function keyAt(server: Server, member: number, key: string): Promise<{ value: string | undefined; revision: number }> {
-  const [kv] = fieldsOf(await client(server, member).ask(RANGE, { 1: key }), 2);
-  const of = (field: number) => fieldsOf(kv?.bytes ?? '', field)[0];
-  return { value: of(5)?.bytes, revision: of(3)?.value ?? 0 };
+  const [kv] = fieldsOf(await client(server, member).unary(RANGE, { 1: key }), 2);
+  const fieldOf = (field: number) => fieldsOf(kv?.bytes ?? '', field)[0];
+  return { value: fieldOf(5)?.bytes, revision: fieldOf(3)?.value ?? 0 };
 }
 
 /** Retries: as in etcd, a member that has not noticed the leader's crash forwards the write to it, and the write is lost. */
-async function putAtLast(client: GrpcClient, key: string, value: string): Promise<void> {
+async function putWithRetry(client: GrpcClient, key: string, value: string): Promise<void> {
   for (;;) {
     try {
-      await client.ask(PUT, { 1: key, 2: value });
+      await client.unary(PUT, { 1: key, 2: value });
       return;
     } catch (error) {
       if (!String(error).includes('request timed out')) throw error;
@@ -74,8 +74,8 @@ describe('a control script', () => {
     const other = (leader % 3) + 1;
     await server.execute('time x20');
     expect(await server.execute(`stop ${leader}`)).toMatchObject({ ok: true });
-    await expect(client(server, leader).ask(RANGE, { 1: 'a' })).rejects.toThrow('-1');
-    await putAtLast(client(server, other), 'a', 'x');
+    await expect(client(server, leader).unary(RANGE, { 1: 'a' })).rejects.toThrow('-1');
+    await putWithRetry(client(server, other), 'a', 'x');
     expect(await leaderOf(server)).not.toBe(leader);
     await server.execute(`start ${leader}`);
     expect((await keyAt(server, leader, 'a')).value).toBe('x');
@@ -83,21 +83,21 @@ describe('a control script', () => {
 
   it('partitions the cluster over HTTP, and a cancelled call is cleaned up', async () => {
     const server = await start();
-    const say = async (body: string, url = server.control) => {
+    const postControl = async (body: string, url = server.control) => {
       const answer = await fetch(url, { method: 'POST', body });
       return [answer.status, (await answer.text()).trim().split('\n')] as const;
     };
     const leader = await leaderOf(server);
-    const [status, answers] = await say(`split ${leader}|${[1, 2, 3].filter((each) => each !== leader)}\nslow all 1ms`);
+    const [status, answers] = await postControl(`split ${leader}|${[1, 2, 3].filter((each) => each !== leader)}\nslow all 1ms`);
     expect([status, answers.length]).toEqual([200, 2]);
     const call = client(server, leader).open(PUT);
     call.send({ 1: 'lonely', 2: 'x' });
     call.stream.close(8); // as a client does whose deadline has passed
     expect((await call.ended).code).toBe(-1);
-    await say('time x20\nheal');
-    await putAtLast(client(server, leader), 'a', 'x');
-    expect((await say('explode'))[0]).toBe(400);
-    expect((await say('status', server.control.replace(/.$/, 'x')))[0]).toBe(403);
+    await postControl('time x20\nheal');
+    await putWithRetry(client(server, leader), 'a', 'x');
+    expect((await postControl('explode'))[0]).toBe(400);
+    expect((await postControl('status', server.control.replace(/.$/, 'x')))[0]).toBe(403);
   });
 
   it('isolates the leader and heals: status lists only members, and the run records only effective actions', async () => {
@@ -121,15 +121,15 @@ describe('a control script', () => {
     const server = await start();
     const requester = client(server, 1);
     // The cluster lags behind the clock, as on a busy machine.
-    for (const late = performance.now() + 20; performance.now() < late; );
+    for (const busyUntil = performance.now() + 20; performance.now() < busyUntil; );
     const paused = (await server.execute('time x0')) as unknown as { at: number };
-    const put = requester.ask(PUT, { 1: 'a', 2: 'x' });
+    const put = requester.unary(PUT, { 1: 'a', 2: 'x' });
     // On the same connection, so that all earlier requests have arrived.
-    const arrive = () => expect(requester.ask('/etcdserverpb.KV/Nothing', {})).rejects.toThrow('unknown method');
-    const given = requester.open(PUT);
-    given.send({ 1: 'given up', 2: 'x' });
+    const arrive = () => expect(requester.unary('/etcdserverpb.KV/Nothing', {})).rejects.toThrow('unknown method');
+    const abandoned = requester.open(PUT);
+    abandoned.send({ 1: 'given up', 2: 'x' });
     await arrive();
-    given.stream.close(8);
+    abandoned.stream.close(8);
     await arrive();
     expect(await server.execute('status')).toMatchObject({ at: paused.at });
     await server.execute('time x1');
@@ -147,7 +147,7 @@ describe('a control script', () => {
     };
     const before = [WATCH, KEEP_ALIVE].map(open);
     await Promise.all(before.map(({ stream }) => once(stream.session as ClientHttp2Session, 'remoteSettings')));
-    await client(server, 1).ask(RANGE, { 1: 'a' }); // by now the other streams have arrived too
+    await client(server, 1).unary(RANGE, { 1: 'a' }); // by now the other streams have arrived too
     await server.execute('stop 2');
     await server.execute('stop 3');
     expect(await Promise.all(before.map(endOf))).toEqual([NO_LEADER, NO_LEADER]);
@@ -156,7 +156,7 @@ describe('a control script', () => {
 
   it('resets the cluster, keeping its addresses', async () => {
     const server = await start({ members: 1 });
-    await client(server, 1).ask(PUT, { 1: 'a', 2: 'x' });
+    await client(server, 1).unary(PUT, { 1: 'a', 2: 'x' });
     await server.execute('time x5');
     expect(await server.execute('seed 7')).toMatchObject({ ok: true });
     expect(await server.execute('status')).toMatchObject({ seed: 7, pace: 5 });
@@ -168,30 +168,30 @@ describe('recovery', () => {
   it('after a kill restores every acknowledged write', async () => {
     const keep = join(folder, 'kept');
     const server = await start({ keep });
-    const { ask } = client(server, 1);
-    await Promise.all(Array.from({ length: 50 }, (_, i) => ask(PUT, { 1: `k${i}`, 2: `\xff${i}` })));
-    const last = fieldsOf(fieldsOf(await ask(PUT, { 1: 'last', 2: 'x' }), 1)[0]?.bytes ?? '', 3)[0]?.value;
+    const { unary } = client(server, 1);
+    await Promise.all(Array.from({ length: 50 }, (_, i) => unary(PUT, { 1: `k${i}`, 2: `\xff${i}` })));
+    const last = fieldsOf(fieldsOf(await unary(PUT, { 1: 'last', 2: 'x' }), 1)[0]?.bytes ?? '', 3)[0]?.value;
     // As a kill in the middle of an append would leave it.
     const killed = join(folder, 'killed');
     copyFileSync(keep, killed);
     writeFileSync(killed, '{"type":"entr', { flag: 'a' });
     const again = await start({ keep: killed });
     expect(await keyAt(again, 2, 'last')).toEqual({ value: 'x', revision: last });
-    const all = await client(again, 3).ask(RANGE, { 1: 'k', 2: 'l' });
+    const all = await client(again, 3).unary(RANGE, { 1: 'k', 2: 'l' });
     expect(fieldsOf(all, 4)[0]?.value).toBe(50);
     expect(all).toContain(message({ 5: '\xff49' }));
     // A second restart, without any write in between.
-    const twice = join(folder, 'twice');
-    copyFileSync(killed, twice);
-    expect(await keyAt(await start({ keep: twice }), 1, 'last')).toEqual({ value: 'x', revision: last });
+    const secondCopy = join(folder, 'twice');
+    copyFileSync(killed, secondCopy);
+    expect(await keyAt(await start({ keep: secondCopy }), 1, 'last')).toEqual({ value: 'x', revision: last });
     // Two servers on one file would lose each other's acknowledged writes.
     await expect(start({ keep })).rejects.toThrow(`${keep} is kept by process ${process.pid}`);
   });
 
   it('from a saved run starts another cluster', async () => {
     const server = await start();
-    const { ask } = client(server, 1);
-    for (const value of ['x', 'y']) await ask(PUT, { 1: 'a', 2: value });
+    const { unary } = client(server, 1);
+    for (const value of ['x', 'y']) await unary(PUT, { 1: 'a', 2: value });
     await server.execute('slow 1-2 3ms');
     const file = join(folder, 'run.etcdscope.json');
     writeFileSync(file, server.save());

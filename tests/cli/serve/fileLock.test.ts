@@ -8,7 +8,7 @@ import { acquireFileLock } from '../../../src/cli/serve/fileLock.ts';
 let folder: string;
 /** The start time of each live process. */
 let startTimes: Map<number, string>;
-const claimBy = (pid: number, name = 'kept') => acquireFileLock(join(folder, name), pid, (other) => startTimes.get(other));
+const lockAs = (pid: number, name = 'kept') => acquireFileLock(join(folder, name), pid, (other) => startTimes.get(other));
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'etcdscope-claim-'));
@@ -21,12 +21,12 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 test('a second process is refused with the id of the first, until that one releases the lock', () => {
-  const release = claimBy(11);
-  expect(() => claimBy(12)).toThrow(`${join(folder, 'kept')} is kept by process 11 `);
-  expect(() => claimBy(11)).toThrow('process 11 ');
-  claimBy(12, 'another')();
+  const release = lockAs(11);
+  expect(() => lockAs(12)).toThrow(`${join(folder, 'kept')} is kept by process 11 `);
+  expect(() => lockAs(11)).toThrow('process 11 ');
+  lockAs(12, 'another')();
   release();
-  claimBy(12)();
+  lockAs(12)();
   expect(readdirSync(folder)).toEqual([]);
 });
 
@@ -34,9 +34,9 @@ test.each([
   ['is dead', undefined],
   ['is dead, and whose id was reused,', '300'],
 ])('a process that %s holds no lock', (_, startTime) => {
-  claimBy(11);
+  lockAs(11);
   startTimes.delete(11);
   if (startTime !== undefined) startTimes.set(11, startTime);
-  claimBy(12)();
+  lockAs(12)();
   expect(readdirSync(folder)).toEqual([]);
 });

@@ -60,15 +60,15 @@ afterAll(async () => {
 /** What a frame reader reports for these chunks. */
 async function readChunks(chunks: readonly Buffer[]): Promise<readonly unknown[]> {
   const received: unknown[] = [];
-  let isOver = false;
+  let hasEnded = false;
   const stream = Readable.from(chunks);
   readFrames(stream, {
     maxSize: 100,
     isGzip: true,
-    isOver: () => isOver,
+    isFinished: () => hasEnded,
     onMessage: (message) => received.push(message),
     onError({ code }) {
-      isOver = true;
+      hasEnded = true;
       received.push(code);
     },
     onEnd: (isTruncated) => received.push(isTruncated),
@@ -115,7 +115,7 @@ test('a watch stream survives any requests', async () => {
   const property = fc.asyncProperty(fc.array(anyEncoding(WatchRequest, 2), { maxLength: 4 }), async (requests) => {
     const call = client.open('/etcdserverpb.Watch/Watch');
     for (const bytes of requests) call.stream.write(encodeFrame(bytes));
-    await client.ask('/etcdserverpb.KV/Range', { 1: 'a' });
+    await client.unary('/etcdserverpb.KV/Range', { 1: 'a' });
     call.stream.end(encodeFrame('\xff'));
     expect((await call.ended).code).toBe(13);
   });

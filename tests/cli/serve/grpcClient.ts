@@ -87,7 +87,7 @@ export interface GrpcClient {
   readonly session: ClientHttp2Session;
   open(path: string, headers?: Readonly<Record<string, string>>): Call;
   /** A unary call; throws `code: message`. */
-  ask(path: string, fields: Fields, headers?: Readonly<Record<string, string>>): Promise<string>;
+  unary(path: string, fields: Fields, headers?: Readonly<Record<string, string>>): Promise<string>;
   close(): void;
 }
 
@@ -99,7 +99,7 @@ export function dial(endpoint: string): GrpcClient {
   return {
     session,
     open,
-    async ask(path, fields, headers) {
+    async unary(path, fields, headers) {
       const call = open(path, headers);
       call.stream.end(frame(message(fields)));
       const answer = await call.next();

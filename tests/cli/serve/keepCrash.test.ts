@@ -10,7 +10,7 @@ import { FileError, saveRun } from '../../../src/cli/serve/outputFiles.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
 import { cloneMember, type Member } from '../../../src/engine/server/index.ts';
 import { dial } from './grpcClient.ts';
-import { compaction, keptRun, memberOf, newRun, put, send, temporaryFolders } from './keepSupport.ts';
+import { compaction, memberOf, newRun, persistedRun, put, send, temporaryFolders } from './keepSupport.ts';
 
 /** Operation number `at` fails; a write gets half of its bytes through first. After a kill, no later operation happens either. */
 const fault = { at: Number.POSITIVE_INFINITY, isKill: false, operations: [] as string[] }; // starts empty
@@ -103,15 +103,15 @@ test.each([
     const path = join(folder, 'kept');
     const [first, ...rest] = members;
     if (first !== undefined) createKeepWriter(path).persist(first);
-    const keeper = createKeepWriter(path);
+    const writer = createKeepWriter(path);
     let acknowledged = 0;
     failAt(at, isKill);
     try {
       for (const member of rest) {
-        keeper.persist(member);
+        writer.persist(member);
         acknowledged++;
       }
-      keeper.close();
+      writer.close();
     } catch (error) {
       expect(error).toBeInstanceOf(FileError);
     }
@@ -134,7 +134,7 @@ describe('a full disk', () => {
   test('at each file operation of the start refuses to serve or goes on, and leaves the store', async () => {
     const folder = newFolder();
     const keep = join(folder, 'kept');
-    keptRun(keep).write(put('a', '1'));
+    persistedRun(keep).write(put('a', '1'));
     let refusals = 0;
     for (let at = 0, isReached = true; isReached; at++) {
       failAt(at);
@@ -156,9 +156,9 @@ describe('a full disk', () => {
     const keep = join(newFolder(), 'kept');
     const server = await startServer({ members: 1, port: 0, seed: 1, keep });
     const client = dial(server.endpoints[0] ?? '');
-    await client.ask('/etcdserverpb.KV/Put', { 1: 'a', 2: '1' });
+    await client.unary('/etcdserverpb.KV/Put', { 1: 'a', 2: '1' });
     failAt(0);
-    const outcome = client.ask('/etcdserverpb.KV/Put', { 1: 'b', 2: '2' }).then(
+    const outcome = client.unary('/etcdserverpb.KV/Put', { 1: 'b', 2: '2' }).then(
       () => 'acknowledged',
       () => 'failed',
     );
@@ -171,7 +171,7 @@ describe('a full disk', () => {
 
   test('at a reset stops the server and leaves the store', async () => {
     const keep = join(newFolder(), 'kept');
-    keptRun(keep).write(put('a', '1'));
+    persistedRun(keep).write(put('a', '1'));
     const server = await startServer({ members: 1, port: 0, seed: 1, keep });
     failAt(3);
     expect(await server.execute('reset')).toMatchObject({ ok: false, error: expect.stringContaining('ENOSPC') });

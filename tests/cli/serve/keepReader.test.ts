@@ -9,7 +9,7 @@ import { FileError } from '../../../src/cli/serve/outputFiles.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
 import { raftEntryAt } from '../../../src/engine/raft/index.ts';
 import { diskRecords } from '../../../src/sim/environment/disk.ts';
-import { keptRun, memberOf, newRun, put, send, stateOf, temporaryFolders } from './keepSupport.ts';
+import { memberOf, newRun, persistedRun, put, send, stateOf, temporaryFolders } from './keepSupport.ts';
 
 const path = join(temporaryFolders()(), 'kept');
 const KEYS = ['old', 'k1', 'k2', 'k3'];
@@ -18,7 +18,7 @@ const KEYS = ['old', 'k1', 'k2', 'k3'];
 function version2(): string {
   const run = newRun();
   send(run, put('old', 'value'));
-  const { write } = keptRun(path, run);
+  const { write } = persistedRun(path, run);
   for (const key of KEYS.slice(1)) write(put(key, 'value'));
   return readFileSync(path, 'latin1');
 }

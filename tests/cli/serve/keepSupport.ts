@@ -56,7 +56,7 @@ export function send(run: InlineRun, request: Request) {
 }
 
 /** A run whose requests are persisted before `write` returns, as in `serve`. */
-export function keptRun(path: string, run = newRun()) {
+export function persistedRun(path: string, run = newRun()) {
   const warnings: string[] = [];
   const keeper = createKeepWriter(path, (message) => warnings.push(message));
   keeper.persist(memberOf(run));

@@ -19,7 +19,7 @@ import { snapshotSize } from '../../../src/cli/serve/keepFormat.ts';
 import { readKeepFile } from '../../../src/cli/serve/keepReader.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
 import { actInline, advanceInline, SECOND } from '../../../src/sim/index.ts';
-import { compaction, keptRun, memberOf, newRun, put, send, stateOf, temporaryFolders } from './keepSupport.ts';
+import { compaction, memberOf, newRun, persistedRun, put, send, stateOf, temporaryFolders } from './keepSupport.ts';
 
 const newFolder = temporaryFolders();
 const read = (path: string) => readKeepFile(path, (warning) => expect.unreachable(warning));
@@ -29,7 +29,7 @@ const MIB = 1024 * 1024;
 describe('the restored store', () => {
   test('has the keys, history, leases, roles and membership changes, from entries and from a snapshot', () => {
     const path = join(newFolder(), 'kept');
-    const { run, write } = keptRun(path, newRun(3));
+    const { run, write } = persistedRun(path, newRun(3));
     write({ type: 'leaseGrant', id: toId64(7), ttl: 600 });
     write(put('\0\n\r"\xff', String.fromCharCode(...Array.from({ length: 256 }, (_, i) => i))));
     write(put('a', '1'));
@@ -42,13 +42,13 @@ describe('the restored store', () => {
     const state = stateOf(run);
     expect(state).toMatchObject({ kv: { revision: 4 }, leases: [{}], auth: { roles: [{}] }, membership: { removed: [{}] } });
     expect(read(path)).toEqual(state);
-    keptRun(path, run);
+    persistedRun(path, run);
     expect(read(path)).toEqual(state);
   });
 
   test('has no gap if the entries have left the log before they were persisted', () => {
     const path = join(newFolder(), 'kept');
-    const { run, keeper } = keptRun(path);
+    const { run, keeper } = persistedRun(path);
     Object.assign(memberOf(run).config, { catchUpEntries: 0 });
     for (let i = 0; i < 120; i++) send(run, put(`k${i}`, 'v'));
     keeper.persist(memberOf(run));
@@ -57,7 +57,7 @@ describe('the restored store', () => {
 
   test('follows a forced new cluster, although its log is shorter', () => {
     const path = join(newFolder(), 'kept');
-    const { run, keeper, write } = keptRun(path, newRun(3));
+    const { run, keeper, write } = persistedRun(path, newRun(3));
     advanceInline(run, run.kernel.now + 5 * SECOND);
     write(put('a', '1'));
     advanceInline(run, run.kernel.now + SECOND);
@@ -78,7 +78,7 @@ describe('the restored store', () => {
 
   test('does not go back when only a lagging member still runs', () => {
     const path = join(newFolder(), 'kept');
-    const { run, keeper, write } = keptRun(path, newRun(3));
+    const { run, keeper, write } = persistedRun(path, newRun(3));
     actInline(run, { type: 'crash', member: 3 });
     advanceInline(run, run.kernel.now + 5 * SECOND);
     write(put('a', '1'));
@@ -96,7 +96,7 @@ describe('the restored store', () => {
 
   test('can be larger than a run file', () => {
     const path = join(newFolder(), 'kept');
-    const { write } = keptRun(path);
+    const { write } = persistedRun(path);
     for (let i = 0; i < 9; i++) write(put('k', '\0'.repeat(1_000_000))); // 54 MB as JSON
     const state = read(path);
     expect(state?.kv.versions).toHaveLength(9);
@@ -111,7 +111,7 @@ describe('the file stays within twice the store plus 1 MiB', () => {
     ['high bytes, never compacted', '\xff', 0],
   ])('with values of %s', (_, byte, compactEvery) => {
     const path = join(newFolder(), 'kept');
-    const { run, write } = keptRun(path);
+    const { run, write } = persistedRun(path);
     for (let i = 1; i <= 20; i++) {
       write(put('k', byte.repeat(200_000)));
       if (compactEvery > 0 && i % compactEvery === 0) write(compaction(i + 1));
@@ -132,7 +132,7 @@ describe('the path', () => {
     mkdirSync(join(folder, 'data'));
     prepare(folder);
     symlinkSync('data/kept', join(folder, 'link'));
-    keptRun(join(folder, 'link')).write(put('a', '1'));
+    persistedRun(join(folder, 'link')).write(put('a', '1'));
     expect(lstatSync(join(folder, 'link')).isSymbolicLink()).toBe(true);
     expect(keysIn(join(folder, 'data/kept'))).toEqual(['a']);
   });
@@ -141,7 +141,7 @@ describe('the path', () => {
     const path = join(newFolder(), 'kept');
     writeFileSync(path, '');
     chmodSync(path, mode);
-    keptRun(path);
+    persistedRun(path);
     expect(statSync(path).mode & 0o777).toBe(mode);
   });
 
@@ -153,7 +153,7 @@ describe('the path', () => {
     const folder = newFolder();
     writeFileSync(join(folder, 'other'), 'mine');
     prepare(join(folder, 'kept.next'));
-    keptRun(join(folder, 'kept'));
+    persistedRun(join(folder, 'kept'));
     expect(readdirSync(folder)).toEqual(['kept', 'other']);
     expect(readFileSync(join(folder, 'other'), 'utf8')).toBe('mine');
   });
@@ -194,7 +194,7 @@ describe('a file that another program changes', () => {
     for (const isWritten of [true, false]) {
       const folder = newFolder();
       const path = join(folder, 'kept');
-      const { write, keeper, warnings } = keptRun(path);
+      const { write, keeper, warnings } = persistedRun(path);
       write(put('a', '1'));
       change(path);
       const foreign = isSetAside ? [readFileSync(path, 'utf8')] : [];
@@ -209,7 +209,7 @@ describe('a file that another program changes', () => {
 
   test('fails the write if its folder was deleted', () => {
     const folder = newFolder();
-    const { write } = keptRun(join(folder, 'kept'));
+    const { write } = persistedRun(join(folder, 'kept'));
     rmSync(folder, { recursive: true });
     expect(() => write(put('a', '1'))).toThrow('cannot write');
   });

@@ -87,7 +87,9 @@ test('--max-learners limits the number of learners', () => {
     options: optionsOf('--max-learners=2'),
     snapshot: undefined,
   });
-  const answers = [7, 8, 9].map((name) => ask(run, { type: 'memberAdd', peerUrls: [`http://n${name}:2380`], isLearner: true }));
+  const answers = [7, 8, 9].map((name) =>
+    sendRequest(run, { type: 'memberAdd', peerUrls: [`http://n${name}:2380`], isLearner: true }),
+  );
   expect(answers).toEqual(['ok', 'ok', 'tooManyLearners']);
 });
 
@@ -100,10 +102,10 @@ function answerTo(request: UnaryRequest, options: ServerOptions): string | undef
     for (const member of others) actInline(run, { type, member });
     advanceInline(run, run.kernel.now + SECOND / 2);
   }
-  return ask(run, request);
+  return sendRequest(run, request);
 }
 
-function ask(run: InlineRun, request: UnaryRequest): string | undefined {
+function sendRequest(run: InlineRun, request: UnaryRequest): string | undefined {
   actInline(run, {
     type: 'call',
     call: run.kernel.done + 1,

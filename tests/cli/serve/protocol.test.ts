@@ -50,7 +50,7 @@ async function sendRaw(...parts: readonly string[]): Promise<string> {
   const response = once(socket, 'data');
   for (const part of parts) {
     await new Promise((written) => socket.write(part, 'latin1', written));
-    await client.ask(RANGE, { 1: 'a' }); // a round trip, during which the server reads the part
+    await client.unary(RANGE, { 1: 'a' }); // a round trip, during which the server reads the part
   }
   const [data] = await response;
   socket.destroy();
@@ -63,7 +63,7 @@ describe('gRPC', () => {
     for (let i = 0; i < count; i++) watch.send({ 1: message({ 1: `half/${i}` }) });
     watch.stream.end();
     for (let i = 0; i < count; i++) await watch.next();
-    await client.ask(PUT, { 1: `half/${count - 1}`, 2: 'x' });
+    await client.unary(PUT, { 1: `half/${count - 1}`, 2: 'x' });
     expect(fieldsOf((await watch.next()) ?? '', 11)).toHaveLength(1);
     watch.stream.close(constants.NGHTTP2_CANCEL);
   });
@@ -80,10 +80,10 @@ describe('gRPC', () => {
   });
 
   it('takes a waiter out of a lock’s queue at its deadline', async () => {
-    await client.ask(LOCK, { 1: 'door' });
-    await expect(client.ask(LOCK, { 1: 'door' }, { 'grpc-timeout': '100m' })).rejects.toThrow('-1');
+    await client.unary(LOCK, { 1: 'door' });
+    await expect(client.unary(LOCK, { 1: 'door' }, { 'grpc-timeout': '100m' })).rejects.toThrow('-1');
     await expect
-      .poll(async () => fieldsOf(await client.ask(RANGE, { 1: 'door/', 2: 'door0' }), 2), { timeout: 60_000 })
+      .poll(async () => fieldsOf(await client.unary(RANGE, { 1: 'door/', 2: 'door0' }), 2), { timeout: 60_000 })
       .toHaveLength(1);
   });
 
@@ -121,7 +121,7 @@ describe('gRPC', () => {
   });
 
   it.each(['nosuch', 'etcdserverpb.KV', ' '])('does not know the health of the service "%s"', async (service) => {
-    await expect(client.ask(`${HEALTH}/Check`, { 1: service })).rejects.toThrow('5: unknown service');
+    await expect(client.unary(`${HEALTH}/Check`, { 1: service })).rejects.toThrow('5: unknown service');
     const watch = client.open(`${HEALTH}/Watch`);
     watch.send({ 1: service });
     expect(await watch.next()).toBe('\x08\x03');
@@ -129,8 +129,8 @@ describe('gRPC', () => {
   });
 
   it('knows the health of the whole server', async () => {
-    expect(await client.ask(`${HEALTH}/Check`, {})).toBe('\x08\x01');
-    expect(await client.ask(`${HEALTH}/List`, {})).toBe('\x0a\x06\x0a\x00\x12\x02\x08\x01');
+    expect(await client.unary(`${HEALTH}/Check`, {})).toBe('\x08\x01');
+    expect(await client.unary(`${HEALTH}/List`, {})).toBe('\x0a\x06\x0a\x00\x12\x02\x08\x01');
   });
 
   // Node 20 ends a connection after a burst of 1,000 resets (docs/clients.md).
@@ -151,7 +151,7 @@ describe('gRPC', () => {
       await calls[0]?.next();
       for (const call of calls) call.stream.close(code);
     }
-    await own.ask(PUT, { 1: 'standing', 2: 'x' });
+    await own.unary(PUT, { 1: 'standing', 2: 'x' });
     expect(fieldsOf((await watch.next()) ?? '', 11)).toHaveLength(1);
     own.close();
   });
@@ -230,7 +230,7 @@ describe('the gateway over WebSocket', () => {
     const watch = await open(path);
     watch.send({ create_request: { key: base64(path) } });
     expect(await watch.next()).toMatchObject({ result: { created: true } });
-    await client.ask(PUT, { 1: path, 2: 'x' });
+    await client.unary(PUT, { 1: path, 2: 'x' });
     expect(await watch.next()).toMatchObject({ result: { events: [{ kv: { value: base64('x') } }] } });
     // One value in two messages, the second of them binary.
     watch.socket.send('{\n"cancel_request":');
@@ -283,7 +283,7 @@ describe('the gateway over WebSocket', () => {
     ];
     for (const call of calls) call.send({ key: base64('a') });
     const responses = await Promise.all(calls.map((call) => call.next()));
-    await client.ask('/etcdserverpb.Auth/AuthDisable', {}, { token });
+    await client.unary('/etcdserverpb.Auth/AuthDisable', {}, { token });
     expect(responses).toMatchObject([{ code: 3 }, { header: {} }, { header: {} }]);
   });
 });
@@ -296,7 +296,7 @@ it('closes only the connection whose request throws', async () => {
   const target: ConsoleTarget = { now: () => 0, request: fail, openStream: fail, sleep: fail };
   const port = await openPort(0, endpointAt, () => ({ target, close() {} }));
   await expect(fetch(`http://${endpointAt(port.port)}/version`)).rejects.toThrow();
-  await expect(dial(endpointAt(port.port)).ask(RANGE, { 1: 'a' })).rejects.toThrow('-1');
+  await expect(dial(endpointAt(port.port)).unary(RANGE, { 1: 'a' })).rejects.toThrow('-1');
   await once(new WebSocket(`ws://${endpointAt(port.port)}/v3/watch`), 'close');
   expect(stderr.mock.calls.filter(([text]) => String(text).includes('a bug'))).toHaveLength(3);
   stderr.mockRestore();

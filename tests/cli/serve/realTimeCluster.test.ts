@@ -6,7 +6,7 @@ import { startCluster } from '../../../src/cli/serve/realTimeCluster.ts';
 
 it('serves no client until a quorum has published the member', async () => {
   const run = createServedRun({ members: 2, seed: 1, clientPorts: [1, 2], snapshot: undefined });
-  const cluster = startCluster(run, { ordinalOf: () => 0, placeOf: () => 0 });
+  const cluster = startCluster(run, { ordinalOf: () => 0, ordinalOfMember: () => 0 });
   const received: string[] = [];
   const bothAreUp = new Promise<void>((fulfil) => {
     cluster.onMember((ordinal, state) => {

@@ -27,45 +27,48 @@ const client = (member: number) => clients[member - 1] as GrpcClient; // there a
 
 /** Reads a key from a member; undefined if it does not exist. */
 async function valueAt(member: number, key: string): Promise<string | undefined> {
-  const [kv] = fieldsOf(await client(member).ask(RANGE, { 1: key }), 2);
+  const [kv] = fieldsOf(await client(member).unary(RANGE, { 1: key }), 2);
   return kv && fieldsOf(kv.bytes, 5)[0]?.bytes;
 }
 
 describe('gRPC', () => {
   it('reads at one member what was put at another', async () => {
-    const put = await client(1).ask(PUT, { 1: 'name', 2: 'etcd' });
+    const put = await client(1).unary(PUT, { 1: 'name', 2: 'etcd' });
     const revision = fieldsOf(fieldsOf(put, 1)[0]?.bytes ?? '', 3)[0]?.value;
     expect(revision).toBeGreaterThan(1);
-    const [kv] = fieldsOf(await client(2).ask(RANGE, { 1: 'name' }), 2);
+    const [kv] = fieldsOf(await client(2).unary(RANGE, { 1: 'name' }), 2);
     expect(kv?.bytes).toBe(message({ 1: 'name', 2: revision ?? 0, 3: revision ?? 0, 4: 1, 5: 'etcd' }));
   });
 
   it('decides a transaction by a comparison over a range, whose end is field 64', async () => {
-    await client(1).ask(PUT, { 1: 'range/b', 2: 'x' });
+    await client(1).unary(PUT, { 1: 'range/b', 2: 'x' });
     // Nothing below range/ was created at revision 1.
     const compare = message({ 1: 3, 2: 1, 3: 'range/', 5: 1, 64: 'range0' });
-    const txn = await client(3).ask('/etcdserverpb.KV/Txn', { 1: compare, 2: message({ 2: message({ 1: 'decided', 2: 'yes' }) }) });
+    const txn = await client(3).unary('/etcdserverpb.KV/Txn', {
+      1: compare,
+      2: message({ 2: message({ 1: 'decided', 2: 'yes' }) }),
+    });
     expect(fieldsOf(txn, 2)[0]?.value).toBe(1);
     expect(await valueAt(1, 'decided')).toBe('yes');
   });
 
   it('reports errors as etcd does', async () => {
-    await expect(client(1).ask(PUT, { 2: 'x' })).rejects.toThrow('3: etcdserver: key is not provided');
-    await expect(client(1).ask(RANGE, { 1: 'a', 4: 1_000_000 })).rejects.toThrow(
+    await expect(client(1).unary(PUT, { 2: 'x' })).rejects.toThrow('3: etcdserver: key is not provided');
+    await expect(client(1).unary(RANGE, { 1: 'a', 4: 1_000_000 })).rejects.toThrow(
       '11: etcdserver: mvcc: required revision is a future revision',
     );
-    await expect(client(1).ask('/etcdserverpb.KV/Nothing', {})).rejects.toThrow(
+    await expect(client(1).unary('/etcdserverpb.KV/Nothing', {})).rejects.toThrow(
       '12: unknown method Nothing for service etcdserverpb.KV',
     );
-    await expect(client(1).ask('/some.Service/Ask', {})).rejects.toThrow('12: unknown service some.Service');
+    await expect(client(1).unary('/some.Service/Ask', {})).rejects.toThrow('12: unknown service some.Service');
   });
 
   it('takes requests up to 1.5 MiB', async () => {
-    await client(1).ask(PUT, { 1: 'large', 2: 'x'.repeat(1_500_000) });
-    await expect(client(1).ask(PUT, { 1: 'large', 2: 'x'.repeat(1_600_000) })).rejects.toThrow(
+    await client(1).unary(PUT, { 1: 'large', 2: 'x'.repeat(1_500_000) });
+    await expect(client(1).unary(PUT, { 1: 'large', 2: 'x'.repeat(1_600_000) })).rejects.toThrow(
       '3: etcdserver: request is too large',
     );
-    await expect(client(1).ask(PUT, { 1: 'large', 2: 'x'.repeat(2_200_000) })).rejects.toThrow(
+    await expect(client(1).unary(PUT, { 1: 'large', 2: 'x'.repeat(2_200_000) })).rejects.toThrow(
       '8: grpc: received message larger than max (2200012 vs. 2097152)',
     );
     expect((await valueAt(1, 'large'))?.length).toBe(1_500_000);
@@ -83,26 +86,26 @@ describe('gRPC', () => {
     watch.send({ 2: message({ 1: 9 }) });
     const canceled = (await watch.next()) ?? '';
     expect([fieldsOf(canceled, 2)[0]?.value, fieldsOf(canceled, 4)[0]?.value]).toEqual([9, 1]);
-    await client(1).ask(PUT, { 1: 'seen/b', 2: 'x' });
+    await client(1).unary(PUT, { 1: 'seen/b', 2: 'x' });
     const event = fieldsOf((await watch.next()) ?? '', 11);
     expect(event.map(({ bytes }) => fieldsOf(fieldsOf(bytes, 2)[0]?.bytes ?? '', 1)[0]?.bytes)).toEqual(['seen/b']);
     watch.stream.close();
   });
 
   it('answers a progress request once, even after one that it ignored', async () => {
-    const put = await client(2).ask(PUT, { 1: 'far/', 2: 'x' });
+    const put = await client(2).unary(PUT, { 1: 'far/', 2: 'x' });
     const revision = fieldsOf(fieldsOf(put, 1)[0]?.bytes ?? '', 3)[0]?.value ?? 0;
     const watch = client(2).open(WATCH);
     // Field 3, an empty message.
-    const askProgress = () => watch.stream.write(frame('\x1a\x00'));
+    const requestProgress = () => watch.stream.write(frame('\x1a\x00'));
     // A watch that begins later has no progress yet.
     watch.send({ 1: message({ 1: 'far/', 3: revision + 1 }) });
-    askProgress();
+    requestProgress();
     watch.send({ 1: message({ 1: 'far/other' }) });
     for (let i = 0; i < 2; i++) expect(fieldsOf((await watch.next()) ?? '', 3)[0]?.value).toBe(1);
-    await client(2).ask(PUT, { 1: 'far/', 2: 'y' });
+    await client(2).unary(PUT, { 1: 'far/', 2: 'y' });
     expect(fieldsOf((await watch.next()) ?? '', 11)).toHaveLength(1);
-    askProgress();
+    requestProgress();
     watch.send({ 1: message({ 1: 'far/last' }) });
     const output = [await watch.next(), await watch.next()];
     expect(output.map((each = '') => fieldsOf(each, 3)[0]?.value)).toEqual([undefined, 1]);
@@ -117,7 +120,7 @@ describe('gRPC', () => {
     watch.stream.pause();
     // More than the server buffers for one client.
     const count = 60;
-    for (let i = 0; i < count; i++) await client(1).ask(PUT, { 1: `flood/${i}`, 2: 'x'.repeat(100_000) });
+    for (let i = 0; i < count; i++) await client(1).unary(PUT, { 1: `flood/${i}`, 2: 'x'.repeat(100_000) });
     watch.stream.resume();
     const keys: (string | undefined)[] = [];
     while (keys.length < count) {
@@ -129,17 +132,17 @@ describe('gRPC', () => {
   });
 
   it('keeps a lease alive, and passes a lock to the next waiter', async () => {
-    const lease = fieldsOf(await client(1).ask('/etcdserverpb.Lease/LeaseGrant', { 1: 60 }), 2)[0]?.id ?? ZERO_ID;
-    const alive = client(2).open('/etcdserverpb.Lease/LeaseKeepAlive');
-    alive.stream.write(frame(varintField(1, lease)));
-    expect(fieldsOf((await alive.next()) ?? '', 3)[0]?.value).toBe(60);
-    alive.stream.end();
-    expect((await alive.ended).code).toBe(0);
+    const lease = fieldsOf(await client(1).unary('/etcdserverpb.Lease/LeaseGrant', { 1: 60 }), 2)[0]?.id ?? ZERO_ID;
+    const keepAlive = client(2).open('/etcdserverpb.Lease/LeaseKeepAlive');
+    keepAlive.stream.write(frame(varintField(1, lease)));
+    expect(fieldsOf((await keepAlive.next()) ?? '', 3)[0]?.value).toBe(60);
+    keepAlive.stream.end();
+    expect((await keepAlive.ended).code).toBe(0);
 
     const lock = '/v3lockpb.Lock/Lock';
-    const first = fieldsOf(await client(1).ask(lock, { 1: 'door' }), 2)[0]?.bytes ?? '';
-    const second = client(2).ask(lock, { 1: 'door' });
-    await client(3).ask('/v3lockpb.Lock/Unlock', { 1: first });
+    const first = fieldsOf(await client(1).unary(lock, { 1: 'door' }), 2)[0]?.bytes ?? '';
+    const second = client(2).unary(lock, { 1: 'door' });
+    await client(3).unary('/v3lockpb.Lock/Unlock', { 1: first });
     expect(fieldsOf(await second, 2)[0]?.bytes).toMatch(/^door\//);
   });
 });
@@ -154,7 +157,7 @@ describe('HTTP/1.1 at the same port', () => {
     expect(await page('/health')).toEqual([200, '{"health":"true","reason":""}']);
     expect(await page('/version')).toEqual([200, expect.stringContaining('"etcdserver":"3.6.14"')]);
     expect(await page('/metrics')).toEqual([200, expect.stringContaining('etcd_server_has_leader 1')]);
-    await client(1).ask(PUT, { 1: 'json', 2: 'x' });
+    await client(1).unary(PUT, { 1: 'json', 2: 'x' });
     expect(await page('/v3/kv/range', '{"key":"anNvbg=="}')).toEqual([200, expect.stringContaining('"value":"eA=="')]);
     expect((await page('/v3/kv/put', '{"value":"eA=="}'))[0]).toBe(400);
   });

@@ -22,7 +22,7 @@ const PUT = '/etcdserverpb.KV/Put';
 
 interface Tab {
   readonly page: Channel;
-  readonly line: Subchannel;
+  readonly subchannel: Subchannel;
   readonly endpoints: readonly string[];
 }
 
@@ -38,16 +38,16 @@ async function openTab(before: readonly number[] = []): Promise<Tab> {
   let ports: readonly number[] = before;
   const cluster = startCluster(createInlineRun(freshScenario(3, 1)), {
     ordinalOf: (endpoint) => ports.findIndex((port) => endpoint === `127.0.0.1:${port}`) + 1,
-    placeOf: () => 0,
+    ordinalOfMember: () => 0,
   });
   clusters.push(cluster);
   cluster.setPace(10);
   const [page, server] = connectEnds();
   pages.push(page);
   server.offer(TAB, tabPorts(server, 0));
-  page.offer(EXTERNAL_CLIENT, (_greeting, line) => {
+  page.offer(EXTERNAL_CLIENT, (_greeting, subchannel) => {
     const { target, close } = cluster.connect();
-    const { onMessage, onEnd } = serveTarget(target, line);
+    const { onMessage, onEnd } = serveTarget(target, subchannel);
     return {
       onMessage,
       onEnd(why) {
@@ -57,7 +57,7 @@ async function openTab(before: readonly number[] = []): Promise<Tab> {
     };
   });
   const greeting: TabGreeting = { ports: before, cluster: ['up', 'up', 'up'] };
-  const line = await new Promise<Subchannel>((fulfil) => {
+  const subchannel = await new Promise<Subchannel>((fulfil) => {
     const opened: Subchannel = page.open(TAB, greeting, {
       onMessage(message) {
         ports = (message as TabPorts).ports;
@@ -66,7 +66,7 @@ async function openTab(before: readonly number[] = []): Promise<Tab> {
       onEnd: () => undefined,
     });
   });
-  return { page, line, endpoints: ports.slice(0, 3).map((port) => `127.0.0.1:${port}`) };
+  return { page, subchannel, endpoints: ports.slice(0, 3).map((port) => `127.0.0.1:${port}`) };
 }
 
 /** The outcome of a new connection attempt. */
@@ -75,7 +75,7 @@ async function answerAt(endpoint = ''): Promise<string> {
   const refused = new Promise<string>((fulfil) =>
     client.session.on('error', (error: NodeJS.ErrnoException) => fulfil(`${error.code}`)),
   );
-  const answered = client.ask(PUT, { 1: 'key', 2: 'x' }).then(() => 'answered');
+  const answered = client.unary(PUT, { 1: 'key', 2: 'x' }).then(() => 'answered');
   answered.catch(() => undefined);
   const output = await Promise.race([refused, answered.catch(() => refused)]);
   client.close();
@@ -85,7 +85,7 @@ async function answerAt(endpoint = ''): Promise<string> {
 it('forwards calls to the cluster in the tab until the page disconnects', async () => {
   const { page, endpoints } = await openTab();
   const client = dial(endpoints[0] ?? '');
-  await client.ask(PUT, { 1: 'name', 2: 'etcd' });
+  await client.unary(PUT, { 1: 'name', 2: 'etcd' });
   const watch = client.open('/etcdserverpb.Watch/Watch');
   watch.send({ 1: '\n\x04name' });
   expect(await watch.next()).toBeDefined();
@@ -105,22 +105,22 @@ it('has the same ports again after a reload', async () => {
 });
 
 it('closes the port of a member that is stopped, and opens it again', async () => {
-  const { line, endpoints } = await openTab();
-  const say = (member: number, state: MemberState) => line.send({ member, state } satisfies TabUpdate);
-  say(2, 'down');
+  const { subchannel, endpoints } = await openTab();
+  const sendState = (member: number, state: MemberState) => subchannel.send({ member, state } satisfies TabUpdate);
+  sendState(2, 'down');
   await expect.poll(() => answerAt(endpoints[1])).toBe('ECONNREFUSED');
   expect(await answerAt(endpoints[0])).toBe('answered');
-  say(2, 'up');
+  sendState(2, 'up');
   await expect.poll(() => answerAt(endpoints[1])).toBe('answered');
 });
 
 it('drops all connections when the page opens another cluster', async () => {
-  const { line, endpoints } = await openTab();
+  const { subchannel, endpoints } = await openTab();
   const client = dial(endpoints[0] ?? '');
-  await client.ask(PUT, { 1: 'name', 2: 'etcd' });
-  const gone = new Promise((fulfil) => client.session.on('close', () => fulfil('gone')));
-  line.send({ cluster: ['up', 'up', 'down'] } satisfies TabUpdate);
-  expect(await gone).toBe('gone');
+  await client.unary(PUT, { 1: 'name', 2: 'etcd' });
+  const sessionClosed = new Promise((fulfil) => client.session.on('close', () => fulfil('gone')));
+  subchannel.send({ cluster: ['up', 'up', 'down'] } satisfies TabUpdate);
+  expect(await sessionClosed).toBe('gone');
   expect(await answerAt(endpoints[0])).toBe('answered');
   await expect.poll(() => answerAt(endpoints[2])).toBe('ECONNREFUSED');
 });

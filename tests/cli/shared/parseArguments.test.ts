@@ -119,10 +119,10 @@ describe('sim', () => {
       };
       return { quota, count: counts.writesAnswered };
     };
-    const plenty = writesOf();
-    const none = writesOf('--quota', '1');
-    expect([plenty.quota, none.quota]).toEqual([undefined, 1]);
-    expect(none.count).toBeLessThan(plenty.count); // deletions need no space
+    const withDefaultQuota = writesOf();
+    const withTinyQuota = writesOf('--quota', '1');
+    expect([withDefaultQuota.quota, withTinyQuota.quota]).toEqual([undefined, 1]);
+    expect(withTinyQuota.count).toBeLessThan(withDefaultQuota.count); // deletions need no space
   });
 
   test('several seeds give a list of runs in JSON, and a summary line in text', { tags: 'long' }, () => {

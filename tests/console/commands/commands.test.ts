@@ -4,7 +4,7 @@ import { toId64, utf8Decode, utf8Encode, ZERO_ID } from '../../../src/base/index
 import { type ConsoleTarget, collectRun, etcdctl, type StreamEvent } from '../../../src/console/index.ts';
 import type { ApiErrorCode } from '../../../src/engine/server/api/errors.ts';
 import type { CallOutcome, KeyValue, UnaryRequest, WatchResponse } from '../../../src/engine/server/api/index.ts';
-import { answering, loadSession, run } from '../support.ts';
+import { loadSession, run, stubTarget } from '../support.ts';
 
 const header = { clusterId: toId64(0xcdf818194e3a8c32n), memberId: toId64(0x8e9e05c52164694dn), revision: 7, raftTerm: 2 };
 const empty: CallOutcome = { ok: true, response: { type: 'range', header, kvs: [], more: false, count: 0 } };
@@ -17,16 +17,16 @@ const pair = (key: string, value: string, lease = ZERO_ID): KeyValue => ({
   version: 3,
 });
 
-function ask(args: readonly string[]): UnaryRequest | undefined {
-  const target = answering((request) => (request.type === 'range' ? empty : { ok: false, error: { code: 'stopped' } }));
+function requestOf(args: readonly string[]): UnaryRequest | undefined {
+  const target = stubTarget((request) => (request.type === 'range' ? empty : { ok: false, error: { code: 'stopped' } }));
   run(args, target);
-  return target.asked[0];
+  return target.requests[0];
 }
 
-function ranged(args: readonly string[], kvs: readonly KeyValue[]): string {
+function rangeOutput(args: readonly string[], kvs: readonly KeyValue[]): string {
   return run(
     args,
-    answering(() => ({ ok: true, response: { type: 'range', header, kvs, more: false, count: kvs.length } })),
+    stubTarget(() => ({ ok: true, response: { type: 'range', header, kvs, more: false, count: kvs.length } })),
   ).stdout;
 }
 
@@ -59,12 +59,12 @@ describe('requests', () => {
     [['member', 'list'], { type: 'memberList', linearizable: true }],
     [['member', 'list', '--consistency=s'], { linearizable: false }],
   ])('%j', (args, expected) => {
-    expect(ask(args)).toMatchObject(expected);
+    expect(requestOf(args)).toMatchObject(expected);
   });
 
   test('endpoints come from the flag, then the variable, then the console default', () => {
     const seen: (readonly string[])[] = [];
-    const base = answering(() => empty);
+    const base = stubTarget(() => empty);
     const target: ConsoleTarget = {
       ...base,
       request: (call, onReply) => {
@@ -79,27 +79,27 @@ describe('requests', () => {
   });
 
   test('a range is deleted after a warning and two seconds, at once with --range', () => {
-    const deleted = answering(() => ({
+    const deleted = stubTarget(() => ({
       ok: true,
       response: { type: 'deleteRange', header, deleted: 2, prevKvs: [pair('a', '1')] },
     }));
-    const ran = run(['del', 'a', 'c', '--prev-kv'], deleted);
-    expect(ran.stderr).toBe(
+    const result = run(['del', 'a', 'c', '--prev-kv'], deleted);
+    expect(result.stderr).toBe(
       'Warning: Keys between "a" and "c" will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide `--range` flag to avoid the delay.\n',
     );
-    expect(ran).toMatchObject({ stdout: '2\na\n1\n', exit: 0, took: 2_000_000 });
+    expect(result).toMatchObject({ stdout: '2\na\n1\n', exit: 0, took: 2_000_000 });
     expect(run(['del', 'a', 'c', '--range'], deleted)).toMatchObject({ stdout: '2\na\n1\n', stderr: '', took: 0 });
   });
 
   test('a deadline that has passed needs no call', () => {
-    const target = answering(() => empty);
+    const target = stubTarget(() => empty);
     expect(run(['get', 'a', '--command-timeout=0s'], target)).toMatchObject({
       exit: 1,
       stderr: expect.stringMatching(
         /^\{.*"method":"\/etcdserverpb\.KV\/Range","attempt":0,.*\}\nError: context deadline exceeded\n$/,
       ),
     });
-    expect(target.asked).toEqual([]);
+    expect(target.requests).toEqual([]);
   });
 });
 
@@ -107,18 +107,18 @@ describe('printing', () => {
   test('numbers beyond 2^53 keep their digits, ids are unsigned, leases signed', () => {
     const lease = toId64(0xffff_ffff_ffff_fff0n);
     const kvs = [pair('k', '\xff\0', lease)];
-    expect(ranged(['get', 'k', '-w', 'json'], kvs)).toBe(
+    expect(rangeOutput(['get', 'k', '-w', 'json'], kvs)).toBe(
       '{"header":{"cluster_id":14841639068965178418,"member_id":10276657743932975437,"revision":7,"raft_term":2},"kvs":[{"key":"aw==","create_revision":2,"mod_revision":5,"version":3,"value":"/wA=","lease":-16}],"count":1}\n',
     );
-    expect(ranged(['get', 'k', '-w', 'fields'], kvs)).toContain('"Value" : "\\xff\\x00"\n"Lease" : -16\n');
-    expect(ranged(['get', 'k', '-w', 'fields', '--hex'], kvs)).toContain('"ClusterID" : cdf818194e3a8c32\n');
-    expect(ranged(['get', 'k', '-w', 'fields', '--hex'], kvs)).toContain('"Lease" : fffffffffffffff0\n');
-    expect(ranged(['get', 'k', '--hex'], kvs)).toBe('\\x6b\n\\xff\\x00\n');
+    expect(rangeOutput(['get', 'k', '-w', 'fields'], kvs)).toContain('"Value" : "\\xff\\x00"\n"Lease" : -16\n');
+    expect(rangeOutput(['get', 'k', '-w', 'fields', '--hex'], kvs)).toContain('"ClusterID" : cdf818194e3a8c32\n');
+    expect(rangeOutput(['get', 'k', '-w', 'fields', '--hex'], kvs)).toContain('"Lease" : fffffffffffffff0\n');
+    expect(rangeOutput(['get', 'k', '--hex'], kvs)).toBe('\\x6b\n\\xff\\x00\n');
   });
 
   test('strings are quoted as Go does', () => {
     const value = utf8Encode('a"b\\c\td\u007fe\u00a0f\u200bg键\u{e0001}');
-    expect(ranged(['get', 'k', '-w', 'fields'], [pair('k', value)])).toContain(
+    expect(rangeOutput(['get', 'k', '-w', 'fields'], [pair('k', value)])).toContain(
       '"Value" : "a\\"b\\\\c\\td\\x7fe\\u00a0f\\u200bg键\\U000e0001"\n',
     );
   });
@@ -134,7 +134,7 @@ describe('printing', () => {
         isLearner: false,
       },
     ];
-    const target = answering(() => ({ ok: true, response: { type: 'memberList', header: { ...header, revision: 0 }, members } }));
+    const target = stubTarget(() => ({ ok: true, response: { type: 'memberList', header: { ...header, revision: 0 }, members } }));
     const list = (...flags: string[]) => run(['member', 'list', ...flags], target).stdout;
     expect(list()).toBe(
       '1f, unstarted, , http://a?x=1&y=<2>, , true\n8e9e05c52164694d, started, m2, http://b:1,http://b:2, http://c, false\n',
@@ -156,8 +156,8 @@ describe('printing', () => {
       clientUrls: ['http://127.0.0.1:24802'],
       isLearner: false,
     };
-    const alone = answering(() => ({ ok: true, response: { type: 'memberList', header, members: [one] } }));
-    expect(run(['member', 'list', '-w', 'table'], alone).stdout).toBe(
+    const singleMember = stubTarget(() => ({ ok: true, response: { type: 'memberList', header, members: [one] } }));
+    expect(run(['member', 'list', '-w', 'table'], singleMember).stdout).toBe(
       `+------------------+---------+------+------------------------+------------------------+------------+
 |        ID        | STATUS  | NAME |       PEER ADDRS       |      CLIENT ADDRS      | IS LEARNER |
 +------------------+---------+------+------------------------+------------------------+------------+
@@ -175,27 +175,27 @@ describe('errors of a call', () => {
     ['deadlineExceeded', 'Error: context deadline exceeded\n', 'deadline'],
     ['timeout', 'Error: etcdserver: request timed out\n', 'refused'],
   ])('%s', (code, stderr, hint) => {
-    const ran = run(
+    const result = run(
       ['get', 'a', '--rev=3'],
-      answering(() => ({ ok: false, error: { code } })),
+      stubTarget(() => ({ ok: false, error: { code } })),
     );
-    expect(ran).toMatchObject({ stdout: '', stderr, exit: 1 });
-    expect(ran.hints.map((one) => one.code)).toEqual([hint]);
+    expect(result).toMatchObject({ stdout: '', stderr, exit: 1 });
+    expect(result.hints.map((one) => one.code)).toEqual([hint]);
   });
 
   test('a missing key prints nothing and emits a hint', () => {
-    const ran = run(
+    const result = run(
       ['get', 'nosuchkey'],
-      answering(() => empty),
+      stubTarget(() => empty),
     );
-    expect(ran).toMatchObject({ stdout: '', stderr: '', exit: 0, hints: [{ code: 'noSuchKey', key: 'nosuchkey' }] });
+    expect(result).toMatchObject({ stdout: '', stderr: '', exit: 0, hints: [{ code: 'noSuchKey', key: 'nosuchkey' }] });
   });
 
   test('TLS files are checked after the writer and before the endpoints', () => {
     const get = (...flags: string[]) =>
       run(
         ['get', 'a', ...flags],
-        answering(() => empty),
+        stubTarget(() => empty),
       );
     const missing = (file: string) => ({ stderr: `Error: open ${file}: no such file or directory\n`, exit: 128 });
     expect(get('--cacert=ca', '--endpoints=')).toMatchObject(missing('ca'));
@@ -209,7 +209,7 @@ describe('errors of a call', () => {
 
 /** A watch whose stream delivers exactly these events. */
 function watching(args: readonly string[], ...events: readonly StreamEvent[]) {
-  const base = answering(() => empty);
+  const base = stubTarget(() => empty);
   const target: ConsoleTarget = {
     ...base,
     openStream: (_stream, onEvent) => {
@@ -217,8 +217,8 @@ function watching(args: readonly string[], ...events: readonly StreamEvent[]) {
       return { id: 5, cancel: () => {} };
     },
   };
-  const ran = collectRun(etcdctl(args, { env: {}, endpoints: ['n1:2379'] }), target, '', true);
-  return { ...ran, stdout: utf8Decode(ran.stdout), stderr: utf8Decode(ran.stderr) };
+  const result = collectRun(etcdctl(args, { env: {}, endpoints: ['n1:2379'] }), target, '', true);
+  return { ...result, stdout: utf8Decode(result.stdout), stderr: utf8Decode(result.stderr) };
 }
 
 const answer = (fields: Partial<WatchResponse>): StreamEvent => ({
@@ -228,10 +228,10 @@ const answer = (fields: Partial<WatchResponse>): StreamEvent => ({
 const created = answer({ created: true });
 
 test('a watch asks for a key, a range or a prefix; with three arguments for the first key alone', () => {
-  const asked = (args: readonly string[], env = {}) => {
+  const watchRequestOf = (args: readonly string[], env = {}) => {
     const seen: unknown[] = [];
     const target: ConsoleTarget = {
-      ...answering(() => empty),
+      ...stubTarget(() => empty),
       openStream: (stream) => {
         seen.push(stream);
         return { id: undefined, cancel: () => {} };
@@ -241,12 +241,16 @@ test('a watch asks for a key, a range or a prefix; with three arguments for the 
     return seen[0];
   };
   const request = { type: 'watch', key: 'a', rangeEnd: '', startRevision: 0, prevKv: false };
-  expect(asked(['watch', 'a'])).toMatchObject({ request, requireLeader: true });
-  expect(asked(['watch', 'a', 'b', '--rev=4'])).toMatchObject({ request: { ...request, rangeEnd: 'b', startRevision: 4 } });
-  expect(asked(['watch', 'a', 'b', 'c'])).toMatchObject({ request });
-  expect(asked(['watch', 'a', '--prefix', '--prev-kv'])).toMatchObject({ request: { ...request, rangeEnd: 'b', prevKv: true } });
-  expect(asked(['watch', '', '--prefix'])).toMatchObject({ request: { ...request, key: '\0', rangeEnd: '\0' } });
-  expect(asked(['watch'], { ETCDCTL_WATCH_KEY: 'a', ETCDCTL_WATCH_RANGE_END: 'c' })).toMatchObject({
+  expect(watchRequestOf(['watch', 'a'])).toMatchObject({ request, requireLeader: true });
+  expect(watchRequestOf(['watch', 'a', 'b', '--rev=4'])).toMatchObject({
+    request: { ...request, rangeEnd: 'b', startRevision: 4 },
+  });
+  expect(watchRequestOf(['watch', 'a', 'b', 'c'])).toMatchObject({ request });
+  expect(watchRequestOf(['watch', 'a', '--prefix', '--prev-kv'])).toMatchObject({
+    request: { ...request, rangeEnd: 'b', prevKv: true },
+  });
+  expect(watchRequestOf(['watch', '', '--prefix'])).toMatchObject({ request: { ...request, key: '\0', rangeEnd: '\0' } });
+  expect(watchRequestOf(['watch'], { ETCDCTL_WATCH_KEY: 'a', ETCDCTL_WATCH_RANGE_END: 'c' })).toMatchObject({
     request: { ...request, rangeEnd: 'c' },
   });
 });
@@ -266,32 +270,32 @@ describe('the end of a watch', () => {
       cancelReason: 'etcdserver: mvcc: required revision has been compacted',
       compactRevision: 12,
     });
-    const ran = watching(record.args, created, compacted);
-    expect(ran.exit).toEqual({ code: record.exit, signal: undefined });
-    expect(ran.stderr).toBe(record.stderr);
+    const result = watching(record.args, created, compacted);
+    expect(result.exit).toEqual({ code: record.exit, signal: undefined });
+    expect(result.stderr).toBe(record.stderr);
     const ids = record.stdout.replace('<CLUSTER:dec>', '14841639068965178418').replace('<MEMBER1:dec>', '10276657743932975437');
-    expect(ran.stdout).toBe(ids);
-    expect(ran.hints).toEqual([{ code: 'compacted', revision: 5 }]);
+    expect(result.stdout).toBe(ids);
+    expect(result.hints).toEqual([{ code: 'compacted', revision: 5 }]);
   });
 
   test('refused for a negative revision (recorded: random_0202)', () => {
     const record = recorded('random_0202.3.json', 7);
     const reason = 'etcdserver: mvcc: required revision has been compacted';
-    const ran = watching(record.args, answer({ created: true, canceled: true, cancelReason: reason }));
-    expect([ran.stdout, ran.stderr, ran.exit?.code]).toEqual([record.stdout, record.stderr, record.exit]);
+    const result = watching(record.args, answer({ created: true, canceled: true, cancelReason: reason }));
+    expect([result.stdout, result.stderr, result.exit?.code]).toEqual([record.stdout, record.stderr, record.exit]);
   });
 
   test('an empty range (recorded: random_0014)', () => {
     const record = recorded('random_0014.json', 17);
-    const ran = watching(record.args, answer({ created: true, canceled: true, cancelReason: 'mvcc: watcher range is empty' }));
-    expect([ran.stdout, ran.stderr, ran.exit?.code]).toEqual([record.stdout, record.stderr, record.exit]);
+    const result = watching(record.args, answer({ created: true, canceled: true, cancelReason: 'mvcc: watcher range is empty' }));
+    expect([result.stdout, result.stderr, result.exit?.code]).toEqual([record.stdout, record.stderr, record.exit]);
   });
 
   test('no leader (recorded: no_quorum)', () => {
     const record = recorded('no_quorum.3.json', 17);
-    const ran = watching(record.args, { type: 'end', error: { code: 'noLeader' } });
-    expect([ran.stdout, ran.stderr, ran.exit?.code]).toEqual([record.stdout, record.stderr, record.exit]);
-    expect(ran.hints).toEqual([{ code: 'watchWithoutLeader', endpoints: ['n1:2379'] }]);
+    const result = watching(record.args, { type: 'end', error: { code: 'noLeader' } });
+    expect([result.stdout, result.stderr, result.exit?.code]).toEqual([record.stdout, record.stderr, record.exit]);
+    expect(result.hints).toEqual([{ code: 'watchWithoutLeader', endpoints: ['n1:2379'] }]);
   });
 
   test('a table cannot show events; an empty response is a progress notice', () => {

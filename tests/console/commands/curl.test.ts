@@ -68,9 +68,9 @@ describe('with a cluster', () => {
 
   test('a stream goes on until Ctrl-C, and shows what happens meanwhile', () => {
     const watching = terminal.start(`curl -N -d '{"create_request":{"key":"Zm9v"}}' http://n2:2379/v3/watch`);
-    terminal.stage.pass(terminal.stage.run.kernel.now + SECOND);
+    terminal.driver.advanceTo(terminal.driver.run.kernel.now + SECOND);
     terminal.type(put);
-    terminal.stage.pass(terminal.stage.run.kernel.now + SECOND);
+    terminal.driver.advanceTo(terminal.driver.run.kernel.now + SECOND);
     expect(watching.exit).toBeUndefined();
     const lines = utf8Decode(watching.stdout).split('\n');
     expect(lines).toHaveLength(3);
@@ -88,10 +88,10 @@ describe('with a cluster', () => {
     expect(terminal.type(lock).out).toContain('"key":"bC85"');
     const waiting = terminal.start(`curl -d '{"name":"bA=="}' n1:2379/v3/lock/lock`);
     const count = () => terminal.type(`curl -d '{"key":"bC8=","range_end":"bDA=","count_only":true}' n1:2379/v3/kv/range`).out;
-    terminal.stage.pass(terminal.stage.run.kernel.now + SECOND);
+    terminal.driver.advanceTo(terminal.driver.run.kernel.now + SECOND);
     expect(count()).toContain('"count":"2"');
     waiting.running.interrupt();
-    terminal.stage.pass(terminal.stage.run.kernel.now + SECOND);
+    terminal.driver.advanceTo(terminal.driver.run.kernel.now + SECOND);
     expect(waiting.exit?.code).toBe(130);
     expect(count()).toContain('"count":"1"');
     expect(terminal.type(`curl -m 1 -d '{"name":"bA=="}' n1:2379/v3/lock/lock`).exit).toBe(28);
@@ -111,7 +111,7 @@ describe('with a cluster', () => {
     terminal.type(put);
     terminal.type('put a b');
     terminal.type(`curl -d '{"success":[{"request_put":{"key":"YQ=="}},{"request_put":{"key":"Yg=="}}]}' n2:2379/v3/kv/txn`);
-    terminal.stage.pass(terminal.stage.run.kernel.now + SECOND); // every member has applied them
+    terminal.driver.advanceTo(terminal.driver.run.kernel.now + SECOND); // every member has applied them
     expect(metric('etcd_mvcc_put_total')).toBe(puts + 4);
     expect(metric('etcd_mvcc_txn_total')).toBe(txns + 1);
     const leaders = [1, 2, 3].map((n) => terminal.type(`curl n${n}:2379/metrics`).out.includes('etcd_server_is_leader 1\n'));
@@ -121,12 +121,12 @@ describe('with a cluster', () => {
 
 describe('failures', () => {
   test('members that are unknown or go down', () => {
-    const { stage, type, start } = openTerminal(3);
+    const { driver, type, start } = openTerminal(3);
     const waiting = start(`curl -d '{"create_request":{"key":"Zm9v"}}' http://n2:2379/v3/watch`);
     const silent = start(`curl -d '{}' http://n2:2379/v3/watch`);
-    stage.pass(stage.run.kernel.now + SECOND);
-    actInline(stage.run, { type: 'crash', member: 2 });
-    stage.pass(stage.run.kernel.now + 100 * MILLISECOND);
+    driver.advanceTo(driver.run.kernel.now + SECOND);
+    actInline(driver.run, { type: 'crash', member: 2 });
+    driver.advanceTo(driver.run.kernel.now + 100 * MILLISECOND);
     expect(utf8Decode(waiting.stderr)).toBe('curl: (18) transfer closed with outstanding read data remaining\n');
     silent.running.kill();
     for (const path of ['/v3/kv/range', '/version', '/nosuch', '/v3/watch', '/v3/lease/keepalive', '/metrics'])
@@ -139,8 +139,8 @@ describe('failures', () => {
     expect(type('curl -sS n2:2379/version').err).toContain('curl: (7)');
     expect(type('curl n1:80/version').err).toContain('curl: (7) Failed to connect to n1 port 80');
     // Without a quorum the request fails, and it is not retried.
-    actInline(stage.run, { type: 'crash', member: 3 });
-    stage.pass(stage.run.kernel.now + 5 * SECOND);
+    actInline(driver.run, { type: 'crash', member: 3 });
+    driver.advanceTo(driver.run.kernel.now + 5 * SECOND);
     expect(type('curl n1:2379/health').out).toBe('{"health":"false","reason":"RAFT NO LEADER"}\n');
     expect(type('curl n1:2379/health?serializable=true').out).toBe('{"health":"true","reason":""}');
     expect(type(`curl -d '{"key":"Zm9v"}' n1:2379/v3/kv/range`).out).toBe('{"code":14,"message":"etcdserver: request timed out"}');
@@ -189,10 +189,10 @@ test('every method responds to any body', () => {
   }));
   const statuses = new Set<string>();
   fc.assert(
-    fc.property(fc.constantFrom(...paths), body, (path, asked) => {
+    fc.property(fc.constantFrom(...paths), body, (path, requestBody) => {
       // Enabling auth would lock out the later requests.
       if (path === '/auth/enable') return;
-      const { out, exit } = type(`curl -s -m 8 -w ' %{http_code}' -d '${JSON.stringify(asked)}' n1:2379/v3${path}`);
+      const { out, exit } = type(`curl -s -m 8 -w ' %{http_code}' -d '${JSON.stringify(requestBody)}' n1:2379/v3${path}`);
       const [, text = '', status = ''] = /^([\s\S]*) (\d{3})$/.exec(out) ?? [];
       statuses.add(status);
       // Only requests that wait for an event have no output after eight seconds.

@@ -5,7 +5,7 @@ import { actInline, SECOND } from '../../../src/sim/index.ts';
 import { openTerminal, type Terminal } from '../terminal.ts';
 
 const everything = (terminal: Terminal) => terminal.type('get --prefix ""').out.trimEnd().split('\n').join(' ');
-const pass = ({ stage }: Terminal, seconds: number) => stage.pass(stage.run.kernel.now + seconds * SECOND);
+const pass = ({ driver }: Terminal, seconds: number) => driver.advanceTo(driver.run.kernel.now + seconds * SECOND);
 const codes = (hints: readonly { readonly code: string }[]) => hints.map(({ code }) => code);
 
 describe('make-mirror', () => {
@@ -68,8 +68,8 @@ describe('make-mirror', () => {
   test('hints when the destination is inside the source prefix', { tags: 'long' }, () => {
     const terminal = openTerminal(1);
     terminal.type('put a 1');
-    const ran = terminal.type('make-mirror n1:2379', 1);
-    expect([codes(ran.hints), ran.exit]).toEqual([['mirrorsItself'], undefined]);
+    const result = terminal.type('make-mirror n1:2379', 1);
+    expect([codes(result.hints), result.exit]).toEqual([['mirrorsItself'], undefined]);
     expect(Number(/"version":(\d+)/.exec(terminal.type('get a -w json').out)?.[1])).toBeGreaterThan(10);
   });
 
@@ -90,58 +90,58 @@ describe('make-mirror', () => {
       exit: 128,
     });
     expect(mirror('-w bogus n1:2379').exit).toBe(4);
-    const asked = terminal.start('make-mirror --dest-user=a --prefix p n1:2379', 'x\n');
+    const prompted = terminal.start('make-mirror --dest-user=a --prefix p n1:2379', 'x\n');
     pass(terminal, 1);
-    expect(utf8Decode(asked.stdout)).toBe('Destination Password: \n');
-    expect(utf8Decode(asked.stderr)).toContain('"method":"/etcdserverpb.Auth/Authenticate","attempt":0');
+    expect(utf8Decode(prompted.stdout)).toBe('Destination Password: \n');
+    expect(utf8Decode(prompted.stderr)).toContain('"method":"/etcdserverpb.Auth/Authenticate","attempt":0');
   });
 });
 
 describe('check', () => {
   test('perf writes for a minute, shows progress, cleans up and prints a verdict', { tags: 'long' }, () => {
     const terminal = openTerminal(1);
-    const ran = terminal.type('check perf --auto-compact --auto-defrag', 70);
-    expect(ran.out).toMatch(
+    const result = terminal.type('check perf --auto-compact --auto-defrag', 70);
+    expect(result.out).toMatch(
       /^Compacting with revision (\d+)\nCompacted with revision \1\nDefragmenting "n1:2379"\nDefragmented "n1:2379"\nPASS: Throughput is 15[01] writes\/s\nPASS: Slowest request took 0\.\d{6}s\nPASS: Stddev is 0\.\d{6}s\nPASS\n$/,
     );
-    const bars = ran.err.trimEnd().split('\r').slice(1);
+    const bars = result.err.trimEnd().split('\r').slice(1);
     expect(bars).toHaveLength(61);
     expect(bars[0]).toBe('0 / 60 [___________________________] 0.00% ? p/s');
     expect(bars[30]).toBe('30 / 60 [------------>____________] 50.00% 1 p/s');
     expect(bars.every((bar) => bar.length === 48)).toBe(true);
-    expect(ran.took).toBeGreaterThan(59.9);
+    expect(result.took).toBeGreaterThan(59.9);
     expect(everything(terminal)).toBe('');
   });
 
   test('perf stops writing on the first interrupt and exits on the second', { tags: 'long' }, () => {
     const terminal = openTerminal(1);
-    const early = terminal.start('check perf');
+    const interruptedOnce = terminal.start('check perf');
     pass(terminal, 10);
-    early.running.interrupt();
+    interruptedOnce.running.interrupt();
     pass(terminal, 1);
-    expect(early.exit).toEqual({ code: 0, signal: undefined });
-    expect(utf8Decode(early.stdout)).toMatch(/^PASS: Throughput is 15\d writes\/s\n[\s\S]*PASS\n$/);
+    expect(interruptedOnce.exit).toEqual({ code: 0, signal: undefined });
+    expect(utf8Decode(interruptedOnce.stdout)).toMatch(/^PASS: Throughput is 15\d writes\/s\n[\s\S]*PASS\n$/);
     expect(everything(terminal)).toBe('');
-    const twice = terminal.start('check perf');
+    const interruptedTwice = terminal.start('check perf');
     pass(terminal, 1);
-    actInline(terminal.stage.run, { type: 'pause', member: 1 });
-    twice.running.interrupt();
-    twice.running.interrupt();
-    expect(twice.exit).toEqual({ code: undefined, signal: 'SIGINT' });
+    actInline(terminal.driver.run, { type: 'pause', member: 1 });
+    interruptedTwice.running.interrupt();
+    interruptedTwice.running.interrupt();
+    expect(interruptedTwice.exit).toEqual({ code: undefined, signal: 'SIGINT' });
   });
 
   test('perf fails if the cluster is too slow or the prefix has keys', { tags: 'long' }, () => {
     const terminal = openTerminal(1);
-    const ran = terminal.start('check perf');
+    const result = terminal.start('check perf');
     pass(terminal, 1);
-    actInline(terminal.stage.run, { type: 'pause', member: 1 });
+    actInline(terminal.driver.run, { type: 'pause', member: 1 });
     pass(terminal, 58);
-    actInline(terminal.stage.run, { type: 'resume', member: 1 });
+    actInline(terminal.driver.run, { type: 'resume', member: 1 });
     pass(terminal, 10);
-    const out = utf8Decode(ran.stdout);
+    const out = utf8Decode(result.stdout);
     expect(out).toMatch(/^FAIL: Throughput too low: \d+ writes\/s\nSlowest request took too long: 5\d\.\d{6}s\n/);
     expect(out).toMatch(/\nFAIL\n$/);
-    expect(ran.exit?.code).toBe(1);
+    expect(result.exit?.code).toBe(1);
     terminal.type('put /etcdctl-check-perf/x y');
     expect(terminal.type('check perf')).toMatchObject({
       err: `Error: prefix "/etcdctl-check-perf/" has keys. Delete with 'etcdctl del --prefix /etcdctl-check-perf/' first\n`,
@@ -152,17 +152,17 @@ describe('check', () => {
 
   test('datascale reports the growth of the store', { tags: 'long' }, () => {
     const terminal = openTerminal(1);
-    const ran = terminal.type('check datascale --prefix /scale/ --auto-compact', 60);
-    const [start, compacting, compacted, end] = ran.out.split('\n');
+    const result = terminal.type('check datascale --prefix /scale/ --auto-compact', 60);
+    const [start, compacting, compacted, end] = result.out.split('\n');
     expect(start).toBe(
       'Start data scale check for work load [10000 key-value pairs, 1024 bytes per key-value, 50 concurrent clients].',
     );
     expect([compacting, compacted]).toEqual(['Compacting with revision 10002', 'Compacted with revision 10002']);
-    const grown = Number(/^PASS: Approximate system memory used : (\d+\.\d\d) MB\.$/.exec(end ?? '')?.[1]);
-    expect(grown).toBeGreaterThan(9.7); // ten thousand pairs of a kibibyte
-    expect(grown).toBeLessThan(25); // and the pages that they were written to before; a real file grows by 21 MB
-    expect(ran.err).toMatch(/\r10000 \/ 10000 \[-+\] 100\.00% \d+ p\/s\n$/);
-    expect(codes(ran.hints)).toEqual(['storeAsMemory']);
+    const growthMb = Number(/^PASS: Approximate system memory used : (\d+\.\d\d) MB\.$/.exec(end ?? '')?.[1]);
+    expect(growthMb).toBeGreaterThan(9.7); // ten thousand pairs of a kibibyte
+    expect(growthMb).toBeLessThan(25); // and the pages that they were written to before; a real file grows by 21 MB
+    expect(result.err).toMatch(/\r10000 \/ 10000 \[-+\] 100\.00% \d+ p\/s\n$/);
+    expect(codes(result.hints)).toEqual(['storeAsMemory']);
     expect(everything(terminal)).toBe('');
     terminal.type('put /scale/x y');
     expect(terminal.type('check datascale --prefix /scale/').err).toBe(
@@ -177,12 +177,12 @@ describe('unsupported features', () => {
   test.each(['--insecure-transport=false', '--insecure-skip-tls-verify', '--endpoints=https://n1:2379'])(
     '%s: no member responds',
     (flag) => {
-      const ran = terminal.type(`${flag} get a`);
-      expect(ran.err).toMatch(
+      const result = terminal.type(`${flag} get a`);
+      expect(result.err).toMatch(
         /"peer":"Peer\{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>\}","method":"\/etcdserverpb.KV\/Range","attempt":0,"error":"rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = \\"transport: authentication handshake failed: EOF\\""\}\nError: context deadline exceeded\n$/,
       );
-      expect([ran.exit, ran.took]).toEqual([1, 5]);
-      if (!flag.startsWith('--endpoints')) expect(codes(ran.hints)).toEqual(['noTls']);
+      expect([result.exit, result.took]).toEqual([1, 5]);
+      if (!flag.startsWith('--endpoints')) expect(codes(result.hints)).toEqual(['noTls']);
     },
   );
 

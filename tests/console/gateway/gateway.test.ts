@@ -18,15 +18,15 @@ import type { Message } from '../../../src/engine/server/codec/descriptor.ts';
 import { REQUESTS, RESPONSES, WatchRequest } from '../../../src/engine/server/codec/messages.ts';
 import { anyMessage } from '../anyMessage.ts';
 
-interface Played {
+interface Transcript {
   readonly head: unknown;
   readonly records: readonly { readonly group?: unknown; readonly response?: unknown }[];
 }
 
 /** tests/recorded/etcdctl/normalize.mjs. */
 interface Normalizer {
-  normalize(played: Played, options: { readonly dropClientLog: boolean }): Played;
-  diff(a: Played, b: Played): readonly { readonly key: string }[];
+  normalize(played: Transcript, options: { readonly dropClientLog: boolean }): Transcript;
+  diff(a: Transcript, b: Transcript): readonly { readonly key: string }[];
 }
 
 /** Expected differences by file and step, with their reasons. */
@@ -39,7 +39,7 @@ describe('recorded from a real etcd', async () => {
   const folder = new URL('../testdata/gateway/', import.meta.url);
 
   /** Tokens are drawn at random. */
-  const withoutTokens = (played: Played): Played => ({
+  const withoutTokens = (played: Transcript): Transcript => ({
     ...played,
     records: played.records.map((record) => ({
       ...record,
@@ -49,12 +49,12 @@ describe('recorded from a real etcd', async () => {
 
   test.each(readdirSync(folder).sort())('%s', (name) => {
     const file = new URL(name, folder);
-    const session = JSON.parse(readFileSync(file, 'utf8')) as Played; // our own recording
+    const session = JSON.parse(readFileSync(file, 'utf8')) as Transcript; // our own recording
     const { head, records } = playSession(readSession(file.pathname));
     const group = session.records[0]?.group;
-    const mine = { head, records: records.map((record) => ({ ...record, group })) };
+    const actual = { head, records: records.map((record) => ({ ...record, group })) };
     const options = { dropClientLog: true };
-    const differences = diff(normalize(withoutTokens(session), options), normalize(withoutTokens(mine), options));
+    const differences = diff(normalize(withoutTokens(session), options), normalize(withoutTokens(actual), options));
     const stepOf = (key: string) => `${name} ${(JSON.parse(key) as readonly unknown[])[1]}`; // [group, step, …]
     expect(differences.filter(({ key }) => !ALLOWED.has(stepOf(key)))).toEqual([]);
     expect(records.length).toBe(session.records.length);
@@ -86,11 +86,11 @@ describe('protojson', () => {
     const type = REQUESTS.range;
     fc.assert(
       fc.property(anyMessage(type, 1), fc.constantFrom('', ' ', '\n', '\t \r\n'), (range, blank) => {
-        const parts = type.fields.map(({ name, property, kind, words }) => {
+        const parts = type.fields.map(({ name, property, kind, enumNames }) => {
           const camel = name.replace(/_(.)/g, (_match, letter: string) => letter.toUpperCase());
           const value = range[property as keyof typeof range];
           const text =
-            kind === 'bytes' ? `"${base64Encode(String(value))}"` : kind === 'enum' ? words.indexOf(String(value)) : value;
+            kind === 'bytes' ? `"${base64Encode(String(value))}"` : kind === 'enum' ? enumNames.indexOf(String(value)) : value;
           return `${blank}"${camel}"${blank}:${blank}${text}${blank}`;
         });
         const text = `{${['"unknown":{"a":[1,{"b":null}]}', ...parts].join(',')}}`;

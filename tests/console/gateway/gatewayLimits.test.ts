@@ -15,44 +15,44 @@ describe('messages', () => {
   const post = (path: string, body: string): string => {
     const line = `curl -sS -m 3 -w ' %{http_code}' n1:2379/v3/${path} -d @-`;
     const { program } = compileLine(line, { env: {}, endpoints: ['n1:2379'] });
-    const run = collectRun(program, terminal.stage.createTarget(), body, false);
-    terminal.stage.pass(terminal.stage.run.kernel.now + 5 * SECOND, () => run.exit !== undefined);
+    const run = collectRun(program, terminal.driver.createTarget(), body, false);
+    terminal.driver.advanceTo(terminal.driver.run.kernel.now + 5 * SECOND, () => run.exit !== undefined);
     return run.stdout.replace(/^\{"header".*(?= )/, 'DONE');
   };
   const bytes = (count: number): string => Buffer.alloc(count, 'a').toString('base64');
-  const MORE = 2 * 1024 * 1024;
+  const GRPC_LIMIT = 2 * 1024 * 1024;
   const refusal = (size: number) => `{"code":8,"message":"grpc: received message larger than max (${size} vs. 2097152)"}`;
 
   test.each([
     ['kv/put', 1_572_000, 'DONE 200'],
     ['kv/put', 1_572_864, '{"code":3,"message":"etcdserver: request is too large"} 400'],
-    ['kv/put', MORE - 8, '{"code":3,"message":"etcdserver: request is too large"} 400'],
-    ['kv/put', MORE, `${refusal(MORE + 8)} 429`],
+    ['kv/put', GRPC_LIMIT - 8, '{"code":3,"message":"etcdserver: request is too large"} 400'],
+    ['kv/put', GRPC_LIMIT, `${refusal(GRPC_LIMIT + 8)} 429`],
   ])('%s of a value of %i bytes: %s', (path, count, answer) => {
     expect(post(path, `{"key":"YQ==","value":"${bytes(count)}"}`)).toBe(answer);
   });
 
   test.each([
-    ['kv/range', { key: bytes(MORE - 4) }, 'DONE 200'],
-    ['kv/range', { key: bytes(MORE - 3) }, `${refusal(MORE + 1)} 429`],
-    ['kv/txn', { success: [{ request_put: { key: 'YQ==', value: bytes(MORE) } }] }, `${refusal(MORE + 18)} 429`],
-    ['auth/user/add', { name: 'u'.repeat(MORE), password: 'p' }, `${refusal(MORE + 8)} 429`],
-    ['cluster/member/add', { peerURLs: [`http://${'u'.repeat(MORE)}:2380`] }, `${refusal(MORE + 17)} 429`],
-    ['watch', { create_request: { key: bytes(MORE) } }, `{"error":${refusal(MORE + 10)}}\n 429`],
-    ['lock/lock', { name: bytes(MORE) }, `${refusal(MORE + 5)} 429`],
+    ['kv/range', { key: bytes(GRPC_LIMIT - 4) }, 'DONE 200'],
+    ['kv/range', { key: bytes(GRPC_LIMIT - 3) }, `${refusal(GRPC_LIMIT + 1)} 429`],
+    ['kv/txn', { success: [{ request_put: { key: 'YQ==', value: bytes(GRPC_LIMIT) } }] }, `${refusal(GRPC_LIMIT + 18)} 429`],
+    ['auth/user/add', { name: 'u'.repeat(GRPC_LIMIT), password: 'p' }, `${refusal(GRPC_LIMIT + 8)} 429`],
+    ['cluster/member/add', { peerURLs: [`http://${'u'.repeat(GRPC_LIMIT)}:2380`] }, `${refusal(GRPC_LIMIT + 17)} 429`],
+    ['watch', { create_request: { key: bytes(GRPC_LIMIT) } }, `{"error":${refusal(GRPC_LIMIT + 10)}}\n 429`],
+    ['lock/lock', { name: bytes(GRPC_LIMIT) }, `${refusal(GRPC_LIMIT + 5)} 429`],
     ['lock/lock', { name: bytes(1_572_864) }, '{"code":2,"message":"etcdserver: request is too large"} 500'],
-    ['lock/unlock', { key: bytes(MORE) }, `${refusal(MORE + 5)} 429`],
-    ['election/observe', { name: bytes(MORE) }, `{"error":${refusal(MORE + 5)}}\n 429`],
-    ['kv/put', { nosuch: 'u'.repeat(MORE) }, '{"code":3,"message":"etcdserver: key is not provided"} 400'],
+    ['lock/unlock', { key: bytes(GRPC_LIMIT) }, `${refusal(GRPC_LIMIT + 5)} 429`],
+    ['election/observe', { name: bytes(GRPC_LIMIT) }, `{"error":${refusal(GRPC_LIMIT + 5)}}\n 429`],
+    ['kv/put', { nosuch: 'u'.repeat(GRPC_LIMIT) }, '{"code":3,"message":"etcdserver: key is not provided"} 400'],
   ])('%s, case %#', (path, body, answer) => {
     expect(post(path, JSON.stringify(body))).toBe(answer);
   });
 
   test('lists of numbers, explicit zeros and negative numbers', () => {
-    const watch = { filters: ['NOPUT', 'NODELETE'], start_revision: '-1', key: bytes(MORE) };
-    expect(post('watch', JSON.stringify({ create_request: watch }))).toBe(`{"error":${refusal(MORE + 10 + 4 + 11)}}\n 429`);
-    const compare = [{ target: 'VERSION', version: '0', key: bytes(MORE) }];
-    expect(post('kv/txn', JSON.stringify({ compare }))).toBe(`${refusal(MORE + 5 + 2 + 5)} 429`);
+    const watch = { filters: ['NOPUT', 'NODELETE'], start_revision: '-1', key: bytes(GRPC_LIMIT) };
+    expect(post('watch', JSON.stringify({ create_request: watch }))).toBe(`{"error":${refusal(GRPC_LIMIT + 10 + 4 + 11)}}\n 429`);
+    const compare = [{ target: 'VERSION', version: '0', key: bytes(GRPC_LIMIT) }];
+    expect(post('kv/txn', JSON.stringify({ compare }))).toBe(`${refusal(GRPC_LIMIT + 5 + 2 + 5)} 429`);
   });
 });
 
@@ -97,9 +97,9 @@ describe('WebSockets', () => {
   test('an unknown method gets an error frame, and the socket closes', () => {
     const frame = '\x81 {"code":5,"message":"Not Found"}';
     expect(open('--output nosuch n1:2379/v3/nosuch').exit).toBe(0);
-    const ran = terminal.start(`curl -si ${UPGRADE} ${VERSION} ${KEY} n1:2379/v3/nosuch`);
-    terminal.stage.pass(terminal.stage.run.kernel.now + SECOND, () => ran.exit !== undefined);
-    expect([ran.exit?.code, ran.stdout]).toEqual([0, [...HEAD, '', frame].join('\r\n')]);
+    const curlRun = terminal.start(`curl -si ${UPGRADE} ${VERSION} ${KEY} n1:2379/v3/nosuch`);
+    terminal.driver.advanceTo(terminal.driver.run.kernel.now + SECOND, () => curlRun.exit !== undefined);
+    expect([curlRun.exit?.code, curlRun.stdout]).toEqual([0, [...HEAD, '', frame].join('\r\n')]);
   });
 
   test('a client that sends data before the handshake is disconnected', () => {

@@ -76,7 +76,7 @@ function leaderOf(terminal: Terminal): number {
 
 /** The workload that ran on etcd before its metrics were recorded. */
 function doAsRecorded(terminal: Terminal, leader: number): void {
-  const { stage, type, start } = terminal;
+  const { driver, type, start } = terminal;
   const etcdctl = (line: string) => type(`etcdctl --endpoints n${leader}:2379 ${line}`);
   etcdctl('put a 1');
   etcdctl('get a');
@@ -86,11 +86,11 @@ function doAsRecorded(terminal: Terminal, leader: number): void {
     `etcdctl --endpoints n${leader}:2379 txn`,
     'version("k1") > "0"\n\nput k1 2\nput k3 zz\n\nput b 1\nput c 1\n\n',
   );
-  stage.pass(stage.run.kernel.now + 5 * SECOND, () => txn.exit !== undefined);
+  driver.advanceTo(driver.run.kernel.now + 5 * SECOND, () => txn.exit !== undefined);
   type(`curl -s n${leader}:2379/v3/kv/range -d '{"key":"YQ=="}'`);
   for (const page of ['health', 'health', 'readyz', 'livez']) type(`curl -s n${leader}:2379/${page}`);
   start(`etcdctl --endpoints n${leader}:2379 watch a`);
-  stage.pass(stage.run.kernel.now + SECOND / 2);
+  driver.advanceTo(driver.run.kernel.now + SECOND / 2);
   etcdctl('put a 3');
   etcdctl('compact 3');
   const [, lease = ''] = /lease (\w+) granted/.exec(etcdctl('lease grant 3').out) ?? [];
@@ -99,7 +99,7 @@ function doAsRecorded(terminal: Terminal, leader: number): void {
   type(`curl -s n${leader}:2379/v3/maintenance/alarm -d '{"action":"ACTIVATE","alarm":"NOSPACE"}'`);
   type(`curl -s n${leader}:2379/health`);
   etcdctl('alarm disarm');
-  stage.pass(stage.run.kernel.now + 6 * SECOND);
+  driver.advanceTo(driver.run.kernel.now + 6 * SECOND);
 }
 
 describe('after the recorded workload', () => {
@@ -210,32 +210,33 @@ describe('after the recorded workload', () => {
   });
 
   test('counts a disconnected peer and a premature promotion', () => {
-    const gone = (leader % 3) + 1;
-    actInline(terminal.stage.run, { type: 'crash', member: gone });
-    terminal.stage.pass(terminal.stage.run.kernel.now + 2 * SECOND);
+    const crashed = (leader % 3) + 1;
+    actInline(terminal.driver.run, { type: 'crash', member: crashed });
+    terminal.driver.advanceTo(terminal.driver.run.kernel.now + 2 * SECOND);
     const [, id] = /^(\w+), started, n/.exec(terminal.type(`etcdctl --endpoints n${leader}:2379 member list`).out) ?? [];
     const promoted = terminal.type(`etcdctl --endpoints n${leader}:2379 member promote 123`);
     expect(promoted.exit).toBe(1);
     expect(id).toBeDefined();
-    const lost = pageOf(terminal, leader);
-    for (const [name, family] of lost.families) expect({ name, ...family }).toEqual({ name, ...RECORDED[name] });
-    const of = (start: string) => [...lost.values].filter(([name]) => name.startsWith(start)).map(([, value]) => value);
-    expect(of('etcd_network_active_peers{').sort()).toEqual(['0', '1']);
-    expect(of('etcd_network_disconnected_peers_total{')).toEqual(['1']);
-    expect(of('etcd_network_known_peers{')).toEqual(['1', '1', '1']);
-    expect(Number(of('etcd_network_peer_sent_failures_total{')[0])).toBeGreaterThan(1);
+    const pageAfterFaults = pageOf(terminal, leader);
+    for (const [name, family] of pageAfterFaults.families) expect({ name, ...family }).toEqual({ name, ...RECORDED[name] });
+    const valuesWithPrefix = (start: string) =>
+      [...pageAfterFaults.values].filter(([name]) => name.startsWith(start)).map(([, value]) => value);
+    expect(valuesWithPrefix('etcd_network_active_peers{').sort()).toEqual(['0', '1']);
+    expect(valuesWithPrefix('etcd_network_disconnected_peers_total{')).toEqual(['1']);
+    expect(valuesWithPrefix('etcd_network_known_peers{')).toEqual(['1', '1', '1']);
+    expect(Number(valuesWithPrefix('etcd_network_peer_sent_failures_total{')[0])).toBeGreaterThan(1);
     // Looked at once, by both ways, when it had been measured once: an eighth of 20 ms.
-    expect(of('etcd_network_peer_round_trip_time_seconds_count{')).toEqual(['2', '2']);
-    expect(of('etcd_network_peer_round_trip_time_seconds_sum{')).toEqual(['0.005', '0.005']);
-    expect(lost.values.get('etcd_server_learner_promote_failures{Reason="membership: ID not found"}')).toBe('1');
+    expect(valuesWithPrefix('etcd_network_peer_round_trip_time_seconds_count{')).toEqual(['2', '2']);
+    expect(valuesWithPrefix('etcd_network_peer_round_trip_time_seconds_sum{')).toEqual(['0.005', '0.005']);
+    expect(pageAfterFaults.values.get('etcd_server_learner_promote_failures{Reason="membership: ID not found"}')).toBe('1');
   });
 
   test('a restart resets counters, and replayed entries are not counted', { tags: 'long' }, () => {
-    const { stage, type } = terminal;
-    for (const n of [1, 2, 3]) actInline(stage.run, { type: 'crash', member: n });
-    stage.pass(stage.run.kernel.now + SECOND);
-    for (const n of [1, 2, 3]) actInline(stage.run, { type: 'restart', member: n });
-    stage.pass(stage.run.kernel.now + 5 * SECOND);
+    const { driver, type } = terminal;
+    for (const n of [1, 2, 3]) actInline(driver.run, { type: 'crash', member: n });
+    driver.advanceTo(driver.run.kernel.now + SECOND);
+    for (const n of [1, 2, 3]) actInline(driver.run, { type: 'restart', member: n });
+    driver.advanceTo(driver.run.kernel.now + 5 * SECOND);
     const { values: again } = pageOf(terminal, 1);
     const zero = [
       'etcd_mvcc_put_total',
@@ -248,12 +249,12 @@ describe('after the recorded workload', () => {
     expect(again.get('etcd_server_apply_duration_seconds_count{op="ClusterVersionSet",success="true",version="v3"}')).toBe('1');
     expect([...again.keys()].some((name) => name.includes('op="Put"'))).toBe(false);
     expect(type('etcdctl put a 4 --prev-kv').out).toBe('OK\na\n3\n');
-    const { values: then } = pageOf(terminal, 1);
-    expect([then.get('etcd_mvcc_put_total'), then.get('etcd_mvcc_range_total'), then.get('etcd_mvcc_txn_total')]).toEqual([
-      '1',
-      '1',
-      '1',
-    ]);
+    const { values: laterValues } = pageOf(terminal, 1);
+    expect([
+      laterValues.get('etcd_mvcc_put_total'),
+      laterValues.get('etcd_mvcc_range_total'),
+      laterValues.get('etcd_mvcc_txn_total'),
+    ]).toEqual(['1', '1', '1']);
   });
 });
 
@@ -286,10 +287,10 @@ const COUNTED: readonly (readonly [
 
 test('operations of the store, line by line', { tags: 'long' }, () => {
   const terminal = openTerminal(1);
-  const { stage, start } = terminal;
+  const { driver, start } = terminal;
   for (const [line, stdin, ...counts] of COUNTED) {
     const run = start(`etcdctl ${line}`, stdin);
-    stage.pass(stage.run.kernel.now + 5 * SECOND, () => run.exit !== undefined);
+    driver.advanceTo(driver.run.kernel.now + 5 * SECOND, () => run.exit !== undefined);
     const { values } = pageOf(terminal, 1);
     const read = ['range', 'put', 'delete', 'txn'].map((kind) => Number(values.get(`etcd_mvcc_${kind}_total`)));
     expect(read, line + (stdin ?? '')).toEqual(counts);

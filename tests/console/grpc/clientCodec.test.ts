@@ -31,9 +31,9 @@ function received(request: ApiRequest): unknown {
 }
 
 test('every encoded request decodes to the same request', () => {
-  const asked = anyRequest.filter(({ type }) => !OTHERS.includes(type));
+  const supportedRequests = anyRequest.filter(({ type }) => !OTHERS.includes(type));
   fc.assert(
-    fc.property(asked, (request) => {
+    fc.property(supportedRequests, (request) => {
       const isRefused = request.type === 'range' && request.key === '';
       const whole = request.type === 'watch' ? { fragment: false, watchId: ZERO_ID, ...request } : request;
       expect(received(request)).toEqual(isRefused ? 'emptyKey' : whole);
@@ -60,10 +60,10 @@ test('responses from a real etcd decode completely', () => {
 test('known errors round-trip through gRPC statuses, and unknown ones keep their text', () => {
   for (const code of ['compacted', 'invalidAuthToken', 'unknownMethod', 'noLeader'] as const)
     expect(errorOfStatus(grpcStatusOf({ code }))).toEqual({ code });
-  const strange = errorOfStatus({ code: 12, message: 'unknown method Downgrade' });
-  expect(describeApiError(strange)).toEqual({
+  const unknownError = errorOfStatus({ code: 12, message: 'unknown method Downgrade' });
+  expect(describeApiError(unknownError)).toEqual({
     grpc: 'Unimplemented',
     text: 'rpc error: code = Unimplemented desc = unknown method Downgrade',
   });
-  expect(grpcStatusOf(strange)).toEqual({ code: 12, message: 'unknown method Downgrade' });
+  expect(grpcStatusOf(unknownError)).toEqual({ code: 12, message: 'unknown method Downgrade' });
 });

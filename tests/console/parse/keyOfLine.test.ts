@@ -13,7 +13,7 @@ const COMMANDS = [
   { name: 'get', words: 'color', flags: Object.values(GET) },
   { name: 'del', words: 'color', flags: Object.values(DEL) },
 ] as const;
-const MANY: readonly FlagSpec[] = [GET.prefix, GET.fromKey, DEL.prefix, DEL.fromKey];
+const RANGE_FLAGS: readonly FlagSpec[] = [GET.prefix, GET.fromKey, DEL.prefix, DEL.fromKey];
 /** Valid values for flags that do not accept arbitrary text. */
 const VALUES = new Map<FlagSpec, string>([
   [GLOBAL.writeOut, 'json'],
@@ -23,11 +23,11 @@ const VALUES = new Map<FlagSpec, string>([
   [GET.sortBy, 'VERSION'],
   [PUT.lease, '1f'],
 ]);
-const OF_KIND = { bool: 'true', string: 'value', int: '3', uint: '3', duration: '3s', list: 'n2:2379' } as const;
+const VALUE_BY_KIND = { bool: 'true', string: 'value', int: '3', uint: '3', duration: '3s', list: 'n2:2379' } as const;
 
 function spellings(flag: FlagSpec): readonly string[] {
   const { name, shorthand, kind } = flag;
-  const value = VALUES.get(flag) ?? OF_KIND[kind];
+  const value = VALUES.get(flag) ?? VALUE_BY_KIND[kind];
   const short =
     shorthand === undefined ? [] : kind === 'bool' ? [`-${shorthand}`] : [`-${shorthand} ${value}`, `-${shorthand}${value}`];
   return [kind === 'bool' ? `--${name}` : `--${name} ${value}`, `--${name}=${value}`, ...short];
@@ -53,25 +53,29 @@ describe.each(COMMANDS)('$name', ({ name, words, flags }) => {
   const all = [...flags, ...GLOBAL_FLAGS];
   const lines = all.flatMap((flag) =>
     spellings(flag).flatMap((written) => {
-      const around = [`${name} ${written} ${words}`, `${name} ${words} ${written}`, `etcdctl ${name} ${written} -- ${words}`];
+      const placements = [`${name} ${written} ${words}`, `${name} ${words} ${written}`, `etcdctl ${name} ${written} -- ${words}`];
       // etcdctl recognizes a command's own flags only after its name.
-      return (GLOBAL_FLAGS.includes(flag) ? [...around, `${written} ${name} ${words}`] : around).map((line) => ({ line, flag }));
+      return (GLOBAL_FLAGS.includes(flag) ? [...placements, `${written} ${name} ${words}`] : placements).map((line) => ({
+        line,
+        flag,
+      }));
     }),
   );
 
   it(`is about its key with each of ${all.length} flags`, () => {
-    for (const { line, flag } of lines) expect([line, keyOfLine(line)]).toEqual([line, MANY.includes(flag) ? undefined : 'color']);
+    for (const { line, flag } of lines)
+      expect([line, keyOfLine(line)]).toEqual([line, RANGE_FLAGS.includes(flag) ? undefined : 'color']);
   });
 
   it('matches the key in the request', { tags: 'long' }, () => {
-    let asked = 0;
+    let requestCount = 0;
     for (const { line } of lines) {
       const request = requestOf(line);
       if (request === undefined) continue;
       const one = 'key' in request && !('rangeEnd' in request && request.rangeEnd !== '') ? request.key : undefined;
       expect([line, keyOfLine(line)]).toEqual([line, one]);
-      asked++;
+      requestCount++;
     }
-    expect(asked).toBeGreaterThan(lines.length / 2);
+    expect(requestCount).toBeGreaterThan(lines.length / 2);
   });
 });

@@ -6,18 +6,18 @@ import { describe, expect, test } from 'vitest';
 import { toId64, utf8Encode, ZERO_ID } from '../../../src/base/index.ts';
 import { goProgram } from '../../../src/console/index.ts';
 import type { ApiRequest, PutRequest, TxnRequest } from '../../../src/engine/server/api/index.ts';
-import { answering, run } from '../support.ts';
+import { run, stubTarget } from '../support.ts';
 
 /** Returns the first request that a command sends. */
 function requestOf(args: readonly string[], stdin = ''): ApiRequest {
-  const target = answering(() => ({ ok: false, error: { code: 'stopped' } }));
+  const target = stubTarget(() => ({ ok: false, error: { code: 'stopped' } }));
   const streams: ApiRequest[] = [];
   const openStream: typeof target.openStream = (stream) => {
     streams.push(stream.request);
     return { id: undefined, cancel: () => {} };
   };
   run(args, { ...target, openStream }, { stdin });
-  const request = streams[0] ?? target.asked[0];
+  const request = streams[0] ?? target.requests[0];
   if (request === undefined) throw new Error('the command asks for something');
   return request;
 }
@@ -114,8 +114,11 @@ describe('the call that a command becomes', () => {
 });
 
 test('a transaction with its three parts', () => {
-  const asked = requestOf(['txn'], 'mod("name") > "0"\nvalue("name") = "etcd"\n\nput result yes\nget name\n\nput result no\n\n');
-  expect(goProgram(asked)).toContain(`
+  const txnRequest = requestOf(
+    ['txn'],
+    'mod("name") > "0"\nvalue("name") = "etcd"\n\nput result yes\nget name\n\nput result no\n\n',
+  );
+  expect(goProgram(txnRequest)).toContain(`
 	resp, err := cli.Txn(ctx).
 		If(
 			clientv3.Compare(clientv3.ModRevision("name"), ">", 0),

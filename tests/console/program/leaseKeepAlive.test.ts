@@ -50,7 +50,7 @@ function drive(endpoints: readonly string[], answers: readonly Answer[], until: 
           reply = { type: 'answer', call: calls[next.asked - 1] ?? 0, outcome };
         } else {
           time = wake;
-          reply = { type: 'late' };
+          reply = { type: 'timedOut' };
         }
       }
       step = steps.next(reply);
@@ -62,7 +62,7 @@ function drive(endpoints: readonly string[], answers: readonly Answer[], until: 
 
 test('an unanswered keep-alive is repeated twice a second, and each response is reported', () => {
   const answers = [1, 2, 3].map((asked) => ({ at: 1.2 * SECOND + asked, asked }));
-  expect(drive(['a'], answers, 9 * SECOND)).toEqual({ asked: ['0 a', '5 a', '10 a'], received: ['kept', 'kept', 'kept'] });
+  expect(drive(['a'], answers, 9 * SECOND)).toEqual({ asked: ['0 a', '5 a', '10 a'], received: ['renewed', 'kept', 'kept'] });
 });
 
 test('after an error, the next endpoint is tried half a second later and earlier responses are ignored', () => {
@@ -71,7 +71,7 @@ test('after an error, the next endpoint is tried half a second later and earlier
     { at: 0.8 * SECOND, asked: 2 },
     { at: 1.3 * SECOND, asked: 3 },
   ] as const;
-  expect(drive(['a', 'b'], answers, 9 * SECOND)).toEqual({ asked: ['0 a', '5 a', '12 b'], received: ['kept'] });
+  expect(drive(['a', 'b'], answers, 9 * SECOND)).toEqual({ asked: ['0 a', '5 a', '12 b'], received: ['renewed'] });
 });
 
 test('a canceled keep-alive is reported to the program', () => {

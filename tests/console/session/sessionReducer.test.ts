@@ -16,22 +16,22 @@ import {
 } from '../../../src/console/index.ts';
 import type { CallOutcome, UnaryRequest } from '../../../src/engine/server/api/index.ts';
 
-interface Open {
-  readonly what: string;
+interface PendingCall {
+  readonly requestType: string;
   readonly request: UnaryRequest;
   readonly answer: (outcome: CallOutcome) => void;
   cancelled: boolean;
 }
 
 /** A target whose responses are triggered by the test. */
-function byHand() {
+function manualTarget() {
   let time = 1_000_000;
-  const calls: Open[] = [];
+  const calls: PendingCall[] = [];
   const streams: { send: (event: StreamEvent) => void; cancelled: boolean }[] = [];
   const target: ConsoleTarget = {
     now: () => time,
     request: (call, onReply) => {
-      const open: Open = { what: call.request.type, request: call.request, answer: onReply, cancelled: false };
+      const open: PendingCall = { requestType: call.request.type, request: call.request, answer: onReply, cancelled: false };
       calls.push(open);
       return { id: 100 + calls.length, cancel: () => (open.cancelled = true) };
     },
@@ -51,7 +51,7 @@ const options = { env: {}, endpoints: ['n1:2379'] };
 
 describe('the interpreter', () => {
   test('reports the wait state and deadline of a program', () => {
-    const { target, calls } = byHand();
+    const { target, calls } = manualTarget();
     const run = collectRun(etcdctl(['put', 'k', 'v'], options), target, '', false);
     expect(run.running.waiting()).toEqual({
       for: 'call',
@@ -66,7 +66,7 @@ describe('the interpreter', () => {
   });
 
   test('an interrupt ends a program and cancels its call and streams', () => {
-    const { target, calls, streams } = byHand();
+    const { target, calls, streams } = manualTarget();
     const put = collectRun(etcdctl(['put', 'k', 'v'], options), target, '', false);
     put.running.interrupt();
     expect([put.exit, calls[0]?.cancelled]).toEqual([{ code: undefined, signal: 'SIGINT' }, true]);
@@ -80,7 +80,7 @@ describe('the interpreter', () => {
   });
 
   test('a value is all of standard input, newlines kept', () => {
-    const { target, calls } = byHand();
+    const { target, calls } = manualTarget();
     const run = collectRun(etcdctl(['put', 'k'], options), target, 'one\n', true);
     expect(run.running.waiting()?.for).toBe('input');
     run.running.write('two\n');
@@ -100,10 +100,10 @@ describe('a session', () => {
       );
 
   test('pasted lines run one after the other, each with its time and its calls', () => {
-    const { target, calls, pass } = byHand();
+    const { target, calls, pass } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('put a 1\n\n  # nothing\nput b 2\n');
-    expect(calls.map((call) => call.what)).toEqual(['put']);
+    expect(calls.map((call) => call.requestType)).toEqual(['put']);
     expect(shell.state().queue.length).toBe(3);
     pass(500);
     calls[0]?.answer(putOk);
@@ -119,7 +119,7 @@ describe('a session', () => {
   });
 
   test('lines joined by a backslash, and quotes over lines, are one command', () => {
-    const { target, calls } = byHand();
+    const { target, calls } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit("put a \\\n  'two\nlines'\nversion");
     expect(shell.state().running?.line).toBe("put a \\\n  'two\nlines'");
@@ -128,7 +128,7 @@ describe('a session', () => {
   });
 
   test('Ctrl-C ends the command and clears the queue; at the prompt it clears the input', () => {
-    const { target } = byHand();
+    const { target } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('watch a\nversion');
     shell.interrupt();
@@ -140,23 +140,23 @@ describe('a session', () => {
   });
 
   test('a restored session reruns its running command and reuses the line numbers', () => {
-    const { target, streams } = byHand();
+    const { target, streams } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('version\nwatch a\nput b 2');
-    const kept = shell.state();
-    const again = createShell(target, ['n1:2379'], { initialState: requeueRunningCommand(kept) }, () => {});
+    const savedState = shell.state();
+    const again = createShell(target, ['n1:2379'], { initialState: requeueRunningCommand(savedState) }, () => {});
     expect(texts(again)).toEqual(texts(shell).slice(0, -1));
     again.resume();
     again.resume(); // it runs already
     expect(streams.length).toBe(2);
-    expect(again.state().lines).toEqual(kept.lines);
-    expect([again.state().history, again.state().nextCommand]).toEqual([kept.history, kept.nextCommand]);
+    expect(again.state().lines).toEqual(savedState.lines);
+    expect([again.state().history, again.state().nextCommand]).toEqual([savedState.history, savedState.nextCommand]);
     again.interrupt();
     expect(again.state().queue).toEqual([]);
   });
 
   test('what is typed while a command reads is its standard input, Ctrl-D ends it', () => {
-    const { target, calls } = byHand();
+    const { target, calls } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('put k');
     shell.submit('a value');
@@ -166,7 +166,7 @@ describe('a session', () => {
   });
 
   test('a password appears only in the request', () => {
-    const { target, calls } = byHand();
+    const { target, calls } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('user add bob');
     expect(wantsSecret(shell.state())).toBe(true);
@@ -176,7 +176,7 @@ describe('a session', () => {
     shell.submit('s3cret');
     expect(wantsSecret(shell.state())).toBe(true);
     shell.submit('s3cret');
-    expect(calls.map((call) => call.what)).toEqual(['authUserAdd']);
+    expect(calls.map((call) => call.requestType)).toEqual(['authUserAdd']);
     expect(calls[0]?.request).toMatchObject({ name: 'bob', password: 's3cret' });
     expect(JSON.stringify(shell.state())).not.toContain('s3cret');
     expect(texts(shell)).toEqual([
@@ -187,19 +187,19 @@ describe('a session', () => {
   });
 
   test('also where it was pasted with its command, or asked for by a flag', () => {
-    const { target, calls } = byHand();
+    const { target, calls } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('user passwd bob\ns3cret\ns3cret\n--user root get a');
     calls[0]?.answer({ ok: true, response: { type: 'authUserChangePassword', header } });
     shell.submit('t0ken');
-    expect(calls.map((call) => call.what)).toEqual(['authUserChangePassword', 'authenticate']);
+    expect(calls.map((call) => call.requestType)).toEqual(['authUserChangePassword', 'authenticate']);
     expect(calls[1]?.request).toMatchObject({ name: 'root', password: 't0ken' });
     expect(shell.state().history).toEqual(['user passwd bob', '--user root get a']);
     expect(JSON.stringify(shell.state())).not.toMatch(/s3cret|t0ken/);
   });
 
   test('a command reads the pasted lines it needs, and the remaining lines run as commands', () => {
-    const { target, calls } = byHand();
+    const { target, calls } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('txn\nvalue("a") = "1"\n\nput a 2\n\n\nversion\n');
     expect(calls.map((call) => call.request)).toMatchObject([
@@ -222,21 +222,21 @@ describe('a session', () => {
   });
 
   test('a carriage return restarts the line, as in a progress bar', () => {
-    const { target, streams } = byHand();
+    const { target, streams } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('watch a');
-    const say = (value: string) => {
+    const sendEvent = (value: string) => {
       const kv = { key: 'a', value, createRevision: 2, modRevision: 2, version: 1, lease: ZERO_ID };
       const response = { type: 'watch', header, created: false, canceled: false, cancelReason: '', compactRevision: 0 } as const;
       streams[0]?.send({ type: 'message', response: { ...response, events: [{ type: 'put', kv, prevKv: undefined }] } });
     };
-    say('10 %\r20 %');
-    say('windows\r\nline');
+    sendEvent('10 %\r20 %');
+    sendEvent('windows\r\nline');
     expect(texts(shell).filter((line) => !/PUT|: a$|echo/.test(line))).toEqual(['stdout: 20 %', 'stdout: windows', 'stdout: line']);
   });
 
   test('history goes up and down and comes back to what was being typed', () => {
-    const { target } = byHand();
+    const { target } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('version');
     shell.submit('version');
@@ -255,7 +255,7 @@ describe('a session', () => {
   });
 
   test('errors bring hints and an exit line; clear empties the screen', () => {
-    const { target } = byHand();
+    const { target } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('gett a');
     expect(texts(shell).at(-2)).toBe('hint: unknownCommand');
@@ -273,14 +273,14 @@ describe('a session', () => {
   });
 
   test('a hint is enriched with the current cluster state and the localhost member', () => {
-    const { target, calls } = byHand();
+    const { target, calls } = manualTarget();
     const outcome = 'lost';
     const owns: (string | undefined)[] = [];
-    const informed = (hint: Hint, own: string | undefined): Hint => {
+    const recordHint = (hint: Hint, own: string | undefined): Hint => {
       owns.push(own);
       return hint.code === 'deadline' ? { ...hint, outcome } : hint;
     };
-    const shell = createShell(target, ['n1:2379'], { enrichHint: informed }, () => {});
+    const shell = createShell(target, ['n1:2379'], { enrichHint: recordHint }, () => {});
     shell.submit('put a 1');
     calls[0]?.answer({ ok: false, error: { code: 'deadlineExceeded' } });
     shell.setEndpoints(['n2:2379']);
@@ -295,7 +295,7 @@ describe('a session', () => {
   });
 
   test('variables: for one line, or for all that follow', () => {
-    const { target } = byHand();
+    const { target } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('ETCDCTL_WRITE_OUT=bogus get a');
     expect(texts(shell)).toContain('stderr: Error: unsupported output format');
@@ -306,7 +306,7 @@ describe('a session', () => {
   });
 
   test('$? is the exit code of the previous line', () => {
-    const { target } = byHand();
+    const { target } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     for (const line of ['echo $?', 'exit 7', 'echo $?', "echo '$?' \\$?", 'watch a']) shell.submit(line);
     shell.interrupt();
@@ -320,7 +320,7 @@ describe('a session', () => {
   });
 
   test('a cut drops later lines and interrupts the running command', () => {
-    const { target, streams, pass } = byHand();
+    const { target, streams, pass } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('version');
     pass(1000);
@@ -333,7 +333,7 @@ describe('a session', () => {
   });
 
   test('handles ten thousand output lines and a thousand pasted lines', { tags: 'long' }, () => {
-    const { target, streams } = byHand();
+    const { target, streams } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     shell.submit('version\n'.repeat(1000));
     expect(shell.state().finished.length).toBe(1000);
@@ -346,7 +346,7 @@ describe('a session', () => {
   });
 
   test('late output of a cut command is not attributed to another', () => {
-    const { target, calls } = byHand();
+    const { target, calls } = manualTarget();
     const shell = createShell(target, ['n1:2379'], {}, () => {});
     const kv = { key: 'x/1', value: '', createRevision: 3, modRevision: 3, version: 1, lease: ZERO_ID };
     const found = { type: 'range', header, kvs: [kv], more: false, count: 1 } as const;
@@ -359,7 +359,7 @@ describe('a session', () => {
     calls[2]?.answer({ ok: true, response: found });
     expect(texts(shell)).toEqual(['echo: lock x', 'stdout: x/1', 'stdout: ']);
     shell.cut(0); // the lock is interrupted, and gives its key back
-    expect(calls[3]?.what).toBe('deleteRange');
+    expect(calls[3]?.requestType).toBe('deleteRange');
     shell.submit('get a');
     calls[3]?.answer({ ok: true, response: { type: 'deleteRange', header, deleted: 1, prevKvs: [] } });
     expect(shell.state().running?.line).toBe('get a');

@@ -127,8 +127,8 @@ describe('other names', () => {
       candidates: [],
       wanted: { kind: 'leases', prefix: '69' },
     });
-    expect(complete('get app/', 8, EMPTY_COMPLETION_DATA).wanted).toEqual({ kind: 'keys', prefix: 'app/' });
-    expect(complete('get --ord', 9, EMPTY_COMPLETION_DATA).wanted).toBeUndefined();
+    expect(complete('get app/', 8, EMPTY_COMPLETION_DATA).query).toEqual({ kind: 'keys', prefix: 'app/' });
+    expect(complete('get --ord', 9, EMPTY_COMPLETION_DATA).query).toBeUndefined();
   });
 });
 

@@ -221,9 +221,9 @@ describe('snapshots', () => {
         put(kv, again, 'baz');
         keys.add(again);
       } else if (kind === 1) {
-        const gone = pick(prng, [...keys]);
-        del(kv, gone);
-        keys.delete(gone);
+        const deletedKey = pick(prng, [...keys]);
+        del(kv, deletedKey);
+        keys.delete(deletedKey);
       }
     }
     const restored = restoreKv(snapshotKv(kv));

@@ -70,17 +70,17 @@ describe('hashKv', () => {
     const kv = createKv();
     for (let i = 2; i <= 2000; i++) put(kv, 'foo', `bar${i}`);
     const hashes = new Map<number, Set<number>>();
-    const look = () => {
+    const recordHashes = () => {
       const { hash, compactRevision } = must(hashKv(kv, 2000));
       hashes.set(compactRevision, (hashes.get(compactRevision) ?? new Set()).add(hash));
     };
     for (const revision of [500, 1000, 1500, 1900, 1999]) {
       must(compact(kv, revision));
       for (let isPending = true; isPending; ) {
-        look();
+        recordHashes();
         ({ isPending } = compactStep(kv, 1));
       }
-      look();
+      recordHashes();
     }
     expect([...hashes.keys()]).toEqual([500, 1000, 1500, 1900, 1999]);
     for (const each of hashes.values()) expect(each.size).toBe(1);

@@ -24,17 +24,17 @@ export function assertKeyTreeInvariants(root: KeyNode): void {
 }
 
 function checkNode(node: KeyNode, low: Bytes, high: Bytes | undefined): number {
-  const { numbers, skip } = node;
+  const { abbreviations, skip } = node;
   const size = node.children === undefined ? node.newest.length : node.children.length;
   assert(size > 0 && size <= capacityOf(node), 'a node is neither empty nor overfull', { size });
-  assert(numbers.length === size, 'a number for each key', { size, numbers: numbers.length });
+  assert(abbreviations.length === size, 'a number for each key', { size, numbers: abbreviations.length });
   const first = node.children === undefined ? 0 : 1;
   let live = 0;
   for (let i = 0; i < size; i++) {
     const key = keyAt(node, i);
     if (i >= first) {
       assert(key >= low && (high === undefined || key < high), 'a key lies between its bounds', { key, low, high });
-      assert(numbers[i] === abbreviateKey(key, skip), 'a number is that of its key', { key, skip });
+      assert(abbreviations[i] === abbreviateKey(key, skip), 'a number is that of its key', { key, skip });
       assert(commonPrefixLength(keyAt(node, size - 1), key) >= Math.min(skip, key.length), 'the keys of a node begin alike', {
         key,
         skip,
@@ -51,7 +51,7 @@ function checkNode(node: KeyNode, low: Bytes, high: Bytes | undefined): number {
       if (i > 0 && next !== undefined)
         assert((node.shared[i] ?? 0) <= commonPrefixLength(key, next), 'two bounds share what is said', { key, next });
       const below = checkNode(childAt(node, i), i === 0 ? low : key, next ?? high);
-      assert(below === node.lives[i], 'an inner node knows its live keys', { below, lives: node.lives[i] });
+      assert(below === node.liveCounts[i], 'an inner node knows its live keys', { below, lives: node.liveCounts[i] });
       live += below;
     }
   }
@@ -60,12 +60,14 @@ function checkNode(node: KeyNode, low: Bytes, high: Bytes | undefined): number {
 
 /** Asserts the invariants that hold between writes. */
 export function assertVersionLogInvariants(log: VersionLog): void {
-  assert(log.firsts.length === log.chunks.length, 'a first position for each chunk');
+  assert(log.firstPositions.length === log.chunks.length, 'a first position for each chunk');
   for (const [i, { versions }] of log.chunks.entries()) {
     assert(versions.length > 0 && versions.length <= CHUNK_SIZE, 'a chunk is neither empty nor overfull', {
       size: versions.length,
     });
-    assert(log.firsts[i] === versions[0]?.position, 'a chunk is found by its first position', { first: log.firsts[i] });
+    assert(log.firstPositions[i] === versions[0]?.position, 'a chunk is found by its first position', {
+      first: log.firstPositions[i],
+    });
   }
   let before: Version | undefined;
   for (const version of listVersions(log)) {

@@ -53,7 +53,9 @@ test('respects its limits and reports truncation', () => {
   for (let i = 0; i < 5; i++) for (const key of KEYS) put(kv, key, String(i));
   const { histories, keyCount } = keyHistories(kv, everything, 2, 3);
   expect(keyCount).toBe(3);
-  expect(histories.map(({ key, versions, isCut }) => [key, versions.map(({ value }) => value).join(''), isCut])).toEqual([
+  expect(
+    histories.map(({ key, versions, isTruncated }) => [key, versions.map(({ value }) => value).join(''), isTruncated]),
+  ).toEqual([
     ['a', '234', true],
     ['b', '234', true],
   ]);

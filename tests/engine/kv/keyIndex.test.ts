@@ -22,7 +22,7 @@ import { compactFully, del, getKeyAt, must, put, putOptions, rangeOptions, store
  * Writes one key at the revisions of a plan, `4` for a put and `6t` for a deletion, `15.1` as the second change of its transaction;
  * another key fills the revisions between.
  */
-function plan(kv: Kv, key: string, revisions: string): Kv {
+function writeHistory(kv: Kv, key: string, revisions: string): Kv {
   for (const item of revisions.split(' ')) {
     const revision = Number.parseInt(item, 10);
     while (currentRevision(kv) < revision - 1) put(kv, 'filler', '');
@@ -39,7 +39,7 @@ function plan(kv: Kv, key: string, revisions: string): Kv {
 
 /** etcd's key_index_test.go: three generations, the last one closed. */
 const THREE = '2 4 6t 8 10 12t 14 15.1 16t';
-const threeGenerations = (): Kv => plan(createKv(), 'foo', THREE);
+const threeGenerations = (): Kv => writeHistory(createKv(), 'foo', THREE);
 
 /** One string per generation: its create revision, where known, and its revisions with their versions. */
 function generations(kv: Kv, key: string): string[] {
@@ -48,8 +48,8 @@ function generations(kv: Kv, key: string): string[] {
   for (const { kv: pair } of kvState(kv).versions) {
     if (pair.key !== key) continue;
     const isTombstone = pair.version === 0;
-    const begun: string = open ?? (isTombstone ? '?:' : `${pair.createRevision}:`);
-    open = `${begun} ${pair.modRevision}${isTombstone ? 't' : `(${pair.version})`}`;
+    const prefix: string = open ?? (isTombstone ? '?:' : `${pair.createRevision}:`);
+    open = `${prefix} ${pair.modRevision}${isTombstone ? 't' : `(${pair.version})`}`;
     if (!isTombstone) continue;
     all.push(open);
     open = undefined;
@@ -58,7 +58,7 @@ function generations(kv: Kv, key: string): string[] {
 }
 
 /** A key's revisions from `revision` on. */
-function since(kv: Kv, key: string, revision: number): number[] {
+function revisionsSince(kv: Kv, key: string, revision: number): number[] {
   const found: number[] = [];
   visitVersionsFrom(kv.log, revision, ({ kv: pair }) => {
     if (pair.key === key) found.push(pair.modRevision);
@@ -95,14 +95,14 @@ describe('one key', () => {
     compactFully(kv, 4);
     const all = [4, 6, 8, 10, 12, 14, 15, 16];
     for (let revision = 0; revision <= 17; revision++) {
-      expect(since(kv, 'foo', revision)).toEqual(all.filter((each) => each >= revision));
+      expect(revisionsSince(kv, 'foo', revision)).toEqual(all.filter((each) => each >= revision));
     }
   });
 
   test('TestKeyIndexPut: the first put creates a generation and the next increments the version', () => {
-    const kv = plan(createKv(), 'foo', '5');
+    const kv = writeHistory(createKv(), 'foo', '5');
     expect(generations(kv, 'foo')).toEqual(['5: 5(1)']);
-    plan(kv, 'foo', '7');
+    writeHistory(kv, 'foo', '7');
     expect(generations(kv, 'foo')).toEqual(['5: 5(1) 7(2)']);
   });
 
@@ -115,9 +115,9 @@ describe('one key', () => {
   });
 
   test('TestKeyIndexTombstone: a deletion closes a generation, and a second deletion finds nothing', () => {
-    const kv = plan(createKv(), 'foo', '5 7t');
+    const kv = writeHistory(createKv(), 'foo', '5 7t');
     expect(generations(kv, 'foo')).toEqual(['5: 5(1) 7t']);
-    plan(kv, 'foo', '8 9 15t');
+    writeHistory(kv, 'foo', '8 9 15t');
     expect(generations(kv, 'foo')).toEqual(['5: 5(1) 7t', '8: 8(1) 9(2) 15t']);
     expect(write(kv, (open) => expect(writeDelete(open, { key: 'foo', rangeEnd: '' }).deleted).toBe(0))).toBe(15);
   });
@@ -152,8 +152,8 @@ describe('one key', () => {
     const [continuous, jumping] = [cloneKv(original), cloneKv(original)];
     for (const [revision, kept, expected] of COMPACTED) {
       const isDeletion = [6, 12, 16].includes(revision);
-      const alone = cloneKv(original);
-      for (const kv of isDeletion ? [continuous, alone] : [continuous, jumping, alone]) {
+      const freshCopy = cloneKv(original);
+      for (const kv of isDeletion ? [continuous, freshCopy] : [continuous, jumping, freshCopy]) {
         compactFully(kv, revision);
         expect(stored(kv, 'foo').filter((each) => Number.parseInt(each, 10) <= revision)).toEqual(kept);
         expect(generations(kv, 'foo')).toEqual(expected);
@@ -162,7 +162,7 @@ describe('one key', () => {
   });
 
   test('TestKeyIndexCompactOnFurtherRev: compacting beyond a key’s last change retains that change', () => {
-    const kv = plan(createKv(), 'foo', '2 3');
+    const kv = writeHistory(createKv(), 'foo', '2 3');
     put(kv, 'filler', '');
     compactFully(kv, 4);
     expect(generations(kv, 'foo')).toEqual(['2: 3(2)']);
@@ -176,7 +176,7 @@ describe('one key', () => {
   });
 
   test('TestGenerationWalk: walks from the newest version back to the first that is old enough', () => {
-    const kv = plan(createKv(), 'foo', '2 4 6');
+    const kv = writeHistory(createKv(), 'foo', '2 4 6');
     put(kv, 'filler', '');
     expect([7, 6, 5, 4, 3, 2, 1].map((revision) => getKeyAt(kv, 'foo', revision)?.modRevision)).toEqual([
       6,
@@ -196,8 +196,8 @@ describe('one key', () => {
     for (let revision = 16; revision <= 20; revision++) expect(getKeyAt(kv, 'foo', revision)).toBeUndefined();
     compactFully(kv, 16);
     expect(stored(kv, 'foo')).toEqual(['16t']);
-    plan(kv, 'foo', '17 18');
-    expect(since(kv, 'foo', 16)).toEqual([16, 17, 18]);
+    writeHistory(kv, 'foo', '17 18');
+    expect(revisionsSince(kv, 'foo', 16)).toEqual([16, 17, 18]);
     compactFully(kv, 17);
     expect(generations(kv, 'foo')).toEqual(['17: 17(1) 18(2)']);
   });
@@ -205,7 +205,7 @@ describe('one key', () => {
 
 describe('many keys', () => {
   test('TestIndexGet: absent, created, changed, deleted', () => {
-    const kv = plan(createKv(), 'foo', '2 4 6t');
+    const kv = writeHistory(createKv(), 'foo', '2 4 6t');
     const found = [0, 1, 2, 3, 4, 5, 6].map((revision) => at(kv, 'foo', revision));
     expect(found).toEqual([undefined, undefined, [2, 2, 1], [2, 2, 1], [4, 2, 2], [4, 2, 2], undefined]);
   });
@@ -231,14 +231,14 @@ describe('many keys', () => {
   });
 
   test('TestIndexTombstone: a key that is deleted is absent from there on, and is not deleted again', () => {
-    const kv = plan(createKv(), 'foo', '2 3t');
+    const kv = writeHistory(createKv(), 'foo', '2 3t');
     expect(getKeyAt(kv, 'foo', 3)).toBeUndefined();
     del(kv, 'foo');
     expect([currentRevision(kv), generations(kv, 'foo')]).toEqual([3, ['2: 2(1) 3t']]);
   });
 
   /** foo, foo1, foo2 at 2, 3, 4, then in the other order at 5, 6, 7. */
-  function thereAndBack(): Kv {
+  function keysWrittenTwice(): Kv {
     const kv = createKv();
     for (const key of [...KEYS, ...KEYS.toReversed()]) put(kv, key, '');
     return kv;
@@ -268,13 +268,13 @@ describe('many keys', () => {
   ])(
     'TestIndexRevision, TestIndexRevisionsWithTotalCount: from %j to %j at %i, limit %i',
     (key, rangeEnd, revision, limit, expected, count) => {
-      const answer = must(range(thereAndBack(), rangeOptions(key, rangeEnd, { revision, limit })));
+      const answer = must(range(keysWrittenTwice(), rangeOptions(key, rangeEnd, { revision, limit })));
       expect([answer.kvs.map((pair) => pair.modRevision), answer.count, answer.more]).toEqual([
         expected,
         count,
         expected.length < count,
       ]);
-      const counted = must(range(thereAndBack(), rangeOptions(key, rangeEnd, { revision, limit, countOnly: true })));
+      const counted = must(range(keysWrittenTwice(), rangeOptions(key, rangeEnd, { revision, limit, countOnly: true })));
       expect(counted.count).toBe(count);
     },
   );
@@ -312,8 +312,8 @@ describe('many keys', () => {
     ];
     const continuous = threeKeys();
     for (const [revision, ...expected] of tables) {
-      const alone = threeKeys();
-      for (const kv of [continuous, alone]) {
+      const freshCopy = threeKeys();
+      for (const kv of [continuous, freshCopy]) {
         compactFully(kv, revision);
         expect([revision, ...KEYS.map((key) => generations(kv, key))]).toEqual([revision, ...expected]);
       }

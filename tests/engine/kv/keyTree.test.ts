@@ -80,9 +80,9 @@ describe('the index and a sorted map agree', () => {
         pair.values.set('\xff'.repeat(10), 'moves the revision past the tombstones');
         compactFully(pair.kv, currentRevision(pair.kv));
         // Look the keys up before inserting them, then insert them in random order.
-        const behind = [...pair.values.keys()].filter((key) => key >= (keys[from] ?? '')).length;
+        const countFromKey = [...pair.values.keys()].filter((key) => key >= (keys[from] ?? '')).length;
         for (const key of keys.slice(from, to)) {
-          expectEqual(must(range(pair.kv, rangeOptions(key, '\0', { countOnly: true }))).count, behind);
+          expectEqual(must(range(pair.kv, rangeOptions(key, '\0', { countOnly: true }))).count, countFromKey);
         }
         for (const key of keys) if (getKey(pair.kv, key)?.value !== pair.values.get(key)) expect(key).toBe('as it was put');
         for (let i = 0; i < 300; i++) put1(keys[from + below(prng, to - from + 1)] ?? '');
@@ -131,11 +131,11 @@ describe('the index and a sorted map agree', () => {
     del(kv, MANY[first] ?? '', MANY[first + 63] ?? '');
     put(kv, 'z', '');
     compactFully(kv, currentRevision(kv));
-    const back = MANY[first + 1] ?? '';
-    put(kv, back, 'back');
+    const recreatedKey = MANY[first + 1] ?? '';
+    put(kv, recreatedKey, 'back');
     for (const [i, key] of MANY.entries()) {
       // The last leaf of the first inner node stays too full to merge with its neighbour.
-      const isKept = i % 100 === 0 || key === back || (i >= first - 31 && i < first);
+      const isKept = i % 100 === 0 || key === recreatedKey || (i >= first - 31 && i < first);
       if (!isKept) del(kv, key);
       if (i % 200 !== 199) continue;
       // Proceed in small steps, because later merges would hide a wrong bound.
@@ -143,7 +143,7 @@ describe('the index and a sorted map agree', () => {
       compactFully(kv, currentRevision(kv));
       assertKeyTreeInvariants(kv.keys);
     }
-    expect(must(range(kv, rangeOptions(back, ''))).kvs[0]?.value).toBe('back');
+    expect(must(range(kv, rangeOptions(recreatedKey, ''))).kvs[0]?.value).toBe('back');
   });
 });
 

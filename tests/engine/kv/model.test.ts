@@ -150,7 +150,7 @@ function apply(pair: Pair, step: Exclude<Step, { type: 'clone' }>): void {
       compactStep(kv, step.budget);
       return;
     case 'restart':
-      pair.kv = restoreKv(travelled(kv));
+      pair.kv = restoreKv(roundTripSnapshot(kv));
       watchers.clear();
       return;
     case 'install':
@@ -192,8 +192,8 @@ function applyWrite({ kv, model }: Omit<Pair, 'watchers'>, changes: readonly Cha
 }
 
 function applyChange(model: Model, write: KvWrite, main: number, change: Change): void {
-  const made = model.changes.at(-1);
-  const sub = made?.kv.modRevision === main ? made.sub + 1 : 0;
+  const lastChange = model.changes.at(-1);
+  const sub = lastChange?.kv.modRevision === main ? lastChange.sub + 1 : 0;
   const visible = sub > 0 ? main : model.revision;
   expectEqual(writeRevision(write), visible);
   switch (change.type) {
@@ -239,12 +239,12 @@ function applyInstall({ kv, model }: Pair, writes: readonly (readonly Change[])[
   const ahead = { kv: restoreKv(snapshotKv(kv)), model };
   for (const changes of writes) applyWrite(ahead, changes);
   if (compactTo > model.compactRevision && compactTo <= model.revision) applyCompact(ahead, compactTo);
-  installSnapshot(kv, travelled(ahead.kv));
+  installSnapshot(kv, roundTripSnapshot(ahead.kv));
   counts.installs++;
 }
 
 /** A snapshot after a JSON round trip. */
-function travelled(kv: Kv): KvSnapshot {
+function roundTripSnapshot(kv: Kv): KvSnapshot {
   return JSON.parse(JSON.stringify(snapshotKv(kv))) as KvSnapshot; // parses what was just serialized
 }
 
@@ -264,17 +264,17 @@ function applyWatch({ kv, model, watchers }: Pair, id: number, options: WatchOpt
 /** Drains the streams. Synced watchers must then have all events, and progress notifications must not report more. */
 function take(pair: Pair): void {
   const { kv, model, watchers } = pair;
-  for (const response of takeWatchResponses(kv)) hear(pair, response);
+  for (const response of takeWatchResponses(kv)) checkResponse(pair, response);
   for (const [id, watcher] of watchers) {
     if (getWatcher(kv, id)?.state !== 'synced') continue;
     expectEqual(modelEvents(model, watcher.options, watcher.next, model.revision), []);
     watcher.next = Math.max(watcher.next, model.revision + 1);
   }
-  const promised = progressRevision(kv, [...watchers.keys()]);
-  if (promised !== undefined) for (const { next } of watchers.values()) expectEqual(next, promised + 1);
+  const progress = progressRevision(kv, [...watchers.keys()]);
+  if (progress !== undefined) for (const { next } of watchers.values()) expectEqual(next, progress + 1);
 }
 
-function hear({ model, watchers }: Pair, { watcherId, revision, compactRevision, events }: WatcherResponse): void {
+function checkResponse({ model, watchers }: Pair, { watcherId, revision, compactRevision, events }: WatcherResponse): void {
   const watcher = watchers.get(watcherId);
   if (watcher === undefined) throw new Error(`nobody watches under ${watcherId}`);
   if (compactRevision > 0) {

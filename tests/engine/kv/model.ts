@@ -81,10 +81,12 @@ export function modelRange(model: Model, options: RangeOptions, current: number)
       within(kv.createRevision, options.minCreateRevision, options.maxCreateRevision),
   );
   const field = { key: 'key', version: 'version', create: 'createRevision', mod: 'modRevision', value: 'value' } as const;
-  const by = (kv: KeyValue): string | number => kv[field[options.sortTarget]];
+  const sortKeyOf = (kv: KeyValue): string | number => kv[field[options.sortTarget]];
   const sign = options.sortOrder === 'descend' ? -1 : 1;
-  const isAsIs = options.sortTarget === 'key' && sign === 1;
-  const sorted = isAsIs ? filtered : filtered.toSorted((a, b) => sign * (by(a) < by(b) ? -1 : by(a) > by(b) ? 1 : 0));
+  const isKeyOrder = options.sortTarget === 'key' && sign === 1;
+  const sorted = isKeyOrder
+    ? filtered
+    : filtered.toSorted((a, b) => sign * (sortKeyOf(a) < sortKeyOf(b) ? -1 : sortKeyOf(a) > sortKeyOf(b) ? 1 : 0));
   const cut = options.limit > 0 ? sorted.slice(0, options.limit) : sorted;
   const kvs = options.keysOnly ? cut.map((kv) => ({ ...kv, value: '' })) : cut;
   return { revision: current, kvs, more: cut.length < sorted.length, count: all.length };

@@ -69,8 +69,8 @@ export function drawStep(prng: Prng, variant: RunProfile, model: Model): Step {
       return { type, options: drawRange(prng, variant, model) };
     case 'compact': {
       // Usually compact only a tenth of the readable history, so that historical reads stay possible.
-      const some = Math.floor((model.revision - model.compactRevision) / 10);
-      return { type, revision: chance(prng, 1, 5) ? drawRevision(prng, depth, model) : model.compactRevision + some };
+      const stride = Math.floor((model.revision - model.compactRevision) / 10);
+      return { type, revision: chance(prng, 1, 5) ? drawRevision(prng, depth, model) : model.compactRevision + stride };
     }
     case 'hash':
       return { type, revision: drawRevision(prng, depth, model) };
@@ -92,8 +92,8 @@ export function drawStep(prng: Prng, variant: RunProfile, model: Model): Step {
   }
 }
 
-function drawSome<T>(prng: Prng, most: number, draw: () => T): T[] {
-  return Array.from({ length: below(prng, most + 1) }, draw);
+function drawSome<T>(prng: Prng, max: number, draw: () => T): T[] {
+  return Array.from({ length: below(prng, max + 1) }, draw);
 }
 
 /** Half of the time one key, otherwise a range: of a few neighbours, of any size, empty, or open. */
@@ -107,8 +107,8 @@ function drawKeys(prng: Prng, keys: readonly string[]): KeyRange {
 
 /** The current one, close to it, or any; sometimes in the future or compacted. */
 function drawRevision(prng: Prng, depth: number, model: Model): number {
-  const back = chance(prng, 1, 4) ? 0 : chance(prng, 1, 2) ? between(prng, -2, 12) : between(prng, 0, depth);
-  return model.revision - back;
+  const revisionsBack = chance(prng, 1, 4) ? 0 : chance(prng, 1, 2) ? between(prng, -2, 12) : between(prng, 0, depth);
+  return model.revision - revisionsBack;
 }
 
 function drawChanges(prng: Prng, variant: RunProfile, model: Model): Change[] {

@@ -92,7 +92,7 @@ describe.each<readonly [string, string, string, string, typeof range]>([
   });
 
   test(`${withLimit}: returns at most the limit, with the full count`, () => {
-    for (const [limit, most] of [
+    for (const [limit, expectedCount] of [
       [-1, 3],
       [0, 3],
       [1, 1],
@@ -101,7 +101,7 @@ describe.each<readonly [string, string, string, string, typeof range]>([
       [100, 3],
     ] as const) {
       const answer = read(threeKeys(), rangeOptions('foo', 'foo3', { limit }));
-      expect(keysAt(answer)).toEqual({ keys: ALL.slice(0, most), revision: 4, count: 3 });
+      expect(keysAt(answer)).toEqual({ keys: ALL.slice(0, expectedCount), revision: 4, count: 3 });
     }
   });
 });
@@ -149,8 +149,8 @@ describe.each<readonly [string, string, DeleteOne]>([
     'TestKVTxnDeleteMultipleTimes',
     (kv, key, rangeEnd) => amongOthers(kv, (open) => writeDelete(open, { key, rangeEnd })),
   ],
-])('deletions: %s', (ofRanges, manyTimes, deleteOne) => {
-  test(`${ofRanges}: return the number deleted, and advance the revision only if it is positive`, () => {
+])('deletions: %s', (rangeTitle, manyTimes, deleteOne) => {
+  test(`${rangeTitle}: return the number deleted, and advance the revision only if it is positive`, () => {
     for (const [key, rangeEnd, deleted, revision] of [
       ['foo', '', 1, 5],
       ['foo', 'foo1', 1, 5],

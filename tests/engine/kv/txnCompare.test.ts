@@ -18,7 +18,7 @@ function store() {
 const RESULTS: readonly CompareResult[] = ['equal', 'greater', 'less', 'notEqual'];
 
 /** Which operators hold when the key's own value is less than, equal to or greater than the one compared with. */
-const HOLD = {
+const RESULTS_BY_ORDER = {
   less: ['less', 'notEqual'],
   equal: ['equal'],
   greater: ['greater', 'notEqual'],
@@ -27,13 +27,13 @@ const HOLD = {
 
 type Target = Compare extends infer C ? (C extends Compare ? Omit<C, 'key' | 'rangeEnd' | 'result'> : never) : never;
 
-function holding(target: Target, key: string, rangeEnd = ''): CompareResult[] {
+function trueResults(target: Target, key: string, rangeEnd = ''): CompareResult[] {
   const kv = store();
   return RESULTS.filter((result) => compareHolds(kv, { ...target, key, rangeEnd, result } as Compare)); // the same variant, completed
 }
 
 describe('one key', () => {
-  test.each<[string, Target, keyof typeof HOLD]>([
+  test.each<[string, Target, keyof typeof RESULTS_BY_ORDER]>([
     ['a', { target: 'version', version: 2 }, 'equal'],
     ['a', { target: 'version', version: 3 }, 'less'],
     ['a', { target: 'version', version: 1 }, 'greater'],
@@ -49,29 +49,31 @@ describe('one key', () => {
     ['a', { target: 'lease', lease: toId64(2n ** 64n - 1n) }, 'greater'], // -1 as a signed number
     ['b', { target: 'lease', lease: ZERO_ID }, 'equal'],
   ])('%s against %o: %s', (key, target, order) => {
-    expect(holding(target, key)).toEqual(RESULTS.filter((result) => (HOLD[order] as readonly string[]).includes(result)));
+    expect(trueResults(target, key)).toEqual(
+      RESULTS.filter((result) => (RESULTS_BY_ORDER[order] as readonly string[]).includes(result)),
+    );
   });
 
   test.each(['never', 'gone'])('%s is absent: numeric targets are zero, and value comparisons fail', (key) => {
-    expect(holding({ target: 'version', version: 0 }, key)).toEqual(['equal']);
-    expect(holding({ target: 'create', createRevision: 0 }, key)).toEqual(['equal']);
-    expect(holding({ target: 'mod', modRevision: 1 }, key)).toEqual(['less', 'notEqual']);
-    expect(holding({ target: 'lease', lease: ZERO_ID }, key)).toEqual(['equal']);
-    expect(holding({ target: 'value', value: '' }, key)).toEqual(HOLD.never);
-    expect(holding({ target: 'value', value: 'x' }, key)).toEqual(HOLD.never);
+    expect(trueResults({ target: 'version', version: 0 }, key)).toEqual(['equal']);
+    expect(trueResults({ target: 'create', createRevision: 0 }, key)).toEqual(['equal']);
+    expect(trueResults({ target: 'mod', modRevision: 1 }, key)).toEqual(['less', 'notEqual']);
+    expect(trueResults({ target: 'lease', lease: ZERO_ID }, key)).toEqual(['equal']);
+    expect(trueResults({ target: 'value', value: '' }, key)).toEqual(RESULTS_BY_ORDER.never);
+    expect(trueResults({ target: 'value', value: 'x' }, key)).toEqual(RESULTS_BY_ORDER.never);
   });
 });
 
 describe('a range', () => {
   test('the condition must hold for every key', () => {
-    expect(holding({ target: 'mod', modRevision: 2 }, 'a', 'c')).toEqual(['greater', 'notEqual']);
-    expect(holding({ target: 'mod', modRevision: 3 }, 'a', 'c')).toEqual([]);
-    expect(holding({ target: 'value', value: 'l' }, '\0', '\0')).toEqual(['greater', 'notEqual']);
+    expect(trueResults({ target: 'mod', modRevision: 2 }, 'a', 'c')).toEqual(['greater', 'notEqual']);
+    expect(trueResults({ target: 'mod', modRevision: 3 }, 'a', 'c')).toEqual([]);
+    expect(trueResults({ target: 'value', value: 'l' }, '\0', '\0')).toEqual(['greater', 'notEqual']);
   });
 
   test('an empty range counts as one absent key', () => {
-    expect(holding({ target: 'version', version: 0 }, 'x', '\0')).toEqual(['equal']);
-    expect(holding({ target: 'value', value: '' }, 'x', '\0')).toEqual([]);
-    expect(holding({ target: 'create', createRevision: 0 }, 'b', 'a')).toEqual(['equal']);
+    expect(trueResults({ target: 'version', version: 0 }, 'x', '\0')).toEqual(['equal']);
+    expect(trueResults({ target: 'value', value: '' }, 'x', '\0')).toEqual([]);
+    expect(trueResults({ target: 'create', createRevision: 0 }, 'b', 'a')).toEqual(['equal']);
   });
 });

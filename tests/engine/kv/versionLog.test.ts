@@ -65,9 +65,9 @@ test('a jump goes back exactly its span', () => {
 test('any of 5000 versions is reached in a few dozen steps, also after the oldest were compacted', () => {
   const { log, owner, newest } = fill();
   const worst = () => {
-    let most = 0;
-    for (let revision = 2; revision <= COUNT + 1; revision++) most = Math.max(most, stepsTo(log, newest, revision));
-    return most;
+    let maxSteps = 0;
+    for (let revision = 2; revision <= COUNT + 1; revision++) maxSteps = Math.max(maxSteps, stepsTo(log, newest, revision));
+    return maxSteps;
   };
   expect(worst()).toBeLessThan(60);
   for (let next: number | undefined = 0; next !== undefined; ) next = sweepChunk(log, owner, next, 2000, () => false).next;

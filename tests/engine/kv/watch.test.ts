@@ -20,7 +20,7 @@ import {
 import { compactFully, del, describeEvents, must, put, putOptions, watch, watchOptions, write } from './support.ts';
 
 /** The responses since the last call, as watcher, revision and events. */
-function taken(kv: Kv): [number, number, string[]][] {
+function takeResponses(kv: Kv): [number, number, string[]][] {
   return takeWatchResponses(kv).map(({ watcherId, revision, events }) => [watcherId, revision, describeEvents(events)]);
 }
 
@@ -35,14 +35,14 @@ describe('synced watchers', () => {
     put(kv, 'c', '2');
     put(kv, 'd', '3');
     del(kv, 'a');
-    expect(taken(kv)).toEqual([
+    expect(takeResponses(kv)).toEqual([
       [1, 3, ['PUT a=1@3']],
       [2, 4, ['PUT c=2@4']],
       [3, 4, ['PUT c=2@4']],
       [3, 5, ['PUT d=3@5']],
       [1, 6, ['DELETE a@6']],
     ]);
-    expect(taken(kv)).toEqual([]);
+    expect(takeResponses(kv)).toEqual([]);
   });
 
   test('creation returns the current revision', () => {
@@ -60,14 +60,14 @@ describe('synced watchers', () => {
       writePut(open, putOptions('a', '2'));
       writeDelete(open, { key: 'c', rangeEnd: '' });
     });
-    expect(taken(kv)).toEqual([[1, 3, ['PUT b=1@3', 'PUT a=2@3', 'DELETE c@3']]]);
+    expect(takeResponses(kv)).toEqual([[1, 3, ['PUT b=1@3', 'PUT a=2@3', 'DELETE c@3']]]);
   });
 
   test('TestWatchFutureRev: a future start revision skips earlier events', () => {
     const kv = createKv();
     watch(kv, 1, watchOptions('a', '', { startRevision: 4 }));
     for (let i = 2; i <= 5; i++) put(kv, 'a', String(i));
-    expect(taken(kv)).toEqual([
+    expect(takeResponses(kv)).toEqual([
       [1, 4, ['PUT a=4@4']],
       [1, 5, ['PUT a=5@5']],
     ]);
@@ -87,7 +87,7 @@ describe('synced watchers', () => {
     for (let i = 0; i < 3; i++) put(kv, `foo_${i}`, 'bar');
     watch(kv, 1, watchOptions('foo', 'foo_99'));
     del(kv, 'foo', 'foo_99');
-    expect(taken(kv)).toEqual([[1, 5, ['DELETE foo_0@5', 'DELETE foo_1@5', 'DELETE foo_2@5']]]);
+    expect(takeResponses(kv)).toEqual([[1, 5, ['DELETE foo_0@5', 'DELETE foo_1@5', 'DELETE foo_2@5']]]);
   });
 
   test('TestWatchResponseEventsNotSharedAcrossWatchers: each watcher gets its own events, according to its options', () => {
@@ -118,11 +118,11 @@ describe('unsynced watchers', () => {
     watch(kv, 1, watchOptions('a', '', { startRevision: 2 }));
     watch(kv, 2, watchOptions('\0', '\0', { startRevision: 3 }));
     put(kv, 'b', '3');
-    expect(taken(kv)).toEqual([]);
+    expect(takeResponses(kv)).toEqual([]);
     expect(slowWatcherCount(kv)).toBe(2);
     expect(syncWatchers(kv)).toBe(0);
     put(kv, 'a', '4');
-    expect(taken(kv)).toEqual([
+    expect(takeResponses(kv)).toEqual([
       [1, 5, ['PUT a=1@2', 'DELETE a@4']],
       [2, 5, ['PUT b=2@3', 'DELETE a@4', 'PUT b=3@5']],
       [1, 6, ['PUT a=4@6']],
@@ -154,9 +154,9 @@ describe('unsynced watchers', () => {
     put(kv, 'a', '1');
     for (let id = 1; id <= 600; id++) watch(kv, id, watchOptions('a', '', { startRevision: 2 }));
     expect(syncWatchers(kv)).toBe(88);
-    expect(taken(kv)).toHaveLength(512);
+    expect(takeResponses(kv)).toHaveLength(512);
     expect(syncWatchers(kv)).toBe(0);
-    expect(taken(kv)).toHaveLength(88);
+    expect(takeResponses(kv)).toHaveLength(88);
   });
 
   test('a watcher that still lags moves to the back of the queue', { tags: 'long' }, () => {
@@ -207,7 +207,7 @@ describe('unsynced watchers', () => {
     watch(kv, 3, watchOptions('a', '', { startRevision: 6 }));
     compactFully(kv, 4);
     syncWatchers(kv);
-    expect(taken(kv)).toEqual([
+    expect(takeResponses(kv)).toEqual([
       [2, 0, []],
       [1, 6, ['PUT a=2@4', 'PUT a=3@5', 'PUT a=4@6']],
       [3, 6, ['PUT a=4@6']],
@@ -222,11 +222,11 @@ describe('unsynced watchers', () => {
     for (let start = 1; start <= 5; start++) {
       watch(kv, start, watchOptions('\0', '\0', { startRevision: start }));
       syncWatchers(kv);
-      expect(taken(kv)).toEqual([[start, 5, all.slice(Math.max(0, start - 2))]]);
+      expect(takeResponses(kv)).toEqual([[start, 5, all.slice(Math.max(0, start - 2))]]);
     }
     watch(kv, 6, watchOptions('\0', '\0', { startRevision: 6 }));
     syncWatchers(kv);
-    expect(taken(kv)).toEqual([]);
+    expect(takeResponses(kv)).toEqual([]);
   });
 
   test.each([
@@ -245,7 +245,7 @@ describe('unsynced watchers', () => {
     del(kv, 'foo');
     syncWatchers(kv);
     const received = new Map<number, string[]>();
-    for (const [id, , events] of taken(kv)) received.set(id, [...(received.get(id) ?? []), ...events]);
+    for (const [id, , events] of takeResponses(kv)) received.set(id, [...(received.get(id) ?? []), ...events]);
     const both = ['PUT foo=bar@2', 'DELETE foo@3'];
     expect(starts.map((id) => received.get(id) ?? [])).toEqual([both, both, both, both.slice(1), []]);
   });
@@ -277,7 +277,7 @@ describe('a full stream', () => {
     // The stream has not been drained, so it is still full.
     expect(syncWatchers(kv)).toBe(0);
     expect(getWatcher(kv, 1)?.state).toBe('victim');
-    const [first, ...rest] = taken(kv);
+    const [first, ...rest] = takeResponses(kv);
     expect(first).toEqual([1, 2, ['PUT a=0@2']]);
     expect(rest.at(-1)).toEqual([2, 132, ['PUT b=other@132']]);
     expect(rest).toHaveLength(BUFFER);
@@ -294,7 +294,7 @@ describe('a full stream', () => {
     ]);
     expect(responses.flatMap(({ events }) => events.map(({ prevKv }) => prevKv?.value))).toEqual(['127', '128']);
     put(kv, 'a', 'now');
-    expect(taken(kv)).toEqual([[1, 132, ['PUT a=now@132']]]);
+    expect(takeResponses(kv)).toEqual([[1, 132, ['PUT a=now@132']]]);
   });
 
   test('a victim that missed no later events is synced immediately', () => {
@@ -303,7 +303,7 @@ describe('a full stream', () => {
     put(kv, 'b', 'other');
     takeWatchResponses(kv);
     syncWatchers(kv);
-    expect(taken(kv)).toEqual([[1, 130, ['PUT a=128@130']]]);
+    expect(takeResponses(kv)).toEqual([[1, 130, ['PUT a=128@130']]]);
     expect(getWatcher(kv, 1)).toMatchObject({ state: 'synced', waiting: [] });
   });
 
@@ -355,10 +355,10 @@ describe('a full stream', () => {
     const copy = cloneKv(kv);
     expect(cancelWatcher(kv, 1)).toBe(true);
     expect(slowWatcherCount(kv)).toBe(0);
-    expect(taken(kv)).toEqual([]);
+    expect(takeResponses(kv)).toEqual([]);
     takeWatchResponses(copy);
     syncWatchers(copy);
-    expect(taken(copy)).toEqual([[1, 130, ['PUT a=128@130']]]);
+    expect(takeResponses(copy)).toEqual([[1, 130, ['PUT a=128@130']]]);
   });
 });
 
@@ -404,7 +404,7 @@ describe('events', () => {
     });
     put(kv, 'a', '2');
     syncWatchers(kv);
-    expect(taken(kv)).toEqual([
+    expect(takeResponses(kv)).toEqual([
       [1, 3, ['DELETE b@3']],
       [2, 3, ['PUT a=1@3']],
       [2, 4, ['PUT a=2@4']],
@@ -429,7 +429,7 @@ describe('cancel and progress', () => {
     expect(cancelWatcher(kv, 1)).toBe(false);
     put(kv, 'a', '2');
     syncWatchers(kv);
-    expect(taken(kv)).toEqual([
+    expect(takeResponses(kv)).toEqual([
       [3, 2, ['PUT a=1@2']],
       [3, 3, ['PUT a=2@3']],
     ]);
@@ -479,7 +479,7 @@ describe('cancel and progress', () => {
       expect(() => createWatcher(kv, id, watchOptions('foo', ''))).toThrow('a watcher id is used once');
       put(kv, 'foo', 'after');
       syncWatchers(kv);
-      expect(taken(kv).map(([each]) => each)).toEqual([id]);
+      expect(takeResponses(kv).map(([each]) => each)).toEqual([id]);
       expect(cancelWatcher(kv, id)).toBe(true);
     }
     expect(createWatcher(kv, 1, watchOptions('foo', '')).ok).toBe(true);
@@ -511,13 +511,13 @@ test('a clone has its own watchers and responses', () => {
   cancelWatcher(copy, 1);
   syncWatchers(copy);
   put(copy, 'a', 'copy');
-  expect(taken(copy)).toEqual([
+  expect(takeResponses(copy)).toEqual([
     [2, 3, ['PUT a=1@2', 'PUT a=2@3']],
     [2, 4, ['PUT a=copy@4']],
   ]);
   expect(slowWatcherCount(kv)).toBe(1);
   put(kv, 'a', 'kept');
-  expect(taken(kv)).toEqual([
+  expect(takeResponses(kv)).toEqual([
     [1, 3, ['PUT a=2@3']],
     [1, 4, ['PUT a=kept@4']],
   ]);

@@ -51,7 +51,7 @@ import {
   checkReadResponse,
   checkSentMessage,
   createSafetyChecker,
-  type Observed,
+  type ObservedMember,
   observe,
   observeAll,
   recordReadRequest,
@@ -67,7 +67,7 @@ export interface Scenario {
   readonly voters: number;
   readonly isAsync: boolean;
   /** Conf changes never leave fewer voters than this. */
-  readonly leastVoters: number;
+  readonly minVoters: number;
   readonly config: Partial<RaftConfig>;
 }
 
@@ -97,7 +97,7 @@ export interface Operation {
   readonly member: number;
 }
 
-interface Process extends Observed {
+interface Process extends ObservedMember {
   readonly number: number;
   readonly id: MemberId;
   /** Undefined: crashed. */
@@ -118,7 +118,7 @@ export interface World {
   readonly scenario: Scenario;
   readonly rules: RaftRules;
   readonly processes: readonly Process[];
-  readonly promises: SafetyChecker;
+  readonly checker: SafetyChecker;
   wire: Message[];
   proposals: number;
   /** Runs after every call into an engine, to inject bugs that no rule can express. */
@@ -145,12 +145,12 @@ export function createWorld(scenario: Scenario, rules: RaftRules, injectBug: (ra
       appends: [],
       applies: [],
       applied: 0,
-      known: [],
+      checkedEntries: [],
       checkedCommit: 0,
       leaderTerm: 0,
     };
   });
-  const world = { scenario, rules, processes, promises: createSafetyChecker(1), wire: [], proposals: 0, injectBug };
+  const world = { scenario, rules, processes, checker: createSafetyChecker(1), wire: [], proposals: 0, injectBug };
   for (const process of processes) start(world, process);
   return world;
 }
@@ -158,7 +158,7 @@ export function createWorld(scenario: Scenario, rules: RaftRules, injectBug: (ra
 /** @throws if a safety property or an engine invariant is violated */
 export function play(world: World, script: readonly Action[]): World {
   for (const action of script) perform(world, action);
-  observeAll(world.promises, world.processes);
+  observeAll(world.checker, world.processes);
   return world;
 }
 
@@ -178,7 +178,7 @@ function perform(world: World, action: Action): void {
       run(world, action.among, action.messages, action.candidate);
       return;
     case 'start':
-      for (const process of among(world, action.among)) if (process.raft === undefined) start(world, process);
+      for (const process of processesIn(world, action.among)) if (process.raft === undefined) start(world, process);
       return;
     default:
       break;
@@ -199,7 +199,7 @@ function perform(world: World, action: Action): void {
     case 'read':
       // With a single voter, etcd's leader serves reads from its own state immediately, even if it was removed or has just
       // restarted and does not know its commit index yet (read.test.ts).
-      if (world.scenario.leastVoters > 1) readIndex(raft, recordReadRequest(world.promises));
+      if (world.scenario.minVoters > 1) readIndex(raft, recordReadRequest(world.checker));
       break;
     case 'forget':
       forgetLeader(raft);
@@ -209,7 +209,7 @@ function perform(world: World, action: Action): void {
       if (raft.role === 'StateLeader') proposeConfChange(raft, undefined);
       break;
     case 'change':
-      change(raft, action.operations, action.isExplicit, world.scenario.leastVoters);
+      change(raft, action.operations, action.isExplicit, world.scenario.minVoters);
       break;
     case 'transfer':
       // A request that is forwarded twice panics in etcd too.
@@ -234,7 +234,7 @@ function perform(world: World, action: Action): void {
       crash(process, action.torn);
       break;
   }
-  look(world, process);
+  checkProcess(world, process);
 }
 
 function processOf(world: World, number: number): Process {
@@ -243,14 +243,14 @@ function processOf(world: World, number: number): Process {
   return leader ?? (world.processes[number % MEMBERS] as Process); // in range
 }
 
-function among(world: World, bits: number): readonly Process[] {
+function processesIn(world: World, bits: number): readonly Process[] {
   return world.processes.filter(({ number }) => ((bits >> (number - 1)) & 1) === 1);
 }
 
-function look(world: World, process: Process): void {
+function checkProcess(world: World, process: Process): void {
   if (process.raft === undefined) return;
   world.injectBug(process.raft);
-  observe(world.promises, process, world.processes);
+  observe(world.checker, process, world.processes);
 }
 
 // Links.
@@ -260,44 +260,44 @@ const WIRE = 60;
 
 function send(world: World, process: Process, messages: readonly Message[]): void {
   for (const message of messages) {
-    checkSentMessage(world.promises, process.id, message);
+    checkSentMessage(world.checker, process.id, message);
     world.wire.push(message);
   }
   if (world.wire.length > WIRE) world.wire.splice(0, world.wire.length - WIRE);
 }
 
-function handleMessage(world: World, what: 'deliver' | 'lose' | 'repeat', at: number): void {
+function handleMessage(world: World, effect: 'deliver' | 'lose' | 'repeat', at: number): void {
   const { wire } = world;
   if (wire.length === 0) return;
   const position = at % wire.length;
   const message = wire[position] as Message; // in range
-  if (what === 'repeat') {
+  if (effect === 'repeat') {
     wire.push(message);
     return;
   }
   wire.splice(position, 1);
-  if (what === 'deliver') receive(world, message);
+  if (effect === 'deliver') receive(world, message);
 }
 
 function receive(world: World, message: Message): void {
   const process = world.processes.find((one) => one.id === message.to);
   if (process?.raft === undefined) return;
   step(process.raft, message);
-  look(world, process);
+  checkProcess(world, process);
 }
 
 function run(world: World, bits: number, messages: number, candidate: number | undefined): void {
-  const running = among(world, bits).filter((process) => process.raft !== undefined);
+  const running = processesIn(world, bits).filter((process) => process.raft !== undefined);
   const first = candidate === undefined ? undefined : running[candidate % Math.max(1, running.length)];
   if (first?.raft !== undefined) {
     campaign(first.raft);
-    look(world, first);
+    checkProcess(world, first);
   }
-  const isAmong = (one: MemberId) => running.some((process) => process.id === one);
+  const isRunning = (one: MemberId) => running.some((process) => process.id === one);
   let left = messages;
   for (let isBusy = true; isBusy && left > 0; ) {
     for (const process of running) settle(world, process);
-    const now = world.wire.filter((message) => isAmong(message.from) && isAmong(message.to));
+    const now = world.wire.filter((message) => isRunning(message.from) && isRunning(message.to));
     world.wire = world.wire.filter((message) => !now.includes(message));
     world.wire.unshift(...now.splice(left)); // the budget is used up, so these stay in flight
     for (const message of now) receive(world, message);
@@ -313,9 +313,9 @@ function settle(world: World, process: Process): void {
   for (let i = 0; i < 50; i++) {
     if (process.current === undefined && process.appends.length === 0 && process.applies.length === 0 && !hasReady(raft)) return;
     drive(world, process, raft);
-    look(world, process);
+    checkProcess(world, process);
     applyNext(world, process, raft);
-    look(world, process);
+    checkProcess(world, process);
   }
 }
 
@@ -373,7 +373,7 @@ function driveAsync(world: World, process: Process, raft: Raft): void {
     if (response.to !== raft.id) send(world, process, [response]);
     else {
       step(raft, response);
-      look(world, process);
+      checkProcess(world, process);
     }
   }
 }
@@ -389,14 +389,14 @@ function sync(process: Process, raft: Raft): void {
 }
 
 function noteReads(world: World, { readStates }: Ready): void {
-  for (const { index, context } of readStates) checkReadResponse(world.promises, index, context);
+  for (const { index, context } of readStates) checkReadResponse(world.checker, index, context);
 }
 
 // The application.
 
 function noteRestored(process: Process, raft: Raft, snapshot: Snapshot): void {
   process.applied = Math.max(process.applied, snapshot.index);
-  offer(process, raft);
+  updateSnapshotToSend(process, raft);
 }
 
 function applyNext(world: World, process: Process, raft: Raft): void {
@@ -409,21 +409,21 @@ function applyNext(world: World, process: Process, raft: Raft): void {
 function applyEntries(world: World, process: Process, raft: Raft, entries: readonly Entry[]): void {
   for (const entry of entries) {
     if (entry.index <= process.applied) continue; // already covered by a snapshot
-    checkAppliedEntry(world.promises, process, entry, process.applied);
+    checkAppliedEntry(world.checker, process, entry, process.applied);
     process.applied = entry.index;
     if (entry.type === 'EntryNormal') continue;
     const before = confStateOf(raft);
     checkConfChange(before, applyConfChange(raft, decodeConfChange(entry)));
-    look(world, process);
+    checkProcess(world, process);
   }
-  if (entries.length > 0) offer(process, raft);
+  if (entries.length > 0) updateSnapshotToSend(process, raft);
 }
 
 /** A leader sends what it has applied, not its last snapshot on disk. */
-function offer(process: Process, raft: Raft): void {
+function updateSnapshotToSend(process: Process, raft: Raft): void {
   const term = raftTermAt(raft, process.applied);
   if (term === undefined) return;
-  raft.storage.offered = { index: process.applied, term, confState: confStateOf(raft), data: '' };
+  raft.storage.snapshotOverride = { index: process.applied, term, confState: confStateOf(raft), data: '' };
 }
 
 function compact(process: Process, raft: Raft): void {
@@ -438,7 +438,7 @@ function compact(process: Process, raft: Raft): void {
 }
 
 /** A leader may propose any change that leaves enough voters. A follower forwards only additions. */
-function change(raft: Raft, operations: readonly Operation[], isExplicit: boolean, leastVoters: number): void {
+function change(raft: Raft, operations: readonly Operation[], isExplicit: boolean, minVoters: number): void {
   const isLeader = raft.role === 'StateLeader';
   const changes = operations
     .filter(({ type }) => isLeader || type === 'ConfChangeAddNode')
@@ -448,7 +448,7 @@ function change(raft: Raft, operations: readonly Operation[], isExplicit: boolea
     if (type === 'ConfChangeAddNode') left.add(nodeId);
     else left.delete(nodeId);
   }
-  if (changes.length === 0 || left.size < leastVoters) return;
+  if (changes.length === 0 || left.size < minVoters) return;
   const transition = isExplicit ? 'ConfChangeTransitionJointExplicit' : 'ConfChangeTransitionAuto';
   proposeConfChange(raft, { version: 2, transition, changes, context: undefined });
 }
@@ -457,7 +457,7 @@ function change(raft: Raft, operations: readonly Operation[], isExplicit: boolea
 
 function start(world: World, process: Process): void {
   const storage = cloneStorage(process.durable);
-  storage.offered = undefined;
+  storage.snapshotOverride = undefined;
   process.applied = storage.snapshot.index;
   const config = raftConfig({
     electionTicks: 5,
@@ -473,8 +473,8 @@ function start(world: World, process: Process): void {
   });
   process.raft = createRaft(config, storage, world.rules);
   recordRestart(process);
-  world.promises.seen.restarts++;
-  look(world, process);
+  world.checker.seen.restarts++;
+  checkProcess(world, process);
 }
 
 function crash(process: Process, torn: number): void {

@@ -139,20 +139,20 @@ describe('applying', () => {
 
   test('TestAddLearner: learners are added, promoted and demoted, including the local member', () => {
     const raft = member(1, { voters: [1] });
-    const is = () => [
+    const membership = () => [
       confStateOf(raft).voters,
       confStateOf(raft).learners,
       raft.tracker.progress.map((peer) => peer.isLearner),
       raft.isLearner,
     ];
     applyConfChange(raft, v1('AddLearner', 2));
-    expect(is()).toEqual([ids([1]), ids([2]), [false, true], false]);
+    expect(membership()).toEqual([ids([1]), ids([2]), [false, true], false]);
     applyConfChange(raft, v1('Add', 2));
-    expect(is()).toEqual([ids([1, 2]), [], [false, false], false]);
+    expect(membership()).toEqual([ids([1, 2]), [], [false, false], false]);
     applyConfChange(raft, v1('AddLearner', 1));
-    expect(is()).toEqual([ids([2]), ids([1]), [true, false], true]);
+    expect(membership()).toEqual([ids([2]), ids([1]), [true, false], true]);
     applyConfChange(raft, v1('Add', 1));
-    expect(is()).toEqual([ids([1, 2]), [], [false, false], false]);
+    expect(membership()).toEqual([ids([1, 2]), [], [false, false], false]);
   });
 
   test.each([
@@ -202,18 +202,18 @@ describe('a change from proposal to application', () => {
   const swap = [v1('Add', 2), v1('AddLearner', 1), v1('AddLearner', 3)];
   const joint = { votersOutgoing: ids([1]), learners: ids([3]), learnersNext: ids([1]) };
   const swapped = conf([2], { learners: ids([1, 3]) });
-  const learning = { votersOutgoing: ids([1]), learners: ids([2]) };
+  const jointWithLearner = { votersOutgoing: ids([1]), learners: ids([2]) };
 
   // The configuration while joint and afterwards; undefined if it is never joint.
   test.each<[string, ConfChange, ConfState, ConfState | undefined]>([
     ['v1', v1('Add', 2), conf([1, 2]), undefined],
     ['one operation', v2('Auto', v1('Add', 2)), conf([1, 2]), undefined],
     ['one learner', v2('Auto', v1('AddLearner', 2)), conf([1], { learners: ids([2]) }), undefined],
-    ['explicit', v2('JointExplicit', v1('AddLearner', 2)), conf([1], learning), conf([1], { learners: ids([2]) })],
+    ['explicit', v2('JointExplicit', v1('AddLearner', 2)), conf([1], jointWithLearner), conf([1], { learners: ids([2]) })],
     [
       'implicit',
       v2('JointImplicit', v1('AddLearner', 2)),
-      conf([1], { ...learning, autoLeave: true }),
+      conf([1], { ...jointWithLearner, autoLeave: true }),
       conf([1], { learners: ids([2]) }),
     ],
     ['several', v2('Auto', ...swap), conf([2], { ...joint, autoLeave: true }), swapped],

@@ -63,7 +63,7 @@ function inRole(role: RaftRole): Raft {
 }
 
 /** Steps the messages that were waiting for the member's own disk. */
-function stored(raft: Raft, messages: readonly Message[]): void {
+function deliverToSelf(raft: Raft, messages: readonly Message[]): void {
   for (const one of messages) if (one.to === raft.id) step(raft, one);
 }
 
@@ -381,7 +381,7 @@ describe('roles and terms', () => {
       const late = takeWaiting(raft);
       expect(late).toHaveLength(1);
       step(raft, message('MsgHeartbeat', 2, 1, { term: raft.term }));
-      stored(raft, late);
+      deliverToSelf(raft, late);
       expect([raft.role, tallyVotes(raft.rules, raft.tracker).granted]).toEqual([FOLLOWER, 0]);
     },
   );
@@ -393,11 +393,11 @@ describe('roles and terms', () => {
     for (const from of [2, 3]) step(raft, message('MsgPreVoteResp', from, 1, { term: 1 }));
     expect([raft.role, raft.term]).toEqual([CANDIDATE, 1]);
     const vote = takeWaiting(raft);
-    stored(raft, preVote);
+    deliverToSelf(raft, preVote);
     expect([raft.role, tallyVotes(raft.rules, raft.tracker).granted]).toEqual([CANDIDATE, 0]);
     step(raft, message('MsgVoteResp', 2, 1, { term: 1 }));
     expect(raft.role).toBe(CANDIDATE);
-    stored(raft, vote);
+    deliverToSelf(raft, vote);
     expect(raft.role).toBe(LEADER);
   });
 

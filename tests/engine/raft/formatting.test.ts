@@ -290,22 +290,22 @@ describe('texts', () => {
 
   test('log lines in both dialects', () => {
     const config = { ...member(1).tracker.config, voters: ids([10]) };
-    const say = (change: ConfChange, version: 'v3.6' | 'v3.7') =>
+    const formatChange = (change: ConfChange, version: 'v3.6' | 'v3.7') =>
       formatLogLine({ level: 'INFO', template: 'ignoringConfChange', args: [id(10), change, config, 'why'] }, version);
     const simple: ConfChange = { version: 1, type: 'ConfChangeAddNode', nodeId: id(16), context: 'a', id: undefined };
-    expect(say(simple, 'v3.7')).toBe(
+    expect(formatChange(simple, 'v3.7')).toBe(
       'a ignoring conf change transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:16} context:"a" at config voters=(a): why',
     );
-    expect(say(v2('Auto', v1('Add', 3)), 'v3.6')).toBe(
+    expect(formatChange(v2('Auto', v1('Add', 3)), 'v3.6')).toBe(
       'a ignoring conf change {ConfChangeTransitionAuto [{ConfChangeAddNode 3}] []} at config voters=(10): why',
     );
-    expect(say(simple, 'v3.6')).toBe('a ignoring conf change {ConfChangeAddNode 16 [97] 0} at config voters=(10): why');
+    expect(formatChange(simple, 'v3.6')).toBe('a ignoring conf change {ConfChangeAddNode 16 [97] 0} at config voters=(10): why');
     const confState = { voters: ids([1, 16]), votersOutgoing: ids([3]), learners: [], learnersNext: ids([4]), autoLeave: true };
-    const outside = (version: 'v3.6' | 'v3.7') =>
+    const formatConfStateLine = (version: 'v3.6' | 'v3.7') =>
       formatLogLine({ level: 'WARN', template: 'restoreOutsideConf', args: [id(10), confState] }, version);
     const output = (words: string) =>
       `a attempted to restore snapshot but it is not in the ConfState ${words}; should never happen`;
-    expect(outside('v3.6')).toBe(output('{[1 16] [] [3] [4] true}'));
-    expect(outside('v3.7')).toBe(output('voters:1 voters:16 voters_outgoing:3 learners_next:4 auto_leave:true'));
+    expect(formatConfStateLine('v3.6')).toBe(output('{[1 16] [] [3] [4] true}'));
+    expect(formatConfStateLine('v3.7')).toBe(output('voters:1 voters:16 voters_outgoing:3 learners_next:4 auto_leave:true'));
   });
 });

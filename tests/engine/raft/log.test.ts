@@ -241,7 +241,7 @@ describe('compaction', () => {
 
 describe('applying', () => {
   /** A snapshot at 3, entries 4 5 6 of which 4 is stable, committed up to 5. */
-  function middle(maxApplyingSize = NO_LIMIT): RaftLog {
+  function partlyAppliedLog(maxApplyingSize = NO_LIMIT): RaftLog {
     const log = logWith([1, 1, 1], { snapshot: { index: 3, term: 1 }, stored: 1, maxApplyingSize });
     commitTo(log, 5);
     return log;
@@ -263,7 +263,7 @@ describe('applying', () => {
   ])(
     'TestHasNextCommittedEnts, TestNextCommittedEnts: applied %i, handed out %i, unstable allowed: %s: next %j',
     (applied, applying, allowUnstable, next) => {
-      const log = middle();
+      const log = partlyAppliedLog();
       logAppliedTo(log, applied, 0);
       acceptApplying(log, applying, 0, allowUnstable);
       log.applyingPaused = false;
@@ -273,9 +273,9 @@ describe('applying', () => {
   );
 
   test('TestHasNextCommittedEnts, TestNextCommittedEnts: none while paused, and none before a pending snapshot', () => {
-    const paused = middle();
+    const paused = partlyAppliedLog();
     paused.applyingPaused = true;
-    const pending = middle();
+    const pending = partlyAppliedLog();
     restoreLog(pending, snapshotAt(7, 1, [1]));
     for (const log of [paused, pending]) {
       expect([hasNextCommittedEntries(log, true), nextCommittedEntries(log, true)]).toEqual([false, []]);
@@ -297,7 +297,7 @@ describe('applying', () => {
   )(
     'TestAcceptApplying: handing out up to %i (unstable allowed: %s) of %i bytes pauses: %s',
     (index, allowUnstable, size, paused) => {
-      const log = middle(100);
+      const log = partlyAppliedLog(100);
       acceptApplying(log, index, size, allowUnstable);
       expect([log.applying, log.applyingSize, log.applyingPaused]).toEqual([index, size, paused]);
     },
@@ -315,7 +315,7 @@ describe('applying', () => {
   ])(
     'TestAppliedTo: of 105 bytes handed out, applying up to %i acknowledges %i: %i are out, paused: %s',
     (index, size, left, paused) => {
-      const log = middle(100);
+      const log = partlyAppliedLog(100);
       acceptApplying(log, 5, 105, false);
       logAppliedTo(log, index, size);
       expect([log.applied, log.applying, log.applyingSize, log.applyingPaused]).toEqual([index, 5, left, paused]);
@@ -323,7 +323,7 @@ describe('applying', () => {
   );
 
   test('only what is committed is applied, and nothing twice', () => {
-    const log = middle();
+    const log = partlyAppliedLog();
     expect(() => logAppliedTo(log, 6, 0)).toThrow('applied(6) is out of range [prevApplied(3), committed(5)]');
     logAppliedTo(log, 5, 0);
     expect(() => logAppliedTo(log, 4, 0)).toThrow('applied(4) is out of range [prevApplied(5), committed(5)]');
@@ -331,7 +331,7 @@ describe('applying', () => {
   });
 
   test('with no budget at all, the first committed entry is fatal', () => {
-    const log = middle(0);
+    const log = partlyAppliedLog(0);
     expect(() => nextCommittedEntries(log, true)).toThrow('applying entry size (0-0)=0 not positive');
   });
 });
@@ -446,14 +446,26 @@ describe('slices', () => {
   });
 
   /** Entries of growing sizes, and bounds within them. */
-  function cut({ count, stored, from, length, max }: { count: number; stored: number; from: number; length: number; max: number }) {
+  function sliceCase({
+    count,
+    stored,
+    from,
+    length,
+    max,
+  }: {
+    count: number;
+    stored: number;
+    from: number;
+    length: number;
+    max: number;
+  }) {
     const log = logWith(Array(count).fill(1), { stored: Math.min(stored, count) });
     const lo = 1 + (from % count);
     return { log, lo, hi: Math.min(count + 1, lo + length), max };
   }
 
   /** The longest prefix within a size, and never less than one. */
-  function slow(lo: number, hi: number, max: number): number[] {
+  function referenceSlice(lo: number, hi: number, max: number): number[] {
     const expected: number[] = [];
     for (let index = lo, size = 0; index < hi; index++) {
       size += entry(1, index).encodedSize;
@@ -468,8 +480,8 @@ describe('slices', () => {
   }, () => {
     fc.assert(
       fc.property(arbitrary, (given) => {
-        const { log, lo, hi, max } = cut(given);
-        expect(indexes(logSlice(log, lo, hi, max))).toEqual(slow(lo, hi, max));
+        const { log, lo, hi, max } = sliceCase(given);
+        expect(indexes(logSlice(log, lo, hi, max))).toEqual(referenceSlice(lo, hi, max));
       }),
       { numRuns: 500 },
     );
@@ -493,7 +505,7 @@ describe('slices', () => {
   test('TestScan: pages of any size visit the same entries as a slice, once each, and stop on request', () => {
     fc.assert(
       fc.property(arbitrary, fc.nat(12), (given, stop) => {
-        const { log, lo, hi, max } = cut(given);
+        const { log, lo, hi, max } = sliceCase(given);
         const seen: number[] = [];
         const found = someEntry(log, lo, hi, max, (one) => {
           seen.push(one.index);

@@ -10,10 +10,10 @@ import { TEMPLATES } from '../../../src/engine/raft/logLines.ts';
 const ENGINE = 'src/engine/raft';
 
 /** The placeholder for an argument. */
-const PLACE = '¤';
+const PLACEHOLDER = '¤';
 
 /** Upstream lines that are unreachable here: a conflict is always within the appended entries, and storage has no other errors. */
-const NEVER = [`index, ${PLACE}, is out of range [${PLACE}]`, `unexpected error (${PLACE})`];
+const UNREACHABLE_FORMATS = [`index, ${PLACEHOLDER}, is out of range [${PLACEHOLDER}]`, `unexpected error (${PLACEHOLDER})`];
 
 interface Call {
   readonly level: string;
@@ -76,13 +76,13 @@ describe('lines of the engine', () => {
   test('each is given as many arguments as it has placeholders', () => {
     for (const { names, argumentCount } of calls) {
       if (argumentCount === undefined) continue;
-      for (const name of names) expect([name, argumentCount]).toEqual([name, placesOf(name)]);
+      for (const name of names) expect([name, argumentCount]).toEqual([name, placeholderCount(name)]);
     }
   });
 });
 
 describe('lines of etcd-io/raft', () => {
-  const theirs = readFileSync(new URL('testdata/logLines.txt', import.meta.url), 'utf8')
+  const upstreamLines = readFileSync(new URL('testdata/logLines.txt', import.meta.url), 'utf8')
     .split('\n')
     .flatMap((row) => {
       const [, level = '', format = ''] = /^([A-Z]+) +(.+)$/.exec(row) ?? [];
@@ -90,16 +90,18 @@ describe('lines of etcd-io/raft', () => {
     });
 
   test.each(['DEBUG', 'INFO', 'WARN', 'ERROR'])('%s', (level) => {
-    const ours = new Set(calls.filter((call) => call.level === level).flatMap(({ names }) => names.map(wordsOf)));
-    const formats = theirs.filter((line) => line.level === level).map(({ format }) => format);
-    expect(formats.filter((format) => ![...ours].some((words) => patternOf(format).test(words)))).toEqual([]);
-    expect([...ours].filter((words) => !formats.some((format) => patternOf(format).test(words)))).toEqual([]);
+    const templates = new Set(calls.filter((call) => call.level === level).flatMap(({ names }) => names.map(templateOf)));
+    const formats = upstreamLines.filter((line) => line.level === level).map(({ format }) => format);
+    expect(formats.filter((format) => ![...templates].some((words) => patternOf(format).test(words)))).toEqual([]);
+    expect([...templates].filter((words) => !formats.some((format) => patternOf(format).test(words)))).toEqual([]);
   });
 
   test('FATAL', () => {
-    const texts = sources.map((source) => source.replaceAll(/\$\{[^}]*\}/g, PLACE)).join('\n');
-    const formats = theirs.filter((line) => line.level === 'FATAL').map(({ format }) => format.replaceAll(/%[a-z]/g, PLACE));
-    expect(formats.filter((text) => !texts.includes(text))).toEqual(NEVER);
+    const texts = sources.map((source) => source.replaceAll(/\$\{[^}]*\}/g, PLACEHOLDER)).join('\n');
+    const formats = upstreamLines
+      .filter((line) => line.level === 'FATAL')
+      .map(({ format }) => format.replaceAll(/%[a-z]/g, PLACEHOLDER));
+    expect(formats.filter((text) => !texts.includes(text))).toEqual(UNREACHABLE_FORMATS);
   });
 });
 
@@ -135,13 +137,13 @@ function splitArguments(source: string, start: number): string[] {
   }
 }
 
-function placesOf(name: string): number {
-  return wordsOf(name).split(PLACE).length - 1;
+function placeholderCount(name: string): number {
+  return templateOf(name).split(PLACEHOLDER).length - 1;
 }
 
 // Names come from calls that compile.
-function wordsOf(name: string): string {
-  return TEMPLATES[name as keyof typeof TEMPLATES].replaceAll(/%[xdslcvf]/g, PLACE);
+function templateOf(name: string): string {
+  return TEMPLATES[name as keyof typeof TEMPLATES].replaceAll(/%[xdslcvf]/g, PLACEHOLDER);
 }
 
 /**
@@ -150,6 +152,6 @@ function wordsOf(name: string): string {
  */
 function patternOf(format: string): RegExp {
   const words = format.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-  const text = `(?:${PLACE}|MsgStorageAppendResp|committed=[^\\]]+)`;
-  return new RegExp(`^${words.replaceAll(/%[xd]/g, PLACE).replaceAll(/%[sv]/g, text)}$`);
+  const text = `(?:${PLACEHOLDER}|MsgStorageAppendResp|committed=[^\\]]+)`;
+  return new RegExp(`^${words.replaceAll(/%[xd]/g, PLACEHOLDER).replaceAll(/%[sv]/g, text)}$`);
 }

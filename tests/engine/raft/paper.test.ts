@@ -125,11 +125,11 @@ describe('§5.2 Leader election', () => {
   test.each([
     ['TestFollowerElectionTimeoutRandomized', restart.follower],
     ['TestCandidateElectionTimeoutRandomized', restart.candidate],
-  ])('%s: timeouts are drawn from [E, 2E-1], all of them', (_title, again) => {
+  ])('%s: timeouts are drawn from [E, 2E-1], all of them', (_title, restartTimer) => {
     const raft = member(1);
     const seen = new Set<number>();
     for (let round = 0; round < 500; round++) {
-      again(raft);
+      restartTimer(raft);
       const { term } = raft;
       let count = 0;
       for (; raft.term === term; count++) tick(raft);
@@ -142,11 +142,11 @@ describe('§5.2 Leader election', () => {
   test.each([
     ['TestFollowersElectionTimeoutNonconflict', restart.follower],
     ['TestCandidatesElectionTimeoutNonconflict', restart.candidate],
-  ])('%s: five members time out together in no more than 30 %% of all rounds', (_title, again) => {
+  ])('%s: five members time out together in no more than 30 %% of all rounds', (_title, restartTimer) => {
     const members = upTo(5).map((number) => member(number, { voters: upTo(5) }));
     let conflicts = 0;
     for (let round = 0; round < 1000; round++) {
-      for (const raft of members) again(raft);
+      for (const raft of members) restartTimer(raft);
       const first = Math.min(...members.map((raft) => raft.randomizedElectionTimeout));
       if (members.filter((raft) => raft.randomizedElectionTimeout === first).length > 1) conflicts++;
     }

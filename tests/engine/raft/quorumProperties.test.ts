@@ -36,7 +36,7 @@ import {
 import { id, ids, upTo } from './harness.ts';
 
 const context: ChangeContext = { rules: etcdRules, lastIndex: 10, maxInflight: 10, maxInflightBytes: 0 };
-const nothing: Membership = { config: EMPTY_CONFIG, progress: [] };
+const emptyMembership: Membership = { config: EMPTY_CONFIG, progress: [] };
 
 const voterSet = fc.uniqueArray(fc.integer({ min: 1, max: 12 }), { maxLength: 9 }).map(ids);
 const ballots = fc
@@ -94,9 +94,9 @@ describe('quorum', () => {
   });
 
   test('a joint index, of logs or of reads, is the highest that both halves have reached', () => {
-    const reached = fc.array(fc.integer({ min: 0, max: 9 }), { minLength: 12, maxLength: 12 });
+    const matchIndexes = fc.array(fc.integer({ min: 0, max: 9 }), { minLength: 12, maxLength: 12 });
     fc.assert(
-      fc.property(voterSet, voterSet, reached, (one, other, indexes) => {
+      fc.property(voterSet, voterSet, matchIndexes, (one, other, indexes) => {
         const ack = (voter: MemberId) => indexes[Number(`0x${voter}`) - 1] ?? 0;
         const halves = [one, other].filter((half) => half.length > 0).map((half) => slowCommitted(half.map(ack)));
         const expected = Math.min(...halves); // Infinity if there are no voters
@@ -145,13 +145,15 @@ const operation = fc
   )
   .map(([type, number]): ConfChangeOperation => ({ type, nodeId: id(number) }));
 /** Member 1 stays a voter, so that no change fails by removing all voters. */
-const start = fc.array(operation, { maxLength: 8 }).map((operations) => simply(simply(nothing, [add(1)]), operations));
+const start = fc
+  .array(operation, { maxLength: 8 })
+  .map((operations) => applyOneByOne(applyOneByOne(emptyMembership, [add(1)]), operations));
 
 describe('configuration changes', () => {
   test('TestConfChangeQuick: changes applied one by one equal a joint change, with or without auto-leave', () => {
     fc.assert(
       fc.property(start, fc.array(operation, { minLength: 1, maxLength: 8 }), (from, operations) => {
-        const oneByOne = shape(simply(from, operations));
+        const oneByOne = shape(applyOneByOne(from, operations));
         for (const autoLeave of [false, true]) {
           const joint = must(enterJoint(context, from, autoLeave, operations));
           expect(invariantError(joint)).toBeUndefined();
@@ -165,7 +167,7 @@ describe('configuration changes', () => {
   });
 
   test('a failed change leaves everything as it was', () => {
-    const from = simply(nothing, [add(1), add(2)]);
+    const from = applyOneByOne(emptyMembership, [add(1), add(2)]);
     const before = JSON.stringify(from);
     expect(applySimpleChange(context, from, [add(3), add(4)])).toMatchObject({ ok: false });
     expect(
@@ -217,21 +219,21 @@ describe('configuration changes', () => {
   });
 
   test('each violated invariant has its error text', () => {
-    const from = simply(nothing, [add(1), add(2)]);
+    const from = applyOneByOne(emptyMembership, [add(1), add(2)]);
     const { config, progress } = from;
-    const say = (changes: Partial<Membership['config']>, peers = progress) =>
+    const errorWith = (changes: Partial<Membership['config']>, peers = progress) =>
       invariantError({ config: { ...config, ...changes }, progress: peers });
     const learner = progress.map((peer) => ({ ...peer, isLearner: peer.id === id(2) }));
-    expect(say({ voters: ids([1, 2, 0x10]) })).toBe('no progress for 16');
-    expect(say({ learnersNext: ids([2]) })).toBe('2 is in LearnersNext, but not Voters[1]');
-    expect(say({ votersOutgoing: ids([2]), learnersNext: ids([2]) }, learner)).toBe(
+    expect(errorWith({ voters: ids([1, 2, 0x10]) })).toBe('no progress for 16');
+    expect(errorWith({ learnersNext: ids([2]) })).toBe('2 is in LearnersNext, but not Voters[1]');
+    expect(errorWith({ votersOutgoing: ids([2]), learnersNext: ids([2]) }, learner)).toBe(
       '2 is in LearnersNext, but is already marked as learner',
     );
-    expect(say({ votersOutgoing: ids([2]), learners: ids([2]) })).toBe('2 is in Learners and Voters[1]');
-    expect(say({ learners: ids([2]) })).toBe('2 is in Learners and Voters[0]');
-    expect(say({ voters: ids([1]), learners: ids([2]) })).toBe('2 is in Learners, but is not marked as learner');
-    expect(say({ autoLeave: true })).toBe('AutoLeave must be false when not joint');
-    expect(say({})).toBeUndefined();
+    expect(errorWith({ votersOutgoing: ids([2]), learners: ids([2]) })).toBe('2 is in Learners and Voters[1]');
+    expect(errorWith({ learners: ids([2]) })).toBe('2 is in Learners and Voters[0]');
+    expect(errorWith({ voters: ids([1]), learners: ids([2]) })).toBe('2 is in Learners, but is not marked as learner');
+    expect(errorWith({ autoLeave: true })).toBe('AutoLeave must be false when not joint');
+    expect(errorWith({})).toBeUndefined();
   });
 
   test('a configuration is formatted as in both etcd versions', () => {
@@ -253,7 +255,7 @@ function add(number: number): ConfChangeOperation {
 }
 
 /** One change at a time. */
-function simply(from: Membership, operations: readonly ConfChangeOperation[]): Membership {
+function applyOneByOne(from: Membership, operations: readonly ConfChangeOperation[]): Membership {
   return operations.reduce((membership, one) => must(applySimpleChange(context, membership, [one])), from);
 }
 

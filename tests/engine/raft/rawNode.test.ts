@@ -361,8 +361,8 @@ describe('applying in batches', () => {
 
   test('TestRawNodeCommitPaginationAfterRestart, TestNodeCommitPaginationAfterRestart: no index is skipped, and the commit index does not go back', () => {
     const terms = Array(11).fill(1);
-    const whole = Array.from({ length: 10 }, (_, i) => entry(1, i + 1)).reduce((sum, one) => sum + one.encodedSize, 0);
-    for (let maxSizePerMsg = 1; maxSizePerMsg <= whole + 1; maxSizePerMsg++) {
+    const totalSize = Array.from({ length: 10 }, (_, i) => entry(1, i + 1)).reduce((sum, one) => sum + one.encodedSize, 0);
+    for (let maxSizePerMsg = 1; maxSizePerMsg <= totalSize + 1; maxSizePerMsg++) {
       const raft = member(1, { voters: [1], terms, term: 1, vote: 1, commit: 10, config: { maxSizePerMsg } });
       const applied: number[] = [];
       while (applied.length < 11) {

@@ -517,9 +517,9 @@ describe('messages', () => {
     const change = { ...entry(0, 0), type: 'EntryConfChangeV2' as const, data: undefined };
     for (const receiver of [follower, raft]) {
       const entries = Object.freeze([Object.freeze(entry(0, 0)), Object.freeze(change)]);
-      const given = Object.freeze(message('MsgProp', 0, 1, { entries }));
-      expect(step(receiver, given)).toBeUndefined();
-      expect(given.to).toBe(id(1));
+      const frozenProposal = Object.freeze(message('MsgProp', 0, 1, { entries }));
+      expect(step(receiver, frozenProposal)).toBeUndefined();
+      expect(frozenProposal.to).toBe(id(1));
     }
     expect(raft.log.unstable.entries.map((one) => one.type)).toEqual(['EntryNormal', 'EntryNormal']);
   });

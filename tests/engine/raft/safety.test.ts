@@ -17,7 +17,7 @@ const SCRIPTS = scaled(4_000);
 const scenarios: fc.Arbitrary<Scenario> = fc.record({
   voters: fc.integer({ min: 3, max: 5 }),
   isAsync: fc.boolean(),
-  leastVoters: fc.constantFrom(1, 2),
+  minVoters: fc.constantFrom(1, 2),
   config: fc.record({
     preVote: fc.boolean(),
     checkQuorum: fc.boolean(),
@@ -44,7 +44,7 @@ const type = fc.constantFrom('ConfChangeAddNode', 'ConfChangeRemoveNode', 'ConfC
 const operations = fc.array(fc.record({ type, member }), { minLength: 1, maxLength: 3 });
 
 /** An action on a single member. */
-const alone = <const Do extends string>(...words: readonly Do[]) =>
+const simpleAction = <const Do extends string>(...words: readonly Do[]) =>
   fc.record({ do: fc.constantFrom(...words), member: anyOrLeader });
 
 const actions: fc.Arbitrary<Action> = fc.oneof(
@@ -53,11 +53,11 @@ const actions: fc.Arbitrary<Action> = fc.oneof(
     arbitrary: fc.record({ do: fc.constant('run'), among, messages, candidate: fc.option(member, { nil: undefined }) }),
   },
   { weight: 6, arbitrary: fc.record({ do: fc.constantFrom('deliver', 'deliver', 'lose', 'repeat'), at }) },
-  { weight: 6, arbitrary: alone('drive', 'drive', 'apply') },
-  { weight: 4, arbitrary: alone('propose') },
-  { weight: 2, arbitrary: alone('campaign') },
-  { weight: 2, arbitrary: alone('read') },
-  { weight: 2, arbitrary: alone('leave', 'compact', 'forget') },
+  { weight: 6, arbitrary: simpleAction('drive', 'drive', 'apply') },
+  { weight: 4, arbitrary: simpleAction('propose') },
+  { weight: 2, arbitrary: simpleAction('campaign') },
+  { weight: 2, arbitrary: simpleAction('read') },
+  { weight: 2, arbitrary: simpleAction('leave', 'compact', 'forget') },
   { weight: 3, arbitrary: fc.record({ do: fc.constant('change'), member: anyOrLeader, operations, isExplicit: fc.boolean() }) },
   { weight: 2, arbitrary: fc.record({ do: fc.constant('crash'), member: anyOrLeader, torn: fc.nat(2) }) },
   { weight: 1, arbitrary: fc.record({ do: fc.constant('start'), among }) },
@@ -73,8 +73,8 @@ function report(run: fc.RunDetails<[Scenario, Action[]]>): void {
   if (!run.failed) return;
   const [scenario, script] = run.counterexample ?? [];
   if (scenario === undefined || script === undefined) throw new Error('a script failed that is not known');
-  const which = `script ${run.numRuns} of PROPERTY_SEED=${run.seed}, shortened ${run.numShrinks} times`;
-  throw new Error(`${which}\n${describeScript(scenario, script)}`, { cause: run.errorInstance });
+  const label = `script ${run.numRuns} of PROPERTY_SEED=${run.seed}, shortened ${run.numShrinks} times`;
+  throw new Error(`${label}\n${describeScript(scenario, script)}`, { cause: run.errorInstance });
 }
 
 describe('under random faults', () => {
@@ -82,8 +82,8 @@ describe('under random faults', () => {
     const seen = new Map<string, number>();
     fc.assert(
       fc.property(scenarios, scripts, (scenario, script) => {
-        const { promises } = play(createWorld(scenario, etcdRules), script);
-        for (const [what, count] of Object.entries(promises.seen)) seen.set(what, (seen.get(what) ?? 0) + count);
+        const { checker } = play(createWorld(scenario, etcdRules), script);
+        for (const [what, count] of Object.entries(checker.seen)) seen.set(what, (seen.get(what) ?? 0) + count);
       }),
       { numRuns: SCRIPTS, reporter: report },
     );
@@ -100,7 +100,7 @@ describe('under random faults', () => {
   });
 });
 
-interface Mistake {
+interface InjectedBug {
   readonly name: string;
   /** The expected violation. More than one property may break. */
   readonly broken: RegExp;
@@ -109,7 +109,7 @@ interface Mistake {
   readonly injectBug?: (raft: Raft) => void;
 }
 
-const mistakes: readonly Mistake[] = [
+const injectedBugs: readonly InjectedBug[] = [
   {
     name: 'entries of earlier terms are committed by count',
     broken: /commits by an entry of its own term/,
@@ -168,7 +168,7 @@ const mistakes: readonly Mistake[] = [
   { name: 'a new leader reads before its first commit', broken: /read sees all/, rules: { mayTakeReads: () => true } },
 ];
 
-test.each(mistakes)('a violation is detected if $name', ({ broken, rules, injectBug }) => {
+test.each(injectedBugs)('a violation is detected if $name', ({ broken, rules, injectBug }) => {
   const run = fc.check(
     fc.property(
       scenarios,

@@ -20,13 +20,13 @@ import {
 } from '../../../src/engine/raft/index.ts';
 
 /** One member and the checker's record of it. */
-export interface Observed {
+export interface ObservedMember {
   readonly id: MemberId;
   readonly raft: Raft | undefined;
   /** The state that would survive a crash. */
   readonly durable: MemoryStorage;
   /** Entries already checked, by index. */
-  known: (Entry | undefined)[];
+  checkedEntries: (Entry | undefined)[];
   checkedCommit: LogIndex;
   /** The last term that it was seen to lead. */
   leaderTerm: Term;
@@ -55,38 +55,38 @@ export function createSafetyChecker(bootstrap: LogIndex): SafetyChecker {
 }
 
 /** Resets the record of a restarted member, so that its whole state is checked again. */
-export function recordRestart(member: Observed): void {
-  member.known = [];
+export function recordRestart(member: ObservedMember): void {
+  member.checkedEntries = [];
   member.checkedCommit = 0;
   member.leaderTerm = 0;
 }
 
 /** Checks a member after each of its steps. */
-export function observe(promises: SafetyChecker, member: Observed, all: readonly Observed[]): void {
+export function observe(checker: SafetyChecker, member: ObservedMember, all: readonly ObservedMember[]): void {
   const { raft } = member;
   if (raft === undefined) return;
-  checkLog(promises, member, raft);
-  checkCommit(promises, member, raft, all);
+  checkLog(checker, member, raft);
+  checkCommit(checker, member, raft, all);
   // A self-vote counts only once it is on disk, because a crash before that undoes it.
   const { term, vote } = member.durable.hardState;
-  if (vote !== ZERO_ID) noteVote(promises, raft.id, term, vote);
-  if (raft.role === 'StateLeader') checkLeader(promises, member, raft);
+  if (vote !== ZERO_ID) noteVote(checker, raft.id, term, vote);
+  if (raft.role === 'StateLeader') checkLeader(checker, member, raft);
 }
 
 /** Rechecks all members from the beginning, to detect changes to entries that were already checked. */
-export function observeAll(promises: SafetyChecker, all: readonly Observed[]): void {
+export function observeAll(checker: SafetyChecker, all: readonly ObservedMember[]): void {
   for (const member of all) {
-    member.known = [];
+    member.checkedEntries = [];
     member.checkedCommit = 0;
-    observe(promises, member, all);
+    observe(checker, member, all);
   }
 }
 
 /** Checks a message that a member sends. */
-export function checkSentMessage(promises: SafetyChecker, from: MemberId, message: Message): void {
+export function checkSentMessage(checker: SafetyChecker, from: MemberId, message: Message): void {
   const { type, term, to, reject, index, logTerm, entries } = message;
-  if (type === 'MsgVoteResp' && !reject) noteVote(promises, from, term, to);
-  if (type === 'MsgSnap') promises.seen.snapshots++;
+  if (type === 'MsgVoteResp' && !reject) noteVote(checker, from, term, to);
+  if (type === 'MsgSnap') checker.seen.snapshots++;
   if (type !== 'MsgApp') return;
   // An append is a log slice: consecutive entries after the previous index, with non-decreasing terms up to the leader's.
   let before = { index, term: logTerm };
@@ -98,11 +98,11 @@ export function checkSentMessage(promises: SafetyChecker, from: MemberId, messag
 }
 
 /** State Machine Safety. @param applied what the application had applied before */
-export function checkAppliedEntry(promises: SafetyChecker, member: Observed, entry: Entry, applied: LogIndex): void {
+export function checkAppliedEntry(checker: SafetyChecker, member: ObservedMember, entry: Entry, applied: LogIndex): void {
   assert(entry.index === applied + 1, 'entries are applied one after the other', { id: member.id, index: entry.index, applied });
-  const committed = promises.committed[entry.index];
+  const committed = checker.committed[entry.index];
   assert(committed?.term === entry.term, 'all members apply the same entries', { id: member.id, entry, committed });
-  promises.seen.applied++;
+  checker.seen.applied++;
 }
 
 /** Checks an applied conf change: every old quorum must intersect every new one. */
@@ -118,40 +118,40 @@ export function checkConfChange(before: ConfState, now: ConfState): void {
 }
 
 /** Records a read request. @returns its context */
-export function recordReadRequest(promises: SafetyChecker): string {
-  const context = `r${promises.reads.size}`;
-  promises.reads.set(context, promises.committed.length - 1);
+export function recordReadRequest(checker: SafetyChecker): string {
+  const context = `r${checker.reads.size}`;
+  checker.reads.set(context, checker.committed.length - 1);
   return context;
 }
 
 /** Checks a read's response. */
-export function checkReadResponse(promises: SafetyChecker, index: LogIndex, context: string): void {
-  const needed = promises.reads.get(context);
+export function checkReadResponse(checker: SafetyChecker, index: LogIndex, context: string): void {
+  const needed = checker.reads.get(context);
   assert(needed !== undefined && index >= needed, 'a read sees all that was committed when it was asked for', {
     context,
     index,
     needed,
   });
-  promises.seen.reads++;
+  checker.seen.reads++;
 }
 
 /** Log Matching: an index and a term identify one entry and one log prefix. Scans back from the end to the checked entries. */
-function checkLog(promises: SafetyChecker, member: Observed, raft: Raft): void {
+function checkLog(checker: SafetyChecker, member: ObservedMember, raft: Raft): void {
   const last = raftLastIndex(raft);
   const first = raftFirstIndex(raft);
-  if (member.known.length > last + 1) member.known.length = last + 1;
+  if (member.checkedEntries.length > last + 1) member.checkedEntries.length = last + 1;
   for (let index = last; index >= first; index--) {
     const entry = raftEntryAt(raft, index);
     assert(entry !== undefined && entry.index === index, 'an entry is stored at its own index', { id: raft.id, index, entry });
-    const known = member.known[index];
+    const known = member.checkedEntries[index];
     if (known === entry) return;
-    if (known !== undefined) promises.seen.overwritten++;
-    member.known[index] = entry;
+    if (known !== undefined) checker.seen.overwritten++;
+    member.checkedEntries[index] = entry;
     const before = raftTermAt(raft, index - 1);
     assert(before !== undefined && before <= entry.term, 'terms do not fall along a log', { id: raft.id, index, before });
     const name = `${index}/${entry.term}`;
-    const other = promises.entries.get(name);
-    if (other === undefined) promises.entries.set(name, { entry, before });
+    const other = checker.entries.get(name);
+    if (other === undefined) checker.entries.set(name, { entry, before });
     else {
       const isSame = other.entry.type === entry.type && other.entry.data === entry.data && other.before === before;
       assert(isSame, 'an index and a term name one entry, and what is before it', { id: raft.id, entry, before, other });
@@ -160,11 +160,11 @@ function checkLog(promises: SafetyChecker, member: Observed, raft: Raft): void {
 }
 
 /** Committed prefixes agree on all members, and each committed entry is on a quorum of disks. */
-function checkCommit(promises: SafetyChecker, member: Observed, raft: Raft, all: readonly Observed[]): void {
+function checkCommit(checker: SafetyChecker, member: ObservedMember, raft: Raft, all: readonly ObservedMember[]): void {
   for (let index = Math.max(member.checkedCommit + 1, raftFirstIndex(raft) - 1); index <= raft.log.committed; index++) {
     const term = raftTermAt(raft, index);
     if (index === 0 || term === undefined) continue;
-    const committed = promises.committed[index];
+    const committed = checker.committed[index];
     if (committed !== undefined) {
       assert(committed.term === term, 'committed prefixes never differ', { id: raft.id, index, term, committed });
       continue;
@@ -178,41 +178,41 @@ function checkCommit(promises: SafetyChecker, member: Observed, raft: Raft, all:
     }
     const top = raftTermAt(raft, raft.log.committed);
     assert(top === raft.term, 'a leader commits by an entry of its own term', { id: raft.id, index, top, term: raft.term });
-    promises.committed[index] = { term, inTerm: raft.term };
-    promises.seen.committed++;
+    checker.committed[index] = { term, inTerm: raft.term };
+    checker.seen.committed++;
   }
   member.checkedCommit = raft.log.committed;
 }
 
 function holds(disk: MemoryStorage, index: LogIndex, term: Term): boolean {
   if (disk.compactedIndex > index) return true;
-  const held = storageTerm(disk, index);
-  return held.ok && held.value === term;
+  const storedTerm = storageTerm(disk, index);
+  return storedTerm.ok && storedTerm.value === term;
 }
 
 /** Election Safety; Leader Completeness when it begins to lead, Leader Append-Only as long as it does. */
-function checkLeader(promises: SafetyChecker, member: Observed, raft: Raft): void {
-  const leader = promises.leaders.get(raft.term);
+function checkLeader(checker: SafetyChecker, member: ObservedMember, raft: Raft): void {
+  const leader = checker.leaders.get(raft.term);
   assert(leader === undefined || leader === raft.id, 'a term has one leader', { term: raft.term, leader, id: raft.id });
-  if (raft.tracker.config.votersOutgoing.length > 0) promises.seen.joint++;
+  if (raft.tracker.config.votersOutgoing.length > 0) checker.seen.joint++;
   if (member.leaderTerm === raft.term) return;
   member.leaderTerm = raft.term;
-  promises.leaders.set(raft.term, raft.id);
-  promises.seen.leaders++;
+  checker.leaders.set(raft.term, raft.id);
+  checker.seen.leaders++;
   const first = raftFirstIndex(raft);
-  for (let index = first; index < promises.committed.length; index++) {
-    const committed = promises.committed[index];
+  for (let index = first; index < checker.committed.length; index++) {
+    const committed = checker.committed[index];
     if (committed === undefined || committed.inTerm >= raft.term) continue;
     const term = raftTermAt(raft, index);
     assert(term === committed.term, 'a leader has all that was committed before its term', { id: raft.id, index, term, committed });
   }
 }
 
-function noteVote(promises: SafetyChecker, voter: MemberId, term: Term, candidate: MemberId): void {
+function noteVote(checker: SafetyChecker, voter: MemberId, term: Term, candidate: MemberId): void {
   const vote = `${voter} in ${term}`;
-  const before = promises.votes.get(vote);
+  const before = checker.votes.get(vote);
   assert(before === undefined || before === candidate, 'a member votes once in a term', { vote, before, candidate });
-  promises.votes.set(vote, candidate);
+  checker.votes.set(vote, candidate);
 }
 
 /** The size of the symmetric difference. */

@@ -215,10 +215,10 @@ describe('sending', () => {
 
   test('a temporarily unavailable snapshot is retried later', () => {
     const raft = leaderOfSnapshot('StateProbe');
-    raft.storage.offered = 'unavailable';
+    raft.storage.snapshotOverride = 'unavailable';
     refuse(raft, 2, 11, 0);
     expect([sent(raft), progressOf(raft, 2).state]).toEqual([[], 'StateProbe']);
-    raft.storage.offered = undefined;
+    raft.storage.snapshotOverride = undefined;
     propose(raft, 'x');
     expect(types(sent(raft))).toEqual(['MsgSnap']);
   });

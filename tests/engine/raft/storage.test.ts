@@ -165,9 +165,9 @@ describe('snapshots', () => {
 
   test('the snapshot offered to followers can be overridden or temporarily unavailable', () => {
     const storage = stored();
-    storage.offered = snapshotAt(5, 5, [1]);
-    expect(storageSnapshot(storage)).toEqual({ ok: true, value: storage.offered });
-    storage.offered = 'unavailable';
+    storage.snapshotOverride = snapshotAt(5, 5, [1]);
+    expect(storageSnapshot(storage)).toEqual({ ok: true, value: storage.snapshotOverride });
+    storage.snapshotOverride = 'unavailable';
     expect(storageSnapshot(storage)).toEqual({ ok: false, error: 'snapshotTemporarilyUnavailable' });
   });
 });

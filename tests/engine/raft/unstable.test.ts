@@ -225,8 +225,8 @@ describe('replacing', () => {
       const unstable = unstableWith(terms, 5, inProgress);
       const lines = sink();
       truncateAndAppend(lines, unstable, [entry(9, 1), ...entriesOf(incoming, from)], 1);
-      const what = from === 5 + terms.length ? [] : [from <= 5 ? 'replaceUnstable' : 'truncateUnstable'];
-      expect(lines.lines.map((line) => line.template)).toEqual(what);
+      const expectedLogs = from === 5 + terms.length ? [] : [from <= 5 ? 'replaceUnstable' : 'truncateUnstable'];
+      expect(lines.lines.map((line) => line.template)).toEqual(expectedLogs);
       expect([unstable.offset, unstable.offsetInProgress]).toEqual([offset, inProgressAfter]);
       expect(unstable.entries.map((one) => [one.term, one.index])).toEqual(after.map((term, i) => [term, offset + i]));
     },

@@ -139,7 +139,7 @@ export function advanceTime(cluster: Cluster, duration: number): void {
   const until = cluster.now + duration;
   while (cluster.now + TICK <= until) {
     cluster.now += TICK;
-    for (let ordinal = 1; ordinal <= cluster.nodes.length; ordinal++) give(cluster, ordinal, { type: 'tick' });
+    for (let ordinal = 1; ordinal <= cluster.nodes.length; ordinal++) feedInput(cluster, ordinal, { type: 'tick' });
   }
 }
 
@@ -151,7 +151,7 @@ export function ask(
   more: { token?: Bytes; requireLeader?: boolean } = {},
 ): number {
   const call = cluster.nextCall++;
-  give(cluster, ordinal, { type: 'request', call, request, requireLeader: more.requireLeader ?? false, token: more.token });
+  feedInput(cluster, ordinal, { type: 'request', call, request, requireLeader: more.requireLeader ?? false, token: more.token });
   return call;
 }
 
@@ -250,16 +250,16 @@ function nodeOf(cluster: Cluster, ordinal: number): Node {
   return node;
 }
 
-function give(cluster: Cluster, ordinal: number, input: MemberInput): void {
+function feedInput(cluster: Cluster, ordinal: number, input: MemberInput): void {
   const queue: { readonly to: number; readonly input: MemberInput }[] = [{ to: ordinal, input }];
   for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
     const node = nodeOf(cluster, next.to);
     if (node.member === undefined) continue;
-    for (const output of handleInput(node.member, next.input, cluster.now)) take(cluster, next.to, output, queue);
+    for (const output of handleInput(node.member, next.input, cluster.now)) handleOutput(cluster, next.to, output, queue);
   }
 }
 
-function take(cluster: Cluster, from: number, output: MemberOutput, queue: { to: number; input: MemberInput }[]): void {
+function handleOutput(cluster: Cluster, from: number, output: MemberOutput, queue: { to: number; input: MemberInput }[]): void {
   const send = (id: Id64, input: MemberInput, own: Id64) => {
     const to = cluster.nodes.findIndex(({ config }) => config.id === id) + 1;
     if (cluster.cut.has(`${from}>${to}`)) return;

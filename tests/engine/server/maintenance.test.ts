@@ -298,32 +298,36 @@ test('the log is not compacted while a snapshot is in transit, or for 30 s after
 test('a foreign file or an invalid state is rejected with the location of the error', () => {
   const cluster = createLedCluster(1);
   for (const key of ['a', 'b', 'c']) call(cluster, 1, put(key, '1'));
-  const refuse = (file: string) => {
+  const decodeError = (file: string) => {
     const read = decodeSnapshotFile(file);
     return read.ok ? undefined : read.error;
   };
-  expect(refuse('')).toEqual({ code: 'foreign', begins: '', isDatabase: false });
-  expect(refuse('SQLite format 3\0 and so on')).toEqual({ code: 'foreign', begins: 'SQLite format 3\0 and ', isDatabase: false });
+  expect(decodeError('')).toEqual({ code: 'foreign', begins: '', isDatabase: false });
+  expect(decodeError('SQLite format 3\0 and so on')).toEqual({
+    code: 'foreign',
+    begins: 'SQLite format 3\0 and ',
+    isDatabase: false,
+  });
   // The first page of a database that etcdctl 3.6.14 saved.
   const page = `${'\0'.repeat(8)}\x04\0\0\0\0\0\0\0\xed\xda\x0c\xed\x02\0\0\0\0\x10\0\0`;
-  expect(refuse(page)).toMatchObject({ code: 'foreign', isDatabase: true });
+  expect(decodeError(page)).toMatchObject({ code: 'foreign', isDatabase: true });
 
   const state = captureState(memberOf(cluster, 1));
   const { kv } = state;
   // A hand-edited file can have a valid checksum.
-  const made = (changes: object) => refuse(encodeSnapshotFile({ ...state, ...changes }));
-  expect(made({})).toBeUndefined();
-  expect(made({ kv: undefined })).toEqual({ code: 'state', path: 'kv' });
-  expect(made({ kv: { ...kv, revision: 5 } })).toEqual({ code: 'state', path: 'kv.revision' });
-  expect(made({ kv: { ...kv, compactRevision: 9 } })).toEqual({ code: 'state', path: 'kv.compactRevision' });
-  expect(made({ kv: { ...kv, versions: [...kv.versions].reverse() } })).toEqual({
+  const decodeErrorWith = (changes: object) => decodeError(encodeSnapshotFile({ ...state, ...changes }));
+  expect(decodeErrorWith({})).toBeUndefined();
+  expect(decodeErrorWith({ kv: undefined })).toEqual({ code: 'state', path: 'kv' });
+  expect(decodeErrorWith({ kv: { ...kv, revision: 5 } })).toEqual({ code: 'state', path: 'kv.revision' });
+  expect(decodeErrorWith({ kv: { ...kv, compactRevision: 9 } })).toEqual({ code: 'state', path: 'kv.compactRevision' });
+  expect(decodeErrorWith({ kv: { ...kv, versions: [...kv.versions].reverse() } })).toEqual({
     code: 'state',
     path: 'kv.versions[1].kv.modRevision',
   });
   const wide = kv.versions.map((version) => ({ ...version, kv: { ...version.kv, value: '\u4e2d' } }));
-  expect(made({ kv: { ...kv, versions: wide } })).toEqual({ code: 'state', path: 'kv.versions[0].kv.value' });
+  expect(decodeErrorWith({ kv: { ...kv, versions: wide } })).toEqual({ code: 'state', path: 'kv.versions[0].kv.value' });
   const lease = { id: toId64(9), ttl: 5 };
-  expect(made({ leases: [lease] })).toBeUndefined();
+  expect(decodeErrorWith({ leases: [lease] })).toBeUndefined();
   // A restored store must stay usable: no lease may be lost, and revisions must have headroom.
   for (const [leases, path] of [
     [[{ ...lease, id: 'no id' }], 'leases[0].id'],
@@ -333,12 +337,12 @@ test('a foreign file or an invalid state is rejected with the location of the er
     [[{ ...lease, ttl: 1 }], 'leases[0].ttl'],
     [[{ ...lease, remainingTtl: 0 }], 'leases[0].remainingTtl'],
   ] as const)
-    expect(made({ leases })).toEqual({ code: 'state', path });
+    expect(decodeErrorWith({ leases })).toEqual({ code: 'state', path });
   const last = (changes: object) => {
     const [first, second, third] = kv.versions;
     const changed = { sub: 0, kv: { ...third?.kv, ...changes } };
     const revision = changed.kv.modRevision;
-    return made({ kv: { ...kv, revision, versions: [first, second, changed] } });
+    return decodeErrorWith({ kv: { ...kv, revision, versions: [first, second, changed] } });
   };
   const path = 'kv.versions[2].kv';
   expect(last({ modRevision: 2 ** 52 })).toBeUndefined();
@@ -348,10 +352,13 @@ test('a foreign file or an invalid state is rejected with the location of the er
   expect(last({ version: 0 })).toEqual({ code: 'state', path: `${path}.version` });
   expect(last({ version: 0, createRevision: 0, value: '' })).toBeUndefined();
   const user = { name: 'u', roles: [] };
-  expect(made({ auth: { ...state.auth, users: [user, user] } })).toEqual({ code: 'state', path: 'auth.users[1].name' });
-  expect(made({ alarms: [{ memberId: '0000000000000001', alarm: 'fire' }] })).toEqual({ code: 'state', path: 'alarms[0].alarm' });
+  expect(decodeErrorWith({ auth: { ...state.auth, users: [user, user] } })).toEqual({ code: 'state', path: 'auth.users[1].name' });
+  expect(decodeErrorWith({ alarms: [{ memberId: '0000000000000001', alarm: 'fire' }] })).toEqual({
+    code: 'state',
+    path: 'alarms[0].alarm',
+  });
   const text = encodeSnapshotFile('{' as never); // a string is valid JSON
-  expect(refuse(text)).toEqual({ code: 'state', path: '' });
+  expect(decodeError(text)).toEqual({ code: 'state', path: '' });
 });
 
 test('progress: all streams of a connection or none', () => {

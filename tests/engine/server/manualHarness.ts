@@ -41,49 +41,49 @@ export function createManualCluster(members: number): ManualCluster {
     return [{ config, member: bootMember(config, [], 0), outputs: [], disk: [], unsynced: [] }];
   });
   if (manualMembers.length !== members) throw new Error('every member is booted');
-  const bench = { manualMembers, now: 0 };
-  for (const manualMember of manualMembers) take(manualMember, takeOutputs(manualMember.member));
-  return bench;
+  const cluster = { manualMembers, now: 0 };
+  for (const manualMember of manualMembers) recordOutputs(manualMember, takeOutputs(manualMember.member));
+  return cluster;
 }
 
 /** The member of an ordinal. */
-export function manualMemberOf(bench: ManualCluster, ordinal: number): ManualMember {
-  const manualMember = bench.manualMembers[ordinal - 1];
+export function manualMemberOf(cluster: ManualCluster, ordinal: number): ManualMember {
+  const manualMember = cluster.manualMembers[ordinal - 1];
   if (manualMember === undefined) throw new Error(`there is no member ${ordinal}`);
   return manualMember;
 }
 
 /** Sends one input, one microsecond later. @returns the resulting outputs */
-export function feed(bench: ManualCluster, ordinal: number, input: MemberInput): readonly MemberOutput[] {
-  const manualMember = manualMemberOf(bench, ordinal);
-  bench.now++;
-  const outputs = handleInput(manualMember.member, input, bench.now).filter((output) => output.type !== 'log');
-  take(manualMember, outputs);
+export function feed(cluster: ManualCluster, ordinal: number, input: MemberInput): readonly MemberOutput[] {
+  const manualMember = manualMemberOf(cluster, ordinal);
+  cluster.now++;
+  const outputs = handleInput(manualMember.member, input, cluster.now).filter((output) => output.type !== 'log');
+  recordOutputs(manualMember, outputs);
   return outputs;
 }
 
 /** A tick, a tenth of a second later. */
-export function tick(bench: ManualCluster, ordinal: number): readonly MemberOutput[] {
-  bench.now += 100_000;
-  return feed(bench, ordinal, { type: 'tick' });
+export function tick(cluster: ManualCluster, ordinal: number): readonly MemberOutput[] {
+  cluster.now += 100_000;
+  return feed(cluster, ordinal, { type: 'tick' });
 }
 
 /** Reports all pending writes as durable. */
-export function sync(bench: ManualCluster, ordinal: number): readonly MemberOutput[] {
-  const manualMember = manualMemberOf(bench, ordinal);
+export function sync(cluster: ManualCluster, ordinal: number): readonly MemberOutput[] {
+  const manualMember = manualMemberOf(cluster, ordinal);
   const [position, ...rest] = manualMember.unsynced;
   if (position === undefined) return [];
   manualMember.unsynced = rest;
-  return feed(bench, ordinal, { type: 'synced', position });
+  return feed(cluster, ordinal, { type: 'synced', position });
 }
 
 export function ask(
-  bench: ManualCluster,
+  cluster: ManualCluster,
   ordinal: number,
   call: number,
   request: Extract<MemberInput, { type: 'request' }>['request'],
 ): readonly MemberOutput[] {
-  return feed(bench, ordinal, { type: 'request', call, request, requireLeader: false });
+  return feed(cluster, ordinal, { type: 'request', call, request, requireLeader: false });
 }
 
 /** Messages among outputs. */
@@ -92,31 +92,31 @@ export function sent(outputs: readonly MemberOutput[]): Message[] {
 }
 
 /** Delivers messages and syncs disks until the cluster is idle. */
-export function settle(bench: ManualCluster, first: readonly Message[] = []): void {
+export function settle(cluster: ManualCluster, first: readonly Message[] = []): void {
   const queue = first.slice();
   for (let moves = 0; moves < 10_000; moves++) {
     const message = queue.shift();
     if (message !== undefined) {
-      const to = bench.manualMembers.findIndex((manualMember) => manualMember.config.id === message.to) + 1;
-      queue.push(...sent(feed(bench, to, { type: 'message', message })));
+      const to = cluster.manualMembers.findIndex((manualMember) => manualMember.config.id === message.to) + 1;
+      queue.push(...sent(feed(cluster, to, { type: 'message', message })));
       continue;
     }
-    const waiting = bench.manualMembers.findIndex((manualMember) => manualMember.unsynced.length > 0) + 1;
+    const waiting = cluster.manualMembers.findIndex((manualMember) => manualMember.unsynced.length > 0) + 1;
     if (waiting === 0) return;
-    queue.push(...sent(sync(bench, waiting)));
+    queue.push(...sent(sync(cluster, waiting)));
   }
   throw new Error('a cluster comes to rest');
 }
 
 /** An idle cluster led by member 1. */
 export function createManualClusterWithLeader(members: number): ManualCluster {
-  const bench = createManualCluster(members);
-  for (let ticks = 0; ticks < 25 && manualMemberOf(bench, 1).member.raft.role !== 'StateLeader'; ticks++)
-    settle(bench, sent(tick(bench, 1)));
-  if (manualMemberOf(bench, 1).member.raft.role !== 'StateLeader') throw new Error('member 1 leads');
-  settle(bench, sent(tick(bench, 1)));
-  for (const manualMember of bench.manualMembers) manualMember.outputs.length = 0;
-  return bench;
+  const cluster = createManualCluster(members);
+  for (let ticks = 0; ticks < 25 && manualMemberOf(cluster, 1).member.raft.role !== 'StateLeader'; ticks++)
+    settle(cluster, sent(tick(cluster, 1)));
+  if (manualMemberOf(cluster, 1).member.raft.role !== 'StateLeader') throw new Error('member 1 leads');
+  settle(cluster, sent(tick(cluster, 1)));
+  for (const manualMember of cluster.manualMembers) manualMember.outputs.length = 0;
+  return cluster;
 }
 
 export function put(key: string, value: string, options: Partial<Extract<UnaryRequest, { type: 'put' }>> = {}): UnaryRequest {
@@ -147,7 +147,7 @@ export function answersTo(manualMember: ManualMember, call: number): MemberOutpu
   return manualMember.outputs.filter((output) => (output.type === 'answer' || output.type === 'refuse') && output.call === call);
 }
 
-function take(manualMember: ManualMember, outputs: readonly MemberOutput[]): void {
+function recordOutputs(manualMember: ManualMember, outputs: readonly MemberOutput[]): void {
   for (const output of outputs) {
     manualMember.outputs.push(output);
     if (output.type !== 'write') continue;

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 test('no style sheet composes a class from another file', { tags: 'long' }, () => {
-  const sheets = readdirSync('src/ui', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.css'));
-  expect(sheets).not.toEqual([]);
-  expect(sheets.filter((file) => /composes:[^;]* from ["']/.test(readFileSync(`src/ui/${file}`, 'utf8')))).toEqual([]);
+  const stylesheets = readdirSync('src/ui', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.css'));
+  expect(stylesheets).not.toEqual([]);
+  expect(stylesheets.filter((file) => /composes:[^;]* from ["']/.test(readFileSync(`src/ui/${file}`, 'utf8')))).toEqual([]);
 });

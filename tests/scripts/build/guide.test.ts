@@ -38,9 +38,9 @@ test.each(['README', 'docs/guide'])(
   (name) => {
     const [en, zh] = [read(`${name}.md`), read(`${name}.zh-CN.md`)];
     const outline = (text: string) => matches(text, /^(#+ |\| |- |\d\. |!\[)/gm);
-    const pictures = (text: string, language: string) => matches(text, new RegExp(`images/${language}/([^)]+)`, 'g'));
+    const images = (text: string, language: string) => matches(text, new RegExp(`images/${language}/([^)]+)`, 'g'));
     expect(outline(zh)).toEqual(outline(en));
-    expect(pictures(zh, 'zh')).toEqual(pictures(en, 'en'));
+    expect(images(zh, 'zh')).toEqual(images(en, 'en'));
     const files = matches(en + zh, LINK).map((target) => join(dirname(name), target.replace(/#.*/, '')));
     expect(files.filter((file) => !existsSync(file))).toEqual([]);
   },

@@ -28,6 +28,6 @@ test("it reads the project's changelog", () => {
 });
 
 test('the script fails for a wrong tag, which stops the workflow', { tags: 'long' }, () => {
-  const ran = spawnSync(process.execPath, ['--import', 'tsx', 'scripts/build/releaseNotes.ts', 'v0.0.0'], { encoding: 'utf8' });
-  expect(ran).toMatchObject({ status: 1, stdout: '', stderr: expect.stringContaining('the tag is "v0.0.0"') });
+  const result = spawnSync(process.execPath, ['--import', 'tsx', 'scripts/build/releaseNotes.ts', 'v0.0.0'], { encoding: 'utf8' });
+  expect(result).toMatchObject({ status: 1, stdout: '', stderr: expect.stringContaining('the tag is "v0.0.0"') });
 });

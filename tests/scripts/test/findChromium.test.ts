@@ -11,8 +11,8 @@ interface FakeOptions {
   files?: string[];
   broken?: string[];
   /** The executables that the install commands create, if any. */
-  playwrightBrings?: string;
-  aptBrings?: string[];
+  playwrightInstalls?: string;
+  aptInstalls?: string[];
   rootPrefix?: string[] | undefined;
 }
 
@@ -32,9 +32,9 @@ function machine(fake: FakeOptions): Machine & { readonly commands: string[] } {
       const line = [command, ...args].join(' ').replace(/^.* (?=install chromium)/, 'playwright ');
       commands.push(line);
       const installs = line.startsWith('playwright')
-        ? fake.playwrightBrings
+        ? fake.playwrightInstalls
         : line.includes('apt-get install')
-          ? fake.aptBrings?.find((path) => line.endsWith(` ${path.replace(/.*\//, '')}`))
+          ? fake.aptInstalls?.find((path) => line.endsWith(` ${path.replace(/.*\//, '')}`))
           : '';
       if (installs) existing.add(installs);
       return installs !== undefined;
@@ -43,19 +43,19 @@ function machine(fake: FakeOptions): Machine & { readonly commands: string[] } {
 }
 
 describe('an installed browser', () => {
-  const everywhere = ['/my/chrome', DOWNLOAD, '/usr/local/bin/chromium', '/usr/bin/google-chrome', '/opt/google/chrome/chrome'];
+  const allPaths = ['/my/chrome', DOWNLOAD, '/usr/local/bin/chromium', '/usr/bin/google-chrome', '/opt/google/chrome/chrome'];
 
   it('is taken from $CHROME first', () => {
-    const found = findChromium(machine({ env: { CHROME: '/my/chrome', PATH: '/usr/bin' }, files: everywhere }));
+    const found = findChromium(machine({ env: { CHROME: '/my/chrome', PATH: '/usr/bin' }, files: allPaths }));
     expect(found).toEqual({ path: '/my/chrome', source: '$CHROME' });
   });
 
   it("then from Playwright's own download", () => {
-    expect(findChromium(machine({ files: everywhere }))).toEqual({ path: DOWNLOAD, source: "Playwright's own download" });
+    expect(findChromium(machine({ files: allPaths }))).toEqual({ path: DOWNLOAD, source: "Playwright's own download" });
   });
 
   it('then by its names on PATH, then in the usual places', () => {
-    const without = (...gone: string[]) => machine({ files: everywhere.filter((file) => !gone.includes(file)) });
+    const without = (...missing: string[]) => machine({ files: allPaths.filter((file) => !missing.includes(file)) });
     expect(findChromium(without(DOWNLOAD))?.path).toBe('/usr/bin/google-chrome');
     expect(findChromium(without(DOWNLOAD, '/usr/bin/google-chrome'))?.path).toBe('/usr/local/bin/chromium');
     expect(findChromium(without(DOWNLOAD, '/usr/bin/google-chrome', '/usr/local/bin/chromium'))?.path).toBe(
@@ -78,7 +78,7 @@ describe('an installed browser', () => {
   });
 
   it('is never a fallback for a broken $CHROME', () => {
-    const wrong = machine({ env: { CHROME: '/nowhere', PATH: '/usr/bin' }, files: everywhere });
+    const wrong = machine({ env: { CHROME: '/nowhere', PATH: '/usr/bin' }, files: allPaths });
     expect(() => findChromium(wrong)).toThrow('CHROME is set to /nowhere, which does not start as a browser.');
   });
 });
@@ -87,7 +87,7 @@ describe('a missing browser', () => {
   const silent = () => undefined;
 
   it('is downloaded by Playwright', () => {
-    const bare = machine({ playwrightBrings: DOWNLOAD });
+    const bare = machine({ playwrightInstalls: DOWNLOAD });
     expect(findChromium(bare)).toBeUndefined();
     expect(obtainChromium(bare, silent)).toEqual({ path: DOWNLOAD, source: 'downloaded by Playwright just now' });
     expect(bare.commands).toEqual(['playwright install chromium']);
@@ -103,9 +103,9 @@ describe('a missing browser', () => {
       'env DEBIAN_FRONTEND=noninteractive apt-get update',
       'env DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends chromium-headless-shell',
     ]);
-    const older = machine({ ...debian, aptBrings: ['/usr/bin/chromium'], rootPrefix: [] });
+    const older = machine({ ...debian, aptInstalls: ['/usr/bin/chromium'], rootPrefix: [] });
     expect(obtainChromium(older, silent).path).toBe('/usr/bin/chromium');
-    const bySudo = machine({ ...debian, rootPrefix: ['sudo', '-n'], playwrightBrings: DOWNLOAD, broken: [DOWNLOAD] });
+    const bySudo = machine({ ...debian, rootPrefix: ['sudo', '-n'], playwrightInstalls: DOWNLOAD, broken: [DOWNLOAD] });
     expect(obtainChromium(bySudo, silent).path).toBe(shell);
     expect(bySudo.commands[2]).toMatch(/^sudo -n env .* apt-get install -y/);
   });
@@ -126,7 +126,7 @@ describe('a missing browser', () => {
 
   it('is installed with each command logged', () => {
     const logged: string[] = [];
-    const debian = machine({ files: ['/etc/debian_version'], aptBrings: ['/usr/bin/chromium'], rootPrefix: [] });
+    const debian = machine({ files: ['/etc/debian_version'], aptInstalls: ['/usr/bin/chromium'], rootPrefix: [] });
     obtainChromium(debian, (line) => logged.push(line));
     expect(logged).toEqual([
       expect.stringContaining('npx playwright install chromium'),

@@ -1,7 +1,7 @@
 /** Derives from Raft's rules which check must have decided each message, and compares it with the event log's. */
 import type { CausalEvent, EventLog, EventOf } from '../../../src/sim/index.ts';
 
-export function* checkFaults(events: readonly CausalEvent[], log: EventLog): Generator<string> {
+export function* checkProblems(events: readonly CausalEvent[], log: EventLog): Generator<string> {
   for (const event of events) {
     if (event.kind === 'receive' && !isTrue(event)) yield `${event.id}: ${event.message.type} ${JSON.stringify(event.check)}`;
     if (event.kind === 'commit' && event.isLeader) {

@@ -24,7 +24,7 @@ import {
   type Work,
 } from '../../../src/sim/index.ts';
 import { scaled } from '../../scale.ts';
-import { checkFaults } from './checkOracle.ts';
+import { checkProblems } from './checkOracle.ts';
 import { type RandomRun, randomRun } from './randomRun.ts';
 
 const SEEDS = scaled(4);
@@ -81,7 +81,7 @@ function deliveredMessages({ run }: History): Map<number, unknown> {
   return delivered;
 }
 
-function* causeFaults(events: readonly CausalEvent[]): Generator<string> {
+function* causeProblems(events: readonly CausalEvent[]): Generator<string> {
   // A cause precedes its effect in the list, so every chain ends and none loops.
   const earlier = new Map<string, CausalEvent>();
   for (const event of events) {
@@ -106,7 +106,7 @@ function* causeFaults(events: readonly CausalEvent[]): Generator<string> {
   }
 }
 
-function* rowFaults({ rows }: RandomRun, log: EventLog): Generator<string> {
+function* rowProblems({ rows }: RandomRun, log: EventLog): Generator<string> {
   const exact: number[] = (
     ['action', 'boot', 'stop', 'apply', 'refusal', 'send', 'lost', 'call', 'answer', 'drop', 'receive', 'end'] as const
   ).map((kind) => ROW_KIND[kind]);
@@ -121,7 +121,7 @@ function* rowFaults({ rows }: RandomRun, log: EventLog): Generator<string> {
 }
 
 /** The queries that skip windows must find what a scan of all events finds. */
-function* queryFaults({ history, calls }: RandomRun, events: readonly CausalEvent[], log: EventLog): Generator<string> {
+function* queryProblems({ history, calls }: RandomRun, events: readonly CausalEvent[], log: EventLog): Generator<string> {
   const { now } = history.run.kernel;
   const missing = (wanted: readonly CausalEvent[], found: readonly CausalEvent[]) =>
     wanted.filter(({ id }) => !found.some((event) => event.id === id)).map(({ id }) => id);
@@ -160,7 +160,7 @@ function* queryFaults({ history, calls }: RandomRun, events: readonly CausalEven
 }
 
 test(`the event logs of ${SEEDS} random runs`, { timeout: scaled(60_000) }, () => {
-  const faults: string[] = [];
+  const problems: string[] = [];
   const counts: Record<string, number> = {};
   for (let seed = 1; seed <= SEEDS; seed++) {
     const run = randomRun(seed, 13 * SECOND);
@@ -168,7 +168,12 @@ test(`the event logs of ${SEEDS} random runs`, { timeout: scaled(60_000) }, () =
     const { now } = history.run.kernel;
     const log = eventLogOf(history);
     const events = [...log.between(0, now)];
-    const found = [...causeFaults(events), ...rowFaults(run, log), ...queryFaults(run, events, log), ...checkFaults(events, log)];
+    const found = [
+      ...causeProblems(events),
+      ...rowProblems(run, log),
+      ...queryProblems(run, events, log),
+      ...checkProblems(events, log),
+    ];
 
     const delivered = deliveredMessages(history);
     for (const event of events) {
@@ -190,10 +195,10 @@ test(`the event logs of ${SEEDS} random runs`, { timeout: scaled(60_000) }, () =
       if (differing >= 0 || other.length !== events.length)
         found.push(`windows of ${length}: ${JSON.stringify(events[differing])} and ${JSON.stringify(other[differing])}`);
     }
-    faults.push(...found.slice(0, 6).map((fault) => `seed ${seed}: ${fault}`));
+    problems.push(...found.slice(0, 6).map((fault) => `seed ${seed}: ${fault}`));
   }
   console.info(`over ${SEEDS} runs:`, JSON.stringify(counts));
-  expect(faults).toEqual([]);
+  expect(problems).toEqual([]);
   const rare = SEEDS < 20 ? [] : ['truncate', 'snapshotInstalled', 'leaseExpiry', 'delivery', 'backedOff', 'logBehind'];
   for (const name of ['loss', 'vote', 'commit', 'readConfirmed', ...rare]) expect(counts[name], name).toBeGreaterThan(0);
 });

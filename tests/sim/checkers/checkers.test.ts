@@ -38,13 +38,13 @@ const commit = (time: number, a: number, index: number) => row(time, 'commit', {
 const boots = [1, 2, 3].map((a) => row(0, 'boot', { a }));
 
 /** Member 1 leads term 1; its entry at 1 is on 1 and 2. */
-const beginning = [...boots, ...append(5, 1, 1, 1), lead(5, 1, 1), follow(7, 2, 1), follow(7, 3, 1), ...append(10, 2, 1, 1)];
+const initialRows = [...boots, ...append(5, 1, 1, 1), lead(5, 1, 1), follow(7, 2, 1), follow(7, 3, 1), ...append(10, 2, 1, 1)];
 
 describe('Raft safety, checked from rows', () => {
   test.each<[string, string[], Row[]]>([
-    ['a commit by a majority', [], [...beginning, commit(20, 1, 1), commit(25, 2, 1), row(26, 'apply', { a: 2, index: 1 })]],
-    ['two leaders of one term', ['electionSafety'], [...beginning, lead(30, 2, 1)]],
-    ['a leader of another term', [], [...beginning, commit(20, 1, 1), lead(30, 2, 2)]],
+    ['a commit by a majority', [], [...initialRows, commit(20, 1, 1), commit(25, 2, 1), row(26, 'apply', { a: 2, index: 1 })]],
+    ['two leaders of one term', ['electionSafety'], [...initialRows, lead(30, 2, 1)]],
+    ['a leader of another term', [], [...initialRows, commit(20, 1, 1), lead(30, 2, 2)]],
     [
       'two votes in one term',
       ['oneVote'],
@@ -74,18 +74,22 @@ describe('Raft safety, checked from rows', () => {
         row(5, 'send', { a: 3, b: 2, term: 4, p: MESSAGE_CODE.voteGranted }),
       ],
     ],
-    ['a leader that cuts its log', ['leaderAppendOnly'], [...beginning, row(30, 'truncate', { a: 1, index: 1 }), commit(40, 2, 0)]],
+    [
+      'a leader that cuts its log',
+      ['leaderAppendOnly'],
+      [...initialRows, row(30, 'truncate', { a: 1, index: 1 }), commit(40, 2, 0)],
+    ],
     [
       'a leader that steps down and cuts its log in one instant',
       [],
-      [...beginning, row(30, 'truncate', { a: 1, index: 1 }), follow(30, 1, 2), commit(40, 2, 0)],
+      [...initialRows, row(30, 'truncate', { a: 1, index: 1 }), follow(30, 1, 2), commit(40, 2, 0)],
     ],
     [
       'logs that agree at an entry and differ before it',
       ['logMatching'],
       [...boots, ...append(1, 1, 1, 1), ...append(2, 1, 2, 2), ...append(3, 2, 2, 1), ...append(4, 2, 2, 2)],
     ],
-    ['a leader without what was committed', ['leaderCompleteness'], [...beginning, commit(20, 1, 1), lead(30, 3, 2)]],
+    ['a leader without what was committed', ['leaderCompleteness'], [...initialRows, commit(20, 1, 1), lead(30, 3, 2)]],
     [
       'a late winner of an old term',
       [],
@@ -94,20 +98,24 @@ describe('Raft safety, checked from rows', () => {
     [
       'two committed entries at one index',
       ['stateMachineSafety'],
-      [...beginning, commit(20, 1, 1), ...append(30, 3, 2, 1), commit(40, 3, 1)],
+      [...initialRows, commit(20, 1, 1), ...append(30, 3, 2, 1), commit(40, 3, 1)],
     ],
     ['a commit of one disk', ['quorumCommit'], [...boots, ...append(5, 1, 1, 1), lead(5, 1, 1), commit(20, 1, 1)]],
     [
       'a commit that is cut off',
       ['committedStays'],
-      [...beginning, commit(20, 1, 1), commit(21, 2, 1), row(30, 'truncate', { a: 2, index: 1 })],
+      [...initialRows, commit(20, 1, 1), commit(21, 2, 1), row(30, 'truncate', { a: 2, index: 1 })],
     ],
-    ['a disk that forgot', ['durability'], [...beginning, row(30, 'stop', { a: 2 }), row(40, 'boot', { a: 2 }), follow(41, 2, 1)]],
+    [
+      'a disk that forgot',
+      ['durability'],
+      [...initialRows, row(30, 'stop', { a: 2 }), row(40, 'boot', { a: 2 }), follow(41, 2, 1)],
+    ],
     [
       'a disk that lost what was not synced',
       [],
       [
-        ...beginning,
+        ...initialRows,
         row(29, 'append', { a: 2, term: 1, index: 2, p: 1 }),
         row(30, 'stop', { a: 2 }),
         row(40, 'boot', { a: 2 }),
@@ -115,14 +123,14 @@ describe('Raft safety, checked from rows', () => {
         follow(41, 2, 1),
       ],
     ],
-    ['an apply ahead of the commit', ['applyCommitted'], [...beginning, row(20, 'apply', { a: 2, index: 1 })]],
+    ['an apply ahead of the commit', ['applyCommitted'], [...initialRows, row(20, 'apply', { a: 2, index: 1 })]],
   ])('%s', (_, expected, rows) => {
     expect(brokenBy(rows)).toEqual(expected);
   });
 
   test('counts the events that it has seen', () => {
     const { cluster } = monitorOf([
-      ...beginning,
+      ...initialRows,
       commit(20, 1, 1),
       row(30, 'truncate', { a: 3, index: 1 }),
       lead(35, 2, 2),

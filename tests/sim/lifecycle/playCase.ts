@@ -44,7 +44,7 @@ export interface PlayedCase {
   readonly monitor: Monitor;
   readonly released: readonly ReleasedOutput[];
   /** All three members at each `look`, and at the end. */
-  readonly looks: readonly (readonly Observation[])[];
+  readonly observations: readonly (readonly Observation[])[];
 }
 
 export function playCase(steps: readonly string[], seed = 1): PlayedCase {
@@ -92,13 +92,13 @@ export function playCase(steps: readonly string[], seed = 1): PlayedCase {
   put('a', 1);
   wait(SECOND);
   const startedAt = kernel.now;
-  const looks: Observation[][] = [];
+  const observations: Observation[][] = [];
   for (const step of [...steps, 'look']) {
     const [word, operand = '', at] = step.split(' ');
     const n = Number(operand);
     const running = [...hosts.keys()].sort().slice(0, 1);
     if (word === 'wait') wait(n * SECOND);
-    else if (word === 'look') looks.push([1, 2, 3].map(observe));
+    else if (word === 'look') observations.push([1, 2, 3].map(observe));
     else if (word === 'put') put(operand, Number(at));
     else if (word === 'remove') call(running, { type: 'memberRemove', id: idOf(n) });
     else if (word === 'add') call(running, { type: 'memberAdd', peerUrls: addressOf(scenario, n).peerUrls, isLearner: false });
@@ -110,7 +110,7 @@ export function playCase(steps: readonly string[], seed = 1): PlayedCase {
       for (const fault of faults.value) act(fault);
     }
   }
-  return { history, monitor, released, looks };
+  return { history, monitor, released, observations };
 }
 
 const WATCH = { key: 'a', rangeEnd: '', startRevision: 0, prevKv: false, progressNotify: false, noPut: false, noDelete: false };

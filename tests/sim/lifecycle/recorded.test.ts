@@ -26,15 +26,17 @@ const STATUSES: Record<StopReason, readonly (number | string)[]> = {
 };
 
 test.each(Object.entries(CASES))('%s', (name, steps) => {
-  const { looks, released } = playCase(steps);
-  const expected = RECORDED[name]?.map((look) =>
-    look.map(({ exit, ...rest }) => ({
+  const { observations: looks, released } = playCase(steps);
+  const expected = RECORDED[name]?.map((observations) =>
+    observations.map(({ exit, ...rest }) => ({
       ...rest,
       // Of a boot that panics, only the panic is logged here.
       lines: rest.lines.at(-1) === 'panic: removed all voters' ? rest.lines.slice(-1) : rest.lines,
       exit: exit === undefined ? undefined : expect.arrayContaining([exit]),
     })),
   );
-  expect(looks.map((look) => look.map((ours) => ({ ...ours, exit: ours.exit && STATUSES[ours.exit] })))).toEqual(expected);
+  expect(looks.map((observations) => observations.map((ours) => ({ ...ours, exit: ours.exit && STATUSES[ours.exit] })))).toEqual(
+    expected,
+  );
   expect(released.flatMap(({ thrown }) => thrown)).toEqual([]);
 });

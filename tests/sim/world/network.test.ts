@@ -121,8 +121,9 @@ describe('a crashed process', () => {
     const [peer = 0] = followersOf(cluster);
     act(cluster, { type: 'crash', member: peer });
     pass(cluster, 1);
-    const feed = () => cluster.rows.filter((row) => row.kind === ROW_KIND.progress && row.a === leader && row.b === peer).at(-1);
-    expect(feed()?.q).toBe(1); // still replicating: the leader does not know yet
+    const lastProgressRow = () =>
+      cluster.rows.filter((row) => row.kind === ROW_KIND.progress && row.a === leader && row.b === peer).at(-1);
+    expect(lastProgressRow()?.q).toBe(1); // still replicating: the leader does not know yet
     const since = cluster.rows.length;
     pass(cluster, 200 * MILLISECOND);
     const rows = cluster.rows.slice(since);
@@ -186,7 +187,7 @@ describe('a disk', () => {
     const [peer = 0] = followersOf(cluster);
     pass(cluster, SECOND);
     const since = cluster.rows.length;
-    const askedAt = cluster.run.kernel.now;
+    const requestedAt = cluster.run.kernel.now;
     const calls = ['a', 'b', 'c'].map((key) => {
       const call = ask(cluster, put(key, '1'), [leader]);
       pass(cluster, MILLISECOND);
@@ -194,7 +195,7 @@ describe('a disk', () => {
     });
     pass(cluster, 200 * MILLISECOND);
     const appends = sends(cluster.rows.slice(since)).filter(({ a, b, q }) => a === leader && b === peer && q > 0);
-    expect(appends.map(({ time }) => (time - askedAt) / MILLISECOND - 1)).toEqual(wanted); // a client's wire takes 1 ms
+    expect(appends.map(({ time }) => (time - requestedAt) / MILLISECOND - 1)).toEqual(wanted); // a client's wire takes 1 ms
     for (const call of calls) expect(endOf(cluster, call)?.outcome.type).toBe('ok');
   });
 
@@ -202,14 +203,14 @@ describe('a disk', () => {
     const cluster = createLedCluster(1, { scenario: { storageWrites: 'async', diskSync: 20 * MILLISECOND } });
     pass(cluster, SECOND);
     const since = cluster.rows.length;
-    const askedAt = cluster.run.kernel.now;
+    const requestedAt = cluster.run.kernel.now;
     for (const key of ['a', 'b', 'c']) {
       ask(cluster, put(key, '1'), [1]);
       pass(cluster, MILLISECOND);
     }
     pass(cluster, 200 * MILLISECOND);
-    const safe = cluster.rows.slice(since).filter(({ kind }) => kind === ROW_KIND.durable);
-    expect(safe.map(({ time }) => (time - askedAt) / MILLISECOND - 1)).toEqual([20, 40]);
+    const durableRows = cluster.rows.slice(since).filter(({ kind }) => kind === ROW_KIND.durable);
+    expect(durableRows.map(({ time }) => (time - requestedAt) / MILLISECOND - 1)).toEqual([20, 40]);
   });
 });
 

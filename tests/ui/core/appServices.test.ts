@@ -20,10 +20,10 @@ import { createSceneRun, type Scene } from '../inlineRun.ts';
 import { stubWebStorage } from '../persistence/stubWebStorage.ts';
 
 /** Animation frames driven by the test. A sleep ends after the next frame. */
-function manualFrames(): FrameSource & { run(count: number): number; rests(): number } {
+function manualFrames(): FrameSource & { run(count: number): number; sleeps(): number } {
   let pending: ((nowMs: number) => void) | undefined;
   let now = 0;
-  let rests = 0;
+  let sleeps = 0;
   return {
     request: (callback) => {
       pending = callback;
@@ -34,7 +34,7 @@ function manualFrames(): FrameSource & { run(count: number): number; rests(): nu
     },
     sleep: (callback) => {
       pending = () => {
-        rests++;
+        sleeps++;
         callback();
       };
       return 2;
@@ -42,7 +42,7 @@ function manualFrames(): FrameSource & { run(count: number): number; rests(): nu
     cancelSleep: () => {
       pending = undefined;
     },
-    rests: () => rests,
+    sleeps: () => sleeps,
     run(count) {
       let done = 0;
       for (; done < count && pending !== undefined; done++) {
@@ -59,10 +59,10 @@ function manualFrames(): FrameSource & { run(count: number): number; rests(): nu
 function appOf(scene: Scene, playing = true) {
   const run = createSceneRun(scene);
   if (playing) run.play();
-  const acted: Action[] = [];
-  const watched: Run = { ...run, actAll: (actions) => run.actAll(actions) && acted.push(...actions) > 0 };
+  const appliedActions: Action[] = [];
+  const watched: Run = { ...run, actAll: (actions) => run.actAll(actions) && appliedActions.push(...actions) > 0 };
   const app = createAppServices(document.documentElement, createSettings(undefined), watched, () => createSceneRun('open'));
-  return { app, run: watched, acted };
+  return { app, run: watched, acted: appliedActions };
 }
 
 describe('scheduler', () => {
@@ -108,17 +108,17 @@ describe('paint rates', () => {
     scheduler.register(paint, 'second');
     run.play();
     frames.run(2);
-    const before = { rests: frames.rests(), painted: paint.mock.calls.length };
+    const before = { rests: frames.sleeps(), painted: paint.mock.calls.length };
     frames.run(60);
-    expect(frames.rests() - before.rests).toBe(30);
+    expect(frames.sleeps() - before.rests).toBe(30);
     expect(paint.mock.calls.length - before.painted).toBe(30);
-    const sleepCount = frames.rests();
+    const sleepCount = frames.sleeps();
     scheduler.invalidate();
     frames.run(1);
-    expect(frames.rests()).toBe(sleepCount);
+    expect(frames.sleeps()).toBe(sleepCount);
     scheduler.register(() => undefined, 'frame');
     frames.run(60);
-    expect(frames.rests() - sleepCount).toBeLessThan(2);
+    expect(frames.sleeps() - sleepCount).toBeLessThan(2);
   });
 
   it('call painters every second frame or a frame after each publish tick, and all of them when invalidated or paused', {
@@ -140,12 +140,11 @@ describe('paint rates', () => {
       frames.run(1);
       const isTick = run.publishTicks() !== ticks;
       ticks = run.publishTicks();
-      return { painted, isBeat: isTick };
+      return { painted, isTick: isTick };
     });
     expect(turns.filter(({ painted }) => painted.includes('second'))).toHaveLength(30);
-    expect(turns.filter(({ isBeat: isTick }) => isTick).length).toBeGreaterThan(5);
-    for (const [at, { isBeat: isTick }] of turns.slice(0, -1).entries())
-      expect(turns[at + 1]?.painted.includes('publish')).toBe(isTick);
+    expect(turns.filter(({ isTick }) => isTick).length).toBeGreaterThan(5);
+    for (const [at, { isTick }] of turns.slice(0, -1).entries()) expect(turns[at + 1]?.painted.includes('publish')).toBe(isTick);
     for (const requestPaint of [() => scheduler.invalidate(), () => scheduler.invalidate(), () => run.pause()]) {
       painted = [];
       requestPaint();
@@ -169,11 +168,11 @@ describe('settings', () => {
   });
 
   it('ignore invalid stored fields', () => {
-    const nonsense = {
+    const invalid = {
       read: () => ({ theme: 7, hall: 1, visits: -1, chipsDone: ['x', 'cut'], sizes: { column: 'wide', stage: 9, console: 400 } }),
       write: () => undefined,
     };
-    expect(createSettings(nonsense).getState()).toMatchObject({
+    expect(createSettings(invalid).getState()).toMatchObject({
       theme: 'system',
       isPresentationMode: false,
       visits: 1,
@@ -332,12 +331,12 @@ describe('actions', () => {
 
   it('start a branch when performed in the past', () => {
     const { app, run, acted } = appOf('past', false);
-    const asked: (() => void)[] = [];
-    const actions = createAppActions({ ...app, runInNewBranch: (act) => asked.push(act) });
+    const pendingActions: (() => void)[] = [];
+    const actions = createAppActions({ ...app, runInNewBranch: (act) => pendingActions.push(act) });
     actions.stop(1);
-    expect([acted, asked.length]).toEqual([[], 1]);
+    expect([acted, pendingActions.length]).toEqual([[], 1]);
     run.backToLive();
-    asked[0]?.();
+    pendingActions[0]?.();
     expect(acted).toEqual([{ type: 'crash', member: 1 }]);
   });
 
@@ -392,7 +391,7 @@ describe('replacing the cluster', () => {
     resetCluster(app, 5);
     expect(ended).toEqual([first]);
     replaceRun(app, { run: start(), isFinal: true });
-    expect([ended.length, now().before]).toEqual([3, undefined]);
+    expect([ended.length, now().previousRun]).toEqual([3, undefined]);
   });
 
   it('offers Undo in a toast, and clears the selection', { tags: 'long' }, () => {
@@ -488,7 +487,7 @@ describe('keyboard shortcuts', () => {
 });
 
 describe('action bar items', () => {
-  const typesIn = (scene: Scene) => actionBarItems(createSceneRun(scene).frame()).map((verb) => verb.type);
+  const typesIn = (scene: Scene) => actionBarItems(createSceneRun(scene).frame()).map((item) => item.type);
 
   it('are in a fixed order, with those that undo a fault first', { tags: 'long' }, () => {
     expect(typesIn('open')).toEqual(['stop', 'cut', 'split', 'put']);

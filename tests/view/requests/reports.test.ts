@@ -184,7 +184,7 @@ it('sums the parts to the latency and takes the response’s branches, in runs w
       success,
       failure: success,
     });
-    const begun = new Map<number, number>();
+    const startTimes = new Map<number, number>();
     for (let step = 0; step < 40; step++) {
       const fault = below(prng, 16);
       if (fault === 0) isolate(cluster, [leaderOf(cluster) || 1]);
@@ -192,11 +192,11 @@ it('sums the parts to the latency and takes the response’s branches, in runs w
       else if (fault < 4) healAll(cluster);
       else if (fault < 10) act(cluster, { type: 'restart', member: member() });
       const requests = [put('a', value()), get('a'), txn([operation(get('a'))]), txn([txn([]), operation(put('a', value()))])];
-      begun.set(ask(cluster, requests[below(prng, 4)] ?? get('a'), [member(), member()]), cluster.run.kernel.now);
+      startTimes.set(ask(cluster, requests[below(prng, 4)] ?? get('a'), [member(), member()]), cluster.run.kernel.now);
       pass(cluster, (1 + below(prng, 400)) * MILLISECOND);
     }
     const history = historyOf(cluster);
-    for (const [call, at] of begun) {
+    for (const [call, at] of startTimes) {
       const { parts, total, state, txn: report } = reportOf(history, call);
       const end = endOf(cluster, call);
       const where = `seed ${seed}, call ${call}`;

@@ -48,8 +48,8 @@ describe('the sequence model', { tags: 'long' }, () => {
       run.seek(event.loss?.at ?? event.arrivesAt - 1);
       const flight = run.frame().flights.find(({ id }) => id === event.flight);
       expect(flight).toMatchObject({ kind: event.message, from: event.from, to: event.to, lostAt: event.loss?.at });
-      if (event.loss?.by === 'stopped') expect(event.to).toBe(2);
-      fates.add(event.loss === undefined ? 'delivered' : event.row.r < 0 ? 'cut before' : event.loss.by);
+      if (event.loss?.cause === 'stopped') expect(event.to).toBe(2);
+      fates.add(event.loss === undefined ? 'delivered' : event.row.r < 0 ? 'cut before' : event.loss.cause);
     }
     expect([...fates].sort()).toEqual(['cut', 'cut before', 'delivered', 'stopped']);
   });

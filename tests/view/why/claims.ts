@@ -24,7 +24,7 @@ const majority = (voters: readonly number[]) => Math.floor(voters.length / 2) + 
 const isNewer = (a: LogPosition, b: LogPosition) => a.term > b.term || (a.term === b.term && a.index > b.index);
 
 /** The count is of the voters among `members`, in the configuration of `state`. */
-function counts(count: QuorumCount, { voters, outgoing }: MemberState, members: readonly number[], isMet?: boolean): boolean {
+function matchesCount(count: QuorumCount, { voters, outgoing }: MemberState, members: readonly number[], isMet?: boolean): boolean {
   const has = (half: readonly number[]) =>
     half.length === 0 || half.filter((voter) => members.includes(voter)).length >= majority(half);
   const expected: QuorumCount = {
@@ -38,9 +38,9 @@ function counts(count: QuorumCount, { voters, outgoing }: MemberState, members: 
 }
 
 /** The response that ends a campaign also clears the tally, so the count is the earlier tally and that one response. */
-function completes(count: QuorumCount, state: MemberState, earlier: readonly number[]): boolean {
+function completesQuorum(count: QuorumCount, state: MemberState, earlier: readonly number[]): boolean {
   const last = count.members.filter((member) => !earlier.includes(member));
-  return last.length <= 1 && counts(count, state, [...earlier, ...last]);
+  return last.length <= 1 && matchesCount(count, state, [...earlier, ...last]);
 }
 
 function voteClaims(reason: ReasonOf<'vote'>, { time, before, after, runAt }: Instant): Claims {
@@ -57,9 +57,9 @@ function voteClaims(reason: ReasonOf<'vote'>, { time, before, after, runAt }: In
       return [deepEqual(check.ownLast, voter.last), isNewer(voter.last, check.candidateLast)];
     case 'alreadyVoted': {
       const hasVoted = (state: MemberState | undefined) => state?.term === check.term && state.vote === check.vote;
-      const isDated =
+      const hasCorrectTime =
         votedAt === undefined || (!hasVoted(stateOf(runAt(votedAt), member)) && hasVoted(stateOf(runAt(votedAt + 1), member)));
-      return [hasVoted(voter), check.vote !== candidate, isDated];
+      return [hasVoted(voter), check.vote !== candidate, hasCorrectTime];
     }
     case 'leaderAlive':
       return [voter.lead === check.lead, check.lead === member || check.heardAgo === time - voter.host.leaderHeardAt];
@@ -114,7 +114,7 @@ export const CLAIMS: ClaimTable = {
     leader === 0 || silence === time - before(member).host.leaderHeardAt,
   ],
   heartbeatTimer: ({ member }, { before }) => [before(member).role === 'StateLeader'],
-  quorumCheck: ({ member, active }, { before }) => [counts(active, before(member), before(member).active)],
+  quorumCheck: ({ member, active }, { before }) => [matchesCount(active, before(member), before(member).active)],
   received: receiptClaims,
   lost({ from, to, how, since }, { time, runAt }) {
     if (how === 'absent') return [];
@@ -125,18 +125,18 @@ export const CLAIMS: ClaimTable = {
   candidateByTimeout: (reason, instant) => [timesOut(reason, instant), instant.before(reason.member).term === reason.term - 1],
   candidateByPreVote: ({ member, term, granted }, { before, after }) => [
     after(member).term === term,
-    completes(granted, before(member), before(member).role === 'StatePreCandidate' ? before(member).granted : []),
+    completesQuorum(granted, before(member), before(member).role === 'StatePreCandidate' ? before(member).granted : []),
     granted.isMet,
   ],
   candidateByTransfer: ({ member, term }, { before }) => [before(member).term === term - 1],
   elected: ({ member, term, granted }, { run, before, after }) => [
     after(member).role === 'StateLeader' && after(member).term === term,
-    completes(granted, before(member), before(member).granted) && granted.isMet,
+    completesQuorum(granted, before(member), before(member).granted) && granted.isMet,
     statesOf(run).every((voter) => !granted.members.includes(voter.member) || voter.term > term || voter.vote === member),
   ],
   campaignLost: ({ member, rejected }, { before, after }) => [
     after(member).role === 'StateFollower',
-    completes(rejected, before(member), before(member).rejected),
+    completesQuorum(rejected, before(member), before(member).rejected),
   ],
   higherTerm: ({ member, term, previous, was }, { before, after }) => [
     before(member).term === previous && before(member).role === was,
@@ -146,7 +146,7 @@ export const CLAIMS: ClaimTable = {
   voteRecorded: ({ member, term, candidate }, { after }) => [after(member).term === term, after(member).vote === candidate],
   quorumLost: ({ member, term, active }, { before, after }) => [
     before(member).term === term && after(member).role === 'StateFollower',
-    counts(active, before(member), before(member).active, false),
+    matchesCount(active, before(member), before(member).active, false),
   ],
   startsAsFollower: ({ member, term }, { after }) => [after(member).term === term],
   vote: voteClaims,
@@ -209,9 +209,9 @@ export const CLAIMS: ClaimTable = {
   notVoter: ({ member }, { before }) => [![...before(member).voters, ...before(member).outgoing].includes(member)],
   campaigning: ({ member, isPreVote, granted }, { before }) => [
     before(member).role === (isPreVote ? 'StatePreCandidate' : 'StateCandidate'),
-    counts(granted, before(member), before(member).granted, false),
+    matchesCount(granted, before(member), before(member).granted, false),
   ],
-  noQuorum: ({ member, reached }, { run, before }) => [counts(reached, before(member), reachOf(run, member), false)],
+  noQuorum: ({ member, reached }, { run, before }) => [matchesCount(reached, before(member), reachOf(run, member), false)],
   leaderUnreachable: ({ member, leader, isRunning: isUp }, { run, before }) => [
     before(member).lead === leader && !reachOf(run, member).includes(leader),
     isRunning(run, leader) === isUp,
@@ -226,18 +226,18 @@ export const CLAIMS: ClaimTable = {
       Math.abs(left - ticksLeft * TICK) <= TICK,
     ];
   },
-  outvoted: ({ other, granted }, { before }) => [counts(granted, before(other), before(other).granted, false)],
+  outvoted: ({ other, granted }, { before }) => [matchesCount(granted, before(other), before(other).granted, false)],
   logBehind({ other, last, voter, voterLast, supporters }, { run, before }) {
-    const willing = reachOf(run, other).filter((member) => !isNewer(before(member).last, last));
+    const wouldGrant = reachOf(run, other).filter((member) => !isNewer(before(member).last, last));
     return [
       deepEqual([last, voterLast], [before(other).last, before(voter).last]) && isNewer(voterLast, last),
-      counts(supporters, before(other), willing, false),
+      matchesCount(supporters, before(other), wouldGrant, false),
     ];
   },
   stillLeader: ({ member, term }, { before }) => [before(member).role === 'StateLeader', before(member).term === term],
   awaitsAcks: ({ leader, index, stored }, { before }) => [
     before(leader).role === 'StateLeader' && before(leader).commit < index,
-    counts(stored, before(leader), before(leader).holders(index), false),
+    matchesCount(stored, before(leader), before(leader).holders(index), false),
   ],
   olderTerm({ leader, leaderTerm, index, term, ownIndex }, { before }) {
     const state = before(leader);

@@ -144,8 +144,8 @@ function problemsOf(seed: number, checked: Set<string>): string[] {
   const crowded = crowdedInstants(events);
   return drawQuestions(events, end, seed).flatMap(([time, subject]) => {
     const answer = answerWhy(sourceOf(history), time, subject, true);
-    const asked = `seed ${seed}, ${JSON.stringify(subject.type === 'event' ? subject.ref.id : subject)} at ${time}`;
-    if (answer === undefined || answer.statements.length === 0) return [`${asked}: no answer`];
+    const label = `seed ${seed}, ${JSON.stringify(subject.type === 'event' ? subject.ref.id : subject)} at ${time}`;
+    if (answer === undefined || answer.statements.length === 0) return [`${label}: no answer`];
     const problems = wordingProblems(answer);
     const root = (answer.chain.at(-1) ?? answer.statements[0])?.reason.type;
     if (root === undefined || !ROOTS.includes(root)) problems.push(`the chain ends at ${root}`);
@@ -158,7 +158,7 @@ function problemsOf(seed: number, checked: Set<string>): string[] {
       const problem = refute(reason, asOf, runAt);
       if (problem !== undefined) problems.push(problem);
     }
-    return problems.map((problem) => `${asked}: ${problem}`);
+    return problems.map((problem) => `${label}: ${problem}`);
   });
 }
 

@@ -22,32 +22,32 @@ import type { MemberRequest } from '../../../src/workers/shared/protocol.ts';
 
 /** Fake workers that queue requests until the test marks them as loaded. `failing` ones fail when they take over a member. */
 function slowWorkers(failing: readonly number[] = []) {
-  const orders: string[] = [];
-  const reading = new Map<number, () => void>();
+  const requests: string[] = [];
+  const pendingStarts = new Map<number, () => void>();
   const start = (member: number): Worker => {
     const early: MemberRequest[] = [];
     let isReady = false;
-    const tell = startMember((answer) => worker.onmessage?.({ data: structuredClone(answer) } as MessageEvent));
+    const handleRequest = startMember((answer) => worker.onmessage?.({ data: structuredClone(answer) } as MessageEvent));
     const worker = {
       onmessage: undefined as ((event: MessageEvent) => void) | undefined,
-      postMessage(order: MemberRequest) {
-        orders.push(`${order.type} ${member}`);
-        if (order.type === 'takeOver' && failing.includes(member)) {
+      postMessage(request: MemberRequest) {
+        requests.push(`${request.type} ${member}`);
+        if (request.type === 'takeOver' && failing.includes(member)) {
           queueMicrotask(() => worker.onmessage?.({ data: { failure: 'out of memory', isMissing: false } } as MessageEvent));
           return;
         }
-        if (isReady) queueMicrotask(() => tell(structuredClone(order)));
-        else early.push(order);
+        if (isReady) queueMicrotask(() => handleRequest(structuredClone(request)));
+        else early.push(request);
       },
-      terminate: () => orders.push(`end ${member}`),
+      terminate: () => requests.push(`end ${member}`),
     };
-    reading.set(member, () => {
+    pendingStarts.set(member, () => {
       isReady = true;
-      for (const order of early.splice(0)) tell(order);
+      for (const request of early.splice(0)) handleRequest(request);
     });
     return worker as unknown as Worker; // the pool uses no other members
   };
-  return { start, orders, read: (member: number) => reading.get(member)?.() };
+  return { start, orders: requests, read: (member: number) => pendingStarts.get(member)?.() };
 }
 
 async function runTo(kernel: Kernel, pool: MemberPool, seconds: number): Promise<void> {
@@ -89,7 +89,7 @@ it('matches the single-threaded run while its members migrate one by one', { tag
     expect(traceDigest(kernel.hash)).toBe(traceDigest(inline.kernel.hash));
   };
   const both = (action: Parameters<typeof act>[1]) => [kernel, inline.kernel].map((each) => act(each, action));
-  const takeOvers = () => workers.orders.filter((order) => order.startsWith('takeOver'));
+  const takeOvers = () => workers.orders.filter((request) => request.startsWith('takeOver'));
 
   await goTo(2);
   expect(workers.orders).toEqual([]);
@@ -98,7 +98,7 @@ it('matches the single-threaded run while its members migrate one by one', { tag
   expect(workers.orders).toEqual(['digest 1']);
   workers.read(1);
   await goTo(4);
-  expect(workers.orders.filter((order) => !order.startsWith('run'))).toEqual(['digest 1', 'digest 2', 'takeOver 1']);
+  expect(workers.orders.filter((request) => !request.startsWith('run'))).toEqual(['digest 1', 'digest 2', 'takeOver 1']);
   // A member stopped while its worker loads blocks no other; it reboots in its own worker, and the others follow.
   both({ type: 'crash', member: 2 });
   await goTo(5);
@@ -127,7 +127,11 @@ it('keeps a member inline if its worker fails during the migration', async () =>
     for (const member of [1, 2, 3]) workers.read(member);
   }
   advanceInline(inline, 3 * SECOND);
-  expect(workers.orders.filter((order) => order.startsWith('takeOver')).sort()).toEqual(['takeOver 1', 'takeOver 2', 'takeOver 3']);
+  expect(workers.orders.filter((request) => request.startsWith('takeOver')).sort()).toEqual([
+    'takeOver 1',
+    'takeOver 2',
+    'takeOver 3',
+  ]);
   expect(traceDigest(kernel.hash)).toBe(traceDigest(inline.kernel.hash));
   expect(await Promise.all([1, 2, 3].map((member) => pool.digest(member)))).toEqual(digestsInline(inline));
 });

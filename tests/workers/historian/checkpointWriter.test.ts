@@ -41,15 +41,15 @@ test('a history from a checkpoint matches that of the whole run', () => {
       const whole = createCheckpointWriter(scenario);
       const hash = replayHistory(whole.history, journal, END);
       const calls = [1, 2, 5];
-      const begun = createCheckpointWriter(scenario, structuredClone(whole.checkpointAt(at, calls)));
-      expect(replayHistory(begun.history, journal.slice(begun.history.run.kernel.done), END)).toBe(hash);
+      const resumed = createCheckpointWriter(scenario, structuredClone(whole.checkpointAt(at, calls)));
+      expect(replayHistory(resumed.history, journal.slice(resumed.history.run.kernel.done), END)).toBe(hash);
       const answersAt = ({ history }: CheckpointWriter, time: number) => [
         digestsAt(history, time),
         watchesAt(history, time),
         leasesAt(history, time),
       ];
-      for (const time of [at, later, END]) expect(answersAt(begun, time)).toEqual(answersAt(whole, time));
-      const next = begun.checkpointAt(later, calls);
+      for (const time of [at, later, END]) expect(answersAt(resumed, time)).toEqual(answersAt(whole, time));
+      const next = resumed.checkpointAt(later, calls);
       expect(contentOf(next)).toEqual(contentOf(whole.checkpointAt(later, calls)));
       const again = createCheckpointWriter(scenario, next);
       expect(replayHistory(again.history, journal.slice(next.done), END)).toBe(hash);
@@ -61,10 +61,12 @@ test('a history from a checkpoint matches that of the whole run', () => {
         journal.filter((entry) => entry.at < at),
         at,
       );
-      prependEarlierHistory(begun, earlier);
-      for (const time of [0, Math.floor(at / 2), at]) expect(answersAt(begun, time)).toEqual(answersAt(whole, time));
-      expect(contentOf(begun.checkpointAt(Math.floor(at / 3), []))).toEqual(contentOf(whole.checkpointAt(Math.floor(at / 3), [])));
-      expect(begun.history.run.kernel.journal).toEqual(journal);
+      prependEarlierHistory(resumed, earlier);
+      for (const time of [0, Math.floor(at / 2), at]) expect(answersAt(resumed, time)).toEqual(answersAt(whole, time));
+      expect(contentOf(resumed.checkpointAt(Math.floor(at / 3), []))).toEqual(
+        contentOf(whole.checkpointAt(Math.floor(at / 3), [])),
+      );
+      expect(resumed.history.run.kernel.journal).toEqual(journal);
     }),
     { numRuns: 3, seed: 14 },
   );

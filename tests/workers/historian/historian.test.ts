@@ -26,13 +26,13 @@ it('holds the queries that need the part before its checkpoint', { tags: 'long' 
     ['logLines', 3 * SECOND, [1, { level: 'debug', text: '' }]],
   ];
   let answered = 0;
-  const held = queries.map((query) => resumed.query(...query).finally(() => answered++));
+  const pending = queries.map((query) => resumed.query(...query).finally(() => answered++));
   const checkpoint = resumed.checkpointAt(SECOND, []).finally(() => answered++);
   expect(await resumed.query('digests', 3 * SECOND, [])).toEqual(await whole.query('digests', 3 * SECOND, []));
   expect(answered).toBe(0);
 
   await resumed.backfill([], 2 * SECOND);
-  expect(await Promise.all(held)).toEqual(await Promise.all(queries.map((query) => whole.query(...query))));
+  expect(await Promise.all(pending)).toEqual(await Promise.all(queries.map((query) => whole.query(...query))));
   expect((await checkpoint).hash).toBe((await whole.checkpointAt(SECOND, [])).hash);
 });
 

@@ -23,9 +23,9 @@ import { startHistorian } from '../../../src/workers/historian/historian.ts';
 import { startMember } from '../../../src/workers/member/member.ts';
 import type { Batch, BusControl, HistorianControl, MemberResponse, WorkerFailure } from '../../../src/workers/shared/protocol.ts';
 
-const closing: (() => void)[] = [];
+const cleanups: (() => void)[] = [];
 afterEach(() => {
-  for (const close of closing.splice(0)) close();
+  for (const close of cleanups.splice(0)) close();
 });
 
 /** Any value that survives structured cloning. */
@@ -39,47 +39,47 @@ const anything = fc
       return false;
     }
   });
-const odd = fc.oneof(
+const invalidValue = fc.oneof(
   fc.constantFrom<unknown>(undefined, null, Number.NaN, Number.POSITIVE_INFINITY, -1, 0.5, 2 ** 60, '', 'leader', [], {}),
   anything,
 );
 
 describe('a member', () => {
   it('answers every request once, with its number', () => {
-    const boot = bootOrder();
-    const order = fc.oneof(
+    const boot = bootRequest();
+    const anyRequest = fc.oneof(
       anything,
       fc.record(
-        { type: fc.constantFrom('boot', 'run', 'digest', 'sink'), number: fc.oneof(fc.nat(), odd) },
+        { type: fc.constantFrom('boot', 'run', 'digest', 'sink'), number: fc.oneof(fc.nat(), invalidValue) },
         { requiredKeys: ['type'] },
       ),
       fc.record({
         type: fc.constant('run'),
         number: fc.nat(),
-        until: fc.oneof(fc.nat(5 * SECOND), odd),
-        deliveries: fc.oneof(fc.constant([]), odd, fc.array(delivery())),
+        until: fc.oneof(fc.nat(5 * SECOND), invalidValue),
+        deliveries: fc.oneof(fc.constant([]), invalidValue, fc.array(delivery())),
       }),
       fc.record({
         type: fc.constant('boot'),
         number: fc.nat(),
         config: corrupted(boot.config),
-        records: fc.oneof(fc.constant([]), odd),
-        at: fc.oneof(fc.constant(0), odd),
+        records: fc.oneof(fc.constant([]), invalidValue),
+        at: fc.oneof(fc.constant(0), invalidValue),
       }),
     );
     const seen = new Map<string, number>();
-    let asked = 0;
+    let requestCount = 0;
     let boots = true;
     fc.assert(
-      fc.property(fc.array(order, { minLength: 1, maxLength: 8 }), (orders) => {
+      fc.property(fc.array(anyRequest, { minLength: 1, maxLength: 8 }), (requests) => {
         const answers: MemberResponse[] = [];
-        const tell = startMember((answer) => answers.push(structuredClone(answer)));
+        const handleRequest = startMember((answer) => answers.push(structuredClone(answer)));
         boots = !boots;
-        if (boots) tell({ type: 'boot', number: 0, config: boot.config, records: [], at: 0 });
+        if (boots) handleRequest({ type: 'boot', number: 0, config: boot.config, records: [], at: 0 });
         answers.length = 0;
-        for (const [i, message] of orders.entries()) {
-          tell(structuredClone(message));
-          asked++;
+        for (const [i, message] of requests.entries()) {
+          handleRequest(structuredClone(message));
+          requestCount++;
           expect(answers.length).toBe(i + 1);
           const answer = answers[i];
           seen.set(answer?.type ?? '', (seen.get(answer?.type ?? '') ?? 0) + 1);
@@ -90,7 +90,7 @@ describe('a member', () => {
       }),
       { numRuns: 250, seed: 1 },
     );
-    expect(asked).toBeGreaterThan(900);
+    expect(requestCount).toBeGreaterThan(900);
     expect([...seen.keys()].sort()).toEqual(['digest', 'refused', 'result']);
     for (const count of seen.values()) expect(count).toBeGreaterThan(20);
   });
@@ -101,13 +101,13 @@ describe('a bus', () => {
     const bus = await openBus();
     const advance = fc.oneof(
       anything,
-      fc.record({ until: odd, stop: odd }),
+      fc.record({ until: invalidValue, stop: invalidValue }),
       fc.record({ until: fc.nat(SECOND), stop: fc.constantFrom(undefined, 'decision', 'row') }),
     );
     let refused = 0;
-    let asked = 0;
+    let requestCount = 0;
     for (const message of fc.sample(advance, { numRuns: 500, seed: 2 })) {
-      asked++;
+      requestCount++;
       const before = bus.now;
       const answer = await bus.advance(message);
       if ('failure' in answer) {
@@ -115,7 +115,7 @@ describe('a bus', () => {
         expect(answer.failure).not.toBe('');
       } else expect(answer.now).toBeGreaterThanOrEqual(before);
     }
-    expect(asked).toBe(500);
+    expect(requestCount).toBe(500);
     expect(refused).toBeGreaterThan(200);
     const last = await bus.advance({ until: bus.now + SECOND, stop: undefined });
     expect('failure' in last ? last.failure : last.now).toBe(bus.now);
@@ -137,7 +137,7 @@ describe('a bus', () => {
       ignoreLease: false,
     });
     const action = fc.oneof(
-      odd,
+      invalidValue,
       corrupted<unknown>({ type: 'crash', member: 1 }),
       corrupted<unknown>({ type: 'restart', member: 1 }),
       corrupted<unknown>({ type: 'cut', cause: 'hand', links: [[1, 2]] }),
@@ -148,8 +148,8 @@ describe('a bus', () => {
     );
     const counts = { done: 0, refused: 0, thrown: 0 };
     let call = 1;
-    for (const given of fc.sample(action, { numRuns: 400, seed: 3 })) {
-      const message = numbered(given, () => ++call);
+    for (const input of fc.sample(action, { numRuns: 400, seed: 3 })) {
+      const message = numbered(input, () => ++call);
       await bus.control.act(message as Action).then(
         () => counts.done++,
         (error: Error) => {
@@ -199,7 +199,10 @@ describe('a historian', () => {
     const run = createInlineRun(scenario);
     advanceInline(run, 2 * SECOND);
     const { hash } = await historian.replay([], 2 * SECOND);
-    const questions = fc.sample(fc.tuple(fc.constantFrom('memberAt', 'digestsAt', 'follow'), odd, odd), { numRuns: 200, seed: 4 });
+    const questions = fc.sample(fc.tuple(fc.constantFrom('memberAt', 'digestsAt', 'follow'), invalidValue, invalidValue), {
+      numRuns: 200,
+      seed: 4,
+    });
     let refused = 0;
     for (const [what, a, b] of questions) {
       const question =
@@ -225,10 +228,10 @@ describe('a historian', () => {
 /** The record with some fields corrupted or removed. */
 function corrupted<T>(good: T): fc.Arbitrary<T> {
   const keys = Object.keys(good as object);
-  return fc.tuple(fc.subarray(keys, { maxLength: 2 }), odd, fc.boolean()).map(([corrupted, value, gone]) => {
+  return fc.tuple(fc.subarray(keys, { maxLength: 2 }), invalidValue, fc.boolean()).map(([corrupted, value, isDeleted]) => {
     const copy = { ...(good as object) } as Record<string, unknown>;
     for (const key of corrupted) {
-      if (gone) delete copy[key];
+      if (isDeleted) delete copy[key];
       else copy[key] = value;
     }
     return copy as T;
@@ -237,16 +240,16 @@ function corrupted<T>(good: T): fc.Arbitrary<T> {
 
 function delivery(): fc.Arbitrary<unknown> {
   return fc.record({
-    time: fc.oneof(fc.nat(SECOND), odd),
+    time: fc.oneof(fc.nat(SECOND), invalidValue),
     source: fc.nat(9),
     sequence: fc.nat(),
     input: fc.oneof(
-      odd,
+      invalidValue,
       fc.record({
         type: fc.constantFrom('tick', 'message', 'request', 'synced', 'unreachable', 'cancel'),
-        message: odd,
-        request: odd,
-        call: odd,
+        message: invalidValue,
+        request: invalidValue,
+        call: invalidValue,
       }),
     ),
   });
@@ -263,7 +266,7 @@ function callAction(call: number, request: Extract<Action, { type: 'call' }>['re
   return { type: 'call', client: 1, call, endpoints: [2], request, timeout: 5 * SECOND, requireLeader: false, text: '' };
 }
 
-function bootOrder(): Extract<Work, { type: 'boot' }> {
+function bootRequest(): Extract<Work, { type: 'boot' }> {
   const run = createInlineRun(freshScenario(1, 1));
   advanceInline(run, 1);
   const config = run.hosts.get(1)?.config;
@@ -274,7 +277,7 @@ function bootOrder(): Extract<Work, { type: 'boot' }> {
 
 function channel(): MessageChannel {
   const both = new MessageChannel();
-  closing.push(() => {
+  cleanups.push(() => {
     both.port1.close();
     both.port2.close();
   });
@@ -314,8 +317,8 @@ async function openBus(): Promise<OpenBus> {
 /** A fake member worker, as the bus sees it. */
 function startFakeWorker(): Worker {
   const { port1, port2 } = channel();
-  const tell = startMember((answer) => port2.postMessage(answer));
-  port2.onmessage = (event: MessageEvent<unknown>) => tell(event.data);
+  const handleRequest = startMember((answer) => port2.postMessage(answer));
+  port2.onmessage = (event: MessageEvent<unknown>) => handleRequest(event.data);
   const worker = {
     onmessage: undefined as ((event: MessageEvent<unknown>) => void) | undefined,
     onerror: undefined,

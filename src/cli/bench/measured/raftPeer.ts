@@ -41,14 +41,14 @@ interface PeerStorage {
   Append(entries: PeerEntry[]): unknown;
   Compact(index: number): unknown;
 }
-type Make<T> = new (options: object) => T;
+type Constructor<T> = new (options: object) => T;
 interface PeerModules {
   readonly RawNode: { NewRawNode(config: unknown): PeerNode };
-  readonly RaftConfig: Make<object>;
+  readonly RaftConfig: Constructor<object>;
   readonly MemoryStorage: { NewMemoryStorage(): PeerStorage };
-  readonly Snapshot: Make<object>;
-  readonly SnapshotMetadata: Make<object>;
-  readonly ConfState: Make<object>;
+  readonly Snapshot: Constructor<object>;
+  readonly SnapshotMetadata: Constructor<object>;
+  readonly ConfState: Constructor<object>;
   readonly setLogger: (logger: unknown) => void;
   readonly discardLogger: object;
 }

@@ -50,10 +50,10 @@ function drawLogs(prng: Prng, members: number): NonNullable<Scenario['logs']> {
   for (let term = 2; term <= lastTerm; term++) {
     const electable = [...logs.entries()].filter(([, log]) => 2 * logs.filter((other) => !isBehind(log, other)).length > members);
     const [leader, before] = pick(prng, electable);
-    const grown = [...before, ...new Array<number>(1 + below(prng, 3)).fill(term)];
+    const leaderLog = [...before, ...new Array<number>(1 + below(prng, 3)).fill(term)];
     logs = logs.map((log, i) => {
-      if (i === leader) return grown;
-      const sent = chance(prng, 1, 4) ? grown.slice(0, 1 + below(prng, grown.length)) : [];
+      if (i === leader) return leaderLog;
+      const sent = chance(prng, 1, 4) ? leaderLog.slice(0, 1 + below(prng, leaderLog.length)) : [];
       return sent.every((each, at) => log[at] === each) ? log : sent;
     });
   }

@@ -101,7 +101,7 @@ export function drawSteps(seed: number, size: number, disturbances: readonly str
   const chaos = drawChaos({ seed, members, clients: [1, 2], kinds, start: START, end: END }).actions;
   const steps: Step[] = chaos.map(({ at, action }) => ({
     at,
-    actions: () => [chance(prng, 1, 3) ? severe(prng, action) : action],
+    actions: () => [chance(prng, 1, 3) ? withExtremeValues(prng, action) : action],
   }));
   for (const name of disturbances) {
     for (let round = 0; round < 2; round++) {
@@ -119,7 +119,7 @@ export function drawSteps(seed: number, size: number, disturbances: readonly str
 }
 
 /** Users also try values that are beyond those of Chaos. */
-function severe(prng: Prng, fault: Fault): Fault {
+function withExtremeValues(prng: Prng, fault: Fault): Fault {
   if (fault.type === 'loss' && fault.percent > 0) return { ...fault, percent: pick(prng, [70, 100]) };
   if (fault.type === 'slow' && fault.latency !== undefined) return { ...fault, latency: pick(prng, [1_500, 6_000]) * MILLISECOND };
   return fault;

@@ -5,7 +5,7 @@ import type { Member } from '../../../engine/server/index.ts';
 import { type Fault, type InlineRun, ordinalsUpTo, plainPut, SECOND, shuffled } from '../../../sim/index.ts';
 import { type Claim, HORIZON } from '../../../view/index.ts';
 import { readOf } from '../randomPlan.ts';
-import { electionTimeoutOf, happens, type Trial } from './fork.ts';
+import { electionTimeoutOf, runTrial, type Trial } from './fork.ts';
 
 /** `faults`: those of the fork that contradicted the claim. `undecided`: a fork reached its row budget. */
 export type Verdict = { readonly type: 'true' | 'undecided' } | { readonly type: 'false'; readonly faults: readonly Fault[] };
@@ -20,7 +20,7 @@ export function testClaim(run: InlineRun, claim: Claim, prng: Prng): Verdict {
   let verdict: Verdict = { type: 'true' };
   const { trials, isExpected } = experimentOf(run, claim, prng);
   for (const trial of trials) {
-    const result = happens(run, trial);
+    const result = runTrial(run, trial);
     if (result === undefined) verdict = { type: 'undecided' };
     else if (result !== isExpected) return { type: 'false', faults: trial.faults ?? [] };
   }
@@ -70,19 +70,19 @@ function experimentOf(
       return never({
         attempts: puts(claim.members, horizon),
         event: (member, ordinal) =>
-          claim.members.includes(ordinal) && ![0, ledTerm(run.hosts.get(ordinal)?.member)].includes(ledTerm(member)),
+          claim.members.includes(ordinal) && ![0, leaderTerm(run.hosts.get(ordinal)?.member)].includes(leaderTerm(member)),
       });
     case 'catchesUp':
       return always({ event: ({ raft }, ordinal) => ordinal === claim.member && raft.log.committed >= claim.index });
     case 'stepsDown':
-      return always({ event: (member, ordinal) => ordinal === claim.member && ledTerm(member) !== claim.term });
+      return always({ event: (member, ordinal) => ordinal === claim.member && leaderTerm(member) !== claim.term });
     default:
       return unreachable(claim);
   }
 }
 
 /** 0 unless the member is a leader. */
-function ledTerm(member: Member | undefined): number {
+function leaderTerm(member: Member | undefined): number {
   return member?.raft.role === 'StateLeader' ? member.raft.term : 0;
 }
 
@@ -90,9 +90,9 @@ function ledTerm(member: Member | undefined): number {
 function commitsNewEntry(before: InlineRun, members: readonly number[]): Trial['event'] {
   return (member, ordinal) => {
     const { raft } = member;
-    if (!members.includes(ordinal) || raftTermAt(raft, raft.log.committed) !== raft.term || ledTerm(member) === 0) return false;
+    if (!members.includes(ordinal) || raftTermAt(raft, raft.log.committed) !== raft.term || leaderTerm(member) === 0) return false;
     const earlier = before.hosts.get(ordinal)?.member;
-    return earlier === undefined || ledTerm(earlier) !== raft.term || raft.log.committed > raftLastIndex(earlier.raft);
+    return earlier === undefined || leaderTerm(earlier) !== raft.term || raft.log.committed > raftLastIndex(earlier.raft);
   };
 }
 

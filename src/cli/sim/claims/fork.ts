@@ -36,7 +36,7 @@ export interface Trial {
 }
 
 /** Whether the event happens in a fork within `HORIZON` election timeouts; undefined if the row budget ends the fork before that. */
-export function happens(original: InlineRun, { faults = [], attempts, event }: Trial): boolean | undefined {
+export function runTrial(original: InlineRun, { faults = [], attempts, event }: Trial): boolean | undefined {
   const run = cloneInlineRun(original);
   const { kernel } = run;
   renewRowBudget(kernel, MAX_ROWS);

@@ -17,14 +17,14 @@ export interface Transfer {
 /**
  * Sends the request, prints the response and fills `transfer`.
  *
- * @param since the virtual time (µs) at which curl started
+ * @param startedAt the virtual time (µs) at which curl started
  * @returns undefined on success
  */
 export function* exchange(
   options: CurlOptions,
   url: Url,
   body: Bytes | undefined,
-  since: number,
+  startedAt: number,
   transfer: Transfer,
 ): Steps<CurlError | 'interrupted' | undefined> {
   const { host, port } = url;
@@ -33,7 +33,7 @@ export function* exchange(
   const endpoint = `${host}:${port}`;
   const refused = (at: number): CurlError => ({
     code: 7,
-    text: `Failed to connect to ${host} port ${port} after ${Math.round((at - since) / 1000)} ms: Couldn't connect to server`,
+    text: `Failed to connect to ${host} port ${port} after ${Math.round((at - startedAt) / 1000)} ms: Couldn't connect to server`,
   });
   const showsHead = options.showsHead || options.isHead;
   // Probe the member first: the Date header needs its clock, and a TLS handshake can fail only if it is reachable.
@@ -60,8 +60,8 @@ export function* exchange(
   }
   if (url.scheme === 'https') yield* emitHint({ code: 'uncheckedTls' });
   const request = requestOf(options, url, body);
-  const hidesBody = (head: HttpHead | undefined): boolean => options.fails && head !== undefined && head.status >= 400;
-  const isRedirected = (head: HttpHead): boolean => options.follows && head.status === 307;
+  const hidesBody = (head: HttpHead | undefined): boolean => options.failsOnHttpError && head !== undefined && head.status >= 400;
+  const isRedirected = (head: HttpHead): boolean => options.followsRedirects && head.status === 307;
   const steps = serveHttp(request, endpoint, {
     *head(head) {
       transfer.head = head;
@@ -74,7 +74,7 @@ export function* exchange(
       else transfer.bodyParts.push(part);
     },
   });
-  const end = yield* options.maxTime === undefined ? steps : withDeadline(steps, since + options.maxTime);
+  const end = yield* options.maxTime === undefined ? steps : withDeadline(steps, startedAt + options.maxTime);
   const at = yield* now();
   switch (end) {
     case 'done':
@@ -87,9 +87,9 @@ export function* exchange(
         : { code: 18, text: 'transfer closed with outstanding read data remaining' };
     case 'interrupted':
       return 'interrupted';
-    case 'late': {
-      const took = Math.round((at - since) / 1000);
-      return { code: 28, text: `Operation timed out after ${took} milliseconds with ${transfer.received} bytes received` };
+    case 'timedOut': {
+      const elapsedMs = Math.round((at - startedAt) / 1000);
+      return { code: 28, text: `Operation timed out after ${elapsedMs} milliseconds with ${transfer.received} bytes received` };
     }
   }
 }
@@ -110,25 +110,26 @@ function requestOf(options: CurlOptions, url: Url, body: Bytes | undefined): Htt
 /** Runs steps with a deadline of `until` (virtual µs). */
 function* withDeadline(steps: Steps<HttpEnd>, until: number): Steps<HttpEnd> {
   let step = steps.next({ type: 'done' });
-  let catches = false;
+  let catchesInterrupt = false;
   while (step.done !== true) {
-    const left = until - (yield* now());
-    if (step.value.type === 'catchInterrupt') catches = true;
-    const reply: Reply = left > 0 ? yield capTimeout(step.value, left, until) : { type: 'late' };
+    const remaining = until - (yield* now());
+    if (step.value.type === 'catchInterrupt') catchesInterrupt = true;
+    const reply: Reply = remaining > 0 ? yield capTimeout(step.value, remaining, until) : { type: 'timedOut' };
     const isTimeout = reply.type === 'outcome' && !reply.outcome.ok && reply.outcome.error.code === 'deadlineExceeded';
-    const isLate = (reply.type === 'late' || isTimeout) && (yield* now()) >= until; // not a shorter timeout of their own
+    const isLate = (reply.type === 'timedOut' || isTimeout) && (yield* now()) >= until; // not a shorter timeout of their own
     if (!isLate) {
       step = steps.next(reply);
       continue;
     }
     // Let handlers that catch interrupts clean up after the disconnected client.
-    if (catches) for (step = steps.next({ type: 'interrupted' }); step.done !== true; ) step = steps.next(yield step.value);
-    return 'late';
+    if (catchesInterrupt)
+      for (step = steps.next({ type: 'interrupted' }); step.done !== true; ) step = steps.next(yield step.value);
+    return 'timedOut';
   }
   return step.value;
 }
 
-function capTimeout(effect: Effect, left: number, until: number): Effect {
-  if (effect.type === 'call') return { ...effect, timeout: Math.min(effect.timeout ?? left, left) };
+function capTimeout(effect: Effect, remaining: number, until: number): Effect {
+  if (effect.type === 'call') return { ...effect, timeout: Math.min(effect.timeout ?? remaining, remaining) };
   return effect.type === 'receive' ? { ...effect, until: Math.min(effect.until ?? until, until) } : effect;
 }

@@ -14,8 +14,8 @@ export interface CurlOptions {
   isGet: boolean;
   isSilent: boolean;
   showsErrors: boolean;
-  fails: boolean;
-  follows: boolean;
+  failsOnHttpError: boolean;
+  followsRedirects: boolean;
   keepsPath: boolean;
   /** µs; undefined: none. */
   maxTime: number | undefined;
@@ -37,8 +37,8 @@ export function parseCurlOptions(args: readonly Bytes[]): Result<CurlOptions, By
     isGet: false,
     isSilent: false,
     showsErrors: false,
-    fails: false,
-    follows: false,
+    failsOnHttpError: false,
+    followsRedirects: false,
     keepsPath: false,
     maxTime: undefined,
     trustsServer: false,
@@ -122,7 +122,7 @@ const OPTIONS: readonly Option[] = [
     short: 'f',
     long: 'fail',
     flag: (options) => {
-      options.fails = true;
+      options.failsOnHttpError = true;
     },
   },
   {
@@ -160,7 +160,7 @@ const OPTIONS: readonly Option[] = [
     short: 'L',
     long: 'location',
     flag: (options) => {
-      options.follows = true;
+      options.followsRedirects = true;
     },
   },
   {

@@ -50,9 +50,9 @@ function verify(provider: JwtProvider, token: Bytes, wallTime: number): Result<C
   if (second === undefined || third === undefined || rest.length > 0)
     return malformed('token contains an invalid number of segments');
   const header = readObject(first, 'map[string]interface {}');
-  if (!header.ok) return malformed(`could not ${header.error.step} decode header: ${header.error.fault}`);
+  if (!header.ok) return malformed(`could not ${header.error.step} decode header: ${header.error.reason}`);
   const claims = readObject(second, 'jwt.MapClaims');
-  if (!claims.ok) return malformed(`could not ${claims.error.step} decode claim: ${claims.error.fault}`);
+  if (!claims.ok) return malformed(`could not ${claims.error.step} decode claim: ${claims.error.reason}`);
   const { alg } = header.value;
   if (typeof alg !== 'string' || !isKnownMethod(alg))
     return fail(`token is unverifiable: signing method (alg) is ${typeof alg === 'string' ? 'unavailable' : 'unspecified'}`);
@@ -62,7 +62,7 @@ function verify(provider: JwtProvider, token: Bytes, wallTime: number): Result<C
   if (signature.value !== signatureOf(provider, `${first}.${second}`))
     return fail('token signature is invalid: signature is invalid');
   const errors = [expiryError(claims.value, wallTime), notBeforeError(claims.value, wallTime)].filter(
-    (fault) => fault !== undefined,
+    (reason) => reason !== undefined,
   );
   return errors.length === 0 ? claims : fail(`token has invalid claims: ${errors.join(', ')}`);
 }
@@ -92,23 +92,23 @@ function signatureOf({ method, key }: JwtProvider, text: Bytes): Bytes {
   return hmac(JWT_HASHES[method], key, text);
 }
 
-type SegmentError = { readonly step: 'base64' | 'JSON'; readonly fault: string };
+type SegmentError = { readonly step: 'base64' | 'JSON'; readonly reason: string };
 
 /** Decodes a segment as a JSON object. As in Go, `null` is an empty object. @param type the Go type named in error messages */
 function readObject(segment: Bytes, type: string): Result<Claims, SegmentError> {
   const bytes = decodeSegment(segment);
-  if (!bytes.ok) return fail({ step: 'base64', fault: bytes.error });
+  if (!bytes.ok) return fail({ step: 'base64', reason: bytes.error });
   const text = utf8Decode(bytes.value);
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    return fail({ step: 'JSON', fault: jsonError(text) });
+    return fail({ step: 'JSON', reason: jsonError(text) });
   }
   if (value === null) return ok({});
   const kind = typeof value === 'boolean' ? 'bool' : Array.isArray(value) ? 'array' : typeof value;
   if (kind === 'object') return ok(value as Claims); // neither null nor an array
-  return fail({ step: 'JSON', fault: `json: cannot unmarshal ${kind} into Go value of type ${type}` });
+  return fail({ step: 'JSON', reason: `json: cannot unmarshal ${kind} into Go value of type ${type}` });
 }
 
 /** Approximates Go's JSON errors: an invalid first character is named, and any other problem is reported as an unexpected end. */
@@ -124,8 +124,8 @@ function encodeSegment(bytes: Bytes): Bytes {
 
 /** Decodes unpadded base64url (RFC 4648 section 5). */
 function decodeSegment(segment: Bytes): Result<Bytes, string> {
-  const wrong = segment.search(/[^\w-]/);
-  const at = wrong >= 0 ? wrong : segment.length % 4 === 1 ? segment.length - 1 : -1;
+  const invalidAt = segment.search(/[^\w-]/);
+  const at = invalidAt >= 0 ? invalidAt : segment.length % 4 === 1 ? segment.length - 1 : -1;
   const bytes = at >= 0 ? undefined : base64Decode(segment.replaceAll('-', '+').replaceAll('_', '/'));
   return bytes === undefined ? fail(`illegal base64 data at input byte ${at}`) : ok(bytes);
 }

@@ -29,10 +29,10 @@ const MAX_TICK_AGE = 300_000;
 /** Times out or retries pending calls. */
 export function tickLeaderCalls(member: Member): void {
   for (const call of member.lessor.leaderCalls) {
-    const { state, seeksSince } = call;
-    const isLate = seeksSince !== undefined && member.now - seeksSince >= requestTimeout(member);
+    const { state, forwardingSince } = call;
+    const hasTimedOut = forwardingSince !== undefined && member.now - forwardingSince >= requestTimeout(member);
     if (state.type === 'applying' && member.now >= state.until) refuse(member, call, 'timeoutWaitAppliedIndex');
-    else if (isLate) refuse(member, call, state.type === 'pausing' && state.isLeaderless ? 'noLeader' : 'timeout');
+    else if (hasTimedOut) refuse(member, call, state.type === 'pausing' && state.isLeaderless ? 'noLeader' : 'timeout');
     else if (state.type === 'pausing' && member.now >= state.at) route(member, call);
   }
 }
@@ -93,7 +93,7 @@ export function resumeLeaderCalls(member: Member): void {
 }
 
 function begin(member: Member, caller: LeaderCaller, request: LeaderRequest): void {
-  const call: LeaderCall = { caller, request, seeksSince: undefined, state: { type: 'new' } };
+  const call: LeaderCall = { caller, request, forwardingSince: undefined, state: { type: 'new' } };
   member.lessor.leaderCalls = [...member.lessor.leaderCalls, call];
   route(member, call);
 }
@@ -205,7 +205,7 @@ function scheduleRetry(member: Member, call: LeaderCall): void {
 
 /** Moves a call to a forwarding or retry state, and starts its request timeout if that is not running yet. */
 function startWaiting(member: Member, call: LeaderCall, state: LeaderCall['state']): void {
-  replaceCall(member, call, { ...call, seeksSince: call.seeksSince ?? member.now, state });
+  replaceCall(member, call, { ...call, forwardingSince: call.forwardingSince ?? member.now, state });
 }
 
 function answer(member: Member, call: LeaderCall, reply: LeaderAnswer): void {

@@ -57,13 +57,13 @@ function endCall(member: Member, id: CallId, outcome: UnaryResponse | ApiErrorCo
   const call = member.calls.open.get(id);
   if (call === undefined) return;
   member.calls.open.delete(id);
-  const spent = member.now - call.startedAt;
+  const duration = member.now - call.startedAt;
   const isDebug = isDebugEnabled(member);
-  if (!isDebug && spent <= WARNING_DURATION) return;
+  if (!isDebug && duration <= WARNING_DURATION) return;
   const { content, requestCount, requestBytes, responseCount, responseBytes } = countsOf(call.request, outcome);
   writeServerLine(member, isDebug ? 'debug' : 'warn', 'request stats', [
     ['start time', formatWallTime(member, call.startedAt)],
-    ['time spent', goDuration(spent)],
+    ['time spent', goDuration(duration)],
     // Simulated clients have no network address.
     ['remote', 'No remote client info.'],
     ['response type', `/etcdserverpb.${GRPC_METHODS[call.request.type]}`],

@@ -63,11 +63,11 @@ export function dropTokens(member: Member, user: Bytes): void {
 }
 
 /** Resolves a token to its user and auth revision. */
-export function authInfoOf(member: Member, given: Bytes | undefined): Result<AuthInfo, ApiErrorCode> {
+export function authInfoOf(member: Member, rawToken: Bytes | undefined): Result<AuthInfo, ApiErrorCode> {
   const { auth, logins } = member;
   const { provider } = logins;
-  if (!auth.isEnabled || given === undefined) return ok(ANONYMOUS);
-  const token = withoutScheme(given);
+  if (!auth.isEnabled || rawToken === undefined) return ok(ANONYMOUS);
+  const token = withoutScheme(rawToken);
   const info = provider.type === 'simple' ? infoOfSimple(member, token) : infoOfJwt(member, provider, token);
   if (info !== undefined) return ok(info);
   writeServerLine(member, 'warn', 'invalid auth token', [['token-fingerprint', fingerprintOf(token)]]);

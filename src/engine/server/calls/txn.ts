@@ -120,18 +120,18 @@ export function executeDeletes(store: Store, requests: readonly Omit<DeleteRange
 interface OpenWrite {
   readonly store: Store;
   readonly write: KvWrite;
-  readonly use: StoreTxnStats;
+  readonly stats: StoreTxnStats;
 }
 
 function inWrite<T>(store: Store, change: (open: OpenWrite) => T): T {
-  const open: OpenWrite = { store, write: beginWrite(store.kv), use: createStoreTxnStats() };
+  const open: OpenWrite = { store, write: beginWrite(store.kv), stats: createStoreTxnStats() };
   const result = change(open);
   endWrite(open.write);
-  countStoreTxn(store.counters, open.use);
+  countStoreTxn(store.counters, open.stats);
   return result;
 }
 
-function putKey({ store, write, use: stats }: OpenWrite, request: PutRequest): Result<PutResult, PutError> {
+function putKey({ store, write, stats }: OpenWrite, request: PutRequest): Result<PutResult, PutError> {
   if (reusesPrevious(request) || request.prevKv) stats.ranges++;
   const result = writePut(write, request);
   if (!result.ok) return result;
@@ -142,7 +142,7 @@ function putKey({ store, write, use: stats }: OpenWrite, request: PutRequest): R
   return result;
 }
 
-function deleteKeys({ store, write, use: stats }: OpenWrite, request: Omit<DeleteRangeRequest, 'type'>): DeleteResult {
+function deleteKeys({ store, write, stats }: OpenWrite, request: Omit<DeleteRangeRequest, 'type'>): DeleteResult {
   if (request.prevKv) stats.ranges++;
   stats.deletes++;
   const result = writeDelete(write, request);
@@ -205,13 +205,13 @@ function findDuplicate(operations: readonly TxnOperation[]): ApiErrorCode | unde
   return touchedBy(operations) === undefined ? 'duplicateKey' : undefined;
 }
 
-interface Touched {
+interface TouchedKeys {
   readonly puts: ReadonlySet<Bytes>;
   readonly deletes: readonly DeleteRangeRequest[];
 }
 
 /** The keys that a branch puts and the ranges that it deletes; undefined if there is a duplicate in it. */
-function touchedBy(operations: readonly TxnOperation[]): Touched | undefined {
+function touchedBy(operations: readonly TxnOperation[]): TouchedKeys | undefined {
   const puts = new Set<Bytes>();
   const deletes = operations.filter((operation) => operation.type === 'deleteRange');
   const mayPut = (key: Bytes) => !puts.has(key) && !deletes.some((range) => contains(range, key));
@@ -298,7 +298,7 @@ function executeStep(open: OpenWrite, step: Step): TxnOperationResponse {
   const { write } = open;
   switch (step.type) {
     case 'range': {
-      open.use.ranges++;
+      open.stats.ranges++;
       const result = writeRange(write, step);
       assert(result.ok, 'the revision was checked before the transaction began');
       const { kvs, more, count } = result.value;

@@ -97,7 +97,7 @@ export function tickWatches(member: Member, isLeaderCheckDue: boolean): void {
   syncWatchers(member.kv);
   notifyProgress(member);
   if (!isLeaderCheckDue) return;
-  member.clock.leaderlessLooks = member.raft.lead === ZERO_ID ? member.clock.leaderlessLooks + 1 : 0;
+  member.clock.leaderlessChecks = member.raft.lead === ZERO_ID ? member.clock.leaderlessChecks + 1 : 0;
   if (!isLeaderless(member)) return;
   for (const watch of [...member.calls.watches.values()]) {
     if (!watch.requireLeader) continue;
@@ -108,7 +108,7 @@ export function tickWatches(member: Member, isLeaderCheckDue: boolean): void {
 
 /** Whether the member has had no leader for so long that streams which require one are closed. */
 export function isLeaderless(member: Member): boolean {
-  return member.clock.leaderlessLooks >= MAX_LEADERLESS_CHECKS;
+  return member.clock.leaderlessChecks >= MAX_LEADERLESS_CHECKS;
 }
 
 /** Sends periodic progress notifications to watchers that requested them and had no events during the interval. */

@@ -81,7 +81,7 @@ function recordInternalOutcome(
   error: ApiErrorCode | undefined,
 ): void {
   if (!isInternalRequest(request)) return;
-  member.writes.ownOutcomes = [...member.writes.ownOutcomes, { requestId, request, startedAt, error }];
+  member.writes.internalOutcomes = [...member.writes.internalOutcomes, { requestId, request, startedAt, error }];
 }
 
 /** Responds before the write is committed. Only reached with a broken `mayAnswerWrite` rule. */

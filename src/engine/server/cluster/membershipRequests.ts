@@ -81,7 +81,7 @@ export function beginMembershipChange(
       if (member.raft.role !== 'StateLeader') {
         member.changes.waitingPromotions = [
           ...member.changes.waitingPromotions,
-          { call, id: request.id, startedAt: member.now, askedOf: ZERO_ID },
+          { call, id: request.id, startedAt: member.now, forwardedTo: ZERO_ID },
         ];
         forwardPromotions(member);
         return undefined;
@@ -162,10 +162,10 @@ export function tickPromotions(member: Member): void {
 
 function forwardPromotions(member: Member): void {
   const { lead } = member.raft;
-  const waiting = member.changes.waitingPromotions.filter(({ askedOf }) => askedOf !== lead);
+  const waiting = member.changes.waitingPromotions.filter(({ forwardedTo }) => forwardedTo !== lead);
   if (lead === ZERO_ID || waiting.length === 0) return;
   if (lead === member.config.id) {
-    member.changes.waitingPromotions = member.changes.waitingPromotions.filter(({ askedOf }) => askedOf === lead);
+    member.changes.waitingPromotions = member.changes.waitingPromotions.filter(({ forwardedTo }) => forwardedTo === lead);
     for (const { call, id } of waiting) {
       const refusal = promote(member, { call, requester: undefined, type: 'memberPromote' }, id);
       if (refusal !== undefined) member.outputs.push({ type: 'refuse', call, error: { code: refusal } });
@@ -195,7 +195,7 @@ export function cancelMembershipChange(member: Member, call: CallId): void {
     member.changes.configurations.delete(pending.requestId);
     member.writes.waitingProposals = member.writes.waitingProposals.filter(({ requestId }) => requestId !== pending.requestId);
   }
-  member.changes.moves = member.changes.moves.filter((move) => move.call !== call);
+  member.changes.leaderTransfers = member.changes.leaderTransfers.filter((move) => move.call !== call);
   member.changes.waitingPromotions = member.changes.waitingPromotions.filter((promotion) => promotion.call !== call);
 }
 
@@ -206,7 +206,7 @@ export function beginLeaderTransfer(member: Member, call: CallId, target: Id64):
   if (transferee === undefined || transferee.isLearner) return 'badLeaderTransferee';
   const move: PendingLeaderTransfer = { call, from: member.raft.lead, target, startedAt: member.now };
   startTransfer(member, target);
-  member.changes.moves = [...member.changes.moves, move];
+  member.changes.leaderTransfers = [...member.changes.leaderTransfers, move];
   if (target === member.config.id) tickLeaderTransfers(member);
   return undefined;
 }
@@ -231,9 +231,9 @@ export function logTransferFinished(member: Member, from: Id64, target: Id64, st
 
 /** Polls on every tick for completed leadership transfers. */
 export function tickLeaderTransfers(member: Member): void {
-  for (const move of member.changes.moves) {
+  for (const move of member.changes.leaderTransfers) {
     if (member.raft.lead !== move.target) continue;
-    member.changes.moves = member.changes.moves.filter((other) => other !== move);
+    member.changes.leaderTransfers = member.changes.leaderTransfers.filter((other) => other !== move);
     logTransferFinished(member, move.from, move.target, move.startedAt);
     member.outputs.push({ type: 'answer', call: move.call, response: { type: 'moveLeader', header: NO_HEADER } });
   }
@@ -305,14 +305,14 @@ function removeError(member: Member, id: Id64): ApiErrorCode | undefined {
   return 'unhealthyCluster';
 }
 
-/** Logs and returns the error for a change after which the started members would be no quorum. @param without a voter to exclude */
+/** Logs and returns the error for a change after which the started members would be no quorum. @param excludedId a voter to exclude */
 function rejectUnstarted(
   member: Member,
   change: 'add' | 'remove' | 'promote',
-  without: Id64,
-  about: readonly LineField[],
+  excludedId: Id64,
+  changeFields: readonly LineField[],
 ): ApiErrorCode {
-  const voters = votersOf(member.membership).filter(({ id }) => id !== without);
+  const voters = votersOf(member.membership).filter(({ id }) => id !== excludedId);
   const started = voters.filter(isStarted).length;
   writeServerLine(member, 'warn', `rejecting member ${change}; started member will be less than quorum`, [
     ['number-of-started-member', change === 'promote' ? started + 1 : started],
@@ -321,7 +321,7 @@ function rejectUnstarted(
   ]);
   writeServerLine(member, 'warn', `rejecting member ${change} request; not enough healthy members`, [
     idField('local-member-id', member.config.id),
-    ...about,
+    ...changeFields,
     ['error', internalErrorText('notEnoughStartedMembers')],
   ]);
   return 'notEnoughStartedMembers';
@@ -331,15 +331,15 @@ function configure(
   member: Member,
   requester: Omit<PendingConfiguration, 'requestId'>,
   changeType: ConfChangeType,
-  about: MemberInfo,
+  target: MemberInfo,
   isPromote: boolean | undefined,
 ): undefined {
   const requestId = nextRequestId(member);
-  const context = encodeMemberContext(about, isPromote);
+  const context = encodeMemberContext(target, isPromote);
   const change: ConfChangeV1 = {
     version: 1,
     type: changeType,
-    nodeId: about.id,
+    nodeId: target.id,
     context: changeType === 'ConfChangeRemoveNode' ? undefined : context,
     id: requestId,
   };

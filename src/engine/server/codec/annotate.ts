@@ -49,7 +49,7 @@ function formatVarint(field: ResolvedField, { value, id }: ProtobufField): strin
   }
 }
 
-function formatEnum({ words }: ResolvedField, value: number): string {
-  const word = words[value];
+function formatEnum({ enumNames }: ResolvedField, value: number): string {
+  const word = enumNames[value];
   return word === undefined ? String(value) : enumValueName(word);
 }

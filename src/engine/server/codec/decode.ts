@@ -89,7 +89,7 @@ class Reader {
       case 'bool':
         return low !== 0 || high !== 0;
       case 'enum':
-        return field.words[low] ?? low | 0; // an unknown value stays a signed 32-bit number
+        return field.enumNames[low] ?? low | 0; // an unknown value stays a signed 32-bit number
       case 'uint32':
         return low;
       case 'lease':

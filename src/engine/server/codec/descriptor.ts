@@ -13,7 +13,7 @@ export interface Message<T = unknown> {
   /** Converts a T to field properties. Undefined, like `fromFields`, if the two have the same shape. */
   readonly toFields: ((value: never) => object) | undefined;
   /** Converts field properties to a T. Returns undefined for an unknown variant. */
-  readonly fromFields: ((held: never) => T | undefined) | undefined;
+  readonly fromFields: ((properties: never) => T | undefined) | undefined;
   /** Optional fast path for the encoded size of a frequently measured message. */
   readonly measure: ((value: never) => number) | undefined;
 }
@@ -36,7 +36,7 @@ export interface Field<T> {
   /** Full name of the oneof that contains the field. A oneof field is encoded even if it is zero. */
   readonly oneof?: string;
   /** Enum value names, indexed by number. An unknown number is kept as a number. */
-  readonly words?: readonly string[];
+  readonly enumNames?: readonly string[];
   readonly message?: () => Message;
   /** Omit this message field when it is empty. */
   readonly isSparse?: boolean;
@@ -57,14 +57,14 @@ export function message<T extends object>(properties: FieldsOf<NoInfer<T>>): Mes
   const fields: ResolvedField[] = [];
   const blank: Record<string, unknown> = {};
   for (const [property, field] of Object.entries<string | Field<unknown>>(properties as never)) {
-    const held = typeof field === 'string' ? field : field.zero;
-    if (held !== undefined) blank[property] = held;
+    const initial = typeof field === 'string' ? field : field.zero;
+    if (initial !== undefined) blank[property] = initial;
     if (typeof field === 'string') continue;
-    const { name, kind, zero, isList = false, oneof = '', words = [], message = noMessage, isSparse = false } = field;
+    const { name, kind, zero, isList = false, oneof = '', enumNames = [], message = noMessage, isSparse = false } = field;
     const { number = fields.length + 1 } = field;
     const tag = varint(number * 8 + (isDelimited(kind) || isList ? 2 : 0));
     // All fields get the same object shape, because they are read in the hot loop of every codec.
-    fields.push({ property, name, kind, zero, number, tag, isList, oneof, words, message, isSparse });
+    fields.push({ property, name, kind, zero, number, tag, isList, oneof, enumNames, message, isSparse });
   }
   const byNumber = new Map(fields.map((field) => [field.number, field]));
   return { fields, byNumber, defaults: blank, toFields: undefined, fromFields: undefined, measure: undefined };
@@ -76,11 +76,11 @@ function noMessage(): Message {
 
 /** Adapts a descriptor to a TypeScript type whose shape differs from etcd's message. */
 export function reshaped<T, Fields extends object>(
-  held: Message<Fields>,
-  spread: (value: T) => Fields,
-  gather: (held: Fields) => T | undefined,
+  base: Message<Fields>,
+  toFields: (value: T) => Fields,
+  fromFields: (fields: Fields) => T | undefined,
 ): Message<T> {
-  return { ...held, toFields: spread, fromFields: gather };
+  return { ...base, toFields: toFields, fromFields: fromFields };
 }
 
 /** One optional property per variant of a union, keyed by its `type`. */
@@ -98,7 +98,7 @@ export function choice<T extends { readonly type: string }, None = never>(
   return reshaped<T, object>(
     message(Object.fromEntries(fields)),
     (value) => ({ [value.type]: value }),
-    (held) => Object.values(held).at(-1) ?? none,
+    (variants) => Object.values(variants).at(-1) ?? none,
   );
 }
 
@@ -112,24 +112,26 @@ export const uint32 = (name: string): Field<number> => ({ name, kind: 'uint32', 
 export const lease = (name: string): Field<Id64> => ({ name, kind: 'lease', zero: ZERO_ID });
 export const id = (name: string): Field<Id64> => ({ name, kind: 'id', zero: ZERO_ID });
 
-export function enumField<const Word extends string>(name: string, ...words: readonly [Word, ...Word[]]): Field<Word> {
-  return { name, kind: 'enum', words, zero: words[0] };
+export function enumField<const Word extends string>(name: string, ...enumNames: readonly [Word, ...Word[]]): Field<Word> {
+  return { name, kind: 'enum', enumNames, zero: enumNames[0] };
 }
 
 /** A required message field. If it is missing on decoding it gets a default, which is omitted again on encoding. */
-export function one<T>(name: string, of: Message<T>): Field<T> {
-  const zero = (of.fromFields === undefined ? of.defaults : of.fromFields(of.defaults as never)) as T; // the empty message as a T
-  return { name, kind: 'message', message: () => of, zero };
+export function one<T>(name: string, descriptor: Message<T>): Field<T> {
+  const zero = (
+    descriptor.fromFields === undefined ? descriptor.defaults : descriptor.fromFields(descriptor.defaults as never)
+  ) as T; // the empty message as a T
+  return { name, kind: 'message', message: () => descriptor, zero };
 }
 
 /** Like {@link one}, but omitted when the message is empty. */
-export function sparse<T>(name: string, of: Message<T>): Field<T> {
-  return { ...one(name, of), isSparse: true };
+export function sparse<T>(name: string, descriptor: Message<T>): Field<T> {
+  return { ...one(name, descriptor), isSparse: true };
 }
 
-/** An optional message field. @param of a descriptor, or a function that returns one for forward references */
-export function maybe<T>(name: string, of: Message<T> | (() => Message<T>)): Field<T | undefined> {
-  return { name, kind: 'message', message: typeof of === 'function' ? of : () => of, zero: undefined };
+/** An optional message field. @param descriptor a descriptor, or a function that returns one for forward references */
+export function maybe<T>(name: string, descriptor: Message<T> | (() => Message<T>)): Field<T | undefined> {
+  return { name, kind: 'message', message: typeof descriptor === 'function' ? descriptor : () => descriptor, zero: undefined };
 }
 
 const EMPTY_LIST: readonly never[] = [];
@@ -170,17 +172,21 @@ export function formatScalar(kind: Kind, value: unknown): string {
 }
 
 /** Stores a decoded field value. Repeated fields append; for other fields the last value wins. */
-export function setDecodedField(held: Record<string, unknown>, { property, isList, zero }: ResolvedField, value: unknown): void {
+export function setDecodedField(
+  properties: Record<string, unknown>,
+  { property, isList, zero }: ResolvedField,
+  value: unknown,
+): void {
   if (value === undefined) return; // an unknown variant
-  const before = held[property];
-  if (!isList) held[property] = value;
-  else if (before === zero) held[property] = [value];
+  const before = properties[property];
+  if (!isList) properties[property] = value;
+  else if (before === zero) properties[property] = [value];
   else (before as unknown[]).push(value); // the array was created in the branch above
 }
 
 /** Converts decoded field properties to the message's TypeScript representation. */
-export function messageOf(message: Message, held: object): unknown {
-  return message.fromFields === undefined ? held : message.fromFields(held as never);
+export function messageOf(message: Message, properties: object): unknown {
+  return message.fromFields === undefined ? properties : message.fromFields(properties as never);
 }
 
 /** Clamps a number to the safe integer range. */

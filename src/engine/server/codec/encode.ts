@@ -10,7 +10,8 @@ export function encode<T>(message: Message<T>, value: NoInfer<T>): Bytes {
     if (fieldValue === undefined || fieldValue === field.zero) continue;
     if (!Array.isArray(fieldValue)) out += encodeField(field, fieldValue);
     else if (field.kind !== 'enum') for (const item of fieldValue) out += encodeField(field, item);
-    else if (fieldValue.length > 0) out += delimited(field, fieldValue.map((name) => varint(field.words.indexOf(name))).join(''));
+    else if (fieldValue.length > 0)
+      out += delimited(field, fieldValue.map((name) => varint(field.enumNames.indexOf(name))).join(''));
   }
   return out;
 }
@@ -26,7 +27,7 @@ export function encodeField(field: ResolvedField, value: unknown): Bytes {
   const text = value as string; // all remaining kinds are strings
   if (field.kind === 'bytes' || field.kind === 'string') return delimited(field, text);
   if (field.kind === 'lease' || field.kind === 'id') return field.tag + varint64(text as Id64);
-  return field.kind === 'enum' ? field.tag + varint(field.words.indexOf(text)) : delimited(field, utf8Encode(text));
+  return field.kind === 'enum' ? field.tag + varint(field.enumNames.indexOf(text)) : delimited(field, utf8Encode(text));
 }
 
 function delimited({ tag }: ResolvedField, bytes: Bytes): Bytes {

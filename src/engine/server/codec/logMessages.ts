@@ -106,6 +106,6 @@ export const InternalRaftRequest = message<Choice<LoggedRequest | ClusterChange>
   downgradeInfo: entry(1302, 'downgrade_info_set', DowngradeInfo),
 });
 
-function entry<T>(number: number, name: string, of: Message<T>): Field<T | undefined> {
-  return at(number, maybe(name, of));
+function entry<T>(number: number, name: string, descriptor: Message<T>): Field<T | undefined> {
+  return at(number, maybe(name, descriptor));
 }

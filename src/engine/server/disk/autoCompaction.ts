@@ -19,19 +19,19 @@ export function tickCompactor(member: Member): void {
   const { compactor } = member.compaction;
   const config = member.config.options?.autoCompaction;
   if (compactor === undefined || config === undefined) return;
-  if (compactor.lookAt === undefined || member.now < compactor.lookAt) return;
+  if (compactor.nextCheckAt === undefined || member.now < compactor.nextCheckAt) return;
   const isPaused = member.clock.knownLeader !== member.config.id;
   const revision = isPaused ? undefined : dueRevision(member, config, compactor);
   if (revision === undefined) {
     // Checks stay exactly one interval apart, even if the tick that runs one is late.
     member.compaction.compactor = {
       ...compactor,
-      lookAt: compactor.lookAt + compactorCheckInterval(config),
+      nextCheckAt: compactor.nextCheckAt + compactorCheckInterval(config),
       samples: nextSamples(member, config, compactor),
     };
     return;
   }
-  member.compaction.compactor = { ...compactor, lookAt: undefined, isWarm: true };
+  member.compaction.compactor = { ...compactor, nextCheckAt: undefined, hasFirstPeriodElapsed: true };
   logCompaction(member, 'info', `starting auto ${config.mode} compaction`, revision, config);
   beginInternalWrite(member, { type: 'compaction', revision, physical: false }, ANONYMOUS);
 }
@@ -64,7 +64,7 @@ function dueRevision(member: Member, config: AutoCompaction, compactor: Compacto
     const revision = currentRevision(member.kv) - config.retention;
     return revision <= 0 || revision === compactor.lastRevision ? undefined : revision;
   }
-  const interval = compactor.isWarm ? Math.min(config.period, HOUR) : config.period;
+  const interval = compactor.hasFirstPeriodElapsed ? Math.min(config.period, HOUR) : config.period;
   const [revision = 1] = compactor.samples;
   return member.now - compactor.lastSuccess < interval || revision === compactor.lastRevision ? undefined : revision;
 }

@@ -16,7 +16,7 @@ export interface ClusterChanges {
   storageVersionDue: number | undefined;
   /** By request id. */
   readonly configurations: Map<Id64, PendingConfiguration>;
-  moves: readonly PendingLeaderTransfer[];
+  leaderTransfers: readonly PendingLeaderTransfer[];
   waitingPromotions: readonly PendingPromotion[];
   /** Virtual µs at which this member exits; undefined unless it was removed. */
   stopAt: number | undefined;
@@ -53,7 +53,7 @@ export interface PendingPromotion {
   readonly id: Id64;
   readonly startedAt: number;
   /** The leader that it was last forwarded to; `ZERO_ID` = none yet. */
-  readonly askedOf: Id64;
+  readonly forwardedTo: Id64;
 }
 
 /** A transfer of leadership that a client waits for. */
@@ -75,7 +75,7 @@ export function createClusterChanges(): ClusterChanges {
     publication: undefined,
     storageVersionDue: undefined,
     configurations: new Map(),
-    moves: [],
+    leaderTransfers: [],
     waitingPromotions: [],
     stopAt: undefined,
   };

@@ -5,7 +5,7 @@ import type { AutoCompaction } from '../process/serverFlags.ts';
 
 export const HOUR = 3_600_000_000;
 /** Checks per compaction interval. etcd: retryDivisor. */
-const LOOKS = 10;
+const CHECKS_PER_INTERVAL = 10;
 /** etcd: revInterval, 5 min. */
 const REVISION_INTERVAL = 300_000_000;
 
@@ -30,7 +30,7 @@ export interface PhysicalWait {
 /** State of the automatic compactor. Times are in virtual µs. */
 export interface Compactor {
   /** Time of the next check; undefined while a proposed compaction is pending. */
-  readonly lookAt: number | undefined;
+  readonly nextCheckAt: number | undefined;
   /** The revision at each recent check, oldest first. Periodic mode only. */
   readonly samples: readonly number[];
   /** Revision of the last successful compaction. */
@@ -38,7 +38,7 @@ export interface Compactor {
   /** Time of the last successful compaction, or of the process start. Periodic mode only. */
   readonly lastSuccess: number;
   /** The first full period has elapsed. Periodic mode only. */
-  readonly isWarm: boolean;
+  readonly hasFirstPeriodElapsed: boolean;
 }
 
 export function createCompaction(now: number): Compaction {
@@ -49,10 +49,16 @@ export function createCompaction(now: number): Compaction {
 export function createCompactor(config: AutoCompaction | undefined, now: number, revision: number): Compactor | undefined {
   if (config === undefined) return undefined;
   const samples = config.mode === 'periodic' ? [revision] : [];
-  return { lookAt: now + compactorCheckInterval(config), samples, lastRevision: 0, lastSuccess: now, isWarm: false };
+  return {
+    nextCheckAt: now + compactorCheckInterval(config),
+    samples,
+    lastRevision: 0,
+    lastSuccess: now,
+    hasFirstPeriodElapsed: false,
+  };
 }
 
 /** Virtual µs between checks: 5 min in revision mode, otherwise a tenth of the period, up to 6 min. */
 export function compactorCheckInterval(config: AutoCompaction): number {
-  return config.mode === 'revision' ? REVISION_INTERVAL : Math.min(config.period, HOUR) / LOOKS;
+  return config.mode === 'revision' ? REVISION_INTERVAL : Math.min(config.period, HOUR) / CHECKS_PER_INTERVAL;
 }

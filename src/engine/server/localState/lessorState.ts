@@ -41,7 +41,7 @@ export interface LeaderCall {
   readonly caller: LeaderCaller;
   readonly request: LeaderRequest;
   /** Virtual µs of the first forward or retry, which starts the request timeout. Undefined while it is served locally. */
-  readonly seeksSince: number | undefined;
+  readonly forwardingSince: number | undefined;
   readonly state:
     | { readonly type: 'new' }
     /** There is no leader, or it is unreachable. The call is retried at `at`. */

@@ -40,7 +40,7 @@ export interface PeerState {
 /** State of one peer's health prober. Times are in virtual µs. */
 export interface Probe {
   readonly nextProbe: number;
-  readonly nextLook: number;
+  readonly nextStatusCheck: number;
   /** Moving average, starting from 0. */
   readonly roundTrip: number;
   /** How far this member's wall clock was ahead of the peer's at the last successful probe; undefined if they agreed. */

@@ -5,7 +5,7 @@ import type { MemberId } from '../../raft/index.ts';
 export interface Clock {
   ticks: number;
   /** A tick arrived during a disk write and has not been passed to Raft yet. */
-  owesTick: boolean;
+  hasPendingTick: boolean;
   /** Virtual µs of Raft's last tick. */
   tickedAt: number;
   /** The initial election tick advance is still pending. It happens once, when peers are connected. */
@@ -15,7 +15,7 @@ export interface Clock {
   /** When this member itself was last elected, virtual µs; undefined = never. etcd: leadElectedTime. */
   electedAt: number | undefined;
   /** Consecutive checks, one election timeout apart, that found no leader. */
-  leaderlessLooks: number;
+  leaderlessChecks: number;
   /** How far the wall clock is ahead of the monotonic clock, µs; undefined = it has not been set. */
   wallOffset: number | undefined;
 }
@@ -23,12 +23,12 @@ export interface Clock {
 export function createClock(now: number, mayAdvanceTicks: boolean, wallOffset: number): Clock {
   return {
     ticks: 0,
-    owesTick: false,
+    hasPendingTick: false,
     tickedAt: now,
     mayAdvanceTicks,
     knownLeader: ZERO_ID,
     electedAt: undefined,
-    leaderlessLooks: 0,
+    leaderlessChecks: 0,
     wallOffset: wallOffset === 0 ? undefined : wallOffset,
   };
 }

@@ -10,7 +10,7 @@ export interface Writes {
   readonly pending: Map<Id64, PendingWrite>;
   waitingProposals: readonly WaitingProposal[];
   /** Outcomes of internal writes. They are handled before the current input ends. */
-  ownOutcomes: readonly InternalOutcome[];
+  internalOutcomes: readonly InternalOutcome[];
 }
 
 /** A write that this member has to answer. */
@@ -49,7 +49,7 @@ export interface InternalOutcome {
 }
 
 export function createWrites(): Writes {
-  return { pending: new Map(), waitingProposals: [], ownOutcomes: [] };
+  return { pending: new Map(), waitingProposals: [], internalOutcomes: [] };
 }
 
 export function isInternalRequest(request: LoggedRequest): request is InternalRequest {

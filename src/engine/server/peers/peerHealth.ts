@@ -79,7 +79,7 @@ export function tickPeers(member: Member, leads: readonly WallClockLead[]): void
     if (peer.id === config.id) continue;
     let {
       nextProbe = now + PROBE_INTERVAL,
-      nextLook = now + STATUS_ERROR_INTERVAL,
+      nextStatusCheck = now + STATUS_ERROR_INTERVAL,
       roundTrip = 0,
       clockDrift,
       hasConnection = false,
@@ -97,9 +97,9 @@ export function tickPeers(member: Member, leads: readonly WallClockLead[]): void
     const { condition, since } = peerStateOf(member, peer.id);
     if (condition === 'up') hasConnection = true;
     else if (condition === 'down' || (condition === 'cut' && now - since >= RETRANSMISSION_TIMEOUT)) hasConnection = false;
-    const isReportDue = now >= nextLook;
-    if (isReportDue) nextLook = now + (connection === undefined ? STATUS_ERROR_INTERVAL : STATUS_INTERVAL);
-    const probe: Probe = { nextProbe, nextLook, roundTrip, clockDrift, hasConnection };
+    const isReportDue = now >= nextStatusCheck;
+    if (isReportDue) nextStatusCheck = now + (connection === undefined ? STATUS_ERROR_INTERVAL : STATUS_INTERVAL);
+    const probe: Probe = { nextProbe, nextStatusCheck, roundTrip, clockDrift, hasConnection };
     if (isReportDue) reportStatus(member, peer, probe);
     links.probes.set(peer.id, probe);
   }

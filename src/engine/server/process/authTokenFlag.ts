@@ -39,30 +39,30 @@ export function isKnownMethod(name: string): boolean {
  */
 export function readAuthToken(text: string): Result<TokenProvider, string> {
   const [type, ...pairs] = text.split(',');
-  const given = new Map<string, string>();
+  const options = new Map<string, string>();
   for (const pair of pairs) {
     const [name = '', value, ...rest] = pair.split('=');
     if (value === undefined || rest.length > 0) return invalid(`invalid token option: ${text}`);
-    if (given.has(name)) return invalid(`invalid token option: ${text}, duplicate-parameter: ${name}`);
-    given.set(name, value);
+    if (options.has(name)) return invalid(`invalid token option: ${text}, duplicate-parameter: ${name}`);
+    options.set(name, value);
   }
   if (type === 'simple') return ok({ type });
-  return type === 'jwt' ? readJwtOptions(given) : invalid(`unknown token type: ${type}`);
+  return type === 'jwt' ? readJwtOptions(options) : invalid(`unknown token type: ${type}`);
 }
 
-function readJwtOptions(given: ReadonlyMap<string, string>): Result<JwtProvider, string> {
+function readJwtOptions(options: ReadonlyMap<string, string>): Result<JwtProvider, string> {
   const problem = (text: string) => invalid(`problem loading JWT options: ${text}`);
-  const time = given.get('ttl') ?? '';
+  const time = options.get('ttl') ?? '';
   const ttl = time === '' ? ok(JWT_TTL) : parseGoDuration(utf8Encode(time));
   if (!ttl.ok) return problem(`time: ${ttl.error}`);
-  const name = given.get('sign-method') ?? '';
+  const name = options.get('sign-method') ?? '';
   if (!isKnownMethod(name)) return problem('auth: invalid auth signature method');
   if (name === 'none') return fail('unsupported signing method: *jwt.signingMethodNone');
   if (ASYMMETRIC.test(name)) return fail(`${name} signs with a key from a file, and here are none: take HS256, HS384 or HS512`);
-  const key = utf8Encode(given.get('priv-key') ?? '');
+  const key = utf8Encode(options.get('priv-key') ?? '');
   if (key === '') return fail('auth: missing key data');
   const known = ['sign-method', 'pub-key', 'priv-key', 'ttl'];
-  const unknown = [...given.keys()].filter((option) => !known.includes(option)).sort(byText);
+  const unknown = [...options.keys()].filter((option) => !known.includes(option)).sort(byText);
   return ok({ type: 'jwt', method: name as JwtMethod, key, ttl: ttl.value, unknown }); // other known methods were rejected above
 }
 

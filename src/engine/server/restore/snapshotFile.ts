@@ -23,11 +23,11 @@ const DATABASE_MAGIC_AT = 16;
 /** Why a file is invalid, and where. Positions and sizes are in bytes. */
 export type SnapshotFileError =
   /** The file has another format. `begins` holds its first bytes; `isDatabase` is set for a real etcd database. */
-  | { readonly code: 'foreign'; readonly begins: Bytes; readonly isDatabase: boolean }
+  | { readonly code: 'foreign'; readonly firstBytes: Bytes; readonly isDatabase: boolean }
   /** The length field at `at` implies a file size of `declared`, but the actual size is `size`. */
   | { readonly code: 'size'; readonly at: number; readonly declared: number; readonly size: number }
   /** The checksum stored at `at` (`declared`) differs from the computed one (`is`). Both are in hex. */
-  | { readonly code: 'hash'; readonly at: number; readonly declared: string; readonly is: string }
+  | { readonly code: 'hash'; readonly at: number; readonly declared: string; readonly computed: string }
   /** The checksum is correct but the state is invalid. `path` names the first invalid value. */
   | { readonly code: 'state'; readonly path: string };
 
@@ -48,7 +48,7 @@ export function encodeSnapshotFile(state: StateSnapshot, padToPages = false): By
 export function decodeSnapshotFile(file: Bytes): Result<StateSnapshot, SnapshotFileError> {
   if (!file.startsWith(MAGIC)) {
     const isDatabase = file.slice(DATABASE_MAGIC_AT, DATABASE_MAGIC_AT + DATABASE_MAGIC.length) === DATABASE_MAGIC;
-    return fail({ code: 'foreign', begins: file.slice(0, MAGIC.length), isDatabase });
+    return fail({ code: 'foreign', firstBytes: file.slice(0, MAGIC.length), isDatabase });
   }
   const hashAt = file.length - HASH_SIZE;
   const length = file.slice(MAGIC.length, BODY_AT);
@@ -56,7 +56,7 @@ export function decodeSnapshotFile(file: Bytes): Result<StateSnapshot, SnapshotF
   if (length.length < 4 || declared !== file.length) return fail({ code: 'size', at: MAGIC.length, declared, size: file.length });
   const hash = sha256(file.slice(0, hashAt));
   if (hash !== file.slice(hashAt))
-    return fail({ code: 'hash', at: hashAt, declared: hexEncode(file.slice(hashAt)), is: hexEncode(hash) });
+    return fail({ code: 'hash', at: hashAt, declared: hexEncode(file.slice(hashAt)), computed: hexEncode(hash) });
   return readState(file.slice(BODY_AT, hashAt));
 }
 

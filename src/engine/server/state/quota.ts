@@ -67,7 +67,7 @@ export function fitsQuota(member: Member, request: LoggedRequest): boolean {
 
 /** Exclusive limits on the size in bytes (key plus value) of one more put. */
 export interface PutHeadroom {
-  readonly room: number;
+  readonly current: number;
   /** The limit after a defragmentation. */
   readonly defragmented: number;
   /** The limit after compacting to the current revision and defragmenting. */
@@ -81,7 +81,7 @@ export function putHeadroom(member: Member): PutHeadroom {
   const liveSizes = newest.ok ? newest.value.kvs.map((pair) => storedSizeOf({ kv: pair })) : [];
   const headroomAt = (size: number) => quotaOf(member) - PUT_OVERHEAD - size;
   return {
-    room: headroomAt(databaseBytes(member)),
+    current: headroomAt(databaseBytes(member)),
     defragmented: headroomAt(fileSize(createDatabaseFile(storedSizes(kv, 0)))),
     compacted: headroomAt(fileSize(createDatabaseFile(liveSizes))),
   };

@@ -27,7 +27,7 @@ export interface DatabaseFile {
   /** Lengths of the contiguous runs of free pages. */
   readonly free: readonly number[];
   /** Runs released by the last change, which the next change cannot reuse yet. */
-  readonly left: readonly number[];
+  readonly pending: readonly number[];
   /** Sizes in bytes of the pairs in the last leaf. */
   readonly leaf: readonly number[];
   /** Whether there are several leaves. Their branch node takes two pages: one in use and one for its next copy. */
@@ -35,7 +35,7 @@ export interface DatabaseFile {
 }
 
 /** The only leaf of an empty file is one of its initial pages. */
-const EMPTY_FILE: DatabaseFile = { pages: EMPTY_PAGES, free: [], left: [], leaf: [], hasBranch: false };
+const EMPTY_FILE: DatabaseFile = { pages: EMPTY_PAGES, free: [], pending: [], leaf: [], hasBranch: false };
 
 export function fileSize({ pages }: DatabaseFile): number {
   return PAGE_SIZE * pages;
@@ -55,7 +55,7 @@ export function createDatabaseFile(sizes: readonly number[]): DatabaseFile {
 export function addPairs(file: DatabaseFile, sizes: readonly number[]): DatabaseFile {
   const leaves = splitLeaf([...file.leaf, ...sizes.map((size) => PAIR_HEADER + size)]);
   const before = pagesOf(file.leaf);
-  const free = [...file.free, ...file.left];
+  const free = [...file.free, ...file.pending];
   let { pages } = file;
   let isInPlace = false;
   leaves.forEach((leaf, i) => {
@@ -66,7 +66,7 @@ export function addPairs(file: DatabaseFile, sizes: readonly number[]): Database
   });
   const hasBranch = file.hasBranch || leaves.length > 1;
   if (hasBranch && !file.hasBranch && !takeRun(free, 2)) pages += 2;
-  return { pages, free, left: isInPlace ? [] : [before], leaf: leaves.at(-1) ?? [], hasBranch };
+  return { pages, free, pending: isInPlace ? [] : [before], leaf: leaves.at(-1) ?? [], hasBranch };
 }
 
 /** The layout after a compaction. Freed pages are treated as one contiguous run. @param sizes the sizes of the remaining pairs */

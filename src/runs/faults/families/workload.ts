@@ -54,21 +54,21 @@ export const WORKLOAD_FAULTS: FaultRows<'workload'> = {
   },
 };
 
-function wholeNumber(pattern: string, least: number, most: number, rule: FaultText): Operand<number> {
+function wholeNumber(pattern: string, min: number, max: number, rule: FaultText): Operand<number> {
   return {
     pattern,
     rule,
     read(text) {
       const value = Number(new RegExp(NUMBER).exec(text)?.[0]);
-      return Number.isInteger(value) && value >= least && value <= most ? value : undefined;
+      return Number.isInteger(value) && value >= min && value <= max ? value : undefined;
     },
   };
 }
 
-function range(least: number, most: number): Parameters<typeof requiredField<number>>[0] {
-  return { file: integer(least, most), memory: integer(least, most) };
+function range(min: number, max: number): Parameters<typeof requiredField<number>>[0] {
+  return { file: integer(min, max), memory: integer(min, max) };
 }
 
-function setting(name: 'reads' | 'keys', least: number, most: number, description: string): FaultField<number> {
-  return defaultField(range(least, most), DEFAULT_WORKLOAD[name], `${description}; default: ${DEFAULT_WORKLOAD[name]}`);
+function setting(name: 'reads' | 'keys', min: number, max: number, description: string): FaultField<number> {
+  return defaultField(range(min, max), DEFAULT_WORKLOAD[name], `${description}; default: ${DEFAULT_WORKLOAD[name]}`);
 }

@@ -28,7 +28,7 @@ export function optionalField<T>({ file, memory }: FieldType<T>, description: st
 
 /** Required in memory; a file omits it if it has this value. */
 export function defaultField<T>({ file, memory }: FieldType<T>, value: T, description: string): FaultField<T> {
-  return { file: { ...required(file, description), usual: { value } }, memory: required(memory) };
+  return { file: { ...required(file, description), fallback: { value } }, memory: required(memory) };
 }
 
 export const UNLIMITED = Number.MAX_SAFE_INTEGER;
@@ -67,7 +67,7 @@ export const WALL_FIELD: FieldType<WallLine> = {
   memory: record<WallLine>({ x1: COORDINATE, y1: COORDINATE, x2: COORDINATE, y2: COORDINATE }, 'ignored'),
 };
 
-/** A script may name a cause with any string. @param form the causes that a file allows */
-export function causeField<Cause extends CutCause | 'all'>(form: RegExp): FieldType<Cause> {
-  return { file: pattern('cause', form), memory: text(UNLIMITED) };
+/** A script may name a cause with any string. @param regex the causes that a file allows */
+export function causeField<Cause extends CutCause | 'all'>(regex: RegExp): FieldType<Cause> {
+  return { file: pattern('cause', regex), memory: text(UNLIMITED) };
 }

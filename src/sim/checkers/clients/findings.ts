@@ -88,7 +88,7 @@ export interface ClientViolation extends Contradiction {
 export type Verdict = Contradiction | 'holds' | 'undecided';
 
 /** Receives the verdicts, and knows what wipes have done to Raft up to the current row. */
-export interface Judge {
+export interface VerdictListener {
   /**
    * @param terms those in which the contradicting responses were served
    * @returns whether it is a violation

@@ -61,8 +61,8 @@ function checkExpiry(checker: ClientChecker, entry: AppliedEntry, { appended }: 
   const expiry = { ...callFields(undefined), time, member, term, index, revision, detail: undefined, proposedAt: appended.at };
   const renewed: ClientFact = { ...responseFact(operation), type: 'leaseRenewed', lease: id, ttl };
   const facts = [renewed, { ...expiry, type: 'leaseExpired', lease: id }] as const;
-  const fast = leaderWithFastClock(checker, operation, appended.at, ttl);
-  return { rule: 'leaseNeverEarly', facts, ...(fast > 0 && { fastClock: fast }) };
+  const fastClockLeader = leaderWithFastClock(checker, operation, appended.at, ttl);
+  return { rule: 'leaseNeverEarly', facts, ...(fastClockLeader > 0 && { fastClock: fastClockLeader }) };
 }
 
 /**

@@ -8,10 +8,10 @@ import { responseFact } from './facts.ts';
 import type { Contradiction, Detail } from './findings.ts';
 import { valueDetail } from './firstDifference.ts';
 import type { Result } from './modelRequests.ts';
-import type { Acknowledged, ClientChecker, Operation } from './state.ts';
+import type { AcknowledgedOperations, ClientChecker, Operation } from './state.ts';
 
 /** The operation with the highest revision among those that returned before `time`. */
-export function newestBefore({ newest, newestBefore: before }: Acknowledged, time: number): Operation | undefined {
+export function newestBefore({ newest, newestBefore: before }: AcknowledgedOperations, time: number): Operation | undefined {
   return newest?.returned === time ? before : newest;
 }
 
@@ -48,7 +48,7 @@ export function checkRevision({ acknowledged }: ClientChecker, operation: Operat
 }
 
 /** The acknowledged write of a read's key that returned before the read's call and has a higher revision. */
-export function missedWrite({ writeOfKey }: Acknowledged, read: Operation): Operation | undefined {
+export function missedWrite({ writeOfKey }: AcknowledgedOperations, read: Operation): Operation | undefined {
   const { request } = read.action;
   const write = request.type === 'range' && request.rangeEnd === '' ? writeOfKey.get(request.key) : undefined;
   return write !== undefined && write.returned < read.called && write.revision > read.revision ? write : undefined;
@@ -60,30 +60,32 @@ export function checkAgainstWrites(checker: ClientChecker, read: Operation, resu
   if (request.type !== 'range' || request.rangeEnd !== '' || request.revision > 0 || result.type !== 'range') return undefined;
   const write = checker.acknowledged.writeOfKey.get(request.key);
   if (write === undefined || write.revision > read.revision) return undefined;
-  const written = write.action.request;
+  const writeRequest = write.action.request;
   const [found] = result.kvs;
-  const isMissing = result.count === 0 && written.type === 'put' && !checker.hasDeletes;
+  const isMissing = result.count === 0 && writeRequest.type === 'put' && !checker.hasDeletes;
   const isOlder = found !== undefined && found.modRevision < write.revision;
-  const isSameValue = written.type === 'put' && (written.ignoreValue || request.keysOnly || written.value === found?.value);
+  const isSameValue =
+    writeRequest.type === 'put' && (writeRequest.ignoreValue || request.keysOnly || writeRequest.value === found?.value);
   if (!isMissing && !isOlder && (found?.modRevision !== write.revision || isSameValue)) return undefined;
   return { rule: 'readsByRevision', facts: keyFacts(write, read, result) };
 }
 
 /** The value that a write stored and the value that a read of its key returned, as far as request and response show it. */
 function keyFacts(write: Operation, read: Operation, result: Result): Contradiction['facts'] {
-  const [written, asked] = [write.action.request, read.action.request];
-  const isPlain = asked.type === 'range' && !asked.keysOnly && result.type === 'range' && result.count === result.kvs.length;
-  if (!isPlain || (written.type === 'put' && written.ignoreValue)) return [responseFact(write), responseFact(read)];
-  const absent: Detail = { field: 'value', key: asked.key, value: undefined };
+  const [writeRequest, readRequest] = [write.action.request, read.action.request];
+  const isPlain =
+    readRequest.type === 'range' && !readRequest.keysOnly && result.type === 'range' && result.count === result.kvs.length;
+  if (!isPlain || (writeRequest.type === 'put' && writeRequest.ignoreValue)) return [responseFact(write), responseFact(read)];
+  const absent: Detail = { field: 'value', key: readRequest.key, value: undefined };
   const [found] = result.kvs;
   return [
-    responseFact(write, written.type === 'put' ? { ...absent, value: written.value } : absent),
+    responseFact(write, writeRequest.type === 'put' ? { ...absent, value: writeRequest.value } : absent),
     responseFact(read, found === undefined ? absent : valueDetail(found)),
   ];
 }
 
 /** Records the response of a linearizable operation. */
-export function acknowledge(acknowledged: Acknowledged, operation: Operation, result: Result): void {
+export function acknowledge(acknowledged: AcknowledgedOperations, operation: Operation, result: Result): void {
   const { newest, compaction, writes, writeOfKey } = acknowledged;
   const { request } = operation.action;
   const isWrite = changesStore(result);

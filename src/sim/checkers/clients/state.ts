@@ -6,7 +6,7 @@ import type { EntryRecord } from '../../kernel/index.ts';
 import type { CallAction, FaultOf } from '../../run/action.ts';
 import { restoredStateOf } from '../../run/initialCluster.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../../run/scenario.ts';
-import type { ClientFact, ClientViolation, Judge } from './findings.ts';
+import type { ClientFact, ClientViolation, VerdictListener } from './findings.ts';
 import type { Result, StateError } from './modelRequests.ts';
 import { type AppliedEntry, createModelStore, type ModelStore } from './modelStore.ts';
 import type { LinearizationPoint, Outcome, Staleness } from './operation.ts';
@@ -124,7 +124,7 @@ export interface Model {
 }
 
 /** The state that responses have acknowledged since the last baseline. */
-export interface Acknowledged {
+export interface AcknowledgedOperations {
   /** The operation with the highest revision, and the one that it replaced in an earlier instant. */
   newest: Operation | undefined;
   newestBefore: Operation | undefined;
@@ -136,7 +136,7 @@ export interface Acknowledged {
   readonly snapshots: Map<string, number>;
 }
 
-export interface ClientChecker extends Judge {
+export interface ClientChecker extends VerdictListener {
   readonly presetLogs: Scenario['logs'];
   /** The number of operations, entries and revisions that are retained at least. */
   readonly retention: number;
@@ -164,16 +164,16 @@ export interface ClientChecker extends Judge {
   /** The latest one. */
   restore: FaultOf<'restore'> | undefined;
   model: Model;
-  acknowledged: Acknowledged;
+  acknowledged: AcknowledgedOperations;
 }
 
 /** At the workload's highest rate this covers a quarter of an hour. */
 const RETENTION = 100_000;
 
-export function createClientChecker(scenario: Scenario, judge: Judge, retention = RETENTION): ClientChecker {
+export function createClientChecker(scenario: Scenario, listener: VerdictListener, retention = RETENTION): ClientChecker {
   const restored = restoredStateOf(scenario);
   return {
-    ...judge,
+    ...listener,
     presetLogs: scenario.logs,
     retention,
     operations: createChunks(),
@@ -215,7 +215,7 @@ export function createModel(restored?: ReturnType<typeof restoredStateOf>): Mode
 }
 
 /** @param restoredFrom the snapshot file that precedes all writes */
-export function createAcknowledged(restoredFrom?: Bytes): Acknowledged {
+export function createAcknowledged(restoredFrom?: Bytes): AcknowledgedOperations {
   const snapshots = new Map(restoredFrom === undefined ? [] : [[snapshotFileId(restoredFrom), 0]]);
   return { newest: undefined, newestBefore: undefined, compaction: undefined, writes: new Map(), writeOfKey: new Map(), snapshots };
 }

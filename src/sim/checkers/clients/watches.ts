@@ -114,10 +114,10 @@ function checkEvents(checker: ClientChecker, message: Message, upTo: number): Co
     if ((!isDelivered || difference !== undefined) && change.modRevision <= compactRevision && isOverwritten(store, change))
       continue;
     if (!isDelivered) return gapBefore(checker, message, position, change, upTo);
-    const wrong = difference ?? previousPairDifference(checker.model, request, event);
-    if (wrong !== undefined) {
-      const state = storeFact(checker, change.modRevision - (difference === undefined ? 1 : 0), wrong.expected);
-      return { rule: 'watchReliable', facts: [state, messageFact(message, 'event', change.modRevision, wrong.observed)] };
+    const mismatch = difference ?? previousPairDifference(checker.model, request, event);
+    if (mismatch !== undefined) {
+      const state = storeFact(checker, change.modRevision - (difference === undefined ? 1 : 0), mismatch.expected);
+      return { rule: 'watchReliable', facts: [state, messageFact(message, 'event', change.modRevision, mismatch.observed)] };
     }
     position++;
   }
@@ -169,8 +169,8 @@ function checkCancellation(checker: ClientChecker, message: Message, revision: n
   const { resumeAt, lastEvent } = message.watch;
   if (resumeAt < revision && revision <= compactRevision) return undefined;
   const state = storeFact(checker, revisionOf(store), { field: 'compact_revision', key: '', value: `${compactRevision}` });
-  const established = revision <= compactRevision && lastEvent !== undefined ? lastEvent : state;
-  return { rule: 'watchResumable', facts: [established, messageFact(message, 'compacted', revision)] };
+  const earlierFact = revision <= compactRevision && lastEvent !== undefined ? lastEvent : state;
+  return { rule: 'watchResumable', facts: [earlierFact, messageFact(message, 'compacted', revision)] };
 }
 
 function eventFact(message: Message, kv: KeyValue): ClientFact {

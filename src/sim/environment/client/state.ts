@@ -117,14 +117,14 @@ export function cloneClient(client: Client): Client {
 }
 
 /** A call that is open at a member. `once` marks a client that does not use etcd's library. */
-export interface CallAt {
+export interface CallAtMember {
   readonly call: number;
   readonly attempt: number;
   readonly once: boolean;
 }
 
 /** The calls that are open at a member, and are lost if its process ends. */
-export function callsAt(client: Client, member: number): readonly CallAt[] {
+export function callsAt(client: Client, member: number): readonly CallAtMember[] {
   const open = [...client.calls.values()].filter((call) => call.member === member);
   return open.map(({ spec, attempt }) => ({ call: spec.call, attempt, once: spec.once === true }));
 }

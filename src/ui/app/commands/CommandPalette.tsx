@@ -44,7 +44,7 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
     close();
     // The cluster may have changed since the search, e.g. it has another leader.
     const current = paletteEntries({ app, language, messages }, []).find((entry) => entry.key === key);
-    if (current === undefined) app.actions.refuse(text.gone(command.text));
+    if (current === undefined) app.actions.refuse(text.unavailable(command.text));
     else runCommand(app, current.command);
   }
 
@@ -63,8 +63,8 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
           items={results}
           itemToStringValue={({ command }: PaletteEntry) => command.text}
           value={query}
-          onValueChange={(typed, { reason }) =>
-            reason === 'input-change' && app.overlay.getState().open('palette', { query: typed })
+          onValueChange={(value, { reason }) =>
+            reason === 'input-change' && app.overlay.getState().open('palette', { query: value })
           }
         >
           <div className={styles.field}>
@@ -72,7 +72,7 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
             <Autocomplete.Input ref={input} aria-labelledby="palette-title" placeholder={text.placeholder} />
           </div>
           <CloseButton className={styles.close} label={text.close} onClick={close} />
-          <Autocomplete.Empty className={styles.empty}>{text.nothing}</Autocomplete.Empty>
+          <Autocomplete.Empty className={styles.empty}>{text.noResults}</Autocomplete.Empty>
           <Autocomplete.List className={styles.list} aria-labelledby="palette-title">
             {(entry: PaletteEntry) => (
               <Autocomplete.Item

@@ -63,12 +63,12 @@ function membersOf({ frame }: MemberMenuContext): readonly MemberFrame[] {
 function commandOf({ messages }: CommandContext, item: StageMenuItem, members: readonly MemberFrame[]): Command {
   const names = members.map(({ name }) => name);
   const offered = item.choice?.members ?? [];
-  const offer = item.choice?.offer(offered.map(({ ordinal }) => ordinal));
-  const { of } = commandMessages(messages);
+  const offer = item.choice?.actionFor(offered.map(({ ordinal }) => ordinal));
+  const { withSubject } = commandMessages(messages);
   return {
     id: [item.id, ...names].join('-'),
-    text: names.every((name) => item.text.includes(name)) ? item.text : of(names.join(' – '), item.text),
-    note: offer === undefined ? (item.disabledReason ?? item.note) : of(offer.text, offer.note),
+    text: names.every((name) => item.text.includes(name)) ? item.text : withSubject(names.join(' – '), item.text),
+    note: offer === undefined ? (item.disabledReason ?? item.note) : withSubject(offer.text, offer.note),
     run: offer?.act ?? item.act,
   };
 }

@@ -110,7 +110,7 @@ const runs: CommandGroup = ({ app, messages }) => {
   const { persistence } = messages;
   const text = commandMessages(messages);
   const { open } = app.overlay.getState();
-  const { run, before } = app.runs.getState();
+  const { run, previousRun } = app.runs.getState();
   const { tree, loadManager } = app.branches.getState();
   const recent = app.recent.getState();
   const { previous } = recent;
@@ -156,7 +156,7 @@ const runs: CommandGroup = ({ app, messages }) => {
         ).long,
         run: async () => (await recent.loadManager())?.open(previous.key),
       },
-      before !== undefined && { id: 'goBack', text: text.previousCluster, run: () => swapRuns(app) },
+      previousRun !== undefined && { id: 'goBack', text: text.previousCluster, run: () => swapRuns(app) },
     ]),
   ];
 };

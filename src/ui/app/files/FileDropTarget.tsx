@@ -10,20 +10,20 @@ import { openUserFiles } from './openUserFiles.ts';
 export function FileDropTarget() {
   const messages = useMessages().snapshotRestore;
   const app = useApp();
-  const [over, setOver] = useState(false);
+  const [isDragOver, setDragOver] = useState(false);
   useEffect(() => {
     const move = (event: DragEvent) => {
       if (!hasFiles(event)) return;
       event.preventDefault();
-      setOver(true);
+      setDragOver(true);
     };
     const leave = (event: DragEvent) => {
-      if (event.relatedTarget === null) setOver(false);
+      if (event.relatedTarget === null) setDragOver(false);
     };
     const drop = (event: DragEvent) => {
       if (!hasFiles(event)) return;
       event.preventDefault();
-      setOver(false);
+      setDragOver(false);
       void openUserFiles(app, droppedFiles(event));
     };
     window.addEventListener('dragover', move);
@@ -35,7 +35,7 @@ export function FileDropTarget() {
       window.removeEventListener('drop', drop);
     };
   }, [app]);
-  return over ? (
+  return isDragOver ? (
     <div className={styles.target} data-region="drop">
       <p>{messages.drop}</p>
     </div>

@@ -21,7 +21,7 @@ import type { RingLayout } from '../../regions/stage/geometry/layoutTypes.ts';
 import { fitRing } from '../../regions/stage/geometry/ring.ts';
 import { LinkLine, lengthOf, linkTransform } from '../../regions/stage/links/LinkLine.tsx';
 import link from '../../regions/stage/links/PeerLink.module.css';
-import { Crown, Name } from '../../regions/stage/members/CrownAndName.tsx';
+import { LeaderMark, Name } from '../../regions/stage/members/LeaderMarkAndName.tsx';
 import member from '../../regions/stage/members/MemberNode.module.css';
 import { MemberShape } from '../../regions/stage/members/MemberShape.tsx';
 import type { MemberView } from '../../regions/stage/members/memberView.ts';
@@ -134,31 +134,31 @@ function PhoneSkeleton({ children }: SkeletonProps) {
 
 /** Reserves the headline's space. Its text appears when the app mounts. */
 function HeadlinePlaceholder({ hasText }: { readonly hasText: boolean }) {
-  const verb = element(<div className={headline.actionButton} />);
-  verb.style.visibility = 'hidden';
+  const actionButton = element(<div className={headline.actionButton} />);
+  actionButton.style.visibility = 'hidden';
   return (
     <div className={headline.headline}>
       <div className={hasText ? headline.text : ''}>
         <div className={headline.statement}>{BLANK_LINE}</div>
         <div className={headline.why}>{BLANK_LINE}</div>
       </div>
-      {hasText ? <div className={headline.actionBar}>{verb}</div> : <div className={headline.actionBarSlot} />}
+      {hasText ? <div className={headline.actionBar}>{actionButton}</div> : <div className={headline.actionBarSlot} />}
     </div>
   );
 }
 
 function Cluster({ members, layout }: { readonly members: readonly MemberView[]; readonly layout: RingLayout }) {
   const { width, height } = layout.box;
-  const leads = (ordinal: number) => members[ordinal - 1]?.role === 'leader';
+  const isLeader = (ordinal: number) => members[ordinal - 1]?.role === 'leader';
   return (
     <svg className={stage.picture} width={width} height={height} role="presentation">
       <g>
         {memberPairs(members.length).map(([a, b]) => {
           const segment = linkSegment(layout, a, b);
           return (
-            <g key={`${a}-${b}`} className={link.link} data-leads={leads(a) || leads(b)}>
+            <g key={`${a}-${b}`} className={link.link} data-leads={isLeader(a) || isLeader(b)}>
               <g transform={linkTransform(segment)}>
-                <LinkLine cut="none" walled={false} length={lengthOf(segment)} offered={false} />
+                <LinkLine cut="none" walled={false} length={lengthOf(segment)} showsControls={false} />
               </g>
             </g>
           );
@@ -176,10 +176,10 @@ function Cluster({ members, layout }: { readonly members: readonly MemberView[];
               data-hue={termHue(view.term)}
               data-role={view.role}
               data-health={view.health}
-              data-crown={view.crown}
+              data-leader-mark={view.leaderMark}
             >
               <circle className={member.clear} r={layout.gap} />
-              {leads(view.ordinal) && <Crown view={view} layout={layout} />}
+              {isLeader(view.ordinal) && <LeaderMark view={view} layout={layout} />}
               <MemberShape view={view} layout={layout} />
               <Name view={view} layout={layout} />
             </g>

@@ -13,7 +13,7 @@ function viewsOf(time: number): readonly MemberView[] {
   const recording = createRecording(DEFAULT_RUN.members);
   record(recording, PREBUILT_BATCH, PREBUILT_BATCH.now);
   const names = Array.from({ length: DEFAULT_RUN.members }, (_, i) => `n${i + 1}`);
-  const projector = createFrameBuilder(recording, names);
-  const frame: Frame = time === 0 ? projector.frame : project(projector, time);
-  return frame.members.map((member) => memberView(frame, member, { key: '', window: [], shaded: false, word: () => '' }));
+  const frameBuilder = createFrameBuilder(recording, names);
+  const frame: Frame = time === 0 ? frameBuilder.frame : project(frameBuilder, time);
+  return frame.members.map((member) => memberView(frame, member, { key: '', window: [], shaded: false, roleText: () => '' }));
 }

@@ -9,10 +9,10 @@ import { usePopups } from '../popups/usePopups.ts';
 import styles from './GlossaryText.module.css';
 import type { GlossaryTerm, PunctuatedSegment } from './glossary.ts';
 
-type Find = (text: string) => readonly PunctuatedSegment[];
+type TermFinder = (text: string) => readonly PunctuatedSegment[];
 
 /** Cached per language, so that later texts get their terms on the first render. */
-const finders = new Map<Language, Find>();
+const finders = new Map<Language, TermFinder>();
 
 export function GlossaryText({ children: text }: { readonly children: string }): ReactNode {
   const find = useFinder();
@@ -30,13 +30,13 @@ export function GlossaryText({ children: text }: { readonly children: string }):
   );
 }
 
-function useFinder(): Find | undefined {
+function useFinder(): TermFinder | undefined {
   const language = useLanguage();
   useLazyValue(finders.has(language) ? undefined : language, loadFinder, undefined);
   return finders.get(language);
 }
 
-async function loadFinder(language: Language): Promise<Find | undefined> {
+async function loadFinder(language: Language): Promise<TermFinder | undefined> {
   await afterFirstPaint();
   const { createPunctuatedFinder } = await import('./termFinder.ts');
   if (!finders.has(language)) finders.set(language, createPunctuatedFinder(language));
@@ -65,7 +65,7 @@ function TermButton({ text, term }: { readonly text: string; readonly term: Glos
         {text}
       </button>
       {isOpen && popups !== undefined && (
-        <popups.Tooltip id={id} anchor={anchor} side="bottom" look="card" onEscape={close} onPressOutside={close}>
+        <popups.Tooltip id={id} anchor={anchor} side="bottom" variant="card" onEscape={close} onPressOutside={close}>
           <b className={styles.title}>{term.title}</b> {term.definition}
         </popups.Tooltip>
       )}

@@ -100,7 +100,7 @@ export function createCanvasRecorder(measure?: Pick<CanvasRenderingContext2D, 'f
     });
   };
 
-  const pen = {
+  const methods = {
     save: () => savedStates.push({ ...state }),
     restore: () => {
       state = savedStates.pop() ?? state;
@@ -138,11 +138,11 @@ export function createCanvasRecorder(measure?: Pick<CanvasRenderingContext2D, 'f
     arcTo: (x1: number, y1: number, x2: number, y2: number, radius: number) => {
       const last = /(-?[\d.]+) (-?[\d.]+)$/.exec(d);
       const [x0, y0] = [Number(last?.[1] ?? x1), Number(last?.[2] ?? y1)];
-      const back = Math.hypot(x0 - x1, y0 - y1) || 1;
-      const on = Math.hypot(x2 - x1, y2 - y1) || 1;
-      lineTo(x1 + ((x0 - x1) / back) * radius, y1 + ((y0 - y1) / back) * radius);
+      const incomingLength = Math.hypot(x0 - x1, y0 - y1) || 1;
+      const outgoingLength = Math.hypot(x2 - x1, y2 - y1) || 1;
+      lineTo(x1 + ((x0 - x1) / incomingLength) * radius, y1 + ((y0 - y1) / incomingLength) * radius);
       const turnsRight = (x1 - x0) * (y2 - y1) - (y1 - y0) * (x2 - x1) > 0;
-      const end = point(x1 + ((x2 - x1) / on) * radius, y1 + ((y2 - y1) / on) * radius);
+      const end = point(x1 + ((x2 - x1) / outgoingLength) * radius, y1 + ((y2 - y1) / outgoingLength) * radius);
       d += `A${formatPx(radius)} ${formatPx(radius)} 0 0 ${turnsRight ? 1 : 0} ${end}`;
     },
     rect: (x: number, y: number, width: number, height: number) => {
@@ -156,9 +156,9 @@ export function createCanvasRecorder(measure?: Pick<CanvasRenderingContext2D, 'f
     fillRect: (x: number, y: number, width: number, height: number) =>
       draw(boxPath(x, y, width, height), colour(state.fillStyle), undefined),
     clip: () => {
-      const inside: DisplayItem[] = [];
-      state.into.push({ type: 'clipped', d, matrix: state.matrix, parts: inside });
-      state.into = inside;
+      const clippedItems: DisplayItem[] = [];
+      state.into.push({ type: 'clipped', d, matrix: state.matrix, parts: clippedItems });
+      state.into = clippedItems;
     },
     // The painters always clear the whole canvas before they redraw it.
     clearRect: () => {
@@ -178,12 +178,12 @@ export function createCanvasRecorder(measure?: Pick<CanvasRenderingContext2D, 'f
   };
   for (const name of Object.keys(INITIAL_STATE) as (keyof typeof INITIAL_STATE)[]) {
     if (name === 'matrix' || name === 'dash') continue;
-    Object.defineProperty(pen, name, {
+    Object.defineProperty(methods, name, {
       get: () => state[name],
       set: (value: never) => {
         state[name] = value;
       },
     });
   }
-  return { context: pen as unknown as CanvasRenderingContext2D, parts: () => parts };
+  return { context: methods as unknown as CanvasRenderingContext2D, parts: () => parts };
 }

@@ -119,17 +119,17 @@ export function boxPath(x: number, y: number, width: number, height: number, rad
   const max = Math.min(width, height) / 2;
   const [a = 0, b = 0, c = 0, d = 0] = radii.map((radius) => Math.max(0, Math.min(max, radius)));
   const [left, top, right, bottom] = [x, y, x + width, y + height];
-  const turn = (radius: number, toX: number, toY: number) =>
+  const corner = (radius: number, toX: number, toY: number) =>
     radius < 0.01 ? '' : `A${formatPx(radius)} ${formatPx(radius)} 0 0 1 ${formatPx(toX)} ${formatPx(toY)}`;
   return [
     `M${formatPx(left + a)} ${formatPx(top)}H${formatPx(right - b)}`,
-    turn(b, right, top + b),
+    corner(b, right, top + b),
     `V${formatPx(bottom - c)}`,
-    turn(c, right - c, bottom),
+    corner(c, right - c, bottom),
     `H${formatPx(left + d)}`,
-    turn(d, left, bottom - d),
+    corner(d, left, bottom - d),
     `V${formatPx(top + a)}`,
-    turn(a, left + a, top),
+    corner(a, left + a, top),
     'Z',
   ].join('');
 }
@@ -143,11 +143,11 @@ export function arcPath(x: number, y: number, radius: number, from: number, to: 
       ? fullTurn
       : mod(to - from, fullTurn);
   const at = (angle: number) => `${formatPx(x + radius * Math.cos(angle))} ${formatPx(y + radius * Math.sin(angle))}`;
-  const flag = sweep > 0 ? 1 : 0;
+  const sweepFlag = sweep > 0 ? 1 : 0;
   const [r, half] = [formatPx(radius), from + sweep / 2];
-  return `A${r} ${r} 0 0 ${flag} ${at(half)}A${r} ${r} 0 0 ${flag} ${at(from + sweep)}`;
+  return `A${r} ${r} 0 0 ${sweepFlag} ${at(half)}A${r} ${r} 0 0 ${sweepFlag} ${at(from + sweep)}`;
 }
 
-function mod(value: number, by: number): number {
-  return ((value % by) + by) % by;
+function mod(value: number, divisor: number): number {
+  return ((value % divisor) + divisor) % divisor;
 }

@@ -62,11 +62,12 @@ function attribute(name: string, value: string): string {
 }
 
 function transformOf([a, b, c, d, e, f]: Matrix): string {
-  if (a !== 1 || b !== 0 || c !== 0 || d !== 1) return `matrix(${[a, b, c, d].map(exact).join(' ')} ${formatPx(e)} ${formatPx(f)})`;
+  if (a !== 1 || b !== 0 || c !== 0 || d !== 1)
+    return `matrix(${[a, b, c, d].map(formatCoefficient).join(' ')} ${formatPx(e)} ${formatPx(f)})`;
   return e === 0 && f === 0 ? '' : `translate(${formatPx(e)} ${formatPx(f)})`;
 }
 
-function exact(value: number): string {
+function formatCoefficient(value: number): string {
   return String(Number(value.toFixed(5)));
 }
 

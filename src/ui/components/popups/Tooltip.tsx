@@ -11,7 +11,7 @@ interface TooltipProps {
   /** The preferred side. */
   readonly side: Side;
   /** 'label': small and inverted; the pointer passes through it. 'card': for sentences. */
-  readonly look: 'label' | 'card';
+  readonly variant: 'label' | 'card';
   readonly id?: string;
   /** It repeats the anchor's accessible name, so screen readers skip it. */
   readonly isRedundant?: boolean;
@@ -21,12 +21,12 @@ interface TooltipProps {
   readonly children: ReactNode;
 }
 
-export function Tooltip({ anchor, area, side, look, id, isRedundant, onEscape, onPressOutside, children }: TooltipProps) {
+export function Tooltip({ anchor, area, side, variant, id, isRedundant, onEscape, onPressOutside, children }: TooltipProps) {
   const reference = useMemo(() => (area ? { contextElement: anchor, getBoundingClientRect: () => area } : anchor), [anchor, area]);
   return (
     <Base.Root
       open
-      disableHoverablePopup={look === 'label'}
+      disableHoverablePopup={variant === 'label'}
       onOpenChange={(_isOpen, { reason, event }) => {
         if (reason === 'escape-key') onEscape();
         else if (reason === 'outside-press' && !event.composedPath().includes(anchor)) onPressOutside?.();
@@ -38,7 +38,7 @@ export function Tooltip({ anchor, area, side, look, id, isRedundant, onEscape, o
             id={id}
             role="tooltip"
             aria-hidden={isRedundant}
-            className={look === 'label' ? styles.label : `${styles.card} ${styles.sentences}`}
+            className={variant === 'label' ? styles.label : `${styles.card} ${styles.sentences}`}
           >
             {children}
           </Base.Popup>

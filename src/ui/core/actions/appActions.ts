@@ -62,8 +62,8 @@ export function createAppActions({ runs, toasts, pageState, settings, scheduler,
     ...wrapActions(branching, (act) => (isWritable() ? act() : runInNewBranch(act))),
     ...annotationActions(dispatcher, runs, pageState, undoStack),
     announceReplacement(text, undo) {
-      const { before } = runs.getState();
-      dispatcher.showToast(text, before && undoStack.add({ run: before, isReplacement: true, actions: [], undo }));
+      const { previousRun } = runs.getState();
+      dispatcher.showToast(text, previousRun && undoStack.add({ run: previousRun, isReplacement: true, actions: [], undo }));
     },
     refuse: (reason) => dispatcher.showError(() => reason),
     reportChunkError: () =>
@@ -84,9 +84,9 @@ type BranchingActions = ClusterRequests & FaultActions;
 
 /** Wraps every action, so that `perform` decides when it runs. */
 function wrapActions(branching: BranchingActions, perform: (act: () => void) => void): BranchingActions {
-  const wrapped = Object.entries(branching).map(([name, action]: [string, (...given: unknown[]) => void]) => [
+  const wrapped = Object.entries(branching).map(([name, action]: [string, (...args: unknown[]) => void]) => [
     name,
-    (...given: unknown[]) => perform(() => action(...given)),
+    (...args: unknown[]) => perform(() => action(...args)),
   ]);
   return Object.fromEntries(wrapped) as BranchingActions; // each wrapper has the signature of its action
 }
@@ -105,15 +105,15 @@ function annotationActions(
       pageState.getState().setEditedAnnotation(annotationsAt(run().state().annotations.marks, run().playhead()).at(-1) ?? 'new');
     },
     setAnnotations(text, marks) {
-      const at = run();
-      const { annotations } = at.state();
+      const currentRun = run();
+      const { annotations } = currentRun.state();
       const undo = () => {
-        at.setAnnotations({ ...at.state().annotations, marks: annotations.marks });
+        currentRun.setAnnotations({ ...currentRun.state().annotations, marks: annotations.marks });
         showToast((messages) => messages.chrome.undone(text(messages)), undefined);
         return true;
       };
-      at.setAnnotations({ ...annotations, marks });
-      showToast(text, undoStack.add({ run: at, isReplacement: false, actions: [], undo }));
+      currentRun.setAnnotations({ ...annotations, marks });
+      showToast(text, undoStack.add({ run: currentRun, isReplacement: false, actions: [], undo }));
     },
   };
 }

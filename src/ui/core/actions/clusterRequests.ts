@@ -74,10 +74,10 @@ export function createClusterRequests({
   });
 
   /** Runs a command against a member that can answer it. @param onFailed see `PromptHandle.submit` */
-  function enter(line: string, need: RequestNeed, onFailed?: (message: string) => void): void {
+  function submitToConsole(line: string, need: RequestNeed, onFailed?: (message: string) => void): void {
     const { prompt } = pageState.getState();
     if (prompt === undefined) {
-      queued?.push(() => enter(line, need, onFailed));
+      queued?.push(() => submitToConsole(line, need, onFailed));
       return;
     }
     const other = betterEndpoint(run().frame(), prompt.activateIdle(), need);
@@ -86,7 +86,7 @@ export function createClusterRequests({
   }
 
   /** Shows etcd's error, and the time from which the request would be accepted. */
-  function refused(reason: string, need: RequestNeed): void {
+  function showRefusal(reason: string, need: RequestNeed): void {
     const until = reconfigAllowedAt(run().frame(), need);
     showError((messages) =>
       until === undefined ? messages.chrome.refused(reason) : messages.chrome.refusedUntil(reason, formatClock(until)),
@@ -95,47 +95,49 @@ export function createClusterRequests({
 
   /** Returns a function that tells whether the run's guard has refused an action since. The guard has then shown its own toast. */
   function watchGuard(): () => boolean {
-    const at = run();
-    const before = at.refusalCount();
-    return () => at.refusalCount() > before;
+    const currentRun = run();
+    const before = currentRun.refusalCount();
+    return () => currentRun.refusalCount() > before;
   }
 
   /** Runs a command in the active session and shows a toast, which etcd's error replaces if the command fails. */
   function submit(line: string, need: RequestNeed, text: LocalizedText): void {
     const before = run().state().waiting;
     const isForbidden = watchGuard();
-    enter(line, need, (message) => isForbidden() || refused(message.replace(/^Error: /, ''), need));
+    submitToConsole(line, need, (message) => isForbidden() || showRefusal(message.replace(/^Error: /, ''), need));
     if (isForbidden()) return;
     recordIrreversible(text);
     announce(before, text, undefined);
   }
 
   /** The endpoint to try first, regardless of the console's endpoint. */
-  function bestFor(need: RequestNeed): readonly string[] {
+  function bestEndpointsFor(need: RequestNeed): readonly string[] {
     const best = betterEndpoint(run().frame(), 0, need);
     return best === undefined ? [] : [`${best.name}:2379`];
   }
 
   /** etcdctl identifies members by their hexadecimal id. */
-  function withId(member: number, then: (id: string) => void): void {
-    withMember(member, (id) => then(formatHex(id)));
+  function withId(member: number, onFound: (id: string) => void): void {
+    withMember(member, (id) => onFound(formatHex(id)));
   }
 
   /** Looks up a member's id with a MemberList request. */
-  function withMember(member: number, then: (id: Id64, endpoints: readonly string[]) => void): void {
-    const at = run();
-    const up = at.frame().members.filter((each) => each.health === 'up' && (each.isVoter || each.isLearner));
-    const endpoints = [...bestFor({ type: 'any' }), ...up.map((each) => `${each.name}:2379`)];
-    at.target(LOOK_UP_CLIENT).request(
-      { endpoints, request: { type: 'memberList', linearizable: true }, timeout: LOOK_UP_TIMEOUT, token: undefined },
-      (outcome) => {
-        if (run() !== at) return;
-        const members = outcome.ok && outcome.response.type === 'memberList' ? outcome.response.members : [];
-        const found = members.find(({ peerUrls }) => peerUrls.includes(`http://${name(member)}:2380`));
-        if (found === undefined) showError((messages) => messages.chrome.noResponse);
-        else then(found.id, endpoints);
-      },
-    );
+  function withMember(member: number, onFound: (id: Id64, endpoints: readonly string[]) => void): void {
+    const currentRun = run();
+    const up = currentRun.frame().members.filter((each) => each.health === 'up' && (each.isVoter || each.isLearner));
+    const endpoints = [...bestEndpointsFor({ type: 'any' }), ...up.map((each) => `${each.name}:2379`)];
+    currentRun
+      .target(LOOK_UP_CLIENT)
+      .request(
+        { endpoints, request: { type: 'memberList', linearizable: true }, timeout: LOOK_UP_TIMEOUT, token: undefined },
+        (outcome) => {
+          if (run() !== currentRun) return;
+          const members = outcome.ok && outcome.response.type === 'memberList' ? outcome.response.members : [];
+          const found = members.find(({ peerUrls }) => peerUrls.includes(`http://${name(member)}:2380`));
+          if (found === undefined) showError((messages) => messages.chrome.noResponse);
+          else onFound(found.id, endpoints);
+        },
+      );
     scheduler.wake();
   }
 
@@ -143,12 +145,12 @@ export function createClusterRequests({
     putNext() {
       const line = nextPutLine(run(), pageState.getState().followedKey);
       const isForbidden = watchGuard();
-      enter(line, { type: 'any' });
+      submitToConsole(line, { type: 'any' });
       if (!isForbidden()) recordIrreversible(() => line);
     },
-    runCommand: (line) => enter(line, { type: 'any' }),
+    runCommand: (line) => submitToConsole(line, { type: 'any' }),
     send(client, request, onSent, onReply) {
-      const endpoints = [...bestFor({ type: 'any' }), `${name(1)}:2379`];
+      const endpoints = [...bestEndpointsFor({ type: 'any' }), `${name(1)}:2379`];
       const { id } = run().target(client).request({ endpoints, request, timeout: LOOK_UP_TIMEOUT, token: undefined }, onReply);
       if (id !== undefined) onSent(run(), id);
       scheduler.wake();
@@ -179,7 +181,7 @@ export function createClusterRequests({
       }
       withMember(member, (id, others) => {
         const need: RequestNeed = { type: 'replace', member };
-        const endpoints = [...bestFor(need), ...others];
+        const endpoints = [...bestEndpointsFor(need), ...others];
         const before = run().state().waiting;
         const isForbidden = watchGuard();
         const request = { type: 'memberReplace' as const, id, peerUrls: [`http://n${slot}:2380`] };
@@ -192,7 +194,7 @@ export function createClusterRequests({
               ({ describeApiError }) => describeApiError(outcome.error).text,
               () => outcome.error.code, // the chunk failed to load
             );
-            refused(reason, need);
+            showRefusal(reason, need);
           });
         if (isForbidden()) return;
         const text: LocalizedText = (messages) => messages.chrome.replaced(name(member), `n${slot}`);

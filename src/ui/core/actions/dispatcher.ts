@@ -9,7 +9,7 @@ import type { LocalizedText, ToastStore } from '../stores/toasts.ts';
 import type { UndoStack } from './undoStack.ts';
 
 /** Names the effect that an inverse action cannot reverse. */
-export type UndoCaveat = keyof Messages['chrome']['lost'];
+export type UndoCaveat = keyof Messages['chrome']['undoCaveats'];
 
 export interface Dispatcher {
   /** The current run. */
@@ -44,7 +44,7 @@ interface DispatcherDependencies {
 export function createDispatcher({ runs, toasts, settings, scheduler, undoStack }: DispatcherDependencies): Dispatcher {
   const run = (): Run => runs.getState().run;
   const show = (text: LocalizedText, undo: (() => void) | undefined) => toasts.getState().show({ text: text, undo, tone: 'done' });
-  const deny = (text: LocalizedText) => toasts.getState().show({ text: text, undo: undefined, tone: 'refused' });
+  const showRefusal = (text: LocalizedText) => toasts.getState().show({ text: text, undo: undefined, tone: 'refused' });
 
   function act(
     text: LocalizedText,
@@ -53,40 +53,40 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack 
     caveat: UndoCaveat,
     hintId?: FirstRunHintId,
   ): void {
-    const at = run();
-    const before = at.state().waiting;
+    const currentRun = run();
+    const before = currentRun.state().waiting;
     if (!perform(actions)) return;
     if (hintId !== undefined) settings.getState().completeHint(hintId);
     const undoneText: LocalizedText = (messages) => messages.chrome.undone(text(messages));
     const undo = () => {
       // Undo applies at the live edge, wherever the playhead is.
-      if (!at.state().atLive) at.backToLive();
-      const waiting = at.state().waiting;
-      if (at.takeBack(actions)) show(undoneText, undefined);
+      if (!currentRun.state().atLive) currentRun.backToLive();
+      const waiting = currentRun.state().waiting;
+      if (currentRun.takeBack(actions)) show(undoneText, undefined);
       else if (inverse.length === 0) refuse(text, caveat);
       else if (perform(inverse))
-        announce(waiting, (messages) => `${undoneText(messages)} ${messages.chrome.lost[caveat]}`, undefined);
+        announce(waiting, (messages) => `${undoneText(messages)} ${messages.chrome.undoCaveats[caveat]}`, undefined);
       return true;
     };
-    const takeBack = undoStack.add({ run: at, isReplacement: false, actions, undo });
+    const takeBack = undoStack.add({ run: currentRun, isReplacement: false, actions, undo });
     announce(before, text, inverse.length === 0 ? undefined : takeBack);
   }
 
   function refuse(text: LocalizedText, caveat: UndoCaveat): void {
-    deny((messages) => `${messages.chrome.cannotUndo(text(messages))} ${messages.chrome.lost[caveat]}`);
+    showRefusal((messages) => `${messages.chrome.cannotUndo(text(messages))} ${messages.chrome.undoCaveats[caveat]}`);
   }
 
   function announce(before: readonly Action[], text: LocalizedText, undo: (() => void) | undefined): void {
-    const at = run();
-    const waiting = at.state().waiting.filter((action) => !before.includes(action));
+    const currentRun = run();
+    const waiting = currentRun.state().waiting.filter((action) => !before.includes(action));
     if (waiting.length === 0) {
       show(text, undo);
       return;
     }
     show((messages) => messages.chrome.onPlay(text(messages)), undo);
     const shown = toasts.getState().current;
-    const stop = at.subscribe(() => {
-      if (waiting.some((action) => at.state().waiting.includes(action))) return;
+    const stop = currentRun.subscribe(() => {
+      if (waiting.some((action) => currentRun.state().waiting.includes(action))) return;
       stop();
       if (toasts.getState().current === shown) show(text, undo);
     });
@@ -115,6 +115,6 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack 
     },
     announce,
     showToast: show,
-    showError: deny,
+    showError: showRefusal,
   };
 }

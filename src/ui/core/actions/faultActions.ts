@@ -100,7 +100,7 @@ function memberActions({ run, name, inject, toastOf, dispatch }: Injector): Memb
       const crashes = stopped.map((member): Fault => ({ type: 'crash', member }));
       const text = toastOf(timeout);
       dispatch(
-        stopped.length === 0 ? text : (messages) => messages.chrome.afterStopping(stopped.map(name), text(messages)),
+        stopped.length === 0 ? text : (messages) => messages.chrome.afterCrashing(stopped.map(name), text(messages)),
         [...crashes, timeout],
         crashes.flatMap((crash) => undoFault(crash, run().frame())),
         'term',

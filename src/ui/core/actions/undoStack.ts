@@ -27,17 +27,17 @@ export function createUndoStack(runs: RunStore): UndoStack {
   };
   return {
     add(entry) {
-      const { run, before } = runs.getState();
+      const { run, previousRun } = runs.getState();
       // Drop the entries of disposed runs, so that those can be garbage collected.
-      entries = [...entries.filter((old) => old.run === run || old.run === before), entry];
+      entries = [...entries.filter((old) => old.run === run || old.run === previousRun), entry];
       return () => undoEntry(entry);
     },
     removeActions(actions) {
       entries = entries.filter((entry) => !entry.actions.some((action) => actions.includes(action)));
     },
     undo() {
-      const { run, before } = runs.getState();
-      const newest = entries.findLast((entry) => entry.run === (entry.isReplacement ? before : run));
+      const { run, previousRun } = runs.getState();
+      const newest = entries.findLast((entry) => entry.run === (entry.isReplacement ? previousRun : run));
       if (newest !== undefined) undoEntry(newest);
       return newest !== undefined;
     },

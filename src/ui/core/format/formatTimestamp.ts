@@ -2,6 +2,6 @@
 
 /** RFC 3339 with microseconds, as zap writes it. @param epoch wall-clock ms at virtual time 0 @param time virtual time in µs */
 export function formatTimestamp(epoch: number, time: number): string {
-  const whole = new Date(epoch + Math.floor(time / 1000)).toISOString();
-  return `${whole.slice(0, -1)}${String(Math.floor(time) % 1000).padStart(3, '0')}Z`;
+  const iso = new Date(epoch + Math.floor(time / 1000)).toISOString();
+  return `${iso.slice(0, -1)}${String(Math.floor(time) % 1000).padStart(3, '0')}Z`;
 }

@@ -69,7 +69,7 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
   let isSecond = false;
   /** The last publish tick, and the one that DOM painters have drawn. They run a frame after React, to keep both frames short. */
   let lastTick = -1;
-  let written = -1;
+  let paintedTick = -1;
   let run: Run | undefined;
   let unsubscribe: (() => void) | undefined;
   let handle: number | undefined;
@@ -88,17 +88,17 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
     const moved = run.animate(nowMs);
     isTicking = false;
     if (moved) awakeSince = nowMs;
-    if (moved || dirty || lastTick !== written) {
+    if (moved || dirty || lastTick !== paintedTick) {
       const all = invalid || !run.state().playing;
       dirty = false;
       invalid = false;
       isSecond = maySleep() || !isSecond;
-      const isDue = { frame: true, second: isSecond, publish: lastTick !== written };
-      written = all ? run.publishTicks() : lastTick;
+      const isDue = { frame: true, second: isSecond, publish: lastTick !== paintedTick };
+      paintedTick = all ? run.publishTicks() : lastTick;
       lastTick = run.publishTicks();
       for (const [paint, rate] of painters) if (all || isDue[rate]) paint(run, nowMs);
     }
-    if (!dirty && run.state().playing && maySleep()) rest(run.state().factor < SLOW_SPEED ? LONG_SLEEP_MS : SLEEP_MS);
+    if (!dirty && run.state().playing && maySleep()) sleepFor(run.state().factor < SLOW_SPEED ? LONG_SLEEP_MS : SLEEP_MS);
     else if (dirty || run.state().playing || nowMs - awakeSince < LINGER_MS) requestTick();
   }
 
@@ -112,7 +112,7 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
     handle ??= frames.request(tick);
   }
 
-  function rest(delayMs: number): void {
+  function sleepFor(delayMs: number): void {
     sleepTimer ??= frames.sleep(() => {
       sleepTimer = undefined;
       requestTick();

@@ -20,10 +20,10 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
   return (line) => {
     const { messages, language, hasClient } = prompt();
     const frame = run.frame();
-    const freeWall = Math.max(0, ...frame.walls.map(({ id }) => id)) + 1;
+    const nextWallId = Math.max(0, ...frame.walls.map(({ id }) => id)) + 1;
     const { faults, output, exit } = readFaultCommand(
       line,
-      { ...faultContextOf(frame), ...(isDrill(run) && ANY_LINK_FAULTY), hasClient, freeWall },
+      { ...faultContextOf(frame), ...(isDrill(run) && ANY_LINK_FAULTY), hasClient, freeWall: nextWallId },
       language,
     );
     if (faults.length > 0 && !run.actAll(faults)) {
@@ -32,10 +32,14 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
       return { output: `fault: ${!atLive ? faultInPast : limit === undefined ? faultForbidden : faultAtLimit}\n`, exit: 1 };
     }
     const nameOf = (member: number) => frame.members[member - 1]?.name ?? `n${member}`;
-    const done = faults.map((fault) => `${formatAction(messages, describeFault(fault), nameOf).done}\n`);
+    const confirmations = faults.map((fault) => `${formatAction(messages, describeFault(fault), nameOf).done}\n`);
     // A command that waited for the pause of its own client would be paused too, and block the line that resumes it.
     const awaited = faults.filter(({ type }) => type !== 'pauseClient');
-    return { output: output + done.join(''), exit, isPending: () => awaited.some((fault) => run.pendingActions().includes(fault)) };
+    return {
+      output: output + confirmations.join(''),
+      exit,
+      isPending: () => awaited.some((fault) => run.pendingActions().includes(fault)),
+    };
   };
 }
 

@@ -17,8 +17,8 @@ export function causesPartition(frame: Frame, links: Links): boolean {
 
 /** The pending cuts and heals that affect only the link between a and b. */
 export function pendingOnLink(waiting: readonly Action[], a: number, b: number): readonly Action[] {
-  const isHere = ([from, to]: readonly [number, number]) => (from === a && to === b) || (from === b && to === a);
-  return waiting.filter((action) => (action.type === 'cut' || action.type === 'heal') && action.links.every(isHere));
+  const isThisLink = ([from, to]: readonly [number, number]) => (from === a && to === b) || (from === b && to === a);
+  return waiting.filter((action) => (action.type === 'cut' || action.type === 'heal') && action.links.every(isThisLink));
 }
 
 export function bothWays(links: Links): Links {

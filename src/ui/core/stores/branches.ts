@@ -60,7 +60,7 @@ export interface BranchManager {
   /** Serializes a run with all its branches and consoles. Undefined: it has not finished starting and was not reopened from storage. */
   snapshot(run: Run): SerializedTree | undefined;
   /** Gives a reopened run the branches that were stored with it. */
-  attach(run: Run, kept: SerializedTree): void;
+  attach(run: Run, stored: SerializedTree): void;
 }
 
 /** A branch that becomes current once it has replayed to its opening time. */

@@ -62,7 +62,7 @@ export function singlePane(tabs: readonly PaneSession[], shown: number): readonl
 }
 
 /** Shows a session without hiding a blocked one, in a second pane if needed. Undefined: both panes show blocked sessions. */
-export function revealed(panes: readonly Pane[], tabs: readonly PaneSession[], client: number): readonly Pane[] | undefined {
+export function withRevealed(panes: readonly Pane[], tabs: readonly PaneSession[], client: number): readonly Pane[] | undefined {
   if (panes.some(({ shown }) => shown === client)) return panes;
   const free = panes.filter(({ shown }) => !tabs.some((tab) => tab.client === shown && isBlocked(tab)));
   const target = free.find(({ clients }) => clients.includes(client)) ?? free[0];

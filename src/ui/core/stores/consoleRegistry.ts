@@ -37,7 +37,7 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
   const consoles = new WeakMap<Run, ConsoleStore>();
   let messages = initialMessages;
   let language: Language = 'en';
-  function of(run: Run): ConsoleStore {
+  function storeFor(run: Run): ConsoleStore {
     let store = consoles.get(run);
     if (store === undefined) {
       const storeOptions: ConsoleOptions = {
@@ -48,12 +48,12 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
           loadFaultCommand(run, () => ({
             messages,
             language,
-            hasClient: (client) => of(run).getState().shell(client) !== undefined,
+            hasClient: (client) => storeFor(run).getState().shell(client) !== undefined,
           })),
         save: download,
         readSnapshot: async (file) => (await loadSnapshotReader()).snapshotStatus(file),
         offerRestore: (name, file, flags) => options.offerRestore(new File([octetsOf(file)], name), flags),
-        runInNewBranch: (act) => options.runInNewBranch((next) => act(of(next).getState())),
+        runInNewBranch: (act) => options.runInNewBranch((next) => act(storeFor(next).getState())),
         firstClient: 1,
       };
       store = createConsoles(run, storeOptions, options.initialSessions(run));
@@ -62,7 +62,7 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
     return store;
   }
   return {
-    storeFor: of,
+    storeFor: storeFor,
     sessionsOf: (run) => consoles.get(run)?.getState(),
     setMessages(nextMessages, nextLanguage) {
       messages = nextMessages;

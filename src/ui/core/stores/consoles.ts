@@ -28,9 +28,9 @@ import {
   isBlocked,
   isUsed,
   type Pane,
-  revealed,
   singlePane,
   withoutSession,
+  withRevealed,
   withSecondPane,
   withSession,
   withShown,
@@ -125,9 +125,9 @@ export interface ConsoleOptions {
  *
  * @param stored sessions to continue instead, with their running commands
  */
-export function createConsoles(run: Run, options: ConsoleOptions, kept?: Sessions): ConsoleStore {
+export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessions): ConsoleStore {
   const shells = new Map<number, MultilineShell>();
-  let next = (kept?.tabs ?? []).reduce((after, { client }) => Math.max(after, client + 1), options.firstClient);
+  let next = (stored?.tabs ?? []).reduce((after, { client }) => Math.max(after, client + 1), options.firstClient);
 
   const isWritable = () => run.state().atLive && options.isReadOnly?.(run) !== true;
 
@@ -146,13 +146,13 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
 
     /** Activates a session unless that would hide a blocked one. A phone has one pane, and switches tabs. */
     const reveal = (client: number) => {
-      const panes = options.canSplit() ? revealed(get().panes, get().tabs, client) : withShown(get().panes, client);
+      const panes = options.canSplit() ? withRevealed(get().panes, get().tabs, client) : withShown(get().panes, client);
       if (panes !== undefined) set({ panes, active: client });
     };
 
     /** Adds a session to the active pane, in the background. */
     const append = (member: number): ConsoleTab => {
-      const tab = begin(member);
+      const tab = startSession(member);
       const { tabs, panes, active } = get();
       set({ tabs: [...tabs, tab], panes: withSession(panes, tab.client, active) });
       return tab;
@@ -173,12 +173,12 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
     };
 
     /** Creates a session without adding its tab. */
-    const begin = (member: number, before?: ConsoleTab): ConsoleTab => {
+    const startSession = (member: number, before?: ConsoleTab): ConsoleTab => {
       const client = before?.client ?? next++;
       const scripts = createScripts();
       const backup = backupOf(run);
       if (backup !== undefined) scripts.save(BACKUP_FILE, backup);
-      const alone = createShell(
+      const baseShell = createShell(
         run.target(client),
         endpointsOf(run, member),
         {
@@ -201,16 +201,17 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
           else if (visibleClients().includes(client)) markSeen(client);
         },
       );
-      const typed = withMultilineInput(alone, {
+      const multilineShell = withMultilineInput(baseShell, {
         submit: (text) => get().submit(client, text),
         onPendingLines: (begun) => change(client, { begun }),
       });
       const interrupt = () => {
-        if (isWritable()) typed.interrupt();
-        else if (typed.state().input !== '' || commandAt(typed.state(), run.playhead() + 1) === undefined) typed.edit('');
+        if (isWritable()) multilineShell.interrupt();
+        else if (multilineShell.state().input !== '' || commandAt(multilineShell.state(), run.playhead() + 1) === undefined)
+          multilineShell.edit('');
         else options.runInNewBranch((consoles) => consoles.shell(client)?.interrupt());
       };
-      const shell = { ...typed, interrupt };
+      const shell = { ...multilineShell, interrupt };
       shells.set(client, shell);
       const session = shell.state();
       const fresh = { client, member, session, begun: '', asked: [{ fromLine: 0, member }], seen: session.nextLine };
@@ -219,18 +220,19 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
       return { ...fresh, asked: before.asked, seen: before.seen + (before.hasShellData === true ? 1 : 0) };
     };
 
-    const [first, ...others] = kept?.tabs ?? [];
+    const [first, ...others] = stored?.tabs ?? [];
     const tabs =
       first === undefined
-        ? [begin(1), begin(run.scenario.members > 1 ? 2 : 1)]
-        : [first, ...others].map((tab) => begin(tab.member, tab));
-    const active = kept?.active ?? options.firstClient;
+        ? [startSession(1), startSession(run.scenario.members > 1 ? 2 : 1)]
+        : [first, ...others].map((tab) => startSession(tab.member, tab));
+    const active = stored?.active ?? options.firstClient;
     return {
       tabs,
       active,
       // The stored sessions are inspected, because the new ones have not resumed their commands yet.
-      panes: kept === undefined || first === undefined ? singlePane(tabs, active) : initialPanes(kept.tabs, active, kept.panes),
-      open: kept?.open ?? false,
+      panes:
+        stored === undefined || first === undefined ? singlePane(tabs, active) : initialPanes(stored.tabs, active, stored.panes),
+      open: stored?.open ?? false,
       shell: (client) => shells.get(client),
       add: () => get().activate(append(tabOf(get().active)?.member ?? 1).client),
       close: (client) => {
@@ -299,7 +301,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
       },
     };
   });
-  if (kept !== undefined) void run.whenIdle().then(() => resume(run, kept.tabs, store.getState()));
+  if (stored !== undefined) void run.whenIdle().then(() => resume(run, stored.tabs, store.getState()));
   return store;
 }
 
@@ -319,17 +321,17 @@ function restoredSession({ session, hasShellData }: ConsoleTab, { shellResetText
 }
 
 /** Resumes the commands that were running. A script cannot be resumed and is interrupted. */
-function resume(run: Run, kept: readonly ConsoleTab[], { shell }: Consoles): void {
-  for (const { client, session } of kept) {
+function resume(run: Run, stored: readonly ConsoleTab[], { shell }: Consoles): void {
+  for (const { client, session } of stored) {
     const begun = shell(client);
     if (begun === undefined || (session.running ?? session.queue[0]) === undefined) continue;
-    const isWhole = run.resume(client, session.running?.calls ?? [], begun.resume);
-    if (!isWhole || begun.isBusy()) begun.interrupt();
+    const isFullyResumed = run.resume(client, session.running?.calls ?? [], begun.resume);
+    if (!isFullyResumed || begun.isBusy()) begun.interrupt();
   }
 }
 
 /** Calls `onError` with a command's last line on stderr if it fails. The command may still be queued. */
-export function onceFailed(store: ConsoleStore, client: number, command: number, onError: (error: string) => void): void {
+export function onCommandFailure(store: ConsoleStore, client: number, command: number, onError: (error: string) => void): void {
   const stop = store.subscribe(({ tabs }) => {
     const session = tabs.find((tab) => tab.client === client)?.session;
     const end = session?.finished.find((each) => each.command === command);

@@ -67,7 +67,7 @@ export function randomId(): string {
   return crypto.getRandomValues(new Uint32Array(4)).join('-');
 }
 
-interface Tracked {
+interface TrackedRun {
   info: RunInfo;
   /** Notes, challenge and number of typed commands that the run came with. */
   readonly marks: readonly Mark[];
@@ -76,11 +76,11 @@ interface Tracked {
 }
 
 export function createRecent(runs: RunStore, sessionsOf: (run: Run) => Sessions | undefined): RecentStore {
-  const tracked = new WeakMap<Run, Tracked>();
+  const tracked = new WeakMap<Run, TrackedRun>();
   const countCommands = (run: Run) => (sessionsOf(run)?.tabs ?? []).reduce((sum, { session }) => sum + session.history.length, 0);
 
-  function track(run: Run, given?: Partial<RunInfo>): Tracked {
-    const info = { id: randomId(), isEdited: false, ...given };
+  function track(run: Run, overrides?: Partial<RunInfo>): TrackedRun {
+    const info = { id: randomId(), isEdited: false, ...overrides };
     const { marks, challenge } = run.state().annotations;
     const entry = { info, marks, challenge, commandCount: countCommands(run) };
     tracked.set(run, entry);

@@ -22,7 +22,7 @@ export interface Runs {
   /** A student has an assignment open, so the teacher's tools are hidden. It lasts through any number of activities. */
   readonly isInAssignment: boolean;
   /** The previous run, paused. Undefined: there is none. */
-  readonly before: Run | undefined;
+  readonly previousRun: Run | undefined;
   /** Whether the previous run was playing when it was replaced. */
   readonly wasPlaying: boolean;
   /** Counts replacements of the cluster, from 1. Switching branches does not count. */
@@ -43,11 +43,11 @@ export interface RunStore extends Omit<StoreApi<Runs>, 'setState'> {
 /** Resolves when a new run is ready or has failed. */
 export function whenStarted(run: Run): Promise<void> {
   if (run.state().phase !== 'starting') return Promise.resolve();
-  return new Promise((fulfil) => {
+  return new Promise((resolve) => {
     const unsubscribe = run.subscribe(() => {
       if (run.state().phase === 'starting') return;
       unsubscribe();
-      fulfil();
+      resolve();
     });
   });
 }
@@ -59,7 +59,7 @@ export function createRuns(first: Run, start: StartRun): RunStore {
     run: first,
     activity: FREE,
     isInAssignment: false,
-    before: undefined,
+    previousRun: undefined,
     wasPlaying: false,
     clusterKey: 1,
     start,

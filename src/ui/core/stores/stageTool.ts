@@ -19,7 +19,7 @@ export interface StageToolState {
   enter(mode: StageToolMode): void;
   leave(): void;
   /** Called by the stage, because only it knows the members' positions. */
-  setSuggestWall(offer: (() => WallPlan | undefined) | undefined): void;
+  setSuggestWall(suggestWall: (() => WallPlan | undefined) | undefined): void;
 }
 
 export type StageToolStore = StoreApi<StageToolState>;
@@ -30,6 +30,6 @@ export function createStageToolStore(): StageToolStore {
     suggestWall: undefined,
     enter: (mode) => set({ mode }),
     leave: () => set({ mode: 'none' }),
-    setSuggestWall: (offerSplit) => set({ suggestWall: offerSplit }),
+    setSuggestWall: (suggestWall) => set({ suggestWall: suggestWall }),
   }));
 }

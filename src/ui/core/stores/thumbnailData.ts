@@ -25,9 +25,12 @@ export function thumbnailDataOf(run: Run): ThumbnailData {
       i < j && (isCut(frame, a.ordinal, b.ordinal) || isCut(frame, b.ordinal, a.ordinal)) ? [[i, j]] : [],
     ),
   );
-  return { members: present.map(({ term, role, health }) => ({ term, is: health === 'up' ? lookOf(role) : 'stopped' })), cut };
+  return {
+    members: present.map(({ term, role, health }) => ({ term, is: health === 'up' ? thumbnailRoleOf(role) : 'stopped' })),
+    cut,
+  };
 }
 
-function lookOf(role: Frame['members'][number]['role']): ThumbnailMember['is'] {
+function thumbnailRoleOf(role: Frame['members'][number]['role']): ThumbnailMember['is'] {
   return role === 'preCandidate' ? 'candidate' : role;
 }

@@ -24,7 +24,7 @@ const SAMPLE = { text: 'pre-candidate cannot commit', font: '600 100px', width: 
 /** Reads tokens from `root`'s computed style. */
 export function createTokens(root: HTMLElement): Tokens {
   const texts = new Map<string, string>();
-  let letter: number | undefined;
+  let widthFactor: number | undefined;
   let version = 0;
   let style: CSSStyleDeclaration | undefined;
 
@@ -44,13 +44,13 @@ export function createTokens(root: HTMLElement): Tokens {
     termColour: (term) => (termHue(term) === 0 ? text('--text-2') : text(`--term-${termHue(term)}`)),
     mix: mixColours,
     fontWidthFactor() {
-      letter ??= measureWidthFactor(text('--font-ui'));
-      return letter;
+      widthFactor ??= measureWidthFactor(text('--font-ui'));
+      return widthFactor;
     },
     version: () => version,
     refresh() {
       texts.clear();
-      letter = undefined;
+      widthFactor = undefined;
       style = undefined;
       version++;
     },

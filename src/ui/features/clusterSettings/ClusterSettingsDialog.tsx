@@ -38,8 +38,11 @@ export function ClusterSettingsDialog() {
   const close = () => app.overlay.getState().close('clusterSettings');
   // A new cluster takes only the settings from the current one, and not a scene's preset logs or pinned timeouts.
   const { latency, jitter, uneven } = current;
-  const fresh = applySettings(values.network === CUSTOM_NETWORK ? { ...defaults, latency, jitter, uneven } : defaults, values);
-  const errors = fresh.ok ? [] : fresh.error;
+  const newScenario = applySettings(
+    values.network === CUSTOM_NETWORK ? { ...defaults, latency, jitter, uneven } : defaults,
+    values,
+  );
+  const errors = newScenario.ok ? [] : newScenario.error;
   const sized = applySettings(defaults, { members: values.members });
 
   function change(changes: Partial<Record<SettingFlag, string>>): void {
@@ -52,11 +55,11 @@ export function ClusterSettingsDialog() {
   }
 
   function start(): void {
-    if (!fresh.ok) {
+    if (!newScenario.ok) {
       focusError();
       return;
     }
-    const scenario = fresh.value;
+    const scenario = newScenario.value;
     const run = openExampleRun(scenario);
     close();
     const plain = { ...defaults, members: scenario.members };
@@ -73,7 +76,7 @@ export function ClusterSettingsDialog() {
   }
 
   function compare(): void {
-    if (!fresh.ok) {
+    if (!newScenario.ok) {
       focusError();
       return;
     }

@@ -20,7 +20,7 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
   const messages = compareMessages(allMessages);
   const { overlay } = useApp();
   const dialog = useRef<HTMLDialogElement>(null);
-  const opened = useComparison(
+  const comparison = useComparison(
     pair,
     sameActions === undefined ? messages.firstMark : messages.outcomeMark,
     sameActions !== undefined,
@@ -28,7 +28,7 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
   );
   const close = () => overlay.getState().close('compare');
   useEffect(() => dialog.current?.showModal(), []);
-  const isOpen = typeof opened === 'object';
+  const isOpen = typeof comparison === 'object';
   return (
     <dialog
       ref={dialog}
@@ -37,22 +37,22 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
       data-region="beside"
       data-opening={!isOpen || undefined}
       onClose={close}
-      onKeyDown={(event) => isOpen && handlePlaybackKey(event, opened.playback)}
+      onKeyDown={(event) => isOpen && handlePlaybackKey(event, comparison.playback)}
     >
       <header className={styles.bar}>
-        {isOpen ? <PlaybackControls opened={opened} /> : <LoadingProgress progress={opened} />}
+        {isOpen ? <PlaybackControls comparison={comparison} /> : <LoadingProgress progress={comparison} />}
         <CloseButton label={messages.close} onClick={close} />
       </header>
-      {isOpen && sameActions !== undefined && <OutcomeSummary comparison={opened} adapted={sameActions} />}
-      {isOpen && violation !== undefined && <RestoredSummary comparison={opened} violation={violation} />}
+      {isOpen && sameActions !== undefined && <OutcomeSummary comparison={comparison} adjustments={sameActions} />}
+      {isOpen && violation !== undefined && <RestoredSummary comparison={comparison} violation={violation} />}
       <div className={styles.halves}>
         {isOpen &&
-          opened.playback.runs.map((run, i) => (
+          comparison.playback.runs.map((run, i) => (
             <ComparePane
               key={i === 0 ? 'left' : 'right'}
               name={pair[i]?.name(allMessages) ?? ''}
               run={run}
-              together={opened.playback}
+              playback={comparison.playback}
             />
           ))}
       </div>
@@ -61,14 +61,14 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
 }
 
 /** Handles the page's playback shortcuts that apply in a comparison: Space and the arrow keys. */
-function handlePlaybackKey(event: KeyboardEvent, together: SyncedPlayback): void {
+function handlePlaybackKey(event: KeyboardEvent, playback: SyncedPlayback): void {
   const { target, key } = event;
   if (event.ctrlKey || event.metaKey || event.altKey || !(target instanceof Element)) return;
   if (key === ' ' && target.closest('button') !== null) return;
   const handler = {
-    ' ': () => (together.isPlaying() ? together.pause() : together.play()),
-    ArrowLeft: together.stepBack,
-    ArrowRight: together.step,
+    ' ': () => (playback.isPlaying() ? playback.pause() : playback.play()),
+    ArrowLeft: playback.stepBack,
+    ArrowRight: playback.step,
   }[key];
   if (handler === undefined || target instanceof HTMLInputElement) return;
   event.preventDefault();
@@ -96,7 +96,7 @@ function describeDifferences(
   return hasDiverged ? messages.sameState : messages.sameNow;
 }
 
-function PlaybackControls({ opened: { playback, first, outcomes } }: { readonly opened: Comparison }) {
+function PlaybackControls({ comparison: { playback, firstDifferenceAt, outcomes } }: { readonly comparison: Comparison }) {
   const allMessages = useMessages();
   const messages = compareMessages(allMessages);
   const now = useSyncExternalStore(playback.subscribe, playback.now);
@@ -116,11 +116,20 @@ function PlaybackControls({ opened: { playback, first, outcomes } }: { readonly 
         <IconButton icon="step" label={allMessages.chrome.step} onClick={playback.step} />
       </fieldset>
       <time className={styles.clock}>{formatClock(now)}</time>
-      <Button disabled={first === undefined} onClick={() => first !== undefined && playback.seek(first)}>
-        {(outcomes === undefined ? messages.ofRuns : messages.ofOutcomes)[first === undefined ? 'same' : 'first']}
-        {first !== undefined && <time className={styles.first}>{formatClock(first)}</time>}
+      <Button
+        disabled={firstDifferenceAt === undefined}
+        onClick={() => firstDifferenceAt !== undefined && playback.seek(firstDifferenceAt)}
+      >
+        {
+          (outcomes === undefined ? messages.runDifference : messages.outcomeDifference)[
+            firstDifferenceAt === undefined ? 'same' : 'first'
+          ]
+        }
+        {firstDifferenceAt !== undefined && <time className={styles.first}>{formatClock(firstDifferenceAt)}</time>}
       </Button>
-      <output className={styles.differing}>{describeDifferences(messages, differing, first !== undefined && now >= first)}</output>
+      <output className={styles.differing}>
+        {describeDifferences(messages, differing, firstDifferenceAt !== undefined && now >= firstDifferenceAt)}
+      </output>
       <input
         className={styles.slider}
         type="range"

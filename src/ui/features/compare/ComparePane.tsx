@@ -13,24 +13,24 @@ import type { SyncedPlayback } from './syncedPlayback.ts';
 interface ComparePaneProps {
   readonly name: string;
   readonly run: Run;
-  readonly together: SyncedPlayback;
+  readonly playback: SyncedPlayback;
 }
 
-export function ComparePane({ name, run, together }: ComparePaneProps) {
-  const page = useApp();
+export function ComparePane({ name, run, playback }: ComparePaneProps) {
+  const pageServices = useApp();
   // Each pane has its own stores but shares the page's settings and design tokens.
   const services = useMemo(
-    () => ({ ...createAppServices(document.documentElement, page.settings, run, () => run), tokens: page.tokens }),
-    [page, run],
+    () => ({ ...createAppServices(document.documentElement, pageServices.settings, run, () => run), tokens: pageServices.tokens }),
+    [pageServices, run],
   );
   useEffect(() => {
     services.scheduler.attach(run);
-    const unsubscribe = together.subscribe(services.scheduler.wake);
+    const unsubscribe = playback.subscribe(services.scheduler.wake);
     return () => {
       unsubscribe();
       services.scheduler.attach(undefined);
     };
-  }, [services, run, together]);
+  }, [services, run, playback]);
   return (
     <AppProvider app={services}>
       <PaneContent name={name} />

@@ -7,31 +7,31 @@ import type { Comparison } from './useComparison.ts';
 
 interface OutcomeSummaryProps {
   readonly comparison: Comparison;
-  readonly adapted: SameActions;
+  readonly adjustments: SameActions;
 }
 
-export function OutcomeSummary({ comparison: { outcomes, playback }, adapted }: OutcomeSummaryProps) {
+export function OutcomeSummary({ comparison: { outcomes, playback }, adjustments }: OutcomeSummaryProps) {
   const allMessages = useMessages();
   const messages = compareMessages(allMessages);
   if (outcomes === undefined) return undefined;
   const { difference, firstLeaders } = outcomes;
   const nameOf = (ordinal: number) => `${playback.runs[0].scenario.naming === 'explorer' ? 'n' : 'm'}${ordinal}`;
   const notes = [
-    difference !== undefined && !['result', 'requestTime', 'electionTime'].includes(difference.in) && messages.untilNextAction,
+    difference !== undefined && !['result', 'requestTime', 'electionTime'].includes(difference.field) && messages.untilNextAction,
     !firstLeaders.includes(0) && firstLeaders[0] !== firstLeaders[1] && messages.otherLeader(firstLeaders.map(nameOf)),
-    adapted.skipped > 0 && messages.skipped(adapted.skipped),
-    adapted.redirected > 0 && messages.redirected(adapted.redirected, nameOf(1)),
-    adapted.extended > 0 && messages.extended,
+    adjustments.skipped > 0 && messages.skipped(adjustments.skipped),
+    adjustments.redirected > 0 && messages.redirected(adjustments.redirected, nameOf(1)),
+    adjustments.extended > 0 && messages.extended,
     playback.runs[0].journal().some(({ action }) => 'id' in action) && messages.singleMessage,
   ].filter((note) => note !== false);
   return (
-    <div className={styles.summary} data-outcome={difference?.in ?? 'same'}>
+    <div className={styles.summary} data-outcome={difference?.field ?? 'same'}>
       {difference === undefined ? (
         <p>{messages.sameOutcomes}</p>
       ) : (
         <p>
           <b>{messages.differsAfter(formatAction(allMessages, difference.outcomes[0].description, nameOf).label[0] ?? '')}</b>{' '}
-          {difference.outcomes.map((outcome, i) => messages.side(i === 0, messages.outcome[difference.in](outcome))).join(' ')}
+          {difference.outcomes.map((outcome, i) => messages.side(i === 0, messages.outcome[difference.field](outcome))).join(' ')}
         </p>
       )}
       {notes.length > 0 && <p className={styles.notes}>{notes.join(' ')}</p>}

@@ -70,7 +70,7 @@ export function frameDifferences(a: Frame, b: Frame): FrameDifferences {
   };
   const longer = a.members.length >= b.members.length ? a : b;
   const members = longer.members.filter((_, i) => fingerprint(a, i) !== fingerprint(b, i)).map(({ name }) => name);
-  const differ = (of: (frame: Frame) => unknown) => JSON.stringify(of(a)) !== JSON.stringify(of(b));
+  const differ = (select: (frame: Frame) => unknown) => JSON.stringify(select(a)) !== JSON.stringify(select(b));
   const ordinals = longer.members.map(({ ordinal }) => ordinal);
   return {
     members,

@@ -12,7 +12,7 @@ import { createSyncedPlayback, type SyncedPlayback } from './syncedPlayback.ts';
 export interface Comparison {
   readonly playback: SyncedPlayback;
   /** Time of the first difference in µs, or undefined if there is none. */
-  readonly first: number | undefined;
+  readonly firstDifferenceAt: number | undefined;
   /** Only for runs of the same actions. `first` is then the time of the first action whose outcome differs. */
   readonly outcomes: OutcomeComparison | undefined;
   /** The second run's facts in place of the first one's violation, if one was given. */
@@ -31,8 +31,8 @@ function compareOutcomes(leftRun: Run, rightRun: Run): OutcomeComparison {
 
 /** A wrong response need not show in the frames, but is a difference. */
 function firstVisibleDifference(left: Run, right: Run, violation: Violation | undefined): number | undefined {
-  const first = firstDifference(left, right);
-  return violation === undefined ? first : Math.min(first ?? violation.time, violation.time);
+  const firstDifferenceAt = firstDifference(left, right);
+  return violation === undefined ? firstDifferenceAt : Math.min(firstDifferenceAt ?? violation.time, violation.time);
 }
 
 /** Returns the progress (0 to 1) while replaying, then the comparison, or undefined if a run cannot be replayed. */
@@ -42,7 +42,7 @@ export function useComparison(
   hasSameActions: boolean,
   violation: Violation | undefined,
 ): Comparison | number | undefined {
-  const [opened, setOpened] = useState<Comparison | number | undefined>(0);
+  const [comparison, setComparison] = useState<Comparison | number | undefined>(0);
   const caption = useRef(captionText);
   useEffect(() => {
     const end = Math.max(...pair.map(({ run }) => run.end));
@@ -50,7 +50,7 @@ export function useComparison(
     let isCancelled = false;
     let running: Run | undefined;
     let stop = () => {};
-    const timer = setInterval(() => setOpened(runs.reduce((sum, run) => sum + run.live() / end / 2, 0)), 100);
+    const timer = setInterval(() => setComparison(runs.reduce((sum, run) => sum + run.live() / end / 2, 0)), 100);
     void (async () => {
       let restored: readonly RestoredFact[] = [];
       // Replay one at a time: a phone has the resources for only one cluster besides the page's.
@@ -72,16 +72,18 @@ export function useComparison(
       clearInterval(timer);
       const [left, right] = runs;
       if (left === undefined || right === undefined || runs.some((run) => run.state().phase !== 'ready'))
-        return setOpened(undefined);
+        return setComparison(undefined);
       const outcomes = hasSameActions ? compareOutcomes(left, right) : undefined;
-      const first = outcomes === undefined ? firstVisibleDifference(left, right, violation) : outcomes.difference?.outcomes[0].at;
-      const marks = first === undefined ? [] : [{ type: 'caption' as const, at: first, text: caption.current }];
+      const firstDifferenceAt =
+        outcomes === undefined ? firstVisibleDifference(left, right, violation) : outcomes.difference?.outcomes[0].at;
+      const marks =
+        firstDifferenceAt === undefined ? [] : [{ type: 'caption' as const, at: firstDifferenceAt, text: caption.current }];
       for (const run of runs) run.setAnnotations({ title: '', marks });
       // Either run may have stopped at its row budget.
       const reached = Math.min(left.live(), right.live());
-      const together = createSyncedPlayback([left, right], reached, Math.min(reached, violation?.time ?? first ?? end));
-      stop = together.pause;
-      setOpened({ playback: together, first, outcomes, restored });
+      const playback = createSyncedPlayback([left, right], reached, Math.min(reached, violation?.time ?? firstDifferenceAt ?? end));
+      stop = playback.pause;
+      setComparison({ playback: playback, firstDifferenceAt, outcomes, restored });
     })();
     return () => {
       isCancelled = true;
@@ -90,5 +92,5 @@ export function useComparison(
       running?.dispose();
     };
   }, [pair, hasSameActions, violation]);
-  return opened;
+  return comparison;
 }

@@ -17,27 +17,31 @@ export function ExternalClientsBar() {
   return (
     <section className={styles.bar} aria-label={messages.title} data-region="outside">
       <b className={styles.title}>{messages.title}</b>
-      {bridge.ports.length > 0 && !bridge.isLost && <EndpointsCommand ports={bridge.ports} />}
+      {bridge.ports.length > 0 && !bridge.isDisconnected && <EndpointsCommand ports={bridge.ports} />}
       <p className={styles.state} role="status" data-waiting={bridge.waiting > 0 || bridge.budgetLevel === 'none' || undefined}>
         <StatusText bridge={bridge} />
       </p>
       {bridge.ports.length > 0 &&
-        !bridge.isLost &&
+        !bridge.isDisconnected &&
         (bridge.budgetLevel === 'none' ? <RestartButton /> : <SlowPlaybackToggle bridge={bridge} />)}
       <CloseButton label={messages.close} title={messages.close} onClick={bridge.close} />
     </section>
   );
 }
 
-function StatusText({ bridge: { ports, isVisited, speed, waiting, budgetLevel, isLost } }: { readonly bridge: PortBridge }) {
+function StatusText({
+  bridge: { ports, hasClients, speed, waiting, budgetLevel, isDisconnected },
+}: {
+  readonly bridge: PortBridge;
+}) {
   const messages = externalClientsBarMessages(useMessages());
   const atLive = useRunState((state) => state.atLive && !state.playing);
-  if (isLost) return messages.lost(`etcdscope --port ${window.location.port}`);
+  if (isDisconnected) return messages.lost(`etcdscope --port ${window.location.port}`);
   if (ports.length === 0) return messages.opening;
   if (budgetLevel === 'none') return messages.full;
   if (budgetLevel === 'low') return messages.nearlyFull;
   if (waiting > 0) return atLive ? messages.waits(waiting) : messages.waitsForLive(waiting);
-  if (!isVisited) return messages.noClients;
+  if (!hasClients) return messages.noClients;
   return speed === undefined ? messages.connected : speed === 'auto' ? messages.connectedSlowMotion : messages.connectedFixedSpeed;
 }
 
@@ -59,14 +63,14 @@ function RestartButton() {
 /** Toggles slow playback, because requests are too fast to see at the speed that clients need. */
 function SlowPlaybackToggle({ bridge: { speed, setSlowMotion } }: { readonly bridge: PortBridge }) {
   const messages = externalClientsBarMessages(useMessages());
-  const isWatched = speed === 'auto';
+  const isSlowMotion = speed === 'auto';
   return (
     <Button
       className={styles.watch}
-      title={isWatched ? undefined : messages.slowMotionNote}
-      onClick={() => setSlowMotion(!isWatched)}
+      title={isSlowMotion ? undefined : messages.slowMotionNote}
+      onClick={() => setSlowMotion(!isSlowMotion)}
     >
-      {isWatched ? messages.backToRealTime : messages.slowMotion}
+      {isSlowMotion ? messages.backToRealTime : messages.slowMotion}
     </Button>
   );
 }

@@ -8,47 +8,47 @@ import { loadPortSpeed, loadPorts, persistPorts } from './persistedPorts.ts';
 
 /** Rejects if a lazy-loaded chunk fails to load. */
 export async function openPortBridge({ runs, overlay, pageState, scheduler, toasts }: AppServices): Promise<void> {
-  if (pageState.getState().portBridge?.isLost === false) return;
+  if (pageState.getState().portBridge?.isDisconnected === false) return;
   const [{ connectLocalServer }, { openClientBridge }] = await Promise.all([loadLocalServer(), loadExternalClients()]);
   const channel = await connectLocalServer();
   if (channel === undefined) {
     toasts.getState().show({ text: (messages) => externalClientsMessages(messages).noServer, undo: undefined, tone: 'refused' });
     return;
   }
-  const watch = (isWatched: boolean) => outside.watch(isWatched);
+  const watch = (isSlowMotion: boolean) => bridge.watch(isSlowMotion);
   const speed = loadPortSpeed();
   pageState.setState({
     portBridge: {
       ports: [],
-      isVisited: false,
+      hasClients: false,
       speed,
       waiting: 0,
       budgetLevel: 'normal',
-      isLost: false,
+      isDisconnected: false,
       setSlowMotion: watch,
       close,
     },
   });
   overlay.getState().open('externalClientsBar');
-  const outside = openClientBridge(channel, runs.getState().run, {
+  const bridge = openClientBridge(channel, runs.getState().run, {
     ports: loadPorts() ?? [],
     speed,
     isOpen: (run) => run.state().atLive && !isReadOnly(runs.getState().activity),
     wake: scheduler.wake,
     onChange(state) {
-      if (state.isLost) unsubscribe();
+      if (state.isDisconnected) unsubscribe();
       if (state.ports.length > 0) persistPorts(state.ports, state.speed);
       pageState.setState({ portBridge: { ...state, setSlowMotion: watch, close } });
     },
   });
   const unsubscribe = runs.subscribe(({ run, activity }, before) => {
-    if (run !== before.run) outside.serve(run);
-    if (activity !== before.activity) outside.refresh();
+    if (run !== before.run) bridge.serve(run);
+    if (activity !== before.activity) bridge.refresh();
   });
 
   function close(): void {
     unsubscribe();
-    outside.close();
+    bridge.close();
     persistPorts(undefined, undefined);
     overlay.getState().close('externalClientsBar');
     pageState.setState({ portBridge: undefined });

@@ -35,7 +35,7 @@ export function GoCodeDialog() {
     <Dialog labelledBy="go-title" size="page" onClose={close}>
       <DialogHeader id="go-title" title={messages.title} close={messages.close} onClose={close} />
       <p className={styles.intro}>
-        {call === undefined ? messages.nothing : (program === undefined ? messages.noProgram : messages.lead)(callLabel(call))}
+        {call === undefined ? messages.noRequest : (program === undefined ? messages.noProgram : messages.lead)(callLabel(call))}
       </p>
       {program !== undefined && (
         <GoProgramField text={program}>

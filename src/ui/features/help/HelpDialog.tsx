@@ -101,7 +101,7 @@ function FirstStep() {
       <span className={styles.step}>{help.first}</span>
       {mayAct && (
         <Button kind="primary" onClick={stopLeader}>
-          {messages.chrome.stopLeader}
+          {messages.chrome.crashLeader}
         </Button>
       )}
     </HelpItem>
@@ -152,7 +152,14 @@ function ClockIcon() {
   return (
     <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24">
       <circle cx={18} cy={12} r={9.5} fill="none" stroke="var(--text)" strokeWidth={1.7} />
-      <path d="M18 6.5V12L21.5 14" fill="none" stroke="var(--text)" strokeWidth={1.7} strokeLinecap="round" strokeLinejoin="round" />
+      <path
+        d="M18 6.5V12L21.5 14"
+        fill="none"
+        stroke="var(--text)"
+        strokeWidth={1.7}
+        strokeLinecap="round"
+        strokeLinejoin="round"
+      />
     </svg>
   );
 }

@@ -20,7 +20,7 @@ import { paintRings } from '../../regions/stage/canvas/timerRings.ts';
 import { layoutStage, positionOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
 import { LinkLine } from '../../regions/stage/links/LinkLine.tsx';
 import linkStyles from '../../regions/stage/links/PeerLink.module.css';
-import { Crown, Name } from '../../regions/stage/members/CrownAndName.tsx';
+import { LeaderMark, Name } from '../../regions/stage/members/LeaderMarkAndName.tsx';
 import { MachineBadge } from '../../regions/stage/members/MachineBadges.tsx';
 import { VoteTally } from '../../regions/stage/members/MemberLabel.tsx';
 import memberStyles from '../../regions/stage/members/MemberNode.module.css';
@@ -34,7 +34,7 @@ import styles from './LegendSections.module.css';
 /** The term of all samples. */
 export const TERM = 1;
 const LAYOUT: StageLayout = { ...layoutStage(3, { width: 800, height: 600 }), radius: 20, outer: 26, small: false };
-const FOLLOWER: ShapeView = { name: 'n1', health: 'up', standing: 'voter', role: 'follower', votes: [] };
+const FOLLOWER: ShapeView = { name: 'n1', health: 'up', membership: 'voter', role: 'follower', votes: [] };
 const GLYPH = 28;
 const LINK_LENGTH = 72;
 
@@ -48,11 +48,11 @@ function Drawing({ children }: { readonly children: ReactNode }) {
 }
 
 interface MemberSampleProps extends Partial<ShapeView> {
-  readonly crown?: 'solid' | 'hollow';
+  readonly leaderMark?: 'solid' | 'hollow';
   readonly children?: ReactNode;
 }
 
-function MemberSample({ crown, children, ...shape }: MemberSampleProps) {
+function MemberSample({ leaderMark, children, ...shape }: MemberSampleProps) {
   const view = { ...FOLLOWER, ...shape };
   return (
     <Drawing>
@@ -60,10 +60,10 @@ function MemberSample({ crown, children, ...shape }: MemberSampleProps) {
         className={memberStyles.member}
         data-role={view.role}
         data-health={view.health}
-        data-membership={view.standing}
-        data-crown={crown}
+        data-membership={view.membership}
+        data-leader-mark={leaderMark}
       >
-        {crown !== undefined && <Crown view={{ crown }} layout={LAYOUT} />}
+        {leaderMark !== undefined && <LeaderMark view={{ leaderMark }} layout={LAYOUT} />}
         <MemberShape view={view} layout={LAYOUT} />
         <g transform="translate(0 6)">
           <Name view={view} layout={LAYOUT} />
@@ -75,7 +75,7 @@ function MemberSample({ crown, children, ...shape }: MemberSampleProps) {
 }
 
 /** A member with its outer arcs: two thirds of its timer left, or a leader that has heard from three of four voters. */
-function ArcsSample({ leads }: { readonly leads: boolean }) {
+function ArcsSample({ isLeader }: { readonly isLeader: boolean }) {
   const draw = (pen: Pen, tokens: Tokens) => {
     const { x, y } = positionOf(LAYOUT, 1);
     const timer = { timerFrom: 0, timerAt: 3 };
@@ -83,7 +83,7 @@ function ArcsSample({ leads }: { readonly leads: boolean }) {
       ordinal: 1,
       term: TERM,
       health: 'up',
-      leads,
+      isLeader: isLeader,
       voters: [1, 2, 3, 4, 5],
       heardAt: [0, 1, 1, 1, 0],
       electionTimeout: Number.POSITIVE_INFINITY,
@@ -94,26 +94,26 @@ function ArcsSample({ leads }: { readonly leads: boolean }) {
   };
   return (
     <>
-      {leads ? <MemberSample {...LEADER} /> : <MemberSample />}
+      {isLeader ? <MemberSample {...LEADER} /> : <MemberSample />}
       <CanvasSample draw={draw} />
     </>
   );
 }
 
-const LEADER = { role: 'leader', crown: 'solid' } as const;
+const LEADER = { role: 'leader', leaderMark: 'solid' } as const;
 const PRE_CANDIDATE = { role: 'preCandidate', votes: ['granted', 'granted', 'waiting'] } as const;
 const CANDIDATE = { role: 'candidate', votes: ['granted', 'waiting', 'refused', 'unreachable'] } as const;
 const MINI_FILLS = ['applied', 'applied', 'applied', 'committed', 'disk', 'memory'] as const;
 
 export const MEMBER_SAMPLES = {
   leader: <MemberSample {...LEADER} />,
-  oldLeader: <MemberSample {...LEADER} crown="hollow" />,
+  oldLeader: <MemberSample {...LEADER} leaderMark="hollow" />,
   follower: <MemberSample />,
   preCandidate: <MemberSample {...PRE_CANDIDATE} />,
   candidate: <MemberSample {...CANDIDATE} />,
-  learner: <MemberSample standing="learner" />,
+  learner: <MemberSample membership="learner" />,
   crashed: <MemberSample health="stopped" />,
-  removed: <MemberSample standing="removed" />,
+  removed: <MemberSample membership="removed" />,
   threw: <MemberSample health="threw" />,
   paused: (
     <MemberSample>
@@ -137,16 +137,16 @@ export const MEMBER_SAMPLES = {
   ),
   catchingUp: (
     <MemberSample>
-      <CatchUpBadge ordinal={0} how="log" layout={LAYOUT} />
+      <CatchUpBadge ordinal={0} method="log" layout={LAYOUT} />
     </MemberSample>
   ),
   installing: (
     <MemberSample>
-      <CatchUpBadge ordinal={0} how="snapshot" layout={LAYOUT} />
+      <CatchUpBadge ordinal={0} method="snapshot" layout={LAYOUT} />
     </MemberSample>
   ),
-  timer: <ArcsSample leads={false} />,
-  contact: <ArcsSample leads />,
+  timer: <ArcsSample isLeader={false} />,
+  contact: <ArcsSample isLeader />,
   tally: (
     <Drawing>
       <g className={memberStyles.member} transform="translate(0 30)">
@@ -169,8 +169,8 @@ function glyphStyleOf(kind: GlyphKind, tokens: Tokens): GlyphStyle {
   const isClient = CLIENT_GLYPHS.includes(kind);
   return {
     colour: isClient ? tokens.text('--text') : tokens.termColour(TERM),
-    on: tokens.text(isClient ? '--page' : '--on-term'),
-    ground: tokens.text('--stage'),
+    onColour: tokens.text(isClient ? '--page' : '--on-term'),
+    background: tokens.text('--stage'),
     text: tokens.text('--text'),
     mono: tokens.text('--font-mono'),
   };
@@ -197,24 +197,24 @@ export const DELIVERY_SAMPLES = {
 
 interface LinkSampleProps {
   readonly cut?: CutState;
-  readonly leads?: boolean;
+  readonly isLeader?: boolean;
   readonly walled?: boolean;
   readonly latencyMs?: number;
   readonly isUnreliable?: boolean;
 }
 
-function LinkSample({ cut = 'none', leads = false, walled = false, latencyMs, isUnreliable }: LinkSampleProps) {
+function LinkSample({ cut = 'none', isLeader = false, walled = false, latencyMs, isUnreliable }: LinkSampleProps) {
   const { stage } = useMessages();
   return (
     <Drawing>
       <g
         className={linkStyles.link}
         data-cut={cut}
-        data-leads={leads}
+        data-leads={isLeader}
         data-unreliable={isUnreliable}
         transform={`translate(${-LINK_LENGTH / 2} 0)`}
       >
-        <LinkLine cut={cut} walled={walled} length={LINK_LENGTH} offered={false} />
+        <LinkLine cut={cut} walled={walled} length={LINK_LENGTH} showsControls={false} />
         {latencyMs !== undefined && (
           <text className={linkStyles.delayLabel} x={LINK_LENGTH / 2} y={-5} fontSize={12}>
             {stage.latency(latencyMs)}
@@ -228,7 +228,7 @@ function LinkSample({ cut = 'none', leads = false, walled = false, latencyMs, is
 
 export const NETWORK_SAMPLES = {
   link: <LinkSample />,
-  leaderLink: <LinkSample leads />,
+  leaderLink: <LinkSample isLeader />,
   slow: <LinkSample latencyMs={200} />,
   unreliable: <LinkSample isUnreliable />,
   cut: <LinkSample cut="both" />,

@@ -36,20 +36,20 @@ const VIEWPORT_SIZES: Readonly<Record<ImageLayout, ViewportSize>> = {
 };
 
 /** The viewport of a layout, widened if the log's range needs it. */
-export function viewportSize(frame: Frame, part: ImageLayout, range: IndexRange): ViewportSize {
-  const { width, height } = VIEWPORT_SIZES[part];
-  const extra = part === 'whole' || part === 'log' ? logWidth(frame, part, range) - LOG_WIDTHS[part].min : 0;
+export function viewportSize(frame: Frame, layout: ImageLayout, range: IndexRange): ViewportSize {
+  const { width, height } = VIEWPORT_SIZES[layout];
+  const extra = layout === 'whole' || layout === 'log' ? logWidth(frame, layout, range) - LOG_WIDTHS[layout].min : 0;
   return { width: width + extra, height };
 }
 
-export function ExportLayout({ part, range }: { readonly part: ImageLayout; readonly range: IndexRange }) {
+export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; readonly range: IndexRange }) {
   const run = useRun();
-  const lead = useMemo(() => timelineExcerpt(run.timeline()), [run]);
+  const excerpt = useMemo(() => timelineExcerpt(run.timeline()), [run]);
   const hasAnnotation = useCurrentAnnotations().length > 0;
   return (
-    <div className={styles.scene} data-part={part}>
+    <div className={styles.scene} data-part={layout}>
       <UnsafeLabel names={switchesOf(run.scenario)} isExplained />
-      {part === 'whole' && (
+      {layout === 'whole' && (
         <>
           <div className={styles.left}>
             <Headline />
@@ -57,14 +57,14 @@ export function ExportLayout({ part, range }: { readonly part: ImageLayout; read
               <Stage />
             </div>
           </div>
-          <div className={styles.column} style={{ width: logWidth(run.frame(), part, range) }}>
+          <div className={styles.column} style={{ width: logWidth(run.frame(), layout, range) }}>
             <ReplicatedLog range={range} />
             <QuorumStatus />
             <Legend />
           </div>
         </>
       )}
-      {part === 'stage' && (
+      {layout === 'stage' && (
         <div className={styles.left}>
           {hasAnnotation && <Headline />}
           <div className={styles.stage}>
@@ -72,11 +72,11 @@ export function ExportLayout({ part, range }: { readonly part: ImageLayout; read
           </div>
         </div>
       )}
-      {part === 'log' && <ReplicatedLog range={range} />}
-      {(part === 'whole' || part === 'timeline') && (
+      {layout === 'log' && <ReplicatedLog range={range} />}
+      {(layout === 'whole' || layout === 'timeline') && (
         <div className={styles.time}>
-          <AnnotationLabel brief={part === 'whole'} />
-          <TimelineBar lead={lead} />
+          <AnnotationLabel brief={layout === 'whole'} />
+          <TimelineBar excerpt={excerpt} />
         </div>
       )}
     </div>

@@ -33,16 +33,16 @@ export function ImageExportDialog() {
   // Frozen, because playback may continue while the dialog is open.
   const [frozenRun] = useState(() => freezeRun(run));
   const language = useLanguage();
-  const [part, setPart] = useState<ImageLayout>('whole');
+  const [layout, setLayout] = useState<ImageLayout>('whole');
   const [theme, setTheme] = useState<ImageTheme>(() => themeOf(document.documentElement));
   const [outputWidth, setOutputWidth] = useState<number>(WIDTHS[0]);
-  const [taken, setTaken] = useState<{ readonly options: string; readonly picture: DisplayList }>();
-  const picture = taken?.picture;
+  const [captured, setCaptured] = useState<{ readonly options: string; readonly displayList: DisplayList }>();
+  const displayList = captured?.displayList;
   const [typedRange, setTypedRange] = useState<RangeText>();
-  const hasLog = part === 'whole' || part === 'log';
+  const hasLog = layout === 'whole' || layout === 'log';
   const showsProgress = useWorkbench((state) => state.showsProgress);
   const newest = lastExportable(frozenRun.frame(), showsProgress);
-  const initialRange = defaultRange(frozenRun.frame(), part === 'log' ? 'log' : 'whole', showsProgress);
+  const initialRange = defaultRange(frozenRun.frame(), layout === 'log' ? 'log' : 'whole', showsProgress);
   const range = hasLog && typedRange !== undefined ? parseRange(typedRange.from, typedRange.to, newest) : initialRange;
   const rangeErrors = {
     outside: messages.range.outside(newest),
@@ -50,31 +50,31 @@ export function ImageExportDialog() {
     tooMany: messages.range.tooMany(MAX_INDEXES),
   };
   const isValid = typeof range !== 'string';
-  const options = JSON.stringify([part, range, theme, language]);
+  const options = JSON.stringify([layout, range, theme, language]);
   const close = () => overlay.getState().close('imageExport');
-  const heightAt = (width: number) => Math.round(picture === undefined ? 0 : (picture.height / picture.width) * width);
+  const heightAt = (width: number) => Math.round(displayList === undefined ? 0 : (displayList.height / displayList.width) * width);
   return (
     <Dialog labelledBy="picture-title" size="page" onClose={close}>
       <DialogHeader id="picture-title" title={title} close={messages.close} onClose={close} />
-      <Preview picture={picture} />
+      <Preview displayList={displayList} />
       {isValid && (
         <OffscreenFrame
           key={options}
           run={frozenRun}
-          part={part}
+          layout={layout}
           range={range}
           theme={theme}
           language={language}
-          onCaptured={(picture) => setTaken({ options, picture })}
+          onCaptured={(displayList) => setCaptured({ options, displayList })}
         />
       )}
       <div className={styles.choices}>
         <RadioGroup
           legend={messages.part}
           options={IMAGE_LAYOUTS}
-          chosen={part}
+          chosen={layout}
           labelOf={(each) => messages.parts[each]}
-          onChoose={setPart}
+          onChoose={setLayout}
         />
         <RadioGroup
           legend={messages.theme}
@@ -87,7 +87,7 @@ export function ImageExportDialog() {
           legend={messages.size}
           options={WIDTHS}
           chosen={outputWidth}
-          labelOf={(each) => (picture === undefined ? String(each) : messages.pixels(each, heightAt(each)))}
+          labelOf={(each) => (displayList === undefined ? String(each) : messages.pixels(each, heightAt(each)))}
           onChoose={setOutputWidth}
         />
         {hasLog && (
@@ -99,12 +99,12 @@ export function ImageExportDialog() {
           />
         )}
       </div>
-      {picture !== undefined && (
+      {displayList !== undefined && (
         <ExportButtons
-          picture={picture}
-          isStale={taken?.options !== options}
+          displayList={displayList}
+          isStale={captured?.options !== options}
           outputWidth={outputWidth}
-          name={`${part}-${timeForFileName(frozenRun.playhead())}`}
+          name={`${layout}-${timeForFileName(frozenRun.playhead())}`}
         />
       )}
     </Dialog>
@@ -120,20 +120,21 @@ function timeForFileName(time: number): string {
   return `${formatClock(time).replace(/\..*/, '').replace(':', 'm')}s`;
 }
 
-function Preview({ picture }: { readonly picture: DisplayList | undefined }) {
+function Preview({ displayList }: { readonly displayList: DisplayList | undefined }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   useEffect(() => {
     const { current } = canvas;
-    if (current !== null && picture !== undefined) rasterize(current, picture, Math.round(current.clientWidth * devicePixelRatio));
-  }, [picture]);
+    if (current !== null && displayList !== undefined)
+      rasterize(current, displayList, Math.round(current.clientWidth * devicePixelRatio));
+  }, [displayList]);
   return (
     <div className={styles.frame}>
       <canvas
         ref={canvas}
         className={styles.preview}
         role="img"
-        aria-label={picture?.title}
-        style={picture && { aspectRatio: `${picture.width} / ${picture.height}` }}
+        aria-label={displayList?.title}
+        style={displayList && { aspectRatio: `${displayList.width} / ${displayList.height}` }}
       />
     </div>
   );
@@ -162,7 +163,7 @@ function RadioGroup<T extends string | number>({ legend, options, chosen, labelO
 }
 
 interface ExportButtonsProps {
-  readonly picture: DisplayList;
+  readonly displayList: DisplayList;
   /** The picture was taken with other options, so it must not be saved. */
   readonly isStale: boolean;
   readonly outputWidth: number;
@@ -170,12 +171,12 @@ interface ExportButtonsProps {
   readonly name: string;
 }
 
-function ExportButtons({ picture, isStale, outputWidth, name }: ExportButtonsProps) {
+function ExportButtons({ displayList, isStale, outputWidth, name }: ExportButtonsProps) {
   const messages = imageExportMessages(useMessages());
   const [outcome, setOutcome] = useState<'copied' | 'failed'>();
   const png = () => {
     const canvas = document.createElement('canvas');
-    rasterize(canvas, picture, outputWidth);
+    rasterize(canvas, displayList, outputWidth);
     return toPng(canvas);
   };
   const attempt = (work: () => Promise<'copied' | undefined>) => () => void work().then(setOutcome, () => setOutcome('failed'));
@@ -186,7 +187,7 @@ function ExportButtons({ picture, isStale, outputWidth, name }: ExportButtonsPro
   });
   const savePng = attempt(async () => downloadBlob(`${name}.png`, await png()));
   const saveSvg = attempt(async () =>
-    downloadBlob(`${name}.svg`, new Blob([toSvg(picture, await fetchFonts(), outputWidth)], { type: 'image/svg+xml' })),
+    downloadBlob(`${name}.svg`, new Blob([toSvg(displayList, await fetchFonts(), outputWidth)], { type: 'image/svg+xml' })),
   );
   return (
     <footer className={styles.foot}>

@@ -23,12 +23,12 @@ export type ImageTheme = 'light' | 'dark' | 'black';
 interface OffscreenFrameProps {
   /** A frozen run (see `freezeRun`). */
   readonly run: Run;
-  readonly part: ImageLayout;
+  readonly layout: ImageLayout;
   /** The log's indexes, in the layouts that have a log. */
   readonly range: IndexRange;
   readonly theme: ImageTheme;
   readonly language: Language;
-  readonly onCaptured: (picture: DisplayList) => void;
+  readonly onCaptured: (displayList: DisplayList) => void;
 }
 
 interface PreparedFrame extends CaptureContext {
@@ -50,7 +50,7 @@ function copyProgressMarkers(page: AppServices, image: AppServices, run: Run): v
 const SETTLE_FRAMES = 4;
 
 /** Captures one image per mount. Change its React `key` to capture another. */
-export function OffscreenFrame({ run, part, range, theme, language, onCaptured }: OffscreenFrameProps) {
+export function OffscreenFrame({ run, layout, range, theme, language, onCaptured }: OffscreenFrameProps) {
   const page = useApp();
   const frame = useRef<HTMLIFrameElement>(null);
   const [prepared, setPrepared] = useState<PreparedFrame>();
@@ -86,7 +86,7 @@ export function OffscreenFrame({ run, part, range, theme, language, onCaptured }
       <iframe
         ref={frame}
         className={styles.viewport}
-        {...viewportSize(run.frame(), part, range)}
+        {...viewportSize(run.frame(), layout, range)}
         srcDoc="<!doctype html><html><body></body></html>"
         title="picture"
         tabIndex={-1}
@@ -96,7 +96,7 @@ export function OffscreenFrame({ run, part, range, theme, language, onCaptured }
       {prepared !== undefined &&
         createPortal(
           <AppProvider app={prepared.app}>
-            <ExportLayout part={part} range={range} />
+            <ExportLayout layout={layout} range={range} />
           </AppProvider>,
           prepared.body,
         )}
@@ -113,9 +113,9 @@ function capture({ body, ...context }: PreparedFrame): DisplayList {
   const scene = body.firstElementChild;
   if (scene === null) throw new Error('nothing stands in the room');
   const { width, height } = scene.getBoundingClientRect();
-  const ground = parseColour(getComputedStyle(scene).backgroundColor) ?? { hex: '#ffffff', alpha: 1 };
+  const background = parseColour(getComputedStyle(scene).backgroundColor) ?? { hex: '#ffffff', alpha: 1 };
   const title = body.querySelector('h2')?.textContent ?? '';
-  return { width, height, background: ground, title, parts: captureDom(scene, context) };
+  return { width, height, background: background, title, parts: captureDom(scene, context) };
 }
 
 /** Copies the page's style sheets and fonts into the iframe. System fonts are used if a font fails to load. */

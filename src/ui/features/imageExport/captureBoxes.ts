@@ -11,10 +11,10 @@ interface Rect {
 export function captureBoxes(element: Element, style: CSSStyleDeclaration, opacity: number): readonly DisplayItem[] {
   const box = element.getBoundingClientRect();
   const drawn = [...backgroundOf(box, style, opacity), ...borderOf(box, style, opacity)];
-  for (const which of ['::before', '::after'] as const) {
-    const pseudoStyle = getComputedStyle(element, which);
+  for (const pseudo of ['::before', '::after'] as const) {
+    const pseudoStyle = getComputedStyle(element, pseudo);
     if (pseudoStyle.content === 'none' || pseudoStyle.content === 'normal' || pseudoStyle.display === 'none') continue;
-    const rect = pseudoElementRect(which, pseudoStyle, box, style, element);
+    const rect = pseudoElementRect(pseudo, pseudoStyle, box, style, element);
     drawn.push(...backgroundOf(rect, pseudoStyle, opacity), ...borderOf(rect, pseudoStyle, opacity));
   }
   return drawn;
@@ -22,7 +22,7 @@ export function captureBoxes(element: Element, style: CSSStyleDeclaration, opaci
 
 /** Estimates a pseudo-element's position from its size and its parent's layout, because the DOM has no API for it. */
 function pseudoElementRect(
-  which: string,
+  pseudo: string,
   pseudoStyle: CSSStyleDeclaration,
   box: Rect,
   parentStyle: CSSStyleDeclaration,
@@ -35,7 +35,7 @@ function pseudoElementRect(
     return { x: inner.x + px(pseudoStyle.left), y: inner.y + px(pseudoStyle.top), width, height };
   const middle = { x: box.x + (box.width - width) / 2, y: box.y + (box.height - height) / 2 };
   if (parentStyle.display.includes('grid')) return { ...middle, width, height };
-  if (which === '::before')
+  if (pseudo === '::before')
     return { x: inner.x + px(pseudoStyle.marginLeft), y: inner.y + px(pseudoStyle.marginTop), width, height };
   const text = parent.ownerDocument.createRange();
   text.selectNodeContents(parent);
@@ -55,7 +55,7 @@ function backgroundOf(box: Rect, style: CSSStyleDeclaration, opacity: number): r
   });
   const stripes = stripesOf(style.backgroundImage, box);
   const drawn: DisplayItem[] = [];
-  const background = parseColour(stripes?.ground ?? style.backgroundColor, opacity);
+  const background = parseColour(stripes?.backgroundColour ?? style.backgroundColor, opacity);
   if (background !== undefined) drawn.push(shape(corner ?? boxPath(x, y, width, height, radiiOf(style, box)), background));
   const line = stripes && parseColour(stripes.line, opacity);
   if (line !== undefined && stripes !== undefined)
@@ -114,14 +114,14 @@ function polygonOf(cssValue: string, { x, y, width, height }: Rect): string {
   const at = (value = '0', whole = 0) =>
     value.endsWith('%') ? (Number.parseFloat(value) / 100) * whole : Number.parseFloat(value);
   const corners = points.map((point) => {
-    const [across, down] = point.trim().split(' ');
-    return `${formatPx(x + at(across, width))} ${formatPx(y + at(down, height))}`;
+    const [xText, yText] = point.trim().split(' ');
+    return `${formatPx(x + at(xText, width))} ${formatPx(y + at(yText, height))}`;
   });
   return `M${corners.join('L')}Z`;
 }
 
 interface Stripes {
-  readonly ground: string;
+  readonly backgroundColour: string;
   readonly line: string;
   readonly width: number;
   readonly d: string;
@@ -134,7 +134,12 @@ function stripesOf(image: string, { x, y, width, height }: Rect): Stripes | unde
   const lines: string[] = [];
   if (!image.startsWith('repeating')) {
     const line = colours.find((colour) => parseColour(colour) !== undefined) ?? '';
-    return { ground: 'none', line, width: 2, d: `M${formatPx(x)} ${formatPx(y + height)}L${formatPx(x + width)} ${formatPx(y)}` };
+    return {
+      backgroundColour: 'none',
+      line,
+      width: 2,
+      d: `M${formatPx(x)} ${formatPx(y + height)}L${formatPx(x + width)} ${formatPx(y)}`,
+    };
   }
   // Diagonals from lower left to upper right, clipped to the box.
   const pitch = 6 * Math.SQRT2;
@@ -143,5 +148,5 @@ function stripesOf(image: string, { x, y, width, height }: Rect): Stripes | unde
     const to = [Math.min(width, at), Math.max(0, at - width)] as const;
     lines.push(`M${formatPx(x + from[0])} ${formatPx(y + from[1])}L${formatPx(x + to[0])} ${formatPx(y + to[1])}`);
   }
-  return { ground: colours[0] ?? '', line: colours.at(-1) ?? '', width: 1, d: lines.join('') };
+  return { backgroundColour: colours[0] ?? '', line: colours.at(-1) ?? '', width: 1, d: lines.join('') };
 }

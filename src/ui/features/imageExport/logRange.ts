@@ -26,10 +26,10 @@ export function lastExportable(frame: Frame, showsProgress = false): number {
 }
 
 /** The whole log if it is legible; otherwise as many indexes as are, around those that the page shows. */
-export function defaultRange(frame: Frame, part: LayoutWithLog, showsProgress = false): IndexRange {
+export function defaultRange(frame: Frame, layout: LayoutWithLog, showsProgress = false): IndexRange {
   const marked = showsProgress ? topLeader(frame) : undefined;
-  const last = Math.min(lastExportable(frame, showsProgress), followedRange(frame, DEFAULT_INDEXES[part], marked).last);
-  return { first: Math.max(1, last - DEFAULT_INDEXES[part] + 1), last };
+  const last = Math.min(lastExportable(frame, showsProgress), followedRange(frame, DEFAULT_INDEXES[layout], marked).last);
+  return { first: Math.max(1, last - DEFAULT_INDEXES[layout] + 1), last };
 }
 
 /** Parses the two fields. Full-width digits count as digits. */
@@ -41,9 +41,9 @@ export function parseRange(from: string, to: string, newest: number): IndexRange
 }
 
 /** The width of a log that shows all of `range`, px. */
-export function logWidth(frame: Frame, part: LayoutWithLog, { first, last }: IndexRange): number {
+export function logWidth(frame: Frame, layout: LayoutWithLog, { first, last }: IndexRange): number {
   const widthAt = (pitch: number) => Math.ceil(PADDING + ROW_LABEL * FONT + (last - first + 1) * pitch);
-  const { min, withKeys } = LOG_WIDTHS[part];
+  const { min, withKeys } = LOG_WIDTHS[layout];
   const wanted = widthAt(KEY_PITCH) <= withKeys ? widthAt(KEY_PITCH) : widthAt(minPitch(FONT, highestTerm(frame)) + 0.5);
   return Math.max(min, wanted);
 }

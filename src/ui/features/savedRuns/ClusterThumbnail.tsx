@@ -3,7 +3,7 @@
 import type { ThumbnailData } from '../../core/stores/thumbnailData.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import { ringPoints } from '../../regions/stage/geometry/ring.ts';
-import { crownPath } from '../../regions/stage/geometry/svgPaths.ts';
+import { leaderMarkPath } from '../../regions/stage/geometry/svgPaths.ts';
 import styles from './ClusterThumbnail.module.css';
 
 const WIDTH = 88;
@@ -34,7 +34,7 @@ export function ClusterThumbnail({
         return (
           <g key={`${x} ${y}`} className={styles.member} transform={`translate(${x} ${y})`} data-role={is} data-hue={termHue(term)}>
             <circle r={radius} />
-            {is === 'leader' && <path d={crownPath(radius * 1.7)} transform={`translate(0 ${-radius - 1.5})`} />}
+            {is === 'leader' && <path d={leaderMarkPath(radius * 1.7)} transform={`translate(0 ${-radius - 1.5})`} />}
           </g>
         );
       })}

@@ -14,11 +14,11 @@ import styles from './SavedRunsDialog.module.css';
 import type { SavedRuns } from './useSavedRuns.ts';
 
 interface SavedRunProps {
-  readonly note: SavedRunSummary;
+  readonly summary: SavedRunSummary;
   readonly library: SavedRuns;
 }
 
-export function SavedRunItem({ note, library }: SavedRunProps) {
+export function SavedRunItem({ summary, library }: SavedRunProps) {
   const messages = savedRunsMessages(useMessages());
   const language = useLanguage();
   const [isRenaming, setRenaming] = useState(false);
@@ -30,40 +30,40 @@ export function SavedRunItem({ note, library }: SavedRunProps) {
     wantsFocus.current = false;
     opener.current.focus();
   });
-  const name = note.name === '' ? messages.unnamed : note.name;
-  if (library.deleted.has(note.id)) {
+  const name = summary.name === '' ? messages.unnamed : summary.name;
+  if (library.deleted.has(summary.id)) {
     const undo = () => {
       wantsFocus.current = true;
-      void library.undelete(note);
+      void library.undelete(summary);
     };
     return <Deleted name={name} onUndo={undo} />;
   }
   const choices: readonly MenuItem[] = [
-    { id: 'compare', text: messages.compare, chosen: undefined, choose: () => void library.compare(note) },
+    { id: 'compare', text: messages.compare, chosen: undefined, choose: () => void library.compare(summary) },
     { id: 'rename', text: messages.rename, chosen: undefined, choose: () => setRenaming(true) },
-    { id: 'export', text: messages.export, chosen: undefined, choose: () => void library.export(note) },
-    { id: 'delete', text: messages.delete, chosen: undefined, choose: () => void library.delete(note) },
+    { id: 'export', text: messages.export, chosen: undefined, choose: () => void library.export(summary) },
+    { id: 'delete', text: messages.delete, chosen: undefined, choose: () => void library.delete(summary) },
   ];
-  const length = messages.duration(formatClock(note.length).replace(/\..*/, ''));
+  const length = messages.duration(formatClock(summary.length).replace(/\..*/, ''));
   return (
-    <li className={styles.run} data-saved={note.id}>
+    <li className={styles.run} data-saved={summary.id}>
       {isRenaming ? (
         <Rename
-          note={note}
+          summary={summary}
           onDone={(typed, byKey) => {
             wantsFocus.current = byKey;
             setRenaming(false);
-            if (typed !== undefined) void library.rename(note, typed);
+            if (typed !== undefined) void library.rename(summary, typed);
           }}
         />
       ) : (
-        <button ref={opener} type="button" className={styles.open} onClick={() => void library.open(note)}>
-          <ClusterThumbnail thumbnail={note.sketch} members={note.members} />
+        <button ref={opener} type="button" className={styles.open} onClick={() => void library.open(summary)}>
+          <ClusterThumbnail thumbnail={summary.sketch} members={summary.members} />
           <span className={styles.text}>
             <span className={styles.name}>{name}</span>
-            <UnsafeLabel names={note.unsafe} />
+            <UnsafeLabel names={summary.unsafe} />
             <span className={styles.details}>
-              {formatDate(note.savedAt, language)} · <span>{length}</span>
+              {formatDate(summary.savedAt, language)} · <span>{length}</span>
             </span>
           </span>
         </button>
@@ -74,13 +74,13 @@ export function SavedRunItem({ note, library }: SavedRunProps) {
 }
 
 interface RenameProps {
-  readonly note: SavedRunSummary;
+  readonly summary: SavedRunSummary;
   /** @param typed undefined: renaming was cancelled */
   readonly onDone: (typed: string | undefined, byKey: boolean) => void;
 }
 
 /** Enter and blur commit the name; Esc cancels. */
-function Rename({ note, onDone }: RenameProps) {
+function Rename({ summary, onDone }: RenameProps) {
   const messages = savedRunsMessages(useMessages());
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
@@ -97,14 +97,14 @@ function Rename({ note, onDone }: RenameProps) {
   };
   return (
     <div className={styles.open}>
-      <ClusterThumbnail thumbnail={note.sketch} members={note.members} />
+      <ClusterThumbnail thumbnail={summary.sketch} members={summary.members} />
       <input
         ref={field}
         className={styles.field}
         aria-label={messages.name}
         autoComplete="off"
         maxLength={MAX_NAME_LENGTH}
-        defaultValue={note.name}
+        defaultValue={summary.name}
         onKeyDown={press}
         onBlur={(event) => onDone(event.currentTarget.value, false)}
       />
@@ -129,6 +129,6 @@ function Deleted({ name, onUndo }: { readonly name: string; readonly onUndo: () 
 
 /** Formats a date in the page's language, in the user's regional variant of it. */
 export function formatDate(ms: number, language: string): string {
-  const own = navigator.languages.find((each) => each.startsWith(language)) ?? language;
-  return new Intl.DateTimeFormat(own, { dateStyle: 'medium', timeStyle: 'short' }).format(ms);
+  const locale = navigator.languages.find((each) => each.startsWith(language)) ?? language;
+  return new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format(ms);
 }

@@ -48,7 +48,7 @@ export function SavedRunsDialog() {
             <h3 id="saved-runs">{messages.list}</h3>
             <ul className={styles.list} aria-labelledby="saved-runs">
               {saved.map((summary) => (
-                <SavedRunItem key={summary.id} note={summary} library={library} />
+                <SavedRunItem key={summary.id} summary={summary} library={library} />
               ))}
             </ul>
           </section>
@@ -88,7 +88,7 @@ function SaveForm({ library }: { readonly library: Saved }) {
     event.preventDefault();
     void (canSave ? library.save(name) : library.download(name));
   };
-  const isFull = library.error?.is === 'full';
+  const isFull = library.error?.kind === 'full';
   return (
     <form className={styles.save} onSubmit={submit}>
       <label htmlFor="library-name">{messages.lead}</label>
@@ -119,19 +119,19 @@ function SaveForm({ library }: { readonly library: Saved }) {
 function ErrorMessage({ failure }: { readonly failure: SavedRunsError }) {
   const messages = useMessages();
   const text = savedRunsMessages(messages);
-  if (failure.is === 'full')
+  if (failure.kind === 'full')
     return (
       <p className={styles.error} role="alert">
         {text.full}
       </p>
     );
-  if (failure.is === 'gone')
+  if (failure.kind === 'missing')
     return (
       <p className={styles.error} role="alert">
-        {text.gone(failure.name)}
+        {text.notFound(failure.name)}
       </p>
     );
-  const { why, where } = formatRunReadError(messages, failure.refusal);
+  const { why, where } = formatRunReadError(messages, failure.readError);
   return (
     <p className={styles.error} role="alert">
       {text.refused} {why} {where !== '' && <code>{where}</code>}
@@ -140,27 +140,27 @@ function ErrorMessage({ failure }: { readonly failure: SavedRunsError }) {
 }
 
 /** Captures files dropped anywhere while the dialog is open. @returns a ref to put on an element in the dialog */
-function useDrop(take: (files: readonly File[]) => Promise<void>) {
+function useDrop(onFiles: (files: readonly File[]) => Promise<void>) {
   const content = useRef<HTMLDivElement>(null);
-  const newest = useRef(take);
+  const newest = useRef(onFiles);
   useEffect(() => {
-    newest.current = take;
+    newest.current = onFiles;
   });
   useEffect(() => {
     const dialog = content.current?.closest('dialog');
     if (dialog == null) return;
-    const over = (event: DragEvent) => {
+    const onDragOver = (event: DragEvent) => {
       event.preventDefault();
       event.stopPropagation();
     };
     const drop = (event: DragEvent) => {
-      over(event);
+      onDragOver(event);
       void newest.current([...(event.dataTransfer?.files ?? [])]);
     };
-    dialog.addEventListener('dragover', over);
+    dialog.addEventListener('dragover', onDragOver);
     dialog.addEventListener('drop', drop);
     return () => {
-      dialog.removeEventListener('dragover', over);
+      dialog.removeEventListener('dragover', onDragOver);
       dialog.removeEventListener('drop', drop);
     };
   }, []);

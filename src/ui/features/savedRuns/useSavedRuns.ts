@@ -29,9 +29,9 @@ const DOWNLOAD_INTERVAL_MS = 200;
 
 /** Why an operation failed. */
 export type SavedRunsError =
-  | { readonly is: 'full' }
-  | { readonly is: 'refused'; readonly refusal: RunReadError }
-  | { readonly is: 'gone'; readonly name: string };
+  | { readonly kind: 'full' }
+  | { readonly kind: 'refused'; readonly readError: RunReadError }
+  | { readonly kind: 'missing'; readonly name: string };
 
 export interface SavedRuns {
   /** 'none': IndexedDB is unavailable. Undefined: still loading. */
@@ -50,17 +50,17 @@ export interface SavedRuns {
   save(name: string): Promise<void>;
   /** Exports the current run as a file, for when it cannot be saved. */
   download(name: string): Promise<void>;
-  open(note: SavedRunSummary): Promise<void>;
+  open(summary: SavedRunSummary): Promise<void>;
   /** Compares it with the current run side by side. */
-  compare(note: SavedRunSummary): Promise<void>;
-  rename(note: SavedRunSummary, name: string): Promise<void>;
-  export(note: SavedRunSummary): Promise<void>;
+  compare(summary: SavedRunSummary): Promise<void>;
+  rename(summary: SavedRunSummary, name: string): Promise<void>;
+  export(summary: SavedRunSummary): Promise<void>;
   openRecent(run: RecentRun): Promise<void>;
   exportRecent(run: RecentRun): Promise<void>;
   /** Downloads every listed run and, if it is edited, the run on the page, one file each. */
   exportAll(): Promise<void>;
-  delete(note: SavedRunSummary): Promise<void>;
-  undelete(note: SavedRunSummary): Promise<void>;
+  delete(summary: SavedRunSummary): Promise<void>;
+  undelete(summary: SavedRunSummary): Promise<void>;
   add(files: readonly File[]): Promise<void>;
   close(): void;
 }
@@ -68,10 +68,10 @@ export interface SavedRuns {
 export function useSavedRuns(app: AppServices): SavedRuns {
   const { openFiles } = useSlots();
   const store = useRef<SavedRunDb | undefined>(undefined);
-  const [notes, setNotes] = useState<SavedRuns['summaries']>();
+  const [summaries, setSummaries] = useState<SavedRuns['summaries']>();
   const [deleted, setDeleted] = useState<ReadonlyMap<number, Bytes>>(new Map());
   const [failure, setFailure] = useState<SavedRunsError>();
-  const [inPart, setInPart] = useState<string>();
+  const [partialExport, setPartialExport] = useState<string>();
   const [recent, setRecent] = useState<readonly RecentRun[]>([]);
   const [mayEvict, setMayEvict] = useState(false);
   const { actions, overlay, branches, runs, sessions, toasts } = app;
@@ -82,10 +82,10 @@ export function useSavedRuns(app: AppServices): SavedRuns {
   useEffect(() => {
     openSavedRunDb()
       .then(async (opened) => {
-        setNotes(await opened.list());
+        setSummaries(await opened.list());
         store.current = opened;
       })
-      .catch(() => setNotes('none'));
+      .catch(() => setSummaries('none'));
   }, []);
 
   useEffect(() => {
@@ -93,20 +93,20 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     void isPersistent('persisted').then((isSafe) => setMayEvict(!isSafe));
   }, [app]);
 
-  const known = Array.isArray(notes) ? (notes as readonly SavedRunSummary[]) : [];
-  const change = (note: SavedRunSummary) => setNotes(known.map((each) => (each.id === note.id ? note : each)));
+  const known = Array.isArray(summaries) ? (summaries as readonly SavedRunSummary[]) : [];
+  const change = (summary: SavedRunSummary) => setSummaries(known.map((each) => (each.id === summary.id ? summary : each)));
 
   /** If the write fails, the dialog offers a download instead. */
-  async function write(note: Omit<SavedRunSummary, 'id'>, file: Bytes): Promise<SavedRunSummary | undefined> {
+  async function write(summary: Omit<SavedRunSummary, 'id'>, file: Bytes): Promise<SavedRunSummary | undefined> {
     try {
-      const saved = await store.current?.put(note, file);
+      const saved = await store.current?.put(summary, file);
       if (saved === undefined) return undefined;
-      setNotes((before) => [saved, ...(Array.isArray(before) ? (before as readonly SavedRunSummary[]) : [])]);
+      setSummaries((before) => [saved, ...(Array.isArray(before) ? (before as readonly SavedRunSummary[]) : [])]);
       setFailure(undefined);
       void isPersistent('persist').then((isSafe) => setMayEvict(!isSafe));
       return saved;
     } catch {
-      setFailure({ is: 'full' });
+      setFailure({ kind: 'full' });
       return undefined;
     }
   }
@@ -116,31 +116,31 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     const { run } = runs.getState();
     const whole = { ...exportWholeRun(run, sessions(run), messages), title: normalizeName(typed) };
     const thumbnail = thumbnailDataOf(run);
-    const kept = await addResultDigests(run, whole, DIGEST_TIMEOUT_MS);
-    const file = await encodeRunFile(kept);
-    if (!file.ok) setFailure({ is: 'refused', refusal: file.error });
-    return file.ok ? { kept, sketch: thumbnail, file: file.value } : undefined;
+    const savedRun = await addResultDigests(run, whole, DIGEST_TIMEOUT_MS);
+    const file = await encodeRunFile(savedRun);
+    if (!file.ok) setFailure({ kind: 'refused', readError: file.error });
+    return file.ok ? { kept: savedRun, sketch: thumbnail, file: file.value } : undefined;
   }
 
   /** @returns undefined: another tab has deleted it */
   async function fileOf({ id, name }: SavedRunSummary): Promise<Bytes | undefined> {
     const file = await store.current?.file(id);
-    if (file === undefined) setFailure({ is: 'gone', name });
+    if (file === undefined) setFailure({ kind: 'missing', name });
     return file;
   }
 
   /** Adds the thumbnail of an imported run when it is first opened. */
-  async function addThumbnail(note: SavedRunSummary): Promise<void> {
+  async function addThumbnail(summary: SavedRunSummary): Promise<void> {
     const { run } = runs.getState();
     await run.whenIdle();
-    if (run.state().phase === 'ready') await store.current?.change({ ...note, sketch: thumbnailDataOf(run) });
+    if (run.state().phase === 'ready') await store.current?.change({ ...summary, sketch: thumbnailDataOf(run) });
   }
 
   async function exportCurrent(name: string): Promise<void> {
     const { kept, file } = (await encodeCurrent(name)) ?? {};
     if (kept === undefined || file === undefined) return;
     download(fileNameOf(kept), file);
-    setInPart(branches.getState().tree && kept.title);
+    setPartialExport(branches.getState().tree && kept.title);
   }
 
   async function exportSaved(note: SavedRunSummary): Promise<void> {
@@ -148,49 +148,49 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     if (file === undefined) return;
     const { readRunFile } = await loadRunFormat();
     const read = readRunFile(file);
-    const summary = { title: note.name, end: note.length, scenario: { members: note.members } };
+    const nameParts = { title: note.name, end: note.length, scenario: { members: note.members } };
     // Export the stored bytes, unless the run was renamed. An unreadable file is exported unchanged.
     const renamed =
       read.ok && read.value.run.title !== note.name ? await encodeRunFile({ ...read.value.run, title: note.name }) : read;
-    download(fileNameOf(summary), renamed.ok && typeof renamed.value === 'string' ? renamed.value : file);
-    setInPart((await readTree(savedKey(note.id))) && note.name);
+    download(fileNameOf(nameParts), renamed.ok && typeof renamed.value === 'string' ? renamed.value : file);
+    setPartialExport((await readTree(savedKey(note.id))) && note.name);
   }
 
   async function exportRecent({ key, title }: RecentRun): Promise<void> {
-    const kept = await readTree(key);
-    const stored = kept?.left.get(kept.tree.present);
-    if (kept === undefined || stored === undefined)
-      return setFailure({ is: 'gone', name: title || savedRunsMessages(messages).unnamed });
+    const savedRun = await readTree(key);
+    const stored = savedRun?.left.get(savedRun.tree.present);
+    if (savedRun === undefined || stored === undefined)
+      return setFailure({ kind: 'missing', name: title || savedRunsMessages(messages).unnamed });
     const whole = exportSerializedRun(stored, messages);
     const file = await encodeRunFile(whole);
-    if (!file.ok) return setFailure({ is: 'refused', refusal: file.error });
+    if (!file.ok) return setFailure({ kind: 'refused', readError: file.error });
     download(fileNameOf(whole), file.value);
-    setInPart(kept.left.size > 1 ? title : undefined);
+    setPartialExport(savedRun.left.size > 1 ? title : undefined);
   }
 
   /** Reports a chunk that failed to load (offline) instead of rejecting. */
-  const orChunkError =
-    <A extends readonly unknown[]>(work: (...given: A) => Promise<void>) =>
-    (...given: A) =>
-      work(...given).catch(() => actions.reportChunkError());
+  const withChunkError =
+    <A extends readonly unknown[]>(work: (...args: A) => Promise<void>) =>
+    (...args: A) =>
+      work(...args).catch(() => actions.reportChunkError());
 
   /** Reports a failed write in the dialog. */
-  const orFull =
-    <A extends readonly unknown[]>(work: (...given: A) => Promise<void>) =>
-    (...given: A) =>
-      work(...given).catch(() => setFailure({ is: 'full' }));
+  const withQuotaError =
+    <A extends readonly unknown[]>(work: (...args: A) => Promise<void>) =>
+    (...args: A) =>
+      work(...args).catch(() => setFailure({ kind: 'full' }));
 
   const close = useCallback(() => overlay.getState().close('savedRuns'), [overlay]);
 
   return {
-    summaries: notes,
+    summaries: summaries,
     deleted,
     recent,
     isCurrentEdited,
     mayEvict,
     error: failure,
-    partialExport: inPart,
-    save: orChunkError(async (typed) => {
+    partialExport: partialExport,
+    save: withChunkError(async (typed) => {
       const { kept, sketch: thumbnail, file } = (await encodeCurrent(typed)) ?? {};
       if (kept === undefined || file === undefined) return;
       const { title: name, end: length } = kept;
@@ -210,64 +210,64 @@ export function useSavedRuns(app: AppServices): SavedRuns {
       const { tree, loadManager } = branches.getState();
       if (saved !== undefined && tree !== undefined) writeTree(savedKey(saved.id), (await loadManager())?.snapshot(run));
     }),
-    download: orChunkError(exportCurrent),
-    open: orChunkError(async (note) => {
-      const file = await fileOf(note);
+    download: withChunkError(exportCurrent),
+    open: withChunkError(async (summary) => {
+      const file = await fileOf(summary);
       if (file === undefined) return;
       const read = (await loadRunFormat()).readRunFile(file);
-      const tree = await readTree(savedKey(note.id));
+      const tree = await readTree(savedKey(summary.id));
       const manager = tree && (await branches.getState().loadManager());
       close();
       const run = importRun(
         app,
-        note.name,
-        read.ok ? { ...read, value: { ...read.value, run: { ...read.value.run, title: note.name } } } : read,
+        summary.name,
+        read.ok ? { ...read, value: { ...read.value, run: { ...read.value.run, title: summary.name } } } : read,
       );
       if (run !== undefined && tree !== undefined) manager?.attach(run, tree);
-      if (read.ok && note.sketch === undefined) void addThumbnail(note).catch(() => undefined); // the thumbnail is optional
+      if (read.ok && summary.sketch === undefined) void addThumbnail(summary).catch(() => undefined); // the thumbnail is optional
     }),
-    compare: orChunkError(async (note) => {
-      const file = await fileOf(note);
+    compare: withChunkError(async (summary) => {
+      const file = await fileOf(summary);
       if (file === undefined) return;
       const read = (await loadRunFormat()).readRunFile(file);
-      if (!read.ok) return app.overlay.getState().open('openError', { name: note.name, error: read.error });
+      if (!read.ok) return app.overlay.getState().open('openError', { name: summary.name, error: read.error });
       close();
-      (await branches.getState().loadManager())?.compareWith(read.value.run, note.name);
+      (await branches.getState().loadManager())?.compareWith(read.value.run, summary.name);
     }),
-    rename: orFull(async (note, typed) => {
+    rename: withQuotaError(async (summary, typed) => {
       const name = normalizeName(typed);
-      if (name === '' || name === note.name) return;
-      const renamed = { ...note, name };
+      if (name === '' || name === summary.name) return;
+      const renamed = { ...summary, name };
       await store.current?.change(renamed);
       change(renamed);
     }),
-    export: orChunkError(exportSaved),
+    export: withChunkError(exportSaved),
     openRecent: async ({ key }) => {
       close();
       await (await loadRecentManager(app))?.open(key);
     },
-    exportRecent: orChunkError(exportRecent),
-    exportAll: orChunkError(async () => {
+    exportRecent: withChunkError(exportRecent),
+    exportAll: withChunkError(async () => {
       const saved = known.filter(({ id }) => !deleted.has(id));
-      const downloads = [...saved.map((note) => () => exportSaved(note)), ...recent.map((run) => () => exportRecent(run))];
+      const downloads = [...saved.map((summary) => () => exportSaved(summary)), ...recent.map((run) => () => exportRecent(run))];
       if (isCurrentEdited) downloads.unshift(() => exportCurrent(current.state().annotations.title));
       for (const start of downloads) {
         await start();
         await new Promise((resolve) => setTimeout(resolve, DOWNLOAD_INTERVAL_MS));
       }
     }),
-    delete: orChunkError(async (note) => {
-      const file = await store.current?.file(note.id);
-      await store.current?.delete(note.id);
-      await setTemporary(savedKey(note.id), true);
-      setDeleted((before) => new Map(before).set(note.id, file ?? ''));
+    delete: withChunkError(async (summary) => {
+      const file = await store.current?.file(summary.id);
+      await store.current?.delete(summary.id);
+      await setTemporary(savedKey(summary.id), true);
+      setDeleted((before) => new Map(before).set(summary.id, file ?? ''));
     }),
-    undelete: orFull(async (note) => {
-      await store.current?.put(note, deleted.get(note.id) ?? '');
-      await setTemporary(savedKey(note.id), false);
-      setDeleted((before) => new Map([...before].filter(([id]) => id !== note.id)));
+    undelete: withQuotaError(async (summary) => {
+      await store.current?.put(summary, deleted.get(summary.id) ?? '');
+      await setTemporary(savedKey(summary.id), false);
+      setDeleted((before) => new Map([...before].filter(([id]) => id !== summary.id)));
     }),
-    add: orChunkError(async (files) => {
+    add: withChunkError(async (files) => {
       for (const file of files) {
         if (!(await isRunFile(file)) || store.current === undefined) {
           // A snapshot, or no database: open the file as if it were dropped on the page.
@@ -288,15 +288,15 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     }),
     close: () => {
       close();
-      const gone = known.filter((note) => deleted.has(note.id));
+      const gone = known.filter((summary) => deleted.has(summary.id));
       if (gone.length === 0) return;
       const names = gone.map(({ name }) => name).join(', ');
       const undo = () => {
         const offerAgain = () =>
           toasts.getState().show({ text: (messages) => savedRunsMessages(messages).notRestored(names), undo, tone: 'refused' });
-        for (const note of gone) {
-          void store.current?.put(note, deleted.get(note.id) ?? '').catch(offerAgain);
-          void setTemporary(savedKey(note.id), false);
+        for (const summary of gone) {
+          void store.current?.put(summary, deleted.get(summary.id) ?? '').catch(offerAgain);
+          void setTemporary(savedKey(summary.id), false);
         }
       };
       toasts.getState().show({ text: (messages) => savedRunsMessages(messages).deleted(names), undo, tone: 'done' });

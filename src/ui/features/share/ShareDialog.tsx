@@ -15,7 +15,7 @@ import { exportToPlayhead, exportWholeRun } from '../../persistence/importExport
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
 import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
 import { canonicalUrl, isLocalHost, runLinkUrl } from '../../persistence/importExport/runLink.ts';
-import { heldChallenge } from '../../session/heldChallenge.ts';
+import { challengeOfRun } from '../../session/challengeOfRun.ts';
 import { fetchNetworkUrls } from './networkUrls.ts';
 import { QrCode } from './QrCode.tsx';
 import styles from './ShareDialog.module.css';
@@ -31,7 +31,7 @@ export function ShareDialog() {
   const { actions, overlay, sessions } = useApp();
   const run = useRun();
   // Captured when the dialog opens, because playback may continue.
-  const [now] = useState(() => exportToPlayhead(run, sessions(run), allMessages));
+  const [upToPlayhead] = useState(() => exportToPlayhead(run, sessions(run), allMessages));
   const [whole] = useState(() => exportWholeRun(run, sessions(run), allMessages));
   const hasBranches = useBranches((branches) => branches.tree !== undefined);
   const [isWhole, setWhole] = useState(false);
@@ -39,8 +39,8 @@ export function ShareDialog() {
   const challenge = useMemo(() => challengeStartOf(run), [run]);
   const [hasAttempt, setHasAttempt] = useState(false);
   const start = hasAttempt ? undefined : challenge;
-  const moment = start ?? (isWhole ? fromStart : now);
-  const lead = start ? messages.sendChallenge : (isWhole ? messages.sendWhole : messages.sendLead)(formatClock(moment.end));
+  const sharedRun = start ?? (isWhole ? fromStart : upToPlayhead);
+  const intro = start ? messages.sendChallenge : (isWhole ? messages.sendWhole : messages.sendLead)(formatClock(sharedRun.end));
   const [link, setLink] = useState<string | 'tooLong'>();
   const [networkUrls, setNetworkUrls] = useState<readonly string[]>();
   const [chosenUrl, chooseUrl] = useState<string>();
@@ -49,7 +49,7 @@ export function ShareDialog() {
   const close = () => overlay.getState().close('share');
   useEffect(() => {
     if (networkUrls === undefined) return;
-    Promise.all([loadRunFormat(), addResultDigests(run, moment, DIGEST_TIMEOUT_MS.link)]).then(
+    Promise.all([loadRunFormat(), addResultDigests(run, sharedRun, DIGEST_TIMEOUT_MS.link)]).then(
       ([format, digested]) => {
         const linkWith = (address: string) =>
           runLinkUrl(window.location, address, networkUrl ?? canonicalUrl(document), switchesOf(run.scenario));
@@ -60,7 +60,7 @@ export function ShareDialog() {
         actions.reportChunkError();
       },
     );
-  }, [run, moment, actions, overlay, networkUrls, networkUrl]);
+  }, [run, sharedRun, actions, overlay, networkUrls, networkUrl]);
   return (
     <Dialog labelledBy="send-title" size="content" onClose={close}>
       <DialogHeader id="send-title" title={title} close={messages.close} onClose={close} />
@@ -68,7 +68,7 @@ export function ShareDialog() {
         <div className={styles.content}>
           {link === 'tooLong' ? undefined : <LinkQrCode link={link} />}
           <div className={styles.actions}>
-            <p>{link === 'tooLong' ? messages.tooLong : lead}</p>
+            <p>{link === 'tooLong' ? messages.tooLong : intro}</p>
             {challenge && (
               <label>
                 <input type="checkbox" checked={hasAttempt} onChange={(event) => setHasAttempt(event.target.checked)} />{' '}
@@ -88,7 +88,7 @@ export function ShareDialog() {
               <NetworkChoice urls={networkUrls ?? []} chosen={networkUrl} onChoose={chooseUrl} />
             )}
             {link !== 'tooLong' && <LinkField link={link} />}
-            <SaveFileButton moment={start ?? (isWhole ? fromStart : whole)} />
+            <SaveFileButton sharedRun={start ?? (isWhole ? fromStart : whole)} />
             <Button onClick={() => overlay.getState().open('imageExport')}>{messages.exportImage}</Button>
           </div>
         </div>
@@ -98,20 +98,20 @@ export function ShareDialog() {
 }
 
 function challengeStartOf(run: Run): SavedRun | undefined {
-  const challenge = heldChallenge(run);
+  const challenge = challengeOfRun(run);
   return challenge && { ...runWithChallenge(challenge), place: { at: challenge.run.end, isPlaying: true } };
 }
 
 /** Saves the whole run, also past the playhead. If the file could not be opened again, reports that while the run still exists. */
-function SaveFileButton({ moment }: { readonly moment: SavedRun }) {
+function SaveFileButton({ sharedRun }: { readonly sharedRun: SavedRun }) {
   const allMessages = useMessages();
   const messages = useShareMessages();
   const { actions } = useApp();
   const run = useRun();
   const [error, setError] = useState<RunReadError>();
   const save = async () => {
-    const file = await encodeRunFile(await addResultDigests(run, moment, DIGEST_TIMEOUT_MS.file));
-    if (file.ok) download(fileNameOf(moment), file.value);
+    const file = await encodeRunFile(await addResultDigests(run, sharedRun, DIGEST_TIMEOUT_MS.file));
+    if (file.ok) download(fileNameOf(sharedRun), file.value);
     setError(file.ok ? undefined : file.error);
   };
   const errorText = error && formatRunReadError(allMessages, error);

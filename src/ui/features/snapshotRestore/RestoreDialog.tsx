@@ -25,36 +25,38 @@ import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 import styles from './RestoreDialog.module.css';
 
-export function RestoreDialog({ file: given }: OverlayProps['restore']) {
+export function RestoreDialog({ file: snapshotFile }: OverlayProps['restore']) {
   const { overlay } = useApp();
   const content = useRef<HTMLDivElement>(null);
   // Focus the primary button; a modal dialog would focus its first control.
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs again for each file
-  useEffect(() => content.current?.querySelector<HTMLElement>('[data-kind="primary"]')?.focus(), [given]);
+  useEffect(() => content.current?.querySelector<HTMLElement>('[data-kind="primary"]')?.focus(), [snapshotFile]);
   const dismiss = () => overlay.getState().close('restore');
   return (
     <Dialog labelledBy="restore-title" size="text" onClose={dismiss}>
       <div ref={content}>
-        {given.outcome.ok && (
+        {snapshotFile.outcome.ok && (
           <RestoreForm
-            key={`${given.outcome.value.token} ${given.initialCluster}`}
-            given={given}
-            store={given.outcome.value}
+            key={`${snapshotFile.outcome.value.token} ${snapshotFile.initialCluster}`}
+            snapshotFile={snapshotFile}
+            store={snapshotFile.outcome.value}
             onDone={dismiss}
           />
         )}
-        {!given.outcome.ok && <InvalidFile given={given} refusal={given.outcome.error} onClose={dismiss} />}
+        {!snapshotFile.outcome.ok && (
+          <InvalidFile snapshotFile={snapshotFile} fileError={snapshotFile.outcome.error} onClose={dismiss} />
+        )}
       </div>
     </Dialog>
   );
 }
 
 function RestoreForm({
-  given,
+  snapshotFile,
   store,
   onDone,
 }: {
-  readonly given: SnapshotFile;
+  readonly snapshotFile: SnapshotFile;
   readonly store: SnapshotSummary;
   readonly onDone: () => void;
 }) {
@@ -63,18 +65,18 @@ function RestoreForm({
   const run = useRun();
   const isWithinRun = isDrill(run) || store.file === backupOf(run);
   const isOperatorView = useIsOperatorView();
-  const [named] = useState(() => membersToRestore(run.frame(), run.scenario, given.initialCluster));
-  const [members, setMembers] = useState(named.length);
-  const ordinals = isWithinRun ? named : Array.from({ length: members }, (_, i) => i + 1);
+  const [listedMembers] = useState(() => membersToRestore(run.frame(), run.scenario, snapshotFile.initialCluster));
+  const [members, setMembers] = useState(listedMembers.length);
+  const ordinals = isWithinRun ? listedMembers : Array.from({ length: members }, (_, i) => i + 1);
   const destroyed = ordinals.find((ordinal) => isWithinRun && run.frame().members[ordinal - 1]?.isDestroyed);
   const first = `n${ordinals[0]}`;
-  const [bump, setBump] = useState(given.bump === '0' ? '' : given.bump);
-  const [marks, setMarks] = useState(given.bump !== '0');
+  const [bump, setBump] = useState(snapshotFile.bump === '0' ? '' : snapshotFile.bump);
+  const [marksCompacted, setMarksCompacted] = useState(snapshotFile.bump !== '0');
   const bumpInput = useRef<HTMLInputElement>(null);
-  const options = readRestoreOptions(bump.trim(), marks, store.revision);
+  const options = readRestoreOptions(bump.trim(), marksCompacted, store.revision);
   const labels = messages.snapshotRestore;
   const urls = ordinals.map((ordinal) => `n${ordinal}=http://n${ordinal}:2380`).join(',');
-  const flags = `${bump.trim() === '' ? '' : ` \\\n  --bump-revision=${bump.trim()}`}${marks ? ' \\\n  --mark-compacted' : ''}`;
+  const flags = `${bump.trim() === '' ? '' : ` \\\n  --bump-revision=${bump.trim()}`}${marksCompacted ? ' \\\n  --mark-compacted' : ''}`;
   return (
     <form
       onSubmit={(event) => {
@@ -85,23 +87,25 @@ function RestoreForm({
         }
         if (destroyed !== undefined) return;
         onDone();
-        const restore = { snapshot: store.file, members: named, bumpRevision: options.value.bumpRevision };
+        const restore = { snapshot: store.file, members: listedMembers, bumpRevision: options.value.bumpRevision };
         if (isWithinRun)
           app.actions.scheduleFaults(
             (target) => target.actAll(restoreFaults(target.frame(), target.scenario, restore)),
-            ({ chrome }) => chrome.restored(given.name),
+            ({ chrome }) => chrome.restored(snapshotFile.name),
           );
         else
           replaceRun(app, {
             run: app.runs.getState().start(members, { snapshot: store.file, options: options.value }),
-            toast: ({ chrome }) => chrome.restored(given.name),
+            toast: ({ chrome }) => chrome.restored(snapshotFile.name),
           });
       }}
     >
       <h2 id="restore-title" className={notice.title}>
-        {labels.title(given.name)}
+        {labels.title(snapshotFile.name)}
       </h2>
-      <p className={notice.intro}>{isWithinRun ? labels.leadWithinRun(named.map((ordinal) => `n${ordinal}`)) : labels.lead}</p>
+      <p className={notice.intro}>
+        {isWithinRun ? labels.leadWithinRun(listedMembers.map((ordinal) => `n${ordinal}`)) : labels.lead}
+      </p>
       <dl className={styles.facts}>
         <Fact name={labels.revision}>
           {store.revision}
@@ -109,14 +113,14 @@ function RestoreForm({
         </Fact>
         <Fact name={labels.keys}>{store.keyCount}</Fact>
         <Fact name={labels.leases}>{store.leaseCount}</Fact>
-        <Fact name={labels.size}>{labels.bytes(given.size)}</Fact>
+        <Fact name={labels.size}>{labels.bytes(snapshotFile.size)}</Fact>
       </dl>
       {!isOperatorView && <LostWrites fileId={store.fileId} />}
       {store.hasAuth && <p className={notice.note}>{labels.auth}</p>}
       {!isWithinRun && (
         <fieldset className={styles.sizes}>
           <legend>{labels.members}</legend>
-          {[...new Set([...CLUSTER_SIZES, named.length])].sort().map((size) => (
+          {[...new Set([...CLUSTER_SIZES, listedMembers.length])].sort().map((size) => (
             <label key={size} className={styles.size}>
               <input type="radio" name="members" value={size} checked={size === members} onChange={() => setMembers(size)} />
               {size}
@@ -145,9 +149,9 @@ function RestoreForm({
         <input
           id="restore-mark"
           type="checkbox"
-          checked={marks}
+          checked={marksCompacted}
           aria-describedby="restore-mark-why restore-refusal"
-          onChange={(event) => setMarks(event.target.checked)}
+          onChange={(event) => setMarksCompacted(event.target.checked)}
         />
         <p id="restore-mark-why">{labels.markWhy}</p>
       </div>
@@ -198,21 +202,21 @@ function Fact({ name, children }: { readonly name: string; readonly children: Re
 }
 
 interface InvalidFileProps {
-  readonly given: SnapshotFile;
-  readonly refusal: SnapshotFileError;
+  readonly snapshotFile: SnapshotFile;
+  readonly fileError: SnapshotFileError;
   readonly onClose: () => void;
 }
 
-function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
+function InvalidFile({ snapshotFile, fileError, onClose }: InvalidFileProps) {
   const messages = useMessages();
   const { openFiles } = useSlots();
   const app = useApp();
   const labels = messages.snapshotRestore;
-  const { why, where } = formatSnapshotError(messages, refusal);
+  const { why, where } = formatSnapshotError(messages, fileError);
   return (
-    <div data-refusal={refusal.code}>
+    <div data-refusal={fileError.code}>
       <h2 id="restore-title" className={notice.title}>
-        {labels.refused(given.name)}
+        {labels.refused(snapshotFile.name)}
       </h2>
       <p className={notice.intro}>{why}</p>
       {where !== '' && (
@@ -234,30 +238,30 @@ function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
 /** The cause of the error, and details of where in the file it is. */
 export function formatSnapshotError(
   { snapshotRestore: texts }: Messages,
-  refusal: SnapshotFileError,
+  fileError: SnapshotFileError,
 ): { readonly why: string; readonly where: string } {
-  switch (refusal.code) {
+  switch (fileError.code) {
     case 'foreign': {
-      if (refusal.isDatabase) return { why: texts.database, where: '' };
-      if (refusal.begins === '') return { why: texts.empty, where: '' };
-      return { why: texts.foreign, where: texts.begins(readable(refusal.begins)) };
+      if (fileError.isDatabase) return { why: texts.database, where: '' };
+      if (fileError.firstBytes === '') return { why: texts.empty, where: '' };
+      return { why: texts.foreign, where: texts.begins(readable(fileError.firstBytes)) };
     }
     case 'size': {
-      const { at, declared: labels, size } = refusal;
+      const { at, declared: labels, size } = fileError;
       return { why: size < labels ? texts.truncated : texts.tooLong, where: texts.sizes(at + 1, at + 4, labels, size) };
     }
     case 'hash': {
-      const { at, declared: labels, is } = refusal;
-      return { why: texts.changed, where: texts.hashes(at, labels, is) };
+      const { at, declared: labels, computed } = fileError;
+      return { why: texts.changed, where: texts.hashes(at, labels, computed) };
     }
     case 'large':
-      return { why: texts.large(refusal.size, refusal.most), where: '' };
+      return { why: texts.large(fileError.size, fileError.maxSize), where: '' };
     case 'edited':
-      return { why: texts.edited(texts.editedAs[refusal.as]), where: '' };
+      return { why: texts.edited(texts.editedAs[fileError.as]), where: '' };
     case 'state':
-      return { why: texts.invalidContents, where: refusal.path };
+      return { why: texts.invalidContents, where: fileError.path };
     case 'unreadable':
-      return { why: texts.unreadable, where: refusal.message };
+      return { why: texts.unreadable, where: fileError.message };
   }
 }
 

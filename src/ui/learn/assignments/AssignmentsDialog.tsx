@@ -17,40 +17,42 @@ import { StoredAssignmentList } from './StoredAssignmentList.tsx';
 export function AssignmentsDialog() {
   const app = useApp();
   const texts = assignmentMessages(useMessages());
-  const [made, setMade] = useState<{ readonly assignment: Assignment; readonly isStored: boolean }>();
+  const [created, setCreated] = useState<{ readonly assignment: Assignment; readonly isStored: boolean }>();
   const close = () => app.overlay.getState().close('assignments');
-  const show = (assignment: Assignment) => setMade({ assignment, isStored: storeAssignment(assignment, true) });
+  const show = (assignment: Assignment) => setCreated({ assignment, isStored: storeAssignment(assignment, true) });
   const grade = (assignment: Assignment) => {
     close();
     import('./grading/openGrading.ts')
       .then(({ openGrading }) => openGrading(app, { assignment }))
       .catch(app.actions.reportChunkError);
   };
-  const title = made === undefined ? texts.assignments : made.assignment.title || texts.assignment;
+  const title = created === undefined ? texts.assignments : created.assignment.title || texts.assignment;
   return (
     // The key reopens the dialog for the other view, which moves the focus and the scroll position to its start.
-    <Dialog key={String(made === undefined)} labelledBy="assignments-title" size="page" onClose={close}>
+    <Dialog key={String(created === undefined)} labelledBy="assignments-title" size="page" onClose={close}>
       <div className={styles.content}>
         <DialogHeader id="assignments-title" title={title} close={texts.close} onClose={close} />
-        {made === undefined ? (
+        {created === undefined ? (
           <>
-            <p className={content.intro}>{texts.lead}</p>
+            <p className={content.intro}>{texts.intro}</p>
             <StoredAssignmentList onShow={show} onGrade={grade} />
             <AssignmentForm onCreate={show} />
           </>
         ) : (
           <>
             <p className={content.intro}>{texts.sendToStudents}</p>
-            <DocumentExport content={made.assignment} />
-            <p className={made.isStored ? content.intro : styles.warning}>{made.isStored ? texts.keepFile : texts.mustKeepFile}</p>
+            <DocumentExport content={created.assignment} />
+            <p className={created.isStored ? content.intro : styles.warning}>
+              {created.isStored ? texts.keepFile : texts.mustKeepFile}
+            </p>
             <p className={content.intro}>{texts.answersInLink}</p>
             <footer className={styles.foot}>
-              <Button kind="quiet" onClick={() => setMade(undefined)}>
+              <Button kind="quiet" onClick={() => setCreated(undefined)}>
                 {texts.back}
               </Button>
               <span />
-              <Button onClick={() => void openAssignment(app, made.assignment)}>{texts.tryAsStudent}</Button>
-              <Button onClick={() => grade(made.assignment)}>{texts.gradeSubmissions}</Button>
+              <Button onClick={() => void openAssignment(app, created.assignment)}>{texts.tryAsStudent}</Button>
+              <Button onClick={() => grade(created.assignment)}>{texts.gradeSubmissions}</Button>
             </footer>
           </>
         )}

@@ -113,7 +113,7 @@ export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
   const labels = annotationMessages(messages);
   const language = useLanguage();
   // Text in the other language must stay visible, also after the page's language has changed.
-  const [inBoth, setInBoth] = useState(() =>
+  const [showsBothLanguages, setShowsBothLanguages] = useState(() =>
     questions.some((question) => isBilingual(question) || question.text[language === 'en' ? 'zh' : 'en'] !== ''),
   );
   const add = () => onChange({ questions: [...questions, withAnswer(withAnswer(draftOf('new', language)))] });
@@ -128,7 +128,7 @@ export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
               <BilingualField
                 label={texts.question(i + 1)}
                 value={question.text}
-                inBoth={inBoth}
+                showsBothLanguages={showsBothLanguages}
                 onChange={(text) => change({ ...question, text })}
               />
               <CloseButton
@@ -136,7 +136,7 @@ export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
                 onClick={() => onChange({ questions: questions.toSpliced(i, 1) })}
               />
             </div>
-            <AnswerFields draft={question} inBoth={inBoth} onChange={change} />
+            <AnswerFields draft={question} showsBothLanguages={showsBothLanguages} onChange={change} />
             <p className={styles.actions}>
               {question.answers.length < MAX_ANSWERS && <Button onClick={() => change(withAnswer(question))}>{labels.add}</Button>}
               <span className={styles.note}>{texts.checkRight}</span>
@@ -148,8 +148,12 @@ export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
         <Button onClick={add}>{texts.addQuestion}</Button>
         {questions.length > 0 && (
           <label className={styles.choice}>
-            <input type="checkbox" checked={inBoth} onChange={(event) => setInBoth(event.currentTarget.checked)} />
-            {labels.both}
+            <input
+              type="checkbox"
+              checked={showsBothLanguages}
+              onChange={(event) => setShowsBothLanguages(event.currentTarget.checked)}
+            />
+            {labels.bilingual}
           </label>
         )}
       </p>

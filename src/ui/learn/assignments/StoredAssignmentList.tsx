@@ -44,7 +44,7 @@ export function StoredAssignmentList({ onShow, onGrade }: StoredAssignmentListPr
           <div className={styles.text}>
             <p className={styles.name}>{title || texts.assignment}</p>
             <p className={styles.note} aria-live="polite">
-              {digest === unreadable ? texts.unreadable : (isOwn ? texts.madeAt : texts.receivedAt)(dates.format(storedAt))}
+              {digest === unreadable ? texts.unreadable : (isOwn ? texts.createdAt : texts.receivedAt)(dates.format(storedAt))}
             </p>
           </div>
           {isOwn ? button(digest, texts.showLink, onShow) : button(digest, texts.open, (each) => openAssignment(app, each))}

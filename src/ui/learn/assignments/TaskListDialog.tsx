@@ -46,7 +46,7 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
           <>
             <p className={content.intro}>
               {texts.rules}
-              {isStored && (session.isAssignmentStored ? texts.progressKept : texts.onlyProgressKept)}
+              {isStored && (session.isAssignmentStored ? texts.progressStored : texts.onlyProgressStored)}
             </p>
             <ol className={styles.list} aria-label={texts.tasks}>
               {items.map((item, i) => {

@@ -28,21 +28,21 @@ export interface Progress {
 
 type ItemStatus = 'open' | 'begun' | 'done';
 
-export function noProgress({ items }: Assignment): Progress {
+export function emptyProgress({ items }: Assignment): Progress {
   return { name: '', items: items.map((item) => ({ answers: questionsOf(item).map(() => undefined) })) };
 }
 
 /** A change must be later than the one that it replaces, also within a millisecond or after the clock was set back. */
-function after(replacedAt: number | undefined, now: number): number {
+function nextTimestamp(replacedAt: number | undefined, now: number): number {
   return Math.max(now, (replacedAt ?? 0) + 1);
 }
 
 export function withName(progress: Progress, name: string, now: number): Progress {
-  return { ...progress, name, namedAt: after(progress.namedAt, now) };
+  return { ...progress, name, namedAt: nextTimestamp(progress.namedAt, now) };
 }
 
 export function withStep(progress: ItemProgress, step: number, isLast: boolean, now: number): ItemProgress {
-  return { ...progress, step, hasEnded: progress.hasEnded || isLast, steppedAt: after(progress.steppedAt, now) };
+  return { ...progress, step, hasEnded: progress.hasEnded || isLast, steppedAt: nextTimestamp(progress.steppedAt, now) };
 }
 
 export function withAnswer(progress: ItemProgress, question: number, answer: number, now: number): ItemProgress {
@@ -73,9 +73,9 @@ function rankOf({ attempt, outcome }: ItemProgress): number {
 
 /** The first pass stays. Among other attempts of one rank the latest counts, as far as it was played. */
 function isBetterAttempt(a: ItemProgress, b: ItemProgress): boolean {
-  const later = (a.attemptedAt ?? 0) - (b.attemptedAt ?? 0);
-  const further = (a.attempt?.end ?? 0) - (b.attempt?.end ?? 0);
-  return (rankOf(a) - rankOf(b) || (rankOf(a) === RANK.passed ? -later : later || further)) > 0;
+  const timeDifference = (a.attemptedAt ?? 0) - (b.attemptedAt ?? 0);
+  const endDifference = (a.attempt?.end ?? 0) - (b.attempt?.end ?? 0);
+  return (rankOf(a) - rankOf(b) || (rankOf(a) === RANK.passed ? -timeDifference : timeDifference || endDifference)) > 0;
 }
 
 /** Combines two copies. Where their times are equal, `a` counts. */

@@ -7,7 +7,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Assignment } from '../../../assignments/index.ts';
 import { deepEqual } from '../../../base/index.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
-import { includes, merge, noProgress, type Progress } from './progress.ts';
+import { emptyProgress, includes, merge, type Progress } from './progress.ts';
 import { loadProgress, saveProgress } from './storedProgress.ts';
 
 export interface ProgressState {
@@ -27,7 +27,7 @@ export interface ProgressStore {
 
 /** @param send posts to the other tabs */
 export function createProgressStore(digest: string, assignment: Assignment, send: (progress: Progress) => void): ProgressStore {
-  const store = createStore<ProgressState>(() => ({ progress: noProgress(assignment), isStored: true }));
+  const store = createStore<ProgressState>(() => ({ progress: emptyProgress(assignment), isStored: true }));
 
   function sync(update = (progress: Progress) => progress): Progress {
     const before = store.getState().progress;

@@ -1,7 +1,7 @@
 /** Persists the progress in each assignment in localStorage. Answers and attempts are stored as a submission file, which has a version. */
 import { type Assignment, readDocuments, writeDocumentFile } from '../../../assignments/index.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
-import { type ItemProgress, noProgress, type Progress, submissionOf } from './progress.ts';
+import { emptyProgress, type ItemProgress, type Progress, submissionOf } from './progress.ts';
 
 interface StoredProgress {
   /** May be empty, unlike the name in a submission. */
@@ -25,7 +25,7 @@ export function loadProgress(digest: string, assignment: Assignment): Progress |
   return {
     name,
     namedAt,
-    items: noProgress(assignment).items.map(({ answers }, i) => ({
+    items: emptyProgress(assignment).items.map(({ answers }, i) => ({
       ...items[i],
       answers: answers.map((_, question) => works[i]?.answers[question]),
       attempt: works[i]?.attempt,

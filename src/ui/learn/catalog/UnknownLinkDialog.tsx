@@ -12,7 +12,7 @@ import styles from './LessonListDialog.module.css';
 
 const MAX_ID_LENGTH = 30;
 
-export function UnknownLinkDialog({ kind, id: given }: OverlayProps['unknownLink']) {
+export function UnknownLinkDialog({ kind, id: requestedId }: OverlayProps['unknownLink']) {
   const messages = contentLinkMessages(useMessages());
   const { switches } = labMessages(useMessages());
   const language = useLanguage();
@@ -26,7 +26,7 @@ export function UnknownLinkDialog({ kind, id: given }: OverlayProps['unknownLink
     kind === 'lab'
       ? UNSAFE_SWITCHES.map((id) => ({ id, title: switches[id].title }))
       : { lesson: LESSONS, drill: DRILLS, scene: SCENES }[kind].map(({ id, title }) => ({ id, title: title[language] }));
-  const shownId = given.length > MAX_ID_LENGTH ? `${given.slice(0, MAX_ID_LENGTH)}…` : given;
+  const shownId = requestedId.length > MAX_ID_LENGTH ? `${requestedId.slice(0, MAX_ID_LENGTH)}…` : requestedId;
   return (
     <Dialog labelledBy="unknown-link-title" size="text" onClose={close}>
       <DialogHeader id="unknown-link-title" title={messages.unknown[kind](shownId)} close={messages.close} onClose={close} />

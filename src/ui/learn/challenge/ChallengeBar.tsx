@@ -24,18 +24,18 @@ export function ChallengeBar() {
   const session = challengeSessionOf(app);
   const state = useSyncExternalStore(session.store.subscribe, session.store.getState);
   const { challenge, owner, verdict, miss, hint } = state;
-  const place = useRef<HTMLElement>(null);
+  const container = useRef<HTMLElement>(null);
   // Replacing the run remounts the page, which drops the keyboard focus.
   useEffect(() => {
-    const page = place.current?.ownerDocument;
-    if (page !== undefined && page.activeElement === page.body) place.current?.focus({ preventScroll: true });
+    const page = container.current?.ownerDocument;
+    if (page !== undefined && page.activeElement === page.body) container.current?.focus({ preventScroll: true });
   }, []);
   const isUnrevealed = useIsUnrevealed();
-  useHideExplanation(place, isUnrevealed && challenge !== undefined ? 'challenge' : undefined);
-  const hintPlace = useRef<HTMLParagraphElement>(null);
+  useHideExplanation(container, isUnrevealed && challenge !== undefined ? 'challenge' : undefined);
+  const hintElement = useRef<HTMLParagraphElement>(null);
   // In a short window a hint can begin below the visible part of the headline.
   useEffect(() => {
-    if (hint >= 0) hintPlace.current?.scrollIntoView({ block: 'nearest' });
+    if (hint >= 0) hintElement.current?.scrollIntoView({ block: 'nearest' });
   }, [hint]);
   // On a phone, the view would replace the cluster diagram, on which the user has to act.
   const isPhone = useMedia(PHONE);
@@ -46,7 +46,13 @@ export function ChallengeBar() {
   const hasPassed = verdict !== undefined && isPassed(verdict);
   const shownHint = hasPassed ? undefined : hints[hint];
   return (
-    <section ref={place} className={styles.bar} aria-label={texts.region} tabIndex={-1} data-challenge={verdict?.outcome ?? 'open'}>
+    <section
+      ref={container}
+      className={styles.bar}
+      aria-label={texts.region}
+      tabIndex={-1}
+      data-challenge={verdict?.outcome ?? 'open'}
+    >
       {/* A hint takes the story's room. */}
       {challenge.story && !hasPassed && shownHint === undefined && (
         <p className={styles.description}>
@@ -75,7 +81,7 @@ export function ChallengeBar() {
               title={challenge.story ? texts.revealDrill : texts.revealChallenge}
               onClick={() => {
                 reveal(app);
-                place.current?.focus({ preventScroll: true });
+                container.current?.focus({ preventScroll: true });
               }}
             >
               {texts.reveal}
@@ -94,7 +100,7 @@ export function ChallengeBar() {
           )}
         </div>
       </div>
-      <p ref={hintPlace} className={styles.hint} aria-live="polite">
+      <p ref={hintElement} className={styles.hint} aria-live="polite">
         {shownHint && (
           <>
             <b>{texts.hint(hint + 1, hints.length)}</b> <InlineMarkup>{shownHint[language]}</InlineMarkup>

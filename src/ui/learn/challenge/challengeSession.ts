@@ -4,7 +4,6 @@
  * the run refuses the actions that the challenge forbids.
  */
 
-import { perApp } from '../../core/perApp.ts';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { deepEqual } from '../../../base/index.ts';
 import { challengeMessages, type Language, type Messages } from '../../../i18n/index.ts';
@@ -20,9 +19,10 @@ import {
 import { type Action, type JournalEntry, openSavedRun, type Run, type RunChallenge } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { reveal } from '../../core/operatorView.ts';
+import { perApp } from '../../core/perApp.ts';
 import { originOf, SCENE } from '../../core/stores/activity.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
-import { holdsChallenge } from '../../session/heldChallenge.ts';
+import { matchesChallenge } from '../../session/challengeOfRun.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 import { saveCoursePass } from './saveCoursePass.ts';
 
@@ -77,8 +77,8 @@ interface ChallengeSession {
 const FRAME_BUDGET_MS = 6;
 const SLICE = 200_000;
 
-interface Judged {
-  readonly held: RunChallenge;
+interface JudgedRun {
+  readonly runChallenge: RunChallenge;
   readonly challenge: Challenge;
   readonly owner: ChallengeOwner | undefined;
   readonly judge: Judge;
@@ -89,18 +89,18 @@ export const challengeSessionOf = perApp(createChallengeSession);
 function createChallengeSession(app: AppServices): ChallengeSession {
   const { recent, runs, scheduler, toasts } = app;
   const store = createStore<ChallengeState>(() => ({ hint: -1 }));
-  let judged = new WeakMap<Run, Judged>();
+  let judged = new WeakMap<Run, JudgedRun>();
   let attached: { readonly challenge: Challenge; readonly owner: ChallengeOwner } | undefined;
 
-  function judgedOf(run: Run): Judged | undefined {
+  function judgedOf(run: Run): JudgedRun | undefined {
     const { annotations } = run.state();
-    const held = annotations.challenge;
+    const runChallenge = annotations.challenge;
     const known = judged.get(run);
-    if (known?.held === held) return known;
-    const own = attached && holdsChallenge(run, attached.challenge) ? attached : undefined;
+    if (known?.runChallenge === runChallenge) return known;
+    const own = attached && matchesChallenge(run, attached.challenge) ? attached : undefined;
     const challenge = own?.challenge ?? challengeOf({ ...annotations, scenario: run.scenario });
-    if (held === undefined || challenge === undefined) return undefined;
-    const fresh = { held, challenge, owner: own?.owner, judge: new Judge(challenge, run.recording()) };
+    if (runChallenge === undefined || challenge === undefined) return undefined;
+    const fresh = { held: runChallenge, challenge, owner: own?.owner, judge: new Judge(challenge, run.recording()) };
     judged.set(run, fresh);
     run.setGuard((actions) => allows(run, actions));
     return fresh;
@@ -115,11 +115,11 @@ function createChallengeSession(app: AppServices): ChallengeSession {
     return false;
   }
 
-  function advance(run: Run, { judge, owner }: Judged): void {
+  function advance(run: Run, { judge, owner }: JudgedRun): void {
     const { phase, missing } = run.state();
     if (judge.verdict !== undefined || phase !== 'ready' || missing !== undefined) return;
     const stopAt = performance.now() + FRAME_BUDGET_MS;
-    let until = judge.judged;
+    let until = judge.judgedUntil;
     let verdict: Verdict | undefined;
     do {
       until = Math.min(run.live(), until + SLICE);
@@ -165,7 +165,7 @@ function createChallengeSession(app: AppServices): ChallengeSession {
       };
     },
     nextHint: () => store.setState(({ challenge, hint }) => ({ hint: hint + 1 < (challenge?.hints.length ?? 0) ? hint + 1 : -1 })),
-    isOpen: (challenge) => holdsChallenge(runs.getState().run, challenge),
+    isOpen: (challenge) => matchesChallenge(runs.getState().run, challenge),
     tryAgain() {
       const { challenge } = store.getState();
       if (challenge === undefined) return;

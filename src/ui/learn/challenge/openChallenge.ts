@@ -9,9 +9,9 @@ import { challengeSessionOf } from './challengeSession.ts';
 /**
  * Replaces the current run with the challenge's start, with Undo, and plays. The task, hints and verdict appear above the headline.
  */
-export function openChallenge(app: AppServices, challenge: Challenge, as: Pick<Replacement, 'activity' | 'info'>): void {
+export function openChallenge(app: AppServices, challenge: Challenge, options: Pick<Replacement, 'activity' | 'info'>): void {
   // The rules apply from the first action, even if the bar's chunk is still loading.
   challengeSessionOf(app);
   const run = { ...runWithChallenge(challenge), place: { at: challenge.run.end, isPlaying: true } };
-  openSaved(app, run, as);
+  openSaved(app, run, options);
 }

@@ -5,19 +5,19 @@
 import { DRILLS, LESSONS, loadDrill, loadLesson } from '../../../lessons/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { saveProgress } from '../../persistence/courseProgress.ts';
-import { holdsChallenge } from '../../session/heldChallenge.ts';
+import { matchesChallenge } from '../../session/challengeOfRun.ts';
 
 /** Never rejects. Does nothing if the run's challenge is not built in. */
 export async function saveCoursePass(run: Run): Promise<void> {
   const all = [
-    ...DRILLS.map((head) => ({ ...head, load: loadDrill, isDone: true })),
-    ...LESSONS.map((head) => ({ ...head, load: loadLesson, isDone: false })),
+    ...DRILLS.map((summary) => ({ ...summary, load: loadDrill, isDone: true })),
+    ...LESSONS.map((summary) => ({ ...summary, load: loadLesson, isDone: false })),
   ];
   // Each is a chunk of its own. The title finds the right one first, unless the user has changed it.
   const { title } = run.state().annotations;
   const named = all.filter((each) => title.includes(each.title.en) || title.includes(each.title.zh));
   for (const { id, load, isDone } of new Set([...named, ...all])) {
     const loaded = await load(id).catch(() => undefined);
-    if (loaded !== undefined && holdsChallenge(run, loaded.challenge)) return saveProgress(id, { isDone, isMet: true });
+    if (loaded !== undefined && matchesChallenge(run, loaded.challenge)) return saveProgress(id, { isDone, isMet: true });
   }
 }

@@ -17,7 +17,7 @@ import { type ProjectorConnection, useProjector } from './useProjector.ts';
 import { VoteBars } from './VoteBars.tsx';
 import { VoteCountField } from './VoteCountField.tsx';
 
-type Press = (command: PresenterCommand) => void;
+type SendCommand = (command: PresenterCommand) => void;
 
 export function PresenterNotes({ name }: { readonly name: string }) {
   const projector = useProjector(name);
@@ -63,7 +63,7 @@ function Page({ projector: { state, hasEnded, press } }: { readonly projector: P
 
 interface PartProps {
   readonly projectorState: ProjectorState;
-  readonly press: Press;
+  readonly press: SendCommand;
 }
 
 function CurrentAnnotations({ projectorState, press }: PartProps) {
@@ -120,7 +120,7 @@ function Question({ question, projectorState, press }: PartProps & { readonly qu
         ))}
       </div>
       {rounds.length > 0 && (
-        <VoteBars answers={answers.map(({ text }) => plainText(language, text))} right={undefined} rounds={rounds} />
+        <VoteBars answers={answers.map(({ text }) => plainText(language, text))} correctAnswer={undefined} rounds={rounds} />
       )}
     </>
   );

@@ -45,7 +45,7 @@ function Overlays({ controller }: { readonly controller: ClassroomController }) 
         <RegionOverlay region="needed">
           <VoteBars
             answers={question.answers.map(({ text }) => plainText(projectorState.language, text))}
-            right={projectorState.isAnswered ? question.answers.findIndex(({ isRight }) => isRight) : undefined}
+            correctAnswer={projectorState.isAnswered ? question.answers.findIndex(({ isRight }) => isRight) : undefined}
             rounds={projectorState.rounds}
           />
         </RegionOverlay>

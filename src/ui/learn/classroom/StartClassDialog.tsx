@@ -35,7 +35,7 @@ export function StartClassDialog() {
     <Dialog labelledBy="class-title" size="text" onClose={close}>
       <DialogHeader id="class-title" title={messages.title} close={messages.close} onClose={close} />
       <div className={styles.content}>
-        <p>{messages.lead}</p>
+        <p>{messages.intro}</p>
         <p className={styles.note}>{hasMarks ? messages.projectorNote : messages.annotationsNote}</p>
         <label className={styles.minutes}>
           {messages.minutes}

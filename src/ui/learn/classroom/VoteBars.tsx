@@ -8,11 +8,11 @@ import { shareOf, type VoteCounts } from './voteCounts.ts';
 interface BarsProps {
   readonly answers: readonly string[];
   /** Index of the correct answer. Undefined: not revealed yet. */
-  readonly right: number | undefined;
+  readonly correctAnswer: number | undefined;
   readonly rounds: readonly VoteCounts[];
 }
 
-export function VoteBars({ answers, right, rounds }: BarsProps) {
+export function VoteBars({ answers, correctAnswer, rounds }: BarsProps) {
   const messages = classroomMessages(useMessages());
   return (
     <figure className={styles.bars} aria-label={messages.votes}>
@@ -24,7 +24,7 @@ export function VoteBars({ answers, right, rounds }: BarsProps) {
             <li
               key={letter}
               className={styles.answer}
-              data-right={i === right || undefined}
+              data-right={i === correctAnswer || undefined}
               aria-label={messages.vote(letter, counts)}
             >
               <b className={styles.letter}>{letter}</b>

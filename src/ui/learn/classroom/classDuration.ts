@@ -4,8 +4,8 @@ const MINUTE = 60_000;
 
 /** Whole minutes elapsed and left. `left` is negative in overtime. */
 export function minutesOf({ begunAt, minutes }: { readonly begunAt: number; readonly minutes: number }, now: number) {
-  const gone = Math.max(0, Math.floor((now - begunAt) / MINUTE));
-  return { gone, left: minutes - gone };
+  const elapsed = Math.max(0, Math.floor((now - begunAt) / MINUTE));
+  return { gone: elapsed, left: minutes - elapsed };
 }
 
 export const MAX_MINUTES = 600;

@@ -30,20 +30,20 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
   const store: ClassroomController['store'] = createStore(() => ({ projectorState: undefined, hasNotes: true }));
   const channel = openChannel(stored.name);
   const send = (message: ProjectorMessage) => channel.postMessage(message);
-  let now = stored;
+  let classState = stored;
   let last = '';
   /** The notes count as missing only after a delay, because they may be loading. */
-  let missing = setTimeout(() => store.setState({ hasNotes: false }), 2 * RELOAD_GRACE_MS);
+  let notesTimeout = setTimeout(() => store.setState({ hasNotes: false }), 2 * RELOAD_GRACE_MS);
 
   const currentRun = (): Run => runs.getState().run;
   /** Set once a lesson has been opened. */
   let player: LessonPlayer | undefined;
   let unsubscribe = (): void => {};
   const lessonState = () => {
-    const now = player?.store.getState().current;
+    const playerState = player?.store.getState().current;
     // The notes would show the right answers of an assignment.
-    if (now?.assigned !== undefined) return undefined;
-    return now?.where === 'step' || now?.where === 'between' ? now : undefined;
+    if (playerState?.assigned !== undefined) return undefined;
+    return playerState?.where === 'step' || playerState?.where === 'between' ? playerState : undefined;
   };
   /** A lesson may be opened before or during the class. */
   function findPlayer(): void {
@@ -66,14 +66,14 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
         ? positionInRun(annotations.marks, run.playhead(), playing, pageState.getState().answered)
         : positionInLesson(lesson, playing);
     const question = moment.current.find((mark) => mark.type === 'question');
-    const rounds = question === undefined ? [] : (now.votes[questionKey(question)] ?? []);
+    const rounds = question === undefined ? [] : (classState.votes[questionKey(question)] ?? []);
     const next: ProjectorState = {
       ...moment,
       isAway: lesson === undefined && player?.store.getState().current !== undefined,
       language: settings.getState().language,
       rounds,
-      begunAt: now.begunAt,
-      minutes: now.minutes,
+      begunAt: classState.begunAt,
+      minutes: classState.minutes,
     };
     const text = JSON.stringify(next);
     if (text === last) return;
@@ -83,8 +83,8 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
   }
 
   function update(part: Partial<StoredClass>): void {
-    now = { ...now, ...part };
-    saveClass(now);
+    classState = { ...classState, ...part };
+    saveClass(classState);
     publish();
   }
 
@@ -111,14 +111,14 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const question = current.find((mark) => mark.type === 'question');
     if (question === undefined || isAnswered) return;
     const right = question.answers.findIndex(({ isRight }) => isRight);
-    const most = mostVotedAnswer(rounds);
+    const mostVoted = mostVotedAnswer(rounds);
     if (lessonState() !== undefined) {
-      if (most === undefined) player?.skipQuestion();
-      else player?.choose(most);
+      if (mostVoted === undefined) player?.skipQuestion();
+      else player?.choose(mostVoted);
       return;
     }
     // Mark the most popular answer as wrong, then explain the correct one.
-    if (most !== undefined && most !== right) pageState.getState().answer(question, most);
+    if (mostVoted !== undefined && mostVoted !== right) pageState.getState().answer(question, mostVoted);
     pageState.getState().answer(question, right);
   }
 
@@ -126,23 +126,23 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const question = store.getState().projectorState?.current.find((mark) => mark.type === 'question');
     if (question === undefined) return;
     const name = questionKey(question);
-    const rounds = [...(now.votes[name] ?? [])];
+    const rounds = [...(classState.votes[name] ?? [])];
     rounds[round] = votes;
     const end = rounds.findLastIndex((each) => each.some((number) => number > 0));
-    update({ votes: { ...now.votes, [name]: rounds.slice(0, end + 1) } });
+    update({ votes: { ...classState.votes, [name]: rounds.slice(0, end + 1) } });
   }
 
   function press(command: PresenterCommand): void {
     const run = currentRun();
     switch (command.type) {
       case 'hello':
-        clearTimeout(missing);
+        clearTimeout(notesTimeout);
         store.setState({ hasNotes: true });
         last = '';
         break;
       case 'bye':
-        clearTimeout(missing);
-        missing = setTimeout(() => store.setState({ hasNotes: false }), RELOAD_GRACE_MS);
+        clearTimeout(notesTimeout);
+        notesTimeout = setTimeout(() => store.setState({ hasNotes: false }), RELOAD_GRACE_MS);
         break;
       case 'next':
         goForward(run);
@@ -162,7 +162,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
       case 'end':
         saveClass(undefined);
         send({ type: 'ended' });
-        settings.getState().setPresentationMode(now.wasLarge);
+        settings.getState().setPresentationMode(classState.wasLarge);
         app.overlay.getState().close('projector');
         return;
     }
@@ -172,7 +172,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
 
   channel.addEventListener('message', ({ data }: MessageEvent<PresenterCommand>) => press(data));
   send({ type: 'hello' });
-  const stops = [
+  const subscriptions = [
     scheduler.register(publish, 'publish'),
     settings.subscribe(publish),
     pageState.subscribe(publish),
@@ -183,9 +183,9 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     store,
     execute: press,
     dispose() {
-      clearTimeout(missing);
+      clearTimeout(notesTimeout);
       unsubscribe();
-      for (const stop of stops) stop();
+      for (const stop of subscriptions) stop();
       channel.close();
     },
   };

@@ -14,7 +14,7 @@ import styles from './GoProgram.module.css';
 
 export function GoProgram() {
   const texts = exhibitMessages(useMessages()).goProgram;
-  const ports = usePageState(({ portBridge }) => (portBridge?.isLost === false ? portBridge.ports : undefined));
+  const ports = usePageState(({ portBridge }) => (portBridge?.isDisconnected === false ? portBridge.ports : undefined));
   const voters = useFrame((frame) => frame.members.filter(({ isVoter }) => isVoter).map(({ ordinal }) => ordinal), shallow);
   const endpoints = voters.flatMap((ordinal) => ports?.[ordinal - 1] ?? []).map((port) => `127.0.0.1:${port}`);
   const program = exampleGoProgram(texts.comments, endpoints);
@@ -52,7 +52,7 @@ function PortsStep({ isOpen }: { readonly isOpen: boolean }) {
   async function connect(): Promise<void> {
     await openPortBridge(app).catch(app.actions.reportChunkError);
     // A toast would be behind the dialog.
-    setFailed(app.pageState.getState().portBridge?.isLost !== false);
+    setFailed(app.pageState.getState().portBridge?.isDisconnected !== false);
     app.runs.getState().run.play();
     app.scheduler.wake();
   }

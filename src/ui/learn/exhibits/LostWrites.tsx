@@ -1,16 +1,22 @@
 /** A single server, asynchronous replication and etcd after the same crash, whose moment the user chooses. */
 import { useMemo, useState } from 'react';
 import { exhibitMessages } from '../../../i18n/index.ts';
-import { type CrashOutcome, WRITE_PLAN, type WriteFate } from '../../../workers/index.ts';
+import { type CrashOutcome, WRITE_PLAN, type WriteOutcome } from '../../../workers/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import shared from './Exhibit.module.css';
 import styles from './LostWrites.module.css';
 import { useSimulation } from './useSimulation.ts';
 
-const MARKS: Readonly<Record<WriteFate, string>> = { kept: '✓', lost: '✗', unansweredKept: '?', unansweredGone: '?', notSent: '' };
+const MARKS: Readonly<Record<WriteOutcome, string>> = {
+  kept: '✓',
+  lost: '✗',
+  unansweredKept: '?',
+  unansweredGone: '?',
+  notSent: '',
+};
 // The table's type allows no other keys.
-const FATES = Object.keys(MARKS) as WriteFate[];
+const FATES = Object.keys(MARKS) as WriteOutcome[];
 const US_PER_MS = 1_000;
 
 export function LostWrites() {
@@ -50,7 +56,7 @@ export function LostWrites() {
 
 function Store({ outcome: { kind, members, unsafe, fates, meanLatency } }: { readonly outcome: CrashOutcome }) {
   const texts = exhibitMessages(useMessages()).lostWrites;
-  const count = (wanted: WriteFate) => fates.filter((fate) => fate === wanted).length;
+  const count = (wanted: WriteOutcome) => fates.filter((fate) => fate === wanted).length;
   return (
     <section className={styles.store} data-store={kind} aria-label={texts.stores[kind].name}>
       <h3>{texts.stores[kind].name}</h3>

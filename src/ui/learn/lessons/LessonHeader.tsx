@@ -27,11 +27,11 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
   const title = localize(language, lesson.title);
   const stepText = where === 'step' ? stripMarkup(stepPlainText(current, messages, language)) : '';
   useAutoplay(current, stepText);
-  const place = useRef<HTMLElement>(null);
-  useFocus(place);
+  const container = useRef<HTMLElement>(null);
+  useFocus(container);
   return (
     <section
-      ref={place}
+      ref={container}
       className={styles.head}
       aria-label={messages.region(number, title)}
       data-lesson={lesson.id}
@@ -43,7 +43,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
           <b>{number}</b> <span>{title}</span>
         </p>
         <Progress current={current} />
-        <p className={styles.expected}>{where === 'between' && <Expected current={current} />}</p>
+        <p className={styles.expected}>{where === 'between' && <Prediction current={current} />}</p>
         {where === 'branch' || where === 'challenge' ? (
           <Button data-action="comeBack" onClick={player.returnToLesson}>
             {messages.backToLesson}
@@ -62,26 +62,26 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
 }
 
 /** Replacing the run remounts the page and loses the focus. This moves it to the Next button for keyboard users. */
-function useFocus(place: React.RefObject<HTMLElement | null>): void {
+function useFocus(container: React.RefObject<HTMLElement | null>): void {
   useEffect(() => {
-    const page = place.current?.ownerDocument;
+    const page = container.current?.ownerDocument;
     if (page !== undefined && page.activeElement === page.body)
-      place.current
+      container.current
         ?.querySelector<HTMLElement>('[data-action="nextInLesson"], [data-action="comeBack"]')
         ?.focus({ preventScroll: true });
-  }, [place]);
+  }, [container]);
 }
 
 /** During autoplay, advances once there has been time to read the step. */
 function useAutoplay({ isAutoplay, where, at, steps }: LessonState, stepText: string): void {
   const player = useLessonPlayer();
-  const isOver = steps[at]?.type === 'end';
+  const isAtEnd = steps[at]?.type === 'end';
   // biome-ignore lint/correctness/useExhaustiveDependencies: the timer restarts for each step, even if two have the same text
   useEffect(() => {
-    if (!isAutoplay || where !== 'step' || isOver) return;
+    if (!isAutoplay || where !== 'step' || isAtEnd) return;
     const timer = setTimeout(player.next, readingTime(stepText));
     return () => clearTimeout(timer);
-  }, [isAutoplay, where, at, isOver, stepText, player]);
+  }, [isAutoplay, where, at, isAtEnd, stepText, player]);
 }
 
 function NavigationButtons({ current }: { readonly current: LessonState }) {
@@ -90,7 +90,7 @@ function NavigationButtons({ current }: { readonly current: LessonState }) {
   const { at, steps, where, isAutoplay, chosen } = current;
   const step = steps[at];
   const needsAnswer = where === 'step' && step?.type === 'ask' && !chosen.has(at) && !isAutoplay;
-  const isOver = step?.type === 'end' && where === 'step';
+  const isAtEnd = step?.type === 'end' && where === 'step';
   return (
     <>
       {current.assigned === undefined && (
@@ -115,10 +115,10 @@ function NavigationButtons({ current }: { readonly current: LessonState }) {
       />
       <Button
         className={styles.next}
-        kind={needsAnswer || isOver ? undefined : 'primary'}
+        kind={needsAnswer || isAtEnd ? undefined : 'primary'}
         data-action="nextInLesson"
         title={`${messages.next} (→)`}
-        aria-disabled={needsAnswer || isOver}
+        aria-disabled={needsAnswer || isAtEnd}
         onClick={player.next}
       >
         {where === 'between' ? messages.skip : messages.next}
@@ -141,7 +141,7 @@ function Progress({ current: { at, steps } }: { readonly current: LessonState })
 }
 
 /** Shows the user's prediction while its result plays. */
-function Expected({ current: { steps, at, chosen } }: { readonly current: LessonState }) {
+function Prediction({ current: { steps, at, chosen } }: { readonly current: LessonState }) {
   const messages = lessonMessages(useMessages());
   const language = useLanguage();
   const step = steps[at];

@@ -8,7 +8,7 @@ import type { Rect } from '../../regions/stage/geometry/primitives.ts';
 import { routePointer } from './routePointer.ts';
 import styles from './StepContent.module.css';
 
-type Topic = NonNullable<Mark['of']>;
+type Topic = NonNullable<Mark['topic']>;
 
 interface PointerProps {
   readonly text: RefObject<HTMLElement | null>;
@@ -67,8 +67,8 @@ function routeTo(text: HTMLElement, topic: Topic) {
   if (target === undefined || region === null) return [];
   const { right, top } = region.getBoundingClientRect();
   const others = document.querySelectorAll('[data-stage-member], [data-cluster-action], [data-answer], [data-call-note]');
-  const between = [...others].filter((other) => !other.contains(target) && other !== target).map(rectOf);
-  return routePointer({ from: textBounds(text), to: rectOf(target), right, top, between });
+  const obstacles = [...others].filter((other) => !other.contains(target) && other !== target).map(rectOf);
+  return routePointer({ from: textBounds(text), to: rectOf(target), right, top, obstacles });
 }
 
 /** Undefined: the target is not on screen, or it is the whole stage. */

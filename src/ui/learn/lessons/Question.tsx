@@ -24,8 +24,8 @@ export function AnswerChoices({ current, question }: QuestionProps) {
   const messages = lessonMessages(useMessages());
   const language = useLanguage();
   const player = useLessonPlayer();
-  const place = useRef<HTMLDivElement>(null);
-  useHideExplanation(place, 'lesson');
+  const container = useRef<HTMLDivElement>(null);
+  useHideExplanation(container, 'lesson');
   useLetterKeys(question.answers.length, player.choose);
   const final = current.assigned && answerAt(current);
   const note =
@@ -35,7 +35,7 @@ export function AnswerChoices({ current, question }: QuestionProps) {
         ? messages.firstCounts
         : messages.recorded(answerLetter(final));
   return (
-    <div ref={place} className={answers.question}>
+    <div ref={container} className={answers.question}>
       <fieldset className={answers.answers} aria-label={messages.answers}>
         {question.answers.map((answer, i) => {
           const letter = answerLetter(i);

@@ -17,13 +17,13 @@ export function StepContent({ page, actionBar }: StepProps) {
   const step = current?.steps[current.at];
   if (current === undefined || step === undefined) return undefined;
   // The first step says where to look.
-  const look = current.at === 0 && current.lesson.look !== undefined ? localize(language, current.lesson.look) : undefined;
+  const lookHint = current.at === 0 && current.lesson.look !== undefined ? localize(language, current.lesson.look) : undefined;
   switch (step.type) {
     case 'caption':
       return (
         <div className={said.current} data-marked="caption">
-          <StepHeading of={step.mark.of}>{localize(language, step.mark.text)}</StepHeading>
-          <p className={styles.page}>{look ?? page}</p>
+          <StepHeading topic={step.mark.topic}>{localize(language, step.mark.text)}</StepHeading>
+          <p className={styles.page}>{lookHint ?? page}</p>
           {actionBar}
         </div>
       );
@@ -31,8 +31,10 @@ export function StepContent({ page, actionBar }: StepProps) {
       return (
         <div className={said.current} data-marked="question">
           {/* Pointing at the quorum card would give the answer away. */}
-          <StepHeading of={step.mark.of === 'needed' ? undefined : step.mark.of}>{localize(language, step.mark.text)}</StepHeading>
-          {look !== undefined && <p className={styles.page}>{look}</p>}
+          <StepHeading topic={step.mark.topic === 'needed' ? undefined : step.mark.topic}>
+            {localize(language, step.mark.text)}
+          </StepHeading>
+          {lookHint !== undefined && <p className={styles.page}>{lookHint}</p>}
           <AnswerChoices key={current.at} current={current} question={step.mark} />
         </div>
       );

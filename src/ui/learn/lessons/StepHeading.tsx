@@ -10,10 +10,10 @@ import styles from './StepContent.module.css';
 interface TextProps {
   readonly children: string;
   /** The target of its pointer line. */
-  readonly of?: Mark['of'] | undefined;
+  readonly topic?: Mark['topic'] | undefined;
 }
 
-export function StepHeading({ children: text, of }: TextProps) {
+export function StepHeading({ children: text, topic }: TextProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   const size = { '--letters': Math.max(1, estimateTextWidth(stripMarkup(text))) } as React.CSSProperties; // a custom property
   return (
@@ -21,7 +21,7 @@ export function StepHeading({ children: text, of }: TextProps) {
       <h2 ref={heading} className={`${texts.text} ${styles.text}`} style={size}>
         <InlineMarkup>{text}</InlineMarkup>
       </h2>
-      {of !== undefined && <PointerLine text={heading} topic={of} />}
+      {topic !== undefined && <PointerLine text={heading} topic={topic} />}
     </div>
   );
 }

@@ -44,8 +44,8 @@ export function committedAnswers(assigned: AssignedLesson, steps: readonly Step[
 
 export function commitAnswer(assigned: AssignedLesson, steps: readonly Step[], step: number, answer: number): void {
   const question = questionSteps(steps).indexOf(step);
-  const asked = steps[step];
-  if (asked?.type === 'ask' && asked.mark.answers[answer] !== undefined) assigned.commit(question, answer);
+  const questionStep = steps[step];
+  if (questionStep?.type === 'ask' && questionStep.mark.answers[answer] !== undefined) assigned.commit(question, answer);
 }
 
 /** The last step that may be shown: the first unanswered question, or the end. */

@@ -4,10 +4,10 @@
  * lesson.
  */
 
-import { perApp } from '../../core/perApp.ts';
 import { LESSONS, loadLesson, runWithChallenge } from '../../../lessons/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { perApp } from '../../core/perApp.ts';
 import { originOf, type PlaybackControl, tutorialRowOf } from '../../core/stores/activity.ts';
 import type { Sessions } from '../../core/stores/consoles.ts';
 import type { PanelId } from '../../core/stores/panels.ts';
@@ -82,9 +82,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   const currentRow = () => tutorialRowOf(runs.getState().activity);
 
   function change(part: Partial<LessonState>): void {
-    const now = lessonState();
-    if (now === undefined) return;
-    const next = { ...now, ...part };
+    const current = lessonState();
+    if (current === undefined) return;
+    const next = { ...current, ...part };
     store.setState({ current: next });
     runs.getState().setActivity({ type: 'lesson', where: next.where, tutorialRow: currentRow(), navigate });
     saveLessonState(next);
@@ -92,20 +92,20 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
 
   /** Updates the current step from the playhead. */
   function syncStep(): void {
-    const now = lessonState();
+    const current = lessonState();
     const run = currentRun();
     const { phase, playing } = run.state();
-    if (now === undefined || now.where === 'branch' || now.where === 'challenge' || phase !== 'ready') return;
-    const limit = now.assigned && now.steps[lastStepOf(now)];
-    if (limit?.type === 'ask' && limit.scene === now.steps[now.at]?.scene && run.playhead() > limit.at) {
+    if (current === undefined || current.where === 'branch' || current.where === 'challenge' || phase !== 'ready') return;
+    const limit = current.assigned && current.steps[lastStepOf(current)];
+    if (limit?.type === 'ask' && limit.scene === current.steps[current.at]?.scene && run.playhead() > limit.at) {
       // Stepping by rows, or seeking in a part that has been simulated, must not pass an unanswered question.
       // Deferred, because seeking notifies this subscriber before the playhead has moved.
       queueMicrotask(() => run.seek(limit.at));
       return;
     }
-    const found = playing ? undefined : stepAt(now.steps, now.at, run.playhead());
+    const found = playing ? undefined : stepAt(current.steps, current.at, run.playhead());
     const where = found === undefined ? 'between' : 'step';
-    if (where !== now.where || (found ?? now.at) !== now.at) change({ where, at: found ?? now.at });
+    if (where !== current.where || (found ?? current.at) !== current.at) change({ where, at: found ?? current.at });
   }
 
   function subscribeToRun(): void {
@@ -117,23 +117,23 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     // A lesson that is still starting must not replace what the user has opened since.
     if (clusterKey !== before.clusterKey && !isReplacing) requestCount++;
     if (activity.type !== 'lesson') return before.activity.type === 'lesson' && close();
-    const [now, returning] = [lessonState(), previous];
-    if (run !== before.run && !isReplacing) previous = now;
-    const isSwap = run === before.before && clusterKey !== before.clusterKey && !isReplacing;
-    if (returning !== undefined && (now === undefined || isSwap)) {
-      if (now === undefined) panelsBefore = panels.getState().open;
-      return enter(now?.lesson.id === returning.lesson.id ? { ...returning, chosen: now.chosen } : returning);
+    const [current, returning] = [lessonState(), previous];
+    if (run !== before.run && !isReplacing) previous = current;
+    const isSwap = run === before.previousRun && clusterKey !== before.clusterKey && !isReplacing;
+    if (returning !== undefined && (current === undefined || isSwap)) {
+      if (current === undefined) panelsBefore = panels.getState().open;
+      return enter(current?.lesson.id === returning.lesson.id ? { ...returning, chosen: current.chosen } : returning);
     }
-    const scene = now && sceneOf(now);
-    if (run === before.run || now === undefined || scene === undefined) return;
+    const scene = current && sceneOf(current);
+    if (run === before.run || current === undefined || scene === undefined) return;
     subscribeToRun();
-    if (now.where === 'challenge' || isReplacing) return;
+    if (current.where === 'challenge' || isReplacing) return;
     if (!isUnmodifiedScene(run, scene)) {
-      if (now.where !== 'branch') nameBranch(now);
+      if (current.where !== 'branch') nameBranch(current);
       change({ where: 'branch', isAutoplay: false });
-    } else if (now.where === 'branch') {
+    } else if (current.where === 'branch') {
       change({ where: 'between' });
-      show(now.at);
+      show(current.at);
     }
   });
 
@@ -179,22 +179,22 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     saveLessonState(state);
   }
 
-  async function openScene(now: LessonState, to: number, start?: LessonStart): Promise<void> {
+  async function openScene(current: LessonState, to: number, start?: LessonStart): Promise<void> {
     const token = ++requestCount;
-    const step = now.steps[to];
-    const scene = now.lesson.scenes[step?.scene ?? 0];
+    const step = current.steps[to];
+    const scene = current.lesson.scenes[step?.scene ?? 0];
     if (step === undefined || scene === undefined) return;
-    const isFirst = now.steps[to - 1]?.scene !== step.scene;
+    const isFirst = current.steps[to - 1]?.scene !== step.scene;
     const from = isFirst && start?.tutorialRow === undefined ? Math.min(scene.place.at, step.at) : step.at;
-    const { run: saved, examples } = sceneUpTo(now.assigned ? withoutTexts(scene, now.lesson) : scene, from);
+    const { run: saved, examples } = sceneUpTo(current.assigned ? withoutTexts(scene, current.lesson) : scene, from);
     const run = openSavedRun({ ...saved, title: '' }, examples);
     if (!(await waitForStart(run, token))) return;
     if (lessonState() === undefined) panelsBefore = panels.getState().open;
     // Each step opens the panel that it refers to (see PointerLine). Another lesson's panels could cover this one's text.
-    if (lessonState()?.lesson.id !== now.lesson.id) panels.setState({ open: [], focusTarget: undefined });
+    if (lessonState()?.lesson.id !== current.lesson.id) panels.setState({ open: [], focusTarget: undefined });
     followFirstKey(app, scene);
     makeCurrent(
-      { ...now, at: to, where: 'between' },
+      { ...current, at: to, where: 'between' },
       run,
       start ? start.tutorialRow : currentRow(),
       importSessions(saved.consoles),
@@ -204,10 +204,10 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   }
 
   /** Ignores a repeated Next, which would discard the run that is starting and begin again. */
-  async function openNextScene(now: LessonState, to: number): Promise<void> {
+  async function openNextScene(current: LessonState, to: number): Promise<void> {
     if (isOpeningNextScene) return;
     isOpeningNextScene = true;
-    await openScene(now, to).finally(() => (isOpeningNextScene = false));
+    await openScene(current, to).finally(() => (isOpeningNextScene = false));
   }
 
   async function open(id: string = LESSONS[0]?.id ?? '', start: LessonStart = {}): Promise<void> {
@@ -230,17 +230,17 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const isKnown = [...LESSONS, ...assignedLessons.map(({ lesson }) => lesson)].some((each) => each.id === id);
     if (!isKnown) return saveLessonPosition(undefined);
     const { clusterKey } = runs.getState();
-    const now = await load(id, step === 'challenge' ? Number.POSITIVE_INFINITY : step, chosen);
-    if (now === undefined || clusterKey !== runs.getState().clusterKey) return;
-    const scene = sceneOf(now);
+    const current = await load(id, step === 'challenge' ? Number.POSITIVE_INFINITY : step, chosen);
+    if (current === undefined || clusterKey !== runs.getState().clusterKey) return;
+    const scene = sceneOf(current);
     const isScene = step !== 'challenge' && scene !== undefined && isUnmodifiedScene(currentRun(), scene);
     const hasLessonRun = originOf(runs.getState().activity) === 'exercise';
-    const offer = () => offerReturnToLesson(app, () => void openScene(now, now.at));
+    const offer = () => offerReturnToLesson(app, () => void openScene(current, current.at));
     if (hasLink) offer();
-    else if (isScene) enter({ ...now, where: 'between' });
-    else if (hasLessonRun && (isAway || step === 'challenge')) enter({ ...now, where: isAway ? 'branch' : 'challenge' });
+    else if (isScene) enter({ ...current, where: 'between' });
+    else if (hasLessonRun && (isAway || step === 'challenge')) enter({ ...current, where: isAway ? 'branch' : 'challenge' });
     else if (isAway) offer();
-    else await openScene(now, now.at);
+    else await openScene(current, current.at);
   }
 
   /** Continues a lesson in the run that is on the page. */
@@ -259,19 +259,19 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   }
 
   function next(mayPass = false): void {
-    const now = lessonState();
-    if (now === undefined || now.where === 'branch' || now.where === 'challenge') return;
+    const current = lessonState();
+    if (current === undefined || current.where === 'branch' || current.where === 'challenge') return;
     const run = currentRun();
-    const step = now.steps[now.at];
-    if (now.where === 'step' && step?.type === 'ask' && !now.chosen.has(now.at) && !now.isAutoplay && !mayPass) {
+    const step = current.steps[current.at];
+    if (current.where === 'step' && step?.type === 'ask' && !current.chosen.has(current.at) && !current.isAutoplay && !mayPass) {
       // An unanswered question blocks advancing. In a class, the vote takes the place of the answer buttons.
       if (!app.overlay.getState().opened.projector) document.querySelector<HTMLElement>('[data-answer]')?.focus();
       return;
     }
-    const to = Math.min(stepAfter(now.steps, now.at, run.playhead()), lastStepOf(now));
-    const goal = now.steps[to];
+    const to = Math.min(stepAfter(current.steps, current.at, run.playhead()), lastStepOf(current));
+    const goal = current.steps[to];
     if (goal === undefined) return;
-    if (goal.scene !== step?.scene) void openNextScene(now, to);
+    if (goal.scene !== step?.scene) void openNextScene(current, to);
     else if (goal.at === run.playhead() || run.state().playing) show(to);
     else {
       run.play();
@@ -280,12 +280,12 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   }
 
   function back(): void {
-    const now = lessonState();
-    if (now === undefined || now.where === 'branch' || now.where === 'challenge') return;
-    const to = stepBefore(now.steps, now.at, currentRun().playhead());
+    const current = lessonState();
+    if (current === undefined || current.where === 'branch' || current.where === 'challenge') return;
+    const to = stepBefore(current.steps, current.at, currentRun().playhead());
     change({ isAutoplay: false });
-    if (now.steps[to]?.scene === now.steps[now.at]?.scene) show(to);
-    else void openScene(now, to);
+    if (current.steps[to]?.scene === current.steps[current.at]?.scene) show(to);
+    else void openScene(current, to);
   }
 
   function navigate(control: PlaybackControl): boolean {
@@ -298,22 +298,22 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   }
 
   function returnToLesson(): void {
-    const now = lessonState();
-    if (now === undefined) return;
+    const current = lessonState();
+    if (current === undefined) return;
     const { loadManager, tree } = branches.getState();
-    const hasLessonBranch = now.where === 'branch' && tree?.branches.some(({ id }) => id === LESSON_BRANCH) === true;
+    const hasLessonBranch = current.where === 'branch' && tree?.branches.some(({ id }) => id === LESSON_BRANCH) === true;
     if (hasLessonBranch && tree.present !== LESSON_BRANCH) void loadManager().then((manager) => manager?.switchTo(LESSON_BRANCH));
-    else void openScene(now, now.at);
+    else void openScene(current, current.at);
   }
 
   async function startChallenge(): Promise<void> {
-    const now = lessonState();
-    if (now?.lesson.challenge === undefined) return;
+    const current = lessonState();
+    if (current?.lesson.challenge === undefined) return;
     const token = ++requestCount;
-    const run = openSavedRun(runWithChallenge(now.lesson.challenge));
+    const run = openSavedRun(runWithChallenge(current.lesson.challenge));
     if (!(await waitForStart(run, token))) return;
-    attachChallenge(now.lesson);
-    makeCurrent({ ...now, where: 'challenge', isAutoplay: false }, run, currentRow());
+    attachChallenge(current.lesson);
+    makeCurrent({ ...current, where: 'challenge', isAutoplay: false }, run, currentRow());
     run.play();
   }
 
@@ -324,9 +324,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
 
   /** The current question, as the current run's own object. */
   function currentQuestion(): Question | undefined {
-    const now = lessonState();
-    const step = now?.steps[now.at];
-    return now?.where === 'step' && step?.type === 'ask' ? questionIn(currentRun(), step.mark) : undefined;
+    const current = lessonState();
+    const step = current?.steps[current.at];
+    return current?.where === 'step' && step?.type === 'ask' ? questionIn(currentRun(), step.mark) : undefined;
   }
 
   // An answer, from the user or from a class vote, is locked in, and playback shows its result.
@@ -334,15 +334,15 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     if (answered === before.answered) return;
     const question = currentQuestion();
     const answer = question && answered.get(question)?.at(-1);
-    const now = lessonState();
-    if (now === undefined || answer === undefined) return;
-    change({ chosen: new Map(now.chosen).set(now.at, answer) });
+    const current = lessonState();
+    if (current === undefined || answer === undefined) return;
+    change({ chosen: new Map(current.chosen).set(current.at, answer) });
     next();
   });
 
   speedUpLongWaits(scheduler, (run) => {
-    const now = lessonState();
-    return now?.where === 'between' ? now.steps[stepAfter(now.steps, now.at, run.playhead())]?.at : undefined;
+    const current = lessonState();
+    return current?.where === 'between' ? current.steps[stepAfter(current.steps, current.at, run.playhead())]?.at : undefined;
   });
 
   function close(): void {
@@ -369,12 +369,12 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
       assignedLessons = lessons;
     },
     choose(answer) {
-      const now = lessonState();
+      const current = lessonState();
       const question = currentQuestion();
       if (question !== undefined) pageState.getState().answer(question, answer);
-      if (now?.assigned === undefined || now.where !== 'step' || now.steps[now.at]?.type !== 'ask') return;
-      commitAnswer(now.assigned, now.steps, now.at, answer);
-      change({ chosen: committedAnswers(now.assigned, now.steps) });
+      if (current?.assigned === undefined || current.where !== 'step' || current.steps[current.at]?.type !== 'ask') return;
+      commitAnswer(current.assigned, current.steps, current.at, answer);
+      change({ chosen: committedAnswers(current.assigned, current.steps) });
       next();
     },
     setAutoplay(isAutoplay) {

@@ -17,13 +17,13 @@ interface PointerGeometry {
   readonly right: number;
   /** Top edge of the text's region, px. With it, a line to the right may pass above the members. */
   readonly top?: number;
-  readonly between: readonly Rect[];
+  readonly obstacles: readonly Rect[];
 }
 
 /** The corners, from the text on, of the first route with the least overlap with obstacles. */
 export function routePointer(geometry: PointerGeometry): readonly Point[] {
   const routes = routesOf(geometry);
-  const costs = routes.map((route) => crossedBy(route, geometry.between));
+  const costs = routes.map((route) => totalOverlap(route, geometry.obstacles));
   return routes[costs.indexOf(Math.min(...costs))] ?? [];
 }
 
@@ -65,15 +65,15 @@ function routesOf({ from, to, right, top }: PointerGeometry): readonly (readonly
   return routes;
 }
 
-function crossedBy(route: readonly Point[], between: readonly Rect[]): number {
+function totalOverlap(route: readonly Point[], obstacles: readonly Rect[]): number {
   return route
     .slice(1)
-    .flatMap((to, i) => between.map((rect) => crossed(route[i] ?? to, to, rect)))
+    .flatMap((to, i) => obstacles.map((rect) => segmentOverlap(route[i] ?? to, to, rect)))
     .reduce((sum, length) => sum + length, 0);
 }
 
 /** Length in px of the part of a horizontal or vertical segment that is inside a rectangle. */
-function crossed(a: Point, b: Point, { x, y, width, height }: Rect): number {
+function segmentOverlap(a: Point, b: Point, { x, y, width, height }: Rect): number {
   const [left, right] = [Math.max(Math.min(a.x, b.x), x), Math.min(Math.max(a.x, b.x), x + width)];
   const [top, bottom] = [Math.max(Math.min(a.y, b.y), y), Math.min(Math.max(a.y, b.y), y + height)];
   return right < left || bottom < top ? 0 : Math.max(1, right - left + bottom - top);

@@ -16,19 +16,19 @@ function catchUpSpeed(waited: number, left: number): number | undefined {
 
 /** Applies only at automatic speed. @param goalOf the time of the next step, virtual µs; undefined if there is none */
 export function speedUpLongWaits(scheduler: Scheduler, goalOf: (run: Run) => number | undefined): void {
-  let since: number | undefined;
+  let waitStartMs: number | undefined;
   let spedUp: Run | undefined;
   scheduler.register((run, nowMs) => {
     const { playing, speed } = run.state();
     const goal = playing ? goalOf(run) : undefined;
     if (goal === undefined || (spedUp !== undefined && spedUp !== run)) {
-      since = undefined;
+      waitStartMs = undefined;
       spedUp?.setSpeed('auto');
       spedUp = undefined;
       return;
     }
-    since ??= nowMs;
-    const faster = spedUp === undefined && speed === 'auto' ? catchUpSpeed(nowMs - since, goal - run.playhead()) : undefined;
+    waitStartMs ??= nowMs;
+    const faster = spedUp === undefined && speed === 'auto' ? catchUpSpeed(nowMs - waitStartMs, goal - run.playhead()) : undefined;
     if (faster === undefined) return;
     spedUp = run;
     run.setSpeed(faster);

@@ -24,7 +24,7 @@ export function TutorialBar({ number, isOpening }: { readonly number: number; re
   const { commands, exhibit } = exercise;
   const related = LESSONS.find(({ id }) => id === row.related);
   // The related lesson has replaced the run that the task refers to.
-  const isAside = isInLesson && !isOpening && row.opens.type !== 'lesson';
+  const isInRelatedLesson = isInLesson && !isOpening && row.opens.type !== 'lesson';
   const restart = () => void openRow(app, number, messages.run(number));
   const navButton = (to: number, label: string, icon: 'previous' | 'next') => (
     <IconButton
@@ -42,9 +42,10 @@ export function TutorialBar({ number, isOpening }: { readonly number: number; re
         {messages.at(number, ROWS.length)}
       </Button>
       <p className={styles.text} aria-live="polite">
-        <b>{localize(language, row.claim)}</b> {!isAside && <span className={styles.task}>{localize(language, row.task)}</span>}{' '}
+        <b>{localize(language, row.claim)}</b>{' '}
+        {!isInRelatedLesson && <span className={styles.task}>{localize(language, row.task)}</span>}{' '}
         {row.correction !== undefined && <span>{localize(language, row.correction)}</span>}{' '}
-        {related !== undefined && !isAside && (
+        {related !== undefined && !isInRelatedLesson && (
           <button
             type="button"
             className={styles.related}
@@ -55,13 +56,15 @@ export function TutorialBar({ number, isOpening }: { readonly number: number; re
         )}
       </p>
       {isOpening && <span className={styles.action}>{messages.opening}</span>}
-      {commands !== undefined && !isOpening && !isAside && <RunButton exercise={exercise} onRestart={restart} />}
-      {!isOpening && (isAside || exhibit !== undefined) && (
+      {commands !== undefined && !isOpening && !isInRelatedLesson && <RunButton exercise={exercise} onRestart={restart} />}
+      {!isOpening && (isInRelatedLesson || exhibit !== undefined) && (
         <span className={styles.action}>
           <Button
-            onClick={() => (isAside || exhibit === undefined ? restart() : app.overlay.getState().open('exhibit', { exhibit }))}
+            onClick={() =>
+              isInRelatedLesson || exhibit === undefined ? restart() : app.overlay.getState().open('exhibit', { exhibit })
+            }
           >
-            {isAside ? messages.back : messages.reopen}
+            {isInRelatedLesson ? messages.back : messages.reopen}
           </Button>
         </span>
       )}

@@ -39,10 +39,10 @@ export function TutorialDialog() {
   const moveFocus = (event: KeyboardEvent) => {
     const stops = [...(event.currentTarget.querySelectorAll<HTMLElement>('input, [data-row]') ?? [])];
     const at = stops.indexOf(document.activeElement as HTMLElement); // -1 for any other element
-    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (by === undefined || at + by < 0) return;
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step === undefined || at + step < 0) return;
     event.preventDefault();
-    stops[at + by]?.focus();
+    stops[at + step]?.focus();
   };
 
   return (
@@ -87,7 +87,7 @@ export function TutorialDialog() {
             </section>
           ))}
         </div>
-        {sections.length === 0 && <p role="status">{messages.nothing}</p>}
+        {sections.length === 0 && <p role="status">{messages.noMatches}</p>}
       </div>
     </Dialog>
   );
@@ -123,8 +123,8 @@ function RowButton({ row, isVisited, onOpen }: RowButtonProps) {
 
   function targetName(target: RowTarget): string {
     if (target.type === 'page') return messages.page;
-    const heads: readonly { readonly id: string; readonly title: Row['claim'] }[] = target.type === 'lesson' ? LESSONS : SCENES;
-    const title = heads.find(({ id }) => id === target.id)?.title ?? target.id;
+    const summaries: readonly { readonly id: string; readonly title: Row['claim'] }[] = target.type === 'lesson' ? LESSONS : SCENES;
+    const title = summaries.find(({ id }) => id === target.id)?.title ?? target.id;
     return messages[target.type](localize(language, title));
   }
 }

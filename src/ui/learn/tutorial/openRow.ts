@@ -1,9 +1,9 @@
 /** Opens a row of the tutorial: a lesson step, a scene or a prepared cluster, with the view that the row refers to. */
 
-import { perApp } from '../../core/perApp.ts';
 import { loadLesson, loadScene } from '../../../lessons/index.ts';
 import { loadRunFormat, openSavedRun, type SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { perApp } from '../../core/perApp.ts';
 import { FREE, originOf, tutorialRowOf } from '../../core/stores/activity.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import type { LocalizedText } from '../../core/stores/toasts.ts';
@@ -35,19 +35,19 @@ export function openRow(app: AppServices, number: number, title: string, target 
   const state = stateOf(app);
   const { open, close } = app.overlay.getState();
   const request = { row: number };
-  const isWanted = () => app.pageState.getState().openingRow === request;
+  const isCurrentRequest = () => app.pageState.getState().openingRow === request;
   saveVisit(ROWS.length, number);
   close('tutorial');
   app.pageState.setState({ openingRow: request });
   state.opening = state.opening.then(async () => {
-    if (!isWanted()) return;
+    if (!isCurrentRequest()) return;
     try {
-      await openTarget(app, number, target, title, isWanted);
+      await openTarget(app, number, target, title, isCurrentRequest);
     } catch {
-      if (isWanted()) endTutorial(app);
+      if (isCurrentRequest()) endTutorial(app);
       return app.actions.reportChunkError();
     }
-    if (!isWanted()) return;
+    if (!isCurrentRequest()) return;
     const { exhibit, showsLog } = exerciseOf(target);
     if (showsLog === true) app.pageState.getState().setTab('log');
     showRow(app, exerciseOf(target));
@@ -106,12 +106,18 @@ function showRow(app: AppServices, { show, isRealTime }: Exercise): void {
   if (isRealTime === true) app.runs.getState().run.setSpeed(1);
 }
 
-async function openTarget(app: AppServices, row: number, target: RowTarget, title: string, isWanted: () => boolean): Promise<void> {
+async function openTarget(
+  app: AppServices,
+  row: number,
+  target: RowTarget,
+  title: string,
+  isCurrentRequest: () => boolean,
+): Promise<void> {
   const { actions, runs } = app;
   const toast: LocalizedText = (messages) => messages.persistence.opened(title, []);
   if (target.type === 'lesson') {
     const [step] = await matchingSteps(target);
-    if (!isWanted()) return;
+    if (!isCurrentRequest()) return;
     const { run: replaced, activity } = runs.getState();
     clearPage(app, 'name');
     // A step's dock tab would otherwise remember an earlier row's console, and reopen it when the step ends.
@@ -123,7 +129,7 @@ async function openTarget(app: AppServices, row: number, target: RowTarget, titl
     return;
   }
   const saved = await loadRun(target, title);
-  if (!isWanted()) return;
+  if (!isCurrentRequest()) return;
   const run = openSavedRun(saved);
   clearPage(app, (target.type === 'page' ? (target.follows ?? target.puts?.at(-1)?.[0]) : undefined) ?? 'name');
   replaceRun(app, {

@@ -4,7 +4,7 @@ import type { PageTarget } from './rows/row.ts';
 
 /** Virtual ms, long enough for the election and for each step to take effect. */
 const FIRST_STEP = 2_050;
-const BETWEEN = 200;
+const STEP_INTERVAL_MS = 200;
 
 /** Makes n1 the leader, so that a row knows which members are followers. */
 const TIMEOUTS = { '1': [10], '2': [14], '3': [17], '4': [15], '5': [19] };
@@ -21,8 +21,8 @@ export function preparedRun({ scenario = {}, puts = [], fault, watches, pausedAf
     text: `watch ${watches}`,
   };
   const steps = [...puts.map((pair) => ({ put: [...pair] })), ...(fault ? [fault] : []), ...(watch ? [watch] : [])];
-  const timeOf = (step: number, afterMs = 0) => (FIRST_STEP + step * BETWEEN + afterMs) / 1_000;
-  const end = timeOf(steps.length - 1, pausedAfterMs ?? 2 * BETWEEN);
+  const timeOf = (step: number, afterMs = 0) => (FIRST_STEP + step * STEP_INTERVAL_MS + afterMs) / 1_000;
+  const end = timeOf(steps.length - 1, pausedAfterMs ?? 2 * STEP_INTERVAL_MS);
   const running = watch && { line: `watch ${watches} --prefix`, calls: [watch.call] };
   return {
     format: 'etcdscope run 2',

@@ -8,13 +8,13 @@ export interface Progress {
   readonly last: number;
 }
 
-const NOTHING: Progress = { visited: [], last: 0 };
+const EMPTY_PROGRESS: Progress = { visited: [], last: 0 };
 
 /** @param rows the number of rows; stored numbers beyond it are ignored */
 export function readProgress(rows: number): Progress {
   const isRow = (value: unknown): value is number => Number.isInteger(value) && Number(value) >= 1 && Number(value) <= rows;
   const stored = WEB_STORAGE.tutorialProgress.read();
-  if (typeof stored !== 'object' || stored === null) return NOTHING;
+  if (typeof stored !== 'object' || stored === null) return EMPTY_PROGRESS;
   const { visited, last } = stored as Record<string, unknown>; // checked above to be an object
   return { visited: Array.isArray(visited) ? [...new Set(visited.filter(isRow))] : [], last: isRow(last) ? last : 0 };
 }

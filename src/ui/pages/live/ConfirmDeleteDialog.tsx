@@ -11,7 +11,7 @@ import type { LiveClusterProps } from './liveCluster.ts';
 export function ConfirmDeleteDialog({ live }: LiveClusterProps) {
   const messages = liveMessages(useMessages()).confirmDelete;
   const id = useId();
-  const question = useStore(live.state, (known) => known.confirmation);
+  const question = useStore(live.state, (state) => state.confirmation);
   if (question === undefined) return undefined;
   const { count, range, answer } = question;
   return (
@@ -19,7 +19,7 @@ export function ConfirmDeleteDialog({ live }: LiveClusterProps) {
       <h2 id={id} className={styles.confirm}>
         {messages.title(count)}
       </h2>
-      <p>{messages.what(range)}</p>
+      <p>{messages.warning(range)}</p>
       <p className={styles.answers}>
         {/* The focus makes Enter cancel, the safe default. */}
         <Button autoFocus onClick={() => answer(false)}>

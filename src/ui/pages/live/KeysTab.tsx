@@ -24,7 +24,7 @@ interface KeyListing {
   readonly prefix: string;
   readonly kvs: readonly KeyValue[];
   readonly count: number;
-  readonly failed: string;
+  readonly errorText: string;
 }
 
 export function KeysTab({ live, onWatch }: KeysProps) {
@@ -33,7 +33,7 @@ export function KeysTab({ live, onWatch }: KeysProps) {
   const [chosen, choose] = useState<Bytes | undefined>(undefined);
   const found = useKeyListing(live, prefix);
   if (chosen !== undefined)
-    return <History key={chosen} live={live} of={chosen} onWatch={onWatch} onClose={() => choose(undefined)} />;
+    return <History key={chosen} live={live} keyBytes={chosen} onWatch={onWatch} onClose={() => choose(undefined)} />;
   return (
     <>
       <input
@@ -47,9 +47,9 @@ export function KeysTab({ live, onWatch }: KeysProps) {
         autoCapitalize="off"
         onChange={(event) => setPrefix(event.target.value)}
       />
-      {found?.failed && <p className={styles.error}>{found.failed}</p>}
-      {found?.failed === '' && found.count === 0 && (
-        <p className={styles.secondary}>{found.prefix === '' ? messages.empty : messages.nothing(found.prefix)}</p>
+      {found?.errorText && <p className={styles.error}>{found.errorText}</p>}
+      {found?.errorText === '' && found.count === 0 && (
+        <p className={styles.secondary}>{found.prefix === '' ? messages.empty : messages.noMatches(found.prefix)}</p>
       )}
       {found !== undefined && found.kvs.length > 0 && (
         <table className={styles.table}>
@@ -106,8 +106,8 @@ function useKeyListing({ connection, state, target }: LiveClusterProps['live'], 
     };
     void fetchKeys().then((outcome) => {
       if (!isCurrent) return;
-      if (outcome.ok) setFound({ prefix, kvs: outcome.response.kvs, count: outcome.response.count, failed: '' });
-      else setFound({ prefix, kvs: [], count: 0, failed: formatApiError(outcome.error) });
+      if (outcome.ok) setFound({ prefix, kvs: outcome.response.kvs, count: outcome.response.count, errorText: '' });
+      else setFound({ prefix, kvs: [], count: 0, errorText: formatApiError(outcome.error) });
     });
     return () => {
       isCurrent = false;
@@ -117,16 +117,16 @@ function useKeyListing({ connection, state, target }: LiveClusterProps['live'], 
 }
 
 interface HistoryProps extends KeysProps {
-  readonly of: Bytes;
+  readonly keyBytes: Bytes;
   readonly onClose: () => void;
 }
 
-function History({ live: { connection, target }, of, onWatch, onClose }: HistoryProps) {
+function History({ live: { connection, target }, keyBytes, onWatch, onClose }: HistoryProps) {
   const messages = liveMessages(useMessages()).keys;
   const [history, setHistory] = useState<KeyHistory | undefined>(undefined);
-  const key = formatValue(of);
+  const key = formatValue(keyBytes);
   const read = (before: readonly KeyValue[]) =>
-    fetchKeyHistory(target, connection.getState().info?.endpoints ?? [], of, before, VERSIONS_PER_PAGE).then(setHistory);
+    fetchKeyHistory(target, connection.getState().info?.endpoints ?? [], keyBytes, before, VERSIONS_PER_PAGE).then(setHistory);
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs once, because each key mounts its own instance
   useEffect(() => void read([]), []);
   const last = history?.versions.at(-1);
@@ -134,7 +134,7 @@ function History({ live: { connection, target }, of, onWatch, onClose }: History
     <section aria-label={messages.history(key)} className={styles.history}>
       <header>
         <h2>{key}</h2>
-        <Button onClick={() => onWatch(of)}>{messages.watch}</Button>
+        <Button onClick={() => onWatch(keyBytes)}>{messages.watch}</Button>
         <CloseButton
           label={messages.close}
           // The button that opened it is gone.
@@ -153,7 +153,7 @@ function History({ live: { connection, target }, of, onWatch, onClose }: History
       {history?.end === 'more' && <Button onClick={() => void read(history.versions)}>{messages.older}</Button>}
       {history?.end === 'created' && <p className={styles.secondary}>{messages.created(last?.createRevision ?? 0)}</p>}
       {history?.end === 'compacted' && <p className={styles.secondary}>{messages.compacted}</p>}
-      {typeof history?.end === 'object' && <p className={styles.error}>{history.end.failed}</p>}
+      {typeof history?.end === 'object' && <p className={styles.error}>{history.end.errorText}</p>}
     </section>
   );
 }

@@ -23,14 +23,14 @@ interface LeaseInfo {
 interface LeaseListing {
   readonly leases: readonly LeaseInfo[];
   readonly count: number;
-  readonly failed: string;
+  readonly errorText: string;
 }
 
 export function LeasesTab({ live }: LiveClusterProps) {
   const messages = liveMessages(useMessages()).leases;
   const listing = useLeases(live);
   if (listing === undefined) return undefined;
-  if (listing.failed !== '') return <p className={styles.error}>{listing.failed}</p>;
+  if (listing.errorText !== '') return <p className={styles.error}>{listing.errorText}</p>;
   if (listing.count === 0) return <p className={styles.secondary}>{messages.empty}</p>;
   return (
     <>
@@ -38,7 +38,7 @@ export function LeasesTab({ live }: LiveClusterProps) {
         {listing.leases.map(({ id, ttl, grantedTtl, keys }) => (
           <li key={id} data-lease={id}>
             <b>{id.replace(/^0+/, '')}</b>
-            <span>{ttl < 0 ? messages.expired : messages.left(ttl, grantedTtl)}</span>
+            <span>{ttl < 0 ? messages.expired : messages.remaining(ttl, grantedTtl)}</span>
             <meter min={0} max={grantedTtl} value={Math.max(0, ttl)} aria-hidden="true" />
             <p>
               {messages.keys(keys.length)} {keys.map(formatValue).join(', ')}
@@ -62,13 +62,13 @@ function useLeases({ connection, state, target }: LiveClusterProps['live']): Lea
     const endpoints = connection.getState().info?.endpoints ?? [];
     const fetchLeases = async (): Promise<LeaseListing> => {
       const listed = await sendRequest(target, endpoints, { type: 'leaseLeases' });
-      if (!listed.ok) return { leases: [], count: 0, failed: formatApiError(listed.error) };
+      if (!listed.ok) return { leases: [], count: 0, errorText: formatApiError(listed.error) };
       const { leases } = listed.response;
       const requests = leases
         .slice(0, MAX_LEASES)
         .map((id) => sendRequest(target, endpoints, { type: 'leaseTimeToLive', id, keys: true }));
       const answers = await Promise.all(requests);
-      return { leases: answers.flatMap((answer) => (answer.ok ? answer.response : [])), count: leases.length, failed: '' };
+      return { leases: answers.flatMap((answer) => (answer.ok ? answer.response : [])), count: leases.length, errorText: '' };
     };
     void fetchLeases().then((next) => {
       if (isCurrent) setListing(next);

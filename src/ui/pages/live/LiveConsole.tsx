@@ -112,7 +112,7 @@ export function LiveConsole({ live }: LiveClusterProps) {
               className={lines.line}
               data-kind={line.kind}
               data-form={lineFormat(line)}
-              data-diagnostic={line.kind === 'stderr' && isLogOrProgressLine(line.text) ? 'whole' : undefined}
+              data-diagnostic={line.kind === 'stderr' && isLogOrProgressLine(line.text) ? 'complete' : undefined}
               style={hangingIndent(line)}
             >
               <ScrollbackLine line={line} prompt="$ " messages={allMessages} />
@@ -135,7 +135,7 @@ export function LiveConsole({ live }: LiveClusterProps) {
             atEnd.current = true;
           }}
           onOffer={setOffer}
-          known={{ ...EMPTY_COMPLETION_DATA, endpoints }}
+          completionData={{ ...EMPTY_COMPLETION_DATA, endpoints }}
           namesOf={(prefix) => fetchCompletions(live, prefix)}
         />
         {session.running !== undefined && (

@@ -29,8 +29,8 @@ export function LivePage({ live, language: chosen, initialMessages }: LiveProps)
     live.setMessages(messages);
     document.title = liveMessages(messages).title;
   }, [live, messages]);
-  const state = useStore(live.connection, (link) => link.state);
-  const hasCluster = useStore(live.connection, (link) => link.info !== undefined);
+  const state = useStore(live.connection, (connection) => connection.state);
+  const hasCluster = useStore(live.connection, (connection) => connection.info !== undefined);
   return (
     <MessagesProvider messages={messages}>
       <div className={styles.page} data-link={state}>
@@ -49,8 +49,8 @@ interface HeaderProps extends LiveClusterProps {
 
 function Header({ live, language, onLanguage }: HeaderProps) {
   const messages = liveMessages(useMessages());
-  const info = useStore(live.connection, (link) => link.info);
-  const mayWrite = useStore(live.state, (known) => known.mayWrite);
+  const info = useStore(live.connection, (connection) => connection.info);
+  const mayWrite = useStore(live.state, (liveState) => liveState.mayWrite);
   const other = LANGUAGES.find((each) => each.language !== language);
   const [first = '', ...others] = info?.endpoints ?? [];
   return (
@@ -59,7 +59,7 @@ function Header({ live, language, onLanguage }: HeaderProps) {
       {info !== undefined && (
         <p className={styles.endpoints} title={info.endpoints.join(', ')}>
           <b>{first}</b> {others.length > 0 && messages.others(others.length)}
-          {info.user !== undefined && ` · ${messages.as(info.user)}`}
+          {info.user !== undefined && ` · ${messages.asUser(info.user)}`}
         </p>
       )}
       <span className={styles.right}>
@@ -106,13 +106,13 @@ function ClusterView({ live }: LiveClusterProps) {
   const id = useId();
   const [chosen, choose] = useState<Tab>('members');
   const watches = useWatches(live);
-  const isDisconnected = useStore(live.connection, (link) => link.state !== 'connected');
+  const isDisconnected = useStore(live.connection, (connection) => connection.state !== 'connected');
   const parts: readonly Tab[] = phone ? ALL_TABS : STORE_TABS;
   const part = parts.includes(chosen) ? chosen : (parts[0] ?? 'keys');
   const moveTabFocus = (event: KeyboardEvent) => {
-    const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-    const next = parts[(parts.indexOf(part) + by + parts.length) % parts.length];
-    if (by === 0 || next === undefined) return;
+    const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+    const next = parts[(parts.indexOf(part) + step + parts.length) % parts.length];
+    if (step === 0 || next === undefined) return;
     event.preventDefault();
     choose(next);
     document.getElementById(`${id}-${next}`)?.focus();

@@ -28,16 +28,16 @@ export function MemberCards({ live }: LiveClusterProps) {
 function MemberCard({ member }: { readonly member: MemberStatus }) {
   const messages = liveMessages(useMessages()).member;
   const { id, name, status, isLearner, lag, errorText } = member;
-  const leads = status?.leader === id;
+  const isLeader = status?.leader === id;
   const hasNoLeader = status !== undefined && /^0*$/.test(status.leader);
-  const role = status === undefined ? 'silent' : hasNoLeader ? 'alone' : leads ? 'leads' : isLearner ? 'learner' : 'follows';
+  const role = status === undefined ? 'silent' : hasNoLeader ? 'alone' : isLeader ? 'leads' : isLearner ? 'learner' : 'follows';
   const summary = {
     name,
     health: status === undefined ? 'stopped' : 'up',
-    role: leads ? 'leader' : 'follower',
+    role: isLeader ? 'leader' : 'follower',
     term: status?.raftTerm ?? 0,
-    crown: leads ? 'solid' : 'none',
-    state: leads ? 'leader' : 'follower',
+    leaderMark: isLeader ? 'solid' : 'none',
+    state: isLeader ? 'leader' : 'follower',
   } as const;
   const facts = [
     [messages.health, status && (errorText === '' ? messages.healthy : messages.unhealthy)],

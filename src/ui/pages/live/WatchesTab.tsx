@@ -16,7 +16,7 @@ interface PanelWatch {
   readonly number: number;
   /** The range, written as arguments of `etcdctl watch`. */
   readonly text: string;
-  readonly watching: WatchState;
+  readonly watchState: WatchState;
 }
 
 interface PanelWatches {
@@ -42,10 +42,10 @@ export function useWatches({ connection, target }: LiveCluster): PanelWatches {
     add(key, isPrefix) {
       const number = next.current++;
       const text = `${formatValue(key)}${isPrefix ? ' --prefix' : ''}`.trimStart();
-      setAll((before) => [{ number, text, watching: { state: 'opening', reason: '', items: [] } }, ...before]);
+      setAll((before) => [{ number, text, watchState: { state: 'opening', reason: '', items: [] } }, ...before]);
       const range = keyRange(key, isPrefix, false, '');
-      const end = startResumingWatch(target, connection.getState().info?.endpoints ?? [], range, Date.now, (watching) =>
-        setAll((before) => before.map((each) => (each.number === number ? { ...each, watching } : each))),
+      const end = startResumingWatch(target, connection.getState().info?.endpoints ?? [], range, Date.now, (watchState) =>
+        setAll((before) => before.map((each) => (each.number === number ? { ...each, watchState } : each))),
       );
       open.current.set(number, end);
     },
@@ -63,7 +63,7 @@ interface WatchesProps extends LiveClusterProps {
 
 export function WatchesTab({ live, watches }: WatchesProps) {
   const messages = liveMessages(useMessages()).watches;
-  const typed = useStore(live.consoleWatches);
+  const consoleWatches = useStore(live.consoleWatches);
   const [key, setKey] = useState('');
   const [isPrefix, setPrefix] = useState(false);
   const begin = (event: FormEvent) => {
@@ -93,28 +93,28 @@ export function WatchesTab({ live, watches }: WatchesProps) {
           {messages.prefix}
         </label>
       </form>
-      {watches.all.length + typed.length === 0 && <p className={styles.secondary}>{messages.empty}</p>}
-      {typed.map(({ number, text }) => (
+      {watches.all.length + consoleWatches.length === 0 && <p className={styles.secondary}>{messages.empty}</p>}
+      {consoleWatches.map(({ number, text }) => (
         <section key={`typed ${number}`} className={styles.watch} aria-label={text}>
           <header>
             <h2>{text}</h2>
             <span>{messages.open}</span>
           </header>
-          <p className={styles.secondary}>{messages.typed}</p>
+          <p className={styles.secondary}>{messages.runsInConsole}</p>
         </section>
       ))}
-      {watches.all.map(({ number, text, watching }) => (
-        <section key={number} className={styles.watch} aria-label={text} data-state={watching.state}>
+      {watches.all.map(({ number, text, watchState }) => (
+        <section key={number} className={styles.watch} aria-label={text} data-state={watchState.state}>
           <header>
             <h2>{text}</h2>
-            <span>{messages[watching.state]}</span>
+            <span>{messages[watchState.state]}</span>
             <CloseButton label={messages.end(text)} onClick={() => watches.end(number)} />
           </header>
-          {watching.state === 'cancelled' && <p className={styles.error}>{watching.reason}</p>}
-          {watching.items.length === 0 && watching.state === 'open' && <p className={styles.secondary}>{messages.noEvents}</p>}
+          {watchState.state === 'cancelled' && <p className={styles.error}>{watchState.reason}</p>}
+          {watchState.items.length === 0 && watchState.state === 'open' && <p className={styles.secondary}>{messages.noEvents}</p>}
           <div role="log" aria-label={text}>
             <ol>
-              {watching.items.map((item, at) => (
+              {watchState.items.map((item, at) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: a transaction changes several keys at one revision
                 <WatchItem key={at} item={item} />
               ))}
@@ -129,7 +129,7 @@ export function WatchesTab({ live, watches }: WatchesProps) {
 function WatchItem({ item }: { readonly item: WatchChange | WatchGap }) {
   const all = useMessages();
   const messages = liveMessages(all).watches;
-  if (item.is === 'gap') {
+  if (item.kind === 'gap') {
     const { from, to, missed, compacted } = item;
     return (
       <li className={styles.gap} data-missed={missed}>

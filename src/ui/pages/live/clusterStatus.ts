@@ -29,16 +29,16 @@ export async function fetchClusterStatus(target: ConsoleTarget, endpoints: reado
     endpoint,
     await sendRequest(target, [endpoint], { type: 'status' }),
   ];
-  const [listed, ...named] = await Promise.all([
+  const [listed, ...endpointResults] = await Promise.all([
     sendRequest(target, endpoints, { type: 'memberList', linearizable: false }),
     ...endpoints.map(statusAt),
   ]);
   const members = listed.ok ? listed.response.members : [];
-  const seen = new Set(named.flatMap(([, answer]) => (answer.ok ? [answer.response.header.memberId] : [])));
+  const seen = new Set(endpointResults.flatMap(([, answer]) => (answer.ok ? [answer.response.header.memberId] : [])));
   // Try the remaining members at their advertised client URLs, which may be unreachable from this machine.
   const unseen = members.filter(({ id, clientUrls }) => !seen.has(id) && clientUrls.length > 0);
   const others = await Promise.all(unseen.map(({ clientUrls }) => statusAt(clientUrls[0] ?? '')));
-  return clusterStatusOf(members, [...named, ...others]);
+  return clusterStatusOf(members, [...endpointResults, ...others]);
 }
 
 /** @param answers the Status results, each paired with the endpoint that was queried */

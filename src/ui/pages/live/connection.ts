@@ -47,7 +47,7 @@ export function openConnection(): ClusterConnection {
         connection = openRemoteTarget(channel, 'live', undefined);
         state.setState({ state: 'connected', info: info as ClusterInfo }); // the server sends nothing else on this stream
       },
-      onEnd: (why) => (why === UNKNOWN ? state.setState({ state: 'none' }) : onDisconnect()),
+      onEnd: (reason) => (reason === UNKNOWN ? state.setState({ state: 'none' }) : onDisconnect()),
     });
   }
 

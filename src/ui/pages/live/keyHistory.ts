@@ -7,7 +7,7 @@ export interface KeyHistory {
   /** Newest first. */
   readonly versions: readonly KeyValue[];
   /** Why the list ends: older versions remain, the key's creation was reached, older ones are compacted, or a request failed. */
-  readonly end: 'more' | 'created' | 'compacted' | { readonly failed: string };
+  readonly end: 'more' | 'created' | 'compacted' | { readonly errorText: string };
 }
 
 /** @param before the versions already fetched @param count the maximum number of versions to add */
@@ -25,7 +25,7 @@ export async function fetchKeyHistory(
     const revision = last === undefined ? 0 : last.modRevision - 1;
     const outcome = await sendRequest(target, endpoints, { ...rangeRequest(key, ''), revision });
     if (!outcome.ok)
-      return { versions, end: outcome.error.code === 'compacted' ? 'compacted' : { failed: formatApiError(outcome.error) } };
+      return { versions, end: outcome.error.code === 'compacted' ? 'compacted' : { errorText: formatApiError(outcome.error) } };
     const [kv] = outcome.response.kvs;
     if (kv === undefined) return { versions, end: 'created' };
     versions.push(kv);

@@ -48,60 +48,60 @@ export interface LiveClusterProps {
 const POLL_INTERVAL_MS = 2_000;
 
 export function createLiveCluster(initialMessages: Messages): LiveCluster {
-  const link = openConnection();
+  const connection = openConnection();
   let messages = liveMessages(initialMessages);
-  const known = createStore<LiveState>()(() => ({ cluster: undefined, pollCount: 0, mayWrite: false, confirmation: undefined }));
-  const rules: WritePolicy = {
-    mayWrite: () => known.getState().mayWrite,
+  const store = createStore<LiveState>()(() => ({ cluster: undefined, pollCount: 0, mayWrite: false, confirmation: undefined }));
+  const policy: WritePolicy = {
+    mayWrite: () => store.getState().mayWrite,
     errorText: (reason) => messages[reason],
-    confirm: (count, removals, withdrawn) =>
+    confirm: (count, removals, signal) =>
       new Promise((resolve) => {
         const range = removals.map((removal) => describeDeletion(messages, removal)).join(', ');
         const answer = (isConfirmed: boolean) => {
           // A newer confirmation may have replaced this one.
-          if (known.getState().confirmation?.answer === answer) known.setState({ confirmation: undefined });
+          if (store.getState().confirmation?.answer === answer) store.setState({ confirmation: undefined });
           resolve(isConfirmed);
         };
-        withdrawn.addEventListener('abort', () => answer(false));
+        signal.addEventListener('abort', () => answer(false));
         // Only one confirmation can be open, so a new one declines the previous one.
-        known.getState().confirmation?.answer(false);
-        known.setState({ confirmation: { count, range, answer } });
+        store.getState().confirmation?.answer(false);
+        store.setState({ confirmation: { count, range, answer } });
       }),
   };
 
   async function poll(): Promise<void> {
-    const { state, info } = link.state.getState();
+    const { state, info } = connection.state.getState();
     if (state === 'connected' && info !== undefined && !document.hidden) {
-      const cluster = await fetchClusterStatus(link.target, info.endpoints);
-      known.setState(({ pollCount }) => ({ cluster, pollCount: pollCount + 1 }));
+      const cluster = await fetchClusterStatus(connection.target, info.endpoints);
+      store.setState(({ pollCount }) => ({ cluster, pollCount: pollCount + 1 }));
     }
     setTimeout(() => void poll(), POLL_INTERVAL_MS);
   }
 
-  link.state.subscribe(({ state }, before) => {
+  connection.state.subscribe(({ state }, before) => {
     if (state === 'connected' && before.info === undefined) void poll();
     // The last status may be stale once the connection is lost.
-    if (state === 'disconnected') known.setState({ cluster: undefined });
+    if (state === 'disconnected') store.setState({ cluster: undefined });
   });
-  const target = withWriteGuard(link.target, rules);
-  const typed = createStore<readonly ConsoleWatch[]>()(() => []);
+  const target = withWriteGuard(connection.target, policy);
+  const consoleWatches = createStore<readonly ConsoleWatch[]>()(() => []);
   return {
-    connection: link.state,
-    state: known,
+    connection: connection.state,
+    state: store,
     target,
-    consoleTarget: trackWatches(target, typed),
-    consoleWatches: typed,
+    consoleTarget: trackWatches(target, consoleWatches),
+    consoleWatches: consoleWatches,
     setMessages(next) {
       messages = liveMessages(next);
     },
   };
 }
 
-function describeDeletion({ confirmDelete: sure }: ReturnType<typeof liveMessages>, removal: DeleteRequest): string {
-  if (removal.type === 'leaseRevoke') return sure.lease(removal.id.replace(/^0+/, ''));
+function describeDeletion({ confirmDelete: texts }: ReturnType<typeof liveMessages>, removal: DeleteRequest): string {
+  if (removal.type === 'leaseRevoke') return texts.lease(removal.id.replace(/^0+/, ''));
   const { key, rangeEnd } = removal;
   const name = formatValue(key);
-  if (rangeEnd === '') return sure.one(name);
-  if (rangeEnd === '\0') return key === '\0' ? sure.all : sure.from(name);
-  return rangeEnd === prefixEnd(key) ? sure.prefix(name) : sure.between(name, formatValue(rangeEnd));
+  if (rangeEnd === '') return texts.one(name);
+  if (rangeEnd === '\0') return key === '\0' ? texts.all : texts.from(name);
+  return rangeEnd === prefixEnd(key) ? texts.prefix(name) : texts.between(name, formatValue(rangeEnd));
 }

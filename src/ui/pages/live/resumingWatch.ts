@@ -5,7 +5,7 @@ import { formatValue } from './formatValue.ts';
 import { formatApiError } from './sendRequest.ts';
 
 export interface WatchChange {
-  readonly is: 'change';
+  readonly kind: 'change';
   readonly revision: number;
   readonly key: string;
   /** undefined: the key was deleted. */
@@ -14,7 +14,7 @@ export interface WatchChange {
 
 /** A period without a connection. Times are in ms since 1970. */
 export interface WatchGap {
-  readonly is: 'gap';
+  readonly kind: 'gap';
   readonly from: number;
   /** Undefined while still disconnected. */
   readonly to: number | undefined;
@@ -43,9 +43,9 @@ export function startResumingWatch(
   endpoints: readonly string[],
   range: { readonly key: Bytes; readonly rangeEnd: Bytes },
   clock: () => number,
-  onChange: (watching: WatchState) => void,
+  onChange: (watchState: WatchState) => void,
 ): () => void {
-  let watching: WatchState = { state: 'opening', reason: '', items: [] };
+  let watchState: WatchState = { state: 'opening', reason: '', items: [] };
   /** The first revision not yet received. 0 starts at the next change. */
   let nextRevision = 0;
   /** Events up to this revision occurred while disconnected. */
@@ -54,13 +54,13 @@ export function startResumingWatch(
   let isEnded = false;
 
   const update = (patch: Partial<WatchState>) => {
-    watching = { ...watching, ...patch };
-    onChange(watching);
+    watchState = { ...watchState, ...patch };
+    onChange(watchState);
   };
   /** Updates the most recent gap. */
   const updateGap = (patch: (gap: WatchGap) => Partial<WatchGap>) => {
-    const at = watching.items.findLastIndex((item) => item.is === 'gap');
-    update({ items: watching.items.map((item, i) => (i === at && item.is === 'gap' ? { ...item, ...patch(item) } : item)) });
+    const at = watchState.items.findLastIndex((item) => item.kind === 'gap');
+    update({ items: watchState.items.map((item, i) => (i === at && item.kind === 'gap' ? { ...item, ...patch(item) } : item)) });
   };
 
   const open = () => {
@@ -85,7 +85,7 @@ export function startResumingWatch(
     }
     if (created) {
       if (nextRevision === 0) nextRevision = header.revision + 1;
-      else if (watching.state === 'reconnecting') {
+      else if (watchState.state === 'reconnecting') {
         missedTo = header.revision;
         updateGap(() => ({ to: clock() }));
       }
@@ -93,7 +93,7 @@ export function startResumingWatch(
     }
     const changes = events.map(
       ({ type, kv }): WatchChange => ({
-        is: 'change',
+        kind: 'change',
         revision: kv.modRevision,
         key: formatValue(kv.key),
         value: type === 'delete' ? undefined : formatValue(kv.value),
@@ -104,13 +104,13 @@ export function startResumingWatch(
     const last = changes.at(-1);
     if (last === undefined) return;
     nextRevision = last.revision + 1;
-    update({ items: [...watching.items, ...changes].slice(-MAX_ITEMS) });
+    update({ items: [...watchState.items, ...changes].slice(-MAX_ITEMS) });
   };
 
-  const onDisconnect = (why: string) => {
-    if (watching.state === 'open') {
-      const gap: WatchGap = { is: 'gap', from: clock(), to: undefined, missed: 0, compacted: 0 };
-      update({ state: 'reconnecting', reason: why, items: [...watching.items, gap] });
+  const onDisconnect = (reason: string) => {
+    if (watchState.state === 'open') {
+      const gap: WatchGap = { kind: 'gap', from: clock(), to: undefined, missed: 0, compacted: 0 };
+      update({ state: 'reconnecting', reason: reason, items: [...watchState.items, gap] });
     }
     pending = target.sleep(RECONNECT_DELAY, open);
   };

@@ -16,22 +16,22 @@ export interface WritePolicy {
   /**
    * Resolves to true if the user confirms.
    * @param count the number of existing keys that may be deleted
-   * @param withdrawn aborts if the request is cancelled
+   * @param abortSignal aborts if the request is cancelled
    */
-  confirm(count: number, deletions: readonly DeleteRequest[], withdrawn: AbortSignal): Promise<boolean>;
+  confirm(count: number, deletions: readonly DeleteRequest[], abortSignal: AbortSignal): Promise<boolean>;
   /** The error text for a write that is not allowed (`refused`) or a delete that the user declined (`kept`). */
-  errorText(reason: 'refused' | 'kept'): string;
+  errorText(reason: 'refused' | 'deleteCancelled'): string;
 }
 
-export function withWriteGuard(target: ConsoleTarget, rules: WritePolicy): ConsoleTarget {
-  const refuse = (reason: 'refused' | 'kept') =>
-    ({ ok: false, error: { code: 'foreign', grpc: 'PermissionDenied', text: utf8Encode(rules.errorText(reason)) } }) as const;
+export function withWriteGuard(target: ConsoleTarget, policy: WritePolicy): ConsoleTarget {
+  const refuse = (reason: 'refused' | 'deleteCancelled') =>
+    ({ ok: false, error: { code: 'foreign', grpc: 'PermissionDenied', text: utf8Encode(policy.errorText(reason)) } }) as const;
   return {
     ...target,
     request(call, onReply, onFailed) {
       const { request } = call;
       if (isReadOnly(request)) return target.request(call, onReply, onFailed);
-      if (!rules.mayWrite()) {
+      if (!policy.mayWrite()) {
         onReply(refuse('refused'));
         return { id: undefined, cancel() {} };
       }
@@ -44,10 +44,10 @@ export function withWriteGuard(target: ConsoleTarget, rules: WritePolicy): Conso
         const counted = await countDeletedKeys(target, call, request);
         if (signal.aborted) return;
         if (!counted.ok) return onReply(counted);
-        const isConfirmed = counted.count === 0 || (await rules.confirm(counted.count, deletions, signal));
+        const isConfirmed = counted.count === 0 || (await policy.confirm(counted.count, deletions, signal));
         if (signal.aborted) return;
         if (isConfirmed) pending = target.request(call, onReply, onFailed);
-        else onReply(refuse('kept'));
+        else onReply(refuse('deleteCancelled'));
       };
       void decide();
       return {

@@ -17,13 +17,13 @@ export const MAX_COMMAND_CALLS = 1_000;
 
 /**
  * @param until later lines are dropped, virtual µs
- * @param again the number of a command that will be resumed, and so prints its lines again
+ * @param resumedCommand the number of a command that will be resumed, and so prints its lines again
  * @param format formats a hint
  */
 export function exportLines(
   tab: ConsoleTab,
   until: number,
-  again: number | undefined,
+  resumedCommand: number | undefined,
   format: (hint: Hint) => string,
 ): readonly KeptLine[] {
   const { lines, finished } = tab.session;
@@ -31,7 +31,7 @@ export function exportLines(
   const ends = new Map(finished.map((command) => [command.command, command]));
   return lines.flatMap((line): KeptLine | readonly [] => {
     const { at } = line;
-    if (at > until || line.command === again) return [];
+    if (at > until || line.command === resumedCommand) return [];
     switch (line.kind) {
       case 'echo': {
         if (read.has(line.number)) return { at, read: line.text };
@@ -55,14 +55,14 @@ export function exportLines(
 }
 
 function endOf({ until, exit, calls }: FinishedCommand) {
-  const how = exit.signal === undefined ? { exit: exit.code & 255 } : { exit: 0, signal: exit.signal };
-  return { until, ...how, calls: calls.slice(-MAX_COMMAND_CALLS) };
+  const exitStatus = exit.signal === undefined ? { exit: exit.code & 255 } : { exit: 0, signal: exit.signal };
+  return { until, ...exitStatus, calls: calls.slice(-MAX_COMMAND_CALLS) };
 }
 
 type Scrollback = Pick<SessionState, 'lines' | 'nextLine' | 'finished' | 'nextCommand'> & Pick<ConsoleTab, 'asked'>;
 
 /** @param member the member that the console is connected to now */
-export function importLines(kept: readonly KeptLine[], member: number): Scrollback {
+export function importLines(storedLines: readonly KeptLine[], member: number): Scrollback {
   const lines: SessionLine[] = [];
   const finished: FinishedCommand[] = [];
   const asked = [{ fromLine: 0, member }];
@@ -73,7 +73,7 @@ export function importLines(kept: readonly KeptLine[], member: number): Scrollba
     const last = finished.at(-1);
     if (last?.command === command && last.exit.code !== 0) lines.push({ ...base(last.until), kind: 'exit', exit: last.exit });
   };
-  for (const line of kept) {
+  for (const line of storedLines) {
     const { at } = line;
     if ('typed' in line) {
       end();
@@ -105,15 +105,15 @@ function revisionOf({ revision }: { readonly revision?: number | undefined }) {
 export function newestLines(tabs: readonly KeptTab[], budget: LineBudget): readonly KeptTab[] {
   // Reversed, so that among lines with the same time the later one counts as newer.
   const all = tabs.flatMap(({ lines }) => lines).reverse();
-  const kept = new Map<KeptLine, KeptLine>();
+  const storedLines = new Map<KeptLine, KeptLine>();
   let { characters } = budget;
   for (const line of all.sort((a, b) => b.at - a.at).slice(0, budget.lines)) {
     const short = truncate(line, budget.width);
     characters -= textOf(short).length;
     if (characters < 0) break;
-    kept.set(line, short);
+    storedLines.set(line, short);
   }
-  return tabs.map((tab) => ({ ...tab, lines: tab.lines.flatMap((line) => kept.get(line) ?? []) }));
+  return tabs.map((tab) => ({ ...tab, lines: tab.lines.flatMap((line) => storedLines.get(line) ?? []) }));
 }
 
 function textOf(line: KeptLine): string {

@@ -1,5 +1,12 @@
 /** Converts a run to the format of files and links, either up to the playhead or whole. */
-import { commandAt, type Hint, isLogOrProgressLine, isOpenHint, settledIndexOf, withSettledIndex } from '../../../console/index.ts';
+import {
+  commandAt,
+  type Hint,
+  isLogOrProgressLine,
+  isUnknownOutcomeHint,
+  settledIndexOf,
+  withSettledIndex,
+} from '../../../console/index.ts';
 import { ENGLISH, formatHint, type Messages } from '../../../i18n/index.ts';
 import type { KeptTab, Run, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
@@ -21,18 +28,18 @@ export function exportToPlayhead(run: Run, sessions: Sessions | undefined, messa
   const { atLive } = run.state();
   // The frame at the playhead includes the events at that instant.
   const end = atLive ? run.live() : Math.min(run.live(), run.playhead() + 1);
-  return upTo(end, end, dataOf(run), sessions, hintsOf(run, messages));
+  return exportUpTo(end, end, dataOf(run), sessions, hintFormatterOf(run, messages));
 }
 
 /** The whole run, which opens at the current playhead. @param messages see {@link exportToPlayhead} */
 export function exportWholeRun(run: Run, sessions: Sessions | undefined, messages: Messages = ENGLISH): SavedRun {
-  return upTo(run.live(), run.playhead(), dataOf(run), sessions, hintsOf(run, messages));
+  return exportUpTo(run.live(), run.playhead(), dataOf(run), sessions, hintFormatterOf(run, messages));
 }
 
 /** Like {@link exportWholeRun}, for a run that is not running. */
 export function exportSerializedRun(stored: SerializedRun, messages: Messages): SavedRun {
   const { scenario, journal, undone, live, playhead, isPlaying, about, sessions } = stored;
-  return upTo(live, playhead, { scenario, journal, undone, live, isPlaying, about }, sessions, (hint) =>
+  return exportUpTo(live, playhead, { scenario, journal, undone, live, isPlaying, about }, sessions, (hint) =>
     formatHint(messages, hint),
   );
 }
@@ -52,13 +59,13 @@ function dataOf(run: Run): RunData {
 }
 
 /** Formats hints with the outcomes that the run knows by now. */
-function hintsOf(run: Run, messages: Messages): (hint: Hint) => string {
+function hintFormatterOf(run: Run, messages: Messages): (hint: Hint) => string {
   const frame = run.frame();
-  return (hint) => formatHint(messages, isOpenHint(hint) ? withSettledIndex(hint, settledIndexOf(frame, hint)) : hint);
+  return (hint) => formatHint(messages, isUnknownOutcomeHint(hint) ? withSettledIndex(hint, settledIndexOf(frame, hint)) : hint);
 }
 
 /** @param at the time at which it opens */
-function upTo(
+function exportUpTo(
   end: number,
   at: number,
   run: RunData,
@@ -66,12 +73,12 @@ function upTo(
   formatHintText: (hint: Hint) => string,
 ): SavedRun {
   const executed = run.journal.filter(({ at }) => at < end);
-  const undone = (end >= run.live ? run.undone : []).map((action, i) => ({ at: end, order: executed.length + i, action }));
-  const journal = [...executed, ...undone];
+  const pending = (end >= run.live ? run.undone : []).map((action, i) => ({ at: end, order: executed.length + i, action }));
+  const journal = [...executed, ...pending];
   const calls = new Set(journal.map(({ action }) => (action.type === 'call' ? action.call : 0)));
   const tabs = (sessions?.tabs ?? []).slice(-MAX_TABS);
   const until = end >= run.live ? Number.POSITIVE_INFINITY : end - 1;
-  const kept = tabs.map((tab) => exportTab(tab, { end, until, calls, say: formatHintText }));
+  const exportedTabs = tabs.map((tab) => exportTab(tab, { end, until, calls, formatHintText: formatHintText }));
   return {
     title: run.about.title,
     scenario: run.scenario,
@@ -79,7 +86,7 @@ function upTo(
     end,
     place: { at, isPlaying: run.isPlaying },
     consoles: {
-      tabs: newestLines(kept, FILE_BUDGET),
+      tabs: newestLines(exportedTabs, FILE_BUDGET),
       front: Math.max(
         0,
         tabs.findIndex(({ client }) => client === sessions?.active),
@@ -109,25 +116,25 @@ export function trimForLink({ consoles, ...run }: SavedRun, budget = LINK_BUDGET
 }
 
 /** How much of a run is exported. */
-interface Extent {
+interface TabExportOptions {
   readonly end: number;
   /** Lines after this time are dropped. */
   readonly until: number;
   /** The calls made before `end`. */
   readonly calls: ReadonlySet<number>;
-  readonly say: (hint: Hint) => string;
+  readonly formatHintText: (hint: Hint) => string;
 }
 
-function exportTab(tab: ConsoleTab, { end, until, calls: known, say: formatHintText }: Extent): KeptTab {
+function exportTab(tab: ConsoleTab, { end, until, calls: known, formatHintText }: TabExportOptions): KeptTab {
   const { client, member, session } = tab;
   const inProgress = commandAt(session, end);
   const calls = inProgress?.calls.filter((call) => known.has(call)) ?? [];
-  const again = calls.length === 0 || calls.length > MAX_COMMAND_CALLS ? undefined : inProgress;
+  const resumedCommand = calls.length === 0 || calls.length > MAX_COMMAND_CALLS ? undefined : inProgress;
   return {
     client,
     member,
     history: session.history.slice(-MAX_LINES),
-    lines: exportLines(tab, until, again?.command, formatHintText),
-    ...(again === undefined ? {} : { running: { line: again.line, calls } }),
+    lines: exportLines(tab, until, resumedCommand?.command, formatHintText),
+    ...(resumedCommand === undefined ? {} : { running: { line: resumedCommand.line, calls } }),
   };
 }

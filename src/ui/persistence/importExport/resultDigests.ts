@@ -21,17 +21,17 @@ export async function computeDigests(
   timeoutMs: number,
 ): Promise<readonly Digest[]> {
   const found: Digest[] = [];
-  let isOver = false;
+  let isTimedOut = false;
   const compute = async () => {
     for (const at of new Set([end, ...marks.map((mark) => mark.at)])) {
       const digest = await run.query('resultDigest', at);
-      if (isOver) return;
+      if (isTimedOut) return;
       found.push({ at, digest });
     }
   };
   const timeout = new Promise<void>((resolve) => setTimeout(resolve, timeoutMs));
   await Promise.race([compute().catch(() => undefined), timeout]); // a failed run is exported without digests
-  isOver = true;
+  isTimedOut = true;
   return found.toSorted((a, b) => a.at - b.at);
 }
 
@@ -41,12 +41,12 @@ export async function computeDigests(
  * @returns the time of the last match before the first mismatch, 0 if the first digest differs, undefined if none differs
  */
 export async function lastMatchingTime(run: Pick<RunHistory, 'query'>, digests: readonly Digest[]): Promise<number | undefined> {
-  let same = 0;
+  let lastMatch = 0;
   for (const { at, digest } of digests) {
     const now = await run.query('resultDigest', at);
     if (versionOf(now) !== versionOf(digest)) continue;
-    if (now !== digest) return same;
-    same = at;
+    if (now !== digest) return lastMatch;
+    lastMatch = at;
   }
   return undefined;
 }

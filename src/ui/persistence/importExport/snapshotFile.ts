@@ -25,8 +25,8 @@ async function read(file: Blob): Promise<SnapshotFile['outcome']> {
   try {
     const { PRECHECK_BYTES, readSnapshot, precheckSnapshot } = await loadSnapshotReader();
     const [head, tail] = await Promise.all([bytesOfFile(file.slice(0, PRECHECK_BYTES)), bytesOfFile(file.slice(-PRECHECK_BYTES))]);
-    const refusal = precheckSnapshot(head, tail, file.size);
-    return refusal === undefined ? readSnapshot(await bytesOfFile(file)) : fail(refusal);
+    const precheckError = precheckSnapshot(head, tail, file.size);
+    return precheckError === undefined ? readSnapshot(await bytesOfFile(file)) : fail(precheckError);
   } catch (error) {
     // A folder, a deleted file, or a chunk that failed to load.
     return fail({ code: 'unreadable', message: error instanceof Error ? error.message : String(error) });

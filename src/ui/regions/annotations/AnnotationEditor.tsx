@@ -26,7 +26,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const run = useRun();
   const marks = useRunState((state) => state.annotations.marks);
   const [draft, setDraft] = useState(() => draftOf(mark, language));
-  const [inBoth, setInBoth] = useState(() => isBilingual(draft));
+  const [showsBothLanguages, setShowsBothLanguages] = useState(() => isBilingual(draft));
   const [error, setError] = useState<DraftError>();
   const playhead = useFrameValue(() => run.playhead());
   const [chosen, setChosen] = useState(mark === 'new' ? undefined : mark.at);
@@ -66,21 +66,26 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   };
   const isQuestion = draft.answers.length > 0;
   return (
-    <section className={styles.writer} data-region="writer" aria-label={messages.write(formatClock(at))} onKeyDown={onKeyDown}>
+    <section
+      className={styles.writer}
+      data-region="writer"
+      aria-label={messages.editorTitle(formatClock(at))}
+      onKeyDown={onKeyDown}
+    >
       <BilingualField
-        area={first}
-        label={isQuestion ? messages.ask : messages.say}
+        textareaRef={first}
+        label={isQuestion ? messages.questionLabel : messages.noteLabel}
         value={draft.text}
-        inBoth={inBoth}
+        showsBothLanguages={showsBothLanguages}
         onChange={(text) => change({ ...draft, text })}
       />
-      {isQuestion && <AnswerFields draft={draft} inBoth={inBoth} onChange={change} />}
+      {isQuestion && <AnswerFields draft={draft} showsBothLanguages={showsBothLanguages} onChange={change} />}
       <p className={styles.choices}>
         <Checkbox isOn={isQuestion} onChange={(on) => change(on ? withAnswer(withAnswer(draft)) : { ...draft, answers: [] })}>
           {messages.isQuestion}
         </Checkbox>
-        <Checkbox isOn={inBoth} onChange={setInBoth}>
-          {messages.both}
+        <Checkbox isOn={showsBothLanguages} onChange={setShowsBothLanguages}>
+          {messages.bilingual}
         </Checkbox>
         {isQuestion && draft.answers.length < MAX_ANSWERS && (
           <Button onClick={() => change(withAnswer(draft))}>{messages.add}</Button>
@@ -94,7 +99,11 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
         {mark !== 'new' && <Button onClick={remove}>{messages.remove}</Button>}
         {at !== playhead && <Button onClick={() => setChosen(playhead)}>{messages.moveHere(formatClock(playhead))}</Button>}
         <span className={styles.note} role="status">
-          {error === undefined ? messages.write(formatClock(at)) : error === 'text' ? messages.needsText : messages.needsAnswers}
+          {error === undefined
+            ? messages.editorTitle(formatClock(at))
+            : error === 'text'
+              ? messages.needsText
+              : messages.needsAnswers}
         </span>
       </footer>
     </section>
@@ -103,11 +112,11 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
 
 interface AnswerFieldsProps {
   readonly draft: Draft;
-  readonly inBoth: boolean;
+  readonly showsBothLanguages: boolean;
   readonly onChange: (draft: Draft) => void;
 }
 
-export function AnswerFields({ draft, inBoth, onChange }: AnswerFieldsProps) {
+export function AnswerFields({ draft, showsBothLanguages, onChange }: AnswerFieldsProps) {
   const messages = annotationMessages(useMessages());
   const { answers } = draft;
   const change = (id: number, changes: Partial<DraftAnswer>) =>
@@ -128,17 +137,17 @@ export function AnswerFields({ draft, inBoth, onChange }: AnswerFieldsProps) {
             <BilingualField
               label={messages.answer(letter)}
               value={text}
-              inBoth={inBoth}
+              showsBothLanguages={showsBothLanguages}
               onChange={(value) => change(id, { text: value })}
             />
             <BilingualField
-              label={messages.why(letter)}
+              label={messages.explanation(letter)}
               value={why}
-              inBoth={inBoth}
+              showsBothLanguages={showsBothLanguages}
               onChange={(value) => change(id, { why: value })}
             />
             <CloseButton
-              label={messages.drop(letter)}
+              label={messages.removeAnswer(letter)}
               onClick={() => onChange({ ...draft, answers: answers.filter((answer) => answer.id !== id) })}
             />
           </li>

@@ -21,20 +21,20 @@ interface AnnotationsProps {
   /** Not empty, unless the editor is open. */
   readonly marks: readonly Mark[];
   /** The page's own headline. */
-  readonly page: string;
+  readonly defaultHeadline: string;
   /** The action bar. */
   readonly actionBar: ReactNode;
   /** The regular headline, shown when there is no annotation. */
   readonly fallback: ReactNode;
 }
 
-export function Annotations({ marks, page, actionBar }: AnnotationsProps) {
-  const writing = usePageState((state) => state.editedAnnotation);
+export function Annotations({ marks, defaultHeadline, actionBar }: AnnotationsProps) {
+  const edited = usePageState((state) => state.editedAnnotation);
   const app = useApp();
   const hasPanels = useHasInspector();
   const view = marks.findLast(({ show }) => show !== undefined)?.show;
   useEffect(() => (hasPanels && view !== undefined ? showView(app, view) : undefined), [app, hasPanels, view]);
-  if (writing !== undefined) return <AnnotationEditor mark={writing} />;
+  if (edited !== undefined) return <AnnotationEditor mark={edited} />;
   const question = marks.find((mark) => mark.type === 'question');
   const captions = marks.filter((mark) => mark.type === 'caption');
   return (
@@ -48,7 +48,7 @@ export function Annotations({ marks, page, actionBar }: AnnotationsProps) {
             ))}
             {question !== undefined && <AnnotationText mark={question} />}
           </div>
-          {question === undefined && <p className={styles.page}>{page}</p>}
+          {question === undefined && <p className={styles.page}>{defaultHeadline}</p>}
         </div>
         {hasPanels && question === undefined && <ContinueButton after={marks[0]?.at ?? 0} />}
         <EditButton />

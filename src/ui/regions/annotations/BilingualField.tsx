@@ -8,19 +8,19 @@ import type { BilingualText } from './annotationDraft.ts';
 interface BilingualFieldProps {
   readonly label: string;
   readonly value: BilingualText;
-  readonly inBoth: boolean;
+  readonly showsBothLanguages: boolean;
   readonly onChange: (value: BilingualText) => void;
   /** If given, the fields are textareas and this ref points to the first. */
-  readonly area?: Ref<HTMLTextAreaElement>;
+  readonly textareaRef?: Ref<HTMLTextAreaElement>;
 }
 
-export function BilingualField({ label, value, inBoth, onChange, area }: BilingualFieldProps) {
+export function BilingualField({ label, value, showsBothLanguages, onChange, textareaRef }: BilingualFieldProps) {
   const chosen = useLanguage();
-  const shown = LANGUAGES.filter(({ language }) => inBoth || language === chosen);
+  const shown = LANGUAGES.filter(({ language }) => showsBothLanguages || language === chosen);
   return (
     <span className={styles.field}>
       {shown.map(({ language, name }, i) => {
-        const fieldLabel = inBoth ? `${label} (${name})` : label;
+        const fieldLabel = showsBothLanguages ? `${label} (${name})` : label;
         const shared = {
           'aria-label': fieldLabel,
           placeholder: fieldLabel,
@@ -28,7 +28,7 @@ export function BilingualField({ label, value, inBoth, onChange, area }: Bilingu
           value: value[language],
           className: styles.input,
         };
-        return area === undefined ? (
+        return textareaRef === undefined ? (
           <input
             key={language}
             type="text"
@@ -38,7 +38,7 @@ export function BilingualField({ label, value, inBoth, onChange, area }: Bilingu
         ) : (
           <textarea
             key={language}
-            ref={i === 0 ? area : undefined}
+            ref={i === 0 ? textareaRef : undefined}
             rows={2}
             {...shared}
             onChange={(event) => onChange({ ...value, [language]: event.currentTarget.value })}

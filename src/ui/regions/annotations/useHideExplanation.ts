@@ -3,19 +3,19 @@ import { type RefObject, useLayoutEffect } from 'react';
 
 /**
  * @param element any element of the page, used to find its document (image export renders into an iframe)
- * @param asks the source of the open question, or undefined if there is none
+ * @param questionSource the source of the open question, or undefined if there is none
  */
 export function useHideExplanation(
   element: RefObject<HTMLElement | null>,
-  asks: 'marks' | 'lesson' | 'challenge' | undefined,
+  questionSource: 'marks' | 'lesson' | 'challenge' | undefined,
 ): void {
   // A layout effect, so that the answer is not visible even for one frame.
   useLayoutEffect(() => {
     const root = element.current?.ownerDocument.documentElement;
-    if (asks === undefined || root === undefined) return;
-    root.dataset.questionOpen = asks;
+    if (questionSource === undefined || root === undefined) return;
+    root.dataset.questionOpen = questionSource;
     return () => {
       delete root.dataset.questionOpen;
     };
-  }, [element, asks]);
+  }, [element, questionSource]);
 }

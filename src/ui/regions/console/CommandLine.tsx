@@ -50,7 +50,7 @@ export function CommandLine({
   const removed = useRemovedEndpoint(tab.member);
   const followedKey = usePageState((state) => exampleKeyOf(run, state.followedKey));
   // A request that has been sent by stepping no longer waits for play.
-  const isHeld = useRunState((state) => !state.playing && state.waiting.some((action) => action.type === 'call'));
+  const isWaitingForPlay = useRunState((state) => !state.playing && state.waiting.some((action) => action.type === 'call'));
   const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(tab.client));
   const busy = atLive && tab.session.running !== undefined;
 
@@ -58,7 +58,7 @@ export function CommandLine({
     if (removed !== undefined && atLive && !busy) return phone ? messages.console.removedShort : messages.console.removed(name);
     if (isPaused && busy) return messages.console.pausedPlaceholder;
     const error = open || busy || !atLive ? undefined : unreadError(tab);
-    const time = !atLive ? 'past' : isHeld ? 'paused' : 'live';
+    const time = !atLive ? 'past' : isWaitingForPlay ? 'paused' : 'live';
     return error ?? placeholderOf(messages, tab, time, followedKey, phone ? (open ? 'sheet' : 'line') : 'desktop');
   };
 
@@ -77,7 +77,7 @@ export function CommandLine({
         placeholder={placeholder()}
         onOpen={() => store.getState().setOpen(true)}
         onOffer={onOffer}
-        known={addressesOf(summaries)}
+        completionData={addressesOf(summaries)}
         namesOf={(prefix) => run.query('names', run.playhead() + 1, tab.member, prefix)}
       />
       {children}
@@ -98,10 +98,10 @@ export function CommandLine({
         store={store}
         open={open}
         atLive={atLive}
-        instead={
-          removed === undefined || removed.ask === 0
+        replacement={
+          removed === undefined || removed.replacement === 0
             ? undefined
-            : { member: removed.ask, name: summaries[removed.ask - 1]?.name ?? '' }
+            : { member: removed.replacement, name: summaries[removed.replacement - 1]?.name ?? '' }
         }
         onDone={() => inputRef.current?.focus()}
       />
@@ -111,7 +111,7 @@ export function CommandLine({
 
 /** `ask` is the ordinal of a member to use instead; 0 = none. */
 interface RemovedEndpoint {
-  readonly ask: number;
+  readonly replacement: number;
 }
 
 /** Undefined while the member belongs to the cluster. */
@@ -119,6 +119,6 @@ function useRemovedEndpoint(member: number): RemovedEndpoint | undefined {
   return useFrame((frame) => {
     const endpoint = frame.members[member - 1];
     if (endpoint === undefined || membershipStatusOf(endpoint) !== 'removed') return undefined;
-    return { ask: servingMember(modelOf(frame), 'write', [endpoint])?.ordinal ?? 0 };
+    return { retryAt: servingMember(modelOf(frame), 'write', [endpoint])?.ordinal ?? 0 };
   }, deepEqual);
 }

@@ -4,15 +4,15 @@ import styles from './Scrollback.module.css';
 interface ContinuationLinesProps {
   readonly id: string;
   /** The lines, each ending in a newline. */
-  readonly begun: string;
+  readonly pendingLines: string;
   /** The prompt of the first line; the others get `> `. */
   readonly prompt: string;
 }
 
-export function ContinuationLines({ id, begun, prompt }: ContinuationLinesProps) {
+export function ContinuationLines({ id, pendingLines, prompt }: ContinuationLinesProps) {
   return (
     <div id={id}>
-      {begun
+      {pendingLines
         .slice(0, -1)
         .split('\n')
         .map((line, at) => (

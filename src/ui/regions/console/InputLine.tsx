@@ -19,7 +19,7 @@ import { applyCompletion, type CompletionList } from './prompt/Completions.tsx';
 import { type EditableLine, editByControl, type HistoryMatch, insert, lineOf, searchHistory } from './prompt/lineEditing.ts';
 
 export function InputLine(props: InputLineProps) {
-  const { inputRef, tab, shell, label, above, placeholder, onOpen, onOffer, known, namesOf } = props;
+  const { inputRef, tab, shell, label, above, placeholder, onOpen, onOffer, completionData, namesOf } = props;
   const { session, client, begun } = tab;
   const isTabbing = useHeldKey('Tab');
   /** The caret or selection to restore once React has rendered the text. */
@@ -55,18 +55,18 @@ export function InputLine(props: InputLineProps) {
   };
 
   const completeAtCaret = (line: EditableLine): void => {
-    const completion = completeLine(line, known);
-    if (completion.wanted === undefined || completion.candidates.length > 0) {
+    const completion = completeLine(line, completionData);
+    if (completion.query === undefined || completion.candidates.length > 0) {
       acceptCompletion(line, completion);
       return;
     }
-    const { kind, prefix } = completion.wanted;
+    const { kind, prefix } = completion.query;
     const lookup: Promise<Partial<CompletionData>> =
       kind === 'faultWords' ? loadRunFormat().then(({ nextFaultWords }) => ({ faultWords: nextFaultWords })) : namesOf(prefix);
     lookup.then(
       (names) => {
         // Discards the result if the line has changed meanwhile.
-        if (shell?.state().input === line.text) acceptCompletion(line, completeLine(line, { ...known, ...names }));
+        if (shell?.state().input === line.text) acceptCompletion(line, completeLine(line, { ...completionData, ...names }));
       },
       // The lookup failed, so there are no completions.
       () => onOffer(undefined),
@@ -165,7 +165,7 @@ interface InputLineProps {
   /** Called with the candidates of an ambiguous completion, or with undefined to hide them. */
   readonly onOffer: (offer: CompletionList | undefined) => void;
   /** Completion data that needs no lookup: the members' addresses. */
-  readonly known: CompletionData;
+  readonly completionData: CompletionData;
   /** Looks up completion data at the session's member, with the keys that start with `prefix`. */
   readonly namesOf: (prefix: string) => Promise<Omit<CompletionData, 'endpoints' | 'peerUrls'>>;
 }

@@ -10,12 +10,12 @@ interface LineButtonsProps {
   readonly open: boolean;
   readonly atLive: boolean;
   /** A member to use instead, if the session's member has been removed. */
-  readonly instead: { readonly member: number; readonly name: string } | undefined;
+  readonly replacement: { readonly member: number; readonly name: string } | undefined;
   /** Returns the focus to the input. */
   readonly onDone: () => void;
 }
 
-export function LineButtons({ tab, store, open, atLive, instead, onDone }: LineButtonsProps) {
+export function LineButtons({ tab, store, open, atLive, replacement, onDone }: LineButtonsProps) {
   const messages = useMessages().console;
   const { runs } = useApp();
   const shell = store.getState().shell(tab.client);
@@ -46,8 +46,8 @@ export function LineButtons({ tab, store, open, atLive, instead, onDone }: LineB
         {button(messages.stop, () => shell?.interrupt(), messages.stopLabel)}
       </>
     );
-  if (instead !== undefined)
-    return button(messages.connectTo(instead.name), () => store.getState().setMember(tab.client, instead.member));
+  if (replacement !== undefined)
+    return button(messages.connectTo(replacement.name), () => store.getState().setMember(tab.client, replacement.member));
   return open ? undefined : (
     <span className={styles.keyHint} aria-hidden="true">
       <kbd>/</kbd> {messages.toType}

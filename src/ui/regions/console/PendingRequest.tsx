@@ -3,7 +3,7 @@
  */
 import { useRef } from 'react';
 import { deepEqual } from '../../../base/index.ts';
-import { countedDisks, type Frame, formatCallFrame, isDoomed, replacedBy } from '../../../view/index.ts';
+import { cannotBeCommitted, countedDisks, type Frame, formatCallFrame, replacedBy } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePainter } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
@@ -26,7 +26,7 @@ interface Wait {
   /** It has waited for longer than a healthy cluster needs. */
   readonly isLong: boolean;
   readonly term: number;
-  readonly begunAt: number;
+  readonly startedAt: number;
   readonly deadline: number;
 }
 
@@ -69,16 +69,16 @@ export function PendingRequest({ client, ownOnly = false }: PendingRequestProps)
 
 /** Formats the elapsed time as `1.6 of 5 s`; '' for a short wait. */
 export function formatWait(
-  messages: { readonly of: (seconds: string, all: string) => string; readonly since: (seconds: string) => string },
+  messages: { readonly elapsedOfTimeout: (seconds: string, all: string) => string; readonly elapsed: (seconds: string) => string },
   now: number,
-  wait: Pick<Wait, 'begunAt' | 'deadline'>,
+  wait: Pick<Wait, 'startedAt' | 'deadline'>,
 ): string {
-  const waited = now - wait.begunAt;
+  const waited = now - wait.startedAt;
   if (waited < MIN_SHOWN_WAIT) return '';
   const seconds = (waited / 1_000_000).toFixed(1);
   return wait.deadline === 0
-    ? messages.since(seconds)
-    : messages.of(seconds, String(Math.round((wait.deadline - wait.begunAt) / 100_000) / 10));
+    ? messages.elapsed(seconds)
+    : messages.elapsedOfTimeout(seconds, String(Math.round((wait.deadline - wait.startedAt) / 100_000) / 10));
 }
 
 function oldestWait(frame: Frame, client: number, ownOnly: boolean): Wait | undefined {
@@ -86,18 +86,18 @@ function oldestWait(frame: Frame, client: number, ownOnly: boolean): Wait | unde
   const call = open.find((each) => each.client === client) ?? (ownOnly ? undefined : open[0]);
   if (call === undefined) return undefined;
   const isLost = replacedBy(frame, call) !== 0;
-  const isGone = isDoomed(frame, call);
-  const isEntry = call.index > 0 && !isGone;
+  const cannotCommit = cannotBeCommitted(frame, call);
+  const isEntry = call.index > 0 && !cannotCommit;
   return {
     call: call.id,
     text: formatCallFrame(call, Number.POSITIVE_INFINITY),
     have: isEntry ? countedDisks(frame, call.term, call.index) : 0,
     needed: isEntry ? frame.quorum : 0,
     isLost,
-    isDoomed: isGone,
+    isDoomed: cannotCommit,
     isLong: frame.time - call.begunAt >= MIN_SHOWN_WAIT,
     term: call.term,
-    begunAt: call.begunAt,
+    startedAt: call.begunAt,
     deadline: call.deadline,
   };
 }

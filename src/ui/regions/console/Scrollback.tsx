@@ -5,11 +5,11 @@ import { shallow } from 'zustand/vanilla/shallow';
 import {
   type Hint,
   isLogOrProgressLine,
-  isOpenHint,
-  type OpenHint,
+  isUnknownOutcomeHint,
   type SessionLine,
   type SessionState,
   settledIndexOf,
+  type UnknownOutcomeHint,
   withSettledIndex,
 } from '../../../console/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -26,7 +26,7 @@ import { hangingIndent, lineFormat, ScrollbackLine } from './ScrollbackLine.tsx'
 /** Number of lines rendered at first, and added each time the user asks for earlier ones. */
 const PAGE = 400;
 /** Within this distance of the bottom, the scrollback follows new output; px. */
-const AT_END = 24;
+const FOLLOW_THRESHOLD_PX = 24;
 
 interface ScrollbackProps {
   readonly tab: ConsoleTab;
@@ -55,12 +55,12 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
     setOpened(new Set(opened.has(line) ? [...opened].filter((one) => one !== line) : [...opened, line]));
 
   const isOperatorView = useIsOperatorView();
-  const known = shownLines(tab.session, until).filter(
+  const allLines = shownLines(tab.session, until).filter(
     (line) => !(isOperatorView && mayDiagnose(line, messages.console.shellReset)),
   );
-  const shown = known.slice(-pages * PAGE);
+  const shown = allLines.slice(-pages * PAGE);
   const newest = shown.at(-1);
-  const inputLines = linesReadByCommands(known);
+  const inputLines = linesReadByCommands(allLines);
   const unknownOutcomes = shown.filter(isUnknownOutcome);
   const outcomes = useFrame((frame) => unknownOutcomes.map(({ hint }) => settledIndexOf(frame, hint)), shallow);
   const waitingCalls = useFrame(
@@ -69,12 +69,12 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
     shallow,
   );
 
-  const typed = shown.findLast((line) => line.kind === 'echo')?.number;
+  const lastCommandLine = shown.findLast((line) => line.kind === 'echo')?.number;
   // Entering a command resumes following, wherever the user had scrolled.
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs after each entered line
   useLayoutEffect(() => {
     atEnd.current = true;
-  }, [typed, tab.begun]);
+  }, [lastCommandLine, tab.begun]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the content changes
   useLayoutEffect(() => {
@@ -83,10 +83,10 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
     const isHint =
       newest?.kind === 'hint' && newest.command === tab.session.lines.findLast((line) => line.kind === 'echo')?.command;
     if (element === null || !(atEnd.current || isHint)) return;
-    const begins = isHint ? undefined : longOutputStart(element, tab.session);
+    const outputTop = isHint ? undefined : longOutputStart(element, tab.session);
     // Long output is shown from its start. The next command scrolls to the end again.
-    atEnd.current = begins === undefined;
-    element.scrollTop = begins ?? element.scrollHeight;
+    atEnd.current = outputTop === undefined;
+    element.scrollTop = outputTop ?? element.scrollHeight;
     element.scrollLeft = 0;
   }, [newest, tab.client, tab.begun]);
 
@@ -150,7 +150,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
       tabIndex={0}
       onScroll={(event) => {
         const { scrollTop, scrollHeight, clientHeight } = event.currentTarget;
-        atEnd.current = scrollHeight - clientHeight - scrollTop < AT_END;
+        atEnd.current = scrollHeight - clientHeight - scrollTop < FOLLOW_THRESHOLD_PX;
       }}
       onKeyDown={onKeyDown}
       onBlur={() => {
@@ -159,7 +159,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
       }}
       onPointerLeave={leave}
     >
-      {known.length > shown.length && (
+      {allLines.length > shown.length && (
         <button type="button" className={styles.earlier} onClick={() => setPages(pages + 1)}>
           {messages.console.earlier}
         </button>
@@ -211,7 +211,9 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
           </div>
         );
       })}
-      {tab.begun !== '' && <ContinuationLines id={pendingLinesId} begun={tab.begun} prompt={`${names[tab.member - 1] ?? ''} $ `} />}
+      {tab.begun !== '' && (
+        <ContinuationLines id={pendingLinesId} pendingLines={tab.begun} prompt={`${names[tab.member - 1] ?? ''} $ `} />
+      )}
     </div>
   );
 }
@@ -247,8 +249,8 @@ function mayDiagnose(line: SessionLine, notice: string): boolean {
 type HintLine = Extract<SessionLine, { readonly kind: 'hint' }>;
 
 /** Whether the line is a hint about a write whose outcome was unknown. */
-function isUnknownOutcome(line: SessionLine): line is HintLine & { readonly hint: OpenHint } {
-  return line.kind === 'hint' && isOpenHint(line.hint);
+function isUnknownOutcome(line: SessionLine): line is HintLine & { readonly hint: UnknownOutcomeHint } {
+  return line.kind === 'hint' && isUnknownOutcomeHint(line.hint);
 }
 
 /** The item that a line selects: the revision of a watch event, or else its command's call. */

@@ -21,7 +21,7 @@ export function placeholderOf(
   const { running, queue } = session;
   if (running === undefined)
     return session.lines.length === 0 ? console.example(followedKey) : layout === 'line' ? 'etcdctl …' : '';
-  if (wantsSecret(session)) return console.secret;
+  if (wantsSecret(session)) return console.passwordInput;
   if (wantsInput(session)) return console.readingInput;
   const line = plainLine(running.line);
   const isStream = running.waiting?.for === 'stream';

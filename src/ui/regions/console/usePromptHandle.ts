@@ -1,7 +1,7 @@
 /** Registers the handle through which the rest of the page focuses the console, selects its member and runs commands in it. */
 import { useLayoutEffect } from 'react';
 import { useApp } from '../../core/appContext.tsx';
-import { type ConsoleStore, onceFailed } from '../../core/stores/consoles.ts';
+import { type ConsoleStore, onCommandFailure } from '../../core/stores/consoles.ts';
 
 /** @param focusInput focuses the input of the active pane */
 export function usePromptHandle(store: ConsoleStore, focusInput: () => void): void {
@@ -22,7 +22,7 @@ export function usePromptHandle(store: ConsoleStore, focusInput: () => void): vo
         // Switches to an idle session, since a busy one would only queue the command.
         const client = store.getState().activateIdle();
         const command = store.getState().tabs.find((each) => each.client === client)?.session.nextCommand;
-        if (onFailed !== undefined && command !== undefined) onceFailed(store, client, command, onFailed);
+        if (onFailed !== undefined && command !== undefined) onCommandFailure(store, client, command, onFailed);
         store.getState().submit(client, line);
       },
       follow: (member: number) => {

@@ -16,10 +16,10 @@ const MIN_SHEET = 180;
 export function placeSheet(
   { offsetTop, height }: Pick<VisualViewport, 'offsetTop' | 'height'>,
   slotTop: number,
-): { readonly top: number; readonly room: number } {
+): { readonly top: number; readonly availableHeight: number } {
   const bottom = offsetTop + height;
   const top = Math.max(offsetTop, Math.min(slotTop, bottom - MIN_SHEET));
-  return { top, room: bottom - top };
+  return { top, availableHeight: bottom - top };
 }
 
 export function useSheetHeight(root: React.RefObject<HTMLElement | null>, sheet: boolean): void {
@@ -29,13 +29,13 @@ export function useSheetHeight(root: React.RefObject<HTMLElement | null>, sheet:
     if (element === null || !sheet || viewport === null) return;
     const slot = element.closest('[data-sheet-slot]');
     const measure = () => {
-      const { top, room } = placeSheet(
+      const { top, availableHeight } = placeSheet(
         viewport,
         slot !== null && matchMedia(PORTRAIT).matches ? slot.getBoundingClientRect().top : 0,
       );
-      element.style.setProperty('--sheet', `${room}px`);
+      element.style.setProperty('--sheet', `${availableHeight}px`);
       element.style.setProperty('--sheet-top', `${top}px`);
-      element.toggleAttribute('data-low', room < LOW_SHEET);
+      element.toggleAttribute('data-low', availableHeight < LOW_SHEET);
     };
     measure();
     // The slot moves when a banner resizes its parent, or when the task grows by a verdict.

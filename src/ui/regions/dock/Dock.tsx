@@ -64,8 +64,8 @@ function Tab({ tab, isNarrow }: { readonly tab: DockTab; readonly isNarrow: bool
   const { pageState, workbench } = useApp();
   const isVisible = useWorkbench((state) => isDockTabVisible(state, tab));
   const branchCount = useBranches(({ tree }) => (tab === 'timeline' ? tree?.branches.length : undefined));
-  const isLarge = useSettings((settings) => settings.isPresentationMode);
-  const isCramped = useMedia(isLarge ? '(max-width: 1919px)' : '(max-width: 1279px)') || isNarrow;
+  const isPresentationMode = useSettings((settings) => settings.isPresentationMode);
+  const isCramped = useMedia(isPresentationMode ? '(max-width: 1919px)' : '(max-width: 1279px)') || isNarrow;
   const short = isCramped && (tab === 'sequence' || tab === 'history') ? messages.shortTabs[tab] : undefined;
   return (
     <button

@@ -141,7 +141,7 @@ export function labelOf({ chrome }: Messages, item: ActionBarItem): string {
     case 'start':
       return chrome.start(item.name);
     case 'stop':
-      return item.named ? chrome.stopNamed(item.name) : chrome.stopLeader;
+      return item.named ? chrome.crashNamedLeader(item.name) : chrome.crashLeader;
     case 'cut':
       return chrome.cutLink;
     case 'split':
@@ -158,7 +158,7 @@ function shortLabelOf({ chrome }: Messages, item: ActionBarItem): string {
     case 'start':
       return chrome.start(item.name);
     case 'stop':
-      return item.member === 0 ? chrome.stopShort : chrome.stop(item.name);
+      return item.member === 0 ? chrome.crashShort : chrome.stop(item.name);
     case 'cut':
       return chrome.cutShort;
     case 'split':
@@ -175,11 +175,11 @@ function titleOf({ chrome }: Messages, item: ActionBarItem): string {
     case 'start':
       return chrome.startTitle;
     case 'stop':
-      return chrome.stopTitle;
+      return chrome.crashTitle;
     case 'cut':
       return chrome.cutTitle;
     case 'split':
-      return chrome.splitTitle;
+      return chrome.partitionTitle;
     case 'put':
       return chrome.putTitle;
   }

@@ -12,12 +12,12 @@ import styles from './Headline.module.css';
 
 export function FailureAlerts() {
   const messages = useMessages();
-  const thrown = useRunState((state) => state.thrown);
+  const memberErrors = useRunState((state) => state.thrown);
   const failure = useRunState((state) => state.failure);
   const differs = useRunState((state) => state.replayCheck === 'differs');
   const limit = useRunState((state) => (state.atLive ? state.limit : undefined));
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
-  if (thrown.length === 0 && failure === '' && !differs && limit === undefined) return undefined;
+  if (memberErrors.length === 0 && failure === '' && !differs && limit === undefined) return undefined;
   return (
     <div className={styles.failures} role="alert">
       {failure !== '' && <RunFailure failure={failure} />}
@@ -32,9 +32,9 @@ export function FailureAlerts() {
           {messages.chrome.replayMismatch}
         </p>
       )}
-      {thrown.map(({ member, message, stack }) => (
+      {memberErrors.map(({ member, message, stack }) => (
         <details key={`${member} ${message}`} className={styles.failure} data-failure="member" data-member={member}>
-          <summary>{messages.chrome.memberThrew(names[member - 1] ?? `n${member}`, message)}</summary>
+          <summary>{messages.chrome.memberFailed(names[member - 1] ?? `n${member}`, message)}</summary>
           <pre className={styles.stack}>{stack}</pre>
         </details>
       ))}
@@ -48,12 +48,12 @@ function RunFailure({ failure }: { readonly failure: string }) {
   const app = useApp();
   const run = useRun();
   const isPartMissing = useRunState((state) => state.isPartMissing);
-  const hasPreviousRun = useRuns((runs) => runs.before !== undefined);
+  const hasPreviousRun = useRuns((runs) => runs.previousRun !== undefined);
   return (
     <div className={styles.failure} data-failure="run" data-missing={isPartMissing}>
       <h2 className={styles.statement}>{isPartMissing ? chrome.loadFailed : chrome.runFailed}</h2>
       <p>
-        {isPartMissing ? chrome.loadFailedWhy : chrome.runFailedWhy} {run.live() > 0 && chrome.canStillReview}
+        {isPartMissing ? chrome.loadFailedDetail : chrome.runFailedDetail} {run.live() > 0 && chrome.canStillReview}
       </p>
       <div className={styles.recovery}>
         {isPartMissing ? (

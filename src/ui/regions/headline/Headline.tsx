@@ -64,22 +64,23 @@ export function Headline() {
     ({ newCluster, members }) => newCluster !== undefined || members.some(({ isWiped, ending }) => isWiped || ending === 'panic'),
   );
   const currentAnnotations = useCurrentAnnotations();
-  const isWriting = usePageState((state) => state.editedAnnotation !== undefined);
+  const isEditingAnnotation = usePageState((state) => state.editedAnnotation !== undefined);
   const { ActivityHeader, LessonStep } = useSlots();
   const lessonAt = useActivity((activity) => (activity.type === 'lesson' ? activity.where : undefined));
-  const showsDefault = isDrawn && !isWriting && (lessonAt === undefined ? currentAnnotations.length === 0 : lessonAt !== 'step');
+  const showsDefault =
+    isDrawn && !isEditingAnnotation && (lessonAt === undefined ? currentAnnotations.length === 0 : lessonAt !== 'step');
   useFitText(headline, showsDefault ? sentence : '', 0.7);
   useFitText(reason, showsDefault ? why : '', 0.78);
   if (phase === 'starting' && !isDrawn) {
     return (
       <header className={styles.headline} data-region="statement" data-headline="starting">
         <h2 className={styles.statement}>{run.isReopened ? messages.chrome.restoring : messages.chrome.starting}</h2>
-        <p className={styles.why}>{run.isReopened ? messages.chrome.restoringWhy : messages.chrome.startingWhy}</p>
+        <p className={styles.why}>{run.isReopened ? messages.chrome.restoringDetail : messages.chrome.startingDetail}</p>
         <div className={styles.actionBarSlot} />
         {/* Preloads the chunk, so that a caption at the opening playhead appears without delay. */}
         {hasAnnotations && (
           <div hidden>
-            <LazyCaption marks={[]} page="" actionBar={undefined} fallback={undefined} />
+            <LazyCaption marks={[]} defaultHeadline="" actionBar={undefined} fallback={undefined} />
           </div>
         )}
       </header>
@@ -97,7 +98,7 @@ export function Headline() {
   const key = JSON.stringify(leaderStatus);
   first.current ??= key; // the first headline is not animated
   const actionBar = phase !== 'failed' && <ActionBar />;
-  const page = mode === 'none' ? sentence : why;
+  const defaultHeadline = mode === 'none' ? sentence : why;
   const fallback = (
     <>
       <div className={styles.text}>
@@ -130,10 +131,10 @@ export function Headline() {
       <ActivityHeader />
       {showsDefault ? (
         fallback
-      ) : lessonAt !== 'step' || isWriting ? (
-        <LazyCaption marks={currentAnnotations} page={page} actionBar={actionBar} fallback={fallback} />
+      ) : lessonAt !== 'step' || isEditingAnnotation ? (
+        <LazyCaption marks={currentAnnotations} defaultHeadline={defaultHeadline} actionBar={actionBar} fallback={fallback} />
       ) : (
-        <LessonStep page={page} actionBar={actionBar} />
+        <LessonStep page={defaultHeadline} actionBar={actionBar} />
       )}
       <FailureAlerts />
       {/* In a challenge, the steps to recover would give the solution away. */}
@@ -168,10 +169,10 @@ function DefaultHeadline({ fallback }: CaptionFallbackProps) {
 
 /** Reserves the space while the chunk loads, but hides the headline, which may give away the answer to a question. */
 function CaptionPlaceholder({ marks, fallback }: CaptionFallbackProps) {
-  const place = useRef<HTMLDivElement>(null);
-  useHideExplanation(place, marks.some(({ type }) => type === 'question') ? 'marks' : undefined);
+  const container = useRef<HTMLDivElement>(null);
+  useHideExplanation(container, marks.some(({ type }) => type === 'question') ? 'marks' : undefined);
   return (
-    <div ref={place} className={styles.placeholder}>
+    <div ref={container} className={styles.placeholder}>
       {fallback}
     </div>
   );

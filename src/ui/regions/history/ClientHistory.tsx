@@ -52,7 +52,7 @@ export function ClientHistory() {
   const describe = (operation: HistoryOperation) =>
     historyMessages.sentences([
       texts.describe(operation, operations),
-      ...(isConflicting(operation) ? [historyMessages.conflict.part] : []),
+      ...(isConflicting(operation) ? [historyMessages.conflict.partOfViolation] : []),
     ]);
   const showsConflict = conflict !== undefined && (selected === undefined || isConflicting(selected));
   const latest = operations[calledCount - 1];

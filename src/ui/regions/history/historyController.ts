@@ -19,7 +19,7 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { createDiagramCanvas, fontSizeOf, type Size } from '../sequence/diagramCanvas.ts';
 import type { GestureTarget } from '../sequence/gestures.ts';
 import type { HistoryTexts } from './historyTexts.ts';
-import { barAtPoint, type HistoryInput, type HistoryPicture, historyPlot, LABEL_PADDING, layoutHistory } from './layoutHistory.ts';
+import { barAtPoint, type HistoryInput, type HistoryScene, historyPlot, LABEL_PADDING, layoutHistory } from './layoutHistory.ts';
 
 /** The operations to draw: a page of the history, or only those of a violation. */
 export interface ShownHistory extends Pick<HistoryInput, 'hasEarlier' | 'hasLater' | 'conflicting'> {
@@ -39,7 +39,7 @@ interface Painted {
   readonly shown: ShownHistory;
   readonly input: HistoryInput;
   readonly bounds: ViewportBounds;
-  readonly picture: HistoryPicture;
+  readonly scene: HistoryScene;
 }
 
 const FOLLOWING: HistoryViewport = { zoom: 1, centre: undefined };
@@ -72,8 +72,8 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
     scheduler.invalidate();
   }
 
-  function pan(share: number): void {
-    if (painted !== undefined) move(panViewport(viewport, painted.bounds, partOf(painted.bounds), share));
+  function pan(fraction: number): void {
+    if (painted !== undefined) move(panViewport(viewport, painted.bounds, partOf(painted.bounds), fraction));
   }
 
   /** Scrolls to a newly selected operation. If it is not loaded, its time becomes the centre, which loads it. */
@@ -94,7 +94,7 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
 
   function positionAt(x: number): number {
     if (painted === undefined) return 0;
-    const [{ plot }, { left, width }] = [painted.picture, partOf(painted.bounds)];
+    const [{ plot }, { left, width }] = [painted.scene, partOf(painted.bounds)];
     return left + Math.max(0, Math.min(1, (x - plot.x) / plot.width)) * width;
   }
 
@@ -106,7 +106,7 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
     if (painted === undefined) return;
     const { bars } = painted.input.chart;
     const current = selectedBar();
-    const next = current ? bars[bars.indexOf(current) + direction] : painted.picture.placed.at(direction === 1 ? 0 : -1)?.bar;
+    const next = current ? bars[bars.indexOf(current) + direction] : painted.scene.placed.at(direction === 1 ? 0 : -1)?.bar;
     if (next !== undefined) select(next.operation);
     else pan(direction / 2);
   }
@@ -137,24 +137,24 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
       const part = partOf(bounds);
       if (!painter.hasChanged([chart, part.left, part.width, playhead, base.selected, width, height])) return;
       const input = { ...base, part };
-      painted = { shown, input, bounds, picture: layoutHistory(input) };
-      painter.paint(canvas, input, painted.picture, style);
+      painted = { shown, input, bounds, scene: layoutHistory(input) };
+      painter.paint(canvas, input, painted.scene, style);
     },
     centre: () => viewport.centre,
-    plot: () => painted?.picture.plot,
+    plot: () => painted?.scene.plot,
     timeAt: (x) => Math.floor(painted?.bounds.scale.timeAt(positionAt(x)) ?? 0),
-    itemAt: (point, reach) => painted && barAtPoint(painted.picture, point, reach)?.operation,
+    itemAt: (point, reach) => painted && barAtPoint(painted.scene, point, reach)?.operation,
     selectedTime: () => selectedBar()?.operation.called,
     select,
     selectAdjacent,
     selectAcross(direction) {
       const current = selectedBar();
       if (painted === undefined || current === undefined) return selectAdjacent(1);
-      const lanesAway = ({ operation }: HistoryBar) => direction * (operation.client - current.operation.client);
+      const laneDistance = ({ operation }: HistoryBar) => direction * (operation.client - current.operation.client);
       const distance = ({ from }: HistoryBar) => Math.abs(from - current.from);
       const [nearest] = painted.input.chart.bars
-        .filter((bar) => lanesAway(bar) > 0)
-        .sort((a, b) => lanesAway(a) - lanesAway(b) || distance(a) - distance(b));
+        .filter((bar) => laneDistance(bar) > 0)
+        .sort((a, b) => laneDistance(a) - laneDistance(b) || distance(a) - distance(b));
       if (nearest !== undefined) select(nearest.operation);
     },
     zoom(factor, x) {

@@ -32,7 +32,7 @@ const MAX_RESULT_LENGTH = 16;
 export function historyTexts(messages: Messages, names: readonly string[]): HistoryTexts {
   const texts = clientHistoryMessages(messages);
   const { lane } = diagramLabels(messages, names);
-  const nameOf = (of: number) => lane(of)[0] ?? '';
+  const nameOf = (clientId: number) => lane(clientId)[0] ?? '';
   const commandOf = (operation: HistoryOperation) => truncate(operationCommand(operation), MAX_COMMAND_LENGTH);
   const labelOf = (operation: HistoryOperation) => `${commandOf(operation)} → ${resultText(messages, operation)}`;
   const quoted = (operation: HistoryOperation) => texts.quote(labelOf(operation));

@@ -1,8 +1,8 @@
 /** Lays out the visible part of a client history's chart as the sequence diagram's drawing primitives. It needs no DOM. */
 import { type HistoryBar, type HistoryChart, historyLanes, RETURN_OFFSET, type VisiblePart } from '../../../view/index.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { type AxisSheet, layoutAxisTicks, layoutPlayhead, type Tick } from '../sequence/layout/axis.ts';
-import type { Box, DiagramInput, Picture, Point, Primitive } from '../sequence/layout/primitives.ts';
+import { type AxisContext, layoutAxisTicks, layoutPlayhead, type Tick } from '../sequence/layout/axis.ts';
+import type { Box, DiagramInput, DiagramScene, Point, Primitive } from '../sequence/layout/primitives.ts';
 import type { HistoryTexts } from './historyTexts.ts';
 
 export interface HistoryInput
@@ -24,7 +24,7 @@ interface PlacedBar {
   readonly box: Box;
 }
 
-export interface HistoryPicture extends Picture {
+export interface HistoryScene extends DiagramScene {
   /** The visible bars. */
   readonly placed: readonly PlacedBar[];
 }
@@ -48,25 +48,25 @@ function laneName(texts: HistoryTexts, client: number, width: number): string {
   return texts.client(client).at(width < NARROW ? -1 : 0) ?? '';
 }
 
-export function layoutHistory(input: HistoryInput): HistoryPicture {
+export function layoutHistory(input: HistoryInput): HistoryScene {
   const { chart, part, fontSize, palette, texts, width } = input;
   const plot = historyPlot(input);
   const xAt = (position: number) => plot.x + ((position - part.left) / part.width) * plot.width;
   const visible = chart.bars.filter(({ from, tailTo }) => tailTo >= part.left && from <= part.left + part.width);
-  const room = plot.height - 4;
+  const available = plot.height - 4;
   const lanes = historyLanes(chart.bars, visible, {
-    capacity: Math.floor(room / (MIN_PITCH * fontSize)),
+    capacity: Math.floor(available / (MIN_PITCH * fontSize)),
     wantsLabels: plot.width / (part.width * fontSize) >= MIN_LABELLED_ZOOM,
     selected: input.selected,
   });
-  const pitch = Math.min(MAX_PITCH * fontSize, room / lanes.reduce((sum, { height }) => sum + height, 0));
+  const pitch = Math.min(MAX_PITCH * fontSize, available / lanes.reduce((sum, { height }) => sum + height, 0));
   const frame: Primitive[] = [];
-  const back: Primitive[] = [];
+  const background: Primitive[] = [];
   for (const { client, top, height } of lanes) {
     const y = plot.y + (top + height) * pitch + 1;
     const name = { type: 'text', x: 8, text: laneName(texts, client, width), font: 'bold', colour: palette.muted } as const;
     if (height * pitch >= fontSize) frame.push({ ...name, y: y - (height * pitch) / 2 });
-    back.push({ type: 'line', from: { x: plot.x, y }, to: { x: width, y }, width: 0.75, colour: palette.rule, alpha: 0.5 });
+    background.push({ type: 'line', from: { x: plot.x, y }, to: { x: width, y }, width: 0.75, colour: palette.rule, alpha: 0.5 });
   }
   const gaps = chart.idleGaps.map(xAt).filter((x) => x > plot.x && x < width);
   frame.push({ type: 'ticks', xs: gaps.flatMap((x) => [x - 2, x + 2]), y: plot.y - 4, height: 8, slant: 4, colour: palette.muted });
@@ -92,7 +92,13 @@ export function layoutHistory(input: HistoryInput): HistoryPicture {
   const labels = [...placed.flatMap((each) => barLabel(input, plot, each)), ...edgeNotes(input, plot, xAt)];
   layoutHistoryAxis(input, { plot, frame, labels, xAt }, placed);
   const bars = placed.flatMap((each) => barShapes(input, each, xAt(each.bar.tailTo)));
-  const clipped = [...back, ...bars, ...linearizationShapes(input, plot, points), ...realTimeArrows(input, placed), ...labels];
+  const clipped = [
+    ...background,
+    ...bars,
+    ...linearizationShapes(input, plot, points),
+    ...realTimeArrows(input, placed),
+    ...labels,
+  ];
   return { plot, clipped, frame, placed };
 }
 
@@ -107,7 +113,7 @@ function barShapes(
 ): Primitive[] {
   const { call, status, staleness } = bar.operation;
   const isConflicting = conflicting.includes(call);
-  const colour = isConflicting ? palette.fault : call === selected ? palette.ink : palette.muted;
+  const colour = isConflicting ? palette.fault : call === selected ? palette.foreground : palette.muted;
   const scale = Math.min(fontSize / 12, box.height / 8);
   const stroke = { type: 'line', colour, width: call === selected ? 3 : (isConflicting ? 2 : 1) * scale } as const;
   const dash = staleness === undefined ? undefined : [2 * scale, 2.5 * scale];
@@ -138,10 +144,10 @@ function barLabel({ texts, measure, fontSize, palette }: HistoryInput, plot: Box
   if (box.height < fontSize) return [];
   const padding = LABEL_PADDING * fontSize;
   const x = Math.max(box.x, plot.x) + padding;
-  const room = box.x + box.width - x - padding / 2;
-  const text = texts.bar(bar.operation).find((each) => measure(each, 'plain') <= room);
+  const available = box.x + box.width - x - padding / 2;
+  const text = texts.bar(bar.operation).find((each) => measure(each, 'plain') <= available);
   const y = box.y + box.height / 2 - 0.5;
-  return text === undefined ? [] : [{ type: 'text', x, y, text, font: 'plain', colour: palette.ink }];
+  return text === undefined ? [] : [{ type: 'text', x, y, text, font: 'plain', colour: palette.foreground }];
 }
 
 function linearizationShapes(
@@ -180,7 +186,7 @@ function edgeNotes(
 ): Primitive[] {
   const note = { type: 'text', y: plot.y + fontSize, font: 'plain', colour: palette.muted } as const;
   const [first, last] = [xAt(0) - fontSize / 2, xAt(chart.scale.length) + fontSize / 2];
-  const fitting = (text: string, room: number) => (measure(text, 'plain') <= room ? text : '…');
+  const fitting = (text: string, available: number) => (measure(text, 'plain') <= available ? text : '…');
   const [earlier, later] = [fitting(`← ${texts.earlier}`, first - plot.x), fitting(`${texts.later} →`, plot.x + plot.width - last)];
   return [
     ...(hasEarlier ? [{ ...note, text: earlier, x: first - measure(earlier, 'plain') }] : []),
@@ -200,7 +206,7 @@ function layoutHistoryAxis(input: HistoryInput, { plot, frame, labels, xAt }: Ax
   const { chart, part, texts, fontSize, measure } = input;
   const timeAt = (position: number) => chart.scale.timeAt(position) - RETURN_OFFSET;
   const showsEnd = part.left + part.width >= chart.scale.length && !input.hasLater;
-  const sheet: AxisSheet = {
+  const axisContext: AxisContext = {
     ...input,
     ...{ plot, frame, layers: { labels }, labels: texts, scale: fontSize / 12 },
     range: {
@@ -210,18 +216,18 @@ function layoutHistoryAxis(input: HistoryInput, { plot, frame, labels, xAt }: Ax
     xOf: (time) => xAt(chart.scale.positionOf(time + RETURN_OFFSET)),
   };
   const ticks: Tick[] = [];
-  let free = plot.x;
+  let nextFreeX = plot.x;
   for (const { bar, box } of placed) {
-    if (box.x < free) continue;
+    if (box.x < nextFreeX) continue;
     const text = formatClock(bar.operation.called);
     ticks.push({ x: box.x, text });
-    free = box.x + measure(text, 'mono') + 1.5 * fontSize;
+    nextFreeX = box.x + measure(text, 'mono') + 1.5 * fontSize;
   }
-  layoutAxisTicks(sheet, ticks, [layoutPlayhead(sheet, true)]);
+  layoutAxisTicks(axisContext, ticks, [layoutPlayhead(axisContext, true)]);
 }
 
 /** The nearest bar within `reach` px. */
-export function barAtPoint({ placed }: HistoryPicture, { x, y }: Point, reach: number): HistoryBar | undefined {
+export function barAtPoint({ placed }: HistoryScene, { x, y }: Point, reach: number): HistoryBar | undefined {
   const distanceTo = ({ box }: PlacedBar) =>
     Math.hypot(Math.max(0, box.x - x, x - box.x - box.width), Math.max(0, box.y - y, y - box.y - box.height));
   return placed.filter((each) => distanceTo(each) <= reach).sort((a, b) => distanceTo(a) - distanceTo(b))[0]?.bar;

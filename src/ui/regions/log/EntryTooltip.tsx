@@ -37,7 +37,7 @@ export function EntryTooltip({ name, cell, box }: { readonly name: string; reado
   const [dismissed, setDismissed] = useState<TooltipBox | undefined>(undefined);
   if (popups === undefined || dismissed === box) return undefined;
   return (
-    <popups.Tooltip anchor={box.cell} area={box.area} side="top" look="label" isRedundant onEscape={() => setDismissed(box)}>
+    <popups.Tooltip anchor={box.cell} area={box.area} side="top" variant="label" isRedundant onEscape={() => setDismissed(box)}>
       {cell.fill === undefined ? (
         <span>{messages.log.absent(name, cell.index)}</span>
       ) : (

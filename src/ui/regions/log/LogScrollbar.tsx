@@ -12,14 +12,14 @@ interface LogScrollbarProps {
   readonly last: number;
   /** Last index that can be shown. */
   readonly end: number;
-  readonly flag: number;
+  readonly commitIndex: number;
   /** Follows the log again; undefined while the user has not scrolled. */
   readonly onFollow: (() => void) | undefined;
   /** Scrolls so that `last` is the index of the last column. */
   readonly onScroll: (last: number) => void;
 }
 
-export function LogScrollbar({ first, last, end, flag, onFollow, onScroll }: LogScrollbarProps) {
+export function LogScrollbar({ first, last, end, commitIndex, onFollow, onScroll }: LogScrollbarProps) {
   const messages = useMessages();
   const runs = useFrame((frame) => termRuns(frame, 60), deepEqual);
   const track = useRef<HTMLDivElement>(null);
@@ -59,7 +59,7 @@ export function LogScrollbar({ first, last, end, flag, onFollow, onScroll }: Log
     onScroll(to);
   };
 
-  const share = (index: number) => `${(index / end) * 100}%`;
+  const percentOf = (index: number) => `${(index / end) * 100}%`;
   return (
     <div className={styles.overview}>
       <div
@@ -82,11 +82,11 @@ export function LogScrollbar({ first, last, end, flag, onFollow, onScroll }: Log
             className={styles.run}
             data-hue={termHue(run.term)}
             data-term={run.term}
-            style={{ left: share(run.from - 1), width: share(run.to - run.from + 1) }}
+            style={{ left: percentOf(run.from - 1), width: percentOf(run.to - run.from + 1) }}
           />
         ))}
-        <i className={styles.flag} style={{ left: share(flag) }} />
-        <i className={styles.window} style={{ left: share(first - 1), width: share(columns) }} />
+        <i className={styles.flag} style={{ left: percentOf(commitIndex) }} />
+        <i className={styles.window} style={{ left: percentOf(first - 1), width: percentOf(columns) }} />
       </div>
       {onFollow !== undefined && (
         <button type="button" className={styles.latest} onClick={onFollow}>

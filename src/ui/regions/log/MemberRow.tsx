@@ -5,7 +5,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { Selectable } from '../../core/stores/selection.ts';
 import type { CellPosition } from './gridNavigation.ts';
 import { type Highlight, isHighlighted } from './highlight.ts';
-import { CrownIcon, LearnerIcon } from './icons.tsx';
+import { LeaderIcon, LearnerIcon } from './icons.tsx';
 import { LogCell } from './LogCell.tsx';
 import { type LogLayout, slotOf } from './layout.ts';
 import styles from './MemberRow.module.css';
@@ -40,8 +40,8 @@ export function MemberRow({ row, layout, walled, phone, tabbable, highlighted, s
           onPointerEnter={() => selection.getState().hover({ type: 'member', member: row.member })}
         >
           <b>{row.name}</b>
-          <CrownIcon crown={row.crown} term={row.term} />
-          {row.crown !== 'none' && <span className="visually-hidden">{messages.log.crown[row.crown]}</span>}
+          <LeaderIcon leaderMark={row.leaderMark} term={row.term} />
+          {row.leaderMark !== 'none' && <span className="visually-hidden">{messages.log.leaderMark[row.leaderMark]}</span>}
           {row.membership === 'learner' && row.health === 'up' && <LearnerIcon />}
           {row.membership !== 'voter' && <span className="visually-hidden">{messages.log.membership[row.membership]}</span>}
           {phone && <small className={styles.role}>{roleOf(row, messages.log)}</small>}
@@ -85,7 +85,7 @@ function roleOf(row: LogRow, messages: ReturnType<typeof useMessages>['log']): s
 
 function roleKey(row: LogRow) {
   if (row.health !== 'up') return 'stopped' as const;
-  return row.crown === 'hollow' ? ('stale' as const) : row.role;
+  return row.leaderMark === 'hollow' ? ('stale' as const) : row.role;
 }
 
 function isSelected(target: Selectable | undefined, cell: { readonly term: number; readonly index: number }): boolean {

@@ -41,7 +41,7 @@ import { useLogLayout } from './useLogLayout.ts';
 
 /** Space that the commit line's label without its digits, and the count of later entries, take; em. */
 const COMMIT_LABEL = 7.8;
-const BEYOND_LABEL = 6;
+const OFFSCREEN_LABEL = 6;
 
 const LazyProgressCaption = lazyComponent(() => import('./progressChunk.ts').then((module) => module.ProgressCaption), ChunkError);
 const LazyProgressMarkers = lazyComponent(
@@ -61,15 +61,15 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   const selected = useSelection((state) => state.selected);
   const showsProgress = useWorkbench((state) => state.showsProgress);
   const selectedMember = selected?.type === 'member' ? selected.member : 0;
-  const markedIn = useCallback(
+  const markedLeaderOf = useCallback(
     (frame: Frame) => (showsProgress ? markedLeader(frame, selectedMember) : undefined),
     [showsProgress, selectedMember],
   );
-  const marked = useFrame((frame) => markedIn(frame)?.ordinal ?? 0);
-  const { layout, end, toggleZoom } = useLogLayout(body, phone, range, markedIn);
+  const marked = useFrame((frame) => markedLeaderOf(frame)?.ordinal ?? 0);
+  const { layout, end, toggleZoom } = useLogLayout(body, phone, range, markedLeaderOf);
   const { columns } = layout;
   const grid = useFrame(
-    (frame) => logGrid(frame, { columns, last: range?.last ?? last ?? followedRange(frame, columns, markedIn(frame)).last }),
+    (frame) => logGrid(frame, { columns, last: range?.last ?? last ?? followedRange(frame, columns, markedLeaderOf(frame)).last }),
     deepEqual,
   );
   const highlighted = useHighlight();
@@ -83,7 +83,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   const zoomLabel = isCompact ? messages.log.zoomIn : messages.log.zoomOut;
   const commitColumns = Math.max(0, Math.min(columns, grid.highestCommitIndex - grid.first + 1));
   const commitX = boundaryAfter(commitColumns, layout);
-  const hasRoomForBeyond = (columns - commitColumns) * layout.pitch > BEYOND_LABEL * layout.font;
+  const fitsOffscreenLabel = (columns - commitColumns) * layout.pitch > OFFSCREEN_LABEL * layout.font;
   const tabbable = activeCell(active, rows, grid);
   const wantsFocus = useRef(false);
   /** The pointer position and last visible index at the start of a touch pan. */
@@ -94,10 +94,10 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
       setTip(undefined);
       // Scrolling to the end follows the log again, unless that would show earlier indexes.
       const frame = run.publishedFrame();
-      const follows = to >= end && followedRange(frame, columns, markedIn(frame)).last >= end;
+      const follows = to >= end && followedRange(frame, columns, markedLeaderOf(frame)).last >= end;
       setLast(follows ? undefined : Math.max(columns, Math.min(end, to)));
     },
-    [columns, end, run, markedIn],
+    [columns, end, run, markedLeaderOf],
   );
 
   useEffect(() => {
@@ -197,7 +197,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
             first={grid.first}
             last={grid.last}
             end={end}
-            flag={grid.highestCommitIndex}
+            commitIndex={grid.highestCommitIndex}
             onScroll={scrollTo}
             onFollow={last === undefined ? undefined : () => setLast(undefined)}
           />
@@ -230,8 +230,9 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
           pan.current = event.pointerType === 'touch' ? { x: event.clientX, last: grid.last } : undefined;
         }}
         onPointerMove={(event) => {
-          const by = pan.current === undefined ? 0 : Math.round((pan.current.x - event.clientX) / layout.pitch);
-          if (pan.current !== undefined && pan.current.last + by !== grid.last && by !== 0) scrollTo(pan.current.last + by);
+          const shift = pan.current === undefined ? 0 : Math.round((pan.current.x - event.clientX) / layout.pitch);
+          if (pan.current !== undefined && pan.current.last + shift !== grid.last && shift !== 0)
+            scrollTo(pan.current.last + shift);
         }}
         onPointerUp={() => {
           pan.current = undefined;
@@ -253,8 +254,8 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
           onClick={(event) => choose(event.target)}
           onKeyDown={onKeyDown}
           onWheel={(event) => {
-            const by = event.shiftKey ? event.deltaY : event.deltaX;
-            if (Math.abs(by) > 2) scrollTo(grid.last + Math.sign(by));
+            const shift = event.shiftKey ? event.deltaY : event.deltaX;
+            if (Math.abs(shift) > 2) scrollTo(grid.last + Math.sign(shift));
           }}
         >
           <Axis grid={grid} layout={layout} end={end} />
@@ -292,7 +293,9 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
           side={grid.highestCommitIndex > grid.last ? 'after' : grid.highestCommitIndex < grid.first - 1 ? 'before' : 'at'}
           isLabelRight={commitX < (COMMIT_LABEL + 0.6 * String(grid.highestCommitIndex).length) * layout.font}
         />
-        {grid.beyond > 0 && hasRoomForBeyond && <span className={styles.offscreen}>{messages.log.beyond(grid.beyond)}</span>}
+        {grid.entriesAfter > 0 && fitsOffscreenLabel && (
+          <span className={styles.offscreen}>{messages.log.moreMembers(grid.entriesAfter)}</span>
+        )}
       </div>
       {showsProgress && <LazyProgressCaption leader={marked} selected={selectedMember} />}
       {tip !== undefined && <CellTooltip tip={tip} rows={rows} />}

@@ -45,8 +45,8 @@ export function describeRepair(
       return repair.wasPipelining && repair.retries === 1 ? text.fellBack(names, repair) : text.jumped(names, repair);
     case 'matched': {
       // A hint never skips a matching entry, so the paper's leader would be rejected at each index down to the same one.
-      const byPaper = repair.wasPipelining ? undefined : repair.firstRejected - repair.to + 1;
-      return text.matched(names, progress.match, repair.retries, byPaper);
+      const retriesWithoutHints = repair.wasPipelining ? undefined : repair.firstRejected - repair.to + 1;
+      return text.matched(names, progress.match, repair.retries, retriesWithoutHints);
     }
   }
 }

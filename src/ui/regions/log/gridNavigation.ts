@@ -25,7 +25,7 @@ export function moveCell(
   columns: number,
 ): CellPosition | undefined {
   const at = rows.findIndex((row) => row.member === from.member);
-  const inRow = (by: number) => rows[Math.max(0, Math.min(rows.length - 1, at + by))]?.member ?? from.member;
+  const inRow = (offset: number) => rows[Math.max(0, Math.min(rows.length - 1, at + offset))]?.member ?? from.member;
   const inLog = (index: number) => ({ ...from, index: Math.max(1, Math.min(end, index)) });
   switch (key) {
     case 'ArrowLeft':

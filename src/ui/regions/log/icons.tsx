@@ -1,6 +1,6 @@
 /** Small icons of the log: entry kinds, crown, snapshot, learner, progress, zoom and the dots that count towards a quorum. */
 
-import type { Crown, EntryKind } from '../../../view/index.ts';
+import type { EntryKind, LeaderMarkStyle } from '../../../view/index.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import styles from './icons.module.css';
 
@@ -25,10 +25,16 @@ export function EntryKindIcon({ kind }: { readonly kind: EntryKind }) {
 }
 
 /** A leader's crown beside its name. */
-export function CrownIcon({ crown, term }: { readonly crown: Crown; readonly term: number }) {
-  if (crown === 'none') return undefined;
+export function LeaderIcon({ leaderMark, term }: { readonly leaderMark: LeaderMarkStyle; readonly term: number }) {
+  if (leaderMark === 'none') return undefined;
   return (
-    <svg className={styles.crown} data-crown={crown} data-hue={termHue(term)} viewBox="-7 -9 14 10" aria-hidden="true">
+    <svg
+      className={styles.leaderMark}
+      data-leader-mark={leaderMark}
+      data-hue={termHue(term)}
+      viewBox="-7 -9 14 10"
+      aria-hidden="true"
+    >
       <path d="M-4.9 0L-6 -5.4L-2.6 -2.7L0 -7.4L2.6 -2.7L6 -5.4L4.9 0Z" />
     </svg>
   );

@@ -63,9 +63,9 @@ export function layoutLog(box: LogBox, wanted: number): LogLayout {
   const scale = Math.max(1, Math.min(MAX_SCALE, box.width / (SCALE_FROM * box.font)));
   const font = box.font * scale;
   const fitting = (pitch: number) => Math.max(1, Math.floor((box.width - box.label * font) / pitch));
-  const most = Math.min(fitting(minPitch(font, box.term)), Math.max(COMPACT_COLUMNS, fitting(COMPACT_PITCH * font)));
+  const maxColumns = Math.min(fitting(minPitch(font, box.term)), Math.max(COMPACT_COLUMNS, fitting(COMPACT_PITCH * font)));
   const steps = [...PITCHES.map((pitch) => Math.max(MIN_COLUMNS, fitting(pitch * font))), MEDIUM_COLUMNS];
-  return layoutColumns(box, Math.min(most, steps.find((columns) => columns >= wanted) ?? most), scale);
+  return layoutColumns(box, Math.min(maxColumns, steps.find((columns) => columns >= wanted) ?? maxColumns), scale);
 }
 
 /** The layout that divides a row among exactly `columns` indexes. */
@@ -131,9 +131,9 @@ export function keyTail(key: string, maxWidth = BADGE_CHARS): string {
 export function keyAndValue(key: string, value: string, maxWidth: number): string {
   const characters = [...replaceControlChars(value.slice(0, 2 * maxWidth))];
   const shownKey = keyTail(key, maxWidth - 1 - Math.min(textWidth(characters), Math.floor(maxWidth / 3)));
-  const room = maxWidth - 1 - textWidth([...shownKey]);
-  if (textWidth(characters) <= room) return `${shownKey}=${characters.join('')}`;
-  while (characters.length > 0 && textWidth(characters) >= room) characters.pop();
+  const available = maxWidth - 1 - textWidth([...shownKey]);
+  if (textWidth(characters) <= available) return `${shownKey}=${characters.join('')}`;
+  while (characters.length > 0 && textWidth(characters) >= available) characters.pop();
   return `${shownKey}=${characters.join('')}…`;
 }
 

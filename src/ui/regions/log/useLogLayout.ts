@@ -19,18 +19,18 @@ interface LogLayoutState {
 
 /**
  * @param range shows exactly these indexes
- * @param markedIn finds the leader whose progress markers must fit
+ * @param markedLeaderOf finds the leader whose progress markers must fit
  */
 export function useLogLayout(
   body: RefObject<HTMLElement | null>,
   phone: boolean,
   range: IndexRange | undefined,
-  markedIn: (frame: Frame) => MemberFrame | undefined,
+  markedLeaderOf: (frame: Frame) => MemberFrame | undefined,
 ): LogLayoutState {
   const size = useSize(body);
   const { exampleCalls } = useRun();
   const { first, last, term } = useFrame(
-    (frame) => ({ ...relevantRange(frame, exampleCalls, markedIn(frame)), term: highestTerm(frame) }),
+    (frame) => ({ ...relevantRange(frame, exampleCalls, markedLeaderOf(frame)), term: highestTerm(frame) }),
     shallow,
   );
   const [zoom, setZoom] = useState<'auto' | 'in' | 'out'>('auto');

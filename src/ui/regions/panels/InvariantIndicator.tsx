@@ -1,6 +1,6 @@
 /** The indicator of the invariants at the playhead. It is the content of their panel's button, in the rail and in the phone's tab bar. */
 import { useMessages } from '../../core/appContext.tsx';
-import { useIsChecked } from '../../core/useIsChecked.ts';
+import { useIsMonitored } from '../../core/useIsMonitored.ts';
 import { useException, useLatestViolation } from '../../core/useLatestViolation.ts';
 import styles from './InvariantIndicator.module.css';
 import { PANEL_TABLE } from './panelTable.ts';
@@ -23,7 +23,7 @@ export function InvariantIndicator({ isCompact = false }: { readonly isCompact?:
   const { names, invariants: texts } = useMessages().panels;
   const latest = useLatestViolation();
   const exception = useException();
-  const qualified = useIsChecked() ? exception : 'unchecked';
+  const qualified = useIsMonitored() ? exception : 'unchecked';
   if (latest === undefined && qualified !== undefined)
     return (
       <span className={styles.indicator} data-invariants={qualified} data-compact={isCompact}>

@@ -41,11 +41,11 @@ export function PhoneTabBar() {
   const list = useRef<HTMLDivElement>(null);
 
   function onKeyDown(event: KeyboardEvent): void {
-    const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    if (by === undefined) return;
+    const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+    if (step === undefined) return;
     event.preventDefault();
     const at = TABS.findIndex(({ tab }) => tab === current);
-    const next = TABS[(at + by + TABS.length) % TABS.length]?.tab ?? current;
+    const next = TABS[(at + step + TABS.length) % TABS.length]?.tab ?? current;
     setTab(next);
     list.current?.querySelector<HTMLElement>(`[data-tab="${next}"]`)?.focus();
   }

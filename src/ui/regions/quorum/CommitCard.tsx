@@ -47,37 +47,40 @@ export function describeCommit(fact: Fact<'commit'>, messages: QuorumMessages): 
   const missing = needed - have;
   const withState = (...states: readonly DiskState[]) =>
     voters.filter((voter) => states.includes(voter.state)).map((voter) => voter.name);
-  const carried =
+  const olderEntriesNote =
     fact.olderEntries === 0 ? '' : ` ${messages.commitsOlderEntries(index - fact.olderEntries, index - 1, fact.term)}`;
-  if (!fact.possible) return { bold: messages.tooFew, why: messages.tooFewWhy(leader, needed) + carried };
+  if (!fact.possible) return { bold: messages.tooFew, why: messages.tooFewWhy(leader, needed) + olderEntriesNote };
   const [nextToSync] = withState('ackNext');
   const onDisk = withState('ownDisk', 'counted', 'ackNext', 'ackSent', 'onDisk', 'ackHeld', 'ackLost').length;
   // During joint consensus the next ack may complete only one of the two majorities.
   const isLastMissing = missing === 1 && fact.joint.filter((half) => half.have < half.needed).length < 2;
   if (isLastMissing && nextToSync !== undefined) {
-    const only = onDisk > have + 1 ? `${messages.onlyReceivedAcks(leader, onDisk, index)} ` : '';
-    return { bold: messages.nextAck, why: only + messages.nextAckWhy(leader, nextToSync, index, fact.asked) + carried };
+    const acksNote = onDisk > have + 1 ? `${messages.onlyReceivedAcks(leader, onDisk, index)} ` : '';
+    return {
+      bold: messages.nextAck,
+      why: acksNote + messages.nextAckWhy(leader, nextToSync, index, fact.endpoint) + olderEntriesNote,
+    };
   }
   const leaderWrites = voters.some((voter) => voter.name === leader && voter.state === 'inMemory');
   if (missing === 1 && leaderWrites)
     return {
       bold: messages.ownDisk(leader),
-      why: (voters.length === 1 ? messages.ownDiskAlone : messages.ownDiskWhy) + carried,
+      why: (voters.length === 1 ? messages.ownDiskAlone : messages.ownDiskWhy) + olderEntriesNote,
     };
   // Persisted and acknowledged are counted separately: a copy counts only once the leader has received the acknowledgement.
   const bold = messages.moreDisks(needed - onDisk, onDisk);
   const writing = withState('inMemory').filter((name) => name !== leader);
-  const flying = withState('ackNext', 'ackSent');
+  const acksInFlight = withState('ackNext', 'ackSent');
   const sent = withState('appendSent');
   if (onDisk >= needed) {
-    return { bold: messages.moreAcks(missing), why: messages.onlyReceivedAcks(leader, onDisk, index) + carried };
+    return { bold: messages.moreAcks(missing), why: messages.onlyReceivedAcks(leader, onDisk, index) + olderEntriesNote };
   }
-  if (flying.length > 0) return { bold, why: messages.acksInFlightWhy(flying) + carried };
-  if (writing.length > 0) return { bold, why: messages.writingWhy(writing) + carried };
-  if (sent.length > 0) return { bold, why: messages.sentWhy(leader, sent) + carried };
+  if (acksInFlight.length > 0) return { bold, why: messages.acksInFlightWhy(acksInFlight) + olderEntriesNote };
+  if (writing.length > 0) return { bold, why: messages.writingWhy(writing) + olderEntriesNote };
+  if (sent.length > 0) return { bold, why: messages.sentWhy(leader, sent) + olderEntriesNote };
   const stopped = withState('appendHeld', 'appendDropped');
-  if (stopped.length > 0) return { bold, why: messages.stoppedOnLinkWhy(leader, stopped) + carried };
-  return { bold, why: messages.waitingWhy(leader) + carried };
+  if (stopped.length > 0) return { bold, why: messages.stoppedOnLinkWhy(leader, stopped) + olderEntriesNote };
+  return { bold, why: messages.waitingWhy(leader) + olderEntriesNote };
 }
 
 const DISK_STYLES = {

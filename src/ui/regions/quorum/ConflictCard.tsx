@@ -8,15 +8,15 @@ import type { FactProps, QuorumMessages } from './cardProps.ts';
 import { CardText, QuorumCard } from './QuorumCard.tsx';
 
 export function ConflictCard({ fact, messages }: FactProps<'logConflict'>) {
-  const losers = fact.entries.filter((claim) => claim.fate === 'replaced');
+  const overwritten = fact.entries.filter((version) => version.fate === 'replaced');
   return (
     <QuorumCard title={messages.conflict(fact.index)}>
       <ul className={styles.claims}>
-        {fact.entries.map((claim) => (
+        {fact.entries.map((version) => (
           <ConflictRow
-            key={claim.entry.term}
-            claim={claim}
-            losers={losers}
+            key={version.entry.term}
+            version={version}
+            overwritten={overwritten}
             needed={fact.needed}
             leader={fact.leader}
             messages={messages}
@@ -27,8 +27,8 @@ export function ConflictCard({ fact, messages }: FactProps<'logConflict'>) {
   );
 }
 
-function ConflictRow({ claim, losers, needed, leader, messages }: ConflictRowProps) {
-  const { entry, fate, fill, onDisk } = claim;
+function ConflictRow({ version, overwritten, needed, leader, messages }: ConflictRowProps) {
+  const { entry, fate, fill, onDisk } = version;
   const entryName = useEntryName(entry);
   const { selection } = useApp();
   return (
@@ -47,45 +47,47 @@ function ConflictRow({ claim, losers, needed, leader, messages }: ConflictRowPro
         label={messages.dots(onDisk, needed)}
       />
       <CardText
-        bold={`${messages.conflictEntry(entryName, entry.term)} ${fate === 'committed' ? messages.conflictCommitted : messages.conflictDisks(claim.disks)}`}
+        bold={`${messages.conflictEntry(entryName, entry.term)} ${fate === 'committed' ? messages.conflictCommitted : messages.conflictDisks(version.disks)}`}
       >
-        {describeFate(claim, losers, leader, messages)}
+        {describeFate(version, overwritten, leader, messages)}
       </CardText>
     </li>
   );
 }
 
 interface ConflictRowProps {
-  readonly claim: ConflictingEntry;
-  readonly losers: readonly ConflictingEntry[];
+  readonly version: ConflictingEntry;
+  readonly overwritten: readonly ConflictingEntry[];
   readonly needed: number;
   readonly leader: string;
   readonly messages: QuorumMessages;
 }
 
 function describeFate(
-  claim: ConflictingEntry,
-  losers: readonly ConflictingEntry[],
+  version: ConflictingEntry,
+  overwritten: readonly ConflictingEntry[],
   leader: string,
   messages: QuorumMessages,
 ): string {
-  switch (claim.fate) {
+  switch (version.fate) {
     case 'open':
-      return claim.isSafe ? messages.fateSafe : messages.fateOpen;
+      return version.isSafe ? messages.fateSafe : messages.fateOpen;
     case 'lost':
       return messages.fateLost;
     case 'leads':
-      return claim.isSafe ? messages.fateSafe : messages.fateLeads(leader);
+      return version.isSafe ? messages.fateSafe : messages.fateLeads(leader);
     case 'overwrittenByLeader':
       return messages.fateOverwrittenByLeader(leader);
     case 'replaced':
-      if (claim.areHoldersStopped) return messages.fateStopped(claim.holders);
-      return claim.areHoldersUnreachable && claim.island !== '' ? messages.fateIsland(claim.island) : messages.fateNext;
+      if (version.areHoldersStopped) return messages.fateStopped(version.holders);
+      return version.areHoldersUnreachable && version.island !== '' ? messages.fateIsland(version.island) : messages.fateNext;
     case 'committed': {
-      const holders = losers.flatMap((loser) => loser.holders);
+      const holders = overwritten.flatMap((overwrittenEntry) => overwrittenEntry.holders);
       if (holders.length === 0) return '';
-      if (losers.every((loser) => loser.areHoldersStopped)) return messages.winsStopped(holders);
-      return losers.every((loser) => loser.areHoldersUnreachable) ? messages.winsSplit(holders) : messages.winsNext(holders);
+      if (overwritten.every((overwrittenEntry) => overwrittenEntry.areHoldersStopped)) return messages.winsStopped(holders);
+      return overwritten.every((overwrittenEntry) => overwrittenEntry.areHoldersUnreachable)
+        ? messages.winsSplit(holders)
+        : messages.winsNext(holders);
     }
   }
 }

@@ -8,17 +8,17 @@ import { VotersBar } from './VotersBar.tsx';
 
 export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
   const { candidate, term, isPreVote, needed, have, possible, otherCandidates } = fact;
-  const single = fact.joint.length > 0 ? undefined : needed;
-  const more = needed - have;
+  const quorumSize = fact.joint.length > 0 ? undefined : needed;
+  const missing = needed - have;
   const bold = !possible
     ? isPreVote
       ? messages.tooFewPreVotes(candidate)
       : messages.cannotWin(candidate, term)
-    : single === undefined
+    : quorumSize === undefined
       ? messages.jointBold
       : isPreVote
-        ? messages.morePreVotes(more, candidate)
-        : messages.moreVotes(more, candidate);
+        ? messages.morePreVotes(missing, candidate)
+        : messages.moreVotes(missing, candidate);
   const { headline: all, diagnoses } = useMessages();
   const { sentenceSeparator: gap } = diagnoses;
   const why =
@@ -33,7 +33,7 @@ export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
           : messages.votesWhy;
   return (
     <QuorumCard
-      title={isPreVote ? messages.preVote(candidate, single) : messages.election(candidate, single, term)}
+      title={isPreVote ? messages.preVote(candidate, quorumSize) : messages.election(candidate, quorumSize, term)}
       dots={<QuorumDots have={have} needed={needed} term={term} label={messages.dots(have, needed)} />}
     >
       {fact.joint.length > 0 ? (

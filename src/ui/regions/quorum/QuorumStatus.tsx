@@ -63,7 +63,7 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
     case 'overwritten':
       return (
         <QuorumCard title={messages.overwritten(describeCall(fact.call, messages))}>
-          <CardText bold={messages.overwrittenBold(fact.index)}>{messages.overwrittenWhy(fact.term, fact.by)}</CardText>
+          <CardText bold={messages.overwrittenBold(fact.index)}>{messages.overwrittenWhy(fact.term, fact.replacingTerm)}</CardText>
         </QuorumCard>
       );
     case 'transfer':
@@ -127,7 +127,7 @@ function reachAppearance(
   return { label: messages.disk[state], look: 'off' };
 }
 
-const SPREAD_STYLES = {
+const PROPAGATION_STYLES = {
   applied: 'dotted',
   committed: 'full',
   behind: 'tint',
@@ -156,7 +156,7 @@ function CommitPropagationCard({ fact, messages }: FactProps<'commitPropagation'
         voters={fact.voters.map((voter) => ({
           ...voter,
           label: messages.propagation[voter.state],
-          look: SPREAD_STYLES[voter.state],
+          look: PROPAGATION_STYLES[voter.state],
         }))}
       />
       <CardText bold={messages.commitPropagationBold}>{messages.commitPropagationWhy(fact.leader)}</CardText>
@@ -165,22 +165,22 @@ function CommitPropagationCard({ fact, messages }: FactProps<'commitPropagation'
 }
 
 function CatchUpCard({ fact, messages }: FactProps<'catchUp'>) {
-  const { leader, member, has, target, snapshot, compacted } = fact;
+  const { leader, member, matchIndex, target, snapshot, compacted } = fact;
   if (fact.claims.length === 0)
     return (
-      <QuorumCard title={messages.behind(member)} note={messages.catchUpNote(has, target)}>
-        <CardText bold={messages.catchUpBold(member, has + 1, target)}>{messages.faults(fact.faults)}</CardText>
+      <QuorumCard title={messages.behind(member)} note={messages.catchUpNote(matchIndex, target)}>
+        <CardText bold={messages.catchUpBold(member, matchIndex + 1, target)}>{messages.faults(fact.faults)}</CardText>
       </QuorumCard>
     );
   const [bold, why] = {
     probe: [messages.probingBold(leader), messages.probingWhy],
-    replicate: [messages.catchUpBold(member, has + 1, target), messages.catchUpWhy],
+    replicate: [messages.catchUpBold(member, matchIndex + 1, target), messages.catchUpWhy],
     snapshot: [messages.snapshotBold(leader, member, snapshot), messages.snapshotWhy(leader, compacted)],
   }[fact.state];
   return (
-    <QuorumCard title={messages.catchUp(fact.member)} note={messages.catchUpNote(has, target)}>
+    <QuorumCard title={messages.catchUp(fact.member)} note={messages.catchUpNote(matchIndex, target)}>
       {fact.state !== 'snapshot' && (
-        <progress className={styles.progress} value={has} max={target} aria-label={messages.catchUp(fact.member)} />
+        <progress className={styles.progress} value={matchIndex} max={target} aria-label={messages.catchUp(fact.member)} />
       )}
       <CardText bold={bold ?? ''}>
         {why}
@@ -207,11 +207,11 @@ function ReadIndexCard({ fact, messages }: FactProps<'read'>) {
 }
 
 function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
-  const { needed, have, split, side, remedy, faults, call, asked } = fact;
+  const { needed, have, split, side, remedy, faults, call, endpoint } = fact;
   const why = useSentences(
     messages.shortage(needed, have, split, side),
     remedy === undefined ? messages.faults(faults) : messages.remedy(remedy),
-    call !== undefined && messages.callWaits(describeCall(call, messages), asked, call.deadline > 0),
+    call !== undefined && messages.callWaits(describeCall(call, messages), endpoint, call.deadline > 0),
   );
   return (
     <QuorumCard
@@ -257,8 +257,8 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
 }
 
 function IdleCard({ fact, messages }: FactProps<'idle'>) {
-  const { leader, index, agree, members, learners, tolerated, critical } = fact;
-  const title = index === 0 ? messages.idleEmpty : messages.idle(index, agree, members, learners > 0);
+  const { leader, index, upToDate, members, learners, tolerated, critical } = fact;
+  const title = index === 0 ? messages.idleEmpty : messages.idle(index, upToDate, members, learners > 0);
   if (tolerated === undefined)
     return (
       <QuorumCard title={title}>

@@ -84,8 +84,8 @@ export function createController({ runs, selection, sequence, scheduler, tokens 
     const { range, follow, filter } = sequence.getState();
     const activity = activityAt(index, time, filter);
     const fitted = fitActivity(activity, time, undefined, minSpan());
-    const isKept = range !== undefined && (keepsZoom || (contains(range, time) && spanOf(range) < 8 * spanOf(fitted)));
-    setRange(revealTime(isKept ? range : fitted, time, run().live()), follow);
+    const keepsRange = range !== undefined && (keepsZoom || (contains(range, time) && spanOf(range) < 8 * spanOf(fitted)));
+    setRange(revealTime(keepsRange ? range : fitted, time, run().live()), follow);
   }
 
   function followedRange(index: SequenceIndex): TimeRange {
@@ -168,10 +168,10 @@ export function createController({ runs, selection, sequence, scheduler, tokens 
       const { from, at } = index.columns;
       // Client lanes are negative, and stand above the members in the order of their ordinals.
       const rankOf = (id: number) => ((from[id] ?? 0) < 0 ? -1_000 - (from[id] ?? 0) : (from[id] ?? 0));
-      const lanesAway = (id: number) => direction * (rankOf(id) - rankOf(current.id));
-      const timeAway = (id: number) => Math.abs((at[id] ?? 0) - current.at);
-      const ids = painted.diagram.targets.map(({ id }) => id).filter((id) => lanesAway(id) > 0 && from[id] !== 0);
-      const [nearest] = ids.sort((a, b) => lanesAway(a) - lanesAway(b) || timeAway(a) - timeAway(b));
+      const laneDistance = (id: number) => direction * (rankOf(id) - rankOf(current.id));
+      const timeDistance = (id: number) => Math.abs((at[id] ?? 0) - current.at);
+      const ids = painted.diagram.targets.map(({ id }) => id).filter((id) => laneDistance(id) > 0 && from[id] !== 0);
+      const [nearest] = ids.sort((a, b) => laneDistance(a) - laneDistance(b) || timeDistance(a) - timeDistance(b));
       if (nearest !== undefined) select(sequenceEventAt(index, nearest));
     },
     zoom(factor, x) {
@@ -181,7 +181,7 @@ export function createController({ runs, selection, sequence, scheduler, tokens 
       const zoomed = zoomRange(range, factor, x === undefined ? (visible ?? (range.from + range.to) / 2) : timeAt(x), run().live());
       move(zoomed, sequence.getState().follow !== 'off' && contains(zoomed, playhead) ? 'playhead' : 'off');
     },
-    pan: (share) => move(panRange(rangeNow(), share, run().live()), 'off'),
+    pan: (fraction) => move(panRange(rangeNow(), fraction, run().live()), 'off'),
     showAll: () => move(wholeRun(run().live()), 'off'),
     showLatest: () => follow('activity'),
     follow,

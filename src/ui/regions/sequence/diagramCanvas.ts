@@ -1,6 +1,6 @@
 /** Paints laid-out diagrams on a canvas in the page's theme, at the screen's pixel ratio, and measures their texts. */
 import type { Tokens } from '../../core/theme/cssTokens.ts';
-import type { DiagramInput, Picture } from './layout/primitives.ts';
+import type { DiagramInput, DiagramScene } from './layout/primitives.ts';
 import { createMeasure, fontsOf, paintDiagram, paletteOf } from './paint.ts';
 
 export type Size = Pick<DiagramInput, 'width' | 'height'>;
@@ -11,7 +11,7 @@ interface DiagramCanvas {
   hasChanged(inputs: readonly unknown[]): boolean;
   /** The same object until the size, the theme or the fonts change. */
   styleOf(fontSize: number): Style;
-  paint(canvas: HTMLCanvasElement, size: Size, picture: Picture, style: Style): void;
+  paint(canvas: HTMLCanvasElement, size: Size, scene: DiagramScene, style: Style): void;
 }
 
 export function createDiagramCanvas(tokens: Tokens): DiagramCanvas {
@@ -29,7 +29,7 @@ export function createDiagramCanvas(tokens: Tokens): DiagramCanvas {
         cached = { key, style: { fontSize, palette: paletteOf(tokens), measure: createMeasure(fontsOf(tokens, fontSize)) } };
       return cached.style;
     },
-    paint(canvas, { width, height }, picture, { fontSize, palette }) {
+    paint(canvas, { width, height }, scene, { fontSize, palette }) {
       const context = canvas.getContext('2d');
       if (context === null) return;
       const [pixelWidth, pixelHeight] = [Math.round(width * devicePixelRatio), Math.round(height * devicePixelRatio)];
@@ -37,13 +37,13 @@ export function createDiagramCanvas(tokens: Tokens): DiagramCanvas {
         Object.assign(canvas, { width: pixelWidth, height: pixelHeight });
       context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
       context.clearRect(0, 0, width, height);
-      paintDiagram(context, picture, palette, fontsOf(tokens, fontSize));
+      paintDiagram(context, scene, palette, fontsOf(tokens, fontSize));
     },
   };
 }
 
 /** Text, and everything with it, grows by up to half where there is room, as in a maximized dock on a projector. */
 export function fontSizeOf(tokens: Tokens, width: number, rowHeight: number): number {
-  const least = tokens.px('--fs-0');
-  return Math.round(Math.max(least, Math.min(1.5 * least, width / 80, rowHeight / 4)));
+  const minSize = tokens.px('--fs-0');
+  return Math.round(Math.max(minSize, Math.min(1.5 * minSize, width / 80, rowHeight / 4)));
 }

@@ -16,8 +16,8 @@ export interface GestureTarget<Item> {
   selectAcross(direction: 1 | -1): void;
   /** @param x the position that stays in place. Default: the selected item, the playhead, or the middle. */
   zoom(factor: number, x?: number): void;
-  /** @param share of the width; positive towards later times */
-  pan(share: number): void;
+  /** @param fraction of the width; positive towards later times */
+  pan(fraction: number): void;
   showAll(): void;
   /** Follows what happens at the playhead again. */
   showLatest(): void;
@@ -34,7 +34,7 @@ interface GestureListeners<Item> {
 const MOUSE_REACH = 6;
 const TOUCH_REACH = 16;
 export const ZOOM_STEP = 2;
-const KEY_PAN_SHARE = 0.25;
+const KEY_PAN_FRACTION = 0.25;
 /** The px of a wheel's step, by `WheelEvent.deltaMode`. */
 const WHEEL_UNITS = [1, 16, 400];
 
@@ -122,7 +122,7 @@ export function handleKey<Item>(controller: GestureTarget<Item>, key: string, sh
   switch (key) {
     case 'ArrowLeft':
     case 'ArrowRight':
-      if (shiftKey) controller.pan(direction * KEY_PAN_SHARE);
+      if (shiftKey) controller.pan(direction * KEY_PAN_FRACTION);
       else controller.selectAdjacent(direction);
       return true;
     case 'ArrowUp':

@@ -2,7 +2,7 @@
 import { mixColours, type Tokens } from '../../core/theme/cssTokens.ts';
 import { circle, hexagon, line, type Pen } from '../stage/canvas/glyphShapes.ts';
 import { drawGlyph, drawSlash } from '../stage/canvas/messageGlyphs.ts';
-import type { FontStyle, MarkShape, Palette, Picture, Primitive } from './layout/primitives.ts';
+import type { DiagramScene, FontStyle, MarkShape, Palette, Primitive } from './layout/primitives.ts';
 
 export type Fonts = Readonly<Record<FontStyle, string>>;
 
@@ -13,8 +13,8 @@ export function fontsOf(tokens: Tokens, size: number): Fonts {
 
 export function paletteOf(tokens: Tokens): Palette {
   return {
-    paper: tokens.text('--panel'),
-    ink: tokens.text('--text'),
+    background: tokens.text('--panel'),
+    foreground: tokens.text('--text'),
     muted: tokens.text('--text-2'),
     rule: tokens.text('--border-2'),
     fault: tokens.text('--fault'),
@@ -24,8 +24,8 @@ export function paletteOf(tokens: Tokens): Palette {
 
 /** Black on white. Terms are told apart by their numbers. */
 export const PRINT_PALETTE: Palette = {
-  paper: '#ffffff',
-  ink: '#000000',
+  background: '#ffffff',
+  foreground: '#000000',
   muted: '#000000',
   rule: '#777777',
   fault: '#000000',
@@ -34,7 +34,7 @@ export const PRINT_PALETTE: Palette = {
 
 export function paintDiagram(
   context: CanvasRenderingContext2D,
-  { plot, clipped, frame }: Picture,
+  { plot, clipped, frame }: DiagramScene,
   palette: Palette,
   fonts: Fonts,
 ): void {
@@ -46,7 +46,7 @@ export function paintDiagram(
     font = primitive.font;
     context.globalAlpha = 1;
     context.fillStyle = colour;
-    context.strokeStyle = palette.paper;
+    context.strokeStyle = palette.background;
     context.lineWidth = 3;
     if (hasHalo) context.strokeText(text, x, y);
     context.fillText(text, x, y);
@@ -64,7 +64,11 @@ export function paintDiagram(
   frame.forEach(paint);
 }
 
-export function paintShape(pen: Pen, shape: Exclude<Primitive, { readonly type: 'text' }>, { paper, ink }: Palette): void {
+export function paintShape(
+  pen: Pen,
+  shape: Exclude<Primitive, { readonly type: 'text' }>,
+  { background, foreground }: Palette,
+): void {
   pen.globalAlpha = shape.alpha ?? 1;
   pen.fillStyle = pen.strokeStyle = shape.colour;
   if (shape.type === 'box') {
@@ -82,12 +86,18 @@ export function paintShape(pen: Pen, shape: Exclude<Primitive, { readonly type: 
   } else {
     pen.save();
     pen.translate(shape.x, shape.y);
-    if (shape.type === 'mark') paintMark(pen, shape.shape, shape.size, shape.colour, paper);
-    else if (shape.type === 'slash') drawSlash(pen, 'append', shape.size, shape.colour, paper);
+    if (shape.type === 'mark') paintMark(pen, shape.shape, shape.size, shape.colour, background);
+    else if (shape.type === 'slash') drawSlash(pen, 'append', shape.size, shape.colour, background);
     else {
       // A tick or a cross has no fill, and would merge with its arrow.
-      if (shape.kind === 'ack' || shape.kind === 'reject') fillDisc(pen, 0.42 * shape.size, paper);
-      drawGlyph(pen, shape.kind, shape.size, shape.count, { colour: shape.colour, on: paper, ground: paper, text: ink, mono: '' });
+      if (shape.kind === 'ack' || shape.kind === 'reject') fillDisc(pen, 0.42 * shape.size, background);
+      drawGlyph(pen, shape.kind, shape.size, shape.count, {
+        colour: shape.colour,
+        onColour: background,
+        background,
+        text: foreground,
+        mono: '',
+      });
     }
     pen.restore();
   }
@@ -108,11 +118,11 @@ function paintLine(pen: Pen, { from, to, width, dash, head = 0 }: Extract<Primit
   pen.fill();
 }
 
-function paintMark(pen: Pen, shape: MarkShape, size: number, colour: string, paper: string): void {
+function paintMark(pen: Pen, shape: MarkShape, size: number, colour: string, background: string): void {
   const half = size / 2;
-  const cross = (reach: number) => {
-    line(pen, [-reach, -reach], [reach, reach]);
-    line(pen, [-reach, reach], [reach, -reach]);
+  const cross = (extent: number) => {
+    line(pen, [-extent, -extent], [extent, extent]);
+    line(pen, [-extent, extent], [extent, -extent]);
   };
   pen.lineWidth = size / 8;
   switch (shape) {
@@ -122,33 +132,33 @@ function paintMark(pen: Pen, shape: MarkShape, size: number, colour: string, pap
       pen.stroke();
       return;
     case 'dot':
-      fillDisc(pen, 0.9 * half + 1, paper);
+      fillDisc(pen, 0.9 * half + 1, background);
       fillDisc(pen, 0.8 * half, colour);
       return;
     case 'cross':
     case 'refusal':
-      fillDisc(pen, half + 1, paper);
+      fillDisc(pen, half + 1, background);
       pen.lineWidth = size / (shape === 'cross' ? 4 : 6);
       cross(half * (shape === 'cross' ? 1 : 0.75));
       return;
     case 'snapshot':
       hexagon(pen, 1.3 * half);
-      pen.fillStyle = paper;
+      pen.fillStyle = background;
       pen.fill();
       pen.stroke();
       return;
     default:
       // The margin separates it from a leader's thick lane.
-      pen.fillStyle = paper;
+      pen.fillStyle = background;
       rectangle(pen, -half - 1.5, -half, size + 3, size);
       pen.fill();
       pen.fillStyle =
-        shape === 'commit' || shape === 'apply' ? colour : shape === 'fsync' ? mixColours(colour, paper, 0.25) : paper;
+        shape === 'commit' || shape === 'apply' ? colour : shape === 'fsync' ? mixColours(colour, background, 0.25) : background;
       rectangle(pen, 0.5 - half, 0.5 - half, size - 1, size - 1);
       pen.fill();
       if (shape === 'append') pen.setLineDash([size / 5, size / 7]);
       pen.stroke();
-      if (shape === 'apply') fillDisc(pen, size / 5, paper);
+      if (shape === 'apply') fillDisc(pen, size / 5, background);
       if (shape === 'truncate') cross(half - 0.5);
   }
 }

@@ -27,6 +27,6 @@ export function toDisplayList(shown: DiagramInput, fonts: Fonts, title: string, 
   }
   context.translate(MARGIN, top);
   paintDiagram(context, diagram, shown.palette, fonts);
-  const background = parseColour(shown.palette.paper) ?? { hex: '#ffffff', alpha: 1 };
+  const background = parseColour(shown.palette.background) ?? { hex: '#ffffff', alpha: 1 };
   return { width: WIDTH, height: Math.round(height) + top + MARGIN, background, parts: parts(), title };
 }

@@ -25,9 +25,9 @@ export function zoomRange(range: TimeRange, factor: number, pivot: number, live:
   return rangeAt(pivot - ((pivot - range.from) / spanOf(range)) * span, span, live);
 }
 
-/** @param share of the span; positive towards later times */
-export function panRange(range: TimeRange, share: number, live: number): TimeRange {
-  return rangeAt(range.from + share * spanOf(range), spanOf(range), live);
+/** @param fraction of the span; positive towards later times */
+export function panRange(range: TimeRange, fraction: number, live: number): TimeRange {
+  return rangeAt(range.from + fraction * spanOf(range), spanOf(range), live);
 }
 
 export function wholeRun(live: number): TimeRange {

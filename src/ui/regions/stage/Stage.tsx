@@ -58,8 +58,8 @@ function Cluster({ box }: { readonly box: Box }) {
   const wall = useWallDrag(layout, partitions.walls);
   const tip = useFlightTooltip(layout);
   const calls = useCallClick(layout);
-  const offered = useSuggestedWall(layout, wall.draft !== undefined);
-  const draft = wall.draft ?? offered;
+  const suggested = useSuggestedWall(layout, wall.draft !== undefined);
+  const draft = wall.draft ?? suggested;
   const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
   const highlighted = tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
   return (
@@ -137,7 +137,7 @@ function Cluster({ box }: { readonly box: Box }) {
       {showsTooltip && wall.draft === undefined && (
         <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} layout={layout} />}</WithFrame>
       )}
-      <StageHint layout={layout} menus={menus} drawn={wall.draft} offered={offered} isHidden={showsTooltip} />
+      <StageHint layout={layout} menus={menus} drawn={wall.draft} suggested={suggested} isHidden={showsTooltip} />
       {isReady && <StageMenus layout={layout} menus={menus} followedKey={followedKey} />}
       <A11yDescription past={!atLive} followedKey={shownKey} />
     </div>
@@ -184,15 +184,15 @@ function useSuggestedWall(layout: StageLayout, isDrawing: boolean): Segment | un
   const mode = useStageTool((state) => state.mode);
   useEffect(() => {
     stageTool.getState().setSuggestWall(() => {
-      const offer = defaultWall(run.frame(), layout);
-      return offer === undefined ? undefined : { line: offer.line, links: offer.links };
+      const suggestion = defaultWall(run.frame(), layout);
+      return suggestion === undefined ? undefined : { line: suggestion.line, links: suggestion.links };
     });
     return () => stageTool.getState().setSuggestWall(undefined);
   }, [stageTool, run, layout]);
   const frame = useFrame((current) => (mode === 'split' && !isDrawing ? current : undefined));
   return useMemo(() => {
-    const offer = frame === undefined ? undefined : defaultWall(frame, layout);
-    return offer === undefined ? undefined : wallSegment(offer.line, layout.box);
+    const suggestion = frame === undefined ? undefined : defaultWall(frame, layout);
+    return suggestion === undefined ? undefined : wallSegment(suggestion.line, layout.box);
   }, [frame, layout]);
 }
 
@@ -210,25 +210,29 @@ interface StageHintProps {
   readonly layout: StageLayout;
   readonly menus: Menus;
   readonly drawn: Segment | undefined;
-  readonly offered: Segment | undefined;
+  readonly suggested: Segment | undefined;
   /** A message's tooltip is open. The hint would cover it, and a click on a message selects it instead of cutting its link. */
   readonly isHidden: boolean;
 }
 
 /** On first visits, a hint that explains how to cut the hovered link or draw a wall. */
-function StageHint({ layout, menus, drawn, offered, isHidden }: StageHintProps) {
+function StageHint({ layout, menus, drawn, suggested, isHidden }: StageHintProps) {
   const atLive = useRunState((state) => state.atLive);
   const hovered = useSelection((state) => state.hovered);
-  const over = hovered?.type === 'link' && drawn === undefined && menus.link === undefined ? hovered : undefined;
-  const isOpen = useFrame((frame) => over !== undefined && cutState(frame, over.a, over.b) === 'none');
+  const hoveredLink = hovered?.type === 'link' && drawn === undefined && menus.link === undefined ? hovered : undefined;
+  const isOpen = useFrame((frame) => hoveredLink !== undefined && cutState(frame, hoveredLink.a, hoveredLink.b) === 'none');
   // While playback is paused, a second click withdraws the pending cut.
-  const isCutPending = useRunState(({ waiting }) => over !== undefined && pendingLinkAction(waiting, over.a, over.b) === 'cut');
+  const isCutPending = useRunState(
+    ({ waiting }) => hoveredLink !== undefined && pendingLinkAction(waiting, hoveredLink.a, hoveredLink.b) === 'cut',
+  );
   const wouldCut = isOpen && !isCutPending;
-  const hintId = useFirstRunHint(!atLive || isHidden ? undefined : offered !== undefined ? 'split' : wouldCut ? 'cut' : undefined);
-  const line = drawn ?? offered;
+  const hintId = useFirstRunHint(
+    !atLive || isHidden ? undefined : suggested !== undefined ? 'split' : wouldCut ? 'cut' : undefined,
+  );
+  const line = drawn ?? suggested;
   const at =
-    hintId === 'cut' && over !== undefined
-      ? hintOnLink(layout, over.a, over.b)
+    hintId === 'cut' && hoveredLink !== undefined
+      ? hintOnLink(layout, hoveredLink.a, hoveredLink.b)
       : line === undefined
         ? layout.prompt
         : hintOnLine(line, layout);

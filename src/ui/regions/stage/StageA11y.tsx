@@ -61,8 +61,8 @@ export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
           </li>
         ))}
         {memberPairs(presentOrdinals(frame))
-          .map(([a, b]) => ({ a, b, cut: cutState(frame, a, b), slowness: linkDelayOf(frame, a, b) }))
-          .filter(({ cut, slowness }) => cut !== 'none' || slowness !== undefined)
+          .map(([a, b]) => ({ a, b, cut: cutState(frame, a, b), latency: linkDelayOf(frame, a, b) }))
+          .filter(({ cut, latency }) => cut !== 'none' || latency !== undefined)
           .map((link) => (
             <li key={`${link.a}-${link.b}`}>{describeLink(link, name, messages).split(/[.。]/)[0]}</li>
           ))}

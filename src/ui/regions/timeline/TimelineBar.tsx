@@ -58,10 +58,10 @@ interface TimelineBarProps {
   readonly form?: TimelineForm;
   readonly hidesAnnotations?: boolean;
   /** Shows only this excerpt of the run. */
-  readonly lead?: TimelineExcerpt;
+  readonly excerpt?: TimelineExcerpt;
 }
 
-export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: TimelineBarProps) {
+export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt }: TimelineBarProps) {
   const tall = form === 'tall';
   const messages = useMessages();
   const run = useRun();
@@ -85,7 +85,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
   /** The x of a press on a marker, while the gesture is still a click. */
   const pressedAt = useRef<number | undefined>(undefined);
   const hasBranches = useBranches((branches) => branches.tree !== undefined) && form !== 'scrubber';
-  const hasChart = useRunState(() => run.timeline().workload !== undefined) && form !== 'lanes' && lead === undefined;
+  const hasChart = useRunState(() => run.timeline().workload !== undefined) && form !== 'lanes' && excerpt === undefined;
   const paintChart = useRef<(plot: Plot) => void>(undefined);
   const onScale = useRef<ScaleListener>(undefined);
   const labels = useMemo(() => timelineLabels(messages, names), [messages, names]);
@@ -119,7 +119,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
     if (element == null || ctx == null || width === 0) return;
     const playhead = shown.playhead();
     const timeline = shown.timeline();
-    span.current = lead?.span ?? spanFor(playhead, timeline.live, zoom.current, span.current);
+    span.current = excerpt?.span ?? spanFor(playhead, timeline.live, zoom.current, span.current);
     plot.current = { ...span.current, left: NAMES_WIDTH, right: width };
     const paintState: PaintState = { playhead, span: span.current };
     if (last.current !== undefined && movementPx(last.current, paintState, plot.current) < minMovement) return;
@@ -136,7 +136,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
         names,
         playhead,
         missing,
-        request: lead?.request,
+        request: excerpt?.request,
         plot: plot.current,
         width,
         height,
@@ -178,8 +178,8 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
 
   function targetUnder(event: PointerEvent<HTMLDivElement>): MarkerTarget | undefined {
     const { x, y } = pointerPosition(event);
-    const reach = event.pointerType === 'touch' ? TOUCH_RADIUS : MOUSE_RADIUS;
-    return targetAt(targets.current, x, form !== 'lanes' && y < LABELS_HEIGHT, reach);
+    const hitRadius = event.pointerType === 'touch' ? TOUCH_RADIUS : MOUSE_RADIUS;
+    return targetAt(targets.current, x, form !== 'lanes' && y < LABELS_HEIGHT, hitRadius);
   }
 
   function onKeyDown(event: KeyboardEvent): void {

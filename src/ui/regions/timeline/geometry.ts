@@ -38,14 +38,14 @@ const RIGHT_MARGIN = 0.09;
  * The span to show. Without `zoom`, it starts at 0 while the run is short. With the playhead in the past, the span stays as it
  * `was` and scrolls only to keep the playhead visible.
  */
-export function spanFor(playhead: number, live: number, zoom: number | undefined, was: Span | undefined): Span {
+export function spanFor(playhead: number, live: number, zoom: number | undefined, previous: Span | undefined): Span {
   const length = zoom ?? Math.min(MAX_AUTO_SPAN, Math.max(MIN_AUTO_SPAN, live / (1 - RIGHT_MARGIN)));
-  if (playhead >= live || was === undefined) return spanAt(live - length * (1 - RIGHT_MARGIN), length);
+  if (playhead >= live || previous === undefined) return spanAt(live - length * (1 - RIGHT_MARGIN), length);
   const margin = length * 0.02;
-  let from = was.from;
-  if (was.to - was.from !== length) {
+  let from = previous.from;
+  if (previous.to - previous.from !== length) {
     // The zoom has changed: the playhead keeps its position on the screen.
-    from = playhead - ((playhead - was.from) / (was.to - was.from)) * length;
+    from = playhead - ((playhead - previous.from) / (previous.to - previous.from)) * length;
   }
   if (playhead < from + margin) from = playhead - margin;
   if (playhead > from + length - margin) from = playhead - length + margin;
@@ -78,18 +78,18 @@ export interface MarkerTarget {
  * The marker at `x`; undefined if there is none, and a click then seeks to that time.
  *
  * @param isOnLabels the pointer is in the label row; within the lanes only a marker's line counts
- * @param reach hit tolerance, px
+ * @param hitRadius hit tolerance, px
  */
 export function targetAt(
   targets: readonly MarkerTarget[],
   x: number,
   isOnLabels: boolean,
-  reach: number,
+  hitRadius: number,
 ): MarkerTarget | undefined {
   let best: MarkerTarget | undefined;
   for (const target of targets) {
     const [left, right] = isOnLabels ? [target.left, target.right] : [target.x, target.x];
-    if (x < left - reach || x > right + reach) continue;
+    if (x < left - hitRadius || x > right + hitRadius) continue;
     if (best === undefined || Math.abs(target.x - x) < Math.abs(best.x - x)) best = target;
   }
   return best;

@@ -27,9 +27,9 @@ export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView,
   const head = xOf(plot, view.playhead);
 
   // The run is drawn in clipped parts: faded where it is still being replayed, solid up to the playhead, faded after it.
-  const known = Math.max(plot.left - 1, view.missing === undefined ? 0 : xOf(plot, view.missing.until));
-  drawClipped(ctx, view, plot.left - 1, known, 0.35, () => drawRun(ctx, view, lanes, tokens));
-  drawClipped(ctx, view, known, Math.min(head, now), 1, () => drawRun(ctx, view, lanes, tokens));
+  const replayedX = Math.max(plot.left - 1, view.missing === undefined ? 0 : xOf(plot, view.missing.until));
+  drawClipped(ctx, view, plot.left - 1, replayedX, 0.35, () => drawRun(ctx, view, lanes, tokens));
+  drawClipped(ctx, view, replayedX, Math.min(head, now), 1, () => drawRun(ctx, view, lanes, tokens));
   if (view.playhead < timeline.live) {
     drawClipped(ctx, view, head, now, 0.35, () => drawRun(ctx, view, lanes, tokens));
   }
@@ -39,7 +39,7 @@ export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView,
     drawAxis(ctx, view, view.form === 'lanes' ? lanes.top - 5 : height - 5, tokens);
   }
   const { timeX, targets } = drawMarkers(ctx, view, lanes, tokens);
-  drawMissing(ctx, view, lanes, known, tokens);
+  drawMissing(ctx, view, lanes, replayedX, tokens);
   drawPlayhead(ctx, view, lanes, head, tokens, timeX);
   return targets;
 }
@@ -64,12 +64,12 @@ function drawClipped(ctx: Context2D, view: TimelineView, from: number, to: numbe
 function drawRun(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: Tokens): void {
   const { plot, timeline } = view;
   const panel = tokens.text('--panel');
-  const share = tokens.px('--band') / 100;
+  const opacity = tokens.px('--band') / 100;
   for (const band of timeline.bands) {
     if (band.to < plot.from || band.from > plot.to) continue;
     const x = Math.max(plot.left, xOf(plot, band.from));
     const isStrip = view.form === 'scrubber';
-    ctx.fillStyle = isStrip ? tokens.termColour(band.term) : tokens.mix(tokens.termColour(band.term), panel, share);
+    ctx.fillStyle = isStrip ? tokens.termColour(band.term) : tokens.mix(tokens.termColour(band.term), panel, opacity);
     const fillUntil = (time: number, inset: number) => {
       const width = Math.max(1, Math.min(plot.right, xOf(plot, time)) - x);
       ctx.fillRect(x, lanes.top + inset, width, lanes.bottom - lanes.top - 2 * inset);
@@ -108,18 +108,18 @@ function drawSegment(ctx: Context2D, { plot }: TimelineView, lanes: Lanes, segme
     case 'preCandidate': {
       // At least 6 px wide and aligned with the campaign's end, so that a short campaign is visible.
       const width = Math.max(6, to - from);
-      const high = segment.role === 'candidate' ? thick : Math.max(5, thick - 3);
+      const barHeight = segment.role === 'candidate' ? thick : Math.max(5, thick - 3);
       ctx.fillStyle = tokens.text('--panel');
       ctx.lineWidth = 1.5;
       ctx.beginPath();
-      ctx.rect(to - width + 0.75, y - high / 2 + 0.75, width - 1.5, high - 1.5);
+      ctx.rect(to - width + 0.75, y - barHeight / 2 + 0.75, width - 1.5, barHeight - 1.5);
       ctx.fill();
       ctx.stroke();
       if (segment.role === 'candidate' && width > 12) {
         ctx.beginPath();
         for (let x = to - width + 5; x < to - 2; x += 4) {
-          ctx.moveTo(x, y - high / 2 + 2);
-          ctx.lineTo(x, y + high / 2 - 2);
+          ctx.moveTo(x, y - barHeight / 2 + 2);
+          ctx.lineTo(x, y + barHeight / 2 - 2);
         }
         ctx.lineWidth = 1;
         ctx.stroke();
@@ -170,14 +170,14 @@ function drawMissing(
   ctx: Context2D,
   { form, plot, messages, missing }: TimelineView,
   lanes: Lanes,
-  known: number,
+  replayedX: number,
   tokens: Tokens,
 ): void {
   if (missing === undefined || messages.missing === undefined) return;
   const text = messages.missing(missing.percent);
   ctx.font = monoFont(tokens);
   const { width } = ctx.measureText(text);
-  const available = Math.min(plot.right, known) - plot.left;
+  const available = Math.min(plot.right, replayedX) - plot.left;
   if (available < width + 16) return;
   const middle = ((form === 'scrubber' ? 0 : lanes.top) + lanes.bottom) / 2;
   ctx.fillStyle = tokens.text('--panel');

@@ -13,7 +13,7 @@ interface Marker {
   readonly dot: boolean;
   readonly isViolation?: true;
   /** Later than the playhead. */
-  readonly late: boolean;
+  readonly isAfterPlayhead: boolean;
 }
 
 /** Request markers closer than this are dropped, so that thousands of calls become one row of dots; px. */
@@ -22,19 +22,19 @@ const MIN_MARKER_GAP = 7;
 /** Removes overlapping request markers in place, and sorts the list by x. Markers of terms and faults always stay. */
 function thinMarkers(markers: Marker[]): void {
   markers.sort((a, b) => a.label.x - b.label.x || b.label.rank - a.label.rank);
-  const strong = markers.filter((marker) => marker.dot && marker.label.rank > 0).map((marker) => marker.label.x);
+  const importantXs = markers.filter((marker) => marker.dot && marker.label.rank > 0).map((marker) => marker.label.x);
   let last = Number.NEGATIVE_INFINITY;
   let next = 0;
-  let kept = 0;
+  let keptCount = 0;
   for (const marker of markers) {
     const { x, rank } = marker.label;
-    while ((strong[next] ?? Number.POSITIVE_INFINITY) < x - MIN_MARKER_GAP) next++;
-    const near = x - last < MIN_MARKER_GAP || Math.abs((strong[next] ?? Number.POSITIVE_INFINITY) - x) < MIN_MARKER_GAP;
+    while ((importantXs[next] ?? Number.POSITIVE_INFINITY) < x - MIN_MARKER_GAP) next++;
+    const near = x - last < MIN_MARKER_GAP || Math.abs((importantXs[next] ?? Number.POSITIVE_INFINITY) - x) < MIN_MARKER_GAP;
     if (rank === 0 && near) continue;
     if (rank === 0) last = x;
-    markers[kept++] = marker;
+    markers[keptCount++] = marker;
   }
-  markers.length = kept;
+  markers.length = keptCount;
 }
 
 interface LabelLayout {
@@ -58,7 +58,7 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
       bold: true,
       fault: false,
       dot: false,
-      late: band.from > view.playhead,
+      isAfterPlayhead: band.from > view.playhead,
     });
   }
   for (const event of timeline.events) {
@@ -77,14 +77,23 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
       bold: event.fault,
       fault: event.fault,
       dot: true,
-      late: event.time > view.playhead,
+      isAfterPlayhead: event.time > view.playhead,
     });
   }
   for (const { time, labels: texts } of view.violations) {
     if (!isVisible(time)) continue;
     const label: LabelRequest = { x: xOf(plot, time), texts, rank: 4, side: 'left', gap: 12 };
     const colour = tokens.text('--fault');
-    markers.push({ time, label, colour, bold: true, fault: true, dot: true, isViolation: true, late: time > view.playhead });
+    markers.push({
+      time,
+      label,
+      colour,
+      bold: true,
+      fault: true,
+      dot: true,
+      isViolation: true,
+      isAfterPlayhead: time > view.playhead,
+    });
   }
   thinMarkers(markers);
   const fontOf = (bold: boolean) => `${bold ? 600 : 400} ${tokens.text('--fs-0')} ${tokens.text('--font-ui')}`;
@@ -93,12 +102,12 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
   const pins = view.pins.map((time) => [xOf(plot, time), xOf(plot, time) + PIN_WIDTH] as const);
   const hasLabels = view.form !== 'lanes';
   // The time goes right of the playhead, unless a marker is there and the left is free.
-  const crowded = (from: number, to: number) =>
+  const isOccupied = (from: number, to: number) =>
     to > view.width ||
     pins.some(([left, right]) => left < to && right > from) ||
     markers.some(({ label }) => label.x > from - 5 && label.x < to + 5);
   const onLeft =
-    crowded(head + 10, head + 12 + timeWidth) && !crowded(head - 12 - timeWidth, head - 10) && head - 12 - timeWidth > 0;
+    isOccupied(head + 10, head + 12 + timeWidth) && !isOccupied(head - 12 - timeWidth, head - 10) && head - 12 - timeWidth > 0;
   const timeX = onLeft || head + 12 + timeWidth > view.width ? head - 12 - timeWidth : head + 12;
   const placed = placeLabels(
     hasLabels ? markers.map((marker) => marker.label) : [],
@@ -119,7 +128,7 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
     covered.add(requestIndex);
   const targets: MarkerTarget[] = [];
   markers.forEach((marker, i) => {
-    ctx.globalAlpha = marker.late ? 0.45 : 1;
+    ctx.globalAlpha = marker.isAfterPlayhead ? 0.45 : 1;
     const { x } = marker.label;
     ctx.strokeStyle = marker.dot && !marker.fault ? tokens.text('--text-3') : marker.colour;
     ctx.lineWidth = marker.fault ? 1.75 : marker.dot ? 1 : 1.5;

@@ -12,7 +12,9 @@ export function timelineLabels(messages: Messages, names: readonly string[]): Ti
     band: (term, leader) => [chrome.band(term, name(leader)), chrome.bandShort(term), String(term)],
     event({ kind, action, text, members: [member = 0] }) {
       if (kind === 'call') return shortened(text);
-      return action === undefined ? [chrome.eventThrew(name(member)), name(member)] : formatAction(messages, action, name).label;
+      return action === undefined
+        ? [chrome.memberFailedEvent(name(member)), name(member)]
+        : formatAction(messages, action, name).label;
     },
   };
 }

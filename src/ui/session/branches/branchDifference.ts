@@ -11,8 +11,8 @@ export function differenceOf(
 ): BranchDifference | undefined {
   const done = firstActionFrom(own, from);
   if (done !== undefined) return { done, isLeftOut: false };
-  const missed = firstActionFrom(other, from);
-  return missed && { done: missed, isLeftOut: true };
+  const omitted = firstActionFrom(other, from);
+  return omitted && { done: omitted, isLeftOut: true };
 }
 
 /** The first nameable action at or after `from`. */

@@ -23,7 +23,7 @@ import { serializeBranch, serializeToPlayhead, toSavedRun, withPendingInput } fr
 const MIN_CHECKPOINT_TIME = 10_000_000;
 
 /** The branches that share a root. */
-interface Family {
+interface BranchSet {
   tree: BranchTree;
   /** The serialized runs of the branches that are not current, by id. */
   readonly left: Map<number, SerializedRun>;
@@ -32,69 +32,69 @@ interface Family {
 export function createBranchManager(app: AppServices): BranchManager {
   const { actions, branches, runs, toasts } = app;
   /** The branch of each run, including the previous run. */
-  const branchOfRun = new WeakMap<Run, { readonly family: Family; readonly id: number }>();
+  const branchOfRun = new WeakMap<Run, { readonly branchSet: BranchSet; readonly id: number }>();
   /** Actions requested while a new branch is replaying. */
   let queued: (() => void)[] = [];
 
-  function familyOf(run: Run): Family {
-    const known = branchOfRun.get(run)?.family;
+  function branchSetOf(run: Run): BranchSet {
+    const known = branchOfRun.get(run)?.branchSet;
     if (known !== undefined) return known;
-    const family: Family = { tree: singleBranchTree(), left: new Map() };
-    branchOfRun.set(run, { family, id: family.tree.present });
-    return family;
+    const branchSet: BranchSet = { tree: singleBranchTree(), left: new Map() };
+    branchOfRun.set(run, { branchSet, id: branchSet.tree.present });
+    return branchSet;
   }
 
   // Each cluster has its own branches, which return with it.
   runs.subscribe(({ run }, { run: old }) => {
     if (run === old) return;
     branches.getState().pending?.cancel();
-    const [place, left] = [branchOfRun.get(run), branchOfRun.get(old)];
+    const [currentBranch, left] = [branchOfRun.get(run), branchOfRun.get(old)];
     // Serialize the branch that was replaced.
     if (left !== undefined && hasReplayed(old)) {
-      const { family, id } = left;
-      family.tree = updateBranch(family.tree, id, { end: old.live() });
-      family.left.set(id, serializeBranch(old, app.sessions(old)));
+      const { branchSet, id } = left;
+      branchSet.tree = updateBranch(branchSet.tree, id, { end: old.live() });
+      branchSet.left.set(id, serializeBranch(old, app.sessions(old)));
     }
-    if (place !== undefined) {
-      const { family, id } = place;
-      if (branchOf(family.tree, id) === undefined) branchOfRun.delete(run);
-      else family.tree = switchBranch(family.tree, id);
+    if (currentBranch !== undefined) {
+      const { branchSet, id } = currentBranch;
+      if (branchOf(branchSet.tree, id) === undefined) branchOfRun.delete(run);
+      else branchSet.tree = switchBranch(branchSet.tree, id);
     }
     publish(run);
   });
 
   /** Undefined: the run has only one branch. */
-  function branchedFamily(run: Run): Family | undefined {
-    const family = branchOfRun.get(run)?.family;
-    return family !== undefined && family.tree.branches.length > 1 ? family : undefined;
+  function forkedBranchSet(run: Run): BranchSet | undefined {
+    const branchSet = branchOfRun.get(run)?.branchSet;
+    return branchSet !== undefined && branchSet.tree.branches.length > 1 ? branchSet : undefined;
   }
 
   function publish(run: Run): void {
-    branches.setState({ tree: branchedFamily(run)?.tree });
+    branches.setState({ tree: forkedBranchSet(run)?.tree });
     // Autosave switches to a run once it has started. Until then the stored branches must remain those of the stored run.
     void Promise.all([ownTabName, whenStarted(run)]).then(([tab]) => {
       if (runs.getState().run !== run || !hasReplayed(run)) return;
-      const family = branchedFamily(run);
-      if (family !== undefined || WEB_STORAGE.branchTreeKey.read() !== undefined)
-        writeTree(tab, family && serializeFamily(family), true);
-      WEB_STORAGE.branchTreeKey.write(family && tab);
+      const branchSet = forkedBranchSet(run);
+      if (branchSet !== undefined || WEB_STORAGE.branchTreeKey.read() !== undefined)
+        writeTree(tab, branchSet && serializeBranchSet(branchSet), true);
+      WEB_STORAGE.branchTreeKey.write(branchSet && tab);
     });
   }
 
   /** Makes a branch's run current. */
-  function makeCurrent(run: Run, family: Family, tree: BranchTree): void {
-    family.tree = tree;
-    branchOfRun.set(run, { family, id: tree.present });
+  function makeCurrent(run: Run, branchSet: BranchSet, tree: BranchTree): void {
+    branchSet.tree = tree;
+    branchOfRun.set(run, { branchSet, id: tree.present });
     showBranch(app, run);
   }
 
   /** Shows a toast whose Undo restores the previous run and its tree. Undoing that returns to this branch. */
-  function announce(text: LocalizedText, family: Family, before: Run, tree: BranchTree): void {
+  function announce(text: LocalizedText, branchSet: BranchSet, previousRun: Run, tree: BranchTree): void {
     actions.announceReplacement(text, () => {
-      if (runs.getState().before !== before) return false;
-      const now = { run: runs.getState().run, tree: family.tree };
-      makeCurrent(before, family, tree);
-      announce((messages) => messages.persistence.returnedToBranch, family, now.run, now.tree);
+      if (runs.getState().previousRun !== previousRun) return false;
+      const now = { run: runs.getState().run, tree: branchSet.tree };
+      makeCurrent(previousRun, branchSet, tree);
+      announce((messages) => messages.persistence.returnedToBranch, branchSet, now.run, now.tree);
       return true;
     });
   }
@@ -114,7 +114,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     return isReady;
   }
 
-  async function goOn(act: () => void): Promise<void> {
+  async function startBranch(act: () => void): Promise<void> {
     const { pending } = branches.getState();
     // Actions requested while a branch is replaying are queued for that branch.
     if ((pending !== undefined && queued.length === 0) || queued.push(act) > 1) return;
@@ -128,42 +128,43 @@ export function createBranchManager(app: AppServices): BranchManager {
     if (!isReady) return;
     const { run, sessions } = opened;
     if (sessions !== undefined) app.attachSessions({ run, sessions: withPendingInput(sessions, app.sessions(old)) });
-    const family = familyOf(old);
-    const before = family.tree;
-    makeCurrent(run, family, forkBranch(before, from.live));
+    const branchSet = branchSetOf(old);
+    const previousRun = branchSet.tree;
+    makeCurrent(run, branchSet, forkBranch(previousRun, from.live));
     // Let React render the new run, so that its console accepts commands.
     await new Promise((resolve) => setTimeout(resolve, 0));
     const toastBefore = toasts.getState().current;
     run.play();
     for (const each of toRun) each();
-    const done = toasts.getState().current;
+    const actionToast = toasts.getState().current;
     // An action that a challenge forbids leaves no branch behind.
-    if (run.refusalCount() > 0 && !run.hasActed()) return makeCurrent(old, family, before);
-    family.tree = withDifferences(family.tree, before.present, entriesOf(old), entriesOf(run), from.live);
+    if (run.refusalCount() > 0 && !run.hasActed()) return makeCurrent(old, branchSet, previousRun);
+    branchSet.tree = withDifferences(branchSet.tree, previousRun.present, entriesOf(old), entriesOf(run), from.live);
     publish(run);
     announce(
-      (messages) => messages.persistence.branched(done === undefined || done === toastBefore ? '' : done.text(messages)),
-      family,
+      (messages) =>
+        messages.persistence.branched(actionToast === undefined || actionToast === toastBefore ? '' : actionToast.text(messages)),
+      branchSet,
       old,
-      before,
+      previousRun,
     );
   }
 
   async function switchTo(id: number): Promise<void> {
-    const { run: old, before } = runs.getState();
-    const family = familyOf(old);
-    const left = family.left.get(id);
+    const { run: old, previousRun } = runs.getState();
+    const branchSet = branchSetOf(old);
+    const left = branchSet.left.get(id);
     if (left === undefined || branches.getState().pending !== undefined) return;
-    const aside = before && branchOfRun.get(before);
-    if (before !== undefined && aside?.family === family && aside.id === id) {
+    const previousBranch = previousRun && branchOfRun.get(previousRun);
+    if (previousRun !== undefined && previousBranch?.branchSet === branchSet && previousBranch.id === id) {
       old.pause();
       await old.whenIdle();
-      before.backToLive();
-      makeCurrent(before, family, switchBranch(family.tree, id));
+      previousRun.backToLive();
+      makeCurrent(previousRun, branchSet, switchBranch(branchSet.tree, id));
       return;
     }
     const opened = reopenRun({ ...left, playhead: left.live, isPlaying: false });
-    if (await replay(opened)) makeCurrent(opened.run, family, switchBranch(family.tree, id));
+    if (await replay(opened)) makeCurrent(opened.run, branchSet, switchBranch(branchSet.tree, id));
   }
 
   /** Compares the current run with the one that `other` returns. */
@@ -177,7 +178,7 @@ export function createBranchManager(app: AppServices): BranchManager {
   }
 
   function compareBranch(id: number, names: readonly [string, string]): void {
-    const { left } = familyOf(runs.getState().run);
+    const { left } = branchSetOf(runs.getState().run);
     const other = left.get(id);
     void compare(
       () => names[0],
@@ -195,27 +196,27 @@ export function createBranchManager(app: AppServices): BranchManager {
 
   function attach(run: Run, { tree, left }: SerializedTree): void {
     // A branch that the user has started in the meantime wins.
-    if (branchedFamily(run) === undefined) branchOfRun.set(run, { family: { tree, left: new Map(left) }, id: tree.present });
+    if (forkedBranchSet(run) === undefined) branchOfRun.set(run, { branchSet: { tree, left: new Map(left) }, id: tree.present });
     publish(runs.getState().run);
   }
 
   function snapshot(run: Run): SerializedTree | undefined {
     const present = hasReplayed(run) ? serializeBranch(run, app.sessions(run)) : sourceOf(run);
     if (present === undefined) return undefined;
-    const { tree, left } = serializeFamily(familyOf(run));
+    const { tree, left } = serializeBranchSet(branchSetOf(run));
     return { tree: updateBranch(tree, tree.present, { end: present.live }), left: new Map(left).set(tree.present, present) };
   }
 
   /** Updates the current tree. */
-  function change(how: (tree: BranchTree) => BranchTree): void {
+  function change(update: (tree: BranchTree) => BranchTree): void {
     const { run } = runs.getState();
-    const family = familyOf(run);
-    family.tree = how(family.tree);
+    const branchSet = branchSetOf(run);
+    branchSet.tree = update(branchSet.tree);
     publish(run);
   }
 
   function remove(id: number, name: string): void {
-    const { tree } = familyOf(runs.getState().run);
+    const { tree } = branchSetOf(runs.getState().run);
     change(() => removeBranch(tree, id));
     const undo = () => change(({ present }) => ({ ...tree, present }));
     toasts.getState().show({ text: (messages) => branchMessages(messages).deleted(name), undo, tone: 'done' });
@@ -228,7 +229,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     attach,
     compare: compareBranch,
     compareWith,
-    startBranch: (act = () => {}) => void goOn(act),
+    startBranch: (act = () => {}) => void startBranch(act),
     switchTo: (id) => void switchTo(id),
   };
 }
@@ -245,7 +246,7 @@ async function checkpointOf(run: Run, { live, sessions }: SerializedRun): Promis
 }
 
 /** Omits deleted branches and the current one. */
-function serializeFamily({ tree, left }: Family): SerializedTree {
+function serializeBranchSet({ tree, left }: BranchSet): SerializedTree {
   const others = new Set(tree.branches.map(({ id }) => id));
   return { tree, left: new Map([...left].filter(([id]) => others.has(id) && id !== tree.present)) };
 }
@@ -259,12 +260,14 @@ function entriesOf(run: Run): readonly JournalEntry[] {
 /** Records how the new and the previous branch differ, which gives them their generated names. */
 function withDifferences(
   tree: BranchTree,
-  before: number,
-  then: readonly JournalEntry[],
+  previousRun: number,
+  previousEntries: readonly JournalEntry[],
   now: readonly JournalEntry[],
   from: number,
 ): BranchTree {
-  const own = updateBranch(tree, tree.present, { difference: differenceOf(now, then, from) });
-  const old = branchOf(tree, before);
-  return old === undefined ? own : updateBranch(own, old.id, { difference: old.difference ?? differenceOf(then, now, from) });
+  const own = updateBranch(tree, tree.present, { difference: differenceOf(now, previousEntries, from) });
+  const old = branchOf(tree, previousRun);
+  return old === undefined
+    ? own
+    : updateBranch(own, old.id, { difference: old.difference ?? differenceOf(previousEntries, now, from) });
 }

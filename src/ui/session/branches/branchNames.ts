@@ -12,7 +12,7 @@ export function branchName(
   if (difference === undefined) return text.same(secondsOf(forkAt));
   const { done, isLeftOut } = difference;
   const action = formatAction(messages, { ...done, text: truncate(done.text, MAX_COMMAND_LENGTH) }, (member) => `n${member}`);
-  return isLeftOut ? action.leftOut : text.at(action.branch, secondsOf(done.at));
+  return isLeftOut ? action.branchWithout : text.at(action.branch, secondsOf(done.at));
 }
 
 /** The names of a tree's branches by id. Duplicate generated names get a number. */

@@ -32,16 +32,16 @@ export function forkBranch(tree: BranchTree, forkAt: number): BranchTree {
 
 /** Removes a branch other than the current one. Its latest child takes its place and adopts the other children. */
 export function removeBranch(tree: BranchTree, id: number): BranchTree {
-  const gone = branchOf(tree, id);
-  if (gone === undefined || id === tree.present) return tree;
+  const removed = branchOf(tree, id);
+  if (removed === undefined || id === tree.present) return tree;
   const children = tree.branches.filter((branch) => branch.from === id);
   const successor = children.reduce<Branch | undefined>(
     (last, branch) => (last !== undefined && last.forkAt >= branch.forkAt ? last : branch),
     undefined,
   );
   const branches = tree.branches.flatMap((branch): readonly Branch[] => {
-    if (branch === gone) return [];
-    if (branch === successor) return [{ ...branch, from: gone.from, forkAt: gone.forkAt }];
+    if (branch === removed) return [];
+    if (branch === successor) return [{ ...branch, from: removed.from, forkAt: removed.forkAt }];
     return branch.from === id ? [{ ...branch, from: successor?.id }] : [branch];
   });
   return { ...tree, branches };

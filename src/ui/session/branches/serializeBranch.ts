@@ -51,9 +51,9 @@ export function serializeToPlayhead(run: Run, sessions: Sessions | undefined): S
 }
 
 /** Copies input that has been typed but not submitted from `since` into the sessions. */
-export function withPendingInput(sessions: Sessions, since: Sessions | undefined): Sessions {
+export function withPendingInput(sessions: Sessions, latest: Sessions | undefined): Sessions {
   const tabs = sessions.tabs.map((tab) => {
-    const now = since?.tabs.find(({ client }) => client === tab.client);
+    const now = latest?.tabs.find(({ client }) => client === tab.client);
     return now === undefined ? tab : { ...tab, begun: now.begun, session: { ...tab.session, input: now.session.input } };
   });
   return { ...sessions, tabs };
@@ -62,19 +62,19 @@ export function withPendingInput(sessions: Sessions, since: Sessions | undefined
 /** The session as it was at `end`, with the command that was running. Later commands remain in its history. */
 function tabAt(tab: ConsoleTab, end: number, known: ReadonlySet<number>): ConsoleTab {
   const { session } = tab;
-  const begun = commandAt(session, end);
-  const calls = begun?.calls.filter((call) => known.has(call)) ?? [];
-  const isResumable = begun !== undefined && calls.length > 0;
+  const runningCommand = commandAt(session, end);
+  const calls = runningCommand?.calls.filter((call) => known.has(call)) ?? [];
+  const isResumable = runningCommand !== undefined && calls.length > 0;
   return {
     ...tab,
     begun: '',
     seen: session.nextLine,
     session: {
       ...session,
-      lines: session.lines.filter(({ at, command }) => at < end && (isResumable || command !== begun?.command)),
+      lines: session.lines.filter(({ at, command }) => at < end && (isResumable || command !== runningCommand?.command)),
       finished: session.finished.filter(({ until }) => until < end),
       running: isResumable
-        ? { command: begun.command, line: begun.line, since: begun.since, waiting: undefined, calls }
+        ? { command: runningCommand.command, line: runningCommand.line, since: runningCommand.since, waiting: undefined, calls }
         : undefined,
       queue: [],
       input: '',

@@ -6,7 +6,7 @@ import type { ActionOutcome, RunOutcomes } from '../../../view/index.ts';
 
 export interface OutcomeDifference {
   /** What differs; a duration is reported only if no action differs in anything else. */
-  readonly in: (typeof RESULTS)[number] | (typeof DURATIONS)[number];
+  readonly field: (typeof RESULTS)[number] | (typeof DURATIONS)[number];
   readonly outcomes: readonly [ActionOutcome, ActionOutcome];
 }
 
@@ -26,11 +26,11 @@ export function firstOutcomeDifference(left: RunOutcomes, right: RunOutcomes): O
   });
   for (const outcomes of pairs) {
     const field = RESULTS.find((each) => outcomes[0][each] !== outcomes[1][each]);
-    if (field !== undefined) return { in: field, outcomes };
+    if (field !== undefined) return { field: field, outcomes };
   }
   for (const outcomes of pairs) {
     const field = DURATIONS.find((each) => isNotable(outcomes[0][each], outcomes[1][each]));
-    if (field !== undefined) return { in: field, outcomes };
+    if (field !== undefined) return { field: field, outcomes };
   }
   return undefined;
 }

@@ -12,11 +12,11 @@ const OFFER_FOR_MS = 24 * 3_600_000;
 export async function archiveClosedTabs(db: AutosaveDb, manager: RecentManager): Promise<void> {
   // Pruning comes first, so that it only deletes runs that an earlier visit has archived.
   await db.prune();
-  for (const place of await db.closed()) {
-    const stored = place.isArchived ? undefined : await db.read(place.tab);
+  for (const closedTab of await db.closed()) {
+    const stored = closedTab.isArchived ? undefined : await db.read(closedTab.tab);
     if (stored === undefined) continue;
-    await manager.recordClosed({ tab: place.tab, savedAt: place.savedAt, run: stored });
-    await db.amend(place, { isArchived: true });
+    await manager.recordClosed({ tab: closedTab.tab, savedAt: closedTab.savedAt, run: stored });
+    await db.amend(closedTab, { isArchived: true });
   }
   // Listing migrates the `before the lesson` records, which would count as orphans.
   await manager.list();
@@ -25,16 +25,18 @@ export async function archiveClosedTabs(db: AutosaveDb, manager: RecentManager):
 
 export async function offerClosedTab(app: AppServices, db: AutosaveDb, manager: RecentManager): Promise<void> {
   const listed = new Set((await manager.list()).map(({ key }) => key));
-  for (const place of (await db.closed()).toReversed()) {
-    const keys = place.history?.keys ?? [];
+  for (const closedTab of (await db.closed()).toReversed()) {
+    const keys = closedTab.history?.keys ?? [];
     // If the tab's last run was not edited, its work is in the run before that.
-    const key = [...keys, recentKey(place.tab, place.history?.info.id ?? place.tab)].findLast((each) => listed.has(each));
-    if (key === undefined || place.savedAt < Date.now() - OFFER_FOR_MS) continue;
+    const key = [...keys, recentKey(closedTab.tab, closedTab.history?.info.id ?? closedTab.tab)].findLast((each) =>
+      listed.has(each),
+    );
+    if (key === undefined || closedTab.savedAt < Date.now() - OFFER_FOR_MS) continue;
     const accept = () => {
       app.recent.setState((recent) => ({ keys: [...keys, ...recent.keys] }));
       void manager.open(key);
       // The next new tab offers the next run.
-      db.amend(place, { savedAt: 0 }).catch(() => undefined);
+      db.amend(closedTab, { savedAt: 0 }).catch(() => undefined);
     };
     app.toasts.getState().show({
       text: (messages) => messages.persistence.previousRunAvailable,

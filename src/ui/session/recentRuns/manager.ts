@@ -114,9 +114,9 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
         deleteRecent(key);
       }
     }
-    const { before } = runs.getState();
+    const { previousRun } = runs.getState();
     // A run that is still in memory is reopened immediately, with its undo history.
-    if (isOwn && before !== undefined && infoOf(before).id === id && before.state().phase !== 'failed') {
+    if (isOwn && previousRun !== undefined && infoOf(previousRun).id === id && previousRun.state().phase !== 'failed') {
       returnToPreviousRun(app, { activity, info });
     } else {
       const opened = reopenRun(stored);

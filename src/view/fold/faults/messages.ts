@@ -14,14 +14,14 @@ import { describeMessageFault } from '../../frame/messageRules.ts';
 import { noEffect } from './conditions.ts';
 import type { FaultView, FaultViews } from './faultView.ts';
 
-const SINGLE: FaultView<SingleMessageFault> = {
+const SINGLE_MESSAGE_VIEW: FaultView<SingleMessageFault> = {
   describe: describeMessageFault,
   effect: noEffect,
   isHarmful: () => true,
   undo: () => [],
 };
 
-const LASTING: FaultView<MessageRule | MessageRepair> = {
+const RULE_VIEW: FaultView<MessageRule | MessageRepair> = {
   describe: describeMessageFault,
   effect(conditions, fault) {
     conditions.rules = rulesAfter<unknown>(conditions.rules, fault);
@@ -31,34 +31,34 @@ const LASTING: FaultView<MessageRule | MessageRepair> = {
     fold.faults = { ...fold.faults, rules: rulesAfter<unknown>(fold.faults.rules, fault) };
   },
   undo(fault, { faults: { rules } }) {
-    const ending = isMessageRule(fault) ? endingOf(fault) : undefined;
+    const repair = isMessageRule(fault) ? repairOf(fault) : undefined;
     const restored = rules
-      .filter((rule) => endsRule(ending ?? fault, rule))
+      .filter((rule) => endsRule(repair ?? fault, rule))
       .map((rule) => ({ ...rule, links: rule.links.filter((link) => hasLink(fault.links, ...link)) }))
       .filter(({ links }) => links.length > 0);
-    return ending === undefined ? restored : [ending, ...restored];
+    return repair === undefined ? restored : [repair, ...restored];
   },
 };
 
 export const MESSAGE_VIEWS: FaultViews<MessageFault['type']> = {
-  dropMessage: SINGLE,
-  delayMessage: SINGLE,
-  duplicateMessage: SINGLE,
-  dropNext: LASTING,
-  drop: LASTING,
-  hold: LASTING,
-  release: LASTING,
-  loss: LASTING,
-  duplicate: LASTING,
-  reorder: LASTING,
+  dropMessage: SINGLE_MESSAGE_VIEW,
+  delayMessage: SINGLE_MESSAGE_VIEW,
+  duplicateMessage: SINGLE_MESSAGE_VIEW,
+  dropNext: RULE_VIEW,
+  drop: RULE_VIEW,
+  hold: RULE_VIEW,
+  release: RULE_VIEW,
+  loss: RULE_VIEW,
+  duplicate: RULE_VIEW,
+  reorder: RULE_VIEW,
   healMessages: {
-    ...LASTING,
-    active: ({ faults }) => faults.rules.map((rule) => ({ description: describeMessageFault(rule), undo: [endingOf(rule)] })),
+    ...RULE_VIEW,
+    active: ({ faults }) => faults.rules.map((rule) => ({ description: describeMessageFault(rule), undo: [repairOf(rule)] })),
   },
 };
 
 /** The action that ends a rule on all of its links. */
-export function endingOf(rule: MessageRule): MessageRule | MessageRepair {
+export function repairOf(rule: MessageRule): MessageRule | MessageRepair {
   const { links } = rule;
   if ('message' in rule) return { type: 'release', links, message: rule.message };
   return rule.type === 'reorder' ? { type: 'reorder', links, delay: 0 } : { type: rule.type, links, percent: 0 };

@@ -25,7 +25,7 @@ export interface ClientBridgeState {
   /** By ordinal - 1, including members that have yet to join. Empty while the ports are being opened. */
   readonly ports: readonly number[];
   /** Whether any client is connected. The number of programs is unknown: etcdctl alone opens two connections to each member. */
-  readonly isVisited: boolean;
+  readonly hasClients: boolean;
   /** The speed that the user chose for external clients (`auto` to watch their requests); undefined = real time. */
   readonly speed: Speed | undefined;
   /** Number of requests that are waiting for playback to resume. */
@@ -33,7 +33,7 @@ export interface ClientBridgeState {
   /** How much of the run's request budget is left. At `none`, requests wait until the page shows another run. */
   readonly budgetLevel: BudgetLevel;
   /** The connection to the local server was lost unexpectedly. */
-  readonly isLost: boolean;
+  readonly isDisconnected: boolean;
 }
 
 interface ClientBridge {
@@ -65,7 +65,7 @@ export function openClientBridge(
   { ports: previousPorts, speed, isOpen, wake, onChange }: ClientBridgeOptions,
 ): ClientBridge {
   const proxies = new Map<number, ClientProxy>();
-  let state: ClientBridgeState = { ports: [], isVisited: false, speed, waiting: 0, budgetLevel: 'normal', isLost: false };
+  let state: ClientBridgeState = { ports: [], hasClients: false, speed, waiting: 0, budgetLevel: 'normal', isDisconnected: false };
   let run = first;
   let budget = trackRequestBudget(run.journal);
   let cluster = memberStatesOf(run);
@@ -75,15 +75,15 @@ export function openClientBridge(
   let unsubscribe = run.subscribe(refresh);
   let isClosed = false;
 
-  const line = channel.open(TAB, { ports: previousPorts, cluster } satisfies TabGreeting, {
+  const subchannel = channel.open(TAB, { ports: previousPorts, cluster } satisfies TabGreeting, {
     onMessage: (message) => update({ ports: (message as TabPorts).ports }), // the server sends nothing else on this line
     onEnd: () => {
       proxies.clear();
-      update({ isLost: true, isVisited: false, waiting: 0 });
+      update({ isDisconnected: true, hasClients: false, waiting: 0 });
       end();
     },
   });
-  const send = (update: TabUpdate) => line.send(update);
+  const send = (update: TabUpdate) => subchannel.send(update);
 
   channel.offer(EXTERNAL_CLIENT, (_greeting, connection) => {
     const servedRun = run;
@@ -93,18 +93,18 @@ export function openClientBridge(
       servedRun.scenario,
       state.ports,
       () => isOpen(servedRun) && budget() !== 'none',
-      changed,
+      handleChange,
     );
     const { onMessage, onEnd } = serveTarget(proxy.target, connection);
     proxies.set(client, proxy);
-    changed();
+    handleChange();
     return {
       onMessage,
       onEnd(why) {
         if (proxies.get(client) === proxy) proxies.delete(client);
         // A run that is no longer shown is paused. Its open calls are cancelled when it is shown again.
         if (servedRun === run) onEnd(why);
-        changed();
+        handleChange();
       },
     };
   });
@@ -123,7 +123,7 @@ export function openClientBridge(
     onChange(next);
   }
 
-  function changed(): void {
+  function handleChange(): void {
     if (isClosed) return;
     const left = budget();
     // Pause when the budget runs out, so that nothing changes (no lease expires) until the user decides how to continue.
@@ -131,7 +131,7 @@ export function openClientBridge(
     const isBlocked = !run.state().playing || !isOpen(run) || left === 'none';
     const pending = [...proxies.values()].reduce((sum, proxy) => sum + proxy.pendingCount(), 0);
     time.setActivity(proxies.size > 0, pending > 0);
-    update({ isVisited: proxies.size > 0, speed: time.chosen(), waiting: isBlocked ? pending : 0, budgetLevel: left });
+    update({ hasClients: proxies.size > 0, speed: time.chosen(), waiting: isBlocked ? pending : 0, budgetLevel: left });
   }
 
   function refresh(): void {
@@ -141,7 +141,7 @@ export function openClientBridge(
       cancelOrphanedCalls();
       for (const proxy of proxies.values()) proxy.flush();
     }
-    changed();
+    handleChange();
   }
 
   function sendMemberStates(): void {
@@ -187,11 +187,11 @@ export function openClientBridge(
     refresh,
     watch(isWatched) {
       time.watch(isWatched);
-      changed();
+      handleChange();
     },
     close() {
       end();
-      line.end();
+      subchannel.end();
     },
   };
 }

@@ -19,14 +19,14 @@ export interface ClientProxy {
  * @param client the simulated client
  * @param ports the members' local ports, by ordinal - 1
  * @param isOpen whether the run accepts actions now
- * @param changed called when a request starts or ends
+ * @param onChange called when a request starts or ends
  */
 export function createClientProxy(
   client: ConsoleTarget,
   scenario: Scenario,
   ports: readonly number[],
   isOpen: () => boolean,
-  changed: () => void,
+  onChange: () => void,
 ): ClientProxy {
   const addresses = createAddressMap(scenario, ports);
   const pending = new Set<object>();
@@ -57,20 +57,20 @@ export function createClientProxy(
         const token = {};
         const settle = () => {
           pending.delete(token);
-          changed();
+          onChange();
         };
         pending.add(token);
         const handle = whenOpen(() =>
           client.request(
-            { ...call, endpoints: call.endpoints.map(addresses.inside) },
+            { ...call, endpoints: call.endpoints.map(addresses.toSimulatedEndpoint) },
             (outcome) => {
               settle();
-              onReply(addresses.outside(outcome));
+              onReply(addresses.toLocalOutcome(outcome));
             },
             onFailed,
           ),
         );
-        changed();
+        onChange();
         return {
           get id() {
             return handle.id;
@@ -82,7 +82,9 @@ export function createClientProxy(
         };
       },
       openStream: (stream, onEvent, onFailed) =>
-        whenOpen(() => client.openStream({ ...stream, endpoints: stream.endpoints.map(addresses.inside) }, onEvent, onFailed)),
+        whenOpen(() =>
+          client.openStream({ ...stream, endpoints: stream.endpoints.map(addresses.toSimulatedEndpoint) }, onEvent, onFailed),
+        ),
       sleep: client.sleep,
     },
     pendingCount: () => pending.size,
@@ -98,18 +100,18 @@ function createAddressMap(scenario: Scenario, ports: readonly number[]) {
   const byUrl = new Map<string, string>();
   for (let ordinal = 1; ordinal <= MAX_MEMBERS; ordinal++) {
     const { name, clientUrls } = addressOf(scenario, ordinal);
-    const outside = `127.0.0.1:${ports[ordinal - 1]}`;
-    byPort.set(outside, `${name}:2379`);
-    for (const url of clientUrls) byUrl.set(url, `http://${outside}`);
+    const localEndpoint = `127.0.0.1:${ports[ordinal - 1]}`;
+    byPort.set(localEndpoint, `${name}:2379`);
+    for (const url of clientUrls) byUrl.set(url, `http://${localEndpoint}`);
   }
   const withLocalUrls = <T extends { readonly clientUrls: readonly string[] }>(member: T): T => ({
     ...member,
     clientUrls: member.clientUrls.map((url) => byUrl.get(url) ?? url),
   });
   return {
-    inside: (endpoint: string) => byPort.get(endpoint) ?? endpoint,
+    toSimulatedEndpoint: (endpoint: string) => byPort.get(endpoint) ?? endpoint,
     /** Rewrites the client URLs in a member list to the local ports. */
-    outside(outcome: Outcome): Outcome {
+    toLocalOutcome(outcome: Outcome): Outcome {
       if (!outcome.ok || !('members' in outcome.response)) return outcome;
       const { response } = outcome;
       const members = response.members.map(withLocalUrls);

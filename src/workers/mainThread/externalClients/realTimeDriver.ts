@@ -19,10 +19,10 @@ interface RealTimeDriver extends Pick<SpeedOverride, 'watch' | 'chosen'> {
 
 /**
  * @param wake restarts the page's animation loop
- * @param before the speed that the user had chosen for external clients
+ * @param savedSpeed the speed that the user had chosen for external clients
  */
-export function createRealTimeDriver(run: Run, wake: () => void, before: Speed | undefined): RealTimeDriver {
-  const speed = createSpeedOverride(run, before);
+export function createRealTimeDriver(run: Run, wake: () => void, savedSpeed: Speed | undefined): RealTimeDriver {
+  const speed = createSpeedOverride(run, savedSpeed);
   let lingerTimer: ReturnType<typeof setTimeout> | undefined;
   let ticker: Worker | undefined;
   let ticks = 0;

@@ -20,13 +20,13 @@ interface SpeedControl {
   setSpeed(speed: Speed): void;
 }
 
-/** @param before the user's choice before the page was reloaded */
-export function createSpeedOverride(run: SpeedControl, before: Speed | undefined): SpeedOverride {
-  let isWatched = before === 'auto';
+/** @param savedSpeed the user's choice before the page was reloaded */
+export function createSpeedOverride(run: SpeedControl, savedSpeed: Speed | undefined): SpeedOverride {
+  let isWatched = savedSpeed === 'auto';
   let hasClients = false;
   /** The current speed of 1 was set here, not by the user. */
   let isOverridden = false;
-  if (typeof before === 'number') run.setSpeed(before);
+  if (typeof savedSpeed === 'number') run.setSpeed(savedSpeed);
 
   function applyRealTime(): void {
     if (!hasClients || isWatched || run.state().speed !== 'auto') return;

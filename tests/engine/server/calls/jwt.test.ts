@@ -20,7 +20,7 @@ function providerOf(text: string): JwtProvider {
 const HS256 = providerOf('jwt,priv-key=hush-hush,sign-method=HS256');
 
 /** Signs an arbitrary header and claims with the key. */
-function made(header: string, claims: string, hash = 'sha256'): Bytes {
+function signToken(header: string, claims: string, hash = 'sha256'): Bytes {
   const text = [header, claims].map((part) => Buffer.from(part).toString('base64url')).join('.');
   return `${text}.${createHmac(hash, 'hush-hush').update(text).digest('base64url')}`;
 }
@@ -66,7 +66,7 @@ describe('a token from another issuer', () => {
     ['{"username":"root","revision":4,"exp":99999999999.5,"iat":99999999999}', { user: 'root', revision: 4 }],
     ['{"username":"","revision":0}', { user: '', revision: 0 }],
   ])('%s is accepted', (claims, info) => {
-    expect(verifyJwt(HS256, made(header, claims), NOW)).toEqual({ ok: true, value: info });
+    expect(verifyJwt(HS256, signToken(header, claims), NOW)).toEqual({ ok: true, value: info });
   });
 
   test.each([
@@ -76,7 +76,7 @@ describe('a token from another issuer', () => {
     ['{"username":"root","revision":"3"}', 'failed to obtain revision claims from jwt token'],
     ['null', 'failed to obtain user claims from jwt token'],
   ])('%s is rejected for a missing claim', (claims, message) => {
-    expect(verifyJwt(HS256, made(header, claims), NOW)).toEqual({ ok: false, error: { message } });
+    expect(verifyJwt(HS256, signToken(header, claims), NOW)).toEqual({ ok: false, error: { message } });
   });
 
   const rest = '"username":"root","revision":4';
@@ -84,31 +84,31 @@ describe('a token from another issuer', () => {
   const headerFault = 'token is malformed: could not JSON decode header: ';
   const claimFault = 'token is malformed: could not JSON decode claim: ';
   test.each([
-    [made(header, `{${rest},"exp":1}`), 'token has invalid claims: token is expired'],
-    [made(header, `{${rest},"exp":"x"}`), 'token has invalid claims: invalid type for claim: exp is invalid'],
-    [made(header, `{${rest},"nbf":9999999999}`), 'token has invalid claims: token is not valid yet'],
-    [made(header, `{${rest},"nbf":9999999999,"exp":1}`), 'token has invalid claims: token is expired, token is not valid yet'],
+    [signToken(header, `{${rest},"exp":1}`), 'token has invalid claims: token is expired'],
+    [signToken(header, `{${rest},"exp":"x"}`), 'token has invalid claims: invalid type for claim: exp is invalid'],
+    [signToken(header, `{${rest},"nbf":9999999999}`), 'token has invalid claims: token is not valid yet'],
+    [signToken(header, `{${rest},"nbf":9999999999,"exp":1}`), 'token has invalid claims: token is expired, token is not valid yet'],
     [
-      made('{"alg":"HS384"}', `{${rest}}`, 'sha384'),
+      signToken('{"alg":"HS384"}', `{${rest}}`, 'sha384'),
       'token is unverifiable: error while executing keyfunc: invalid signing method',
     ],
-    [made('{"alg":"RS256"}', '{}'), 'token is unverifiable: error while executing keyfunc: invalid signing method'],
-    [made('{"alg":"none"}', '{}'), 'token is unverifiable: error while executing keyfunc: invalid signing method'],
-    [made('{"alg":"XX"}', '{}'), 'token is unverifiable: signing method (alg) is unavailable'],
-    [made('{}', '{}'), 'token is unverifiable: signing method (alg) is unspecified'],
-    [made('{"alg":7}', '{}'), 'token is unverifiable: signing method (alg) is unspecified'],
-    [made('null', '{}'), 'token is unverifiable: signing method (alg) is unspecified'],
-    [made('[]', '{}'), headerFault + unmarshal('array', 'map[string]interface {}')],
-    [made('"x"', '{}'), headerFault + unmarshal('string', 'map[string]interface {}')],
-    [made('7', '{}'), headerFault + unmarshal('number', 'map[string]interface {}')],
-    [made('true', '{}'), headerFault + unmarshal('bool', 'map[string]interface {}')],
-    [made('', '{}'), `${headerFault}unexpected end of JSON input`],
-    [made('x', '{}'), `${headerFault}invalid character 'x' looking for beginning of value`],
-    [made('{"alg', '{}'), `${headerFault}unexpected end of JSON input`],
-    [made(header, '[]'), claimFault + unmarshal('array', 'jwt.MapClaims')],
-    [made(header, ''), `${claimFault}unexpected end of JSON input`],
-    [made(header, 'x'), `${claimFault}invalid character 'x' looking for beginning of value`],
-    [`${made(header, `{${rest}}`)}x`, 'token signature is invalid: signature is invalid'],
+    [signToken('{"alg":"RS256"}', '{}'), 'token is unverifiable: error while executing keyfunc: invalid signing method'],
+    [signToken('{"alg":"none"}', '{}'), 'token is unverifiable: error while executing keyfunc: invalid signing method'],
+    [signToken('{"alg":"XX"}', '{}'), 'token is unverifiable: signing method (alg) is unavailable'],
+    [signToken('{}', '{}'), 'token is unverifiable: signing method (alg) is unspecified'],
+    [signToken('{"alg":7}', '{}'), 'token is unverifiable: signing method (alg) is unspecified'],
+    [signToken('null', '{}'), 'token is unverifiable: signing method (alg) is unspecified'],
+    [signToken('[]', '{}'), headerFault + unmarshal('array', 'map[string]interface {}')],
+    [signToken('"x"', '{}'), headerFault + unmarshal('string', 'map[string]interface {}')],
+    [signToken('7', '{}'), headerFault + unmarshal('number', 'map[string]interface {}')],
+    [signToken('true', '{}'), headerFault + unmarshal('bool', 'map[string]interface {}')],
+    [signToken('', '{}'), `${headerFault}unexpected end of JSON input`],
+    [signToken('x', '{}'), `${headerFault}invalid character 'x' looking for beginning of value`],
+    [signToken('{"alg', '{}'), `${headerFault}unexpected end of JSON input`],
+    [signToken(header, '[]'), claimFault + unmarshal('array', 'jwt.MapClaims')],
+    [signToken(header, ''), `${claimFault}unexpected end of JSON input`],
+    [signToken(header, 'x'), `${claimFault}invalid character 'x' looking for beginning of value`],
+    [`${signToken(header, `{${rest}}`)}x`, 'token signature is invalid: signature is invalid'],
     ['eyJhbGciOiJIUzI1NiJ9.e30.!!', 'token is malformed: could not base64 decode signature: illegal base64 data at input byte 0'],
     [
       'eyJhbGciOiJIUzI1NiJ9.e30.abcde',

@@ -84,10 +84,10 @@ describe('checkpoints', () => {
   test('TestLessorCheckpointsRestoredOnPromote: a new leader gives a lease its remaining TTL plus an election timeout', {
     tags: 'long',
   }, () => {
-    const without = createLedCluster(3);
-    const whole = grant(without, 1, 1_000);
-    advanceTime(without, 305 * S);
-    expect(ttlOf(without, changeLeader(without), whole)).toBe(1_000);
+    const noCheckpoints = createLedCluster(3);
+    const whole = grant(noCheckpoints, 1, 1_000);
+    advanceTime(noCheckpoints, 305 * S);
+    expect(ttlOf(noCheckpoints, changeLeader(noCheckpoints), whole)).toBe(1_000);
 
     const cluster = createLedCluster(3, CHECKPOINTS);
     const id = grant(cluster, 1, 1_000);
@@ -326,9 +326,9 @@ describe('revocations', () => {
     stop(cluster, 2);
     stop(cluster, 3);
     advanceTime(cluster, 0.7 * S);
-    const underWay = () =>
+    const countInFlight = () =>
       [...memberOf(cluster, 1).writes.pending.values()].filter(({ request }) => request.type === 'leaseRevoke').length;
-    expect(underWay()).toBe(16);
+    expect(countInFlight()).toBe(16);
     start(cluster, 2);
     // As soon as those are applied, the next are proposed.
     advanceTime(cluster, 2 * S);

@@ -63,9 +63,9 @@ const { txn } = fc.letrec((tie) => ({
   operation: fc.oneof({ depthSize: 'small' }, range, put, del, fc.constant({ type: 'empty' as const }), tie('txn')),
 }));
 /** An enum number without a name. */
-const nameless = fc.oneof(fc.integer({ min: 3, max: 2 ** 31 - 1 }), fc.integer({ min: -(2 ** 31), max: -1 }));
+const unknownEnumValue = fc.oneof(fc.integer({ min: 3, max: 2 ** 31 - 1 }), fc.integer({ min: -(2 ** 31), max: -1 }));
 const permission = fc.record({
-  access: fc.oneof(fc.constantFrom('read' as const, 'write' as const, 'readwrite' as const), nameless),
+  access: fc.oneof(fc.constantFrom('read' as const, 'write' as const, 'readwrite' as const), unknownEnumValue),
   key: bytes,
   rangeEnd: bytes,
 });
@@ -97,7 +97,7 @@ const request = fc.oneof(
     type: fc.constant('alarm' as const),
     action: fc.constantFrom('get' as const, 'activate' as const, 'deactivate' as const),
     memberId: id,
-    alarm: fc.oneof(fc.constantFrom('none' as const, 'nospace' as const, 'corrupt' as const), nameless),
+    alarm: fc.oneof(fc.constantFrom('none' as const, 'nospace' as const, 'corrupt' as const), unknownEnumValue),
   }),
   fc.record({
     type: fc.constant('leaseCheckpoint' as const),
@@ -127,9 +127,9 @@ test('an encoded request has the size that was computed on arrival', () => {
   fc.assert(
     fc.property(request, id, (drawn, requestId) => {
       fc.pre(!REWRITTEN.includes(drawn.type));
-      const asked = drawn as LoggedRequest & ApiRequest;
-      const [body] = readFields(encodeCommand({ requestId, request: asked, auth: { user: '', revision: 0 } }));
-      expect(requestSize(asked)).toBe(body?.bytes.length);
+      const apiRequest = drawn as LoggedRequest & ApiRequest;
+      const [body] = readFields(encodeCommand({ requestId, request: apiRequest, auth: { user: '', revision: 0 } }));
+      expect(requestSize(apiRequest)).toBe(body?.bytes.length);
     }),
     { numRuns: 3_000, seed: 1 },
   );

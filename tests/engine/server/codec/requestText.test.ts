@@ -16,7 +16,7 @@ const BOB = { user: 'bob', revision: 7 };
 const H = 'header:<ID:696547287062011653 >';
 const HB = 'header:<ID:696547287062011653 username:"bob" auth_revision:7 >';
 
-const at = (key: string, fields: Partial<Extract<Compare, { target: 'version' }>> = {}): Compare => ({
+const compareVersion = (key: string, fields: Partial<Extract<Compare, { target: 'version' }>> = {}): Compare => ({
   key,
   rangeEnd: '',
   result: 'equal',
@@ -52,7 +52,7 @@ const cases: readonly [request: LoggedRequest, plain: string | undefined, redact
   [
     {
       type: 'txn',
-      compare: [at('k1', { result: 'greater' })],
+      compare: [compareVersion('k1', { result: 'greater' })],
       success: [get('k1'), put('q', '1')],
       failure: [put('w', 'w\xc3\xa9\t', { prevKv: true }), { ...del('a', 'b'), prevKv: true }],
     },
@@ -147,7 +147,7 @@ test('cluster commands', () => {
 
 test('a range with every field set', () => {
   expect(rangeText(get('a', { revision: 99 }))).toBe('key:"a" revision:99 ');
-  const whole = get('"\\\n\r\0\x7f', {
+  const fullRequest = get('"\\\n\r\0\x7f', {
     rangeEnd: '\0',
     limit: 5,
     revision: -1,
@@ -161,7 +161,7 @@ test('a range with every field set', () => {
     minCreateRevision: 3,
     maxCreateRevision: 4,
   });
-  expect(rangeText(whole)).toBe(
+  expect(rangeText(fullRequest)).toBe(
     'key:"\\"\\\\\\n\\r\\000\\177" range_end:"\\000" limit:5 revision:-1 sort_order:DESCEND sort_target:CREATE serializable:true keys_only:true count_only:true min_mod_revision:1 max_mod_revision:2 min_create_revision:3 max_create_revision:4 ',
   );
 });

@@ -123,12 +123,14 @@ test('logs the same lines as etcd 3.6.14', () => {
   const periodic = clusterOf(1, { mode: 'periodic', period: 30 * S });
   putSome(periodic, 9);
   advanceTime(periodic, 60 * S);
-  const words = ['starting auto periodic compaction', 'compact tree index', 'completed auto periodic compaction'];
-  expect(linesOf(periodic, 1, ...words).map(({ level, message, fields }) => [level, message, Object.fromEntries(fields)])).toEqual(
+  const logMessages = ['starting auto periodic compaction', 'compact tree index', 'completed auto periodic compaction'];
+  expect(
+    linesOf(periodic, 1, ...logMessages).map(({ level, message, fields }) => [level, message, Object.fromEntries(fields)]),
+  ).toEqual(
     [1, 10].flatMap((revision) => [
-      ['info', words[0], { revision, 'compact-period': '30s' }],
-      ['info', words[1], { revision }],
-      ['info', words[2], { revision, 'compact-period': '30s', took: '0s' }],
+      ['info', logMessages[0], { revision, 'compact-period': '30s' }],
+      ['info', logMessages[1], { revision }],
+      ['info', logMessages[2], { revision, 'compact-period': '30s', took: '0s' }],
     ]),
   );
   const revision = clusterOf(1, { mode: 'revision', retention: 5 });

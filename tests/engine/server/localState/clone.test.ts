@@ -24,7 +24,7 @@ import {
 } from '../cluster.ts';
 
 /** Excluded fields: they have their own clone functions or are immutable. */
-const WHOLES: readonly string[] = ['config', 'raft', 'kv', 'leases', 'auth', 'membership'];
+const OPAQUE_FIELDS: readonly string[] = ['config', 'raft', 'kv', 'leases', 'auth', 'membership'];
 
 /** A leader that has just been isolated, with pending work in every part of its state. */
 function busyCluster(): Cluster {
@@ -55,7 +55,7 @@ function recordsOf(member: Member): ReadonlyMap<string, Record<string, unknown>>
   // The fields that are not records are filtered out below.
   const own = member as unknown as Record<string, Record<string, unknown>>;
   const parts = Object.entries(own).filter(
-    ([name, value]) => typeof value === 'object' && !Array.isArray(value) && !WHOLES.includes(name),
+    ([name, value]) => typeof value === 'object' && !Array.isArray(value) && !OPAQUE_FIELDS.includes(name),
   );
   return new Map([['member', own], ...parts]);
 }
@@ -75,7 +75,7 @@ test('a change to any field of a clone leaves the original unchanged and alters 
   const records = recordsOf(member);
   for (const [name, record] of records) {
     for (const field of Object.keys(record)) {
-      if (name === 'member' && (WHOLES.includes(field) || records.has(field))) continue;
+      if (name === 'member' && (OPAQUE_FIELDS.includes(field) || records.has(field))) continue;
       const copy = cloneMember(member);
       expect(memberDigest(copy)).toBe(before);
       change(recordsOf(copy).get(name) ?? {}, field);

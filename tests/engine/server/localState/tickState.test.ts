@@ -23,22 +23,22 @@ test('a leader with a stalled disk does not tick Raft: one tick is deferred and 
   const cluster = createLedCluster(3);
   const leader = memberOf(cluster, 1);
   let { now } = cluster;
-  const give = (input: MemberInput, after = 0): readonly MemberOutput[] => {
+  const feed = (input: MemberInput, after = 0): readonly MemberOutput[] => {
     now += after;
     return handleInput(leader, input, now);
   };
-  const ticks = (count: number) => Array.from({ length: count }, () => give({ type: 'tick' }, SECOND / 10)).flat();
+  const ticks = (count: number) => Array.from({ length: count }, () => feed({ type: 'tick' }, SECOND / 10)).flat();
   const heartbeats = (outputs: readonly MemberOutput[]) =>
     outputs.filter((output) => output.type === 'send' && output.message.type === 'MsgHeartbeat').length;
   expect(heartbeats(ticks(1))).toBe(2);
-  const write = give({ type: 'request', call: 999, request: put('k', 'v'), requireLeader: false, token: undefined }).find(
+  const write = feed({ type: 'request', call: 999, request: put('k', 'v'), requireLeader: false, token: undefined }).find(
     ({ type }) => type === 'write',
   );
   if (write?.type !== 'write') throw new Error('a leader writes what is proposed');
   // No follower responds for five election timeouts. With a working disk it would step down after one.
   expect(heartbeats(ticks(50))).toBe(0);
   expect(leader.raft.role).toBe('StateLeader');
-  expect(heartbeats(give({ type: 'synced', position: write.position }))).toBe(2);
+  expect(heartbeats(feed({ type: 'synced', position: write.position }))).toBe(2);
   ticks(8);
   expect(leader.raft.role).toBe('StateLeader');
   ticks(20);
@@ -58,12 +58,14 @@ test('a leader with a stalled disk confirms its leadership before it answers a k
   const cluster = createLedCluster(3);
   const leader = memberOf(cluster, 1);
   const id = grant(cluster, 1, 60);
-  const give = (input: MemberInput, at: number) => handleInput(leader, input, cluster.now + at);
-  const asked = (number: number, request: ReturnType<typeof put> | { readonly type: 'leaseKeepAlive'; readonly id: typeof id }) =>
-    ({ type: 'request', call: number, request, requireLeader: false, token: undefined }) as const;
-  give(asked(998, put('k', 'v')), 0);
-  for (let i = 1; i <= 4; i++) give({ type: 'tick' }, (i * SECOND) / 10);
-  expect(give(asked(999, { type: 'leaseKeepAlive', id }), SECOND / 2).some(({ type }) => type === 'answer')).toBe(false);
+  const feed = (input: MemberInput, at: number) => handleInput(leader, input, cluster.now + at);
+  const requestInput = (
+    number: number,
+    request: ReturnType<typeof put> | { readonly type: 'leaseKeepAlive'; readonly id: typeof id },
+  ) => ({ type: 'request', call: number, request, requireLeader: false, token: undefined }) as const;
+  feed(requestInput(998, put('k', 'v')), 0);
+  for (let i = 1; i <= 4; i++) feed({ type: 'tick' }, (i * SECOND) / 10);
+  expect(feed(requestInput(999, { type: 'leaseKeepAlive', id }), SECOND / 2).some(({ type }) => type === 'answer')).toBe(false);
 });
 
 test('only the newly elected member attributes a timeout to the previous leader’s failure', () => {

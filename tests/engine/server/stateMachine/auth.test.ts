@@ -59,7 +59,7 @@ const SETUP: readonly AuthRequest[] = [
   { type: 'authEnable' },
 ];
 
-function guarded(count: number): Cluster {
+function createAuthCluster(count: number): Cluster {
   const cluster = createLedCluster(count);
   all(cluster, SETUP);
   return cluster;
@@ -120,7 +120,7 @@ test('permissions are sorted by key, and a second grant on the same range replac
 });
 
 test('anonymous requests, wrong passwords and users without a password are rejected', () => {
-  const cluster = guarded(1);
+  const cluster = createAuthCluster(1);
   const requests = [get('pub/x'), put('pub/x', 'v'), { type: 'memberList', linearizable: true }, { type: 'status' }] as const;
   for (const request of requests) expect([request.type, call(cluster, 1, request)]).toEqual([request.type, 'userEmpty']);
   expect(call(cluster, 1, { type: 'authenticate', name: 'alice', password: 'no' })).toBe('authFailed');
@@ -133,12 +133,12 @@ test('anonymous requests, wrong passwords and users without a password are rejec
 });
 
 test('invalid requests are rejected before authentication, and read permissions are checked after ReadIndex', () => {
-  const cluster = guarded(3);
+  const cluster = createAuthCluster(3);
   const root = login(cluster, 1, 'root', 'rootpw');
   const alice = login(cluster, 1, 'alice', 'pw1');
   isolate(cluster, 1);
   const txn = (operation: TxnOperation): UnaryRequest => ({ type: 'txn', compare: [], success: [operation], failure: [] });
-  const grants = (version: string): UnaryRequest => ({ type: 'downgrade', action: 'validate', version });
+  const validateDowngrade = (version: string): UnaryRequest => ({ type: 'downgrade', action: 'validate', version });
   const long = { name: 'x', password: 'x'.repeat(80) };
   // As a real 3.6.14 responded with two of three members down: either within milliseconds, or not within seven seconds.
   const cases: readonly (readonly [UnaryRequest, Bytes, string | undefined])[] = [
@@ -152,12 +152,12 @@ test('invalid requests are rejected before authentication, and read permissions 
     [get('k', { serializable: true }), 'made.up', 'invalidAuthToken'],
     [{ type: 'memberList', linearizable: false }, 'made.up', 'invalidAuthToken'],
     [{ type: 'leaseTimeToLive', id: toId64(5), keys: false }, 'made.up', 'invalidAuthToken'],
-    [grants('3.5'), alice, 'permissionDenied'],
-    [grants('x'), root, 'downgradeVersionFormat'],
+    [validateDowngrade('3.5'), alice, 'permissionDenied'],
+    [validateDowngrade('x'), root, 'downgradeVersionFormat'],
     [get('k'), 'made.up', undefined],
     [txn(get('k')), 'made.up', undefined],
     [{ type: 'memberList', linearizable: true }, 'made.up', undefined],
-    [grants('3.5'), root, undefined],
+    [validateDowngrade('3.5'), root, undefined],
   ];
   const calls = cases.map(([request, token]) => ask(cluster, 1, request, { token }));
   expect(calls.map((number) => outcomeOf(cluster, number))).toEqual(cases.map(([, , code]) => code));
@@ -167,31 +167,31 @@ test('invalid requests are rejected before authentication, and read permissions 
 });
 
 test('a user’s roles are enforced on every member', () => {
-  const cluster = guarded(3);
+  const cluster = createAuthCluster(3);
   const token = login(cluster, 2, 'alice', 'pw1');
   advanceTime(cluster, 200_000);
   for (const ordinal of [1, 2, 3]) {
-    const mayDo = (request: Parameters<typeof call>[2]) => typeof call(cluster, ordinal, request, token) !== 'string';
-    expect(mayDo(get('pub/x'))).toBe(true);
-    expect(mayDo(get('pub/', { rangeEnd: 'pub0' }))).toBe(true);
-    expect(mayDo(get('pub/', { rangeEnd: 'pub1' }))).toBe(false);
-    expect(mayDo(put('pub/x', 'v'))).toBe(false);
+    const isPermitted = (request: Parameters<typeof call>[2]) => typeof call(cluster, ordinal, request, token) !== 'string';
+    expect(isPermitted(get('pub/x'))).toBe(true);
+    expect(isPermitted(get('pub/', { rangeEnd: 'pub0' }))).toBe(true);
+    expect(isPermitted(get('pub/', { rangeEnd: 'pub1' }))).toBe(false);
+    expect(isPermitted(put('pub/x', 'v'))).toBe(false);
     // A reversed range is empty. etcd 3.6.14 checks only its start key.
-    expect(mayDo(get('pub/x', { rangeEnd: 'a' }))).toBe(true);
-    expect(mayDo(get('pub0', { rangeEnd: 'pub/x' }))).toBe(false);
-    expect(mayDo(get('pub0', { rangeEnd: 'pub0' }))).toBe(false);
-    expect(mayDo(put('k2', 'v'))).toBe(true);
-    expect(mayDo(put('k2', 'v', { prevKv: true }))).toBe(false);
-    expect(mayDo(del('k1', 'k5'))).toBe(true);
-    expect(mayDo({ ...del('k1', 'k5'), prevKv: true })).toBe(false);
-    expect(mayDo(put('mine', 'v', { prevKv: true }))).toBe(true);
-    expect(mayDo({ type: 'txn', compare: [], success: [get('pub/x'), put('k3', 'v')], failure: [] })).toBe(true);
-    expect(mayDo({ type: 'txn', compare: [], success: [get('pub/x')], failure: [get('secret')] })).toBe(false);
-    expect(mayDo({ type: 'status' })).toBe(true);
-    expect(mayDo({ type: 'memberList', linearizable: true })).toBe(true);
-    expect(mayDo({ type: 'alarm', action: 'get', memberId: ZERO_ID, alarm: 'none' })).toBe(true);
-    expect(mayDo({ type: 'authUserGet', name: 'alice' })).toBe(true);
-    expect(mayDo({ type: 'authRoleGet', role: 'reader' })).toBe(true);
+    expect(isPermitted(get('pub/x', { rangeEnd: 'a' }))).toBe(true);
+    expect(isPermitted(get('pub0', { rangeEnd: 'pub/x' }))).toBe(false);
+    expect(isPermitted(get('pub0', { rangeEnd: 'pub0' }))).toBe(false);
+    expect(isPermitted(put('k2', 'v'))).toBe(true);
+    expect(isPermitted(put('k2', 'v', { prevKv: true }))).toBe(false);
+    expect(isPermitted(del('k1', 'k5'))).toBe(true);
+    expect(isPermitted({ ...del('k1', 'k5'), prevKv: true })).toBe(false);
+    expect(isPermitted(put('mine', 'v', { prevKv: true }))).toBe(true);
+    expect(isPermitted({ type: 'txn', compare: [], success: [get('pub/x'), put('k3', 'v')], failure: [] })).toBe(true);
+    expect(isPermitted({ type: 'txn', compare: [], success: [get('pub/x')], failure: [get('secret')] })).toBe(false);
+    expect(isPermitted({ type: 'status' })).toBe(true);
+    expect(isPermitted({ type: 'memberList', linearizable: true })).toBe(true);
+    expect(isPermitted({ type: 'alarm', action: 'get', memberId: ZERO_ID, alarm: 'none' })).toBe(true);
+    expect(isPermitted({ type: 'authUserGet', name: 'alice' })).toBe(true);
+    expect(isPermitted({ type: 'authRoleGet', role: 'reader' })).toBe(true);
     expect(call(cluster, ordinal, { type: 'compaction', revision: 1, physical: false }, token)).toBe('permissionDenied');
     for (const type of ['hashKv', 'defragment', 'authStatus', 'authUserList', 'authRoleList', 'snapshot', 'moveLeader'] as const) {
       const request = { type, revision: 0, targetId: ZERO_ID } as Parameters<typeof call>[2];
@@ -203,7 +203,7 @@ test('a user’s roles are enforced on every member', () => {
 });
 
 test('a user cannot attach to or revoke a lease that has keys they may not write', () => {
-  const cluster = guarded(1);
+  const cluster = createAuthCluster(1);
   const root = login(cluster, 1, 'root', 'rootpw');
   const alice = login(cluster, 1, 'alice', 'pw1');
   const { id } = must(call(cluster, 1, { type: 'leaseGrant', id: toId64(9), ttl: 60 }, alice), 'leaseGrant');
@@ -219,7 +219,7 @@ test('a user cannot attach to or revoke a lease that has keys they may not write
 });
 
 test('a watch without the right is cancelled with the reason in full', () => {
-  const cluster = guarded(1);
+  const cluster = createAuthCluster(1);
   const reasonOf = (key: Bytes, token?: Bytes) => {
     const number = ask(cluster, 1, watch(key), token === undefined ? {} : { token });
     const [first] = cluster.streams.get(number) ?? [];
@@ -232,7 +232,7 @@ test('a watch without the right is cancelled with the reason in full', () => {
 });
 
 test('root cannot be removed while auth is enabled, and nothing is checked after it is disabled', () => {
-  const cluster = guarded(1);
+  const cluster = createAuthCluster(1);
   const root = login(cluster, 1, 'root', 'rootpw');
   for (const request of [
     { type: 'authUserDelete', name: 'root' },
@@ -245,7 +245,7 @@ test('root cannot be removed while auth is enabled, and nothing is checked after
 });
 
 test('a token expires five minutes after its last use, and does not survive a restart', () => {
-  const cluster = guarded(3);
+  const cluster = createAuthCluster(3);
   const token = login(cluster, 1, 'alice', 'pw1');
   advanceTime(cluster, 299_000_000);
   must(call(cluster, 1, get('pub/x'), token), 'range');
@@ -263,7 +263,7 @@ test('a token expires five minutes after its last use, and does not survive a re
 });
 
 test('a password change invalidates existing tokens', () => {
-  const cluster = guarded(1);
+  const cluster = createAuthCluster(1);
   const root = login(cluster, 1, 'root', 'rootpw');
   const alice = login(cluster, 1, 'alice', 'pw1');
   all(cluster, [{ type: 'authUserChangePassword', name: 'alice', password: 'pw2' }], root);
@@ -273,7 +273,7 @@ test('a password change invalidates existing tokens', () => {
 });
 
 test('TestAuthLeaseKeepAlive, TestAuthLeaseTimeToLive, TestAuthLeaseGrantLeases: leases are guarded by the keys on them', () => {
-  const cluster = guarded(3);
+  const cluster = createAuthCluster(3);
   const root = login(cluster, 1, 'root', 'rootpw');
   const alice = login(cluster, 2, 'alice', 'pw1');
   const grantBy = (token: Bytes) => must(call(cluster, 2, { type: 'leaseGrant', id: ZERO_ID, ttl: 60 }, token), 'leaseGrant').id;
@@ -303,7 +303,7 @@ test('TestAuthLeaseKeepAlive, TestAuthLeaseTimeToLive, TestAuthLeaseGrantLeases:
 });
 
 test('TestAuthAlarm, TestAuthCompact: requests from users other than root are rejected before they reach the log', () => {
-  const cluster = guarded(1);
+  const cluster = createAuthCluster(1);
   const alice = login(cluster, 1, 'alice', 'pw1');
   const before = logOf(cluster, 1).length;
   const alarm = (action: 'get' | 'activate' | 'deactivate') =>
@@ -333,22 +333,22 @@ test('the receiving member hashes a password once, with a unique salt, and the e
 
 /** A member with a slow disk: requests made before the sync completes are in the log but not applied. */
 function slowMember() {
-  const bench = createManualClusterWithLeader(1);
-  const { member } = manualMemberOf(bench, 1);
+  const manualCluster = createManualClusterWithLeader(1);
+  const { member } = manualMemberOf(manualCluster, 1);
   let calls = 0;
-  const request = (asked: UnaryRequest, token?: Bytes) => {
-    feed(bench, 1, { type: 'request', call: ++calls, request: asked, requireLeader: false, token });
+  const request = (unaryRequest: UnaryRequest, token?: Bytes) => {
+    feed(manualCluster, 1, { type: 'request', call: ++calls, request: unaryRequest, requireLeader: false, token });
     return calls;
   };
-  const outcome = (id: number) => answersTo(manualMemberOf(bench, 1), id)[0];
-  const settled = (asked: UnaryRequest) => {
-    const id = request(asked);
-    settle(bench);
+  const outcome = (id: number) => answersTo(manualMemberOf(manualCluster, 1), id)[0];
+  const settled = (unaryRequest: UnaryRequest) => {
+    const id = request(unaryRequest);
+    settle(manualCluster);
     const got = outcome(id);
     return got?.type === 'answer' ? got.response : undefined;
   };
   for (const each of SETUP) settled(each);
-  return { member, request, outcome, settled, settle: () => settle(bench) };
+  return { member, request, outcome, settled, settle: () => settle(manualCluster) };
 }
 
 test('a password is verified again if users changed during the login', () => {
@@ -357,9 +357,9 @@ test('a password is verified again if users changed during the login', () => {
   const logins = () => commandsIn(member).filter(({ type }) => type === 'authenticate').length;
   const logIn = { type: 'authenticate', name: 'alice', password: 'pw1' } as const;
   request({ type: 'authRoleAdd', name: 'another' }, root);
-  const fine = request(logIn);
+  const validLogin = request(logIn);
   settle();
-  expect(outcome(fine)).toMatchObject({ type: 'answer', response: { type: 'authenticate' } });
+  expect(outcome(validLogin)).toMatchObject({ type: 'answer', response: { type: 'authenticate' } });
   expect(logins()).toBe(3); // root's, and alice's twice
   // This time the password has changed when the first login entry is applied.
   request({ type: 'authUserChangePassword', name: 'alice', password: 'new' }, root);
@@ -397,7 +397,7 @@ test('revocations by root, including lease expiry, succeed despite a newer auth 
 });
 
 test('a token from a login that a member has not applied yet makes the request wait', () => {
-  const cluster = guarded(3);
+  const cluster = createAuthCluster(3);
   isolate(cluster, 3);
   // Its serializable reads do not see entries committed without it.
   for (let i = 0; i < 5; i++) login(cluster, 1, 'alice', 'pw1');
@@ -421,8 +421,8 @@ test('a range is allowed exactly if every key in it is', () => {
   let allowed = 0;
   fc.assert(
     fc.property(fc.array(permission, { maxLength: 4 }), letter, end, (permissions, key, rangeEnd) => {
-      const asked = keys.filter((one) => within(one, key, rangeEnd));
-      fc.pre(asked.length > 0);
+      const keysInRange = keys.filter((one) => within(one, key, rangeEnd));
+      fc.pre(keysInRange.length > 0);
       const auth = {
         ...NO_AUTH,
         isEnabled: true,
@@ -430,10 +430,10 @@ test('a range is allowed exactly if every key in it is', () => {
         roles: [{ name: 'r', permissions }],
       };
       const readable = permissions.filter(({ access }) => access === 'read');
-      const isRight = asked.every((one) => readable.some((granted) => within(one, granted.key, granted.rangeEnd)));
+      const expectedAllowed = keysInRange.every((one) => readable.some((granted) => within(one, granted.key, granted.rangeEnd)));
       const isAllowed = checkRange(auth, { user: 'u', revision: 1 }, 'read', key, rangeEnd) === undefined;
       if (isAllowed) allowed++;
-      expect(isAllowed).toBe(isRight);
+      expect(isAllowed).toBe(expectedAllowed);
     }),
     { numRuns: 3_000, seed: 2 },
   );

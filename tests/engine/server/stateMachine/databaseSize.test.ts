@@ -13,12 +13,12 @@ import {
 
 const PAGE = 4096;
 /** Stored bytes of a pair, excluding its value. */
-const REST = 36;
+const PAIR_OVERHEAD = 36;
 
 function sizesOf(value: number, count: number): number[] {
   let file = createDatabaseFile([]);
   return Array.from({ length: count }, () => {
-    file = addPairs(file, [REST + value]);
+    file = addPairs(file, [PAIR_OVERHEAD + value]);
     return fileSize(file) / PAGE;
   });
 }
@@ -31,16 +31,16 @@ test('large values are rewritten with later ones, so the file grows faster than 
 test('small values take about their own size', () => {
   expect(sizesOf(20, 8).at(-1)).toBe(5);
   expect(Math.abs((sizesOf(1_000, 17).at(-1) ?? 0) - 16)).toBeLessThan(2);
-  expect(Math.abs((sizesOf(20, 10_000).at(-1) ?? 0) - (10_000 * (REST + 20 + 16)) / (0.9 * PAGE))).toBeLessThan(20);
+  expect(Math.abs((sizesOf(20, 10_000).at(-1) ?? 0) - (10_000 * (PAIR_OVERHEAD + 20 + 16)) / (0.9 * PAGE))).toBeLessThan(20);
 });
 
 test('compaction frees pages, and defragmentation shrinks the file', () => {
-  const values = [1, 2, 3].map(() => 1_000_000 + REST);
+  const values = [1, 2, 3].map(() => 1_000_000 + PAIR_OVERHEAD);
   const full = values.reduce((file, size) => addPairs(file, [size]), createDatabaseFile([]));
-  const kept = compactDatabaseFile(full, values.slice(1));
-  expect(fileSize(kept)).toBe(fileSize(full));
-  expect(usedSize(kept)).toBe(fileSize(createDatabaseFile(values.slice(1))));
-  expect(usedSize(kept)).toBeLessThan(usedSize(full));
+  const compacted = compactDatabaseFile(full, values.slice(1));
+  expect(fileSize(compacted)).toBe(fileSize(full));
+  expect(usedSize(compacted)).toBe(fileSize(createDatabaseFile(values.slice(1))));
+  expect(usedSize(compacted)).toBeLessThan(usedSize(full));
   // The next change reuses the free pages.
-  expect(fileSize(addPairs(kept, [REST]))).toBe(fileSize(full));
+  expect(fileSize(addPairs(compacted, [PAIR_OVERHEAD]))).toBe(fileSize(full));
 });

@@ -19,9 +19,9 @@ const leader = leaderOf(cluster);
 const [follower = 0] = followersOf(cluster);
 const at = (request: Parameters<typeof send>[1]) => send(cluster, request, leader);
 const txn = (fields: Partial<TxnRequest>): TxnRequest => ({ type: 'txn', compare: [], success: [], failure: [], ...fields });
-const everything: WatchRequest = { ...(watch('a') as WatchRequest), rangeEnd: 'z', prevKv: true };
+const watchAll: WatchRequest = { ...(watch('a') as WatchRequest), rangeEnd: 'z', prevKv: true };
 
-const watcher = ask(cluster, everything, [follower, leader], { timeout: undefined, client: 2 });
+const watcher = ask(cluster, watchAll, [follower, leader], { timeout: undefined, client: 2 });
 pass(cluster, SECOND / 10);
 const putA = at(putOf('a', '1')); // revision 2
 const putB = at(putOf('b', '2')); // 3
@@ -162,8 +162,10 @@ describe('a revocation', () => {
   const expiry = output.changes.findLast(({ key }) => key === 'l2');
 
   test('must delete every key of the lease, and no other', () => {
-    const kept = checkWith({ changes: output.changes.filter((change) => change !== expiry) });
-    expect(kept.violations).toMatchObject([{ rule: 'leaseAllOrNothing', facts: [{ detail: { key: 'l2', value: LEASE } }, {}] }]);
+    const keyNotDeleted = checkWith({ changes: output.changes.filter((change) => change !== expiry) });
+    expect(keyNotDeleted.violations).toMatchObject([
+      { rule: 'leaseAllOrNothing', facts: [{ detail: { key: 'l2', value: LEASE } }, {}] },
+    ]);
     const extra = output.changes.flatMap((change) => (change === expiry ? [change, { ...change, key: 'a' }] : [change]));
     expect(checkWith({ changes: extra }).rules).toEqual(['leaseAllOrNothing']);
   });

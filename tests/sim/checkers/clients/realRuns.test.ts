@@ -32,7 +32,7 @@ import {
   watch,
 } from '../../support.ts';
 import { playRandomRun } from './randomRuns.ts';
-import { type Checked, check, checkOutput, outputOf, putOf, range, send } from './support.ts';
+import { type CheckResult, check, checkOutput, outputOf, putOf, range, send } from './support.ts';
 
 const LEASE = toId64(7n);
 const CORRECT = { violations: [], undecided: 0 };
@@ -236,7 +236,7 @@ test('random wipes raise no alarm, even if a wiped member bootstraps a cluster b
   expect(playRandomRun(147, { losesData: true }).findings.violations).toEqual([]);
 });
 
-function checkSession(name: string): Checked {
+function checkSession(name: string): CheckResult {
   const runs: InlineRun[] = [];
   const file = new URL(`../../../recorded/etcdctl/sessions/${name}.json`, import.meta.url);
   playSession(readSession(file.pathname), (_, run) => runs.push(run));

@@ -4,14 +4,14 @@ import type { ApiRequest, PutRequest, RangeRequest } from '../../../../src/engin
 import { checkClients } from '../../../../src/sim/checkers/clients/checkClients.ts';
 import type { Contradiction } from '../../../../src/sim/checkers/clients/findings.ts';
 import { type ClientChecker, createClientChecker } from '../../../../src/sim/checkers/clients/state.ts';
-import { judgeOf } from '../../../../src/sim/checkers/clientVerdicts.ts';
+import { createVerdictListener } from '../../../../src/sim/checkers/clientVerdicts.ts';
 import { createClusterModel } from '../../../../src/sim/checkers/clusterModel.ts';
 import { createFindings } from '../../../../src/sim/checkers/findings.ts';
 import { checkRow } from '../../../../src/sim/checkers/raftSafety.ts';
 import { advanceInline, createInlineRun, MILLISECOND, type ReleasedOutput, type Scenario } from '../../../../src/sim/index.ts';
 import { ask, type Cluster, get, pass, put } from '../../support.ts';
 
-export interface Checked {
+export interface CheckResult {
   readonly checker: ClientChecker;
   readonly violations: readonly (Contradiction & { readonly time: number })[];
   readonly rules: readonly string[];
@@ -26,11 +26,11 @@ export function outputOf({ run: { kernel } }: Pick<Cluster, 'run'>, stride = ker
   return output;
 }
 
-export function checkOutput(scenario: Scenario, output: readonly ReleasedOutput[], retention?: number): Checked {
-  const violations: Checked['violations'][number][] = [];
+export function checkOutput(scenario: Scenario, output: readonly ReleasedOutput[], retention?: number): CheckResult {
+  const violations: CheckResult['violations'][number][] = [];
   let undecided = 0;
   const cluster = createClusterModel(scenario.members, createFindings());
-  const judge = judgeOf(cluster);
+  const judge = createVerdictListener(cluster);
   const onVerdict: typeof judge.onVerdict = (guarantee, time, verdict, terms) => {
     const isViolation = judge.onVerdict(guarantee, time, verdict, terms);
     if (verdict === 'undecided') undecided++;
@@ -42,7 +42,7 @@ export function checkOutput(scenario: Scenario, output: readonly ReleasedOutput[
   return { checker, violations, rules: [...new Set(violations.map(({ rule }) => rule))], undecided };
 }
 
-export function check(cluster: Pick<Cluster, 'run'>): Checked {
+export function check(cluster: Pick<Cluster, 'run'>): CheckResult {
   return checkOutput(cluster.run.kernel.scenario, outputOf(cluster));
 }
 

@@ -10,19 +10,19 @@ import {
   type ConsoleStore,
   createConsoles,
   memberAtLine,
-  onceFailed,
+  onCommandFailure,
   type Sessions,
 } from '../../../../src/ui/core/stores/consoles.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
-interface Held {
+interface PendingCall {
   readonly client: number;
   readonly call: TargetCall;
   readonly answer: (ok: boolean) => void;
   canceled: boolean;
 }
 
-let held: Held[];
+let pendingCalls: PendingCall[];
 let followed: string[];
 let options: ConsoleOptions;
 let canSplit: boolean;
@@ -31,13 +31,13 @@ let store: ConsoleStore;
 let restore: (part?: Partial<Sessions>) => void;
 
 beforeEach(() => {
-  held = [];
+  pendingCalls = [];
   followed = [];
   canSplit = true;
   const target = (client: number): ConsoleTarget => ({
     now: () => 0,
     request(call, onReply) {
-      const one: Held = {
+      const one: PendingCall = {
         client,
         call,
         canceled: false,
@@ -55,9 +55,9 @@ beforeEach(() => {
               : { ok: false, error: { code: 'deadlineExceeded' } },
           ),
       };
-      held.push(one);
+      pendingCalls.push(one);
       return {
-        id: held.length,
+        id: pendingCalls.length,
         cancel() {
           one.canceled = true;
         },
@@ -112,7 +112,7 @@ describe('sessions', () => {
   it('are two at first, each with its own client and member', () => {
     store.getState().submit(1, 'put color red');
     store.getState().submit(2, 'get name');
-    expect(held.map(({ client, call }) => [client, call.endpoints, call.request.type])).toEqual([
+    expect(pendingCalls.map(({ client, call }) => [client, call.endpoints, call.request.type])).toEqual([
       [1, ['n1:2379'], 'put'],
       [2, ['n2:2379'], 'range'],
     ]);
@@ -125,7 +125,7 @@ describe('sessions', () => {
     store.getState().submit(1, 'put color red');
     store.getState().activate(2);
     expect(hasUnseenOutput()).toEqual([false, false]);
-    held[0]?.answer(true);
+    pendingCalls[0]?.answer(true);
     expect(hasUnseenOutput()).toEqual([true, false]);
     store.getState().activate(1);
     expect(hasUnseenOutput()).toEqual([false, false]);
@@ -136,27 +136,27 @@ describe('sessions', () => {
 
   it('run several lines one after the other', () => {
     store.getState().submit(1, 'put a 1\nput b 2\n');
-    expect(held).toHaveLength(1);
-    held[0]?.answer(true);
-    expect(held).toHaveLength(2);
+    expect(pendingCalls).toHaveLength(1);
+    pendingCalls[0]?.answer(true);
+    expect(pendingCalls).toHaveLength(2);
     expect(texts(1)).toEqual(['put a 1', 'OK', 'put b 2']);
   });
 
   it('keep the member name in old prompts after the member is changed', () => {
     store.getState().submit(1, 'put a 1');
-    held[0]?.answer(true);
+    pendingCalls[0]?.answer(true);
     store.getState().setMember(1, 4);
     store.getState().submit(1, 'put b 2');
     const tab = store.getState().tabs[0];
     if (tab === undefined) throw new Error('the first tab is there');
     expect(tab.session.lines.map((line) => memberAtLine(tab, line.number))).toEqual([1, 1, 4]);
-    expect(held[1]?.call.endpoints).toEqual(['n4:2379']);
+    expect(pendingCalls[1]?.call.endpoints).toEqual(['n4:2379']);
   });
 
   it('cancel their command when their tab is closed, and the last one cannot be closed', () => {
     store.getState().submit(1, 'put a 1');
     store.getState().close(1);
-    expect(held[0]?.canceled).toBe(true);
+    expect(pendingCalls[0]?.canceled).toBe(true);
     expect(store.getState().tabs.map((tab) => tab.client)).toEqual([2]);
     expect(store.getState().active).toBe(2);
     store.getState().close(2);
@@ -190,10 +190,10 @@ describe('sessions', () => {
   it('stay collapsed on an error, which activates that session and marks it until the console is opened', () => {
     const hasUnseenOutput = () => store.getState().tabs.map((tab) => tab.session.nextLine > tab.seen);
     store.getState().submit(1, 'put a 1');
-    held.splice(0)[0]?.answer(true);
+    pendingCalls.splice(0)[0]?.answer(true);
     expect([store.getState().open, hasUnseenOutput()]).toEqual([false, [false, false]]);
     store.getState().submit(2, 'put a 1');
-    held[0]?.answer(false);
+    pendingCalls[0]?.answer(false);
     expect(texts(2)).toContain('Error: context deadline exceeded');
     expect([store.getState().open, store.getState().active, hasUnseenOutput()]).toEqual([false, 2, [false, true]]);
     store.getState().setOpen(true);
@@ -285,7 +285,7 @@ describe('panes', () => {
     store.getState().submit(1, 'put a 1');
     expect(isUnread()).toBe(false);
     store.getState().setOpen(false);
-    held[0]?.answer(true);
+    pendingCalls[0]?.answer(true);
     expect(isUnread()).toBe(true);
     store.getState().setOpen(true);
     expect(isUnread()).toBe(false);
@@ -331,23 +331,23 @@ describe('panes', () => {
 describe('a command that fails', () => {
   it('calls its failure callback once', () => {
     const errors: string[] = [];
-    onceFailed(store, 1, 2, (text) => errors.push(text));
+    onCommandFailure(store, 1, 2, (text) => errors.push(text));
     store.getState().submit(1, 'put a 1');
     store.getState().submit(1, 'put a 2');
-    held[0]?.answer(false);
+    pendingCalls[0]?.answer(false);
     expect(errors).toEqual([]);
-    held[1]?.answer(false);
+    pendingCalls[1]?.answer(false);
     expect(errors).toEqual(['Error: context deadline exceeded']);
     store.getState().submit(1, 'put a 3');
-    held[2]?.answer(false);
+    pendingCalls[2]?.answer(false);
     expect(errors).toHaveLength(1);
   });
 
   it('is distinguished from one that succeeds', () => {
     const errors: string[] = [];
-    onceFailed(store, 1, 1, (text) => errors.push(text));
+    onCommandFailure(store, 1, 1, (text) => errors.push(text));
     store.getState().submit(1, 'put a 1');
-    held[0]?.answer(true);
+    pendingCalls[0]?.answer(true);
     expect(errors).toEqual([]);
   });
 });

@@ -80,7 +80,7 @@ test.each<[Partial<SettingValues>, string]>([
   [{ 'snapshot-count': '2', 'snapshot-catchup-entries': '1' }, 'compacts'],
   [{ 'fsync-time': '50' }, 'requestTime'],
 ])('with %o the example puts differ in %s', (settings, field) => {
-  expect(differenceOf(settings)?.in).toBe(field);
+  expect(differenceOf(settings)?.field).toBe(field);
 });
 
 test('the requests of a workload count towards its outcome', () => {
@@ -88,7 +88,7 @@ test('the requests of a workload count towards its outcome', () => {
     const { outcomes } = play(settings, { type: 'workload', ...DEFAULT_WORKLOAD, rate: 5 });
     return { ...outcomes, actions: outcomes.actions.slice(-1) };
   });
-  expect(plain && slow && firstOutcomeDifference(plain, slow)?.in).toBe('workloadTime');
+  expect(plain && slow && firstOutcomeDifference(plain, slow)?.field).toBe('workloadTime');
 });
 
 test('the automatic speed follows the settings', () => {

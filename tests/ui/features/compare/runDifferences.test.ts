@@ -38,12 +38,12 @@ function play(scenario: Scenario, journal: readonly JournalEntry[]) {
   record(recording, { ...released, rows: packRows(released.rows) }, LENGTH);
   const history = createTimelineBuilder(5);
   updateTimeline(history, recording);
-  const projector = createFrameBuilder(recording, NAMES);
-  return { timeline: () => history.timeline, recording: () => recording, projector };
+  const frameBuilder = createFrameBuilder(recording, NAMES);
+  return { timeline: () => history.timeline, recording: () => recording, projector: frameBuilder };
 }
 
-type Played = ReturnType<typeof play>;
-const differencesAtPlayhead = (a: Played, b: Played) => frameDifferences(a.projector.frame, b.projector.frame);
+type PlayedRun = ReturnType<typeof play>;
+const differencesAtPlayhead = (a: PlayedRun, b: PlayedRun) => frameDifferences(a.projector.frame, b.projector.frame);
 
 test.each([1, 2, 3, 4, 5, 6])('seed %i', (seed) => {
   const plan = planRun({ members: 5, duration: LENGTH, clients: 2, rate: 5, seed, faults: new Set(FAULT_KINDS) });

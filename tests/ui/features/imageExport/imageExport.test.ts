@@ -17,8 +17,8 @@ import { layoutStage, linkSegment } from '../../../../src/ui/regions/stage/geome
 import type { FlightKind, Timeline, TimelineEvent } from '../../../../src/view/index.ts';
 import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
 
-const INK = { hex: '#1b2126', alpha: 1 };
-const FACE = { family: '"Inter Variable", Inter, "Noto Sans CJK SC"', size: 12, weight: '600', spacing: 0 };
+const COLOR = { hex: '#1b2126', alpha: 1 };
+const FONT = { family: '"Inter Variable", Inter, "Noto Sans CJK SC"', size: 12, weight: '600', spacing: 0 };
 const textItem = (text: string): DisplayItem => ({
   type: 'text',
   text,
@@ -26,14 +26,14 @@ const textItem = (text: string): DisplayItem => ({
   y: 2,
   anchor: 'start',
   matrix: IDENTITY,
-  font: FACE,
-  fill: INK,
+  font: FONT,
+  fill: COLOR,
   stroke: undefined,
 });
-const pictureOf = (parts: readonly DisplayItem[], title = ''): DisplayList => ({
+const displayListOf = (parts: readonly DisplayItem[], title = ''): DisplayList => ({
   width: 1280,
   height: 720,
-  background: INK,
+  background: COLOR,
   parts,
   title,
 });
@@ -42,7 +42,14 @@ describe('the recording canvas', () => {
   const layout = layoutStage(5, { width: 832, height: 424 });
   const colours = {
     hues: Array.from({ length: 9 }, (_, hue) => `#00000${hue}`),
-    ...{ ink: '#111111', ink2: '#222222', on: '#ffffff', paper: '#fafafa', stage: '#fbfbfb', shaded: '#eeeeee' },
+    ...{
+      foreground: '#111111',
+      foreground2: '#222222',
+      onTerm: '#ffffff',
+      background: '#fafafa',
+      stage: '#fbfbfb',
+      shaded: '#eeeeee',
+    },
     ...{ fault: '#ff0000', rule: '#333333', rule2: '#444444', ui: 'Inter', mono: 'JetBrains Mono' },
   };
   /** Records the stage painter's output at a device pixel ratio of 2. */
@@ -51,7 +58,7 @@ describe('the recording canvas', () => {
     const painter = createPainter({ width: 0, height: 0, getContext: () => recorder.context } satisfies Paintable);
     painter.setOptions({ layout, colours, shaded: [], highlighted: 0, paused: [], scale: 2 });
     const flights = kinds.map((kind, id) => flightOf({ id: id + 1, kind, term: 3, count: 7, lostAt }));
-    painter.update({ flights: { changed: flights, gone: [] }, members: quietFrame(5, 1).members });
+    painter.update({ flights: { changed: flights, removed: [] }, members: quietFrame(5, 1).members });
     painter.paint(1_000);
     painter.paint(6_000);
     return recorder.parts();
@@ -60,9 +67,9 @@ describe('the recording canvas', () => {
   it('records each message at its position, in the colour of its term, with its number as text', () => {
     const parts = drawn(['append']);
     const { from, to } = linkSegment(layout, 1, 3);
-    const messages = parts.filter((part) => part.type === 'text');
-    expect(messages.map(({ text, fill }) => [text, fill?.hex])).toEqual([['7', '#ffffff']]);
-    const [, , , , x, y] = messages[0]?.matrix ?? IDENTITY;
+    const textItems = parts.filter((part) => part.type === 'text');
+    expect(textItems.map(({ text, fill }) => [text, fill?.hex])).toEqual([['7', '#ffffff']]);
+    const [, , , , x, y] = textItems[0]?.matrix ?? IDENTITY;
     expect(x / 2).toBeCloseTo((from.x + to.x) / 2);
     expect(y / 2).toBeCloseTo((from.y + to.y) / 2);
     expect(parts.some((part) => part.type === 'shape' && part.fill?.hex === '#000003')).toBe(true);
@@ -107,7 +114,7 @@ describe('the SVG file', () => {
     );
     fc.assert(
       fc.property(anyText, anyText, (text, title) => {
-        const svg = toSvg(pictureOf([textItem(text)], title), [], 1920);
+        const svg = toSvg(displayListOf([textItem(text)], title), [], 1920);
         const outside = svg.replace(/<\/?[a-zA-Z][^<>]*>/g, '');
         expect(outside).not.toMatch(/[<>]|&(?!(amp|lt|gt|quot);)|\p{Cs}/u);
         const value = /<text[^>]*>([^<]*)<\/text>/.exec(svg)?.[1] ?? '';
@@ -125,7 +132,7 @@ describe('the SVG file', () => {
       { family: 'Inter Variable', weight: '100 900', data: 'AAAA' },
       { family: 'JetBrains Mono Variable', weight: '100 800', data: 'BBBB' },
     ];
-    const svg = toSvg(pictureOf([textItem('n1')]), letters, 2560);
+    const svg = toSvg(displayListOf([textItem('n1')]), letters, 2560);
     expect(svg).toContain('width="2560" height="1440" viewBox="0 0 1280 720"');
     expect(svg).toContain('@font-face{font-family:"Inter";font-weight:100 900;src:url(data:font/woff2;base64,AAAA)');
     expect(svg).toContain(`font-family="Inter, 'Noto Sans CJK SC'"`);
@@ -152,10 +159,14 @@ describe('the timeline excerpt', () => {
   };
 
   it('ends at the playhead and starts before the latest action and request', () => {
-    const then = timelineUntil(run, 23_000_000);
-    expect([then.live, then.segments[0]?.to, then.bands.map(({ to }) => to)]).toEqual([23_000_000, 23_000_000, [23_000_000]]);
-    expect(then.events.map(({ kind }) => kind)).toEqual(['crash', 'restart', 'call', 'cut']);
-    const { span, request } = timelineExcerpt(then);
+    const truncated = timelineUntil(run, 23_000_000);
+    expect([truncated.live, truncated.segments[0]?.to, truncated.bands.map(({ to }) => to)]).toEqual([
+      23_000_000,
+      23_000_000,
+      [23_000_000],
+    ]);
+    expect(truncated.events.map(({ kind }) => kind)).toEqual(['crash', 'restart', 'call', 'cut']);
+    const { span, request } = timelineExcerpt(truncated);
     expect(request?.text).toBe('put a 1');
     expect(span.from).toBeLessThan(18_000_000);
     // Only a small margin follows the playhead.

@@ -12,9 +12,9 @@ import { offerRestore } from '../../../../src/ui/persistence/importExport/snapsh
 
 const ID = '0000000000000001' as never; // an id
 const pair = (key: string, modRevision: number, version: number) => {
-  const kept =
+  const fields =
     version === 0 ? { value: '', createRevision: 0, lease: ZERO_ID } : { value: 'v', createRevision: modRevision, lease: ID };
-  return { sub: 0, kv: { key, modRevision, version, ...kept } };
+  return { sub: 0, kv: { key, modRevision, version, ...fields } };
 };
 const STATE: StateSnapshot = {
   kv: {
@@ -36,20 +36,20 @@ function fileOf(bytes: string): File {
   return new File([Uint8Array.from(bytes, (char) => char.charCodeAt(0))], 's.db');
 }
 
-async function take(bytes: string) {
+async function offerFile(bytes: string) {
   const overlay = createOverlayStore();
   await offerRestore(overlay, fileOf(bytes));
-  const given = overlay.getState().opened.restore?.file;
-  if (given === undefined) throw new Error('nothing was read');
-  return given;
+  const offered = overlay.getState().opened.restore?.file;
+  if (offered === undefined) throw new Error('nothing was read');
+  return offered;
 }
 
 describe('a file', () => {
   it('is summarized, and its bytes are preserved', async () => {
-    const given = await take(FILE);
-    expect(given).toMatchObject({ name: 's.db', size: FILE.length });
+    const offered = await offerFile(FILE);
+    expect(offered).toMatchObject({ name: 's.db', size: FILE.length });
     const token = expect.stringMatching(/^etcd-cluster-[0-9a-f]{8}$/);
-    const reported = {
+    const summary = {
       revision: 4,
       compactRevision: 2,
       keyCount: 1,
@@ -58,7 +58,7 @@ describe('a file', () => {
       token,
       fileId: expect.stringMatching(/^[0-9a-f]{8}$/),
     };
-    expect(given.outcome).toEqual({ ok: true, value: { file: FILE, ...reported } });
+    expect(offered.outcome).toEqual({ ok: true, value: { file: FILE, ...summary } });
   });
 
   it('is read whole even if it is long', { tags: 'long' }, async () => {
@@ -66,19 +66,19 @@ describe('a file', () => {
       ...STATE,
       kv: { ...STATE.kv, versions: [{ ...pair('a', 4, 1), kv: { ...pair('a', 4, 1).kv, value: '\xe9'.repeat(200_000) } }] },
     });
-    expect((await take(long)).outcome.ok).toBe(true);
+    expect((await offerFile(long)).outcome.ok).toBe(true);
   });
 
   it('of another type is rejected by its first bytes alone', async () => {
     let read = 0;
-    const film = Object.assign(new File(['x'.repeat(1_000_000)], 'film.mp4'), {
+    const videoFile = Object.assign(new File(['x'.repeat(1_000_000)], 'film.mp4'), {
       arrayBuffer: () => {
         read++;
         throw new Error('the whole of it is not asked for');
       },
     });
     const overlay = createOverlayStore();
-    await offerRestore(overlay, film);
+    await offerRestore(overlay, videoFile);
     expect(overlay.getState().opened.restore?.file?.outcome).toMatchObject({ ok: false, error: { code: 'foreign' } });
     expect(read).toBe(0);
   });
@@ -92,7 +92,7 @@ describe('a file', () => {
     ['both', `\xef\xbb\xbf${FILE.replaceAll('\n', '\r\n')}`],
     ['line ends at its end', `${FILE}\r\n\n`],
   ])('to which an editor has added %s is the same, for its hash fits without', async (_, bytes) => {
-    expect((await take(bytes)).outcome).toEqual((await take(FILE)).outcome);
+    expect((await offerFile(bytes)).outcome).toEqual((await offerFile(FILE)).outcome);
   });
 
   it.each<[string, string, string]>([
@@ -104,7 +104,7 @@ describe('a file', () => {
     ['UTF-8 with a mark', latin1(Buffer.from(`\ufeff${FILE}`)), 'mark'],
     ['lines that end with CR', FILE.replaceAll('\n', '\r'), 'lines'],
   ])('that an editor has saved as %s is refused for that', async (_, bytes, as) => {
-    expect((await take(bytes)).outcome).toEqual({ ok: false, error: { code: 'edited', as } });
+    expect((await offerFile(bytes)).outcome).toEqual({ ok: false, error: { code: 'edited', as } });
   });
 
   it('that is too large, or differs from its declared size, is rejected by its ends alone', async () => {
@@ -135,16 +135,16 @@ describe('a file', () => {
 
   it('that cannot be read is rejected with the browser’s error, and the last of several wins', async () => {
     const overlay = createOverlayStore();
-    const gone = {
+    const unreadableFile = {
       name: 'gone.db',
       size: 5,
       slice: () => ({ arrayBuffer: () => Promise.reject(new Error('gone')) }),
     } as unknown as File; // no other member is used
-    const first = offerRestore(overlay, gone);
+    const first = offerRestore(overlay, unreadableFile);
     const second = offerRestore(overlay, fileOf(FILE));
     await Promise.all([first, second]);
     expect(overlay.getState().opened.restore?.file?.name).toBe('s.db');
-    await offerRestore(overlay, gone);
+    await offerRestore(overlay, unreadableFile);
     expect(overlay.getState().opened.restore?.file?.outcome).toEqual({ ok: false, error: { code: 'unreadable', message: 'gone' } });
     const cancelled = offerRestore(overlay, fileOf(FILE));
     overlay.getState().close('restore');
@@ -160,7 +160,7 @@ it('the etcdutl command is labelled as not for this file, which a real etcd cann
 
 describe('an error message', () => {
   const refusalOf = async (bytes: string): Promise<SnapshotFileError> => {
-    const { outcome } = await take(bytes);
+    const { outcome } = await offerFile(bytes);
     if (outcome.ok) throw new Error('it was taken');
     return outcome.error;
   };

@@ -12,7 +12,7 @@ import {
   saveDraft,
   sizeOf,
 } from '../../../../src/ui/learn/assignments/assignmentDraft.ts';
-import { type ItemProgress, noProgress, withAnswer, withAttempt } from '../../../../src/ui/learn/assignments/progress.ts';
+import { emptyProgress, type ItemProgress, withAnswer, withAttempt } from '../../../../src/ui/learn/assignments/progress.ts';
 import { loadProgress, saveProgress } from '../../../../src/ui/learn/assignments/storedProgress.ts';
 import {
   type AssignedLesson,
@@ -94,7 +94,7 @@ test('opening an own assignment keeps it own, and full storage is reported', () 
     throw new Error('full');
   });
   expect(storeAssignment({ ...QUIZ, title: 'Another' }, true)).toBe(false);
-  expect(saveProgress(digestOf(QUIZ), noProgress(QUIZ))).toBe(false);
+  expect(saveProgress(digestOf(QUIZ), emptyProgress(QUIZ))).toBe(false);
 });
 
 test('progress is stored for each assignment, also without a name', () => {
@@ -107,12 +107,12 @@ test('progress is stored for each assignment, also without a name', () => {
 
 test('the first answer and the best attempt count', () => {
   expect(withAnswer(withAnswer({ answers: [undefined, undefined] }, 1, 0, 5), 1, 2, 4).answers).toEqual([undefined, 0]);
-  const kept = (...outcomes: readonly Outcome[]) =>
+  const storedAttempt = (...outcomes: readonly Outcome[]) =>
     outcomes.reduce<ItemProgress>((item, outcome, i) => withAttempt(item, attemptUntil(i), outcome, i), { answers: [] }).attempt
       ?.end;
-  expect(kept('unfinished', 'unfinished')).toBe(1);
-  expect(kept('timeout', 'forbidden', 'unfinished')).toBe(1);
-  expect(kept('timeout', 'impossible', 'timeout', 'solved')).toBe(1);
+  expect(storedAttempt('unfinished', 'unfinished')).toBe(1);
+  expect(storedAttempt('timeout', 'forbidden', 'unfinished')).toBe(1);
+  expect(storedAttempt('timeout', 'impossible', 'timeout', 'solved')).toBe(1);
   const tried = withAttempt({ answers: [] }, attemptUntil(1), 'unfinished', 1);
   expect(withAttempt(tried, { journal: [], end: 9 }, 'timeout', 2)).toBe(tried);
   const idle = withAttempt({ answers: [] }, { journal: [], end: 9 }, 'timeout', 1);
@@ -122,14 +122,14 @@ test('the first answer and the best attempt count', () => {
 test('in every lesson, a committed answer unlocks the steps up to the next question', async () => {
   for (const { id } of LESSONS) {
     const lesson = { ...lessonItem(await loadLesson(id)), id };
-    const given: number[] = [];
+    const givenAnswers: number[] = [];
     const assigned: AssignedLesson = {
       lesson,
       copyOf: id,
       number: 1,
       backToTasks: { id: 'backToTasks', label: () => '', run: undefined },
-      answers: () => given,
-      commit: (question, answer) => given.splice(question, 1, answer),
+      answers: () => givenAnswers,
+      commit: (question, answer) => givenAnswers.splice(question, 1, answer),
       onStep: () => {},
     };
     const steps = stepsOf(lesson);
@@ -141,7 +141,7 @@ test('in every lesson, a committed answer unlocks the steps up to the next quest
       expect(committedAnswers(assigned, steps).get(at)).toBe(right);
     }
     const questions = lesson.scenes.flatMap(({ marks }) => marks.filter((mark) => mark.type === 'question'));
-    expect(questions.every((question, i) => question.answers[given[i] ?? -1]?.isRight)).toBe(true);
+    expect(questions.every((question, i) => question.answers[givenAnswers[i] ?? -1]?.isRight)).toBe(true);
     expect(lastAllowedStep(steps, committedAnswers(assigned, steps))).toBe(steps.length - 1);
   }
 });

@@ -46,10 +46,10 @@ describe('vote counts', () => {
 });
 
 test('minutes left become negative in overtime, and a clock set back subtracts none', () => {
-  const begun = { begunAt: 1_000_000, minutes: 45 };
-  expect(minutesOf(begun, 1_000_000 + 59_999)).toEqual({ gone: 0, left: 45 });
-  expect(minutesOf(begun, 1_000_000 + 46 * 60_000)).toEqual({ gone: 46, left: -1 });
-  expect(minutesOf(begun, 0)).toEqual({ gone: 0, left: 45 });
+  const session = { begunAt: 1_000_000, minutes: 45 };
+  expect(minutesOf(session, 1_000_000 + 59_999)).toEqual({ gone: 0, left: 45 });
+  expect(minutesOf(session, 1_000_000 + 46 * 60_000)).toEqual({ gone: 46, left: -1 });
+  expect(minutesOf(session, 0)).toEqual({ gone: 0, left: 45 });
   expect(['45', ' 90 ', '0', '601', '', '4.5', '1e2'].map(parseMinutes)).toEqual([45, 90, ...Array(5).fill(undefined)]);
 });
 
@@ -64,8 +64,8 @@ describe('the position in the presenter notes', () => {
     { type: 'caption', at: 30, text: 'last' },
   ];
   const [, question] = marks as [Mark, Mark, Mark];
-  const at = (playhead: number, isPlaying = false, given: readonly number[] = []) =>
-    positionInRun(marks, playhead, isPlaying, new Map([[question, given]]));
+  const at = (playhead: number, isPlaying = false, givenAnswers: readonly number[] = []) =>
+    positionInRun(marks, playhead, isPlaying, new Map([[question, givenAnswers]]));
 
   it('has the current and the next annotation, and the progress', () => {
     expect(at(20)).toMatchObject({ current: [question], next: marks[2], position: 2, total: 3, isAnswered: false });
@@ -90,11 +90,11 @@ describe('the position in the presenter notes', () => {
 
   it('follows the steps of a lesson, where a question is answered once it is explained', () => {
     const steps = stepsOf({ scenes: [{ marks, scenario: { seed: 1 } } as Parameters<typeof stepsOf>[0]['scenes'][number]] });
-    const [, asked] = steps;
+    const [, questionStep] = steps;
     const inLesson = (at: number, where: 'step' | 'between' = 'step') =>
       positionInLesson({ lesson: { id: 'L01' }, steps, at, where }, false);
     expect(inLesson(1)).toMatchObject({
-      current: [asked?.type === 'ask' && asked.mark],
+      current: [questionStep?.type === 'ask' && questionStep.mark],
       next: marks[2],
       position: 2,
       total: 5,

@@ -20,9 +20,9 @@ async function timeFor(id: string, language: Language): Promise<number> {
     steps.flatMap((step, i) => (step.type === 'ask' ? [[i, step.mark.answers.findIndex(({ isRight }) => !isRight)] as const] : [])),
   );
   return steps.reduce((sum, step, at) => {
-    const way = step.at === steps[at - 1]?.at ? 0 : MAX_STEP_WAIT_MS;
+    const waitMs = step.at === steps[at - 1]?.at ? 0 : MAX_STEP_WAIT_MS;
     const text = stepPlainText({ lesson, steps, at, chosen }, messages, language);
-    return sum + way + readingTime(text) + (step.type === 'ask' ? VOTE : 0);
+    return sum + waitMs + readingTime(text) + (step.type === 'ask' ? VOTE : 0);
   }, 0);
 }
 

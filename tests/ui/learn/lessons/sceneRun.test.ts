@@ -11,7 +11,7 @@ import { type ComparableRun, isUnmodifiedScene, sceneUpTo } from '../../../../sr
 import type { RunState } from '../../../../src/workers/index.ts';
 
 /** A stub of the scene's run at time `at`. */
-function known({ scenario, marks, journal }: SavedRun, planned: readonly JournalEntry[]): ComparableRun {
+function comparableRun({ scenario, marks, journal }: SavedRun, planned: readonly JournalEntry[]): ComparableRun {
   return {
     scenario,
     journal: () => journal,
@@ -31,9 +31,9 @@ test('each scene is recognized at every annotation, and modified runs are not', 
         expect(run.journal.every((entry) => entry.at < at)).toBe(true);
         // Renumbered, as after a reload.
         const again = { ...run, journal: run.journal.map((entry, order) => ({ ...entry, order: order + 7 })) };
-        expect(isUnmodifiedScene(known(again, examples.planned), scene)).toBe(true);
-        const done: JournalEntry = { at, order: 99, action: { type: 'crash', member: 1 } };
-        expect(isUnmodifiedScene(known({ ...run, journal: [...run.journal, done] }, []), scene)).toBe(false);
+        expect(isUnmodifiedScene(comparableRun(again, examples.planned), scene)).toBe(true);
+        const userEntry: JournalEntry = { at, order: 99, action: { type: 'crash', member: 1 } };
+        expect(isUnmodifiedScene(comparableRun({ ...run, journal: [...run.journal, userEntry] }, []), scene)).toBe(false);
       }
   }
 });

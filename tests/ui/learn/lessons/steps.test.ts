@@ -44,13 +44,13 @@ test('a question is explained after its result has played', () => {
 
 test('forward and back visit each step once, even if several share a time', () => {
   let at = 0;
-  const way: number[] = [];
+  const visited: number[] = [];
   while (STEPS[at]?.type !== 'end') {
-    way.push(at);
+    visited.push(at);
     at = stepAfter(STEPS, at, STEPS[at]?.at ?? 0);
   }
-  expect(way).toEqual([0, 1, 2, 3, 4, 5, 6]);
-  for (const back of way.toReversed()) {
+  expect(visited).toEqual([0, 1, 2, 3, 4, 5, 6]);
+  for (const back of visited.toReversed()) {
     at = stepBefore(STEPS, at, STEPS[at]?.at ?? 0);
     expect(at).toBe(back);
   }

@@ -8,7 +8,7 @@
 
 import { expect, test } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { compileGoal, factsOf, holds } from '../../../../src/lessons/index.ts';
+import { compileGoal, environmentOf, holds } from '../../../../src/lessons/index.ts';
 import { readRun, writeRun } from '../../../../src/runs/index.ts';
 import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
 import { tutorialRowOf } from '../../../../src/ui/core/stores/activity.ts';
@@ -26,7 +26,7 @@ function isTrue(app: AppServices, condition: string): boolean {
   const { run } = app.runs.getState();
   const goal = compileGoal(condition);
   if (!goal.ok) throw new Error(`${condition}: ${JSON.stringify(goal.error)}`);
-  return holds(goal.value, factsOf({ frame: run.frame(), journal: run.journal() }));
+  return holds(goal.value, environmentOf({ frame: run.frame(), journal: run.journal() }));
 }
 
 /** Everything that is in view besides the cluster. A laptop always shows the Raft log, so the phone's state stands for it. */

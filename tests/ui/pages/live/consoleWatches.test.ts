@@ -7,15 +7,15 @@ import { type ConsoleWatch, trackWatches } from '../../../../src/ui/pages/live/c
 test('a console watch is listed while it is open', () => {
   const listeners: ((event: StreamEvent) => void)[] = [];
   const target = {
-    openStream(_: unknown, tell: (event: StreamEvent) => void) {
-      listeners.push(tell);
+    openStream(_: unknown, onEvent: (event: StreamEvent) => void) {
+      listeners.push(onEvent);
       return { id: undefined, cancel() {} };
     },
   } as unknown as ConsoleTarget; // it is asked for nothing else
   const open = createStore<readonly ConsoleWatch[]>()(() => []);
-  const noted = trackWatches(target, open);
+  const tracked = trackWatches(target, open);
   const watch = (key: string, rangeEnd: string) =>
-    noted.openStream(
+    tracked.openStream(
       { endpoints: [], request: defaultWatch(key, rangeEnd, 0), requireLeader: true, token: undefined },
       () => undefined,
     );
@@ -23,6 +23,6 @@ test('a console watch is listed while it is open', () => {
   const listed = () => open.getState().map(({ text }) => text);
   expect(listed()).toEqual(['a', 'a --prefix', 'a --from-key', 'a c', '--prefix']);
   first.cancel();
-  for (const tell of listeners.slice(2)) tell({ type: 'end', error: undefined });
+  for (const onEvent of listeners.slice(2)) onEvent({ type: 'end', error: undefined });
   expect(listed()).toEqual(['a --prefix']);
 });

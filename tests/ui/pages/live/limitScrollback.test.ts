@@ -7,8 +7,8 @@ const lineOf = (text: string, number: number): SessionLine => ({
   ...{ number, command: 1, at: 0, kind: 'stdout', open: false },
   ...{ text, data: text },
 });
-const textsOf = (texts: readonly string[], most: number) =>
-  limitScrollback(texts.map(lineOf), most).map((line) => ('text' in line ? line.text : ''));
+const textsOf = (texts: readonly string[], limit: number) =>
+  limitScrollback(texts.map(lineOf), limit).map((line) => ('text' in line ? line.text : ''));
 
 it('keeps the newest lines and truncates one that is too long', () => {
   expect(textsOf(['one', 'two', 'three'], 100)).toEqual(['one', 'two', 'three']);

@@ -7,14 +7,14 @@ const HEADER = { clusterId: '1', memberId: '1', raftTerm: 2 } as const;
 
 /** A fake cluster whose responses the test scripts. */
 function scripted() {
-  const streams: { stream: TargetStream; tell: (event: StreamEvent) => void }[] = [];
+  const streams: { stream: TargetStream; emit: (event: StreamEvent) => void }[] = [];
   const sleepers: (() => void)[] = [];
   const target = {
-    openStream(stream: TargetStream, tell: (event: StreamEvent) => void) {
-      const mine = { stream, tell };
-      streams.push(mine);
+    openStream(stream: TargetStream, emit: (event: StreamEvent) => void) {
+      const entry = { stream, emit };
+      streams.push(entry);
       const cancel = () => {
-        mine.tell = () => undefined;
+        entry.emit = () => undefined;
       };
       return { id: streams.length, cancel };
     },
@@ -49,20 +49,20 @@ test('a watch resumes at its next revision and lists the missed events after the
       seen = watching;
     },
   );
-  const tell = (event: StreamEvent) => streams.at(-1)?.tell(event);
-  tell(message(7, { created: true }));
-  tell(message(8, {}, 8));
-  tell({ type: 'end', error: { code: 'connectionLost' } });
+  const emit = (event: StreamEvent) => streams.at(-1)?.emit(event);
+  emit(message(7, { created: true }));
+  emit(message(8, {}, 8));
+  emit({ type: 'end', error: { code: 'connectionLost' } });
   expect(seen).toMatchObject({ state: 'reconnecting', items: [{ revision: 8 }, { is: 'gap', from: 1_000, to: undefined }] });
   now = 5_000;
   sleepers.shift()?.();
   expect(streams.at(-1)?.stream.request).toMatchObject({ startRevision: 9 });
   // One more attempt fails before the watch reconnects.
-  tell({ type: 'end', error: { code: 'connectionRefused' } });
+  emit({ type: 'end', error: { code: 'connectionRefused' } });
   sleepers.shift()?.();
-  tell(message(12, { created: true }));
-  tell(message(12, {}, 10, 12));
-  tell(message(13, {}, 13));
+  emit(message(12, { created: true }));
+  emit(message(12, {}, 10, 12));
+  emit(message(13, {}, 13));
   expect(seen?.state).toBe('open');
   expect(seen?.items).toMatchObject([
     { revision: 8 },
@@ -72,9 +72,9 @@ test('a watch resumes at its next revision and lists the missed events after the
     { revision: 13 },
   ]);
   end();
-  const asked = streams.length;
-  tell({ type: 'end', error: undefined });
-  expect([streams.length, sleepers.length]).toEqual([asked, 0]);
+  const streamCount = streams.length;
+  emit({ type: 'end', error: undefined });
+  expect([streams.length, sleepers.length]).toEqual([streamCount, 0]);
 });
 
 test('events compacted during a gap are reported as lost', () => {
@@ -89,16 +89,16 @@ test('events compacted during a gap are reported as lost', () => {
       seen = watching;
     },
   );
-  const tell = (event: StreamEvent) => streams.at(-1)?.tell(event);
-  tell(message(7, { created: true }));
-  tell({ type: 'end', error: { code: 'connectionLost' } });
+  const emit = (event: StreamEvent) => streams.at(-1)?.emit(event);
+  emit(message(7, { created: true }));
+  emit({ type: 'end', error: { code: 'connectionLost' } });
   sleepers.shift()?.();
-  tell(message(40, { created: true }));
-  tell(message(40, { canceled: true, compactRevision: 30 }));
+  emit(message(40, { created: true }));
+  emit(message(40, { canceled: true, compactRevision: 30 }));
   expect(streams.at(-1)?.stream.request).toMatchObject({ startRevision: 30 });
-  tell(message(40, { created: true }));
-  tell(message(40, {}, 35));
+  emit(message(40, { created: true }));
+  emit(message(40, {}, 35));
   expect(seen).toMatchObject({ state: 'open', items: [{ is: 'gap', missed: 1, compacted: 30 }, { revision: 35 }] });
-  tell(message(41, { canceled: true, cancelReason: 'etcdserver: permission denied' }));
+  emit(message(41, { canceled: true, cancelReason: 'etcdserver: permission denied' }));
   expect(seen).toMatchObject({ state: 'cancelled', reason: 'etcdserver: permission denied' });
 });

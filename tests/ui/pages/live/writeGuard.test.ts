@@ -10,7 +10,7 @@ import { advanceInline, createInlineRun, freshScenario, SECOND } from '../../../
 import { isReadOnly, withWriteGuard } from '../../../../src/ui/pages/live/writeGuard.ts';
 import { anyRequest } from '../../../runs/anyRequest.ts';
 
-let stage: InlineDriver;
+let driver: InlineDriver;
 let target: ConsoleTarget;
 let mayWrite: boolean;
 let isConfirmed: boolean;
@@ -19,9 +19,9 @@ let counts: number[];
 beforeEach(() => {
   const run = createInlineRun(freshScenario(1, 1));
   advanceInline(run, 5 * SECOND);
-  stage = createInlineDriver(run, () => 1);
+  driver = createInlineDriver(run, () => 1);
   [mayWrite, isConfirmed, counts] = [true, true, []];
-  target = withWriteGuard(stage.createTarget(), {
+  target = withWriteGuard(driver.createTarget(), {
     mayWrite: () => mayWrite,
     errorText: (what) => what,
     async confirm(count) {
@@ -35,7 +35,7 @@ beforeEach(() => {
 async function run(line: string, stdin = ''): Promise<string> {
   const collected = collectRun(etcdctl(line.split(' '), { env: {}, endpoints: ['n1:2379'], isPiped: true }), target, stdin, false);
   for (let i = 0; i < 20 && collected.exit === undefined; i++) {
-    stage.pass(stage.run.kernel.now + SECOND / 10, () => collected.exit !== undefined);
+    driver.advanceTo(driver.run.kernel.now + SECOND / 10, () => collected.exit !== undefined);
     await new Promise(setImmediate);
   }
   return collected.stdout + collected.stderr;
@@ -54,8 +54,8 @@ test('rejects writes until the user enables them', async () => {
 test('a range delete asks for confirmation with the number of keys', async () => {
   for (const key of ['a1', 'a2', 'b']) await run(`put ${key} x`);
   isConfirmed = false;
-  expect(await run('del a --prefix')).toContain('kept');
-  expect(await run('txn', '\ndel a --prefix\n\n\n')).toContain('kept');
+  expect(await run('del a --prefix')).toContain('deleteCancelled');
+  expect(await run('txn', '\ndel a --prefix\n\n\n')).toContain('deleteCancelled');
   isConfirmed = true;
   expect(await run('del a --prefix')).toBe('2\n');
   expect(counts).toEqual([2, 2, 2]);
@@ -66,23 +66,23 @@ test('a range delete asks for confirmation with the number of keys', async () =>
 
 test('cancelling a command withdraws its confirmation', async () => {
   await run('put a1 x');
-  let withdrawn: AbortSignal | undefined;
-  const waiting = withWriteGuard(stage.createTarget(), {
+  let confirmSignal: AbortSignal | undefined;
+  const waiting = withWriteGuard(driver.createTarget(), {
     mayWrite: () => true,
     errorText: (what) => what,
     confirm(_count, _removals, signal) {
-      withdrawn = signal;
+      confirmSignal = signal;
       return new Promise(() => undefined);
     },
   });
   const del = collectRun(etcdctl(['del', 'a', '--prefix'], { env: {}, endpoints: ['n1:2379'], isPiped: true }), waiting, '', false);
-  for (let i = 0; i < 20 && withdrawn === undefined; i++) {
-    stage.pass(stage.run.kernel.now + SECOND / 10, () => false);
+  for (let i = 0; i < 20 && confirmSignal === undefined; i++) {
+    driver.advanceTo(driver.run.kernel.now + SECOND / 10, () => false);
     await new Promise(setImmediate);
   }
-  expect(withdrawn?.aborted).toBe(false);
+  expect(confirmSignal?.aborted).toBe(false);
   del.running.interrupt();
-  expect(withdrawn?.aborted).toBe(true);
+  expect(confirmSignal?.aborted).toBe(true);
 });
 
 test('a lease revoke and a transaction with several deletes also ask for confirmation', async () => {
@@ -93,8 +93,8 @@ test('a lease revoke and a transaction with several deletes also ask for confirm
   };
   const lease = await leaseWith('a1', 'a2');
   isConfirmed = false;
-  expect(await run(`lease revoke ${lease}`)).toContain('kept');
-  expect(await run('txn', '\ndel a1\ndel a2\n\ndel a1\n\n')).toContain('kept');
+  expect(await run(`lease revoke ${lease}`)).toContain('deleteCancelled');
+  expect(await run('txn', '\ndel a1\ndel a2\n\ndel a1\n\n')).toContain('deleteCancelled');
   expect(await run('get a --prefix --count-only --write-out=fields')).toContain('"Count" : 2');
   isConfirmed = true;
   expect(await run(`lease revoke ${lease}`)).toContain('revoked');

@@ -82,12 +82,12 @@ function displayedLines(tab: ConsoleTab | undefined) {
 }
 
 test('a file has all scrollback, and the calls of each command', () => {
-  const back = throughFile(exportToPlayhead(runAt(LIVE), SESSIONS));
-  expect(displayedLines(back)).toEqual(displayedLines(TAB));
-  expect(back?.session.finished).toEqual(SESSION.finished);
-  expect(back?.session.lines.filter((line) => 'revision' in line)).toHaveLength(3);
+  const restored = throughFile(exportToPlayhead(runAt(LIVE), SESSIONS));
+  expect(displayedLines(restored)).toEqual(displayedLines(TAB));
+  expect(restored?.session.finished).toEqual(SESSION.finished);
+  expect(restored?.session.lines.filter((line) => 'revision' in line)).toHaveLength(3);
   // It also survives being saved again.
-  expect(displayedLines(throughFile(exportToPlayhead(runAt(LIVE), back && { ...SESSIONS, tabs: [back] })))).toEqual(
+  expect(displayedLines(throughFile(exportToPlayhead(runAt(LIVE), restored && { ...SESSIONS, tabs: [restored] })))).toEqual(
     displayedLines(TAB),
   );
 });
@@ -150,8 +150,8 @@ test('lines never make a link too long for a QR code', () => {
   const address = encodeRunLink(bare);
   // The page's own URL leaves just this much space.
   const page = 'x'.repeat(MAX_QR_LENGTH - (address.ok ? address.value.length : 0));
-  const linkOf = (kept: SavedRun, before: string) =>
-    buildShareLink({ encodeRunLink: encodeRunLink }, kept, (after) => before + after);
+  const linkOf = (saved: SavedRun, before: string) =>
+    buildShareLink({ encodeRunLink: encodeRunLink }, saved, (after) => before + after);
   expect(linkOf(run, '')).not.toBe(linkOf(bare, ''));
   expect(linkOf(run, page)).toBe(linkOf(bare, page));
 });

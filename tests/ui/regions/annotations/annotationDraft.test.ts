@@ -13,16 +13,19 @@ import { withAnnotation } from '../../../../src/ui/regions/annotations/annotatio
 import type { Mark } from '../../../../src/workers/index.ts';
 
 const caption = (at: number, text: string): Mark => ({ type: 'caption', at, text });
-const only = (en: string) => ({ en, zh: '' });
+const englishOnly = (en: string) => ({ en, zh: '' });
 
 /** A draft with these answers, of which the first is correct. */
 function questionDraft(text: string, ...answers: readonly string[]): Draft {
-  const empty = answers.reduce(withAnswer, { text: only(text), answers: [] });
-  return { ...empty, answers: empty.answers.map((answer, i) => ({ ...answer, text: only(answers[i] ?? ''), isRight: i === 0 })) };
+  const empty = answers.reduce(withAnswer, { text: englishOnly(text), answers: [] });
+  return {
+    ...empty,
+    answers: empty.answers.map((answer, i) => ({ ...answer, text: englishOnly(answers[i] ?? ''), isRight: i === 0 })),
+  };
 }
 
 it('reports which part of a draft is missing', () => {
-  expect(annotationFromDraft({ text: only('  '), answers: [] }, 1)).toBe('text');
+  expect(annotationFromDraft({ text: englishOnly('  '), answers: [] }, 1)).toBe('text');
   expect(annotationFromDraft(questionDraft('Who?', 'n1'), 1)).toBe('answers');
   expect(annotationFromDraft(questionDraft('Who?', 'n1', ' '), 1)).toBe('answers');
   expect(annotationFromDraft(questionDraft('Who?', '', 'n2', 'n3'), 1)).toBe('answers');

@@ -161,17 +161,17 @@ it('Tab completes a unique match and lists ambiguous ones', { tags: 'long' }, as
   await type('get name --pr');
   await press('Tab');
   expect(input().value).toBe('get name --pr');
-  const offers = () => [...page.querySelectorAll('[role="status"] button')].map((button) => button.textContent);
-  expect(offers()).toEqual(['--prefix', '--print-value-only']);
+  const completions = () => [...page.querySelectorAll('[role="status"] button')].map((button) => button.textContent);
+  expect(completions()).toEqual(['--prefix', '--print-value-only']);
   await act(async () => page.querySelector<HTMLButtonElement>('[role="status"] button')?.click());
   expect(input().value).toBe('get name --prefix ');
-  expect(offers()).toEqual([]);
+  expect(completions()).toEqual([]);
 });
 
 it('Tab completes names from the member, and addresses without a lookup', { tags: 'long' }, async () => {
-  const asked: string[] = [];
+  const queries: string[] = [];
   const names = (_name: string, _time: number, member: number, prefix: string) => {
-    asked.push(`${member} ${prefix}`);
+    queries.push(`${member} ${prefix}`);
     return Promise.resolve({ keys: ['color'], leases: ['694d77aa9e38260f'], members: [], users: ['alice'], roles: [] });
   };
   Object.assign(run, { query: names });
@@ -184,10 +184,10 @@ it('Tab completes names from the member, and addresses without a lookup', { tags
   expect(await tab('get col')).toBe('get color ');
   expect(await tab('lease revoke ')).toBe('lease revoke 694d77aa9e38260f ');
   expect(await tab('user get a')).toBe('user get alice ');
-  expect(asked).toEqual(['1 col', '1 ', '1 a']);
+  expect(queries).toEqual(['1 col', '1 ', '1 a']);
   expect(await tab('make-mirror n2')).toBe('make-mirror n2:2379 ');
   expect(await tab('curl n3')).toBe('curl n3:2379/');
-  expect(asked).toHaveLength(3);
+  expect(queries).toHaveLength(3);
 });
 
 it('Tab on an empty line and Shift-Tab move the focus', { tags: 'long' }, async () => {

@@ -35,16 +35,16 @@ it('shows the outcome of a write as of the playhead', { tags: 'long' }, async ()
       </AppProvider>,
     ),
   );
-  const look = async (at: Frame) => {
+  const textAt = async (at: Frame) => {
     frame = at;
     await act(async () => {
       for (const listener of listeners) listener();
     });
     return page.querySelector('[data-kind="hint"]')?.textContent;
   };
-  expect(await look(withCommit(1))).toMatch(/unknown at that point\.$/);
-  expect(await look(withCommit(2))).toMatch(/unknown at that point\. It was later committed as entry 2\.$/);
-  expect(await look(withCommit(1))).toMatch(/unknown at that point\.$/);
+  expect(await textAt(withCommit(1))).toMatch(/unknown at that point\.$/);
+  expect(await textAt(withCommit(2))).toMatch(/unknown at that point\. It was later committed as entry 2\.$/);
+  expect(await textAt(withCommit(1))).toMatch(/unknown at that point\.$/);
   await act(async () => root.unmount());
   run.dispose();
 });

@@ -1,7 +1,7 @@
 /** Hints for failed requests state the outcome of a write, using the frame at the playhead. The frames are built by hand. */
 import { expect, it } from 'vitest';
 import type { Hint } from '../../../../src/console/index.ts';
-import { diagnoseHint, isOpenHint, settledIndexOf, withSettledIndex } from '../../../../src/console/index.ts';
+import { diagnoseHint, isUnknownOutcomeHint, settledIndexOf, withSettledIndex } from '../../../../src/console/index.ts';
 import { ENGLISH, formatHint, loadMessages } from '../../../../src/i18n/index.ts';
 import type { Frame } from '../../../../src/view/index.ts';
 import { callOf, changesOf, cutBetween, flightOf, frameOf, memberOf, quietFrame } from '../../../view/buildFrame.ts';
@@ -32,9 +32,9 @@ it('explains a premature membership change', async () => {
 
 it('notes that a key missing at an old revision may exist now', () => {
   const hint = { code: 'nothingFound', range: { is: 'key', key: 'k' }, revision: 1, isFiltered: false, isOwnStore: false } as const;
-  const then = (value: string | undefined) => quietFrame(1, 1, { changes: changesOf([4, 'k', 'v'], [5, 'k', value]) });
-  expect(format(diagnoseHint(then('w'), hint, undefined))).toBe('k did not exist at revision 1: it does now.');
-  expect(format(diagnoseHint(then(undefined), hint, undefined))).toBe('k did not exist at revision 1, and does not now.');
+  const laterFrame = (value: string | undefined) => quietFrame(1, 1, { changes: changesOf([4, 'k', 'v'], [5, 'k', value]) });
+  expect(format(diagnoseHint(laterFrame('w'), hint, undefined))).toBe('k did not exist at revision 1: it does now.');
+  expect(format(diagnoseHint(laterFrame(undefined), hint, undefined))).toBe('k did not exist at revision 1, and does not now.');
 });
 
 it('reports the outcome of a write without a response, according to the log', () => {
@@ -52,22 +52,22 @@ it('reports the outcome of a write without a response, according to the log', ()
 it('reports an unknown outcome as soon as it is decided, and not before', async () => {
   const call = { ...callOf(1), id: 7, index: 5, term: 1, state: 'timeout' as const };
   const entryOfCall = new Map([[7, { term: 1, index: 5, kind: 'put', key: 'color', value: 'red', call: 7 } as const]]);
-  const then = (terms: string, commit: number) =>
+  const laterFrame = (terms: string, commit: number) =>
     frameOf([memberOf(1, '1 1 1 1 1', 3), memberOf(2, terms, commit, { role: 'leader' }), memberOf(3, terms, commit)], {
       calls: [call],
       entryOfCall,
     });
-  const hint = diagnoseHint(then('1 1 1', 3), { code: 'refused', error: 'timeout' }, undefined, 1);
-  if (!isOpenHint(hint)) throw new Error('nothing was open');
+  const hint = diagnoseHint(laterFrame('1 1 1', 3), { code: 'refused', error: 'timeout' }, undefined, 1);
+  if (!isUnknownOutcomeHint(hint)) throw new Error('nothing was open');
   const hintText = (frame: Frame) => format(withSettledIndex(hint, settledIndexOf(frame, hint)));
   const open = 'The outcome of the write was unknown at that point.';
-  expect(hintText(then('1 1 1', 3))).toMatch(new RegExp(`${open}$`));
+  expect(hintText(laterFrame('1 1 1', 3))).toMatch(new RegExp(`${open}$`));
   // Another leader may still lose its own entry.
-  expect(hintText(then('1 1 1 2', 3))).toMatch(new RegExp(`${open}$`));
-  expect(hintText(then('1 1 1 2 2', 5))).toMatch(new RegExp(`${open} It was later lost and will never commit\\.$`));
-  expect(hintText(then('1 1 1 1 1', 5))).toMatch(new RegExp(`${open} It was later committed as entry 5\\.$`));
+  expect(hintText(laterFrame('1 1 1 2', 3))).toMatch(new RegExp(`${open}$`));
+  expect(hintText(laterFrame('1 1 1 2 2', 5))).toMatch(new RegExp(`${open} It was later lost and will never commit\\.$`));
+  expect(hintText(laterFrame('1 1 1 1 1', 5))).toMatch(new RegExp(`${open} It was later committed as entry 5\\.$`));
   // Nothing has overwritten it, but a newer term has committed at a lower index.
-  expect(hintText(then('1 1 1 2', 4))).toMatch(/It was later lost and will never commit\.$/);
+  expect(hintText(laterFrame('1 1 1 2', 4))).toMatch(/It was later lost and will never commit\.$/);
   expect(formatHint(await loadMessages('zh'), withSettledIndex(hint, 4))).toMatch(/它后来已提交（日志索引 4）。$/);
 });
 

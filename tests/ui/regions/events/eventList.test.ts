@@ -30,7 +30,7 @@ const healedRun = () => (healed ??= createSceneRun('healed'));
 
 describe('the event list', { tags: 'long' }, () => {
   it('lists an election, a write, a partition and a log repair in order', () => {
-    const story = [
+    const expectedSentences = [
       'n1 becomes a pre-candidate in term 1.',
       'n1 becomes a candidate in term 2 and votes for itself.',
       'n2 moves to term 2 and votes for n1.',
@@ -48,7 +48,7 @@ describe('the event list', { tags: 'long' }, () => {
     ];
     const sentences = sentencesOf(healedRun());
     let position = 0;
-    for (const expected of story) {
+    for (const expected of expectedSentences) {
       position = sentences.findIndex((sentence, i) => i >= position && sentence.startsWith(expected));
       expect(position, expected).toBeGreaterThan(-1);
     }

@@ -12,7 +12,7 @@ const write = putX(1, [1_000, 1_030], 'new', 3);
 const oldRead = getX(2, [3_530, 3_532], 'old', 2);
 const staleRead = { ...oldRead, point: undefined, staleness: { revision: 2, newest: 3, missed: write.call } };
 
-function pictureOf(operations: readonly HistoryOperation[], zoom = 1, conflicting: readonly number[] = []) {
+function diagramOf(operations: readonly HistoryOperation[], zoom = 1, conflicting: readonly number[] = []) {
   const measure = (text: string) => 6 * text.length;
   const chart = chartHistory(operations, 1e8, (operation) => measure(texts.bar(operation)[0] ?? '') / 12 + 1.2);
   return layoutHistory({
@@ -24,7 +24,7 @@ function pictureOf(operations: readonly HistoryOperation[], zoom = 1, conflictin
 
 describe('the client history', () => {
   const operations = [write, staleRead, timedOut(putX(1, [4_000, 9_000], 'lost', 4))];
-  const labelsAt = (zoom: number) => pictureOf(operations, zoom).clipped.flatMap((each) => (each.type === 'text' ? each.text : []));
+  const labelsAt = (zoom: number) => diagramOf(operations, zoom).clipped.flatMap((each) => (each.type === 'text' ? each.text : []));
 
   it('labels each bar with its result, and more briefly when zoomed out', () => {
     expect(labelsAt(1)).toEqual(['put x new → rev 3', 'get x → old (stale, allowed)', 'put x lost → unknown']);
@@ -32,13 +32,13 @@ describe('the client history', () => {
   });
 
   it('finds the bar at a point', () => {
-    const picture = pictureOf(operations);
-    expect(picture.placed.map(({ box }) => barAtPoint(picture, { x: box.x + 9, y: box.y - 2 }, 6)?.operation)).toEqual(operations);
-    expect(barAtPoint(picture, { x: 1_000, y: 60 }, 6)).toBeUndefined();
+    const diagram = diagramOf(operations);
+    expect(diagram.placed.map(({ box }) => barAtPoint(diagram, { x: box.x + 9, y: box.y - 2 }, 6)?.operation)).toEqual(operations);
+    expect(barAtPoint(diagram, { x: 1_000, y: 60 }, 6)).toBeUndefined();
   });
 
   it('marks the operations of a violation with crosses, not by colour alone', () => {
-    const { clipped } = pictureOf([write, oldRead], 1, [write.call, oldRead.call]);
+    const { clipped } = diagramOf([write, oldRead], 1, [write.call, oldRead.call]);
     expect(clipped.filter((each) => each.type === 'mark' && each.shape === 'cross')).toHaveLength(2);
   });
 

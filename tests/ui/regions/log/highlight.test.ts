@@ -46,14 +46,14 @@ it('gives the same highlight for a command, its entry and its revision', () => {
     revisionAt: new Map([[4, 7]]),
     entryOfCall: new Map([[5, text]]),
   });
-  const together = { entries: ['2/4'], calls: [5], revisions: [7], keys: ['color'], member: 0 };
-  expect(highlightFor(applied, { type: 'entry', term: 2, index: 4 })).toEqual(together);
-  expect(highlightFor(applied, { type: 'call', call: 5 })).toEqual(together);
-  expect(highlightFor(applied, { type: 'revision', revision: 7 })).toEqual(together);
+  const linked = { entries: ['2/4'], calls: [5], revisions: [7], keys: ['color'], member: 0 };
+  expect(highlightFor(applied, { type: 'entry', term: 2, index: 4 })).toEqual(linked);
+  expect(highlightFor(applied, { type: 'call', call: 5 })).toEqual(linked);
+  expect(highlightFor(applied, { type: 'revision', revision: 7 })).toEqual(linked);
   // An uncommitted entry has no revision, a watch has no entry, and a restored store has revisions without entries.
   const behind = members.map((member) => ({ ...member, commitIndex: Math.min(3, member.commitIndex) }));
   const before = { ...applied, highestCommitIndex: 3, committed: committedOf(behind), members: behind };
-  expect(highlightFor(before, { type: 'entry', term: 2, index: 4 })).toEqual({ ...together, revisions: [] });
+  expect(highlightFor(before, { type: 'entry', term: 2, index: 4 })).toEqual({ ...linked, revisions: [] });
   const nothing = { entries: [], calls: [], revisions: [], keys: [], member: 0 };
   expect(highlightFor(applied, { type: 'call', call: 9 })).toEqual({ ...nothing, calls: [9] });
   expect(highlightFor(applied, { type: 'revision', revision: 3 })).toEqual({ ...nothing, revisions: [3] });

@@ -128,6 +128,6 @@ it('blames a link’s fault only on the actions that are still in effect', () =>
     { type: 'slow', links: [[2, 1]] },
   ];
   const journal = actions.map((action, order) => ({ action, order, at: order }));
-  const standing = journal.map(({ at }) => linkFaultsAt(journal, at, links).map(({ ref }) => ref.at));
-  expect(standing).toEqual([[0], [0, 1], [0, 1, 2], [0, 1, 2], [1, 2], [1], []]);
+  const activeFaults = journal.map(({ at }) => linkFaultsAt(journal, at, links).map(({ ref }) => ref.at));
+  expect(activeFaults).toEqual([[0], [0, 1], [0, 1, 2], [0, 1, 2], [1, 2], [1], []]);
 });

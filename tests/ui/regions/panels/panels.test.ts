@@ -39,12 +39,12 @@ describe('query throttle', () => {
   afterEach(() => void vi.useRealTimers());
 
   it('queries at most five times a second, one at a time, and always with the latest parameters', async () => {
-    let reason = 0;
-    const asked: number[] = [];
+    let version = 0;
+    const queried: number[] = [];
     const used: number[] = [];
     const throttle = createQueryThrottle(async () => {
-      const now = reason;
-      asked.push(now);
+      const now = version;
+      queried.push(now);
       await new Promise((resolve) => setTimeout(resolve, 30));
       return () => used.push(now);
     });
@@ -52,15 +52,15 @@ describe('query throttle', () => {
     vi.clearAllTimers();
     for (let at = 0; at < 2000; at += 10) {
       if (at < 1000) {
-        reason = at;
+        version = at;
         throttle.request();
       }
       vi.advanceTimersByTime(10);
       for (let turn = 0; turn < 5; turn++) await Promise.resolve();
     }
-    expect(asked.length).toBeLessThanOrEqual(6);
-    expect(used).toEqual(asked);
-    expect(asked.at(-1)).toBe(990);
+    expect(queried.length).toBeLessThanOrEqual(6);
+    expect(used).toEqual(queried);
+    expect(queried.at(-1)).toBe(990);
     expect(vi.getTimerCount()).toBe(0); // no timer runs while idle
   });
 

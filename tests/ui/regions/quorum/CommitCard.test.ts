@@ -17,7 +17,7 @@ function cardText(have: number, states: readonly DiskState[], more: Partial<Extr
     joint: [],
     behind: 0,
     olderEntries: 0,
-    asked: 'n1',
+    endpoint: 'n1',
     possible: true,
     ...more,
   };
@@ -29,7 +29,7 @@ it('names the deciding step, and never counts a copy whose acknowledgement has n
   expect(cardText(2, ['ownDisk', 'counted', 'ackNext', 'ackSent', 'ackSent'])).toBe(
     'The next ack commits it. Entry 11 is on 5 disks, but n1 counts only the acks it has received. With n3’s ack, n1 commits and applies entry 11 and responds.',
   );
-  expect(cardText(2, ['ownDisk', 'counted', 'ackNext', 'inMemory', 'inMemory'], { asked: 'n5' })).toContain(
+  expect(cardText(2, ['ownDisk', 'counted', 'ackNext', 'inMemory', 'inMemory'], { endpoint: 'n5' })).toContain(
     'applies entry 11, and n5 responds once it has applied it too.',
   );
   expect(cardText(1, ['ownDisk', 'ackNext', 'ackSent', 'inMemory', 'stopped'])).toBe(

@@ -11,7 +11,7 @@ describe('playhead interpolation', () => {
   /** Sends an update every 33 ms, at a thousandth of real time. */
   const steady = (messages: number) => {
     const interpolator = createPlayheadInterpolator();
-    for (let word = 0; word <= messages; word++) interpolator.update(33 * word, 33 * word, true);
+    for (let update = 0; update <= messages; update++) interpolator.update(33 * update, 33 * update, true);
     return interpolator;
   };
 
@@ -30,10 +30,10 @@ describe('playhead interpolation', () => {
     const interpolator = createPlayheadInterpolator();
     const messages = Array.from({ length: 200 }, (_, i) => 33 * i + ([0, 7, -5, 12, 3, -8][i % 6] ?? 0));
     const shown: number[] = [];
-    for (let frame = 0, word = 0; frame < 300; frame++) {
+    for (let frame = 0, update = 0; frame < 300; frame++) {
       const now = frame * 16.7;
-      for (; (messages[word] ?? Number.POSITIVE_INFINITY) <= now; word++)
-        interpolator.update(messages[word] ?? 0, messages[word] ?? 0, true);
+      for (; (messages[update] ?? Number.POSITIVE_INFINITY) <= now; update++)
+        interpolator.update(messages[update] ?? 0, messages[update] ?? 0, true);
       shown.push(interpolator.at(now));
     }
     const steps = shown.slice(1).map((time, i) => time - (shown[i] ?? 0));
@@ -44,13 +44,13 @@ describe('playhead interpolation', () => {
     const interpolator = steady(10);
     expect(interpolator.at(330 + 133)).toBeCloseTo(330 + 100, 5);
     expect(interpolator.at(330 + 5_000)).toBe(interpolator.at(330 + MAX_EXTRAPOLATION_MS));
-    expect([interpolator.moves(330 + 133), interpolator.moves(330 + MAX_EXTRAPOLATION_MS)]).toEqual([true, false]);
+    expect([interpolator.isMoving(330 + 133), interpolator.isMoving(330 + MAX_EXTRAPOLATION_MS)]).toEqual([true, false]);
   });
 
   test('shows the exact time after a pause or a seek', () => {
     const interpolator = steady(10);
     interpolator.update(335, 340, false);
-    expect([interpolator.at(400), interpolator.moves(341)]).toEqual([335, false]);
+    expect([interpolator.at(400), interpolator.isMoving(341)]).toEqual([335, false]);
     interpolator.update(50, 500, true);
     expect(interpolator.at(550)).toBe(50);
   });
@@ -68,13 +68,13 @@ test('applying deltas of added, changed and removed messages reproduces the mess
   const [a, b, c, d] = [flight(1), flight(2), flight(3), flight(4)] as const;
   const lost = { ...b, lostAt: 5 };
   const frames = [[], [a, b, c], [b, c], [lost, c, d], [d], []].map((flights) => ({ ...quietFrame(3, 1), flights }));
-  let picture = applyCanvasDelta({ flights: [], calls: [], walls: [], cut: [], members: [], rings: [] }, {});
+  let state = applyCanvasDelta({ flights: [], calls: [], walls: [], cut: [], members: [], rings: [] }, {});
   const sent: unknown[] = [];
   for (const [i, frame] of frames.entries()) {
     const delta = canvasDelta(frames[i - 1], frame) ?? {};
     sent.push(delta.flights);
-    picture = applyCanvasDelta(picture, delta);
-    expect(picture.flights).toEqual(frame.flights);
+    state = applyCanvasDelta(state, delta);
+    expect(state.flights).toEqual(frame.flights);
   }
   expect(sent[3]).toEqual({ changed: [lost, d], gone: [] });
   expect(sent[4]).toEqual({ changed: [], gone: [2, 3] });
@@ -82,26 +82,26 @@ test('applying deltas of added, changed and removed messages reproduces the mess
 
 describe('rings around members', () => {
   const layout = layoutStage(3, { width: 832, height: 424 });
-  const ink = { hue: (term: number) => `hue${term}`, rule: 'rule', rule2: 'rule2' };
-  const drawn = (time: number, at: { readonly leads: boolean; readonly heardAt: readonly number[] }) => {
+  const colors = { hue: (term: number) => `hue${term}`, rule: 'rule', rule2: 'rule2' };
+  const drawn = (time: number, at: { readonly isLeader: boolean; readonly heardAt: readonly number[] }) => {
     const strokes: string[] = [];
     const arcs: number[] = [];
-    const pen: Record<string, unknown> = {};
-    for (const name of ['save', 'restore', 'translate', 'beginPath', 'fill', 'setLineDash']) pen[name] = () => undefined;
-    pen.arc = (_x: number, _y: number, _r: number, from: number, to: number) => arcs.push(((to - from) * 180) / Math.PI);
-    pen.stroke = () => strokes.push(String(pen.strokeStyle));
+    const context: Record<string, unknown> = {};
+    for (const name of ['save', 'restore', 'translate', 'beginPath', 'fill', 'setLineDash']) context[name] = () => undefined;
+    context.arc = (_x: number, _y: number, _r: number, from: number, to: number) => arcs.push(((to - from) * 180) / Math.PI);
+    context.stroke = () => strokes.push(String(context.strokeStyle));
     const ring = { ordinal: 1, term: 4, health: 'up' as const, timerFrom: 0, timerAt: 1_000_000, voters: [1, 2, 3], ...at };
-    paintRings(pen as unknown as Pen, [{ ...ring, electionTimeout: 1_000_000 }], time, layout, ink);
+    paintRings(context as unknown as Pen, [{ ...ring, electionTimeout: 1_000_000 }], time, layout, colors);
     return { strokes, arcs };
   };
 
   test('the election timer runs down', () => {
-    const { strokes, arcs } = drawn(750_000, { leads: false, heardAt: [] });
+    const { strokes, arcs } = drawn(750_000, { isLeader: false, heardAt: [] });
     expect(strokes).toEqual(['rule', 'hue4']);
     expect(arcs[1]).toBeCloseTo(90, 0);
   });
 
   test('a leader has an arc for each other voter, coloured if it has recently heard from it', () => {
-    expect(drawn(2_000_000, { leads: true, heardAt: [0, 1_900_000, 100_000] }).strokes).toEqual(['hue4', 'rule2']);
+    expect(drawn(2_000_000, { isLeader: true, heardAt: [0, 1_900_000, 100_000] }).strokes).toEqual(['hue4', 'rule2']);
   });
 });

@@ -20,7 +20,7 @@ import {
 import { changesOf, cutLinks, flightOf, memberOf, quietFrame, textsOf } from '../../../view/buildFrame.ts';
 
 /** A follower with three entries. */
-const three = (ordinal: number, more: Partial<MemberFrame> = {}) => memberOf(ordinal, '1 1 1', 3, more);
+const memberWithLog = (ordinal: number, more: Partial<MemberFrame> = {}) => memberOf(ordinal, '1 1 1', 3, more);
 
 function entries(...texts: readonly (readonly [number, number, EntryText['kind'], string, string])[]) {
   return textsOf(...texts.map(([term, index, kind, key, value]) => ({ term, index, kind, key, value, call: 0 })));
@@ -29,7 +29,11 @@ function entries(...texts: readonly (readonly [number, number, EntryText['kind']
 describe('role labels', () => {
   test('followers of a leader have none, and of two leaders the one with the lower term is stale', () => {
     const frame = quietFrame(3, 1, {
-      members: [three(1, { role: 'leader', term: 2 }), three(2, { role: 'leader', term: 3 }), three(3, { term: 3, leader: 2 })],
+      members: [
+        memberWithLog(1, { role: 'leader', term: 2 }),
+        memberWithLog(2, { role: 'leader', term: 3 }),
+        memberWithLog(3, { term: 3, leader: 2 }),
+      ],
     });
     expect(frame.members.map((member) => roleLabelOf(frame, member)?.type)).toEqual(['oldLeader', 'leader', undefined]);
   });
@@ -37,9 +41,9 @@ describe('role labels', () => {
   test('a member without a leader shows its vote, and a crashed or failed member shows its state', () => {
     const frame = quietFrame(3, 1, {
       members: [
-        three(1, { health: 'threw' }),
-        three(2, { role: 'candidate', vote: 2, leader: 0 }),
-        three(3, { vote: 2, leader: 0 }),
+        memberWithLog(1, { health: 'threw' }),
+        memberWithLog(2, { role: 'candidate', vote: 2, leader: 0 }),
+        memberWithLog(3, { vote: 2, leader: 0 }),
       ],
     });
     expect(roleLabelOf(frame, frame.members[0] as never)).toEqual({ type: 'threw' });
@@ -50,22 +54,22 @@ describe('role labels', () => {
 
 test('a voter shows whom it rejected until it receives the next request', () => {
   const refusal = { type: 'hearsLeader', leader: 1, ago: 300_000, voter: 3, at: 0, isAnswered: true } as const;
-  const first = three(2, { leader: 0, term: 2, refusals: [refusal] });
-  const second = three(4, { leader: 0, term: 3, role: 'candidate' });
-  const members = [three(1, { health: 'stopped' }), first, three(3, { leader: 0 }), second];
-  const asks = flightOf({ kind: 'vote', from: 4, to: 3, term: 3 });
-  const word = (more: Partial<MemberFrame>, flights: Parameters<typeof quietFrame>[2] = {}) => {
+  const first = memberWithLog(2, { leader: 0, term: 2, refusals: [refusal] });
+  const second = memberWithLog(4, { leader: 0, term: 3, role: 'candidate' });
+  const members = [memberWithLog(1, { health: 'stopped' }), first, memberWithLog(3, { leader: 0 }), second];
+  const voteRequest = flightOf({ kind: 'vote', from: 4, to: 3, term: 3 });
+  const labelWith = (more: Partial<MemberFrame>, flights: Parameters<typeof quietFrame>[2] = {}) => {
     const frame = quietFrame(4, 1, { ...flights, members: members.map((one) => (one === second ? { ...one, ...more } : one)) });
     return roleLabelOf(frame, frame.members[2] as MemberFrame); // of four
   };
-  expect(word({}, { flights: [asks] })).toEqual({ type: 'refused', name: 'n2' });
-  expect(word({ votes: ['waiting', 'waiting', 'granted', 'granted'] })).toBeUndefined();
-  expect(word({ votes: ['waiting', 'waiting', 'refused', 'granted'] })).toBeUndefined();
+  expect(labelWith({}, { flights: [voteRequest] })).toEqual({ type: 'refused', name: 'n2' });
+  expect(labelWith({ votes: ['waiting', 'waiting', 'granted', 'granted'] })).toBeUndefined();
+  expect(labelWith({ votes: ['waiting', 'waiting', 'refused', 'granted'] })).toBeUndefined();
 });
 
 test('a pending voter is unreachable if it is stopped or cut off in either direction', () => {
-  const candidate = three(1, { role: 'candidate', votes: ['granted', 'waiting', 'waiting', 'waiting', 'refused'] });
-  const members = [candidate, three(2, { health: 'stopped' }), three(3), three(4), three(5)];
+  const candidate = memberWithLog(1, { role: 'candidate', votes: ['granted', 'waiting', 'waiting', 'waiting', 'refused'] });
+  const members = [candidate, memberWithLog(2, { health: 'stopped' }), memberWithLog(3), memberWithLog(4), memberWithLog(5)];
   const frame = quietFrame(5, 1, { members, cut: cutLinks([3, 1]) });
   expect(voteMarks(frame, candidate)).toEqual(['granted', 'unreachable', 'unreachable', 'waiting', 'refused']);
   expect(voteMarks(frame, members[3] as never)).toEqual([]);
@@ -159,20 +163,20 @@ test('values of an initial store hold until they are changed', () => {
 });
 
 test('an election timer runs down, and is absent where none is running', () => {
-  const member = three(1, { timerFrom: 100, timerAt: 300 });
+  const member = memberWithLog(1, { timerFrom: 100, timerAt: 300 });
   expect([timerLeft(member, 100), timerLeft(member, 250), timerLeft(member, 400)]).toEqual([1, 0.25, 0]);
-  expect(timerLeft(three(1, { timerFrom: 0, timerAt: 0 }), 5)).toBeUndefined();
-  expect(timerLeft(three(1, { health: 'stopped' }), 5)).toBeUndefined();
+  expect(timerLeft(memberWithLog(1, { timerFrom: 0, timerAt: 0 }), 5)).toBeUndefined();
+  expect(timerLeft(memberWithLog(1, { health: 'stopped' }), 5)).toBeUndefined();
 });
 
 test('a leader counts the members it has heard from within an election timeout', () => {
-  const leader = three(2, { role: 'leader', heardAt: [500_000, 0, 0, 1_400_000] });
+  const leader = memberWithLog(2, { role: 'leader', heardAt: [500_000, 0, 0, 1_400_000] });
   expect(recentlyHeard(leader, [1, 2, 3, 4], 2_500_000, 2_000_000)).toEqual([false, false, true]);
   expect(recentlyHeard(leader, [1, 2, 3, 4], 2_499_999, 2_000_000)).toEqual([true, false, true]);
 });
 
 describe('membership', () => {
-  const learner = three(4, { isVoter: false, isLearner: true });
+  const learner = memberWithLog(4, { isVoter: false, isLearner: true });
   const leading = (match: number) =>
     memberOf(1, '1 '.repeat(20), 20, {
       role: 'leader',
@@ -180,24 +184,24 @@ describe('membership', () => {
     });
 
   test('a learner is labelled and has no vote, and a removed member is labelled until it exits', () => {
-    const removed = three(3, { isVoter: false });
-    const candidate = three(1, { role: 'candidate', votes: ['granted', 'waiting', 'waiting', 'waiting'] });
-    const frame = quietFrame(4, 1, { members: [candidate, three(2), removed, learner] });
+    const removed = memberWithLog(3, { isVoter: false });
+    const candidate = memberWithLog(1, { role: 'candidate', votes: ['granted', 'waiting', 'waiting', 'waiting'] });
+    const frame = quietFrame(4, 1, { members: [candidate, memberWithLog(2), removed, learner] });
     expect(roleLabelOf(frame, learner)).toEqual({ type: 'learner' });
     expect(roleLabelOf(frame, removed)).toEqual({ type: 'removed' });
     expect(voteMarks(frame, candidate)).toEqual(['granted', 'waiting']);
   });
 
   test('a learner can be promoted once it has nine tenths of the log (etcd: readyPercentThreshold)', () => {
-    const against = (match: number) => {
-      const frame = quietFrame(4, 1, { members: [leading(match), three(2), three(3), learner] });
-      return membershipOptions(frame, learner).map((option) => [option.id, option.against?.type]);
+    const warningsAt = (match: number) => {
+      const frame = quietFrame(4, 1, { members: [leading(match), memberWithLog(2), memberWithLog(3), learner] });
+      return membershipOptions(frame, learner).map((option) => [option.id, option.disabledReason?.type]);
     };
-    expect(against(17)).toEqual([
+    expect(warningsAt(17)).toEqual([
       ['promote', 'behind'],
       ['remove', undefined],
     ]);
-    expect(against(18)).toEqual([
+    expect(warningsAt(18)).toEqual([
       ['promote', undefined],
       ['remove', undefined],
     ]);
@@ -206,10 +210,10 @@ describe('membership', () => {
   test('leadership cannot move to a stopped or unreachable member, and the only voter cannot be removed', () => {
     const cut = new Array<boolean>(9).fill(false);
     cut[0 * 3 + 2] = true;
-    const members = [three(1, { role: 'leader' }), three(2, { health: 'stopped' }), three(3)];
+    const members = [memberWithLog(1, { role: 'leader' }), memberWithLog(2, { health: 'stopped' }), memberWithLog(3)];
     const frame = quietFrame(3, 1, { members, cut });
-    const against = (at: number) => membershipOptions(frame, members[at] as never).map((option) => option.against?.type);
-    expect([against(0), against(1), against(2)]).toEqual([
+    const warningsAt = (at: number) => membershipOptions(frame, members[at] as never).map((option) => option.disabledReason?.type);
+    expect([warningsAt(0), warningsAt(1), warningsAt(2)]).toEqual([
       [undefined, undefined],
       ['notRunning', undefined, undefined],
       ['unreachable', undefined, undefined],
@@ -220,8 +224,11 @@ describe('membership', () => {
       ['makeLeader', 'replace', 'remove'],
     ]);
     // Nor to the leader itself, when the frame is slightly newer than the menu.
-    expect(membershipOptions(frame, three(1, { role: 'leader' })).map((option) => option.id)).toEqual(['replace', 'remove']);
+    expect(membershipOptions(frame, memberWithLog(1, { role: 'leader' })).map((option) => option.id)).toEqual([
+      'replace',
+      'remove',
+    ]);
     const alone = quietFrame(1, 1);
-    expect(membershipOptions(alone, alone.members[0] as never).map((option) => option.against?.type)).toEqual(['lastVoter']);
+    expect(membershipOptions(alone, alone.members[0] as never).map((option) => option.disabledReason?.type)).toEqual(['lastVoter']);
   });
 });

@@ -24,11 +24,11 @@ import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
 
 test('without a leader, the suggested wall has the widest possible margin', () => {
   const layout = layoutStage(5, { width: 832, height: 382 });
-  const room = (leader: number) => {
+  const clearance = (leader: number) => {
     const line = wallSegment(defaultWall(quietFrame(5, leader), layout)?.line ?? { x1: 0, y1: 0, x2: 0, y2: 0 }, layout.box);
     return Math.min(...layout.members.map((place) => Math.abs(sideOf(line, place))));
   };
-  expect(room(0)).toBe(Math.max(...[1, 2, 3, 4, 5].map(room)));
+  expect(clearance(0)).toBe(Math.max(...[1, 2, 3, 4, 5].map(clearance)));
 });
 
 test('the suggested wall separates two members, and a single member has none', () => {
@@ -80,9 +80,9 @@ describe('a drawn wall', () => {
 
   test('moves off a disc and separates the same members', () => {
     const n4 = positionOf(desktop, 4);
-    const over = wallLine({ from: { x: n4.x + 20, y: 4 }, to: { x: n4.x + 20, y: 518 } }, desktop.box);
-    const links = crossedLinks(desktop, wallSegment(over, desktop.box));
-    const placed = placeWall({ line: over, links }, desktop);
+    const overMember = wallLine({ from: { x: n4.x + 20, y: 4 }, to: { x: n4.x + 20, y: 518 } }, desktop.box);
+    const links = crossedLinks(desktop, wallSegment(overMember, desktop.box));
+    const placed = placeWall({ line: overMember, links }, desktop);
     expect(pairs(desktop, placed)).toEqual(links.map(String).sort());
     for (const place of desktop.members)
       expect(Math.abs(placed === undefined ? 0 : sideOf(placed, place))).toBeGreaterThan(desktop.radius);
@@ -104,7 +104,7 @@ describe('the label of a wall', () => {
   test('lists the islands in screen order', () => {
     const down = (x: number) => ({ from: { x, y: 0 }, to: { x, y: 522 } });
     const up = (x: number) => ({ from: { x, y: 522 }, to: { x, y: 0 } });
-    const parted = (left: string, right: string, wall: Segment) => {
+    const labelOrder = (left: string, right: string, wall: Segment) => {
       const { x } = along(wall, 0.5);
       const on = (isLeft: boolean) => layout.members.filter((place) => place.x < x === isLeft).map(({ ordinal }) => ordinal);
       return separatedIslands(
@@ -117,11 +117,11 @@ describe('the label of a wall', () => {
       );
     };
     for (const wall of [down(400), up(400), down(540), up(540)]) {
-      expect(parted('A', 'B', wall)).toBe('A | B');
-      expect(parted('B', 'A', wall)).toBe('B | A');
+      expect(labelOrder('A', 'B', wall)).toBe('A | B');
+      expect(labelOrder('B', 'A', wall)).toBe('B | A');
     }
     // One above the other.
-    const level = { from: { x: 0, y: 330 }, to: { x: 936, y: 330 } };
+    const horizontal = { from: { x: 0, y: 330 }, to: { x: 936, y: 330 } };
     const lower = layout.members.filter((place) => place.y > 330).map(({ ordinal }) => ordinal);
     const upper = layout.members.filter((place) => place.y <= 330).map(({ ordinal }) => ordinal);
     expect([lower.length, upper.length]).toEqual([2, 3]);
@@ -129,8 +129,8 @@ describe('the label of a wall', () => {
       { label: 'A', members: lower },
       { label: 'B', members: upper },
     ];
-    expect(separatedIslands(level, islands, layout)).toBe('B | A');
-    expect(separatedIslands(level, [{ label: 'A', members: [1, 2, 3, 4, 5] }], layout)).toBe('');
+    expect(separatedIslands(horizontal, islands, layout)).toBe('B | A');
+    expect(separatedIslands(horizontal, [{ label: 'A', members: [1, 2, 3, 4, 5] }], layout)).toBe('');
   });
 });
 
@@ -165,22 +165,22 @@ describe('a message', () => {
     const near = { x: from.x + (to.x - from.x) * 0.3, y: from.y + (to.y - from.y) * 0.3 };
     const segment = { from: { x: near.x - 40, y: near.y }, to: { x: near.x + 40, y: near.y } };
     const wall = { id: 1, segment, since: 500, links: [[1, 3]] as readonly (readonly [number, number])[] };
-    const flown = (lostAt: number, walls: readonly (typeof wall)[]) => {
+    const lossFraction = (lostAt: number, walls: readonly (typeof wall)[]) => {
       const place = flightPosition(flightOf({ lostAt }), 12_000, layout, walls, true);
       expect(place?.fate).toBe('dead');
-      return (place?.flown ?? 0) / Math.hypot(to.x - from.x, to.y - from.y);
+      return (place?.travelled ?? 0) / Math.hypot(to.x - from.x, to.y - from.y);
     };
-    expect(flown(6_000, [wall])).toBeLessThan(0.3);
-    expect(flown(6_000, [wall])).toBeGreaterThan(0.1);
-    expect(flown(1_000, [wall])).toBe(flown(6_000, [wall]));
+    expect(lossFraction(6_000, [wall])).toBeLessThan(0.3);
+    expect(lossFraction(6_000, [wall])).toBeGreaterThan(0.1);
+    expect(lossFraction(1_000, [wall])).toBe(lossFraction(6_000, [wall]));
     // A wall that was built later, or across other links, did not stop it.
-    expect(flown(8_000, [{ ...wall, since: 2_000 }])).toBeCloseTo(0.7);
-    expect(flown(8_000, [{ ...wall, links: [[3, 1]] }])).toBeCloseTo(0.7);
+    expect(lossFraction(8_000, [{ ...wall, since: 2_000 }])).toBeCloseTo(0.7);
+    expect(lossFraction(8_000, [{ ...wall, links: [[3, 1]] }])).toBeCloseTo(0.7);
     // A message lost half-way was lost to a single cut link, so it stops before the bars.
-    expect(flown(6_000, [])).toBeLessThan(0.5);
-    expect(flown(6_000, [])).toBeGreaterThan(0.2);
-    expect(flown(1_000, [])).toBe(flown(6_000, []));
-    expect(flown(8_000, [])).toBeCloseTo(0.7);
+    expect(lossFraction(6_000, [])).toBeLessThan(0.5);
+    expect(lossFraction(6_000, [])).toBeGreaterThan(0.2);
+    expect(lossFraction(1_000, [])).toBe(lossFraction(6_000, []));
+    expect(lossFraction(8_000, [])).toBeCloseTo(0.7);
   });
 });
 

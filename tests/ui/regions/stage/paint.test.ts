@@ -18,7 +18,7 @@ import { cutLinks, flightOf, quietFrame } from '../../../view/buildFrame.ts';
 const layout = layoutStage(5, { width: 832, height: 424 });
 
 /** Records calls with the colours current at the time, and tracks `translate`. */
-function recordingPen() {
+function recordingContext() {
   const calls: {
     readonly name: string;
     readonly args: readonly unknown[];
@@ -29,7 +29,7 @@ function recordingPen() {
   const state = { x: 0, y: 0 };
   const stack: { x: number; y: number }[] = [];
   const fields: Record<string, unknown> = {};
-  const pen = new Proxy(fields, {
+  const context = new Proxy(fields, {
     get(target, name: string) {
       if (name in target) return target[name];
       return (...args: unknown[]) => {
@@ -47,27 +47,27 @@ function recordingPen() {
       return true;
     },
   });
-  return { pen: pen as unknown as StagePen, calls };
+  return { pen: context as unknown as StagePen, calls };
 }
 
 function sceneOf({ frame, ...change }: Partial<StageScene> & Pick<StageScene, 'time'> & { readonly frame: Frame }): {
   readonly scene: StageScene;
-  readonly stamped: string[];
+  readonly drawnGlyphs: string[];
 } {
-  const stamped: string[] = [];
+  const drawnGlyphs: string[] = [];
   const glyphs: GlyphCache = {
-    bitmap: (kind, _size, count, ink) => {
-      stamped.push(`${kind} ${count} ${ink.colour}`);
+    bitmap: (kind, _size, count, color) => {
+      drawnGlyphs.push(`${kind} ${count} ${color.colour}`);
       return undefined;
     },
     clear: () => undefined,
   };
-  const ink = {
+  const palette = {
     hue: (term: number) => `hue${term}`,
-    ink: 'ink',
-    ink2: 'ink2',
-    on: 'on',
-    paper: 'paper',
+    foreground: 'ink',
+    foreground2: 'ink2',
+    onTerm: 'on',
+    background: 'paper',
     stage: 'stage',
     fault: 'fault',
     rule: 'rule',
@@ -76,17 +76,29 @@ function sceneOf({ frame, ...change }: Partial<StageScene> & Pick<StageScene, 't
     mono: 'mono',
   };
   return {
-    scene: { picture: { ...frame, rings: [] }, layout, ink, glyphs, scale: 1, highlighted: 0, ground: () => 'stage', ...change },
-    stamped,
+    scene: {
+      state: { ...frame, rings: [] },
+      layout,
+      palette,
+      glyphs,
+      scale: 1,
+      highlighted: 0,
+      backgroundAt: () => 'stage',
+      ...change,
+    },
+    drawnGlyphs,
   };
 }
 
 describe('messages', () => {
   test('are drawn with the glyph of their kind, the hue of their term and the position of their time', () => {
-    const { pen, calls } = recordingPen();
-    const { scene, stamped } = sceneOf({ frame: quietFrame(5, 1, { flights: [flightOf({ term: 3, count: 2 })] }), time: 6_000 });
+    const { pen, calls } = recordingContext();
+    const { scene, drawnGlyphs } = sceneOf({
+      frame: quietFrame(5, 1, { flights: [flightOf({ term: 3, count: 2 })] }),
+      time: 6_000,
+    });
     paintStage(pen, scene);
-    expect(stamped).toEqual(['append 2 hue3']);
+    expect(drawnGlyphs).toEqual(['append 2 hue3']);
     const { from, to } = linkSegment(layout, 1, 3);
     const moved = calls.find((call) => call.name === 'translate');
     expect(moved?.x).toBeCloseTo((from.x + to.x) / 2);
@@ -97,7 +109,7 @@ describe('messages', () => {
   test('that will be lost have a red halo, unless the cause is visible', () => {
     const flight = flightOf({ lostAt: 9_000 });
     const lost = (cut: readonly boolean[]) => {
-      const { pen, calls } = recordingPen();
+      const { pen, calls } = recordingContext();
       paintStage(pen, sceneOf({ frame: quietFrame(5, 1, { flights: [flight], cut }), time: 6_000 }).scene);
       return calls.some((call) => call.name === 'stroke' && call.stroke === 'fault');
     };
@@ -108,7 +120,7 @@ describe('messages', () => {
   test('that were lost get a red slash and disappear after fading', () => {
     const flights = [flightOf({ lostAt: 6_000 })];
     const painted = (time: number) => {
-      const { pen, calls } = recordingPen();
+      const { pen, calls } = recordingContext();
       paintStage(pen, sceneOf({ frame: quietFrame(5, 1, { flights }), time }).scene);
       return calls.filter((call) => call.name === 'stroke' && call.stroke === 'fault').length;
     };
@@ -120,10 +132,10 @@ describe('messages', () => {
     const many = (count: number) =>
       Array.from({ length: count }, (_, i) => flightOf({ id: i, sentAt: i * 100, arrivesAt: 10_000 + i * 100 }));
     const painted = (count: number) => {
-      const { pen, calls } = recordingPen();
-      const { scene, stamped } = sceneOf({ frame: quietFrame(5, 1, { flights: many(count) }), time: 5_000 });
+      const { pen, calls } = recordingContext();
+      const { scene, drawnGlyphs } = sceneOf({ frame: quietFrame(5, 1, { flights: many(count) }), time: 5_000 });
       paintStage(pen, scene);
-      return { stamped: stamped.length, texts: calls.filter((call) => call.name === 'fillText').map((call) => call.args[0]) };
+      return { stamped: drawnGlyphs.length, texts: calls.filter((call) => call.name === 'fillText').map((call) => call.args[0]) };
     };
     expect(painted(MAX_GLYPHS_PER_LANE).stamped).toBe(MAX_GLYPHS_PER_LANE);
     expect(painted(MAX_GLYPHS_PER_LANE + 3)).toEqual({ stamped: 0, texts: [`×${MAX_GLYPHS_PER_LANE + 3}`] });
@@ -131,10 +143,10 @@ describe('messages', () => {
 
   test('more than three hundred in all are dots only', () => {
     const flights = Array.from({ length: MAX_GLYPHS + 1 }, (_, i) => flightOf({ id: i, to: 2 + (i % 4) }));
-    const { pen, calls } = recordingPen();
-    const { scene, stamped } = sceneOf({ frame: quietFrame(5, 1, { flights }), time: 6_000 });
+    const { pen, calls } = recordingContext();
+    const { scene, drawnGlyphs } = sceneOf({ frame: quietFrame(5, 1, { flights }), time: 6_000 });
     paintStage(pen, scene);
-    expect(stamped).toEqual([]);
+    expect(drawnGlyphs).toEqual([]);
     expect(calls.filter((call) => call.name === 'arc')).toHaveLength(MAX_GLYPHS + 1);
   });
 });
@@ -161,8 +173,8 @@ test('no two kinds of message are drawn alike', () => {
     'other',
   ];
   const drawings = [...kinds, 'readHeartbeat', 'request', 'answer', 'error', 'watch'].map((kind) => {
-    const { pen, calls } = recordingPen();
-    drawGlyph(pen, kind as FlightKind, 32, 1, { colour: 'c', on: 'o', ground: 'g', text: 't', mono: 'm' });
+    const { pen, calls } = recordingContext();
+    drawGlyph(pen, kind as FlightKind, 32, 1, { colour: 'c', onColour: 'o', background: 'g', text: 't', mono: 'm' });
     return JSON.stringify(calls);
   });
   expect(new Set(drawings).size).toBe(drawings.length);

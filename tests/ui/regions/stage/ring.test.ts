@@ -11,7 +11,7 @@ import {
   scissorsPosition,
   turnLabelsFromWalls,
 } from '../../../../src/ui/regions/stage/geometry/layout.ts';
-import { coveredMembers, crownRect, labelRects } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
+import { coveredMembers, labelRects, leaderMarkRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import {
   along,
   distanceTo,
@@ -61,24 +61,24 @@ function isInBox({ box }: StageLayout, { x, y, width, height }: Rect): boolean {
   return x >= 0 && y >= 0 && x + width <= box.width && y + height <= box.height;
 }
 
-function shapeFaults(layout: StageLayout): string[] {
+function shapeProblems(layout: StageLayout): string[] {
   const { members, outer, gap } = layout;
-  const faults: string[] = [];
+  const problems: string[] = [];
   const extent = (axis: 'x' | 'y') => Math.max(...members.map((m) => m[axis])) - Math.min(...members.map((m) => m[axis]));
   const aspect = extent('x') / extent('y');
-  if (members.length > 2 && !(aspect > 0.6 && aspect < 1.8)) faults.push(`the aspect ratio is ${aspect}`);
+  if (members.length > 2 && !(aspect > 0.6 && aspect < 1.8)) problems.push(`the aspect ratio is ${aspect}`);
   for (const place of members) {
     const disc = { x: place.x - outer, y: place.y - outer, width: 2 * outer, height: 2 * outer };
-    if (!isInBox(layout, disc) || !isInBox(layout, crownRect(layout, place))) faults.push(`n${place.ordinal} is clipped`);
+    if (!isInBox(layout, disc) || !isInBox(layout, leaderMarkRect(layout, place))) problems.push(`n${place.ordinal} is clipped`);
     for (const [a, b] of memberPairs(members.length)) {
       if (a === place.ordinal || b === place.ordinal) continue;
-      if (distanceToSegment(linkSegment(layout, a, b), place) <= gap) faults.push(`link ${a}-${b} touches n${place.ordinal}`);
+      if (distanceToSegment(linkSegment(layout, a, b), place) <= gap) problems.push(`link ${a}-${b} touches n${place.ordinal}`);
     }
   }
-  return faults;
+  return problems;
 }
 
-function labelFaults(layout: StageLayout): string[] {
+function labelProblems(layout: StageLayout): string[] {
   const { members, outer, glyph } = layout;
   const messagePositions = memberPairs(members.length).flatMap(([a, b]) =>
     Array.from({ length: 11 }, (_, i) => along(linkSegment(layout, a, b), i / 10)),
@@ -89,15 +89,15 @@ function labelFaults(layout: StageLayout): string[] {
     const checks = {
       'is clipped': !isInBox(layout, label),
       'lies on a member': members.some((other) => distanceTo(label, other) < outer),
-      'lies on a crown': members.some((other) => rectsOverlap(label, crownRect(layout, other))),
+      'lies on a crown': members.some((other) => rectsOverlap(label, leaderMarkRect(layout, other))),
       'lies on a label': members.some((other) => other !== place && labelRects(other).some((rect) => rectsOverlap(label, rect))),
       'lies under messages': messagePositions.some((point) => distanceTo(label, point) < glyph / 2),
     };
-    return Object.entries(checks).flatMap(([fault, holds]) => (holds ? [`the label of n${place.ordinal} ${fault}`] : []));
+    return Object.entries(checks).flatMap(([problem, holds]) => (holds ? [`the label of n${place.ordinal} ${problem}`] : []));
   });
 }
 
-function scissorsFaults(layout: StageLayout): string[] {
+function scissorsProblems(layout: StageLayout): string[] {
   const pairs = memberPairs(layout.members.length);
   return pairs.flatMap(([a, b]) => {
     const at = scissorsPosition(layout, a, b);
@@ -108,23 +108,25 @@ function scissorsFaults(layout: StageLayout): string[] {
   });
 }
 
-function faultsOn(stages: readonly Stage[], count: number, check: (layout: StageLayout) => string[]): string[] {
-  return stages.flatMap((stage) => check(layoutOn(count, stage)).map((fault) => `${stage.join(' ')}: ${fault}`));
+function problemsOn(stages: readonly Stage[], count: number, check: (layout: StageLayout) => string[]): string[] {
+  return stages.flatMap((stage) => check(layoutOn(count, stage)).map((problem) => `${stage.join(' ')}: ${problem}`));
 }
 
 describe('the ring', { tags: 'long' }, () => {
   const stages = [...DESKTOP, ...PHONE, ...PRESENTATION];
 
   test.each([3, 4, 5, 6, 7])('of %i members has free labels and clickable links in every box', (count) => {
-    expect(faultsOn(stages, count, (layout) => [shapeFaults, labelFaults, scissorsFaults].flatMap((f) => f(layout)))).toEqual([]);
+    expect(
+      problemsOn(stages, count, (layout) => [shapeProblems, labelProblems, scissorsProblems].flatMap((f) => f(layout))),
+    ).toEqual([]);
   });
 
   test.each([1, 2, 8, 9])('of %i members keeps its shape and its labels', (count) => {
-    expect(faultsOn([...DESKTOP, ...PHONE], count, (layout) => [...shapeFaults(layout), ...labelFaults(layout)])).toEqual([]);
+    expect(problemsOn([...DESKTOP, ...PHONE], count, (layout) => [...shapeProblems(layout), ...labelProblems(layout)])).toEqual([]);
   });
 
   test('keeps its shape in small embeds', () => {
-    expect([3, 5, 7].flatMap((count) => faultsOn(EMBEDS, count, shapeFaults))).toEqual([]);
+    expect([3, 5, 7].flatMap((count) => problemsOn(EMBEDS, count, shapeProblems))).toEqual([]);
   });
 
   test('shrinks its members and then drops their mini logs', () => {
@@ -168,14 +170,15 @@ function partitionFrame(groups: readonly (readonly number[])[]): { islands: Isla
   return { islands, walls };
 }
 
-function partitionFaults(layout: StageLayout, groups: readonly (readonly number[])[]): string[] {
+function partitionProblems(layout: StageLayout, groups: readonly (readonly number[])[]): string[] {
   const { islands, walls } = partitionFrame(groups);
   const placed = placeWalls(walls, layout);
-  const faults: string[] = [];
+  const problems: string[] = [];
   for (const { segment, links } of placed) {
-    if (layout.members.some((place) => distanceToSegment(segment, place) < layout.outer + 3)) faults.push('a wall is on a member');
+    if (layout.members.some((place) => distanceToSegment(segment, place) < layout.outer + 3))
+      problems.push('a wall is on a member');
     const [crossed, cut] = [crossedLinks(layout, segment), links].map((list) => list.map(String).sort().join(' '));
-    if (crossed !== cut) faults.push('a wall crosses other links than it cuts');
+    if (crossed !== cut) problems.push('a wall crosses other links than it cuts');
   }
   const lines = placed.map((wall) => wall.segment);
   for (const island of islands) {
@@ -185,18 +188,18 @@ function partitionFaults(layout: StageLayout, groups: readonly (readonly number[
       const isRight = island.members.includes(place.ordinal)
         ? inside(polygon, place)
         : distanceToPolygon(polygon, place) >= layout.outer;
-      if (!isRight) faults.push(`the area of ${island.label} is wrong for n${place.ordinal}`);
+      if (!isRight) problems.push(`the area of ${island.label} is wrong for n${place.ordinal}`);
     }
   }
-  return faults.map((fault) => `${groups.join(' | ')}: ${fault}`);
+  return problems.map((problem) => `${groups.join(' | ')}: ${problem}`);
 }
 
 describe('a partition', { tags: 'long' }, () => {
   test.each([3, 4, 5, 6, 7])('of %i members into any two or three groups puts no wall or foreign shading on a member', (count) => {
     const partitions = partitionsOf(count);
     expect(partitions).toHaveLength((3 ** (count - 1) - 1) / 2);
-    const check = (layout: StageLayout) => partitions.flatMap((groups) => partitionFaults(layout, groups));
-    expect(faultsOn(PARTITION_STAGES, count, check)).toEqual([]);
+    const check = (layout: StageLayout) => partitions.flatMap((groups) => partitionProblems(layout, groups));
+    expect(problemsOn(PARTITION_STAGES, count, check)).toEqual([]);
   });
 
   test.each([3, 5, 7])('suggested for %i members has a wall, shading and free labels, whichever member leads', (count) => {
@@ -217,7 +220,7 @@ describe('a partition', { tags: 'long' }, () => {
           views.captions.every((other) => other === rect || !rectsOverlap(rect, other));
         return views.captions.every(isFree) ? [] : [`n${leader} leads: a label covers something`];
       });
-    expect(faultsOn(PARTITION_STAGES, count, check)).toEqual([]);
+    expect(problemsOn(PARTITION_STAGES, count, check)).toEqual([]);
   });
 
   const layout = layoutOn(5, [860, 420, 56]);
@@ -237,7 +240,7 @@ describe('a partition', { tags: 'long' }, () => {
         ({ segment }) => stage.members.flatMap(labelRects).filter((rect) => rectCrossesSegment(rect, segment)).length,
       );
     expect([crossedLabels(tight), crossedLabels(turned)]).toEqual([[1], [0]]);
-    expect(labelFaults(turned)).toEqual([]);
+    expect(labelProblems(turned)).toEqual([]);
     expect(turned.members.map(({ x, y }) => [x, y])).toEqual(tight.members.map(({ x, y }) => [x, y]));
   });
 

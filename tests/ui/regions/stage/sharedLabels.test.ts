@@ -6,7 +6,7 @@ import { sharedLabels } from '../../../../src/ui/regions/stage/links/sharedLabel
 /** The ten links of five members. */
 const sharedOf = (link: (index: number) => Partial<LinkView>) =>
   sharedLabels(
-    Array.from({ length: 10 }, (_, i) => ({ cut: 'none' as const, rules: '', slowness: undefined, ...link(i) })),
+    Array.from({ length: 10 }, (_, i) => ({ cut: 'none' as const, rules: '', latency: undefined, ...link(i) })),
     5,
   );
 
@@ -16,7 +16,7 @@ test('a rule is shared if it covers more links than one member has', () => {
 });
 
 test('a latency is shared only if every link that is not cut has it', () => {
-  expect(sharedOf((i) => (i === 0 ? { cut: 'both' } : { slowness: 200_000 })).latency).toEqual({ time: 200_000, links: 9 });
-  expect(sharedOf((i) => ({ slowness: i === 9 ? undefined : 200_000 })).latency).toBeUndefined();
+  expect(sharedOf((i) => (i === 0 ? { cut: 'both' } : { latency: 200_000 })).latency).toEqual({ time: 200_000, links: 9 });
+  expect(sharedOf((i) => ({ latency: i === 9 ? undefined : 200_000 })).latency).toBeUndefined();
   expect(sharedOf(() => ({})).latency).toBeUndefined();
 });

@@ -33,11 +33,11 @@ describe('label placement', () => {
       fc.property(fc.array(request, { maxLength: 25 }), fc.integer({ min: 0, max: WIDTH - 90 }), (requests, head) => {
         const taken = [head, head + 80] as const;
         const placed = placeLabels(requests, measure, 0, WIDTH, [taken]);
-        const stretches = [...placed.map(({ x, text }) => [x, x + measure(text)] as const), taken];
-        stretches.forEach(([from, to], i) => {
+        const intervals = [...placed.map(({ x, text }) => [x, x + measure(text)] as const), taken];
+        intervals.forEach(([from, to], i) => {
           expect(from).toBeGreaterThanOrEqual(0);
           expect(to).toBeLessThanOrEqual(WIDTH);
-          for (const [otherFrom, otherTo] of stretches.slice(i + 1)) expect(to < otherFrom || from > otherTo).toBe(true);
+          for (const [otherFrom, otherTo] of intervals.slice(i + 1)) expect(to < otherFrom || from > otherTo).toBe(true);
         });
       }),
     );
@@ -46,11 +46,11 @@ describe('label placement', () => {
   it('covers only markers of a lower rank, and reports which', () => {
     fc.assert(
       fc.property(fc.array(request, { maxLength: 25 }), (requests) => {
-        for (const { index: mine, x, text, covers } of placeLabels(requests, measure, 0, WIDTH, [])) {
+        for (const { index: labelIndex, x, text, covers } of placeLabels(requests, measure, 0, WIDTH, [])) {
           requests.forEach((other, i) => {
-            if (i === mine || other.x < x || other.x > x + measure(text)) return;
+            if (i === labelIndex || other.x < x || other.x > x + measure(text)) return;
             expect(covers).toContain(i);
-            expect(other.rank).toBeLessThan((requests[mine] as LabelRequest).rank); // every placed label has a request
+            expect(other.rank).toBeLessThan((requests[labelIndex] as LabelRequest).rank); // every placed label has a request
           });
         }
       }),

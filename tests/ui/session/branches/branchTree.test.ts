@@ -85,9 +85,10 @@ test('no fork runs through another branch', () => {
       }
       const rows = layoutTracks(tree);
       expect(rows.map(({ branch }) => branch.id).sort((a, b) => a - b)).toEqual(tree.branches.map(({ id }) => id));
-      rows.forEach(({ branch, up }, at) => {
-        expect(rows[at - up]?.branch.id).toBe(branch.from ?? branch.id);
-        for (const { branch: crossed } of rows.slice(at - up + 1, at)) expect(crossed.forkAt).toBeGreaterThanOrEqual(branch.forkAt);
+      rows.forEach(({ branch, rowsToParent }, at) => {
+        expect(rows[at - rowsToParent]?.branch.id).toBe(branch.from ?? branch.id);
+        for (const { branch: crossed } of rows.slice(at - rowsToParent + 1, at))
+          expect(crossed.forkAt).toBeGreaterThanOrEqual(branch.forkAt);
       });
     }),
     { seed: 14, numRuns: 300 },

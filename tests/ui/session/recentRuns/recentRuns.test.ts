@@ -157,22 +157,25 @@ describe('records of release 7237d82', { tags: 'long' }, () => {
   ])('a run stored before a lesson becomes an %s recent run of its tab', async (kind, isEdited) => {
     const { manager, run, work } = await openPage();
     if (isEdited) work('old');
-    const kept = manager.snapshot(run());
-    const stored = kept?.left.get(1);
+    const snapshot = manager.snapshot(run());
+    const stored = snapshot?.left.get(1);
     if (stored === undefined) throw new Error('no snapshot');
-    writeTree('before the lesson 1-2-3-4', kept, true);
+    writeTree('before the lesson 1-2-3-4', snapshot, true);
     const { keys } = historyOf('1-2-3-4', { ...stored, history: undefined }, true);
     expect(await listRecent()).toMatchObject([{ kind, key: keys[0] }]);
-    expect(await readTree(keys[0] ?? '')).toEqual(kept);
+    expect(await readTree(keys[0] ?? '')).toEqual(snapshot);
     expect(await readTree('before the lesson 1-2-3-4')).toBeUndefined();
   });
 
   it('pending branch writes survive an unload, in the old format and in the new one', async () => {
     const { manager, run } = await openPage();
-    const kept = manager.snapshot(run());
+    const snapshot = manager.snapshot(run());
     const throughJson = (buffered: unknown) => parseWrites(JSON.parse(JSON.stringify(buffered)));
-    const pending = new Map(throughJson({ tab: 't', tree: kept?.tree, left: [...(kept?.left ?? [])] })).set('deleted', undefined);
-    expect(pending.get('t')).toEqual({ ...kept, savedAt: Date.now() });
+    const pending = new Map(throughJson({ tab: 't', tree: snapshot?.tree, left: [...(snapshot?.left ?? [])] })).set(
+      'deleted',
+      undefined,
+    );
+    expect(pending.get('t')).toEqual({ ...snapshot, savedAt: Date.now() });
     expect(throughJson(serializeWrites(pending))).toEqual(pending);
   });
 });

@@ -17,12 +17,12 @@ const settled = () => new Promise((fulfil) => setImmediate(fulfil));
 function runWith(requests: number) {
   const entry = { at: 0, order: 0, action: { type: 'call', request: GET } } as JournalEntry;
   const journal = Array.from({ length: requests }, () => entry);
-  const asked: unknown[] = [];
+  const received: unknown[] = [];
   const paused = vi.fn();
   const target = {
     now: () => 0,
     request(call: unknown) {
-      asked.push(call);
+      received.push(call);
       return { id: 1, cancel() {} };
     },
   };
@@ -36,7 +36,7 @@ function runWith(requests: number) {
     pause: paused,
     setSpeed: () => undefined,
   } as unknown as Run; // no other members are read
-  return { run, asked, paused };
+  return { run, asked: received, paused };
 }
 
 it('makes clients wait when the request budget is used up', async () => {
@@ -50,7 +50,7 @@ it('makes clients wait when the request budget is used up', async () => {
   server.offer(TAB, () => ({ onMessage() {}, onEnd() {} }));
   const [full, next] = [runWith(MAX_EXTERNAL_REQUESTS), runWith(0)];
   let state: ClientBridgeState | undefined;
-  const outside = openClientBridge(page, full.run, {
+  const bridge = openClientBridge(page, full.run, {
     ports: [],
     speed: 1,
     isOpen: () => true,
@@ -68,9 +68,9 @@ it('makes clients wait when the request budget is used up', async () => {
   expect(state).toMatchObject({ budgetLevel: 'none', waiting: 1 });
   expect(full.asked).toEqual([]);
   expect(full.paused).toHaveBeenCalledOnce();
-  outside.serve(next.run);
+  bridge.serve(next.run);
   await ask();
   expect(state).toMatchObject({ budgetLevel: 'normal', waiting: 0 });
   expect(next.asked).toHaveLength(1);
-  outside.close();
+  bridge.close();
 });

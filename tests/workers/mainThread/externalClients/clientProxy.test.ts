@@ -21,14 +21,14 @@ const put = (key: string): TargetCall => ({
 });
 
 function setUp() {
-  const asked: TargetCall[] = [];
+  const calls: TargetCall[] = [];
   const answers: ((outcome: { readonly ok: true; readonly response: never }) => void)[] = [];
   const client: ConsoleTarget = {
     now: () => 0,
     request(call, onReply) {
-      asked.push(call);
+      calls.push(call);
       answers.push(onReply);
-      return { id: asked.length, cancel: () => void asked.pop() };
+      return { id: calls.length, cancel: () => void calls.pop() };
     },
     openStream: () => ({ id: undefined, cancel() {} }),
     sleep: () => ({ id: undefined, cancel() {} }),
@@ -45,28 +45,28 @@ function setUp() {
     isOpen = true;
     proxy.flush();
   };
-  return { asked, answers, visitor: proxy, open };
+  return { asked: calls, answers, proxy: proxy, open };
 }
 
 it('sends a queued request once, to the member’s simulated address', () => {
-  const { asked, answers, visitor: proxy, open } = setUp();
-  const heard: unknown[] = [];
-  proxy.target.request(put('a'), (outcome) => heard.push(outcome));
-  proxy.target.request(put('b'), (outcome) => heard.push(outcome)).cancel();
+  const { asked, answers, proxy, open } = setUp();
+  const received: unknown[] = [];
+  proxy.target.request(put('a'), (outcome) => received.push(outcome));
+  proxy.target.request(put('b'), (outcome) => received.push(outcome)).cancel();
   expect([asked.length, proxy.pendingCount()]).toEqual([0, 1]);
   open();
   proxy.flush();
   expect(asked.map(({ endpoints }) => endpoints)).toEqual([['n2:2379']]);
   answers[0]?.({ ok: true, response: { type: 'put' } as never });
-  expect([heard.length, proxy.pendingCount()]).toEqual([1, 0]);
+  expect([received.length, proxy.pendingCount()]).toEqual([1, 0]);
 });
 
 it('reports members with their local ports', () => {
-  const { answers, visitor: proxy, open } = setUp();
+  const { answers, proxy, open } = setUp();
   open();
-  let heard: unknown;
+  let received: unknown;
   proxy.target.request(put('a'), (outcome) => {
-    heard = outcome;
+    received = outcome;
   });
   const member = (clientUrls: readonly string[]) => ({
     id: '1',
@@ -77,7 +77,7 @@ it('reports members with their local ports', () => {
   });
   const response = { type: 'memberAdd', member: member(['http://n4:2379']), members: [member(['http://elsewhere:1'])] };
   answers[0]?.({ ok: true, response: response as never });
-  expect(heard).toEqual({
+  expect(received).toEqual({
     ok: true,
     response: { ...response, member: member(['http://127.0.0.1:4004']) },
   });

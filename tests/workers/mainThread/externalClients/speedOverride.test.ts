@@ -33,11 +33,11 @@ test('a subscriber does not mistake the reset after a disconnect for the user’
 
 test.each(['button', 'menu'])(
   'automatic speed chosen with the %s persists for the next client, until the user turns it off',
-  (by) => {
+  (trigger) => {
     const run = runAt('auto');
     const speed = createSpeedOverride(run, undefined);
     speed.begin();
-    if (by === 'button') speed.watch(true);
+    if (trigger === 'button') speed.watch(true);
     else run.setSpeed('auto');
     speed.end();
     speed.begin();

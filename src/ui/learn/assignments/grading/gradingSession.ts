@@ -87,8 +87,8 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
   }
 
   async function grade(assignment: Assignment, received: readonly Received[]): Promise<void> {
-    const own: typeof batch = { isCancelled: false };
-    batch = own;
+    const thisBatch: typeof batch = { isCancelled: false };
+    batch = thisBatch;
     const { accepted, rejected, skipped } = collect(assignment, received);
     const rows = () =>
       byName(
@@ -104,18 +104,18 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
     if (done === count) return;
     let failure: string | undefined;
     try {
-      own.graders = await startGraders(waiting.length);
-      if (!own.isCancelled)
-        await judgeAll(assignment, waiting, own.graders.graders, (index, verdicts) => {
+      thisBatch.graders = await startGraders(waiting.length);
+      if (!thisBatch.isCancelled)
+        await judgeAll(assignment, waiting, thisBatch.graders.graders, (index, verdicts) => {
           judged.set(waiting[index] as Submission, verdicts); // an index into `waiting`
-          if (!own.isCancelled) store.setState({ progress: { done: ++done, count } });
+          if (!thisBatch.isCancelled) store.setState({ progress: { done: ++done, count } });
         });
     } catch (error) {
       failure = error instanceof Error ? error.message : String(error);
     }
-    own.graders?.stop();
-    if (!own.isCancelled) store.setState({ graded: rows(), progress: undefined, failure });
-    own.isCancelled = true;
+    thisBatch.graders?.stop();
+    if (!thisBatch.isCancelled) store.setState({ graded: rows(), progress: undefined, failure });
+    thisBatch.isCancelled = true;
   }
 
   return {
@@ -155,11 +155,15 @@ function candidatesOf(
   picked: Assignment | undefined,
 ): readonly Candidate[] {
   const documents = received.flatMap(({ read }) => (read.ok ? read.value : []));
-  const wanted = documents.flatMap((each) => (each.type === 'submission' ? each.submission.assignment : []));
-  const given = documents.flatMap((each) => (each.type === 'assignment' ? each.assignment : []));
-  const byDigest = new Map([...known].filter(([digest]) => wanted.includes(digest)));
-  for (const assignment of [...given, ...(picked === undefined ? [] : [picked])]) byDigest.set(digestOf(assignment), assignment);
+  const referencedDigests = documents.flatMap((each) => (each.type === 'submission' ? each.submission.assignment : []));
+  const uploaded = documents.flatMap((each) => (each.type === 'assignment' ? each.assignment : []));
+  const byDigest = new Map([...known].filter(([digest]) => referencedDigests.includes(digest)));
+  for (const assignment of [...uploaded, ...(picked === undefined ? [] : [picked])]) byDigest.set(digestOf(assignment), assignment);
   return [...byDigest]
-    .map(([digest, assignment]) => ({ assignment, digest, submissions: wanted.filter((each) => each === digest).length }))
+    .map(([digest, assignment]) => ({
+      assignment,
+      digest,
+      submissions: referencedDigests.filter((each) => each === digest).length,
+    }))
     .sort((a, b) => Number(b.assignment === picked) - Number(a.assignment === picked) || b.submissions - a.submissions);
 }

@@ -1,10 +1,11 @@
 /** Opens the grading dialog, and adds documents to it. */
-import { perApp } from '../../../core/perApp.ts';
+
 import type { Assignment, Received } from '../../../../assignments/index.ts';
 import { inputOfText, readInputs } from '../../../../assignments/inputs/index.ts';
 import { ENGLISH, gradingMessages, loadMessages, type Messages } from '../../../../i18n/index.ts';
 import { loadGraders } from '../../../../workers/index.ts';
 import type { AppServices } from '../../../core/appContext.tsx';
+import { perApp } from '../../../core/perApp.ts';
 import { loadAssignment } from '../../../persistence/storedAssignments.ts';
 import { createGradingSession, type GradingSession } from './gradingSession.ts';
 
@@ -34,12 +35,12 @@ export async function openGrading(app: AppServices, input: GradingInput = {}): P
     received.push(...(await readLinks(session, link, messages)));
   }
   if (assignment !== undefined) session.choose(assignment);
-  const wanted = new Set(
+  const referencedDigests = new Set(
     received.flatMap(({ read }) => (read.ok && read.value.type === 'submission' ? read.value.submission.assignment : [])),
   );
   session.add(
     received,
-    [...wanted].flatMap((digest) => loadAssignment(digest) ?? []),
+    [...referencedDigests].flatMap((digest) => loadAssignment(digest) ?? []),
   );
   app.overlay.getState().open('grading');
 }

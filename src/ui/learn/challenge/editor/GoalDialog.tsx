@@ -15,7 +15,7 @@ import { whenStarted } from '../../../core/stores/runs.ts';
 import { openChallenge } from '../openChallenge.ts';
 import styles from './GoalDialog.module.css';
 import { GoalField } from './GoalField.tsx';
-import { draftOf, type GoalDraft, newDraft, problemsOf, rulesOf, typed, withGoal, withTemplate } from './goalDraft.ts';
+import { draftOf, type GoalDraft, inBothLanguages, newDraft, problemsOf, rulesOf, withGoal, withTemplate } from './goalDraft.ts';
 import { type GoalStart, startAtPlayhead, startOfChallenge } from './goalStart.ts';
 import { templateOf, templatesFor } from './goalTemplates.ts';
 
@@ -104,16 +104,21 @@ export function GoalDialog() {
             kind="prose"
             value={draft.text[language]}
             problem={problems.text}
-            onChange={(text) => change({ text: typed(text), hasOwnText: text !== '' })}
+            onChange={(text) => change({ text: inBothLanguages(text), hasOwnText: text !== '' })}
           />
           <GoalField
             label={texts.hints}
             kind="prose"
             value={draft.hints[language]}
             problem={problems.hints}
-            onChange={(hints) => change({ hints: typed(hints) })}
+            onChange={(hints) => change({ hints: inBothLanguages(hints) })}
           />
-          <GoalField label={texts.why} kind="prose" value={draft.why[language]} onChange={(why) => change({ why: typed(why) })} />
+          <GoalField
+            label={texts.why}
+            kind="prose"
+            value={draft.why[language]}
+            onChange={(why) => change({ why: inBothLanguages(why) })}
+          />
         </div>
         <fieldset className={styles.kinds}>
           <legend>{texts.allowed}</legend>

@@ -1,5 +1,12 @@
 /** The goal editor's form: its values as typed, their errors, and their conversion to and from a challenge's rules. Pure. */
-import { type BilingualText, type ConditionError, compileGoal, factsOf, holds, type RunMoment } from '../../../../lessons/index.ts';
+import {
+  type BilingualText,
+  type ConditionError,
+  compileGoal,
+  environmentOf,
+  holds,
+  type RunPoint,
+} from '../../../../lessons/index.ts';
 import {
   ACTION_KINDS,
   type ChallengeRules,
@@ -26,12 +33,12 @@ export interface GoalDraft extends Pick<ChallengeRules, 'text' | 'show' | 'goal'
   readonly seconds: string;
 }
 
-export function typed(text: string): BilingualText {
+export function inBothLanguages(text: string): BilingualText {
   return { en: text, zh: text };
 }
 
-export function newDraft(start: RunMoment): GoalDraft {
-  const empty = typed('');
+export function newDraft(start: RunPoint): GoalDraft {
+  const empty = inBothLanguages('');
   const blank = { text: empty, goal: '', allowed: ACTION_KINDS, limit: DEFAULT_CHALLENGE_LIMIT, hints: [], missed: [] };
   return withTemplate({ ...draftOf(blank), hasOwnText: false }, start, templatesFor(start.frame)[0] ?? 'repair');
 }
@@ -59,7 +66,7 @@ export function draftOf({
     impossibleAfter,
     allowed,
     missed,
-    why: why ?? typed(''),
+    why: why ?? inBothLanguages(''),
     hints: { en: lines('en'), zh: lines('zh') },
     seconds: String(Math.ceil(limit / SECOND)),
   };
@@ -71,7 +78,7 @@ export function withGoal(draft: GoalDraft, goal: string): GoalDraft {
 }
 
 /** @param chosen by default the template's first value */
-export function withTemplate(draft: GoalDraft, { frame }: RunMoment, id: TemplateId, chosen?: number): GoalDraft {
+export function withTemplate(draft: GoalDraft, { frame }: RunPoint, id: TemplateId, chosen?: number): GoalDraft {
   const template = templateOf(id);
   const value = chosen ?? template.choices(frame)[0] ?? 0;
   return {
@@ -85,11 +92,11 @@ export function withTemplate(draft: GoalDraft, { frame }: RunMoment, id: Templat
 export type Problem = ConditionError | 'missing' | 'holdsAtStart' | 'failsAtStart' | 'badLimit' | 'tooManyHints';
 export type Problems = Readonly<Record<'goal' | 'text' | 'always' | 'seconds' | 'hints', Problem | undefined>>;
 
-export function problemsOf(draft: GoalDraft, start: RunMoment): Problems {
-  const check = (text: string, isWanted: boolean, problem: Problem) => {
+export function problemsOf(draft: GoalDraft, start: RunPoint): Problems {
+  const check = (text: string, expected: boolean, problem: Problem) => {
     const compiled = compileGoal(text);
     if (!compiled.ok) return compiled.error;
-    return holds(compiled.value, factsOf(start)) === isWanted ? undefined : problem;
+    return holds(compiled.value, environmentOf(start)) === expected ? undefined : problem;
   };
   return {
     goal: draft.goal.trim() === '' ? 'missing' : check(draft.goal, false, 'holdsAtStart'),

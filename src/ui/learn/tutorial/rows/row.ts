@@ -78,10 +78,10 @@ export function exerciseOf(target: RowTarget): Exercise {
 }
 
 export function section(english: string, chinese: string, rows: readonly Row[]): Section {
-  return { title: both(english, chinese), rows };
+  return { title: bilingual(english, chinese), rows };
 }
 
-export function both(en: string, zh: string): MarkText {
+export function bilingual(en: string, zh: string): MarkText {
   return { en, zh };
 }
 
@@ -98,12 +98,12 @@ export function page(prepared: Omit<PageTarget, 'type'>): PageTarget {
 }
 
 /** Commands for the first session, which is connected to n1. */
-export function first(...lines: readonly string[]): readonly Command[] {
+export function inFirstSession(...lines: readonly string[]): readonly Command[] {
   return lines.map((line) => ({ line, client: 1 }));
 }
 
 /** Commands for the second session, which is connected to n2. */
-export function second(...lines: readonly string[]): readonly Command[] {
+export function inSecondSession(...lines: readonly string[]): readonly Command[] {
   return lines.map((line) => ({ line, client: 2 }));
 }
 

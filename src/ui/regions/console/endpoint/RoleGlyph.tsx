@@ -3,7 +3,7 @@
  * (down).
  */
 import type { Messages } from '../../../../i18n/index.ts';
-import type { Crown, Health, MemberState, Role } from '../../../../view/index.ts';
+import type { Health, LeaderMarkStyle, MemberState, Role } from '../../../../view/index.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import styles from './RoleGlyph.module.css';
 
@@ -12,29 +12,33 @@ export interface MemberSummary {
   readonly health: Health;
   readonly role: Role;
   readonly term: number;
-  readonly crown: Crown;
+  readonly leaderMark: LeaderMarkStyle;
   /** Undefined in the operator view, where roles are found out with `endpoint status`. */
   readonly state: MemberState | undefined;
 }
 
 export function RoleGlyph({ summary }: { readonly summary: MemberSummary }) {
-  const { health, role, term, crown, state } = summary;
+  const { health, role, term, leaderMark, state } = summary;
   if (state === undefined) return undefined;
   const look = health === 'up' ? role : 'stopped';
-  const crowned = look === 'leader' && crown !== 'none';
+  const hasLeaderMark = look === 'leader' && leaderMark !== 'none';
   return (
     <svg className={styles.glyph} viewBox="0 0 18 22" data-look={look} data-hue={termHue(term)} aria-hidden="true">
-      {crowned && (
-        <path className={styles.crown} data-crown={crown} d="M4.9 8.2L3.8 2.6L7.1 5.2L9 .9L10.9 5.2L14.2 2.6L13.1 8.2Z" />
+      {hasLeaderMark && (
+        <path
+          className={styles.leaderMark}
+          data-leader-mark={leaderMark}
+          d="M4.9 8.2L3.8 2.6L7.1 5.2L9 .9L10.9 5.2L14.2 2.6L13.1 8.2Z"
+        />
       )}
-      <circle className={styles.body} cx="9" cy={crowned ? 14.5 : 11.5} r={crowned ? 6 : 5} />
+      <circle className={styles.body} cx="9" cy={hasLeaderMark ? 14.5 : 11.5} r={hasLeaderMark ? 6 : 5} />
     </svg>
   );
 }
 
 /** The translated name of a member's role or state. */
-export function roleName({ chrome: { roles } }: Messages, { state, crown }: MemberSummary): string {
-  return state === undefined ? '' : roles[state === 'leader' && crown === 'hollow' ? 'stale' : state];
+export function roleName({ chrome: { roles } }: Messages, { state, leaderMark }: MemberSummary): string {
+  return state === undefined ? '' : roles[state === 'leader' && leaderMark === 'hollow' ? 'stale' : state];
 }
 
 /** A member's name with its role, if that is known. */

@@ -2,7 +2,7 @@
 
 import { deepEqual } from '../../../../base/index.ts';
 import { type CompletionData, EMPTY_COMPLETION_DATA } from '../../../../console/index.ts';
-import { crownOf, memberState } from '../../../../view/index.ts';
+import { leaderMarkOf, memberState } from '../../../../view/index.ts';
 import { useFrame } from '../../../core/hooks.ts';
 import { useIsOperatorView } from '../../../core/operatorView.ts';
 import type { MemberSummary } from './RoleGlyph.tsx';
@@ -16,7 +16,7 @@ export function useMemberSummaries(): readonly MemberSummary[] {
         health: member.health,
         role: member.role,
         term: member.term,
-        crown: crownOf(frame, member),
+        leaderMark: leaderMarkOf(frame, member),
         state: isOperatorView ? undefined : memberState(member),
       })),
     deepEqual,

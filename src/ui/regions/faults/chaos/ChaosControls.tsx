@@ -61,7 +61,9 @@ export function ChaosControls({ close }: { readonly close: () => void }) {
   return (
     <form ref={form} className={styles.form} onSubmit={submit}>
       <p id={id}>
-        {invalid === undefined ? messages.about : messages.invalid(messages.fields[invalid.name], invalid.least, invalid.most)}
+        {invalid === undefined
+          ? messages.description
+          : messages.invalid(messages.fields[invalid.name], invalid.least, invalid.most)}
       </p>
       <div className={styles.row}>
         {until !== undefined && <span>{messages.running(Math.max(1, secondsLeft))}</span>}

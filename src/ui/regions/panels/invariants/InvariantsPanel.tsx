@@ -8,7 +8,7 @@ import { formatClock } from '../../../core/format/formatTime.ts';
 import { useFrameValue, useRun, useRunState } from '../../../core/hooks.ts';
 import { backupOf } from '../../../core/run/backup.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
-import { useIsChecked } from '../../../core/useIsChecked.ts';
+import { useIsMonitored } from '../../../core/useIsMonitored.ts';
 import { useLatestViolation } from '../../../core/useLatestViolation.ts';
 import shared from '../shared/List.module.css';
 import { Panel } from '../shared/Panel.tsx';
@@ -34,7 +34,7 @@ export function InvariantsPanel() {
     time: time - 1,
     report: await history.query('invariants', time),
   }));
-  const answer = useIsChecked() ? queried : undefined;
+  const answer = useIsMonitored() ? queried : undefined;
   const differs = useRunState((state) => state.replayCheck === 'differs');
   const latest = useLatestViolation();
   // Several invariants can fail at one instant, so the time alone does not say which one was picked.
@@ -79,7 +79,7 @@ export function InvariantsPanel() {
                     <InvariantRow
                       key={status.invariant}
                       status={status}
-                      isDamaged={excused.some(({ invariant }) => invariant === status.invariant)}
+                      hasException={excused.some(({ invariant }) => invariant === status.invariant)}
                       onShow={show}
                     />
                   ))}
@@ -100,17 +100,17 @@ export function InvariantsPanel() {
 
 interface InvariantRowProps {
   readonly status: InvariantStatus;
-  readonly isDamaged: boolean;
+  readonly hasException: boolean;
   readonly onShow: (first: FirstViolation) => void;
 }
 
-function InvariantRow({ status: { invariant, checks, undecided, violations }, isDamaged, onShow }: InvariantRowProps) {
+function InvariantRow({ status: { invariant, checks, undecided, violations }, hasException, onShow }: InvariantRowProps) {
   const messages = useMessages();
   const texts = invariantMessages(messages);
   const { names, state } = messages.panels.invariants;
   const firsts = firstViolations(violations);
   const holds = firsts.length === 0;
-  const mark = isDamaged ? 'excused' : undecided > 0 ? 'undecided' : 'holds';
+  const mark = hasException ? 'excused' : undecided > 0 ? 'undecided' : 'holds';
   return (
     <li className={styles.row} data-invariant={invariant} data-holds={holds && (mark === 'holds' || mark)}>
       <span className={styles.mark} role="img" aria-label={holds ? texts.marks[mark] : state(firsts.every(({ isRisk }) => isRisk))}>

@@ -37,12 +37,12 @@ export function Exceptions({ excused, invariants }: Pick<InvariantReport, 'excus
   return (
     <section data-exceptions aria-label={texts.exceptions}>
       <ul>
-        {excused.map((damage) => {
-          const { kind, cause, member, invariant, time, count, facts } = damage;
+        {excused.map((exception) => {
+          const { kind, cause, member, invariant, time, count, facts } = exception;
           return (
             <li key={`${kind} ${cause} ${member}`} className={styles.record}>
               <time>{formatClock(time)}</time>{' '}
-              <b>{texts.damage(damage, member === 0 ? '' : wording.name(member), names[invariant])}</b>
+              <b>{texts.damage(exception, member === 0 ? '' : wording.name(member), names[invariant])}</b>
               <ul className={styles.writes}>
                 {[...new Set(facts.map(fact))].map((sentence) => (
                   <li key={sentence}>{sentence}</li>

@@ -18,7 +18,7 @@ const MIN_TERM_WIDTH = 84;
 const MIN_DELETED_WIDTH = 62;
 /** A bar's padding and the width of one character, px. */
 const BAR_PADDING = 13;
-const CHARACTER = 7.3;
+const CHAR_WIDTH = 7.3;
 /** Size of the lease ring at the end of a ribbon, and the minimum width of a bar that shows one, px. */
 const LEASE_RING = 24;
 const MIN_RING_WIDTH = 72;
@@ -46,7 +46,7 @@ export function KeyVersionsRow({ ribbon, top, scale, origins, leases, isFollowed
   return (
     <li
       className={styles.ribbon}
-      aria-label={messages.ribbon(ribbon.key)}
+      aria-label={messages.keyVersions(ribbon.key)}
       style={{ top }}
       data-key={ribbon.key}
       data-followed={isFollowed || undefined}
@@ -64,7 +64,7 @@ export function KeyVersionsRow({ ribbon, top, scale, origins, leases, isFollowed
         <Bar
           key={bar.from}
           bar={bar}
-          ribbonKey={ribbon.key}
+          keyName={ribbon.key}
           scale={scale}
           origin={origins.get(bar.from)}
           highlight={highlightOf(bar.from)}
@@ -82,7 +82,7 @@ export function KeyVersionsRow({ ribbon, top, scale, origins, leases, isFollowed
 
 interface BarProps {
   readonly bar: RibbonBar;
-  readonly ribbonKey: string;
+  readonly keyName: string;
   readonly scale: RevisionScale;
   readonly origin: RevisionOrigin | undefined;
   readonly highlight: 'selected' | 'related' | undefined;
@@ -90,10 +90,10 @@ interface BarProps {
   readonly reserved: number;
 }
 
-function Bar({ bar, ribbonKey, scale, origin, highlight, reserved }: BarProps) {
+function Bar({ bar, keyName, scale, origin, highlight, reserved }: BarProps) {
   const messages = useMessages().panels.keys;
   const { selection } = useApp();
-  const begins = bar.from >= scale.first;
+  const isStartVisible = bar.from >= scale.first;
   const left = slotAt(scale, Math.max(bar.from, scale.first));
   const right = slotAt(scale, Math.min(bar.to, scale.last + 1));
   const width = Math.max(4, right - left - 2);
@@ -101,9 +101,7 @@ function Bar({ bar, ribbonKey, scale, origin, highlight, reserved }: BarProps) {
   const { value, version } = bar.version;
   const target = { type: 'revision' as const, revision: bar.from };
   const label =
-    bar.kind === 'deleted'
-      ? messages.deletion(ribbonKey, bar.from, term)
-      : messages.value(ribbonKey, value, version, bar.from, term);
+    bar.kind === 'deleted' ? messages.deletion(keyName, bar.from, term) : messages.value(keyName, value, version, bar.from, term);
   return (
     <button
       type="button"
@@ -113,7 +111,7 @@ function Bar({ bar, ribbonKey, scale, origin, highlight, reserved }: BarProps) {
       data-revision={bar.from}
       data-hue={termHue(term)}
       data-term={term === 0 ? undefined : term}
-      data-begins={begins || undefined}
+      data-begins={isStartVisible || undefined}
       data-related={highlight}
       aria-label={label}
       aria-pressed={highlight === 'selected'}
@@ -153,12 +151,12 @@ export function moveBarFocus(event: KeyboardEvent<HTMLElement>): void {
   const ribbon = from.closest('[data-key]');
   const bars = [...(ribbon?.querySelectorAll<HTMLElement>('[data-bar]') ?? [])];
   const inRow = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-  const across = ({ ArrowUp: 'previousElementSibling', ArrowDown: 'nextElementSibling' } as const)[event.key];
+  const siblingProperty = ({ ArrowUp: 'previousElementSibling', ArrowDown: 'nextElementSibling' } as const)[event.key];
   let to: HTMLElement | undefined;
   if (inRow !== undefined) to = bars[bars.indexOf(from) + inRow];
-  else if (across !== undefined) {
-    let next = ribbon?.[across] ?? null;
-    while (next !== null && !next.matches('[data-key]')) next = next[across];
+  else if (siblingProperty !== undefined) {
+    let next = ribbon?.[siblingProperty] ?? null;
+    while (next !== null && !next.matches('[data-key]')) next = next[siblingProperty];
     const left = from.offsetLeft;
     const others = [...(next?.querySelectorAll<HTMLElement>('[data-bar]') ?? [])];
     to = others.findLast((bar) => bar.offsetLeft <= left) ?? others[0];
@@ -169,6 +167,6 @@ export function moveBarFocus(event: KeyboardEvent<HTMLElement>): void {
 
 /** Truncates a value to `width` px with an ellipsis, and shows control characters as a dot. */
 function valueHead(value: string, width: number): string {
-  const maxLength = Math.max(1, Math.floor(width / CHARACTER));
+  const maxLength = Math.max(1, Math.floor(width / CHAR_WIDTH));
   return truncate(replaceControlChars(value.slice(0, 100)), maxLength);
 }

@@ -27,8 +27,8 @@ export function KeysPanel() {
   const deferredPrefix = useDeferredValue(prefix);
   // A member's store changes only when it crashes, restarts or applies an entry.
   const state = useFrame((frame) => {
-    const of = frame.members[member - 1];
-    return of === undefined ? '' : `${of.health} ${of.since} ${of.appliedIndex}`;
+    const memberFrame = frame.members[member - 1];
+    return memberFrame === undefined ? '' : `${memberFrame.health} ${memberFrame.since} ${memberFrame.appliedIndex}`;
   });
   const result = useHistoryQuery(`${member} ${state} ${deferredPrefix}`, async (run, time) => ({
     member,
@@ -109,7 +109,7 @@ function Body({ member, prefix, store, leases }: BodyProps) {
       />
     );
   }
-  if (store.keys.length === 0 && prefix !== '') return <p className={shared.secondary}>{messages.keys.nothing(prefix)}</p>;
+  if (store.keys.length === 0 && prefix !== '') return <p className={shared.secondary}>{messages.keys.noMatches(prefix)}</p>;
   if (store.keys.length === 0) {
     return (
       <EmptyState

@@ -85,7 +85,7 @@ export function VersionChart({ store, leases, oldest, revision, followed, onRevi
             {messages.compacted(store.compactRevision)}
           </b>
         )}
-        {!isCompacted && <span className={styles.hueNote}>{messages.hue}</span>}
+        {!isCompacted && <span className={styles.hueNote}>{messages.colourLegend}</span>}
       </p>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: handles the wheel, and arrow keys for the buttons inside */}
       <div
@@ -94,14 +94,14 @@ export function VersionChart({ store, leases, oldest, revision, followed, onRevi
         data-arrows="own"
         onScroll={(event) => setScrolled(event.currentTarget.scrollTop)}
         onWheel={(event) => {
-          const by = event.shiftKey ? event.deltaY : event.deltaX;
-          if (Math.abs(by) > 2) setFirst(Math.max(oldestShown(store), scale.first + Math.sign(by)));
+          const delta = event.shiftKey ? event.deltaY : event.deltaX;
+          if (Math.abs(delta) > 2) setFirst(Math.max(oldestShown(store), scale.first + Math.sign(delta)));
         }}
         onKeyDown={moveBarFocus}
       >
         <div className={styles.sheet} style={{ height: store.keys.length * row }}>
           {isCompacted && <i className={styles.hatch} style={{ left: KEY_COLUMN, width: Math.max(0, compactedAt) }} />}
-          <ul aria-label={messages.ribbons}>
+          <ul aria-label={messages.versionHistory}>
             {ribbons.map((ribbon, i) => (
               <KeyVersionsRow
                 key={ribbon.key}

@@ -23,7 +23,7 @@ export function LeasesPanel() {
   const { actions } = useApp();
   const revision = useRunState((state) => state.revision);
   const leases = useHistoryQuery(`${revision}`, (run, time) => run.query('leases', time));
-  const clockOf = useFrame((frame) => frame.members[(leases?.clock ?? 0) - 1]?.name ?? '');
+  const clockOwner = useFrame((frame) => frame.members[(leases?.clock ?? 0) - 1]?.name ?? '');
   const member = useFrame(defaultStoreMember);
   const expired = useExpiredLeases();
   if (leases === undefined) {
@@ -48,7 +48,7 @@ export function LeasesPanel() {
         )}
         <ul>
           {leases.leases.map((lease) => (
-            <Lease key={lease.id} lease={lease} clockOf={clockOf} />
+            <Lease key={lease.id} lease={lease} clockOwner={clockOwner} />
           ))}
         </ul>
         <ExpiredLeases leases={expired} />
@@ -57,7 +57,7 @@ export function LeasesPanel() {
   );
 }
 
-function Lease({ lease, clockOf }: { readonly lease: PastLease; readonly clockOf: string }) {
+function Lease({ lease, clockOwner }: { readonly lease: PastLease; readonly clockOwner: string }) {
   const messages = useMessages().panels.leases;
   const { pageState } = useApp();
   const run = useRun();
@@ -70,8 +70,8 @@ function Lease({ lease, clockOf }: { readonly lease: PastLease; readonly clockOf
     if (clock.type === 'running') {
       const seconds = String(clock.seconds);
       // An extended lease may exceed its granted TTL, and "11 of 10 s" would look like a bug.
-      if (lease.isExtended) return [messages.leftAfterReset(seconds), messages.leftAfterResetWhy(clockOf)];
-      return [messages.left(seconds, String(lease.ttl)), messages.leftWhy(clockOf)];
+      if (lease.isExtended) return [messages.remainingAfterReset(seconds), messages.remainingAfterResetWhy(clockOwner)];
+      return [messages.remaining(seconds, String(lease.ttl)), messages.remainingWhy(clockOwner)];
     }
     return clock.type === 'paused' ? [messages.paused, messages.pausedWhy] : [messages.expired, messages.expiredWhy];
   };

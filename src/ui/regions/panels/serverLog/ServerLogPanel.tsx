@@ -29,7 +29,7 @@ import { QueryPending } from '../shared/QueryPending.tsx';
 import styles from './ServerLog.module.css';
 
 /** Within this distance of the bottom, the list keeps scrolling to new lines; px. */
-const AT_END = 24;
+const FOLLOW_THRESHOLD_PX = 24;
 
 export function ServerLogPanel() {
   const messages = useMessages().panels;
@@ -41,8 +41,8 @@ export function ServerLogPanel() {
   const revision = useRunState((state) => state.revision);
   // For a stopped member, shows what it logged up to the end of its process.
   const stoppedAt = useFrame((frame) => {
-    const of = frame.members[member - 1];
-    return of === undefined || of.health === 'up' ? undefined : of.since + 1;
+    const memberFrame = frame.members[member - 1];
+    return memberFrame === undefined || memberFrame.health === 'up' ? undefined : memberFrame.since + 1;
   });
   const answer = useHistoryQuery(`${member} ${level} ${deferredText} ${stoppedAt ?? revision}`, async (run, time) => ({
     member,
@@ -154,7 +154,7 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
       tabIndex={0}
       onScroll={(event) => {
         const { scrollTop, scrollHeight, clientHeight } = event.currentTarget;
-        atEnd.current = scrollHeight - clientHeight - scrollTop < AT_END;
+        atEnd.current = scrollHeight - clientHeight - scrollTop < FOLLOW_THRESHOLD_PX;
       }}
     >
       {answer.lines.map((line) => (
@@ -169,7 +169,7 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
             type="button"
             className={styles.seekButton}
             tabIndex={-1}
-            title={canSeek ? messages.go : undefined}
+            title={canSeek ? messages.jumpToTime : undefined}
             onClick={() => {
               if (canSeek) run.seek(line.time);
               scheduler.wake();

@@ -11,7 +11,7 @@ import { useRevisionHighlight } from '../shared/revisionHooks.ts';
 import styles from './Watches.module.css';
 
 /** Events shown until the user asks for more. */
-const FOLDED_EVENTS = 4;
+const COLLAPSED_EVENTS = 4;
 
 /** A revision changes a key at most once. */
 const idOf = ({ revision, key }: PastWatchEvent) => `${revision} ${key}`;
@@ -20,11 +20,11 @@ export function WatchEvents({ received: { call, events, count } }: { readonly re
   const text = storeHistoryMessages(useMessages()).events;
   const { selection } = useApp();
   const highlightOf = useRevisionHighlight();
-  const [isUnfolded, setUnfolded] = useState(false);
+  const [isExpanded, setExpanded] = useState(false);
   const [explained, setExplained] = useState<string>();
   // The explained event stays while newer ones arrive.
   const shown = events
-    .filter((event, at) => isUnfolded || at >= events.length - FOLDED_EVENTS || idOf(event) === explained)
+    .filter((event, at) => isExpanded || at >= events.length - COLLAPSED_EVENTS || idOf(event) === explained)
     .reverse();
   return (
     <div className={styles.events} data-watch-events={count}>
@@ -46,8 +46,8 @@ export function WatchEvents({ received: { call, events, count } }: { readonly re
                   setExplained(isExplained ? undefined : idOf(event));
                   selection.getState().select(isExplained ? undefined : { type: 'revision', revision });
                 }}
-                onPointerOver={(over) => {
-                  over.stopPropagation(); // hovers the revision instead of the watch
+                onPointerOver={(pointerEvent) => {
+                  pointerEvent.stopPropagation(); // hovers the revision instead of the watch
                   selection.getState().hover({ type: 'revision', revision });
                 }}
               >
@@ -59,10 +59,10 @@ export function WatchEvents({ received: { call, events, count } }: { readonly re
           );
         })}
       </ol>
-      {isUnfolded && count > events.length && <p className={shared.why}>{text.omitted(count - events.length)}</p>}
-      {(isUnfolded || shown.length < events.length) && (
-        <button type="button" className={shared.link} onClick={() => setUnfolded(!isUnfolded)}>
-          {isUnfolded ? text.fewer : text.more(events.length - shown.length)}
+      {isExpanded && count > events.length && <p className={shared.why}>{text.omitted(count - events.length)}</p>}
+      {(isExpanded || shown.length < events.length) && (
+        <button type="button" className={shared.link} onClick={() => setExpanded(!isExpanded)}>
+          {isExpanded ? text.fewer : text.more(events.length - shown.length)}
         </button>
       )}
     </div>

@@ -79,7 +79,7 @@ export function WatchesPanel() {
         </ul>
         {ended.length > 0 && (
           <>
-            <h3 className={shared.heading}>{t.over}</h3>
+            <h3 className={shared.heading}>{t.endedHeading}</h3>
             <ul>
               {ended.map((watch) => (
                 <EndedWatchItem key={watch.call} watch={watch} highlighted={isHighlighted(watch)} events={eventsOf(watch, true)} />
@@ -156,8 +156,8 @@ function ReconnectingWatchItem({ watch, ...item }: WatchItemProps<DetachedWatch>
       state="reconnecting"
       mark="behind"
       {...item}
-      title={t.away}
-      why={t.awayWhy(watch.nextRevision)}
+      title={t.disconnected}
+      why={t.disconnectedWhy(watch.nextRevision)}
     />
   );
 }
@@ -215,7 +215,7 @@ function describePosition(messages: Messages, position: ReturnType<typeof watchP
     case 'catchingUp':
       return [t.catchingUp, t.catchingUpWhy(position.at, position.revision, t.missed(position.missed))];
     case 'heldUp':
-      return [t.heldUp, t.heldUpWhy(position.at, position.revision, t.missed(position.missed))];
+      return [t.blocked, t.blockedWhy(position.at, position.revision, t.missed(position.missed))];
   }
 }
 

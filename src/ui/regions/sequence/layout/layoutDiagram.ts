@@ -7,24 +7,24 @@ import { layoutLanes, layoutTicks } from './lanes.ts';
 import { layoutFaults, layoutMarks } from './marks.ts';
 import { isTransfer, layoutMessages } from './messages.ts';
 import type { Diagram, DiagramInput, Point } from './primitives.ts';
-import { createSheet, placeLabels } from './sheet.ts';
+import { createLayoutContext, placeLabels } from './sheet.ts';
 
 /** Events are drawn one by one while each has this much of the width, px. A narrow diagram still has room for an election. */
 const PX_PER_EVENT = 3;
 const MIN_EVENTS = 240;
 
 export function layoutDiagram(input: DiagramInput): Diagram {
-  const sheet = createSheet(input);
-  const { plot, layers, frame, targets } = sheet;
+  const context = createLayoutContext(input);
+  const { plot, layers, frame, targets } = context;
   const { events, folded } = detailOf(input.index, input.range, input.filter, Math.max(MIN_EVENTS, plot.width / PX_PER_EVENT));
   const laneEvents = events.filter((event) => !isTransfer(event));
-  layoutLanes(sheet);
-  layoutTicks(sheet, folded);
-  layoutFaults(sheet, laneEvents);
-  layoutMarks(sheet, laneEvents);
-  layoutMessages(sheet, events.filter(isTransfer));
-  placeLabels(sheet);
-  layoutAxis(sheet);
+  layoutLanes(context);
+  layoutTicks(context, folded);
+  layoutFaults(context, laneEvents);
+  layoutMarks(context, laneEvents);
+  layoutMessages(context, events.filter(isTransfer));
+  placeLabels(context);
+  layoutAxis(context);
   const clipped = [...layers.lanes, ...layers.bands, ...layers.arrows, ...layers.marks, ...layers.labels];
   return { plot, clipped, frame, targets, isFolded: folded.length > 0 };
 }
@@ -35,11 +35,11 @@ const POINT_BONUS = 6;
 /** The id of the nearest event within `reach` px. */
 export function eventAtPoint({ targets }: Diagram, point: Point, reach: number): number | undefined {
   let nearest: number | undefined;
-  let least = reach;
+  let minDistance = reach;
   for (const target of targets) {
     const distance = distanceToSegment(target, point) - (target.from === target.to ? POINT_BONUS : 0);
-    if (distance >= least) continue;
-    least = distance;
+    if (distance >= minDistance) continue;
+    minDistance = distance;
     nearest = target.id;
   }
   return nearest;

@@ -3,7 +3,17 @@ import { faultBandsIn, firstIdAfter, type Lane, type LaneSegment, type SequenceE
 import type { Transfer } from './messages.ts';
 import { boxAround } from './occupancy.ts';
 import type { MarkShape, Point } from './primitives.ts';
-import { anchorsOnLane, clampedX, type Emphasis, emphasisOf, FADED, type LabelAnchor, RANK, type Sheet, sidesOf } from './sheet.ts';
+import {
+  anchorsOnLane,
+  clampedX,
+  type Emphasis,
+  emphasisOf,
+  FADED,
+  type LabelAnchor,
+  type LayoutContext,
+  RANK,
+  sidesOf,
+} from './sheet.ts';
 
 type LaneEvent = Exclude<SequenceEvent, Transfer>;
 
@@ -48,14 +58,14 @@ interface Mark extends Point {
 }
 
 /** The appends of one instant on a lane, one for each term, become one event. So do its applies. A selected event stays apart. */
-function mergeBatches(sheet: Sheet, events: readonly LaneEvent[]): LaneEvent[] {
+function mergeBatches(context: LayoutContext, events: readonly LaneEvent[]): LaneEvent[] {
   const merged: LaneEvent[] = [];
   for (const event of events) {
     const last = merged.at(-1);
     const isJoined =
       last?.at === event.at &&
-      sheet.index.columns.from[last.id] === sheet.index.columns.from[event.id] &&
-      [last, event].every((each) => emphasisOf(sheet, each) !== 'selected');
+      context.index.columns.from[last.id] === context.index.columns.from[event.id] &&
+      [last, event].every((each) => emphasisOf(context, each) !== 'selected');
     if (isJoined && last.type === 'append' && event.type === 'append' && event.index === last.index + last.count)
       merged.splice(-1, 1, { ...event, index: last.index, count: last.count + event.count });
     else if (isJoined && last.type === 'apply' && event.type === 'apply') merged.splice(-1, 1, event);
@@ -65,22 +75,22 @@ function mergeBatches(sheet: Sheet, events: readonly LaneEvent[]): LaneEvent[] {
 }
 
 /** A mark that would cover its predecessor on the lane stands beside it, unless that moves it too far from its time. */
-export function layoutMarks(sheet: Sheet, events: readonly LaneEvent[]): void {
-  const { index, layers, palette, scale, pitch, highlight } = sheet;
-  const size = Math.min(0.45 * pitch, (pitch > 50 && !sheet.isNarrow ? 12 : 10) * scale);
-  const segmentAt = createSegmentLookup(sheet);
-  const isOverview = sheet.plot.width / (sheet.range.to - sheet.range.from) < MIN_SCALE_FOR_ALL_MARKS;
+export function layoutMarks(context: LayoutContext, events: readonly LaneEvent[]): void {
+  const { index, layers, palette, scale, pitch, highlight } = context;
+  const size = Math.min(0.45 * pitch, (pitch > 50 && !context.isNarrow ? 12 : 10) * scale);
+  const segmentAt = createSegmentLookup(context);
+  const isOverview = context.plot.width / (context.range.to - context.range.from) < MIN_SCALE_FOR_ALL_MARKS;
   const maxShift = isOverview ? 0.5 * size : 3.5 * size;
   const marks: Mark[] = [];
   const latestX = new Map<number, number>();
-  for (const event of mergeBatches(sheet, events)) {
+  for (const event of mergeBatches(context, events)) {
     const lane = index.columns.from[event.id] ?? 0;
-    const y = sheet.yOf(lane);
+    const y = context.yOf(lane);
     if (event.type === 'fault' || y === undefined) continue;
-    const emphasis = emphasisOf(sheet, event);
+    const emphasis = emphasisOf(context, event);
     const isSelected = emphasis === 'selected';
     const isMinor = isOverview ? !OVERVIEW_MARKS.includes(event.type) : isOnlyNewLeader(event);
-    const trueX = sheet.xOf(event.at);
+    const trueX = context.xOf(event.at);
     const besideX = Math.max(trueX, (latestX.get(y) ?? Number.NEGATIVE_INFINITY) + size + 1.5);
     const isCrowded = besideX - trueX > maxShift;
     if ((isMinor || (isCrowded && event.type !== 'stop')) && !isSelected) continue;
@@ -90,82 +100,88 @@ export function layoutMarks(sheet: Sheet, events: readonly LaneEvent[]): void {
     const segment = segmentAt(lane, event.at);
     const term = 'term' in event ? event.term : (segment?.term ?? 0);
     const colour =
-      event.type === 'stop' && event.reason !== 'removed' ? palette.fault : lane < 0 ? palette.ink : palette.term(term);
+      event.type === 'stop' && event.reason !== 'removed' ? palette.fault : lane < 0 ? palette.foreground : palette.term(term);
     const point = { x, y };
     layers.marks.push({ type: 'mark', ...point, shape, size, colour, alpha: emphasis === 'faded' ? FADED : 1 });
-    if (isSelected) layers.labels.push({ type: 'mark', ...point, shape: 'ring', size: 2 * size, colour: palette.ink });
-    sheet.targets.push({ id: event.id, from: point, to: point });
-    sheet.occupancy.addBox(boxAround(point, size, 0.5 * size));
+    if (isSelected) layers.labels.push({ type: 'mark', ...point, shape: 'ring', size: 2 * size, colour: palette.foreground });
+    context.targets.push({ id: event.id, from: point, to: point });
+    context.occupancy.addBox(boxAround(point, size, 0.5 * size));
     marks.push({ ...point, event, emphasis, isAtLeader: segment?.role === 'leader' });
   }
   for (const mark of marks) {
     const isLabelled = mark.emphasis === 'normal' ? !isOverview || mark.event.type !== 'commit' : mark.emphasis === 'selected';
-    if (isLabelled) requestLabel(sheet, mark, marks, size);
+    if (isLabelled) requestLabel(context, mark, marks, size);
   }
-  const y = sheet.yOf(highlight?.lane ?? 0);
-  if (highlight?.at === undefined || y === undefined || highlight.at < sheet.range.from || highlight.at > sheet.range.to) return;
-  layers.labels.push({ type: 'mark', x: sheet.xOf(highlight.at), y, shape: 'ring', size: 2 * size, colour: palette.ink });
+  const y = context.yOf(highlight?.lane ?? 0);
+  if (highlight?.at === undefined || y === undefined || highlight.at < context.range.from || highlight.at > context.range.to)
+    return;
+  layers.labels.push({ type: 'mark', x: context.xOf(highlight.at), y, shape: 'ring', size: 2 * size, colour: palette.foreground });
 }
 
 /** A label extends away from the neighbouring marks, because above one it would be read as that mark's label. */
-function requestLabel(sheet: Sheet, { x, y, event, emphasis, isAtLeader }: Mark, marks: readonly Mark[], size: number): void {
-  const { palette, pitch, fontSize } = sheet;
+function requestLabel(
+  context: LayoutContext,
+  { x, y, event, emphasis, isAtLeader }: Mark,
+  marks: readonly Mark[],
+  size: number,
+): void {
+  const { palette, pitch, fontSize } = context;
   const isSelected = emphasis === 'selected';
-  const texts = sheet.labels.event(event);
-  const width = sheet.measure(texts[0] ?? '', 'plain');
+  const texts = context.labels.event(event);
+  const width = context.measure(texts[0] ?? '', 'plain');
   const isFree = (direction: number) =>
     isSelected || !marks.some((other) => other.y === y && direction * (other.x - x) > 0 && direction * (other.x - x) < width);
   const sides = (['right', 'left'] as const).filter((side) => isFree(side === 'right' ? 1 : -1));
   const xOf = (side: LabelAnchor['side'], offset: number) => x + (side === 'right' ? offset : -offset);
   const distance = (isSelected ? size : size / 2) + 0.55 * fontSize;
   const isDecision = event.type === 'commit' && isAtLeader;
-  sheet.labelRequests.push({
+  context.labelRequests.push({
     texts,
     // Where the lanes are close, a label that would repeat on each of them is shown once.
     group: pitch > 3.2 * fontSize || isSelected || event.type === 'truncate' ? undefined : texts[0],
     anchors: [
-      ...sidesOf(sheet, y).flatMap((dy) => sides.map((side) => ({ x: xOf(side, -size / 2), y: y + dy * distance, side }))),
+      ...sidesOf(context, y).flatMap((dy) => sides.map((side) => ({ x: xOf(side, -size / 2), y: y + dy * distance, side }))),
       ...sides.map((side) => ({ x: xOf(side, size + 2), y, side, onLaneUntil: Number.POSITIVE_INFINITY })),
     ],
-    colour: isSelected || isDecision ? palette.ink : palette.muted,
+    colour: isSelected || isDecision ? palette.foreground : palette.muted,
     font: isSelected || isDecision ? 'bold' : 'plain',
     rank: isSelected ? RANK.selected : isDecision ? RANK.term : (LABEL_RANKS[event.type] ?? RANK.detail),
     id: event.id,
   });
 }
 
-function createSegmentLookup({ segments, range }: Sheet): (lane: Lane, time: number) => LaneSegment | undefined {
+function createSegmentLookup({ segments, range }: LayoutContext): (lane: Lane, time: number) => LaneSegment | undefined {
   const visible = segments.filter(({ from, to }) => from <= range.to && to >= range.from);
   return (lane, time) => visible.findLast(({ member, from }) => member === lane && from <= time);
 }
 
 /** A lasting fault is a band over the lanes that it affects. Its start, and every other fault or repair, is a vertical line. */
-export function layoutFaults(sheet: Sheet, events: readonly LaneEvent[]): void {
-  const { index, range, plot, pitch, palette, layers, fontSize, scale } = sheet;
-  if (sheet.filter.hidden.includes('fault')) return;
+export function layoutFaults(context: LayoutContext, events: readonly LaneEvent[]): void {
+  const { index, range, plot, pitch, palette, layers, fontSize, scale } = context;
+  if (context.filter.hidden.includes('fault')) return;
   const anchorsAt = (x: number, ys: readonly number[]) =>
     ys.flatMap((y): LabelAnchor[] => [
       { x: x + 5, y, side: 'right' },
       { x: x - 5, y, side: 'left' },
     ]);
-  const gaps = [plot.y + 0.55 * fontSize, ...sheet.rows.slice(1).map(({ y }) => y - pitch / 2)];
+  const gaps = [plot.y + 0.55 * fontSize, ...context.rows.slice(1).map(({ y }) => y - pitch / 2)];
   const lastId = firstIdAfter(index, range.to);
   const bandIds = new Set<number>();
   const drawn = new Set<string>();
   for (const { id, from, to, members, description } of faultBandsIn(index, range)) {
-    const x = clampedX(sheet, from);
-    const width = Math.max(1, clampedX(sheet, Math.min(to, sheet.live)) - x);
+    const x = clampedX(context, from);
+    const width = Math.max(1, clampedX(context, Math.min(to, context.live)) - x);
     const key = `${Math.round(x)} ${Math.round(width)} ${members}`;
     if (id >= lastId || drawn.has(key)) continue;
     drawn.add(key);
     bandIds.add(id);
-    const ys = members.flatMap((member) => sheet.yOf(member) ?? []);
+    const ys = members.flatMap((member) => context.yOf(member) ?? []);
     for (const y of ys)
       layers.bands.push({ type: 'box', x, y: y - pitch / 2, width, height: pitch, colour: palette.fault, alpha: 0.12 });
-    const end = to > sheet.live ? plot.x + plot.width : x + width;
-    const anchors = [...ys.slice(0, 2).flatMap((y) => anchorsOnLane(sheet, y, x, end)), ...anchorsAt(x, gaps)];
-    sheet.labelRequests.push({
-      texts: sheet.labels.action(description),
+    const end = to > context.live ? plot.x + plot.width : x + width;
+    const anchors = [...ys.slice(0, 2).flatMap((y) => anchorsOnLane(context, y, x, end)), ...anchorsAt(x, gaps)];
+    context.labelRequests.push({
+      texts: context.labels.action(description),
       anchors,
       colour: palette.fault,
       font: 'bold',
@@ -175,17 +191,17 @@ export function layoutFaults(sheet: Sheet, events: readonly LaneEvent[]): void {
   }
   for (const event of events) {
     if (event.type !== 'fault') continue;
-    const x = sheet.xOf(event.at);
+    const x = context.xOf(event.at);
     const colour = event.isHarmful ? palette.fault : palette.muted;
     const [from, to] = [
       { x, y: plot.y },
       { x, y: plot.y + plot.height },
     ];
-    const width = (emphasisOf(sheet, event) === 'selected' ? 3 : 1.25) * scale;
+    const width = (emphasisOf(context, event) === 'selected' ? 3 : 1.25) * scale;
     layers.bands.push({ type: 'line', from, to, width, colour, dash: event.isHarmful ? undefined : [5, 3] });
-    sheet.targets.push({ id: event.id, from, to });
+    context.targets.push({ id: event.id, from, to });
     if (bandIds.has(event.id)) continue;
-    const texts = sheet.labels.action(event.description);
-    sheet.labelRequests.push({ texts, anchors: anchorsAt(x, gaps), colour, font: 'bold', rank: RANK.fault, id: event.id });
+    const texts = context.labels.action(event.description);
+    context.labelRequests.push({ texts, anchors: anchorsAt(x, gaps), colour, font: 'bold', rank: RANK.fault, id: event.id });
   }
 }

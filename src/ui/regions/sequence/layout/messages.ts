@@ -3,7 +3,7 @@ import type { SequenceEvent } from '../../../../view/index.ts';
 import type { GlyphKind } from '../../stage/canvas/messageGlyphs.ts';
 import { boxAround } from './occupancy.ts';
 import type { Point } from './primitives.ts';
-import { type Emphasis, emphasisOf, FADED, RANK, type Sheet } from './sheet.ts';
+import { type Emphasis, emphasisOf, FADED, type LayoutContext, RANK } from './sheet.ts';
 
 export type Transfer = Extract<SequenceEvent, { readonly type: 'message' | 'request' | 'response' }>;
 
@@ -28,7 +28,7 @@ interface Arrow {
 const MIN_RUN_FOR_GLYPH = 7;
 const RESPONSES: readonly GlyphKind[] = ['ack', 'heartbeatAck', 'preVoteGranted', 'voteGranted', 'readIndexAnswer', 'commit'];
 
-export function layoutMessages(sheet: Sheet, events: readonly Transfer[]): void {
+export function layoutMessages(sheet: LayoutContext, events: readonly Transfer[]): void {
   const drawn = new Set<string>();
   const arrows = events.flatMap((event) => {
     const arrow = arrowOf(sheet, event);
@@ -39,13 +39,13 @@ export function layoutMessages(sheet: Sheet, events: readonly Transfer[]): void 
     return arrow;
   });
   const priority = ({ emphasis, ending }: Arrow) => (emphasis === 'selected' ? 2 : ending === 'lost' ? 1 : 0);
-  const named = new Set(
+  const deliveredGroups = new Set(
     arrows.flatMap(({ event, ending }) => (event.type === 'message' && ending !== 'lost' ? groupOf(event) : [])),
   );
-  for (const arrow of arrows.sort((a, b) => priority(b) - priority(a))) addGlyph(sheet, arrow, named);
+  for (const arrow of arrows.sort((a, b) => priority(b) - priority(a))) addGlyph(sheet, arrow, deliveredGroups);
 }
 
-function arrowOf(sheet: Sheet, event: Transfer): Arrow | undefined {
+function arrowOf(sheet: LayoutContext, event: Transfer): Arrow | undefined {
   const { index, plot, pitch, palette, live } = sheet;
   const [fromY, toY] = [sheet.yOf(index.columns.from[event.id] ?? 0), sheet.yOf(index.columns.to[event.id] ?? 0)];
   if (fromY === undefined || toY === undefined) return undefined;
@@ -53,11 +53,11 @@ function arrowOf(sheet: Sheet, event: Transfer): Arrow | undefined {
   const isHeld = loss === undefined && !Number.isFinite(event.arrivesAt);
   const endsAt = loss?.at ?? (isHeld ? live : event.arrivesAt);
   let endY = toY;
-  if (isHeld || (loss !== undefined && loss.by !== 'stopped')) {
+  if (isHeld || (loss !== undefined && loss.cause !== 'stopped')) {
     // It ends between two lanes, so that it does not seem to reach a member. One to a stopped member ends on that lane.
     const gaps = Math.round(Math.abs(toY - fromY) / pitch);
-    const passed = Math.min(gaps - 1, Math.floor((gaps * (endsAt - event.at)) / (event.arrivesAt - event.at)));
-    endY = fromY + Math.sign(toY - fromY) * (passed + 0.5) * pitch;
+    const crossedGaps = Math.min(gaps - 1, Math.floor((gaps * (endsAt - event.at)) / (event.arrivesAt - event.at)));
+    endY = fromY + Math.sign(toY - fromY) * (crossedGaps + 0.5) * pitch;
   }
   const [fromX, endX] = [sheet.xOf(event.at), sheet.xOf(endsAt)];
   const [left, right] = [Math.max(fromX, plot.x), Math.min(endX, plot.x + plot.width, sheet.xOf(live))];
@@ -67,7 +67,7 @@ function arrowOf(sheet: Sheet, event: Transfer): Arrow | undefined {
   return {
     event,
     emphasis,
-    colour: event.type === 'message' ? palette.term(event.term) : palette.ink,
+    colour: event.type === 'message' ? palette.term(event.term) : palette.foreground,
     from: left === fromX ? { x: fromX, y: fromY } : pointAt(left),
     to: right === endX ? { x: endX, y: endY } : pointAt(right),
     ending: right < endX || isHeld ? 'open' : loss === undefined ? 'arrived' : 'lost',
@@ -76,7 +76,7 @@ function arrowOf(sheet: Sheet, event: Transfer): Arrow | undefined {
 }
 
 function addLine(
-  { layers, occupancy, targets, palette, scale }: Sheet,
+  { layers, occupancy, targets, palette, scale }: LayoutContext,
   { event, emphasis, colour, from, to, ending, run }: Arrow,
 ): void {
   const isSelected = emphasis === 'selected';
@@ -84,12 +84,12 @@ function addLine(
   const isMinor = !isSelected && RESPONSES.includes(glyphOf(event));
   // The head stops short of the lane's middle, where a mark or a leader's thick line would hide it.
   const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const share = ending === 'arrived' && length > 12 * scale ? 1 - (5 * scale) / length : 1;
+  const fraction = ending === 'arrived' && length > 12 * scale ? 1 - (5 * scale) / length : 1;
   layers.arrows.push({
     type: 'line',
     from,
-    to: { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) },
-    colour: isSelected ? palette.ink : colour,
+    to: { x: from.x + fraction * (to.x - from.x), y: from.y + fraction * (to.y - from.y) },
+    colour: isSelected ? palette.foreground : colour,
     width: (isSelected ? 2.5 : isMinor ? 0.9 : 1.4) * scale,
     dash: isLost ? [4 * scale, 3 * scale] : undefined,
     head:
@@ -100,16 +100,16 @@ function addLine(
   targets.push({ id: event.id, from, to });
 }
 
-/** @param named the groups that have a delivered message, whose label names the lost ones too */
-function addGlyph(sheet: Sheet, arrow: Arrow, named: ReadonlySet<string>): void {
+/** @param deliveredGroups the groups that have a delivered message, whose label names the lost ones too */
+function addGlyph(sheet: LayoutContext, arrow: Arrow, deliveredGroups: ReadonlySet<string>): void {
   const { event, emphasis, colour, ending, to, run } = arrow;
   const { layers, occupancy, palette, pitch, scale, fontSize } = sheet;
   // Under 24 px, where the stage's glyphs have no text.
   const size = Math.min(23, Math.max(11, Math.min(0.56 * pitch, (sheet.isNarrow ? 15 : 19) * scale)));
   const isFaded = emphasis === 'faded';
   const isClient = event.type !== 'message';
-  const hasRoom = !isFaded && (isClient || emphasis === 'selected' || run >= MIN_RUN_FOR_GLYPH);
-  const spots = !hasRoom ? [] : ending === 'lost' ? [to] : glyphSpots(sheet, arrow);
+  const hasSpace = !isFaded && (isClient || emphasis === 'selected' || run >= MIN_RUN_FOR_GLYPH);
+  const spots = !hasSpace ? [] : ending === 'lost' ? [to] : glyphSpots(sheet, arrow);
   const spot = spots.find((point) => Number.isFinite(occupancy.costOf(boxAround(point, 0.7 * size))));
   const kind = glyphOf(event);
   if (spot !== undefined) {
@@ -120,28 +120,32 @@ function addGlyph(sheet: Sheet, arrow: Arrow, named: ReadonlySet<string>): void 
   if (ending === 'lost') {
     layers.marks.push({ type: 'slash', ...to, size: spot ? size : 0.6 * size, colour: palette.fault, alpha: isFaded ? FADED : 1 });
   }
-  const beside = spot ?? (emphasis === 'selected' ? spots[0] : undefined);
-  if (beside === undefined) return;
+  const labelPoint = spot ?? (emphasis === 'selected' ? spots[0] : undefined);
+  if (labelPoint === undefined) return;
   const gap = 0.45 * size + 4;
   const offsets = pitch > 3.5 * fontSize ? [0, -0.9 * fontSize, 0.9 * fontSize] : [0];
   const isDetail = RESPONSES.includes(kind) || event.type === 'response';
-  const isNamed = ending === 'lost' && emphasis !== 'selected' && event.type === 'message' && named.has(groupOf(event));
-  const texts = isNamed ? [] : sheet.labels.event(event);
+  const isLabelledByGroup =
+    ending === 'lost' && emphasis !== 'selected' && event.type === 'message' && deliveredGroups.has(groupOf(event));
+  const texts = isLabelledByGroup ? [] : sheet.labels.event(event);
   sheet.labelRequests.push({
     texts: ending === 'lost' ? [...texts.map(sheet.labels.lost), sheet.labels.lost('')] : texts,
     anchors: offsets.flatMap((dy) => {
-      const y = beside.y + dy;
+      const y = labelPoint.y + dy;
       const lane = sheet.rows.some((row) => row.y === y) && { onLaneUntil: Number.POSITIVE_INFINITY };
-      return [{ x: beside.x + gap, y, side: 'right', ...lane } as const, { x: beside.x - gap, y, side: 'left', ...lane } as const];
+      return [
+        { x: labelPoint.x + gap, y, side: 'right', ...lane } as const,
+        { x: labelPoint.x - gap, y, side: 'left', ...lane } as const,
+      ];
     }),
-    colour: ending === 'lost' ? palette.fault : isDetail && emphasis !== 'selected' ? palette.muted : palette.ink,
+    colour: ending === 'lost' ? palette.fault : isDetail && emphasis !== 'selected' ? palette.muted : palette.foreground,
     font: emphasis === 'selected' ? 'bold' : 'plain',
     rank:
       emphasis === 'selected'
         ? RANK.selected
         : isDetail
           ? RANK.detail
-          : isNamed
+          : isLabelledByGroup
             ? RANK.commit
             : isClient
               ? RANK.major
@@ -158,15 +162,15 @@ function groupOf({ message, from, to, at, term, index, count, effect }: Extract<
 }
 
 /** The points of an arrow midway between two lanes, the nearest to the receiver first, and then some others. */
-function glyphSpots({ rows, pitch }: Sheet, { from, to }: Arrow): Point[] {
-  const at = (share: number) => ({ x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) });
-  const sharesAt = (offset: number) =>
+function glyphSpots({ rows, pitch }: LayoutContext, { from, to }: Arrow): Point[] {
+  const at = (fraction: number) => ({ x: from.x + fraction * (to.x - from.x), y: from.y + fraction * (to.y - from.y) });
+  const fractionsAt = (offset: number) =>
     rows
       .map(({ y }) => (y + offset * pitch - from.y) / (to.y - from.y))
-      .filter((share) => share > 0 && share < 1)
+      .filter((fraction) => fraction > 0 && fraction < 1)
       .sort((a, b) => b - a);
-  const shares = (pitch > 50 ? [0.5, 0.28, 0.72] : [0.5]).flatMap(sharesAt);
-  return (shares.length > 0 ? shares : [0.5]).map(at);
+  const fractions = (pitch > 50 ? [0.5, 0.28, 0.72] : [0.5]).flatMap(fractionsAt);
+  return (fractions.length > 0 ? fractions : [0.5]).map(at);
 }
 
 function glyphOf(event: Transfer): GlyphKind {

@@ -30,8 +30,8 @@ export function createOccupancy(bounds: Box): Occupancy {
     addLine(from, to) {
       const steps = Math.max(1, Math.ceil(Math.max(Math.abs(to.x - from.x), Math.abs(to.y - from.y)) / CELL));
       for (let step = 0; step <= steps; step++) {
-        const share = step / steps;
-        const cell = rowOf(from.y + share * (to.y - from.y)) * columns + columnOf(from.x + share * (to.x - from.x));
+        const fraction = step / steps;
+        const cell = rowOf(from.y + fraction * (to.y - from.y)) * columns + columnOf(from.x + fraction * (to.x - from.x));
         if (cells[cell] !== RESERVED) cells[cell] = LINE;
       }
     },

@@ -12,8 +12,8 @@ import type {
 import type { GlyphKind } from '../../stage/canvas/messageGlyphs.ts';
 
 export interface Palette {
-  readonly paper: string;
-  readonly ink: string;
+  readonly background: string;
+  readonly foreground: string;
   /** Secondary text, and client lanes. */
   readonly muted: string;
   readonly rule: string;
@@ -110,7 +110,7 @@ export interface Target {
 }
 
 /** The content of one painted canvas. */
-export interface Picture {
+export interface DiagramScene {
   /** The area of the lanes, between the names and below the axis. */
   readonly plot: Box;
   /** Back to front, clipped to the plot. */
@@ -119,7 +119,7 @@ export interface Picture {
   readonly frame: readonly Primitive[];
 }
 
-export interface Diagram extends Picture {
+export interface Diagram extends DiagramScene {
   readonly targets: readonly Target[];
   /** Some shown kinds have too many events, and are drawn as ticks. */
   readonly isFolded: boolean;

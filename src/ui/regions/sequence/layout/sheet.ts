@@ -37,7 +37,7 @@ const MAX_COSTS = [0, 0.04, 0.22, 0.3, 0.5, 1, 1];
 /** The cost of each step down a label's list of anchors. */
 const ANCHOR_COST = 0.004;
 
-export interface Sheet extends DiagramInput {
+export interface LayoutContext extends DiagramInput {
   readonly plot: Box;
   readonly rows: readonly LaneRow[];
   /** The distance between two rows. */
@@ -62,7 +62,7 @@ const NARROW = 600;
 /** The opacity of what is outside the selected event's causal cone. */
 export const FADED = 0.2;
 
-export function createSheet(input: DiagramInput): Sheet {
+export function createLayoutContext(input: DiagramInput): LayoutContext {
   const { width, height, fontSize, labels, range, measure } = input;
   const isNarrow = width < NARROW;
   const top = fontSize + 8;
@@ -100,10 +100,10 @@ export function createSheet(input: DiagramInput): Sheet {
 }
 
 /** The clients above the members. Of many clients, those that are active in the range have rows, and the rest share one. */
-function laneGroups({ index, range, members, filter }: DiagramInput, room: number): readonly (readonly Lane[])[] {
+function laneGroups({ index, range, members, filter }: DiagramInput, availableRows: number): readonly (readonly Lane[])[] {
   const memberRows = Array.from({ length: members }, (_, i) => [i + 1]);
   const clients = filter.hidden.includes('client') ? [] : sequenceClients(index).map((client) => -client);
-  const capacity = Math.max(1, Math.min(MAX_CLIENT_ROWS, room));
+  const capacity = Math.max(1, Math.min(MAX_CLIENT_ROWS, availableRows));
   if (clients.length <= Math.min(capacity, MAX_IDLE_ROWS)) return [...clients.map((lane) => [lane]), ...memberRows];
   const isActive = (lane: Lane) => sampleEvents(index, range, 1, { kinds: ['client'], lanes: [lane], isLost: false })[0] !== -1;
   const own = clients.filter(isActive).slice(0, clients.length <= capacity ? capacity : capacity - 1);
@@ -113,14 +113,14 @@ function laneGroups({ index, range, members, filter }: DiagramInput, room: numbe
 
 export type Emphasis = 'selected' | 'normal' | 'faded';
 
-export function emphasisOf({ highlight }: Sheet, event: SequenceEvent): Emphasis {
+export function emphasisOf({ highlight }: LayoutContext, event: SequenceEvent): Emphasis {
   if (highlight === undefined) return 'normal';
   if (highlight.isSelected(event)) return 'selected';
   return highlight.cone === undefined || highlight.cone.includes(event.id) ? 'normal' : 'faded';
 }
 
 /** The x of a time, kept just outside the plot. At a high zoom the true value is millions of px away. */
-export function clampedX({ xOf, plot }: Pick<Sheet, 'xOf' | 'plot'>, time: number): number {
+export function clampedX({ xOf, plot }: Pick<LayoutContext, 'xOf' | 'plot'>, time: number): number {
   return Math.max(plot.x - 2, Math.min(plot.x + plot.width + 2, xOf(time)));
 }
 
@@ -128,20 +128,20 @@ export function clampedX({ xOf, plot }: Pick<Sheet, 'xOf' | 'plot'>, time: numbe
  * Whether a lane's label may stand above (-1) or below (1) it. Where the lanes are close it stands above only, because a text between
  * two lanes could belong to either.
  */
-export function sidesOf({ pitch, fontSize, rows }: Sheet, y: number): readonly (1 | -1)[] {
+export function sidesOf({ pitch, fontSize, rows }: LayoutContext, y: number): readonly (1 | -1)[] {
   return pitch > 3.2 * fontSize || y === rows.at(-1)?.y ? [-1, 1] : [-1];
 }
 
 /** Positions on a lane between two x, from left to right. A label there cannot be mistaken for another lane's. */
-export function anchorsOnLane({ fontSize }: Sheet, y: number, from: number, to: number): LabelAnchor[] {
+export function anchorsOnLane({ fontSize }: LayoutContext, y: number, from: number, to: number): LabelAnchor[] {
   const count = Math.min(40, Math.floor((to - from) / fontSize));
   return Array.from({ length: count }, (_, i) => ({ x: from + (i + 0.8) * fontSize, y, side: 'right', onLaneUntil: to }));
 }
 
 /** Places the labels by rank, and within a rank the long texts first, each where it crosses the fewest lines. Omits what does not fit. */
-export function placeLabels(sheet: Sheet): void {
+export function placeLabels(context: LayoutContext): void {
   const groups = new Map<LabelRequest | string, LabelRequest[]>();
-  for (const request of sheet.labelRequests) {
+  for (const request of context.labelRequests) {
     const key = request.group ?? request;
     groups.set(key, [...(groups.get(key) ?? []), request]);
   }
@@ -153,13 +153,13 @@ export function placeLabels(sheet: Sheet): void {
   const placed = new Set<readonly LabelRequest[]>();
   for (const { group, rank, text } of attempts.sort((a, b) => b.rank - a.rank || a.choice - b.choice)) {
     const requests = group.filter((request) => request.rank === rank);
-    if (!placed.has(group) && placeLabel(sheet, requests, text)) placed.add(group);
+    if (!placed.has(group) && placeLabel(context, requests, text)) placed.add(group);
   }
 }
 
 /** Places the text at the best anchor of any of the requests. */
-function placeLabel(sheet: Sheet, requests: readonly LabelRequest[], text: string): boolean {
-  const { occupancy, layers, targets, measure, fontSize, palette } = sheet;
+function placeLabel(context: LayoutContext, requests: readonly LabelRequest[], text: string): boolean {
+  const { occupancy, layers, targets, measure, fontSize, palette } = context;
   const height = 0.7 * fontSize;
   const options = requests.flatMap((request) => {
     const width = measure(text, request.font);
@@ -179,7 +179,7 @@ function placeLabel(sheet: Sheet, requests: readonly LabelRequest[], text: strin
   const { request, box, y, isOnLane } = best;
   const { colour, font, id } = request;
   const { width } = box;
-  if (isOnLane) layers.lanes.push({ type: 'box', ...box, x: box.x - 3, width: width + 6, colour: palette.paper });
+  if (isOnLane) layers.lanes.push({ type: 'box', ...box, x: box.x - 3, width: width + 6, colour: palette.background });
   occupancy.addBox({ x: box.x - 3, y: box.y - 1.5, width: width + 6, height: height + 3 });
   layers.labels.push({ type: 'text', x: box.x, y, text, colour, font, hasHalo: true });
   if (id !== undefined) targets.push({ id, from: { x: box.x, y }, to: { x: box.x + width, y } });

@@ -35,16 +35,20 @@ export function CallLabel({ frame, layout, captions, walls }: CallLabelProps) {
   const hasInspector = useHasInspector();
   const run = useRun();
   const call = labelledCall(frame);
-  const slow = memberPairs(placedOrdinals(layout))
+  const slowLinks = memberPairs(placedOrdinals(layout))
     .filter(([a, b]) => linkDelayOf(frame, a, b) !== undefined && cutState(frame, a, b) !== 'both')
     .map(([a, b]) => `${a} ${b} ${cutState(frame, a, b)}`);
-  const places = useLabelPositions(layout, captions, walls, slow.join());
+  const labelPositionOf = useLabelPositions(layout, captions, walls, slowLinks.join());
   if (call === undefined || !isPlaced(layout, call.member)) return undefined;
   const text = formatCallFrame(call);
   const state = describeCallState(frame, call, messages, call.id <= run.exampleCalls, run.recording().reads.get(call.id));
   const width = (Math.max(estimateTextWidth(text), estimateTextWidth(state)) * 7.3 * layout.charWidth + 8) * layout.scale;
   const others = [...new Set(frame.calls.map((other) => other.member))];
-  const at = places(call.member, width, others.filter((other) => other !== call.member && isPlaced(layout, other)).toSorted());
+  const at = labelPositionOf(
+    call.member,
+    width,
+    others.filter((other) => other !== call.member && isPlaced(layout, other)).toSorted(),
+  );
   if (at === undefined) return undefined;
   return (
     <p className={styles.call} style={{ left: at.x, top: at.y }} data-state={call.state}>
@@ -88,19 +92,19 @@ function useLabelPositions(
   layout: StageLayout,
   captions: CallLabelProps['captions'],
   walls: CallLabelProps['walls'],
-  slow: string,
+  slowLinks: string,
 ) {
   return useMemo(() => {
-    const latencyLabels = slow.split(',').flatMap((link) => {
+    const latencyLabels = slowLinks.split(',').flatMap((link) => {
       const [a, b, cut] = link.split(' ');
       return b === undefined ? [] : [latencyLabelRect(linkSegment(layout, Number(a), Number(b)), layout, cut !== 'none')];
     });
-    const taken = [...captions, ...latencyLabels];
+    const occupied = [...captions, ...latencyLabels];
     const cache = new Map<string, Point | undefined>();
     return (member: number, width: number, others: readonly number[]) => {
       const key = `${member} ${width} ${others}`;
-      if (!cache.has(key)) cache.set(key, callLabelPosition(layout, member, width, { captions: taken, walls, others }));
+      if (!cache.has(key)) cache.set(key, callLabelPosition(layout, member, width, { captions: occupied, walls, others }));
       return cache.get(key);
     };
-  }, [layout, captions, walls, slow]);
+  }, [layout, captions, walls, slowLinks]);
 }

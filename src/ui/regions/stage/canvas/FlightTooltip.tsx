@@ -33,9 +33,9 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
   const [clicked, setClicked] = useState<FlightHit | undefined>(undefined);
   const pressed = useRef<FlightHit | undefined>(undefined);
   const isSelected = useSelection(({ selected }) => selected?.type === 'flight' && selected.flight === clicked?.flight.id);
-  const under = (event: PointerEvent): FlightHit | undefined => {
+  const hitTest = (event: PointerEvent): FlightHit | undefined => {
     const rect = event.currentTarget.getBoundingClientRect();
-    const reach = event.pointerType === 'touch' ? Math.max(TOUCH_RADIUS, layout.glyph) : layout.glyph * 0.6;
+    const hitRadius = event.pointerType === 'touch' ? Math.max(TOUCH_RADIUS, layout.glyph) : layout.glyph * 0.6;
     const point = { x: event.clientX - rect.left, y: event.clientY - rect.top };
     const { playing, factor } = run.state();
     const isInspecting = isInspectorShown(panels.getState());
@@ -43,7 +43,7 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
     const frame = run.frame();
     // Heartbeats cross every link all the time, so they would catch clicks that are meant to cut it.
     const flights = playing && !isInspecting ? frame.flights.filter(({ kind }) => !kind.startsWith('heartbeat')) : frame.flights;
-    return hitTestFlights({ flights, walls: frame.walls, time: run.playhead() }, layout, point, reach, lag);
+    return hitTestFlights({ flights, walls: frame.walls, time: run.playhead() }, layout, point, hitRadius, lag);
   };
   /** During playback the scissors in the middle of a link take priority, since the user cannot avoid passing messages. */
   const isOnScissors = (event: PointerEvent): boolean => {
@@ -57,13 +57,13 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
     flight,
     clicked: isSelected && !hasInspector ? clicked : undefined,
     hover(event) {
-      if (event.pointerType !== 'touch') setFlight(under(event)?.flight.id);
+      if (event.pointerType !== 'touch') setFlight(hitTest(event)?.flight.id);
     },
     leave: () => setFlight(undefined),
     press(event) {
       // Members and controls take priority over messages.
       const isOnControl = event.target instanceof Element && event.target.closest(CONTROLS_SELECTOR) !== null;
-      pressed.current = isOnControl || isOnScissors(event) ? undefined : under(event);
+      pressed.current = isOnControl || isOnScissors(event) ? undefined : hitTest(event);
     },
     click() {
       const hit = pressed.current;
@@ -100,7 +100,7 @@ export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
   const { selection } = useApp();
   const popups = usePopups();
   const hasInspector = useHasInspector();
-  const flight = frame.flights.find((flying) => flying.id === tip.flight);
+  const flight = frame.flights.find((each) => each.id === tip.flight);
   const place = flight && flightPosition(flight, run.playhead(), layout, placeWalls(frame.walls, layout), false);
   const hit = flight === undefined || place === undefined ? tip.clicked : { flight, at: place };
   // The user may have rewound to before the message was sent.
@@ -108,7 +108,7 @@ export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
   const { at } = hit;
   const { from, to, term } = hit.flight;
   const name = (member: number) => frame.members[member - 1]?.name ?? '';
-  const refused = refusalOn(frame, hit.flight);
+  const rejection = refusalOn(frame, hit.flight);
   const badge = faultBadgeOf(hit.flight);
   const close = () => {
     tip.leave();
@@ -117,10 +117,10 @@ export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
   return (
     <StageAnchor center={at} radius={layout.glyph / 2}>
       {(anchor) => (
-        <popups.Tooltip anchor={anchor} side="top" look="label" onEscape={close}>
+        <popups.Tooltip anchor={anchor} side="top" variant="label" onEscape={close}>
           <b>{describeFlight(hit.flight, messages.flight)}</b>
           <span>{messages.flightRoute(name(from), name(to), term)}</span>
-          {refused !== undefined && <span>{headline.refused(refused)}</span>}
+          {rejection !== undefined && <span>{headline.refused(rejection)}</span>}
           {badge !== undefined && <span>{messages.effects[badge]}</span>}
           {at.fate === 'dead' && <span>{messages.lost}</span>}
           {hasInspector && <span>{messages.clickToInspect}</span>}

@@ -55,14 +55,14 @@ export function StageCanvas({ className, layout, shaded, highlighted }: StageCan
     const options: PaintOptions = { layout, colours, shaded, highlighted, paused, scale: devicePixelRatio };
     const isUnchanged = shallow(options, before);
     const frame = run.frame();
-    const picture = canvasDelta(last, frame);
+    const delta = canvasDelta(last, frame);
     current.options = options;
     current.frame = frame;
     client.send({
       ...(isUnchanged ? {} : { options }),
-      ...(picture === undefined ? {} : { picture }),
+      ...(delta === undefined ? {} : { delta }),
       time: run.playhead(),
-      moves: run.state().playing,
+      isPlaying: run.state().playing,
     });
   }
   usePainter(sendUpdate, worker === undefined ? 'frame' : 'second');
@@ -117,10 +117,10 @@ const HUES = 8;
 function readColours(tokens: Tokens): StageColours {
   return {
     hues: Array.from({ length: HUES + 1 }, (_, hue) => tokens.termColour(hue)),
-    ink: tokens.text('--text'),
-    ink2: tokens.text('--text-2'),
-    on: tokens.text('--on-term'),
-    paper: tokens.text('--page'),
+    foreground: tokens.text('--text'),
+    foreground2: tokens.text('--text-2'),
+    onTerm: tokens.text('--on-term'),
+    background: tokens.text('--page'),
     stage: tokens.text('--stage'),
     shaded: tokens.text('--shaded'),
     fault: tokens.text('--fault'),

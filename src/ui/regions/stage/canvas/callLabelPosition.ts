@@ -33,7 +33,7 @@ export function callLabelPosition(
   const path = callPath(layout, member);
   const height = 36 * layout.scale;
   // Keeps clear of the request's glyph anywhere on the path.
-  const beside = Math.max(16, layout.glyph / 2 + 5);
+  const sideOffset = Math.max(16, layout.glyph / 2 + 5);
   const otherPathPoints = others.flatMap((other) => {
     const path = callPath(layout, other);
     return SAMPLES.map((t) => onCurve(path, t));
@@ -51,9 +51,9 @@ export function callLabelPosition(
   let bestCost = Number.POSITIVE_INFINITY;
   for (let step = 2; step <= 19; step += 0.25) {
     for (const side of [1, -1, 0]) {
-      const on = onCurve(path, step / 20);
-      const x = side === 0 ? on.x - width / 2 : side > 0 ? on.x + beside : on.x - beside - width;
-      const rect: Rect = { x, y: on.y - height / 2, width, height };
+      const pathPoint = onCurve(path, step / 20);
+      const x = side === 0 ? pathPoint.x - width / 2 : side > 0 ? pathPoint.x + sideOffset : pathPoint.x - sideOffset - width;
+      const rect: Rect = { x, y: pathPoint.y - height / 2, width, height };
       if (!isFree(rect)) continue;
       // Prefers the right of the path, then the left, then the path itself; and positions near the prompt.
       const crossed = otherPathPoints.some((point) => contains(rect, point));

@@ -20,7 +20,7 @@ export type CanvasCall = Pick<CallFrame, 'kind' | 'member' | 'sentAt' | 'arrives
 
 /** The ring around a member. A leader's shows which voters it has recently heard from; any other shows the election timer. */
 export interface Ring extends Pick<MemberFrame, 'ordinal' | 'term' | 'health' | 'timerFrom' | 'timerAt' | 'heardAt'> {
-  readonly leads: boolean;
+  readonly isLeader: boolean;
   /** µs */
   readonly electionTimeout: number;
   /** Ordinals of all voters. */
@@ -52,10 +52,10 @@ export interface PaintOptions {
 export interface StageColours {
   /** Indexed by a term's hue (src/ui/core/theme/termHue.ts). */
   readonly hues: readonly string[];
-  readonly ink: string;
-  readonly ink2: string;
-  readonly on: string;
-  readonly paper: string;
+  readonly foreground: string;
+  readonly foreground2: string;
+  readonly onTerm: string;
+  readonly background: string;
   readonly stage: string;
   readonly shaded: string;
   readonly fault: string;
@@ -70,7 +70,7 @@ export interface CanvasDelta extends Partial<Omit<CanvasState, 'flights'>> {
   readonly flights?: {
     /** Added or changed messages; each replaces the one with the same id. */
     readonly changed: readonly Flight[];
-    readonly gone: readonly number[];
+    readonly removed: readonly number[];
   };
 }
 
@@ -80,7 +80,7 @@ export function canvasDelta(before: Frame | undefined, frame: Frame): CanvasDelt
   if (frame.flights !== before?.flights) delta.flights = diffFlights(before?.flights ?? [], frame.flights);
   if (frame.walls !== before?.walls) delta.walls = frame.walls;
   if (frame.cut !== before?.cut) delta.cut = frame.cut;
-  if (frame.calls !== before?.calls) delta.calls = frame.calls.map(flyingCall);
+  if (frame.calls !== before?.calls) delta.calls = frame.calls.map(toCanvasCall);
   if (frame.members !== before?.members) {
     delta.members = frame.members.map(({ health }) => ({ health }));
     delta.rings = ringsOf(frame);
@@ -93,19 +93,19 @@ function diffFlights(before: readonly Flight[], flights: readonly Flight[]): Non
   const ids = new Set(flights.map((flight) => flight.id));
   return {
     changed: flights.filter((flight) => !known.has(flight)),
-    gone: before.filter((flight) => !ids.has(flight.id)).map((flight) => flight.id),
+    removed: before.filter((flight) => !ids.has(flight.id)).map((flight) => flight.id),
   };
 }
 
-export function applyCanvasDelta(picture: CanvasState, { flights: delta, ...rest }: CanvasDelta): CanvasState {
-  if (delta === undefined) return { ...picture, ...rest };
-  const flights = new Map(picture.flights.map((flight) => [flight.id, flight]));
-  for (const id of delta.gone) flights.delete(id);
+export function applyCanvasDelta(state: CanvasState, { flights: delta, ...rest }: CanvasDelta): CanvasState {
+  if (delta === undefined) return { ...state, ...rest };
+  const flights = new Map(state.flights.map((flight) => [flight.id, flight]));
+  for (const id of delta.removed) flights.delete(id);
   for (const flight of delta.changed) flights.set(flight.id, flight);
-  return { ...picture, ...rest, flights: [...flights.values()] };
+  return { ...state, ...rest, flights: [...flights.values()] };
 }
 
-function flyingCall({ kind, member, sentAt, arrivesAt, answer, state, endedAt }: CallFrame): CanvasCall {
+function toCanvasCall({ kind, member, sentAt, arrivesAt, answer, state, endedAt }: CallFrame): CanvasCall {
   return { kind, member, sentAt, arrivesAt, answer, state, endedAt };
 }
 
@@ -121,7 +121,7 @@ function ringsOf(frame: Frame): readonly Ring[] {
       timerFrom,
       timerAt,
       heardAt,
-      leads: role === 'leader',
+      isLeader: role === 'leader',
       electionTimeout: timingOf(frame, ordinal).electionTimeout,
       voters,
     }));

@@ -103,17 +103,17 @@ export function hexagon(pen: Pen, r: number): void {
   ]);
 }
 
-export function crown(pen: Pen, width: number, foot: number): void {
+export function leaderMark(pen: Pen, width: number, baseY: number): void {
   const h = width * 0.62;
   const k = width / 2;
   shape(pen, [
-    [-k * 0.82, foot],
-    [-k, foot - h * 0.72],
-    [-k * 0.44, foot - h * 0.36],
-    [0, foot - h],
-    [k * 0.44, foot - h * 0.36],
-    [k, foot - h * 0.72],
-    [k * 0.82, foot],
+    [-k * 0.82, baseY],
+    [-k, baseY - h * 0.72],
+    [-k * 0.44, baseY - h * 0.36],
+    [0, baseY - h],
+    [k * 0.44, baseY - h * 0.36],
+    [k, baseY - h * 0.72],
+    [k * 0.82, baseY],
   ]);
 }
 

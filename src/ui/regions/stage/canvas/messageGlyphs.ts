@@ -7,9 +7,9 @@ import {
   capsule,
   circle,
   cross,
-  crown,
   diamond,
   hexagon,
+  leaderMark,
   line,
   type Pen,
   tick,
@@ -22,9 +22,9 @@ export interface GlyphStyle {
   /** Main colour: the term's hue, or the text colour for client calls. */
   readonly colour: string;
   /** Colour of details drawn on top of `colour`. */
-  readonly on: string;
+  readonly onColour: string;
   /** Fill of hollow glyphs: the stage's background at that point. */
-  readonly ground: string;
+  readonly background: string;
   readonly text: string;
   readonly mono: string;
 }
@@ -44,27 +44,27 @@ export function glyphExtent(kind: GlyphKind): number {
  * @param size side of its box in px; under 23 a count becomes up to three pips
  * @param count entries carried, for appends; shown from 1
  */
-export function drawGlyph(pen: Pen, kind: GlyphKind, size: number, count: number, ink: GlyphStyle): void {
+export function drawGlyph(pen: Pen, kind: GlyphKind, size: number, count: number, style: GlyphStyle): void {
   pen.save();
   pen.scale(size / 24, size / 24);
   pen.lineCap = 'round';
   pen.lineJoin = 'round';
   pen.lineWidth = 2;
-  pen.strokeStyle = ink.colour;
-  pen.fillStyle = ink.colour;
+  pen.strokeStyle = style.colour;
+  pen.fillStyle = style.colour;
   const hollow = () => {
-    pen.fillStyle = ink.ground;
+    pen.fillStyle = style.background;
     pen.fill();
     pen.stroke();
-    pen.fillStyle = ink.colour;
+    pen.fillStyle = style.colour;
   };
   const big = size >= 24;
   switch (kind) {
     case 'append':
       box(pen, 11, 8.5);
       pen.fill();
-      if (big) label(pen, String(Math.max(1, count)), ink.on, ink.mono);
-      else pips(pen, count, ink.on);
+      if (big) label(pen, String(Math.max(1, count)), style.onColour, style.mono);
+      else drawCountDots(pen, count, style.onColour);
       break;
     case 'commit':
       box(pen, 10, 7.5);
@@ -105,7 +105,7 @@ export function drawGlyph(pen: Pen, kind: GlyphKind, size: number, count: number
     case 'voteRefused':
       circle(pen, 10);
       pen.fill();
-      pen.strokeStyle = ink.on;
+      pen.strokeStyle = style.onColour;
       pen.lineWidth = 2.4;
       if (kind === 'voteGranted') tick(pen, 0.8);
       else cross(pen, 0.78);
@@ -120,12 +120,12 @@ export function drawGlyph(pen: Pen, kind: GlyphKind, size: number, count: number
     case 'snapshot':
       hexagon(pen, 11);
       hollow();
-      if (big && count > 0) label(pen, String(count), ink.text, ink.mono); // its index
+      if (big && count > 0) label(pen, String(count), style.text, style.mono); // its index
       break;
     case 'timeoutNow':
       circle(pen, 10.5);
       hollow();
-      crown(pen, 12, 4);
+      leaderMark(pen, 12, 4);
       pen.fill();
       break;
     case 'forward':
@@ -161,7 +161,7 @@ export function drawGlyph(pen: Pen, kind: GlyphKind, size: number, count: number
     case 'error':
       bubble(pen, 1);
       pen.fill();
-      pen.strokeStyle = ink.on;
+      pen.strokeStyle = style.onColour;
       pen.lineWidth = 2.2;
       pen.translate(0, -2);
       if (kind === 'answer') tick(pen, 0.62);
@@ -194,10 +194,10 @@ export function drawHalo(pen: Pen, kind: GlyphKind, size: number, fault: string)
 }
 
 /** Draws a slash through a message that was lost. */
-export function drawSlash(pen: Pen, kind: GlyphKind, size: number, fault: string, ground: string): void {
+export function drawSlash(pen: Pen, kind: GlyphKind, size: number, fault: string, background: string): void {
   const k = (size / 24) * (glyphExtent(kind) < 10 ? 0.72 : 1);
   pen.lineCap = 'round';
-  pen.strokeStyle = ground;
+  pen.strokeStyle = background;
   pen.lineWidth = 5 * k;
   line(pen, [-11.5 * k, 10 * k], [11.5 * k, -10 * k]);
   pen.strokeStyle = fault;
@@ -214,14 +214,14 @@ export function faultBadgeOf({ fault, lostAt }: Pick<Flight, 'fault' | 'lostAt'>
 }
 
 /** Draws a disc at a glyph's upper left: pause bars, the hands of a clock, or an equals sign. */
-export function drawFaultBadge(pen: Pen, badge: FaultBadge, size: number, fault: string, ground: string): void {
+export function drawFaultBadge(pen: Pen, badge: FaultBadge, size: number, fault: string, background: string): void {
   const k = size / 24;
   const at = (x: number, y: number): [number, number] => [(x - 11) * k, (y - 11) * k];
   pen.beginPath();
   pen.arc(...at(0, 0), 7 * k, 0, 2 * Math.PI);
   pen.fillStyle = fault;
   pen.fill();
-  pen.strokeStyle = ground;
+  pen.strokeStyle = background;
   pen.lineWidth = 1.8 * k;
   pen.lineCap = 'round';
   for (const side of [-2, 2]) {
@@ -232,25 +232,25 @@ export function drawFaultBadge(pen: Pen, badge: FaultBadge, size: number, fault:
 }
 
 /** Draws a pill with a glyph and the number of such messages on a link. */
-export function drawCountPill(pen: Pen, kind: GlyphKind, count: number, scale: number, ink: GlyphStyle): void {
+export function drawCountPill(pen: Pen, kind: GlyphKind, count: number, scale: number, style: GlyphStyle): void {
   const text = `×${count}`;
   const size = 20 * scale;
   const width = size + text.length * 7.4 * scale + 14;
   pen.save();
   pen.beginPath();
   capsule(pen, width, size + 6);
-  pen.fillStyle = ink.ground;
+  pen.fillStyle = style.background;
   pen.fill();
-  pen.strokeStyle = ink.colour;
+  pen.strokeStyle = style.colour;
   pen.lineWidth = 1.5;
   pen.stroke();
-  pen.fillStyle = ink.text;
-  pen.font = `600 ${12 * scale}px ${ink.mono}`;
+  pen.fillStyle = style.text;
+  pen.font = `600 ${12 * scale}px ${style.mono}`;
   pen.textAlign = 'left';
   pen.textBaseline = 'alphabetic';
   pen.fillText(text, -width / 2 + size + 8, 4.3 * scale);
   pen.translate(-width / 2 + size / 2 + 4, 0);
-  drawGlyph(pen, kind, size, 1, ink);
+  drawGlyph(pen, kind, size, 1, style);
   pen.restore();
 }
 
@@ -262,7 +262,7 @@ function label(pen: Pen, text: string, colour: string, mono: string): void {
   pen.fillText(text, 0, 4.4);
 }
 
-function pips(pen: Pen, count: number, colour: string): void {
+function drawCountDots(pen: Pen, count: number, colour: string): void {
   const shown = Math.max(1, Math.min(3, count));
   pen.fillStyle = colour;
   for (let i = 0; i < shown; i++) {

@@ -33,17 +33,17 @@ export interface StagePalette extends Omit<StageColours, 'hues' | 'shaded'> {
 }
 
 export interface StageScene {
-  readonly picture: CanvasState;
+  readonly state: CanvasState;
   readonly time: number;
   readonly layout: StageLayout;
-  readonly ink: StagePalette;
+  readonly palette: StagePalette;
   readonly glyphs: GlyphCache;
   /** Device pixels per px. */
   readonly scale: number;
   /** Id of the highlighted message; 0 = none. */
   readonly highlighted: number;
   /** Background colour at a point: the stage's, or the shading of an island without a quorum. */
-  ground(point: Point): string;
+  backgroundAt(point: Point): string;
 }
 
 /** Above this many messages of one lane (sender, receiver, kind and term), they become dots and a pill shows their count. */
@@ -54,24 +54,24 @@ export const MAX_GLYPHS = 300;
 const TRAIL = 28;
 
 export function paintStage(pen: StagePen, scene: StageScene): void {
-  paintRings(pen, scene.picture.rings, scene.time, scene.layout, scene.ink);
+  paintRings(pen, scene.state.rings, scene.time, scene.layout, scene.palette);
   paintFlights(pen, scene);
   paintCalls(pen, scene);
 }
 
 /** Paints the messages between members. */
 function paintFlights(pen: StagePen, scene: StageScene): void {
-  const { picture, layout } = scene;
-  const walls = placeWalls(picture.walls, layout);
+  const { state, layout } = scene;
+  const walls = placeWalls(state.walls, layout);
   const placed: { readonly flight: Flight; readonly at: FlightPosition }[] = [];
   /** The messages that wait at the same point of a link are drawn as the oldest, with their count. */
   const queues = new Map<string, { readonly flight: Flight; readonly at: FlightPosition; count: number }>();
-  for (const flight of picture.flights) {
-    const at = flightPosition(flight, scene.time, layout, walls, isLossExplained(picture, flight));
+  for (const flight of state.flights) {
+    const at = flightPosition(flight, scene.time, layout, walls, isLossExplained(state, flight));
     if (at === undefined) continue;
     if (faultBadgeOf(flight) === 'held' && scene.time >= (flight.course?.until ?? 0)) {
       const point = `${flight.from}>${flight.to} ${flight.course?.end}`;
-      const queue = queues.get(point) ?? { flight, at: { ...at, flown: 0 }, count: 0 };
+      const queue = queues.get(point) ?? { flight, at: { ...at, travelled: 0 }, count: 0 };
       queue.count++;
       queues.set(point, queue);
     } else placed.push({ flight, at });
@@ -132,32 +132,38 @@ function laneOf(flight: Flight): string {
 }
 
 /** Whether a cut link or a crashed receiver already shows why the message will be lost. */
-function isLossExplained(picture: CanvasState, flight: Flight): boolean {
-  return isCut(picture, flight.from, flight.to) || picture.members[flight.to - 1]?.health !== 'up';
+function isLossExplained(state: CanvasState, flight: Flight): boolean {
+  return isCut(state, flight.from, flight.to) || state.members[flight.to - 1]?.health !== 'up';
 }
 
 function glyphStyleAt(scene: StageScene, colour: string, at: Point): GlyphStyle {
-  return { colour, on: scene.ink.on, ground: scene.ground(at), text: scene.ink.ink, mono: scene.ink.mono };
+  return {
+    colour,
+    onColour: scene.palette.onTerm,
+    background: scene.backgroundAt(at),
+    text: scene.palette.foreground,
+    mono: scene.palette.mono,
+  };
 }
 
 function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPosition): void {
   const kind = glyphKind(flight);
-  const ink = glyphStyleAt(scene, scene.ink.hue(flight.term), at);
+  const style = glyphStyleAt(scene, scene.palette.hue(flight.term), at);
   pen.save();
   pen.translate(at.x, at.y);
   pen.globalAlpha = at.opacity;
   const k = scene.layout.glyph / 24;
-  if (at.fate !== 'dead') paintTrail(pen, at, (glyphExtent(kind) + 2) * k, ink.colour, k);
-  if (kind === 'snapshot') drawGlyph(pen, kind, scene.layout.glyph * 1.25, flight.index, ink);
-  else paintGlyph(pen, scene, kind, scene.layout.glyph, flight.count, ink);
-  if (at.fate === 'doomed') drawHalo(pen, kind, scene.layout.glyph, scene.ink.fault);
-  if (at.fate === 'dead') drawSlash(pen, kind, scene.layout.glyph, scene.ink.fault, ink.ground);
+  if (at.fate !== 'dead') paintTrail(pen, at, (glyphExtent(kind) + 2) * k, style.colour, k);
+  if (kind === 'snapshot') drawGlyph(pen, kind, scene.layout.glyph * 1.25, flight.index, style);
+  else paintGlyph(pen, scene, kind, scene.layout.glyph, flight.count, style);
+  if (at.fate === 'doomed') drawHalo(pen, kind, scene.layout.glyph, scene.palette.fault);
+  if (at.fate === 'dead') drawSlash(pen, kind, scene.layout.glyph, scene.palette.fault, style.background);
   const badge = faultBadgeOf(flight);
-  if (badge !== undefined) drawFaultBadge(pen, badge, scene.layout.glyph, scene.ink.fault, ink.ground);
+  if (badge !== undefined) drawFaultBadge(pen, badge, scene.layout.glyph, scene.palette.fault, style.background);
   if (scene.highlighted === flight.id) {
     pen.beginPath();
     pen.arc(0, 0, scene.layout.glyph * 0.68, 0, 2 * Math.PI);
-    pen.strokeStyle = scene.ink.ink;
+    pen.strokeStyle = scene.palette.foreground;
     pen.lineWidth = 2;
     pen.stroke();
   }
@@ -166,7 +172,7 @@ function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: Fligh
 
 /** The trail is limited to the distance travelled, so that it never reaches into the sender's ring. */
 function paintTrail(pen: StagePen, at: FlightPosition, start: number, colour: string, k: number): void {
-  const end = Math.min(start + TRAIL, at.flown);
+  const end = Math.min(start + TRAIL, at.travelled);
   if (end <= start + 1) return;
   pen.beginPath();
   pen.moveTo(-at.dx * start, -at.dy * start);
@@ -177,9 +183,9 @@ function paintTrail(pen: StagePen, at: FlightPosition, start: number, colour: st
   pen.stroke();
 }
 
-function paintGlyph(pen: StagePen, scene: StageScene, kind: GlyphKind, size: number, count: number, ink: GlyphStyle): void {
-  const bitmap = pen.drawImage && scene.glyphs.bitmap(kind, size, count, ink, scene.scale);
-  if (bitmap === undefined) drawGlyphWithBackdrop(pen, kind, size, count, ink);
+function paintGlyph(pen: StagePen, scene: StageScene, kind: GlyphKind, size: number, count: number, style: GlyphStyle): void {
+  const bitmap = pen.drawImage && scene.glyphs.bitmap(kind, size, count, style, scene.scale);
+  if (bitmap === undefined) drawGlyphWithBackdrop(pen, kind, size, count, style);
   else {
     const side = glyphSide(size);
     pen.drawImage?.(bitmap, -side / 2, -side / 2, side, side);
@@ -189,7 +195,7 @@ function paintGlyph(pen: StagePen, scene: StageScene, kind: GlyphKind, size: num
 /** @param sideOffset offset to the right of the direction of travel, px, which separates the two directions */
 function paintDot(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPosition, sideOffset: number): void {
   pen.globalAlpha = at.opacity;
-  pen.fillStyle = at.fate === 'dead' ? scene.ink.fault : scene.ink.hue(flight.term);
+  pen.fillStyle = at.fate === 'dead' ? scene.palette.fault : scene.palette.hue(flight.term);
   pen.beginPath();
   pen.arc(at.x - at.dy * sideOffset, at.y + at.dx * sideOffset, 2.6, 0, 2 * Math.PI);
   pen.fill();
@@ -202,7 +208,7 @@ function paintPill(pen: StagePen, scene: StageScene, { flight, count }: Pill, fr
   const at = along(linkSegment(scene.layout, Math.min(from, to), Math.max(from, to)), fraction);
   pen.save();
   pen.translate(at.x, at.y);
-  drawCountPill(pen, glyphKind(flight), count, scene.layout.scale, glyphStyleAt(scene, scene.ink.hue(flight.term), at));
+  drawCountPill(pen, glyphKind(flight), count, scene.layout.scale, glyphStyleAt(scene, scene.palette.hue(flight.term), at));
   pen.restore();
 }
 
@@ -214,7 +220,7 @@ export interface CallPosition {
   /** Fraction of the path between the prompt and the glyph, 0 … 1. */
   readonly progress: number;
   /** The request waits at its member. */
-  readonly waits: boolean;
+  readonly isWaiting: boolean;
 }
 
 /** The path of client calls from the prompt to a member's ring. */
@@ -236,16 +242,16 @@ export function callPosition(call: CanvasCall, time: number, layout: StageLayout
   if (time < call.sentAt) return undefined;
   const { answer } = call;
   if (answer !== undefined && time >= answer.sentAt && time <= answer.arrivesAt) {
-    const back = (time - answer.sentAt) / Math.max(1, answer.arrivesAt - answer.sentAt);
+    const responseProgress = (time - answer.sentAt) / Math.max(1, answer.arrivesAt - answer.sentAt);
     const kind = call.kind === 'watch' ? 'watch' : answer.ok ? 'answer' : 'error';
-    return { kind, ...onCurve(path, 1 - back), progress: 1 - back, waits: false };
+    return { kind, ...onCurve(path, 1 - responseProgress), progress: 1 - responseProgress, isWaiting: false };
   }
   if (time < call.arrivesAt) {
-    const out = (time - call.sentAt) / Math.max(1, call.arrivesAt - call.sentAt);
-    return { kind: 'request', ...onCurve(path, out), progress: out, waits: false };
+    const requestProgress = (time - call.sentAt) / Math.max(1, call.arrivesAt - call.sentAt);
+    return { kind: 'request', ...onCurve(path, requestProgress), progress: requestProgress, isWaiting: false };
   }
-  const over = call.state !== 'open' && time >= call.endedAt;
-  if (over || (answer !== undefined && call.kind !== 'watch' && time > answer.arrivesAt)) return undefined;
+  const hasEnded = call.state !== 'open' && time >= call.endedAt;
+  if (hasEnded || (answer !== undefined && call.kind !== 'watch' && time > answer.arrivesAt)) return undefined;
   const sideOffset = rank * layout.glyph * 1.1;
   const { control, to } = path;
   const length = Math.max(1, Math.hypot(to.x - control.x, to.y - control.y));
@@ -254,7 +260,7 @@ export function callPosition(call: CanvasCall, time: number, layout: StageLayout
     x: to.x + ((to.y - control.y) / length) * -sideOffset,
     y: to.y + ((to.x - control.x) / length) * sideOffset,
     progress: 1,
-    waits: true,
+    isWaiting: true,
   };
 }
 
@@ -267,24 +273,24 @@ export const MAX_WAITING_BUBBLES = 2;
 
 /** Paints client requests and responses, with a dotted path back to the prompt. */
 function paintCalls(pen: StagePen, scene: StageScene): void {
-  const { picture, layout, ink } = scene;
+  const { state, layout, palette } = scene;
   const size = Math.round(layout.glyph * 1.06);
-  const flying: CallPosition[] = [];
+  const inFlight: CallPosition[] = [];
   const waiting = new Map<string, CanvasCall[]>();
   const paths = new Map<number, CallPosition>();
-  for (const call of picture.calls) {
+  for (const call of state.calls) {
     const at = callPosition(call, scene.time, layout, 0);
     if (at === undefined) continue;
-    if (at.waits) {
+    if (at.isWaiting) {
       const group = `${call.member}${at.kind}`;
       waiting.set(group, [...(waiting.get(group) ?? []), call]);
-    } else flying.push(at);
+    } else inFlight.push(at);
     // An open watch may last for hours, so it gets no path. All other calls to a member share one.
-    if (at.waits && call.kind === 'watch') continue;
+    if (at.isWaiting && call.kind === 'watch') continue;
     const known = paths.get(call.member);
-    if (known === undefined || at.waits) paths.set(call.member, at);
+    if (known === undefined || at.isWaiting) paths.set(call.member, at);
   }
-  for (const [member, at] of paths) paintPath(pen, callPath(layout, member), at, layout.glyph * 0.7, ink);
+  for (const [member, at] of paths) paintPath(pen, callPath(layout, member), at, layout.glyph * 0.7, palette);
   const ranks = new Map<number, number>();
   for (const calls of waiting.values()) {
     const shown = calls.length > MAX_WAITING_BUBBLES ? calls.slice(0, 1) : calls;
@@ -297,12 +303,12 @@ function paintCalls(pen: StagePen, scene: StageScene): void {
       if (calls.length > MAX_WAITING_BUBBLES) paintCount(pen, scene, at, size, calls.length);
     }
   }
-  for (const at of flying) {
-    if (flying.length <= MAX_CALL_BUBBLES) paintBubble(pen, scene, at, size);
+  for (const at of inFlight) {
+    if (inFlight.length <= MAX_CALL_BUBBLES) paintBubble(pen, scene, at, size);
     else {
       pen.beginPath();
       pen.arc(at.x, at.y, 3, 0, 2 * Math.PI);
-      pen.fillStyle = ink.ink;
+      pen.fillStyle = palette.foreground;
       pen.fill();
     }
   }
@@ -311,19 +317,22 @@ function paintCalls(pen: StagePen, scene: StageScene): void {
 function paintBubble(pen: StagePen, scene: StageScene, at: CallPosition, size: number): void {
   pen.save();
   pen.translate(at.x, at.y);
-  paintGlyph(pen, scene, at.kind, size, 0, { ...glyphStyleAt(scene, scene.ink.ink, at), on: scene.ink.paper });
+  paintGlyph(pen, scene, at.kind, size, 0, {
+    ...glyphStyleAt(scene, scene.palette.foreground, at),
+    onColour: scene.palette.background,
+  });
   pen.restore();
 }
 
 function paintCount(pen: StagePen, scene: StageScene, at: Point, size: number, count: number): void {
-  pen.fillStyle = scene.ink.ink;
-  pen.font = `600 ${12 * scene.layout.scale}px ${scene.ink.mono}`;
+  pen.fillStyle = scene.palette.foreground;
+  pen.font = `600 ${12 * scene.layout.scale}px ${scene.palette.mono}`;
   pen.textAlign = 'left';
   pen.textBaseline = 'middle';
   pen.fillText(`×${count}`, at.x + size * 0.6, at.y);
 }
 
-function paintPath(pen: StagePen, path: Curve, at: CallPosition, clearance: number, ink: StagePalette): void {
+function paintPath(pen: StagePen, path: Curve, at: CallPosition, clearance: number, palette: StagePalette): void {
   const length = Math.max(1, Math.hypot(path.to.x - path.from.x, path.to.y - path.from.y));
   const end = at.progress - clearance / length;
   if (end <= 0) return;
@@ -331,7 +340,7 @@ function paintPath(pen: StagePen, path: Curve, at: CallPosition, clearance: numb
   pen.beginPath();
   pen.moveTo(part.from.x, part.from.y);
   pen.quadraticCurveTo(part.control.x, part.control.y, part.to.x, part.to.y);
-  pen.strokeStyle = ink.ink;
+  pen.strokeStyle = palette.foreground;
   pen.lineWidth = 2;
   pen.lineCap = 'round';
   pen.setLineDash([0.1, 7]);

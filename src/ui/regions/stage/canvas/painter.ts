@@ -23,21 +23,21 @@ export function createPainter(canvas: Paintable): Painter {
   const glyphs = createGlyphCache();
   const pen = canvas.getContext('2d');
   let options: PaintOptions | undefined;
-  let ink: StagePalette | undefined;
-  let picture: CanvasState = { flights: [], calls: [], walls: [], cut: [], members: [], rings: [] };
+  let palette: StagePalette | undefined;
+  let state: CanvasState = { flights: [], calls: [], walls: [], cut: [], members: [], rings: [] };
   return {
     setOptions(next) {
       if (options?.colours !== next.colours || options.scale !== next.scale) {
         glyphs.clear();
-        ink = paletteOf(next.colours);
+        palette = paletteOf(next.colours);
       }
       options = next;
     },
     update(delta) {
-      picture = applyCanvasDelta(picture, delta);
+      state = applyCanvasDelta(state, delta);
     },
     paint(time) {
-      if (options === undefined || ink === undefined || pen === null) return;
+      if (options === undefined || palette === undefined || pen === null) return;
       const { layout, colours, shaded, highlighted, paused, scale } = options;
       const width = Math.round(layout.box.width * scale);
       const height = Math.round(layout.box.height * scale);
@@ -47,20 +47,19 @@ export function createPainter(canvas: Paintable): Painter {
       pen.setTransform(scale, 0, 0, scale, 0, 0);
       pen.clearRect(0, 0, layout.box.width, layout.box.height);
       paintStage(pen, {
-        picture:
-          paused.length === 0 ? picture : { ...picture, rings: picture.rings.filter((ring) => !paused.includes(ring.ordinal)) },
+        state: paused.length === 0 ? state : { ...state, rings: state.rings.filter((ring) => !paused.includes(ring.ordinal)) },
         time,
         layout,
-        ink,
+        palette,
         glyphs,
         scale,
         highlighted,
-        ground: (point) => (shaded.some((polygon) => inside(polygon, point)) ? colours.shaded : colours.stage),
+        backgroundAt: (point) => (shaded.some((polygon) => inside(polygon, point)) ? colours.shaded : colours.stage),
       });
     },
   };
 }
 
 function paletteOf(colours: StageColours): StagePalette {
-  return { ...colours, hue: (term) => colours.hues[termHue(term)] ?? colours.ink2 };
+  return { ...colours, hue: (term) => colours.hues[termHue(term)] ?? colours.foreground2 };
 }

@@ -12,9 +12,9 @@ export interface PainterClient {
 export function mainThreadPainter(canvas: HTMLCanvasElement): PainterClient {
   const painter = createPainter(canvas as Paintable);
   return {
-    send({ options, picture, time }) {
+    send({ options, delta, time }) {
       if (options !== undefined) painter.setOptions(options);
-      if (picture !== undefined) painter.update(picture);
+      if (delta !== undefined) painter.update(delta);
       if (time !== undefined) painter.paint(time);
     },
   };
@@ -26,7 +26,7 @@ export function mainThreadPainter(canvas: HTMLCanvasElement): PainterClient {
  */
 export function workerPainter(worker: Worker, canvas: HTMLCanvasElement): PainterClient {
   const offscreen = canvas.transferControlToOffscreen();
-  worker.postMessage({ canvas: offscreen, letters: fontsInUse() } satisfies PainterUpdate, [offscreen]);
+  worker.postMessage({ canvas: offscreen, fonts: fontsInUse() } satisfies PainterUpdate, [offscreen]);
   let layout: StageLayout | undefined;
   let optionsSent = 0;
   worker.addEventListener('message', ({ data }: MessageEvent<PainterReply>) => {

@@ -10,12 +10,12 @@ import { createPlayheadInterpolator } from './playheadInterpolator.ts';
 export interface PainterUpdate {
   readonly canvas?: OffscreenCanvas;
   readonly options?: PaintOptions;
-  readonly picture?: CanvasDelta;
+  readonly delta?: CanvasDelta;
   readonly time?: number;
   /** Whether playback is running. */
-  readonly moves?: boolean;
+  readonly isPlaying?: boolean;
   /** Fonts that the page has loaded. A worker has its own font set and must load them again. */
-  readonly letters?: readonly WebFont[];
+  readonly fonts?: readonly WebFont[];
 }
 
 /** A message to the main thread: 'ready' once, then the number of `PaintOptions` updates that have been painted. */
@@ -44,10 +44,10 @@ scope.addEventListener('message', ({ data }) => {
     painter?.setOptions(data.options);
     optionsReceived++;
   }
-  if (data.picture !== undefined) painter?.update(data.picture);
-  if (data.letters !== undefined) void loadWorkerFonts(data.letters);
-  if (data.time !== undefined) interpolator.update(data.time, performance.now(), data.moves ?? false);
-  if (data.options !== undefined || data.picture !== undefined) paintedTime = undefined;
+  if (data.delta !== undefined) painter?.update(data.delta);
+  if (data.fonts !== undefined) void loadWorkerFonts(data.fonts);
+  if (data.time !== undefined) interpolator.update(data.time, performance.now(), data.isPlaying ?? false);
+  if (data.options !== undefined || data.delta !== undefined) paintedTime = undefined;
   scheduleDraw();
 });
 scope.postMessage('ready');
@@ -71,11 +71,11 @@ function draw(): void {
     // What was just painted is on screen by the next animation frame.
     requestAnimationFrame(() => scope.postMessage(painted));
   }
-  if (interpolator.moves(now)) scheduleDraw();
+  if (interpolator.isMoving(now)) scheduleDraw();
 }
 
-async function loadWorkerFonts(letters: readonly WebFont[]): Promise<void> {
-  for (const face of await loadFontFaces(letters)) scope.fonts?.add(face);
+async function loadWorkerFonts(fonts: readonly WebFont[]): Promise<void> {
+  for (const face of await loadFontFaces(fonts)) scope.fonts?.add(face);
   paintedTime = undefined;
   scheduleDraw();
 }

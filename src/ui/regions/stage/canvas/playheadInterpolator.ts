@@ -15,12 +15,12 @@ const CORRECTION_RATE = 0.15;
 const JUMP_THRESHOLD_MS = 50;
 
 interface PlayheadInterpolator {
-  /** Records a playhead update from the main thread. @param moves whether playback is running */
-  update(time: number, nowMs: number, moves: boolean): void;
+  /** Records a playhead update from the main thread. @param isMoving whether playback is running */
+  update(time: number, nowMs: number, isMoving: boolean): void;
   /** The virtual time to draw now. */
   at(nowMs: number): number;
   /** Whether the time may change in the next frame. */
-  moves(nowMs: number): boolean;
+  isMoving(nowMs: number): boolean;
 }
 
 export function createPlayheadInterpolator(): PlayheadInterpolator {
@@ -31,9 +31,9 @@ export function createPlayheadInterpolator(): PlayheadInterpolator {
   let intervalMs = 0;
   let shown = { time: 0, nowMs: 0 };
   return {
-    update(time, nowMs, moves) {
+    update(time, nowMs, isMoving) {
       const elapsedMs = nowMs - last.nowMs;
-      if (!moves || !last.moves || time < last.time || elapsedMs > MAX_EXTRAPOLATION_MS) {
+      if (!isMoving || !last.moves || time < last.time || elapsedMs > MAX_EXTRAPOLATION_MS) {
         speed = 0;
         shown = { time, nowMs };
       } else if (elapsedMs > 0) {
@@ -42,17 +42,20 @@ export function createPlayheadInterpolator(): PlayheadInterpolator {
         speed += (now - speed) * (isFirst ? 1 : SMOOTHING);
         intervalMs += (elapsedMs - intervalMs) * (isFirst ? 1 : SMOOTHING);
       }
-      last = { time, nowMs, moves };
+      last = { time, nowMs, moves: isMoving };
     },
     at(nowMs) {
       const sinceUpdateMs = Math.min(MAX_EXTRAPOLATION_MS, nowMs - last.nowMs);
-      const due = last.time + speed * (sinceUpdateMs - intervalMs);
+      const targetTime = last.time + speed * (sinceUpdateMs - intervalMs);
       const next = shown.time + speed * (nowMs - shown.nowMs);
       // Never moves backwards, nor past both the last update and the extrapolated time.
-      const near = Math.max(shown.time, Math.min(next + (due - next) * CORRECTION_RATE, Math.max(due, last.time)));
-      shown = { time: Math.abs(due - shown.time) > speed * JUMP_THRESHOLD_MS ? due : near, nowMs };
+      const corrected = Math.max(
+        shown.time,
+        Math.min(next + (targetTime - next) * CORRECTION_RATE, Math.max(targetTime, last.time)),
+      );
+      shown = { time: Math.abs(targetTime - shown.time) > speed * JUMP_THRESHOLD_MS ? targetTime : corrected, nowMs };
       return shown.time;
     },
-    moves: (nowMs) => last.moves && nowMs - last.nowMs < MAX_EXTRAPOLATION_MS,
+    isMoving: (nowMs) => last.moves && nowMs - last.nowMs < MAX_EXTRAPOLATION_MS,
   };
 }

@@ -16,7 +16,7 @@ interface RingColours {
   readonly rule2: string;
 }
 
-export function paintRings(pen: Pen, rings: readonly Ring[], time: number, layout: StageLayout, ink: RingColours): void {
+export function paintRings(pen: Pen, rings: readonly Ring[], time: number, layout: StageLayout, colours: RingColours): void {
   if (layout.small) return;
   const width = Math.max(2.5, layout.radius * 0.062);
   for (const ring of rings) {
@@ -24,19 +24,19 @@ export function paintRings(pen: Pen, rings: readonly Ring[], time: number, layou
     const { x, y } = positionOf(layout, ring.ordinal);
     pen.save();
     pen.translate(x, y);
-    if (ring.leads) paintVoterContact(pen, ring, time, layout.outer, width, ink);
-    else paintTimer(pen, ring, time, layout, width, ink);
+    if (ring.isLeader) paintVoterContact(pen, ring, time, layout.outer, width, colours);
+    else paintTimer(pen, ring, time, layout, width, colours);
     pen.restore();
   }
 }
 
 /** One arc per other voter: solid if the leader has heard from it within an election timeout, otherwise dashed. */
-function paintVoterContact(pen: Pen, ring: Ring, time: number, outer: number, width: number, ink: RingColours): void {
+function paintVoterContact(pen: Pen, ring: Ring, time: number, outer: number, width: number, colours: RingColours): void {
   const heard = recentlyHeard(ring, ring.voters, time, ring.electionTimeout);
   const span = (SPAN - GAP * (heard.length - 1)) / Math.max(1, heard.length);
   heard.forEach((isHeard, i) => {
     const from = FIRST + i * (span + GAP);
-    pen.strokeStyle = isHeard ? ink.hue(ring.term) : ink.rule2;
+    pen.strokeStyle = isHeard ? colours.hue(ring.term) : colours.rule2;
     pen.lineWidth = isHeard ? width : 2;
     pen.lineCap = isHeard ? 'round' : 'butt';
     pen.setLineDash(isHeard ? [] : [2, 5]);
@@ -47,16 +47,16 @@ function paintVoterContact(pen: Pen, ring: Ring, time: number, outer: number, wi
 }
 
 /** The time left on the election timer, as an arc whose end runs back to the top. */
-function paintTimer(pen: Pen, ring: Ring, time: number, { outer, radius }: StageLayout, width: number, ink: RingColours): void {
+function paintTimer(pen: Pen, ring: Ring, time: number, { outer, radius }: StageLayout, width: number, colours: RingColours): void {
   const left = timerLeft(ring, time);
   if (left === undefined) return;
   const degrees = Math.max(0.5, 359.9 * left);
   pen.lineCap = 'butt';
-  pen.strokeStyle = ink.rule;
+  pen.strokeStyle = colours.rule;
   pen.lineWidth = 1;
   arc(pen, outer, 0, 360);
   pen.stroke();
-  pen.strokeStyle = pen.fillStyle = ink.hue(ring.term);
+  pen.strokeStyle = pen.fillStyle = colours.hue(ring.term);
   pen.lineWidth = width;
   arc(pen, outer, 0, degrees);
   pen.stroke();

@@ -42,14 +42,14 @@ export function callAt({ calls }: Pick<Frame, 'calls'>, time: number, layout: St
   for (const call of calls) {
     const at = callPosition(call, time, layout, 0);
     if (at === undefined) continue;
-    const key = at.waits ? `${call.member}${at.kind}` : call.id;
+    const key = at.isWaiting ? `${call.member}${at.kind}` : call.id;
     groups.set(key, [...(groups.get(key) ?? []), { call, at }]);
   }
   const ranks = new Map<number, number>();
   for (const group of groups.values()) {
     for (const { call, at } of group.length > MAX_WAITING_BUBBLES ? group.slice(0, 1) : group) {
       const rank = ranks.get(call.member) ?? 0;
-      if (at.waits) ranks.set(call.member, rank + 1);
+      if (at.isWaiting) ranks.set(call.member, rank + 1);
       const { x, y } = callPosition(call, time, layout, rank) ?? at;
       if (Math.hypot(x - point.x, y - point.y) <= layout.glyph * 0.55) return call.id;
     }

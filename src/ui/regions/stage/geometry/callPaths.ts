@@ -24,11 +24,11 @@ function callCurve(place: MemberPosition, members: readonly MemberPosition[], pr
   const length = Math.max(1, Math.hypot(place.x - from.x, place.y - from.y));
   const nx = (place.y - from.y) / length;
   const ny = -(place.x - from.x) / length;
-  let best: { readonly curve: Curve; readonly room: number } | undefined;
+  let best: { readonly curve: Curve; readonly clearance: number } | undefined;
   for (let bend = 0; bend <= 12; bend++) {
     for (const side of bend === 0 ? [0] : [1, -1]) {
-      const by = side * bend * 0.07 * length;
-      const control = { x: middle.x + nx * by, y: middle.y + ny * by };
+      const offset = side * bend * 0.07 * length;
+      const control = { x: middle.x + nx * offset, y: middle.y + ny * offset };
       const end = Math.max(1, Math.hypot(place.x - control.x, place.y - control.y));
       const to = { x: place.x + ((control.x - place.x) / end) * stop, y: place.y + ((control.y - place.y) / end) * stop };
       const curve = { from, control, to };
@@ -42,7 +42,7 @@ function callCurve(place: MemberPosition, members: readonly MemberPosition[], pr
         }
       }
       if (clearance >= clear) return curve;
-      if (best === undefined || clearance > best.room) best = { curve, room: clearance };
+      if (best === undefined || clearance > best.clearance) best = { curve, clearance: clearance };
     }
   }
   return best?.curve ?? { from, control: middle, to: middle };
@@ -56,10 +56,10 @@ function avoidLabels(
   { members, outer, glyph, box }: RingLayout,
 ): Curve {
   const stop = Math.hypot(curve.to.x - place.x, curve.to.y - place.y);
-  const ahead = Math.atan2(curve.to.y - place.y, curve.to.x - place.x);
+  const baseAngle = Math.atan2(curve.to.y - place.y, curve.to.x - place.x);
   for (let turn = 0; turn <= 24; turn++) {
     for (const side of turn === 0 ? [0] : [1, -1]) {
-      const angle = ahead + (side * turn * Math.PI) / 24;
+      const angle = baseAngle + (side * turn * Math.PI) / 24;
       const to = { x: place.x + stop * Math.cos(angle), y: place.y + stop * Math.sin(angle) };
       const request = { x: to.x - glyph / 2, y: to.y - glyph / 2, width: glyph, height: glyph };
       const isInside = request.x >= 0 && request.y >= 0 && to.x + glyph / 2 <= box.width && to.y + glyph / 2 <= box.height;

@@ -17,7 +17,7 @@ export function hitTestFlights(
   { flights, walls, time }: Pick<Frame, 'flights' | 'walls' | 'time'>,
   layout: StageLayout,
   point: Point,
-  reach: number,
+  hitRadius: number,
   lag: number,
 ): FlightHit | undefined {
   const placed = placeWalls(walls, layout);
@@ -29,9 +29,9 @@ export function hitTestFlights(
     const earlier = flightPosition(flight, Math.max(flight.sentAt, time - lag), layout, placed, false) ?? at;
     const [x, y] = [at.x - point.x, at.y - point.y];
     // How far back along its path the message passed the point most closely.
-    const back = Math.min(Math.max(0, x * at.dx + y * at.dy), at.flown - earlier.flown);
+    const lagDistance = Math.min(Math.max(0, x * at.dx + y * at.dy), at.travelled - earlier.travelled);
     const distance = Math.hypot(x, y);
-    if (Math.hypot(x - back * at.dx, y - back * at.dy) >= reach || distance >= bestDistance) continue;
+    if (Math.hypot(x - lagDistance * at.dx, y - lagDistance * at.dy) >= hitRadius || distance >= bestDistance) continue;
     best = { flight, at };
     bestDistance = distance;
   }

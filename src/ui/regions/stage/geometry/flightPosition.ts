@@ -11,7 +11,7 @@ export interface FlightPosition {
   readonly dx: number;
   readonly dy: number;
   /** Distance travelled, px. */
-  readonly flown: number;
+  readonly travelled: number;
   readonly fate: 'inFlight' | 'doomed' | 'dead';
   /** Opacity: fades from 1 to 0 in the 150 ms after the message is lost. */
   readonly opacity: number;
@@ -63,7 +63,7 @@ export function flightPosition(
   let progress = progressOf(flight, time);
   if (progress < 0) return undefined;
   let fate: FlightPosition['fate'] = 'inFlight';
-  let strength = 1;
+  let opacity = 1;
   if (flight.lostAt === undefined) {
     if (progress > 1) return undefined;
   } else {
@@ -71,11 +71,11 @@ export function flightPosition(
     const end = isSteady
       ? lossFraction(flight, layout, segment, walls, layout.glyph / 2 / length)
       : Math.min(1, progressOf(flight, flight.lostAt));
-    const diedAt = isSteady ? flight.sentAt + end * duration : flight.lostAt;
-    if (isSteady ? progress >= end : time >= diedAt) {
+    const droppedAt = isSteady ? flight.sentAt + end * duration : flight.lostAt;
+    if (isSteady ? progress >= end : time >= droppedAt) {
       fate = 'dead';
-      strength = 1 - (time - diedAt) / FADE;
-      if (strength <= 0) return undefined;
+      opacity = 1 - (time - droppedAt) / FADE;
+      if (opacity <= 0) return undefined;
       progress = end;
     } else if (!isLossExplained) fate = 'doomed';
   }
@@ -85,9 +85,9 @@ export function flightPosition(
     y: at.y,
     dx: (segment.to.x - segment.from.x) / length,
     dy: (segment.to.y - segment.from.y) / length,
-    flown: progress * length,
+    travelled: progress * length,
     fate,
-    opacity: strength,
+    opacity: opacity,
   };
 }
 
@@ -100,18 +100,19 @@ function lossFraction(flight: Flight, layout: StageLayout, segment: Segment, wal
     const at = crossing(centres, wall.segment);
     if (at === undefined) continue;
     const { from, to } = segment;
-    const on = along(centres, at);
+    const crossingPoint = along(centres, at);
     const length = (to.x - from.x) ** 2 + (to.y - from.y) ** 2;
     // As a fraction of the distance from ring to ring. A wall close to a member stops messages at its ring.
-    const fraction = ((on.x - from.x) * (to.x - from.x) + (on.y - from.y) * (to.y - from.y)) / Math.max(1, length);
+    const fraction =
+      ((crossingPoint.x - from.x) * (to.x - from.x) + (crossingPoint.y - from.y) * (to.y - from.y)) / Math.max(1, length);
     return Math.max(0.02, Math.min(0.98, fraction) - half - 0.01);
   }
   const lostAt = flight.lostAt ?? flight.arrivesAt;
   const at = (lostAt - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt);
   // Lost on sending, or half-way, which means on a cut link: it stops before the bars, or they would hide it.
   if (at <= 0 || Math.abs(at - 0.5) < 0.002) {
-    const bars = scissorsFraction(layout, flight.from, flight.to);
-    return Math.max(0.02, bars - half - 10 / Math.hypot(segment.to.x - segment.from.x, segment.to.y - segment.from.y));
+    const cutFraction = scissorsFraction(layout, flight.from, flight.to);
+    return Math.max(0.02, cutFraction - half - 10 / Math.hypot(segment.to.x - segment.from.x, segment.to.y - segment.from.y));
   }
   return Math.min(1, at);
 }

@@ -11,11 +11,11 @@ export function latencyLabelPosition(segment: Segment, layout: StageLayout, isCu
   const { box, scale, charWidth, glyph } = layout;
   const { x, y } = along(segment, 0.5);
   const length = Math.max(1, Math.hypot(segment.to.x - segment.from.x, segment.to.y - segment.from.y));
-  const across = { x: (segment.from.y - segment.to.y) / length, y: (segment.to.x - segment.from.x) / length };
-  const inwards = (box.width / 2 - x) * across.x + (box.height / 2 - y) * across.y < 0 ? -1 : 1;
-  const extent = (HALF.width * charWidth * Math.abs(across.x) + HALF.height * Math.abs(across.y) + (isCut ? BAR : 0)) * scale;
-  const away = inwards * (extent + glyph / 2 + 1);
-  return { x: x + away * across.x, y: y + away * across.y };
+  const normal = { x: (segment.from.y - segment.to.y) / length, y: (segment.to.x - segment.from.x) / length };
+  const inwardSign = (box.width / 2 - x) * normal.x + (box.height / 2 - y) * normal.y < 0 ? -1 : 1;
+  const extent = (HALF.width * charWidth * Math.abs(normal.x) + HALF.height * Math.abs(normal.y) + (isCut ? BAR : 0)) * scale;
+  const offset = inwardSign * (extent + glyph / 2 + 1);
+  return { x: x + offset * normal.x, y: y + offset * normal.y };
 }
 
 /** The bounding box of the label. */

@@ -37,8 +37,10 @@ export function turnLabelsFromWalls(layout: StageLayout, cut: readonly (readonly
   const { members, box } = layout;
   const leftward = members.filter((place, i) => {
     const neighbours = [members.at(i - 1), members[(i + 1) % members.length]].filter((other) => other !== undefined);
-    const parted = neighbours.filter((other) => cut.some(([a, b]) => a === place.ordinal && b === other.ordinal));
-    return Math.abs(place.x - box.width / 2) <= 1 && parted.length === 1 && parted.every((other) => other.x > place.x);
+    const cutNeighbours = neighbours.filter((other) => cut.some(([a, b]) => a === place.ordinal && b === other.ordinal));
+    return (
+      Math.abs(place.x - box.width / 2) <= 1 && cutNeighbours.length === 1 && cutNeighbours.every((other) => other.x > place.x)
+    );
   });
   const turned = leftward.length === 0 ? undefined : placeLabels(members, layout, box, leftward);
   return turned === undefined ? layout : { ...layout, members: turned, callPaths: routeCalls({ ...layout, members: turned }) };
@@ -79,8 +81,8 @@ export function scissorsPosition(layout: StageLayout, a: number, b: number): Poi
  * Interpolates between the layouts before and after a membership change; `share` is 0 … 1. New members start at their final
  * position.
  */
-export function interpolateLayout(from: StageLayout, to: StageLayout, share: number): StageLayout {
-  const mix = (a: number, b: number) => a + (b - a) * share;
+export function interpolateLayout(from: StageLayout, to: StageLayout, fraction: number): StageLayout {
+  const mix = (a: number, b: number) => a + (b - a) * fraction;
   const layout = {
     ...to,
     radius: mix(from.radius, to.radius),

@@ -46,13 +46,13 @@ export function labelRects({ x, y, label }: MemberPosition): readonly Rect[] {
   return label === undefined ? [] : [{ ...label, x: x + label.x, y: y + label.y }];
 }
 
-export function crownWidth({ radius, small }: MemberSizes): number {
+export function leaderMarkWidth({ radius, small }: MemberSizes): number {
   return small ? Math.max(14, radius * 0.7) : radius * 0.86;
 }
 
 /** The space reserved for a member's crown, whether or not it is the leader now. */
-export function crownRect(sizes: MemberSizes, { x, y }: Point): Rect {
-  const width = crownWidth(sizes) + 4;
+export function leaderMarkRect(sizes: MemberSizes, { x, y }: Point): Rect {
+  const width = leaderMarkWidth(sizes) + 4;
   const height = width * 0.62;
   return { x: x - width / 2, y: y - sizes.radius * 0.95 - height, width, height };
 }
@@ -61,7 +61,7 @@ export function crownRect(sizes: MemberSizes, { x, y }: Point): Rect {
 export function coversMember(sizes: MemberSizes, place: MemberPosition, rect: Rect): boolean {
   return (
     distanceTo(rect, place) < sizes.outer + 3 ||
-    rectsOverlap(rect, crownRect(sizes, place)) ||
+    rectsOverlap(rect, leaderMarkRect(sizes, place)) ||
     labelRects(place).some((label) => rectsOverlap(rect, label))
   );
 }
@@ -81,5 +81,5 @@ export function discOutline({ outer }: MemberSizes, place: Point): readonly Poin
 
 /** Points whose convex hull contains a member with its crown and label. */
 export function memberOutline(sizes: MemberSizes, place: MemberPosition): readonly Point[] {
-  return [...discOutline(sizes, place), ...[crownRect(sizes, place), ...labelRects(place)].flatMap(corners)];
+  return [...discOutline(sizes, place), ...[leaderMarkRect(sizes, place), ...labelRects(place)].flatMap(corners)];
 }

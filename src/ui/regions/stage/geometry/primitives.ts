@@ -180,8 +180,8 @@ export function inside(polygon: readonly Point[], point: Point): boolean {
   return true;
 }
 
-export function grow(rect: Rect, by: number): Rect {
-  return { x: rect.x - by, y: rect.y - by, width: rect.width + 2 * by, height: rect.height + 2 * by };
+export function grow(rect: Rect, margin: number): Rect {
+  return { x: rect.x - margin, y: rect.y - margin, width: rect.width + 2 * margin, height: rect.height + 2 * margin };
 }
 
 export function rectsOverlap(a: Rect, b: Rect): boolean {

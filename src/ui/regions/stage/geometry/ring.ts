@@ -3,7 +3,7 @@
  * do not fit, members shrink, then lose their mini logs, then their captions. The shape never changes.
  */
 import type { MemberPosition, MemberSizes, RingLayout } from './layoutTypes.ts';
-import { coversMember, crownRect, labelRects, labelSize, MIN_MINI_LOG_RADIUS, memberSizes } from './memberBounds.ts';
+import { coversMember, labelRects, labelSize, leaderMarkRect, MIN_MINI_LOG_RADIUS, memberSizes } from './memberBounds.ts';
 import {
   type Box,
   corners,
@@ -56,7 +56,7 @@ export function fitRing(ordinals: readonly number[], box: Box, base: number): Ri
   }
   for (let radius = Math.min(preferred, 18); ; radius--) {
     const sizes = memberSizes(radius, scale, false);
-    const margins = { top: EDGE - crownRect(sizes, ORIGIN).y, bottom: sizes.gap };
+    const margins = { top: EDGE - leaderMarkRect(sizes, ORIGIN).y, bottom: sizes.gap };
     const members = placeOnEllipse({ ordinals, box, base, sizes }, box.width / 2 - sizes.gap, margins);
     if (radius <= MIN_RADIUS || linksAreClear(members, sizes)) return { ...sizes, box, members, prompt };
   }
@@ -106,16 +106,16 @@ interface Margins {
 /** From the smallest: room for labels beside the highest and lowest members, below the lowest, and also above the highest. */
 function marginChoices({ ordinals, box, sizes }: RingParams): readonly Margins[] {
   const height = labelSize(sizes).height + 2 * EDGE;
-  const crown = -crownRect(sizes, ORIGIN).y;
+  const markHeight = -leaderMarkRect(sizes, ORIGIN).y;
   // The label of a member at the very top or bottom moves outwards to clear the link to its neighbour, more so if that is flat.
-  const beside = height + (ordinals.length > 7 || sizes.small ? (sizes.gap + 2) / 2 : 0);
-  const top = Math.max(beside, crown + 2 * EDGE);
-  const bottom = Math.max(ordinals.length % 2 === 0 ? beside : 0, sizes.gap + Math.max(EDGE, (box.height - 300) / 12));
-  const below = sizes.gap + height + 1;
+  const sideLabelMargin = height + (ordinals.length > 7 || sizes.small ? (sizes.gap + 2) / 2 : 0);
+  const top = Math.max(sideLabelMargin, markHeight + 2 * EDGE);
+  const bottom = Math.max(ordinals.length % 2 === 0 ? sideLabelMargin : 0, sizes.gap + Math.max(EDGE, (box.height - 300) / 12));
+  const bottomLabelMargin = sizes.gap + height + 1;
   return [
     { top, bottom },
-    { top, bottom: below },
-    { top: crown + height, bottom: below },
+    { top, bottom: bottomLabelMargin },
+    { top: markHeight + height, bottom: bottomLabelMargin },
   ];
 }
 
@@ -168,7 +168,7 @@ export function placeLabels(
     rect.y >= EDGE &&
     rect.x + rect.width <= box.width - EDGE &&
     rect.y + rect.height <= box.height - EDGE &&
-    !rectsOverlap(rect, crownRect(sizes, place)) &&
+    !rectsOverlap(rect, leaderMarkRect(sizes, place)) &&
     // A label keeps further from other members than from its own, so that its owner is obvious.
     !placed.some((other) => other !== place && coversMember(sizes, other, grow(rect, 8))) &&
     outerLinks.every(
@@ -193,12 +193,12 @@ export function placeLabels(
 function labelCandidates(sizes: MemberSizes, isLeft: boolean, isUpper: boolean): readonly Rect[] {
   const { width, height } = labelSize(sizes);
   const distance = sizes.gap + 2;
-  const vertical = isUpper ? Math.max(distance, 1 - crownRect(sizes, ORIGIN).y) : distance;
+  const vertical = isUpper ? Math.max(distance, 1 - leaderMarkRect(sizes, ORIGIN).y) : distance;
   // Top left corners for the lower right quarter, which the other quarters mirror.
   const origins = [
-    ...[0.5, 0.25].map((share) => [distance, -share * height] as const),
+    ...[0.5, 0.25].map((fraction) => [distance, -fraction * height] as const),
     ...[90, 105, 120, 135, 150, 165].map((degrees) => polar(distance, degrees)),
-    ...[0, 0.125, 0.25, 0.375, 0.5].map((share) => [-share * width, vertical] as const),
+    ...[0, 0.125, 0.25, 0.375, 0.5].map((fraction) => [-fraction * width, vertical] as const),
   ];
   return origins.map(([x, y]) => ({ x: isLeft ? -x - width : x, y: isUpper ? -y - height : y, width, height }));
 }

@@ -13,7 +13,7 @@ export function arcPath(radius: number, from: number, to: number): string {
 }
 
 /** A crown of this width, with the middle of its base at the origin. */
-export function crownPath(width: number): string {
+export function leaderMarkPath(width: number): string {
   const h = width * 0.62;
   const k = width / 2;
   return `M${round(-k * 0.82)} 0L${round(-k)} ${round(-h * 0.72)}L${round(-k * 0.44)} ${round(-h * 0.36)}L0 ${round(-h)}L${round(k * 0.44)} ${round(-h * 0.36)}L${round(k)} ${round(-h * 0.72)}L${round(k * 0.82)} 0Z`;

@@ -29,8 +29,8 @@ export function useBox(element: { readonly current: HTMLElement | null }): Box |
 
 /** Takes the initial size from the first-paint placeholder, which saves a render just for measuring. */
 function firstPaintBox(): Box | undefined {
-  const picture = document.querySelector<SVGSVGElement>('#opening svg');
-  return picture === null ? undefined : { width: picture.width.baseVal.value, height: picture.height.baseVal.value };
+  const placeholder = document.querySelector<SVGSVGElement>('#opening svg');
+  return placeholder === null ? undefined : { width: placeholder.width.baseVal.value, height: placeholder.height.baseVal.value };
 }
 
 export function useLayout(box: Box): StageLayout {

@@ -9,7 +9,7 @@ export function useLayoutTransition(target: StageLayout): StageLayout {
   const [transition, setTransition] = useState<Transition | undefined>(undefined);
   const shown = useRef(target);
   const layout = useMemo(
-    () => (transition?.to === target ? interpolateLayout(transition.from, target, transition.share) : target),
+    () => (transition?.to === target ? interpolateLayout(transition.from, target, transition.fraction) : target),
     [transition, target],
   );
   useLayoutEffect(() => {
@@ -18,7 +18,7 @@ export function useLayoutTransition(target: StageLayout): StageLayout {
     const same = from.members.map((place) => place.ordinal).join() === target.members.map((place) => place.ordinal).join();
     if (from.box !== target.box || same || duration === 0) return;
     let since: number | undefined;
-    setTransition({ from, to: target, share: 0 });
+    setTransition({ from, to: target, fraction: 0 });
     const stop = scheduler.register((_, nowMs) => {
       since ??= nowMs;
       const left = Math.max(0, 1 - (nowMs - since) / duration);
@@ -26,7 +26,7 @@ export function useLayoutTransition(target: StageLayout): StageLayout {
         stop();
         setTransition(undefined);
       } else {
-        setTransition({ from, to: target, share: 1 - left ** 3 });
+        setTransition({ from, to: target, fraction: 1 - left ** 3 });
         scheduler.invalidate();
       }
     }, 'frame');
@@ -42,5 +42,5 @@ interface Transition {
   readonly from: StageLayout;
   readonly to: StageLayout;
   /** Progress, 0 … 1. */
-  readonly share: number;
+  readonly fraction: number;
 }

@@ -43,13 +43,13 @@ export function placeWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: Stage
   const other = ordinals.filter((member) => cut.has(`${ordinals[0]}-${member}`));
   const one = ordinals.filter((member) => !other.includes(member));
   const isTwoWay = memberPairs(ordinals).every(([a, b]) => cut.has(`${a}-${b}`) === (one.includes(a) !== one.includes(b)));
-  const between = isTwoWay ? separate(one, other, layout) : undefined;
-  if (isValid && between?.clear !== true) return drawn;
-  if (between === undefined) return undefined;
-  const line = extendToBox(between.line, layout.box, 8);
+  const separator = isTwoWay ? separate(one, other, layout) : undefined;
+  if (isValid && separator?.clear !== true) return drawn;
+  if (separator === undefined) return undefined;
+  const line = extendToBox(separator.line, layout.box, 8);
   // Preserves the direction: the wall is animated from where the drag began.
-  const near = (point: Point) => Math.hypot(point.x - drawn.from.x, point.y - drawn.from.y);
-  return near(line.from) <= near(line.to) ? line : { from: line.to, to: line.from };
+  const distanceToStart = (point: Point) => Math.hypot(point.x - drawn.from.x, point.y - drawn.from.y);
+  return distanceToStart(line.from) <= distanceToStart(line.to) ? line : { from: line.to, to: line.from };
 }
 
 /** The line between two groups with the widest margin to their discs, crowns and labels (`clear`), or else to their discs. */
@@ -60,8 +60,8 @@ function separate(
 ): { readonly line: Segment; readonly margin: number; readonly clear: boolean } | undefined {
   for (const outline of [memberOutline, discOutline]) {
     const pointsOf = (members: readonly number[]) => members.flatMap((member) => outline(layout, positionOf(layout, member)));
-    const between = widestGap(pointsOf(one), pointsOf(other));
-    if (between !== undefined) return { ...between, clear: outline === memberOutline };
+    const separator = widestGap(pointsOf(one), pointsOf(other));
+    if (separator !== undefined) return { ...separator, clear: outline === memberOutline };
   }
   return undefined;
 }
@@ -111,11 +111,11 @@ export function defaultWall(frame: Frame, layout: StageLayout): DefaultWall | un
       (_, i) => ordinals[(Math.max(0, leader) - shift + i + count) % count] as number, // the modulo keeps it in range
     ).sort((a, b) => a - b);
     const majority = ordinals.filter((m) => !minority.includes(m));
-    const between = separate(minority, majority, layout);
-    if (between === undefined) continue;
+    const separator = separate(minority, majority, layout);
+    if (separator === undefined) continue;
     // A line that has to run over labels is the last resort.
-    const margin = between.clear ? between.margin : between.margin - 10_000;
-    if (best === undefined || margin > best.margin) best = { line: extendToBox(between.line, layout.box, 8), margin, minority };
+    const margin = separator.clear ? separator.margin : separator.margin - 10_000;
+    if (best === undefined || margin > best.margin) best = { line: extendToBox(separator.line, layout.box, 8), margin, minority };
   }
   if (best === undefined) return undefined;
   const line = best.line.from.y <= best.line.to.y ? best.line : { from: best.line.to, to: best.line.from };
@@ -151,6 +151,6 @@ function widestGap(a: readonly Point[], b: readonly Point[]): { readonly line: S
   // Overlapping hulls also have a closest pair of points, so check that the line really separates them.
   const sides = hullA.map((p) => Math.sign(sideOf(line, p)));
   const others = hullB.map((p) => Math.sign(sideOf(line, p)));
-  const clean = sides.every((s) => s === sides[0]) && others.every((s) => s === -(sides[0] ?? 0));
-  return clean ? { line, margin: best.distance / 2 } : undefined;
+  const isSeparating = sides.every((s) => s === sides[0]) && others.every((s) => s === -(sides[0] ?? 0));
+  return isSeparating ? { line, margin: best.distance / 2 } : undefined;
 }

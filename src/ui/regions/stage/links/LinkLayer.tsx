@@ -44,7 +44,7 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, shaded, 
   const views = useFrame(
     (frame) =>
       memberPairs(layout.members.map((place) => place.ordinal)).map(([a, b]) =>
-        linkView(frame, a, b, { layout, offered: showsControls(a, b), draft, waiting, shaded, walls, labelOf }),
+        linkView(frame, a, b, { layout, showsControls: showsControls(a, b), draft, waiting, shaded, walls, labelOf }),
       ),
     sameViews,
   );
@@ -61,8 +61,8 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, shaded, 
     [actions, run, stageTool, leaveLink],
   );
   const onHover = useCallback(
-    (over: { readonly a: number; readonly b: number } | undefined) =>
-      selection.getState().hover(over === undefined ? undefined : { type: 'link', ...over }),
+    (hoveredLink: { readonly a: number; readonly b: number } | undefined) =>
+      selection.getState().hover(hoveredLink === undefined ? undefined : { type: 'link', ...hoveredLink }),
     [selection],
   );
   const { openLink } = menus;

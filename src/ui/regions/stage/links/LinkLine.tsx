@@ -21,28 +21,28 @@ export function LinkLine({
   walled,
   length,
   fraction = 0.5,
-  offered,
+  showsControls,
 }: {
   readonly cut: CutState;
   readonly walled: boolean;
   readonly length: number;
   /** Position of the scissors or the cut bars, 0 … 1. */
   readonly fraction?: number;
-  readonly offered: boolean;
+  readonly showsControls: boolean;
 }) {
   const middle = round(length * (cut === 'forward' ? 1 - fraction : fraction));
   const end = round(length);
   switch (cut) {
     case 'none':
-      return <path className={styles.line} d={offered ? `M0 0H${middle - 18}M${middle + 18} 0H${end}` : `M0 0H${end}`} />;
+      return <path className={styles.line} d={showsControls ? `M0 0H${middle - 18}M${middle + 18} 0H${end}` : `M0 0H${end}`} />;
     case 'both': {
       if (walled) return <path className={styles.dotted} d={`M0 0H${end}`} />;
-      const part = offered ? 24 : 8;
+      const halfGap = showsControls ? 24 : 8;
       return (
         <>
-          <path className={styles.dotted} d={`M0 0H${middle - part}M${end} 0H${middle + part}`} />
-          <path className={styles.bar} data-side="left" d={`M${middle - part} -8V8`} />
-          <path className={styles.bar} data-side="right" d={`M${middle + part} -8V8`} />
+          <path className={styles.dotted} d={`M0 0H${middle - halfGap}M${end} 0H${middle + halfGap}`} />
+          <path className={styles.bar} data-side="left" d={`M${middle - halfGap} -8V8`} />
+          <path className={styles.bar} data-side="right" d={`M${middle + halfGap} -8V8`} />
         </>
       );
     }

@@ -90,7 +90,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       data-link={`${a}-${b}`}
       data-cut={cut}
       data-unreliable={view.rules !== ''}
-      data-leads={view.leads}
+      data-leads={view.isLeaderLink}
       data-offered={view.showsControls}
       data-would-cut={view.wouldCut}
       data-waiting={view.waiting}
@@ -118,7 +118,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
     >
       <g transform={linkTransform(segment)}>
         {view.showsControls && <path className={styles.underlay} d={`M0 0H${round(length)}`} />}
-        <LinkLine cut={cut} walled={view.walled} length={length} fraction={fraction} offered={view.showsControls} />
+        <LinkLine cut={cut} walled={view.walled} length={length} fraction={fraction} showsControls={view.showsControls} />
         {view.waiting === 'cut' && cut === 'none' && (
           <path className={styles.pendingCut} d={`M${round(length * fraction - 8)} -8V8m16 -16V8`} />
         )}
@@ -126,14 +126,14 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
         <path className={styles.hit} d={`M0 0H${round(length)}`} />
       </g>
       {ownRules !== '' && !view.showsControls && <RuleLabel rules={ownRules} segment={segment} layout={layout} />}
-      {view.slowness !== undefined && !isLatencyShared && (
+      {view.latency !== undefined && !isLatencyShared && (
         <text
           className={styles.delayLabel}
           x={round(latencyAt.x)}
           y={round(latencyAt.y + 4 * layout.scale)}
           fontSize={12 * layout.scale}
         >
-          {stage.latency(view.slowness / 1_000)}
+          {stage.latency(view.latency / 1_000)}
         </text>
       )}
     </g>
@@ -194,7 +194,7 @@ export function LinkControls({ view, layout, onPress, onMenu, onHover }: LinkCon
       onPointerLeave={(event) => event.pointerType !== 'touch' && onHover(undefined)}
     >
       <path className={styles.knob} d="M0 -14H24A14 14 0 0 1 24 14H0A14 14 0 0 1 0 -14Z" />
-      {cut === 'none' ? <Scissors /> : <Rejoin />}
+      {cut === 'none' ? <Scissors /> : <HealIcon />}
       <path className={styles.arrow} d="M14.5 -8V8M20 -2L24.5 2.5L29 -2" />
       {/* Clicks in the very middle fall through to the link. */}
       <rect className={styles.part} x={4} y={-14} width={11} height={28} />
@@ -215,7 +215,7 @@ function Scissors() {
   );
 }
 
-function Rejoin() {
+function HealIcon() {
   return (
     <g transform="translate(-9 -9)" className={styles.rejoin}>
       <path d="M5.5 9H12.5" />

@@ -21,8 +21,8 @@ export function SharedLinkLabel({
   total,
   layout: { members, scale },
 }: SharedLinkLabelProps): ReactNode {
-  const { latency: takes, onLinks } = useMessages().stage;
-  const labels = latency === undefined ? [...rules] : [...rules, [takes(latency.time / 1_000), latency.links] as const];
+  const { latency: latencyText, onLinks } = useMessages().stage;
+  const labels = latency === undefined ? [...rules] : [...rules, [latencyText(latency.time / 1_000), latency.links] as const];
   const lines = [...new Set(labels.map(([, links]) => links))].flatMap((count) => [
     onLinks(count, total),
     ...labels.filter(([, links]) => links === count).map(([label]) => label),

@@ -24,11 +24,11 @@ export interface LinkView {
   /** A wall cuts it, so no cut bars are drawn. */
   readonly walled: boolean;
   /** Latency in µs, if the link has been slowed. */
-  readonly slowness: number | undefined;
+  readonly latency: number | undefined;
   /** Short labels of its message rules, oldest first, joined by newlines; '' if it has none. */
   readonly rules: string;
   /** The link is open, both members are up and one is the leader. */
-  readonly leads: boolean;
+  readonly isLeaderLink: boolean;
   /** Shows the hover controls for cutting or healing. */
   readonly showsControls: boolean;
   /** The wall that is being drawn would cut it. */
@@ -40,7 +40,7 @@ export interface LinkView {
 
 interface LinkViewOptions {
   readonly layout: StageLayout;
-  readonly offered: boolean;
+  readonly showsControls: boolean;
   /** Omitted: rules are not shown. */
   readonly labelOf?: (description: ActionDescription) => string;
   /** The wall that is being drawn. */
@@ -53,14 +53,14 @@ interface LinkViewOptions {
 }
 
 export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
-  const { layout, offered, draft, waiting, shaded, walls, labelOf } = options;
+  const { layout, showsControls, draft, waiting, shaded, walls, labelOf } = options;
   const cut = cutState(frame, a, b);
   return {
     a,
     b,
     cut,
     // A fully cut link carries nothing, so its latency is not shown.
-    slowness: cut === 'both' ? undefined : linkDelayOf(frame, a, b),
+    latency: cut === 'both' ? undefined : linkDelayOf(frame, a, b),
     rules:
       cut === 'both' || labelOf === undefined
         ? ''
@@ -68,11 +68,11 @@ export function linkView(frame: Frame, a: number, b: number, options: LinkViewOp
             .map((rule) => labelOf(describeMessageFault(rule)))
             .join('\n'),
     walled: cut === 'both' && isWalled({ walls }, a, b),
-    leads:
+    isLeaderLink:
       cut === 'none' &&
       [a, b].some((end) => isLeaderNow(frame, end)) &&
       [a, b].every((end) => frame.members[end - 1]?.health === 'up'),
-    showsControls: offered,
+    showsControls,
     wouldCut:
       draft !== undefined &&
       crossing({ from: positionOf(layout, a), to: positionOf(layout, b) }, draft) !== undefined &&
@@ -84,11 +84,11 @@ export function linkView(frame: Frame, a: number, b: number, options: LinkViewOp
 
 /** The accessible label of a link: whether it is open, cut or slow. */
 export function describeLink(
-  { a, b, cut, slowness }: Pick<LinkView, 'a' | 'b' | 'cut' | 'slowness'>,
+  { a, b, cut, latency }: Pick<LinkView, 'a' | 'b' | 'cut' | 'latency'>,
   name: (member: number) => string,
   messages: StageMessages,
 ): string {
-  const ms = slowness === undefined ? undefined : slowness / 1_000;
+  const ms = latency === undefined ? undefined : latency / 1_000;
   switch (cut) {
     case 'none':
       return ms === undefined ? messages.linkOpen(name(a), name(b)) : messages.linkSlow(name(a), name(b), ms);

@@ -1,7 +1,7 @@
 /** Finds the faults that cover so many links that a label on each would overlap. They get one label in the middle of the ring. */
 import type { LinkView } from './linkView.ts';
 
-type Labelled = Pick<LinkView, 'cut' | 'rules' | 'slowness'>;
+type Labelled = Pick<LinkView, 'cut' | 'rules' | 'latency'>;
 
 export interface SharedLabels {
   /** The number of links, by the label of a message rule. */
@@ -19,8 +19,8 @@ export function sharedLabels(views: readonly Labelled[], members: number): Share
   const counts = new Map<string, number>();
   for (const view of views) for (const rule of new Set(rulesOf(view))) counts.set(rule, (counts.get(rule) ?? 0) + 1);
   const open = views.filter(({ cut }) => cut !== 'both');
-  const time = open[0]?.slowness;
-  const isUniform = time !== undefined && open.length >= members && open.every(({ slowness }) => slowness === time);
+  const time = open[0]?.latency;
+  const isUniform = time !== undefined && open.length >= members && open.every(({ latency }) => latency === time);
   return {
     rules: new Map([...counts].filter(([, links]) => links >= members)),
     latency: isUniform ? { time, links: open.length } : undefined,

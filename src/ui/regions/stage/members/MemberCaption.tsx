@@ -11,7 +11,7 @@ interface CaptionProps {
   /** Relative to the member's centre. */
   readonly rect: Rect;
   /** The role name; '' = none. */
-  readonly word: string;
+  readonly roleText: string;
   /** Shown if the role name leaves a line free; '' = none. */
   readonly term: string;
 }
@@ -19,9 +19,9 @@ interface CaptionProps {
 /** The number of Latin characters that fit on a line. */
 const LINE_LENGTH = 9;
 
-export function MemberCaption({ layout: { scale, charWidth }, rect, word, term }: CaptionProps) {
+export function MemberCaption({ layout: { scale, charWidth }, rect, roleText, term }: CaptionProps) {
   const [line, size] = [CAPTION.line * scale, CAPTION.size * scale];
-  const lines = [...wrapCaption(word), term].filter((text) => text !== '').slice(0, 2);
+  const lines = [...wrapCaption(roleText), term].filter((text) => text !== '').slice(0, 2);
   const align = labelAlignment(rect);
   const top = rect.y + align.y * (rect.height - lines.length * line);
   return (

@@ -25,14 +25,14 @@ interface MemberLabelProps {
   /** Relative to the member's centre. */
   readonly rect: Rect;
   /** The role name; '' = none. */
-  readonly word: string;
+  readonly roleText: string;
 }
 
-export function MemberLabel({ view, layout: { scale, charWidth }, rect, word }: MemberLabelProps) {
+export function MemberLabel({ view, layout: { scale, charWidth }, rect, roleText }: MemberLabelProps) {
   const align = labelAlignment(rect);
   const textX = round(align.x * rect.width);
   const logX = round(align.x * (rect.width - MINI_LOG.total * scale));
-  const logY = round(ROLE_LINE * scale * (word === '' ? align.y : 1));
+  const logY = round(ROLE_LINE * scale * (roleText === '' ? align.y : 1));
   const { memberValue } = useMessages().stage;
   // The placeholder reserves the width of the message for a missing key.
   const text = pairText(view.followedKey, view.value ?? 'not set');
@@ -44,15 +44,19 @@ export function MemberLabel({ view, layout: { scale, charWidth }, rect, word }: 
     const last = seen.current;
     // Underlines only values applied during playback, not after a seek.
     if (last.index !== view.valueIndex) {
-      const ran = time >= last.time && time - last.time < 200_000;
-      seen.current = { index: view.valueIndex, at: ran && view.valueIndex > last.index ? time : Number.NEGATIVE_INFINITY, time };
+      const isContinuous = time >= last.time && time - last.time < 200_000;
+      seen.current = {
+        index: view.valueIndex,
+        at: isContinuous && view.valueIndex > last.index ? time : Number.NEGATIVE_INFINITY,
+        time,
+      };
     } else last.time = time;
     const since = time - seen.current.at;
     writeAttribute(value.current, 'data-fresh', String(since >= 0 && since < UNDERLINE_DURATION));
   });
   return (
     <g className={styles.label} transform={`translate(${round(rect.x)} ${round(rect.y)})`} data-member-label>
-      {word !== '' && (
+      {roleText !== '' && (
         <text
           className={styles.role}
           x={textX}
@@ -60,10 +64,10 @@ export function MemberLabel({ view, layout: { scale, charWidth }, rect, word }: 
           textAnchor={align.anchor}
           fontSize={14 * scale}
           // Condenses a role name that is too long for the label.
-          textLength={estimateTextWidth(word) * 7 * charWidth * scale > rect.width ? rect.width : undefined}
+          textLength={estimateTextWidth(roleText) * 7 * charWidth * scale > rect.width ? rect.width : undefined}
           lengthAdjust="spacingAndGlyphs"
         >
-          {word}
+          {roleText}
         </text>
       )}
       <g transform={`translate(${logX} ${logY}) scale(${scale})`}>

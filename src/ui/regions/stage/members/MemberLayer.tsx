@@ -39,7 +39,7 @@ export function MemberLayer({ className, layout, menus, followedKey, shaded }: M
         key: followedKey,
         window,
         shaded: shaded.has(member.ordinal),
-        word: (word) =>
+        roleText: (word) =>
           describePendingAction(waiting, member.ordinal, messages) ??
           (isPaused(frame, member.ordinal)
             ? messages.paused
@@ -51,7 +51,7 @@ export function MemberLayer({ className, layout, menus, followedKey, shaded }: M
     (member: number | undefined) => selection.getState().hover(member === undefined ? undefined : { type: 'member', member }),
     [selection],
   );
-  const { members: roving, chosen, openMember } = menus;
+  const { members: roving, selectedMember, openMember } = menus;
   const onMove = useCallback((member: number, pressed: string) => roving.move(String(member), pressed), [roving.move]);
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset
@@ -65,7 +65,7 @@ export function MemberLayer({ className, layout, menus, followedKey, shaded }: M
             view={view}
             place={positionOf(layout, view.ordinal)}
             layout={layout}
-            selected={chosen === view.ordinal}
+            selected={selectedMember === view.ordinal}
             hovered={hovered?.type === 'member' && hovered.member === view.ordinal}
             tabbable={roving.tabbable === String(view.ordinal)}
             label={[

@@ -11,7 +11,7 @@ import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { MIN_MINI_LOG_RADIUS, MIN_TERM_TEXT_RADIUS } from '../geometry/memberBounds.ts';
 import { corners, hull, type Rect } from '../geometry/primitives.ts';
 import { polygonPath, round } from '../geometry/svgPaths.ts';
-import { Crown, Name, nameBaseline } from './CrownAndName.tsx';
+import { LeaderMark, Name, nameBaseline } from './LeaderMarkAndName.tsx';
 import { MachineBadge } from './MachineBadges.tsx';
 import { MemberCaption } from './MemberCaption.tsx';
 import { MemberLabel, VoteTally } from './MemberLabel.tsx';
@@ -43,10 +43,10 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
   const termSize = Math.max(scale === 1 ? 12 : 13 * scale, radius * 0.25);
   const hasTermText = radius >= MIN_TERM_TEXT_RADIUS * scale;
   // The label names any cause other than a crash.
-  const down = view.word === '' ? messages.stopped : messages.down;
-  const term = isUp ? messages.term(view.term) : view.standing === 'joining' ? messages.joining : down;
+  const down = view.roleText === '' ? messages.stopped : messages.down;
+  const term = isUp ? messages.term(view.term) : view.membership === 'joining' ? messages.joining : down;
   // That a member is down is written inside it, or in its label if it does not fit there.
-  const word = view.word === '' && !isUp && !hasTermText ? term : view.word;
+  const roleText = view.roleText === '' && !isUp && !hasTermText ? term : view.roleText;
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
@@ -72,9 +72,9 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       data-role={view.role}
       data-health={view.health}
       data-paused={view.isPaused}
-      data-membership={view.standing}
+      data-membership={view.membership}
       data-catching={view.catchingUp}
-      data-crown={view.crown}
+      data-leader-mark={view.leaderMark}
       data-shaded={view.shaded}
       data-selected={selected}
       data-hovered={hovered}
@@ -90,7 +90,7 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       <circle className={styles.clear} r={gap} />
       <circle className={styles.halo} r={gap} />
       <circle className={styles.focus} r={gap + 2} />
-      <AnimatedCrown leads={leads} crown={view.crown} layout={layout} />
+      <AnimatedLeaderMark leads={leads} leaderMark={view.leaderMark} layout={layout} />
       <MemberShape view={view} layout={layout} />
       <Name view={view} layout={layout} />
       {!small && (hasTermText || isUp) && (
@@ -103,12 +103,12 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       {view.isClockWrong === true && <MachineBadge fault="clock" layout={layout} />}
       {view.isPaused && <PausedBadge layout={layout} />}
       {!small && !view.isPaused && view.catchingUp !== undefined && (
-        <CatchUpBadge ordinal={view.ordinal} how={view.catchingUp} layout={layout} />
+        <CatchUpBadge ordinal={view.ordinal} method={view.catchingUp} layout={layout} />
       )}
       {place.label === undefined ? undefined : layout.hasMiniLogs ? (
-        <MemberLabel view={view} layout={layout} rect={place.label} word={word} />
+        <MemberLabel view={view} layout={layout} rect={place.label} roleText={roleText} />
       ) : (
-        <MemberCaption layout={layout} rect={place.label} word={word} term={small && isUp ? term : ''} />
+        <MemberCaption layout={layout} rect={place.label} roleText={roleText} term={small && isUp ? term : ''} />
       )}
     </g>
   );
@@ -129,26 +129,26 @@ function sameProps(a: MemberNodeProps, b: MemberNodeProps): boolean {
   );
 }
 
-interface AnimatedCrownProps extends Pick<MemberView, 'crown'> {
+interface AnimatedLeaderMarkProps extends Pick<MemberView, 'leaderMark'> {
   readonly leads: boolean;
   readonly layout: StageLayout;
 }
 
 /** Memoized separately: the crown's animation is the costliest part of a member, which re-renders on every log change. */
-const AnimatedCrown = memo(function AnimatedCrown({ leads, crown, layout }: AnimatedCrownProps) {
+const AnimatedLeaderMark = memo(function AnimatedLeaderMark({ leads, leaderMark, layout }: AnimatedLeaderMarkProps) {
   const { tokens } = useApp();
-  const away = { y: -layout.radius * 0.35, opacity: 0 };
+  const hiddenStyle = { y: -layout.radius * 0.35, opacity: 0 };
   return (
     <AnimatePresence initial={false}>
       {leads && (
         <m.g
-          key="crown"
-          initial={away}
+          key="leaderMark"
+          initial={hiddenStyle}
           animate={{ y: 0, opacity: 1 }}
-          exit={away}
+          exit={hiddenStyle}
           transition={{ duration: tokens.px('--dur-cut') / 1000 }}
         >
-          <Crown view={{ crown }} layout={layout} />
+          <LeaderMark view={{ leaderMark }} layout={layout} />
         </m.g>
       )}
     </AnimatePresence>
@@ -178,24 +178,24 @@ export function PausedBadge({ layout: { radius, small } }: { readonly layout: St
  */
 export function CatchUpBadge({
   ordinal,
-  how,
+  method,
   layout,
 }: {
   readonly ordinal: number;
-  readonly how: 'snapshot' | 'log';
+  readonly method: 'snapshot' | 'log';
   readonly layout: StageLayout;
 }) {
   const text = useRef<SVGTextElement>(null);
   usePainter((run) => {
-    const flight = run.frame().flights.find((flying) => flying.kind === 'snapshot' && flying.to === ordinal);
+    const flight = run.frame().flights.find((each) => each.kind === 'snapshot' && each.to === ordinal);
     writeText(text.current, flight === undefined ? '' : `${percentSent(flight, run.playhead())}%`);
   });
   const at = round(layout.radius * 0.78);
   const size = Math.max(layout.scale === 1 ? 1 : 1.4, layout.radius / 45);
   return (
-    <g className={styles.badge} transform={`translate(${at} ${at}) scale(${round(size)})`} data-badge={how}>
+    <g className={styles.badge} transform={`translate(${at} ${at}) scale(${round(size)})`} data-badge={method}>
       <circle className={styles.clear} r={14} />
-      {how === 'snapshot' ? (
+      {method === 'snapshot' ? (
         <>
           <path className={styles.hexagon} d="M0 -12.7L11 -6.4V6.4L0 12.7L-11 6.4V-6.4Z" />
           <text ref={text} className={styles.percent} y={3.4} fontSize={9.5} />

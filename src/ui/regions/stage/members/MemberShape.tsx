@@ -8,7 +8,7 @@ import styles from './MemberShape.module.css';
 import type { MemberView } from './memberView.ts';
 
 /** The fields that decide a member's shape. */
-export type ShapeView = Pick<MemberView, 'name' | 'health' | 'standing' | 'role' | 'votes'>;
+export type ShapeView = Pick<MemberView, 'name' | 'health' | 'membership' | 'role' | 'votes'>;
 
 export function MemberShape({ view, layout }: { readonly view: ShapeView; readonly layout: RingLayout }) {
   const { radius, small } = layout;
@@ -21,12 +21,12 @@ export function MemberShape({ view, layout }: { readonly view: ShapeView; readon
       </>
     );
   }
-  if (view.standing === 'removed')
+  if (view.membership === 'removed')
     return <circle className={styles.stopped} r={radius - 1} strokeWidth={Math.max(1.25, radius / 28)} />;
   if (view.role === 'leader') return <circle className={styles.disc} r={radius} />;
   if (view.votes.length > 1) return <SplitRing view={view} radius={radius} ring={ring} small={small} />;
   const middle = round(radius - ring / 2);
-  if (view.standing !== 'learner') return <circle className={styles.ring} r={middle} strokeWidth={ring} />;
+  if (view.membership !== 'learner') return <circle className={styles.ring} r={middle} strokeWidth={ring} />;
   // A learner's ring is dotted: it receives the log but does not vote.
   const step = round((2 * Math.PI * middle) / (small ? 16 : 30));
   return <circle className={styles.dotted} r={middle} strokeWidth={small ? 2.6 : ring} strokeDasharray={`0 ${step}`} />;

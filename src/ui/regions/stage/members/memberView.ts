@@ -4,10 +4,10 @@ import {
   appliedValue,
   catchUp,
   clockRateOf,
-  crownOf,
   type Frame,
   type Health,
   isPaused,
+  leaderMarkOf,
   type MemberFrame,
   type MembershipStatus,
   type MiniCell,
@@ -36,9 +36,9 @@ export interface MemberView {
   readonly isClockWrong?: boolean;
   readonly role: Role;
   readonly term: number;
-  readonly crown: 'none' | 'solid' | 'hollow';
+  readonly leaderMark: 'none' | 'solid' | 'hollow';
   /** The translated role name; '' = none. */
-  readonly word: string;
+  readonly roleText: string;
   readonly votes: readonly VoteMark[];
   readonly needed: number;
   readonly cells: readonly MiniCell[];
@@ -48,7 +48,7 @@ export interface MemberView {
   readonly valueIndex: number;
   /** It is in an island without a quorum, whose background is shaded. */
   readonly shaded: boolean;
-  readonly standing: MembershipStatus;
+  readonly membership: MembershipStatus;
   /** How the member is catching up, if it is far behind. */
   readonly catchingUp: 'snapshot' | 'log' | undefined;
 }
@@ -57,7 +57,7 @@ interface MemberViewOptions {
   readonly key: string;
   readonly window: readonly number[];
   readonly shaded: boolean;
-  readonly word: (word: RoleLabel | undefined) => string;
+  readonly roleText: (word: RoleLabel | undefined) => string;
 }
 
 export function memberView(frame: Frame, member: MemberFrame, options: MemberViewOptions): MemberView {
@@ -71,11 +71,11 @@ export function memberView(frame: Frame, member: MemberFrame, options: MemberVie
     isClockWrong: clockTextOf(frame, member.ordinal) !== undefined,
     role: member.role,
     term: member.term,
-    crown: crownOf(frame, member),
-    word: options.word(roleLabelOf(frame, member)),
+    leaderMark: leaderMarkOf(frame, member),
+    roleText: options.roleText(roleLabelOf(frame, member)),
     votes: member.health === 'up' ? voteMarks(frame, member) : [],
     needed: frame.quorum,
-    standing: membershipStatusOf(member),
+    membership: membershipStatusOf(member),
     catchingUp: catchUp(frame, member),
     cells: miniCells(member, options.window),
     followedKey: options.key,
@@ -115,15 +115,15 @@ export function describeMachine(frame: Frame, ordinal: number, { machine }: Stag
   return [...(disk === undefined ? [] : [machine[disk]]), ...(clock === undefined ? [] : [machine.clock(clock)])];
 }
 
-export function roleLabel(word: RoleLabel | undefined, messages: StageMessages): string {
-  if (word === undefined) return '';
-  return 'name' in word ? messages[word.type](word.name) : messages[word.type];
+export function roleLabel(label: RoleLabel | undefined, messages: StageMessages): string {
+  if (label === undefined) return '';
+  return 'name' in label ? messages[label.type](label.name) : messages[label.type];
 }
 
 /** A member's role, health or membership status, in one word. */
 export function describeState(view: MemberView, messages: StageMessages): string {
-  if (view.standing !== 'voter') return messages[view.standing];
-  if (view.health === 'stopped' && view.word !== '') return view.word;
+  if (view.membership !== 'voter') return messages[view.membership];
+  if (view.health === 'stopped' && view.roleText !== '') return view.roleText;
   return view.health === 'up' ? messages.role[view.role] : messages[view.health];
 }
 

@@ -9,7 +9,7 @@ export interface MemberPickerSpec {
   /** All are selected initially. */
   readonly members: readonly { readonly ordinal: number; readonly name: string }[];
   /** The button text, note and action for a selection. `act` is undefined if the selection allows none. */
-  readonly offer: (selected: readonly number[]) => {
+  readonly actionFor: (selected: readonly number[]) => {
     readonly text: string;
     readonly note: string;
     readonly act: (() => void) | undefined;
@@ -21,7 +21,7 @@ export function MemberPicker({ choice }: { readonly choice: MemberPickerSpec }) 
   const confirmButton = useRef<HTMLButtonElement>(null);
   useEffect(() => confirmButton.current?.focus(), []); // the menu item that had the focus is gone
   const selected = choice.members.map(({ ordinal }) => ordinal).filter((ordinal) => !deselected.includes(ordinal));
-  const { text, note, act } = choice.offer(selected);
+  const { text, note, act } = choice.actionFor(selected);
   return (
     <div className={styles.choice}>
       <p className={styles.title}>{choice.title}</p>

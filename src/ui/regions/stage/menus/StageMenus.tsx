@@ -15,10 +15,10 @@ interface MenuProps {
 
 /** @param followedKey the key that "Put a key here" writes */
 export function StageMenus({ layout, menus, followedKey }: MenuProps & { readonly followedKey: string }) {
-  const { link, chosen, isMemberMenuOpen, close } = menus;
+  const { link, selectedMember, isMemberMenuOpen, close } = menus;
   if (link !== undefined) return <LinkMenu key={`${link.a}-${link.b}`} link={link} onClose={close} />;
-  if (chosen === undefined || !isMemberMenuOpen) return undefined;
-  return <MemberMenu key={chosen} ordinal={chosen} layout={layout} followedKey={followedKey} onClose={close} />;
+  if (selectedMember === undefined || !isMemberMenuOpen) return undefined;
+  return <MemberMenu key={selectedMember} ordinal={selectedMember} layout={layout} followedKey={followedKey} onClose={close} />;
 }
 
 interface MemberMenuProps {

@@ -77,9 +77,9 @@ function electionItems(
 ): readonly StageMenuItem[] {
   if (!member.isVoter || member.health !== 'up' || isPaused(frame, member.ordinal)) return [];
   const list: StageMenuItem[] = [];
-  const heard = run.scenario.checkQuorum ? leaderHeardByOthers(frame, member) : undefined;
+  const heardLeader = run.scenario.checkQuorum ? leaderHeardByOthers(frame, member) : undefined;
   if (member.role !== 'leader') {
-    const note = heard === undefined ? undefined : messages.timeoutIgnored(heard.name);
+    const note = heardLeader === undefined ? undefined : messages.timeoutIgnored(heardLeader.name);
     const act = chain(() => actions.triggerElectionTimeout([member.ordinal]), onDone);
     list.push({ id: 'timeout', text: messages.timeout, note, icon: 'timer', fault: false, act });
   }
@@ -90,7 +90,7 @@ function electionItems(
   const choice: MemberPickerSpec = {
     title: messages.timersTogether,
     members: timers,
-    offer: (selected) => {
+    actionFor: (selected) => {
       const newest = memberWithNewestLog(timers.filter(({ ordinal }) => selected.includes(ordinal)));
       return {
         text: messages.timeoutTogether(leaders.map(({ name }) => name)),
@@ -130,7 +130,7 @@ function membershipItems(member: MemberFrame, { frame, messages, actions, onDone
     id: string,
     text: string,
     icon: StageMenuItem['icon'],
-    against: string | undefined,
+    disabledReason: string | undefined,
     act: () => void,
     change: RequestNeed = { type: 'any' },
   ): StageMenuItem => ({
@@ -138,9 +138,9 @@ function membershipItems(member: MemberFrame, { frame, messages, actions, onDone
     text,
     icon,
     fault: false,
-    disabledReason: against,
-    note: against === undefined ? noteFor(change) : undefined,
-    act: against === undefined ? chain(act, onDone) : () => actions.refuse(against),
+    disabledReason,
+    note: disabledReason === undefined ? noteFor(change) : undefined,
+    act: disabledReason === undefined ? chain(act, onDone) : () => actions.refuse(disabledReason),
   });
   const changes = {
     makeLeader: undefined,
@@ -148,7 +148,7 @@ function membershipItems(member: MemberFrame, { frame, messages, actions, onDone
     replace: { type: 'replace', member: ordinal },
     remove: { type: 'remove', member: ordinal },
   } as const;
-  const list = membershipOptions(frame, member).map(({ id, against }) => {
+  const list = membershipOptions(frame, member).map(({ id, disabledReason }) => {
     const text = id === 'replace' ? messages.replace(free === undefined ? undefined : `n${free}`) : messages[id];
     const act = {
       makeLeader: () => actions.transferLeadership(ordinal),
@@ -156,7 +156,7 @@ function membershipItems(member: MemberFrame, { frame, messages, actions, onDone
       replace: () => actions.replace(ordinal),
       remove: () => actions.remove(ordinal),
     }[id];
-    return offer(id, text, MEMBERSHIP_ICONS[id], against && describeReason(against, messages), act, changes[id]);
+    return offer(id, text, MEMBERSHIP_ICONS[id], disabledReason && describeReason(disabledReason, messages), act, changes[id]);
   });
   if (topLeader(frame)?.ordinal !== ordinal) return list;
   const full = free === undefined ? messages.reason.full : undefined;

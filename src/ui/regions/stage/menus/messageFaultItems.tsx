@@ -1,6 +1,6 @@
 /** The items of a link's menu that drop, hold, lose, duplicate or reorder its messages, and those that end such faults. */
 import type { Messages } from '../../../../i18n/index.ts';
-import { endingOf, type Frame, rulesBetween } from '../../../../view/index.ts';
+import { type Frame, repairOf, rulesBetween } from '../../../../view/index.ts';
 import type { Fault } from '../../../../workers/index.ts';
 import type { AppActions } from '../../../core/actions/appActions.ts';
 import { bothWays } from '../../../core/run/linkLists.ts';
@@ -43,7 +43,7 @@ export function messageFaultItems(a: number, b: number, { frame, messages, actio
     ...random.map(
       ([rule, text]): StageMenuItem =>
         rules.some(({ type }) => type === rule.type)
-          ? { id: `end-${rule.type}`, text: texts.end[rule.type], icon: 'heal', fault: false, act: () => inject(endingOf(rule)) }
+          ? { id: `end-${rule.type}`, text: texts.end[rule.type], icon: 'heal', fault: false, act: () => inject(repairOf(rule)) }
           : { id: rule.type, text, icon: rule.type, fault: true, act: () => inject(rule) },
     ),
   ];

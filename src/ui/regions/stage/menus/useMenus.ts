@@ -19,7 +19,7 @@ export interface Menus {
   /** The link whose menu is open. */
   readonly link: LinkMenuTarget | undefined;
   /** Ordinal of the selected member. */
-  readonly chosen: number | undefined;
+  readonly selectedMember: number | undefined;
   /** The selected member's menu is open. */
   readonly isMemberMenuOpen: boolean;
   readonly openMember: (member: number) => void;
@@ -76,9 +76,9 @@ export function useMenus(layout: StageLayout): Menus {
     },
     [link, selection, panels, members.focus, members.tabbable, links.focus],
   );
-  const chosen = selected?.type === 'member' && isPlaced(layout, selected.member) ? selected.member : undefined;
+  const selectedMember = selected?.type === 'member' && isPlaced(layout, selected.member) ? selected.member : undefined;
   return useMemo(
-    () => ({ members, links, link, chosen, isMemberMenuOpen, openMember, openLink, leaveLink, close }),
-    [members, links, link, chosen, isMemberMenuOpen, openMember, openLink, leaveLink, close],
+    () => ({ members, links, link, selectedMember, isMemberMenuOpen, openMember, openLink, leaveLink, close }),
+    [members, links, link, selectedMember, isMemberMenuOpen, openMember, openLink, leaveLink, close],
   );
 }

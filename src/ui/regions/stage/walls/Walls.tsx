@@ -17,7 +17,7 @@ export interface IslandView extends IslandArea {
   /** Number of voters in the island that can decide together. */
   readonly reached: number;
   readonly hasQuorum: boolean;
-  readonly power: IslandAbility;
+  readonly ability: IslandAbility;
   /** The highest term in the island, which gives its dots their hue. */
   readonly term: number;
   readonly caption: { readonly format: IslandLabelFormat; readonly rect: Rect };
@@ -51,7 +51,7 @@ export function IslandShading({ islands }: { readonly islands: readonly IslandVi
 /** Labels each island with its letter, its quorum dots and whether it can commit. */
 export function IslandLabels({ islands }: { readonly islands: readonly IslandView[] }) {
   const messages = useMessages().stage;
-  return islands.map(({ label, term, hasQuorum, needed, reached, power, caption: { format, rect } }) => (
+  return islands.map(({ label, term, hasQuorum, needed, reached, ability, caption: { format, rect } }) => (
     <div
       key={label}
       className={styles.island}
@@ -72,7 +72,9 @@ export function IslandLabels({ islands }: { readonly islands: readonly IslandVie
           ))}
         </span>
       )}{' '}
-      {(format.form === 'line' || format.form === 'stacked') && <b className={styles.capability}>{messages.groupAbility[power]}</b>}
+      {(format.form === 'line' || format.form === 'stacked') && (
+        <b className={styles.capability}>{messages.groupAbility[ability]}</b>
+      )}
     </div>
   ));
 }

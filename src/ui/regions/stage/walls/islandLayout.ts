@@ -51,13 +51,13 @@ export function separatedIslands(
   layout: StageLayout,
 ): string {
   const sides = [1, -1].map((sign) => {
-    const there = islands.flatMap(({ label, members }) =>
+    const onSide = islands.flatMap(({ label, members }) =>
       members
         .map((member) => ({ label, place: positionOf(layout, member) }))
         .filter(({ place }) => sideOf(wall, place) > 0 === sign > 0),
     );
-    const middle = (axis: 'x' | 'y') => there.reduce((sum, { place }) => sum + place[axis], 0) / there.length;
-    return { letters: [...new Set(there.map(({ label }) => label))].sort().join(''), x: middle('x'), y: middle('y') };
+    const middle = (axis: 'x' | 'y') => onSide.reduce((sum, { place }) => sum + place[axis], 0) / onSide.length;
+    return { letters: [...new Set(onSide.map(({ label }) => label))].sort().join(''), x: middle('x'), y: middle('y') };
   });
   const [one, other] = sides;
   if (one === undefined || other === undefined || one.letters === '' || other.letters === '' || one.letters === other.letters)

@@ -43,14 +43,14 @@ function bestLabel<Format>(
 }
 
 /** Scores what a label would cover: members and `taken` labels weigh most, then scissors, then links and waiting requests. */
-function overlapPenalty(layout: StageLayout, taken: readonly Rect[]): (rect: Rect) => number {
+function overlapPenalty(layout: StageLayout, occupied: readonly Rect[]): (rect: Rect) => number {
   const pairs = memberPairs(placedOrdinals(layout));
   const links = pairs.map(([a, b]) => linkSegment(layout, a, b));
   const scissors = pairs.map(([a, b]) => scissorsPosition(layout, a, b));
   const half = layout.glyph / 2;
   const maximizeButton = { x: layout.box.width - 36, y: 0, width: 36, height: 36 };
   return (rect) => {
-    const covered = coveredMembers(layout, rect) + taken.filter((other) => rectsOverlap(rect, other)).length;
+    const covered = coveredMembers(layout, rect) + occupied.filter((other) => rectsOverlap(rect, other)).length;
     if (covered > 0) return 1_000 * covered;
     const withMessages = grow(rect, half);
     return (
@@ -73,7 +73,7 @@ const SHIFTS = [0, -0.2, 0.2, -0.4, 0.4].flatMap((across) => [0, -0.5, 0.5].map(
 export function wallLabel(
   wall: Segment,
   texts: readonly [string, ...string[]],
-  taken: readonly Rect[],
+  occupied: readonly Rect[],
   layout: StageLayout,
 ): { readonly text: string; readonly rect: Rect } {
   const { box, scale, charWidth } = layout;
@@ -83,14 +83,14 @@ export function wallLabel(
     const height = 28 * scale;
     return SHIFTS.flatMap(([across, down]) =>
       Array.from({ length: 25 }, (_, step): Rect => {
-        const on = along(downwards, (step + 0.5) / 25);
-        const x = Math.max(EDGE, Math.min(on.x + (across - 0.5) * width, box.width - EDGE - width));
-        const y = Math.max(EDGE, Math.min(on.y + (down - 0.5) * height, box.height - EDGE - height));
+        const wallPoint = along(downwards, (step + 0.5) / 25);
+        const x = Math.max(EDGE, Math.min(wallPoint.x + (across - 0.5) * width, box.width - EDGE - width));
+        const y = Math.max(EDGE, Math.min(wallPoint.y + (down - 0.5) * height, box.height - EDGE - height));
         return { x, y, width, height };
       }),
     );
   };
-  const { format, rect } = bestLabel(texts, positionsOf, overlapPenalty(layout, taken));
+  const { format, rect } = bestLabel(texts, positionsOf, overlapPenalty(layout, occupied));
   return { text: format, rect };
 }
 
@@ -119,7 +119,7 @@ function islandLabelSize({ form, isCompact }: IslandLabelFormat, needed: number,
 
 interface IslandObstacles {
   /** Labels that have been placed already. */
-  readonly taken: readonly Rect[];
+  readonly occupied: readonly Rect[];
   readonly walls: readonly Segment[];
   /** The areas of the other islands. */
   readonly areas: readonly (readonly Point[])[];
@@ -136,7 +136,7 @@ const GRID = 17;
 export function islandLabel(
   island: Pick<Island, 'members' | 'needed'> & IslandArea,
   status: string,
-  { taken, walls, areas }: IslandObstacles,
+  { occupied, walls, areas }: IslandObstacles,
   layout: StageLayout,
 ): { readonly format: IslandLabelFormat; readonly rect: Rect } {
   const { box, members } = layout;
@@ -162,7 +162,7 @@ export function islandLabel(
       .sort((a, b) => a.rank - b.rank)
       .map(({ rect }) => rect);
   };
-  const overlap = overlapPenalty(layout, taken);
+  const overlap = overlapPenalty(layout, occupied);
   return bestLabel(ISLAND_FORMATS, positionsOf, (rect) => {
     const padded = grow(rect, 5);
     const isMisplaced =

@@ -38,7 +38,7 @@ export function usePartitionViews(layout: StageLayout): PartitionViews {
     const islands = placed.islands.map((before): IslandView => {
       const island = frame.islands.find(({ label }) => label === before.label) ?? before;
       const terms = island.members.map((ordinal) => frame.members[ordinal - 1]?.term ?? 0);
-      return { ...before, reached: island.reached, power: islandAbility(frame, island), term: Math.max(0, ...terms) };
+      return { ...before, reached: island.reached, ability: islandAbility(frame, island), term: Math.max(0, ...terms) };
     });
     return { ...placed, islands };
   }, [placed, frame]);
@@ -80,7 +80,7 @@ export function placePartition(
       );
       const status =
         !island.hasQuorum || cannotCommit.includes(island.label) ? none : commit.length > elect.length ? commit : elect;
-      const caption = islandLabel(island, status, { taken: captions, walls: lines, areas }, layout);
+      const caption = islandLabel(island, status, { occupied: captions, walls: lines, areas }, layout);
       captions.push(caption.rect);
       return { ...island, caption };
     });

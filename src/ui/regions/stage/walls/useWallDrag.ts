@@ -84,8 +84,9 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
     start(event) {
       dragged.current = false;
       if (event.button !== 0 || !event.isPrimary || !(event.target instanceof Element)) return;
-      const grabbed = event.target.getAttribute('data-wall-grip') ?? event.target.closest('[data-wall]')?.getAttribute('data-wall');
-      const wall = walls.find(({ id }) => String(id) === grabbed);
+      const grabbedId =
+        event.target.getAttribute('data-wall-grip') ?? event.target.closest('[data-wall]')?.getAttribute('data-wall');
+      const wall = walls.find(({ id }) => String(id) === grabbedId);
       if (wall === undefined && event.target.closest('[data-stage-member],[data-wall],button') !== null) return;
       drag.current = { from: at(event), wall };
     },
@@ -103,11 +104,11 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
       setDraft(lineTo(to, drag.current));
     },
     end(event) {
-      const held = drag.current;
+      const activeDrag = drag.current;
       cancel();
-      if (held === undefined || !dragged.current) return;
-      const line = lineTo(at(event), held);
-      if (held.wall !== undefined) return moveTo(held.wall.id, line);
+      if (activeDrag === undefined || !dragged.current) return;
+      const line = lineTo(at(event), activeDrag);
+      if (activeDrag.wall !== undefined) return moveTo(activeDrag.wall.id, line);
       const plan = planOf(line);
       const isSplitMode = stageTool.getState().mode === 'split';
       if (plan.links.length === 0) {
@@ -124,9 +125,9 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
       const step = STEPS[key];
       const { x, y } = keyboardOffset.current ?? { x: 0, y: 0 };
       if (step !== undefined) {
-        const by = { x: x + step.x, y: y + step.y };
-        keyboardOffset.current = by;
-        setDraft(movedBy(wall.segment, by.x, by.y, layout));
+        const offset = { x: x + step.x, y: y + step.y };
+        keyboardOffset.current = offset;
+        setDraft(movedBy(wall.segment, offset.x, offset.y, layout));
         return true;
       }
       if (keyboardOffset.current === undefined || (key !== 'Enter' && key !== ' ' && key !== 'Escape')) return false;

@@ -38,13 +38,13 @@ export function BranchTracks({
   const tree = useBranches((branches) => branches.tree);
   const list = useRef<HTMLUListElement>(null);
   const rows = tree === undefined ? [] : layoutTracks(tree);
-  const present = tree?.present;
+  const currentId = tree?.present;
 
   useEffect(() => {
     onScale.current = (scale, live) => {
       rows.forEach(({ branch }, i) => {
         const row = list.current?.children[i];
-        if (row instanceof HTMLElement) placeRow(row, scale, branch, branch.id === present ? live : branch.end);
+        if (row instanceof HTMLElement) placeRow(row, scale, branch, branch.id === currentId ? live : branch.end);
       });
     };
     scheduler.invalidate();
@@ -53,7 +53,7 @@ export function BranchTracks({
     };
   });
 
-  const shown = rows.find(({ branch }) => branch.id === present);
+  const shown = rows.find(({ branch }) => branch.id === currentId);
   if (tree === undefined || shown === undefined) return undefined;
   const names = distinctNames(all, tree.branches);
   const nameOf = ({ id }: Branch) => names.get(id) ?? '';
@@ -63,9 +63,9 @@ export function BranchTracks({
         <Track
           key={row.branch.id}
           row={row}
-          isPresent={row.branch.id === present}
+          isCurrent={row.branch.id === currentId}
           name={nameOf(row.branch)}
-          presentName={nameOf(shown.branch)}
+          currentName={nameOf(shown.branch)}
         />
       ))}
     </ul>
@@ -76,8 +76,8 @@ export function BranchTracks({
 const GAP = 10;
 
 function placeRow(row: HTMLElement, { left, right, xOf }: TrackScale, { forkAt }: Branch, end: number): void {
-  const within = (time: number) => Math.max(left, Math.min(right, xOf(time)));
-  const [from, to] = [within(forkAt), within(end)];
+  const clampedX = (time: number) => Math.max(left, Math.min(right, xOf(time)));
+  const [from, to] = [clampedX(forkAt), clampedX(end)];
   row.style.setProperty('--from', `${Math.round(from)}px`);
   row.style.setProperty('--to', `${Math.round(Math.max(from, to))}px`);
   row.dataset.fork = String(from === xOf(forkAt));
@@ -88,13 +88,13 @@ function placeRow(row: HTMLElement, { left, right, xOf }: TrackScale, { forkAt }
 
 interface TrackProps {
   readonly row: TrackRow;
-  readonly isPresent: boolean;
+  readonly isCurrent: boolean;
   readonly name: string;
   /** Name of the current branch. */
-  readonly presentName: string;
+  readonly currentName: string;
 }
 
-function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps) {
+function Track({ row: { branch, rowsToParent }, isCurrent, name, currentName }: TrackProps) {
   const messages = branchMessages(useMessages());
   const { branches } = useApp();
   const [isRenaming, setRenaming] = useState(false);
@@ -110,18 +110,18 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
     choose,
   });
   const rename = choice('rename', () => setRenaming(true));
-  const compare = choice('compare', () => withManager((manager) => manager.compare(branch.id, [presentName, name])));
+  const compare = choice('compare', () => withManager((manager) => manager.compare(branch.id, [currentName, name])));
   const remove = choice('delete', () => withManager((manager) => manager.remove(branch.id, name)));
-  const choices = isPresent ? [rename] : [compare, rename, remove];
+  const choices = isCurrent ? [rename] : [compare, rename, remove];
   return (
     <li
       className={styles.row}
-      style={{ '--up': up } as React.CSSProperties} // a custom property
+      style={{ '--up': rowsToParent } as React.CSSProperties} // a custom property
       data-branch={branch.id}
-      data-present={isPresent}
-      data-first={up === 0}
+      data-present={isCurrent}
+      data-first={rowsToParent === 0}
     >
-      {up > 0 && <i className={styles.fork} />}
+      {rowsToParent > 0 && <i className={styles.fork} />}
       <i className={styles.line} />
       {isRenaming ? (
         <Rename
@@ -135,8 +135,8 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
         <button
           type="button"
           className={styles.pick}
-          aria-current={isPresent ? 'true' : undefined}
-          aria-label={isPresent ? messages.shown(name) : name}
+          aria-current={isCurrent ? 'true' : undefined}
+          aria-label={isCurrent ? messages.current(name) : name}
           onClick={() => withManager((manager) => manager.switchTo(branch.id))}
         >
           <span className={styles.name}>{name}</span>

@@ -4,7 +4,7 @@ import type { Branch, BranchTree } from '../../../core/stores/branches.ts';
 export interface TrackRow {
   readonly branch: Branch;
   /** Distance in rows to its parent; 0 for the root. */
-  readonly up: number;
+  readonly rowsToParent: number;
 }
 
 /** The latest fork comes directly below its parent, so that no fork line crosses another branch. */
@@ -12,7 +12,7 @@ export function layoutTracks({ branches }: BranchTree): readonly TrackRow[] {
   const rows: TrackRow[] = [];
   const place = (branch: Branch, parentAt: number): void => {
     const at = rows.length;
-    rows.push({ branch, up: parentAt < 0 ? 0 : at - parentAt });
+    rows.push({ branch, rowsToParent: parentAt < 0 ? 0 : at - parentAt });
     const children = branches.filter(({ from }) => from === branch.id).sort((a, b) => b.forkAt - a.forkAt || b.id - a.id);
     for (const child of children) place(child, at);
   };

@@ -13,7 +13,7 @@ import { QueryPending } from '../../shared/QueryPending.tsx';
 import { Code, Field, Fields, InspectLink, Note, Section, ViewHeader } from '../parts/parts.tsx';
 import { TxnSection } from '../txn/TxnSection.tsx';
 import { Why } from '../why/Why.tsx';
-import { type EntryId, type EntryStatus, entryStatus, rivalTerms } from './entryStatus.ts';
+import { conflictingTerms, type EntryId, type EntryStatus, entryStatus } from './entryStatus.ts';
 import { Holders } from './Holders.tsx';
 
 type EntryMessages = ReturnType<typeof requestInspectorMessages>['entry'];
@@ -24,9 +24,9 @@ const MAX_LINK_LENGTH = 80;
 export function EntryView({ term, index }: EntryId) {
   const messages = requestInspectorMessages(useMessages());
   const status = useFrame((frame) => entryStatus(frame, { term, index }), deepEqual);
-  const rivals = useFrame((frame) => rivalTerms(frame, { term, index }), deepEqual);
-  const result = useHistoryQuery(JSON.stringify([status, rivals]), async (run, time) => ({
-    report: await run.query('entry', time, term, index, rivals),
+  const conflicts = useFrame((frame) => conflictingTerms(frame, { term, index }), deepEqual);
+  const result = useHistoryQuery(JSON.stringify([status, conflicts]), async (run, time) => ({
+    report: await run.query('entry', time, term, index, conflicts),
   }));
   const report = result?.report;
   const title = messages.entry.title(index, term);

@@ -38,7 +38,7 @@ export function entryStatus(frame: Frame, { term, index }: EntryId): EntryStatus
 }
 
 /** The other terms with an entry at this index. The texts reach up to live, so some may lie after the playhead. */
-export function rivalTerms(frame: Frame, { term, index }: EntryId): readonly number[] {
+export function conflictingTerms(frame: Frame, { term, index }: EntryId): readonly number[] {
   const terms = Array.from({ length: highestTerm(frame) }, (_, at) => at + 1);
   return terms.filter((other) => other !== term && entryText(frame.texts, other, index) !== undefined);
 }

@@ -66,23 +66,23 @@ function MessageFields({ message: { fields, unusedFields } }: { readonly message
   );
 }
 
-function FieldRow({ field: { paper, etcd, value, meaning } }: { readonly field: MessageField }) {
+function FieldRow({ field: { paperName, etcd, value, meaning } }: { readonly field: MessageField }) {
   const texts = useInspectorTexts().message;
   return (
     <tr data-field={etcd}>
       <th scope="row">
-        {paper === '' ? (
+        {paperName === '' ? (
           <span role="img" aria-label={texts.notInPaper}>
             –
           </span>
         ) : (
-          paper
+          paperName
         )}
       </th>
       <td>{etcd}</td>
       <td>
         {/* The paper's flag is the negation of etcd's. */}
-        {value.type === 'boolean' ? <Code>{`${paper}=${!value.value} ${etcd}=${value.value}`}</Code> : <Value value={value} />}
+        {value.type === 'boolean' ? <Code>{`${paperName}=${!value.value} ${etcd}=${value.value}`}</Code> : <Value value={value} />}
         {meaning !== undefined && <span className={styles.secondary}> {texts.meanings[meaning]}</span>}
       </td>
     </tr>

@@ -71,7 +71,7 @@ export function WallView({ wall: id }: { readonly wall: number }) {
   const frame = useFrame((current) => current);
   const journal = useRun().journal();
   const wall = frame.walls.find((each) => each.id === id);
-  if (wall === undefined) return <p className={styles.note}>{texts.gone}</p>;
+  if (wall === undefined) return <p className={styles.note}>{texts.inactive}</p>;
   const faults = linkFaultsAt(journal, frame.time, wall.links).filter(
     ({ action }) => action.type === 'cut' && action.cause === `wall:${id}`,
   );
@@ -141,7 +141,7 @@ export function RevisionView({ revision }: { readonly revision: number }) {
   );
   return (
     <>
-      <ViewHeader title={texts.title(revision)}>{texts.what}</ViewHeader>
+      <ViewHeader title={texts.title(revision)}>{texts.definition}</ViewHeader>
       <Section title={texts.origin}>
         {origin === undefined ? (
           <Note>{texts.unknown}</Note>

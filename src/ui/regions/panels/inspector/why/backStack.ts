@@ -7,7 +7,7 @@ import type { Panels } from '../../../../core/stores/panels.ts';
 import type { Selectable } from '../../../../core/stores/selection.ts';
 
 /** The playhead, the selection and the panels before a link was followed. */
-interface Place extends Pick<Panels, 'open' | 'inspected'> {
+interface BackEntry extends Pick<Panels, 'open' | 'inspected'> {
   readonly time: number;
   readonly tab: PhoneTab;
   readonly selected: Selectable | undefined;
@@ -16,10 +16,10 @@ interface Place extends Pick<Panels, 'open' | 'inspected'> {
 type Navigator = Pick<AppServices, 'runs' | 'selection' | 'panels' | 'pageState' | 'inspect'>;
 
 /** Each run has its own stack, because times and events mean nothing in another run. */
-const stacks = new WeakMap<Run, StoreApi<readonly Place[]>>();
+const stacks = new WeakMap<Run, StoreApi<readonly BackEntry[]>>();
 
-export function backStackOf(run: Run): StoreApi<readonly Place[]> {
-  const stack = stacks.get(run) ?? createStore<readonly Place[]>()(() => []);
+export function backStackOf(run: Run): StoreApi<readonly BackEntry[]> {
+  const stack = stacks.get(run) ?? createStore<readonly BackEntry[]>()(() => []);
   stacks.set(run, stack);
   return stack;
 }
@@ -29,7 +29,7 @@ export function followCause(app: Navigator, item: Selectable, time?: number): vo
   const { run } = app.runs.getState();
   const { open, inspected } = app.panels.getState();
   const { tab } = app.pageState.getState();
-  const place: Place = { time: run.playhead(), tab, selected: app.selection.getState().selected, open, inspected };
+  const place: BackEntry = { time: run.playhead(), tab, selected: app.selection.getState().selected, open, inspected };
   backStackOf(run).setState((places) => [...places, place], true);
   if (time !== undefined) run.seek(time);
   app.inspect(item);

@@ -6,17 +6,17 @@ import type { Run } from '../../workers/index.ts';
 const RULES = ['text', 'goal', 'always', 'impossibleAfter', 'allowed', 'limit'] as const;
 
 /** Whether the run's challenge has the same scenario, start time and rules. */
-export function holdsChallenge(run: Run, challenge: Challenge): boolean {
-  const held = run.state().annotations.challenge;
-  if (held?.at !== challenge.run.end) return false;
-  return RULES.every((name) => deepEqual(held[name], challenge[name])) && deepEqual(run.scenario, challenge.run.scenario);
+export function matchesChallenge(run: Run, challenge: Challenge): boolean {
+  const annotated = run.state().annotations.challenge;
+  if (annotated?.at !== challenge.run.end) return false;
+  return RULES.every((name) => deepEqual(annotated[name], challenge[name])) && deepEqual(run.scenario, challenge.run.scenario);
 }
 
 /**
  * For sharing and editing: without the attempt and the consoles, which could give the solution away. Undefined if the run has no
  * challenge, or is a branch that begins before its start.
  */
-export function heldChallenge(run: Run): Challenge | undefined {
+export function challengeOfRun(run: Run): Challenge | undefined {
   const challenge = challengeOf({ ...run.state().annotations, scenario: run.scenario });
   if (challenge === undefined) return undefined;
   const { journal: setup, end } = challenge.run;

@@ -1,18 +1,18 @@
 /** A member's crown and name. They use no hooks, so that the first-paint placeholder can draw them before React loads. */
 import type { RingLayout } from '../geometry/layoutTypes.ts';
-import { crownWidth } from '../geometry/memberBounds.ts';
-import { crownPath, round } from '../geometry/svgPaths.ts';
+import { leaderMarkWidth } from '../geometry/memberBounds.ts';
+import { leaderMarkPath, round } from '../geometry/svgPaths.ts';
 import styles from './MemberNode.module.css';
 import type { MemberView } from './memberView.ts';
 
-export function Crown({ view, layout }: { readonly view: Pick<MemberView, 'crown'>; readonly layout: RingLayout }) {
+export function LeaderMark({ view, layout }: { readonly view: Pick<MemberView, 'leaderMark'>; readonly layout: RingLayout }) {
   const { radius } = layout;
   return (
     <path
-      className={styles.crown}
-      d={crownPath(crownWidth(layout))}
+      className={styles.leaderMark}
+      d={leaderMarkPath(leaderMarkWidth(layout))}
       transform={`translate(0 ${round(-radius * 0.95)})`}
-      strokeWidth={view.crown === 'hollow' ? Math.max(1.6, radius * 0.05) : Math.max(2, radius * 0.09)}
+      strokeWidth={view.leaderMark === 'hollow' ? Math.max(1.6, radius * 0.05) : Math.max(2, radius * 0.09)}
     />
   );
 }
