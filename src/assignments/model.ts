@@ -21,6 +21,7 @@ export interface LessonItem {
   /** The built-in lesson that it was copied from. */
   readonly id?: string | undefined;
   readonly title: BilingualText;
+  /** A hint about where to look. The name is stored. */
   readonly look?: BilingualText | undefined;
   readonly scenes: readonly SavedRun[];
 }

@@ -219,7 +219,7 @@ export type UnavailableReason =
   | { readonly type: 'notRunning' | 'behind'; readonly name: string }
   | { readonly type: 'unreachable'; readonly leader: string; readonly name: string };
 
-/** A membership action on a member. `against` says why it is unavailable now, if it is. */
+/** A membership action on a member. `disabledReason` says why it is unavailable now, if it is. */
 export interface MembershipOption {
   readonly id: 'makeLeader' | 'promote' | 'replace' | 'remove';
   readonly disabledReason: UnavailableReason | undefined;

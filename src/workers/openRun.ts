@@ -2,7 +2,7 @@
 import type { Bytes } from '../base/index.ts';
 import type { RestoreOptions } from '../engine/server/index.ts';
 import type { SavedRun } from '../runs/index.ts';
-import { assertScenario, freshScenario, type JournalEntry, type Pacing, type Scenario } from '../sim/index.ts';
+import { assertScenario, freshScenario, type JournalEntry, type Scenario, type SchedulingMode } from '../sim/index.ts';
 import { openPageRun } from './mainThread/runImplementation.ts';
 import type { Run } from './mainThread/runInterface.ts';
 import { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
@@ -26,7 +26,7 @@ export interface RunPlan {
   /** Virtual time at which the page opens, µs. */
   readonly openAt?: number;
   /** How the bus schedules work, for tests. It does not affect the result. */
-  readonly pacing?: Pacing;
+  readonly pacing?: SchedulingMode;
   /** Another row budget than the page's, for tests. */
   readonly maxRows?: number;
 }

@@ -98,7 +98,7 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
     return pairs;
   };
 
-  // Operations inside one transaction: `main` is the revision of what it writes, `wrote` what it has written so far.
+  // Operations inside one transaction: `main` is the revision of what it writes, `writeCount` what it has written so far.
   interface Transaction {
     readonly main: number;
     writeCount: number;

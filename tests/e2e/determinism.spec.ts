@@ -2,7 +2,7 @@
 // same member states, also with actions during playback and with a member that throws.
 import { expect, type Page } from '@playwright/test';
 import type { Bytes, Id64 } from '../../src/base/index.ts';
-import { CHAOS_KINDS, drawChaos, type JournalEntry, type Pacing, type Scenario } from '../../src/sim/index.ts';
+import { CHAOS_KINDS, drawChaos, type JournalEntry, type Scenario, type SchedulingMode } from '../../src/sim/index.ts';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import { advanceBy, advanceUntil, inPage, memberState, openPage, SECOND } from './helpers.ts';
 import { actionButton } from './navigation.ts';
@@ -29,7 +29,7 @@ function readLiveState(page: Page): Promise<LiveState> {
 
 async function openPlan(
   page: Page,
-  plan: { scenario: Partial<Scenario>; journal: readonly JournalEntry[]; openAt: number; pacing: Pacing },
+  plan: { scenario: Partial<Scenario>; journal: readonly JournalEntry[]; openAt: number; pacing: SchedulingMode },
 ) {
   await page.evaluate((plan) => window.etcdscope?.open(plan).pause(), plan);
   await page.waitForFunction(() => window.etcdscope?.run().state().phase !== 'starting', undefined, { timeout: 60_000 });

@@ -108,8 +108,8 @@ async function expectOneCluster(
   const positions = frames[0]?.positions;
   expect(positions?.match(/translate/g)).toHaveLength(5);
   expect(frames).toEqual([
-    { positions, roles, appearance: appearance, statement: '' },
-    { positions, roles, appearance: appearance, statement: expect.stringContaining(leaderText) },
+    { positions, roles, appearance, statement: '' },
+    { positions, roles, appearance, statement: expect.stringContaining(leaderText) },
   ]);
   expect(layoutShifts).toEqual([]);
 }

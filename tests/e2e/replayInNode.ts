@@ -4,8 +4,8 @@ import {
   createInlineRun,
   digestsInline,
   type JournalEntry,
-  type Pacing,
   type Scenario,
+  type SchedulingMode,
   traceDigest,
 } from '../../src/sim/index.ts';
 
@@ -19,7 +19,7 @@ export interface Outcome {
 export function replayInNode(
   plan: { readonly scenario: Scenario; readonly journal: readonly JournalEntry[] },
   until: number,
-  pacing: Pacing = 'horizons',
+  pacing: SchedulingMode = 'horizons',
 ): Outcome {
   const run = createInlineRun(plan.scenario, { journal: plan.journal, pacing });
   advanceInline(run, until);

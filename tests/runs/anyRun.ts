@@ -16,7 +16,7 @@ const member = fc.integer({ min: 1, max: 9 });
 const moment = fc.integer({ min: 0, max: 600 * SECOND });
 const delay = fc.oneof(fc.constantFrom(10_000, 5_000_000), fc.integer({ min: 10_000, max: 10 * SECOND }));
 const flag = fc.boolean();
-const countUpTo = (max: number) => fc.integer({ min: 1, max: max });
+const countUpTo = (max: number) => fc.integer({ min: 1, max });
 
 const links = fc
   .uniqueArray(fc.tuple(member, member), { selector: String, maxLength: 20 })

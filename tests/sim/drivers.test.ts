@@ -18,8 +18,8 @@ import {
   type InlineRun,
   type JournalEntry,
   type KernelRules,
-  type Pacing,
   ROW_KIND,
+  type SchedulingMode,
   SECOND,
   type SimTime,
   traceDigest,
@@ -44,7 +44,7 @@ function resultOf(run: InlineRun): { readonly trace: string; readonly rows: numb
   return { trace: traceDigest(run.kernel.hash), rows: run.kernel.hash.rows, members: digestsInline(run) };
 }
 
-function play(pacing: Pacing, journal: readonly JournalEntry[], until: SimTime, rules?: KernelRules): InlineRun {
+function play(pacing: SchedulingMode, journal: readonly JournalEntry[], until: SimTime, rules?: KernelRules): InlineRun {
   const run = createInlineRun(plan.scenario, { journal, pacing, ...(rules && { rules }) });
   advanceInline(run, until);
   return run;

@@ -9,8 +9,8 @@ import {
   isAtRowBudget,
   MAX_RUN_ROWS,
   MILLISECOND,
-  type Pacing,
   type Scenario,
+  type SchedulingMode,
   SECOND,
   traceDigest,
 } from '../../src/sim/index.ts';
@@ -31,7 +31,7 @@ test.each(RUNS)(
   (_, scenario, actions) => {
     const journal = actions.map((action, order) => ({ at: 2 * SECOND, order, action }));
     for (const maxRows of [700, 1_003, 1_501]) {
-      const ended = (stride: number, pacing: Pacing) => {
+      const ended = (stride: number, pacing: SchedulingMode) => {
         const run = createInlineRun(scenario, { journal, maxRows, pacing });
         while (!isAtRowBudget(run.kernel)) advanceInline(run, run.kernel.now + stride);
         return run;

@@ -14,9 +14,9 @@ import {
   type InlineRun,
   type KernelRules,
   leaderInline,
-  type Pacing,
   type Row,
   type Scenario,
+  type SchedulingMode,
   SECOND,
   type SimTime,
 } from '../../src/sim/index.ts';
@@ -38,7 +38,7 @@ export function createCluster(
     readonly seed?: number;
     readonly scenario?: Partial<Scenario>;
     readonly rules?: KernelRules;
-    readonly pacing?: Pacing;
+    readonly pacing?: SchedulingMode;
   } = {},
 ): Cluster {
   const scenario = { ...freshScenario(members, options.seed ?? 1), ...options.scenario };

@@ -17,9 +17,9 @@ import {
   freshScenario,
   type JournalEntry,
   MILLISECOND,
-  type Pacing,
   ROW_KIND,
   replayHistory,
+  type SchedulingMode,
   SECOND,
   serializeCluster,
   traceDigest,
@@ -61,7 +61,7 @@ it('sends its rate in every second, with its share of reads and its keys, until 
 });
 
 it('gives the same trace with either pacing, in any steps, and from copies and checkpoints', () => {
-  const digestOf = (pacing: Pacing, step: number) => {
+  const digestOf = (pacing: SchedulingMode, step: number) => {
     let run = createInlineRun(scenario, { journal: FAULT_JOURNAL, pacing });
     while (run.kernel.now < 10 * SECOND) {
       const original = run;
@@ -79,7 +79,7 @@ it('gives the same trace with either pacing, in any steps, and from copies and c
 });
 
 it('decides a race between a response and its deadline the same way with either pacing', () => {
-  const digestOf = (pacing: Pacing) => {
+  const digestOf = (pacing: SchedulingMode) => {
     const cluster = createLedCluster(3, { pacing });
     for (let timeout = 20 * MILLISECOND; timeout < 28 * MILLISECOND; timeout += 100) {
       ask(cluster, put('k', 'v'), [leaderOf(cluster)], { timeout });

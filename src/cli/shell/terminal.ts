@@ -139,7 +139,7 @@ export class Terminal {
     return { output: output + done.join(''), exit, isPending: () => faults.length > 0 && kernel.done < count };
   }
 
-  /** Advances virtual time by `duration` µs, or until `isOver`. Time stands still while the shell computes. */
+  /** Advances virtual time by `duration` µs, or until `isDone`. Time stands still while the shell computes. */
   async advanceBy(duration: number, isDone: () => boolean = () => false): Promise<void> {
     const until = this.now() + duration;
     while (this.now() < until && !isDone()) {

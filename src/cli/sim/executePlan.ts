@@ -1,11 +1,11 @@
 /** Executes a planned run under all invariant checkers, then reads back every acknowledged write. */
-import { createInlineRun, type KernelRules, ordinalsUpTo, type Pacing, SECOND, type SimTime } from '../../sim/index.ts';
+import { createInlineRun, type KernelRules, ordinalsUpTo, type SchedulingMode, SECOND, type SimTime } from '../../sim/index.ts';
 import { advanceAndCheck, finishRun, observe, type Report } from './checkedRun.ts';
 import type { Plan } from './randomPlan.ts';
 
 export interface ExperimentOptions {
   readonly rules?: KernelRules;
-  readonly pacing?: Pacing;
+  readonly pacing?: SchedulingMode;
   /** Called once per virtual second. */
   readonly onProgress?: (now: SimTime) => void;
 }

@@ -20,10 +20,10 @@ import {
   leaderInline,
   MAX_MEMBERS,
   ordinalsUpTo,
-  type Pacing,
   ROW_KIND,
   type Row,
   type Scenario,
+  type SchedulingMode,
   SECOND,
   type SimTime,
   StopRow,
@@ -39,7 +39,7 @@ export interface ChurnOptions {
   readonly duration: SimTime;
   /** Omitted: {@link PATCHED_RULES}. */
   readonly rules?: KernelRules;
-  readonly pacing?: Pacing;
+  readonly pacing?: SchedulingMode;
   /** Called at least once per virtual second. */
   readonly onProgress?: (now: SimTime) => void;
 }

@@ -103,7 +103,10 @@ async function search({ options, timeout, jobs }: SearchConfig): Promise<SearchS
       const posts = children.map((child) => (task: SearchTask) => child.send(task));
       const coordinator = startCoordinator(options, posts, (state) => {
         if (state.phase === 'found' || state.phase === 'notFound') resolve(state);
-        else showProgress(state.phase === 'shrinking' ? `shrinking schedule ${state.found} ` : `${state.tries} schedules tried `);
+        else
+          showProgress(
+            state.phase === 'shrinking' ? `shrinking schedule ${state.triesUntilFound} ` : `${state.tries} schedules tried `,
+          );
       });
       timer = setTimeout(() => {
         coordinator.stop();

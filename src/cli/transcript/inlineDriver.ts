@@ -13,7 +13,7 @@ export interface InlineDriver {
   readonly run: InlineRun;
   /** Creates a separate client for each process. */
   createTarget(): Caller;
-  /** Advances virtual time to `until`, or until `isOver` returns true after an event. */
+  /** Advances virtual time to `until`, or until `isDone` returns true after an event. */
   advanceTo(until: SimTime, isDone?: () => boolean): void;
 }
 

@@ -263,15 +263,12 @@ function describeEnvironment(context: CommandContext, flags: ParsedFlags, endpoi
 }
 
 /** Builds credentials from `name[:password]` and `--password`, prompting if needed. Undefined if the name or password is empty. */
-export function* readLogin(context: CommandContext, user: Bytes, givenPassword: Bytes, prompt: Bytes): Steps<Login | undefined> {
+export function* readLogin(context: CommandContext, user: Bytes, fromFlag: Bytes, prompt: Bytes): Steps<Login | undefined> {
   const colon = user.indexOf(':');
-  const hasBoth = user !== '' && givenPassword === '' && colon >= 0;
+  const hasBoth = user !== '' && fromFlag === '' && colon >= 0;
   const name = hasBoth ? user.slice(0, colon) : user;
-  const password = hasBoth
-    ? user.slice(colon + 1)
-    : user !== '' && givenPassword === ''
-      ? yield* askPassword(context, prompt)
-      : givenPassword;
+  const mustAsk = user !== '' && fromFlag === '';
+  const password = hasBoth ? user.slice(colon + 1) : mustAsk ? yield* askPassword(context, prompt) : fromFlag;
   return name === '' || password === '' ? undefined : { name, password };
 }
 

@@ -75,7 +75,7 @@ export function* beginStream(exchange: Exchange, parts: (send: StreamSink) => St
 }
 
 /**
- * Runs steps with a timeout, returning `late` if it expires. Steps that catch interrupts get one so that they can clean up; others
+ * Runs steps with a timeout, returning `timeoutResult` if it expires. Steps that catch interrupts get one so that they can clean up; others
  * are abandoned and their streams closed.
  *
  * @param timeout µs; undefined = none

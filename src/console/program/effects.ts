@@ -170,7 +170,7 @@ export type StreamEvent =
 /** The reply to an effect. Every effect except `receive` has exactly one kind of reply. */
 export type Reply =
   /**
-   * To `write`, `hint`, `open`, `close`, `begin`, `failedHere`, `sleep`, `catchInterrupt`, `save`, `keep`, `offerRestore` and
+   * To `write`, `hint`, `open`, `close`, `begin`, `clientFailure`, `sleep`, `catchInterrupt`, `save`, `writeFile`, `offerRestore` and
    * `startMember`. Also passed to start a program, which ignores it.
    */
   | { readonly type: 'done' }
@@ -182,7 +182,7 @@ export type Reply =
   | { readonly type: 'answer'; readonly call: CallNumber; readonly outcome: CallOutcome }
   /** To `receive` with `until`. */
   | { readonly type: 'timedOut' }
-  /** To `call` and `askProgress`. */
+  /** To `call` and `requestProgress`. */
   | { readonly type: 'outcome'; readonly outcome: CallOutcome }
   /** To `receive`. */
   | { readonly type: 'event'; readonly stream: StreamNumber; readonly event: StreamEvent }
@@ -198,7 +198,7 @@ export type Reply =
   | { readonly type: 'file'; readonly data: Bytes | undefined }
   /** To `fault`. */
   | { readonly type: 'fault'; readonly result: FaultResult }
-  /** To `openSnapshot`: undefined if the file does not exist, `strange` if it is not a snapshot. */
+  /** To `openSnapshot`: undefined if the file does not exist, `invalid` if it is not a snapshot. */
   | { readonly type: 'snapshot'; readonly found: OpenedSnapshot | 'invalid' | undefined };
 
 /** One run of a command. */

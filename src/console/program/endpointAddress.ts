@@ -39,13 +39,13 @@ export function endpointOf(name: string): string {
   return `${name}:${PORT}`;
 }
 
-/** Maps a loopback address on the client port to `own`; other addresses are unchanged. */
+/** Maps a loopback address on the client port to `ownEndpoint`; other addresses are unchanged. */
 function resolveLoopback(endpoint: string, ownEndpoint: string): string {
   const bare = bareEndpoint(endpoint);
   return bare?.endsWith(`:${PORT}`) && LOOPBACK_HOST.test(bare.slice(0, -`:${PORT}`.length)) ? ownEndpoint : endpoint;
 }
 
-/** Wraps a target so that localhost resolves to the member at `own`. Failed attempts report the endpoint as it was typed. */
+/** Wraps a target so that localhost resolves to the member at `ownEndpoint`. Failed attempts report the endpoint as it was typed. */
 export function withLocalhostAs(target: ConsoleTarget, ownEndpoint: string | undefined): ConsoleTarget {
   if (ownEndpoint === undefined) return target;
   const resolve = <T extends { readonly endpoints: readonly string[] }>(request: T): T => ({

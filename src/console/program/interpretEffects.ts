@@ -42,7 +42,7 @@ class Runner implements RunningProgram {
   #inputClosed = false;
   /** The pending call or sleep, or the timeout of a pending `receive`. */
   #pending: TargetHandle | undefined;
-  /** `caught`: the next interrupt becomes a reply. `given`: it has arrived and is delivered when the program next blocks. */
+  /** `caught`: the next interrupt becomes a reply. `pending`: it has arrived and is delivered when the program next blocks. */
   #interrupts: 'fatal' | 'caught' | 'pending' = 'fatal';
   /** An effect that waits for stream events or standard input. */
   #parked: Extract<Effect, { type: 'receive' | 'readInput' }> | undefined;

@@ -219,7 +219,7 @@ export function createShell(
       if (entries.length === 1 && first?.is === 'refused') program = run(reportRejected(first.refusal));
       else if (entries.length === 1 && first?.text === entry.text)
         program = script = shell.run(
-          { text: entry.text, options, status: statusOf(state), setEnv, backgroundIo: backgroundIo, onShellExit: leaveShell },
+          { text: entry.text, options, status: statusOf(state), setEnv, backgroundIo, onShellExit: leaveShell },
           localTarget,
           io,
         );

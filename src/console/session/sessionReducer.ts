@@ -116,7 +116,7 @@ export type SessionAction =
   | { readonly type: 'hint'; readonly hint: Hint; readonly isBackground?: boolean; readonly at: number }
   | { readonly type: 'started'; readonly id: number }
   | { readonly type: 'waiting'; readonly waiting: Waiting | undefined; readonly at: number }
-  /** `isLeft`: the shell itself has exited, so the queue is dropped. */
+  /** `hasShellExited`: the shell itself has exited, so the queue is dropped. */
   | { readonly type: 'exited'; readonly exit: ProgramExit; readonly hasShellExited?: boolean; readonly at: number };
 
 /** A side effect for the driver to perform after an action, in order. */

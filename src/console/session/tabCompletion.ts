@@ -111,7 +111,7 @@ const PROGRAMS = ['clear', 'curl', 'etcdctl', 'fault'];
  * Completes the word at the cursor.
  *
  * @param cursor a position in the line; the text after it is ignored
- * @param known the cluster data fetched so far; the caller fetches the result's `wanted` and calls again
+ * @param known the cluster data fetched so far; the caller fetches the result's `query` and calls again
  */
 export function complete(line: string, cursor: number, known: CompletionData): Completion {
   const from = wordStart(line, cursor);
@@ -141,7 +141,7 @@ export function complete(line: string, cursor: number, known: CompletionData): C
     to: cursor,
     candidates,
     query: typeof source === 'string' ? { kind: source, prefix: rest } : undefined,
-    labels: labels,
+    labels,
   };
 }
 

@@ -41,7 +41,7 @@ interface VersionChunk {
 
 /** All stored versions in write order. Positions are never reused, and have gaps after a compaction. */
 export interface VersionLog {
-  /** The owner that may mutate `chunks` and `firsts`. */
+  /** The owner that may mutate `chunks` and `firstPositions`. */
   owner: Owner;
   chunks: VersionChunk[];
   /** firsts[i] is the position of the first version of chunks[i]. */

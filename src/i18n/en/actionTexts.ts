@@ -1,7 +1,7 @@
 /** The types of an action's texts, and what they are formatted from. */
 import type { ActionDescription } from '../../view/index.ts';
 
-/** An `ActionDescription` with the members' names. `who` is the first name; '' if there is none. */
+/** An `ActionDescription` with the members' names. `name` is the first name; '' if there is none. */
 export interface ActionSubject extends Pick<ActionDescription, 'text' | 'variant'> {
   readonly names: readonly string[];
   readonly name: string;

@@ -5,7 +5,7 @@ export const share = {
   opening: 'Replaying the run to its saved position',
   openingAt: (at: string, goal: string) => `${at} of ${goal}`,
   cancel: 'Cancel',
-  sendLead: (clock: string) =>
+  introAtPlayhead: (clock: string) =>
     `The link opens a copy of this cluster at ${clock}. The whole run is encoded in the link; nothing is uploaded.`,
   sendWhole: (clock: string) =>
     `The link plays this run from the start to ${clock}. The whole run is encoded in the link; nothing is uploaded.`,

@@ -5,7 +5,7 @@ export const share: typeof english = {
   opening: '正在重放到保存时的位置',
   openingAt: (at, goal) => `${at} / ${goal}`,
   cancel: '取消',
-  sendLead: (clock) => `对方打开链接，会得到集群在 ${clock} 时的一份副本。所有数据都编码在链接中，不会上传到服务器。`,
+  introAtPlayhead: (clock) => `对方打开链接，会得到集群在 ${clock} 时的一份副本。所有数据都编码在链接中，不会上传到服务器。`,
   sendWhole: (clock) => `对方打开链接，会从头播放到 ${clock}。所有数据都编码在链接中，不会上传到服务器。`,
   sendChallenge: '对方打开链接，会从起点开始这个挑战。所有数据都编码在链接中，不会上传到服务器。',
   withAttempt: '附带我的解题过程',

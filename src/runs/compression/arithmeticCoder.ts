@@ -35,7 +35,7 @@ export function compress(text: Bytes, model: Model): Bytes {
   return out.map((byte) => String.fromCharCode(byte)).join('');
 }
 
-/** @param model in the same state as for {@link compress} @returns undefined as soon as the text exceeds `most` bytes */
+/** @param model in the same state as for {@link compress} @returns undefined as soon as the text exceeds `maxBytes` bytes */
 export function decompress(bytes: Bytes, model: Model, maxBytes: number): Bytes | undefined {
   const out: string[] = [];
   let [low, high, value] = [0, MAX_UINT32, 0];

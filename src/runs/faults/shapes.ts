@@ -4,7 +4,7 @@ import { ENTRY_TIME } from '../notation/sharedShapes.ts';
 import { type Field, record } from '../validation/containers.ts';
 import type { Shape } from '../validation/shape.ts';
 import type { FaultField } from './row/fields.ts';
-import type { FaultRow } from './row/row.ts';
+import type { FaultDefinition } from './row/row.ts';
 import { FAULT_ROWS } from './table.ts';
 
 export interface FaultEntry {
@@ -22,7 +22,7 @@ export const FAULT_ACTIONS: Readonly<Record<string, Shape<object>>> = Object.fro
   FAULT_ROWS.map(([type, { fields }]) => [type, record(fieldsIn('memory', fields), 'ignored')]),
 );
 
-function entryShape(type: Fault['type'], { key, target, fields }: FaultRow): Shape<FaultEntry> {
+function entryShape(type: Fault['type'], { key, target, fields }: FaultDefinition): Shape<FaultEntry> {
   const names = Object.keys(fields);
   const keyOf = (name: string) => (name === target ? key : name);
   const targetFirst = Object.entries(fields).sort(([a], [b]) => Number(b === target) - Number(a === target));
@@ -42,6 +42,6 @@ function entryShape(type: Fault['type'], { key, target, fields }: FaultRow): Sha
   };
 }
 
-function fieldsIn(form: keyof FaultField<unknown>, fields: FaultRow['fields']): Record<string, Field<unknown>> {
+function fieldsIn(form: keyof FaultField<unknown>, fields: FaultDefinition['fields']): Record<string, Field<unknown>> {
   return Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field[form]]));
 }

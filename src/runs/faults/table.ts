@@ -13,10 +13,10 @@ import { MESSAGE_FAULTS } from './families/messages.ts';
 import { PROCESS_FAULTS } from './families/process.ts';
 import { WORKLOAD_FAULTS } from './families/workload.ts';
 import type { FaultContext, FaultText } from './row/operands.ts';
-import type { FaultRow, FaultRows } from './row/row.ts';
+import type { FaultDefinition, FaultDefinitions } from './row/row.ts';
 
 /** The order of the rows and of their fields is that of the JSON Schema and of run files. */
-export const FAULTS: FaultRows<Fault['type']> = {
+export const FAULTS: FaultDefinitions<Fault['type']> = {
   ...PROCESS_FAULTS,
   ...LINK_FAULTS,
   ...LIFECYCLE_FAULTS,
@@ -27,7 +27,7 @@ export const FAULTS: FaultRows<Fault['type']> = {
 };
 
 /** The table as a list, for code that treats all rows alike. */
-export const FAULT_ROWS = Object.entries(FAULTS) as readonly (readonly [Fault['type'], FaultRow])[]; // its keys are the types
+export const FAULT_ROWS = Object.entries(FAULTS) as readonly (readonly [Fault['type'], FaultDefinition])[]; // its keys are the types
 
 /** Why the fault cannot be applied to the cluster as it is now; undefined if it can. */
 export function refusalOf(fault: Fault, context: FaultContext): FaultText | undefined {

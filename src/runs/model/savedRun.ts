@@ -15,9 +15,10 @@ export interface SavedRun {
   readonly journal: readonly JournalEntry[];
   /** How far it was played; not earlier than the last action or `place`. */
   readonly end: SimTime;
+  /** The playback position. The name is stored. */
   readonly place: Place;
   readonly consoles: Consoles;
-  /** In time order; marks at the same time are in display order. */
+  /** The annotations, in time order; those at the same time are in display order. */
   readonly marks: readonly Mark[];
   /** Result digests at the marks and at the end, in time order, to detect a replay that differs. */
   readonly digests: readonly MomentDigest[];

@@ -88,7 +88,7 @@ function leastCutMember({ links, cause }: { readonly links: Links; readonly caus
   return ordinalsBetween(0, members).reduce((best, ordinal) => (cuts(ordinal) <= cuts(best) ? ordinal : best));
 }
 
-/** Gives the additional members the same cut links as `model`. */
+/** Gives the additional members the same cut links as `template`. */
 function copiesOf(links: Links, template: number, additional: readonly number[]): readonly LinkCopy[] {
   return links
     .filter((link) => link.includes(template))

@@ -194,7 +194,7 @@ function tagged(tag: string, name: string, schema: JsonObject): JsonObject {
 }
 
 function withDescription(schema: JsonObject, description: string | undefined): JsonObject {
-  return description === undefined ? schema : { ...schema, description: description };
+  return description === undefined ? schema : { ...schema, description };
 }
 
 function isSame(a: Json, b: Json): boolean {

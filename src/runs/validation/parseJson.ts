@@ -140,10 +140,10 @@ function parseString(parser: Parser): string | undefined {
     if (code < 0x20) return moveTo(parser, end);
     if (code !== 0x5c) continue;
     isPlain = false;
-    const escape = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
-    escape.lastIndex = end;
-    if (!escape.test(text)) return moveTo(parser, end);
-    end = escape.lastIndex - 1;
+    const escapePattern = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
+    escapePattern.lastIndex = end;
+    if (!escapePattern.test(text)) return moveTo(parser, end);
+    end = escapePattern.lastIndex - 1;
   }
   if (end >= text.length) return moveTo(parser, text.length);
   parser.at = end + 1;

@@ -46,7 +46,7 @@ export function word<const W extends string>(...words: readonly W[]): Shape<W> {
   return plain({ enum: words }, (json) => (words.includes(json as W) ? undefined : { code: 'word', words })); // any value works
 }
 
-/** A string that matches `form`; `expected` names it in errors. */
+/** A string that matches `regex`; `expected` names it in errors. */
 export function pattern<T extends string>(expected: Kind, regex: RegExp): Shape<T> {
   return plain({ type: 'string', pattern: regex.source }, (json) =>
     typeof json === 'string' && regex.test(json) ? undefined : kind(expected),

@@ -84,7 +84,7 @@ export function rewrite(script: ScriptNode, context: AnalysisContext, jobs: Stat
   let subshells = 0;
   /** Commands that `withInternalCommands` has already wrapped. */
   const wrapped = new Set<CommandNode>();
-  /** The current command's line; `outside` is the enclosing command's, because a substitution numbers its own lines. */
+  /** The current command's line; `outerLine` is the enclosing command's, because a substitution numbers its own lines. */
   let line = 1;
   let outerLine: number | undefined;
 

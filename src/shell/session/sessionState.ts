@@ -87,7 +87,7 @@ export class SessionState {
     const fullPath = this.fs.resolvePath(this.folder, path);
     try {
       this.fs.mkdirSync(fullPath.slice(0, fullPath.lastIndexOf('/')) || '/', { recursive: true });
-      this.fs.writeFileSync(fullPath, toBuffer(data), undefined, { mtime: mtime });
+      this.fs.writeFileSync(fullPath, toBuffer(data), undefined, { mtime });
     } catch {
       // The file system is full; the user still gets the file as a download.
     }

@@ -84,7 +84,7 @@ function evaluate(expression: string, variables: ReadonlyMap<string, Decimal>): 
     if (!/[\dA-Z]/.test(token)) throw new BcError('syntax error');
     return parseNumber(token, Number(variables.get('ibase')?.digits));
   };
-  /** Precedence climbing: consumes operators of at least the precedence `least`. */
+  /** Precedence climbing: consumes operators of at least the precedence `minPrecedence`. */
   const binary = (first: Decimal, minPrecedence: number): Decimal => {
     let left = first;
     for (;;) {

@@ -136,7 +136,7 @@ export interface ClusterModel {
   lastAction: EventRef;
   /** Some check has failed, so index and term may no longer identify an entry. */
   hasContradiction: boolean;
-  /** Time of the pending `suspect` truncations; Infinity = none. */
+  /** Time of the pending `pendingTruncation` truncations; Infinity = none. */
   pendingTruncationAt: SimTime;
   /** Event counts, which show that the checks were exercised. */
   readonly seen: { elections: number; crashes: number; overwritten: number; committed: number; lost: number; snapshots: number };

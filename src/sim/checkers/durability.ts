@@ -58,7 +58,7 @@ export function requireQuorum(model: ClusterModel, leader: MemberModel, index: n
   reportContradiction(model, { rule: 'quorumCommit', row, term: slot.term, index, excuse, facts });
 }
 
-/** The set of voters of which `holding` is no majority, if there is one. */
+/** The set of voters of which `holderMask` is no majority, if there is one. */
 function withoutMajority(config: VoterSets, holderMask: number): { readonly mask: number; readonly size: number } | undefined {
   const check = (mask: number, unplaced: number) => {
     const size = bitCount(mask) + unplaced;

@@ -9,8 +9,8 @@ import {
   type Kernel,
   loadJournal,
   memberCount,
-  type Pacing,
   type ReleasedOutput,
+  type SchedulingMode,
   takeReleased,
   type Work,
 } from '../kernel/index.ts';
@@ -22,7 +22,7 @@ import type { KernelRules } from '../unsafe/brokenRules.ts';
 export interface InlineRun {
   readonly kernel: Kernel;
   readonly hosts: Map<number, Host>;
-  readonly pacing: Pacing;
+  readonly pacing: SchedulingMode;
   /** Set by the invariant monitor. A clone does not inherit it. */
   probe?: HostProbe;
 }
@@ -31,7 +31,7 @@ interface InlineRunOptions {
   /** Scheduled actions; more can be added as the run proceeds. */
   readonly journal?: readonly JournalEntry[];
   readonly rules?: KernelRules;
-  readonly pacing?: Pacing;
+  readonly pacing?: SchedulingMode;
   /** The row budget; none by default. An advance ends early at it, and `isAtRowBudget` is then true. */
   readonly maxRows?: number;
 }

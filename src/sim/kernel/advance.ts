@@ -19,7 +19,7 @@ import type { Kernel } from './state.ts';
 import type { Work, WorkGenerator } from './workItems.ts';
 
 /** How work is scheduled: each node up to its horizon, or one microsecond at a time. Both produce the same run. */
-export type Pacing = 'horizons' | 'oneByOne';
+export type SchedulingMode = 'horizons' | 'oneByOne';
 
 /** Sorting a few rows after every round is slower, and many pending rows burden the garbage collector. */
 const ROWS_PER_RELEASE = 64;
@@ -29,7 +29,7 @@ const ROWS_PER_RELEASE = 64;
  *
  * @returns the virtual time reached: `until`, just after the first row that matches `stop`, or the end of the row budget
  */
-export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: StopAt): WorkGenerator<SimTime> {
+export function* advance(kernel: Kernel, until: SimTime, pacing: SchedulingMode, stop?: StopAt): WorkGenerator<SimTime> {
   if (!kernel.hasStarted) {
     kernel.hasStarted = true;
     yield* performWork(

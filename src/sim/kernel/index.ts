@@ -1,5 +1,5 @@
 /** Public API of the simulation kernel. */
-export { advance, type Pacing } from './advance.ts';
+export { advance, type SchedulingMode } from './advance.ts';
 export { nextEvent } from './horizons.ts';
 export { act, loadJournal, trimJournal, withdrawCalls } from './journal.ts';
 export { isAtRowBudget, MAX_RUN_ROWS, renewRowBudget } from './rowBudget.ts';

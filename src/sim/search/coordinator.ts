@@ -12,9 +12,9 @@ export type SearchState = {
   readonly duration: SimTime;
 } & (
   | { readonly phase: 'searching' | 'notFound' }
-  | { readonly phase: 'shrinking'; readonly found: number; readonly actions: number }
+  | { readonly phase: 'shrinking'; readonly triesUntilFound: number; readonly actions: number }
   /** `isShrunk` is false if the time ran out first. */
-  | (SearchHit & { readonly phase: 'found'; readonly isShrunk: boolean })
+  | (SearchHit & { readonly phase: 'triesUntilFound'; readonly isShrunk: boolean })
 );
 
 export interface Coordinator {
@@ -63,7 +63,7 @@ export function startCoordinator(
   }
 
   function shrinking({ found, counterexample }: SearchHit): SearchState {
-    return { ...totals, phase: 'shrinking', found, actions: counterexample.journal.length };
+    return { ...totals, phase: 'shrinking', triesUntilFound: found, actions: counterexample.journal.length };
   }
 
   function result(isShrunk: boolean): SearchState {

@@ -45,7 +45,7 @@ export function createScriptingApi(app: AppServices, rendered: Promise<void>): S
     run: () => withScriptAliases(runs.getState().run),
     open(plan) {
       const run = openPlannedRun(plan);
-      replaceRun(app, { run, isFinal: true });
+      replaceRun(app, { run, disposesPrevious: true });
       return withScriptAliases(run);
     },
     wake: () => scheduler.wake(),

@@ -1,4 +1,4 @@
-/** Opens the browser's file picker and calls `take` unless it is cancelled. Must be called from a user gesture. */
+/** Opens the browser's file picker and calls `onChoose` unless it is cancelled. Must be called from a user gesture. */
 export function chooseFile(onChoose: (file: File) => void): void {
   openPicker({}, ([file]) => file !== undefined && onChoose(file));
 }

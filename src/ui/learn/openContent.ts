@@ -8,7 +8,7 @@ import { openSaved } from '../session/importRun.ts';
 import { followFirstKey } from './lessons/followFirstKey.ts';
 import { openLesson } from './lessons/openLesson.ts';
 
-/** @param wanted an id in lower case @returns false if there is no such content */
+/** @param requestedId an id in lower case @returns false if there is no such content */
 type Open = (app: AppServices, requestedId: string) => Promise<boolean>;
 
 const CONTENT: Readonly<Record<ContentLink['kind'], Open>> = {

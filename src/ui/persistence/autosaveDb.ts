@@ -71,7 +71,7 @@ export interface AutosaveDb {
 /** Tracks which parts of a run have been persisted. */
 interface WrittenState {
   readonly run: Run;
-  /** Number of journal entries written. Those before `whole` are in segments that will not be merged again. */
+  /** Number of journal entries written. Those before `mergedCount` are in segments that will not be merged again. */
   readonly count: number;
   readonly mergedCount: number;
   readonly tabs: ReadonlySet<ConsoleTab>;

@@ -20,11 +20,14 @@ export interface Replacement {
   /** The text of a toast with Undo. */
   readonly toast?: LocalizedText;
   /** Disposes of the replaced run at once. */
-  readonly isFinal?: boolean;
+  readonly disposesPrevious?: boolean;
 }
 
 /** Ends the current activity, keeps the user's run, and shows the new run with its consoles. */
-export function replaceRun(app: AppServices, { run, activity = FREE, sessions, info, toast, isFinal }: Replacement): void {
+export function replaceRun(
+  app: AppServices,
+  { run, activity = FREE, sessions, info, toast, disposesPrevious: isFinal }: Replacement,
+): void {
   const { actions, pageState, recent, runs } = app;
   const { activity: endedActivity, previousRun, setActivity } = runs.getState();
   app.attachSessions({ run, sessions });
@@ -36,7 +39,7 @@ export function replaceRun(app: AppServices, { run, activity = FREE, sessions, i
   }
   // On a phone, only this tab shows the cluster and the activity's text.
   pageState.getState().setTab('stage');
-  makeCurrent(app, run, activity, { isSameCluster: false, isFinal });
+  makeCurrent(app, run, activity, { isSameCluster: false, disposesPrevious: isFinal });
   if (toast !== undefined) actions.announceReplacement(toast, () => undoReplacement(app));
 }
 
@@ -49,7 +52,10 @@ function makeCurrent(
   { runs, scheduler }: AppServices,
   run: Run,
   activity: Activity,
-  { isSameCluster, isFinal = false }: { readonly isSameCluster: boolean; readonly isFinal?: boolean | undefined },
+  {
+    isSameCluster,
+    disposesPrevious: isFinal = false,
+  }: { readonly isSameCluster: boolean; readonly disposesPrevious?: boolean | undefined },
 ): void {
   const { run: replaced, previousRun, clusterKey } = runs.getState();
   const wasPlaying = replaced.state().playing;

@@ -35,7 +35,7 @@ export type Obstacle =
       readonly isHeard: boolean;
     };
 
-/** End all of these faults, then send the request again: to `ask`, or else to the same member. */
+/** End all of these faults, then send the request again: to `retryAt`, or else to the same member. */
 export interface Advice {
   readonly repairs: readonly ActionDescription[];
   readonly retryAt: string | undefined;

@@ -178,7 +178,7 @@ export type Rationale =
     }
   | { readonly type: 'firstTimer'; readonly member: string }
   | { readonly type: 'preVote'; readonly candidate: string; readonly granted: number; readonly needed: number }
-  /** `coming`: voters whose vote is in flight; `unaware`: running members that have not heard of the term. */
+  /** `votesInFlight`: voters whose vote is in flight; `unaware`: running members that have not heard of the term. */
   | {
       readonly type: 'votes';
       readonly candidate: string;

@@ -48,7 +48,7 @@ export function electionStatus(frame: Frame): QuorumStatusData | undefined {
     type: 'votes',
     candidate: candidate.name,
     term: isPreVote ? candidate.term + 1 : candidate.term,
-    isPreVote: isPreVote,
+    isPreVote,
     needed,
     have,
     voters,

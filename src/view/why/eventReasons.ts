@@ -220,7 +220,7 @@ function roleReason(event: EventOf<'role'>, trigger: CausalEvent | undefined): U
   }
 }
 
-/** Of several watch events in the response, describes the first from `revision` on, or the first of those for the key `named`. */
+/** Of several watch events in the response, describes the first from `revision` on, or the first of those for the key `wantedKey`. */
 export function responseReason(
   event: EventOf<'response'>,
   cause: CausalEvent | undefined,

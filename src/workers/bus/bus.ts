@@ -14,9 +14,9 @@ import {
   type Kernel,
   loadJournal,
   memberCount,
-  type Pacing,
   packRows,
   type Scenario,
+  type SchedulingMode,
   type SerializedHost,
   type SerializedKernel,
   type SimTime,
@@ -50,7 +50,7 @@ const MEMBER_WORKER_DELAY_MS = 1_000;
 export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: WorkerInit) => void {
   const pool = createMemberPool((member) => startWorker(`member:${member}`));
   let kernel: Kernel | undefined;
-  let pacing: Pacing = 'horizons';
+  let pacing: SchedulingMode = 'horizons';
   /** When the member workers are due, in virtual time; Infinity once they have been scheduled, or if the members stay inline. */
   let workersDueAt: SimTime = 0;
   let markStarted = () => {};

@@ -159,7 +159,7 @@ const QUERIES = {
     const passing = linesAt(isDebug ? debugHistory() : history, member, time).filter((line) => passesFilter(line, filter, names));
     return { lines: passing.slice(-MAX_LINES), earlier: Math.max(0, passing.length - MAX_LINES), names };
   },
-  /** A log entry's content and result. `rivals`: terms that may have another entry at its index. */
+  /** A log entry's content and result. `conflictingTerms`: terms that may have another entry at its index. */
   async entry({ history, whenBackfilled }, time, term: number, index: number, conflictingTerms: readonly number[]) {
     await whenBackfilled();
     return entryReport(history, time, term, index, conflictingTerms);

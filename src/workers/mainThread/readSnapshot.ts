@@ -30,7 +30,7 @@ export interface SnapshotSummary {
 /** Why a file cannot be restored. */
 export type SnapshotReadError =
   | SnapshotFileError
-  /** The file exceeds `most` bytes, the limit for a page. */
+  /** The file exceeds `maxSize` bytes, the limit for a page. */
   | { readonly code: 'large'; readonly size: number; readonly maxSize: number }
   /** A text editor has changed the file irreversibly. */
   | { readonly code: 'edited'; readonly as: EditedAs };

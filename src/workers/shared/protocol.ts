@@ -10,11 +10,11 @@ import type {
   InitialStore,
   JournalEntry,
   MemberPanic,
-  Pacing,
   PlainMemberConfig,
   ReleasedOutput,
   RowBatch,
   Scenario,
+  SchedulingMode,
   SimTime,
   StopAt,
   Violation,
@@ -56,7 +56,7 @@ export interface Batch extends Omit<ReleasedOutput, 'rows'> {
 }
 
 interface BusOptions {
-  readonly pacing: Pacing;
+  readonly pacing: SchedulingMode;
   /** The row budget. */
   readonly maxRows: number;
   /** Up to this time the members stay in the bus, where a replay is faster than across workers. */

@@ -10,9 +10,9 @@ import {
   freshScenario,
   type JournalEntry,
   MILLISECOND,
-  type Pacing,
   plainPut,
   type Scenario,
+  type SchedulingMode,
   SECOND,
   type SimTime,
 } from '../../sim/index.ts';
@@ -29,7 +29,7 @@ export interface RunSetup {
   /** Calls up to this number write example data. */
   readonly exampleCalls: number;
   /** How the bus schedules work. It does not affect the result. */
-  readonly pacing: Pacing;
+  readonly pacing: SchedulingMode;
   /** The row budget. Omitted: `MAX_RUN_ROWS`. */
   readonly maxRows?: number | undefined;
   /** Title and annotations of a saved run. */

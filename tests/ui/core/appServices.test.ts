@@ -140,7 +140,7 @@ describe('paint rates', () => {
       frames.run(1);
       const isTick = run.publishTicks() !== ticks;
       ticks = run.publishTicks();
-      return { painted, isTick: isTick };
+      return { painted, isTick };
     });
     expect(turns.filter(({ painted }) => painted.includes('second'))).toHaveLength(30);
     expect(turns.filter(({ isTick }) => isTick).length).toBeGreaterThan(5);
@@ -390,7 +390,7 @@ describe('replacing the cluster', () => {
     swapRuns(app);
     resetCluster(app, 5);
     expect(ended).toEqual([first]);
-    replaceRun(app, { run: start(), isFinal: true });
+    replaceRun(app, { run: start(), disposesPrevious: true });
     expect([ended.length, now().previousRun]).toEqual([3, undefined]);
   });
 

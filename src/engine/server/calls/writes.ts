@@ -42,7 +42,7 @@ export function beginWrite(
 }
 
 /**
- * Starts a write on the member's own behalf. Its result is added to `ownOutcomes`.
+ * Starts a write on the member's own behalf. Its result is added to `internalOutcomes`.
  *
  * @returns the request id, or undefined if the write was rejected immediately (which also adds an outcome)
  */

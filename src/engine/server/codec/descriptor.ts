@@ -80,7 +80,7 @@ export function reshaped<T, Fields extends object>(
   toFields: (value: T) => Fields,
   fromFields: (fields: Fields) => T | undefined,
 ): Message<T> {
-  return { ...base, toFields: toFields, fromFields: fromFields };
+  return { ...base, toFields, fromFields };
 }
 
 /** One optional property per variant of a union, keyed by its `type`. */

@@ -22,11 +22,11 @@ const DATABASE_MAGIC_AT = 16;
 
 /** Why a file is invalid, and where. Positions and sizes are in bytes. */
 export type SnapshotFileError =
-  /** The file has another format. `begins` holds its first bytes; `isDatabase` is set for a real etcd database. */
+  /** The file has another format. `firstBytes` holds its first bytes; `isDatabase` is set for a real etcd database. */
   | { readonly code: 'foreign'; readonly firstBytes: Bytes; readonly isDatabase: boolean }
   /** The length field at `at` implies a file size of `declared`, but the actual size is `size`. */
   | { readonly code: 'size'; readonly at: number; readonly declared: number; readonly size: number }
-  /** The checksum stored at `at` (`declared`) differs from the computed one (`is`). Both are in hex. */
+  /** The checksum stored at `at` (`declared`) differs from the computed one (`computed`). Both are in hex. */
   | { readonly code: 'hash'; readonly at: number; readonly declared: string; readonly computed: string }
   /** The checksum is correct but the state is invalid. `path` names the first invalid value. */
   | { readonly code: 'state'; readonly path: string };

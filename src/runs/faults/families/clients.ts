@@ -3,11 +3,11 @@ import type { ClientFault } from '../../../sim/index.ts';
 import { CLIENT } from '../../notation/sharedShapes.ts';
 import { requiredField } from '../row/fields.ts';
 import { type FaultText, lineForm, type Operand } from '../row/operands.ts';
-import type { FaultRow, FaultRows } from '../row/row.ts';
+import type { FaultDefinition, FaultDefinitions } from '../row/row.ts';
 
 const CLIENT_NUMBER: Operand<number> = { pattern: 'client ?[1-9]\\d{0,5}', read: (text) => Number(text.slice('client'.length)) };
 
-export const CLIENT_FAULTS: FaultRows<ClientFault['type']> = {
+export const CLIENT_FAULTS: FaultDefinitions<ClientFault['type']> = {
   pauseClient: clientRow('pauseClient', 'Pauses this client’s programs as SIGSTOP does', 'pause client 1', {
     en: 'freeze the programs of a console; its menu shows its number',
     zh: '暂停某个终端里的程序；客户端编号见该终端的菜单',
@@ -28,7 +28,7 @@ function clientRow(
   description: string,
   example: string,
   help: FaultText,
-): FaultRow<{ readonly client: number }> {
+): FaultDefinition<{ readonly client: number }> {
   return {
     key: type,
     version: 2,

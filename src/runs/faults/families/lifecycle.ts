@@ -3,12 +3,12 @@ import { BYTES } from '../../notation/sharedShapes.ts';
 import { flag, integer, pattern } from '../../validation/scalars.ts';
 import { defaultField, MEMBER_FIELD, MEMBERS_FIELD, optionalField, requiredField, UNLIMITED } from '../row/fields.ts';
 import { type FaultContext, type FaultText, type LineForm, lineForm, MEMBERS_OR_REMOVED, type Operand } from '../row/operands.ts';
-import { type FaultRows, forEachMember } from '../row/row.ts';
+import { type FaultDefinitions, forEachMember } from '../row/row.ts';
 
 const BUMP = integer(0, UNLIMITED);
 const SNAPSHOT = { file: BYTES, memory: pattern<string>('bytes', /^[^\u0100-\uffff]*$/) };
 
-export const LIFECYCLE_FAULTS: FaultRows<'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster' | 'restore'> = {
+export const LIFECYCLE_FAULTS: FaultDefinitions<'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster' | 'restore'> = {
   shutdown: {
     key: 'shutdown',
     version: 2,

@@ -2,12 +2,12 @@
 import { type CutCause, type Fault, type Links, linksWithRules, type WallLine } from '../../../sim/index.ts';
 import { causeField, DURATION_FIELD, defaultField, LINKS_FIELD, optionalField, requiredField, WALL_FIELD } from '../row/fields.ts';
 import { DURATION, type FaultContext, GROUPS, LINKS, LINKS_OR_ALL, lineForm, MEMBERS } from '../row/operands.ts';
-import type { FaultRows } from '../row/row.ts';
+import type { FaultDefinitions } from '../row/row.ts';
 
 /** A vertical line through the stage; the page moves it between the two sides. */
 const WALL: WallLine = { x1: 0.5, y1: 0, x2: 0.5, y2: 1 };
 
-export const LINK_FAULTS: FaultRows<'cut' | 'heal' | 'slow'> = {
+export const LINK_FAULTS: FaultDefinitions<'cut' | 'heal' | 'slow'> = {
   cut: {
     key: 'cut',
     version: 1,

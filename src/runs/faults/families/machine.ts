@@ -5,7 +5,7 @@ import { fraction, integer, scaled, word } from '../../validation/scalars.ts';
 import type { Shape } from '../../validation/shape.ts';
 import { MEMBER_FIELD, optionalField, requiredField } from '../row/fields.ts';
 import { DURATION, lineForm, MEMBERS, type Operand, parseDuration } from '../row/operands.ts';
-import type { FaultRows } from '../row/row.ts';
+import type { FaultDefinitions } from '../row/row.ts';
 
 /** Limited so that the election timers, which a sync delays, fit the trace's 32-bit columns. */
 const MAX_SYNC_TIME = 60 * SECOND;
@@ -55,7 +55,7 @@ const JUMP: Operand<number> = {
   },
 };
 
-export const MACHINE_FAULTS: FaultRows<'disk' | 'clock'> = {
+export const MACHINE_FAULTS: FaultDefinitions<'disk' | 'clock'> = {
   disk: {
     key: 'disk',
     version: 2,

@@ -11,7 +11,7 @@ import { fraction, integer, scaled, word } from '../../validation/scalars.ts';
 import type { Shape } from '../../validation/shape.ts';
 import { LINKS_FIELD, optionalField, requiredField, UNLIMITED } from '../row/fields.ts';
 import { DURATION, type FaultText, LINKS_OR_ALL, lineForm, type Operand, parseDuration } from '../row/operands.ts';
-import type { FaultRow, FaultRows } from '../row/row.ts';
+import type { FaultDefinition, FaultDefinitions } from '../row/row.ts';
 
 /** A trace row has 32 bits for a message's time in flight. */
 const MAX_DELAY: SimTime = 60 * SECOND;
@@ -50,7 +50,7 @@ const DELAY: Operand<SimTime> = {
   },
 };
 
-export const MESSAGE_FAULTS: FaultRows<MessageFault['type']> = {
+export const MESSAGE_FAULTS: FaultDefinitions<MessageFault['type']> = {
   dropMessage: {
     key: 'dropMessage',
     version: 2,
@@ -171,7 +171,7 @@ export const MESSAGE_FAULTS: FaultRows<MessageFault['type']> = {
 
 type Fields<Type extends MessageFault['type']> = Omit<Extract<MessageFault, { readonly type: Type }>, 'type'>;
 
-function typeRow(type: 'drop' | 'hold', description: string, example: string, help: FaultText): FaultRow<Fields<'drop'>> {
+function typeRow(type: 'drop' | 'hold', description: string, example: string, help: FaultText): FaultDefinition<Fields<'drop'>> {
   const line = lineForm({
     example,
     help,
@@ -187,7 +187,12 @@ function typeRow(type: 'drop' | 'hold', description: string, example: string, he
   };
 }
 
-function percentRow(type: 'loss' | 'duplicate', description: string, example: string, help: FaultText): FaultRow<Fields<'loss'>> {
+function percentRow(
+  type: 'loss' | 'duplicate',
+  description: string,
+  example: string,
+  help: FaultText,
+): FaultDefinition<Fields<'loss'>> {
   const percent = requiredField(inBothForms(fraction(0, 100)), 'The share of messages; 0 ends the fault');
   const line = lineForm({
     example,

@@ -1,9 +1,9 @@
 /** Faults of a member's process: crash, restart, pause, resume, and a triggered election timeout. */
 import { MEMBER_FIELD, MEMBERS_FIELD, requiredField } from '../row/fields.ts';
 import { lineForm, MEMBERS, MEMBERS_OR_REMOVED } from '../row/operands.ts';
-import { type FaultRows, forEachMember } from '../row/row.ts';
+import { type FaultDefinitions, forEachMember } from '../row/row.ts';
 
-export const PROCESS_FAULTS: FaultRows<'crash' | 'restart' | 'pause' | 'resume' | 'electionTimeout'> = {
+export const PROCESS_FAULTS: FaultDefinitions<'crash' | 'restart' | 'pause' | 'resume' | 'electionTimeout'> = {
   crash: {
     key: 'stop',
     version: 1,

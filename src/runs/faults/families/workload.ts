@@ -3,7 +3,7 @@ import { DEFAULT_WORKLOAD, MAX_WORKLOAD_KEYS, MAX_WORKLOAD_RATE } from '../../..
 import { integer } from '../../validation/scalars.ts';
 import { defaultField, type FaultField, requiredField } from '../row/fields.ts';
 import { type FaultText, lineForm, type Operand } from '../row/operands.ts';
-import type { FaultRows } from '../row/row.ts';
+import type { FaultDefinitions } from '../row/row.ts';
 
 /** Wider than any valid value, so that a wrong number is refused with its rule. */
 const NUMBER = '-?[\\d.]+';
@@ -21,7 +21,7 @@ const KEYS = wholeNumber(`keys ${NUMBER}`, 1, MAX_WORKLOAD_KEYS, {
   zh: `key 的数量须为 1 到 ${MAX_WORKLOAD_KEYS} 的整数`,
 });
 
-export const WORKLOAD_FAULTS: FaultRows<'workload'> = {
+export const WORKLOAD_FAULTS: FaultDefinitions<'workload'> = {
   workload: {
     key: 'workload',
     version: 2,

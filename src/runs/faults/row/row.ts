@@ -4,7 +4,7 @@ import type { FormatVersion } from '../../model/savedRun.ts';
 import type { FaultField } from './fields.ts';
 import { type FaultContext, type FaultText, type LineForm, lineForm, MEMBERS } from './operands.ts';
 
-export interface FaultRow<Fields extends object = Record<string, unknown>> {
+export interface FaultDefinition<Fields extends object = Record<string, unknown>> {
   /** In a run file, the field `target` is written under this key, which identifies the fault: `{"at": 4.2, "stop": 2}`. */
   readonly key: string;
   /** The first version of the run format that has this fault. */
@@ -17,7 +17,9 @@ export interface FaultRow<Fields extends object = Record<string, unknown>> {
 }
 
 /** The rows of one family of faults. */
-export type FaultRows<Types extends Fault['type']> = { readonly [Type in Types]: FaultRow<Omit<FaultOf<Type>, 'type'>> };
+export type FaultDefinitions<Types extends Fault['type']> = {
+  readonly [Type in Types]: FaultDefinition<Omit<FaultOf<Type>, 'type'>>;
+};
 
 /** The types of the faults that need no field but `member`. */
 type MemberFaultType = {

@@ -43,8 +43,8 @@ interface DispatcherDependencies {
 
 export function createDispatcher({ runs, toasts, settings, scheduler, undoStack }: DispatcherDependencies): Dispatcher {
   const run = (): Run => runs.getState().run;
-  const show = (text: LocalizedText, undo: (() => void) | undefined) => toasts.getState().show({ text: text, undo, tone: 'done' });
-  const showRefusal = (text: LocalizedText) => toasts.getState().show({ text: text, undo: undefined, tone: 'refused' });
+  const show = (text: LocalizedText, undo: (() => void) | undefined) => toasts.getState().show({ text, undo, tone: 'done' });
+  const showRefusal = (text: LocalizedText) => toasts.getState().show({ text, undo: undefined, tone: 'refused' });
 
   function act(
     text: LocalizedText,

@@ -62,7 +62,7 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
     return store;
   }
   return {
-    storeFor: storeFor,
+    storeFor,
     sessionsOf: (run) => consoles.get(run)?.getState(),
     setMessages(nextMessages, nextLanguage) {
       messages = nextMessages;

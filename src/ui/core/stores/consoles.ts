@@ -201,17 +201,16 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
           else if (visibleClients().includes(client)) markSeen(client);
         },
       );
-      const multilineShell = withMultilineInput(baseShell, {
+      const input = withMultilineInput(baseShell, {
         submit: (text) => get().submit(client, text),
         onPendingLines: (begun) => change(client, { begun }),
       });
       const interrupt = () => {
-        if (isWritable()) multilineShell.interrupt();
-        else if (multilineShell.state().input !== '' || commandAt(multilineShell.state(), run.playhead() + 1) === undefined)
-          multilineShell.edit('');
+        if (isWritable()) input.interrupt();
+        else if (input.state().input !== '' || commandAt(input.state(), run.playhead() + 1) === undefined) input.edit('');
         else options.runInNewBranch((consoles) => consoles.shell(client)?.interrupt());
       };
-      const shell = { ...multilineShell, interrupt };
+      const shell = { ...input, interrupt };
       shells.set(client, shell);
       const session = shell.state();
       const fresh = { client, member, session, begun: '', asked: [{ fromLine: 0, member }], seen: session.nextLine };

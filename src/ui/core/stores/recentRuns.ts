@@ -36,6 +36,7 @@ export interface RecentRun {
   readonly length: number;
   /** The last command typed in the active console, or ''. */
   readonly lastCommand: string;
+  /** The thumbnail. The name is stored. */
   readonly sketch: ThumbnailData | undefined;
   /** The id of the scene whose task is shown with it. */
   readonly sceneTask?: string | undefined;

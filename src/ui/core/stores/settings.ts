@@ -49,9 +49,11 @@ interface SettingsStorage {
 
 interface StoredSettings {
   readonly theme: ThemeChoice;
+  /** Presentation mode. */
   readonly hall: boolean;
   readonly language: Language;
   readonly visits: number;
+  /** The first-run hints that are done. */
   readonly chipsDone: readonly FirstRunHintId[];
   readonly sizes: RegionSizes;
   readonly dockView?: DockView;

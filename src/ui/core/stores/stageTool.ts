@@ -30,6 +30,6 @@ export function createStageToolStore(): StageToolStore {
     suggestWall: undefined,
     enter: (mode) => set({ mode }),
     leave: () => set({ mode: 'none' }),
-    setSuggestWall: (suggestWall) => set({ suggestWall: suggestWall }),
+    setSuggestWall: (suggestWall) => set({ suggestWall }),
   }));
 }

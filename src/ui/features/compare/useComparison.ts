@@ -13,7 +13,7 @@ export interface Comparison {
   readonly playback: SyncedPlayback;
   /** Time of the first difference in µs, or undefined if there is none. */
   readonly firstDifferenceAt: number | undefined;
-  /** Only for runs of the same actions. `first` is then the time of the first action whose outcome differs. */
+  /** Only for runs of the same actions. `firstDifferenceAt` is then the time of the first action whose outcome differs. */
   readonly outcomes: OutcomeComparison | undefined;
   /** The second run's facts in place of the first one's violation, if one was given. */
   readonly restored: readonly RestoredFact[];
@@ -83,7 +83,7 @@ export function useComparison(
       const reached = Math.min(left.live(), right.live());
       const playback = createSyncedPlayback([left, right], reached, Math.min(reached, violation?.time ?? firstDifferenceAt ?? end));
       stop = playback.pause;
-      setComparison({ playback: playback, firstDifferenceAt, outcomes, restored });
+      setComparison({ playback, firstDifferenceAt, outcomes, restored });
     })();
     return () => {
       isCancelled = true;

@@ -83,7 +83,7 @@ function ArcsSample({ isLeader }: { readonly isLeader: boolean }) {
       ordinal: 1,
       term: TERM,
       health: 'up',
-      isLeader: isLeader,
+      isLeader,
       voters: [1, 2, 3, 4, 5],
       heardAt: [0, 1, 1, 1, 0],
       electionTimeout: Number.POSITIVE_INFINITY,

@@ -115,7 +115,7 @@ function capture({ body, ...context }: PreparedFrame): DisplayList {
   const { width, height } = scene.getBoundingClientRect();
   const background = parseColour(getComputedStyle(scene).backgroundColor) ?? { hex: '#ffffff', alpha: 1 };
   const title = body.querySelector('h2')?.textContent ?? '';
-  return { width, height, background: background, title, parts: captureDom(scene, context) };
+  return { width, height, background, title, parts: captureDom(scene, context) };
 }
 
 /** Copies the page's style sheets and fonts into the iframe. System fonts are used if a font fails to load. */

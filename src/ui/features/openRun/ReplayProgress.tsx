@@ -21,7 +21,7 @@ export function ReplayProgress() {
   const run = pendingBranch?.run ?? shown;
   function cancelOpening(): void {
     const [sessions, { activity }] = [app.sessions(run), app.runs.getState()];
-    returnToPreviousRun(app, { isFinal: true });
+    returnToPreviousRun(app, { disposesPrevious: true });
     const undo = () => replaceRun(app, { run: run.recreate(), activity, sessions });
     app.toasts.getState().show({ text: ({ persistence }) => persistence.openCancelled, undo, tone: 'done' });
   }

@@ -183,13 +183,13 @@ export function useSavedRuns(app: AppServices): SavedRuns {
   const close = useCallback(() => overlay.getState().close('savedRuns'), [overlay]);
 
   return {
-    summaries: summaries,
+    summaries,
     deleted,
     recent,
     isCurrentEdited,
     mayEvict,
     error: failure,
-    partialExport: partialExport,
+    partialExport,
     save: withChunkError(async (typed) => {
       const { kept, sketch: thumbnail, file } = (await encodeCurrent(typed)) ?? {};
       if (kept === undefined || file === undefined) return;

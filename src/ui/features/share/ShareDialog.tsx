@@ -40,7 +40,9 @@ export function ShareDialog() {
   const [hasAttempt, setHasAttempt] = useState(false);
   const start = hasAttempt ? undefined : challenge;
   const sharedRun = start ?? (isWhole ? fromStart : upToPlayhead);
-  const intro = start ? messages.sendChallenge : (isWhole ? messages.sendWhole : messages.sendLead)(formatClock(sharedRun.end));
+  const intro = start
+    ? messages.sendChallenge
+    : (isWhole ? messages.sendWhole : messages.introAtPlayhead)(formatClock(sharedRun.end));
   const [link, setLink] = useState<string | 'tooLong'>();
   const [networkUrls, setNetworkUrls] = useState<readonly string[]>();
   const [chosenUrl, chooseUrl] = useState<string>();

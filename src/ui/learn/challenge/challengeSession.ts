@@ -100,7 +100,7 @@ function createChallengeSession(app: AppServices): ChallengeSession {
     const own = attached && matchesChallenge(run, attached.challenge) ? attached : undefined;
     const challenge = own?.challenge ?? challengeOf({ ...annotations, scenario: run.scenario });
     if (runChallenge === undefined || challenge === undefined) return undefined;
-    const fresh = { held: runChallenge, challenge, owner: own?.owner, judge: new Judge(challenge, run.recording()) };
+    const fresh = { runChallenge, challenge, owner: own?.owner, judge: new Judge(challenge, run.recording()) };
     judged.set(run, fresh);
     run.setGuard((actions) => allows(run, actions));
     return fresh;

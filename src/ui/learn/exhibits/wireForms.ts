@@ -16,7 +16,7 @@ export interface WireForms {
   readonly response: WireMessage;
 }
 
-/** Fails with etcd's error message. @param exchange a put or a get */
+/** Fails with etcd's error message. The exchange is a put or a get. */
 export function wireForms({ request, outcome }: Exchange): Result<WireForms, string> {
   if (outcome.type !== 'ok') return fail(outcome.type === 'error' ? describeApiError(outcome.error).text : outcome.type);
   const { json, grpc } = requestForms(request, []);

@@ -90,7 +90,7 @@ export function createLiveCluster(initialMessages: Messages): LiveCluster {
     state: store,
     target,
     consoleTarget: trackWatches(target, consoleWatches),
-    consoleWatches: consoleWatches,
+    consoleWatches,
     setMessages(next) {
       messages = liveMessages(next);
     },

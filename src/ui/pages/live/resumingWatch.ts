@@ -110,7 +110,7 @@ export function startResumingWatch(
   const onDisconnect = (reason: string) => {
     if (watchState.state === 'open') {
       const gap: WatchGap = { kind: 'gap', from: clock(), to: undefined, missed: 0, compacted: 0 };
-      update({ state: 'reconnecting', reason: reason, items: [...watchState.items, gap] });
+      update({ state: 'reconnecting', reason, items: [...watchState.items, gap] });
     }
     pending = target.sleep(RECONNECT_DELAY, open);
   };

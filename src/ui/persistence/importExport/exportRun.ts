@@ -78,7 +78,7 @@ function exportUpTo(
   const calls = new Set(journal.map(({ action }) => (action.type === 'call' ? action.call : 0)));
   const tabs = (sessions?.tabs ?? []).slice(-MAX_TABS);
   const until = end >= run.live ? Number.POSITIVE_INFINITY : end - 1;
-  const exportedTabs = tabs.map((tab) => exportTab(tab, { end, until, calls, formatHintText: formatHintText }));
+  const exportedTabs = tabs.map((tab) => exportTab(tab, { end, until, calls, formatHintText }));
   return {
     title: run.about.title,
     scenario: run.scenario,

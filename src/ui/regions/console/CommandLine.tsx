@@ -109,7 +109,7 @@ export function CommandLine({
   );
 }
 
-/** `ask` is the ordinal of a member to use instead; 0 = none. */
+/** `replacement` is the ordinal of a member to use instead; 0 = none. */
 interface RemovedEndpoint {
   readonly replacement: number;
 }
@@ -119,6 +119,6 @@ function useRemovedEndpoint(member: number): RemovedEndpoint | undefined {
   return useFrame((frame) => {
     const endpoint = frame.members[member - 1];
     if (endpoint === undefined || membershipStatusOf(endpoint) !== 'removed') return undefined;
-    return { retryAt: servingMember(modelOf(frame), 'write', [endpoint])?.ordinal ?? 0 };
+    return { replacement: servingMember(modelOf(frame), 'write', [endpoint])?.ordinal ?? 0 };
   }, deepEqual);
 }

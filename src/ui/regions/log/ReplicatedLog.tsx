@@ -114,25 +114,27 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   /** The cell that contains an event's target, and its entry. */
   const cellOf = (
     target: EventTarget,
-  ): { readonly element: HTMLElement; readonly place: CellPosition; readonly selectable: Selectable | undefined } | undefined => {
+  ):
+    | { readonly element: HTMLElement; readonly position: CellPosition; readonly selectable: Selectable | undefined }
+    | undefined => {
     const element = target instanceof Element ? target.closest('td[data-index]') : null;
     if (!(element instanceof HTMLElement)) return undefined;
-    const place = { member: Number(element.dataset.member), index: Number(element.dataset.index) };
+    const position = { member: Number(element.dataset.member), index: Number(element.dataset.index) };
     // A compacted cell stands for the committed entry at its index.
     const term =
       element.dataset.compacted === undefined
         ? Number(element.dataset.term ?? 0)
-        : committedTerm(run.publishedFrame(), place.index);
-    return { element, place, selectable: term === 0 ? undefined : { type: 'entry', term, index: place.index } };
+        : committedTerm(run.publishedFrame(), position.index);
+    return { element, position, selectable: term === 0 ? undefined : { type: 'entry', term, index: position.index } };
   };
 
   const onPointerMove = (event: PointerEvent) => {
     // Ignores events without movement, which fire when the layout changes under a resting pointer.
     if (event.pointerType === 'touch' || (event.movementX === 0 && event.movementY === 0)) return;
     const found = cellOf(event.target);
-    if (found === undefined || (tip?.member === found.place.member && tip.index === found.place.index)) return;
+    if (found === undefined || (tip?.member === found.position.member && tip.index === found.position.index)) return;
     selection.getState().hover(found.selectable);
-    setTip({ ...found.place, box: tooltipBoxOf(found.element) });
+    setTip({ ...found.position, box: tooltipBoxOf(found.element) });
   };
 
   const leave = () => {
@@ -143,10 +145,10 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   const onFocus = (event: FocusEvent) => {
     const found = cellOf(event.target);
     if (found === undefined) return;
-    setActive(found.place);
+    setActive(found.position);
     if (!found.element.matches(':focus-visible')) return;
     selection.getState().hover(found.selectable);
-    setTip({ ...found.place, box: tooltipBoxOf(found.element) });
+    setTip({ ...found.position, box: tooltipBoxOf(found.element) });
   };
 
   const choose = (target: EventTarget) => {
@@ -156,7 +158,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
     const isShown = !hasInspector || (!phone && shownPanels(panels.getState()).includes('inspector'));
     if (isShown) select(deepEqual(now, found.selectable) ? undefined : found.selectable);
     else inspect(found.selectable);
-    setTip({ ...found.place, box: tooltipBoxOf(found.element) });
+    setTip({ ...found.position, box: tooltipBoxOf(found.element) });
   };
 
   const onKeyDown = (event: KeyboardEvent) => {

@@ -104,5 +104,5 @@ const DISK_STYLES = {
 } as const;
 
 function diskAppearance(state: DiskState, messages: QuorumMessages): VoterAppearance {
-  return { label: messages.disk[state], look: DISK_STYLES[state] };
+  return { label: messages.disk[state], appearance: DISK_STYLES[state] };
 }

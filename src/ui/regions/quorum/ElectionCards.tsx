@@ -118,5 +118,5 @@ const BALLOT_STYLES = {
 } as const;
 
 function ballotAppearance(state: keyof typeof BALLOT_STYLES, messages: QuorumMessages): VoterAppearance {
-  return { label: messages.ballot[state], look: BALLOT_STYLES[state] };
+  return { label: messages.ballot[state], appearance: BALLOT_STYLES[state] };
 }

@@ -123,8 +123,8 @@ function reachAppearance(
   state: 'reached' | 'unreachable' | 'blocked' | 'paused' | 'stopped' | 'joining',
   messages: QuorumMessages,
 ): VoterAppearance {
-  if (state === 'reached') return { label: '', look: 'full' };
-  return { label: messages.disk[state], look: 'off' };
+  if (state === 'reached') return { label: '', appearance: 'full' };
+  return { label: messages.disk[state], appearance: 'off' };
 }
 
 const PROPAGATION_STYLES = {

@@ -10,7 +10,7 @@ export interface BarVoter {
   readonly state: string;
   readonly label: string;
   /** Only 'full' and 'dotted' are drawn filled. */
-  readonly look: 'full' | 'dotted' | 'tint' | 'dashed' | 'open' | 'crossed' | 'off';
+  readonly appearance: 'full' | 'dotted' | 'tint' | 'dashed' | 'open' | 'crossed' | 'off';
 }
 
 interface VotersBarProps {
@@ -57,7 +57,7 @@ export function VotersBar({ voters, learners = [], term, needed, mark, hollow = 
           className={styles.voter}
           data-member={voter.member}
           data-state={voter.state}
-          data-look={voter.look}
+          data-look={voter.appearance}
           data-learner={at >= voters.length || undefined}
           title={`${voter.name}: ${voter.label}`}
           onPointerEnter={() => selection.getState().hover({ type: 'member', member: voter.member })}

@@ -36,7 +36,7 @@ const RIGHT_MARGIN = 0.09;
 
 /**
  * The span to show. Without `zoom`, it starts at 0 while the run is short. With the playhead in the past, the span stays as it
- * `was` and scrolls only to keep the playhead visible.
+ * `previous` and scrolls only to keep the playhead visible.
  */
 export function spanFor(playhead: number, live: number, zoom: number | undefined, previous: Span | undefined): Span {
   const length = zoom ?? Math.min(MAX_AUTO_SPAN, Math.max(MIN_AUTO_SPAN, live / (1 - RIGHT_MARGIN)));

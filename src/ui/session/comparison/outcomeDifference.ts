@@ -26,11 +26,11 @@ export function firstOutcomeDifference(left: RunOutcomes, right: RunOutcomes): O
   });
   for (const outcomes of pairs) {
     const field = RESULTS.find((each) => outcomes[0][each] !== outcomes[1][each]);
-    if (field !== undefined) return { field: field, outcomes };
+    if (field !== undefined) return { field, outcomes };
   }
   for (const outcomes of pairs) {
     const field = DURATIONS.find((each) => isNotable(outcomes[0][each], outcomes[1][each]));
-    if (field !== undefined) return { field: field, outcomes };
+    if (field !== undefined) return { field, outcomes };
   }
   return undefined;
 }

@@ -181,7 +181,7 @@ Actual size: ${size - 7} bytes.`);
   it('is translated into Chinese', async () => {
     const messages = await loadMessages('zh');
     const files = ['', 'x', FILE.slice(0, -1), `${FILE}!`, FILE.replace('"kv"', '"kw"'), FILE.replaceAll('\n', '\r')];
-    for (const refusal of [...(await Promise.all(files.map(refusalOf))), { code: 'large', size: 9, most: 8 } as const]) {
+    for (const refusal of [...(await Promise.all(files.map(refusalOf))), { code: 'large', size: 9, maxSize: 8 } as const]) {
       expect(formatSnapshotError(messages, refusal).why).toMatch(/\p{Script=Han}/u);
       expect(formatSnapshotError(messages, refusal).why).not.toBe(formatSnapshotError(ENGLISH, refusal).why);
     }

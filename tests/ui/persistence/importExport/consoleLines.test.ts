@@ -129,7 +129,7 @@ test('a link has the newest lines, and none of the logs that a client writes', (
   ];
   const session = play([...puts.flat(), ...failing], SESSION);
   const link = buildShareLink(
-    { encodeRunLink: encodeRunLink },
+    { encodeRunLink },
     exportToPlayhead(runAt(LIVE), { ...SESSIONS, tabs: [{ ...TAB, session }] }),
     (address) => address,
   );
@@ -150,8 +150,7 @@ test('lines never make a link too long for a QR code', () => {
   const address = encodeRunLink(bare);
   // The page's own URL leaves just this much space.
   const page = 'x'.repeat(MAX_QR_LENGTH - (address.ok ? address.value.length : 0));
-  const linkOf = (saved: SavedRun, before: string) =>
-    buildShareLink({ encodeRunLink: encodeRunLink }, saved, (after) => before + after);
+  const linkOf = (saved: SavedRun, before: string) => buildShareLink({ encodeRunLink }, saved, (after) => before + after);
   expect(linkOf(run, '')).not.toBe(linkOf(bare, ''));
   expect(linkOf(run, page)).toBe(linkOf(bare, page));
 });

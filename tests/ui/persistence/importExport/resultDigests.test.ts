@@ -45,7 +45,7 @@ it('adds digests to a link only while its QR code gets no denser', { tags: 'long
       run,
       1_000,
     );
-    const link = buildShareLink({ encodeRunLink: encodeRunLink }, whole, (address) => address);
+    const link = buildShareLink({ encodeRunLink }, whole, (address) => address);
     const read = decodeRunLink(link ?? '');
     return read.ok ? read.value.run.digests.length : undefined;
   };

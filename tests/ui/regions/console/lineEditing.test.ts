@@ -62,7 +62,7 @@ it('rejected requests and unclosed input have hint texts', () => {
 });
 
 it('a pending request shows its elapsed time only above a threshold', () => {
-  const wait = { begunAt: 1_000_000, deadline: 6_000_000 };
+  const wait = { startedAt: 1_000_000, deadline: 6_000_000 };
   expect(formatWait(ENGLISH.console, 1_300_000, wait)).toBe('');
   expect(formatWait(ENGLISH.console, 2_600_000, wait)).toBe('1.6 of 5 s');
   expect(formatWait(ENGLISH.console, 2_600_000, { ...wait, deadline: 0 })).toBe('1.6 s');

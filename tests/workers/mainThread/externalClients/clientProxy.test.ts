@@ -45,7 +45,7 @@ function setUp() {
     isOpen = true;
     proxy.flush();
   };
-  return { asked: calls, answers, proxy: proxy, open };
+  return { asked: calls, answers, proxy, open };
 }
 
 it('sends a queued request once, to the member’s simulated address', () => {

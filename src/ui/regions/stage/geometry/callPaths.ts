@@ -42,7 +42,7 @@ function callCurve(place: MemberPosition, members: readonly MemberPosition[], pr
         }
       }
       if (clearance >= clear) return curve;
-      if (best === undefined || clearance > best.clearance) best = { curve, clearance: clearance };
+      if (best === undefined || clearance > best.clearance) best = { curve, clearance };
     }
   }
   return best?.curve ?? { from, control: middle, to: middle };

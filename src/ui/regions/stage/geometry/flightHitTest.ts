@@ -11,7 +11,7 @@ export interface FlightHit {
 }
 
 /**
- * Of the messages that are within `reach` px of the point, or were during the last `lag` virtual µs, the one that is nearest now.
+ * Of the messages that are within `hitRadius` px of the point, or were during the last `lag` virtual µs, the one that is nearest now.
  */
 export function hitTestFlights(
   { flights, walls, time }: Pick<Frame, 'flights' | 'walls' | 'time'>,

@@ -87,7 +87,7 @@ export function flightPosition(
     dy: (segment.to.y - segment.from.y) / length,
     travelled: progress * length,
     fate,
-    opacity: opacity,
+    opacity,
   };
 }
 

@@ -78,7 +78,7 @@ export function scissorsPosition(layout: StageLayout, a: number, b: number): Poi
 }
 
 /**
- * Interpolates between the layouts before and after a membership change; `share` is 0 … 1. New members start at their final
+ * Interpolates between the layouts before and after a membership change; `fraction` is 0 … 1. New members start at their final
  * position.
  */
 export function interpolateLayout(from: StageLayout, to: StageLayout, fraction: number): StageLayout {

@@ -63,7 +63,7 @@ export function MemberLayer({ className, layout, menus, followedKey, shaded }: M
           <MemberNode
             key={view.ordinal}
             view={view}
-            place={positionOf(layout, view.ordinal)}
+            position={positionOf(layout, view.ordinal)}
             layout={layout}
             selected={selectedMember === view.ordinal}
             hovered={hovered?.type === 'member' && hovered.member === view.ordinal}

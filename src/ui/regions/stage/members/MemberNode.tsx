@@ -21,7 +21,7 @@ import { type MemberView, sameView } from './memberView.ts';
 
 interface MemberNodeProps {
   readonly view: MemberView;
-  readonly place: MemberPosition;
+  readonly position: MemberPosition;
   readonly layout: StageLayout;
   readonly selected: boolean;
   readonly hovered: boolean;
@@ -34,7 +34,7 @@ interface MemberNodeProps {
 }
 
 export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
-  const { view, place, layout, selected, hovered, tabbable, label, buttonRef, onSelect, onHover, onMove } = props;
+  const { view, position: place, layout, selected, hovered, tabbable, label, buttonRef, onSelect, onHover, onMove } = props;
   const messages = useMessages().stage;
   const { radius, gap, small, scale } = layout;
   const isUp = view.health === 'up';
@@ -118,7 +118,7 @@ function sameProps(a: MemberNodeProps, b: MemberNodeProps): boolean {
   return (
     sameView(a.view, b.view) &&
     a.layout === b.layout &&
-    a.place === b.place &&
+    a.position === b.position &&
     a.selected === b.selected &&
     a.hovered === b.hovered &&
     a.tabbable === b.tabbable &&

@@ -42,7 +42,7 @@ function bestLabel<Format>(
   return { format: best.format, rect: best.rect };
 }
 
-/** Scores what a label would cover: members and `taken` labels weigh most, then scissors, then links and waiting requests. */
+/** Scores what a label would cover: members and `occupied` labels weigh most, then scissors, then links and waiting requests. */
 function overlapPenalty(layout: StageLayout, occupied: readonly Rect[]): (rect: Rect) => number {
   const pairs = memberPairs(placedOrdinals(layout));
   const links = pairs.map(([a, b]) => linkSegment(layout, a, b));

@@ -116,9 +116,9 @@ function Track({ row: { branch, rowsToParent }, isCurrent, name, currentName }: 
   return (
     <li
       className={styles.row}
-      style={{ '--up': rowsToParent } as React.CSSProperties} // a custom property
+      style={{ '--rows-to-parent': rowsToParent } as React.CSSProperties} // a custom property
       data-branch={branch.id}
-      data-present={isCurrent}
+      data-current={isCurrent}
       data-first={rowsToParent === 0}
     >
       {rowsToParent > 0 && <i className={styles.fork} />}
