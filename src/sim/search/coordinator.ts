@@ -14,7 +14,7 @@ export type SearchState = {
   | { readonly phase: 'searching' | 'notFound' }
   | { readonly phase: 'shrinking'; readonly triesUntilFound: number; readonly actions: number }
   /** `isShrunk` is false if the time ran out first. */
-  | (SearchHit & { readonly phase: 'triesUntilFound'; readonly isShrunk: boolean })
+  | (SearchHit & { readonly phase: 'found'; readonly isShrunk: boolean })
 );
 
 export interface Coordinator {

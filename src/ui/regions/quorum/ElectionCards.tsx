@@ -78,7 +78,7 @@ export function SplitVoteCard({ fact, messages }: FactProps<'splitVote'>) {
         voters={fact.voters.map(({ vote, ...voter }) => ({
           ...voter,
           label: voter.state === 'other' ? messages.votedFor.other(vote) : messages.votedFor[voter.state],
-          look: SPLIT_VOTE_STYLES[voter.state],
+          appearance: SPLIT_VOTE_STYLES[voter.state],
         }))}
       />
       <CardText bold={isOver ? messages.splitVoteOver(term) : messages.splitVoteBold}>

@@ -5,7 +5,7 @@ import styles from './JointBars.module.css';
 import { type BarVoter, VotersBar } from './VotersBar.tsx';
 
 /** The text and style of one voter in a bar. */
-export type VoterAppearance = Pick<BarVoter, 'label' | 'look'>;
+export type VoterAppearance = Pick<BarVoter, 'label' | 'appearance'>;
 
 export function JointBars<State extends string>({
   halves,

@@ -156,7 +156,7 @@ function CommitPropagationCard({ fact, messages }: FactProps<'commitPropagation'
         voters={fact.voters.map((voter) => ({
           ...voter,
           label: messages.propagation[voter.state],
-          look: PROPAGATION_STYLES[voter.state],
+          appearance: PROPAGATION_STYLES[voter.state],
         }))}
       />
       <CardText bold={messages.commitPropagationBold}>{messages.commitPropagationWhy(fact.leader)}</CardText>
