@@ -44,7 +44,7 @@ it('counts only voters: a learner that has the entry does not count', () => {
   expect(fact).toMatchObject({ type: 'commit', needed: 2, have: 1, learners: [{ member: 4, state: 'counted' }], joint: [] });
   // The learner's failure is irrelevant; one of the three voters may fail.
   const idle = { ...frame, members: frame.members.map((member) => ({ ...member, log: memberOf(1, '1 1', 2).log })) };
-  expect(quorumStatusOf(idle)).toMatchObject({ type: 'idle', members: 3, learners: 1, agree: 3, tolerated: 1 });
+  expect(quorumStatusOf(idle)).toMatchObject({ type: 'idle', members: 3, learners: 1, upToDate: 3, tolerated: 1 });
   expect(fact.type === 'commit' && fact.voters.map((voter) => voter.member)).toEqual([1, 2, 3]);
 });
 

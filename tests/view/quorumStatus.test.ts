@@ -180,7 +180,7 @@ describe('votes', () => {
       remedy: { members: ['n1', 'n4', 'n5'], count: 1, verb: 'start', heals: false },
       split: false,
       call: { key: 'color' },
-      asked: 'n2',
+      endpoint: 'n2',
     });
   });
 });
@@ -233,7 +233,7 @@ describe('otherwise', () => {
       diagnosis: {
         member: 'n1',
         request: { type: 'noLeader' },
-        advice: expect.arrayContaining([expect.objectContaining({ ask: 'n3' })]),
+        advice: expect.arrayContaining([expect.objectContaining({ retryAt: 'n3' })]),
       },
     });
   });
@@ -245,9 +245,9 @@ describe('otherwise', () => {
         calls: [call(1, { index: 2, term: 2 })],
       });
     expect(quorumStatusOf(cutOff(1))).toMatchObject({ type: 'stuck', diagnosis: { request: { type: 'committed', index: 2 } } });
-    expect(explain(cutOff(1)).why).toMatchObject({ type: 'onMajority', asked: 'n1', cannotHearLeader: true });
+    expect(explain(cutOff(1)).why).toMatchObject({ type: 'onMajority', endpoint: 'n1', cannotHearLeader: true });
     expect(quorumStatusOf(cutOff(2))).toMatchObject({ type: 'idle' });
-    expect(explain(cutOff(2)).why).toMatchObject({ type: 'onMajority', asked: 'n1', cannotHearLeader: false });
+    expect(explain(cutOff(2)).why).toMatchObject({ type: 'onMajority', endpoint: 'n1', cannotHearLeader: false });
   });
 
   it('a call is overwritten once its entry is replaced everywhere, but not while a running member still holds it', () => {
@@ -257,7 +257,7 @@ describe('otherwise', () => {
       type: 'overwritten',
       index: 2,
       term: 1,
-      by: 2,
+      replacingTerm: 2,
     });
     const conflicting = [memberOf(1, '1 1', 1), leaderOf2(), memberOf(3, '1 2', 2)];
     expect(quorumStatusOf(frameOf(conflicting, { calls: [staleWrite] }))).toMatchObject({ type: 'logConflict', index: 2 });
@@ -295,10 +295,10 @@ describe('otherwise', () => {
 
   it('a lagging member catches up, then all learn of the commit, then the cluster is idle', () => {
     const members = [leaderOf(3, '1 1 1', 3, [1, 3]), memberOf(2, '1', 1), memberOf(3, '1 1 1', 3)];
-    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'catchUp', member: 'n2', has: 1, target: 3 });
+    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'catchUp', member: 'n2', matchIndex: 1, target: 3 });
     // Entries that have arrived count, even if the leader does not know yet.
     members[1] = memberOf(2, '1 1', 1);
-    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'catchUp', member: 'n2', has: 2, target: 3 });
+    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'catchUp', member: 'n2', matchIndex: 2, target: 3 });
     members[0] = leaderOf(3, '1 1 1', 3, [3, 3]);
     members[1] = memberOf(2, '1 1 1', 2);
     expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'commitPropagation', entry: { index: 3 } });

@@ -59,7 +59,7 @@ export function openCluster({ endpoints, security, login }: ConnectionConfig): R
     listener: ((failed: FailedAttempt) => void) | undefined,
   ): ((failed: FailedAttempt) => void) | undefined {
     return (failed) => {
-      if (failed.step === undefined && !STALE_TOKEN_CODES.includes(failed.error.code)) listener?.(failed);
+      if (failed.of === undefined && !STALE_TOKEN_CODES.includes(failed.error.code)) listener?.(failed);
     };
   }
 

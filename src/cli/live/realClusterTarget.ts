@@ -67,7 +67,7 @@ export function createRealTarget(connectionTo: (endpoint: string) => GrpcConnect
     listeners.set(call, (update) => {
       if (update.type !== 'failed') return onUpdate(update);
       const { attempt, peer, error, of } = update;
-      onFailed?.({ attempt, peer: knownEndpoints[peer - 1], error, step: of });
+      onFailed?.({ attempt, peer: knownEndpoints[peer - 1], error, of });
     });
     applyEffects(beginCall(client, { call, endpoints: spec.endpoints.map(ordinalOf), token, login, once, ...callOptions }));
     return {

@@ -18,7 +18,7 @@ export interface FailedAttempt {
    * The step that failed. `logIn`: re-authentication during the call. `renewal`: no new token could be obtained, which ends the
    * call. Omitted: the call itself.
    */
-  readonly step?: 'logIn' | 'renewal' | undefined;
+  readonly of?: 'logIn' | 'renewal' | undefined;
 }
 
 /** The call that an attempt belongs to, and the process that made it. */
@@ -43,7 +43,7 @@ const RENEWAL_TRACE = ['stacktrace', 'go.etcd.io/etcd/client/v3.(*Client).stream
  */
 export function formatAttemptLog(call: LoggedCall, failed: FailedAttempt, ts: string): Bytes {
   const isStream = call.request === 'watch' || call.request === 'snapshot';
-  const method = methodOf(failed.step === undefined ? call.request : 'authenticate');
+  const method = methodOf(failed.of === undefined ? call.request : 'authenticate');
   if (method === undefined) return '';
   const [first = ''] = call.endpoints;
   // Hash the process number to 28 bits, and derive an ephemeral port from that.
@@ -63,7 +63,7 @@ export function formatAttemptLog(call: LoggedCall, failed: FailedAttempt, ts: st
       ['msg', msg],
     ] as const;
   const write = (fields: readonly (readonly [string, string])[]) => fields.map(([name, value]) => `"${name}":${logString(value)}`);
-  if (failed.step === 'renewal') {
+  if (failed.of === 'renewal') {
     const errorField = ['error', describeApiError(failed.error).text] as const;
     const fields = isStream
       ? [...head('error', 120, 'clientv3/retry_interceptor: getToken failed'), errorField, RENEWAL_TRACE]

@@ -80,15 +80,15 @@ function markShape(version: FormatVersion): Shape<Mark> {
     read(json) {
       if (isQuestion(json)) {
         const { at, ask, of, show, answers } = question.read(json);
-        return { type: 'question', at, text: ask, ...(of && { topic: of }), ...(show && { show }), answers };
+        return { type: 'question', at, text: ask, ...(of && { of }), ...(show && { show }), answers };
       }
       const { at, say, of, show } = caption.read(json);
-      return { type: 'caption', at, text: say, ...(of && { topic: of }), ...(show && { show }) };
+      return { type: 'caption', at, text: say, ...(of && { of }), ...(show && { show }) };
     },
     write(mark) {
-      const { at, text, topic, show } = mark;
-      if (mark.type === 'caption') return caption.write({ at, say: text, of: topic, show });
-      return question.write({ at, ask: text, of: topic, show, answers: mark.answers });
+      const { at, text, of, show } = mark;
+      if (mark.type === 'caption') return caption.write({ at, say: text, of, show });
+      return question.write({ at, ask: text, of, show, answers: mark.answers });
     },
     schema: { anyOf: [caption.schema, question.schema] },
   };

@@ -119,7 +119,7 @@ export interface Caption {
   readonly type: 'caption';
   readonly at: SimTime;
   readonly text: MarkText;
-  readonly topic?: Topic;
+  readonly of?: Topic;
   readonly show?: ShownView;
 }
 
@@ -128,7 +128,7 @@ export interface Question {
   readonly type: 'question';
   readonly at: SimTime;
   readonly text: MarkText;
-  readonly topic?: Topic;
+  readonly of?: Topic;
   readonly show?: ShownView;
   /** Two or more; at least one is correct. */
   readonly answers: readonly Answer[];

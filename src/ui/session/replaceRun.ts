@@ -24,10 +24,7 @@ export interface Replacement {
 }
 
 /** Ends the current activity, keeps the user's run, and shows the new run with its consoles. */
-export function replaceRun(
-  app: AppServices,
-  { run, activity = FREE, sessions, info, toast, disposesPrevious: isFinal }: Replacement,
-): void {
+export function replaceRun(app: AppServices, { run, activity = FREE, sessions, info, toast, disposesPrevious }: Replacement): void {
   const { actions, pageState, recent, runs } = app;
   const { activity: endedActivity, previousRun, setActivity } = runs.getState();
   app.attachSessions({ run, sessions });
@@ -39,7 +36,7 @@ export function replaceRun(
   }
   // On a phone, only this tab shows the cluster and the activity's text.
   pageState.getState().setTab('stage');
-  makeCurrent(app, run, activity, { isSameCluster: false, disposesPrevious: isFinal });
+  makeCurrent(app, run, activity, { isSameCluster: false, disposesPrevious });
   if (toast !== undefined) actions.announceReplacement(toast, () => undoReplacement(app));
 }
 
@@ -52,10 +49,7 @@ function makeCurrent(
   { runs, scheduler }: AppServices,
   run: Run,
   activity: Activity,
-  {
-    isSameCluster,
-    disposesPrevious: isFinal = false,
-  }: { readonly isSameCluster: boolean; readonly disposesPrevious?: boolean | undefined },
+  { isSameCluster, disposesPrevious = false }: { readonly isSameCluster: boolean; readonly disposesPrevious?: boolean | undefined },
 ): void {
   const { run: replaced, previousRun, clusterKey } = runs.getState();
   const wasPlaying = replaced.state().playing;
@@ -63,11 +57,11 @@ function makeCurrent(
   runs.setRuns({
     run,
     activity,
-    previousRun: isFinal ? undefined : replaced,
+    previousRun: disposesPrevious ? undefined : replaced,
     wasPlaying,
     clusterKey: clusterKey + (isSameCluster ? 0 : 1),
   });
-  if (isFinal) replaced.dispose();
+  if (disposesPrevious) replaced.dispose();
   if (previousRun !== run) previousRun?.dispose();
   scheduler.wake();
 }

@@ -62,7 +62,7 @@ function drive(endpoints: readonly string[], answers: readonly Answer[], until: 
 
 test('an unanswered keep-alive is repeated twice a second, and each response is reported', () => {
   const answers = [1, 2, 3].map((asked) => ({ at: 1.2 * SECOND + asked, asked }));
-  expect(drive(['a'], answers, 9 * SECOND)).toEqual({ asked: ['0 a', '5 a', '10 a'], received: ['renewed', 'kept', 'kept'] });
+  expect(drive(['a'], answers, 9 * SECOND)).toEqual({ asked: ['0 a', '5 a', '10 a'], received: ['renewed', 'renewed', 'renewed'] });
 });
 
 test('after an error, the next endpoint is tried half a second later and earlier responses are ignored', () => {

@@ -125,7 +125,7 @@ describe('other names', () => {
   test('reports which cluster data it needs', () => {
     expect(complete('put k v --lease=69', 18, EMPTY_COMPLETION_DATA)).toMatchObject({
       candidates: [],
-      wanted: { kind: 'leases', prefix: '69' },
+      query: { kind: 'leases', prefix: '69' },
     });
     expect(complete('get app/', 8, EMPTY_COMPLETION_DATA).query).toEqual({ kind: 'keys', prefix: 'app/' });
     expect(complete('get --ord', 9, EMPTY_COMPLETION_DATA).query).toBeUndefined();
@@ -137,7 +137,7 @@ test('replaces the word at the cursor', () => {
     from: 4,
     to: 6,
     candidates: ['name'],
-    wanted: { kind: 'keys', prefix: 'na' },
+    query: { kind: 'keys', prefix: 'na' },
   });
 });
 

@@ -302,10 +302,10 @@ test('a foreign file or an invalid state is rejected with the location of the er
     const read = decodeSnapshotFile(file);
     return read.ok ? undefined : read.error;
   };
-  expect(decodeError('')).toEqual({ code: 'foreign', begins: '', isDatabase: false });
+  expect(decodeError('')).toEqual({ code: 'foreign', firstBytes: '', isDatabase: false });
   expect(decodeError('SQLite format 3\0 and so on')).toEqual({
     code: 'foreign',
-    begins: 'SQLite format 3\0 and ',
+    firstBytes: 'SQLite format 3\0 and ',
     isDatabase: false,
   });
   // The first page of a database that etcdctl 3.6.14 saved.

@@ -94,7 +94,7 @@ describe('a missing browser', () => {
   });
 
   it('is installed on Debian as root or with passwordless sudo, if the download fails or does not start', () => {
-    const debian = { files: ['/etc/debian_version'], aptBrings: ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'] };
+    const debian = { files: ['/etc/debian_version'], aptInstalls: ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'] };
     const asRoot = machine({ ...debian, rootPrefix: [] });
     const shell = '/usr/bin/chromium-headless-shell';
     expect(obtainChromium(asRoot, silent)).toEqual({ path: shell, source: 'installed from Debian just now' });

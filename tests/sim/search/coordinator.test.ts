@@ -52,7 +52,7 @@ describe('the coordinator', () => {
     coordinator.stop();
     endBatch(1, 12);
     endBatch(0);
-    expect(states.at(-1)).toMatchObject({ phase: 'shrinking', found: 12 });
+    expect(states.at(-1)).toMatchObject({ phase: 'shrinking', triesUntilFound: 12 });
   });
 
   it('finishes without a worker that never reports', () => {

@@ -380,7 +380,7 @@ describe('replacing the cluster', () => {
     swapRuns(app); // there is no previous run
     expect(now().clusterKey).toBe(1);
     resetCluster(app, 3);
-    expect(now()).toMatchObject({ clusterKey: 2, before: first });
+    expect(now()).toMatchObject({ clusterKey: 2, previousRun: first });
     expect(first.state().playing).toBe(false);
     swapRuns(app);
     expect(now().run).toBe(first);

@@ -136,7 +136,7 @@ export function onPromoted(member: Member, call: CallId, error: ApiError | undef
   if (promotion === undefined) return;
   if (error?.code === 'notLeader') {
     // The leader has changed. The next tick forwards the request to the new one.
-    const retry = { ...promotion, askedOf: ZERO_ID };
+    const retry = { ...promotion, forwardedTo: ZERO_ID };
     member.changes.waitingPromotions = member.changes.waitingPromotions.map((other) => (other === promotion ? retry : other));
     return;
   }
@@ -172,7 +172,7 @@ function forwardPromotions(member: Member): void {
     }
     return;
   }
-  member.changes.waitingPromotions = member.changes.waitingPromotions.map((promotion) => ({ ...promotion, askedOf: lead }));
+  member.changes.waitingPromotions = member.changes.waitingPromotions.map((promotion) => ({ ...promotion, forwardedTo: lead }));
   for (const { call, id } of waiting) member.outputs.push({ type: 'sendPeer', to: lead, message: { type: 'promote', call, id } });
 }
 

@@ -43,7 +43,7 @@ export function onCompacted(member: Member, { request, startedAt, error }: Inter
   if (compactor === undefined || config === undefined || request.type !== 'compaction') return;
   const { revision } = request;
   const isDone = error === undefined || error === 'compacted'; // another request compacted it first
-  const rest = { lookAt: member.now + compactorCheckInterval(config), samples: nextSamples(member, config, compactor) };
+  const rest = { nextCheckAt: member.now + compactorCheckInterval(config), samples: nextSamples(member, config, compactor) };
   if (isDone) {
     logCompaction(member, 'info', `completed auto ${config.mode} compaction`, revision, config, [
       ['took', goDuration(member.now - startedAt)],

@@ -8,7 +8,7 @@ import type { Rect } from '../../regions/stage/geometry/primitives.ts';
 import { routePointer } from './routePointer.ts';
 import styles from './StepContent.module.css';
 
-type Topic = NonNullable<Mark['topic']>;
+type Topic = NonNullable<Mark['of']>;
 
 interface PointerProps {
   readonly text: RefObject<HTMLElement | null>;

@@ -22,7 +22,7 @@ export function StepContent({ page, actionBar }: StepProps) {
     case 'caption':
       return (
         <div className={said.current} data-marked="caption">
-          <StepHeading topic={step.mark.topic}>{localize(language, step.mark.text)}</StepHeading>
+          <StepHeading topic={step.mark.of}>{localize(language, step.mark.text)}</StepHeading>
           <p className={styles.page}>{lookHint ?? page}</p>
           {actionBar}
         </div>
@@ -31,7 +31,7 @@ export function StepContent({ page, actionBar }: StepProps) {
       return (
         <div className={said.current} data-marked="question">
           {/* Pointing at the quorum card would give the answer away. */}
-          <StepHeading topic={step.mark.topic === 'needed' ? undefined : step.mark.topic}>
+          <StepHeading topic={step.mark.of === 'needed' ? undefined : step.mark.of}>
             {localize(language, step.mark.text)}
           </StepHeading>
           {lookHint !== undefined && <p className={styles.page}>{lookHint}</p>}

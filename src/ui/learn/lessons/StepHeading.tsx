@@ -10,7 +10,7 @@ import styles from './StepContent.module.css';
 interface TextProps {
   readonly children: string;
   /** The target of its pointer line. */
-  readonly topic?: Mark['topic'] | undefined;
+  readonly topic?: Mark['of'] | undefined;
 }
 
 export function StepHeading({ children: text, topic }: TextProps) {

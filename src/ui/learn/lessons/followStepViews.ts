@@ -11,7 +11,7 @@ export function followStepViews(app: Parameters<typeof showView>[0], store: Less
     if (current?.where === before?.where && current?.at === before?.at && current?.lesson === before?.lesson) return;
     const view = current?.where === 'step' ? viewAt(current.steps, current.at) : undefined;
     const step = current?.where === 'step' ? current.steps[current.at] : undefined;
-    const pointsAtLog = step !== undefined && step.type !== 'end' && step.mark.topic === 'log';
+    const pointsAtLog = step !== undefined && step.type !== 'end' && step.mark.of === 'log';
     undo?.();
     // A phone has no Raft log beside the text, so it shows it inline unless the step opens a view.
     app.pageState.setState({ inlineView: pointsAtLog ? 'log' : undefined });

@@ -61,7 +61,7 @@ test('PreVote makes no difference until a follower is isolated', () => {
   const leaders = [play({}), play({ 'pre-vote': 'false' })].map(({ outcomes }) => outcomes.firstLeader);
   const follower = [1, 2, 3].find((member) => !leaders.includes(member)) ?? 0;
   expect(differenceOf({ 'pre-vote': 'false' }, isolate(follower))).toMatchObject({
-    in: 'terms',
+    field: 'terms',
     outcomes: [{ at: 5 * SECOND, terms: 0 }, { at: 5 * SECOND }],
   });
 });
@@ -69,10 +69,10 @@ test('PreVote makes no difference until a follower is isolated', () => {
 test('without CheckQuorum an isolated leader stays, and the headline does not say that it is about to step down', () => {
   const action = isolate(play({}).outcomes.firstLeader);
   expect(differenceOf({ 'check-quorum': 'false' }, action)).toMatchObject({
-    in: 'leaders',
+    field: 'leaders',
     outcomes: [{ leaders: 1 }, { leaders: 2 }],
   });
-  expect(explain(play({ 'check-quorum': 'false' }, action).frame).why).toMatchObject({ type: 'stepsDown', soon: false });
+  expect(explain(play({ 'check-quorum': 'false' }, action).frame).why).toMatchObject({ type: 'stepsDown', isImminent: false });
 });
 
 test.each<[Partial<SettingValues>, string]>([

@@ -53,7 +53,7 @@ test('a watch resumes at its next revision and lists the missed events after the
   emit(message(7, { created: true }));
   emit(message(8, {}, 8));
   emit({ type: 'end', error: { code: 'connectionLost' } });
-  expect(seen).toMatchObject({ state: 'reconnecting', items: [{ revision: 8 }, { is: 'gap', from: 1_000, to: undefined }] });
+  expect(seen).toMatchObject({ state: 'reconnecting', items: [{ revision: 8 }, { kind: 'gap', from: 1_000, to: undefined }] });
   now = 5_000;
   sleepers.shift()?.();
   expect(streams.at(-1)?.stream.request).toMatchObject({ startRevision: 9 });
@@ -66,7 +66,7 @@ test('a watch resumes at its next revision and lists the missed events after the
   expect(seen?.state).toBe('open');
   expect(seen?.items).toMatchObject([
     { revision: 8 },
-    { is: 'gap', from: 1_000, to: 5_000, missed: 2, compacted: 0 },
+    { kind: 'gap', from: 1_000, to: 5_000, missed: 2, compacted: 0 },
     { revision: 10 },
     { revision: 12 },
     { revision: 13 },
@@ -98,7 +98,7 @@ test('events compacted during a gap are reported as lost', () => {
   expect(streams.at(-1)?.stream.request).toMatchObject({ startRevision: 30 });
   emit(message(40, { created: true }));
   emit(message(40, {}, 35));
-  expect(seen).toMatchObject({ state: 'open', items: [{ is: 'gap', missed: 1, compacted: 30 }, { revision: 35 }] });
+  expect(seen).toMatchObject({ state: 'open', items: [{ kind: 'gap', missed: 1, compacted: 30 }, { revision: 35 }] });
   emit(message(41, { canceled: true, cancelReason: 'etcdserver: permission denied' }));
   expect(seen).toMatchObject({ state: 'cancelled', reason: 'etcdserver: permission denied' });
 });

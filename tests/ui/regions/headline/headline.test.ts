@@ -33,7 +33,7 @@ describe('explain', () => {
     const { leaderStatus, activity, why } = explain(createSceneRun('election').frame());
     expect(leaderStatus).toEqual({ type: 'noLeader', stopped: 'n1', isPaused: false });
     expect(activity).toEqual({ type: 'campaigns', candidate: 'n4', term: 3 });
-    expect(why).toEqual({ type: 'votes', candidate: 'n4', granted: 1, needed: 3, coming: ['n2', 'n3', 'n5'], unaware: [] });
+    expect(why).toEqual({ type: 'votes', candidate: 'n4', granted: 1, needed: 3, votesInFlight: ['n2', 'n3', 'n5'], unaware: [] });
   });
 
   it('goes from election timers through PreVote to the vote', { tags: 'long' }, async () => {
@@ -52,7 +52,7 @@ describe('explain', () => {
     const { leaderStatus, activity, why } = explain(createSceneRun('partition').frame());
     expect(leaderStatus).toMatchObject({ type: 'twoLeaders', leaders: 2, current: 'n4', canCommit: true });
     expect(activity).toBeUndefined();
-    expect(why).toMatchObject({ type: 'stepsDown', old: 'n1', silence: 1_300_000, soon: true, current: 'n4' });
+    expect(why).toMatchObject({ type: 'stepsDown', old: 'n1', sinceQuorumContact: 1_300_000, isImminent: true, current: 'n4' });
   });
 
   it('reports that a healed link ends the older term', () => {

@@ -76,8 +76,8 @@ test('applying deltas of added, changed and removed messages reproduces the mess
     state = applyCanvasDelta(state, delta);
     expect(state.flights).toEqual(frame.flights);
   }
-  expect(sent[3]).toEqual({ changed: [lost, d], gone: [] });
-  expect(sent[4]).toEqual({ changed: [], gone: [2, 3] });
+  expect(sent[3]).toEqual({ changed: [lost, d], removed: [] });
+  expect(sent[4]).toEqual({ changed: [], removed: [2, 3] });
 });
 
 describe('rings around members', () => {

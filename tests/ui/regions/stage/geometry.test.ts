@@ -142,7 +142,7 @@ describe('a message', () => {
   test('travels in a straight line at constant speed, from ring to ring', () => {
     const flight = flightOf();
     expect(flightPosition(flight, 999, layout, [], false)).toBeUndefined();
-    expect(flightPosition(flight, 1_000, layout, [], false)).toMatchObject({ ...from, flown: 0, fate: 'inFlight' });
+    expect(flightPosition(flight, 1_000, layout, [], false)).toMatchObject({ ...from, travelled: 0, fate: 'inFlight' });
     const middle = flightPosition(flight, 6_000, layout, [], false);
     expect(middle?.x).toBeCloseTo(half.x);
     expect(middle?.y).toBeCloseTo(half.y);

@@ -203,8 +203,8 @@ describe('a call', () => {
 
   test('travels from the prompt, waits at its member, and returns as a response', () => {
     expect(callPosition(call, 999, layout, 0)).toBeUndefined();
-    expect(callPosition(call, 1_000, layout, 0)).toMatchObject({ kind: 'request', ...path.from, waits: false });
-    expect(callPosition(call, 50_000, layout, 0)).toMatchObject({ kind: 'request', ...path.to, waits: true });
+    expect(callPosition(call, 1_000, layout, 0)).toMatchObject({ kind: 'request', ...path.from, isWaiting: false });
+    expect(callPosition(call, 50_000, layout, 0)).toMatchObject({ kind: 'request', ...path.to, isWaiting: true });
     const answered: CallFrame = { ...call, state: 'ok', endedAt: 61_000, answer: { sentAt: 60_000, arrivesAt: 61_000, ok: true } };
     expect(callPosition(answered, 60_000, layout, 0)).toMatchObject({ kind: 'answer', ...path.to });
     expect(callPosition(answered, 61_000, layout, 0)).toMatchObject({ kind: 'answer', ...path.from });
@@ -216,9 +216,9 @@ describe('a call', () => {
 
   test('a watch and its events are drawn as eyes', () => {
     const watch: CallFrame = { ...call, kind: 'watch', answer: { sentAt: 60_000, arrivesAt: 61_000, ok: true } };
-    expect(callPosition(watch, 50_000, layout, 0)).toMatchObject({ kind: 'watch', waits: true });
-    expect(callPosition(watch, 60_500, layout, 0)).toMatchObject({ kind: 'watch', waits: false });
-    expect(callPosition(watch, 90_000, layout, 0)).toMatchObject({ kind: 'watch', waits: true });
+    expect(callPosition(watch, 50_000, layout, 0)).toMatchObject({ kind: 'watch', isWaiting: true });
+    expect(callPosition(watch, 60_500, layout, 0)).toMatchObject({ kind: 'watch', isWaiting: false });
+    expect(callPosition(watch, 90_000, layout, 0)).toMatchObject({ kind: 'watch', isWaiting: true });
   });
 
   test('its path crosses no other member', () => {

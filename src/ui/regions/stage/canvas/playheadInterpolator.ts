@@ -24,7 +24,7 @@ interface PlayheadInterpolator {
 }
 
 export function createPlayheadInterpolator(): PlayheadInterpolator {
-  let last = { time: 0, nowMs: Number.NEGATIVE_INFINITY, moves: false };
+  let last = { time: 0, nowMs: Number.NEGATIVE_INFINITY, isMoving: false };
   /** Virtual µs per real ms. */
   let speed = 0;
   /** Average time between updates, ms. */
@@ -33,7 +33,7 @@ export function createPlayheadInterpolator(): PlayheadInterpolator {
   return {
     update(time, nowMs, isMoving) {
       const elapsedMs = nowMs - last.nowMs;
-      if (!isMoving || !last.moves || time < last.time || elapsedMs > MAX_EXTRAPOLATION_MS) {
+      if (!isMoving || !last.isMoving || time < last.time || elapsedMs > MAX_EXTRAPOLATION_MS) {
         speed = 0;
         shown = { time, nowMs };
       } else if (elapsedMs > 0) {
@@ -42,13 +42,13 @@ export function createPlayheadInterpolator(): PlayheadInterpolator {
         speed += (now - speed) * (isFirst ? 1 : SMOOTHING);
         intervalMs += (elapsedMs - intervalMs) * (isFirst ? 1 : SMOOTHING);
       }
-      last = { time, nowMs, moves: isMoving };
+      last = { time, nowMs, isMoving };
     },
     at(nowMs) {
       const sinceUpdateMs = Math.min(MAX_EXTRAPOLATION_MS, nowMs - last.nowMs);
       const targetTime = last.time + speed * (sinceUpdateMs - intervalMs);
       const next = shown.time + speed * (nowMs - shown.nowMs);
-      // Never moves backwards, nor past both the last update and the extrapolated time.
+      // Never isMoving backwards, nor past both the last update and the extrapolated time.
       const corrected = Math.max(
         shown.time,
         Math.min(next + (targetTime - next) * CORRECTION_RATE, Math.max(targetTime, last.time)),
@@ -56,6 +56,6 @@ export function createPlayheadInterpolator(): PlayheadInterpolator {
       shown = { time: Math.abs(targetTime - shown.time) > speed * JUMP_THRESHOLD_MS ? targetTime : corrected, nowMs };
       return shown.time;
     },
-    isMoving: (nowMs) => last.moves && nowMs - last.nowMs < MAX_EXTRAPOLATION_MS,
+    isMoving: (nowMs) => last.isMoving && nowMs - last.nowMs < MAX_EXTRAPOLATION_MS,
   };
 }
