@@ -5,12 +5,14 @@ import { type InlineRun, isStart, type Kernel, leaderInline } from '../../sim/in
 type Link = Kernel['network']['links'][number];
 
 export function controlContextOf(run: InlineRun): FaultContext {
-  const { membership, places, network, scenario } = run.kernel;
+  const { places, network, scenario } = run.kernel;
+  const configured = configuredOrdinals(run.kernel);
+  const removed = [...new Set(places.values())].filter((place) => !configured.includes(place));
   const linkOf = (from: number, to: number) => network.links.find((link) => link.from === from && link.to === to);
   return {
     dialect: 'serve',
-    members: membership.members.map(({ id }) => places.get(id) ?? 0).filter((place) => place > 0),
-    removed: [...places].filter(([id]) => !membership.members.some((member) => member.id === id)).map(([, place]) => place),
+    members: [...configured, ...removed.filter((member) => isRunning(run.kernel, member))],
+    removed,
     leader: leaderInline(run),
     isRunning: (member) => isRunning(run.kernel, member),
     rules: run.kernel.messageFaults.rules,
@@ -20,6 +22,11 @@ export function controlContextOf(run: InlineRun): FaultContext {
       return link !== undefined && isSlowedLink(link, scenario);
     },
   };
+}
+
+/** The ordinals of the members in the cluster's configuration. */
+export function configuredOrdinals({ membership, places }: Kernel): readonly number[] {
+  return membership.members.map(({ id }) => places.get(id) ?? 0).filter((place) => place > 0);
 }
 
 /** Counts the crashes and starts of this instant that are not executed yet, so that `wipe 2` can follow `stop 2` at once. */

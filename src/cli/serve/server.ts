@@ -3,7 +3,7 @@ import type { ServerOptions as MemberOptions, StateSnapshot } from '../../engine
 import { exitErrorOf, type InlineRun, MAX_MEMBERS, SECOND, toServerLine } from '../../sim/index.ts';
 import { UsageError } from '../shared/parseArguments.ts';
 import { readRun } from '../shared/readRunFile.ts';
-import { controlContextOf } from './controlContext.ts';
+import { configuredOrdinals, controlContextOf } from './controlContext.ts';
 import { parseControlLine } from './controlLines.ts';
 import { type ControlResponse, openControl } from './controlPort.ts';
 import { encodeRun, exceedsRunFile } from './encodeRunFile.ts';
@@ -200,7 +200,8 @@ async function openServer(options: ServerOptions): Promise<Server> {
 
 function statusOf({ cluster, recorder }: Instance, endpoints: readonly string[]) {
   const { run } = cluster;
-  const { leader, members: places } = controlContextOf(run);
+  const { leader } = controlContextOf(run);
+  const places = configuredOrdinals(run.kernel);
   // The kernel also has slots for ordinals that an action only mentioned.
   const current = run.kernel.members.filter(({ ordinal }) => places.includes(ordinal));
   const members = current.map(({ ordinal, isUp, isPaused, lastStop }) => ({

@@ -13,7 +13,7 @@ export interface FaultText {
 export interface FaultContext {
   /** `serve` and lessons were released with different meanings for `all`, `heal` and `split`, and each keeps its own. */
   readonly dialect: 'serve' | 'lesson';
-  /** Ordinals of the cluster's members, running or not. */
+  /** Ordinals of the cluster's members, running or not, and of removed members that still run. */
   readonly members: readonly number[];
   /** Ordinals of the members that were removed from the cluster. Their processes can still be started. Omitted: none. */
   readonly removed?: readonly number[];
