@@ -38,3 +38,28 @@ test('a lost quorum is recovered with --force-new-cluster, and an old member joi
   await expect(memberState(page, 2)).toHaveAttribute('data-value', 'green');
   await expect(page.locator('[data-failure]')).toHaveCount(0);
 });
+
+test('beside a forced cluster, the old leader is labelled in the colour of its followers', async ({ page }) => {
+  await openPage(page);
+  await advanceUntilAnswered(page);
+  await inPage(page, (run) => {
+    const member = run.frame().members.find(({ role }) => role === 'follower')?.ordinal ?? 0;
+    const links = [1, 2, 3, 4, 5]
+      .filter((other) => other !== member)
+      .flatMap(
+        (other) =>
+          [
+            [member, other],
+            [other, member],
+          ] as const,
+      );
+    run.actAll([
+      { type: 'cut', cause: 'hand', links },
+      { type: 'crash', member },
+      { type: 'forceNewCluster', member },
+    ]);
+  });
+  await advanceBy(page, 3 * SECOND);
+  const nameOf = (role: string) => page.locator(`[data-stage-member][data-membership="removed"][data-role="${role}"] text`).first();
+  await expect(nameOf('leader')).toHaveCSS('fill', await nameOf('follower').evaluate((name) => getComputedStyle(name).fill));
+});
