@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, drop, openUnseeded, pauseWhenReady, prompt, runLine, SECOND, typeLine } from './helpers.ts';
+import { advanceBy, drop, inPage, openUnseeded, pauseWhenReady, prompt, runLine, SECOND, typeLine } from './helpers.ts';
+import { linkField } from './navigation.ts';
 
 const OTHER_REGIONS =
   '[data-region]:is([data-region="statement"], [data-region="stage"], [data-region="needed"], [data-region="timeline"])';
@@ -22,6 +23,29 @@ test('a drill hides its cause, also in the console, until Reveal', async ({ page
   await expect(page.locator('[data-region="statement"] [data-challenge="open"]')).toBeVisible();
   await prompt(page).focus();
   await expect(page.locator('[data-kind="hint"]')).toContainText('n3');
+});
+
+test('Share offers no image of a hidden drill; its link, embedded, pauses off screen and keeps the task after Reveal', async ({
+  page,
+}) => {
+  await openDrill(page, 'oneWayPartition');
+  await page.getByRole('button', { name: 'Share' }).click();
+  const url = new URL(await linkField(page).inputValue());
+  await expect(page.getByRole('button', { name: 'Export image' })).toHaveCount(0);
+  await openUnseeded(page, `./?embed=stage${url.hash}`);
+  await expect(page.locator('[data-region="operator"] [data-challenge="open"]')).toBeVisible();
+  await inPage(page, (run) => run.play());
+  for (const [translate, isPlaying] of [
+    ['0 -200vh', false],
+    ['', true],
+  ] as const) {
+    await page.evaluate((value) => document.documentElement.style.setProperty('translate', value), translate);
+    await expect.poll(() => inPage(page, (run) => run.state().playing)).toBe(isPlaying);
+  }
+  await page.getByRole('button', { name: 'Reveal' }).click();
+  await expect(page.locator('[data-part="stage"]')).toBeVisible();
+  await expect(page.locator('[data-part="statement"] [data-challenge="open"]')).toBeVisible();
+  await expect(prompt(page)).toBeVisible();
 });
 
 test('a lost quorum is repaired by a restore on the named members, and the verdict reveals the cluster', async ({ page }) => {

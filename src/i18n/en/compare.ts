@@ -10,6 +10,7 @@ export const compare = {
   currentRun: 'Current run',
   close: 'Close',
   opening: 'Replaying both runs to the same time',
+  hiddenDrill: 'A comparison would show the cause of the drill. Open the drill and finish it, or choose Reveal.',
   failed: 'One of the runs cannot be replayed.',
   /** Added to both timelines as a caption, which holds both languages. */
   firstMark: { en: 'First difference', zh: '首个差异' },

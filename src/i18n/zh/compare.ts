@@ -9,6 +9,7 @@ export const compare: typeof english = {
   currentRun: '当前运行',
   close: '关闭',
   opening: '正在把两边重放到同一时刻',
+  hiddenDrill: '对比会透露演练的故障原因。请先打开并完成演练，或点“揭晓”。',
   failed: '其中一条运行记录无法重放。',
   firstMark: { en: 'First difference', zh: '首个差异' },
   outcomeMark: { en: 'First different outcome', zh: '首个不同的结果' },

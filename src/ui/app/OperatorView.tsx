@@ -4,6 +4,7 @@ import { challengeMessages } from '../../i18n/index.ts';
 import { Toasts } from '../components/Toasts.tsx';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { hasVisibleFrame, PHONE, useMedia, useRun, useRunState } from '../core/hooks.ts';
+import { usePauseOffScreen } from '../pages/embed/useEmbedBehaviour.ts';
 import { ConsolePane } from '../regions/console/ConsolePane.tsx';
 import { useConsoles } from '../regions/console/useConsoles.ts';
 import { FailureAlerts } from '../regions/headline/FailureAlerts.tsx';
@@ -26,6 +27,7 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
     if (panels.getState().member === 0) panels.getState().showMember(1);
   }, [panels]);
   useConsoleHandover();
+  usePauseOffScreen(isEmbedded);
   const serverLog = !isStarting && <LazyPanel panel="memberLog" />;
   return (
     <div className={phone ? layout.phone : layout.desktop} data-starting={isStarting} data-region="operator">

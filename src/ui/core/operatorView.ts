@@ -1,4 +1,5 @@
 /** Until its verdict or a request to reveal, a drill is shown in the operator view: console and server logs, without the simulator's knowledge. */
+import type { SavedRun } from '../../workers/index.ts';
 import { type AppServices, useApp } from './appContext.tsx';
 import { usePageState, useRunState, useRuns } from './hooks.ts';
 import { isDrill } from './run/drill.ts';
@@ -12,6 +13,13 @@ function isUnrevealed({ runs, pageState }: AppServices): boolean {
 
 export function isOperatorView(app: AppServices): boolean {
   return isUnrevealed(app) && isDrill(app.runs.getState().run);
+}
+
+/** Whether a comparison with `other` would show a hidden drill. A saved drill counts as hidden unless the same drill is open and revealed. */
+export function wouldRevealDrill(app: AppServices, other: SavedRun): boolean {
+  const story = other.challenge?.story;
+  const openStory = app.runs.getState().run.state().annotations.challenge?.story;
+  return isOperatorView(app) || (story !== undefined && story.en !== openStory?.en);
 }
 
 /** Lasts until the cluster is replaced, so a new attempt is hidden again. */

@@ -10,6 +10,7 @@ import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useRun } from '../../core/hooks.ts';
+import { useIsOperatorView } from '../../core/operatorView.ts';
 import { download } from '../../core/stores/downloadFile.ts';
 import { exportToPlayhead, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
@@ -30,6 +31,7 @@ export function ShareDialog() {
   const title = allMessages.persistence.share;
   const { actions, overlay, sessions } = useApp();
   const run = useRun();
+  const isOperatorView = useIsOperatorView();
   // Captured when the dialog opens, because playback may continue.
   const [upToPlayhead] = useState(() => exportToPlayhead(run, sessions(run), allMessages));
   const [whole] = useState(() => exportWholeRun(run, sessions(run), allMessages));
@@ -91,7 +93,7 @@ export function ShareDialog() {
             )}
             {link !== 'tooLong' && <LinkField link={link} />}
             <SaveFileButton sharedRun={start ?? (isWhole ? fromStart : whole)} />
-            <Button onClick={() => overlay.getState().open('imageExport')}>{messages.exportImage}</Button>
+            {!isOperatorView && <Button onClick={() => overlay.getState().open('imageExport')}>{messages.exportImage}</Button>}
           </div>
         </div>
       )}

@@ -5,6 +5,7 @@ import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { hasVisibleFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { isDrill } from '../../core/run/drill.ts';
 import { useLatestViolation } from '../../core/useLatestViolation.ts';
 import { buildShareLink } from '../../features/share/shareLink.ts';
 import { exportToPlayhead } from '../../persistence/importExport/exportRun.ts';
@@ -18,7 +19,7 @@ import { Stage } from '../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
 import { Clock, PlaybackButtons } from '../../regions/topbar/PlaybackControls.tsx';
 import styles from './EmbedPage.module.css';
-import type { EmbedOptions, EmbedPart } from './embedParams.ts';
+import { type EmbedOptions, type EmbedPart, withDrillParts } from './embedParams.ts';
 import { useEmbedBehaviour } from './useEmbedBehaviour.ts';
 
 const PARTS: Readonly<Record<EmbedPart, () => ReactNode>> = {
@@ -33,12 +34,13 @@ const PARTS: Readonly<Record<EmbedPart, () => ReactNode>> = {
 export function EmbedPage({ embed }: { readonly embed: EmbedOptions }) {
   const run = useRun();
   const starting = useRunState(() => !hasVisibleFrame(run));
+  const parts = useRunState(() => isDrill(run)) ? withDrillParts(embed.parts) : embed.parts;
   const content = useRef<HTMLElement>(null);
   const isActive = useEmbedBehaviour(content);
   return (
     <div className={styles.page} data-starting={starting}>
       <main ref={content} className={styles.content} data-held={isActive}>
-        {embed.parts.map((part) => {
+        {parts.map((part) => {
           const Part = PARTS[part];
           return (
             <div key={part} className={styles.part} data-part={part}>

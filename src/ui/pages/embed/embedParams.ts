@@ -22,3 +22,8 @@ export function parseEmbedParams(params: URLSearchParams): EmbedOptions | undefi
   const language = (['en', 'zh'] as const).find((each) => each === params.get('language'));
   return { parts: parts.length === 0 ? ['stage'] : parts, ...(theme && { theme }), ...(language && { language }) };
 }
+
+/** A drill also needs the headline, which has its task and verdict, and the console, where it is solved. */
+export function withDrillParts(parts: readonly EmbedPart[]): readonly EmbedPart[] {
+  return EMBED_PARTS.filter((part) => part === 'statement' || part === 'console' || parts.includes(part));
+}

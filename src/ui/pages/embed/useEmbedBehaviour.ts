@@ -4,7 +4,7 @@ import { useApp } from '../../core/appContext.tsx';
 
 /** @returns whether `content` receives touches: true from a tap on it until the frame loses focus */
 export function useEmbedBehaviour(content: RefObject<HTMLElement | null>): boolean {
-  usePauseOffScreen();
+  usePauseOffScreen(true);
   const [isActive, setActive] = useState(false);
   useEffect(() => {
     const { current } = content;
@@ -28,9 +28,10 @@ function preventFocus(event: MouseEvent): void {
   if (!isTyping) event.preventDefault();
 }
 
-function usePauseOffScreen(): void {
+export function usePauseOffScreen(isEnabled: boolean): void {
   const { runs, scheduler } = useApp();
   useEffect(() => {
+    if (!isEnabled) return;
     let isAutoPaused = false;
     const observer = new IntersectionObserver((entries) => {
       const { run } = runs.getState();
@@ -47,5 +48,5 @@ function usePauseOffScreen(): void {
     });
     observer.observe(document.documentElement);
     return () => observer.disconnect();
-  }, [runs, scheduler]);
+  }, [isEnabled, runs, scheduler]);
 }

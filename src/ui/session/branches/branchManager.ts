@@ -6,6 +6,7 @@
 import { branchMessages, compareMessages } from '../../../i18n/index.ts';
 import type { Checkpoint, JournalEntry, Run, SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { wouldRevealDrill } from '../../core/operatorView.ts';
 import type { BranchManager, BranchTree, ComparedRun, SerializedTree } from '../../core/stores/branches.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
@@ -187,6 +188,10 @@ export function createBranchManager(app: AppServices): BranchManager {
   }
 
   function compareWith(run: SavedRun, name: string): void {
+    if (wouldRevealDrill(app, run)) {
+      app.toasts.getState().show({ text: (messages) => compareMessages(messages).hiddenDrill, undo: undefined, tone: 'refused' });
+      return;
+    }
     const examples = { exampleCalls: 0, planned: [] };
     void compare(
       (messages) => compareMessages(messages).currentRun,

@@ -3,7 +3,7 @@
 
 import { expect, test, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { type Challenge, loadDrill, loadLesson } from '../../../../src/lessons/index.ts';
+import { type Challenge, loadDrill, loadLesson, runWithChallenge } from '../../../../src/lessons/index.ts';
 import { paletteEntries } from '../../../../src/ui/app/commands/paletteEntries.ts';
 import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
 import { isOperatorView, reveal } from '../../../../src/ui/core/operatorView.ts';
@@ -112,6 +112,27 @@ test('a drill is in the operator view until it is revealed or decided, and again
   await pass(app, 2.5);
   await until(() => expect(outcomeOf(app)).toBe('timeout'));
   expect(isOperatorView(app)).toBe(false);
+});
+
+test('a saved run is not compared while that would show a hidden drill', { tags: ['long'] }, async () => {
+  const { challenge, story } = await loadDrill('quorumLost');
+  const app = await open({ ...challenge, story });
+  const manager = createBranchManager(app);
+  const isRefused = (run: Challenge['run']) => {
+    const before = app.toasts.getState().current;
+    manager.compareWith(run, 'Saved');
+    return app.toasts.getState().current !== before;
+  };
+  expect(isRefused({ ...challenge.run, challenge: undefined })).toBe(true);
+  expect(toastOf(app)).toContain('would show the cause of the drill');
+
+  reveal(app);
+  const other = await loadDrill('noSpace');
+  expect(isRefused(runWithChallenge({ ...other.challenge, story: other.story }))).toBe(true);
+  await runOf(app).whenIdle();
+  expect(app.overlay.getState().opened.compare).toBeUndefined();
+  expect(isRefused(runWithChallenge({ ...challenge, story }))).toBe(false);
+  await until(() => expect(app.overlay.getState().opened.compare).toBeDefined());
 });
 
 test.each([
