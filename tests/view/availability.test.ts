@@ -1,7 +1,9 @@
 /** What the headline, the quorum card and the group labels say in real runs where a count of cuts and crashes would mislead. */
 
 import { expect, it } from 'vitest';
+import { createPrng } from '../../src/base/index.ts';
 import { controlContextOf } from '../../src/cli/serve/controlContext.ts';
+import { testClaim } from '../../src/cli/sim/claims/experiments.ts';
 import { settledIndexOf } from '../../src/console/index.ts';
 import { rangeRequest } from '../../src/console/program/defaultRequests.ts';
 import { loadLabRun } from '../../src/lessons/index.ts';
@@ -9,6 +11,7 @@ import { readFaultCommand } from '../../src/runs/index.ts';
 import { actInline, createInlineRun, freshScenario, type Scenario, SECOND } from '../../src/sim/index.ts';
 import { memberOf } from '../../src/sim/kernel/state.ts';
 import {
+  activeFaultsOf,
   canServe,
   catchUp,
   claimsOf,
@@ -215,4 +218,37 @@ it('does not say that the leader is confirming a read whose response is dropped'
   wait(0.3);
   expect(page()).toContain('n1 has no response from n3');
   expect(page()).not.toContain('confirms with a majority');
+});
+
+it('names the fault in the way before others', () => {
+  const { fault, wait, frame } = cluster(5);
+  const leader = frame().lastLeader;
+  const [one, other] = [1, 2, 3].filter((member) => member !== leader);
+  fault(`slow ${one} 20ms`, `slow ${other} 30ms`, 'loss all 70%');
+  wait(0.01);
+  expect(activeFaultsOf(frame())[0]?.description.is).not.toBe('loss');
+  expect(pageSentences(frame(), ['statement']).join()).toMatch(/Active faults: [^;]*70/);
+});
+
+it.each([
+  ['nothing else', {}, [], true],
+  ['its appends dropped', {}, ['drop MsgApp 1>3', 'drop MsgApp 2>3'], false],
+  ['an unsafe switch', { unsafe: ['skip-prev-log-check'] }, [], false],
+] as const)('predicts that a conflicting entry is overwritten only if it is: with %s', (_, more, faults, isPredicted) => {
+  const { fault, put, wait, page, frame, run } = cluster(3, more);
+  fault('isolate 3');
+  put(3);
+  wait(4);
+  expect(quorumStatusOf(frame()).type).toBe('logConflict');
+  expect(page()).not.toContain('will overwrite');
+  fault('heal', ...faults);
+  const verdicts = new Set<string>();
+  for (let step = 0; step < 75 && verdicts.size === 0; step++) {
+    wait(0.002);
+    const claim = claimsOf(frame()).find(({ type }) => type === 'overwritten');
+    if (claim === undefined) continue;
+    expect(page()).toContain('It will overwrite the entry on n3.');
+    verdicts.add(testClaim(run, claim, createPrng(1, 'claims')).type);
+  }
+  expect([...verdicts]).toEqual(isPredicted ? ['true'] : []);
 });

@@ -203,7 +203,9 @@ function why(reason: Rationale): string {
     }
     case 'overwrites': {
       const ranges = reason.conflicts.map(({ members, index }, i) => `${list(members)} from ${i === 0 ? 'index ' : ''}${index}`);
-      return `${reason.leader} overwrites uncommitted entries: on ${ranges.join(', on ')}.`;
+      const lead =
+        reason.claims.length > 0 ? `${reason.leader} overwrites uncommitted entries` : `Entries differ from ${reason.leader}’s`;
+      return `${lead}: on ${ranges.join(', on ')}.`;
     }
     case 'neverCommitted':
       return `The request’s entry ${reason.index} of term ${reason.term} is not committed, and ${reason.leader} does not have it.`;

@@ -206,7 +206,8 @@ function why(reason: Rationale): string {
     }
     case 'overwrites': {
       const ranges = reason.conflicts.map(({ members, index }) => `${list(members)} 从索引 ${index} 起`);
-      return `${reason.leader} 会覆盖这些未提交的日志：${ranges.join('，')}。`;
+      const lead = reason.claims.length > 0 ? `${reason.leader} 会覆盖这些未提交的日志` : `这些日志与 ${reason.leader} 的不一致`;
+      return `${lead}：${ranges.join('，')}。`;
     }
     case 'neverCommitted':
       return `请求对应的日志 ${reason.index}（任期 ${reason.term}）没有提交，${reason.leader} 上也没有这一条。`;

@@ -4,8 +4,9 @@
  */
 import type { Fault } from '../../sim/index.ts';
 import type { MemberFrame } from '../frame/frame.ts';
+import { logTerm } from '../frame/lookup.ts';
 import type { Group } from './groups.ts';
-import { canAnyCommit, canBeElected, catchesUp, isLeader, stepsDown } from './leadership.ts';
+import { canAnyCommit, canBeElected, catchesUp, isLeader, overwrites, stepsDown } from './leadership.ts';
 import { type Model, modelAfter } from './model.ts';
 import { canServe, isAvailable, type RequestKind, servesImmediately, type Tolerance } from './service.ts';
 
@@ -37,6 +38,8 @@ export type Claim =
   | { readonly type: 'cannotElect'; readonly members: readonly number[] }
   /** The commit index of `member` reaches `index`. */
   | { readonly type: 'catchesUp'; readonly member: number; readonly index: number }
+  /** The log of `member` ceases to hold its entry of `term` at `index`. */
+  | { readonly type: 'overwritten'; readonly member: number; readonly index: number; readonly term: number }
   /** `member` ceases to be the leader of `term`. */
   | { readonly type: 'stepsDown'; readonly member: number; readonly term: number };
 
@@ -96,6 +99,21 @@ export function claimCatchUp(model: Model, leader: MemberFrame, member: MemberFr
     member: member.ordinal,
     index: leader.commitIndex,
   });
+}
+
+/** One claim for each member's entry, or none unless all are certain. */
+export function claimOverwrites(
+  model: Model,
+  leader: MemberFrame,
+  entries: readonly { readonly member: MemberFrame; readonly index: number }[],
+): readonly Claim[] {
+  if (!entries.every(({ member, index }) => overwrites(model, leader, member, index) === 'yes')) return [];
+  return entries.map(({ member, index }) => ({
+    type: 'overwritten',
+    member: member.ordinal,
+    index,
+    term: logTerm(member.log, index),
+  }));
 }
 
 export function claimStepDown(model: Model, leader: MemberFrame): readonly Claim[] {

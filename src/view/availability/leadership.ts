@@ -2,9 +2,8 @@
  * Questions about leadership. A `no` follows from counting every message that may arrive. A `yes` needs one of two arguments: the
  * leader cannot be deposed (`isStable`), or the group's links either work or are dead, so that Raft elects one (`electableMembers`).
  */
-import type { UnsafeSwitch } from '../../sim/index.ts';
 import type { FlightKind, MemberFrame } from '../frame/frame.ts';
-import { hasNewerLog, logEnd, matchingIndex } from '../frame/lookup.ts';
+import { hasNewerLog, logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
 import {
   type Group,
   groupOf,
@@ -19,23 +18,10 @@ import {
 import { canPersist, canRun, conditionsOf, configOf, isMemberOf, isVoterIn, maxHarmlessDelay, statusOf } from './members.ts';
 import { allOf, connects, delivers, exchanges } from './messages.ts';
 import type { Answer, Model } from './model.ts';
-
-/** The switches that leave elections and replication as they are. */
-const HARMLESS_SWITCHES: readonly UnsafeSwitch[] = [
-  'local-read',
-  'lease-read',
-  'answer-before-commit',
-  'read-before-first-commit',
-  'no-check-quorum',
-  'revoke-without-quorum',
-];
+import { guarantees } from './switches.ts';
 
 /** Below this many bytes per second, a snapshot may take longer than the horizon. */
 const MIN_SNAPSHOT_BANDWIDTH = 1_000_000;
-
-function isRaftIntact({ frame }: Model): boolean {
-  return frame.unsafe.every((name) => HARMLESS_SWITCHES.includes(name));
-}
 
 export function isLeader(model: Model, member: MemberFrame): boolean {
   return member.role === 'leader' && canRun(model, member) !== 'no';
@@ -61,6 +47,7 @@ export function replicates(model: Model, leader: MemberFrame, member: MemberFram
     model.frame.environment.bandwidth >= MIN_SNAPSHOT_BANDWIDTH;
   // Only a heartbeat's response makes the leader send again what was lost.
   const isCertain =
+    guarantees(model, 'replication') &&
     exchanges(model, 'MsgHeartbeat', leader, member) === 'yes' &&
     isMemberOf(configOf(model, leader), member) &&
     (member.wasJoining === true || isMemberOf(configOf(model, member), leader)) &&
@@ -104,7 +91,7 @@ export function isStable(model: Model, leader: MemberFrame): boolean {
   const isHarmless = (member: MemberFrame) =>
     timing.preVote &&
     timing.checkQuorum &&
-    isRaftIntact(model) &&
+    guarantees(model, 'safety') &&
     member.term <= leader.term &&
     member.former === undefined &&
     !isQuorum(
@@ -132,7 +119,7 @@ export function electableMembers(model: Model, group: Group): Group {
     canPersist(model, member) === 'yes' &&
     Math.abs(conditionsOf(model, member).clockRate - 1) <= 0.25 &&
     members.every((other) => connects(model, member.ordinal, other.ordinal) !== 'uncertain');
-  if (!isRaftIntact(model) || !members.every(isRegular) || hasPendingChange(model, group)) return [];
+  if (!guarantees(model, 'safety') || !members.every(isRegular) || hasPendingChange(model, group)) return [];
   if (model.frame.environment.bandwidth < MIN_SNAPSHOT_BANDWIDTH && members.some(({ firstIndex }) => firstIndex > 1)) return [];
   const voters = members.filter((member) => isVoterIn(config, member));
   const withLatestConfig = voters.filter((member) => haveSameVoters(configOf(model, member), config));
@@ -172,9 +159,9 @@ export function isInFlight({ frame }: Model, kind: FlightKind, from: MemberFrame
 
 /** Whether the member, which does not lead now, may win an election. Never `yes`: the timeouts are random. */
 export function canBeElected(model: Model, member: MemberFrame): Answer {
-  const { flights, unsafe, timing, members } = model.frame;
+  const { flights, timing, members } = model.frame;
   if (canRun(model, member) === 'no') return 'no';
-  if (unsafe.includes('count-only-own-vote')) return 'uncertain';
+  if (!guarantees(model, 'voteQuorum')) return 'uncertain';
   const group = groupOf(model, member);
   const mayBeVoter =
     [member, ...group].some((other) => isVoterIn(configOf(model, other), member)) || hasPendingChange(model, group);
@@ -268,9 +255,16 @@ export function catchesUp(model: Model, leader: MemberFrame, member: MemberFrame
   const leaders = futureLeaders(model, groupOf(model, leader));
   const isLinked = (other: MemberFrame) => other === member || replicates(model, other, member) === 'yes';
   const isDisruptive = !model.frame.timing.preVote && member.term > leader.term;
-  if (leaders.length > 0 && leaders.every(isLinked) && !isDisruptive && (isRaftIntact(model) || isStable(model, leader)))
+  if (leaders.length > 0 && leaders.every(isLinked) && !isDisruptive && (guarantees(model, 'safety') || isStable(model, leader)))
     return 'yes';
   const needsSnapshot = logEnd(member.log) + 1 < leader.firstIndex;
   const isBlocked = delivers(model, needsSnapshot ? 'MsgSnap' : 'MsgApp', leader, member) === 'no';
   return canRun(model, member) === 'no' || (isBlocked && isStable(model, leader)) ? 'no' : 'uncertain';
+}
+
+/** Whether the member's entry at `index` is replaced by a different one that this leader has. Never `no`. Raft §5.3. */
+export function overwrites(model: Model, leader: MemberFrame, member: MemberFrame, index: number): Answer {
+  const differs = index <= logEnd(leader.log) && logTerm(leader.log, index) !== logTerm(member.log, index);
+  const isKept = isStable(model, leader) || index <= leader.commitIndex;
+  return differs && isKept && catchesUp(model, leader, member) === 'yes' ? 'yes' : 'uncertain';
 }

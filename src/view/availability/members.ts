@@ -6,6 +6,7 @@ import type { ConfigFrame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { type Answer, HORIZON, type Model } from './model.ts';
+import { guarantees } from './switches.ts';
 
 const ABSENT: MemberConditions = { process: 'stopped', data: 'wiped', syncTime: 0, clockRate: 1 };
 
@@ -58,7 +59,7 @@ export function canRun(model: Model, member: MemberFrame): Answer {
 /** Whether it can write a new entry or a vote to its disk. */
 export function canPersist(model: Model, member: MemberFrame): Answer {
   const isStalled = conditionsOf(model, member).syncTime === Number.POSITIVE_INFINITY;
-  return isStalled && !model.frame.unsafe.includes('no-fsync') ? 'no' : canRun(model, member);
+  return isStalled && guarantees(model, 'durability') ? 'no' : canRun(model, member);
 }
 
 /** Whether a plain start gives a stopped member a process that keeps running. */
@@ -86,10 +87,12 @@ function mayExitAsRemoved(model: Model, member: MemberFrame): boolean {
 }
 
 /** Whether its log may contradict what a leader knows of it. Only lost data or an unsafe switch can cause that. */
-function mayPanic({ frame }: Model, member: MemberFrame): boolean {
+function mayPanic(model: Model, member: MemberFrame): boolean {
+  const { frame } = model;
   if (member.isAdded === true) return false;
   if (member.former !== undefined || member.ending === 'panic' || member.health === 'threw') return true;
-  if (frame.unsafe.length === 0 && !frame.members.some(({ wasWiped }) => wasWiped)) return false;
+  if (member.health === 'stopped' && !guarantees(model, 'durability')) return true;
+  if (guarantees(model, 'safety') && !frame.members.some(({ wasWiped }) => wasWiped)) return false;
   const { commitIndex, log } = member;
   const hasLostEntries = member.wasWiped === true && logEnd(log) < frame.highestCommitIndex;
   return (

@@ -1,12 +1,27 @@
 /** Finds the active faults that are in the way of something. */
 import { activeFaultsOf } from '../fold/faults/table.ts';
-import type { ActionDescription } from '../frame/faultTypes.ts';
-import { type Model, modelAfter } from './model.ts';
+import type { ActionDescription, ActiveFault } from '../frame/faultTypes.ts';
+import { type Answer, type Model, modelAfter } from './model.ts';
 
-/** The active faults that concern the members, unlike a workload or a client's fault. */
-export function memberFaultsOf({ frame }: Model): readonly ActionDescription[] {
-  const others: readonly ActionDescription['is'][] = ['workload', 'pauseClient', 'isolateClient'];
-  return activeFaultsOf(frame).flatMap(({ description }) => (others.includes(description.is) ? [] : description));
+/** These do not affect what a member can do. */
+const CLIENT_FAULTS: readonly ActionDescription['is'][] = ['workload', 'pauseClient', 'isolateClient'];
+
+/**
+ * The active faults that concern the members. A sentence names only the first few, so those come first that make the answer to
+ * `question` a `no`, and then those that keep it from being a `yes`.
+ */
+export function memberFaultsOf(model: Model, question: (model: Model) => Answer): readonly ActionDescription[] {
+  const faults = activeFaultsOf(model.frame).filter(({ description }) => !CLIENT_FAULTS.includes(description.is));
+  if (faults.length < 2 || question(model) === 'yes') return faults.map(({ description }) => description);
+  const blocking = faultsToEnd(model, faults, (repaired) => question(repaired) !== 'no');
+  const disturbing = faultsToEnd(model, faults, (repaired) => question(repaired) === 'yes');
+  return [...new Set([...blocking, ...disturbing, ...faults])].map(({ description }) => description);
+}
+
+/** Some of these faults whose end makes `holds` true, none of which can be left out. Empty if not even all are enough. */
+function faultsToEnd(model: Model, faults: readonly ActiveFault[], holds: (model: Model) => boolean): readonly ActiveFault[] {
+  const repairsOf = (some: readonly ActiveFault[]) => some.flatMap(({ undo }) => undo);
+  return minimalSubset(faults, (some) => holds(modelAfter(model, repairsOf(some)))) ?? [];
 }
 
 /** The items that remain when every one is left out that the rest are enough without. */
@@ -24,10 +39,5 @@ export function obstaclesTo(model: Model, isPossible: (model: Model) => boolean)
   const suspects = activeFaultsOf(model.frame).filter(({ undo }) =>
     undo.some(({ type }) => ['disk', 'release', 'loss'].includes(type)),
   );
-  const repaired = (faults: typeof suspects) =>
-    modelAfter(
-      model,
-      faults.flatMap(({ undo }) => undo),
-    );
-  return minimalSubset(suspects, (some) => isPossible(repaired([...some])))?.map(({ description }) => description) ?? [];
+  return faultsToEnd(model, suspects, isPossible).map(({ description }) => description);
 }

@@ -43,18 +43,24 @@ export function ownConfig(frame: Frame, member: MemberFrame): ConfigFrame {
   return configOf(modelOf(frame), member);
 }
 
+function mayArrive(frame: Frame, from: MemberFrame, to: MemberFrame): boolean {
+  return (from.former === undefined) === (to.former === undefined) && isOpen(modelOf(frame), from.ordinal, to.ordinal);
+}
+
 /** Both handle messages of the same cluster, and some from `from` may arrive at `member`. */
 export function hears(frame: Frame, member: MemberFrame, from: MemberFrame): boolean {
-  return (
-    (member.former === undefined) === (from.former === undefined) &&
-    [member, from].every((each) => absenceOfProcess(frame, each) === undefined) &&
-    isOpen(modelOf(frame), from.ordinal, member.ordinal)
-  );
+  return [member, from].every((each) => absenceOfProcess(frame, each) === undefined) && mayArrive(frame, from, member);
 }
 
 /** They hear each other. A member that handles messages reaches itself. */
 export function reaches(frame: Frame, one: MemberFrame, other: MemberFrame): boolean {
   return hears(frame, one, other) && hears(frame, other, one);
+}
+
+/** Whether they hear each other as soon as neither is blocked in fsync. */
+export function reachesUnlessBlocked(frame: Frame, one: MemberFrame, other: MemberFrame): boolean {
+  const runs = (member: MemberFrame) => [undefined, 'blocked'].includes(absenceOfProcess(frame, member));
+  return runs(one) && runs(other) && mayArrive(frame, one, other) && mayArrive(frame, other, one);
 }
 
 /** Whether this leader's heartbeats may arrive at the member. */

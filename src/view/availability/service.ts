@@ -21,6 +21,7 @@ import { canRun, canStart, conditionsOf, configOf, horizonOf, statusOf } from '.
 import { allOf, connects, delivers, exchanges } from './messages.ts';
 import { type Answer, type Model, modelAfter } from './model.ts';
 import { minimalSubset } from './obstacles.ts';
+import { guarantees } from './switches.ts';
 
 /** A put, or a linearizable get. */
 export type RequestKind = 'write' | 'read';
@@ -35,8 +36,9 @@ export function canServe(model: Model, member: MemberFrame, request: RequestKind
     const needed: readonly RequestKind[] = publicationOf(model, member) === undefined ? [request] : [request, 'write'];
     if (leaders.every((leader) => needed.every((kind) => servesThrough(model, member, leader, kind) === 'yes'))) return 'yes';
   }
-  const { unsafe } = model.frame;
-  if (unsafe.includes('answer-before-commit') || (request === 'read' && unsafe.length > 0)) return 'uncertain';
+  const needsQuorum =
+    request === 'write' ? guarantees(model, 'writeQuorum') : guarantees(model, 'readQuorum') && guarantees(model, 'safety');
+  if (!needsQuorum) return 'uncertain';
   const mayServe = (leader: MemberFrame) =>
     request === 'write'
       ? canCommit(model, leader) !== 'no'

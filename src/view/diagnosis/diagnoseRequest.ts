@@ -1,15 +1,10 @@
 /** Diagnoses a request without a response: its recorded state, the obstacle in the frame, and the advice that the model confirms. */
-import { modelOf, type RequestKind } from '../availability/index.ts';
-import { activeFaultsOf } from '../fold/faults/table.ts';
-import type { ActionDescription } from '../frame/faultTypes.ts';
+import { canServe, memberFaultsOf, modelOf, type RequestKind } from '../availability/index.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { requestStateOf } from '../selectors/requestState.ts';
 import { adviceFor } from './advice.ts';
 import { obstacleOf } from './obstacles.ts';
 import type { Diagnosis } from './types.ts';
-
-/** These do not affect what a member can do. */
-const CLIENT_FAULTS: readonly ActionDescription['is'][] = ['workload', 'pauseClient', 'isolateClient'];
 
 interface RequestDetails {
   /** Its record, if the frame has it. */
@@ -30,13 +25,12 @@ export function diagnoseRequest(
   const isServing = options.some(({ advice }) => advice.repairs.length === 0 && (advice.retryAt ?? member.name) === member.name);
   const obstacle = isServing ? undefined : obstacleOf(model, member, state);
   const isExplained = isServing || (obstacle !== undefined && options.length > 0);
-  const faults = isExplained ? [] : activeFaultsOf(frame).map(({ description }) => description);
   return {
     member: member.name,
     request: state?.type === 'notRunning' ? undefined : state,
     obstacle,
     advice: options.map(({ advice }) => advice),
-    faults: faults.filter(({ is }) => !CLIENT_FAULTS.includes(is)),
+    faults: isExplained ? [] : memberFaultsOf(model, (repaired) => canServe(repaired, member, kind)),
     claims: options.map(({ claim }) => claim),
   };
 }

@@ -20,7 +20,7 @@ export type Obstacle =
   | { readonly type: 'removed' | 'learner' | 'stopped' | 'paused' }
   /** It is blocked in fsync, or the leader or the voters that it needs are. */
   | { readonly type: 'fsync'; readonly blocked: readonly string[] }
-  /** The leader can commit, but the link to it is cut (`to`), or only the one from it (`from`). */
+  /** The leader can commit, but no message gets to it (`to`), or only none from it (`from`). */
   | { readonly type: 'link'; readonly leader: string; readonly lost: 'to' | 'from' }
   /** It reaches too few of the voters of its own configuration. */
   | {

@@ -254,6 +254,8 @@ export type Rationale =
       readonly type: 'overwrites';
       readonly leader: string;
       readonly conflicts: readonly { readonly index: number; readonly members: readonly string[] }[];
+      /** Empty unless all of them are certainly overwritten. */
+      readonly claims: readonly Claim[];
     }
   /** A request's entry was appended by an earlier leader, and is missing from the current leader's log. */
   | { readonly type: 'neverCommitted'; readonly leader: string; readonly index: number; readonly term: number }

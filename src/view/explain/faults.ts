@@ -1,14 +1,14 @@
 /** The reasons that name faults: those in the way of what the headline describes, or all of them where the outcome is uncertain. */
-import { canCommit, type Model, memberFaultsOf, modelOf, obstaclesTo } from '../availability/index.ts';
+import { type Answer, canCommit, isAvailable, type Model, memberFaultsOf, modelOf, obstaclesTo } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { canDecide } from '../frame/membership.ts';
 import type { Rationale } from './explanation.ts';
 import { waitsForSync } from './machines.ts';
 
-/** Undefined if there is none. */
-export function explainActiveFaults(frame: Frame): Rationale | undefined {
-  const faults = memberFaultsOf(modelOf(frame));
+/** Those in the way of `question` come first. Undefined if there is none. */
+export function explainActiveFaults(frame: Frame, question: (model: Model) => Answer = isAvailable): Rationale | undefined {
+  const faults = memberFaultsOf(modelOf(frame), question);
   return faults.length === 0 ? undefined : { type: 'faults', faults, isBlocking: false };
 }
 

@@ -6,7 +6,9 @@
 import {
   absenceOf,
   carries,
+  catchesUp,
   claimCatchUp,
+  claimOverwrites,
   delivers,
   hears,
   isActive,
@@ -36,17 +38,17 @@ import { explainTolerance } from './faultTolerance.ts';
 export function explainLogConflict(frame: Frame, leader: MemberFrame): Finding | undefined {
   const found = frame.members.flatMap((member) => {
     const index = conflictAt(frame, member, leader);
-    return index === undefined ? [] : { name: member.name, index };
+    return index === undefined ? [] : { member, index };
   });
   if (found.length === 0) return undefined;
   const indexes = [...new Set(found.map(({ index }) => index))].sort((a, b) => a - b);
   const conflicts = indexes.map((index) => ({
     index,
-    members: found.filter((one) => one.index === index).map(({ name }) => name),
+    members: found.filter((one) => one.index === index).map(({ member }) => member.name),
   }));
   return {
-    activity: { type: 'replaces', members: found.map(({ name }) => name) },
-    why: { type: 'overwrites', leader: leader.name, conflicts },
+    activity: { type: 'replaces', members: found.map(({ member }) => member.name) },
+    why: { type: 'overwrites', leader: leader.name, conflicts, claims: claimOverwrites(modelOf(frame), leader, found) },
   };
 }
 
@@ -111,13 +113,13 @@ export function explainLag(frame: Frame, leader: MemberFrame): Finding | undefin
       activity: { type: 'fallsBehind', member: lagging.name },
       why: isSnapshotArriving(frame, leader, lagging)
         ? why
-        : (obstacle ?? explainActiveFaults(frame) ?? explainTolerance(frame, leader)),
+        : (obstacle ?? explainActiveFaults(frame, (model) => catchesUp(model, leader, lagging)) ?? explainTolerance(frame, leader)),
     };
   }
   return { activity: { type: 'catchesUp', member: lagging.name, isLearner: lagging.isLearner, claims }, why };
 }
 
-/** The first index that the leader's AppendEntries will overwrite on a member; undefined if there is none. */
+/** The first index at which a member that the leader reaches has a conflicting entry; undefined if there is none. */
 function conflictAt(frame: Frame, member: MemberFrame, leader: MemberFrame): number | undefined {
   // The leader sends nothing to a removed member, and a member of a later term rejects what it sends.
   if (!(member.isVoter || member.isLearner) || member.term > leader.term || !reaches(frame, leader, member)) return undefined;

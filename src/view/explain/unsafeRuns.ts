@@ -1,4 +1,4 @@
-/** Corrects the headline of an unsafe run, where a rule that it cites may be off, and safety may be lost. */
+/** The headline of an unsafe run states a breach of safety, and cites no rule that is off. Its predictions are left to the model. */
 import type { UnsafeSwitch } from '../../sim/index.ts';
 import type { Frame } from '../frame/frame.ts';
 import { safetyBreachOf } from '../selectors/safetyBreach.ts';
@@ -10,7 +10,6 @@ const INVALID_REASONS: Partial<Record<UnsafeSwitch, readonly Rationale['type'][]
   'half-is-quorum': ['counting', 'onMajority', 'readChecks', 'stepsDown', 'hearsNoQuorum'],
   'no-joint-consensus': ['stepsDown'],
   'no-fsync': ['counting', 'onMajority'],
-  'skip-prev-log-check': ['overwrites'],
   'answer-before-commit': ['readChecks'],
   'applied-index-without-data': ['readChecks'],
   'local-read': ['readChecks'],

@@ -1,6 +1,15 @@
 /** Quorum status after a commit: the commit index propagating to the followers, and finally a healthy idle cluster. */
 
-import { absenceOf, claimNoCommit, claimTolerance, memberFaultsOf, modelOf, reaches, toleranceOf } from '../availability/index.ts';
+import {
+  absenceOf,
+  claimNoCommit,
+  claimTolerance,
+  isAvailable,
+  memberFaultsOf,
+  modelOf,
+  reaches,
+  toleranceOf,
+} from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { isPresent, votersOf } from '../frame/membership.ts';
@@ -69,7 +78,7 @@ export function healthyStatus(frame: Frame, leader: MemberFrame): QuorumStatusDa
     tolerated: tolerance?.tolerated,
     critical: tolerance?.critical.map(({ name }) => name) ?? [],
     isBlocked: tolerance === undefined && claims.length > 0,
-    faults: tolerance === undefined ? memberFaultsOf(model) : [],
+    faults: tolerance === undefined ? memberFaultsOf(model, isAvailable) : [],
     claims,
   };
 }

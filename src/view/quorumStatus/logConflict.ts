@@ -1,6 +1,6 @@
 /** Quorum status of a log conflict: members hold entries of different terms at the same index. */
 import { firstWhere } from '../../base/index.ts';
-import { isActive, leaderWithQuorum, modelOf, replicates } from '../availability/index.ts';
+import { claimOverwrites, isActive, leaderWithQuorum, modelOf } from '../availability/index.ts';
 import type { Fill, Frame, MemberFrame } from '../frame/frame.ts';
 import { islandOf } from '../frame/islands.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
@@ -25,17 +25,17 @@ export function logConflictStatus(frame: Frame, running: boolean): QuorumStatusD
     const holders = comparableMembers(frame).filter(
       (member) => fillAt(member, index) !== undefined && logTerm(member.log, index) === term,
     );
+    const fate = fateOf(frame, term, index);
+    const copies = holders.map((member) => ({ member, index }));
     entries.push({
       entry: nameEntry(frame, term, index),
       fill: bestFill(holders, index),
       holders: holders.map((member) => member.name),
       onDisk: holders.filter((member) => member.isVoter && member.durableIndex >= index).length,
       disks: holders.filter((member) => member.durableIndex >= index).length,
-      fate: fateOf(frame, term, index),
+      fate,
       isSafe: isOnEveryElectable(frame, term, index),
-      areHoldersStopped: holders.every((member) => member.health !== 'up'),
-      areHoldersUnreachable:
-        leader === undefined || !holders.some((member) => replicates(modelOf(frame), leader, member) === 'yes'),
+      claims: fate === 'replaced' && leader !== undefined ? claimOverwrites(modelOf(frame), leader, copies) : [],
       island: minorityIsland(frame, holders),
     });
   }

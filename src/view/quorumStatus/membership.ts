@@ -1,6 +1,6 @@
 /** Quorum status during catch-up, leadership transfer and joint consensus. */
 
-import { absenceOf, claimCatchUp, memberFaultsOf, modelOf, reaches } from '../availability/index.ts';
+import { absenceOf, catchesUp, claimCatchUp, memberFaultsOf, modelOf, reaches } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { matchingIndex } from '../frame/lookup.ts';
 import { snapshotInFlight, transferOf } from '../frame/membership.ts';
@@ -26,7 +26,7 @@ export function catchUpStatus(frame: Frame, leader: MemberFrame): QuorumStatusDa
     snapshot: snapshotInFlight(frame, leader, slowest),
     compacted: leader.firstIndex - 1,
     claims: claimCatchUp(modelOf(frame), leader, slowest),
-    faults: memberFaultsOf(modelOf(frame)),
+    faults: memberFaultsOf(modelOf(frame), (model) => catchesUp(model, leader, slowest)),
   };
 }
 

@@ -84,10 +84,8 @@ export interface ConflictingEntry {
   readonly fate: EntryFate;
   /** No member without it can be elected, so every possible leader keeps it. Raft §5.4.1. */
   readonly isSafe: boolean;
-  /** All of its holders are stopped. */
-  readonly areHoldersStopped: boolean;
-  /** The leader that can commit reaches none of them. */
-  readonly areHoldersUnreachable: boolean;
+  /** If it has been replaced by a committed entry: that it is overwritten on all of its holders. Empty unless that is certain. */
+  readonly claims: readonly Claim[];
   /** The island that contains all of its running holders, if that island has no quorum; '' otherwise. */
   readonly island: string;
 }

@@ -15,7 +15,7 @@ export type EntryFate =
   | 'replaced'
   /** The leader that can commit has it. */
   | 'leads'
-  /** The leader that can commit does not have it, and will overwrite it on every member that it reaches. */
+  /** The leader that can commit does not have it. */
   | 'overwrittenByLeader'
   /** No leader can commit now, no member that holds it can be elected (Raft §5.4.1), and it is not in flight to another member. */
   | 'lost'

@@ -1,8 +1,18 @@
-/** Draws the cluster of a seed of `sim --claims`: the defaults, or other values for one, two or many settings. */
+/** Draws the cluster of a seed of `sim --claims`: the defaults, or other values for one, two or many settings. A third have unsafe switches. */
 import { assert, type Bytes, below, chance, createPrng, type Prng, pick } from '../../../base/index.ts';
 import { captureState, encodeSnapshotFile } from '../../../engine/server/index.ts';
 import { applySettings, type SettingFlag, type SettingValues } from '../../../runs/index.ts';
-import { advanceInline, createInlineRun, freshScenario, type Scenario, SECOND, shuffled } from '../../../sim/index.ts';
+import {
+  advanceInline,
+  createInlineRun,
+  freshScenario,
+  type Scenario,
+  SECOND,
+  shuffled,
+  switchesOf,
+  UNSAFE_SWITCHES,
+  withSwitches,
+} from '../../../sim/index.ts';
 
 /** The values to try for each setting. Some come with a second setting, without which they would be refused or have no effect. */
 const VALUES: Readonly<Record<SettingFlag, readonly Partial<SettingValues>[]>> = {
@@ -38,7 +48,11 @@ export function drawScenario(seed: number, hasBackup: boolean): Scenario {
     return next.ok ? next.value : before;
   }, base);
   const hasLogs = scenario.boot === 'lean' && !hasBackup && chance(prng, 1, 2);
-  return hasLogs ? { ...scenario, logs: drawLogs(prng, scenario.members) } : scenario;
+  const drawn = hasLogs ? { ...scenario, logs: drawLogs(prng, scenario.members) } : scenario;
+  if (seed % 3 !== 0) return drawn;
+  // Every third seed takes the next switch in turn, and some take a second one.
+  const next = UNSAFE_SWITCHES.filter((_, i) => i === (seed / 3) % UNSAFE_SWITCHES.length);
+  return withSwitches(drawn, [...switchesOf(drawn), ...next, ...(chance(prng, 1, 4) ? [pick(prng, UNSAFE_SWITCHES)] : [])]);
 }
 
 /** Logs as in Figure 7: in each of several terms, a member that can be elected appends entries and replicates them to a few. */

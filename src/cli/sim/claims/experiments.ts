@@ -74,6 +74,8 @@ function experimentOf(
       });
     case 'catchesUp':
       return always({ event: ({ raft }, ordinal) => ordinal === claim.member && raft.log.committed >= claim.index });
+    case 'overwritten':
+      return always({ event: ({ raft }, ordinal) => ordinal === claim.member && raftTermAt(raft, claim.index) !== claim.term });
     case 'stepsDown':
       return always({ event: (member, ordinal) => ordinal === claim.member && leaderTerm(member) !== claim.term });
     default:

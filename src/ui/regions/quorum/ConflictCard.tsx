@@ -79,15 +79,12 @@ function describeFate(
     case 'overwrittenByLeader':
       return messages.fateOverwrittenByLeader(leader);
     case 'replaced':
-      if (version.areHoldersStopped) return messages.fateStopped(version.holders);
-      return version.areHoldersUnreachable && version.island !== '' ? messages.fateIsland(version.island) : messages.fateNext;
+      if (version.claims.length > 0) return messages.fateNext;
+      return version.island === '' ? messages.fateReplaced : messages.fateIsland(version.island);
     case 'committed': {
       const holders = overwritten.flatMap((overwrittenEntry) => overwrittenEntry.holders);
       if (holders.length === 0) return '';
-      if (overwritten.every((overwrittenEntry) => overwrittenEntry.areHoldersStopped)) return messages.winsStopped(holders);
-      return overwritten.every((overwrittenEntry) => overwrittenEntry.areHoldersUnreachable)
-        ? messages.winsSplit(holders)
-        : messages.winsNext(holders);
+      return overwritten.every(({ claims }) => claims.length > 0) ? messages.winsNext(holders) : messages.winsIfReached(holders);
     }
   }
 }

@@ -11,7 +11,7 @@ const INVALID_SENTENCES: Partial<Record<UnsafeSwitch, readonly (keyof QuorumMess
   'forget-vote': ['votesWhy', 'splitVoteWhy'],
   'commit-old-term-entries': ['commitsOlderEntries'],
   'no-fsync': ['sentWhy', 'writingWhy', 'acksInFlightWhy', 'fateSafe'],
-  'skip-prev-log-check': ['catchUpWhy', 'probingWhy', 'fateNext', 'fateOverwrittenByLeader', 'winsNext'],
+  'skip-prev-log-check': ['catchUpWhy', 'probingWhy'],
   'answer-before-commit': ['nextAckWhy', 'overwrittenWhy', 'readAnswersWhy'],
   'applied-index-without-data': ['readAnswersWhy'],
   'local-read': READS,

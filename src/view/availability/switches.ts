@@ -1,0 +1,42 @@
+/** The effect of each unsafe switch on the model. An answer that rests on a guarantee which a switch removes is `uncertain`. */
+import type { UnsafeSwitch } from '../../sim/index.ts';
+import type { Model } from './model.ts';
+
+type Guarantee =
+  /** Raft's safety properties, without which an election may end in a panic or in two leaders. */
+  | 'safety'
+  /** A leader needs the votes of a quorum. */
+  | 'voteQuorum'
+  /** A follower that receives the leader's messages comes to have the leader's log. */
+  | 'replication'
+  /** A member starts with the entries that it has acknowledged. */
+  | 'durability'
+  /** A write returns OK only after its commit. */
+  | 'writeQuorum'
+  /** A read returns OK only after a quorum has confirmed a leader that has committed in its term. */
+  | 'readQuorum';
+
+const REMOVED_GUARANTEES: Readonly<Record<UnsafeSwitch, readonly Guarantee[]>> = {
+  'count-only-own-vote': ['safety', 'voteQuorum'],
+  'skip-up-to-date-check': ['safety'],
+  'commit-old-term-entries': ['safety'],
+  'forget-vote': ['safety'],
+  'no-fsync': ['safety', 'durability'],
+  'half-is-quorum': ['safety'],
+  'no-joint-consensus': ['safety'],
+  'skip-prev-log-check': ['safety', 'replication'],
+  'raw-heartbeat-commit': ['safety', 'replication'],
+  'always-truncate': ['safety', 'replication'],
+  'applied-index-without-data': ['safety'],
+  'answer-before-commit': ['writeQuorum', 'readQuorum'],
+  'local-read': ['readQuorum'],
+  'lease-read': ['readQuorum'],
+  'read-before-first-commit': ['readQuorum'],
+  // The model reads this one from `Frame.timing`.
+  'no-check-quorum': [],
+  'revoke-without-quorum': [],
+};
+
+export function guarantees({ frame }: Model, guarantee: Guarantee): boolean {
+  return !frame.unsafe.some((name) => REMOVED_GUARANTEES[name].includes(guarantee));
+}
