@@ -252,3 +252,47 @@ it.each([
   }
   expect([...verdicts]).toEqual(isPredicted ? ['true'] : []);
 });
+
+it('does not say that the leader is confirming a read whose response may be on a slow link', () => {
+  const { run, fault, wait, page } = cluster();
+  fault('slow 3>1 600ms');
+  actInline(run, askAt(1, 1, rangeRequest('a', '')));
+  wait(0.3);
+  expect(page()).toContain('n1 has no response from n3');
+});
+
+it.each([
+  ['drop MsgProp 1,2>3', 'on links to n3'],
+  ['drop MsgProp 3>1,2', 'on links from n3'],
+  ['drop MsgProp 3', 'on links of n3'],
+])('names the direction of %s', (line, scope) => {
+  const { fault, page } = cluster();
+  fault(line);
+  expect(page()).toContain(scope);
+});
+
+it('promises no leadership transfer on shutdown, which may fail', () => {
+  const { fault, wait, page, frame } = cluster();
+  fault('drop MsgTimeoutNow all', 'shutdown 3');
+  wait(0.5);
+  expect(page()).toContain('tries to transfer leadership');
+  wait(7);
+  expect(frame().members.map(({ term }) => term)).toEqual([2, 2, 2]);
+  expect(frame().members[2]?.health).toBe('stopped');
+});
+
+it('speaks of no other members when the only one is blocked in fsync', () => {
+  const { fault, put, page } = cluster(1);
+  fault('disk 1 stall');
+  put(1);
+  expect(page()).toContain('Too few voters are left for a quorum.');
+});
+
+it('does not say that a member applies a committed entry that its stalled disk lacks', () => {
+  const { fault, put, wait, page, frame } = cluster(3, { storageWrites: 'async' });
+  fault('disk 3 stall');
+  put(1);
+  wait(2);
+  expect(frame().members.map(({ commitIndex, appliedIndex }) => commitIndex - appliedIndex)).toEqual([0, 0, 1]);
+  expect(page()).toContain('applied on 2 of 3');
+});

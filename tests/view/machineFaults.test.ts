@@ -48,7 +48,7 @@ test('blocked followers are not reported as down or cut off, and a restart ends 
   const { run, at } = sceneOf(stall(2), stall(3), stall(4), putAt(1, 1, 'a', '1'));
   const frame = at(300);
   expect(textOf(frame)).toContain('n2, n3 and n4 wait for a stalled fsync.');
-  expect(textOf(frame, ['needed'])).toContain('The others have no quorum.');
+  expect(textOf(frame, ['needed'])).toContain('Too few voters are left for a quorum.');
   for (const action of [{ type: 'crash', member: 2 } as const, { type: 'restart', member: 2 } as const]) actInline(run, action);
   expect(textOf(at(301), ['statement', 'hint'])).not.toMatch(/n2, n3 and n4/);
 });

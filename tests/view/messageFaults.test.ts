@@ -124,7 +124,7 @@ it('held appends stall a write until they are released, and the headline and Why
   pass(cluster, SECOND);
   expect(endOf(cluster, call)).toBeUndefined();
   expect(explain(viewOf(cluster).frame).why).toMatchObject({ type: 'faults', faults: [{ is: 'hold' }], isBlocking: true });
-  expect(why(cluster, { type: 'call', call }).at(-1)).toBe('← User action: Holding every MsgApp on links of n1.');
+  expect(why(cluster, { type: 'call', call }).at(-1)).toBe('← User action: Holding every MsgApp on links from n1.');
   expect(activityAt(viewOf(cluster).index, cluster.run.kernel.now, { hidden: [] })?.to).toBeLessThan(
     cluster.run.kernel.now + SECOND,
   );
@@ -225,4 +225,27 @@ it('late messages for a member that has been restarted give the same run with an
   const slow = createInlineRun(scenario, { journal, pacing: 'oneByOne' });
   advanceInline(slow, now);
   expect(traceDigest(slow.kernel.hash)).toBe(traceDigest(hash));
+});
+
+it('Why does not say that a leader reaches nobody when only the responses are lost', () => {
+  const cluster = ledByN1();
+  act(cluster, {
+    type: 'cut',
+    cause: 'hand',
+    links: [
+      [2, 1],
+      [3, 1],
+    ],
+  });
+  const call = ask(cluster, put('a', '1'), [1]);
+  pass(cluster, 300 * MILLISECOND);
+  expect(why(cluster, { type: 'call', call }).join(' ')).toContain('n1 can get responses from no other voter');
+});
+
+it('Why names the direction of a slow link', () => {
+  const cluster = ledByN1();
+  act(cluster, { type: 'slow', links: [[1, 3]], latency: 3 * SECOND });
+  const call = ask(cluster, put('a', '1'), [3]);
+  pass(cluster, 300 * MILLISECOND);
+  expect(why(cluster, { type: 'call', call }).join(' ')).toContain('Latency changed on n1 → n3');
 });

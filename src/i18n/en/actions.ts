@@ -129,7 +129,7 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     active: ({ names, text, variant }) => `${text} latency on ${names.join(variant === 'oneWay' ? ' → ' : ' – ') || 'all links'}`,
     label: () => ['new latency'],
     done({ names, variant }) {
-      const link = names.join(' – ');
+      const link = names.join(variant === 'oneWay' ? ' → ' : ' – ');
       return variant === 'reset' ? `Latency reset on ${link || 'links'}` : `Latency changed on ${link || 'links'}`;
     },
     branch: ({ link }) => `new latency ${link}`.trim(),

@@ -165,7 +165,7 @@ export const consoleHints = {
   /** Keyed by the next step needed to free space. */
   noSpace: {
     compaction:
-      'The storage quota is exceeded, and alarm disarm alone frees no space. Run in order: compaction REVISION, defrag --cluster, alarm disarm.',
+      'The storage quota is exceeded, and alarm disarm alone frees no space. Run in order: compaction REVISION, defrag --cluster, alarm disarm. If the current data alone exceeds the quota, first delete keys or raise the quota.',
     defrag: 'The database has free space, but its file has not shrunk. Run in order: defrag --cluster, alarm disarm.',
     disarm: 'Space has been freed, but the NOSPACE alarm is still active. Run alarm disarm.',
   },

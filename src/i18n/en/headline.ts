@@ -223,14 +223,14 @@ function why(reason: Rationale): string {
       return `Until the change completes, every decision needs ${reason.old} of the old voters and ${reason.new} of the new.`;
     case 'alarm':
       return reason.alarm === 'nospace'
-        ? 'The store is over its quota; reads and deletes still work. Run compaction and defrag, then alarm disarm.'
+        ? 'The store is over its quota; reads and deletes still work. Free space with del, compaction and defrag, then run alarm disarm.'
         : 'The members’ stores differ; reads still work. Writes resume after alarm disarm.';
     case 'faults':
       return describeFaults(reason.faults, reason.isBlocking);
     case 'splitBrain':
       return `${reason.old} leads the old cluster, and ${reason.forced} has forced a new one. Their data can diverge.`;
     case 'shuttingDown':
-      return `After SIGTERM it refuses new clients, waits for open requests and watches, ${reason.isLeader ? 'transfers leadership ' : ''}and exits.`;
+      return `After SIGTERM it refuses new clients, waits for open requests and watches, ${reason.isLeader ? 'tries to transfer leadership ' : ''}and exits.`;
     case 'breach':
       return describeBreach(reason.breach)[1];
     case 'unsafe':

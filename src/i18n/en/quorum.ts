@@ -113,7 +113,7 @@ export const quorum = {
 
   fsync: (members: readonly string[]) => `${listWithVerb(members, 'is', 'are')} blocked in fsync`,
   fsyncBold: {
-    noQuorum: 'The others have no quorum.',
+    noQuorum: 'Too few voters are left for a quorum.',
     election: 'The followers will elect a new leader.',
     noHeartbeats: 'The followers get no heartbeats.',
     tolerated: 'The others still form a quorum.',

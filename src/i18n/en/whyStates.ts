@@ -25,10 +25,10 @@ export const whyStates: SentenceTable<StateReason> = {
   campaigning: ({ member, isPreVote, granted }, w) => [
     `${w.name(member)} has ${counted(granted, voteNoun(isPreVote), w)} so far, and ${quorum(granted)}.`,
   ],
-  noQuorum({ member, reached }, w) {
+  noQuorum({ member, reached, isOneWay }, w) {
     const isAlone = reached.members.every((voter) => voter === member);
     const reach = isAlone ? 'no other voter' : `only ${counted(reached, 'voter', w)}`;
-    return [`${w.name(member)} reaches ${reach}, but ${quorum(reached)}.`];
+    return [`${w.name(member)} ${isOneWay ? 'can get responses from' : 'reaches'} ${reach}, but ${quorum(reached)}.`];
   },
   reaches: ({ member, reached }, w) => [
     `${w.name(member)} is connected to ${counted(reached, 'running voter', w)}${reached.members.includes(member) ? ', counting itself' : ''}, and ${quorum(reached)}.`,

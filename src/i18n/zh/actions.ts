@@ -136,7 +136,7 @@ export const actions: typeof english = {
     label: () => ['更改延迟'],
     done({ names, link, variant }) {
       if (link === '') return variant === 'reset' ? '已重置链路延迟' : '已更改链路延迟';
-      return variant === 'reset' ? `已重置 ${names.join(' – ')} 的延迟` : `已更改 ${names.join(' – ')} 的延迟`;
+      return `${variant === 'reset' ? '已重置' : '已更改'} ${names.join(variant === 'oneWay' ? ' → ' : ' – ')} 的延迟`;
     },
     branch: ({ link }) => (link === '' ? '更改延迟' : `更改 ${link} 的延迟`),
     branchWithout: ({ link }) => (link === '' ? '未更改延迟' : `未更改 ${link} 的延迟`),

@@ -135,7 +135,7 @@ export const consoleHints: typeof english = {
   watchWithoutLeader: (endpoint) => `${endpoint} 长时间没有 Leader，已取消 watch。`,
   noSpace: {
     compaction:
-      '存储空间已耗尽，仅执行 alarm disarm 不会释放空间。请依次执行：compaction REVISION、defrag --cluster、alarm disarm。',
+      '存储空间已耗尽，仅执行 alarm disarm 不会释放空间。请依次执行：compaction REVISION、defrag --cluster、alarm disarm。如果当前数据本身已超出配额，请先删除键或调高配额。',
     defrag: '数据库内部已有空闲空间，但文件还没有缩小。请依次执行：defrag --cluster、alarm disarm。',
     disarm: '空间已释放，但 NOSPACE 告警尚未解除。请执行 alarm disarm。',
   },

@@ -225,14 +225,14 @@ function why(reason: Rationale): string {
       return `成员变更完成前，选举和提交都需要旧配置的 ${reason.old} 个节点和新配置的 ${reason.new} 个节点同意。`;
     case 'alarm':
       return reason.alarm === 'nospace'
-        ? '存储超出配额，仍可读取和删除。先用 compaction 和 defrag 释放空间，再执行 alarm disarm。'
+        ? '存储超出配额，仍可读取和删除。先用 del、compaction 和 defrag 释放空间，再执行 alarm disarm。'
         : '节点间数据不一致，仍可读取。执行 alarm disarm 后才能恢复写入。';
     case 'faults':
       return describeFaults(reason.faults, reason.isBlocking);
     case 'splitBrain':
       return `${reason.old} 是旧集群的 Leader，${reason.forced} 则强制建立了新集群，两边的数据可能不一致。`;
     case 'shuttingDown':
-      return `收到 SIGTERM 后，它拒绝新的客户端，等待未结束的请求和 watch，${reason.isLeader ? '转移 Leader 后' : '然后'}退出。`;
+      return `收到 SIGTERM 后，它拒绝新的客户端，等待未结束的请求和 watch，${reason.isLeader ? '尝试转移 Leader 后' : '然后'}退出。`;
     case 'breach':
       return describeBreach(reason.breach)[1];
     case 'unsafe':

@@ -19,10 +19,11 @@ export const whyStates: SentenceTable<StateReason> = {
   campaigning: ({ member, isPreVote, granted }, w) => [
     `${w.name(member)} 目前有 ${counted(granted, `张${voteNoun(isPreVote)}`, w)}，${quorum(granted)}。`,
   ],
-  noQuorum({ member, reached }, w) {
+  noQuorum({ member, reached, isOneWay }, w) {
     const isAlone = reached.members.every((voter) => voter === member);
-    const reach = isAlone ? '连不上其他任何投票节点' : `只能连通 ${counted(reached, '个投票节点', w)}`;
-    return [`${w.name(member)} ${reach}，而${quorum(reached)}。`];
+    const [none, some] = isOneWay ? ['收不到', '只能收到'] : ['连不上', '只能连通'];
+    const reach = isAlone ? `${none}其他任何投票节点` : `${some} ${counted(reached, '个投票节点', w)}`;
+    return [`${w.name(member)} ${reach}${isOneWay ? '的响应' : ''}，而${quorum(reached)}。`];
   },
   reaches: ({ member, reached }, w) => [
     `${w.name(member)} 能连通 ${counted(reached, '个运行中的投票节点', w)}${reached.members.includes(member) ? '，包括它自己' : ''}，${quorum(reached)}。`,

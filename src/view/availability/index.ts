@@ -14,7 +14,7 @@ export {
   stepsDown,
 } from './leadership.ts';
 export { canPersist, canRun, canStart, configOf } from './members.ts';
-export { blockingRule, carries, delivers, exchanges, type RaftRequest } from './messages.ts';
+export { blockingRule, carries, delivers, exchanges, isOpen, type RaftRequest } from './messages.ts';
 export { type Answer, HORIZON, type Model, modelAfter, modelOf } from './model.ts';
 export { memberFaultsOf, obstaclesTo } from './obstacles.ts';
 export * from './reach.ts';

@@ -55,7 +55,7 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
     state.leader === leader.name &&
     endpoint !== undefined &&
     reaches(frame, endpoint, leader) &&
-    exchanges(modelOf(frame), 'MsgReadIndex', endpoint, leader) !== 'no';
+    exchanges(modelOf(frame), 'MsgReadIndex', endpoint, leader) === 'yes';
   return {
     activity: { type: 'confirmingRead' },
     why: isConfirming ? { type: 'readChecks', leader: leader.name } : { type: 'request', state },

@@ -52,8 +52,8 @@ export interface ActionDescription {
   /** The command line of a call, or a fault's argument if its texts show it; otherwise ''. */
   readonly text: string;
   /** `oneWay`: from the first member to the second. `absent`: the message that it names was not in flight.
-   * `split`: a heal that removes a wall. `reset`: the usual latency. */
-  readonly variant?: 'oneWay' | 'absent' | 'split' | 'reset';
+   * `inbound`, `outbound`: only to, or only from, its member. `split`: a heal that removes a wall. `reset`: the usual latency. */
+  readonly variant?: 'oneWay' | 'inbound' | 'outbound' | 'absent' | 'split' | 'reset';
 }
 
 /** An entry in the list of active faults. */

@@ -15,6 +15,9 @@ function scopeOf(links: Links): Pick<ActionDescription, 'members' | 'variant'> {
   const [first, second] = links;
   if (first === undefined) return { members: [] };
   if (second === undefined) return { members: first, variant: 'oneWay' };
+  const [from, to] = first;
+  if (links.every((link) => link[0] === from)) return { members: [from], variant: 'outbound' };
+  if (links.every((link) => link[1] === to)) return { members: [to], variant: 'inbound' };
   return { members: first.filter((end) => links.every((link) => link.includes(end))).sort() };
 }
 

@@ -2,6 +2,7 @@
 
 import {
   absenceOf,
+  canPersist,
   claimNoCommit,
   claimTolerance,
   isAvailable,
@@ -53,7 +54,9 @@ function propagationState(frame: Frame, leader: MemberFrame, member: MemberFrame
   const absence = absenceOf(frame, member);
   if (absence !== undefined) return absence;
   if (member.appliedIndex >= index) return 'applied';
-  if (member.commitIndex >= index) return 'committed';
+  // With asynchronous storage writes it learns of the commit, but applies only what is on its disk.
+  if (member.commitIndex >= index)
+    return member.durableIndex < index && canPersist(modelOf(frame), member) === 'no' ? 'blocked' : 'committed';
   return reaches(frame, leader, member) ? 'behind' : 'unreachable';
 }
 

@@ -1,7 +1,16 @@
 /** Asks the availability model what keeps a member from its leader or a quorum. Where it is uncertain, the faults are only named. */
 import { deepEqual } from '../../base/index.ts';
 import { actionRef, type EventRef, type MemberRaftState } from '../../sim/index.ts';
-import { type Answer, canPersist, canRun, carries, exchanges, type Model, type RaftRequest } from '../availability/index.ts';
+import {
+  type Answer,
+  canPersist,
+  canRun,
+  carries,
+  exchanges,
+  isOpen,
+  type Model,
+  type RaftRequest,
+} from '../availability/index.ts';
 import { syncTimeOf } from '../frame/machineSelectors.ts';
 import { type ClusterState, countQuorum, type Status } from './clusterState.ts';
 import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
@@ -85,7 +94,8 @@ export function missingQuorum(cluster: ClusterState, state: MemberRaftState, req
   if (!reached.isMet) {
     const missing = voters.filter((voter) => !reached.members.includes(voter));
     const cause = requestFaults(cluster, request, member, missing)?.cause ?? removalOf(cluster, missing);
-    return { reasons: [{ type: 'noQuorum', member, reached }], cause };
+    const isOneWay = missing.some((voter) => isActive(cluster, voter) && isOpen(cluster.model, member, voter));
+    return { reasons: [{ type: 'noQuorum', member, reached, isOneWay }], cause };
   }
   const responding = voters.filter((voter) => responds(cluster.model, request, member, voter) === 'yes');
   return countQuorum(config, responding).isMet ? undefined : requestFaults(cluster, request, member, reached.members);

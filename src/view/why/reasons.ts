@@ -145,8 +145,8 @@ interface StateFacts {
   learner: { member: number };
   notVoter: { member: number };
   campaigning: { member: number; isPreVote: boolean; granted: QuorumCount };
-  /** `reached`: the running voters that it can exchange messages with. */
-  noQuorum: { member: number; reached: QuorumCount };
+  /** `reached`: the running voters that it can exchange messages with. `isOneWay`: further voters get its messages, but cannot respond. */
+  noQuorum: { member: number; reached: QuorumCount; isOneWay: boolean };
   reaches: { member: number; reached: QuorumCount };
   faultInEffect: { action: ActionDescription; since: number };
   /** `term` and `lastTerm`: the member's term at its first and last timeout. */

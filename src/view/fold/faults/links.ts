@@ -1,6 +1,7 @@
 /** The views of cuts, partitions and latency. */
 
 import { type FaultOf, hasLink, type Links } from '../../../sim/index.ts';
+import type { ActionDescription } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
 import { isCut } from '../../frame/links.ts';
 import { activeCuts, activeLatencies } from './activeLinks.ts';
@@ -12,9 +13,7 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
     describe({ cause, links }) {
       if (cause.startsWith('wall')) return { is: 'split', members: [] };
       if (cause.startsWith('isolate')) return { is: 'isolate', members: [Number(cause.slice('isolate:'.length))] };
-      const [only, another] = links;
-      if (only !== undefined && another === undefined) return { is: 'cut', members: only, variant: 'oneWay' };
-      return { is: 'cut', members: endsOf(links) };
+      return { is: 'cut', ...directedEndsOf(links) };
     },
     effect({ cuts }, { cause, links }) {
       for (const key of links.map(linkKey)) cuts.set(key, [...(cuts.get(key) ?? []), cause]);
@@ -57,7 +56,10 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
     undo: ({ cause, links }, frame) => cutsOn(frame, links).filter((cut) => cause === 'all' || cut.cause === cause),
   },
   slow: {
-    describe: ({ links, latency }) => ({ is: 'slow', members: endsOf(links), ...(latency === undefined && { variant: 'reset' }) }),
+    describe({ links, latency }) {
+      if (latency === undefined) return { is: 'slow', members: endsOf(links), variant: 'reset' };
+      return { is: 'slow', ...directedEndsOf(links) };
+    },
     effect({ latencies }, { links, latency }) {
       for (const key of links.map(linkKey)) {
         if (latency === undefined) latencies.delete(key);
@@ -84,6 +86,11 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
     active: activeLatencies,
   },
 };
+
+function directedEndsOf(links: Links): Pick<ActionDescription, 'members' | 'variant'> {
+  const [only, another] = links;
+  return only !== undefined && another === undefined ? { members: only, variant: 'oneWay' } : { members: endsOf(links) };
+}
 
 /** The actions that recreate the current cuts on these links: the walls, and every other cut as one by hand. */
 function cutsOn(frame: Frame, links: Links): readonly FaultOf<'cut'>[] {
