@@ -30,11 +30,11 @@ test('each exhibit opens from the palette and responds', async ({ page }) => {
   await expect(exhibit).toContainText('{"key":"bmFtZQ==","value":"5YC8"}');
 
   await inPage(page, (run) => run.setPace(1));
-  await open('A transaction: if, then, else');
+  await open('A transaction: compares, success, failure');
   await click('put seat free');
   await expect(exhibit.getByRole('status').first()).toHaveText('OK');
   await click('Run both at once');
-  await expect(exhibit.locator('[data-taken="true"] > dt')).toHaveText(['then', 'else']);
+  await expect(exhibit.locator('[data-taken="true"] > dt')).toHaveText(['success', 'failure']);
 
   await open('etcd from a Go program');
   await expect(exhibit.getByRole('textbox', { name: 'Go program' })).toHaveValue(/cli\.KeepAliveOnce/);

@@ -70,7 +70,7 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
     },
     async expectAnswer() {
       await expect(inspector.locator('[data-branch="else"]')).toBeInViewport();
-      await expect(inspector.locator('[data-holds="false"]')).toContainText('version("stock") > 0');
+      await expect(inspector.locator('[data-holds="false"]')).toContainText('version("stock") > "0"');
       await expect(inspector.locator('[data-taken="true"]')).toContainText('put refused yes');
       // The open console takes no height from the inspector.
       expect((await inspector.boundingBox())?.height).toBeGreaterThan(380);

@@ -22,10 +22,24 @@ const RETIRED: readonly (readonly [retired: RegExp, standard: string])[] = [
   [/(个|的)未来/, '分支'],
   [/回到实时/, '回到最新'],
   [/您/, '你'],
+  [/控制台|(?<!锁|持锁者的)会话/, '终端'],
+  [/(?<!添加|移除|修改|集群|现有|需要)成员(?!变更|管理)/, '节点'],
+  [/(name\}|members\)\}|节点) ?(已停止|崩溃)|(stopped|down): '已停止'|停机/, '宕机'],
+  [/条(空|新的|已提交的)?日志|(?<!Raft |服务)日志 (\d|\$\{)|日志中的一条记录/, '条目'],
+  [/服务端日志/, '服务日志'],
+  [/(保存|最近)的记录/, '运行记录'],
+  [/预投票/, 'PreVote'],
+  [/(then|else) 分支|\b(then|else) branch/, 'success, failure'],
+  [/能选举|['"`]能提交['"`]/, '可选主、可写入'],
+  [/消息发不到|联系不上/, '失联'],
+  [/多数节点/, '多数派'],
+  [/不变式(\\u200b)?成立/, '安全检查通过'],
+  [/回复/, '响应'],
+  [/回放/, '重放'],
 ];
 
 const FILES = [
-  ...['src/i18n/en', 'src/i18n/zh', 'src/lessons/sources'].flatMap((folder) =>
+  ...['src/i18n/en', 'src/i18n/zh', 'src/lessons/sources', 'src/runs/faults/families'].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((name) => /\.\w+$/.test(name))
       .map((name) => `${folder}/${name}`),

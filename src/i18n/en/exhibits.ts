@@ -82,7 +82,7 @@ export const exhibits = {
       'The sizes count the JSON body, and the gRPC message with its prefix. They leave out HTTP headers (the path is one), HTTP/2 frames and trailers, TLS and TCP/IP, which together can exceed a small message. Size is not speed: etcd also has to translate each JSON request into a gRPC call.',
   },
   transaction: {
-    title: 'A transaction: if, then, else',
+    title: 'A transaction: compares, success, failure',
     summary: 'Two clients want the same seat. Their transactions run on the cluster in this tab.',
     freeStep: 'Make the seat free.',
     free: 'put seat free',
@@ -96,7 +96,7 @@ export const exhibits = {
     taken: (value: string) => `FAILURE: the get returned ${value}.`,
     noSeat: (key: string) => `FAILURE: the key ${key} does not exist. Do step 1.`,
     atomic:
-      'A transaction is one entry of the Raft log, so no other write can come between its comparison and its branch. FAILURE is not an error: it means that the else branch ran.',
+      'A transaction is one entry of the Raft log, so no other write can come between its comparison and its branch. FAILURE is not an error: it means that the failure branch ran.',
     asCommand: 'The same with etcdctl',
   },
   goProgram: {

@@ -53,9 +53,9 @@ export const requestInspector = {
   },
   txn: {
     title: 'Transaction',
-    succeeded: 'Every compare held, so it took the then branch.',
-    unconditional: 'It has no compares, so it took the then branch.',
-    failed: (position: number) => `Compare ${position} failed, so it took the else (failure) branch.`,
+    succeeded: 'Every compare held, so it took the success branch.',
+    unconditional: 'It has no compares, so it took the success branch.',
+    failed: (position: number) => `Compare ${position} failed, so it took the failure branch.`,
     notRun: 'Neither branch has run.',
     taken: 'taken',
     notTaken: 'not taken',

@@ -8,10 +8,10 @@ export const clusterSettings: typeof english = {
   fields: {
     members: { label: '节点数', note: '超过半数即为多数派。' },
     'pre-vote': { label: 'PreVote', note: '确认能当选后才增加任期。' },
-    'check-quorum': { label: 'CheckQuorum', note: 'Leader 联系不上多数派就退位。etcd 中始终开启。' },
+    'check-quorum': { label: 'CheckQuorum', note: 'Leader 与多数派失联就退位。etcd 中始终开启。' },
     'heartbeat-interval': { label: '心跳间隔', note: '两次心跳的间隔，也是一个 tick 的时长。' },
     'election-timeout': { label: '选举超时', note: '选举计时器在该值的 1 到 2 倍之间随机取值。' },
-    'snapshot-count': { label: '快照间隔', note: '每应用这么多条日志生成一次快照。' },
+    'snapshot-count': { label: '快照间隔', note: '每应用这么多个条目生成一次快照。' },
     'snapshot-catchup-entries': { label: '保留日志条数', note: '落后更多的 Follower 可能要靠快照追赶。' },
     'quota-backend-bytes': { label: '存储配额', note: '超出后拒绝 put。0 表示 2 GiB，-1 表示不限。' },
     'fsync-time': { label: 'fsync 耗时', note: '日志和投票落盘所需的时间。' },
@@ -46,7 +46,7 @@ export const clusterSettings: typeof english = {
     return flag === 'heartbeat-interval' ? `${number}：etcd 要求选举超时至少是它的 5 倍，且不超过 50 秒。` : `${number}。`;
   },
   bothOff:
-    '注意：PreVote 和 CheckQuorum 都已关闭。重新连上的节点会迫使正常的 Leader 退位，被隔离的 Leader 也不会主动退位。已提交的日志不受影响。',
+    '注意：PreVote 和 CheckQuorum 都已关闭。重新连上的节点会迫使正常的 Leader 退位，被隔离的 Leader 也不会主动退位。已提交的条目不受影响。',
   unchanged: '这些设置与当前运行相同，请先修改一项再对比。',
   defaults: '恢复默认',
   compare: '与当前运行对比',

@@ -2,7 +2,7 @@
 import type { consoleHints as english } from '../en/consoleHints.ts';
 
 const INSTEAD: Readonly<Record<string, string>> = {
-  '&': '要同时运行多条命令，请点 + 再开一个控制台。',
+  '&': '要同时运行多条命令，请点 + 再开一个终端。',
   ';': '请每行输入一条命令。',
   '&&': '请每行输入一条命令。',
   '||': '请每行输入一条命令。',
@@ -30,7 +30,7 @@ export const consoleHints: typeof english = {
   longArgument: '单个参数不能超过 128 KiB，请通过标准输入传值：… | etcdctl put KEY',
   interrupted: (seconds, count) =>
     `该命令运行 ${seconds < 120 ? `${seconds} 秒` : `${Math.round(seconds / 60)} 分钟`}（虚拟时间）后被 Ctrl-C 中断，其后的 ${count} 条命令未执行。在末尾加 & 可让它在后台运行。`,
-  leftOut: (count) => `shell 已在此处退出，其后的 ${count} 条命令未执行。控制台仍可继续使用。`,
+  leftOut: (count) => `shell 已在此处退出，其后的 ${count} 条命令未执行。终端仍可继续使用。`,
   nothingRan: '粘贴的命令均未执行。',
   unread: '上一条命令没读到这一行就退出了。要单独执行，请在前面加 etcdctl。',
   builtIn: 'etcdscope 已内置 etcd 3.6.14，不会真的下载，这些只是空的占位文件。',
@@ -55,7 +55,7 @@ export const consoleHints: typeof english = {
   oldApi: (typed, today) => `${typed} 是旧版 etcdctl 的用法。${today === undefined ? '现已不再需要。' : `请改用：${today}`}`,
   keysInstead: (today) => `这条命令操作的是 shell 中的文件。要操作 key，请用：${today}`,
   lookalike: {
-    blank: (found) => `这一行含有形似空格的特殊字符（${found}），请重新输入空格。`,
+    blank: (found) => `这一行含有${found === 'U+3000' ? '全角空格' : '特殊空格'}（${found}），请改用半角空格。`,
     quote: (found, meant) => `shell 不把 ${found} 当作引号，请改用 ${meant}`,
     flag: (found, meant) => `${found} 以破折号而非短横线开头，不会被解析为选项。请改用 ${meant}`,
     fullWidth: (found, meant) => `${found} 是全角字符，请改用半角的 ${meant}`,
@@ -135,7 +135,7 @@ export const consoleHints: typeof english = {
   watchWithoutLeader: (endpoint) => `${endpoint} 长时间没有 Leader，已取消 watch。`,
   noSpace: {
     compaction:
-      '存储空间已耗尽，仅执行 alarm disarm 不会释放空间。请依次执行：compaction REVISION、defrag --cluster、alarm disarm。如果当前数据本身已超出配额，请先删除键或调高配额。',
+      '存储空间已耗尽，仅执行 alarm disarm 不会释放空间。请依次执行：compaction REVISION、defrag --cluster、alarm disarm。如果当前数据本身已超出配额，请先删除 key 或调高配额。',
     defrag: '数据库内部已有空闲空间，但文件还没有缩小。请依次执行：defrag --cluster、alarm disarm。',
     disarm: '空间已释放，但 NOSPACE 告警尚未解除。请执行 alarm disarm。',
   },

@@ -16,7 +16,7 @@ function obstacle(member: string, fact: Obstacle): string {
     case 'fsync':
       return `${fact.blocked.join('、')} 阻塞在 fsync 上`;
     case 'link':
-      return fact.lost === 'to' ? `${member} 连不上 Leader ${fact.leader}` : `${member} 收不到 Leader ${fact.leader} 的消息`;
+      return fact.lost === 'to' ? `${member} 与 Leader ${fact.leader} 失联` : `${member} 收不到 Leader ${fact.leader} 的消息`;
     case 'quorum': {
       const { half, reached, includesItself, voters, needed, isHeard } = fact;
       const among = `${half === undefined ? ' ' : `${half === 'old' ? '旧' : '新'}配置 `}${voters} 个投票节点中的 ${reached} 个${includesItself ? '（含自己）' : ''}`;

@@ -13,7 +13,7 @@ export const exhibits: typeof english = {
     stores: {
       single: { name: '单机', rule: () => '写入自己的磁盘就返回 OK，没有副本。' },
       async: { name: '异步主从', rule: (members) => `${members} 个节点。先返回 OK，再复制。etcd 不会这样做。` },
-      etcd: { name: 'etcd', rule: (members) => `${members} 个节点。多数节点落盘后才返回 OK。` },
+      etcd: { name: 'etcd', rule: (members) => `${members} 个节点。多数派落盘后才返回 OK。` },
     },
     acknowledged: '收到 OK',
     lost: '其中丢失',
@@ -25,7 +25,7 @@ export const exhibits: typeof english = {
       unansweredGone: '没有响应，未写入',
       notSent: '未发送',
     },
-    note: 'etcd 让客户端多等一会儿，换来的是：只要多数节点还在，返回过 OK 的写入不会丢。没有响应的写入可能成功，也可能失败，客户端知道自己需要再确认。',
+    note: 'etcd 让客户端多等一会儿，换来的是：只要多数派还在，返回过 OK 的写入不会丢。没有响应的写入可能成功，也可能失败，客户端知道自己需要再确认。',
   },
   majorities: {
     title: '任意两个多数派必有交集',
@@ -60,7 +60,7 @@ export const exhibits: typeof english = {
     why: 'JSON 把字段名和数字都写成文本，key 和 value 还要做 base64 编码；gRPC 使用 protobuf，只传字段编号和原始字节。',
     fieldsTitle: '字段说明',
     fields: {
-      key: '键，可以是任意字节',
+      key: 'key，可以是任意字节',
       value: '值，可以是任意字节',
       header: '每个响应都带有的公共信息',
       cluster_id: '集群 ID；JSON 里是十进制，gRPC 一栏按十六进制显示',
@@ -77,7 +77,7 @@ export const exhibits: typeof english = {
       '这里只统计 JSON 的 body 和带前缀的 gRPC 消息，不含 HTTP 头（包括路径）、HTTP/2 帧和 trailer、TLS 以及 TCP/IP；对小消息来说，这些开销可能比消息本身还大。字节数也不等于速度：每个 JSON 请求还要由 etcd 转换成 gRPC 调用。',
   },
   transaction: {
-    title: '事务：if、then、else',
+    title: '事务：条件、success、failure',
     summary: '两个客户端抢同一个座位（seat）。它们的事务会在本页的集群上执行。',
     freeStep: '先把座位设为空闲。',
     free: 'put seat free',
@@ -90,7 +90,7 @@ export const exhibits: typeof english = {
     booked: 'SUCCESS：订到了。',
     taken: (value) => `FAILURE：没订到，get 读到 ${value}。`,
     noSeat: (key) => `FAILURE：${key} 还不存在，请先做第 1 步。`,
-    atomic: '整个事务只占一条 Raft 日志，所以在比较和执行分支之间，不会插入别的写入。FAILURE 不是报错，只表示走了 else 分支。',
+    atomic: '整个事务只占一个日志条目，所以在比较和执行分支之间，不会插入别的写入。FAILURE 不是报错，只表示走了 failure 分支。',
     asCommand: '用 etcdctl 怎么写',
   },
   goProgram: {
@@ -109,7 +109,7 @@ export const exhibits: typeof english = {
     comments: {
       connect: '建立连接。填入多个节点的地址，一个节点故障时客户端会改用其他节点。',
       deadline: '最多等一分钟。集群失去多数派时，不设超时的请求会一直等下去。',
-      put: '1. put：写入。多数节点落盘后才返回。',
+      put: '1. put：写入。多数派落盘后才返回。',
       get: '2. get：读取最新的值。key 不存在时，返回空列表。',
       watch: '3. watch：监听 /demo/ 下此后的所有变化，留到最后打印。',
       txn: '4. txn：事务。比较和写入是一个原子操作。',

@@ -3,7 +3,7 @@ import type { faultList as english } from '../en/faultList.ts';
 
 export const faultList: typeof english = {
   active: '当前故障',
-  none: '暂无。点击节点、链路或消息即可注入故障，也可以在控制台输入“fault --help”。',
+  none: '暂无。点击节点、链路或消息即可注入故障，也可以在终端输入“fault --help”。',
   undo: '撤销',
   undoOf: (fault) => `撤销：${fault}`,
   undoAll: '全部撤销',

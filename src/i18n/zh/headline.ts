@@ -40,7 +40,7 @@ function describeLeader(status: LeaderStatus): string {
       return `当前 Leader：${status.leader}（任期 ${status.term}）`;
     case 'twoLeaders':
       if (status.canCommit === undefined) return `同时有 ${status.leaders} 个 Leader，${status.current} 的任期最新`;
-      return `同时有 ${status.leaders} 个 Leader，${status.canCommit ? `只有 ${status.current} 能提交` : '都无法提交'}`;
+      return `同时有 ${status.leaders} 个 Leader，${status.canCommit ? `只有 ${status.current} 可写入` : '都不可写入'}`;
     case 'splitBrain':
       return '脑裂：两个集群使用同一个集群 ID';
     case 'breach':
@@ -52,7 +52,7 @@ function describeLeader(status: LeaderStatus): string {
     case 'noLeaderYet':
       return '尚未选出 Leader';
     case 'noLeader':
-      return status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} 已${status.isPaused ? '暂停' : '停止'}`;
+      return status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} 已${status.isPaused ? '暂停' : '宕机'}`;
     case 'noQuorum':
       return '凑不齐多数派，选不出 Leader';
     default:
@@ -104,7 +104,7 @@ function describeActivity(activity: ClusterActivity): string {
     case 'joint':
       return '处于联合共识阶段';
     case 'stopped':
-      return `${list(activity.members)} 已停止`;
+      return `${list(activity.members)} 已宕机`;
     case 'paused':
       return `${list(activity.members)} 已暂停`;
     case 'blocked':
@@ -122,7 +122,7 @@ function describeActivity(activity: ClusterActivity): string {
     case 'threw':
       return `${list(activity.members)} 异常退出`;
     case 'cutOff': {
-      const outgoing = activity.notHearing.length === 0 ? [] : [`消息发不到 ${list(activity.notHearing)}`];
+      const outgoing = activity.notHearing.length === 0 ? [] : [`与 ${list(activity.notHearing)} 失联`];
       const incoming = activity.notHeard.length === 0 ? [] : [`收不到 ${list(activity.notHeard)} 的消息`];
       return [...outgoing, ...incoming].join('，');
     }
@@ -158,7 +158,7 @@ function why(reason: Rationale): string {
     case 'firstTimer':
       return `Follower 收不到心跳，超时后就会发起选举。${reason.member} 将最先超时。`;
     case 'preVote':
-      return `${reason.candidate} 拿到 ${reason.needed} 张预投票才会增加任期、正式竞选，目前 ${reason.granted} 张。`;
+      return `${reason.candidate} 拿到 ${reason.needed} 张 PreVote 票才会增加任期、正式竞选，目前 ${reason.granted} 张。`;
     case 'votes':
       return votes(reason);
     case 'refused':
@@ -166,7 +166,7 @@ function why(reason: Rationale): string {
     case 'splitVotes':
       return splitVotes(reason);
     case 'firstEntry':
-      return `这条空日志提交时，之前的日志会一并提交。${acks(reason)}`;
+      return `这个空条目提交时，之前的条目会一并提交。${acks(reason)}`;
     case 'sent':
       return `客户端已把请求发往 ${reason.member}。`;
     case 'forwarded':
@@ -180,13 +180,13 @@ function why(reason: Rationale): string {
     case 'onMajority':
       return onMajority(reason);
     case 'compareFailed':
-      return `日志 ${reason.index} 照常提交，但 compare 为假，执行的是 failure 分支，${describeChanges(reason.changes)}。`;
+      return `条目 ${reason.index} 照常提交，但 compare 为假，执行的是 failure 分支，${describeChanges(reason.changes)}。`;
     case 'compareHeld':
-      return `日志 ${reason.index} 的 compare 全部成立，执行 success 分支，${describeChanges(reason.changes)}。`;
+      return `条目 ${reason.index} 的 compare 全部成立，执行 success 分支，${describeChanges(reason.changes)}。`;
     case 'revoked':
       return reason.changes === undefined
-        ? `日志 ${reason.index} 将撤销租约 ${reason.lease}。这条日志应用之前，绑定的 key 仍然存在。`
-        : `日志 ${reason.index} 撤销了租约 ${reason.lease}，${describeChanges(reason.changes)}。`;
+        ? `条目 ${reason.index} 将撤销租约 ${reason.lease}。这个条目应用之前，绑定的 key 仍然存在。`
+        : `条目 ${reason.index} 撤销了租约 ${reason.lease}，${describeChanges(reason.changes)}。`;
     case 'compacted':
       return `revision ${reason.revision} 之前的历史已无法读取或 watch，各 key 的当前值不受影响。`;
     case 'stepsDown': {
@@ -206,11 +206,11 @@ function why(reason: Rationale): string {
     }
     case 'overwrites': {
       const ranges = reason.conflicts.map(({ members, index }) => `${list(members)} 从索引 ${index} 起`);
-      const lead = reason.claims.length > 0 ? `${reason.leader} 会覆盖这些未提交的日志` : `这些日志与 ${reason.leader} 的不一致`;
+      const lead = reason.claims.length > 0 ? `${reason.leader} 会覆盖这些未提交的条目` : `这些条目与 ${reason.leader} 的不一致`;
       return `${lead}：${ranges.join('，')}。`;
     }
     case 'neverCommitted':
-      return `请求对应的日志 ${reason.index}（任期 ${reason.term}）没有提交，${reason.leader} 上也没有这一条。`;
+      return `请求对应的条目 ${reason.index}（任期 ${reason.term}）没有提交，${reason.leader} 上也没有这一条。`;
     case 'lags':
       return `${reason.member} 的日志同步到索引 ${reason.matchIndex}，${reason.leader} 已到 ${reason.last}，正在补发。`;
     case 'snapshot': {
@@ -251,7 +251,7 @@ function describeBreach(breach: SafetyBreach): readonly [string, string] {
   const { type, member, index, term } = breach;
   const committed = `索引 ${index} 已提交了任期 ${term} 的日志`;
   return type === 'lacks'
-    ? [`${member} 缺少已提交的日志 ${index}`, `${committed}，但 ${member} 没有这条日志。`]
+    ? [`${member} 缺少已提交的条目 ${index}`, `${committed}，但 ${member} 没有这个条目。`]
     : [`索引 ${index} 上提交了不同的日志`, `${committed}，但 ${member} 提交的是另一条。`];
 }
 
@@ -273,7 +273,7 @@ function connected(reached: number): string {
 function onMajority({ index, endpoint, follows, cannotHearLeader, isPropagating }: Reason<'onMajority'>): string {
   const mayRespond = `，${endpoint} ${follows ? '应用后即可' : '可以'}响应客户端`;
   const then = endpoint === undefined ? '' : cannotHearLeader ? `，但 ${endpoint} 收不到 Leader 的消息，还不知道` : mayRespond;
-  return `日志 ${index} 已在多数派落盘${then}。${isPropagating ? 'commit index 随后同步给 Follower。' : ''}`;
+  return `条目 ${index} 已在多数派落盘${then}。${isPropagating ? 'commit index 随后同步给 Follower。' : ''}`;
 }
 
 function refused(reason: VoteRejection): string {
@@ -282,7 +282,7 @@ function refused(reason: VoteRejection): string {
       const { voter, term, index, candidate, candidateTerm, candidateIndex } = reason;
       return term === candidateTerm
         ? `${voter} 拒绝投给 ${candidate}：自己的日志已到索引 ${index}，${candidate} 只到 ${candidateIndex}。`
-        : `${voter} 拒绝投给 ${candidate}：自己最后一条日志的任期是 ${term}，${candidate} 的只有 ${candidateTerm}。`;
+        : `${voter} 拒绝投给 ${candidate}：自己最后一个条目的任期是 ${term}，${candidate} 的只有 ${candidateTerm}。`;
     }
     case 'voted':
       return `${reason.voter} 拒绝投给 ${reason.candidate}：任期 ${reason.term} 的票已投给${reason.vote === reason.voter ? '自己' : ` ${reason.vote}`}。`;

@@ -22,6 +22,6 @@ export const machineReason: typeof english = (reason) => {
         ? `Leader 每 ${durationText(reason.heartbeat)} 发一次心跳，租约会${reason.isFast ? '提前' : '推迟'}过期。`
         : `${reason.member} 的选举超时变为 ${durationText(reason.electionTimeout)} 到 ${durationText(2 * reason.electionTimeout)}。Raft 的安全性不依赖时钟。`;
     case 'wallClock':
-      return '计时器和租约用的是单调时钟，不受影响；服务端日志的时间戳会不准。';
+      return '计时器和租约用的是单调时钟，不受影响；服务日志的时间戳会不准。';
   }
 };

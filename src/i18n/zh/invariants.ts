@@ -4,11 +4,11 @@ import { duration } from '../en/whyWording.ts';
 
 export const invariants: typeof english = {
   upTo: (clock) => `截至 ${clock}`,
-  notChecked: '不变式未检查。',
-  allHold: '所有不变式都成立。',
+  notChecked: '未做安全检查。',
+  allHold: '安全检查通过：所有不变式都成立。',
   allHoldWhy: '每个事件之后都会检查。宕机、网络分区和延迟都不会破坏它们。',
   unsafeWhy: '每个事件之后都会检查。本次运行关闭了规则，特定的故障可能破坏它们。',
-  holdExcept: '不变式成立，但有以下例外：',
+  holdExcept: '安全检查通过，但有以下例外：',
   exceptions: '预期内的损害和无法判定的检查',
   damage: ({ kind, cause, count }, name, invariant) => {
     const excuse = {
@@ -19,7 +19,7 @@ export const invariants: typeof english = {
     }[cause];
     if (cause === 'clock') return `${excuse}，导致 ${count} 个租约提前过期`;
     if (kind === 'lostWrite') return `${excuse}，导致 ${count} 条已确认的写入丢失`;
-    if (kind === 'lostEntry') return `${excuse}，导致 ${count} 条已提交的日志丢失`;
+    if (kind === 'lostEntry') return `${excuse}，导致 ${count} 个已提交的条目丢失`;
     return `${excuse}，破坏了“${invariant}”`;
   },
   undecidedChecks: (count, invariant) => `“${invariant}”有 ${count.toLocaleString('en')} 次检查无法判定`,
@@ -29,8 +29,8 @@ export const invariants: typeof english = {
   statements: {
     electionSafety: '每个任期最多只有一个 Leader。',
     leaderAppendOnly: 'Leader 从不覆盖或删除自己的日志。',
-    logMatching: '两份日志只要有一条的索引和任期相同，这一条及之前的日志就完全相同。',
-    leaderCompleteness: '已提交的日志一定出现在之后每个 Leader 的日志中。',
+    logMatching: '两份日志只要有一个条目的索引和任期相同，这个条目及之前的条目就完全相同。',
+    leaderCompleteness: '已提交的条目一定出现在之后每个 Leader 的日志中。',
     stateMachineSafety: '任何两个节点都不会在同一索引应用不同的日志。',
     durability: '客户端已收到 OK 的写入不会丢失。',
     replicaAgreement: '应用了相同日志的节点，数据也相同。',
@@ -65,8 +65,8 @@ export const invariants: typeof english = {
           : `集群已从快照恢复，从 revision ${revision} 重新开始。`,
     })[cause],
   loss: ({ fromIndex, entryCount, writeCount }) =>
-    `丢失了从索引 ${fromIndex} 起的 ${entryCount} 条已提交日志${writeCount === 0 ? '' : `，其中 ${writeCount} 条是已确认的写入`}。`,
-  noLoss: '此时没有丢失已提交的日志。',
+    `丢失了从索引 ${fromIndex} 起的 ${entryCount} 个已提交的条目${writeCount === 0 ? '' : `，其中 ${writeCount} 条是已确认的写入`}。`,
+  noLoss: '此时没有丢失已提交的条目。',
   more: (count) => `另有 ${count} 条`,
 
   panics: 'panic',
@@ -92,13 +92,13 @@ export const invariants: typeof english = {
     without: (title) => `关闭规则：${title}`,
     leader: (term, name) => (name === '' ? `没有节点在任期 ${term} 当选。` : `任期 ${term} 只有 ${name} 一个 Leader。`),
     committed: (index, entry) => `索引 ${index} 只提交了${entry}。`,
-    neverCommitted: (index, term) => `任期 ${term} 的日志 ${index} 始终没有被提交。`,
+    neverCommitted: (index, term) => `任期 ${term} 的条目 ${index} 始终没有被提交。`,
     uncommitted: (index) => `索引 ${index} 没有提交任何日志。`,
     call: (text, result) => `${text === '' ? '该请求' : `“${text}”`}${result}。`,
     results: { ok: '成功', failed: '报错或超时，不会返回错误的结果', unknown: '没有收到 OK', open: '一直在等待' },
     reads: (value) => (value === undefined ? '没有读到 key' : `读到 ${value}`),
     leaseAlive: '此时租约仍然有效。',
-    allHold: '恢复规则：所有不变式都成立',
+    allHold: '恢复规则：安全检查通过',
     noViolation: '恢复规则：没有违反，但有预期内的损害或无法判定的检查',
     stillViolated: (title) => `恢复规则后仍有违反：${title}`,
   },

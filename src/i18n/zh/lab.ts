@@ -7,7 +7,7 @@ export const lab: typeof english = {
   commandNote: '看看没有它会出什么问题',
   close: '关闭',
   about: (count) =>
-    `共 ${count} 个开关，每个去掉 Raft 或 etcd 的一条规则。可以跟着讲解逐段回放演示，也可以勾选开关，自己动手制造故障。`,
+    `共 ${count} 个开关，每个去掉 Raft 或 etcd 的一条规则。可以跟着讲解逐段观看演示，也可以勾选开关，自己动手制造故障。`,
   groups: { elections: '选举', replication: '日志复制', storage: '存储', clients: '读写与租约' },
   rule: '规则',
   purpose: '原因',
@@ -34,7 +34,7 @@ export const lab: typeof english = {
     },
     'forget-vote': {
       title: '重启后忘记投过票',
-      rule: '投票先落盘，再回复（Raft 图 2）。',
+      rule: '投票先落盘，再响应（Raft 图 2）。',
       purpose: '否则节点重启后可能在同一任期再投一票，让两个 Candidate 都当选。',
     },
     'no-fsync': {
@@ -63,7 +63,7 @@ export const lab: typeof english = {
       purpose: '这样读的正确性不依赖时钟。时钟偏慢的 Leader 早已被取代，却仍以为租约有效。',
     },
     'no-joint-consensus': {
-      title: '不经联合共识就替换成员',
+      title: '不经联合共识就替换节点',
       rule: '一次变更多个投票节点，必须经过联合配置（Raft §6）。',
       purpose: '各节点切换配置的时刻不同，新旧两个多数派可能没有交集。',
     },

@@ -5,7 +5,7 @@ export const live: typeof english = {
   title: 'etcdscope：真实集群',
   name: '真实集群',
   connecting: '正在连接集群。',
-  none: '本页尚未连接真实集群，请在终端中执行：',
+  none: '本页尚未连接真实集群，请在本机命令行中执行：',
   serverUnreachable: '本地服务无响应，每秒重试一次。',
   noResponse: '所有节点均无响应，每两秒重试一次。',
   others: (count) => `等 ${count + 1} 个地址`,
@@ -26,7 +26,7 @@ export const live: typeof english = {
     yes: (count) => `删除 ${count} 个 key`,
     no: '取消',
   },
-  parts: { members: '节点', console: '控制台', keys: '键值', watches: 'Watch', leases: '租约' },
+  parts: { members: '节点', console: '终端', keys: '键值', watches: 'Watch', leases: '租约' },
   partsLabel: '页面导航',
   member: {
     leads: 'Leader',
@@ -68,7 +68,7 @@ export const live: typeof english = {
     begin: '开始 watch',
     end: (what) => `取消对 ${what} 的 watch`,
     empty: '这里只显示本页创建的 watch，关闭页面即结束；看不到其他客户端的 watch。',
-    runsInConsole: '在控制台中运行，事件也输出在那里。',
+    runsInConsole: '在终端中运行，事件也输出在那里。',
     open: '进行中',
     opening: '连接中',
     reconnecting: '连接中断，正在重连',
@@ -89,7 +89,7 @@ export const live: typeof english = {
   },
   prompt: {
     label: 'etcdctl，真实集群',
-    output: '控制台输出',
+    output: '终端输出',
     empty: '输入 etcdctl 命令，将在真实集群上执行。',
   },
 };

@@ -26,7 +26,7 @@ export const log: typeof english = {
     follower: 'Follower',
     candidate: 'Candidate',
     preCandidate: 'PreCand.',
-    stopped: '已停止',
+    stopped: '宕机',
   },
   leaderMark: { solid: 'Leader', hollow: '旧 Leader' },
   entry: {

@@ -4,7 +4,7 @@ import type { persistence as english } from '../en/persistence.ts';
 export const persistence: typeof english = {
   openRun: '打开运行记录',
   exportImage: '导出图片',
-  savedRuns: '已保存的记录',
+  savedRuns: '已保存的运行记录',
   lessons: '课程',
   tutorial: '入门教程',
   opened: (title, ignored) => {
@@ -13,8 +13,8 @@ export const persistence: typeof english = {
   },
   openCancelled: '已取消打开运行记录',
   storageUnavailable: '浏览器存储不可用，刷新后改动会丢失。',
-  backToMyRun: { long: '回到我的记录', short: '我的记录' },
-  toPreviousRun: { long: '我的上一条记录', short: '上一条' },
+  backToMyRun: { long: '回到我的运行记录', short: '我的记录' },
+  toPreviousRun: { long: '上一条运行记录', short: '上一条' },
   runRestored: '已恢复你的运行记录',
   previousRunAvailable: '上次的运行记录仍可恢复',
   resumePrevious: '继续',

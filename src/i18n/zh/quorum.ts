@@ -6,7 +6,7 @@ import { describeFaults } from './activeFaults.ts';
 const list = (names: readonly string[]) => names.join('、');
 const range = (from: number, to: number) => (from === to ? String(from) : `${from}–${to}`);
 const nodes = (hasLearners: boolean) => (hasLearners ? '投票节点' : '节点');
-const OFFLINE = { unreachable: '不可达', blocked: '等待 fsync', paused: '已暂停', stopped: '已停止', joining: '未启动' };
+const OFFLINE = { unreachable: '失联', blocked: '等待 fsync', paused: '已暂停', stopped: '宕机', joining: '未启动' };
 
 export const quorum: typeof english = {
   region: '多数派',
@@ -42,14 +42,14 @@ export const quorum: typeof english = {
   },
   propagation: { applied: '已应用', committed: '已提交', behind: '待同步', ...OFFLINE },
 
-  commit: (index, needed, voters, hasLearners) => `日志 ${index} 需要 ${needed}/${voters} 个${nodes(hasLearners)}确认`,
-  commitJoint: (index) => `日志 ${index} 需要新旧两个多数派`,
+  commit: (index, needed, voters, hasLearners) => `条目 ${index} 需要 ${voters} 个${nodes(hasLearners)}中的 ${needed} 个确认`,
+  commitJoint: (index) => `条目 ${index} 需要新旧两个多数派`,
   nextAck: '再收到一个确认即可提交。',
   nextAckWhy: (leader, from, index, asked) => {
     const then = asked === '' ? '' : asked === leader ? '，然后响应客户端' : `；${asked} 也应用后再响应客户端`;
-    return `${from} 的确认一到，${leader} 就提交并应用日志 ${index}${then}。`;
+    return `${from} 的确认一到，${leader} 就提交并应用条目 ${index}${then}。`;
   },
-  onlyReceivedAcks: (leader, onDisk, index) => `日志 ${index} 已在 ${onDisk} 个节点落盘，但 ${leader} 只统计已收到的确认。`,
+  onlyReceivedAcks: (leader, onDisk, index) => `条目 ${index} 已在 ${onDisk} 个节点落盘，但 ${leader} 只统计已收到的确认。`,
   ownDisk: (leader) => `${leader} 自己还没落盘。`,
   ownDiskWhy: 'Leader 可以边写盘边发送，但落盘之后才能把自己算进多数派。',
   ownDiskAlone: '只在内存里的日志，宕机就会丢失。',
@@ -63,18 +63,18 @@ export const quorum: typeof english = {
   tooFew: '可达的节点不够。',
   tooFewWhy: (leader, needed) => `${leader} 需要 ${needed} 个节点确认（含自己）。`,
   commitsOlderEntries: (from, to, term) =>
-    `日志 ${range(from, to)} 会随日志 ${to + 1} 一起提交：只有当前任期（${term}）的日志才能按副本数提交。`,
+    `条目 ${range(from, to)} 会随条目 ${to + 1} 一起提交：只有当前任期（${term}）的日志才能按副本数提交。`,
 
   election: (name, needed, term) => `${name} 竞选任期 ${term}，需要${needed === undefined ? '两个多数派' : ` ${needed} 票`}`,
-  preVote: (name, needed) => `PreVote：${name} 需要${needed === undefined ? '两个多数派' : ` ${needed} 张预投票`}`,
+  preVote: (name, needed) => `PreVote：${name} 需要${needed === undefined ? '两个多数派' : ` ${needed} 张 PreVote 票`}`,
   moreVotes: (more, name) => (more <= 0 ? `${name} 已获得多数票。` : `${name} 再得 ${more} 票即可当选。`),
   votesWhy: '每个节点每个任期只投一票，而且只投给日志不比自己旧的 Candidate。',
-  morePreVotes: (more, name) => (more <= 0 ? `${name} 已获得多数票。` : `${name} 再得 ${more} 张预投票就正式竞选。`),
+  morePreVotes: (more, name) => (more <= 0 ? `${name} 已获得多数票。` : `${name} 再得 ${more} 张 PreVote 票就正式竞选。`),
   preVoteWhy: (term) => `它先试探各节点是否愿意在任期 ${term} 投票给它，自己的任期暂不增加。`,
   cannotWin: (name, term) => `${name} 在任期 ${term} 已无法当选。`,
-  tooFewPreVotes: (name) => `${name} 凑不够预投票。`,
+  tooFewPreVotes: (name) => `${name} 凑不够 PreVote 票。`,
   asksAgain: '下次选举超时后它会重试。',
-  cannotWinWhy: '其余节点要么已经投票，要么不可达。下次选举超时后会重新选举。',
+  cannotWinWhy: '其余节点要么已经投票，要么已失联。下次选举超时后会重新选举。',
   otherCandidates: (names) => `${list(names)} 也在竞选。`,
   otherPreCandidates: (names) => `${list(names)} 也发起了 PreVote。`,
 
@@ -127,9 +127,9 @@ export const quorum: typeof english = {
   conflictEntry: (what, term) => `${what}（任期 ${term}）：`,
   conflictCommitted: '已提交。',
   conflictDisks: (disks) => `${disks} 个节点已落盘。`,
-  fateIsland: (island) => `分区 ${island} 不是多数派，该索引已提交了另一条日志。`,
-  fateNext: '它会被已提交的日志覆盖。',
-  fateReplaced: '该索引已提交了另一条日志。',
+  fateIsland: (island) => `分区 ${island} 不是多数派，该索引已提交了另一个条目。`,
+  fateNext: '它会被已提交的条目覆盖。',
+  fateReplaced: '该索引已提交了另一个条目。',
   fateOpen: '保留还是被覆盖，取决于下一任 Leader 是谁。',
   fateLost: '有这一条的节点都无法当选：比它们日志新的节点太多。',
   fateLeads: (leader) => `Leader ${leader} 有这一条，但尚未提交。`,
@@ -143,8 +143,8 @@ export const quorum: typeof english = {
   stuckRead: (name) => `${name} 无法响应。`,
 
   overwritten: (call) => `${call} 已丢失`,
-  overwrittenBold: (index) => `对应的日志 ${index} 已被覆盖。`,
-  overwrittenWhy: (term, by) => `它写于任期 ${term}，被任期 ${by} 已提交的日志取代。客户端只会看到超时。`,
+  overwrittenBold: (index) => `对应的条目 ${index} 已被覆盖。`,
+  overwrittenWhy: (term, by) => `它写于任期 ${term}，被任期 ${by} 已提交的条目取代。客户端只会看到超时。`,
 
   read: (call) => `${call} 在等 ReadIndex`,
   readAsks: (member, leader) => `${member} 向 ${leader} 查询 commit index。`,
@@ -157,14 +157,14 @@ export const quorum: typeof english = {
   catchUp: (name) => `${name} 正在追日志`,
   behind: (name) => `${name} 日志落后`,
   catchUpNote: (has, target) => `索引 ${has} / ${target}`,
-  catchUpBold: (name, from, to) => `${name} 还缺已提交的日志 ${range(from, to)}。`,
-  catchUpWhy: 'AppendEntries 带有前一条日志的索引和任期，对得上 Follower 才接受。',
+  catchUpBold: (name, from, to) => `${name} 还缺已提交的条目 ${range(from, to)}。`,
+  catchUpWhy: 'AppendEntries 带有前一个条目的索引和任期，对得上 Follower 才接受。',
   snapshotBold: (leader, name, index) =>
     index === undefined ? `${name} 需要快照。` : `${leader} 正在向 ${name} 发送快照（索引 ${index}）。`,
   snapshotWhy: (leader, compacted) => `${leader} 的日志已压缩到索引 ${compacted}。快照直接传输完整的数据，不再逐条补日志。`,
   learnerWhy: 'Learner 只同步日志，不计入多数派。',
   probingBold: (leader) => `${leader} 正在探测双方日志最后一致的位置。`,
-  probingWhy: '前一条日志对不上，Follower 就拒绝 AppendEntries，并提示下次从哪里试。',
+  probingWhy: '前一个条目对不上，Follower 就拒绝 AppendEntries，并提示下次从哪里试。',
   othersBehind: (others) => `另有 ${others} 个节点落后。`,
 
   transfer: (name) => `Leader 正在转移给 ${name}`,
@@ -177,13 +177,13 @@ export const quorum: typeof english = {
   side: { old: '旧', new: '新' },
   learner: 'Learner',
 
-  commitPropagation: (index) => `日志 ${index} 已提交`,
+  commitPropagation: (index) => `条目 ${index} 已提交`,
   commitPropagationBold: '各节点得知后就会应用。',
   commitPropagationWhy: (leader) => `commit index 随 ${leader} 的后续消息同步给 Follower。`,
 
   idle: (index, applied, voters, hasLearners) => `${applied}/${voters} 个${nodes(hasLearners)}已应用到索引 ${index}`,
   uncertainTolerance: '容错能力无法确定。',
-  idleEmpty: '还没有已提交的日志',
+  idleEmpty: '还没有已提交的条目',
   faultTolerance: (tolerated, hasLearners) =>
     tolerated === 0 ? '没有容错余量。' : `可容忍任意 ${tolerated} 个${nodes(hasLearners)}故障。`,
   faultToleranceWhy: (leader, members) => (members === 1 ? `${leader} 自己就是多数派。` : '剩下的节点仍能构成多数派。'),
@@ -193,7 +193,7 @@ export const quorum: typeof english = {
   splitBrainBold: '旧集群仍有 Leader。',
   splitBrainWhy: '两个集群各自按自己的投票节点计算多数派。',
   breach: '安全性已被破坏',
-  breachBold: '已提交的日志不再可靠。',
+  breachBold: '已提交的条目不再可靠。',
   breachWhy: 'Raft 只能预防这种状态，无法修复它。',
 
   starting: '集群启动中',

@@ -6,8 +6,8 @@ export const recovery: typeof english = {
   what: {
     wiped: ({ name }) => `${name} 的数据已丢失，包括它投过的票和确认过的条目。`,
     alreadyBootstrapped: ({ name }) => `${name} 以状态码 1 退出：它曾经运行过，数据却已丢失。`,
-    noPeers: ({ name }) => `${name} 以状态码 1 退出：没有节点返回成员列表。`,
-    notListed: ({ name }) => `${name} 以状态码 1 退出：它不在成员列表中。`,
+    noPeers: ({ name }) => `${name} 以状态码 1 退出：没有节点返回节点列表。`,
+    notListed: ({ name }) => `${name} 以状态码 1 退出：它不在节点列表中。`,
     panic: ({ name }) => `${name} 和真实的 etcd 一样发生 panic，以状态码 2 退出。`,
     unsafePanic: ({ name }) => `${name} 发生 panic：有规则被关闭，它进入了 Raft 认为不可能出现的状态。`,
     former: ({ forced }) =>

@@ -28,12 +28,12 @@ export function describeRequest(state: RequestState, isPast = false): string {
     case 'appended':
       return `${state.member === state.leader ? '' : `${state.member} 转发了这次写入。`}${state.leader} 当时是 Leader，已把写入追加到日志，但没有得到多数派确认。`;
     case 'committed':
-      return `${then.trim()}日志 ${state.index} 已提交，但 ${state.member} 只应用到 ${state.applied}。`;
+      return `${then.trim()}条目 ${state.index} 已提交，但 ${state.member} 只应用到 ${state.applied}。`;
     case 'readIndex':
       return state.member === state.leader
         ? `${then.trim()}多数派还没确认 ${state.leader} 仍是 Leader。`
         : `${then}${state.member} 还没收到 ${state.leader} 的 ReadIndex 响应。`;
     case 'readApply':
-      return `${then}ReadIndex 已完成，读请求在等 ${state.member} 应用日志 ${state.index}（只应用到 ${state.applied}）。`;
+      return `${then}ReadIndex 已完成，读请求在等 ${state.member} 应用条目 ${state.index}（只应用到 ${state.applied}）。`;
   }
 }

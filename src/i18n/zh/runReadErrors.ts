@@ -22,7 +22,7 @@ export const runReadErrors: typeof english = {
   unexpectedEnd: 'JSON 格式错误：内容不完整。',
   foreign: '这不是 etcdscope 的运行记录：文件应以“"format": "etcdscope run 1"”开头。',
   newer: (version, known) =>
-    `该记录来自更新版本的 etcdscope（格式 ${version}），本页最高支持格式 ${known}。请刷新页面或使用最新版本。`,
+    `该运行记录来自更新版本的 etcdscope（格式 ${version}），本页最高支持格式 ${known}。请刷新页面或使用最新版本。`,
   damaged: '链接不完整或已损坏，请复制完整的链接。',
   long: {
     bytes: (most) => `运行记录过大，上限为 ${most} 字节。`,

@@ -3,7 +3,7 @@ import type { storeHistory as english } from '../en/storeHistory.ts';
 
 export const storeHistory: typeof english = {
   entryColumn: '日志',
-  showEntry: (key, index) => `查看最后修改 ${key} 的日志 ${index}`,
+  showEntry: (key, index) => `查看最后修改 ${key} 的条目 ${index}`,
   events: {
     title: (count) => (count === 0 ? '还没有事件' : count === 1 ? '1 个事件' : `${count} 个事件，最新的在前`),
     revision: (revision) => `rev ${revision}`,
@@ -14,7 +14,7 @@ export const storeHistory: typeof english = {
   expired: {
     title: '最近过期',
     at: (clock) => `于 ${clock} 撤销`,
-    entry: (index) => `日志 ${index}`,
+    entry: (index) => `条目 ${index}`,
     deleted: (count) => (count === 0 ? '未删除 key' : `删除了 ${count} 个 key`),
     why: '为什么？',
   },

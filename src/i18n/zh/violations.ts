@@ -46,14 +46,14 @@ const facts: FactSentences = {
   applied: (fact, wording) => `${wording.name(fact.member)} 在索引 ${fact.entry.index} 应用了${entry(fact.entry, wording)}。`,
   leaderLacks: ({ member, term, index, found }, wording) => {
     const replacement = found === undefined ? '' : `，该位置是${entry(found, wording)}`;
-    return `${wording.name(member)} 当选任期 ${term} 的 Leader，却没有已提交的日志 ${index}${replacement}。`;
+    return `${wording.name(member)} 当选任期 ${term} 的 Leader，却没有已提交的条目 ${index}${replacement}。`;
   },
   copies: ({ index, holders, voters }, { name }) =>
     holders.length === 0
-      ? `${voters} 个投票节点都没有将日志 ${index} 落盘。`
-      : `${voters} 个投票节点中，只有 ${holders.map(name).join('、')} 已将日志 ${index} 落盘。`,
+      ? `${voters} 个投票节点都没有将条目 ${index} 落盘。`
+      : `${voters} 个投票节点中，只有 ${holders.map(name).join('、')} 已将条目 ${index} 落盘。`,
   synced: ({ member, index }, { name }) => `${name(member)} 报告日志已落盘到索引 ${index}。`,
-  restartedWithout: ({ member, index }, { name }) => `${name(member)} 重启后没有日志 ${index}。`,
+  restartedWithout: ({ member, index }, { name }) => `${name(member)} 重启后没有条目 ${index}。`,
   acknowledged: (fact, wording) =>
     `客户端的${content(fact.entry, wording) ?? '写入'}返回了 OK，对应索引 ${fact.entry.index}、任期 ${fact.entry.term} 的日志。`,
   store: (fact, wording) => `${wording.name(fact.member)} 应用索引 ${fact.index} 后，${store(fact.store, wording)}。`,
@@ -64,7 +64,7 @@ const facts: FactSentences = {
     return `${wording.clock(fact.called)} 发出的${fact.text === '' ? '请求' : `“${fact.text}”`}${from}：${result}${revision}。`;
   },
   storeState: (fact, wording) =>
-    `应用日志 ${fact.index}${fact.text === '' ? ' ' : `（${fact.text}）`}后，存储的 revision 为 ${fact.revision}${fact.detail === undefined ? '' : `，${detail(fact.detail, wording)}`}。`,
+    `应用条目 ${fact.index}${fact.text === '' ? ' ' : `（${fact.text}）`}后，存储的 revision 为 ${fact.revision}${fact.detail === undefined ? '' : `，${detail(fact.detail, wording)}`}。`,
   watchMessage: (fact, wording) => {
     const outcome = {
       event: `收到 revision ${fact.revision} 的事件${fact.detail === undefined ? '' : `：${detail(fact.detail, wording)}`}`,
@@ -76,7 +76,7 @@ const facts: FactSentences = {
   leaseRenewed: ({ lease, ttl, called }, { clock }) =>
     `客户端的租约 ${lease} 获得 ${ttl} 秒 TTL，至少到 ${clock(called + ttl * 1_000_000)} 都有效。`,
   leaseExpired: ({ lease, index, proposedAt }, { clock }) =>
-    `${clock(proposedAt)} 追加的日志 ${index} 以过期为由撤销了租约 ${lease}。`,
+    `${clock(proposedAt)} 追加的条目 ${index} 以过期为由撤销了租约 ${lease}。`,
 };
 
 export const violations: typeof english = {
@@ -85,10 +85,10 @@ export const violations: typeof english = {
     oneVote: '同一任期投了两票',
     leaderAppendOnly: 'Leader 删除了自己的日志',
     logMatching: '两份日志的索引和任期相同，内容却不同',
-    leaderCompleteness: 'Leader 缺少已提交的日志',
-    stateMachineSafety: '同一索引上出现两条不同的日志',
+    leaderCompleteness: 'Leader 缺少已提交的条目',
+    stateMachineSafety: '同一索引上出现两个不同的条目',
     quorumCommit: '日志未达到多数派就被提交',
-    committedStays: '已提交的日志被删除',
+    committedStays: '已提交的条目被删除',
     durability: '已报告落盘的日志在重启后丢失',
     lostWrite: '已确认的写入丢失了',
     replicaAgreement: '应用到同一索引，数据却不同',
@@ -113,10 +113,10 @@ export const violations: typeof english = {
   cases: { stale: '后发出的请求读到了更旧的数据', sameRevision: '两次写入得到了同一个 revision' },
   consequences: {
     electionSafety:
-      '索引和任期能唯一确定一条日志，前提是每个任期只有一个 Leader。两个 Leader 可以在相同的索引和任期写入不同的内容，之后的检查无法分辨。',
+      '索引和任期能唯一确定一个条目，前提是每个任期只有一个 Leader。两个 Leader 可以在相同的索引和任期写入不同的内容，之后的检查无法分辨。',
     leaderAppendOnly: '所有节点都以 Leader 的日志为准。Leader 删掉的日志，Follower 也会删掉。',
     logMatching: 'AppendEntries 只比较一处的索引和任期，就认定此前的日志全部相同。现在日志不同，检查却能通过，所以永远不会被修复。',
-    leaderCompleteness: 'Leader 会让所有节点的日志与自己一致，从而覆盖这条已提交的日志。它可能已被应用，客户端也可能已收到 OK。',
+    leaderCompleteness: 'Leader 会让所有节点的日志与自己一致，从而覆盖这个已提交的条目。它可能已被应用，客户端也可能已收到 OK。',
     stateMachineSafety: '各节点执行了不同的命令，数据从此不一致。客户端读到什么，取决于它连的是哪个节点。',
     durability: '客户端收到 OK 后不会重试，并且会基于这次写入继续工作。写入丢失时，没有人会得到通知。',
     replicaAgreement: 'Raft 从不比较数据，所以无法修复。客户端读到什么，取决于它连的是哪个节点。',
@@ -126,7 +126,7 @@ export const violations: typeof english = {
   },
   risks: {
     oneVote: '任意两个多数派都有共同的节点。如果这个节点投了两票，两个 Candidate 就能在同一任期当选。',
-    quorumCommit: '没有这条日志的节点也能组成多数派，选出的 Leader 会覆盖它，尽管它已被提交。',
+    quorumCommit: '没有这个条目的节点也能组成多数派，选出的 Leader 会覆盖它，尽管它已被提交。',
     durability: 'Leader 把这个副本算进了多数派。日志可能已被提交，实际落盘的节点却不够。',
   },
   facts,

@@ -31,9 +31,9 @@ export const why: typeof english = {
 };
 
 const ENTRY_QUESTIONS = {
-  committed: '这条日志为什么能提交？',
-  uncommitted: '这条日志为什么没有提交？',
-  overwritten: '这条日志为什么被覆盖？',
+  committed: '这个条目为什么能提交？',
+  uncommitted: '这个条目为什么没有提交？',
+  overwritten: '这个条目为什么被覆盖？',
 };
 
 const CALL_QUESTIONS = {
@@ -59,7 +59,7 @@ function question(asked: WhyQuestion, { name }: Wording): string {
     case 'election':
       return `任期 ${asked.term} 为什么是 ${name(asked.winner)} 当选，而不是 ${name(asked.other)}？`;
     case 'quorum':
-      return `${name(asked.member)} ${asked.isReached ? '能连通哪些投票节点' : '为什么连不上多数派'}？`;
+      return `${name(asked.member)} ${asked.isReached ? '能连通哪些投票节点' : '为什么与多数派失联'}？`;
     case 'lag':
       return `${name(asked.member)} 为什么落后？`;
     case 'alarm':

@@ -42,8 +42,8 @@ export const whyEvents: SentenceTable<EventReason> = {
         '它的日志不再满足 Raft 的假设。删除数据目录、强制建立新集群或打开不安全开关都可能导致这种情况。',
       ],
       alreadyBootstrapped: [`${failed}，而其他节点报告它曾经运行过。`],
-      noPeers: [`${failed}，又没有节点返回成员列表。`],
-      notListed: [`${failed}，而且它不在成员列表中。`],
+      noPeers: [`${failed}，又没有节点返回节点列表。`],
+      notListed: [`${failed}，而且它不在节点列表中。`],
     } as const;
     return sentences[how];
   },
@@ -95,7 +95,7 @@ export const whyEvents: SentenceTable<EventReason> = {
 
   preCandidate: ({ member, term, timeout }, { name }) => [
     `${name(member)} ${timer(timeout)}，成为 PreCandidate。`,
-    `拿到多数派的预投票之前，它的任期保持为 ${term}。`,
+    `拿到多数派的 PreVote 票之前，它的任期保持为 ${term}。`,
   ],
   candidateByTimeout: ({ member, term, timeout }, { name }) => [
     `${name(member)} ${timer(timeout)}，成为 Candidate。`,
@@ -103,7 +103,7 @@ export const whyEvents: SentenceTable<EventReason> = {
   ],
   candidateByPreVote: ({ member, term, granted }, w) => [
     `${w.name(member)} 把任期加到 ${term}，成为 Candidate。`,
-    `它得到 ${counted(granted, '张预投票', w)}，${quorum(granted)}。`,
+    `它得到 ${counted(granted, '张 PreVote 票', w)}，${quorum(granted)}。`,
   ],
   candidateByTransfer: ({ member, term, from }, { name }) => [
     `${name(from)} 把 Leader 转移给 ${name(member)}。`,
@@ -114,7 +114,7 @@ export const whyEvents: SentenceTable<EventReason> = {
     `它得到 ${counted(granted, '票', w)}，${quorum(granted)}。`,
   ],
   campaignLost: ({ member, isPreVote, rejected }, w) => [
-    `${w.name(member)} ${isPreVote ? '预投票' : '竞选'}失败，退回 Follower。`,
+    `${w.name(member)} ${isPreVote ? 'PreVote ' : '竞选'}失败，退回 Follower。`,
     `它被 ${counted(rejected, '个节点', w)}拒绝，而${quorum(rejected)}，已不可能凑齐。`,
   ],
   higherTerm: ({ member, term, previous, was, from, message }, { name }) => [
@@ -151,8 +151,8 @@ export const whyEvents: SentenceTable<EventReason> = {
   appended({ member, term, index, last, origin }, { name }) {
     const why = {
       proposal: 'Leader 先把提案追加到自己的日志。',
-      noOp: '新 Leader 会追加一条空日志，它提交时，之前的日志一并提交。',
-      leader: '前一条日志匹配，Follower 就追加 Leader 发来的日志。',
+      noOp: '新 Leader 会追加一个空条目，它提交时，之前的条目一并提交。',
+      leader: '前一个条目匹配，Follower 就追加 Leader 发来的日志。',
       boot: '节点启动时从磁盘恢复日志，首次启动则写入初始配置。',
     };
     return [`${name(member)} 追加${entries(index, last)}（任期 ${term}）。`, why[origin]];
@@ -160,7 +160,7 @@ export const whyEvents: SentenceTable<EventReason> = {
   overwritten: ({ member, index, last, term, leader, by }, { name }) => [
     `${name(member)} 删除了未提交的${entries(index, last)}。`,
     by.index === index
-      ? `索引 ${index} 处，它的任期是 ${term}，Leader ${name(leader)} 的是 ${by.term}；发生冲突时，Follower 要删掉这一条及其后的所有日志。`
+      ? `索引 ${index} 处，它的任期是 ${term}，Leader ${name(leader)} 的是 ${by.term}；发生冲突时，Follower 要删掉这个条目及其后的所有条目。`
       : `Leader ${name(leader)} 截至${position(by)}的快照取代了它的日志。`,
   ],
   fsync: ({ member, took, last, hasBallot }, { name }) => [
@@ -168,25 +168,25 @@ export const whyEvents: SentenceTable<EventReason> = {
     `fsync 用时 ${duration(took)}；在此之前宕机，这些数据就会丢失。`,
   ],
   committed: ({ member, index, term, stored }, w) => [
-    `${w.name(member)} 提交了日志 ${index}。`,
-    `这条日志属于它自己的任期 ${term}，且已在 ${counted(stored, '个节点', w)}落盘，${quorum(stored)}。`,
+    `${w.name(member)} 提交了条目 ${index}。`,
+    `这个条目属于它自己的任期 ${term}，且已在 ${counted(stored, '个节点', w)}落盘，${quorum(stored)}。`,
   ],
   commitLearned: ({ member, index, from }, { name }) =>
     from === 0
       ? [`${name(member)} 启动时的 commit index 是 ${index}。`]
       : [`${name(member)} 把 commit index 推进到 ${index}。`, `commit index 随 Leader ${name(from)} 的消息同步给 Follower。`],
   applied: ({ member, index, revision }, { name }) => [
-    `${name(member)} 应用了日志 ${index}${revision > 0 ? `，生成 revision ${revision}` : ''}。`,
-    '每个节点都按顺序应用已提交的日志。',
+    `${name(member)} 应用了条目 ${index}${revision > 0 ? `，生成 revision ${revision}` : ''}。`,
+    '每个节点都按顺序应用已提交的条目。',
   ],
   snapshot: ({ member, index, isFromLeader }, { name }) =>
     isFromLeader
       ? [`${name(member)} 安装了 Leader 的快照（索引 ${index}）。`, '快照取代了它的日志和存储。']
-      : [`${name(member)} 保存了快照（索引 ${index}）。`, '有了快照，之前的日志就可以丢弃。'],
+      : [`${name(member)} 保存了快照（索引 ${index}）。`, '有了快照，之前的条目就可以丢弃。'],
   compacted: ({ member, index }, { name }) => [`${name(member)} 把日志压缩到索引 ${index}。`, '这些日志已包含在快照里。'],
   config: ({ member, voters, isJoint }, w) => [
     `${w.name(member)} 切换到${isJoint ? '联合配置，新的' : '新配置，'}投票节点为 ${names(voters, w)}。`,
-    '在 etcd 中，配置要等对应的日志被应用才生效。',
+    '在 etcd 中，配置要等对应的条目被应用才生效。',
   ],
   leaseExpired({ member, lease, ttl, startedAt, expiredAt, isExtended, keys }, { name, clock }) {
     const since = isExtended
@@ -217,13 +217,13 @@ export const whyEvents: SentenceTable<EventReason> = {
   response({ member, after, index }, { name }): Sentences {
     if (after === 'local') return [`${name(member)} 返回响应。`];
     return after === 'apply'
-      ? [`${name(member)} 应用日志 ${index} 后返回响应。`]
-      : [`${name(member)} 响应了读请求。`, `Leader 已确认 read index ${index}，${name(member)} 也已应用到这条日志。`];
+      ? [`${name(member)} 应用条目 ${index} 后返回响应。`]
+      : [`${name(member)} 响应了读请求。`, `Leader 已确认 read index ${index}，${name(member)} 也已应用到这个条目。`];
   },
   errorResponse: ({ member, code, text }, { name }) => [`${name(member)} 返回错误“${text}”。`, ERROR_CAUSES[code] ?? ''],
   watchEvent: ({ member, key, isDelete, revision, index }, { name }) => [
     `${name(member)} 向 watcher 推送 ${key} 的 ${isDelete ? 'DELETE' : 'PUT'} 事件（revision ${revision}）。`,
-    index > 0 ? `它刚应用了日志 ${index}，其中修改了 watch 范围内的 key。` : 'watcher 的进度落后于存储，所以补发它还没收到的变更。',
+    index > 0 ? `它刚应用了条目 ${index}，其中修改了 watch 范围内的 key。` : 'watcher 的进度落后于存储，所以补发它还没收到的变更。',
   ],
   delivery: ({ member }, { name }) => [`客户端收到 ${name(member)} 推送的消息。`],
   attemptFailed: ({ member, code, text }, { name }) => [
@@ -251,7 +251,7 @@ function voteCheck({ member, candidate, isPreVote, outcome, check, votedAt }: Re
     case 'logBehind': {
       const decides =
         check.ownLast.term === check.candidateLast.term ? '任期相同时，日志长的算新' : '先比任期，任期大的算新，与长度无关';
-      return `自己的最后一条日志是${position(check.ownLast)}，${other} 的是${position(check.candidateLast)}；${decides}。`;
+      return `自己的最后一个条目是${position(check.ownLast)}，${other} 的是${position(check.candidateLast)}；${decides}。`;
     }
     case 'alreadyVoted':
       return `它在任期 ${check.term} 只有一票，已${votedAt === undefined ? '' : `在 ${clock(votedAt)} `}投给${check.vote === member ? '自己' : ` ${name(check.vote)}`}。`;

@@ -13,8 +13,8 @@ const MESSAGE_NAMES: Readonly<Partial<Record<MessageType, string>>> = {
   MsgHeartbeatResp: '心跳响应',
   MsgVote: '投票请求',
   MsgVoteResp: '投票响应',
-  MsgPreVote: '预投票请求',
-  MsgPreVoteResp: '预投票响应',
+  MsgPreVote: 'PreVote 请求',
+  MsgPreVoteResp: 'PreVote 响应',
   MsgSnap: '快照',
   MsgProp: '转发提案',
   MsgReadIndex: ' ReadIndex 请求',
@@ -57,7 +57,7 @@ export function sent({ from, to, message }: ReasonOf<'sent'>, { name }: Wording)
     case 'MsgPreVote':
       return [
         `${a} 向 ${b} 请求任期 ${term} 的${voteNoun(type === 'MsgPreVote')}。`,
-        `请求会发给每个投票节点，并附上自己最后一条日志：${position({ term: logTerm, index })}。`,
+        `请求会发给每个投票节点，并附上自己最后一个条目：${position({ term: logTerm, index })}。`,
       ];
     case 'MsgVoteResp':
     case 'MsgPreVoteResp':
@@ -69,7 +69,7 @@ export function sent({ from, to, message }: ReasonOf<'sent'>, { name }: Wording)
     case 'MsgReadIndex':
       return [`${a} 向 ${b} 请求 read index。`, '只有 Leader 知道最新的 commit index。'];
     case 'MsgReadIndexResp':
-      return [`${a} 告诉 ${b}：read index 是 ${index}。`, `${b} 应用到这条日志后即可响应读请求。`];
+      return [`${a} 告诉 ${b}：read index 是 ${index}。`, `${b} 应用到这个条目后即可响应读请求。`];
     case 'MsgTimeoutNow':
       return [`${a} 通知 ${b} 立即发起选举。`, `正在转移 Leader，${b} 的日志已经追平。`];
     default:
@@ -81,7 +81,7 @@ const DROP_REASONS = {
   noLeader: '它不知道谁是 Leader',
   transfer: '当时正在转移 Leader',
   removed: '它已被移出集群',
-  tooLarge: '未提交的日志太多',
+  tooLarge: '未提交的条目太多',
 };
 
 export function received({ from, to, message, check }: ReasonOf<'received'>, { name }: Wording): Sentences {
@@ -103,7 +103,7 @@ export function received({ from, to, message, check }: ReasonOf<'received'>, { n
     case 'prevMismatch':
       return [
         `${b} 拒绝了 ${what}。`,
-        `它的日志 ${check.prev.index} 属于任期 ${check.ownTerm}，而 prevLogTerm 是 ${check.prev.term}。`,
+        `它的条目 ${check.prev.index} 属于任期 ${check.ownTerm}，而 prevLogTerm 是 ${check.prev.term}。`,
       ];
     case 'belowCommit':
       return [arrived, `prevLogIndex ${check.prev.index} 小于它的 commit index ${check.commit}，所以只回报 commit index。`];
@@ -114,7 +114,7 @@ export function received({ from, to, message, check }: ReasonOf<'received'>, { n
     case 'snapshotIgnored':
       return [
         `${b} 没有安装 ${what}。`,
-        check.reason === 'notMember' ? `快照的配置里没有 ${b}。` : `它已经有日志 ${check.snapshot.index}。`,
+        check.reason === 'notMember' ? `快照的配置里没有 ${b}。` : `它已经有条目 ${check.snapshot.index}。`,
       ];
     case 'ackCounted':
       return [`${b} 收到 ${a} 对索引 ${check.after.matchIndex} 的确认。`, `此时多数派已落盘到${position(check.quorumAt)}。`];

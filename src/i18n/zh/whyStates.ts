@@ -38,7 +38,7 @@ export const whyStates: SentenceTable<StateReason> = {
     '提交只需要多数派，Leader 不会等所有节点。',
   ],
   needsSnapshot: ({ leader, member, compacted }, { name }) => [
-    `${name(leader)} 已把日志压缩到索引 ${compacted}，${name(member)} 需要的下一条日志已经不在了。`,
+    `${name(leader)} 已把日志压缩到索引 ${compacted}，${name(member)} 需要的下一个条目已经不在了。`,
     '这些日志只能用快照代替。',
   ],
   alarm: ({ alarm }) => [
@@ -68,32 +68,32 @@ export const whyStates: SentenceTable<StateReason> = {
     ];
   },
   logBehind: ({ other, last, voter, voterLast, supporters }, w) => [
-    `${w.name(other)} 的最后一条日志是${position(last)}，落后于 ${w.name(voter)} 的${position(voterLast)}。`,
-    `节点不会投给日志比自己旧的候选人，所以它最多得到 ${counted(supporters, '票', w)}，而${quorum(supporters)}。`,
+    `${w.name(other)} 的最后一个条目是${position(last)}，落后于 ${w.name(voter)} 的${position(voterLast)}。`,
+    `节点不会投给日志比自己旧的 Candidate，所以它最多得到 ${counted(supporters, '票', w)}，而${quorum(supporters)}。`,
   ],
   stillLeader: ({ member, term }, { name }) => [`${name(member)} 仍以任期 ${term} 的 Leader 身份运行，而 Leader 不会发起选举。`],
 
   awaitsAcks: ({ leader, index, stored }, w) => [
-    `日志 ${index} 还没提交：Leader ${w.name(leader)} 目前只有 ${counted(stored, '个节点的落盘确认', w)}，${quorum(stored)}。`,
+    `条目 ${index} 还没提交：Leader ${w.name(leader)} 目前只有 ${counted(stored, '个节点的落盘确认', w)}，${quorum(stored)}。`,
   ],
   olderTerm: ({ leader, leaderTerm, index, term, ownIndex }, { name }) => [
-    `日志 ${index} 属于任期 ${term}，而 ${name(leader)} 是任期 ${leaderTerm} 的 Leader。`,
-    `旧任期的日志即使已复制到多数派，也不能靠数副本提交，只能随 Leader 本任期的日志 ${ownIndex} 一起提交。`,
+    `条目 ${index} 属于任期 ${term}，而 ${name(leader)} 是任期 ${leaderTerm} 的 Leader。`,
+    `旧任期的条目即使已复制到多数派，也不能靠数副本提交，只能随 Leader 本任期的条目 ${ownIndex} 一起提交。`,
   ],
   committedWithLater: ({ index, term, by }) => [
-    `提交日志 ${by.index} 时，它之前的日志一并提交，其中包括日志 ${index}。`,
+    `提交条目 ${by.index} 时，它之前的条目一并提交，其中包括条目 ${index}。`,
     term < by.term ? `旧任期 ${term} 的日志只能这样间接提交。` : '',
   ],
   notOnLeader: ({ leader, leaderTerm, index, term }, { name }) => [
-    `任期 ${leaderTerm} 的 Leader ${name(leader)} 没有这条日志（索引 ${index}，任期 ${term}）。`,
+    `任期 ${leaderTerm} 的 Leader ${name(leader)} 没有这个条目（索引 ${index}，任期 ${term}）。`,
     '日志只从 Leader 流向 Follower，与 Leader 冲突的日志会被覆盖。',
   ],
   superseded: ({ index, term, byTerm, isOfCall }) => [
-    `${isOfCall ? '这次写入已丢失：它对应的' : ''}日志 ${index}（任期 ${term}）再也不会提交，因为同一索引处已提交了${byTerm === 0 ? '另一条' : `任期 ${byTerm} 的`}日志。${isOfCall ? 'etcd 不会把这一点告知客户端。' : ''}`,
+    `${isOfCall ? '这次写入已丢失：它对应的' : ''}条目 ${index}（任期 ${term}）再也不会提交，因为同一索引处已提交了${byTerm === 0 ? '另一条' : `任期 ${byTerm} 的`}日志。${isOfCall ? 'etcd 不会把这一点告知客户端。' : ''}`,
   ],
   noLeaderForEntry: ({ index, term }) => [
     `只有 Leader 能提交日志，而运行中的节点里没有任期 ${term} 或更高任期的 Leader。`,
-    `只有持有日志 ${index} 的节点当选，它才可能提交。`,
+    `只有持有条目 ${index} 的节点当选，它才可能提交。`,
   ],
 
   knowsNoLeader: ({ member }, { name }) => [`${name(member)} 不知道谁是 Leader，请求只能先等着。`],
@@ -104,10 +104,10 @@ export const whyStates: SentenceTable<StateReason> = {
   forwarding: ({ member, leader }, { name }) => [`${name(member)} 不是 Leader，已把写入转发给 ${name(leader)}。`],
   notResent: ({ member }, { name }) => [`${name(member)} 不会重发提案，请求只能等到超时。`],
   awaitsCommitIndex: ({ member, index, commit }, { name }) => [
-    `日志 ${index} 已提交，但 ${name(member)} 的 commit index 还是 ${commit}。`,
-    '它要从 Leader 得知提交并应用这条日志后，才能响应。',
+    `条目 ${index} 已提交，但 ${name(member)} 的 commit index 还是 ${commit}。`,
+    '它要从 Leader 得知提交并应用这个条目后，才能响应。',
   ],
-  awaitsApply: ({ member, index, applied }, { name }) => [`${name(member)} 应用日志 ${index} 后才能响应，目前应用到 ${applied}。`],
+  awaitsApply: ({ member, index, applied }, { name }) => [`${name(member)} 应用条目 ${index} 后才能响应，目前应用到 ${applied}。`],
   confirmingRead: ({ member, leader }, { name }) => [
     `${member === leader ? '' : `${name(member)} 在等 ${name(leader)} 返回 read index，`}${name(leader)} 要先向多数派确认自己仍是 Leader。`,
     '否则可能读到旧数据。',
@@ -119,6 +119,6 @@ export const whyStates: SentenceTable<StateReason> = {
   watching: ({ member }, { name }) => [`watch 在取消之前一直保持。${name(member)} 每应用一次对相关 key 的修改，就推送一个事件。`],
   inProgress: ({ member }, { name }) => [`${name(member)} 已收到请求，还没处理完。`],
   reconnecting: () => ['客户端还没有为这个请求连上任何节点。'],
-  mayStillCommit: () => ['这不代表写入失败：对应的日志已追加、尚未提交，持有它的 Leader 仍会把它提交。'],
-  committedAnyway: ({ index, at }, { clock }) => [`不过写入其实已经生效：日志 ${index} 在 ${clock(at)} 提交。`],
+  mayStillCommit: () => ['这不代表写入失败：对应的条目已追加、尚未提交，持有它的 Leader 仍会把它提交。'],
+  committedAnyway: ({ index, at }, { clock }) => [`不过写入其实已经生效：条目 ${index} 在 ${clock(at)} 提交。`],
 };

@@ -18,7 +18,7 @@ export function counted({ members }: QuorumCount, noun: string, wording: Wording
 }
 
 export function entries(first: number, last: number): string {
-  return first === last ? `日志 ${first}` : `日志 ${first}–${last}`;
+  return first === last ? `条目 ${first}` : `条目 ${first}–${last}`;
 }
 
 export function position({ term, index }: { readonly term: number; readonly index: number }): string {
@@ -26,7 +26,7 @@ export function position({ term, index }: { readonly term: number; readonly inde
 }
 
 export function voteNoun(isPreVote: boolean): string {
-  return isPreVote ? '预投票' : '选票';
+  return isPreVote ? ' PreVote 票' : '选票';
 }
 
 export const ROLE_NAMES = {

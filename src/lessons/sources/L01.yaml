@@ -44,7 +44,7 @@ steps:
   - expect: all(n => commit(n) == 2 && applied(n) == 2 && kv(n, name) == etcd)
   - say:
       en: "Phase two: later messages carry the commit index, and each follower applies the entry. No follower can veto, so this is not two-phase commit (2PC)."
-      zh: "第二阶段：commit index 随后续消息同步给 Follower，各 Follower 再应用这条日志。Follower 无权否决，所以这不是两阶段提交（2PC）。"
+      zh: "第二阶段：commit index 随后续消息同步给 Follower，各 Follower 再应用这个条目。Follower 无权否决，所以这不是两阶段提交（2PC）。"
     of: log
     show: sequence
 challenge:

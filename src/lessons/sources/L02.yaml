@@ -61,7 +61,7 @@ steps:
         isRight: true
         why:
           en: "n1 and n2 still have the entry. Only they can be elected, and the new leader commits it."
-          zh: "n1 和 n2 还存有这条日志，也只有它们能当选，新 Leader 会提交它。"
+          zh: "n1 和 n2 还存有这个条目，也只有它们能当选，新 Leader 会提交它。"
       - text: {en: "Nothing, until n4 is back too", zh: "要等 n4 也恢复"}
         why: {en: "3 of 4 is a quorum again.", zh: "4 个节点恢复到 3 个，已经构成多数派。"}
   - do: start n3

@@ -23,7 +23,7 @@ steps:
         isRight: true
         why: {en: "It is in term 1, and a candidate increments its term.", zh: "当前任期是 1，成为 Candidate 时加 1。"}
       - text: {en: "Term 3", zh: "任期 3"}
-        why: {en: "PreVote comes before the election, but does not increment the term.", zh: "正式选举前虽然有一轮预投票，但预投票不增加任期。"}
+        why: {en: "PreVote comes before the election, but does not increment the term.", zh: "正式选举前虽然有一轮 PreVote，但 PreVote 不增加任期。"}
   - until: leader() == n1
     within: 3s
   - expect: term(n1) == 2 && vote(n1) == n1 && terms(n1) == 122 && since() <= 200ms
@@ -68,7 +68,7 @@ steps:
 challenge:
   text:
     en: "A new cluster of three was stopped before its first election. Predict the index of the first leader's no-op entry. Then get a leader elected, check, and run `put noop INDEX`."
-    zh: "一个新建的 3 节点集群在首次选举前停机了。先猜一猜：首任 Leader 的空条目索引是几？然后启动节点选出 Leader，核对后执行 `put noop INDEX`（INDEX 换成该索引）。"
+    zh: "一个新建的 3 节点集群在首次选举前全部宕机了。先猜一猜：首任 Leader 的空条目索引是几？然后启动节点选出 Leader，核对后执行 `put noop INDEX`（INDEX 换成该索引）。"
   why:
     en: "Entries 1 to 3 each add one member, running or not, so the first leader's no-op entry has index 4."
     zh: "条目 1 到 3 各添加一个节点（无论它是否在运行），所以首任 Leader 的空条目索引是 4。"

@@ -18,7 +18,7 @@ steps:
         isRight: true
         why:
           en: "Each follower has a randomized election timeout of 1 to 2 s. Then PreVote and RequestVote take one round trip each."
-          zh: "每个 Follower 的选举超时在 1 到 2 秒之间随机；超时后，预投票和正式投票各只需一个来回。"
+          zh: "每个 Follower 的选举超时在 1 到 2 秒之间随机；超时后，PreVote 和正式投票各只需一个来回。"
       - text: {en: "Until an operator intervenes", zh: "直到人工介入"}
         why: {en: "The other two are a quorum and elect a leader on their own.", zh: "剩下两个节点构成多数派，会自动选出新 Leader。"}
   - do: stop n1

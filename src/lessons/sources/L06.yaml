@@ -38,7 +38,7 @@ steps:
       - all(n => term(n) == 2) && vote(n4) == n2 && vote(n5) == n3
   - say:
       en: "Two votes each. PreVote did not prevent the split vote: a member may grant pre-votes to several candidates, but its vote to only one."
-      zh: "2 比 2。PreVote 也避免不了选票瓜分：预投票可以同时给多个节点，正式选票只能给一个。"
+      zh: "2 比 2。PreVote 也避免不了选票瓜分：PreVote 票可以同时给多个节点，正式选票只能给一个。"
     show: sequence
   - ask:
       en: "All four votes of term 2 are cast. How does the cluster get a leader?"

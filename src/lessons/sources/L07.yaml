@@ -1,7 +1,7 @@
 title: {en: "PreVote and a flaky link", zh: "PreVote 与时断时续的链路"}
 chapter: 2
 minutes: 7
-look: {en: "Watch the terms of the members, and the bands in the timeline.", zh: "留意各节点的任期，以及时间轴上的色带。"}
+look: {en: "Watch the terms of the members, and the bands in the timeline.", zh: "留意各节点的任期，以及时间线上的色带。"}
 scenario: {preVote: false, electionTimeouts: {1: [10], 2: [19], 3: [12, 13, 11, 14]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
@@ -91,7 +91,7 @@ steps:
   - expect: leader() == n1 && all(n => term(n) == 1) && role(n3) == preCandidate
   - say:
       en: "Every member is still in term 1. n2 hears from the leader, so it ignores n3's PreVote, and n3 never becomes a candidate."
-      zh: "所有节点仍在任期 1。n2 能收到 Leader 的心跳，所以忽略 n3 的预投票请求，n3 始终成不了 Candidate。"
+      zh: "所有节点仍在任期 1。n2 能收到 Leader 的心跳，所以忽略 n3 的 PreVote 请求，n3 始终成不了 Candidate。"
     of: n2
     show: {view: memberLog, member: n2, line: ignored MsgPreVote}
   - do: [w2 = n2$ put x 2, r = n3$ get x, wait 300ms]
@@ -111,7 +111,7 @@ challenge:
   text: {en: "PreVote is on. Get n3 into term 3 anyway, using only network faults.", zh: "PreVote 已开启。只用网络故障，让 n3 的任期达到 3。"}
   why:
     en: "PreVote stops only elections that cannot be won. When a quorum has really lost its leader, the term still increases."
-    zh: "PreVote 只阻止注定失败的选举。多数派真的联系不上 Leader 时，任期照样会增加。"
+    zh: "PreVote 只阻止注定失败的选举。多数派真的与 Leader 失联时，任期照样会增加。"
   scenario: {preVote: true, electionTimeouts: {1: [10], 2: [13], 3: [17]}}
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
@@ -120,7 +120,7 @@ challenge:
   limit: 10m
   hints:
     - en: "n3 needs a pre-vote from another member, or a message from a later term. When does a member grant a pre-vote?"
-      zh: "n3 要么得到别的节点的预投票，要么收到任期更大的消息。节点在什么情况下才会同意预投票？"
+      zh: "n3 要么得到别的节点的 PreVote 票，要么收到任期更大的消息。节点在什么情况下才会同意 PreVote？"
     - en: "Isolate the leader and wait for the election. Reconnect it, and do the same to the new leader."
       zh: "隔离 Leader，等选举结束后恢复它的连接，再对新 Leader 重复一次。"
   solution:
@@ -134,4 +134,4 @@ challenge:
     - when: role(n3) == preCandidate && leader() > 0 && since() > 3s
       text:
         en: "n3 keeps timing out, but without a quorum of pre-votes its term stays the same."
-        zh: "n3 在反复超时，但得不到多数派的预投票，任期就不会变。"
+        zh: "n3 在反复超时，但得不到多数派的 PreVote 票，任期就不会变。"

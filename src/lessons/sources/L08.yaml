@@ -35,7 +35,7 @@ steps:
   - expect: leader() == 0 && term(n1) == 2 && role(n2) == follower
   - say:
       en: "n1 timed out first, but n2 rejected its PreVote: n2's own log is more up-to-date. Its server log shows both last entries."
-      zh: "n1 先超时，但 n2 拒绝了它的预投票请求，因为 n2 自己的日志更“新”。n2 的服务日志列出了双方的最后一个条目。"
+      zh: "n1 先超时，但 n2 拒绝了它的 PreVote 请求，因为 n2 自己的日志更“新”。n2 的服务日志列出了双方的最后一个条目。"
     of: n2
     show: {view: memberLog, member: n2, line: rejected MsgPreVote}
   - until: leader() == n2 && all(n => commit(n) == 4)

@@ -31,7 +31,7 @@ steps:
       - text: {en: "No: three of five have it", zh: "不会：5 个节点中已有 3 个存了它"}
         why:
           en: "n5's last entry is from term 3, so n5 can still win an election. Watch what happens."
-          zh: "n5 最后一条日志的任期是 3，仍有可能当选。请往下看。"
+          zh: "n5 最后一个条目的任期是 3，仍有可能当选。请往下看。"
       - text: {en: "Yes: n5 may be elected and overwrite it", zh: "会：n5 可能当选并覆盖它"}
         isRight: true
         why:

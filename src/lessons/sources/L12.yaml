@@ -57,7 +57,7 @@ challenge:
     zh: "换一种分区方式，让 n1 继续担任 Leader，再观察各节点的任期。"
   why:
     en: "The leader is on the majority side, so no election starts there. PreVote keeps the minority side from increasing its term."
-    zh: "Leader 在多数派一侧，这一侧不会发起选举；少数派一侧通不过预投票，任期也不会增加。"
+    zh: "Leader 在多数派一侧，这一侧不会发起选举；少数派一侧通不过 PreVote，任期也不会增加。"
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: parted() >= 3s && leader() == n1 && all(n => term(n) == 1)

@@ -28,7 +28,7 @@ steps:
           en: "x=1 was acknowledged, so it must survive. x=2 is only on n1's disk."
           zh: "x=1 已确认，一定不会丢；x=2 只在 n1 的磁盘上。"
       - text: {en: "Always 1", zh: "一定是 1"}
-        why: {en: "n1 still has the entry for x=2 and may be elected.", zh: "n1 还存有 x=2 这条日志，而且可能当选。"}
+        why: {en: "n1 still has the entry for x=2 and may be elected.", zh: "n1 还存有 x=2 这个条目，而且可能当选。"}
   - do: wait 1s
   - say: {en: "Crashed members keep their tinted cells: persisted entries survive a crash.", zh: "宕机的节点仍保留浅色格子：已落盘的日志不会丢失。"}
     of: log

@@ -23,7 +23,7 @@ steps:
         isRight: true
         why:
           en: "Every member applies the two entries in the same order, and gets the same result."
-          zh: "每个节点都按相同的顺序应用这两条日志，结果也就相同。"
+          zh: "每个节点都按相同的顺序应用这两个条目，结果也就相同。"
   - do: |
       la = n2$ txn <<EOF
       create("/lock") = "0"
@@ -47,8 +47,8 @@ steps:
       - prints(lb) == 'FAILURE /lock A'
       - all(n => kv(n, '/lock') == A && rev(n) == 2 && applied(n) == 3)
   - say:
-      en: "A's entry came first. B's was committed too, but its condition was false, so the else branch ran and told B who holds the lock."
-      zh: "A 的日志排在前面。B 的日志同样提交了，但条件不成立，于是执行 else 分支，B 由此得知锁在谁手里。"
+      en: "A's entry came first. B's was committed too, but its condition was false, so the failure branch ran and told B who holds the lock."
+      zh: "A 的条目排在前面。B 的条目同样提交了，但条件不成立，于是执行 failure 分支，B 由此得知锁在谁手里。"
     show: {view: inspector, command: lb}
   - do:
       - n1$ put stock 10
@@ -98,12 +98,12 @@ steps:
       - text: {en: "5: the condition is now false", zh: "5：条件已不成立"}
         isRight: true
         why:
-          en: "stock has changed since revision 3, so the else branch runs."
-          zh: "stock 在 revision 3 之后被改过，所以执行的是 else 分支。"
+          en: "stock has changed since revision 3, so the failure branch runs."
+          zh: "stock 在 revision 3 之后被改过，所以执行的是 failure 分支。"
       - text: {en: "5: etcd detects the duplicate", zh: "5：etcd 能识别重复请求"}
         why:
           en: "etcd does not deduplicate requests. The retry gets a log entry of its own."
-          zh: "etcd 不会对请求去重，重试会产生一条新的日志。"
+          zh: "etcd 不会对请求去重，重试会产生一个新的条目。"
   - do: |
       a2 = n2$ txn <<EOF
       mod("stock") = "3"
@@ -135,12 +135,12 @@ challenge:
   allowed: [write]
   limit: 10m
   hints:
-    - en: "`txn -i` asks for the conditions, the then branch and the else branch. An empty line ends each part."
-      zh: "`txn -i` 会依次询问条件、then 分支和 else 分支，每部分以空行结束。"
+    - en: "`txn -i` asks for the conditions, the success branch and the failure branch. An empty line ends each part."
+      zh: "`txn -i` 会依次询问条件、success 分支和 failure 分支，每部分以空行结束。"
     - en: 'The condition `create("/req/42") = "0"` holds only while that key does not exist.'
       zh: '条件 `create("/req/42") = "0"` 只在这个 key 不存在时成立。'
-    - en: "Under that condition, enter `put stock 9` and `put /req/42 done`. Leave the else branch empty, and do it all twice."
-      zh: "在这个条件下输入 `put stock 9` 和 `put /req/42 done`，else 分支留空；然后完整地再做一遍。"
+    - en: "Under that condition, enter `put stock 9` and `put /req/42 done`. Leave the failure branch empty, and do it all twice."
+      zh: "在这个条件下输入 `put stock 9` 和 `put /req/42 done`，failure 分支留空；然后完整地再做一遍。"
   solution:
     - &guarded
       do: |

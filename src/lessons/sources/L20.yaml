@@ -29,7 +29,7 @@ steps:
         isRight: true
         why:
           en: "Only the leader counts down. It proposes to revoke the lease, and every member applies that entry."
-          zh: "只有 Leader 在倒计时。到期后它提议撤销租约，每个节点都应用这条日志。"
+          zh: "只有 Leader 在倒计时。到期后它提议撤销租约，每个节点都应用这个条目。"
       - text: {en: "The service's client library", zh: "服务的客户端库"}
         why: {en: "The service has crashed. That is the case that leases are for.", zh: "服务已经崩溃了，租约正是为这种情况设计的。"}
   - until: all(n => kv(n, '/svc/a') == '')
@@ -37,7 +37,7 @@ steps:
   - expect: all(n => applied(n) == 4)
   - say:
       en: "Entry 4 revokes the lease and deletes its keys, at the same revision on every member."
-      zh: "第 4 条日志撤销了租约并删除它的 key；在每个节点上，这都发生在同一个 revision。"
+      zh: "条目 4 撤销了租约并删除它的 key；在每个节点上，这都发生在同一个 revision。"
     show: {view: inspector, entry: 4}
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1)

@@ -38,7 +38,7 @@ steps:
         isRight: true
         why: {en: "Adding n4 raised the quorum from two to three.", zh: "加入 n4 后，多数派从 2 个变成了 3 个。"}
       - text: {en: "Yes, after we remove n3", zh: "能，移除 n3 就行"}
-        why: {en: "A removal is a log entry too, and needs three of the four voters.", zh: "移除节点也要提交一条日志，同样需要 4 个节点中的 3 个。"}
+        why: {en: "A removal is a log entry too, and needs three of the four voters.", zh: "移除节点也要提交一个条目，同样需要 4 个节点中的 3 个。"}
   - do:
       - stop n3
       - w1 = n1$ put x 2

@@ -29,7 +29,7 @@ export function decodeEntry(entry: Entry, names: ReadonlyMap<Id64, string>): Pic
     path.splice(depth, path.length, name);
     const isHeader = path[0] === 'header';
     if (depth === 0 && !isHeader) message = name;
-    // A transaction's own fields are shown as if, then and else.
+    // A transaction's own fields are shown as its compares and its two branches.
     if (value === undefined || (request === 'txn' && !isHeader)) continue;
     fields.push({ name: path.slice(isHeader ? 0 : 1).join('.'), value: SECRET_FIELDS.includes(name) ? undefined : value });
   }

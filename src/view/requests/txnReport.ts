@@ -1,4 +1,4 @@
-/** Merges a transaction with its outcome into if, then and else, with the values that decided each compare. */
+/** Merges a transaction with its outcome, including the values that decided each compare. */
 import { formatHex, readableBytes, ZERO_ID } from '../../base/index.ts';
 import { type KeyValue, pairHolds } from '../../engine/kv/index.ts';
 import type { Compare, TxnOperation, TxnRequest } from '../../engine/server/index.ts';

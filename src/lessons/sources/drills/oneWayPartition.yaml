@@ -29,7 +29,7 @@ challenge:
   limit: 15m
   hints:
     - en: "Run `endpoint status --cluster -w table` twice, and compare the RAFT INDEX of the members. Then read the server log of the one that is stuck."
-      zh: "执行两次 `endpoint status --cluster -w table`，对比各节点的 RAFT INDEX，再看停住的那个节点的服务端日志。"
+      zh: "执行两次 `endpoint status --cluster -w table`，对比各节点的 RAFT INDEX，再看停住的那个节点的服务日志。"
     - en: "n3 keeps logging “is starting a new election”, so it does not hear the leader n1. Which member can talk to both others?"
       zh: "n3 不断打印“is starting a new election”，说明它收不到 Leader n1 的消息。哪个节点与另外两个都能正常通信？"
     - en: "At n1’s prompt, run `move-leader ID` with n2’s ID from `member list`."

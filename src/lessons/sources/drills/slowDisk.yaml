@@ -31,7 +31,7 @@ challenge:
   limit: 15m
   hints:
     - en: "Find the leader with `endpoint status --cluster -w table`, and read the warnings in its server log."
-      zh: "用 `endpoint status --cluster -w table` 找到 Leader，查看它服务端日志中的警告。"
+      zh: "用 `endpoint status --cluster -w table` 找到 Leader，查看它服务日志中的警告。"
     - en: "n1 logs “leader is overloaded likely from slow disk”. Confirm it with `curl -s n1:2379/metrics | grep wal_fsync`, and compare with n2."
       zh: "n1 的日志里有“leader is overloaded likely from slow disk”。用 `curl -s n1:2379/metrics | grep wal_fsync` 确认，并与 n2 对比。"
     - en: "First take the leadership away: at n1’s prompt, run `move-leader ID` with n2’s ID from `member list`."

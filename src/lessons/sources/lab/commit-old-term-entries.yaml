@@ -35,5 +35,5 @@ steps:
   - expect: kv(n3, i2) == t3
   - say:
       en: "n5 won, because its last term 3 is newer than 2, and overwrote the committed entry. An entry of term 4 on a majority would have prevented that."
-      zh: "n5 最后一条日志的任期是 3，比 2 新，因此当选并覆盖了已提交的条目。如果多数派上有任期 4 的条目，它就无法当选。"
+      zh: "n5 最后一个条目的任期是 3，比 2 新，因此当选并覆盖了已提交的条目。如果多数派上有任期 4 的条目，它就无法当选。"
     of: log

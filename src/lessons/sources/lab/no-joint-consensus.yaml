@@ -7,7 +7,7 @@ steps:
   - do: wait 6s
   - say:
       en: "n3 is about to be replaced with n4 in a single step."
-      zh: "接下来一步完成成员替换：用 n4 换掉 n3。"
+      zh: "接下来一步完成节点替换：用 n4 换掉 n3。"
     of: n3
   - do: replace n3 n4
   - until: applied(n1) == 2

@@ -37,7 +37,7 @@ export const LIFECYCLE_FAULTS: FaultDefinitions<'shutdown' | 'wipe' | 'startExis
       forEachMember(
         'wipe',
         'wipe 2',
-        { en: 'delete the data directory of a stopped member', zh: '删除已停止节点的数据目录' },
+        { en: 'delete the data directory of a stopped member', zh: '删除已宕机节点的数据目录' },
         MEMBERS_OR_REMOVED,
       ),
     ],
@@ -94,5 +94,7 @@ function startWith(type: 'startExisting' | 'forceNewCluster', flag: string, help
 }
 
 function refuseIfRunning({ member }: { readonly member: number }, { isRunning }: FaultContext): FaultText | undefined {
-  return isRunning(member) ? { en: `n${member} is running; stop it first`, zh: `n${member} 正在运行，请先停止它` } : undefined;
+  return isRunning(member)
+    ? { en: `n${member} is running; stop it first`, zh: `n${member} 正在运行，请先关闭它或让它宕机` }
+    : undefined;
 }

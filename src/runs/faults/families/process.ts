@@ -10,7 +10,7 @@ export const PROCESS_FAULTS: FaultDefinitions<'crash' | 'restart' | 'pause' | 'r
     target: 'member',
     fields: { member: requiredField(MEMBER_FIELD, 'Crashes this member; only synced data survives') },
     lines: [
-      { ...forEachMember('crash', 'stop 1,2', { en: 'crash members', zh: '让节点崩溃' }, MEMBERS_OR_REMOVED), alias: 'crash' },
+      { ...forEachMember('crash', 'stop 1,2', { en: 'crash members', zh: '让节点宕机' }, MEMBERS_OR_REMOVED), alias: 'crash' },
     ],
   },
   restart: {

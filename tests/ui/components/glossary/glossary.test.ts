@@ -53,7 +53,7 @@ describe('terms in a sentence', () => {
     expect(found('zh', 'Leader 收到多数派的预投票')).toEqual([
       ['Leader', 'Leader（领导者）'],
       ['多数派', '多数派（quorum）'],
-      ['预投票', '预投票（PreVote）'],
+      ['预投票', 'PreVote（预投票）'],
     ]);
   });
 
@@ -73,4 +73,8 @@ test('attaches adjacent punctuation to a term exactly once', () => {
         expect(pieces[i + 1]?.text ?? '').not.toMatch(/^[).,:]/);
       }
   }
+});
+
+test('keeps a term and its number in brackets on one line', () => {
+  expect(attachPunctuation(createTermFinder('zh')('n1（任期 2），正在'))[1]).toMatchObject({ before: '（', after: ' 2），' });
 });

@@ -52,10 +52,10 @@ export const DATA_MODEL: readonly Section[] = [
       opens: lesson('L18', 'What does `etcdctl get /cron/jobs` print'),
     },
     {
-      claim: bilingual('Transactions: if … then … else …', '支持复杂事务：if … then … else …'),
+      claim: bilingual('Transactions: compares, success, failure', '支持复杂事务：条件、success、failure'),
       task: bilingual(
-        'Two clients book the same seat with a transaction: the first takes the then branch, the second the else branch.',
-        '两个客户端用事务抢同一个座位：先到的走 then 分支，后到的走 else 分支。',
+        'Two clients book the same seat with a transaction: the first takes the success branch, the second the failure branch.',
+        '两个客户端用事务抢同一个座位：先到的走 success 分支，后到的走 failure 分支。',
       ),
       correction: bilingual('All changes of a transaction share one revision.', '一个事务中的所有修改共用一个 revision。'),
       opens: page({ exhibit: 'transaction' }),

@@ -144,7 +144,7 @@ export const INTRODUCTION: readonly Section[] = [
       claim: bilingual('etcd replicates its keys with Raft', 'etcd 用 Raft 同步 KV'),
       task: bilingual(
         'Run the put. It becomes an entry in every member’s Raft log, and is applied to the store once it is committed.',
-        '执行 put：它先成为各节点 Raft 日志中的一条记录，提交后才应用到 KV 存储。',
+        '执行 put：它先成为各节点 Raft 日志中的一个条目，提交后才应用到 KV 存储。',
       ),
       opens: page({ scenario: LEAN, commands: inFirstSession('put name etcd'), showsLog: true }),
     },

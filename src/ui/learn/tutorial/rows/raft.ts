@@ -47,7 +47,7 @@ export const RAFT: readonly Section[] = [
       claim: bilingual('Phase one: the leader replicates the entry before it responds', '第一阶段：Leader 先复制日志，再响应'),
       task: bilingual(
         'Paused in the middle of a put: only n1 has the entry, and the client is still waiting. Press Play.',
-        '写入进行到一半时暂停：只有 n1 有这条日志，客户端还在等待。点“播放”继续。',
+        '写入进行到一半时暂停：只有 n1 有这个条目，客户端还在等待。点“播放”继续。',
       ),
       opens: page({ scenario: SLOW_N3, puts: NAME, pausedAfterMs: 8 }),
     },
@@ -58,7 +58,7 @@ export const RAFT: readonly Section[] = [
       ),
       task: bilingual(
         'The same put, a little later: n1 and n2 have the entry, so n1 has committed it and responds without waiting for n3. Press Play.',
-        '同一次写入，稍后一刻：n1 和 n2 已有这条日志，n1 随即提交并响应，不等 n3。点“播放”继续。',
+        '同一次写入，稍后一刻：n1 和 n2 已有这个条目，n1 随即提交并响应，不等 n3。点“播放”继续。',
       ),
       correction: bilingual(
         'A leader commits by counting replicas only for entries of its own term.',
@@ -86,7 +86,7 @@ export const RAFT: readonly Section[] = [
       claim: bilingual('So Raft commits in two phases', '所以 Raft 是两步提交'),
       task: bilingual(
         'Both phases are over, and every member has applied the entry.',
-        '两个阶段都已结束，每个节点都应用了这条日志。',
+        '两个阶段都已结束，每个节点都应用了这个条目。',
       ),
       correction: bilingual(
         'It is not two-phase commit (2PC): followers cannot veto, and the leader does not wait for the second phase.',
@@ -176,11 +176,11 @@ export const RAFT: readonly Section[] = [
       claim: bilingual('In a tie, the higher term and index win', '同等情况下，任期和索引大的当选'),
       task: bilingual(
         'n1’s log is longer, but n2’s ends in a higher term, so n2 refuses to vote for n1.',
-        'n1 的日志更长，但 n2 最后一条日志的任期更大，所以 n2 拒绝给 n1 投票。',
+        'n1 的日志更长，但 n2 最后一个条目的任期更大，所以 n2 拒绝给 n1 投票。',
       ),
       correction: bilingual(
         'This is not a tie-breaker. Voters compare only the last entry: its term, then its index. The commit index plays no part.',
-        '这不是附加条件：投票时只看最后一条日志，先比任期，再比索引，不比较 commit index。',
+        '这不是附加条件：投票时只看最后一个条目，先比任期，再比索引，不比较 commit index。',
       ),
       opens: lesson('L08', 'n2 rejected its PreVote'),
     },

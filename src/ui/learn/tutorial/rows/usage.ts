@@ -69,7 +69,7 @@ export const USAGE: readonly Section[] = [
       ),
       correction: bilingual(
         'Since 3.6, a snapshot is taken every 10,000 entries instead of every 100,000.',
-        '从 3.6 起，每 10000 条日志做一次快照，而不再是 100000 条。',
+        '从 3.6 起，每 10000 个条目做一次快照，而不再是 100000 个。',
       ),
       opens: page({ scenario: INSTALLED, show: { view: 'memberLog', line: 'starting an etcd server' } }),
     },
@@ -82,10 +82,10 @@ export const USAGE: readonly Section[] = [
       opens: lesson('L04', 'A single member has just started'),
     },
     {
-      claim: bilingual('The member ID and the cluster ID', '成员 ID 和集群 ID'),
+      claim: bilingual('The member ID and the cluster ID', '节点 ID 和集群 ID'),
       task: bilingual(
         'Run the command: the IDs are the tutorial’s, cdf818194e3a8c32 and 8e9e05c52164694d. The marked log line has both, with n1 for the member ID.',
-        '执行命令：两个 ID 和教程里的一样，是 cdf818194e3a8c32 和 8e9e05c52164694d。标出的日志行里也有它们，其中成员 ID 显示为 n1。',
+        '执行命令：两个 ID 和教程里的一样，是 cdf818194e3a8c32 和 8e9e05c52164694d。标出的日志行里也有它们，其中节点 ID 显示为 n1。',
       ),
       correction: bilingual(
         'They are hashes of the initial configuration, so the same peer URLs and cluster token give the same IDs.',
@@ -170,7 +170,7 @@ export const USAGE: readonly Section[] = [
       claim: bilingual('watch --prefix blocks in a second terminal', '在第二个终端里 watch --prefix，它会阻塞'),
       task: bilingual(
         'Run the watch in the second session. It prints nothing yet, and waits for changes.',
-        '在第二个会话中执行 watch。它暂时没有输出，一直等待变化。',
+        '在第二个终端中执行 watch。它暂时没有输出，一直等待变化。',
       ),
       opens: page({ puts: JOBS, commands: inSecondSession('watch /cron/jobs/ --prefix'), show: { view: 'watches' } }),
     },
@@ -178,7 +178,7 @@ export const USAGE: readonly Section[] = [
       claim: bilingual('Writes in the first terminal appear in the second', '第一个终端的修改出现在第二个里'),
       task: bilingual(
         'The second session runs a watch. Run the commands in the first: the watch receives a PUT and a DELETE.',
-        '第二个会话正在 watch。在第一个会话中依次执行命令，watch 会收到 PUT 和 DELETE 事件。',
+        '第二个终端正在 watch。在第一个终端中依次执行命令，watch 会收到 PUT 和 DELETE 事件。',
       ),
       opens: page({
         puts: JOBS,

@@ -1,4 +1,4 @@
-/** A transaction as if, then and else, with the result of each compare and the branch that it took. */
+/** A transaction in the three parts that etcdctl prompts for, with the result of each compare and the branch that it took. */
 import { readableBytes } from '../../../../../base/index.ts';
 import { COMPARE_OPERATORS, formatOperation } from '../../../../../console/index.ts';
 import { requestInspectorMessages } from '../../../../../i18n/index.ts';
@@ -30,7 +30,7 @@ export function Txn({ txn, messages }: { readonly txn: TxnReport; readonly messa
   return (
     <dl className={styles.txn}>
       <div>
-        <dt>if</dt>
+        <dt>compares</dt>
         <dd>
           {compares.length === 0 && <small>{messages.always}</small>}
           {compares.map((compare, at) => (
@@ -39,8 +39,8 @@ export function Txn({ txn, messages }: { readonly txn: TxnReport; readonly messa
           ))}
         </dd>
       </div>
-      <Branch name="then" steps={txn.success} isTaken={succeeded} messages={messages} />
-      <Branch name="else" steps={txn.failure} isTaken={succeeded === undefined ? undefined : !succeeded} messages={messages} />
+      <Branch name="success" steps={txn.success} isTaken={succeeded} messages={messages} />
+      <Branch name="failure" steps={txn.failure} isTaken={succeeded === undefined ? undefined : !succeeded} messages={messages} />
     </dl>
   );
 }
@@ -79,6 +79,8 @@ function CompareLine({
   readonly messages: TxnMessages;
 }) {
   const { compare, expected, result } = report;
+  // etcdctl requires quotes around numbers too.
+  const operand = compare.target === 'value' ? expected : `"${expected}"`;
   const keys =
     compare.rangeEnd === '' ? readableBytes(compare.key) : `[${readableBytes(compare.key)}, ${readableBytes(compare.rangeEnd)})`;
   return (
@@ -86,7 +88,7 @@ function CompareLine({
       {result !== undefined && (
         <span className={styles.verdict}>{result.holds ? `✓ ${messages.holds}` : `✗ ${messages.fails}`}</span>
       )}
-      <Code>{`${compare.target}(${keys}) ${COMPARE_OPERATORS[compare.result]} ${expected}`}</Code>
+      <Code>{`${compare.target}(${keys}) ${COMPARE_OPERATORS[compare.result]} ${operand}`}</Code>
       {hasRun && <small>{describeActual(report, messages)}</small>}
     </div>
   );
