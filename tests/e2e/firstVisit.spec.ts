@@ -1,7 +1,7 @@
 // The first visit's banner, and links that name a lesson or scene.
 import { expect } from '@playwright/test';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
-import { inPage, pauseWhenReady, storedKeys } from './helpers.ts';
+import { advanceBy, inPage, openPage, pauseWhenReady, storedKeys } from './helpers.ts';
 
 test('a first visit offers a start, and links open a scene or lesson that a reload continues', MEMBER_WORKERS, async ({ page }) => {
   const welcome = page.getByRole('region', { name: 'Welcome' });
@@ -40,4 +40,42 @@ test('a first visit offers a start, and links open a scene or lesson that a relo
   await expect(task).toBeVisible();
   await task.getByRole('button', { name: 'Hide the task' }).click();
   await expect(task).toBeHidden();
+});
+
+test('a first visit has at most 25 controls; others appear once used, stay, and move no action button', async ({ page }) => {
+  await openPage(page, { firstVisit: true });
+  await advanceBy(page, 3_000_000);
+  await expect(page.locator('[data-region="prompt"] input')).toBeVisible();
+  const controls = await page.locator('button, input, select, [role="button"], [role="tab"]').evaluateAll((all) =>
+    all
+      .filter((control) => control.checkVisibility({ visibilityProperty: true }))
+      // Members and links are drawn in SVG, and glossary words are part of a sentence.
+      .filter((control) => control.closest('svg, h2, p') === null)
+      .map((control) => control.ariaLabel ?? control.textContent),
+  );
+  expect(controls).toContain('Put a key');
+  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(25);
+
+  const actions = page.getByRole('toolbar').locator('[data-is-extra="false"], [data-action="faults"]');
+  const boxes = () => actions.evaluateAll((all) => all.map((button) => JSON.stringify(button.getBoundingClientRect())));
+  await page.evaluate(() => document.fonts.ready);
+  const before = await boxes();
+  expect(before).toHaveLength(5);
+  for (const action of ['split', 'split', 'put', 'stop', 'heal', 'start']) {
+    await page.locator(`[data-cluster-action="${action}"]`).click();
+    await advanceBy(page, 2_500_000);
+    expect(await boxes(), `after ${action}`).toEqual(before);
+  }
+
+  const [keys, events] = [page.locator('[data-region="rail"] [data-panel="keys"]'), page.locator('[data-dock-tab="events"]')];
+  await page.getByRole('button', { name: 'More views' }).click();
+  await expect(page.locator('[data-dock-tab="console"]')).toBeFocused();
+  await page.reload();
+  await expect(events).toBeVisible();
+  await expect(page.locator('[data-action="faults"]')).toBeVisible();
+  await expect(keys).toBeHidden();
+  await page.keyboard.press('2');
+  await expect(keys).toBeVisible();
+  await page.reload();
+  await expect(keys).toBeVisible();
 });

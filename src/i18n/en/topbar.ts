@@ -8,7 +8,7 @@ export const topbar = {
   unsafe: { label: (names: string) => `Unsafe: ${names}`, notEtcd: 'etcd does not behave like this', lab: 'Lab' },
   welcome: {
     label: 'Welcome',
-    text: 'A simulated etcd cluster: crash members, cut links, and watch Raft respond.',
+    text: 'A simulated etcd cluster. New to Raft? Take the first lesson. The tutorial shows how to use this page.',
     lesson: 'First lesson',
     tutorial: 'Tutorial',
     explore: 'Explore',

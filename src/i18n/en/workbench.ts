@@ -3,6 +3,7 @@ export const workbench = {
   dock: 'Dock',
   tabs: { console: 'Console', timeline: 'Timeline', sequence: 'Sequence diagram', events: 'Events', history: 'Client history' },
   /** Where the full names would leave no room for the prompt. */
+  moreViews: 'More views',
   shortTabs: { sequence: 'Sequence', history: 'History' },
   branches: (count: number) => `${count} branches`,
   maximize: {

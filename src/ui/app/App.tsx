@@ -137,11 +137,15 @@ function Desktop() {
       >
         <TopBar />
         <main className={styles.main}>
-          <div className={styles.area} data-maximizable="stage">
-            <StageArea />
+          <Headline />
+          <div className={styles.regions}>
+            <div className={styles.area} data-maximizable="stage" inert={starting}>
+              <Stage />
+              <MaximizeButton region="stage" />
+            </div>
+            <Sidebar />
+            <PanelRail />
           </div>
-          <Sidebar />
-          <PanelRail />
         </main>
         <Toasts isAtTop={hasServerLog} />
         <Dock isNarrow={isColumnTall} />
@@ -176,7 +180,7 @@ function Phone() {
       <TopBar />
       <main className={styles.container}>
         <div className={styles.tab} data-tab={tab} role="tabpanel" id="tab-panel" aria-labelledby={`tab-${tab}`}>
-          {tab === 'stage' && <StageArea phone />}
+          {tab === 'stage' && <PhoneStageTab />}
           {tab === 'log' && (
             <section className={styles.column}>
               <ReplicatedLog />
@@ -195,22 +199,18 @@ function Phone() {
   );
 }
 
-/** On a phone the console is below the stage; on a desktop it is in the dock. */
-function StageArea({ phone = false }: { readonly phone?: boolean }) {
+function PhoneStageTab() {
   const starting = useStarting();
-  const view = usePageState((page) => (phone ? page.inlineView : undefined));
+  const view = usePageState((page) => page.inlineView);
   return (
     <section className={styles.stage}>
       <Headline />
       <div className={styles.cluster} data-inline-view={view} inert={starting}>
         {view === undefined ? <Stage /> : <InlineView key={view} view={view} cluster={<Stage />} />}
-        {!phone && <MaximizeButton region="stage" />}
       </div>
-      {phone && (
-        <div className={styles.prompt} data-sheet-slot>
-          <ConsolePane />
-        </div>
-      )}
+      <div className={styles.prompt} data-sheet-slot>
+        <ConsolePane />
+      </div>
     </section>
   );
 }

@@ -2,6 +2,7 @@
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { useWorkbench } from '../core/hooks.ts';
 import type { MaximizableRegion } from '../core/stores/workbench.ts';
+import { useIsUsed } from '../core/useIsUsed.ts';
 import { Icon } from './Icon.tsx';
 import styles from './MaximizeButton.module.css';
 
@@ -15,6 +16,9 @@ export function MaximizeButton({ region, className = styles.corner }: MaximizeBu
   const messages = useMessages().workbench;
   const { workbench } = useApp();
   const isMaximized = useWorkbench((state) => state.maximized === region);
+  // Until then, the View menu and the F key maximize a region.
+  const hasUsedPanels = useIsUsed('panels');
+  if (!hasUsedPanels && !isMaximized) return undefined;
   const label = isMaximized ? messages.restore : messages.maximize[region];
   return (
     <button

@@ -489,16 +489,16 @@ describe('keyboard shortcuts', () => {
 describe('action bar items', () => {
   const typesIn = (scene: Scene) => actionBarItems(createSceneRun(scene).frame()).map((item) => item.type);
 
-  it('are in a fixed order, with those that undo a fault first', { tags: 'long' }, () => {
+  it('keep their places when a fault adds a button that undoes it', { tags: 'long' }, () => {
     expect(typesIn('open')).toEqual(['stop', 'cut', 'split', 'put']);
-    expect(typesIn('partition')).toEqual(['heal', 'stop', 'cut', 'put']);
-    expect(typesIn('stopped')).toEqual(['start', 'stop', 'cut', 'split', 'put']);
+    expect(typesIn('partition')).toEqual(['stop', 'cut', 'heal', 'put']);
+    expect(typesIn('stopped')).toEqual(['stop', 'cut', 'split', 'put', 'start']);
     expect(typesIn('single')).toEqual(['stop', 'put']);
   });
 
   it('restart the member that crashed last, and name the leader when there are two', { tags: 'long' }, () => {
-    expect(actionBarItems(createSceneRun('noquorum').frame())[0]).toMatchObject({ type: 'start', name: 'n1' });
-    expect(actionBarItems(createSceneRun('partition').frame())[1]).toMatchObject({ type: 'stop', name: 'n4', named: true });
+    expect(actionBarItems(createSceneRun('noquorum').frame())[4]).toMatchObject({ type: 'start', name: 'n1' });
+    expect(actionBarItems(createSceneRun('partition').frame())[0]).toMatchObject({ type: 'stop', name: 'n4', named: true });
   });
 });
 

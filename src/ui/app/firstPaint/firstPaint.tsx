@@ -51,21 +51,15 @@ if (document.getElementById('root')?.firstChild === null && notes === undefined 
   }
 }
 
-interface InitialCluster {
-  readonly members: readonly MemberView[];
-  /** Whether this is the default run, opened when the URL asks for no other. */
-  readonly isDefaultRun: boolean;
-}
-
-function predictCluster(): InitialCluster {
+function predictCluster(): readonly MemberView[] {
   const { seed, quotaBytes = 0 } = readUrlParams(window.location.search);
   // The number of members in a saved or shared run is not known yet.
-  if (initialRunSource(window.location, seed === undefined) !== undefined) return { members: [], isDefaultRun: false };
+  if (initialRunSource(window.location, seed === undefined) !== undefined) return [];
   const isDefaultRun = (seed ?? DEFAULT_RUN_VIEW.seed) === DEFAULT_RUN_VIEW.seed && quotaBytes === 0;
-  return { members: (isDefaultRun ? DEFAULT_RUN_VIEW : BLANK_RUN_VIEW).members, isDefaultRun };
+  return (isDefaultRun ? DEFAULT_RUN_VIEW : BLANK_RUN_VIEW).members;
 }
 
-function draw(root: HTMLElement, { members, isDefaultRun }: InitialCluster): void {
+function draw(root: HTMLElement, members: readonly MemberView[]): void {
   const { theme = 'system', hall = false, sizes = {}, dockView, visits = 0 } = parseSettings(WEB_STORAGE.settings.read());
   const tokens = createTokens(root);
   applyTheme(root, { theme, isPresentationMode: hall }, tokens);
@@ -76,16 +70,18 @@ function draw(root: HTMLElement, { members, isDefaultRun }: InitialCluster): voi
   placeholder.ariaHidden = 'true';
   if (showsWelcome(window.location, visits)) placeholder.append(element(<div className={welcome.bar} />));
   const isPhone = matchMedia(PHONE).matches;
-  const container = element(<div className={app.cluster} />);
-  const area = (
-    <section className={app.stage}>
-      <HeadlinePlaceholder hasText={isDefaultRun} />
-      {container}
-      {isPhone && <div className={app.prompt} />}
-    </section>
-  );
+  const container = element(<div className={isPhone ? app.cluster : app.area} />);
+  const header = <HeadlinePlaceholder />;
   placeholder.append(
-    element(isPhone ? <PhoneSkeleton>{area}</PhoneSkeleton> : <DesktopSkeleton view={dockView}>{area}</DesktopSkeleton>),
+    element(
+      isPhone ? (
+        <PhoneSkeleton header={header}>{container}</PhoneSkeleton>
+      ) : (
+        <DesktopSkeleton header={header} view={dockView} hasRail={!hall}>
+          {container}
+        </DesktopSkeleton>
+      ),
+    ),
   );
   document.body.append(placeholder);
   const box = { width: Math.floor(container.clientWidth), height: Math.floor(container.clientHeight) };
@@ -100,18 +96,27 @@ function element(jsx: React.ReactNode): HTMLElement & React.ReactElement {
 }
 
 interface SkeletonProps {
+  readonly header: React.ReactNode;
   readonly children: React.ReactNode;
 }
 
 /** The desktop regions of `src/ui/app/App.tsx`, empty. */
-function DesktopSkeleton({ view, children }: SkeletonProps & { readonly view: DockView | undefined }) {
+function DesktopSkeleton({
+  header,
+  view,
+  hasRail,
+  children,
+}: SkeletonProps & { readonly view: DockView | undefined; readonly hasRail: boolean }) {
   return (
     <div className={app.desktop}>
       <header className={topbar.bar} />
       <div className={app.main}>
-        <div className={app.area}>{children}</div>
-        <div className={side.column} />
-        <div className={rail.rail} />
+        {header}
+        <div className={app.regions}>
+          {children}
+          <div className={side.column} />
+          {hasRail && <div className={rail.rail} data-region="rail" />}
+        </div>
       </div>
       <div className={dock.dock} data-view={view} />
       <footer className={timeline.bar} data-form="scrubber" />
@@ -119,12 +124,18 @@ function DesktopSkeleton({ view, children }: SkeletonProps & { readonly view: Do
   );
 }
 
-function PhoneSkeleton({ children }: SkeletonProps) {
+function PhoneSkeleton({ header, children }: SkeletonProps) {
   return (
     <div className={app.phone}>
       <div className={topbar.bar} />
       <div className={app.container}>
-        <div className={app.tab}>{children}</div>
+        <div className={app.tab}>
+          <section className={app.stage}>
+            {header}
+            {children}
+            <div className={app.prompt} />
+          </section>
+        </div>
       </div>
       <div className={phone.transport} />
       <div className={phone.tabs} />
@@ -133,16 +144,16 @@ function PhoneSkeleton({ children }: SkeletonProps) {
 }
 
 /** Reserves the headline's space. Its text appears when the app mounts. */
-function HeadlinePlaceholder({ hasText }: { readonly hasText: boolean }) {
-  const actionButton = element(<div className={headline.actionButton} />);
-  actionButton.style.visibility = 'hidden';
+function HeadlinePlaceholder() {
   return (
     <div className={headline.headline}>
-      <div className={hasText ? headline.text : ''}>
-        <div className={headline.statement}>{BLANK_LINE}</div>
-        <div className={headline.why}>{BLANK_LINE}</div>
+      <div className={headline.summary}>
+        <div className={headline.text}>
+          <div className={headline.statement}>{BLANK_LINE}</div>
+          <div className={headline.why}>{BLANK_LINE}</div>
+        </div>
+        <div className={headline.actionBar} />
       </div>
-      {hasText ? <div className={headline.actionBar}>{actionButton}</div> : <div className={headline.actionBarSlot} />}
     </div>
   );
 }

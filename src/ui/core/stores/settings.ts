@@ -17,6 +17,10 @@ export type ResizableRegion = (typeof RESIZABLE_REGIONS)[number];
 /** px, for the regions that the user has resized. */
 type RegionSizes = Readonly<Partial<Record<ResizableRegion, number>>>;
 
+/** Groups of controls that a new user does not see at first: the panel rail, the dock's tabs, and the Faults button. */
+const CONTROL_GROUPS = ['panels', 'views', 'faults'] as const;
+export type ControlGroup = (typeof CONTROL_GROUPS)[number];
+
 export interface Settings {
   readonly theme: ThemeChoice;
   /** Presentation mode: everything is large enough to read from the back row. */
@@ -29,6 +33,9 @@ export interface Settings {
   readonly sizes: RegionSizes;
   /** The view that the user left open in the dock. Whether the console is open is stored with the run. */
   readonly dockView: DockView | undefined;
+  readonly unusedControls: readonly ControlGroup[];
+  /** Shows a group of controls permanently. */
+  markUsed(group: ControlGroup): void;
   setTheme(theme: ThemeChoice): void;
   setPresentationMode(isPresentationMode: boolean): void;
   setLanguage(language: Language): void;
@@ -57,6 +64,8 @@ interface StoredSettings {
   readonly chipsDone: readonly FirstRunHintId[];
   readonly sizes: RegionSizes;
   readonly dockView?: DockView;
+  /** Omitted once all are used, and by releases that showed all from the start. */
+  readonly unusedControls?: readonly ControlGroup[];
 }
 
 /**
@@ -78,6 +87,11 @@ export function createSettings(
     completedHints: stored.chipsDone ?? [],
     sizes: stored.sizes ?? {},
     dockView: stored.dockView,
+    unusedControls: stored.unusedControls ?? (stored.visits ? [] : CONTROL_GROUPS),
+    markUsed: (group) => {
+      const { unusedControls } = get();
+      if (unusedControls.includes(group)) set({ unusedControls: unusedControls.filter((other) => other !== group) });
+    },
     setDockView: (dockView) => set({ dockView }),
     setTheme: (theme) => set({ theme }),
     setPresentationMode: (isPresentationMode) => set({ isPresentationMode }),
@@ -90,7 +104,7 @@ export function createSettings(
       set({ sizes: size === undefined ? others : { ...others, [region]: size } });
     },
   }));
-  const save = ({ theme, isPresentationMode, language, visits, completedHints, sizes, dockView }: Settings) =>
+  const save = ({ theme, isPresentationMode, language, visits, completedHints, sizes, dockView, unusedControls }: Settings) =>
     storage?.write({
       theme,
       hall: isPresentationMode,
@@ -99,6 +113,7 @@ export function createSettings(
       chipsDone: completedHints,
       sizes,
       ...(dockView && { dockView }),
+      ...(unusedControls.length > 0 && { unusedControls }),
     });
   save(store.getState());
   store.subscribe(save);
@@ -108,7 +123,7 @@ export function createSettings(
 /** The stored settings, without invalid fields. */
 export function parseSettings(value: unknown): Partial<StoredSettings> {
   if (typeof value !== 'object' || value === null) return {};
-  const { theme, hall, language, visits, chipsDone, sizes, dockView } = value as Record<string, unknown>; // checked above to be an object
+  const { theme, hall, language, visits, chipsDone, sizes, dockView, unusedControls } = value as Record<string, unknown>; // checked above to be an object
   return {
     ...(theme === 'light' || theme === 'dark' || theme === 'black' || theme === 'system' ? { theme } : {}),
     ...(typeof hall === 'boolean' ? { hall } : {}),
@@ -117,6 +132,7 @@ export function parseSettings(value: unknown): Partial<StoredSettings> {
     ...(Array.isArray(chipsDone) ? { chipsDone: chipsDone.filter(isHintId) } : {}),
     ...(typeof sizes === 'object' && sizes !== null ? { sizes: readSizes(sizes) } : {}),
     ...(isDockView(dockView) ? { dockView } : {}),
+    ...(Array.isArray(unusedControls) ? { unusedControls: CONTROL_GROUPS.filter((group) => unusedControls.includes(group)) } : {}),
   };
 }
 

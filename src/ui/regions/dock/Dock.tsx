@@ -1,5 +1,6 @@
 /** The bottom dock: a tab for the console and for each view. While the console is closed, its prompt stands beside the tabs. */
 import { type ComponentType, createElement, useLayoutEffect } from 'react';
+import { flushSync } from 'react-dom';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../components/ResizeHandle.tsx';
@@ -8,6 +9,7 @@ import { useBranches, useMedia, useSettings, useWorkbench } from '../../core/hoo
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import type { DockView } from '../../core/stores/settings.ts';
 import { DOCK_TABS, type DockTab, isDockTabVisible, visibleDockView } from '../../core/stores/workbench.ts';
+import { useIsUsed } from '../../core/useIsUsed.ts';
 import styles from './Dock.module.css';
 import { DOCK_TABLE } from './dockTable.ts';
 
@@ -23,11 +25,13 @@ const views: Partial<Record<DockView, ComponentType>> = {};
 /** @param isNarrow the right column extends beside it */
 export function Dock({ isNarrow = false }: { readonly isNarrow?: boolean }) {
   const messages = useMessages().workbench;
-  const { workbench } = useApp();
+  const { settings, workbench } = useApp();
   const isConsoleOpen = useWorkbench((state) => state.isConsoleOpen);
   const view = useWorkbench(visibleDockView);
   const isTall = useMedia(TALL);
   useLayoutEffect(() => workbench.getState().setCanStack(isTall), [workbench, isTall]);
+  const hasBranches = useBranches(({ tree }) => tree !== undefined);
+  const hasTabs = useIsUsed('views', view !== undefined || hasBranches);
   const isOpen = isConsoleOpen || view !== undefined;
   return (
     <section
@@ -41,9 +45,21 @@ export function Dock({ isNarrow = false }: { readonly isNarrow?: boolean }) {
     >
       {isOpen && <ResizeHandle region="console" side="top" />}
       <div className={styles.tabs} data-dock-tabs>
-        {DOCK_TABS.map((tab) => (
-          <Tab key={tab} tab={tab} isNarrow={isNarrow} />
-        ))}
+        {hasTabs ? (
+          DOCK_TABS.map((tab) => <Tab key={tab} tab={tab} isNarrow={isNarrow} />)
+        ) : (
+          <button
+            type="button"
+            className={styles.tab}
+            data-action="showViews"
+            onClick={({ currentTarget: { parentElement } }) => {
+              flushSync(() => settings.getState().markUsed('views'));
+              parentElement?.querySelector('button')?.focus();
+            }}
+          >
+            {messages.moreViews}
+          </button>
+        )}
       </div>
       <div className={styles.console}>
         <DockConsole />

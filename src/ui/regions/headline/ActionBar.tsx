@@ -8,7 +8,7 @@ import type { AppActions } from '../../core/actions/appActions.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
 import type { StageToolState } from '../../core/stores/stageTool.ts';
-import { type ActionBarItem, actionBarItems, undoesFault } from './actionBarItems.ts';
+import { type ActionBarItem, actionBarItems, slotOf, undoesFault } from './actionBarItems.ts';
 import { FaultsButton } from './FaultsButton.tsx';
 import styles from './Headline.module.css';
 
@@ -19,39 +19,41 @@ export function ActionBar() {
   const atLive = useRunState((state) => state.atLive);
   const mode = useStageTool((tool) => tool.mode);
   const items = useFrame(actionBarItems, sameItems);
+  const isExtra = (item: ActionBarItem) => undoesFault(item) && slotOf(item) !== 'split';
+
+  function renderButton(item: ActionBarItem) {
+    const isDisabled = item.type === 'stop' && item.member === 0;
+    const label = brief || (item.type === 'stop' && item.named) ? shortLabelOf(messages, item) : labelOf(messages, item);
+    return (
+      <button
+        key={slotOf(item)}
+        type="button"
+        className={styles.actionButton}
+        data-cluster-action={item.type}
+        data-member={item.type === 'stop' || item.type === 'start' ? item.member : undefined}
+        data-undoes-fault={undoesFault(item)}
+        data-is-extra={isExtra(item)}
+        data-tone={item.type === 'put' || undoesFault(item) ? 'ink' : 'fault'}
+        aria-pressed={item.type === 'cut' || item.type === 'split' ? item.type === mode : undefined}
+        aria-disabled={isDisabled}
+        title={isDisabled ? messages.chrome.noLeader : titleOf(messages, item)}
+        onClick={() => {
+          if (!isDisabled) press(item, app.actions, app.stageTool.getState());
+        }}
+      >
+        <ActionBarIcon name={item.type} />
+        <span className={styles.label} data-labels={slotLabelsOf(messages, item).join('\n')}>
+          <span>{label}</span>
+        </span>
+      </button>
+    );
+  }
+
   return (
-    <div
-      className={styles.actionBar}
-      role="toolbar"
-      aria-label={messages.chrome.quickActions}
-      data-past={!atLive}
-      data-crowded={items.some(undoesFault)}
-    >
-      {items.map((item, i) => {
-        const isDisabled = item.type === 'stop' && item.member === 0;
-        const isActiveTool = item.type === mode;
-        return (
-          <button
-            key={item.type}
-            type="button"
-            className={styles.actionButton}
-            data-cluster-action={item.type}
-            data-member={item.type === 'stop' || item.type === 'start' ? item.member : undefined}
-            data-undoes-fault={undoesFault(item) && i === 0}
-            data-tone={item.type === 'put' || undoesFault(item) ? 'ink' : 'fault'}
-            aria-pressed={item.type === 'cut' || item.type === 'split' ? isActiveTool : undefined}
-            aria-disabled={isDisabled}
-            title={isDisabled ? messages.chrome.noLeader : titleOf(messages, item)}
-            onClick={() => {
-              if (!isDisabled) press(item, app.actions, app.stageTool.getState());
-            }}
-          >
-            <ActionBarIcon name={item.type} />
-            {brief ? shortLabelOf(messages, item) : labelOf(messages, item)}
-          </button>
-        );
-      })}
+    <div className={styles.actionBar} role="toolbar" aria-label={messages.chrome.quickActions} data-past={!atLive}>
+      {items.filter((item) => !isExtra(item)).map(renderButton)}
       <FaultsButton />
+      {items.filter(isExtra).map(renderButton)}
       {atLive ? <PendingActions /> : <BranchButton />}
     </div>
   );
@@ -149,6 +151,14 @@ export function labelOf({ chrome }: Messages, item: ActionBarItem): string {
     case 'put':
       return chrome.putKey;
   }
+}
+
+/** The labels that decide the width of an item's button. */
+function slotLabelsOf(messages: Messages, item: ActionBarItem): readonly string[] {
+  const { chrome } = messages;
+  if (slotOf(item) === 'split') return [chrome.partition, chrome.heal.split];
+  if (item.type === 'heal') return [chrome.heal.link, chrome.heal.links];
+  return [item.type === 'stop' ? chrome.crashLeader : labelOf(messages, item)];
 }
 
 function shortLabelOf({ chrome }: Messages, item: ActionBarItem): string {

@@ -70,13 +70,17 @@ export function Headline() {
   const showsDefault =
     isDrawn && !isEditingAnnotation && (lessonAt === undefined ? currentAnnotations.length === 0 : lessonAt !== 'step');
   useFitText(headline, showsDefault ? sentence : '', 0.7);
-  useFitText(reason, showsDefault ? why : '', 0.78);
+  useFitText(reason, showsDefault ? why : '', 0.89);
   if (phase === 'starting' && !isDrawn) {
     return (
       <header className={styles.headline} data-region="statement" data-headline="starting">
-        <h2 className={styles.statement}>{run.isReopened ? messages.chrome.restoring : messages.chrome.starting}</h2>
-        <p className={styles.why}>{run.isReopened ? messages.chrome.restoringDetail : messages.chrome.startingDetail}</p>
-        <div className={styles.actionBarSlot} />
+        <div className={styles.summary} data-summary>
+          <div className={styles.text}>
+            <h2 className={styles.statement}>{run.isReopened ? messages.chrome.restoring : messages.chrome.starting}</h2>
+            <p className={styles.why}>{run.isReopened ? messages.chrome.restoringDetail : messages.chrome.startingDetail}</p>
+          </div>
+          <div className={styles.actionBar} />
+        </div>
         {/* Preloads the chunk, so that a caption at the opening playhead appears without delay. */}
         {hasAnnotations && (
           <div hidden>
@@ -100,25 +104,29 @@ export function Headline() {
   const actionBar = phase !== 'failed' && <ActionBar />;
   const defaultHeadline = mode === 'none' ? sentence : why;
   const fallback = (
-    <>
+    <div className={styles.summary} data-summary>
       <div className={styles.text}>
-        {showsDefault && <WhyButton />}
-        <m.h2
-          ref={headline}
-          key={key}
-          className={styles.statement}
-          initial={key === first.current ? false : FADE_FROM}
-          animate={{ opacity: 1, y: 0 }}
-          transition={{ duration: 0.18, ease: 'easeOut' }}
-        >
-          <GlossaryText>{sentence}</GlossaryText>
-        </m.h2>
-        <p ref={reason} className={styles.why} data-mode={mode}>
-          {mode === 'none' ? <GlossaryText>{why}</GlossaryText> : why}
-        </p>
+        <div>
+          {showsDefault && <WhyButton />}
+          <m.h2
+            ref={headline}
+            key={key}
+            className={styles.statement}
+            initial={key === first.current ? false : FADE_FROM}
+            animate={{ opacity: 1, y: 0 }}
+            transition={{ duration: 0.18, ease: 'easeOut' }}
+          >
+            <Sentence text={sentence} />
+          </m.h2>
+        </div>
+        <div className={styles.secondLine}>
+          <p ref={reason} className={styles.why} data-mode={mode}>
+            {mode === 'none' ? <Sentence text={why} /> : why}
+          </p>
+        </div>
       </div>
       {actionBar}
-    </>
+    </div>
   );
   return (
     <header
@@ -144,6 +152,16 @@ export function Headline() {
       </p>
     </header>
   );
+}
+
+/** Chinese may wrap between any two characters, so a short term in parentheses is kept on one line. */
+function Sentence({ text }: { readonly text: string }) {
+  return text.split(/(（[^（）]{1,10}）)/).map((part, i) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no other identity
+    <span key={i} className={i % 2 === 1 ? styles.unbroken : undefined}>
+      <GlossaryText>{part}</GlossaryText>
+    </span>
+  ));
 }
 
 /** Opens the inspector on the headline. */

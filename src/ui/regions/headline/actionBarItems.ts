@@ -1,4 +1,4 @@
-/** Chooses and orders the buttons of the action bar, as a pure function of the frame. Buttons that undo a fault come first. */
+/** Chooses and orders the buttons of the action bar, as a pure function of the frame. Each keeps its place, whatever the faults. */
 import { cutPairs, type Frame, isPresent, type MemberFrame, presentOrdinals } from '../../../view/index.ts';
 
 export type ActionBarItem =
@@ -17,24 +17,22 @@ export function actionBarItems(frame: Frame): readonly ActionBarItem[] {
   const pairs = cutPairs(frame);
   const hasRules = frame.faults.rules.length > 0;
   const stopped = lastStopped(frame.members);
-  const wallSince = Math.max(-1, ...frame.walls.map((wall) => wall.since));
-  const start: ActionBarItem[] = stopped === undefined ? [] : [{ type: 'start', member: stopped.ordinal, name: stopped.name }];
-  const heal: ActionBarItem[] =
-    frame.walls.length > 0
-      ? [{ type: 'heal', what: 'split' }]
-      : pairs > 0 || hasRules
-        ? [{ type: 'heal', what: pairs === 1 && !hasRules ? 'link' : 'links' }]
-        : [];
-  // The button for the newer fault comes first. The frame has no time for a cut link, so healing that always comes first.
-  if (stopped !== undefined && frame.walls.length > 0 && stopped.since > wallSince) items.push(...start, ...heal);
-  else items.push(...heal, ...start);
   const leaders = frame.members.filter((member) => member.health === 'up' && member.role === 'leader');
   const leader = leaders.sort((a, b) => b.term - a.term)[0];
   items.push({ type: 'stop', member: leader?.ordinal ?? 0, name: leader?.name ?? '', named: leaders.length > 1 });
   if (count > 1) items.push({ type: 'cut' });
-  if (count > 2 && frame.walls.length === 0) items.push({ type: 'split' });
+  const isPartitioned = frame.walls.length > 0;
+  if (isPartitioned) items.push({ type: 'heal', what: 'split' });
+  else if (count > 2) items.push({ type: 'split' });
   items.push({ type: 'put' });
+  if (stopped !== undefined) items.push({ type: 'start', member: stopped.ordinal, name: stopped.name });
+  if (!isPartitioned && (pairs > 0 || hasRules)) items.push({ type: 'heal', what: pairs === 1 && !hasRules ? 'link' : 'links' });
   return items;
+}
+
+/** Heal partition takes the place of Partition. */
+export function slotOf(item: ActionBarItem): ActionBarItem['type'] {
+  return item.type === 'heal' && item.what === 'split' ? 'split' : item.type;
 }
 
 export function undoesFault(item: ActionBarItem): boolean {

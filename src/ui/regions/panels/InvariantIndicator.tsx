@@ -18,6 +18,12 @@ const QUALIFIED_ICONS = {
   undecided: `${SHIELD}M8 8a2 2 0 1 1 3 1.7c-.7.4-1 .7-1 1.3M10 13.5v.1`,
 };
 
+/** Whether an invariant is violated, or holds only with a qualification. */
+export function useHasInvariantReport(): boolean {
+  const [latest, exception] = [useLatestViolation(), useException()];
+  return latest !== undefined || exception !== undefined;
+}
+
 /** @param isCompact for a label of one line */
 export function InvariantIndicator({ isCompact = false }: { readonly isCompact?: boolean }) {
   const { names, invariants: texts } = useMessages().panels;

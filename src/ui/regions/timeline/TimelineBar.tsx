@@ -9,6 +9,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useActivity, useBranches, useFrame, usePainter, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import { useIsUsed } from '../../core/useIsUsed.ts';
 import type { ScaleListener } from './branches/BranchTracks.tsx';
 import {
   type MarkerTarget,
@@ -68,6 +69,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt }
   const { actions, scheduler, tokens } = useApp();
   // A lesson presents its annotations step by step, so the timeline must not reveal them.
   const isInLesson = useActivity(({ type }) => type === 'lesson');
+  const hasUsedViews = useIsUsed('views');
   const isInAssignment = useRuns((runs) => runs.isInAssignment);
   const marks = useRunState((state) => state.annotations.marks);
   const hasAnnotations = marks.length > 0 && !isInLesson && !hidesAnnotations;
@@ -232,7 +234,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, excerpt }
       style={rows}
     >
       {hasBranches && <Tracks onScale={onScale} tall={tall} />}
-      {!tall && !isLanes && !isInAssignment && (
+      {!tall && !isLanes && !isInAssignment && hasUsedViews && (
         <IconButton
           icon="mark"
           className={styles.annotate}

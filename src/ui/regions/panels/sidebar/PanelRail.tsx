@@ -1,22 +1,47 @@
-/** The rail at the right edge: a toggle button for each panel, with its name and keyboard shortcut. */
+/**
+ * The rail at the right edge: a toggle button for each panel, with its name and keyboard shortcut. A new user sees one
+ * button that expands it, and presentation mode has no rail. The invariants are shown regardless while they have something to report.
+ */
 
+import { flushSync } from 'react-dom';
 import { shallow } from 'zustand/vanilla/shallow';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { usePanels } from '../../../core/hooks.ts';
+import { usePanels, useSettings } from '../../../core/hooks.ts';
 import { PANEL_KEYS, PANELS, shownPanels } from '../../../core/stores/panels.ts';
-import { InvariantIndicator } from '../InvariantIndicator.tsx';
+import { useIsUsed } from '../../../core/useIsUsed.ts';
+import { InvariantIndicator, useHasInvariantReport } from '../InvariantIndicator.tsx';
 import { PANEL_TABLE } from '../panelTable.ts';
 import { OutlineIcon } from '../shared/OutlineIcon.tsx';
 import styles from './PanelRail.module.css';
 
+const PANELS_ICON = 'M3 4h14v12h-14z M12 4v12';
+
 export function PanelRail() {
   const messages = useMessages().panels;
-  const { panels } = useApp();
+  const { panels, settings } = useApp();
   const shown = usePanels(shownPanels, shallow);
+  const isPresentationMode = useSettings((current) => current.isPresentationMode);
+  const isExpanded = useIsUsed('panels', shown.length > 0) && !isPresentationMode;
+  const hasReport = useHasInvariantReport();
+  if (isPresentationMode && !hasReport) return undefined;
 
   return (
     <nav className={styles.rail} aria-label={messages.rail} data-region="rail">
-      {PANELS.map((panel) => (
+      {!isExpanded && !isPresentationMode && (
+        <button
+          type="button"
+          className={styles.panel}
+          data-action="showPanels"
+          onClick={({ currentTarget: { parentElement } }) => {
+            flushSync(() => settings.getState().markUsed('panels'));
+            parentElement?.querySelector('button')?.focus();
+          }}
+        >
+          <OutlineIcon path={PANELS_ICON} />
+          <span className={styles.name}>{messages.rail}</span>
+        </button>
+      )}
+      {PANELS.filter((panel) => isExpanded || (panel === 'invariants' && hasReport)).map((panel) => (
         <button
           key={panel}
           type="button"
@@ -39,7 +64,7 @@ export function PanelRail() {
               <span className={styles.name}>{messages.short[panel]}</span>
             </>
           )}
-          <kbd>{PANEL_KEYS[panel]}</kbd>
+          {isExpanded && <kbd>{PANEL_KEYS[panel]}</kbd>}
         </button>
       ))}
     </nav>
