@@ -84,6 +84,9 @@ test(
     await skip(page);
     await expect(heading(page, /n1 does not become leader again/)).toBeVisible();
     await next(page).click();
+    await skip(page);
+    await expect(heading(page, /handed leadership to n1/)).toBeVisible();
+    await next(page).click();
 
     // The challenge, on a cluster of its own.
     await page.getByRole('button', { name: 'Try it' }).click();

@@ -2,8 +2,8 @@ title: {en: "One write, two phases", zh: "一次写入，两个阶段"}
 chapter: 1
 minutes: 4
 look:
-  en: "Log cells: dashed = in memory, tinted = persisted, solid = committed, with a dot = applied. The flag marks the commit index."
-  zh: "看日志格子：虚线＝仅在内存，浅色＝已落盘，实心＝已提交，带点＝已应用。小旗标出 commit index。"
+  en: "Each circle is a member: one etcd server with its own copy of the data."
+  zh: "每个圆是一个节点：一个 etcd 服务端，各自保存一份完整的数据。"
 scenario: {uneven: {1-3: 0.08}, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
@@ -37,18 +37,27 @@ steps:
       - commit(n1) == 2
       - last(n3) == 1
   - say:
-      en: "Phase one, replication: the entry is on a quorum, so any two of the three members include one that has it. That is why n1 can respond before n3 has it."
-      zh: "第一阶段是复制：日志已在多数派落盘，任取两个节点，至少有一个存有它。所以 n1 不必等 n3 就能响应。"
+      en: "Phase one, replication: the write is entry 2 in the logs of n1 and n2, a quorum. Any two members include one that has it, so n1 commits it (a solid cell) and responds without n3."
+      zh: "第一阶段是复制：这次写入是条目 2，已在 n1 和 n2 落盘，达到多数派。任取两个节点，至少一个存有它，所以 n1 不等 n3 就提交（实心格子）并响应。"
     of: log
   - do: wait 500ms
   - expect: all(n => commit(n) == 2 && applied(n) == 2 && kv(n, name) == etcd)
   - say:
       en: "Phase two: later messages carry the commit index, and each follower applies the entry. No follower can veto, so this is not two-phase commit (2PC)."
       zh: "第二阶段：commit index 随后续消息同步给 Follower，各 Follower 再应用这个条目。Follower 无权否决，所以这不是两阶段提交（2PC）。"
-    of: log
+    show: sequence
+  - do: f = n1$ put name raft --endpoints=n2:2379
+  - until: ok(f)
+  - do: wait 20ms
+  - expect: took(f) > 40ms && took(f) < 100ms
+  - say:
+      en: "A client can use any member. `put name raft --endpoints=n2:2379` went to n2, which forwarded it to the leader. That added one round trip between them: 2 × 10 ms."
+      zh: "客户端可以连任意节点。`put name raft --endpoints=n2:2379` 发给了 n2，由它转发给 Leader，因此多了两者之间的一个来回：2 × 10 ms。"
     show: sequence
 challenge:
-  text: {en: "Make a put take at least 160 ms, without crashing or pausing a member or cutting a link.", zh: "不宕机、不暂停节点、不切断链路，让一次 put 至少耗时 160 ms。"}
+  text:
+    en: "The link n1–n3 takes 80 ms each way, the others 10 ms. Make a put take at least 160 ms. `--endpoints=n2:2379` sends a command to n2."
+    zh: "n1–n3 链路单程 80 ms，其余链路 10 ms。请让一次 put 至少耗时 160 ms。命令加上 `--endpoints=n2:2379` 就会发给 n2。"
   why:
     en: "The put crossed the slow link twice, for example from n3 to the leader and back: 2 × 80 ms."
     zh: "这次 put 在慢链路上走了一个来回，例如由 n3 转发给 Leader 再返回：2 × 80 ms。"
@@ -58,10 +67,10 @@ challenge:
   allowed: [write, slow, moveLeader]
   limit: 2m
   hints:
-    - en: "The links do not all have the same latency. Find the slow one."
-      zh: "各条链路的延迟并不相同，先找出最慢的那条。"
-    - en: "A follower forwards a put to the leader. Send yours to n3: `put name etcd --endpoints=n3:2379`."
-      zh: "Follower 会把 put 转发给 Leader。把请求发给 n3 试试：`put name etcd --endpoints=n3:2379`。"
+    - en: "A follower forwards a put to the leader. Which follower is farthest from the leader n1?"
+      zh: "Follower 会把 put 转发给 Leader。哪个 Follower 离 Leader n1 最远？"
+    - en: "Send the put to n3: `put name etcd --endpoints=n3:2379`."
+      zh: "把 put 发给 n3：`put name etcd --endpoints=n3:2379`。"
   solution:
     - do: w = n3$ put name etcd
     - until: ok(w)

@@ -1,14 +1,13 @@
 title: {en: "Why 2N+1?", zh: "为什么是 2N+1？"}
 chapter: 1
 minutes: 6
-look: {en: "The dots show the quorum: one per member needed, filled when that member counts.", zh: "圆点表示多数派：需要几个节点就有几个圆点，实心的表示已满足。"}
 scenario: {members: 4, electionTimeouts: {1: [10], 2: [13], 3: [19], 4: [17]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - ask:
       en: "This cluster has four members. How many can crash while writes still succeed?"
       zh: "4 节点集群最多宕机几个节点，仍然可以写入？"
-    of: needed
+    of: stage
     answers:
       - text: {en: "1", zh: "1 个"}
         isRight: true
@@ -18,7 +17,7 @@ steps:
       - text: {en: "2", zh: "2 个"}
         why:
           en: "Two of four is not a majority: the two halves could commit conflicting entries."
-          zh: "2 个只是一半，没有过半：两边可能各自提交相互冲突的日志。"
+          zh: "2 个只是一半，没有过半：两边可能各自提交相互冲突的条目。"
       - text: {en: "3", zh: "3 个"}
         why:
           en: "Then any member could commit alone, and their logs could diverge."
@@ -29,9 +28,9 @@ steps:
       - wait 300ms
   - expect: ok(w1)
   - say:
-      en: "3 members tolerate one failure and 5 tolerate two: 2N+1 tolerate N. A fourth or sixth member only raises the quorum."
-      zh: "3 个节点容忍 1 个故障，5 个容忍 2 个，即 2N+1 个容忍 N 个。加上第 4 个或第 6 个节点，只会提高多数派的门槛。"
-    of: needed
+      en: "n4 is down, and a put still succeeded. 3 members tolerate one failure and 5 tolerate two: 2N+1 tolerate N. A fourth or sixth only raises the quorum. Next, n3 crashes too."
+      zh: "n4 宕机后，put 仍然成功。3 个节点容忍 1 个故障，5 个容忍 2 个，即 2N+1 个容忍 N 个；第 4 个或第 6 个节点只会抬高多数派的门槛。接下来 n3 也宕机。"
+    of: stage
   - do:
       - stop n3
       - w2 = n1$ put b 2
@@ -69,8 +68,8 @@ steps:
   - do: wait 300ms
   - expect: kv(n3, b) == 2
   - say:
-      en: "A timeout means that the outcome is unknown, not that the write failed. Keep this in mind when you write retry logic."
-      zh: "超时表示结果未知，不代表写入失败。写重试逻辑时一定要考虑这一点。"
+      en: "b=2 is committed after all. A timeout means that the outcome is unknown, not that the write failed. Keep this in mind when you write retry logic."
+      zh: "b=2 最终还是提交了。超时表示结果未知，不代表写入失败。写重试逻辑时一定要考虑这一点。"
     of: log
 challenge:
   text:

@@ -40,8 +40,8 @@ steps:
       - leader() == n1 && term(n3) == 1
       - all(n => last(n) == 4 && kv(n, k) == 3 && rev(n) == 4)
   - say:
-      en: "n3 rejected an AppendEntries that required entry 4. n1 lowered its nextIndex for n3 to 2, and sent entries 2 to 4 again."
-      zh: "n1 发来的 AppendEntries 要求已有条目 4，n3 拒绝了。于是 n1 把 n3 的 nextIndex 回退到 2，重发条目 2 到 4。"
+      en: "n3 rejected an AppendEntries that required entry 4. n1 lowered its nextIndex for n3, the next entry to send, to 2, and sent entries 2 to 4 again."
+      zh: "n1 发来的 AppendEntries 要求已有条目 4，n3 拒绝了。于是 n1 把 n3 的 nextIndex（下一个要发送的条目）回退到 2，重发条目 2 到 4。"
     show: sequence
   - scene:
       members: 7
@@ -55,8 +55,8 @@ steps:
         6: {terms: [1, 1, 1, 4, 4, 4, 4], term: 7, commit: 3}
         7: {terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], term: 7, commit: 3}
   - say:
-      en: "Figure 7 of the Raft paper: n2 to n7 are its followers (a) to (f). Some lack entries, and some have extra ones from earlier leaders."
-      zh: "这是 Raft 论文的图 7，n2 到 n7 对应图中的 (a) 到 (f)：有的缺少条目，有的留着以前的 Leader 写下的多余条目。"
+      en: "Seven logs after several leader changes (Figure 7 of the Raft paper). Compared with n1, some members lack entries, and some have extra ones. The writes are placeholders: `i4=t2` is index 4, term 2."
+      zh: "多次更换 Leader 后的 7 份日志（Raft 论文图 7）。与 n1 相比，有的缺少条目，有的多出条目。写入的内容只是占位：`i4=t2` 表示索引 4、任期 2。"
     of: log
   - until: leader() == n1
   - expect:
@@ -86,8 +86,8 @@ steps:
     of: log
 challenge:
   text:
-    en: "Let n6 and n7 fall ten entries behind, then crash n1. Get both to vote for the new leader before their logs are repaired. Predict who cannot win."
-    zh: "让 n6 和 n7 落后 10 个条目，再让 n1 宕机，并让它们在日志修复之前投票给新 Leader。先想一想：谁不可能当选？"
+    en: "Let n6 and n7 fall ten entries behind, then crash n1. Get both to vote for the new leader before their logs are repaired. You can pause playback to do several things at once."
+    zh: "让 n6 和 n7 落后 10 个条目，再让 n1 宕机，并让它们在日志修复之前投票给新 Leader。暂停播放后，可以在同一时刻做多个操作。"
   why:
     en: "n6 and n7 could vote, but not win: the others have newer logs. Any leader can repair them, not only the one whose entries they missed."
     zh: "n6 和 n7 可以投票，但不可能当选，因为其他节点的日志更“新”。任何一任 Leader 都能修复它们，不必是当初写下这些条目的那一任。"

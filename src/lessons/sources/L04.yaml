@@ -8,13 +8,14 @@ scenario: {members: 1, boot: etcd, electionTimeouts: {1: [10]}}
 steps:
   - expect: role(n1) == follower && term(n1) == 1 && last(n1) == 1 && commit(n1) == 1
   - say:
-      en: "A single member has just started for the first time. Before any election, its Raft log has one entry of term 1, which adds n1 to the cluster."
-      zh: "单节点 etcd 刚刚首次启动。还没有选举，Raft 日志里就已有一个任期 1 的条目：把 n1 加入集群。"
-    of: log
+      en: "A single member has just started for the first time, as a follower in term 1. Before any election, it has written one Raft log entry, which adds n1 to the cluster."
+      zh: "单节点 etcd 刚刚首次启动，是任期 1 的 Follower。还没有选举，它就已写入一个日志条目：把 n1 加入集群。"
+    of: memberLog
     show: {view: memberLog, member: n1, line: became follower at term 1}
   - ask:
       en: "n1 is a follower, and there is no leader. In which term will it become the leader?"
       zh: "n1 现在是 Follower，集群没有 Leader。它会在哪个任期成为 Leader？"
+    of: memberLog
     show: {view: memberLog, member: n1, line: became follower at term 1}
     answers:
       - text: {en: "Term 1", zh: "任期 1"}
@@ -30,10 +31,12 @@ steps:
   - say:
       en: "A single member has no leader to wait for, so etcd skips 9 of the 10 ticks of the election timeout (`forward-ticks`). The election starts within a second, instead of after 1 to 2 s."
       zh: "单节点不必等别的 Leader，所以 etcd 把选举超时的 10 个 tick 快进了 9 个（`forward-ticks`），1 秒之内就会发起选举，不用等 1 到 2 秒。"
+    of: memberLog
     show: {view: memberLog, member: n1, line: fast-forwarding}
   - say:
       en: "Pre-candidate in term 1, then candidate and leader in term 2. The quorum of one member is one, so its own vote is enough."
       zh: "先在任期 1 成为 PreCandidate，再在任期 2 成为 Candidate 和 Leader。单节点的多数派就是 1，自己的一票就够了。"
+    of: memberLog
     show: {view: memberLog, member: n1, line: became leader at term 2}
   - until: applied(n1) == 4
   - ask:
@@ -63,7 +66,7 @@ steps:
   - say:
       en: "Four commands added two entries. The store's revision went from 1 to 3: it counts changes to keys, not log entries."
       zh: "4 条命令新增了 2 个条目。存储的 revision 从 1 变成 3：它统计的是 key 的变更次数，不是日志条目数。"
-    of: log
+    of: keys
     show: {view: keys, member: n1}
 challenge:
   text:

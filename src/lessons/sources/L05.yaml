@@ -29,8 +29,8 @@ steps:
       - vote(n3) == n2
       - kv(n2, x) == 1
   - say:
-      en: "The acknowledged write is in n2's log. That is guaranteed: it is on two of three members, and a leader needs the votes of two of three."
-      zh: "已确认的写入仍在 n2 的日志里。这是必然的：它已存到 2 个节点上，而当选也需要 2 票，两个多数派必有交集。"
+      en: "n2 is the new leader. The write x=1, which n1 had acknowledged, is in n2's log. That is guaranteed: it is on two of three members, and a leader needs the votes of two of three."
+      zh: "n2 当选。n1 确认过的写入 x=1 仍在 n2 的日志里。这是必然的：它已存到 2 个节点上，而当选也需要 2 票，两个多数派必有交集。"
     of: log
   - do:
       - start n1
@@ -44,6 +44,14 @@ steps:
       zh: "n1 重启后不会夺回 Leader：它发现任期已是 2，于是作为 Follower 加入。任期是 Raft 的逻辑时钟，一律以较大的为准。"
     of: timeline
     show: timeline
+  - do: m = n2$ move-leader $n1
+  - until: ok(m)
+  - do: wait 20ms
+  - expect: leader() == n1 && term(n1) == 3 && took(m) < 300ms
+  - say:
+      en: "Planned maintenance need not wait for a timeout: n2 has just handed leadership to n1. Use “Transfer leadership here” in a member's menu, or `etcdctl move-leader`."
+      zh: "计划内的维护不必等待超时：n2 刚把 Leader 转移给了 n1。在节点的菜单里选“将 Leader 转移到此节点”，或执行 `etcdctl move-leader` 即可。"
+    of: n1
 challenge:
   text:
     en: "Make n3 the leader without a crash, and without waiting for an election timeout."
@@ -57,10 +65,10 @@ challenge:
   allowed: [write, moveLeader]
   limit: 2m
   hints:
-    - en: "`etcdctl member list` shows the id of n3."
-      zh: "用 `etcdctl member list` 可以查到 n3 的 ID。"
-    - en: "Send `etcdctl move-leader ID` to the leader, or use the menu of n3."
-      zh: "向 Leader 发送 `etcdctl move-leader ID`，也可以直接用 n3 的菜单。"
+    - en: "A leader can transfer its leadership. Open the menu of n3."
+      zh: "Leader 可以主动转移给别的节点。打开 n3 的菜单看看。"
+    - en: "In the console: find n3's ID with `member list`, and send `move-leader ID` to the leader."
+      zh: "也可以在终端里用 `member list` 查到 n3 的 ID，再向 Leader 发送 `move-leader ID`。"
   solution:
     - do: w = n1$ move-leader $n3
     - until: ok(w)

@@ -2,8 +2,8 @@ title: {en: "A split vote", zh: "选票瓜分"}
 chapter: 2
 minutes: 4
 look:
-  en: "A follower's ring is its election timer. A candidate's ring shows its votes."
-  zh: "Follower 的圆环是选举计时器，Candidate 的圆环显示得票情况。"
+  en: "The ring around a follower is its election timer."
+  zh: "Follower 外圈的圆环是它的选举计时器。"
 scenario:
   members: 5
   # With this seed, n2 and n3 tick within a few milliseconds of each other.
@@ -21,6 +21,7 @@ steps:
   - ask:
       en: "n2 and n3 will time out at almost the same instant. n4 hears from n2 first, and n5 from n3. Who wins term 2?"
       zh: "n2 和 n3 几乎同时超时。n4 先收到 n2 的请求，n5 先收到 n3 的请求。谁会在任期 2 当选？"
+    of: stage
     answers:
       - text: {en: "The one with the lower id", zh: "ID 较小的那个"}
         why: {en: "Ids play no role. A member votes for the first suitable candidate that asks.", zh: "投票与 ID 无关：哪个合格的 Candidate 先来请求，就投给谁。"}
@@ -43,6 +44,7 @@ steps:
   - ask:
       en: "All four votes of term 2 are cast. How does the cluster get a leader?"
       zh: "任期 2 的 4 张选票都已投出。集群怎样才能选出 Leader？"
+    of: stage
     answers:
       - text: {en: "n4 or n5 changes its vote", zh: "n4 或 n5 改投"}
         why: {en: "A vote is persisted and final. Otherwise a term could have two leaders.", zh: "选票已落盘，不能更改，否则同一任期可能出现两个 Leader。"}
@@ -57,8 +59,11 @@ steps:
       en: "Both candidates drew a new random election timeout, and n2's expired first. Randomized timeouts make a second tie unlikely. Term 2 never had a leader."
       zh: "两个 Candidate 各自重新随机选了选举超时，n2 先到期并当选。超时是随机的，所以很难再次打平。任期 2 始终没有 Leader。"
     of: timeline
+    show: timeline
 challenge:
-  text: {en: "Cause two split votes in a row: no leader in term 2 or in term 3.", zh: "连续制造两次选票瓜分：让任期 2 和任期 3 都选不出 Leader。"}
+  text:
+    en: "Cause two split votes in a row: no leader in term 2 or in term 3. A follower's menu can trigger election timeouts."
+    zh: "连续制造两次选票瓜分：让任期 2 和任期 3 都选不出 Leader。在 Follower 的菜单里可以触发选举超时。"
   why:
     en: "You had to synchronize the timeouts twice. Raft has no limit on split votes; randomized timeouts only make a long series unlikely."
     zh: "你两次让节点同时超时才做到。Raft 并不限制选票瓜分的次数，只是靠随机超时让它很难连续发生。"
@@ -72,8 +77,8 @@ challenge:
   hints:
     - en: "Choose “Force a split vote” in a follower's menu. If all four time out together, each votes for itself."
       zh: "在 Follower 的菜单里选择“制造选票瓜分”。4 个节点一起超时，就会各投自己一票。"
-    - en: "After the first split vote you have less than two seconds. Pause playback, and trigger the timeouts again."
-      zh: "第一次瓜分之后只有不到 2 秒。请暂停播放，再让它们同时超时一次。"
+    - en: "After the first split vote you have less than two seconds. Pause playback, and make all four running members time out together again."
+      zh: "第一次瓜分之后只有不到 2 秒。请暂停播放，再让运行中的 4 个节点同时超时一次。"
   solution:
     - do: [stop n1, "timeout n2,n3,n4,n5", wait 500ms, "timeout n2,n3,n4,n5", wait 100ms]
   temptation:

@@ -1,7 +1,7 @@
 title: {en: "PreVote and a flaky link", zh: "PreVote 与时断时续的链路"}
 chapter: 2
 minutes: 7
-look: {en: "Watch the terms of the members, and the bands in the timeline.", zh: "留意各节点的任期，以及时间线上的色带。"}
+look: {en: "Watch the term of each member.", zh: "留意各节点的任期。"}
 scenario: {preVote: false, electionTimeouts: {1: [10], 2: [19], 3: [12, 13, 11, 14]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
@@ -33,9 +33,9 @@ steps:
   - until: leader() > 0
   - expect: leader() != n3 && term(leader()) >= 6 && since() > 1s
   - say:
-      en: "n1 and n2 were healthy all along, yet the cluster had no leader for about a second."
-      zh: "n1 和 n2 一直正常，集群却有约 1 秒没有 Leader。"
-    of: timeline
+      en: "n1 and n2 were healthy all along, yet the cluster had no leader for about a second. The marked line of n1's server log shows the cause."
+      zh: "n1 和 n2 一直正常，集群却有约 1 秒没有 Leader。n1 服务日志中标出的那一行就是原因。"
+    of: memberLog
     show: {view: memberLog, member: n1, line: MsgAppResp message with higher term}
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1)
@@ -69,6 +69,7 @@ steps:
       en: "n1 stepped down three times in ten seconds. In 2020, a partly failed switch left Cloudflare's etcd without a stable leader. That triggered database failovers, and its API was degraded for over six hours."
       zh: "10 秒内 n1 退位了三次。2020 年，Cloudflare 的一台交换机部分失效，etcd 选不出稳定的 Leader，进而触发数据库切换，API 受影响超过 6 小时。"
     of: timeline
+    show: timeline
   - scene: {preVote: true}
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
@@ -92,7 +93,7 @@ steps:
   - say:
       en: "Every member is still in term 1. n2 hears from the leader, so it ignores n3's PreVote, and n3 never becomes a candidate."
       zh: "所有节点仍在任期 1。n2 能收到 Leader 的心跳，所以忽略 n3 的 PreVote 请求，n3 始终成不了 Candidate。"
-    of: n2
+    of: memberLog
     show: {view: memberLog, member: n2, line: ignored MsgPreVote}
   - do: [w2 = n2$ put x 2, r = n3$ get x, wait 300ms]
   - expect: ok(w2) && waits(r)
@@ -103,10 +104,11 @@ steps:
   - do: heal all
   - until: ok(r)
   - expect: prints(r) == "x 2" && leader() == n1 && all(n => term(n) == 1 && kv(n, x) == 2)
+  - do: wait 20ms
   - say:
       en: "The link is back. n3 caught up and served the get, without any election."
       zh: "链路恢复后，n3 追上日志并响应了 get，全程没有发生选举。"
-    of: log
+    of: n3
 challenge:
   text: {en: "PreVote is on. Get n3 into term 3 anyway, using only network faults.", zh: "PreVote 已开启。只用网络故障，让 n3 的任期达到 3。"}
   why:

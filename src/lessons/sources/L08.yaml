@@ -1,6 +1,9 @@
 title: {en: "The election restriction", zh: "选举限制：谁能当 Leader"}
 chapter: 3
 minutes: 4
+look:
+  en: "The writes are placeholders: i3=t2 is index 3, term 2."
+  zh: "写入的内容只是占位：i3=t2 表示索引 3、任期 2。"
 scenario:
   electionTimeouts: {1: [12, 19], 2: [15], 3: [19]}
   logs:
@@ -9,8 +12,8 @@ scenario:
     3: {terms: [1, 1], term: 2, vote: 2, commit: 2}
 steps:
   - say:
-      en: "n1 was the leader of term 1 and wrote four entries, of which two reached the others. n2 was the leader of term 2 and wrote one, which reached nobody. Now n3 crashes."
-      zh: "n1 是任期 1 的 Leader，写了 4 个条目，只有前 2 个复制了出去；n2 是任期 2 的 Leader，写了 1 个条目，没来得及复制。现在让 n3 宕机。"
+      en: "There is no leader now. n1 led term 1 and wrote four entries, of which two reached the others. n2 led term 2 and wrote one, which reached nobody. Now n3 crashes."
+      zh: "现在没有 Leader。n1 曾是任期 1 的 Leader，写了 4 个条目，只有前 2 个复制了出去；n2 曾是任期 2 的 Leader，写了 1 个条目，没来得及复制。接下来 n3 宕机。"
     of: log
   - do: [stop n3, wait 20ms]
   - expect: terms(n1) == 1111 && commit(n1) == 2 && terms(n2) == 112 && commit(n2) == 1
@@ -36,7 +39,7 @@ steps:
   - say:
       en: "n1 timed out first, but n2 rejected its PreVote: n2's own log is more up-to-date. Its server log shows both last entries."
       zh: "n1 先超时，但 n2 拒绝了它的 PreVote 请求，因为 n2 自己的日志更“新”。n2 的服务日志列出了双方的最后一个条目。"
-    of: n2
+    of: memberLog
     show: {view: memberLog, member: n2, line: rejected MsgPreVote}
   - until: leader() == n2 && all(n => commit(n) == 4)
   - expect: term(n2) == 3 && vote(n1) == n2 && all(n => terms(n) == 1123)
@@ -79,10 +82,10 @@ challenge:
   hints:
     - en: "n3's log is shorter than n1's, yet more up-to-date. n2 still needs an entry that n3 does not get."
       zh: "n3 的日志比 n1 的短，却更“新”。还差一步：让 n2 多出一个 n3 没有的条目。"
-    - en: "Without n3, n2 steps down within two seconds. So pause playback, crash n3, put a key from n2's menu, and play on."
-      zh: "没有 n3，n2 会在 2 秒内退位。所以先暂停播放，让 n3 宕机，从 n2 的菜单写入一个 key，再继续播放。"
-    - en: "Then crash n2, start n3 and reconnect n1."
-      zh: "然后让 n2 宕机，启动 n3，并恢复 n1 的连接。"
+    - en: "Give n2 an entry that n3 lacks: pause playback, crash n3, put a key from n2's menu, and play on. Without n3, n2 steps down within two seconds."
+      zh: "让 n2 多出一个 n3 没有的条目：暂停播放，让 n3 宕机，从 n2 的菜单写入一个 key，再继续播放。没有 n3，n2 会在 2 秒内退位。"
+    - en: "Once n2 has an entry that n3 lacks, crash n2, start n3 and reconnect n1."
+      zh: "等 n2 多出一个 n3 没有的条目后，让 n2 宕机，启动 n3，并恢复 n1 的连接。"
   solution:
     - do: [stop n3, n2$ put d 1, wait 500ms, stop n2, start n3, rejoin n1]
     - until: leader() == n3

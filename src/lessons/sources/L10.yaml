@@ -1,6 +1,9 @@
 title: {en: "Figure 8: on a majority, yet not committed", zh: "论文图 8：已复制到多数派，却未提交"}
 chapter: 3
 minutes: 7
+look:
+  en: "The writes are placeholders: i2=t3 is index 2, term 3. Each AppendEntries carries only one entry here."
+  zh: "写入的内容只是占位：i2=t3 表示索引 2、任期 3。这里每条 AppendEntries 只带一个条目。"
 scenario: 
   members: 5
   oneEntry: true
@@ -13,8 +16,8 @@ scenario:
     5: {terms: [1, 3], term: 3, vote: 5, commit: 1}
 steps:
   - say:
-      en: "Figure 8(b): n1, leader of term 2, replicated entry 2 only to n2. n5, leader of term 3, wrote its own entry 2 and is about to crash. Here each AppendEntries carries one entry, so we can pause in between."
-      zh: "论文图 8(b)：任期 2 的 Leader n1 只把条目 2 复制给了 n2；任期 3 的 Leader n5 写下另一个条目 2，即将宕机。为便于观察，这里每条 AppendEntries 只带一个条目。"
+      en: "There is no leader now. n1 led term 2, and replicated entry 2 only to n2. n5 led term 3, and wrote a different entry 2. Next, n5 crashes and n4 is isolated."
+      zh: "现在没有 Leader。n1 曾是任期 2 的 Leader，只把条目 2 复制给了 n2；n5 曾是任期 3 的 Leader，写下了另一个条目 2。接下来 n5 宕机，n4 被隔离。"
     of: log
   - do:
       - stop n5
@@ -24,8 +27,8 @@ steps:
       - term(n1) == 4
       - termAt(n1, 2) == 2 && termAt(n2, 2) == 2 && termAt(n3, 2) == 2
   - ask:
-      en: "Figure 8(c): entry 2 of term 2 is now on n1, n2 and n3, a majority. Yet n1, the leader of term 4, has not committed it. Can it still be lost?"
-      zh: "图 8(c)：任期 2 的条目 2 已复制到 n1、n2、n3，达到多数派，但任期 4 的 Leader n1 并没有提交它。它还可能丢失吗？"
+      en: "n1 now leads term 4. Its entry 2, of term 2, is on n1, n2 and n3, a majority. Yet n1 has not committed it. Can it still be lost?"
+      zh: "n1 当选任期 4 的 Leader。任期 2 的条目 2 已复制到 n1、n2、n3，达到多数派，但 n1 并没有提交它。它还可能丢失吗？"
     of: log
     answers:
       - text: {en: "No: three of five have it", zh: "不会：5 个节点中已有 3 个存了它"}
@@ -40,7 +43,7 @@ steps:
       - text: {en: "Only if three disks fail", zh: "除非三块磁盘都损坏"}
         why:
           en: "No disk has to fail: followers overwrite entries that conflict with the leader's log."
-          zh: "不需要磁盘损坏：与 Leader 冲突的日志会被直接覆盖。"
+          zh: "不需要磁盘损坏：与 Leader 冲突的条目会被直接覆盖。"
   - expect: commit(n1) == 1
   - say:
       en: "So n1 does not acknowledge this write yet. To see why that is right, n1 will now crash and n5 will restart."
@@ -58,8 +61,8 @@ steps:
       - vote(n3) == n5 && vote(n4) == n5
       - termAt(n2, 2) == 3 && termAt(n3, 2) == 3 && termAt(n4, 2) == 3
   - say:
-      en: "Figure 8(d): n3 and n4 voted for n5, whose log is more up-to-date, and n5 overwrote entry 2 on a majority. Had n1 returned OK, an acknowledged write would be lost."
-      zh: "图 8(d)：n5 的日志较新，得到 n3 和 n4 的选票，当选后覆盖了多数派上的条目 2。如果 n1 当时返回了 OK，已确认的写入就丢了。"
+      en: "n3 and n4 voted for n5, whose log is more up-to-date, and n5 overwrote entry 2 on a majority. Had n1 returned OK, an acknowledged write would be lost."
+      zh: "n5 的日志较新，得到 n3 和 n4 的选票，当选后覆盖了多数派上的条目 2。如果 n1 当时返回了 OK，已确认的写入就丢了。"
     of: log
   - scene: {}
   - do:
@@ -67,8 +70,8 @@ steps:
       - isolate n4
   - until: leader() == n1 && match(n1, n3) == 2
   - say:
-      en: "Back to (c), with a different outcome: the no-op entry of term 4 reaches n3 too."
-      zh: "回到图 8(c)，看另一种情况：任期 4 的空条目（no-op）也复制到了 n3。"
+      en: "Back to the moment of the question. This time, n1's no-op entry of term 4 will reach n3 too before n1 crashes."
+      zh: "回到提问的那一刻。这一次，n1 会先把任期 4 的空条目（no-op）复制到 n3，然后才宕机。"
     of: log
   - until: commit(n1) == 3
   - expect: termAt(n1, 3) == 4 && termAt(n2, 3) == 4 && termAt(n3, 3) == 4
@@ -84,8 +87,8 @@ steps:
       - leader() == 0
       - termAt(n2, 2) == 2 && termAt(n3, 2) == 2
   - say:
-      en: "Figure 8(e): n2 and n3 have an entry of term 4 and reject n5. Committing that entry also committed entry 2: this is why a new leader appends a no-op entry."
-      zh: "图 8(e)：n2 和 n3 已有任期 4 的条目，拒绝给 n5 投票。条目 2 随它一并提交，这正是新 Leader 要写空条目的原因。"
+      en: "n2 and n3 have an entry of term 4 and reject n5. Committing that entry also committed entry 2: this is why a new leader appends a no-op entry."
+      zh: "n2 和 n3 已有任期 4 的条目，拒绝给 n5 投票。条目 2 随它一并提交，这正是新 Leader 要写空条目的原因。"
     of: log
   - until: leader() == n3 || leader() == n2
   - do:
@@ -94,11 +97,11 @@ steps:
       - wait 1s
   - expect: all(n => termAt(n, 2) == 2 && termAt(n, 3) == 4 && commit(n) >= 3)
   - say:
-      en: "One of the two is now the leader, n1 has restarted, and entry 2 is the same on all five members."
-      zh: "n2、n3 中的一个当选，n1 也已重启，5 个节点的条目 2 完全一致。"
+      en: "n2 or n3 now leads, n1 has restarted, and entry 2 is the same on all five members. The two outcomes are (d) and (e) in Figure 8 of the Raft paper."
+      zh: "n2、n3 中的一个当选，n1 也已重启，5 个节点的条目 2 完全一致。这两种结局就是 Raft 论文图 8 的 (d) 和 (e)。"
     of: log
 challenge:
-  text: {en: "Get entry 2 committed without n3 receiving the no-op entry.", zh: "在 n3 收不到空条目的情况下，让条目 2 提交。"}
+  text: {en: "n5 is down and n4 is isolated. Get entry 2 committed without n3 receiving the no-op entry.", zh: "n5 已宕机，n4 被隔离。请在 n3 收不到空条目的情况下，让条目 2 提交。"}
   why:
     en: "The entry of term 4 reached a majority without n3, and committing it also committed entry 2."
     zh: "任期 4 的条目不经过 n3 也达到了多数派，条目 2 随它一并提交。"

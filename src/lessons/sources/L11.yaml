@@ -6,7 +6,7 @@ steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
       en: "First run: a client writes x=1 to n1. n1 persists the entry, but all its messages are dropped, and then it crashes."
-      zh: "第一次实验：客户端向 n1 写入 x=1。n1 会把日志落盘，但发出的消息全部丢失，随后宕机。"
+      zh: "第一次实验：客户端向 n1 写入 x=1。n1 会把条目落盘，但发出的消息全部丢失，随后宕机。"
     of: n1
   - do:
       - cut 1>2,3
@@ -29,7 +29,7 @@ steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
       en: "Second run: the same put, but this time it reaches n2. n2's acknowledgement is dropped, and then n1 crashes."
-      zh: "第二次实验：同样的 put，这次日志复制到了 n2，但 n2 的确认丢失，随后 n1 宕机。"
+      zh: "第二次实验：同样的 put，这次条目复制到了 n2，但 n2 的确认丢失，随后 n1 宕机。"
     of: n1
   - do:
       - cut 1>3 2>1
@@ -60,13 +60,13 @@ steps:
       - wait 1s
   - expect: all(n => kv(n, x) == 1)
   - say:
-      en: "The same error, with opposite outcomes. After such an error, read before you retry, or make the retry idempotent."
-      zh: "报错相同，结果却相反。遇到这类错误，要么先读再重试，要么保证重试幂等。"
-    of: console
+      en: "This time x=1 is in every log: the same error, with the opposite outcome. After such an error, read before you retry, or make the retry idempotent."
+      zh: "这次每份日志里都有 x=1：报错相同，结果却相反。遇到这类错误，要么先读再重试，要么保证重试幂等。"
+    of: log
 challenge:
   text:
-    en: "Make an unacknowledged write to `x` survive two leader changes before it is committed."
-    zh: "让一条没收到响应的 `x` 写入经历两次 Leader 切换后才提交。"
+    en: "Make an unacknowledged write to `x` survive two leader changes before it is committed. A link's menu (right-click or long-press) can cut one direction."
+    zh: "让一条没收到响应的 `x` 写入经历两次 Leader 切换后才提交。在链路的菜单（右键或长按）里可以只切断一个方向。"
   why:
     en: "Each new leader had the entry in its log, and the last one committed it."
     zh: "每一任新 Leader 的日志里都有这条写入，最后一任提交了它。"
@@ -78,8 +78,8 @@ challenge:
   hints:
     - en: "Cut links first, so that the entry reaches one follower but its acknowledgement is dropped."
       zh: "先切断链路：让条目到达一个 Follower，但它的确认丢失。"
-    - en: "A new leader commits the entry together with its no-op. Pause as soon as it is elected, and isolate it."
-      zh: "新 Leader 会随空条目一并提交这条写入。它一当选就暂停，并把它隔离。"
+    - en: "A new leader commits an inherited entry together with its no-op. Pause as soon as it is elected, and isolate it."
+      zh: "新 Leader 会随空条目一并提交它继承的条目。它一当选就暂停，并把它隔离。"
   solution:
     - do:
         - cut 1>3 2>1

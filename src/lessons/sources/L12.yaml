@@ -15,8 +15,8 @@ steps:
     of: n1
     answers:
       - text: {en: "It is committed: the leader decides", zh: "提交成功：Leader 说了算"}
-        why: {en: "Without a quorum, a leader can append entries but not commit them.", zh: "得不到多数派确认，Leader 只能追加日志，不能提交。"}
-      - text: {en: "n1 and n2 append it, but cannot commit it", zh: "n1 和 n2 会追加日志，但无法提交"}
+        why: {en: "Without a quorum, a leader can append entries but not commit them.", zh: "得不到多数派确认，Leader 只能追加条目，不能提交。"}
+      - text: {en: "n1 and n2 append it, but cannot commit it", zh: "n1 和 n2 会追加条目，但无法提交"}
         isRight: true
         why: {en: "2 of 5 is not a quorum.", zh: "5 个节点中的 2 个不构成多数派。"}
       - text: {en: "n1 rejects it immediately", zh: "n1 立即拒绝"}
@@ -24,7 +24,7 @@ steps:
   - do: w1 = n1$ put x left
   - until: any(n => n > n2 && role(n) == leader)
   - expect:
-      - leader() > n2
+      - leader() > n2 && leaders() == 2
       - term(leader()) == 2
       - commit(n1) == 2
   - say:
@@ -33,6 +33,7 @@ steps:
     of: stage
   - do: w2 = n4$ put x right
   - until: ok(w2)
+  - do: wait 20ms
   - say:
       en: "On the majority side, n4 received `put x right` and returned OK: three of five are a quorum. Next, the partition heals."
       zh: "在多数派一侧，n4 收到 `put x right` 并返回了 OK，因为 3 个节点已构成多数派。接下来修复分区。"
@@ -49,12 +50,12 @@ steps:
       - leaders() == 1
   - say:
       en: "No manual repair is needed: the new leader overwrites the conflicting entries. `left` is lost, but its client never got OK, so no guarantee is violated."
-      zh: "无需人工修复：冲突的日志会被新 Leader 覆盖。`left` 丢了，但客户端从未收到 OK，因此不违反任何保证。"
+      zh: "无需人工修复：冲突的条目会被新 Leader 覆盖。`left` 丢了，但客户端从未收到 OK，因此不违反任何保证。"
     of: log
 challenge:
   text:
-    en: "Partition the cluster so that n1 stays the leader. Then check the terms."
-    zh: "换一种分区方式，让 n1 继续担任 Leader，再观察各节点的任期。"
+    en: "Partition the cluster for three seconds, so that n1 stays the leader. A member's menu can isolate it."
+    zh: "制造一次持续 3 秒的网络分区，并让 n1 继续担任 Leader。在节点的菜单里可以隔离它。"
   why:
     en: "The leader is on the majority side, so no election starts there. PreVote keeps the minority side from increasing its term."
     zh: "Leader 在多数派一侧，这一侧不会发起选举；少数派一侧通不过 PreVote，任期也不会增加。"
@@ -66,11 +67,11 @@ challenge:
   hints:
     - en: "A leader stays in office only while it hears from a majority."
       zh: "Leader 必须能持续收到多数派的响应，才不会退位。"
-    - en: "Put n1 on the side with three members, and wait three seconds."
-      zh: "把 n1 分到有 3 个节点的一侧，再等 3 秒。"
+    - en: "Leave n1 with at least two followers: isolate n5, and wait three seconds."
+      zh: "让 n1 至少还连着两个 Follower：隔离 n5，再等 3 秒。"
   solution:
     - do:
-        - split 1,2,3 | 4,5
+        - isolate n5
         - wait 4s
   temptation:
     - do:

@@ -43,10 +43,10 @@ steps:
   - do: rejoin n3
   - until: ok(plain)
   - expect: prints(plain) == 'x new'
+  - do: wait 20ms
   - say:
       en: "n3 reconnected before the timeout, and the waiting get returns new. A linearizable read may be slow, but is never stale."
       zh: "网络在超时前恢复，等待中的 get 返回了 new。线性一致读可能慢，但不会读到旧值。"
-    of: n3
     show: history
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1)
@@ -91,14 +91,15 @@ steps:
   - do: heal all
   - until: ok(plain)
   - expect: prints(plain) == 'x new'
+  - do: wait 20ms
   - say:
       en: "After reconnecting, n1 follows the new leader, and the waiting get returns new."
       zh: "网络恢复后，n1 成为新 Leader 的 Follower，等待中的 get 返回 new。"
     of: n1
 challenge:
   text:
-    en: "Get three different values from three `get --consistency=s` at the same time."
-    zh: "同时发出三个 `get --consistency=s`，让它们返回三个不同的值。"
+    en: "Get three different values from three `get x --consistency=s` at the same instant. Commands that you enter while playback is paused start together, each in a console of its own."
+    zh: "在同一时刻发出三个 `get x --consistency=s`，让它们返回三个不同的值。暂停播放后，在不同终端里输入的命令会同时发出。"
   why:
     en: "Each member read its local store: n3 was isolated, and n2 learns of a commit slightly later than n1."
     zh: "每个节点读的都是本地存储：n3 被隔离，n2 得知提交又比 n1 稍晚。"

@@ -8,6 +8,7 @@ steps:
   - say:
       en: "An empty store is at revision 1. Three writes follow: `put a 1`, `put b 1`, `put a 2`."
       zh: "空的存储处于 revision 1。接下来有三次写入：`put a 1`、`put b 1`、`put a 2`。"
+    of: keys
     show: keys
   - do: [n1$ put a 1, wait 20ms, n1$ put b 1, wait 20ms, n1$ put a 2, wait 20ms]
   - expect:
@@ -15,12 +16,14 @@ steps:
       - ver(n1, a) == 2 && create(n1, a) == 2 && mod(n1, a) == 4
       - ver(n1, b) == 1 && mod(n1, b) == 3
   - say:
-      en: "The revision counts changes to the whole store: now 4. A version counts writes to one key: a has version 2, create_revision 2 and mod_revision 4."
-      zh: "revision 是整个存储的修改计数，现在是 4；version 是单个 key 的写入次数。a 的 version 为 2，create_revision 为 2，mod_revision 为 4。"
+      en: "The revision counts changes to the whole store: now 4. Key a was created at revision 2 (create_revision), last written at 4 (mod_revision), and written twice (version 2)."
+      zh: "revision 是整个存储的修改计数，现在是 4。key a 在 revision 2 创建（create_revision），在 4 最后一次修改（mod_revision），共写入 2 次（version）。"
+    of: keys
     show: keys
   - ask:
       en: "Next come `del a` and `put a 3`. What does a have then?"
       zh: "接着执行 `del a` 和 `put a 3`。之后 a 的元数据是什么？"
+    of: keys
     show: keys
     answers:
       - text: {en: "version 3, create_revision 2", zh: "version 为 3，create_revision 为 2"}
@@ -35,6 +38,7 @@ steps:
   - ask:
       en: "a was deleted at revision 5, and is now 3. What does `get a --rev=4` return?"
       zh: "a 在 revision 5 被删除过，现在的值是 3。`get a --rev=4` 会返回什么？"
+    of: keys
     show: keys
     answers:
       - text: {en: "2", zh: "2"}
@@ -55,14 +59,16 @@ steps:
   - say:
       en: "a was 1 at revision 3, 2 at revision 4, and absent at 5. This is MVCC: old versions can be read until they are compacted."
       zh: "a 在 revision 3 是 1，在 4 是 2，在 5 不存在。这就是 MVCC：旧版本在被压缩（compaction）之前一直可读。"
+    of: keys
     show: keys
 challenge:
   text:
-    en: "The store is at revision 4. Give the key k version 3 and create_revision 10."
-    zh: "存储当前处于 revision 4。请让 key k 的 version 为 3，create_revision 为 10。"
+    en: "The store is at revision 4. Give the key k version 3 (three writes) and create_revision 10 (created at revision 10)."
+    zh: "存储当前处于 revision 4。请让 key k 的 version 为 3（写入 3 次），create_revision 为 10（在 revision 10 创建）。"
   why:
     en: "Every change to any key advances the revision. Only puts of k advance its version."
     zh: "任何 key 的修改都会推进 revision；只有对 k 的 put 才会增加它的 version。"
+  show: keys
   steps:
     - until: leader() == n1 && commit(n1) >= 1
     - do: [n1$ put a 1, wait 20ms, n1$ put b 1, wait 20ms, n1$ put a 2, wait 20ms]
@@ -71,8 +77,8 @@ challenge:
   allowed: [write]
   limit: 10m
   hints:
-    - en: "k must not exist at revision 9. The Keys panel shows the current revision."
-      zh: "在 revision 9 时 k 必须还不存在。当前 revision 可以在键值面板里看到。"
+    - en: "k must not exist at revision 9. Every put, of any key, adds 1 to the revision."
+      zh: "在 revision 9 时 k 必须还不存在。对任何 key 执行一次 put，revision 都会加 1。"
     - en: "Put another key five times, then put k three times."
       zh: "先对别的 key 执行 5 次 put，再对 k 执行 3 次。"
   solution:

@@ -32,8 +32,8 @@ steps:
       - ok(g0) && prints(g0) == ''
       - prints(g1) == '/cron/jobs/job1 {...job1}'
   - say:
-      en: "No output: a get needs the exact key. Next, a console on n2 watches the prefix /cron/jobs/, and another client updates job2 and then deletes it."
-      zh: "没有输出：get 默认精确匹配。接下来在 n2 上 watch 前缀 /cron/jobs/，再由另一个客户端修改并删除 job2。"
+      en: "No output: a get needs the exact key, or `--prefix`. Next, a client of n2 watches the prefix /cron/jobs/, and another client updates job2 and then deletes it."
+      zh: "没有输出：get 默认精确匹配，按前缀查询要加 `--prefix`。接下来一个客户端在 n2 上 watch 前缀 /cron/jobs/，再由另一个客户端修改并删除 job2。"
     of: keys
     show: keys
   - do:
@@ -68,9 +68,10 @@ steps:
       - stop n2
       - n1$ put /cron/jobs/job3 "{job3}"
   - until: prints(w) == 'PUT /cron/jobs/job2 {111} DELETE /cron/jobs/job2 PUT /cron/jobs/job3 {job3}'
+  - do: wait 20ms
   - say:
-      en: "Events arrive in order, without gaps or duplicates, whichever member serves the watch. This is why etcd suits configuration distribution."
-      zh: "无论连到哪个节点，事件都有序、不丢、不重。这就是 etcd 适合做配置分发的原因。"
+      en: "The watch has moved to n3 and received job3. Events arrive in order, without gaps or duplicates. This is why etcd suits configuration distribution."
+      zh: "watch 已改连 n3，并收到了 job3。事件有序、不丢、不重。这就是 etcd 适合做配置分发的原因。"
     of: watches
     show: watches
 challenge:
@@ -80,6 +81,7 @@ challenge:
   why:
     en: "A prefix is just the first bytes of a key. End it with a slash to match only keys “in the directory”."
     zh: "前缀只是 key 开头的若干字节。要只匹配“目录下”的 key，前缀必须以斜杠结尾。"
+  show: keys
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
     - do:

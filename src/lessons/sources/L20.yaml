@@ -7,20 +7,23 @@ steps:
   - do: [g = n1$ lease grant 5, wait 100ms, n1$ put /svc/a up --lease=$g, wait 200ms]
   - expect: all(n => kv(n, '/svc/a') == up && last(n) == 3)
   - say:
-      en: "A service has registered /svc/a with a lease of 5 s. It will renew the lease once, after 2 s, and then crash."
-      zh: "某个服务用 5 秒的租约注册了 /svc/a。它会在 2 秒后续约一次，随后崩溃。"
+      en: "A service has registered itself for 5 s: `lease grant 5` printed an ID, and `put /svc/a up --lease=ID` attached its key. It will renew the lease once, after 2 s, and then crash."
+      zh: "某个服务用 5 秒的租约注册了自己：`lease grant 5` 返回一个 ID，`put /svc/a up --lease=ID` 把 key 绑定上去。它会在 2 秒后续约一次，随后崩溃。"
+    of: leases
     show: leases
   - do: [wait 1800ms, k = n1$ lease keep-alive --once $g, wait 50ms]
   - expect: ok(k) && last(n1) == 3
   - say:
-      en: "The renewal has reset the countdown to 5 s. It changed only the leader's memory: the log has no new entry."
-      zh: "续约把倒计时重置为 5 秒。它只改动 Leader 的内存，日志里没有新增条目。"
+      en: "`lease keep-alive --once ID` has reset the countdown to 5 s. It changed only the leader's memory: the log has no new entry."
+      zh: "续约（`lease keep-alive --once ID`）把倒计时重置为 5 秒。它只改动 Leader 的内存，日志里没有新增条目。"
+    of: leases
     show: leases
   - do: wait 3950ms
   - expect: all(n => kv(n, '/svc/a') == up)
   - ask:
       en: "One second is left. Who deletes the key?"
       zh: "还剩 1 秒。这个 key 由谁来删除？"
+    of: leases
     show: leases
     answers:
       - text: {en: "Each member, by its own clock", zh: "各节点按自己的时钟删除"}
@@ -35,6 +38,7 @@ steps:
   - until: all(n => kv(n, '/svc/a') == '')
     within: 2s
   - expect: all(n => applied(n) == 4)
+  - do: wait 20ms
   - say:
       en: "Entry 4 revokes the lease and deletes its keys, at the same revision on every member."
       zh: "条目 4 撤销了租约并删除它的 key；在每个节点上，这都发生在同一个 revision。"
@@ -46,6 +50,7 @@ steps:
   - ask:
       en: "Another lease of 5 s has one second left, and now the leader crashes. What does the new leader do with it?"
       zh: "另一个 5 秒的租约还剩 1 秒，这时 Leader 宕机。新 Leader 会怎么处理它？"
+    of: leases
     show: leases
     answers:
       - text: {en: "Revokes it at once: its time is up", zh: "立即撤销：时间已经到了"}
@@ -66,17 +71,20 @@ steps:
   - say:
       en: "The key would have expired by now, but n2 gives it almost 6 s more."
       zh: "这个 key 本该已经到期，n2 却又给了它将近 6 秒。"
+    of: leases
     show: leases
   - until: kv(n2, '/svc/b') == ''
   - expect: now() > 12s && now() < 13500ms
+  - do: wait 20ms
   - say:
       en: "A lease of 5 s has lasted over 11 s. The TTL is a lower bound: do not rely on a key to disappear on time."
       zh: "5 秒的租约存活了 11 秒多。TTL 只是下限，不要指望 key 准时消失。"
+    of: leases
     show: leases
 challenge:
   text:
-    en: "/svc/c has a lease of 5 s, with 2 s left. Without renewing it, keep the key until it is 13 s old."
-    zh: "/svc/c 的租约为 5 秒，还剩 2 秒。不续约，让这个 key 总共存活 13 秒。"
+    en: "/svc/c has a lease of 5 s, with 2 s left. You cannot renew it, but you can crash and start members. Keep the key until the clock shows 00:14.3, when it is 13 s old."
+    zh: "/svc/c 的租约为 5 秒，还剩 2 秒。不能续约，但可以让节点宕机和启动。请让这个 key 保留到时钟显示 00:14.3，即总共存活 13 秒。"
   why:
     en: "Only a leader expires leases, and each new leader restarts the countdown. A cluster with no stable leader keeps the keys of dead clients."
     zh: "只有 Leader 会让租约过期，而每个新 Leader 都会重新计时。Leader 不稳定时，已崩溃的客户端留下的 key 就一直不会消失。"

@@ -19,10 +19,12 @@ steps:
   - say:
       en: "The store is at revision 6, and keeps all four versions of cfg. History grows with every write, until it is compacted."
       zh: "存储处于 revision 6，cfg 的 4 个版本都还在。不做压缩，历史就会随着写入不断增长。"
+    of: keys
     show: keys
   - ask:
       en: "Which of these still works after `compaction 5`?"
       zh: "执行 `compaction 5` 之后，下面哪条命令还能成功？"
+    of: keys
     show: keys
     answers:
       - text: {en: "`get cfg --rev=4`", zh: "`get cfg --rev=4`"}
@@ -44,8 +46,9 @@ steps:
       - compacted(n1) == 5 && rev(n1) == 6
       - "error(g4) == 'etcdserver: mvcc: required revision has been compacted'"
       - prints(g5) == 'cfg v3' && prints(go) == 'old x' && prints(w) == ''
+  - do: wait 20ms
   - say:
-      en: "The read at revision 4 and the watch from 2 both fail: “required revision has been compacted”. Retrying will never help."
+      en: "The read at revision 4 fails with “required revision has been compacted”, as a watch from 2 does. Retrying will never help."
       zh: "读 revision 4 和从 revision 2 开始的 watch 都失败了：required revision has been compacted。原样重试永远不会成功。"
     show: {view: inspector, command: g4}
   - do:
@@ -59,6 +62,7 @@ steps:
   - say:
       en: "To recover, the client reads the current state, at revision 6, and watches from 7. Kubernetes calls this a relist."
       zh: "恢复的办法：先读取当前状态（revision 6），再从 7 开始 watch。Kubernetes 把这一步叫作 relist。"
+    of: watches
     show: watches
 challenge:
   text:
@@ -67,6 +71,7 @@ challenge:
   why:
     en: "The client's relist returns the latest value, without any error. So write clients that act on the current state, not on having seen every event."
     zh: "客户端 relist 时只会读到最新值，而且没有任何报错。所以客户端应当依据当前状态行事，不能假定自己见过每个事件。"
+  show: keys
   steps:
     - until: leader() == n1 && commit(n1) >= 1
     - do: [n1$ put cfg v1, wait 20ms]

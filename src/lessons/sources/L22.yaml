@@ -1,7 +1,7 @@
 title: {en: "Replacing a member: remove it first", zh: "替换故障节点：先移除，再添加"}
 chapter: 6
 minutes: 7
-look: {en: "Count the voters, and the dots of the quorum.", zh: "留意投票节点的个数，以及表示多数派的圆点。"}
+look: {en: "Count the voters: a quorum is more than half of them.", zh: "留意投票节点的个数：多数派是其中的一半以上。"}
 scenario: {electionTimeouts: {1: [10], 2: [14], 3: [18], 4: [19]}}
 steps:
   # etcd accepts a membership change only from a member that has been connected to its peers for 5 s.
@@ -18,8 +18,8 @@ steps:
   - do: wait 100ms
   - expect: 'error(early) == "etcdserver: unhealthy cluster" && voters() == 3'
   - say:
-      en: "etcd refuses: “etcdserver: unhealthy cluster”. To see what this check prevents, we restart n3, wait a few seconds, and add n4 again."
-      zh: "etcd 拒绝了：etcdserver: unhealthy cluster。这项检查在防什么？我们重启 n3，等几秒后再添加一次 n4。"
+      en: "etcd refuses: “etcdserver: unhealthy cluster”. To see what this check prevents, we restart n3, wait the 5 s that etcd requires, and add n4 again."
+      zh: "etcd 拒绝了：etcdserver: unhealthy cluster。这项检查在防什么？我们重启 n3，等够 etcd 要求的 5 秒，再添加一次 n4。"
     of: n1
   - do:
       - start n3
@@ -49,7 +49,7 @@ steps:
   - say:
       en: "The put failed, and so did `member remove`: it needs the quorum that is missing. Unless n3 or n4 starts, only disaster recovery is left."
       zh: "put 失败了，`member remove` 也失败了，因为它同样需要多数派。除非 n3 或 n4 能启动，否则只能做灾难恢复。"
-    of: needed
+    of: stage
   - scene: {}
   - until: leader() == n1 && since() >= 6500ms
   - say:
@@ -94,11 +94,11 @@ steps:
   - say:
       en: "n1 and n4 committed a put without n2: the cluster has survived a second failure. Remove, add a learner, promote: the quorum never rose above two."
       zh: "没有 n2，n1 和 n4 照样提交了写入：集群挺过了第二次故障。先移除，再添加 Learner，最后提升，多数派始终是 2 个。"
-    of: needed
+    of: stage
 challenge:
   text:
-    en: "Grow the cluster from three to five running voters. At every moment it must be able to lose one voter and keep its quorum."
-    zh: "把集群从 3 个投票节点扩到 5 个，并且全部在运行。任何时刻都要能容忍一个投票节点故障。"
+    en: "Grow the cluster from three to five running voters. At every moment it must be able to lose one voter and keep its quorum. The members' menus can add and promote members."
+    zh: "把集群从 3 个投票节点扩到 5 个，并且全部在运行。任何时刻都要能容忍一个投票节点故障。在节点的菜单里可以添加和提升节点。"
   why:
     en: "Four voters need three, so the fourth had to be running before it counted. A learner makes that possible."
     zh: "4 个投票节点需要 3 票，所以第 4 个必须先运行起来，再计入多数派。Learner 正是为此设计的。"

@@ -5,8 +5,8 @@ scenario: {snapshotCount: 5, catchUpEntries: 2, electionTimeouts: {1: [10], 2: [
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
-      en: "A member compacts its Raft log after each snapshot. etcd retains 5,000 entries for slow followers; this cluster retains 2. Now n3 is isolated, and k is written nine times."
-      zh: "节点每生成一次快照，就会压缩 Raft 日志。etcd 默认为慢节点保留 5000 个条目，这里只保留 2 个。现在隔离 n3，再对 k 写入 9 次。"
+      en: "Each member compacts its own Raft log after a snapshot. etcd retains 5,000 entries for slow followers; this cluster retains 2. Now n3 is isolated, and k is written nine times."
+      zh: "每个节点生成快照后，都会压缩自己的 Raft 日志。etcd 默认为慢节点保留 5000 个条目，这里只保留 2 个。现在隔离 n3，再对 k 写入 9 次。"
     of: log
   - do:
       - isolate n3
@@ -32,6 +32,7 @@ steps:
   - say:
       en: "n1 sent InstallSnapshot (MsgSnap), and n3 replaced its store and its log with it. n3 has k=9 without ever receiving the nine entries."
       zh: "n1 发送了 InstallSnapshot（MsgSnap），n3 用它替换了自己的存储和日志。n3 没有收到那 9 个条目，却已经有了 k=9。"
+    of: memberLog
     show: {view: memberLog, member: n3, line: restored snapshot}
   - ask:
       en: "The first put, k=1, had revision 2. What does `get k --rev=2` return at n3?"
@@ -52,11 +53,12 @@ steps:
   - say:
       en: "n3 returned k=1. Compacting the Raft log leaves the store's history intact. Only `etcdctl compaction` or auto-compaction discards old revisions."
       zh: "n3 返回了 k=1。压缩 Raft 日志不影响存储里的历史版本；只有 `etcdctl compaction` 或自动压缩才会丢弃旧的 revision。"
+    of: keys
     show: {view: keys, member: n3}
 challenge:
   text:
-    en: "n3 is down, and the leader has discarded the entry that it needs next. Bring n3 up to date without a snapshot."
-    zh: "n3 已宕机，它接下来需要的条目已被 Leader 丢弃。请不用快照，让 n3 追上日志。"
+    en: "n3 is down, and the leader has discarded the entry that it needs next. Bring n3 up to date without a snapshot. A member's menu can start it, or transfer leadership to it."
+    zh: "n3 已宕机，它接下来需要的条目已被 Leader 丢弃。请不用快照，让 n3 追上日志。在节点的菜单里可以启动它，或把 Leader 转移给它。"
   why:
     en: "Each member compacts its own log, at its own time. n2 still had the entries, so as the leader it could send them."
     zh: "各节点独立压缩自己的日志，时机不一定相同。n2 还留着那些条目，它成为 Leader 后就能直接发送。"
@@ -83,7 +85,7 @@ challenge:
     - en: "Compare where the logs of n1 and n2 begin with where n3's ends."
       zh: "比较一下：n1 和 n2 的日志各从哪里开始，n3 的日志到哪里结束？"
     - en: "Only the leader sends entries. Transfer leadership to n2 before you start n3."
-      zh: "只有 Leader 会发送日志。先把 Leader 转移给 n2，再启动 n3。"
+      zh: "只有 Leader 会发送条目。先把 Leader 转移给 n2，再启动 n3。"
   solution:
     - do: m = n1$ move-leader $n2
     - until: ok(m)

@@ -51,8 +51,8 @@ challenge:
       zh: "锁其实是一组排队的 key：`get /locks/billing/ --prefix --keys-only --sort-by=CREATE`，最早创建的那个持有锁。"
     - en: "Each key ends in the ID of its owner’s lease. `lease timetolive ID --keys` shows whose it is, and how long you would have to wait."
       zh: "每个 key 都以其租约 ID 结尾。`lease timetolive ID --keys` 可以看出它属于谁、还要等多久才过期。"
-    - en: "Run `lease revoke ID` with the ID at the end of the oldest key."
-      zh: "用最早那个 key 末尾的 ID 执行 `lease revoke ID`。"
+    - en: "The oldest key under `/locks/billing/` ends in an ID. Run `lease revoke ID` with it."
+      zh: "用 `/locks/billing/` 下最早那个 key 末尾的 ID 执行 `lease revoke ID`。"
   solution:
     - do: [n1$ lease revoke $holder, wait 500ms]
   temptation:

@@ -36,8 +36,8 @@ challenge:
       zh: "n1 的日志里有“leader is overloaded likely from slow disk”。用 `curl -s n1:2379/metrics | grep wal_fsync` 确认，并与 n2 对比。"
     - en: "First take the leadership away: at n1’s prompt, run `move-leader ID` with n2’s ID from `member list`."
       zh: "先把 Leader 转走：用 `member list` 查到 n2 的 ID，在 n1 的终端执行 `move-leader ID`。"
-    - en: "Then run `export ETCDCTL_ENDPOINTS=n2:2379`, `member remove ID` with n1’s ID, and `member add n4 --peer-urls=http://n4:2380`."
-      zh: "然后执行 `export ETCDCTL_ENDPOINTS=n2:2379`，用 n1 的 ID 执行 `member remove ID`，再执行 `member add n4 --peer-urls=http://n4:2380`。"
+    - en: "Once n2 leads, replace n1: run `export ETCDCTL_ENDPOINTS=n2:2379`, `member remove ID` with n1’s ID, and `member add n4 --peer-urls=http://n4:2380`."
+      zh: "n2 成为 Leader 后再替换 n1：执行 `export ETCDCTL_ENDPOINTS=n2:2379`，用 n1 的 ID 执行 `member remove ID`，再执行 `member add n4 --peer-urls=http://n4:2380`。"
   solution:
     - do: m = n1$ move-leader $n2
     - until: ok(m)

@@ -8,6 +8,7 @@ steps:
   - say:
       en: "n3 is about to be isolated. Two writes follow, and the AppendEntries with the first is delayed on its way to n2."
       zh: "n3 即将被隔离。接着有两条写入，其中第一条的 AppendEntries 在发往 n2 的途中被延迟。"
+    of: stage
   - do:
       - isolate n3
       - reorder 1>2 400ms

@@ -29,3 +29,4 @@ steps:
   - say:
       en: "The read finds no x. Raft lost nothing that was committed, but the client was told more than Raft had guaranteed."
       zh: "读不到 x。Raft 没有丢失任何已提交的条目，是服务端过早地向客户端做了保证。"
+    of: stage

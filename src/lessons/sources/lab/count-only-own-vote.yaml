@@ -8,6 +8,7 @@ steps:
   - say:
       en: "The election timers of n2 and n3 are about to fire together. Each will take its own vote as enough."
       zh: "n2 和 n3 即将同时选举超时，它们都认为有自己这一票就够了。"
+    of: stage
   - do: timeout n2,n3
   - until: leaders() == 2
   - do: wait 100ms
@@ -15,6 +16,7 @@ steps:
   - say:
       en: "Both lead term 1, so neither makes the other step down. Now each gets a write."
       zh: "两者都是任期 1 的 Leader，谁也无法让对方退位。现在分别向它们写入。"
+    of: stage
   - do:
       - a = n3$ put x A
       - wait 5ms

@@ -6,6 +6,7 @@ steps:
   - say:
       en: "n2 and n3 are about to lose their link, so either needs n1's vote to win."
       zh: "n2 与 n3 之间的链路即将断开，它们都要靠 n1 的一票才能当选。"
+    of: stage
   - do: cut 2-3
   - until: role(n2) == leader
   - do:
@@ -26,3 +27,4 @@ steps:
   - say:
       en: "n1 voted again in term 1, this time for n3. One term now has two leaders."
       zh: "n1 在任期 1 又投了一票，这次投给了 n3。同一任期出现了两个 Leader。"
+    of: stage

@@ -8,6 +8,7 @@ steps:
   - say:
       en: "Four members are about to be partitioned two and two. Each half will count as a quorum."
       zh: "4 个节点即将被分成 2 + 2，每一半都会被当成多数派。"
+    of: stage
   - do:
       - split 1,2 | 3,4
       - a = n1$ put x left

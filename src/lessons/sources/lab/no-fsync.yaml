@@ -8,6 +8,7 @@ steps:
   - say:
       en: "n3 is about to be isolated. n1 and n2 will acknowledge a write that is only in their page caches."
       zh: "n3 即将被隔离。接下来的写入只进了 n1、n2 的页缓存，它们就会确认。"
+    of: stage
   - do:
       - isolate n3
       - w = n1$ put x 1

@@ -19,6 +19,7 @@ steps:
   - say:
       en: "For n1 the voters are now n1, n2 and n4. The partition came before n2 and n3 learned of the commit, so they still use n1, n2 and n3."
       zh: "对 n1 来说，投票节点已是 n1、n2、n4。n2、n3 还没得知变更已提交就发生了分区，仍然使用 n1、n2、n3。"
+    of: stage
   - do: w = n1$ put x 1
   - until: ok(w)
   - until: role(n2) == leader

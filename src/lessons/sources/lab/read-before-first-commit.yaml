@@ -10,6 +10,7 @@ steps:
   - say:
       en: "x is old. n1 will commit x=new with n2, and crash before n2 learns of the commit."
       zh: "x 的值是 old。n1 将靠 n2 提交 x=new，但 n2 还没得知提交，n1 就宕机了。"
+    of: stage
   - do:
       - isolate n3
       - new = n1$ put x new

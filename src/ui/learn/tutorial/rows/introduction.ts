@@ -125,12 +125,20 @@ export const INTRODUCTION: readonly Section[] = [
   section('etcd and Raft', 'etcd与Raft的关系', [
     {
       claim: bilingual('Raft is a strongly consistent log replication algorithm', 'Raft 是强一致的日志复制算法'),
-      task: bilingual('Read from an isolated member in two ways.', '用两种方式读取一个被隔离的节点。'),
-      correction: bilingual(
-        'Raft keeps the log consistent. Reading the latest value also needs ReadIndex.',
-        'Raft 保证的是日志一致；要读到最新值，还需要 ReadIndex。',
+      task: bilingual(
+        'Run the commands: one write goes to n1, the other to n2. In the Raft log, every member has both, in the same order.',
+        '依次执行命令：一次写入发给 n1，另一次发给 n2。在 Raft 日志中，每个节点都有这两次写入，顺序也相同。',
       ),
-      opens: lesson('L14', 'n3 was isolated before'),
+      correction: bilingual(
+        'Raft keeps the logs consistent, but a member can lag behind. So by default, a read first checks with the leader.',
+        'Raft 保证的是日志一致，但节点可能暂时落后，所以读请求默认要先向 Leader 确认。',
+      ),
+      opens: page({
+        scenario: LEAN,
+        commands: inFirstSession('put name etcd', 'put name raft --endpoints=n2:2379'),
+        showsLog: true,
+      }),
+      related: 'L14',
     },
     {
       claim: bilingual('etcd is a distributed key-value store', 'etcd 是分布式 KV 存储'),

@@ -49,7 +49,7 @@ export const RAFT: readonly Section[] = [
         'Paused in the middle of a put: only n1 has the entry, and the client is still waiting. Press Play.',
         '写入进行到一半时暂停：只有 n1 有这个条目，客户端还在等待。点“播放”继续。',
       ),
-      opens: page({ scenario: SLOW_N3, puts: NAME, pausedAfterMs: 8 }),
+      opens: page({ scenario: SLOW_N3, puts: NAME, pausedAfterMs: 8, showsLog: true }),
     },
     {
       claim: bilingual(
@@ -62,9 +62,9 @@ export const RAFT: readonly Section[] = [
       ),
       correction: bilingual(
         'A leader commits by counting replicas only for entries of its own term.',
-        '只有当前任期的日志，Leader 才能按副本数提交。',
+        '只有当前任期的条目，Leader 才能按副本数提交。',
       ),
-      opens: page({ scenario: SLOW_N3, puts: NAME, pausedAfterMs: 23.5 }),
+      opens: page({ scenario: SLOW_N3, puts: NAME, pausedAfterMs: 23.5, showsLog: true }),
       related: 'L10',
     },
     {
@@ -85,8 +85,8 @@ export const RAFT: readonly Section[] = [
     {
       claim: bilingual('So Raft commits in two phases', '所以 Raft 是两步提交'),
       task: bilingual(
-        'Both phases are over, and every member has applied the entry.',
-        '两个阶段都已结束，每个节点都应用了这个条目。',
+        'The sequence diagram shows both phases: n1 sends the entry, and later its commit index.',
+        '时序图里能看到两个阶段：n1 先发送条目，之后再同步 commit index。',
       ),
       correction: bilingual(
         'It is not two-phase commit (2PC): followers cannot veto, and the leader does not wait for the second phase.',
@@ -97,10 +97,10 @@ export const RAFT: readonly Section[] = [
   ]),
   section('Log format', '日志格式', [
     {
-      claim: bilingual('Five nodes, whose log entries each have a term and a command', '5 个节点的日志，每条都带有任期和命令'),
+      claim: bilingual('Five nodes, whose log entries each have a term and a command', '5 个节点的日志，每个条目都带有任期和命令'),
       task: bilingual(
         'In the Raft log, each row is a member and each column an index. A cell’s colour and number are its term. Run the put to append an entry.',
-        'Raft 日志中每行是一个节点，每列是一个索引；格子的颜色和数字表示任期。执行 put，再追加一条。',
+        'Raft 日志中每行是一个节点，每列是一个索引；格子的颜色和数字表示任期。执行 put，再追加一个条目。',
       ),
       opens: page({ scenario: { ...LEAN, members: 5 }, puts: NAME, commands: inFirstSession('put name raft'), showsLog: true }),
     },
@@ -110,15 +110,15 @@ export const RAFT: readonly Section[] = [
       claim: bilingual('Replication: all logs eventually match', '日志复制：序列最终一致'),
       task: bilingual(
         'n3’s log is three entries short. Answer the question, and watch it catch up.',
-        'n3 的日志少了 3 条。先回答问题，再看它如何追上。',
+        'n3 的日志少了 3 个条目。先回答问题，再看它如何追上。',
       ),
       opens: lesson('L03', 'n3 has missed entries'),
     },
     {
       claim: bilingual('Term: each new leader has a higher term', '任期：每个新 Leader 的任期都更大'),
       task: bilingual(
-        'n1 led term 1 and crashed. Its successor n2 was elected in term 2.',
-        'n1 是任期 1 的 Leader；它宕机后，n2 在任期 2 当选。',
+        'n1 led term 1 and crashed. The timeline shows that its successor n2 was elected in term 2.',
+        'n1 是任期 1 的 Leader；从时间线上可以看到，它宕机后，n2 在任期 2 当选。',
       ),
       correction: bilingual(
         'A term can also end without a leader, after a split vote.',
@@ -130,11 +130,11 @@ export const RAFT: readonly Section[] = [
       claim: bilingual('Index: the position in the log', '日志索引：在日志中的位置'),
       task: bilingual(
         'In the Raft log, the put of name has index 9. Run the command: its revision is 2.',
-        '在 Raft 日志中，写入 name 的那条索引是 9。执行命令可以看到，它的 revision 是 2。',
+        '在 Raft 日志中，写入 name 的条目索引是 9。执行命令可以看到，它的 revision 是 2。',
       ),
       correction: bilingual(
         'The index is not the revision: the log also has entries that change no key.',
-        '日志索引不等于 revision：有些日志不修改任何 key。',
+        '日志索引不等于 revision：有些条目不修改任何 key。',
       ),
       opens: page({
         puts: NAME,
@@ -148,8 +148,8 @@ export const RAFT: readonly Section[] = [
     {
       claim: bilingual('Followers may have missing or extra entries', 'Follower 的日志可能缺少或多出条目'),
       task: bilingual(
-        'Compare each log with n1’s: some are shorter, some longer, some have other terms. Press Play: n1 is elected and makes them match.',
-        '对比各节点与 n1 的日志：有的缺，有的多，有的任期不同。点“播放”，n1 当选后会让它们一致。',
+        'Compare each log with n1’s: shorter, longer, or with other terms (i4=t2 stands for index 4, term 2). Press Play: n1 is elected and makes them match.',
+        '对比各节点与 n1 的日志：有的缺，有的多，有的任期不同（i4=t2 表示索引 4、任期 2）。点“播放”，n1 当选后会让它们一致。',
       ),
       opens: scene('figure7', { showsLog: true }),
     },
@@ -187,10 +187,10 @@ export const RAFT: readonly Section[] = [
   ]),
   section('An example', 'Raft 工作示例', [
     {
-      claim: bilingual('The leader changes while entries are uncommitted', '日志尚未提交时 Leader 发生更替'),
+      claim: bilingual('The leader changes while entries are uncommitted', '条目尚未提交时 Leader 发生更替'),
       task: bilingual(
-        'Five members rebuild Figure 8 of the Raft paper, stages (b) to (e). Watch index 2 in the Raft log.',
-        '用 5 个节点重现 Raft 论文图 8 的 (b) 到 (e) 几个阶段。请留意 Raft 日志的索引 2。',
+        'Two former leaders left different entries at index 2 of the Raft log. Follow the steps to see which one survives.',
+        '前两任 Leader 在 Raft 日志的索引 2 留下了不同的条目。跟着步骤往下看，哪一个会保留下来？',
       ),
       opens: lesson('L10', 'replicated entry 2 only to n2'),
     },
