@@ -10,7 +10,7 @@ steps:
   - say:
       en: "A single member has just started for the first time, as a follower in term 1. Before any election, it has written one Raft log entry, which adds n1 to the cluster."
       zh: "单节点 etcd 刚刚首次启动，是任期 1 的 Follower。还没有选举，它就已写入一个日志条目：把 n1 加入集群。"
-    of: memberLog
+    of: log
     show: {view: memberLog, member: n1, line: became follower at term 1}
   - ask:
       en: "n1 is a follower, and there is no leader. In which term will it become the leader?"
@@ -66,7 +66,7 @@ steps:
   - say:
       en: "Four commands added two entries. The store's revision went from 1 to 3: it counts changes to keys, not log entries."
       zh: "4 条命令新增了 2 个条目。存储的 revision 从 1 变成 3：它统计的是 key 的变更次数，不是日志条目数。"
-    of: keys
+    of: log
     show: {view: keys, member: n1}
 challenge:
   text:

@@ -16,7 +16,7 @@ steps:
   - say:
       en: "`lease keep-alive --once ID` has reset the countdown to 5 s. It changed only the leader's memory: the log has no new entry."
       zh: "续约（`lease keep-alive --once ID`）把倒计时重置为 5 秒。它只改动 Leader 的内存，日志里没有新增条目。"
-    of: leases
+    of: log
     show: leases
   - do: wait 3950ms
   - expect: all(n => kv(n, '/svc/a') == up)
