@@ -182,6 +182,7 @@ function refresh(frameBuilder: FrameBuilder): void {
     flights: listOf(fold.flights, frame.flights),
     calls: listOf(fold.calls, frame.calls),
     failedCalls: fold.failedCalls,
+    lastCalls: fold.lastCalls,
     highestCommitIndex: fold.highestCommitIndex,
     committed:
       fold.committed.end === frame.committed.end && fold.newCluster === frame.newCluster

@@ -5,7 +5,7 @@
 import { firstWhere } from '../base/index.ts';
 import { isFailedStart, isWorkloadCall, presetPut, WORKLOAD_KEY_PREFIX } from '../sim/index.ts';
 import { reaches } from './availability/index.ts';
-import { entryText } from './frame/entryTexts.ts';
+import { entryTextOn, entryText } from './frame/entryTexts.ts';
 import type { CallFrame, Fill, Frame, MemberFrame } from './frame/frame.ts';
 import { logEnd, logTerm, topLeader } from './frame/lookup.ts';
 import { freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
@@ -174,6 +174,23 @@ export function appliedValue(frame: Frame, member: MemberFrame, key: string): Ap
   return own !== undefined && own.index >= inSnapshot.index ? { value: own.value, index: own.index } : inSnapshot;
 }
 
+/** Whether another member has applied a later write of the key, even one of the same value. */
+export function isOutdated(frame: Frame, member: MemberFrame, key: string): boolean {
+  if (member.former !== undefined) return false;
+  const applied = Math.max(...frame.members.map((other) => (other.former === undefined ? other.appliedIndex : 0)));
+  return valueAtIndex(frame, member, applied, key).index > appliedValue(frame, member, key).index;
+}
+
+/** The value of the latest put of a key in the part of a member's log that it does not know to be committed. */
+export function uncommittedPut(frame: Frame, member: MemberFrame, key: string): string | undefined {
+  const end = logEnd(member.log);
+  for (let index = end; index > Math.max(member.commitIndex, member.appliedIndex, end - LOOK_BACK); index--) {
+    const text = entryTextOn(member.former?.texts ?? frame.texts, logTerm(member.log, index), index, member.ordinal);
+    if (text?.kind === 'put' && text.key === key) return text.value;
+  }
+  return undefined;
+}
+
 /** A key's last change up to an applied index. Applied entries never change (Raft §5.4.3). */
 function valueAtIndex({ changes, initialStore }: Frame, { former }: MemberFrame, appliedIndex: number, key: string): AppliedValue {
   const ofKey = (former?.changes ?? changes).get(key) ?? [];
@@ -204,13 +221,28 @@ export function recentlyHeard(
     });
 }
 
-/** The call that is labelled on the stage: the latest open or just ended call, other than a watch. */
-export function labelledCall(frame: Frame): CallFrame | undefined {
-  for (let i = frame.calls.length - 1; i >= 0; i--) {
-    const call = frame.calls[i];
-    if (call !== undefined && call.kind !== 'watch') return call;
-  }
-  return undefined;
+/** How long the stage shows a result if its client sends no other request, µs. */
+const RESULT_DURATION = 30_000_000;
+
+/**
+ * One call for each client of a member: its newest, which may have ended, or an older one that is still open. Requests come before
+ * watches and the workload, open ones before ended ones, and newer before older.
+ *
+ * @param exampleCalls the number of initial calls that the page made itself, whose results do not stay
+ */
+export function clientCalls(frame: Frame, ordinal: number, exampleCalls: number): readonly CallFrame[] {
+  const ended = Object.values(frame.lastCalls ?? {}).flatMap((call) =>
+    call !== undefined && call.id > exampleCalls && frame.time < call.endedAt + RESULT_DURATION ? [call] : [],
+  );
+  const calls = [...ended, ...frame.calls];
+  const rankOf = ({ id, kind, state }: CallFrame) => (isWorkloadCall(id) ? 3 : kind === 'watch' ? 2 : state === 'open' ? 0 : 1);
+  const isReplaced = (call: CallFrame) =>
+    call.state !== 'open' && !isWorkloadCall(call.id) && calls.some(({ client, id }) => client === call.client && id > call.id);
+  const byClient = new Map<number, CallFrame>();
+  const own = calls.filter((call) => call.member === ordinal && !isReplaced(call));
+  for (const call of own.sort((a, b) => rankOf(a) - rankOf(b) || b.id - a.id))
+    if (!byClient.has(call.client)) byClient.set(call.client, call);
+  return [...byClient.values()];
 }
 
 /** Why an action is unavailable, as a message key. */

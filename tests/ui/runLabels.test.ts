@@ -7,7 +7,7 @@ import { ENGLISH } from '../../src/i18n/index.ts';
 import { loadLabRun } from '../../src/lessons/index.ts';
 import { type Action, callLabel, callText, freshScenario, SECOND, withSwitches } from '../../src/sim/index.ts';
 import { firstDifference, frameDifferences } from '../../src/ui/features/compare/runDifferences.ts';
-import { describeCallState } from '../../src/ui/regions/stage/canvas/CallLabel.tsx';
+import { describeCallState } from '../../src/ui/regions/stage/members/ClientLabel.tsx';
 import { bandLeaderAt, formatCallFrame, logEnd } from '../../src/view/index.ts';
 import { savedRunSetup } from '../../src/workers/shared/runSetup.ts';
 import { createSceneRun, openInlineRun, put } from './inlineRun.ts';
@@ -29,14 +29,14 @@ const get = (key: string, options: Partial<RangeRequest> = {}): RangeRequest => 
 const PREFIX = { rangeEnd: prefixEnd('/') };
 
 it.each([
-  [get('/a'), 'get /a', 'n1 returns /a=new'],
-  [get('/a', { revision: 2 }), 'get /a --rev=2', 'n1 returns /a=old'],
-  [get('/c', { serializable: true }), 'get /c --consistency=s', 'n1 returns no key'],
-  [get('/', PREFIX), 'get / --prefix', 'n1 returns 2 keys'],
-  [get('/', { ...PREFIX, countOnly: true }), 'get / --prefix --count-only', 'n1 returns 2 keys'],
-  [get('/', { ...PREFIX, limit: 1, sortOrder: 'descend' }), 'get / --prefix --limit=1 --order=DESCEND', 'n1 returns /b=x'],
-  [get('/a', { rangeEnd: '/ab', keysOnly: true }), 'get /a /ab --keys-only', 'n1 returns 1 key'],
-  [{ type: 'deleteRange', key: '/a', rangeEnd: '\0', prevKv: false }, 'del /a --from-key', 'n1 returns OK'],
+  [get('/a'), 'get /a', 'new'],
+  [get('/a', { revision: 2 }), 'get /a --rev=2', 'old'],
+  [get('/c', { serializable: true }), 'get /c --consistency=s', 'no key'],
+  [get('/', PREFIX), 'get / --prefix', '2 keys'],
+  [get('/', { ...PREFIX, countOnly: true }), 'get / --prefix --count-only', '2 keys'],
+  [get('/', { ...PREFIX, limit: 1, sortOrder: 'descend' }), 'get / --prefix --limit=1 --order=DESCEND', '/b=x'],
+  [get('/a', { rangeEnd: '/ab', keysOnly: true }), 'get /a /ab --keys-only', '1 key'],
+  [{ type: 'deleteRange', key: '/a', rangeEnd: '\0', prevKv: false }, 'del /a --from-key', 'OK'],
 ] satisfies [ApiRequest, string, string][])('labels a call with its flags and its result: %#', (request, label, result) => {
   const call = { ...put(4, 1, '', ''), request, text: callText(request) } as Action; // `put` returns a call
   const actions = [put(1, 1, '/a', 'old'), put(2, 1, '/a', 'new'), put(3, 1, '/b', 'x'), call];
@@ -46,7 +46,7 @@ it.each([
   const shown = frame.calls.filter(({ id }) => id === 4);
   expect(shown.map((each) => formatCallFrame(each))).toEqual([label]);
   expect(run.timeline().events.at(-1)?.text).toBe(label);
-  expect(shown.map((each) => describeCallState(frame, each, ENGLISH.stage, false, run.recording().reads.get(4)))).toEqual([result]);
+  expect(shown.map((each) => describeCallState(frame, each, ENGLISH.stage, run.recording().reads.get(4)))).toEqual([result]);
 });
 
 it('keeps a text that was given to a call', () => {

@@ -11,7 +11,7 @@ import { createSettings } from '../../src/ui/core/stores/settings.ts';
 import { describeRepair } from '../../src/ui/regions/log/describeRepair.ts';
 import { describeCell } from '../../src/ui/regions/log/LogCell.tsx';
 import { FactCard } from '../../src/ui/regions/quorum/QuorumStatus.tsx';
-import { describeCallState } from '../../src/ui/regions/stage/canvas/CallLabel.tsx';
+import { describeCallState } from '../../src/ui/regions/stage/members/ClientLabel.tsx';
 import { memberView, roleLabel } from '../../src/ui/regions/stage/members/memberView.ts';
 import { type MemberMenuContext, memberMenuItems } from '../../src/ui/regions/stage/menus/menuItems.ts';
 import { StageA11y } from '../../src/ui/regions/stage/StageA11y.tsx';
@@ -63,7 +63,7 @@ const PLACES = {
     textsIn(renderToStaticMarkup(<StageTexts frame={frame} messages={messages} />), /<li[ >].*?<\/li>/g),
   call: (frame: Frame, messages: Messages) =>
     frame.calls.flatMap((call) =>
-      call.answer === undefined ? [] : `Call ${call.id}: ${describeCallState(frame, call, messages.stage, false)}`,
+      call.answer === undefined ? [] : `Call ${call.id}: ${describeCallState(frame, call, messages.stage)}`,
     ),
   menu: (frame: Frame, messages: Messages) => frame.members.filter(isPresent).flatMap((member) => menuOf(frame, messages, member)),
   refusal: (frame: Frame, messages: Messages) =>

@@ -154,8 +154,6 @@ export const stage = {
   notBefore: (clock: string) => `Available from ${clock}, 5 s after the members connected`,
   memberActions: (name: string) => `Actions for ${name}`,
 
-  split: (sides: string) => `partition ${sides}`,
-  wall: 'partition',
   removeWall: (sides: string) => `Heal partition ${sides}`,
   /** Label of one side of a partition. `elect`: it has a quorum but no leader yet. */
   groupAbility: { commit: 'can commit', elect: 'can elect', none: 'cannot commit', uncertain: 'uncertain' },
@@ -164,17 +162,11 @@ export const stage = {
 
   /** Shown below a request that the page sent as an example. */
   example: 'example data',
-  sentTo: (name: string) => `sent to ${name}`,
-  waitsAt: (name: string) => `waiting at ${name}`,
-  /** `isUp`: the member is still running. */
-  answeredBy: (name: string, isUp: boolean) => `${name} ${isUp ? 'returns' : 'returned'} OK`,
-  respondedBy: (name: string, isUp: boolean) => `${name} ${isUp ? 'responds' : 'responded'}`,
-  /** @param read `key=value`, or a number of keys */
-  readAt: (name: string, isUp: boolean, read: string | number) =>
-    `${name} ${isUp ? 'returns' : 'returned'} ${typeof read === 'string' ? read : read === 0 ? 'no key' : plural(read, 'key')}`,
-  /** For a txn whose compare failed; etcdctl prints the same word. */
-  compareFailedAt: (name: string, isUp: boolean) => `${name} ${isUp ? 'returns' : 'returned'} FAILURE`,
-  refusedBy: (name: string, isUp: boolean) => `${name} ${isUp ? 'returns' : 'returned'} an error`,
+  workload: 'workload',
+  result: { watching: 'watching', keys: (count: number) => (count === 0 ? 'no key' : plural(count, 'key')) },
+  /** After a member's value, if a later write of the key has been committed. */
+  oldValue: 'old',
+  noValue: 'not set',
 
   cutHint: 'click to cut',
   partitionHint: 'drag to partition',

@@ -135,22 +135,16 @@ export const stage: typeof english = {
   notBefore: (clock) => `${clock} 起可用（节点需连接满 5 秒）`,
   memberActions: (name) => `${name} 的操作`,
 
-  split: (sides) => `分区 ${sides}`,
-  wall: '分区线',
   removeWall: (sides) => `修复分区 ${sides}`,
   groupAbility: { commit: '可写入', elect: '可选主', none: '不可写入', uncertain: '不确定' },
   island: (label, names, reached, needed, power) =>
     `分区 ${label}：${names}；需要 ${needed} 个投票节点，现有 ${reached} 个，${{ commit: '可写入', elect: '可选主', none: '不可写入', uncertain: '能否写入不确定' }[power]}`,
 
   example: '示例数据',
-  sentTo: (name) => `发往 ${name}`,
-  waitsAt: (name) => `等待 ${name} 响应`,
-  answeredBy: (name, isUp) => `${name} ${isUp ? '返回' : '已返回'} OK`,
-  respondedBy: (name) => `${name} 已响应`,
-  readAt: (name, _isUp, read) =>
-    read === 0 ? `${name} 没有查到 key` : `${name} 返回 ${typeof read === 'string' ? read : `${read} 个 key`}`,
-  compareFailedAt: (name) => `${name} 返回 FAILURE`,
-  refusedBy: (name, isUp) => `${name} ${isUp ? '返回' : '已返回'}错误`,
+  workload: '后台负载',
+  result: { watching: '监听中', keys: (count) => (count === 0 ? '没有查到 key' : `${count} 个 key`) },
+  oldValue: '旧值',
+  noValue: '不存在',
 
   cutHint: '点击切断',
   partitionHint: '拖动制造分区',

@@ -66,6 +66,8 @@ export function settleCalls(fold: Fold, time: number): void {
     if (call.state === 'open' || time < call.endedAt + CALL_LINGER_TIME) continue;
     fold.calls.delete(call.id);
     if (call.state === 'error' || call.state === 'timeout') fold.failedCalls = { ...fold.failedCalls, [call.client]: call };
+    if (!isWorkloadCall(call.id) && call.id > (fold.lastCalls?.[call.client]?.id ?? 0))
+      fold.lastCalls = { ...fold.lastCalls, [call.client]: call };
     fold.revision++;
   }
 }

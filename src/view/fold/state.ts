@@ -76,6 +76,7 @@ export interface Fold {
   readonly calls: Map<number, CallFrame>;
   /** As in `Frame`; replaced, never mutated. */
   failedCalls?: Readonly<Partial<Record<number, CallFrame>>>;
+  lastCalls?: Readonly<Partial<Record<number, CallFrame>>>;
   highestCommitIndex: number;
   /** As in `Frame`; append-only within a generation. */
   readonly committed: Chunks<number>;

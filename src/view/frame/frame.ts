@@ -215,7 +215,7 @@ export interface FlightCourse {
   readonly end: number;
 }
 
-/** One call of a client, from the prompt to the member and back. */
+/** One call of a client, to the member and back. */
 export interface CallFrame {
   /** Unique in a run. */
   readonly id: number;
@@ -348,6 +348,8 @@ export interface Frame {
   readonly calls: readonly CallFrame[];
   /** By client: its latest failed call that has left `calls`. A hint may be made a whole advance after the failure. */
   readonly failedCalls?: Readonly<Partial<Record<number, CallFrame>>> | undefined;
+  /** By client, except the workload: its latest call that has left `calls`. */
+  readonly lastCalls?: Readonly<Partial<Record<number, CallFrame>>> | undefined;
   /** The highest commit index that any member ever knew, up to the playhead. */
   readonly highestCommitIndex: number;
   /** Term of each committed entry, by index. Read with `committedTerm`. */

@@ -21,10 +21,11 @@ import { layoutStage, positionOf, type StageLayout } from '../../regions/stage/g
 import { LinkLine } from '../../regions/stage/links/LinkLine.tsx';
 import linkStyles from '../../regions/stage/links/PeerLink.module.css';
 import { LeaderMark, Name } from '../../regions/stage/members/LeaderMarkAndName.tsx';
-import { MachineBadge } from '../../regions/stage/members/MachineBadges.tsx';
+import { CatchUpBadge, MachineBadge, PausedBadge } from '../../regions/stage/members/Badges.tsx';
+import { ClientMark } from '../../regions/stage/members/ClientLabel.tsx';
 import { VoteTally } from '../../regions/stage/members/MemberLabel.tsx';
+import labelStyles from '../../regions/stage/members/MemberLabel.module.css';
 import memberStyles from '../../regions/stage/members/MemberNode.module.css';
-import { CatchUpBadge, PausedBadge } from '../../regions/stage/members/MemberNode.tsx';
 import { MemberShape, type ShapeView } from '../../regions/stage/members/MemberShape.tsx';
 import { MiniLog } from '../../regions/stage/members/MiniLog.tsx';
 import wallStyles from '../../regions/stage/walls/Walls.module.css';
@@ -33,7 +34,7 @@ import styles from './LegendSections.module.css';
 
 /** The term of all samples. */
 export const TERM = 1;
-const LAYOUT: StageLayout = { ...layoutStage(3, { width: 800, height: 600 }), radius: 20, outer: 26, small: false };
+const LAYOUT: StageLayout = { ...layoutStage(3, { width: 800, height: 600 }), radius: 20, outer: 26, small: false, fontSize: 15 };
 const FOLLOWER: ShapeView = { name: 'n1', health: 'up', membership: 'voter', role: 'follower', votes: [] };
 const GLYPH = 28;
 const LINK_LENGTH = 72;
@@ -100,6 +101,18 @@ function ArcsSample({ isLeader }: { readonly isLeader: boolean }) {
   );
 }
 
+function ValueSample({ isOld }: { readonly isOld: boolean }) {
+  const { oldValue } = useMessages().stage;
+  return (
+    <Drawing>
+      <text className={labelStyles.value} y={4} fontSize={13} textAnchor="middle" data-old={isOld}>
+        x=<tspan className={labelStyles.current}>1</tspan>
+        <tspan className={labelStyles.note}> {isOld ? oldValue : '→ 2?'}</tspan>
+      </text>
+    </Drawing>
+  );
+}
+
 const LEADER = { role: 'leader', leaderMark: 'solid' } as const;
 const PRE_CANDIDATE = { role: 'preCandidate', votes: ['granted', 'granted', 'waiting'] } as const;
 const CANDIDATE = { role: 'candidate', votes: ['granted', 'waiting', 'refused', 'unreachable'] } as const;
@@ -154,6 +167,17 @@ export const MEMBER_SAMPLES = {
       </g>
     </Drawing>
   ),
+  client: (
+    <Drawing>
+      {(['open', 'ok', 'error'] as const).map((state, i) => (
+        <g key={state} transform={`translate(${24 * i - 32} -8)`}>
+          <ClientMark state={state} />
+        </g>
+      ))}
+    </Drawing>
+  ),
+  oldValue: <ValueSample isOld />,
+  pendingValue: <ValueSample isOld={false} />,
   miniLog: (
     <Drawing>
       <g className={memberStyles.member} transform="translate(-36 -4) scale(0.65)">
@@ -216,9 +240,12 @@ function LinkSample({ cut = 'none', isLeader = false, walled = false, latencyMs,
       >
         <LinkLine cut={cut} walled={walled} length={LINK_LENGTH} showsControls={false} />
         {latencyMs !== undefined && (
-          <text className={linkStyles.delayLabel} x={LINK_LENGTH / 2} y={-5} fontSize={12}>
-            {stage.latency(latencyMs)}
-          </text>
+          <g className={linkStyles.faultLabel}>
+            <rect x={10} y={-9} width={LINK_LENGTH - 20} height={18} rx={4} />
+            <text x={LINK_LENGTH / 2} y={4} fontSize={12}>
+              {stage.latency(latencyMs)}
+            </text>
+          </g>
         )}
       </g>
       {walled && <path className={wallStyles.wall} d="M0 -16V16" />}

@@ -4,11 +4,8 @@ import { cutState, type Frame, followedKey as followedKeyOf } from '../../../vie
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState, useRun, useRunState, useScreenReaderFrame, useSelection, useStageTool } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
-import { CallLabel } from './canvas/CallLabel.tsx';
-import { ClientFaultLabels } from './canvas/ClientFaultLabels.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';
-import { useCallClick } from './canvas/useCallClick.ts';
 import { hintOnLine, hintOnLink } from './geometry/hintPositions.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box, Segment } from './geometry/primitives.ts';
@@ -16,6 +13,8 @@ import { useBox, useLayout } from './geometry/useLayout.ts';
 import { defaultWall, placeWall, wallSegment } from './geometry/wallPosition.ts';
 import { LinkLayer } from './links/LinkLayer.tsx';
 import { pendingLinkAction } from './links/linkView.ts';
+import { MemberBadges } from './members/Badges.tsx';
+import { ClientLabel } from './members/ClientLabel.tsx';
 import { FirstRunHint, useFirstRunHint } from './members/FirstRunHint.tsx';
 import { MemberLayer } from './members/MemberLayer.tsx';
 import { type Menus, useMenus } from './menus/useMenus.ts';
@@ -23,7 +22,7 @@ import styles from './Stage.module.css';
 import { StageA11y } from './StageA11y.tsx';
 import { usePartitionViews } from './walls/usePartitionViews.ts';
 import { useWallDrag } from './walls/useWallDrag.ts';
-import { DraftWall, IslandLabels, IslandLetters, IslandShading, WallGrips, Walls } from './walls/Walls.tsx';
+import { DraftWall, IslandLabels, IslandShading, WallGrips, Walls } from './walls/Walls.tsx';
 
 const NoMenus = () => undefined;
 const StageMenus = lazyComponent(() => import('./menus/StageMenus.tsx').then((module) => module.StageMenus), NoMenus);
@@ -50,14 +49,12 @@ function Cluster({ box }: { readonly box: Box }) {
   const isReady = useRunState((state) => state.phase !== 'starting');
   const mode = useStageTool((state) => state.mode);
   const selected = useSelection((state) => state.selected);
-  const isOverLink = useSelection((state) => state.hovered?.type === 'link');
   const layout = useLayout(box);
   const partitions = usePartitionViews(layout);
   const { followedKey, shownKey } = useFollowedKey();
   const menus = useMenus(layout);
   const wall = useWallDrag(layout, partitions.walls);
   const tip = useFlightTooltip(layout);
-  const calls = useCallClick(layout);
   const suggested = useSuggestedWall(layout, wall.draft !== undefined);
   const draft = wall.draft ?? suggested;
   const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
@@ -74,7 +71,6 @@ function Cluster({ box }: { readonly box: Box }) {
       onPointerDown={(event) => {
         wall.start(event);
         tip.press(event);
-        calls.press(event);
       }}
       onPointerMove={(event) => {
         wall.move(event);
@@ -85,7 +81,7 @@ function Cluster({ box }: { readonly box: Box }) {
       onPointerCancel={wall.cancel}
       onClickCapture={(event) => {
         // While a tool is active, a click targets the link and not a message on it.
-        if (!wall.swallowClick(event) && mode === 'none' && (calls.click() || tip.click())) event.stopPropagation();
+        if (!wall.swallowClick(event) && mode === 'none' && tip.click()) event.stopPropagation();
       }}
       onClick={(event) => {
         if (event.target instanceof Element && event.target.closest('[role=button],button,[role=menu],[role=toolbar]') === null) {
@@ -112,6 +108,7 @@ function Cluster({ box }: { readonly box: Box }) {
           isDrawing={wall.draft !== undefined}
           shaded={partitions.shadedMembers}
           walls={partitions.walls}
+          captions={partitions.captions}
         >
           {draft !== undefined && <DraftWall segment={draft} state={wall.draft === undefined ? 'suggested' : 'drawn'} />}
           <PendingWalls layout={layout} />
@@ -123,17 +120,20 @@ function Cluster({ box }: { readonly box: Box }) {
             followedKey={shownKey}
             shaded={partitions.shadedMembers}
           />
+          <g className={styles.members}>
+            {layout.members.map((position) => (
+              <ClientLabel key={position.ordinal} position={position} layout={layout} />
+            ))}
+          </g>
         </LinkLayer>
       </svg>
       <StageCanvas className={styles.canvas} layout={layout} shaded={partitions.shaded} highlighted={highlighted} />
-      <IslandLabels islands={partitions.islands} />
-      <IslandLetters letters={partitions.letters} layout={layout} />
-      <ClientFaultLabels />
-      {mode === 'none' && !isOverLink && (
-        <WithFrame>
-          {(now) => <CallLabel frame={now} layout={layout} captions={partitions.captions} walls={partitions.walls} />}
-        </WithFrame>
-      )}
+      <svg className={styles.badges} width={box.width} height={box.height} aria-hidden="true">
+        {layout.members.map((position) => (
+          <MemberBadges key={position.ordinal} position={position} letter={partitions.letters.get(position.ordinal)} layout={layout} />
+        ))}
+      </svg>
+      <IslandLabels islands={partitions.islands} layout={layout} />
       {showsTooltip && wall.draft === undefined && (
         <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} layout={layout} />}</WithFrame>
       )}
@@ -234,7 +234,7 @@ function StageHint({ layout, menus, drawn, suggested, isHidden }: StageHintProps
     hintId === 'cut' && hoveredLink !== undefined
       ? hintOnLink(layout, hoveredLink.a, hoveredLink.b)
       : line === undefined
-        ? layout.prompt
+        ? { x: 0, y: 0 }
         : hintOnLine(line, layout);
   return <FirstRunHint hintId={hintId} at={at} />;
 }

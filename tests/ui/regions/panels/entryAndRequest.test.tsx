@@ -8,9 +8,6 @@ import { HasInspector } from '../../../../src/ui/core/inspectorContext.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
 import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/InspectorPanel.tsx';
-import { callPath } from '../../../../src/ui/regions/stage/canvas/paint.ts';
-import { callAt } from '../../../../src/ui/regions/stage/canvas/useCallClick.ts';
-import { layoutStage } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
 async function render(children: ReactNode) {
@@ -56,12 +53,4 @@ it('leads from a cell to the entry that it replaced, its request and the event o
   expect(page.querySelector('[data-form="etcdctl"]')?.textContent).toBe('etcdctl --endpoints=http://n1:2379 put color red');
   await click('[data-part="client"] button');
   expect(run.playhead()).toBe(2_301_000);
-});
-
-it('finds the request that waits at a member on the stage', { tags: 'long' }, () => {
-  const run = createSceneRun('partition');
-  const layout = layoutStage(5, { width: 832, height: 424 });
-  const hit = (member: number) => callAt(run.frame(), run.playhead(), layout, callPath(layout, member).to);
-  expect([1, 2, 4].map(hit)).toEqual([2, undefined, 3]);
-  run.dispose();
 });

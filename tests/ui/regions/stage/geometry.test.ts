@@ -1,8 +1,6 @@
 /** Stage geometry: walls cut exactly the links between two sides, and message positions follow their times. */
 import { describe, expect, test } from 'vitest';
-import { callLabelPosition } from '../../../../src/ui/regions/stage/canvas/callLabelPosition.ts';
 import { FADE, flightPosition } from '../../../../src/ui/regions/stage/geometry/flightPosition.ts';
-import { latencyLabelRect } from '../../../../src/ui/regions/stage/geometry/latencyLabel.ts';
 import {
   interpolateLayout,
   isPlaced,
@@ -195,17 +193,5 @@ test('after a removal the remaining members animate to distinct positions, and t
   expect(n4[1]).toBeCloseTo(((n4[0] ?? 0) + (n4[2] ?? 0)) / 2);
   expect(n4[0]).not.toBe(n4[2]);
   expect(positionOf(half, 6)).toEqual(positionOf(after, 6)); // a new member starts at its final position
-  expect(half.callPaths).toHaveLength(5);
   expect(flightPosition(flightOf({ from: 1, to: 3 }), 5_000, after, [], false)).toBeUndefined();
-});
-
-test('a call label avoids latency labels, also on the smaller stage of an exported image', () => {
-  const layout = layoutStage(3, { width: 752, height: 440 });
-  const slow = memberPairs([1, 2, 3]).map(([a, b]) => latencyLabelRect(linkSegment(layout, a, b), layout, false));
-  for (const member of [1, 2, 3]) {
-    const place = callLabelPosition(layout, member, 240, { captions: slow, walls: [], others: [] });
-    expect(place, `at n${member}`).toBeDefined();
-    const messages = { ...(place ?? { x: 0, y: 0 }), width: 240, height: 36 * layout.scale };
-    expect(slow.some((other) => rectsOverlap(messages, other))).toBe(false);
-  }
 });

@@ -3,8 +3,6 @@ import { describe, expect, test } from 'vitest';
 import type { GlyphCache } from '../../../../src/ui/regions/stage/canvas/glyphCache.ts';
 import { drawGlyph } from '../../../../src/ui/regions/stage/canvas/messageGlyphs.ts';
 import {
-  callPath,
-  callPosition,
   MAX_GLYPHS,
   MAX_GLYPHS_PER_LANE,
   paintStage,
@@ -12,7 +10,7 @@ import {
   type StageScene,
 } from '../../../../src/ui/regions/stage/canvas/paint.ts';
 import { layoutStage, linkSegment } from '../../../../src/ui/regions/stage/geometry/layout.ts';
-import type { CallFrame, FlightKind, Frame } from '../../../../src/view/index.ts';
+import type { FlightKind, Frame } from '../../../../src/view/index.ts';
 import { cutLinks, flightOf, quietFrame } from '../../../view/buildFrame.ts';
 
 const layout = layoutStage(5, { width: 832, height: 424 });
@@ -178,69 +176,4 @@ test('no two kinds of message are drawn alike', () => {
     return JSON.stringify(calls);
   });
   expect(new Set(drawings).size).toBe(drawings.length);
-});
-
-describe('a call', () => {
-  const call: CallFrame = {
-    id: 1,
-    client: 1,
-    member: 1,
-    kind: 'put',
-    key: 'color',
-    value: 'green',
-    begunAt: 0,
-    sentAt: 1_000,
-    arrivesAt: 2_000,
-    answer: undefined,
-    index: 0,
-    term: 0,
-    state: 'open',
-    endedAt: 0,
-    phase: { type: 'sent' },
-    deadline: 0,
-  };
-  const path = callPath(layout, 1);
-
-  test('travels from the prompt, waits at its member, and returns as a response', () => {
-    expect(callPosition(call, 999, layout, 0)).toBeUndefined();
-    expect(callPosition(call, 1_000, layout, 0)).toMatchObject({ kind: 'request', ...path.from, isWaiting: false });
-    expect(callPosition(call, 50_000, layout, 0)).toMatchObject({ kind: 'request', ...path.to, isWaiting: true });
-    const answered: CallFrame = { ...call, state: 'ok', endedAt: 61_000, answer: { sentAt: 60_000, arrivesAt: 61_000, ok: true } };
-    expect(callPosition(answered, 60_000, layout, 0)).toMatchObject({ kind: 'answer', ...path.to });
-    expect(callPosition(answered, 61_000, layout, 0)).toMatchObject({ kind: 'answer', ...path.from });
-    expect(callPosition(answered, 61_001, layout, 0)).toBeUndefined();
-    const refused: CallFrame = { ...answered, answer: { sentAt: 60_000, arrivesAt: 61_000, ok: false } };
-    expect(callPosition(refused, 60_500, layout, 0)?.kind).toBe('error');
-    expect(callPosition({ ...call, state: 'timeout', endedAt: 70_000 }, 70_000, layout, 0)).toBeUndefined();
-  });
-
-  test('a watch and its events are drawn as eyes', () => {
-    const watch: CallFrame = { ...call, kind: 'watch', answer: { sentAt: 60_000, arrivesAt: 61_000, ok: true } };
-    expect(callPosition(watch, 50_000, layout, 0)).toMatchObject({ kind: 'watch', isWaiting: true });
-    expect(callPosition(watch, 60_500, layout, 0)).toMatchObject({ kind: 'watch', isWaiting: false });
-    expect(callPosition(watch, 90_000, layout, 0)).toMatchObject({ kind: 'watch', isWaiting: true });
-  });
-
-  test('its path crosses no other member', () => {
-    for (const [width, height] of [
-      [832, 424],
-      [936, 522],
-      [390, 450],
-    ] as const) {
-      const stage = layoutStage(5, { width, height }, width < 500 ? 42 : 56);
-      for (const place of stage.members) {
-        const { from, control, to } = callPath(stage, place.ordinal);
-        for (let t = 0; t <= 1; t += 0.02) {
-          const x = (1 - t) ** 2 * from.x + 2 * (1 - t) * t * control.x + t * t * to.x;
-          const y = (1 - t) ** 2 * from.y + 2 * (1 - t) * t * control.y + t * t * to.y;
-          for (const other of stage.members) {
-            if (other === place) continue;
-            expect(Math.hypot(x - other.x, y - other.y), `to n${place.ordinal} past n${other.ordinal} at ${width}`).toBeGreaterThan(
-              stage.radius,
-            );
-          }
-        }
-      }
-    }
-  });
 });

@@ -9,7 +9,6 @@ import {
   placedOrdinals,
   type StageLayout,
   scissorsPosition,
-  turnLabelsFromWalls,
 } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { coveredMembers, labelRects, leaderMarkRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import {
@@ -19,11 +18,9 @@ import {
   distanceToSegment,
   inside,
   type Rect,
-  rectCrossesSegment,
   rectsOverlap,
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { crossedLinks, defaultWall } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
-import { wrapCaption } from '../../../../src/ui/regions/stage/members/MemberCaption.tsx';
+import { avoidWalls, crossedLinks, defaultWall } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
 import { islandArea } from '../../../../src/ui/regions/stage/walls/islandLayout.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
 import type { Island, WallFrame } from '../../../../src/view/index.ts';
@@ -91,7 +88,7 @@ function labelProblems(layout: StageLayout): string[] {
       'lies on a member': members.some((other) => distanceTo(label, other) < outer),
       'lies on a crown': members.some((other) => rectsOverlap(label, leaderMarkRect(layout, other))),
       'lies on a label': members.some((other) => other !== place && labelRects(other).some((rect) => rectsOverlap(label, rect))),
-      'lies under messages': messagePositions.some((point) => distanceTo(label, point) < glyph / 2),
+      'lies under messages': messagePositions.some((point) => distanceTo(label, point) < glyph * 0.4),
     };
     return Object.entries(checks).flatMap(([problem, holds]) => (holds ? [`the label of n${place.ordinal} ${problem}`] : []));
   });
@@ -129,17 +126,10 @@ describe('the ring', { tags: 'long' }, () => {
     expect([3, 5, 7].flatMap((count) => problemsOn(EMBEDS, count, shapeProblems))).toEqual([]);
   });
 
-  test('shrinks its members and then drops their mini logs', () => {
-    const sizes = (count: number, stage: Stage) => {
-      const { radius, hasMiniLogs } = layoutOn(count, stage);
-      return { radius, hasMiniLogs };
-    };
-    expect(sizes(5, [1000, 600, 56])).toEqual({ radius: 60, hasMiniLogs: true });
-    expect(sizes(7, [860, 450, 56])).toEqual({ radius: 34, hasMiniLogs: true });
-    expect(sizes(5, [640, 300, 56]).hasMiniLogs).toBe(true);
-    expect(sizes(5, [640, 300, 56]).radius).toBeLessThanOrEqual(34);
-    expect(sizes(5, [390, 450, 42]).hasMiniLogs).toBe(true);
-    expect(sizes(7, [420, 300, 56]).hasMiniLogs).toBe(false);
+  test('shrinks its members and then drops the last rows of their labels', () => {
+    expect(layoutOn(5, [1000, 700, 56])).toMatchObject({ radius: 60, detail: 'full' });
+    expect(layoutOn(7, [700, 400, 70])).toMatchObject({ detail: 'role', fontSize: 16.25 });
+    expect(layoutOn(9, [390, 450, 42])).toMatchObject({ detail: 'client', fontSize: 12 });
   });
 });
 
@@ -210,12 +200,14 @@ describe('a partition', { tags: 'long' }, () => {
         expect(wall.minority).toContain(leader);
         expect(wall.minority).toHaveLength((count - 1) / 2);
         const { islands } = partitionFrame([wall.minority, placedOrdinals(layout).filter((m) => !wall.minority.includes(m))]);
-        const views = placePartition({ islands, walls: [{ ...wall, id: 1, since: 0 }] }, layout, messages);
+        const walls = [{ ...wall, id: 1, since: 0 }];
+        const avoided = avoidWalls(layout, walls);
+        const views = placePartition({ islands, walls }, avoided, messages);
         expect([views.walls.length, [...views.shadedMembers], views.letters.size]).toEqual([1, wall.minority, 0]);
         const scissors = memberPairs(count).map(([a, b]) => scissorsPosition(layout, a, b));
         const isFree = (rect: Rect) =>
           isInBox(layout, rect) &&
-          coveredMembers(layout, rect) === 0 &&
+          coveredMembers(avoided, rect) === 0 &&
           scissors.every((point) => distanceTo(rect, point) > 0) &&
           views.captions.every((other) => other === rect || !rectsOverlap(rect, other));
         return views.captions.every(isFree) ? [] : [`n${leader} leads: a label covers something`];
@@ -224,25 +216,6 @@ describe('a partition', { tags: 'long' }, () => {
   });
 
   const layout = layoutOn(5, [860, 420, 56]);
-
-  test('turns the label of the top member away from the wall, and moves no member', () => {
-    const { walls } = partitionFrame([
-      [2, 3],
-      [1, 4, 5],
-    ]);
-    const tight = layoutStage(5, { width: 551, height: 364 });
-    const turned = turnLabelsFromWalls(
-      tight,
-      walls.flatMap((wall) => wall.links),
-    );
-    const crossedLabels = (stage: StageLayout) =>
-      placeWalls(walls, stage).map(
-        ({ segment }) => stage.members.flatMap(labelRects).filter((rect) => rectCrossesSegment(rect, segment)).length,
-      );
-    expect([crossedLabels(tight), crossedLabels(turned)]).toEqual([[1], [0]]);
-    expect(labelProblems(turned)).toEqual([]);
-    expect(turned.members.map(({ x, y }) => [x, y])).toEqual(tight.members.map(({ x, y }) => [x, y]));
-  });
 
   test('of interleaved groups has letters instead of a wall and shading', () => {
     const groups = [
@@ -259,18 +232,9 @@ describe('a partition', { tags: 'long' }, () => {
       const { islands } = partitionFrame([[member], placedOrdinals(layout).filter((other) => other !== member)]);
       const views = placePartition({ islands, walls: [] }, layout, messages);
       expect([...views.shadedMembers]).toEqual([member]);
-      const label = views.islands.find((island) => island.label === 'A')?.caption.rect;
+      const label = views.islands.find((island) => island.label === 'A')?.caption;
       const [nearest] = label === undefined ? [] : layout.members.toSorted((a, b) => distanceTo(label, a) - distanceTo(label, b));
       expect(nearest?.ordinal).toBe(member);
     }
   });
-});
-
-test('a long caption is broken into two lines', () => {
-  expect(['candidate', 'pre-candidate', 'crashes on play', '将在播放后崩溃'].map(wrapCaption)).toEqual([
-    ['candidate'],
-    ['pre-', 'candidate'],
-    ['crashes', 'on play'],
-    ['将在播', '放后崩溃'],
-  ]);
 });

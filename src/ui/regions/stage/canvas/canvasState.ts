@@ -1,9 +1,7 @@
 /**
- * The state of the stage's canvas as plain data, and the deltas that are posted to the painter worker. It holds only what is drawn,
- * so large request values are never copied to the worker.
+ * The state of the stage's canvas as plain data, and the deltas that are posted to the painter worker.
  */
 import {
-  type CallFrame,
   type Flight,
   type Frame,
   type MemberFrame,
@@ -14,9 +12,6 @@ import {
 } from '../../../../view/index.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Point } from '../geometry/primitives.ts';
-
-/** The fields of a call that are needed to draw it. */
-export type CanvasCall = Pick<CallFrame, 'kind' | 'member' | 'sentAt' | 'arrivesAt' | 'answer' | 'state' | 'endedAt'>;
 
 /** The ring around a member. A leader's shows which voters it has recently heard from; any other shows the election timer. */
 export interface Ring extends Pick<MemberFrame, 'ordinal' | 'term' | 'health' | 'timerFrom' | 'timerAt' | 'heardAt'> {
@@ -29,7 +24,6 @@ export interface Ring extends Pick<MemberFrame, 'ordinal' | 'term' | 'health' | 
 
 /** The cluster state that the canvas draws. */
 export interface CanvasState extends Pick<Frame, 'flights' | 'walls' | 'cut'> {
-  readonly calls: readonly CanvasCall[];
   /** By ordinal - 1. */
   readonly members: readonly Pick<MemberFrame, 'health'>[];
   readonly rings: readonly Ring[];
@@ -80,7 +74,6 @@ export function canvasDelta(before: Frame | undefined, frame: Frame): CanvasDelt
   if (frame.flights !== before?.flights) delta.flights = diffFlights(before?.flights ?? [], frame.flights);
   if (frame.walls !== before?.walls) delta.walls = frame.walls;
   if (frame.cut !== before?.cut) delta.cut = frame.cut;
-  if (frame.calls !== before?.calls) delta.calls = frame.calls.map(toCanvasCall);
   if (frame.members !== before?.members) {
     delta.members = frame.members.map(({ health }) => ({ health }));
     delta.rings = ringsOf(frame);
@@ -103,10 +96,6 @@ export function applyCanvasDelta(state: CanvasState, { flights: delta, ...rest }
   for (const id of delta.removed) flights.delete(id);
   for (const flight of delta.changed) flights.set(flight.id, flight);
   return { ...state, ...rest, flights: [...flights.values()] };
-}
-
-function toCanvasCall({ kind, member, sentAt, arrivesAt, answer, state, endedAt }: CallFrame): CanvasCall {
-  return { kind, member, sentAt, arrivesAt, answer, state, endedAt };
 }
 
 /** Rings of the running voters. Candidates get none, because they show their votes instead. */

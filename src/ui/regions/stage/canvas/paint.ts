@@ -1,11 +1,11 @@
 /**
- * Paints in-flight messages, client calls and timer rings on the stage's canvas, as a pure function of frame, playhead and layout.
+ * Paints in-flight messages and timer rings on the stage's canvas, as a pure function of frame, playhead and layout.
  */
 import { type Flight, isCut } from '../../../../view/index.ts';
 import { type FlightPosition, flightPosition, placeWalls } from '../geometry/flightPosition.ts';
-import { isPlaced, linkSegment, positionOf, type StageLayout } from '../geometry/layout.ts';
-import { along, type Curve, curveUpTo, onCurve, type Point } from '../geometry/primitives.ts';
-import type { CanvasCall, CanvasState, StageColours } from './canvasState.ts';
+import { linkSegment, type StageLayout } from '../geometry/layout.ts';
+import { along, type Point } from '../geometry/primitives.ts';
+import type { CanvasState, StageColours } from './canvasState.ts';
 import { drawGlyphWithBackdrop, type GlyphCache, glyphSide } from './glyphCache.ts';
 import type { Pen } from './glyphShapes.ts';
 import {
@@ -56,7 +56,6 @@ const TRAIL = 28;
 export function paintStage(pen: StagePen, scene: StageScene): void {
   paintRings(pen, scene.state.rings, scene.time, scene.layout, scene.palette);
   paintFlights(pen, scene);
-  paintCalls(pen, scene);
 }
 
 /** Paints the messages between members. */
@@ -212,138 +211,10 @@ function paintPill(pen: StagePen, scene: StageScene, { flight, count }: Pill, fr
   pen.restore();
 }
 
-/** Position and kind of a call's glyph. */
-export interface CallPosition {
-  readonly kind: GlyphKind;
-  readonly x: number;
-  readonly y: number;
-  /** Fraction of the path between the prompt and the glyph, 0 … 1. */
-  readonly progress: number;
-  /** The request waits at its member. */
-  readonly isWaiting: boolean;
-}
-
-/** The path of client calls from the prompt to a member's ring. */
-export function callPath(layout: StageLayout, member: number): Curve {
-  const path = layout.callPaths[layout.members.indexOf(positionOf(layout, member))];
-  if (path === undefined) throw new Error(`no way to member ${member}`);
-  return path;
-}
-
-/**
- * Position of a call at `time`: travelling to the member, waiting there, or returning as a response. Undefined if nothing is
- * visible. An open watch is an eye glyph at its member, and each of its events is an eye that travels to the prompt.
- *
- * @param rank position among the calls that wait side by side at the same member: 0, 1, …
- */
-export function callPosition(call: CanvasCall, time: number, layout: StageLayout, rank: number): CallPosition | undefined {
-  if (!isPlaced(layout, call.member)) return undefined;
-  const path = callPath(layout, call.member);
-  if (time < call.sentAt) return undefined;
-  const { answer } = call;
-  if (answer !== undefined && time >= answer.sentAt && time <= answer.arrivesAt) {
-    const responseProgress = (time - answer.sentAt) / Math.max(1, answer.arrivesAt - answer.sentAt);
-    const kind = call.kind === 'watch' ? 'watch' : answer.ok ? 'answer' : 'error';
-    return { kind, ...onCurve(path, 1 - responseProgress), progress: 1 - responseProgress, isWaiting: false };
-  }
-  if (time < call.arrivesAt) {
-    const requestProgress = (time - call.sentAt) / Math.max(1, call.arrivesAt - call.sentAt);
-    return { kind: 'request', ...onCurve(path, requestProgress), progress: requestProgress, isWaiting: false };
-  }
-  const hasEnded = call.state !== 'open' && time >= call.endedAt;
-  if (hasEnded || (answer !== undefined && call.kind !== 'watch' && time > answer.arrivesAt)) return undefined;
-  const sideOffset = rank * layout.glyph * 1.1;
-  const { control, to } = path;
-  const length = Math.max(1, Math.hypot(to.x - control.x, to.y - control.y));
-  return {
-    kind: call.kind === 'watch' ? 'watch' : 'request',
-    x: to.x + ((to.y - control.y) / length) * -sideOffset,
-    y: to.y + ((to.x - control.x) / length) * sideOffset,
-    progress: 1,
-    isWaiting: true,
-  };
-}
-
-/**
- * Above the first limit, in-flight calls are drawn as dots. Above the second, calls waiting at a member share one bubble with a
- * count.
- */
-const MAX_CALL_BUBBLES = 8;
-export const MAX_WAITING_BUBBLES = 2;
-
-/** Paints client requests and responses, with a dotted path back to the prompt. */
-function paintCalls(pen: StagePen, scene: StageScene): void {
-  const { state, layout, palette } = scene;
-  const size = Math.round(layout.glyph * 1.06);
-  const inFlight: CallPosition[] = [];
-  const waiting = new Map<string, CanvasCall[]>();
-  const paths = new Map<number, CallPosition>();
-  for (const call of state.calls) {
-    const at = callPosition(call, scene.time, layout, 0);
-    if (at === undefined) continue;
-    if (at.isWaiting) {
-      const group = `${call.member}${at.kind}`;
-      waiting.set(group, [...(waiting.get(group) ?? []), call]);
-    } else inFlight.push(at);
-    // An open watch may last for hours, so it gets no path. All other calls to a member share one.
-    if (at.isWaiting && call.kind === 'watch') continue;
-    const known = paths.get(call.member);
-    if (known === undefined || at.isWaiting) paths.set(call.member, at);
-  }
-  for (const [member, at] of paths) paintPath(pen, callPath(layout, member), at, layout.glyph * 0.7, palette);
-  const ranks = new Map<number, number>();
-  for (const calls of waiting.values()) {
-    const shown = calls.length > MAX_WAITING_BUBBLES ? calls.slice(0, 1) : calls;
-    for (const call of shown) {
-      const rank = ranks.get(call.member) ?? 0;
-      ranks.set(call.member, rank + 1);
-      const at = callPosition(call, scene.time, layout, rank);
-      if (at === undefined) continue;
-      paintBubble(pen, scene, at, call.kind === 'watch' ? Math.round(size * 0.8) : size);
-      if (calls.length > MAX_WAITING_BUBBLES) paintCount(pen, scene, at, size, calls.length);
-    }
-  }
-  for (const at of inFlight) {
-    if (inFlight.length <= MAX_CALL_BUBBLES) paintBubble(pen, scene, at, size);
-    else {
-      pen.beginPath();
-      pen.arc(at.x, at.y, 3, 0, 2 * Math.PI);
-      pen.fillStyle = palette.foreground;
-      pen.fill();
-    }
-  }
-}
-
-function paintBubble(pen: StagePen, scene: StageScene, at: CallPosition, size: number): void {
-  pen.save();
-  pen.translate(at.x, at.y);
-  paintGlyph(pen, scene, at.kind, size, 0, {
-    ...glyphStyleAt(scene, scene.palette.foreground, at),
-    onColour: scene.palette.background,
-  });
-  pen.restore();
-}
-
 function paintCount(pen: StagePen, scene: StageScene, at: Point, size: number, count: number): void {
   pen.fillStyle = scene.palette.foreground;
   pen.font = `600 ${12 * scene.layout.scale}px ${scene.palette.mono}`;
   pen.textAlign = 'left';
   pen.textBaseline = 'middle';
   pen.fillText(`×${count}`, at.x + size * 0.6, at.y);
-}
-
-function paintPath(pen: StagePen, path: Curve, at: CallPosition, clearance: number, palette: StagePalette): void {
-  const length = Math.max(1, Math.hypot(path.to.x - path.from.x, path.to.y - path.from.y));
-  const end = at.progress - clearance / length;
-  if (end <= 0) return;
-  const part = curveUpTo(path, end);
-  pen.beginPath();
-  pen.moveTo(part.from.x, part.from.y);
-  pen.quadraticCurveTo(part.control.x, part.control.y, part.to.x, part.to.y);
-  pen.strokeStyle = palette.foreground;
-  pen.lineWidth = 2;
-  pen.lineCap = 'round';
-  pen.setLineDash([0.1, 7]);
-  pen.stroke();
-  pen.setLineDash([]);
 }

@@ -24,7 +24,7 @@ export function createPainter(canvas: Paintable): Painter {
   const pen = canvas.getContext('2d');
   let options: PaintOptions | undefined;
   let palette: StagePalette | undefined;
-  let state: CanvasState = { flights: [], calls: [], walls: [], cut: [], members: [], rings: [] };
+  let state: CanvasState = { flights: [], walls: [], cut: [], members: [], rings: [] };
   return {
     setOptions(next) {
       if (options?.colours !== next.colours || options.scale !== next.scale) {

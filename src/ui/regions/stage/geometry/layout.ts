@@ -1,19 +1,16 @@
 /**
- * Lays out the stage: members and labels, the scissors on each link, and the paths of client calls. Units are px, with the origin
+ * Lays out the stage: members, their labels, and the scissors on each link. Units are px, with the origin
  * at the top left. Positions depend only on the membership and the box, so members do not move on an election or a partition.
  */
-import { routeCalls } from './callPaths.ts';
 import type { MemberPosition, RingLayout } from './layoutTypes.ts';
-import { along, type Box, type Curve, distanceToSegment, type Point, type Segment } from './primitives.ts';
-import { fitRing, placeLabels } from './ring.ts';
+import { along, type Box, distanceToSegment, type Point, type Segment } from './primitives.ts';
+import { fitRing } from './ring.ts';
 
 export type { MemberPosition } from './layoutTypes.ts';
 
 export interface StageLayout extends RingLayout {
   /** Character width of the page's font relative to Inter, for which all text widths are given. It moves no member. */
   readonly charWidth: number;
-  /** The path of client calls to each of `members`. */
-  readonly callPaths: readonly Curve[];
   /** By `a-b` with a < b. Query it with {@link scissorsFraction}. */
   readonly scissors: Readonly<Record<string, number>>;
 }
@@ -25,25 +22,7 @@ export interface StageLayout extends RingLayout {
  */
 export function layoutStage(membership: number | readonly number[], box: Box, base = 56, charWidth = 1): StageLayout {
   const ring = fitRing(ordinalsOf(membership), box, base);
-  return { ...ring, charWidth, callPaths: routeCalls(ring), scissors: placeScissors(ring) };
-}
-
-/**
- * Moves the label of the top or bottom member to its left if a wall runs on its right only. No member moves.
- *
- * @param cut the directed links that walls cut
- */
-export function turnLabelsFromWalls(layout: StageLayout, cut: readonly (readonly [number, number])[]): StageLayout {
-  const { members, box } = layout;
-  const leftward = members.filter((place, i) => {
-    const neighbours = [members.at(i - 1), members[(i + 1) % members.length]].filter((other) => other !== undefined);
-    const cutNeighbours = neighbours.filter((other) => cut.some(([a, b]) => a === place.ordinal && b === other.ordinal));
-    return (
-      Math.abs(place.x - box.width / 2) <= 1 && cutNeighbours.length === 1 && cutNeighbours.every((other) => other.x > place.x)
-    );
-  });
-  const turned = leftward.length === 0 ? undefined : placeLabels(members, layout, box, leftward);
-  return turned === undefined ? layout : { ...layout, members: turned, callPaths: routeCalls({ ...layout, members: turned }) };
+  return { ...ring, charWidth, scissors: placeScissors(ring) };
 }
 
 /** The distance from other links at which a link's scissors are unambiguous, px. */
@@ -83,7 +62,7 @@ export function scissorsPosition(layout: StageLayout, a: number, b: number): Poi
  */
 export function interpolateLayout(from: StageLayout, to: StageLayout, fraction: number): StageLayout {
   const mix = (a: number, b: number) => a + (b - a) * fraction;
-  const layout = {
+  return {
     ...to,
     radius: mix(from.radius, to.radius),
     outer: mix(from.outer, to.outer),
@@ -94,7 +73,6 @@ export function interpolateLayout(from: StageLayout, to: StageLayout, fraction: 
       return before === undefined ? place : { ...place, x: mix(before.x, place.x), y: mix(before.y, place.y) };
     }),
   };
-  return { ...layout, callPaths: routeCalls(layout) };
 }
 
 function ordinalsOf(membership: number | readonly number[]): readonly number[] {
@@ -121,6 +99,10 @@ export function linkSegment(layout: RingLayout, a: number, b: number): Segment {
   const ux = (q.x - p.x) / length;
   const uy = (q.y - p.y) / length;
   return { from: { x: p.x + ux * gap, y: p.y + uy * gap }, to: { x: q.x - ux * gap, y: q.y - uy * gap } };
+}
+
+export function linkSegments(layout: RingLayout): readonly Segment[] {
+  return memberPairs(placedOrdinals(layout)).map(([a, b]) => linkSegment(layout, a, b));
 }
 
 /** The link nearest to a point. Resolves clicks where the hit areas of several links overlap. */

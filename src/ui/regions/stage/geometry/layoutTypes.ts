@@ -1,5 +1,5 @@
 /** Types for the member positions and sizes that `ring.ts` computes. */
-import type { Box, Point, Rect } from './primitives.ts';
+import type { Box, Rect } from './primitives.ts';
 
 export interface MemberPosition {
   readonly ordinal: number;
@@ -9,6 +9,13 @@ export interface MemberPosition {
   /** The space reserved for its label, relative to the centre. Undefined on a stage too small for any text outside the members. */
   readonly label: Rect | undefined;
 }
+
+/**
+ * What every member's label has room for. `full`: a value, a client, a role and a mini log. `role` has no mini log, `narrow` is also
+ * narrower, and `client` has no role either. `value` and `none` are for boxes smaller than a phone's.
+ */
+export const LABEL_DETAILS = ['full', 'role', 'narrow', 'client', 'value', 'none'] as const;
+export type LabelDetail = (typeof LABEL_DETAILS)[number];
 
 /** Sizes shared by all members. Lengths are px. */
 export interface MemberSizes {
@@ -20,8 +27,9 @@ export interface MemberSizes {
   readonly gap: number;
   /** A member has no timer ring, and its term does not fit inside it. */
   readonly small: boolean;
-  /** Labels have a role, a mini log and a value. Otherwise they are captions with the role only. */
-  readonly hasMiniLogs: boolean;
+  readonly detail: LabelDetail;
+  /** Of all labels. */
+  readonly fontSize: number;
   /** Scale of labels: 1, or more in presentation mode. */
   readonly scale: number;
   /** Side length of a message glyph. */
@@ -32,6 +40,4 @@ export interface RingLayout extends MemberSizes {
   readonly box: Box;
   /** Ascending by ordinal, clockwise from the top; excludes removed members. */
   readonly members: readonly MemberPosition[];
-  /** Where client requests start: the middle of the bottom edge. */
-  readonly prompt: Point;
 }

@@ -1,44 +1,79 @@
 /** Sizes and bounding boxes, in px, of a member's disc, crown and label. */
-import type { MemberPosition, MemberSizes, RingLayout } from './layoutTypes.ts';
+import type { LabelDetail, MemberPosition, MemberSizes, RingLayout } from './layoutTypes.ts';
 import { type Box, corners, distanceTo, type Point, polar, type Rect, rectsOverlap } from './primitives.ts';
 
 /** Six cells of 16 with gaps of 3. */
 export const MINI_LOG = { cells: 6, width: 16, height: 12, gap: 3, total: 6 * 16 + 5 * 3 } as const;
-/** Heights of the role line and the value line of a label. */
-export const ROLE_LINE = 21;
-const VALUE_LINE = 20;
-/** A label with a mini log. The width holds a value line of 15 characters. */
-const LABEL: Box = { width: 117, height: ROLE_LINE + MINI_LOG.height + VALUE_LINE };
-/** A caption has two lines, each wide enough for "candidate". */
-export const CAPTION = { width: 64, line: 15, size: 13 } as const;
 
 /** Radii at scale 1 below which a member shows its term as a bare number, has no mini log, and is `small`. */
 export const MIN_TERM_TEXT_RADIUS = 32;
 export const MIN_MINI_LOG_RADIUS = 26;
 const MIN_TIMER_RADIUS = 20;
 
-export function memberSizes(radius: number, scale: number, hasMiniLogs: boolean): MemberSizes {
+export function memberSizes(radius: number, scale: number, detail: LabelDetail): MemberSizes {
   const small = radius < MIN_TIMER_RADIUS * scale;
   const outer = small ? radius + 1 : radius + Math.max(5, radius * 0.15);
   const glyph = Math.max(18, Math.min(32 * scale, Math.round(radius * 0.57)));
-  return { radius, outer, gap: outer + (small ? 3 : 6), small, hasMiniLogs, scale, glyph };
+  const fontSize = scale === 1 && detail !== 'full' && detail !== 'role' ? 12 : 13 * scale;
+  return { radius, outer, gap: outer + (small ? 3 : 6), small, detail, fontSize, scale, glyph };
 }
 
-export function labelSize({ hasMiniLogs, scale }: MemberSizes): Box {
-  const { width, height } = hasMiniLogs ? LABEL : { width: CAPTION.width, height: 2 * CAPTION.line };
-  return { width: width * scale, height: height * scale };
+type LabelRow = 'value' | 'log' | 'role' | 'client';
+
+const ROWS: Readonly<Record<LabelDetail, readonly LabelRow[]>> = {
+  full: ['value', 'log', 'role', 'client'],
+  role: ['value', 'role', 'client'],
+  narrow: ['value', 'role', 'client'],
+  client: ['value', 'client'],
+  value: ['value'],
+  none: [],
+};
+
+export function lineHeight({ fontSize }: MemberSizes): number {
+  return Math.ceil(fontSize * 1.22);
+}
+
+function rowHeight(sizes: MemberSizes, row: LabelRow): number {
+  return row === 'log' ? (MINI_LOG.height + 6) * sizes.scale : row === 'client' ? 2 * lineHeight(sizes) + 2 : lineHeight(sizes);
+}
+
+/** Wide enough for a put with a key and a value of six characters each, which a narrow label condenses. */
+export function labelSize(sizes: MemberSizes): Box {
+  const { detail, fontSize } = sizes;
+  return {
+    width: Math.round(fontSize * (detail === 'full' || detail === 'role' ? 9.4 : 7.8)),
+    height: ROWS[detail].reduce((sum, row) => sum + rowHeight(sizes, row), 0),
+  };
 }
 
 /**
- * Aligns the content of a label towards its member.
+ * The top of each row within a label, ordered so that the value is nearest to the member. `align` is the share of a row's unused
+ * width that lies to its left, which keeps it near the member too.
  *
- * @returns `x` and `y`: the share of the label's unused space that lies to the left of its content and above it
+ * @param label relative to the member's centre
  */
-export function labelAlignment({ x, y, width, height }: Rect): Point & { readonly anchor: 'start' | 'middle' | 'end' } {
-  const middle = x + width / 2;
-  const down = y > -1 ? 0 : y + height < 1 ? 1 : 0.5;
-  if (Math.abs(middle) < 1) return { x: 0.5, y: down, anchor: 'middle' };
-  return middle > 0 ? { x: 0, y: down, anchor: 'start' } : { x: 1, y: down, anchor: 'end' };
+export function labelRows(sizes: MemberSizes, label: Rect): Partial<Record<LabelRow, number>> & { readonly align: number } {
+  const rows = ROWS[sizes.detail];
+  const share = -label.y / label.height;
+  const beside = (['role', 'value', 'log', 'client'] as const).filter((row) => rows.includes(row));
+  const order = share > 0.6 ? rows.toReversed() : share > 0.2 ? beside : rows;
+  const tops = order.map((row, i) => [row, order.slice(0, i).reduce((sum, above) => sum + rowHeight(sizes, above), 0)]);
+  const across = -label.x / label.width;
+  return { ...Object.fromEntries(tops), align: across < 0.25 ? 0 : across > 0.75 ? 1 : 0.5 };
+}
+
+export function badgeRadius({ radius, fontSize }: MemberSizes): number {
+  return Math.max(fontSize * 0.66, radius * 0.25);
+}
+
+/** The distance of a badge's centre from its member's, on each axis. Badges lie on the four diagonals. */
+export function badgeOffset(sizes: MemberSizes): number {
+  return (sizes.radius + badgeRadius(sizes) / 2) * Math.SQRT1_2;
+}
+
+/** The radius that a member needs with its rings and badges. */
+export function reachOf(sizes: MemberSizes): number {
+  return Math.max(sizes.outer + 3, sizes.radius + 1.5 * badgeRadius(sizes));
 }
 
 /** The space reserved for a member's label on the stage: one rectangle, or none. */
@@ -60,7 +95,7 @@ export function leaderMarkRect(sizes: MemberSizes, { x, y }: Point): Rect {
 /** Whether a rectangle overlaps a member's disc, crown or label. */
 export function coversMember(sizes: MemberSizes, place: MemberPosition, rect: Rect): boolean {
   return (
-    distanceTo(rect, place) < sizes.outer + 3 ||
+    distanceTo(rect, place) < reachOf(sizes) ||
     rectsOverlap(rect, leaderMarkRect(sizes, place)) ||
     labelRects(place).some((label) => rectsOverlap(rect, label))
   );

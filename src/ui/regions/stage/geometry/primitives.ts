@@ -1,4 +1,4 @@
-/** 2D geometry primitives: points, segments, curves, rectangles and convex polygons. Units are px, and y points down. */
+/** 2D geometry primitives: points, segments, rectangles and convex polygons. Units are px, and y points down. */
 
 export interface Point {
   readonly x: number;
@@ -22,34 +22,12 @@ export interface Segment {
   readonly to: Point;
 }
 
-/** A quadratic Bézier curve. */
-export interface Curve {
-  readonly from: Point;
-  readonly control: Point;
-  readonly to: Point;
-}
-
 /** Distance from a rectangle to a point; 0 inside it. */
 export function distanceTo(rect: Rect, point: Point): number {
   return Math.hypot(
     Math.max(rect.x - point.x, 0, point.x - rect.x - rect.width),
     Math.max(rect.y - point.y, 0, point.y - rect.y - rect.height),
   );
-}
-
-/** The point at `t` (0 … 1) of a curve. */
-export function onCurve(curve: Curve, t: number): Point {
-  const u = 1 - t;
-  return {
-    x: u * u * curve.from.x + 2 * u * t * curve.control.x + t * t * curve.to.x,
-    y: u * u * curve.from.y + 2 * u * t * curve.control.y + t * t * curve.to.y,
-  };
-}
-
-/** The part of a curve up to `t`. */
-export function curveUpTo(curve: Curve, t: number): Curve {
-  const control = along({ from: curve.from, to: curve.control }, t);
-  return { from: curve.from, control, to: onCurve(curve, t) };
 }
 
 export function along(segment: Segment, fraction: number): Point {
@@ -189,9 +167,40 @@ export function rectsOverlap(a: Rect, b: Rect): boolean {
 }
 
 export function rectCrossesSegment(rect: Rect, segment: Segment): boolean {
-  const c = corners(rect);
-  if (inside(c, segment.from) || inside(c, segment.to)) return true;
-  return c.some((from, i) => crossing({ from, to: c[(i + 1) % 4] ?? from }, segment) !== undefined);
+  const { from, to } = segment;
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const [x, y] = [rect.x + (rect.width - from.x - to.x) / 2, rect.y + (rect.height - from.y - to.y) / 2];
+  // The separating axis test, on the two axes and the segment's normal.
+  return (
+    2 * Math.abs(x) <= rect.width + Math.abs(dx) &&
+    2 * Math.abs(y) <= rect.height + Math.abs(dy) &&
+    2 * Math.abs(x * dy - y * dx) <= rect.width * Math.abs(dy) + rect.height * Math.abs(dx)
+  );
+}
+
+export function centreOf({ x, y, width, height }: Rect): Point {
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+export function rectAround({ x, y }: Point, { width, height }: Box): Rect {
+  return { x: x - width / 2, y: y - height / 2, width, height };
+}
+
+export function meanOf(points: readonly Point[]): Point {
+  const mean = (axis: 'x' | 'y') => points.reduce((sum, point) => sum + point[axis], 0) / points.length;
+  return { x: mean('x'), y: mean('y') };
+}
+
+/** Rectangles of one size on a grid over the box, by ascending cost. */
+export function gridOver(box: Box, size: Box, costOf: (rect: Rect) => number): readonly Rect[] {
+  const steps = 25;
+  const at = (step: number, free: number) => Math.round(4 + ((free - 8) * step) / (steps - 1));
+  return Array.from({ length: steps * steps }, (_, i) => {
+    const rect = { x: at(i % steps, box.width - size.width), y: at(Math.floor(i / steps), box.height - size.height), ...size };
+    return { rect, cost: costOf(rect) };
+  })
+    .sort((a, b) => a.cost - b.cost)
+    .map(({ rect }) => rect);
 }
 
 export function towards(from: Point, to: Point, distance: number): Point {

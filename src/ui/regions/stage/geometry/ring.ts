@@ -1,20 +1,12 @@
 /**
  * Fits the members into a box, on a regular polygon that may be stretched to a mild ellipse, with their labels outside it. If they
- * do not fit, members shrink, then lose their mini logs, then their captions. The shape never changes.
+ * do not fit, members shrink, and their labels lose rows. The shape never changes.
  */
-import type { MemberPosition, MemberSizes, RingLayout } from './layoutTypes.ts';
-import { coversMember, labelRects, labelSize, leaderMarkRect, MIN_MINI_LOG_RADIUS, memberSizes } from './memberBounds.ts';
-import {
-  type Box,
-  corners,
-  distanceToSegment,
-  grow,
-  type Point,
-  polar,
-  type Rect,
-  rectCrossesSegment,
-  rectsOverlap,
-} from './primitives.ts';
+import { EDGE } from './labelPlacer.ts';
+import type { LabelDetail, MemberPosition, MemberSizes, RingLayout } from './layoutTypes.ts';
+import { labelSize, leaderMarkRect, MIN_MINI_LOG_RADIUS, memberSizes, reachOf } from './memberBounds.ts';
+import { labelMembers } from './memberLabels.ts';
+import { type Box, distanceToSegment, type Point, polar } from './primitives.ts';
 
 /** Limits of the ellipse's width divided by its height. */
 const MIN_ASPECT = 0.75;
@@ -23,12 +15,15 @@ const MAX_ASPECT = 1.5;
 const MAX_RING_RADIUS = 5.5;
 /** Minimum visible length of a link, in member radii. */
 const MIN_LINK_LENGTH = 1.3;
-/** Member radii, px: the largest with a caption (at scale 1), the smallest with one, and the smallest of all. */
-const MAX_CAPTION_RADIUS = 34;
-const MIN_CAPTION_RADIUS = 12;
+/** For each detail of labels, the largest and the smallest member radius at scale 1, px. */
+const RADII: readonly (readonly [LabelDetail, number, number])[] = [
+  ['full', Number.POSITIVE_INFINITY, MIN_MINI_LOG_RADIUS + 6],
+  ['role', 34, 20],
+  ['narrow', 30, 13],
+  ['client', 20, 10],
+  ['value', 20, 10],
+];
 const MIN_RADIUS = 9;
-/** Minimum distance from the edges of the box, px. */
-const EDGE = 2;
 
 /** The corners of a regular polygon on the unit circle, clockwise from the top. One member is centred, and two are side by side. */
 export function ringPoints(count: number): readonly Point[] {
@@ -43,22 +38,18 @@ export function ringPoints(count: number): readonly Point[] {
 export function fitRing(ordinals: readonly number[], box: Box, base: number): RingLayout {
   const scale = base > 64 ? base / 56 : 1;
   const preferred = preferredRadius(ordinals.length, box, base);
-  const prompt = { x: Math.round(box.width / 2), y: box.height };
-  const attempts = [
-    ...descending(preferred, MIN_MINI_LOG_RADIUS * scale, 2).map((radius) => memberSizes(radius, scale, true)),
-    ...descending(Math.min(preferred, MAX_CAPTION_RADIUS * scale), MIN_CAPTION_RADIUS * scale, 2).map((radius) =>
-      memberSizes(radius, scale, false),
-    ),
-  ];
-  for (const sizes of attempts) {
-    const members = placeWithLabels({ ordinals, box, base, sizes });
-    if (members !== undefined) return { ...sizes, box, members, prompt };
+  for (const [detail, largest, smallest] of RADII) {
+    const from = Math.min(preferred, largest * scale);
+    for (const radius of descending(from, Math.min(from, smallest * scale), 3 * scale)) {
+      const ring = placeWithLabels({ ordinals, box, base, sizes: memberSizes(radius, scale, detail) });
+      if (ring !== undefined) return ring;
+    }
   }
   for (let radius = Math.min(preferred, 18); ; radius--) {
-    const sizes = memberSizes(radius, scale, false);
+    const sizes = memberSizes(radius, scale, 'none');
     const margins = { top: EDGE - leaderMarkRect(sizes, ORIGIN).y, bottom: sizes.gap };
     const members = placeOnEllipse({ ordinals, box, base, sizes }, box.width / 2 - sizes.gap, margins);
-    if (radius <= MIN_RADIUS || linksAreClear(members, sizes)) return { ...sizes, box, members, prompt };
+    if (radius <= MIN_RADIUS || linksAreClear(members, sizes)) return { ...sizes, box, members };
   }
 }
 
@@ -69,9 +60,9 @@ function preferredRadius(count: number, box: Box, base: number): number {
   return Math.round((Math.max(base, 56) * (count === 6 ? 42 : count === 7 ? 34 : 26)) / 56);
 }
 
-/** `from`, then smaller values in steps, and last `to`. Empty if `from` is below `to`. */
+/** `from`, then smaller values in steps, and last `to`. */
 function descending(from: number, to: number, step: number): readonly number[] {
-  const length = from < to ? 0 : Math.ceil((from - to) / step) + 1;
+  const length = Math.ceil((from - to) / step) + 1;
   return Array.from({ length }, (_, i) => Math.max(to, from - i * step));
 }
 
@@ -82,16 +73,15 @@ interface RingParams {
   readonly sizes: MemberSizes;
 }
 
-/** The tallest and then widest ring of members of this size around which all labels fit; undefined if there is none. */
-function placeWithLabels(params: RingParams): readonly MemberPosition[] | undefined {
+/** The tallest ring of members of this size around which all labels fit, preferably beside it; undefined if there is none. */
+function placeWithLabels(params: RingParams): RingLayout | undefined {
   const { box, sizes } = params;
-  for (const margins of marginChoices(params)) {
-    const widest = Math.min(box.width / 2 - sizes.gap - EDGE, (box.height - margins.top - margins.bottom) * 0.67 * MAX_ASPECT);
-    for (let halfWidth = widest; halfWidth > 0; halfWidth -= 5 * sizes.scale) {
-      const members = placeOnEllipse(params, halfWidth, margins);
-      if (!linksAreClear(members, sizes)) break; // a narrower ring would be tighter still
-      const labelled = placeLabels(members, sizes, box);
-      if (labelled !== undefined) return labelled;
+  const widest = box.width / 2 - reachOf(sizes) - EDGE - 2;
+  for (const share of [1, 0.75, 0.5, 0.25, 0]) {
+    for (const margins of marginChoices(params)) {
+      const members = placeOnEllipse(params, widest - share * labelSize(sizes).width, margins);
+      const ring = linksAreClear(members, sizes) && wallsFit(members, sizes) ? labelMembers({ ...sizes, box, members }, []) : undefined;
+      if (ring !== undefined) return ring;
     }
   }
   return undefined;
@@ -103,19 +93,19 @@ interface Margins {
   readonly bottom: number;
 }
 
-/** From the smallest: room for labels beside the highest and lowest members, below the lowest, and also above the highest. */
-function marginChoices({ ordinals, box, sizes }: RingParams): readonly Margins[] {
-  const height = labelSize(sizes).height + 2 * EDGE;
-  const markHeight = -leaderMarkRect(sizes, ORIGIN).y;
-  // The label of a member at the very top or bottom moves outwards to clear the link to its neighbour, more so if that is flat.
-  const sideLabelMargin = height + (ordinals.length > 7 || sizes.small ? (sizes.gap + 2) / 2 : 0);
-  const top = Math.max(sideLabelMargin, markHeight + 2 * EDGE);
-  const bottom = Math.max(ordinals.length % 2 === 0 ? sideLabelMargin : 0, sizes.gap + Math.max(EDGE, (box.height - 300) / 12));
-  const bottomLabelMargin = sizes.gap + height + 1;
+/**
+ * From the smallest: room for labels beside the lowest members, and then below them. The top member has its label above it, where
+ * it is clear of walls on either side, unless the box is too low.
+ */
+function marginChoices({ ordinals, sizes }: RingParams): readonly Margins[] {
+  const height = labelSize(sizes).height + EDGE + 2;
+  const reach = reachOf(sizes);
+  const above = Math.max(reach, -leaderMarkRect(sizes, ORIGIN).y) + height;
+  const [beside, below] = [Math.max(reach + EDGE, height * 0.65), reach + height];
   return [
-    { top, bottom },
-    { top, bottom: bottomLabelMargin },
-    { top: markHeight + height, bottom: bottomLabelMargin },
+    ...(ordinals.length % 2 === 0 ? [] : [{ top: above, bottom: beside }]),
+    { top: above, bottom: below },
+    { top: Math.max(above - height + EDGE, height + sizes.glyph / 2), bottom: ordinals.length % 2 === 0 ? height + sizes.glyph / 2 : beside },
   ];
 }
 
@@ -146,59 +136,15 @@ function linksAreClear(members: readonly Point[], { gap, radius }: MemberSizes):
   });
 }
 
-/**
- * Gives each member the first label position that is inside the box, overlaps no disc, crown or other label, and is clear of the
- * messages on the ring's outer links. Undefined if a member has none.
- *
- * @param leftward members on the vertical axis whose label goes to the left rather than to the right
- */
-export function placeLabels(
-  places: readonly MemberPosition[],
-  sizes: MemberSizes,
-  box: Box,
-  leftward: readonly MemberPosition[] = [],
-): readonly MemberPosition[] | undefined {
-  const members = places.map((place): MemberPosition => ({ ...place, label: undefined }));
-  const placed = [...members];
-  const outerLinks = members.map((from, i) => ({ from, to: members[(i + 1) % members.length] ?? from }));
-  const clearance = sizes.glyph * 0.55;
-  const middleY = members.reduce((sum, { y }) => sum + y, 0) / members.length;
-  const isFree = (place: MemberPosition, rect: Rect) =>
-    rect.x >= EDGE &&
-    rect.y >= EDGE &&
-    rect.x + rect.width <= box.width - EDGE &&
-    rect.y + rect.height <= box.height - EDGE &&
-    !rectsOverlap(rect, leaderMarkRect(sizes, place)) &&
-    // A label keeps further from other members than from its own, so that its owner is obvious.
-    !placed.some((other) => other !== place && coversMember(sizes, other, grow(rect, 8))) &&
-    outerLinks.every(
-      (link) => corners(rect).every((corner) => distanceToSegment(link, corner) >= clearance) && !rectCrossesSegment(rect, link),
-    );
-  // From top to bottom, so that the two halves of the ring mirror each other.
-  for (const place of members.toSorted((a, b) => a.y - b.y)) {
-    const isLeft = place.x < box.width / 2 - 1 || leftward.some(({ ordinal }) => ordinal === place.ordinal);
-    const candidates = labelCandidates(sizes, isLeft, place.y < middleY - 1);
-    // A member on the vertical axis prefers a centred label, which leaves its neighbours more room.
-    const centred = Math.abs(place.x - box.width / 2) <= 1 ? candidates.slice(-1) : [];
-    const label = [...centred, ...candidates].find((candidate) =>
-      labelRects({ ...place, label: candidate }).every((rect) => isFree(place, rect)),
-    );
-    if (label === undefined) return undefined;
-    placed[members.indexOf(place)] = { ...place, label };
-  }
-  return placed;
-}
-
-/** Label positions around the quarter of a member that faces away from the ring: from beside it to above or below it. */
-function labelCandidates(sizes: MemberSizes, isLeft: boolean, isUpper: boolean): readonly Rect[] {
-  const { width, height } = labelSize(sizes);
-  const distance = sizes.gap + 2;
-  const vertical = isUpper ? Math.max(distance, 1 - leaderMarkRect(sizes, ORIGIN).y) : distance;
-  // Top left corners for the lower right quarter, which the other quarters mirror.
-  const origins = [
-    ...[0.5, 0.25].map((fraction) => [distance, -fraction * height] as const),
-    ...[90, 105, 120, 135, 150, 165].map((degrees) => polar(distance, degrees)),
-    ...[0, 0.125, 0.25, 0.375, 0.5].map((fraction) => [-fraction * width, vertical] as const),
-  ];
-  return origins.map(([x, y]) => ({ x: isLeft ? -x - width : x, y: isUpper ? -y - height : y, width, height }));
+/** Whether a straight wall can cut off any group of neighbours that is the largest minority, or any single one of up to five. */
+function wallsFit(members: readonly Point[], { outer }: MemberSizes): boolean {
+  const count = members.length;
+  const size = count <= 5 ? 1 : Math.ceil(count / 2) - 1;
+  const at = (i: number) => members[(i + count) % count] ?? ORIGIN;
+  return (
+    count < 3 ||
+    members.every((_, i) =>
+      [i, i + size - 1].every((end) => distanceToSegment({ from: at(i - 1), to: at(i + size) }, at(end)) >= 2 * outer + 11),
+    )
+  );
 }

@@ -3,9 +3,10 @@ import { useLayoutEffect, useMemo, useState } from 'react';
 import { presentOrdinals } from '../../../../view/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
-import { layoutStage, type StageLayout, turnLabelsFromWalls } from './layout.ts';
+import { layoutStage, type StageLayout } from './layout.ts';
 import type { Box } from './primitives.ts';
 import { useLayoutTransition } from './useLayoutTransition.ts';
+import { avoidWalls } from './wallPosition.ts';
 
 /** Tracks the size of an element; undefined until it has been measured. */
 export function useBox(element: { readonly current: HTMLElement | null }): Box | undefined {
@@ -43,13 +44,6 @@ export function useLayout(box: Box): StageLayout {
     [ordinalsKey, box, tokens, tokenVersion],
   );
   const walls = useFrame((frame) => frame.walls);
-  const target = useMemo(
-    () =>
-      turnLabelsFromWalls(
-        ring,
-        walls.flatMap((wall) => wall.links),
-      ),
-    [ring, walls],
-  );
+  const target = useMemo(() => avoidWalls(ring, walls), [ring, walls]);
   return useLayoutTransition(target);
 }

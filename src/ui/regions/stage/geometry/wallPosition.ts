@@ -4,7 +4,10 @@
 import { type Frame, topLeader, type WallFrame } from '../../../../view/index.ts';
 import type { WallLine } from '../../../../workers/index.ts';
 import { isPlaced, memberPairs, placedOrdinals, positionOf, type StageLayout } from './layout.ts';
-import { discOutline, labelRects, memberOutline } from './memberBounds.ts';
+import { isObstructed, WALL_CLEARANCE } from './labelPlacer.ts';
+import { LABEL_DETAILS } from './layoutTypes.ts';
+import { discOutline, labelRects, memberOutline, memberSizes } from './memberBounds.ts';
+import { labelMembers } from './memberLabels.ts';
 import {
   type Box,
   crossing,
@@ -13,7 +16,8 @@ import {
   hull,
   nearestOn,
   type Point,
-  rectCrossesSegment,
+  corners,
+  grow,
   type Segment,
   sideOf,
 } from './primitives.ts';
@@ -38,7 +42,7 @@ export function placeWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: Stage
     cut.size === crossed.size &&
     [...cut].every((link) => crossed.has(link)) &&
     layout.members.every((place) => distanceToSegment(drawn, place) > layout.outer + 3);
-  if (isValid && !layout.members.flatMap(labelRects).some((label) => rectCrossesSegment(label, drawn))) return drawn;
+  if (isValid && isClearOfLabels(drawn, layout)) return drawn;
   const ordinals = placedOrdinals(layout);
   const other = ordinals.filter((member) => cut.has(`${ordinals[0]}-${member}`));
   const one = ordinals.filter((member) => !other.includes(member));
@@ -52,16 +56,57 @@ export function placeWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: Stage
   return distanceToStart(line.from) <= distanceToStart(line.to) ? line : { from: line.to, to: line.from };
 }
 
-/** The line between two groups with the widest margin to their discs, crowns and labels (`clear`), or else to their discs. */
+/** Whether every member's label lies on that member's side of a wall. */
+export function isClearOfLabels(wall: Segment, { members, scale }: StageLayout): boolean {
+  // Less than the placer leaves, because a wall may be centred between the labels afterwards.
+  const clearance = (WALL_CLEARANCE - 2) * scale;
+  return members.every((place) => !labelRects(place).some((label) => isObstructed(label, place, wall, clearance)));
+}
+
+/**
+ * Moves the members' labels out of the way of walls, and drops their last rows if they must. No member moves. If requests and
+ * values would not fit, the layout stays as it is, and the walls that cross them are not drawn.
+ */
+export function avoidWalls(layout: StageLayout, walls: readonly Pick<WallFrame, 'line' | 'links'>[]): StageLayout {
+  const segmentsIn = (stage: StageLayout) => walls.flatMap((wall) => placeWall(wall, stage) ?? []);
+  const isClear = (stage: StageLayout) => segmentsIn(stage).every((wall) => isClearOfLabels(wall, stage));
+  if (isClear(layout)) return layout;
+  const details = LABEL_DETAILS.slice(LABEL_DETAILS.indexOf(layout.detail));
+  for (const detail of details.filter((each) => each === layout.detail || (each !== 'value' && each !== 'none'))) {
+    const resized = { ...layout, ...memberSizes(layout.radius, layout.scale, detail) };
+    const unaware = { ...resized, ...labelMembers(resized, []) };
+    for (const segments of [segmentsIn(unaware), ...WALL_TILTS.map((tilt) => segmentsIn(layout).map((wall) => tilted(wall, tilt, layout)))]) {
+      const ring = labelMembers(resized, segments);
+      if (ring !== undefined && isClear({ ...resized, ...ring })) return { ...resized, ...ring };
+    }
+  }
+  return layout;
+}
+
+/** How far the two ends of a wall are moved sideways in search of room for the labels, in member radii. */
+const WALL_TILTS = [0, 1, -1, 2, -2].flatMap((from) => [0, 1, -1, 2, -2].map((to) => [from, to] as const));
+
+function tilted({ from, to }: Segment, [first, second]: readonly [number, number], { radius }: StageLayout): Segment {
+  const unit = radius / Math.hypot(to.x - from.x, to.y - from.y);
+  const [x, y] = [(from.y - to.y) * unit, (to.x - from.x) * unit];
+  return { from: { x: from.x + x * first, y: from.y + y * first }, to: { x: to.x + x * second, y: to.y + y * second } };
+}
+
+/** The line between two groups with the widest margin to their discs and labels (`clear`), or else to their discs. */
 function separate(
   one: readonly number[],
   other: readonly number[],
   layout: StageLayout,
 ): { readonly line: Segment; readonly margin: number; readonly clear: boolean } | undefined {
-  for (const outline of [memberOutline, discOutline]) {
+  const withLabel: typeof memberOutline = (sizes, place) => [
+    ...discOutline(sizes, place),
+    ...labelRects(place).flatMap((label) => corners(grow(label, (WALL_CLEARANCE - 2) * layout.scale))),
+  ];
+  const withCrown: typeof memberOutline = (sizes, place) => [...withLabel(sizes, place), ...memberOutline(sizes, place)];
+  for (const outline of [withCrown, withLabel, discOutline]) {
     const pointsOf = (members: readonly number[]) => members.flatMap((member) => outline(layout, positionOf(layout, member)));
     const separator = widestGap(pointsOf(one), pointsOf(other));
-    if (separator !== undefined) return { ...separator, clear: outline === memberOutline };
+    if (separator !== undefined) return { ...separator, clear: outline !== discOutline };
   }
   return undefined;
 }

@@ -6,12 +6,12 @@ import { type ActionDescription, cutState, type WallFrame } from '../../../../vi
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
-import type { Segment } from '../geometry/primitives.ts';
+import type { Rect, Segment } from '../geometry/primitives.ts';
 import type { Menus } from '../menus/useMenus.ts';
 import { describeLink, type LinkView, linkView, pendingLinkAction } from './linkView.ts';
 import { LinkControls, PeerLink } from './PeerLink.tsx';
-import { SharedLinkLabel } from './SharedLinkLabel.tsx';
-import { rulesOf, sharedLabels } from './sharedLabels.ts';
+import { FaultLabels } from './FaultLabels.tsx';
+import { rulesOf } from './sharedLabels.ts';
 
 interface LinkLayerProps {
   readonly className: string | undefined;
@@ -24,12 +24,14 @@ interface LinkLayerProps {
   /** Members in islands without a quorum, whose background is shaded. */
   readonly shaded: ReadonlySet<number>;
   /** The walls that are drawn. */
-  readonly walls: readonly Pick<WallFrame, 'links'>[];
+  readonly walls: readonly (Pick<WallFrame, 'links'> & { readonly segment: Segment })[];
+  /** The labels of walls and islands. */
+  readonly captions: readonly Rect[];
   /** Drawn above the links and below the controls of the hovered link. */
   readonly children: ReactNode;
 }
 
-export function LinkLayer({ className, layout, menus, draft, isDrawing, shaded, walls, children }: LinkLayerProps) {
+export function LinkLayer({ className, layout, menus, draft, isDrawing, shaded, walls, captions, children }: LinkLayerProps) {
   const { actions, selection, stageTool } = useApp();
   const all = useMessages();
   const messages = all.stage;
@@ -76,7 +78,6 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, shaded, 
   );
   const onMove = useCallback((a: number, b: number, pressed: string) => roving.move(`${a}-${b}`, pressed), [roving.move]);
   const name = (member: number) => names[member - 1] ?? '';
-  const shared = sharedLabels(views, layout.members.length);
   return (
     <>
       {/* biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset */}
@@ -89,10 +90,6 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, shaded, 
             layout={layout}
             tabbable={roving.tabbable === `${view.a}-${view.b}`}
             label={[describeLink(view, name, messages), ...rulesOf(view)].join('. ')}
-            ownRules={rulesOf(view)
-              .filter((rule) => !shared.rules.has(rule))
-              .join('\n')}
-            isLatencyShared={shared.latency !== undefined}
             buttonRef={roving.refFor(`${view.a}-${view.b}`)}
             onPress={onPress}
             onMenu={onMenu}
@@ -101,7 +98,7 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, shaded, 
           />
         ))}
       </g>
-      <SharedLinkLabel shared={shared} total={views.length} layout={layout} />
+      <FaultLabels views={views} layout={layout} walls={walls} occupied={captions} />
       {children}
       {views.map(
         (view) =>

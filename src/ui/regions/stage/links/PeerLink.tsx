@@ -3,23 +3,17 @@
 import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, type Ref, useRef } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
 import { shortcutKeyOf } from '../../../core/keyEvents.ts';
-import { latencyLabelPosition } from '../geometry/latencyLabel.ts';
 import { linkSegment, nearestLink, type StageLayout, scissorsFraction, scissorsPosition } from '../geometry/layout.ts';
-import type { Point, Segment } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { LinkLine, lengthOf, linkTransform } from './LinkLine.tsx';
 import type { LinkView } from './linkView.ts';
 import styles from './PeerLink.module.css';
-import { RuleLabel } from './RuleLabel.tsx';
 
 interface PeerLinkProps {
   readonly view: LinkView;
   readonly layout: StageLayout;
   readonly tabbable: boolean;
   readonly label: string;
-  /** Those of `view.rules` that have no shared label. */
-  readonly ownRules: string;
-  readonly isLatencyShared: boolean;
   readonly buttonRef: Ref<SVGGElement>;
   readonly onPress: (a: number, b: number) => void;
   readonly onMenu: (a: number, b: number, x: number, y: number) => void;
@@ -31,16 +25,14 @@ interface PeerLinkProps {
 const LONG_PRESS_MS = 500;
 
 export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
-  const { view, layout, tabbable, label, ownRules, isLatencyShared, buttonRef, onPress, onMenu, onHover, onMove } = props;
+  const { view, layout, tabbable, label, buttonRef, onPress, onMenu, onHover, onMove } = props;
   const { a, b, cut } = view;
-  const { stage } = useMessages();
   const longPressTimer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   const opened = useRef(false);
   const segment = linkSegment(layout, a, b);
   const length = lengthOf(segment);
   const fraction = scissorsFraction(layout, a, b);
   const scissors = scissorsPosition(layout, a, b);
-  const latencyAt = latencyTextPosition(view, segment, layout);
   /** The hit areas of links overlap, so the target is the link nearest to the pointer. */
   const targetLink = ({ currentTarget, clientX, clientY }: MouseEvent<SVGGElement>) => {
     const box = currentTarget.ownerSVGElement?.getBoundingClientRect();
@@ -125,17 +117,6 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
         <path className={styles.focus} d={`M-4 -15H${round(length + 4)}V15H-4Z`} />
         <path className={styles.hit} d={`M0 0H${round(length)}`} />
       </g>
-      {ownRules !== '' && !view.showsControls && <RuleLabel rules={ownRules} segment={segment} layout={layout} />}
-      {view.latency !== undefined && !isLatencyShared && (
-        <text
-          className={styles.delayLabel}
-          x={round(latencyAt.x)}
-          y={round(latencyAt.y + 4 * layout.scale)}
-          fontSize={12 * layout.scale}
-        >
-          {stage.latency(view.latency / 1_000)}
-        </text>
-      )}
     </g>
   );
 }, sameProps);
@@ -146,20 +127,11 @@ function sameProps(a: PeerLinkProps, b: PeerLinkProps): boolean {
     a.layout === b.layout &&
     a.tabbable === b.tabbable &&
     a.label === b.label &&
-    a.ownRules === b.ownRules &&
-    a.isLatencyShared === b.isLatencyShared &&
     a.onPress === b.onPress &&
     a.onMenu === b.onMenu &&
     a.onHover === b.onHover &&
     a.onMove === b.onMove
   );
-}
-
-/** The latency label lies beside the middle of the link, or below the hover controls while they are shown. */
-function latencyTextPosition({ a, b, cut, showsControls }: LinkView, segment: Segment, layout: StageLayout): Point {
-  if (!showsControls) return latencyLabelPosition(segment, layout, cut !== 'none');
-  const { x, y } = scissorsPosition(layout, a, b);
-  return { x, y: y + 26 * layout.scale };
 }
 
 interface LinkControlsProps {

@@ -1,23 +1,22 @@
 /** A member's label (its role, mini log and value of the followed key) and a candidate's vote tally. */
 
 import { useRef } from 'react';
-import { truncate } from '../../../../base/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { estimateTextWidth } from '../../../core/format/estimateTextWidth.ts';
 import { usePainter } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import { labelAlignment, MINI_LOG, ROLE_LINE } from '../geometry/memberBounds.ts';
+import { labelRows, MINI_LOG } from '../geometry/memberBounds.ts';
 import type { Rect } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
+import { fits, shorten } from '../geometry/textWidth.ts';
+import type { StageMessages } from '../menus/menuItems.ts';
+import { FittedText } from './FittedText.tsx';
 import styles from './MemberLabel.module.css';
 import { MiniLog } from './MiniLog.tsx';
 import type { MemberView } from './memberView.ts';
 
 /** Virtual time for which a changed value stays underlined, µs. */
 const UNDERLINE_DURATION = 20_000;
-/** The number of characters that fill a label's value line. */
-const VALUE_LENGTH = 15;
 
 interface MemberLabelProps {
   readonly view: MemberView;
@@ -28,15 +27,18 @@ interface MemberLabelProps {
   readonly roleText: string;
 }
 
-export function MemberLabel({ view, layout: { scale, charWidth }, rect, roleText }: MemberLabelProps) {
-  const align = labelAlignment(rect);
-  const textX = round(align.x * rect.width);
-  const logX = round(align.x * (rect.width - MINI_LOG.total * scale));
-  const logY = round(ROLE_LINE * scale * (roleText === '' ? align.y : 1));
-  const { memberValue } = useMessages().stage;
-  // The placeholder reserves the width of the message for a missing key.
-  const text = pairText(view.followedKey, view.value ?? 'not set');
-  const valueLine = view.value === undefined ? memberValue(text.key, undefined) : `${text.key}=${text.value}`;
+export function MemberLabel({ view, layout, rect, roleText }: MemberLabelProps) {
+  const { scale, fontSize } = layout;
+  const rows = labelRows(layout, rect);
+  const row = (top: number) =>
+    ({
+      x: round(rows.align * rect.width),
+      y: round(top + fontSize * 0.92),
+      textAnchor: rows.align === 0 ? 'start' : rows.align === 1 ? 'end' : 'middle',
+      maxWidth: rect.width,
+      layout,
+    }) as const;
+  const parts = valueParts(view, useMessages().stage, rect.width, layout);
   const value = useRef<SVGTextElement>(null);
   const seen = useRef({ index: view.valueIndex, at: Number.NEGATIVE_INFINITY, time: 0 });
   usePainter((run) => {
@@ -56,51 +58,38 @@ export function MemberLabel({ view, layout: { scale, charWidth }, rect, roleText
   });
   return (
     <g className={styles.label} transform={`translate(${round(rect.x)} ${round(rect.y)})`} data-member-label>
-      {roleText !== '' && (
-        <text
-          className={styles.role}
-          x={textX}
-          y={round(13 * scale)}
-          textAnchor={align.anchor}
-          fontSize={14 * scale}
-          // Condenses a role name that is too long for the label.
-          textLength={estimateTextWidth(roleText) * 7 * charWidth * scale > rect.width ? rect.width : undefined}
-          lengthAdjust="spacingAndGlyphs"
-        >
-          {roleText}
-        </text>
+      {roleText !== '' && rows.role !== undefined && (
+        <FittedText className={styles.role} text={shorten([roleText], rect.width, layout)} {...row(rows.role)} />
       )}
-      <g transform={`translate(${logX} ${logY}) scale(${scale})`}>
-        <MiniLog cells={view.cells} />
-      </g>
-      {view.followedKey !== '' && view.health === 'up' && (
-        <text
-          ref={value}
-          className={styles.value}
-          x={textX}
-          y={round(logY + (MINI_LOG.height + 16) * scale)}
-          textAnchor={align.anchor}
-          fontSize={13 * scale}
-          // Glyph widths are rounded to pixels, so a full line could overflow the label and be cut at the stage's edge.
-          textLength={estimateTextWidth(valueLine) >= VALUE_LENGTH ? rect.width : undefined}
-          lengthAdjust="spacingAndGlyphs"
-          data-missing={view.value === undefined}
-        >
-          {view.value === undefined ? valueLine : `${text.key}=`}
-          {view.value !== undefined && <tspan className={styles.current}>{text.value}</tspan>}
-        </text>
+      {rows.log !== undefined && (
+        <g transform={`translate(${round(rows.align * (rect.width - MINI_LOG.total * scale))} ${round(rows.log + 3 * scale)}) scale(${scale})`}>
+          <MiniLog cells={view.cells} />
+        </g>
+      )}
+      {view.followedKey !== '' && view.health === 'up' && rows.value !== undefined && (
+        <FittedText ref={value} className={styles.value} text={parts.join('')} data-member-value data-old={view.isValueOld} {...row(rows.value)}>
+          {parts[0]}
+          <tspan className={styles.current}>{parts[1]}</tspan>
+          <tspan className={styles.note}>{parts[2]}</tspan>
+        </FittedText>
       )}
     </g>
   );
 }
 
 /**
- * Shortens `key=value` to `VALUE_LENGTH` characters, keeping the end of the key and the start of the value, which are the distinctive parts.
+ * The value line in three parts: `key=`, the applied value, and a note that it is old or that an uncommitted one follows. The key
+ * is shortened first, keeping its end, which is the distinctive part.
  */
-function pairText(key: string, value: string): { readonly key: string; readonly value: string } {
-  const shortValue = truncate(value, 9);
-  const maxKeyLength = VALUE_LENGTH - 1 - shortValue.length;
-  return { key: key.length > maxKeyLength ? `…${key.slice(-(maxKeyLength - 1))}` : key, value: shortValue };
+function valueParts(view: MemberView, messages: StageMessages, width: number, layout: StageLayout): readonly [string, string, string] {
+  const { followedKey, value, isValueOld, pendingValue } = view;
+  const old = isValueOld ? ` ${messages.oldValue}` : '';
+  const note = pendingValue === undefined ? old : `${old} → ${shorten([pendingValue], width * 0.4, layout)}?`;
+  const shown = shorten([value ?? messages.noValue], width * (pendingValue === undefined ? 0.7 : 0.4), layout);
+  const chars = [...followedKey].slice(-20);
+  const keys = [followedKey, ...chars.slice(3).map((_, i) => `…${chars.slice(i + 1).join('')}`)];
+  const key = keys.map((each) => each + (value === undefined ? ' ' : '=')).find((each) => fits(each + shown + note, width, layout)) ?? '';
+  return value === undefined ? [key + shown, '', note] : [key, shown, note];
 }
 
 /** A candidate's votes, inside its ring above its name: one dot per vote needed, filled if granted. */

@@ -1,19 +1,13 @@
-/** One interactive member on the stage, with its badges and label. Shape shows the role and hue shows the term. */
+/** One interactive member on the stage, with its label. Shape shows the role and hue shows the term. */
 
 import { AnimatePresence, m } from 'framer-motion';
-import { type KeyboardEvent, memo, type Ref, useRef } from 'react';
-import { type Flight, progressOf } from '../../../../view/index.ts';
+import { type KeyboardEvent, memo, type Ref } from 'react';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { usePainter } from '../../../core/hooks.ts';
-import { writeText } from '../../../core/rendering/domWrites.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { MIN_MINI_LOG_RADIUS, MIN_TERM_TEXT_RADIUS } from '../geometry/memberBounds.ts';
-import { corners, hull, type Rect } from '../geometry/primitives.ts';
-import { polygonPath, round } from '../geometry/svgPaths.ts';
+import { round } from '../geometry/svgPaths.ts';
 import { LeaderMark, Name, nameBaseline } from './LeaderMarkAndName.tsx';
-import { MachineBadge } from './MachineBadges.tsx';
-import { MemberCaption } from './MemberCaption.tsx';
 import { MemberLabel, VoteTally } from './MemberLabel.tsx';
 import styles from './MemberNode.module.css';
 import { MemberShape } from './MemberShape.tsx';
@@ -86,7 +80,6 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       onFocus={() => onHover(view.ordinal)}
       onBlur={() => onHover(undefined)}
     >
-      {place.label !== undefined && layout.hasMiniLogs && <LabelHitArea rect={place.label} />}
       <circle className={styles.clear} r={gap} />
       <circle className={styles.halo} r={gap} />
       <circle className={styles.focus} r={gap + 2} />
@@ -99,16 +92,8 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
         </text>
       )}
       {view.votes.length > 1 && radius >= MIN_MINI_LOG_RADIUS * scale && <VoteTally view={view} radius={radius} />}
-      {view.disk !== undefined && <MachineBadge fault={view.disk} layout={layout} />}
-      {view.isClockWrong === true && <MachineBadge fault="clock" layout={layout} />}
-      {view.isPaused && <PausedBadge layout={layout} />}
-      {!small && !view.isPaused && view.catchingUp !== undefined && (
-        <CatchUpBadge ordinal={view.ordinal} method={view.catchingUp} layout={layout} />
-      )}
-      {place.label === undefined ? undefined : layout.hasMiniLogs ? (
-        <MemberLabel view={view} layout={layout} rect={place.label} roleText={roleText} />
-      ) : (
-        <MemberCaption layout={layout} rect={place.label} roleText={roleText} term={small && isUp ? term : ''} />
+      {place.label !== undefined && (
+        <MemberLabel view={view} layout={layout} rect={place.label} roleText={roleText || (small && isUp ? term : '')} />
       )}
     </g>
   );
@@ -154,63 +139,3 @@ const AnimatedLeaderMark = memo(function AnimatedLeaderMark({ leads, leaderMark,
     </AnimatePresence>
   );
 });
-
-/** Extends the member's hit area from its centre to its label. */
-function LabelHitArea({ rect }: { readonly rect: Rect }) {
-  return <path className={styles.target} d={polygonPath(hull([{ x: 0, y: 0 }, ...corners(rect)]))} />;
-}
-
-/** The badge at the lower right of a paused member. */
-export function PausedBadge({ layout: { radius, small } }: { readonly layout: StageLayout }) {
-  const at = round(radius * 0.78);
-  const size = small ? 0.75 : Math.max(1, radius / 45);
-  return (
-    <g className={styles.badge} transform={`translate(${at} ${at}) scale(${round(size)})`} data-badge="paused">
-      <circle className={styles.clear} r={14} />
-      <circle className={styles.hexagon} r={10.5} />
-      <path className={styles.pauseBars} d="M-3 -4.4V4.4M3 -4.4V4.4" />
-    </g>
-  );
-}
-
-/**
- * The badge of a member that is catching up: a hexagon with the percentage of the snapshot sent, or an arrow for log replication.
- */
-export function CatchUpBadge({
-  ordinal,
-  method,
-  layout,
-}: {
-  readonly ordinal: number;
-  readonly method: 'snapshot' | 'log';
-  readonly layout: StageLayout;
-}) {
-  const text = useRef<SVGTextElement>(null);
-  usePainter((run) => {
-    const flight = run.frame().flights.find((each) => each.kind === 'snapshot' && each.to === ordinal);
-    writeText(text.current, flight === undefined ? '' : `${percentSent(flight, run.playhead())}%`);
-  });
-  const at = round(layout.radius * 0.78);
-  const size = Math.max(layout.scale === 1 ? 1 : 1.4, layout.radius / 45);
-  return (
-    <g className={styles.badge} transform={`translate(${at} ${at}) scale(${round(size)})`} data-badge={method}>
-      <circle className={styles.clear} r={14} />
-      {method === 'snapshot' ? (
-        <>
-          <path className={styles.hexagon} d="M0 -12.7L11 -6.4V6.4L0 12.7L-11 6.4V-6.4Z" />
-          <text ref={text} className={styles.percent} y={3.4} fontSize={9.5} />
-        </>
-      ) : (
-        <>
-          <circle className={styles.hexagon} r={9.5} />
-          <path className={styles.catchUpArrow} d="M-4.5 0H4M0.8 -3.4L4.2 0L0.8 3.4" />
-        </>
-      )}
-    </g>
-  );
-}
-
-/** A snapshot's flight lasts as long as its transfer. */
-function percentSent(flight: Flight, time: number): number {
-  return Math.max(0, Math.min(99, Math.floor(progressOf(flight, time) * 100)));
-}

@@ -2,6 +2,8 @@
 import { offsetText } from '../../../../base/index.ts';
 import {
   appliedValue,
+  isOutdated,
+  uncommittedPut,
   catchUp,
   clockRateOf,
   type Frame,
@@ -46,6 +48,10 @@ export interface MemberView {
   readonly value: string | undefined;
   /** Index of the entry that last changed the value. */
   readonly valueIndex: number;
+  /** A later write of the key has been committed. */
+  readonly isValueOld: boolean;
+  /** The value of a put in its log that it does not know to be committed. */
+  readonly pendingValue: string | undefined;
   /** It is in an island without a quorum, whose background is shaded. */
   readonly shaded: boolean;
   readonly membership: MembershipStatus;
@@ -81,6 +87,8 @@ export function memberView(frame: Frame, member: MemberFrame, options: MemberVie
     followedKey: options.key,
     value: stored.value,
     valueIndex: stored.index,
+    isValueOld: isOutdated(frame, member, options.key),
+    pendingValue: uncommittedPut(frame, member, options.key),
     shaded: options.shaded,
   };
 }
@@ -98,13 +106,13 @@ export function sameView(a: MemberView, b: MemberView): boolean {
   );
 }
 
-function diskFaultOf(frame: Frame, ordinal: number): MemberView['disk'] {
+export function diskFaultOf(frame: Frame, ordinal: number): MemberView['disk'] {
   const syncTime = syncTimeOf(frame, ordinal);
   return syncTime === undefined ? undefined : Number.isFinite(syncTime) ? 'slowDisk' : 'stalledDisk';
 }
 
 /** `×1.5` or `+5 s`; undefined for a correct clock. */
-function clockTextOf(frame: Frame, ordinal: number): string | undefined {
+export function clockTextOf(frame: Frame, ordinal: number): string | undefined {
   const [rate, error] = [clockRateOf(frame, ordinal), wallClockErrorOf(frame, ordinal)];
   return rate !== 1 ? `×${rate}` : error === 0 ? undefined : offsetText(error);
 }

@@ -7,7 +7,7 @@ import type { StageLayout } from '../geometry/layout.ts';
 import type { Rect, Segment } from '../geometry/primitives.ts';
 import { polygonPath, round, roundedPath } from '../geometry/svgPaths.ts';
 import type { IslandArea } from './islandLayout.ts';
-import type { IslandLabelFormat } from './partitionLabels.ts';
+import type { IslandCaption } from './partitionLabels.ts';
 import styles from './Walls.module.css';
 
 export interface IslandView extends IslandArea {
@@ -20,7 +20,8 @@ export interface IslandView extends IslandArea {
   readonly ability: IslandAbility;
   /** The highest term in the island, which gives its dots their hue. */
   readonly term: number;
-  readonly caption: { readonly format: IslandLabelFormat; readonly rect: Rect };
+  /** Undefined if there is no room for it. */
+  readonly caption: IslandCaption | undefined;
 }
 
 /** Shades the islands that have no quorum. */
@@ -49,22 +50,21 @@ export function IslandShading({ islands }: { readonly islands: readonly IslandVi
 }
 
 /** Labels each island with its letter, its quorum dots and whether it can commit. */
-export function IslandLabels({ islands }: { readonly islands: readonly IslandView[] }) {
+export function IslandLabels({ islands, layout }: { readonly islands: readonly IslandView[]; readonly layout: StageLayout }) {
   const messages = useMessages().stage;
-  return islands.map(({ label, term, hasQuorum, needed, reached, ability, caption: { format, rect } }) => (
+  return islands.map(({ label, term, hasQuorum, needed, reached, ability, caption }) => caption && (
     <div
       key={label}
       className={styles.island}
       data-island-label={label}
       data-hue={termHue(term)}
       data-quorum={hasQuorum}
-      data-compact={format.isCompact}
-      data-form={format.form}
-      style={{ left: rect.x, top: rect.y, width: rect.width }}
+      data-form={caption.form}
+      style={{ left: caption.x, top: caption.y, width: caption.width, fontSize: layout.fontSize }}
       aria-hidden="true"
     >
       <b>{label}</b>
-      {format.form !== 'letter' && (
+      {caption.form !== 'status' && (
         <span className={styles.dots}>
           {Array.from({ length: needed }, (_, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity other than their position
@@ -72,36 +72,11 @@ export function IslandLabels({ islands }: { readonly islands: readonly IslandVie
           ))}
         </span>
       )}{' '}
-      {(format.form === 'line' || format.form === 'stacked') && (
+      {caption.form !== 'brief' && (
         <b className={styles.capability}>{messages.groupAbility[ability]}</b>
       )}
     </div>
   ));
-}
-
-/** Marks each member with the letter of its island, at its lower left. In HTML, so that it lies above the canvas's timer rings. */
-export function IslandLetters({
-  letters,
-  layout,
-}: {
-  readonly letters: ReadonlyMap<number, string>;
-  readonly layout: StageLayout;
-}) {
-  const offset = layout.radius * 0.62 + 6;
-  return layout.members.map(
-    ({ ordinal, x, y }) =>
-      letters.has(ordinal) && (
-        <b
-          key={ordinal}
-          className={styles.letter}
-          data-badge="island"
-          style={{ left: x - offset, top: y + offset }}
-          aria-hidden="true"
-        >
-          {letters.get(ordinal)}
-        </b>
-      ),
-  );
 }
 
 export interface WallView {
@@ -110,10 +85,8 @@ export interface WallView {
   /** The islands that it separates, as `A | B`; '' if none. */
   readonly sides: string;
   readonly links: WallFrame['links'];
-  /** The text of its label, which may have been shortened to fit. */
-  readonly text: string;
-  readonly label: Rect;
-  readonly scale: number;
+  /** Its remove button; undefined if there is no room for one. */
+  readonly label: Rect | undefined;
 }
 
 export function Walls({
@@ -134,9 +107,7 @@ export function Walls({
   return (
     <AnimatePresence>
       {walls.map((wall) => {
-        const { x, y, width, height } = wall.label;
-        const middle = { x: x + width / 2, y: y + height / 2 };
-        const k = wall.scale;
+        const { label } = wall;
         const { from, to } = wall.segment;
         return (
           <m.g key={wall.id} data-wall={wall.id} exit={{ opacity: 1 }} transition={{ duration }}>
@@ -148,7 +119,7 @@ export function Walls({
               exit={{ pathLength: 0 }}
               transition={{ duration, ease: 'easeOut' }}
             />
-            <m.g
+            {label && <m.g
               className={styles.label}
               role="button"
               tabIndex={0}
@@ -167,12 +138,11 @@ export function Walls({
                 if (!isMoved) onRemove(wall.id);
               }}
             >
-              <rect x={round(x)} y={round(y)} width={round(width)} height={height} rx={4} />
-              <text x={round(middle.x - 9 * k)} y={round(middle.y + 4.8 * k)}>
-                {wall.text}
-              </text>
-              <path transform={`translate(${round(x + width - 17 * k)} ${round(middle.y)}) scale(${k})`} d="M-4 -4L4 4M-4 4L4 -4" />
-            </m.g>
+              <g transform={`translate(${round(label.x)} ${round(label.y)}) scale(${round(label.width / 24)})`}>
+                <rect width={24} height={24} rx={4} />
+                <path d="M8 8L16 16M8 16L16 8" />
+              </g>
+            </m.g>}
           </m.g>
         );
       })}

@@ -5,10 +5,11 @@ import { type Frame, islandAbility } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
 import { placeWalls } from '../geometry/flightPosition.ts';
-import type { StageLayout } from '../geometry/layout.ts';
-import type { Point, Rect } from '../geometry/primitives.ts';
+import { createPlacer } from '../geometry/labelPlacer.ts';
+import { linkSegments, type StageLayout } from '../geometry/layout.ts';
+import type { Point, Rect, Segment } from '../geometry/primitives.ts';
 import { islandArea, separatedIslands } from './islandLayout.ts';
-import { islandLabel, wallLabel } from './partitionLabels.ts';
+import { islandLabel, wallButton } from './partitionLabels.ts';
 import type { IslandView, WallView } from './Walls.tsx';
 
 interface PartitionViews {
@@ -26,14 +27,9 @@ interface PartitionViews {
 export function usePartitionViews(layout: StageLayout): PartitionViews {
   const messages = useMessages().stage;
   const frame = useFrame((current) => current, isSamePartitioning);
-  const cannotCommit = frame.islands
-    .filter((island) => frame.islands.length > 1 && ['none', 'uncertain'].includes(islandAbility(frame, island)))
-    .map(({ label }) => label);
-  const islandsKey = frame.islands
-    .map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, cannotCommit.includes(label), ...members].join())
-    .join(' ');
+  const islandsKey = frame.islands.map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, ...members].join()).join(' ');
   // biome-ignore lint/correctness/useExhaustiveDependencies: the frame changes with every message, and `islandsKey` covers what matters
-  const placed = useMemo(() => placePartition(frame, layout, messages, cannotCommit), [islandsKey, frame.walls, layout, messages]);
+  const placed = useMemo(() => placePartition(frame, layout, messages), [islandsKey, frame.walls, layout, messages]);
   return useMemo(() => {
     const islands = placed.islands.map((before): IslandView => {
       const island = frame.islands.find(({ label }) => label === before.label) ?? before;
@@ -53,35 +49,34 @@ function isSamePartitioning(a: Frame, b: Frame): boolean {
   );
 }
 
-/** Positions everything that a partition adds to the stage. @param cannotCommit the labels of islands that may not commit despite a quorum */
+/** Positions everything that a partition adds to the stage. */
 export function placePartition(
   frame: Pick<Frame, 'islands' | 'walls'>,
   layout: StageLayout,
-  messages: Pick<Messages['stage'], 'wall' | 'split' | 'groupAbility'>,
-  cannotCommit: readonly string[] = [],
+  messages: Pick<Messages['stage'], 'groupAbility'>,
 ) {
   const groups = frame.islands.length < 2 ? [] : frame.islands;
+  const placedWalls = placeWalls(frame.walls, layout);
+  const lines = placedWalls.map((wall) => wall.segment);
+  const maximizeButton = { x: layout.box.width - 36, y: 0, width: 36, height: 36 };
   const captions: Rect[] = [];
-  // Walls choose first, since their labels have the fewest positions.
-  const walls = placeWalls(frame.walls, layout).map(({ id, segment, links }): WallView => {
-    const sides = separatedIslands(segment, groups, layout);
-    const { text, rect } = wallLabel(segment, [sides === '' ? messages.wall : messages.split(sides), sides, ''], captions, layout);
-    captions.push(rect);
-    return { id, segment, links, sides, text, scale: layout.scale, label: rect };
+  const placerAmong = (walls: readonly Segment[]) =>
+    createPlacer({ ring: layout, links: linkSegments(layout), walls, labels: [maximizeButton, ...captions] });
+  // Walls choose first, since their buttons have the fewest positions.
+  const walls = placedWalls.map(({ id, segment, links }): WallView => {
+    const label = placerAmong(lines.filter((line) => line !== segment))(wallButton(segment, layout));
+    if (label !== undefined) captions.push(label);
+    return { id, segment, links, sides: separatedIslands(segment, groups, layout), label };
   });
-  const lines = walls.map((wall) => wall.segment);
   const withAreas = groups.map((island) => ({ ...island, ...islandArea(island, groups, lines, layout) }));
-  const { commit, elect, none } = messages.groupAbility;
   const islands = withAreas
     .toSorted((a, b) => a.members.length - b.members.length)
     .map((island) => {
       const areas = withAreas.flatMap((other) =>
         other === island || other.polygon === undefined || (other.hasQuorum && !other.walled) ? [] : [other.polygon],
       );
-      const status =
-        !island.hasQuorum || cannotCommit.includes(island.label) ? none : commit.length > elect.length ? commit : elect;
-      const caption = islandLabel(island, status, { occupied: captions, walls: lines, areas }, layout);
-      captions.push(caption.rect);
+      const caption = placerAmong(lines)(islandLabel(island, Object.values(messages.groupAbility), areas, layout));
+      if (caption !== undefined) captions.push(caption);
       return { ...island, caption };
     });
   const shaded = islands.flatMap(({ hasQuorum, polygon, members }) =>

@@ -1,0 +1,60 @@
+/** Places every label of the stage. Callers pass their labels in order of priority, and each gets its first free position. */
+import type { RingLayout } from './layoutTypes.ts';
+import { coversMember } from './memberBounds.ts';
+import { centreOf, crossing, grow, type Point, type Rect, rectCrossesSegment, rectsOverlap, type Segment } from './primitives.ts';
+
+export interface Obstacles {
+  /** The box, and the members with the labels that they already have. */
+  readonly ring: RingLayout;
+  readonly links: readonly Segment[];
+  readonly walls: readonly Segment[];
+  readonly labels: readonly Rect[];
+}
+
+export interface Label<Position extends Rect> {
+  /** In order of preference. They may differ in size, for shorter forms of the label. */
+  readonly candidates: Iterable<Position>;
+  /** No wall may run between the label and this point. */
+  readonly owner?: Point | undefined;
+  /** It has a background, so it may lie on links. */
+  readonly isOpaque?: boolean;
+}
+
+/** Minimum distances of a label from the edges of the box and from other labels, px. */
+export const EDGE = 2;
+const SPACING = 2;
+/** The same from the middle of a wall, at scale 1. */
+export const WALL_CLEARANCE = 5;
+
+/** Returns a function that places a label, which is an obstacle from then on. It returns undefined if the label must be dropped. */
+export function createPlacer({ ring, links, walls, labels }: Obstacles) {
+  const placed = [...labels];
+  const { box, members, glyph, scale } = ring;
+  const isFree = (rect: Rect, { owner, isOpaque = false }: Label<Rect>) => {
+    if (rect.x < EDGE || rect.y < EDGE || rect.x + rect.width > box.width - EDGE || rect.y + rect.height > box.height - EDGE)
+      return false;
+    const [spaced, withMessages] = [grow(rect, SPACING), grow(rect, glyph * 0.4)];
+    return (
+      !placed.some((other) => rectsOverlap(spaced, other)) &&
+      !members.some((member) => coversMember(ring, member, rect)) &&
+      !walls.some((wall) => isObstructed(rect, owner, wall, WALL_CLEARANCE * scale)) &&
+      (isOpaque || !links.some((link) => rectCrossesSegment(withMessages, link)))
+    );
+  };
+  return <Position extends Rect>(label: Label<Position>): Position | undefined => {
+    for (const candidate of label.candidates) {
+      if (!isFree(candidate, label)) continue;
+      placed.push(candidate);
+      return candidate;
+    }
+    return undefined;
+  };
+}
+
+/** Whether a wall comes within `clearance` px of a label, or runs between it and its owner. */
+export function isObstructed(rect: Rect, owner: Point | undefined, wall: Segment, clearance: number): boolean {
+  return (
+    rectCrossesSegment(grow(rect, clearance), wall) ||
+    (owner !== undefined && crossing({ from: owner, to: centreOf(rect) }, wall) !== undefined)
+  );
+}

@@ -1,0 +1,63 @@
+/** Reserves a label beside each member, outside the ring. Its size is fixed, so that a changing text moves nothing. */
+import { createPlacer } from './labelPlacer.ts';
+import type { MemberPosition, RingLayout } from './layoutTypes.ts';
+import { labelSize, leaderMarkRect, reachOf } from './memberBounds.ts';
+import { centreOf, distanceTo, inside, meanOf, polar, type Rect, type Segment } from './primitives.ts';
+
+/** The ring with a label for every member; undefined if they do not all fit. */
+export function labelMembers(layout: RingLayout, walls: readonly Segment[]): RingLayout | undefined {
+  const members = layout.members.map((place): MemberPosition => ({ ...place, label: undefined }));
+  const ring = { ...layout, members };
+  if (ring.detail === 'none') return ring;
+  const links = members.map((from, i) => ({ from, to: members[(i + 1) % members.length] ?? from }));
+  const offsets = offsetsAround(ring);
+  const middle = meanOf(members);
+  let order = members.map((owner) => ({ owner, candidates: candidatesOf(owner, offsets, ring) }));
+  // From the sides inwards, so that the two halves of the ring mirror each other.
+  order.sort((a, b) => Math.abs(b.owner.x - middle.x) - Math.abs(a.owner.x - middle.x));
+  for (const _ of members) {
+    const place = createPlacer({ ring, links, walls, labels: [] });
+    const labels = new Map<MemberPosition, Rect | undefined>();
+    const failed = order.find((label) => labels.set(label.owner, place(label)?.offset).get(label.owner) === undefined);
+    if (failed === undefined) return { ...ring, members: members.map((member) => ({ ...member, label: labels.get(member) })) };
+    if (failed === order[0]) break;
+    order = [failed, ...order.filter((label) => label !== failed)];
+  }
+  return undefined;
+}
+
+/** The positions outside the ring that are nearer to a member than to any other, starting with those that face outwards. */
+function candidatesOf(owner: MemberPosition, offsets: readonly Rect[], { members, box }: RingLayout) {
+  const middle = meanOf(members);
+  // Labels are wider than high, so the sides are preferred.
+  const outwards = members.length < 3 ? Math.PI / 2 : Math.atan2(owner.y - middle.y, 1.5 * (owner.x - middle.x));
+  return {
+    *[Symbol.iterator]() {
+      const ranked = offsets
+        .filter(({ x, width }) => owner.x + x > 0 && owner.x + x + width < box.width)
+        .map((offset) => ({ offset, rank: -Math.cos(Math.atan2(centreOf(offset).y, centreOf(offset).x) - outwards) }))
+        .sort((a, b) => a.rank - b.rank);
+      for (const { offset } of ranked) {
+        const rect = { x: owner.x + offset.x, y: owner.y + offset.y, width: offset.width, height: offset.height, offset };
+        const distance = distanceTo(rect, owner) + 4;
+        const isOwn = members.every((other) => other === owner || distanceTo(rect, other) > distance);
+        if (isOwn && !(members.length > 2 && inside(members, centreOf(rect)))) yield rect;
+      }
+    },
+  };
+}
+
+/** Label positions all around a member, relative to its centre. */
+function offsetsAround(ring: RingLayout): readonly Rect[] {
+  const { width, height } = labelSize(ring);
+  const distance = reachOf(ring) + 1;
+  const above = Math.max(distance, 1 - leaderMarkRect(ring, { x: 0, y: 0 }).y);
+  return [false, true].flatMap((isUpper) =>
+    // Top left corners for the lower right quarter, which the other quarters mirror.
+    [
+      ...[0.5, 0.375, 0.25, 0.125].map((fraction) => [distance, -fraction * height] as const),
+      ...[90, 110, 130, 150].map((degrees) => polar(distance, degrees)),
+      ...[0, 0.1, 0.2, 0.3, 0.4, 0.5].map((fraction) => [-fraction * width, isUpper ? above : distance] as const),
+    ].flatMap(([x, y]) => [x, -x - width].map((left) => ({ x: left, y: isUpper ? -y - height : y, width, height }))),
+  );
+}

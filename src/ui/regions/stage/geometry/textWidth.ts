@@ -1,0 +1,33 @@
+/** Estimates and limits the width of a label's text without laying it out. */
+import type { StageLayout } from './layout.ts';
+
+type Font = Pick<StageLayout, 'fontSize' | 'charWidth'>;
+
+/** A text that is too wide is condensed by up to this factor before it is shortened. */
+const MAX_CONDENSING = 1.35;
+
+/** In px, for bold type; rather too much than too little. */
+export function textWidth(text: string, { fontSize, charWidth }: Font): number {
+  let ems = 0;
+  for (const char of text) {
+    if (/[ ijlI.,:;'|!]/.test(char)) ems += 0.3;
+    else if (/[frt/()]/.test(char)) ems += 0.42;
+    else if (/[mwMW@%]/.test(char) || char > '\u00ff') ems += char > '\uffff' || char.length > 1 ? 1.3 : 1;
+    else ems += /[a-z]/.test(char) ? 0.62 : /[A-Z]/.test(char) ? 0.76 : 0.68;
+  }
+  return ems * fontSize * charWidth;
+}
+
+/** Whether a text can be condensed to a width. A wider font is condensed further, so that it shows the same text. */
+export function fits(text: string, width: number, { fontSize }: Font): boolean {
+  return textWidth(text, { fontSize, charWidth: 1 }) <= width * MAX_CONDENSING;
+}
+
+/** The first of `forms` that fits, or else the start of the last. */
+export function shorten(forms: readonly string[], width: number, font: Font): string {
+  const whole = forms.find((form) => fits(form, width, font));
+  if (whole !== undefined) return whole;
+  const chars = [...(forms.at(-1) ?? '')];
+  while (chars.length > 1 && !fits(`${chars.join('')}…`, width, font)) chars.pop();
+  return `${chars.join('')}…`;
+}

@@ -1,0 +1,44 @@
+/** Places the labels of link faults and client faults, which come last on the stage. */
+import { createPlacer } from '../geometry/labelPlacer.ts';
+import { linkSegment, linkSegments, type StageLayout, scissorsPosition } from '../geometry/layout.ts';
+import { lineHeight } from '../geometry/memberBounds.ts';
+import { along, distanceTo, gridOver, meanOf, type Rect, rectAround, type Segment } from '../geometry/primitives.ts';
+import { textWidth } from '../geometry/textWidth.ts';
+
+export interface FaultLabel {
+  /** From longest to shortest. Each may have several lines. */
+  readonly forms: readonly string[];
+  /** The link that it lies on; without one, it lies near the middle of the ring. */
+  readonly link?: readonly [number, number];
+}
+
+/** From the middle of a link outwards. */
+const FRACTIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
+
+/** Those of the labels that fit. */
+export function placeFaultLabels(
+  labels: readonly FaultLabel[],
+  layout: StageLayout,
+  walls: readonly Segment[],
+  occupied: readonly Rect[],
+): readonly (Rect & { readonly text: string })[] {
+  const place = createPlacer({ ring: layout, links: linkSegments(layout), walls, labels: occupied });
+  const middle = meanOf(layout.members);
+  return labels.flatMap(({ forms, link }) => {
+    const candidates = forms.flatMap((text) => {
+      const lines = text.split('\n');
+      const width = Math.max(...lines.map((line) => textWidth(line, layout))) + 8;
+      const size = { width, height: lines.length * lineHeight(layout) + 2 };
+      if (link === undefined)
+        return gridOver(layout.box, size, (rect) => Math.hypot(rect.x + width / 2 - middle.x, rect.y + size.height / 2 - middle.y)).map(
+          (rect) => ({ ...rect, text }),
+        );
+      // Preferably clear of the link's scissors and cut bars.
+      const coversScissors = (rect: Rect) => Number(distanceTo(rect, scissorsPosition(layout, ...link)) < 10);
+      return FRACTIONS.map((fraction) => ({ ...rectAround(along(linkSegment(layout, ...link), fraction), size), text })).sort(
+        (a, b) => coversScissors(a) - coversScissors(b),
+      );
+    });
+    return place({ candidates, isOpaque: true }) ?? [];
+  });
+}

@@ -1,0 +1,99 @@
+/** A client in its member's label: the request, and below it a speech bubble with the result. The request opens the inspector. */
+import type { Messages } from '../../../../i18n/index.ts';
+import { type CallFrame, clientCalls, type Frame, formatCallFrame, isWorkloadCall, type ReadResult } from '../../../../view/index.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { shallow } from 'zustand/vanilla/shallow';
+import { useFrame, useRun } from '../../../core/hooks.ts';
+import { useHasInspector } from '../../../core/inspectorContext.ts';
+import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
+import { labelRects, labelRows, lineHeight } from '../geometry/memberBounds.ts';
+import { round } from '../geometry/svgPaths.ts';
+import { shorten, textWidth } from '../geometry/textWidth.ts';
+import { FittedText } from './FittedText.tsx';
+import styles from './MemberLabel.module.css';
+
+export function ClientLabel({ position, layout }: { readonly position: MemberPosition; readonly layout: StageLayout }) {
+  const { stage: messages, console: labels } = useMessages();
+  const { inspect } = useApp();
+  const hasInspector = useHasInspector();
+  const run = useRun();
+  const view = useFrame((frame) => {
+    const [call, ...others] = clientCalls(frame, position.ordinal, run.exampleCalls);
+    if (call === undefined) return undefined;
+    const more = others.length > 0 ? ` +${others.length}` : '';
+    // A workload's requests change too fast to read.
+    if (isWorkloadCall(call.id)) return { id: 0, state: 'open', request: messages.workload, result: '', more } as const;
+    const isExample = call.id <= run.exampleCalls && call.state === 'open';
+    const result = isExample ? messages.example : describeCallState(frame, call, messages, run.recording().reads.get(call.id));
+    return { id: call.id, state: call.state, request: formatCallFrame(call), result, more };
+  }, shallow);
+  const [rect] = labelRects(position);
+  const rows = position.label && labelRows(layout, position.label);
+  if (view === undefined || rect === undefined || rows?.client === undefined) return undefined;
+  const [line, size] = [lineHeight(layout), layout.fontSize];
+  const indent = size * 1.35;
+  const request = shorten([view.request], rect.width, layout);
+  const result = shorten([view.result], rect.width - indent - textWidth(view.more, layout), layout) + view.more;
+  const width = Math.min(rect.width, Math.max(textWidth(request, layout), indent + textWidth(result, layout)));
+  const open = () => inspect({ type: 'call', call: view.id });
+  const button = {
+    role: 'button',
+    tabIndex: 0,
+    'aria-label': `${labels.inspect} ${view.request}`,
+    onClick: open,
+    onKeyDown: (event: React.KeyboardEvent) => {
+      if (event.key !== 'Enter' && event.key !== ' ') return;
+      event.preventDefault();
+      open();
+    },
+  };
+  return (
+    <g
+      className={styles.client}
+      transform={`translate(${round(rect.x + rows.align * (rect.width - width))} ${round(rect.y + rows.client)})`}
+      data-client-at={position.ordinal}
+      data-state={view.state}
+      {...(hasInspector && view.id !== 0 ? button : { 'aria-hidden': true })}
+    >
+      <rect className={styles.card} x={-2} width={round(width + 4)} height={round(2 * line)} rx={4} />
+      <FittedText className={styles.request} y={round(size * 0.92)} text={request} maxWidth={width} layout={layout} />
+      <g transform={`translate(1 ${round(line + size * 0.1)}) scale(${round(size / 16)})`}>
+        <ClientMark state={view.state} />
+      </g>
+      <FittedText
+        className={styles.result}
+        x={round(indent)}
+        y={round(line + size * 0.92)}
+        text={result}
+        maxWidth={width - indent + 0.01}
+        layout={layout}
+      />
+    </g>
+  );
+}
+
+/** A speech bubble of 16 px: with dots while the request is open, then with a tick or a cross. */
+export function ClientMark({ state }: { readonly state: CallFrame['state'] }) {
+  const sign = state === 'open' ? 'M4.5 6.5h.1M8 6.5h.1M11.5 6.5h.1' : state === 'ok' ? 'M5 6.5l2 2.2 4-4.4' : 'M6 4.5l4 4m0-4l-4 4';
+  return (
+    <g className={styles.mark} data-state={state}>
+      <path d="M3 1h10a2 2 0 0 1 2 2v7a2 2 0 0 1-2 2H7l-3 3v-3H3a2 2 0 0 1-2-2V3a2 2 0 0 1 2-2Z" />
+      <path d={sign} />
+    </g>
+  );
+}
+
+/** What the client knows of its call. Exported for tests. */
+export function describeCallState(frame: Frame, call: CallFrame, messages: Messages['stage'], read?: ReadResult): string {
+  const { result } = messages;
+  if (call.state === 'open') {
+    if (frame.faults.pausedClients.includes(call.client)) return messages.paused;
+    return call.kind === 'watch' ? result.watching : messages.callState.open;
+  }
+  if (call.state !== 'ok') return messages.callState[call.state];
+  if (call.answer?.isCompareFailed === true) return 'FAILURE';
+  if (call.kind !== 'get') return call.kind === 'txn' ? 'SUCCESS' : 'OK';
+  if (read === undefined) return messages.callState.ok;
+  if (read.pair === undefined) return result.keys(call.flags?.includes('--count-only') === true ? read.count : read.returned);
+  return read.pair.startsWith(`${call.key}=`) ? read.pair.slice(call.key.length + 1) || '""' : read.pair;
+}
