@@ -5,7 +5,7 @@
 import { firstWhere } from '../base/index.ts';
 import { isFailedStart, isWorkloadCall, presetPut, WORKLOAD_KEY_PREFIX } from '../sim/index.ts';
 import { reaches } from './availability/index.ts';
-import { entryTextOn, entryText } from './frame/entryTexts.ts';
+import { entryText, entryTextOn } from './frame/entryTexts.ts';
 import type { CallFrame, Fill, Frame, MemberFrame } from './frame/frame.ts';
 import { logEnd, logTerm, topLeader } from './frame/lookup.ts';
 import { freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';

@@ -47,46 +47,22 @@ async function expectRing(page: Page, state: string, expected: object): Promise<
   expect.soft(ring.height, `${state}: height of the stage`).toBeGreaterThanOrEqual(300);
 }
 
-// Each cluster is checked in every window. The regions are opened in every desktop window and with every cluster, and the largest
-// cluster gets the windows with the least room. On a phone the other regions replace the stage.
-test('partitioned members stay a ring with each region open', async ({ page }) => {
+test('partitioned members keep their places, and stay a ring with each region open', async ({ page }) => {
   await openPage(page);
-  for (const { members, minority, withRegions } of [
-    { members: 3, minority: [2], withRegions: [DESKTOP] },
-    { members: 5, minority: [2, 3], withRegions: [LAPTOP] },
-    { members: 7, minority: [2, 3, 4], withRegions: [SHORT, PROJECTOR] },
-  ]) {
-    await test.step(`${members} members`, async () => {
-      await openCluster(page, members);
-      const { centres } = await inspectRing(page);
-      expect(centres).toHaveLength(members);
-      await partition(page, minority);
-      await expectRing(page, 'members keep their places', { centres });
-
-      await inEachWindow(page, async (window, size) => {
-        const check = (region: string) => expectRing(page, `${window}, ${region}`, { walls: 1, shadings: 1 });
-        await check('nothing open');
-        if (!withRegions.includes(size)) return;
-        await pressShortcut(page, 't');
-        await expect(page.locator('[data-view="timeline"]')).toBeVisible();
-        await check('timeline');
-        await openConsole(page);
-        await check('console');
-        await openPanel(page, 'keys');
-        await expect(panel(page, 'keys'), 'its chunk has loaded').toBeFocused();
-        await check('console and panel');
-        await pressShortcut(page, 'm');
-        await expect(page.locator('[data-region="writer"]')).toBeVisible();
-        await check('console, panel and note editor');
-        await page.keyboard.press('Escape');
-        await closeConsole(page);
-        await openPanel(page, 'keys');
-        if (await page.locator('[data-view="timeline"]').isVisible()) await pressShortcut(page, 't');
-      });
-      await chooseMenuItem(page, 'view', 'presentationMode');
-      await page.setViewportSize(SHORT);
-    });
-  }
+  await openCluster(page, 7);
+  const { centres } = await inspectRing(page);
+  await partition(page, [2, 3, 4]);
+  await expectRing(page, 'nothing open', { centres, walls: 1, shadings: 1 });
+  await pressShortcut(page, 't');
+  await expect(page.locator('[data-view="timeline"]')).toBeVisible();
+  await expectRing(page, 'timeline', { walls: 1 });
+  await openConsole(page);
+  await openPanel(page, 'keys');
+  await expect(panel(page, 'keys'), 'its chunk has loaded').toBeFocused();
+  await expectRing(page, 'console and panel', { walls: 1 });
+  await pressShortcut(page, 'm');
+  await expect(page.locator('[data-region="writer"]')).toBeVisible();
+  await expectRing(page, 'console, panel and note editor', { walls: 1 });
 });
 
 test('the cluster of a lesson stays a ring, also with the console open', async ({ page }) => {

@@ -1,4 +1,4 @@
-/** Checks on the rendered stage, by geometry and hit tests: the cluster is a ring, and each of its links can be clicked. */
+/** Checks on the rendered stage, by geometry and hit tests: the cluster is a ring, its links can be clicked, and its labels are free. */
 import type { Page } from '@playwright/test';
 
 interface RingReport {
@@ -11,6 +11,11 @@ interface RingReport {
   readonly shadings: number;
   /** The island letters on the members, by ordinal. */
   readonly letters: string;
+  readonly smallestFont: number;
+  /** The value line of each running member. */
+  readonly values: readonly string[];
+  /** The request and result beside each member, by ordinal. */
+  readonly clients: Readonly<Record<string, string>>;
   readonly problems: readonly string[];
 }
 
@@ -77,7 +82,34 @@ export function inspectRing(page: Page): Promise<RingReport> {
         if (shaded.length !== (isOwn ? rim.length : 0)) problems.push(`n${name} is shaded wrongly`);
       }
     }
-    const labels = all('[data-member-label], [data-caption]').map((label) => label.getBoundingClientRect());
+    // A text's box includes the font's line spacing, which has no ink.
+    const labels = all('[data-member-label] > *, [data-client-at], [data-fault-label], [data-island-label] > *, [data-wall] rect').map(
+      (element) => {
+        const { left, right, top, bottom, height } = element.getBoundingClientRect();
+        const spacing = element.tagName === 'text' || element.matches('[data-client-at]') ? Math.min(3, height * 0.15) : 1;
+        const owner = element.closest('[data-stage-member]')?.getAttribute('data-stage-member') ?? element.getAttribute('data-client-at');
+        const name = `"${element.textContent || element.tagName}"`;
+        return { element, name, owner, left, right, top: top + spacing, bottom: bottom - spacing };
+      },
+    );
+    const distanceFrom = ({ left, right, top, bottom }: (typeof labels)[number], { x, y }: Point) =>
+      Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
+    const pointsOf = (line: ReturnType<typeof endsOf>) => Array.from({ length: 201 }, (_, i) => along(line, i / 200));
+    for (const [i, label] of labels.entries()) {
+      const { element, name, left, right, top, bottom } = label;
+      if (left < box.left || right > box.right || top < box.top || bottom > box.bottom) problems.push(`${name} is clipped`);
+      for (const other of labels.slice(0, i))
+        if (left < other.right && other.left < right && top < other.bottom && other.top < bottom)
+          problems.push(`${name} overlaps ${other.name}`);
+      for (const member of members) if (distanceFrom(label, member) < member.r - 6) problems.push(`${name} lies on n${member.name}`);
+      // A wall's button lies on its wall. It and the labels of faults have a background, which hides the links.
+      if (element.closest('[data-wall]') !== null) continue;
+      const lines = element.matches('[data-fault-label]') ? walls : [...walls, ...links];
+      if (lines.some((line) => pointsOf(line).some((at) => distanceFrom(label, at) === 0))) problems.push(`a line runs through ${name}`);
+      const from = members.find((member) => member.name === label.owner);
+      const way = from === undefined ? [] : pointsOf({ from, to: { x: (left + right) / 2, y: (top + bottom) / 2 } });
+      if (walls.some((wall) => way.some((at) => distance(wall, at) < 1))) problems.push(`${name} is behind a wall`);
+    }
     for (const link of links) {
       const points = Array.from({ length: 19 }, (_, i) => along(link, (i + 1) / 20));
       // The click targets of links overlap, and a click goes to the nearest line.
@@ -85,11 +117,9 @@ export function inspectRing(page: Page): Promise<RingReport> {
         links.every((other) => other === link || distance(other, at) >= 5) &&
         document.elementFromPoint(at.x, at.y)?.closest('[data-link]') != null;
       if (!points.slice(3, -3).some(isClickable)) problems.push(`link ${link.name} cannot be clicked`);
-      if (points.some(({ x, y }) => labels.some(({ left, right, top, bottom }) => x > left && x < right && y > top && y < bottom)))
-        problems.push(`link ${link.name} runs over a member's label`);
     }
-    for (const text of all('text'))
-      if (Number.parseFloat(getComputedStyle(text).fontSize) < 12) problems.push(`"${text.textContent}" is smaller than 12 px`);
+    const smallestFont = Math.min(...all('text, [data-island-label]').map((text) => Number.parseFloat(getComputedStyle(text).fontSize)));
+    if (smallestFont < 12) problems.push(`a text has ${smallestFont} px`);
     return {
       width: box.width,
       height: box.height,
@@ -99,6 +129,9 @@ export function inspectRing(page: Page): Promise<RingReport> {
       letters: all('[data-badge="island"]')
         .map((badge) => badge.textContent)
         .join(''),
+      smallestFont,
+      values: all('[data-member-value]').map((value) => value.textContent),
+      clients: Object.fromEntries(all('[data-client-at]').map((client) => [client.getAttribute('data-client-at'), client.textContent])),
       problems,
     };
   });

@@ -12,7 +12,7 @@ async function dragLabel(page: Page, offset: { readonly x: number; readonly y: n
   await expect(label).toHaveCount(1);
   const box = await label.boundingBox();
   if (box === null) throw new Error('the wall has no label');
-  const [x, y] = [box.x + 20, box.y + box.height / 2];
+  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   await page.mouse.move(x, y);
   await page.mouse.down();
   // The stage captures the pointer with the first move, which must therefore stay on it.

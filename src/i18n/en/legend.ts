@@ -36,8 +36,14 @@ export const legend = {
     timer: row('Election timer', 'The outer arc is the time left until the election timeout.'),
     contact: row('The leader’s arcs', 'One per other voter: solid if it was heard within an election timeout, otherwise dashed.'),
     tally: row('Quorum dots', 'As many dots as a quorum needs. The filled ones have been counted.'),
-    client: row('Client', 'Beside its member: the request, and below it the result. It waits, has succeeded or has failed. +1 is another client.'),
-    oldValue: row('Old value', 'A member shows the value that it has applied. Another member has applied a later write of this key.'),
+    client: row(
+      'Client',
+      'Beside its member: the request, and below it the result. It waits, has succeeded or has failed. +1 is another client.',
+    ),
+    oldValue: row(
+      'Old value',
+      'A member shows the value that it has applied. Another member has applied a later write of this key.',
+    ),
     pendingValue: row('Uncommitted value', 'After the arrow: a put in the member’s log that it does not know to be committed.'),
     miniLog: row('Mini log', 'The member’s entries at the latest indexes, filled as in the Raft log.'),
   },

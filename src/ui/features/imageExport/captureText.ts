@@ -47,21 +47,29 @@ export function captureSvgText(element: SVGTextElement, opacity: number): readon
     at += text.length;
     const style = getComputedStyle(parent);
     const isMiddle = style.textAnchor === 'middle';
+    const scale = element.hasAttribute('textLength') ? (to.x - from.x) / naturalWidth(text, style, element.ownerDocument) : 1;
     const item: TextItem = {
       type: 'text',
       text,
-      x: isMiddle ? (from.x + to.x) / 2 : from.x,
+      x: (isMiddle ? (from.x + to.x) / 2 : from.x) / scale,
       y: from.y,
       anchor: isMiddle ? 'middle' : 'start',
-      matrix,
+      matrix: [matrix[0] * scale, matrix[1] * scale, matrix[2], matrix[3], matrix[4], matrix[5]],
       font: fontOf(style),
       fill: parseColour(style.fill, opacity * Number(style.fillOpacity)),
       stroke: strokeOf(style, opacity),
     };
     drawn.push(...splitHalo(item, style.paintOrder.startsWith('stroke')));
-    if (style.textDecorationLine === 'underline') drawn.push(underline(item, from.x, to.x, style));
+    if (style.textDecorationLine === 'underline') drawn.push(underline({ ...item, matrix }, from.x, to.x, style));
   }
   return drawn;
+}
+
+/** The width that a text has without `textLength`, px. */
+function naturalWidth(text: string, style: CSSStyleDeclaration, document: Document): number {
+  const context = document.createElement('canvas').getContext('2d');
+  if (context !== null) context.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
+  return context?.measureText(text).width || 1;
 }
 
 function underline({ matrix, y, fill }: TextItem, from: number, to: number, style: CSSStyleDeclaration): DisplayItem {

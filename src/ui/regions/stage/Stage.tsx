@@ -130,7 +130,12 @@ function Cluster({ box }: { readonly box: Box }) {
       <StageCanvas className={styles.canvas} layout={layout} shaded={partitions.shaded} highlighted={highlighted} />
       <svg className={styles.badges} width={box.width} height={box.height} aria-hidden="true">
         {layout.members.map((position) => (
-          <MemberBadges key={position.ordinal} position={position} letter={partitions.letters.get(position.ordinal)} layout={layout} />
+          <MemberBadges
+            key={position.ordinal}
+            position={position}
+            letter={partitions.letters.get(position.ordinal)}
+            layout={layout}
+          />
         ))}
       </svg>
       <IslandLabels islands={partitions.islands} layout={layout} />

@@ -39,7 +39,7 @@ const displayListOf = (parts: readonly DisplayItem[], title = ''): DisplayList =
 });
 
 describe('the recording canvas', () => {
-  const layout = layoutStage(5, { width: 832, height: 424 });
+  const layout = layoutStage(5, { width: 1000, height: 700 });
   const colours = {
     hues: Array.from({ length: 9 }, (_, hue) => `#00000${hue}`),
     ...{

@@ -6,10 +6,9 @@ import {
   isPlaced,
   layoutStage,
   linkSegment,
-  memberPairs,
   positionOf,
 } from '../../../../src/ui/regions/stage/geometry/layout.ts';
-import { along, crossing, rectsOverlap, type Segment, sideOf } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { along, crossing, type Segment, sideOf } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import {
   crossedLinks,
   defaultWall,

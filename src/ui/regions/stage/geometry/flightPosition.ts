@@ -2,7 +2,7 @@
 import { type Flight, progressOf, type WallFrame } from '../../../../view/index.ts';
 import { isPlaced, linkSegment, positionOf, type StageLayout, scissorsFraction } from './layout.ts';
 import { along, crossing, type Segment } from './primitives.ts';
-import { isClearOfLabels, placeWall } from './wallPosition.ts';
+import { placeWall, trimWall } from './wallPosition.ts';
 
 export interface FlightPosition {
   readonly x: number;
@@ -34,7 +34,9 @@ export function placeWalls(walls: readonly WallFrame[], layout: StageLayout): re
   if (cached?.layout === layout) return cached.placed;
   const placed = walls.flatMap((wall) => {
     const segment = placeWall(wall, layout);
-    return segment === undefined || !isClearOfLabels(segment, layout) ? [] : [{ id: wall.id, segment, since: wall.since, links: wall.links }];
+    return segment === undefined
+      ? []
+      : [{ id: wall.id, segment: trimWall(segment, layout), since: wall.since, links: wall.links }];
   });
   placedWalls.set(walls, { layout, placed });
   return placed;

@@ -4,47 +4,51 @@ import type { MemberPosition, RingLayout } from './layoutTypes.ts';
 import { labelSize, leaderMarkRect, reachOf } from './memberBounds.ts';
 import { centreOf, distanceTo, inside, meanOf, polar, type Rect, type Segment } from './primitives.ts';
 
-/** The ring with a label for every member; undefined if they do not all fit. */
-export function labelMembers(layout: RingLayout, walls: readonly Segment[]): RingLayout | undefined {
+/** Returns a function that gives every member a label clear of some walls, or undefined if they do not all fit. */
+export function memberLabeller(layout: RingLayout): (walls: readonly Segment[]) => RingLayout | undefined {
   const members = layout.members.map((place): MemberPosition => ({ ...place, label: undefined }));
   const ring = { ...layout, members };
-  if (ring.detail === 'none') return ring;
+  if (ring.detail === 'none') return () => ring;
   const links = members.map((from, i) => ({ from, to: members[(i + 1) % members.length] ?? from }));
   const offsets = offsetsAround(ring);
   const middle = meanOf(members);
-  let order = members.map((owner) => ({ owner, candidates: candidatesOf(owner, offsets, ring) }));
   // From the sides inwards, so that the two halves of the ring mirror each other.
-  order.sort((a, b) => Math.abs(b.owner.x - middle.x) - Math.abs(a.owner.x - middle.x));
-  for (const _ of members) {
-    const place = createPlacer({ ring, links, walls, labels: [] });
-    const labels = new Map<MemberPosition, Rect | undefined>();
-    const failed = order.find((label) => labels.set(label.owner, place(label)?.offset).get(label.owner) === undefined);
-    if (failed === undefined) return { ...ring, members: members.map((member) => ({ ...member, label: labels.get(member) })) };
-    if (failed === order[0]) break;
-    order = [failed, ...order.filter((label) => label !== failed)];
-  }
-  return undefined;
+  const labels = members
+    .toSorted((a, b) => Math.abs(b.x - middle.x) - Math.abs(a.x - middle.x))
+    .map((owner) => ({ owner, candidates: candidatesOf(owner, offsets, ring) }));
+  return (walls) => {
+    // A label that finds no room chooses first in the next attempt.
+    for (let order = labels, attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      const place = createPlacer({ ring, links, walls, labels: [] });
+      const placed = new Map<MemberPosition, Rect | undefined>();
+      const failed = order.find((label) => placed.set(label.owner, place(label)?.offset).get(label.owner) === undefined);
+      if (failed === undefined) return { ...ring, members: members.map((member) => ({ ...member, label: placed.get(member) })) };
+      if (failed === order[0]) break;
+      order = [failed, ...order.filter((label) => label !== failed)];
+    }
+    return undefined;
+  };
 }
+
+const MAX_ATTEMPTS = 5;
 
 /** The positions outside the ring that are nearer to a member than to any other, starting with those that face outwards. */
 function candidatesOf(owner: MemberPosition, offsets: readonly Rect[], { members, box }: RingLayout) {
   const middle = meanOf(members);
   // Labels are wider than high, so the sides are preferred.
-  const outwards = members.length < 3 ? Math.PI / 2 : Math.atan2(owner.y - middle.y, 1.5 * (owner.x - middle.x));
-  return {
-    *[Symbol.iterator]() {
-      const ranked = offsets
-        .filter(({ x, width }) => owner.x + x > 0 && owner.x + x + width < box.width)
-        .map((offset) => ({ offset, rank: -Math.cos(Math.atan2(centreOf(offset).y, centreOf(offset).x) - outwards) }))
-        .sort((a, b) => a.rank - b.rank);
-      for (const { offset } of ranked) {
-        const rect = { x: owner.x + offset.x, y: owner.y + offset.y, width: offset.width, height: offset.height, offset };
-        const distance = distanceTo(rect, owner) + 4;
-        const isOwn = members.every((other) => other === owner || distanceTo(rect, other) > distance);
-        if (isOwn && !(members.length > 2 && inside(members, centreOf(rect)))) yield rect;
-      }
-    },
-  };
+  const [dx, dy] = members.length < 3 ? [0, 1] : [1.5 * (owner.x - middle.x), owner.y - middle.y];
+  const candidates = [];
+  for (const offset of offsets) {
+    const [x, y, { width, height }] = [owner.x + offset.x, owner.y + offset.y, offset];
+    if (x < 0 || y < 0 || x + width > box.width || y + height > box.height) continue;
+    const centre = centreOf(offset);
+    const outwardness = (centre.x * dx + centre.y * dy) / Math.sqrt(centre.x ** 2 + centre.y ** 2);
+    const rect = { x, y, width, height, offset, outwardness };
+    const distance = distanceTo(rect, owner) + 4;
+    const isOwn = members.every((other) => other === owner || distanceTo(rect, other) > distance);
+    if (isOwn && !(members.length > 2 && inside(members, centreOf(rect)))) candidates.push(rect);
+  }
+  return candidates.sort((a, b) => b.outwardness - a.outwardness);
 }
 
 /** Label positions all around a member, relative to its centre. */

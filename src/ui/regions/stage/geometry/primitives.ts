@@ -24,10 +24,9 @@ export interface Segment {
 
 /** Distance from a rectangle to a point; 0 inside it. */
 export function distanceTo(rect: Rect, point: Point): number {
-  return Math.hypot(
-    Math.max(rect.x - point.x, 0, point.x - rect.x - rect.width),
-    Math.max(rect.y - point.y, 0, point.y - rect.y - rect.height),
-  );
+  const x = Math.max(rect.x - point.x, 0, point.x - rect.x - rect.width);
+  const y = Math.max(rect.y - point.y, 0, point.y - rect.y - rect.height);
+  return Math.sqrt(x * x + y * y); // much faster than `Math.hypot`
 }
 
 export function along(segment: Segment, fraction: number): Point {
@@ -100,7 +99,7 @@ export function nearestOn(segment: Segment, point: Point): Point {
 
 export function distanceToSegment(segment: Segment, point: Point): number {
   const near = nearestOn(segment, point);
-  return Math.hypot(near.x - point.x, near.y - point.y);
+  return Math.sqrt((near.x - point.x) ** 2 + (near.y - point.y) ** 2);
 }
 
 /** Distance from a convex polygon to a point; 0 inside it. */
@@ -193,8 +192,8 @@ export function meanOf(points: readonly Point[]): Point {
 
 /** Rectangles of one size on a grid over the box, by ascending cost. */
 export function gridOver(box: Box, size: Box, costOf: (rect: Rect) => number): readonly Rect[] {
-  const steps = 25;
-  const at = (step: number, free: number) => Math.round(4 + ((free - 8) * step) / (steps - 1));
+  const steps = 17;
+  const at = (step: number, free: number) => Math.round(8 + ((free - 16) * step) / (steps - 1));
   return Array.from({ length: steps * steps }, (_, i) => {
     const rect = { x: at(i % steps, box.width - size.width), y: at(Math.floor(i / steps), box.height - size.height), ...size };
     return { rect, cost: costOf(rect) };

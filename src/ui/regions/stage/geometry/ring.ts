@@ -5,7 +5,7 @@
 import { EDGE } from './labelPlacer.ts';
 import type { LabelDetail, MemberPosition, MemberSizes, RingLayout } from './layoutTypes.ts';
 import { labelSize, leaderMarkRect, MIN_MINI_LOG_RADIUS, memberSizes, reachOf } from './memberBounds.ts';
-import { labelMembers } from './memberLabels.ts';
+import { memberLabeller } from './memberLabels.ts';
 import { type Box, distanceToSegment, type Point, polar } from './primitives.ts';
 
 /** Limits of the ellipse's width divided by its height. */
@@ -80,7 +80,8 @@ function placeWithLabels(params: RingParams): RingLayout | undefined {
   for (const share of [1, 0.75, 0.5, 0.25, 0]) {
     for (const margins of marginChoices(params)) {
       const members = placeOnEllipse(params, widest - share * labelSize(sizes).width, margins);
-      const ring = linksAreClear(members, sizes) && wallsFit(members, sizes) ? labelMembers({ ...sizes, box, members }, []) : undefined;
+      const ring =
+        linksAreClear(members, sizes) && wallsFit(members, sizes) ? memberLabeller({ ...sizes, box, members })([]) : undefined;
       if (ring !== undefined) return ring;
     }
   }
@@ -105,7 +106,10 @@ function marginChoices({ ordinals, sizes }: RingParams): readonly Margins[] {
   return [
     ...(ordinals.length % 2 === 0 ? [] : [{ top: above, bottom: beside }]),
     { top: above, bottom: below },
-    { top: Math.max(above - height + EDGE, height + sizes.glyph / 2), bottom: ordinals.length % 2 === 0 ? height + sizes.glyph / 2 : beside },
+    {
+      top: Math.max(above - height + EDGE, height + sizes.glyph / 2),
+      bottom: ordinals.length % 2 === 0 ? height + sizes.glyph / 2 : beside,
+    },
   ];
 }
 
@@ -132,7 +136,7 @@ function linksAreClear(members: readonly Point[], { gap, radius }: MemberSizes):
   return members.every((place, i) => {
     const [from = place, to = place] = [members.at(i - 1), members[(i + 1) % members.length]];
     const isLong = to === place || Math.hypot(to.x - place.x, to.y - place.y) >= 2 * gap + MIN_LINK_LENGTH * radius;
-    return isLong && (from === to || distanceToSegment({ from, to }, place) >= gap + 2);
+    return isLong && (from === to || distanceToSegment({ from, to }, place) >= gap + (members.length > 7 ? 2 : 7));
   });
 }
 

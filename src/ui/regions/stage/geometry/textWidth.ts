@@ -10,9 +10,9 @@ const MAX_CONDENSING = 1.35;
 export function textWidth(text: string, { fontSize, charWidth }: Font): number {
   let ems = 0;
   for (const char of text) {
-    if (/[ ijlI.,:;'|!]/.test(char)) ems += 0.3;
+    if (/[ \u00a0ijlI.,:;'|!]/.test(char)) ems += 0.3;
     else if (/[frt/()]/.test(char)) ems += 0.42;
-    else if (/[mwMW@%]/.test(char) || char > '\u00ff') ems += char > '\uffff' || char.length > 1 ? 1.3 : 1;
+    else if (/[mwMW@%]/.test(char) || char > '\u00ff') ems += char.length > 1 ? 1.3 : 1;
     else ems += /[a-z]/.test(char) ? 0.62 : /[A-Z]/.test(char) ? 0.76 : 0.68;
   }
   return ems * fontSize * charWidth;

@@ -3,21 +3,22 @@
  */
 import { type Frame, topLeader, type WallFrame } from '../../../../view/index.ts';
 import type { WallLine } from '../../../../workers/index.ts';
-import { isPlaced, memberPairs, placedOrdinals, positionOf, type StageLayout } from './layout.ts';
 import { isObstructed, WALL_CLEARANCE } from './labelPlacer.ts';
+import { isPlaced, memberPairs, placedOrdinals, positionOf, type StageLayout } from './layout.ts';
 import { LABEL_DETAILS } from './layoutTypes.ts';
 import { discOutline, labelRects, memberOutline, memberSizes } from './memberBounds.ts';
-import { labelMembers } from './memberLabels.ts';
+import { memberLabeller } from './memberLabels.ts';
 import {
+  along,
   type Box,
+  corners,
   crossing,
   distanceToSegment,
   extendToBox,
+  grow,
   hull,
   nearestOn,
   type Point,
-  corners,
-  grow,
   type Segment,
   sideOf,
 } from './primitives.ts';
@@ -65,26 +66,43 @@ export function isClearOfLabels(wall: Segment, { members, scale }: StageLayout):
 
 /**
  * Moves the members' labels out of the way of walls, and drops their last rows if they must. No member moves. If requests and
- * values would not fit, the layout stays as it is, and the walls that cross them are not drawn.
+ * values would not fit, the layout stays as it is, and the walls end before them.
  */
 export function avoidWalls(layout: StageLayout, walls: readonly Pick<WallFrame, 'line' | 'links'>[]): StageLayout {
   const segmentsIn = (stage: StageLayout) => walls.flatMap((wall) => placeWall(wall, stage) ?? []);
-  const isClear = (stage: StageLayout) => segmentsIn(stage).every((wall) => isClearOfLabels(wall, stage));
-  if (isClear(layout)) return layout;
+  const segments = segmentsIn(layout);
+  if (segments.every((wall) => isClearOfLabels(wall, layout))) return layout;
+  const lines = WALL_TILTS.map((tilt) => segments.map((wall) => tilted(wall, tilt, layout)));
   const details = LABEL_DETAILS.slice(LABEL_DETAILS.indexOf(layout.detail));
   for (const detail of details.filter((each) => each === layout.detail || (each !== 'value' && each !== 'none'))) {
     const resized = { ...layout, ...memberSizes(layout.radius, layout.scale, detail) };
-    const unaware = { ...resized, ...labelMembers(resized, []) };
-    for (const segments of [segmentsIn(unaware), ...WALL_TILTS.map((tilt) => segmentsIn(layout).map((wall) => tilted(wall, tilt, layout)))]) {
-      const ring = labelMembers(resized, segments);
-      if (ring !== undefined && isClear({ ...resized, ...ring })) return { ...resized, ...ring };
+    const labelMembers = memberLabeller(resized);
+    for (const each of lines) {
+      const ring = labelMembers(each);
+      const moved = { ...resized, ...ring };
+      if (ring !== undefined && segmentsIn(moved).every((wall) => isClearOfLabels(wall, moved))) return moved;
     }
   }
   return layout;
 }
 
+/** The part of a wall that crosses the ring, and continues on both sides up to the first label in its way. */
+export function trimWall(wall: Segment, layout: StageLayout): Segment {
+  if (isClearOfLabels(wall, layout)) return wall;
+  const crossings = memberPairs(placedOrdinals(layout)).flatMap(
+    ([a, b]) => crossing(wall, { from: positionOf(layout, a), to: positionOf(layout, b) }) ?? [],
+  );
+  if (crossings.length === 0) return wall;
+  const endOf = (start: number, end: number) => {
+    const from = along(wall, start);
+    const ends = Array.from({ length: 30 }, (_, i) => along(wall, end + ((start - end) * i) / 30));
+    return ends.find((to) => isClearOfLabels({ from, to }, layout)) ?? from;
+  };
+  return { from: endOf(Math.min(...crossings), 0), to: endOf(Math.max(...crossings), 1) };
+}
+
 /** How far the two ends of a wall are moved sideways in search of room for the labels, in member radii. */
-const WALL_TILTS = [0, 1, -1, 2, -2].flatMap((from) => [0, 1, -1, 2, -2].map((to) => [from, to] as const));
+const WALL_TILTS = [0, 1.5, -1.5].flatMap((from) => [0, 1.5, -1.5].map((to) => [from, to] as const));
 
 function tilted({ from, to }: Segment, [first, second]: readonly [number, number], { radius }: StageLayout): Segment {
   const unit = radius / Math.hypot(to.x - from.x, to.y - from.y);
@@ -173,7 +191,7 @@ function widestGap(a: readonly Point[], b: readonly Point[]): { readonly line: S
   const hullB = hull(b);
   let best: { readonly from: Point; readonly to: Point; readonly distance: number } | undefined;
   const consider = (p: Point, q: Point, flip: boolean) => {
-    const distance = Math.hypot(p.x - q.x, p.y - q.y);
+    const distance = Math.sqrt((p.x - q.x) ** 2 + (p.y - q.y) ** 2);
     if (best === undefined || distance < best.distance) best = flip ? { from: q, to: p, distance } : { from: p, to: q, distance };
   };
   for (const [points, edges, flip] of [

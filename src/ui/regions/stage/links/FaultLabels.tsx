@@ -31,7 +31,13 @@ export function FaultLabels({ views, layout, walls, occupied }: FaultLabelsProps
   ];
   // biome-ignore lint/correctness/useExhaustiveDependencies: the labels are compared by content
   const placed = useMemo(
-    () => placeFaultLabels(labels, layout, walls.map(({ segment }) => segment), occupied),
+    () =>
+      placeFaultLabels(
+        labels,
+        layout,
+        walls.map(({ segment }) => segment),
+        occupied,
+      ),
     [JSON.stringify(labels), layout, walls, occupied],
   );
   return placed.map(({ x, y, width, height, text }) => (

@@ -8,9 +8,9 @@ import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Rect, Segment } from '../geometry/primitives.ts';
 import type { Menus } from '../menus/useMenus.ts';
+import { FaultLabels } from './FaultLabels.tsx';
 import { describeLink, type LinkView, linkView, pendingLinkAction } from './linkView.ts';
 import { LinkControls, PeerLink } from './PeerLink.tsx';
-import { FaultLabels } from './FaultLabels.tsx';
 import { rulesOf } from './sharedLabels.ts';
 
 interface LinkLayerProps {

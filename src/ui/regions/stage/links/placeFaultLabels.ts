@@ -30,9 +30,9 @@ export function placeFaultLabels(
       const width = Math.max(...lines.map((line) => textWidth(line, layout))) + 8;
       const size = { width, height: lines.length * lineHeight(layout) + 2 };
       if (link === undefined)
-        return gridOver(layout.box, size, (rect) => Math.hypot(rect.x + width / 2 - middle.x, rect.y + size.height / 2 - middle.y)).map(
-          (rect) => ({ ...rect, text }),
-        );
+        return gridOver(layout.box, size, (rect) =>
+          Math.hypot(rect.x + width / 2 - middle.x, rect.y + size.height / 2 - middle.y),
+        ).map((rect) => ({ ...rect, text }));
       // Preferably clear of the link's scissors and cut bars.
       const coversScissors = (rect: Rect) => Number(distanceTo(rect, scissorsPosition(layout, ...link)) < 10);
       return FRACTIONS.map((fraction) => ({ ...rectAround(along(linkSegment(layout, ...link), fraction), size), text })).sort(

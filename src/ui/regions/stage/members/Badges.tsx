@@ -16,7 +16,11 @@ interface LayoutProps {
 }
 
 /** Drawn above the canvas, whose timer rings would cross them. @param letter that of its island, if no wall shows it */
-export function MemberBadges({ position, letter, layout }: LayoutProps & { readonly position: MemberPosition; readonly letter: string | undefined }) {
+export function MemberBadges({
+  position,
+  letter,
+  layout,
+}: LayoutProps & { readonly position: MemberPosition; readonly letter: string | undefined }) {
   const { ordinal, x, y } = position;
   const { term, disk, isClockWrong, paused, catchingUp } = useFrame((frame) => {
     const member = frame.members[ordinal - 1];
@@ -58,7 +62,11 @@ interface BadgeProps extends LayoutProps {
 function Badge({ name, corner: [x, y], layout, children }: BadgeProps) {
   const at = round(badgeOffset(layout));
   return (
-    <g className={styles.badge} transform={`translate(${x * at} ${y * at}) scale(${round(badgeRadius(layout) / 11)})`} data-badge={name}>
+    <g
+      className={styles.badge}
+      transform={`translate(${x * at} ${y * at}) scale(${round(badgeRadius(layout) / 11)})`}
+      data-badge={name}
+    >
       <circle r={11} />
       {children}
     </g>
@@ -90,7 +98,11 @@ export function PausedBadge({ layout }: LayoutProps) {
 }
 
 /** A hexagon with a bar for the part of the snapshot that has been sent, or an arrow for log replication. */
-export function CatchUpBadge({ ordinal, method, layout }: LayoutProps & { readonly ordinal: number; readonly method: 'snapshot' | 'log' }) {
+export function CatchUpBadge({
+  ordinal,
+  method,
+  layout,
+}: LayoutProps & { readonly ordinal: number; readonly method: 'snapshot' | 'log' }) {
   const bar = useRef<SVGPathElement>(null);
   usePainter((run) => {
     const flight = run.frame().flights.find((each) => each.kind === 'snapshot' && each.to === ordinal);

@@ -1,8 +1,16 @@
 /** A client in its member's label: the request, and below it a speech bubble with the result. The request opens the inspector. */
-import type { Messages } from '../../../../i18n/index.ts';
-import { type CallFrame, clientCalls, type Frame, formatCallFrame, isWorkloadCall, type ReadResult } from '../../../../view/index.ts';
-import { useApp, useMessages } from '../../../core/appContext.tsx';
+
 import { shallow } from 'zustand/vanilla/shallow';
+import type { Messages } from '../../../../i18n/index.ts';
+import {
+  type CallFrame,
+  clientCalls,
+  type Frame,
+  formatCallFrame,
+  isWorkloadCall,
+  type ReadResult,
+} from '../../../../view/index.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useRun } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
@@ -74,7 +82,8 @@ export function ClientLabel({ position, layout }: { readonly position: MemberPos
 
 /** A speech bubble of 16 px: with dots while the request is open, then with a tick or a cross. */
 export function ClientMark({ state }: { readonly state: CallFrame['state'] }) {
-  const sign = state === 'open' ? 'M4.5 6.5h.1M8 6.5h.1M11.5 6.5h.1' : state === 'ok' ? 'M5 6.5l2 2.2 4-4.4' : 'M6 4.5l4 4m0-4l-4 4';
+  const sign =
+    state === 'open' ? 'M4.5 6.5h.1M8 6.5h.1M11.5 6.5h.1' : state === 'ok' ? 'M5 6.5l2 2.2 4-4.4' : 'M6 4.5l4 4m0-4l-4 4';
   return (
     <g className={styles.mark} data-state={state}>
       <path d="M3 1h10a2 2 0 0 1 2 2v7a2 2 0 0 1-2 2H7l-3 3v-3H3a2 2 0 0 1-2-2V3a2 2 0 0 1 2-2Z" />

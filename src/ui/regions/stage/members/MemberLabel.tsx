@@ -62,12 +62,21 @@ export function MemberLabel({ view, layout, rect, roleText }: MemberLabelProps) 
         <FittedText className={styles.role} text={shorten([roleText], rect.width, layout)} {...row(rows.role)} />
       )}
       {rows.log !== undefined && (
-        <g transform={`translate(${round(rows.align * (rect.width - MINI_LOG.total * scale))} ${round(rows.log + 3 * scale)}) scale(${scale})`}>
+        <g
+          transform={`translate(${round(rows.align * (rect.width - MINI_LOG.total * scale))} ${round(rows.log + 3 * scale)}) scale(${scale})`}
+        >
           <MiniLog cells={view.cells} />
         </g>
       )}
       {view.followedKey !== '' && view.health === 'up' && rows.value !== undefined && (
-        <FittedText ref={value} className={styles.value} text={parts.join('')} data-member-value data-old={view.isValueOld} {...row(rows.value)}>
+        <FittedText
+          ref={value}
+          className={styles.value}
+          text={parts.join('')}
+          data-member-value
+          data-old={view.isValueOld}
+          {...row(rows.value)}
+        >
           {parts[0]}
           <tspan className={styles.current}>{parts[1]}</tspan>
           <tspan className={styles.note}>{parts[2]}</tspan>
@@ -81,14 +90,21 @@ export function MemberLabel({ view, layout, rect, roleText }: MemberLabelProps) 
  * The value line in three parts: `key=`, the applied value, and a note that it is old or that an uncommitted one follows. The key
  * is shortened first, keeping its end, which is the distinctive part.
  */
-function valueParts(view: MemberView, messages: StageMessages, width: number, layout: StageLayout): readonly [string, string, string] {
+function valueParts(
+  view: MemberView,
+  messages: StageMessages,
+  width: number,
+  layout: StageLayout,
+): readonly [string, string, string] {
   const { followedKey, value, isValueOld, pendingValue } = view;
-  const old = isValueOld ? ` ${messages.oldValue}` : '';
-  const note = pendingValue === undefined ? old : `${old} → ${shorten([pendingValue], width * 0.4, layout)}?`;
+  const old = isValueOld ? `\u00a0${messages.oldValue}` : '';
+  const note = pendingValue === undefined ? old : `${old}\u00a0→ ${shorten([pendingValue], width * 0.4, layout)}?`;
   const shown = shorten([value ?? messages.noValue], width * (pendingValue === undefined ? 0.7 : 0.4), layout);
   const chars = [...followedKey].slice(-20);
-  const keys = [followedKey, ...chars.slice(3).map((_, i) => `…${chars.slice(i + 1).join('')}`)];
-  const key = keys.map((each) => each + (value === undefined ? ' ' : '=')).find((each) => fits(each + shown + note, width, layout)) ?? '';
+  const endings = chars.slice(5).map((_, i) => `…${chars.slice(i + 1).join('')}`);
+  const keys = [followedKey, ...endings];
+  const key =
+    keys.map((each) => each + (value === undefined ? ' ' : '=')).find((each) => fits(each + shown + note, pendingValue === undefined ? width : width * 0.8, layout)) ?? '';
   return value === undefined ? [key + shown, '', note] : [key, shown, note];
 }
 

@@ -2,12 +2,11 @@
 import { offsetText } from '../../../../base/index.ts';
 import {
   appliedValue,
-  isOutdated,
-  uncommittedPut,
   catchUp,
   clockRateOf,
   type Frame,
   type Health,
+  isOutdated,
   isPaused,
   leaderMarkOf,
   type MemberFrame,
@@ -19,6 +18,7 @@ import {
   type RoleLabel,
   roleLabelOf,
   syncTimeOf,
+  uncommittedPut,
   type VoteMark,
   voteMarks,
   wallClockErrorOf,

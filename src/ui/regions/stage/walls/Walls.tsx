@@ -52,31 +52,32 @@ export function IslandShading({ islands }: { readonly islands: readonly IslandVi
 /** Labels each island with its letter, its quorum dots and whether it can commit. */
 export function IslandLabels({ islands, layout }: { readonly islands: readonly IslandView[]; readonly layout: StageLayout }) {
   const messages = useMessages().stage;
-  return islands.map(({ label, term, hasQuorum, needed, reached, ability, caption }) => caption && (
-    <div
-      key={label}
-      className={styles.island}
-      data-island-label={label}
-      data-hue={termHue(term)}
-      data-quorum={hasQuorum}
-      data-form={caption.form}
-      style={{ left: caption.x, top: caption.y, width: caption.width, fontSize: layout.fontSize }}
-      aria-hidden="true"
-    >
-      <b>{label}</b>
-      {caption.form !== 'status' && (
-        <span className={styles.dots}>
-          {Array.from({ length: needed }, (_, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity other than their position
-            <i key={i} data-filled={i < reached} />
-          ))}
-        </span>
-      )}{' '}
-      {caption.form !== 'brief' && (
-        <b className={styles.capability}>{messages.groupAbility[ability]}</b>
-      )}
-    </div>
-  ));
+  return islands.map(
+    ({ label, term, hasQuorum, needed, reached, ability, caption }) =>
+      caption && (
+        <div
+          key={label}
+          className={styles.island}
+          data-island-label={label}
+          data-hue={termHue(term)}
+          data-quorum={hasQuorum}
+          data-form={caption.form}
+          style={{ left: caption.x, top: caption.y, width: caption.width, fontSize: layout.fontSize }}
+          aria-hidden="true"
+        >
+          <b>{label}</b>
+          {caption.form !== 'status' && (
+            <span className={styles.dots}>
+              {Array.from({ length: needed }, (_, i) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity other than their position
+                <i key={i} data-filled={i < reached} />
+              ))}
+            </span>
+          )}{' '}
+          {caption.form !== 'brief' && <b className={styles.capability}>{messages.groupAbility[ability]}</b>}
+        </div>
+      ),
+  );
 }
 
 export interface WallView {
@@ -119,30 +120,32 @@ export function Walls({
               exit={{ pathLength: 0 }}
               transition={{ duration, ease: 'easeOut' }}
             />
-            {label && <m.g
-              className={styles.label}
-              role="button"
-              tabIndex={0}
-              aria-keyshortcuts="ArrowLeft ArrowRight ArrowUp ArrowDown"
-              aria-label={messages.removeWall(wall.sides)}
-              initial={{ opacity: 0 }}
-              animate={{ opacity: 1 }}
-              exit={{ opacity: 0 }}
-              transition={{ duration }}
-              onClick={() => onRemove(wall.id)}
-              onBlur={onBlur}
-              onKeyDown={(event) => {
-                const isMoved = onKey(wall.id, event.key);
-                if (!isMoved && event.key !== 'Enter' && event.key !== ' ' && event.key !== 'Delete') return;
-                event.preventDefault();
-                if (!isMoved) onRemove(wall.id);
-              }}
-            >
-              <g transform={`translate(${round(label.x)} ${round(label.y)}) scale(${round(label.width / 24)})`}>
-                <rect width={24} height={24} rx={4} />
-                <path d="M8 8L16 16M8 16L16 8" />
-              </g>
-            </m.g>}
+            {label && (
+              <m.g
+                className={styles.label}
+                role="button"
+                tabIndex={0}
+                aria-keyshortcuts="ArrowLeft ArrowRight ArrowUp ArrowDown"
+                aria-label={messages.removeWall(wall.sides)}
+                initial={{ opacity: 0 }}
+                animate={{ opacity: 1 }}
+                exit={{ opacity: 0 }}
+                transition={{ duration }}
+                onClick={() => onRemove(wall.id)}
+                onBlur={onBlur}
+                onKeyDown={(event) => {
+                  const isMoved = onKey(wall.id, event.key);
+                  if (!isMoved && event.key !== 'Enter' && event.key !== ' ' && event.key !== 'Delete') return;
+                  event.preventDefault();
+                  if (!isMoved) onRemove(wall.id);
+                }}
+              >
+                <g transform={`translate(${round(label.x)} ${round(label.y)}) scale(${round(label.width / 24)})`}>
+                  <rect width={24} height={24} rx={4} />
+                  <path d="M8 8L16 16M8 16L16 8" />
+                </g>
+              </m.g>
+            )}
           </m.g>
         );
       })}

@@ -3,7 +3,17 @@ import type { Island } from '../../../../view/index.ts';
 import type { Label } from '../geometry/labelPlacer.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
-import { along, centreOf, distanceTo, gridOver, inside, type Point, type Rect, rectAround, type Segment } from '../geometry/primitives.ts';
+import {
+  along,
+  centreOf,
+  distanceTo,
+  gridOver,
+  inside,
+  type Point,
+  type Rect,
+  rectAround,
+  type Segment,
+} from '../geometry/primitives.ts';
 import { textWidth } from '../geometry/textWidth.ts';
 import type { IslandArea } from './islandLayout.ts';
 
@@ -49,7 +59,9 @@ export function islandLabel(
   function* candidates() {
     for (const [form, width, height] of forms)
       for (const rect of gridOver(box, { width, height }, costOf)) {
-        const isOwn = island.walled ? inside(island.polygon ?? [], centreOf(rect)) : distanceFrom(own, rect) < distanceFrom(others, rect);
+        const isOwn = island.walled
+          ? inside(island.polygon ?? [], centreOf(rect))
+          : distanceFrom(own, rect) < distanceFrom(others, rect);
         if (isOwn && !areas.some((area) => inside(area, centreOf(rect)))) yield { ...rect, form };
       }
   }

@@ -27,7 +27,9 @@ interface PartitionViews {
 export function usePartitionViews(layout: StageLayout): PartitionViews {
   const messages = useMessages().stage;
   const frame = useFrame((current) => current, isSamePartitioning);
-  const islandsKey = frame.islands.map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, ...members].join()).join(' ');
+  const islandsKey = frame.islands
+    .map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, ...members].join())
+    .join(' ');
   // biome-ignore lint/correctness/useExhaustiveDependencies: the frame changes with every message, and `islandsKey` covers what matters
   const placed = useMemo(() => placePartition(frame, layout, messages), [islandsKey, frame.walls, layout, messages]);
   return useMemo(() => {

@@ -1,0 +1,100 @@
+// Seeded situations in five windows: no label of the stage overlaps or is clipped, and every value and client can be read.
+import { expect } from '@playwright/test';
+import { between, createPrng, type Prng, pick, utf8Encode, ZERO_ID } from '../../src/base/index.ts';
+import type { Action } from '../../src/workers/index.ts';
+import { test } from './fixtures.ts';
+import { inPage, openPage, ready, SECOND } from './helpers.ts';
+import { inspectRing } from './ringChecks.ts';
+
+const WINDOWS = [
+  { presentation: false, sizes: [[1280, 600], [1366, 657], [390, 844]] },
+  { presentation: true, sizes: [[1280, 720], [1920, 1080]] },
+] as const;
+
+const key = utf8Encode('abcdef');
+
+function call(client: number, id: number, member: number, value?: string): Action {
+  const put = { type: 'put', key, value: utf8Encode(value ?? ''), lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false } as const;
+  const filters = { limit: 0, revision: 0, minModRevision: 0, maxModRevision: 0, minCreateRevision: 0, maxCreateRevision: 0 };
+  const form = { sortOrder: 'none', sortTarget: 'key', keysOnly: false, countOnly: false } as const;
+  const get = { type: 'range', key, rangeEnd: utf8Encode(''), serializable: true, ...filters, ...form } as const;
+  const request = value === undefined ? get : put;
+  return { type: 'call', client, call: id, endpoints: [member], request, timeout: 5 * SECOND, requireLeader: false, text: '' };
+}
+
+const linksBetween = (one: readonly number[], other: readonly number[]) =>
+  one.flatMap((a) => other.flatMap((b) => [[a, b] as const, [b, a] as const]));
+
+/** One fault of each kind, on a member or on some of its links. */
+function faultsOf(member: number, others: readonly number[]): readonly Action[] {
+  const links = linksBetween([member], others);
+  return [
+    { type: 'crash', member },
+    { type: 'slow', links, latency: 200_000 },
+    { type: 'pause', member },
+    { type: 'hold', links, message: 'MsgApp' },
+    { type: 'disk', member, syncTime: 'stall' },
+    { type: 'loss', links, percent: 30 },
+    { type: 'clock', member, rate: 1.5 },
+    { type: 'drop', links, message: 'MsgAppResp' },
+    { type: 'shutdown', member },
+    { type: 'duplicate', links, percent: 50 },
+    { type: 'pauseClient', client: 4 },
+    { type: 'reorder', links, delay: 50_000 },
+    { type: 'wipe', member },
+    { type: 'cut', cause: 'hand', links: links.slice(0, 1) },
+    { type: 'isolateClient', client: 5 },
+    { type: 'dropNext', links, message: 'MsgVote' },
+    { type: 'disk', member, syncTime: 200_000 },
+    { type: 'clock', member, jump: 5 * SECOND },
+  ];
+}
+
+/** A committed put, then a partition with faults, a put on each side and a get. Successive turns go through all kinds of fault. */
+function drawSituation(prng: Prng, members: number, turn: number) {
+  const first = between(prng, 0, members - 1);
+  const ring = Array.from({ length: members }, (_, i) => ((first + i) % members) + 1);
+  const size = between(prng, 1, Math.ceil(members / 2) - 1);
+  const [one = 0, other = 0, reader = 0] = [ring[0], ring.at(-1), ring.at(-2)];
+  const wall = { x1: between(prng, 0, 10) / 10, y1: 0, x2: between(prng, 0, 10) / 10, y2: 1 };
+  // The reader keeps running, so that its result is known.
+  const faults = [0, 1, 2, 3].flatMap((i) => {
+    const member = pick(prng, ring.filter((each) => each !== reader));
+    const all = faultsOf(member, ring.filter((each) => each !== member).slice(0, between(prng, 1, 3)));
+    return all[(4 * turn + i) % all.length] ?? [];
+  });
+  const steps: readonly (readonly [number, Action])[] = [
+    [3, call(1, 1, 1, 'uvwxyz')],
+    [3.4, call(3, 2, reader)],
+    [3.5, { type: 'cut', cause: 'wall:1', links: linksBetween(ring.slice(0, size), ring.slice(size)), wall }],
+    [3.6, call(1, 3, one, 'yellow')],
+    [3.6, call(2, 4, other, 'purple')],
+    ...faults.map((fault) => [4, fault] as const),
+  ];
+  const journal = steps.map(([at, action], order) => ({ at: Math.round(at * SECOND), order, action }));
+  const clients = { [one]: /^put abcdef yellow\S/, [other]: /^put abcdef purple\S/, [reader]: /^get abcdef.*uvwxyz$/ };
+  return { plan: { scenario: { members, seed: 7 }, journal, nextCall: 5, openAt: between(prng, 42, 60) * 100_000 }, clients };
+}
+
+for (const [index, { presentation, sizes }] of WINDOWS.entries())
+  for (const language of ['en', 'zh'] as const)
+    test(`labels are readable in ${language}${presentation ? ', in presentation mode' : ''}`, async ({ page }) => {
+      await openPage(page, { language, presentation });
+      const prng = createPrng(index, language);
+      for (const [turn, members] of (language === 'en' ? [3, 5, 7, 9] : [4, 6, 7, 8]).entries()) {
+        const { plan, clients } = drawSituation(prng, members, turn + (language === 'en' ? 0 : 4));
+        await page.evaluate((each) => window.etcdscope?.open(each).pause(), plan);
+        await ready(page);
+        const running = await inPage(page, (run) => run.frame().members.filter(({ health }) => health === 'up').length);
+        for (const [width, height] of sizes) {
+          await page.setViewportSize({ width, height });
+          const report = await inspectRing(page);
+          const state = `${members} members at ${width}×${height}`;
+          expect.soft(report.problems, state).toEqual([]);
+          expect.soft(report.smallestFont, state).toBeGreaterThanOrEqual(presentation ? 16 : 12);
+          expect.soft(report.values, state).toEqual(Array(running).fill(expect.stringMatching(/^(abcdef=)?(uvwxyz|yellow|purple)/)));
+          const expected = Object.entries(clients).map(([member, text]) => [member, expect.stringMatching(text)]);
+          expect.soft(report.clients, state).toEqual(Object.fromEntries(expected));
+        }
+      }
+    });
