@@ -83,15 +83,16 @@ export function inspectRing(page: Page): Promise<RingReport> {
       }
     }
     // A text's box includes the font's line spacing, which has no ink.
-    const labels = all('[data-member-label] > *, [data-client-at], [data-fault-label], [data-island-label] > *, [data-wall] rect').map(
-      (element) => {
-        const { left, right, top, bottom, height } = element.getBoundingClientRect();
-        const spacing = element.tagName === 'text' || element.matches('[data-client-at]') ? Math.min(3, height * 0.15) : 1;
-        const owner = element.closest('[data-stage-member]')?.getAttribute('data-stage-member') ?? element.getAttribute('data-client-at');
-        const name = `"${element.textContent || element.tagName}"`;
-        return { element, name, owner, left, right, top: top + spacing, bottom: bottom - spacing };
-      },
-    );
+    const labels = all(
+      '[data-member-label] > *, [data-client-at], [data-fault-label], [data-island-label] > *, [data-wall] rect',
+    ).map((element) => {
+      const { left, right, top, bottom, height } = element.getBoundingClientRect();
+      const spacing = element.tagName === 'text' || element.matches('[data-client-at]') ? Math.min(3, height * 0.15) : 1;
+      const owner =
+        element.closest('[data-stage-member]')?.getAttribute('data-stage-member') ?? element.getAttribute('data-client-at');
+      const name = `"${element.textContent || element.tagName}"`;
+      return { element, name, owner, left, right, top: top + spacing, bottom: bottom - spacing };
+    });
     const distanceFrom = ({ left, right, top, bottom }: (typeof labels)[number], { x, y }: Point) =>
       Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
     const pointsOf = (line: ReturnType<typeof endsOf>) => Array.from({ length: 201 }, (_, i) => along(line, i / 200));
@@ -101,11 +102,13 @@ export function inspectRing(page: Page): Promise<RingReport> {
       for (const other of labels.slice(0, i))
         if (left < other.right && other.left < right && top < other.bottom && other.top < bottom)
           problems.push(`${name} overlaps ${other.name}`);
-      for (const member of members) if (distanceFrom(label, member) < member.r - 6) problems.push(`${name} lies on n${member.name}`);
+      for (const member of members)
+        if (distanceFrom(label, member) < member.r - 6) problems.push(`${name} lies on n${member.name}`);
       // A wall's button lies on its wall. It and the labels of faults have a background, which hides the links.
       if (element.closest('[data-wall]') !== null) continue;
       const lines = element.matches('[data-fault-label]') ? walls : [...walls, ...links];
-      if (lines.some((line) => pointsOf(line).some((at) => distanceFrom(label, at) === 0))) problems.push(`a line runs through ${name}`);
+      if (lines.some((line) => pointsOf(line).some((at) => distanceFrom(label, at) === 0)))
+        problems.push(`a line runs through ${name}`);
       const from = members.find((member) => member.name === label.owner);
       const way = from === undefined ? [] : pointsOf({ from, to: { x: (left + right) / 2, y: (top + bottom) / 2 } });
       if (walls.some((wall) => way.some((at) => distance(wall, at) < 1))) problems.push(`${name} is behind a wall`);
@@ -118,7 +121,9 @@ export function inspectRing(page: Page): Promise<RingReport> {
         document.elementFromPoint(at.x, at.y)?.closest('[data-link]') != null;
       if (!points.slice(3, -3).some(isClickable)) problems.push(`link ${link.name} cannot be clicked`);
     }
-    const smallestFont = Math.min(...all('text, [data-island-label]').map((text) => Number.parseFloat(getComputedStyle(text).fontSize)));
+    const smallestFont = Math.min(
+      ...all('text, [data-island-label]').map((text) => Number.parseFloat(getComputedStyle(text).fontSize)),
+    );
     if (smallestFont < 12) problems.push(`a text has ${smallestFont} px`);
     return {
       width: box.width,
@@ -131,7 +136,9 @@ export function inspectRing(page: Page): Promise<RingReport> {
         .join(''),
       smallestFont,
       values: all('[data-member-value]').map((value) => value.textContent),
-      clients: Object.fromEntries(all('[data-client-at]').map((client) => [client.getAttribute('data-client-at'), client.textContent])),
+      clients: Object.fromEntries(
+        all('[data-client-at]').map((client) => [client.getAttribute('data-client-at'), client.textContent]),
+      ),
       problems,
     };
   });

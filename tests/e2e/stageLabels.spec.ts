@@ -7,14 +7,35 @@ import { inPage, openPage, ready, SECOND } from './helpers.ts';
 import { inspectRing } from './ringChecks.ts';
 
 const WINDOWS = [
-  { presentation: false, sizes: [[1280, 600], [1366, 657], [390, 844]] },
-  { presentation: true, sizes: [[1280, 720], [1920, 1080]] },
+  {
+    presentation: false,
+    sizes: [
+      [1280, 600],
+      [1366, 657],
+      [390, 844],
+    ],
+  },
+  {
+    presentation: true,
+    sizes: [
+      [1280, 720],
+      [1920, 1080],
+    ],
+  },
 ] as const;
 
 const key = utf8Encode('abcdef');
 
 function call(client: number, id: number, member: number, value?: string): Action {
-  const put = { type: 'put', key, value: utf8Encode(value ?? ''), lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false } as const;
+  const put = {
+    type: 'put',
+    key,
+    value: utf8Encode(value ?? ''),
+    lease: ZERO_ID,
+    prevKv: false,
+    ignoreValue: false,
+    ignoreLease: false,
+  } as const;
   const filters = { limit: 0, revision: 0, minModRevision: 0, maxModRevision: 0, minCreateRevision: 0, maxCreateRevision: 0 };
   const form = { sortOrder: 'none', sortTarget: 'key', keysOnly: false, countOnly: false } as const;
   const get = { type: 'range', key, rangeEnd: utf8Encode(''), serializable: true, ...filters, ...form } as const;
@@ -59,7 +80,10 @@ function drawSituation(prng: Prng, members: number, turn: number) {
   const wall = { x1: between(prng, 0, 10) / 10, y1: 0, x2: between(prng, 0, 10) / 10, y2: 1 };
   // The reader keeps running, so that its result is known.
   const faults = [0, 1, 2, 3].flatMap((i) => {
-    const member = pick(prng, ring.filter((each) => each !== reader));
+    const member = pick(
+      prng,
+      ring.filter((each) => each !== reader),
+    );
     const all = faultsOf(member, ring.filter((each) => each !== member).slice(0, between(prng, 1, 3)));
     return all[(4 * turn + i) % all.length] ?? [];
   });
@@ -92,7 +116,9 @@ for (const [index, { presentation, sizes }] of WINDOWS.entries())
           const state = `${members} members at ${width}×${height}`;
           expect.soft(report.problems, state).toEqual([]);
           expect.soft(report.smallestFont, state).toBeGreaterThanOrEqual(presentation ? 16 : 12);
-          expect.soft(report.values, state).toEqual(Array(running).fill(expect.stringMatching(/^(abcdef=)?(uvwxyz|yellow|purple)/)));
+          expect
+            .soft(report.values, state)
+            .toEqual(Array(running).fill(expect.stringMatching(/^(abcdef=)?(uvwxyz|yellow|purple)/)));
           const expected = Object.entries(clients).map(([member, text]) => [member, expect.stringMatching(text)]);
           expect.soft(report.clients, state).toEqual(Object.fromEntries(expected));
         }

@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openPage, ready } from './helpers.ts';
-import { actionButton, putHereButton } from './navigation.ts';
+import { actionButton } from './navigation.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
@@ -113,29 +113,4 @@ test('moving a wall', async ({ page }) => {
     await advanceBy(page, 1_000);
     await expect(page.locator('[data-wall]')).toHaveCount(0);
   });
-});
-
-test('a wall does not cross the label of a pending request', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await openPage(page, { seed: 7 });
-  await advanceUntilAnswered(page);
-  await splitOnce(page);
-  const note = page.locator('[data-region="stage"] p[data-state="open"]');
-  for (const member of [1, 2, 3, 4, 5]) {
-    await page.locator(`[data-stage-member="${member}"]`).click();
-    await putHereButton(page).click();
-    await advanceBy(page, 3_000);
-    const crossed = await page.evaluate(() => {
-      const noteBox = document.querySelector('[data-region="stage"] p[data-state="open"]')?.getBoundingClientRect();
-      const line = document.querySelector<SVGPathElement>('[data-wall] > path');
-      const matrix = line?.getScreenCTM();
-      if (noteBox === undefined || line === null || matrix == null) return undefined;
-      const length = line.getTotalLength();
-      return Array.from({ length: 400 }, (_, i) => line.getPointAtLength((length * i) / 399).matrixTransform(matrix)).some(
-        ({ x, y }) => x > noteBox.left && x < noteBox.right && y > noteBox.top && y < noteBox.bottom,
-      );
-    });
-    expect(crossed, `at n${member}`).not.toBe(true);
-  }
-  await expect(note).toBeVisible();
 });

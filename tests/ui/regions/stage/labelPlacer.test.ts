@@ -5,7 +5,13 @@ import { stage as english } from '../../../../src/i18n/en/stage.ts';
 import { stage as chinese } from '../../../../src/i18n/zh/stage.ts';
 import { layoutStage, linkSegments, memberPairs, type StageLayout } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { labelRects, labelRows, leaderMarkRect, reachOf } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
-import { centreOf, crossing, distanceTo, rectCrossesSegment, rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import {
+  centreOf,
+  crossing,
+  distanceTo,
+  rectCrossesSegment,
+  rectsOverlap,
+} from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { avoidWalls } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
 import { placeFaultLabels } from '../../../../src/ui/regions/stage/links/placeFaultLabels.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';

@@ -34,9 +34,7 @@ export function placeWalls(walls: readonly WallFrame[], layout: StageLayout): re
   if (cached?.layout === layout) return cached.placed;
   const placed = walls.flatMap((wall) => {
     const segment = placeWall(wall, layout);
-    return segment === undefined
-      ? []
-      : [{ id: wall.id, segment: trimWall(segment, layout), since: wall.since, links: wall.links }];
+    return segment === undefined ? [] : [{ id: wall.id, segment: trimWall(segment, layout), since: wall.since, links: wall.links }];
   });
   placedWalls.set(walls, { layout, placed });
   return placed;

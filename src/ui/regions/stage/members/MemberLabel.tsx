@@ -104,7 +104,9 @@ function valueParts(
   const endings = chars.slice(5).map((_, i) => `…${chars.slice(i + 1).join('')}`);
   const keys = [followedKey, ...endings];
   const key =
-    keys.map((each) => each + (value === undefined ? ' ' : '=')).find((each) => fits(each + shown + note, pendingValue === undefined ? width : width * 0.8, layout)) ?? '';
+    keys
+      .map((each) => each + (value === undefined ? ' ' : '='))
+      .find((each) => fits(each + shown + note, pendingValue === undefined ? width : width * 0.8, layout)) ?? '';
   return value === undefined ? [key + shown, '', note] : [key, shown, note];
 }
 

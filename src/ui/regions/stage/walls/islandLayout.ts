@@ -2,7 +2,17 @@
 import type { Island } from '../../../../view/index.ts';
 import { positionOf, type StageLayout } from '../geometry/layout.ts';
 import { memberOutline } from '../geometry/memberBounds.ts';
-import { clipPolygon, corners, distanceToPolygon, extendToBox, hull, inside, type Point, type Segment, sideOf } from '../geometry/primitives.ts';
+import {
+  clipPolygon,
+  corners,
+  distanceToPolygon,
+  extendToBox,
+  hull,
+  inside,
+  type Point,
+  type Segment,
+  sideOf,
+} from '../geometry/primitives.ts';
 import { isClearOfLabels } from '../geometry/wallPosition.ts';
 
 export interface IslandArea {
@@ -32,7 +42,8 @@ export function islandArea(island: Group, islands: readonly Group[], walls: read
 
   let side = corners({ x: 2, y: 2, width: box.width - 4, height: box.height - 4 });
   for (const wall of walls) {
-    const isClear = members.every((place) => Math.abs(sideOf(wall, place)) > outer) && isClearOfLabels(extendToBox(wall, box, 8), layout);
+    const isClear =
+      members.every((place) => Math.abs(sideOf(wall, place)) > outer) && isClearOfLabels(extendToBox(wall, box, 8), layout);
     if (isClear && own.every((place) => sideOf(wall, place) * sideOf(wall, first) > 0)) side = clipPolygon(side, wall, first);
   }
   if (!others.some((place) => inside(side, place))) return { polygon: side, walled: true };
