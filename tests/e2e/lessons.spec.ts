@@ -172,7 +172,7 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   await openLessonList(page);
   await page.getByRole('dialog', { name: 'Lessons' }).locator('[data-lesson]').first().click();
   const lesson = page.getByRole('region', { name: 'Lesson 1: One write, two phases' });
-  await expect(lesson.getByRole('img', { name: 'Step 1 of 6' })).toBeVisible();
+  await expect(lesson.getByRole('img', { name: 'Step 1 of 7' })).toBeVisible();
   await expect(keys).toHaveCount(0);
   await expect(lesson.locator('[aria-live]')).toHaveText(/^You are the client/);
   await next(page).click();
@@ -186,7 +186,7 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   await expect(lesson.locator('[aria-live]')).toHaveText(
     /^Incorrect\. A single copy would be lost with n1.* n1 and n2 are two of three/,
   );
-  await expect(lesson.getByRole('img', { name: 'Step 3 of 6' })).toBeVisible();
+  await expect(lesson.getByRole('img', { name: 'Step 3 of 7' })).toBeVisible();
   // The line that points at a region is decorative.
   await next(page).click();
   await expect(page.locator('[data-topic="log"]')).toHaveAttribute('aria-hidden', 'true');
