@@ -93,7 +93,16 @@ export * from './inspect/index.ts';
 export { singleMessageFault, timeOnLink } from './inspect/messageTarget.ts';
 export * from './keysPanelData.ts';
 export { type ExpiredLease, expiredLeases, leaseClock, type PastLease, type PastLeases, type PastLock } from './leasesPanelData.ts';
-export { followedRange, type IndexRange, latestRepair, markedLeader, relevantRange } from './logFocus.ts';
+export {
+  entriesAt,
+  followedRange,
+  type IndexRange,
+  importantIndexes,
+  latestRepair,
+  markedLeader,
+  needsRepair,
+  relevantRange,
+} from './logFocus.ts';
 export { claimsOf } from './pageClaims.ts';
 export * from './quorumStatus/index.ts';
 export { type Recovery, recoveryOf } from './recovery.ts';

@@ -1,11 +1,11 @@
-/** Selects the log indexes that deserve the screen: the range that sizes the cells, and the index that the headline names. */
+/** Selects the log indexes that deserve the screen: the range to keep in view, and the writes whose values matter most. */
 import { explain } from './explainHeadline.ts';
-import { entryText } from './frame/entryTexts.ts';
-import type { EntryKind, Frame, MemberFrame } from './frame/frame.ts';
-import { logEnd, matchingIndex, topLeader } from './frame/lookup.ts';
+import { entryText, entryTextOn } from './frame/entryTexts.ts';
+import type { EntryKind, EntryText, Frame, MemberFrame } from './frame/frame.ts';
+import { logEnd, logTerm, matchingIndex, topLeader } from './frame/lookup.ts';
 import { isPresent } from './frame/membership.ts';
 import { committedTerm } from './selectors/entryFate.ts';
-import { logWindow, newestIndex } from './selectors/logGrid.ts';
+import { fillAt, logWindow, newestIndex } from './selectors/logGrid.ts';
 
 /** Log indexes, both inclusive. */
 export interface IndexRange {
@@ -20,7 +20,7 @@ const CLIENT_KINDS: readonly EntryKind[] = ['put', 'delete', 'txn', 'lease', 'co
 
 /**
  * The range that covers the clients' entries, the uncommitted entries and every index at which the members' logs differ. It ends
- * no earlier than the next index to commit. Client entries stay in it, so it does not shrink each time an entry commits.
+ * at the newest entry. Client entries stay in it, so it does not shrink each time an entry commits.
  *
  * @param exampleCalls the number of initial calls that the page made itself, whose entries do not count
  * @param marked the leader whose progress markers the range also covers
@@ -33,8 +33,8 @@ export function relevantRange(frame: Frame, exampleCalls = 0, marked?: MemberFra
 }
 
 function unsettledRange(frame: Frame, exampleCalls: number): IndexRange {
-  const last = Math.max(newestIndex(frame), frame.highestCommitIndex + 1);
-  const unsettled = Math.min(frame.highestCommitIndex, agreedUpTo(frame)) + 1;
+  const last = Math.max(1, newestIndex(frame), frame.highestCommitIndex);
+  const unsettled = Math.min(last, frame.highestCommitIndex + 1, agreedUpTo(frame) + 1);
   for (let index = Math.max(1, frame.highestCommitIndex - LOOKBACK); index < unsettled; index++) {
     const text = entryText(frame.texts, committedTerm(frame, index), index);
     if (text !== undefined && (text.call > 0 ? text.call > exampleCalls : CLIENT_KINDS.includes(text.kind)))
@@ -62,6 +62,39 @@ export function followedRange(frame: Frame, columns: number, marked?: MemberFram
   return logWindow(frame, { columns, last: end });
 }
 
+/** The distinct entries that the members hold at `index`. */
+export function entriesAt(frame: Frame, index: number): readonly EntryText[] {
+  const held = frame.members.filter((member) => isPresent(member) && fillAt(member, index) !== undefined);
+  const textOn = ({ former, log, ordinal }: MemberFrame) =>
+    entryTextOn((former ?? frame).texts, logTerm(log, index), index, ordinal);
+  return [...new Set(held.flatMap((member) => textOn(member) ?? []))];
+}
+
+/**
+ * The indexes of the requested entries whose text matters most, in that order: the one that the headline names, each member's
+ * newest, those of waiting requests, the first at which the logs differ, and the one before the newest.
+ */
+export function importantIndexes(frame: Frame): readonly number[] {
+  const newestOn = ({ log }: MemberFrame, upTo = logEnd(log)): number => {
+    for (let index = upTo; index > Math.max(0, upTo - LOOKBACK); index--)
+      if ((entryText(frame.texts, logTerm(log, index), index)?.call ?? 0) > 0) return index;
+    return 0;
+  };
+  const descending = (indexes: number[]) => indexes.sort((a, b) => b - a);
+  const members = frame.members.filter(isPresent);
+  const newest = descending(members.map((member) => newestOn(member)));
+  const waiting = frame.calls.filter(({ state }) => state === 'open').map(({ index }) => index);
+  const previous = Math.max(0, ...members.map((member) => newestOn(member, Math.min(logEnd(member.log), (newest[0] ?? 0) - 1))));
+  const indexes = new Set([headlineIndex(frame) ?? 0, ...newest, ...waiting, agreedUpTo(frame) + 1, previous]);
+  return [...indexes].filter((index) => index > 0 && entriesAt(frame, index).some(({ call }) => call > 0));
+}
+
+/** Whether logs conflict, or one lacks several committed entries. Ordinary replication of one write causes neither. */
+export function needsRepair(frame: Frame): boolean {
+  const agreed = agreedUpTo(frame);
+  return agreed + 1 < frame.highestCommitIndex || frame.members.filter(isPresent).every(({ log }) => logEnd(log) > agreed);
+}
+
 /** The leader whose progress the log marks: the selected member if it leads, or else the leader of the highest term. */
 export function markedLeader(frame: Frame, selected: number): MemberFrame | undefined {
   const member = frame.members[selected - 1];
@@ -87,7 +120,7 @@ function headlineRange(frame: Frame, columns: number): IndexRange {
   if (index === undefined || (index >= range.first && index <= range.last)) return range;
   return logWindow(frame, {
     columns,
-    last: Math.min(index + Math.floor(columns / 2), Math.max(newest, frame.highestCommitIndex + 1)),
+    last: Math.min(index + Math.floor(columns / 2), Math.max(newest, frame.highestCommitIndex)),
   });
 }
 
@@ -97,7 +130,15 @@ function agreedUpTo(frame: Frame): number {
   return one === undefined ? 0 : Math.min(logEnd(one.log), ...others.map((other) => matchingIndex(frame, one, other)));
 }
 
+/** A layout tries several windows of one frame. */
+const headlineIndexes = new WeakMap<Frame, number | undefined>();
+
 function headlineIndex(frame: Frame): number | undefined {
+  if (!headlineIndexes.has(frame)) headlineIndexes.set(frame, explainedIndex(frame));
+  return headlineIndexes.get(frame);
+}
+
+function explainedIndex(frame: Frame): number | undefined {
   const { why } = explain(frame);
   if (why.type === 'overwrites') return why.conflicts[0]?.index;
   if (why.type === 'snapshot') return why.index ?? why.compacted;

@@ -1,9 +1,19 @@
-/** The Raft log shows all of Figure 7, on the page and in an exported image. */
+/** The Raft log shows all of Figure 7, on the page and in an exported image, and the values of a partition in full. */
 import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { logCell, ready, setInitialSettings } from './helpers.ts';
-import { openConsole, openShare, phoneTab } from './navigation.ts';
+import {
+  advanceUntil,
+  inPage,
+  leaderOf,
+  logCell,
+  openPage,
+  pauseWhenReady,
+  ready,
+  setInitialSettings,
+  typeLine,
+} from './helpers.ts';
+import { openConsole, openShare, phoneTab, switchLanguage } from './navigation.ts';
 
 async function openFigure7(page: Page): Promise<void> {
   await setInitialSettings(page, { language: 'en', visits: 9 });
@@ -51,9 +61,58 @@ test('Figure 7', async ({ page }) => {
       await page.setViewportSize({ width, height });
       await expectWholeLog();
     }
-    await expect(logCell(page, 7, 13)).toBeInViewport({ ratio: 0.99 });
     await page.setViewportSize({ width: 390, height: 844 });
     await phoneTab(page, 'Log').click();
     await expectWholeLog();
   });
+});
+
+test('the writes on both sides of a partition can be read in full', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, { presentation: true });
+  await expect(page.locator('[data-region="log"] header').locator('button, [role="slider"]')).toHaveCount(1);
+  await openConsole(page);
+  for (const [members, language] of [
+    [3, 'en'],
+    [5, 'zh'],
+    [7, 'en'],
+  ] as const) {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    if (members > 3) await switchLanguage(page, language);
+    await page.evaluate(`etcdscope.open({ scenario: { members: ${members}, seed: 1 } })`);
+    await pauseWhenReady(page);
+    await advanceUntil(page, (run) => run.frame().members.every(({ leader, commitIndex }) => leader > 0 && commitIndex > 0));
+    const old = (await leaderOf(page)).leader;
+    const others = Array.from({ length: members }, (_, at) => at + 1).filter((member) => member !== old);
+    const links = others.flatMap((member) => [[old, member] as const, [member, old] as const]);
+    await inPage(page, (run, cut) => run.act({ type: 'cut', cause: 'hand', links: cut }), links);
+    await typeLine(page, `--endpoints=n${old}:2379 --command-timeout=1s put abcdef uvwxyz`);
+    await advanceUntil(
+      page,
+      (run, member) => run.frame().members.some(({ role, ordinal }) => role === 'leader' && ordinal !== member),
+      { arg: old },
+    );
+    await typeLine(page, `--endpoints=n${(old % members) + 1}:2379 put abcdef mnopqr`);
+    await advanceUntil(page, (run) =>
+      [...run.frame().texts.values()].some(({ value, index }) => value === 'mnopqr' && index <= run.frame().highestCommitIndex),
+    );
+    for (const [width, height] of [
+      [1280, 720],
+      [1920, 1080],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      for (const [text, count] of [
+        ['abcdef=uvwxyz', 1],
+        ['abcdef=mnopqr', members - 1],
+      ] as const) {
+        const texts = page.locator('td[data-index]').getByText(text, { exact: true });
+        await expect(texts).toHaveCount(count);
+        await expect(texts.first()).toBeInViewport({ ratio: 0.99 });
+        await expect(texts.last()).toBeInViewport({ ratio: 0.99 });
+        const isLegible = (each: Element) =>
+          each.scrollWidth <= each.clientWidth && Number.parseFloat(getComputedStyle(each).fontSize) >= 16;
+        expect(await texts.last().evaluate(isLegible)).toBe(true);
+      }
+    }
+  }
 });

@@ -1,4 +1,4 @@
-/** The log grid: entry states, visible columns, entries that will be overwritten, and grouping by island. */
+/** The log grid: entry states, visible columns, conflicting entries, and grouping by island. */
 import { describe, expect, it } from 'vitest';
 import { fillAt, logGrid, logWindow, termRuns } from '../../src/view/index.ts';
 import { cutBetween, frameOf, islandOf, logOf, memberOf, textsOf } from './buildFrame.ts';
@@ -39,13 +39,13 @@ describe('fill', () => {
 });
 
 describe('columns', () => {
-  it('end at the index after the commit line when everything is committed', () => {
+  it('end at the newest entry when everything is committed', () => {
     const frame = frameOf([
       memberOf(1, '1 1 1 1 1 1 1', 7, leader),
       memberOf(2, '1 1 1 1 1 1 1', 7),
       memberOf(3, '1 1 1 1 1 1 1', 7),
     ]);
-    expect(logWindow(frame, { columns: 4, last: undefined })).toEqual({ first: 5, last: 8 });
+    expect(logWindow(frame, { columns: 4, last: undefined })).toEqual({ first: 4, last: 7 });
   });
 
   it('never lose the commit line to a long uncommitted tail, and count what is beyond', () => {

@@ -60,7 +60,7 @@ const current = { match: 60, next: 61, state: 'replicate' } as const;
 it('the visible range includes the markers, except a matchIndex that is still 0', () => {
   const leader = leaderWith({ match: 0, next: 61, state: 'probe' }, { match: 52, next: 53, state: 'probe' });
   const frame = frameOf([leader, ...followers]);
-  expect([relevantRange(frame).first, relevantRange(frame, 0, leader)]).toEqual([61, { first: 52, last: 61 }]);
+  expect([relevantRange(frame).first, relevantRange(frame, 0, leader)]).toEqual([60, { first: 52, last: 61 }]);
 });
 
 it('if the markers do not fit, the range goes to the repair', () => {

@@ -109,9 +109,9 @@ export const legend = {
     ),
     matchIndex: row(
       'matchIndex',
-      'The leader knows that the log above matches its own up to here. A button in the log’s header shows both markers.',
+      'The leader knows that the log above matches its own up to here. Once logs differ, a button in the log’s header shows both markers.',
     ),
-    conflict: row('Conflict', 'The committed entry of the corner’s term will overwrite this one.'),
+    conflict: row('Conflict', 'This entry conflicts with the committed entry at its index, whose term is in the corner.'),
     compacted: row('Compacted', 'Hatched: the entry was discarded, and a snapshot contains its effect.'),
     snapshot: row('Snapshot', 'The hexagon marks the last compacted index.'),
   },

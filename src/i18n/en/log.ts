@@ -5,7 +5,7 @@ export const log = {
   indexLabel: 'Index',
   termLabel: 'term',
   cellNumber: 'cell number = term',
-  zoomIn: 'Zoom in: show keys and values',
+  zoomIn: 'Zoom in: show the text of every entry',
   zoomOut: 'Zoom out: show more entries',
   progress: 'nextIndex and matchIndex',
   member: 'Member',
@@ -16,6 +16,7 @@ export const log = {
   wall: (a: string, b: string) => `Partition between ${a} and ${b}`,
   scroll: 'Scroll through the log',
   scrollValue: (from: number, to: number, newest: number) => `entries ${from} to ${to} of ${newest}`,
+  shownRange: (from: number, to: number, newest: number) => `${from}–${to} of ${newest}`,
   latest: 'Latest',
   /** Second line of a cell that has no key; at most 7 characters. */
   short: { noop: 'no-op', txn: 'txn', lease: 'lease', conf: 'config', compact: 'compact', other: '' },
@@ -52,7 +53,7 @@ export const log = {
   madeRevision: (revision: number) => `revision ${revision}`,
   changedNothing: 'no key changed',
   example: 'example data written by the page',
-  replacedBy: (term: number) => `will be overwritten by the committed entry of term ${term}`,
+  replacedBy: (term: number) => `conflicts with the committed entry of term ${term}`,
   absent: (name: string, index: number) => `${name} has no entry ${index} yet`,
   compacted: (name: string, index: number, to: number) =>
     `${name} has compacted its log up to index ${to}: entry ${index} is covered by a snapshot`,

@@ -93,7 +93,7 @@ export const legend: typeof english = {
     commitLine: ['commit index', '所有节点曾经得知的最大 commit index，部分节点可能还不知道。'],
     nextIndex: ['nextIndex', 'Leader 下一条要发给该节点的日志。虚线表示被拒绝后的回跳。'],
     matchIndex: ['matchIndex', 'Leader 已确认该节点的日志到这里都与自己一致。两种标记可在日志标题栏中打开。'],
-    conflict: ['冲突', '这个条目将被角标所示任期的已提交条目覆盖。'],
+    conflict: ['冲突', '该条目与同一索引上已提交的条目冲突，角标是后者的任期。'],
     compacted: ['已压缩', '斜线底纹：条目已丢弃，其结果保存在快照中。'],
     snapshot: ['快照', '六边形标出最后一个已压缩的索引。'],
   },

@@ -30,7 +30,7 @@ export interface LogCell {
   readonly value: string;
   /** Call that caused it; 0 = none. */
   readonly call: number;
-  /** Term of the committed entry that will overwrite this one; 0 = none. Raft §5.3. */
+  /** Term of the committed entry that conflicts with this one; 0 = none. Raft §5.3. */
   readonly replacedBy: number;
   /** Whether a snapshot has replaced the entry; 'last' marks the snapshot's own index. Raft §7. */
   readonly compacted: 'no' | 'yes' | 'last';
@@ -117,12 +117,12 @@ export function newestIndex(frame: Frame): number {
 }
 
 /**
- * The first and last column. Unless the user has scrolled, the last one is the latest entry or the index after the commit line, but
- * the line always stays visible.
+ * The first and last column. Unless the user has scrolled, the last one is the latest entry, but the commit line always stays
+ * visible.
  */
 export function logWindow(frame: Frame, window: LogWindow): { readonly first: number; readonly last: number } {
   const columns = Math.max(1, window.columns);
-  const end = Math.max(newestIndex(frame), frame.highestCommitIndex + 1, columns);
+  const end = Math.max(newestIndex(frame), frame.highestCommitIndex, columns);
   const defaultLast = Math.min(end, Math.max(columns, frame.highestCommitIndex + Math.max(1, columns - 2)));
   // A leader's nextIndex may point at the index after the newest entry.
   const last =

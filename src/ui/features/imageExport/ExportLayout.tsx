@@ -1,8 +1,10 @@
 /** Lays out the page's regions for an exported image, without their interactive controls. */
 import { useMemo } from 'react';
+import type { Messages } from '../../../i18n/index.ts';
 import type { Frame, IndexRange } from '../../../view/index.ts';
 import { switchesOf } from '../../../workers/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
+import { useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { useCurrentAnnotations } from '../../regions/annotations/useCurrentAnnotations.ts';
 import { Headline } from '../../regions/headline/Headline.tsx';
@@ -36,14 +38,15 @@ const VIEWPORT_SIZES: Readonly<Record<ImageLayout, ViewportSize>> = {
 };
 
 /** The viewport of a layout, widened if the log's range needs it. */
-export function viewportSize(frame: Frame, layout: ImageLayout, range: IndexRange): ViewportSize {
+export function viewportSize(frame: Frame, messages: Messages, layout: ImageLayout, range: IndexRange): ViewportSize {
   const { width, height } = VIEWPORT_SIZES[layout];
-  const extra = layout === 'whole' || layout === 'log' ? logWidth(frame, layout, range) - LOG_WIDTHS[layout].min : 0;
+  const extra = layout === 'whole' || layout === 'log' ? logWidth(frame, messages, layout, range) - LOG_WIDTHS[layout].min : 0;
   return { width: width + extra, height };
 }
 
 export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; readonly range: IndexRange }) {
   const run = useRun();
+  const messages = useMessages();
   const excerpt = useMemo(() => timelineExcerpt(run.timeline()), [run]);
   const hasAnnotation = useCurrentAnnotations().length > 0;
   return (
@@ -57,7 +60,7 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
               <Stage />
             </div>
           </div>
-          <div className={styles.column} style={{ width: logWidth(run.frame(), layout, range) }}>
+          <div className={styles.column} style={{ width: logWidth(run.frame(), messages, layout, range) }}>
             <ReplicatedLog range={range} />
             <QuorumStatus />
             <Legend />

@@ -42,7 +42,7 @@ export function ImageExportDialog() {
   const hasLog = layout === 'whole' || layout === 'log';
   const showsProgress = useWorkbench((state) => state.showsProgress);
   const newest = lastExportable(frozenRun.frame(), showsProgress);
-  const initialRange = defaultRange(frozenRun.frame(), layout === 'log' ? 'log' : 'whole', showsProgress);
+  const initialRange = defaultRange(frozenRun.frame(), allMessages, layout === 'log' ? 'log' : 'whole', showsProgress);
   const range = hasLog && typedRange !== undefined ? parseRange(typedRange.from, typedRange.to, newest) : initialRange;
   const rangeErrors = {
     outside: messages.range.outside(newest),

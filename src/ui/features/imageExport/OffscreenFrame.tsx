@@ -9,7 +9,7 @@ import { type IndexRange, markedLeader, topLeader } from '../../../view/index.ts
 import type { Run } from '../../../workers/index.ts';
 import { type CanvasRecorder, createCanvasRecorder } from '../../components/image/canvasRecorder.ts';
 import { type DisplayList, parseColour } from '../../components/image/displayList.ts';
-import { AppProvider, type AppServices, createAppServices, useApp } from '../../core/appContext.tsx';
+import { AppProvider, type AppServices, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
 import { isComponentLoading } from '../../core/lazy/lazyComponent.tsx';
 import { createSettings } from '../../core/stores/settings.ts';
@@ -52,6 +52,7 @@ const SETTLE_FRAMES = 4;
 /** Captures one image per mount. Change its React `key` to capture another. */
 export function OffscreenFrame({ run, layout, range, theme, language, onCaptured }: OffscreenFrameProps) {
   const page = useApp();
+  const messages = useMessages();
   const frame = useRef<HTMLIFrameElement>(null);
   const [prepared, setPrepared] = useState<PreparedFrame>();
   const onCapture = useRef(onCaptured);
@@ -86,7 +87,7 @@ export function OffscreenFrame({ run, layout, range, theme, language, onCaptured
       <iframe
         ref={frame}
         className={styles.viewport}
-        {...viewportSize(run.frame(), layout, range)}
+        {...viewportSize(run.frame(), messages, layout, range)}
         srcDoc="<!doctype html><html><body></body></html>"
         title="picture"
         tabIndex={-1}

@@ -1,7 +1,7 @@
 /** The range of log indexes in an exported image: its default, its validation, and the width that it needs. */
-import { type Frame, followedRange, highestTerm, type IndexRange, newestIndex, topLeader } from '../../../view/index.ts';
-import { minPitch } from '../../regions/log/layout.ts';
-import { ROW_LABEL } from '../../regions/log/useLogLayout.ts';
+import type { Messages } from '../../../i18n/index.ts';
+import { type Frame, followedRange, type IndexRange, newestIndex, topLeader } from '../../../view/index.ts';
+import { rowWidth } from '../../regions/log/layout.ts';
 
 /** The image layouts that contain the log. */
 type LayoutWithLog = 'whole' | 'log';
@@ -10,15 +10,16 @@ type LayoutWithLog = 'whole' | 'log';
 export const MAX_INDEXES = 120;
 /** The most indexes by default, which are legible on a slide and leave the whole view at 16:9. */
 const DEFAULT_INDEXES: Readonly<Record<LayoutWithLog, number>> = { whole: 19, log: 48 };
+/** The fewest that are left when values take their space. */
+const MIN_INDEXES = 4;
 /** The log's least width, and the width up to which it grows to show keys, px. */
 export const LOG_WIDTHS: Readonly<Record<LayoutWithLog, { readonly min: number; readonly withKeys: number }>> = {
   whole: { min: 440, withKeys: 440 },
   log: { min: 720, withKeys: 1200 },
 };
-/** Text size, the log's padding on both sides together, and the width of a column that shows a key, px. */
+/** Text size, and the log's padding on both sides together, px. */
 const FONT = 12;
 const PADDING = 32;
-const KEY_PITCH = 58;
 
 /** The last index that can be exported. A nextIndex marker may point at the one after the newest entry. */
 export function lastExportable(frame: Frame, showsProgress = false): number {
@@ -26,10 +27,13 @@ export function lastExportable(frame: Frame, showsProgress = false): number {
 }
 
 /** The whole log if it is legible; otherwise as many indexes as are, around those that the page shows. */
-export function defaultRange(frame: Frame, layout: LayoutWithLog, showsProgress = false): IndexRange {
+export function defaultRange(frame: Frame, messages: Messages, layout: LayoutWithLog, showsProgress = false): IndexRange {
   const marked = showsProgress ? topLeader(frame) : undefined;
-  const last = Math.min(lastExportable(frame, showsProgress), followedRange(frame, DEFAULT_INDEXES[layout], marked).last);
-  return { first: Math.max(1, last - DEFAULT_INDEXES[layout] + 1), last };
+  for (let count = DEFAULT_INDEXES[layout]; ; count--) {
+    const last = Math.min(lastExportable(frame, showsProgress), followedRange(frame, count, marked).last);
+    const range = { first: Math.max(1, last - count + 1), last };
+    if (count <= MIN_INDEXES || logWidth(frame, messages, layout, range) <= LOG_WIDTHS[layout].withKeys) return range;
+  }
 }
 
 /** Parses the two fields. Full-width digits count as digits. */
@@ -41,9 +45,8 @@ export function parseRange(from: string, to: string, newest: number): IndexRange
 }
 
 /** The width of a log that shows all of `range`, px. */
-export function logWidth(frame: Frame, layout: LayoutWithLog, { first, last }: IndexRange): number {
-  const widthAt = (pitch: number) => Math.ceil(PADDING + ROW_LABEL * FONT + (last - first + 1) * pitch);
+export function logWidth(frame: Frame, messages: Messages, layout: LayoutWithLog, range: IndexRange): number {
+  const widthWith = (texts: 'important' | 'all') => Math.floor(PADDING + rowWidth(frame, messages, FONT, range, texts)) + 1;
   const { min, withKeys } = LOG_WIDTHS[layout];
-  const wanted = widthAt(KEY_PITCH) <= withKeys ? widthAt(KEY_PITCH) : widthAt(minPitch(FONT, highestTerm(frame)) + 0.5);
-  return Math.max(min, wanted);
+  return Math.max(min, widthWith(widthWith('all') <= withKeys ? 'all' : 'important'));
 }

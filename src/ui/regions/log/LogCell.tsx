@@ -5,20 +5,16 @@ import type { Messages } from '../../../i18n/index.ts';
 import type { LogCell as Cell } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { termHue } from '../../core/theme/termHue.ts';
+import { BADGE_CHARS, cellText, isInternal } from './cellText.ts';
 import { EntryKindIcon, SnapshotIcon } from './icons.tsx';
 import styles from './LogCell.module.css';
-import { BADGE_CHARS, type CellDetail, fitsWhole, keyAndValue, keyTail, showsKeys } from './layout.ts';
+import { type CellDetail, GAP, type LogColumn } from './layout.ts';
 
 /** The fields that decide how a cell looks. */
 export type CellLook = Pick<Cell, 'term' | 'fill' | 'kind' | 'key' | 'value' | 'replacedBy' | 'compacted'>;
 
-interface CellSize {
-  readonly detail: CellDetail;
-  /** Characters in the line of text. */
-  readonly chars: number;
-}
-
-interface LogCellProps extends CellSize {
+interface LogCellProps {
+  readonly column: LogColumn;
   readonly cell: Cell;
   readonly member: number;
   readonly name: string;
@@ -30,12 +26,13 @@ interface LogCellProps extends CellSize {
 }
 
 /** Has no event handlers: the grid handles events by delegation. */
-export const LogCell = memo(function LogCell({ cell, member, name, highlighted, selected, tabbable, detail, chars }: LogCellProps) {
+export const LogCell = memo(function LogCell({ cell, member, name, highlighted, selected, tabbable, column }: LogCellProps) {
   const messages = useMessages();
   return (
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: a cell of a grid is a gridcell, which can be selected
     <td
       className={styles.cell}
+      style={{ width: column.width - GAP }}
       tabIndex={tabbable ? 0 : -1}
       aria-colindex={cell.index}
       aria-selected={selected}
@@ -43,9 +40,9 @@ export const LogCell = memo(function LogCell({ cell, member, name, highlighted, 
       data-member={member}
       data-index={cell.index}
       data-related={highlighted || undefined}
-      {...lookAttributes(cell, detail)}
+      {...lookAttributes(cell, column.detail)}
     >
-      <CellContent cell={cell} detail={detail} chars={chars} />
+      <CellContent cell={cell} detail={column.detail} chars={column.chars} />
     </td>
   );
 }, deepEqual);
@@ -86,39 +83,29 @@ function lookAttributes({ term, fill, kind, compacted, replacedBy }: CellLook, d
   };
 }
 
-function CellContent({ cell, ...size }: CellSize & { readonly cell: CellLook }) {
+function CellContent({ cell, detail, chars }: Omit<LogColumn, 'width'> & { readonly cell: CellLook }) {
   const messages = useMessages();
   const { term, kind, replacedBy } = cell;
   if (term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
+  const hasText = detail === 'key' || detail === 'value';
   // In a compact cell only the rarer kinds have an icon, because a row of puts would read as an equation.
-  const hasIcon = showsKeys(size) || (size.detail === 'kind' && kind !== 'put' && kind !== 'other');
+  const hasIcon = hasText || (detail === 'kind' && kind !== 'put' && kind !== 'other');
   return (
     <>
       <span className={styles.head}>
-        {size.detail === 'value' && <span className={styles.label}>{messages.log.termLabel}</span>}
+        {detail === 'value' && <span className={styles.label}>{messages.log.termLabel}</span>}
         <span className={styles.term}>{term}</span>
         {hasIcon && replacedBy === 0 && <EntryKindIcon kind={kind} />}
       </span>
-      {showsKeys(size) && <span className={styles.text}>{cellText(messages, cell, size)}</span>}
+      {hasText && <span className={styles.text}>{cellText(messages, cell, chars)}</span>}
       {cell.fill === 'applied' && replacedBy === 0 && <i className={styles.dot} />}
       {replacedBy !== 0 && (
         <span className={styles.flag} data-hue={termHue(replacedBy)}>
-          {showsKeys(size) && <span>{replacedBy}</span>}
+          {hasText && <span>{replacedBy}</span>}
         </span>
       )}
     </>
   );
-}
-
-function cellText(messages: Messages, { kind, key, value }: CellLook, { detail, chars }: CellSize): string {
-  if (kind === 'other') return isInternal(key) ? messages.log.internalEntries[key] : messages.log.short.other;
-  if (kind === 'put' && (detail === 'value' || fitsWhole(key, value, chars))) return keyAndValue(key, value, chars);
-  return kind === 'put' || kind === 'delete' ? keyTail(key, chars) : messages.log.short[kind];
-}
-
-/** Whether `key` names one of etcd's internal entries, which no client requested. */
-function isInternal(key: string): key is keyof Messages['log']['internalEntries'] {
-  return key === 'memberAttributes' || key === 'clusterVersion';
 }
 
 /** The command of an entry in full. */

@@ -62,12 +62,16 @@ export function LogScrollbar({ first, last, end, commitIndex, onFollow, onScroll
   const percentOf = (index: number) => `${(index / end) * 100}%`;
   return (
     <div className={styles.overview}>
+      <small className={styles.range} aria-hidden="true">
+        {messages.log.shownRange(first, last, end)}
+      </small>
       <div
         ref={track}
         role="slider"
         tabIndex={0}
         className={styles.track}
         aria-label={messages.log.scroll}
+        title={messages.log.scroll}
         aria-valuemin={1}
         aria-valuemax={Math.max(1, end - columns + 1)}
         aria-valuenow={first}

@@ -48,19 +48,23 @@ export function MemberRow({ row, layout, walled, phone, tabbable, highlighted, s
         </button>
         {markers}
       </th>
-      {row.cells.map((cell) => (
-        <LogCell
-          key={slotOf(cell.index, layout)}
-          cell={cell}
-          member={row.member}
-          name={row.name}
-          detail={layout.detail}
-          chars={layout.chars}
-          tabbable={tabbable?.member === row.member && tabbable.index === cell.index}
-          highlighted={isHighlighted(highlighted, cell)}
-          selected={isSelected(selected, cell)}
-        />
-      ))}
+      {layout.columns.map((column, at) => {
+        const cell = row.cells[at];
+        return (
+          cell && (
+            <LogCell
+              key={slotOf(cell.index, layout)}
+              cell={cell}
+              member={row.member}
+              name={row.name}
+              column={column}
+              tabbable={tabbable?.member === row.member && tabbable.index === cell.index}
+              highlighted={isHighlighted(highlighted, cell)}
+              selected={isSelected(selected, cell)}
+            />
+          )
+        );
+      })}
     </tr>
   );
 }

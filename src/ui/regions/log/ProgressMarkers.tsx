@@ -14,14 +14,12 @@ interface ProgressMarkersProps {
   readonly leader: number;
   readonly member: number;
   readonly selected: number;
-  /** The first visible index. */
-  readonly first: number;
   readonly layout: LogLayout;
 }
 
 const MARKERS = ['match', 'next'] as const;
 
-export function ProgressMarkers({ leader, member, selected, first, layout }: ProgressMarkersProps) {
+export function ProgressMarkers({ leader, member, selected, layout }: ProgressMarkersProps) {
   const text = progressMessages(useMessages());
   const name = useFrame((frame) => frame.members[leader - 1]?.name ?? '');
   const progress = useFrame((frame) => frame.members[leader - 1]?.progress[member - 1], deepEqual);
@@ -35,9 +33,9 @@ export function ProgressMarkers({ leader, member, selected, first, layout }: Pro
   }, [isDescribed]);
   if (progress === undefined) return undefined;
   const { match, next, state, repair } = progress;
-  const last = first + layout.columns - 1;
+  const { first, last } = layout;
   /** The centre of an index's column, or the edge beyond which it lies. */
-  const xOf = (index: number) => boundaryAfter(Math.max(0, Math.min(layout.columns, index - first + 0.5)), layout);
+  const xOf = (index: number) => boundaryAfter(index - first + 0.5, layout);
   const span = (from: number, to: number) => ({ left: xOf(from), width: xOf(to) - xOf(from) });
   /** Markers outside the visible range are listed at its edge, with their indexes. */
   const outside = (markers: readonly (typeof MARKERS)[number][]) =>

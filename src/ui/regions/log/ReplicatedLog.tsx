@@ -1,4 +1,4 @@
-/** The replicated log as a grid of members by indexes. Cells fit the box and the relevant range; the rest is scrolled to. */
+/** The replicated log as a grid of members by indexes. The columns that fit the box are shown; the rest is scrolled to. */
 import {
   type CSSProperties,
   type FocusEvent,
@@ -16,10 +16,9 @@ import {
   type Frame,
   followedRange,
   type IndexRange,
-  type LogGrid,
   type LogRow,
-  logGrid,
   markedLeader,
+  needsRepair,
 } from '../../../view/index.ts';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -34,10 +33,10 @@ import { activeCell, type CellPosition, moveCell } from './gridNavigation.ts';
 import { useHighlight } from './highlight.ts';
 import { ProgressIcon, ZoomIcon } from './icons.tsx';
 import { LogScrollbar } from './LogScrollbar.tsx';
-import { boundaryAfter, type LogLayout, labelStep, showsKeys, slotOf } from './layout.ts';
+import { boundaryAfter, GAP, type LogLayout, labelStep, slotOf } from './layout.ts';
 import { MemberRow } from './MemberRow.tsx';
 import styles from './ReplicatedLog.module.css';
-import { useLogLayout } from './useLogLayout.ts';
+import { type LogScroll, useLogLayout } from './useLogLayout.ts';
 
 /** Space that the commit line's label without its digits, and the count of later entries, take; em. */
 const COMMIT_LABEL = 7.8;
@@ -57,7 +56,8 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   const run = useRun();
   const phone = useMedia(PHONE);
   const body = useRef<HTMLDivElement>(null);
-  const [last, setLast] = useState<number | undefined>(undefined); // undefined: follows the commit line
+  const [scroll, setScroll] = useState<LogScroll | undefined>(undefined);
+  const [isZoomed, setZoomed] = useState(false);
   const selected = useSelection((state) => state.selected);
   const showsProgress = useWorkbench((state) => state.showsProgress);
   const selectedMember = selected?.type === 'member' ? selected.member : 0;
@@ -66,39 +66,34 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
     [showsProgress, selectedMember],
   );
   const marked = useFrame((frame) => markedLeaderOf(frame)?.ordinal ?? 0);
-  const { layout, end, toggleZoom } = useLogLayout(body, phone, range, markedLeaderOf);
-  const { columns } = layout;
-  const grid = useFrame(
-    (frame) => logGrid(frame, { columns, last: range?.last ?? last ?? followedRange(frame, columns, markedLeaderOf(frame)).last }),
-    deepEqual,
-  );
+  const offersProgress = useOffersProgress(showsProgress);
+  const { layout, grid, scale, end, hidesRelevant } = useLogLayout(body, { phone, range, scroll, isZoomed, markedLeaderOf });
+  const columns = layout.columns.length;
   const highlighted = useHighlight();
   const [active, setActive] = useState<CellPosition | undefined>(undefined);
   const [tip, setTip] = useState<TooltipAnchor | undefined>(undefined);
   const titleId = useId();
 
   const rows = grid.groups.flatMap((group) => group.rows);
-  const scrollable = range === undefined && end > columns;
-  const isCompact = !showsKeys(layout);
-  const zoomLabel = isCompact ? messages.log.zoomIn : messages.log.zoomOut;
+  const hasScrollbar = range === undefined && end > columns && (hidesRelevant || isZoomed || scroll !== undefined);
+  const zoomLabel = isZoomed ? messages.log.zoomOut : messages.log.zoomIn;
   const commitColumns = Math.max(0, Math.min(columns, grid.highestCommitIndex - grid.first + 1));
   const commitX = boundaryAfter(commitColumns, layout);
-  const fitsOffscreenLabel = (columns - commitColumns) * layout.pitch > OFFSCREEN_LABEL * layout.font;
+  const fitsOffscreenLabel = boundaryAfter(columns, layout) - commitX > OFFSCREEN_LABEL * layout.font;
   const tabbable = activeCell(active, rows, grid);
   const wantsFocus = useRef(false);
-  /** The pointer position and last visible index at the start of a touch pan. */
-  const pan = useRef<{ readonly x: number; readonly last: number } | undefined>(undefined);
+  /** The pointer's x at the latest step of a touch pan. */
+  const pan = useRef<number | undefined>(undefined);
 
-  const scrollTo = useCallback(
-    (to: number) => {
-      setTip(undefined);
-      // Scrolling to the end follows the log again, unless that would show earlier indexes.
-      const frame = run.publishedFrame();
-      const follows = to >= end && followedRange(frame, columns, markedLeaderOf(frame)).last >= end;
-      setLast(follows ? undefined : Math.max(columns, Math.min(end, to)));
-    },
-    [columns, end, run, markedLeaderOf],
-  );
+  /** Scrolls by as many columns as `to` is from the last one. */
+  const scrollTo = (to: number) => {
+    if (to === grid.last) return;
+    setTip(undefined);
+    // Scrolling to the end follows the log again, unless that would show earlier indexes.
+    const frame = run.publishedFrame();
+    if (to >= end && followedRange(frame, columns, markedLeaderOf(frame)).last >= end) setScroll(undefined);
+    else setScroll(to < grid.last ? { edge: 'first', index: Math.max(1, to - columns + 1) } : { edge: 'last', index: to });
+  };
 
   useEffect(() => {
     // Focuses the cell that the keyboard moved to, whose column may only just have been rendered.
@@ -109,7 +104,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   });
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a tooltip's position is stale once the cells have been resized
-  useEffect(() => setTip(undefined), [layout.pitch]);
+  useEffect(() => setTip(undefined), [boundaryAfter(columns, layout)]);
 
   /** The cell that contains an event's target, and its entry. */
   const cellOf = (
@@ -186,25 +181,25 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
       data-last={grid.last}
       data-flag={grid.highestCommitIndex}
       data-phone={phone || undefined}
-      data-compact={isCompact || undefined}
       data-progress={showsProgress || undefined}
     >
       <header className={styles.header}>
         <h2 id={titleId} className={styles.title}>
           {messages.log.title}
         </h2>
-        <small className={styles.note}>{messages.log.cellNumber}</small>
-        {scrollable && (
+        {hasScrollbar ? (
           <LogScrollbar
             first={grid.first}
             last={grid.last}
             end={end}
             commitIndex={grid.highestCommitIndex}
             onScroll={scrollTo}
-            onFollow={last === undefined ? undefined : () => setLast(undefined)}
+            onFollow={scroll === undefined ? undefined : () => setScroll(undefined)}
           />
+        ) : (
+          <small className={styles.note}>{messages.log.cellNumber}</small>
         )}
-        {range === undefined && (
+        {range === undefined && offersProgress && (
           <button
             type="button"
             className={styles.progress}
@@ -214,27 +209,34 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
             onClick={() => workbench.getState().setShowsProgress(!showsProgress)}
           >
             <ProgressIcon marker="next" />
-            {scrollable ? <ProgressIcon marker="match" /> : 'nextIndex'}
+            nextIndex
           </button>
         )}
-        {range === undefined && (scrollable || isCompact) && (
-          <button type="button" className={styles.zoom} aria-label={zoomLabel} title={zoomLabel} onClick={toggleZoom}>
-            <ZoomIcon direction={isCompact ? 'in' : 'out'} />
+        {range === undefined && (
+          <button
+            type="button"
+            className={styles.zoom}
+            aria-label={zoomLabel}
+            title={zoomLabel}
+            onClick={() => setZoomed(!isZoomed)}
+          >
+            <ZoomIcon direction={isZoomed ? 'out' : 'in'} />
           </button>
         )}
       </header>
       <div
         ref={body}
         className={styles.body}
-        style={sizeProperties(layout)}
+        style={sizeProperties(layout.font, scale)}
         onPointerLeave={leave}
         onPointerDown={(event) => {
-          pan.current = event.pointerType === 'touch' ? { x: event.clientX, last: grid.last } : undefined;
+          pan.current = event.pointerType === 'touch' ? event.clientX : undefined;
         }}
         onPointerMove={(event) => {
-          const shift = pan.current === undefined ? 0 : Math.round((pan.current.x - event.clientX) / layout.pitch);
-          if (pan.current !== undefined && pan.current.last + shift !== grid.last && shift !== 0)
-            scrollTo(pan.current.last + shift);
+          const shift = Math.trunc(((pan.current ?? event.clientX) - event.clientX) / (boundaryAfter(columns, layout) / columns));
+          if (shift === 0) return;
+          pan.current = event.clientX;
+          scrollTo(grid.last + shift);
         }}
         onPointerUp={() => {
           pan.current = undefined;
@@ -260,7 +262,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
             if (Math.abs(shift) > 2) scrollTo(grid.last + Math.sign(shift));
           }}
         >
-          <Axis grid={grid} layout={layout} end={end} />
+          <Axis layout={layout} commitIndex={grid.highestCommitIndex} />
           {grid.groups.map((group, at) => (
             <tbody key={group.label} data-island={group.label === '' ? undefined : group.label} data-quorum={group.hasQuorum}>
               {group.rows.map((row, position) => (
@@ -275,13 +277,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
                   selected={selected}
                   markers={
                     marked > 0 && (
-                      <LazyProgressMarkers
-                        leader={marked}
-                        member={row.member}
-                        selected={selectedMember}
-                        first={grid.first}
-                        layout={layout}
-                      />
+                      <LazyProgressMarkers leader={marked} member={row.member} selected={selectedMember} layout={layout} />
                     )
                   }
                 />
@@ -305,8 +301,17 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   );
 }
 
+/** Whether the markers have had a repair to show in this run, or have been used. Their button then stays. */
+function useOffersProgress(showsProgress: boolean): boolean {
+  const run = useRun();
+  const [offeredIn, setOfferedIn] = useState<typeof run | undefined>(undefined);
+  const isUseful = useFrame(needsRepair) || showsProgress;
+  if (isUseful && offeredIn !== run) setOfferedIn(run);
+  return offeredIn === run;
+}
+
 /** The header row of indexes. */
-function Axis({ grid, layout, end }: { readonly grid: LogGrid; readonly layout: LogLayout; readonly end: number }) {
+function Axis({ layout, commitIndex }: { readonly layout: LogLayout; readonly commitIndex: number }) {
   const messages = useMessages();
   return (
     <thead>
@@ -315,18 +320,22 @@ function Axis({ grid, layout, end }: { readonly grid: LogGrid; readonly layout: 
           <span className="visually-hidden">{messages.log.member}</span>
           <span aria-hidden="true">{messages.log.indexLabel}</span>
         </th>
-        {Array.from({ length: grid.last - grid.first + 1 }, (_, at) => grid.first + at).map((index) => (
-          <th
-            key={slotOf(index, layout)}
-            scope="col"
-            aria-colindex={index}
-            aria-label={messages.log.index(index)}
-            className={styles.index}
-            data-next={(index === grid.highestCommitIndex + 1 && index < end) || undefined}
-          >
-            {index % labelStep(index, layout) === 0 && index}
-          </th>
-        ))}
+        {layout.columns.map((column, at) => {
+          const index = layout.first + at;
+          return (
+            <th
+              key={slotOf(index, layout)}
+              scope="col"
+              aria-colindex={index}
+              aria-label={messages.log.index(index)}
+              className={styles.index}
+              style={{ width: column.width - GAP }}
+              data-next={index === commitIndex + 1 || undefined}
+            >
+              {index % labelStep(layout, column) === 0 && index}
+            </th>
+          );
+        })}
       </tr>
     </thead>
   );
@@ -339,6 +348,6 @@ function CellTooltip({ tip, rows }: { readonly tip: TooltipAnchor; readonly rows
 }
 
 /** The layout as the custom properties that size rows and cells. */
-function sizeProperties({ pitch, gap, font, scale }: LogLayout): CSSProperties & Record<`--${string}`, string | number> {
-  return { '--cell-w': `${pitch - gap}px`, '--cell-gap': `${gap}px`, '--fs-0': `${font}px`, '--scale': scale };
+function sizeProperties(font: number, scale: number): CSSProperties & Record<`--${string}`, string | number> {
+  return { '--cell-gap': `${GAP}px`, '--fs-0': `${font}px`, '--scale': scale };
 }

@@ -1,160 +1,195 @@
-/** Sizes the log's columns for a width and a range of indexes, and truncates keys and values to fit a cell. */
-import { replaceControlChars } from '../../../base/index.ts';
+/** Sizes the log's columns by importance: the writes that matter show key and value, and all other entries their term. */
+import type { Messages } from '../../../i18n/index.ts';
+import { type EntryText, entriesAt, type Frame, highestTerm, type IndexRange, importantIndexes } from '../../../view/index.ts';
+import { cellText, textWidth } from './cellText.ts';
 
+/** Width of a row's header in em: name and crown, or on a phone with the role below. */
+export const ROW_LABEL = 3.5;
+export const ROW_LABEL_WITH_ROLE = 6;
 /** Width of a monospaced character, em. */
 const CHAR = 0.6;
-/** The widths of a column with its gap that the log steps through as it grows, em. Few steps keep the grid still. */
-const PITCHES = [7.3, 4.25, 2.7] as const;
-/** The last step, em. It is narrower if that is needed to show `COMPACT_COLUMNS`. */
-const COMPACT_PITCH = 1.85;
-const COMPACT_COLUMNS = 16;
-/** A step before the last one, which keeps two-digit index labels apart in a narrow box. Figure 7 of the paper fits it. */
-const MEDIUM_COLUMNS = 13;
-const MIN_COLUMNS = 4;
 /** px between cells. */
-const GAP = 3;
-const COMPACT_GAP = 2;
-/** The least space between two index labels, em. */
-const LABEL_GAP = 0.4;
-/** A cell's borders, and its borders with padding, px. */
+export const GAP = 2;
+/** The least space between two index labels, and the space between a term and its text or icon, em. */
+const SPACE = 0.4;
+/** A cell's borders, and its borders with padding and a margin for rounding, px. */
 const BORDERS = 2;
-const INSET = 8;
-/** Characters that a cell must hold to show a key, and to show a key with its value. */
-const KEY_CHARS = 5;
-const VALUE_CHARS = 9;
-/** Characters in a cell outside the grid. */
-export const BADGE_CHARS = 6;
+const INSET = 11;
+/** The width that an icon beside the term adds to the narrowest column, em. */
+const ICON = 0.7;
+/** Characters in a wide column: at least, before any other is lengthened (6 each of key and value), and at most. */
+const MIN_CHARS = 5;
+const FAIR_CHARS = 13;
+const MAX_CHARS = 26;
+/** Characters from which a cell has room for the word "term". */
+const LABEL_CHARS = 9;
+/** The most columns that are widened at the expense of the range. */
+const MAX_IMPORTANT = 4;
 /** Text grows in a box wider than this many em, as in a maximized log, up to `MAX_SCALE`. */
 const SCALE_FROM = 60;
 const MAX_SCALE = 1.4;
 
-/** Detail level of a log cell: its term; also its kind; also its key; or also its value and the word "term". */
+/** Detail level of a log cell: its term; also its kind; also its text; or also the word "term". */
 export type CellDetail = 'term' | 'kind' | 'key' | 'value';
 
-interface LogBox {
+export interface LogBox {
   /** Width of a row, px. */
   readonly width: number;
-  /** The smallest text size, px. */
+  /** Text size, px. */
   readonly font: number;
   /** Width of a row's header, em. */
   readonly label: number;
-  /** The highest term, which the narrowest cell must hold. */
-  readonly term: number;
 }
 
-export interface LogLayout {
-  readonly columns: number;
-  /** Factor on the text size and the row height. */
-  readonly scale: number;
+interface LogRequest {
+  /** The indexes that should be in view. Only important entries are widened at their expense. */
+  readonly range: IndexRange;
+  /** The indexes that are shown if there is room for `columns` of them. */
+  readonly windowOf: (columns: number) => IndexRange;
+  /** 'exact' shows `range` and nothing else; 'texts' widens every column. */
+  readonly mode?: 'auto' | 'exact' | 'texts';
+}
+
+export interface LogColumn {
+  /** With its gap, px. */
+  readonly width: number;
+  readonly detail: CellDetail;
+  /** Characters in a cell's line of text; 0 = it has none. */
+  readonly chars: number;
+}
+
+export interface LogLayout extends IndexRange {
+  readonly columns: readonly LogColumn[];
   /** Text size, px. */
   readonly font: number;
   /** Left edge of the first column, px from the row's own left edge. */
   readonly cellsAt: number;
-  /** Width of a cell with its gap, px. */
+  /** Width of a column without text, px. */
   readonly pitch: number;
-  readonly gap: number;
-  readonly detail: CellDetail;
-  /** Characters in a cell's line of text. */
-  readonly chars: number;
+  /** The most columns that this box ever shows. */
+  readonly capacity: number;
 }
 
-/** The layout with the widest cells that shows `wanted` indexes, or else the most compact one. */
-export function layoutLog(box: LogBox, wanted: number): LogLayout {
-  const scale = Math.max(1, Math.min(MAX_SCALE, box.width / (SCALE_FROM * box.font)));
-  const font = box.font * scale;
-  const fitting = (pitch: number) => Math.max(1, Math.floor((box.width - box.label * font) / pitch));
-  const maxColumns = Math.min(fitting(minPitch(font, box.term)), Math.max(COMPACT_COLUMNS, fitting(COMPACT_PITCH * font)));
-  const steps = [...PITCHES.map((pitch) => Math.max(MIN_COLUMNS, fitting(pitch * font))), MEDIUM_COLUMNS];
-  return layoutColumns(box, Math.min(maxColumns, steps.find((columns) => columns >= wanted) ?? maxColumns), scale);
+/** The characters of the wide columns, by index. */
+type WideColumns = ReadonlyMap<number, number>;
+
+/** Factor on the text size and the row height. */
+export function scaleOf({ width, font }: Pick<LogBox, 'width' | 'font'>): number {
+  return Math.max(1, Math.min(MAX_SCALE, width / (SCALE_FROM * font)));
 }
 
-/** The layout that divides a row among exactly `columns` indexes. */
-export function layoutColumns(box: LogBox, columns: number, scale = 1): LogLayout {
-  const font = box.font * scale;
-  const cellsAt = box.label * font;
-  const pitch = (box.width - cellsAt) / columns;
-  const chars = Math.floor((pitch - GAP - INSET) / (CHAR * font));
-  const detail = detailOf(chars, String(box.term).length);
-  return { columns, scale, font, cellsAt, pitch, gap: detail === 'term' ? COMPACT_GAP : GAP, detail, chars };
+/** Columns are never stretched to fill the row, so a new entry moves the others only if it needs their space. */
+export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request: LogRequest): LogLayout {
+  const { range, windowOf, mode = 'auto' } = request;
+  const { font } = box;
+  const term = highestTerm(frame);
+  const room = box.width - box.label * font;
+  const tight = minPitch(font, term);
+  const capacity = Math.max(mode === 'exact' ? lengthOf(range) : 1, Math.floor(room / tight));
+  const charsAt = (index: number) => textChars(frame, messages, index);
+
+  /** The indexes in view beside these wide columns; undefined if one of those would be out of view. */
+  const windowWith = (wide: WideColumns, pitch: number): IndexRange | undefined => {
+    const rest = [...wide.values()].reduce((left, chars) => left - textPitch(font, term, chars), room);
+    const window = windowOf(Math.max(1, Math.min(range.last, wide.size + Math.floor(rest / pitch))));
+    const fits = (lengthOf(window) - wide.size) * pitch <= rest;
+    return fits && [...wide.keys()].every((index) => covers(window, { first: index, last: index })) ? window : undefined;
+  };
+
+  let wide: WideColumns = new Map();
+  let pitch = tight;
+  const showsRange = (window: IndexRange | undefined) => window !== undefined && covers(window, range);
+  const widen = (indexes: readonly number[], limit: number, keepsRange: boolean) => {
+    const next = new Map([...wide, ...indexes.map((index) => [index, Math.min(limit, charsAt(index))] as const)]);
+    const window = windowWith(next, pitch);
+    if (keepsRange ? showsRange(window) : window !== undefined) wide = next;
+  };
+  const inView = () => indexesOf(windowWith(wide, pitch) ?? windowOf(1));
+
+  if (mode === 'texts') {
+    for (let count = 1; count <= Math.min(capacity, range.last); count++) {
+      const next = new Map(indexesOf(windowOf(count)).map((index) => [index, charsAt(index)]));
+      if (count > 1 && [...next.values()].reduce((sum, chars) => sum + textPitch(font, term, chars), 0) > room) break;
+      wide = next;
+    }
+  } else {
+    for (const index of importantIndexes(frame)) if (wide.size < MAX_IMPORTANT) widen([index], FAIR_CHARS, false);
+    for (const index of [...wide.keys()]) widen([index], MAX_CHARS, false);
+    const roomy = tight + ICON * font;
+    if (showsRange(windowWith(wide, roomy))) pitch = roomy;
+    const having = (test: (entry: EntryText) => boolean) =>
+      inView().filter((index) => !wide.has(index) && entriesAt(frame, index).some(test));
+    for (const index of having(({ call }) => call > 0).reverse()) widen([index], MAX_CHARS, true);
+    // The entries of a preset log are equally important, so all of them show their text or none.
+    widen(
+      having(({ kind }) => kind === 'put'),
+      MAX_CHARS,
+      true,
+    );
+  }
+
+  const window = mode === 'texts' ? windowOf(wide.size) : (windowWith(wide, pitch) ?? windowOf(1));
+  const columns = indexesOf(window).map((index): LogColumn => {
+    const chars = wide.get(index);
+    if (chars === undefined) return { width: pitch, detail: pitch > tight ? 'kind' : 'term', chars: 0 };
+    return { width: textPitch(font, term, chars), detail: chars >= LABEL_CHARS ? 'value' : 'key', chars };
+  });
+  return { ...window, columns, font, cellsAt: box.label * font, pitch, capacity };
 }
 
-function detailOf(chars: number, termDigits: number): CellDetail {
-  if (chars >= VALUE_CHARS + termDigits - 1) return 'value';
-  if (chars >= Math.max(KEY_CHARS, termDigits + 3)) return 'key';
-  return chars >= termDigits + 2 ? 'kind' : 'term';
+/** The width of a row that shows all of `range`, with the texts of its important entries or of all; px. */
+export function rowWidth(frame: Frame, messages: Messages, font: number, range: IndexRange, texts: 'important' | 'all'): number {
+  const term = highestTerm(frame);
+  const important = importantIndexes(frame).slice(0, MAX_IMPORTANT);
+  const widthAt = (index: number) => {
+    const isWrite = entriesAt(frame, index).some(({ kind, call }) => kind === 'put' || call > 0);
+    if (texts === 'all' ? isWrite : important.includes(index)) return textPitch(font, term, textChars(frame, messages, index));
+    return minPitch(font, term) + (texts === 'all' ? ICON * font : 0);
+  };
+  return indexesOf(range).reduce((sum, index) => sum + widthAt(index), ROW_LABEL * font);
 }
 
-export function showsKeys({ detail }: Pick<LogLayout, 'detail'>): boolean {
-  return detail === 'key' || detail === 'value';
+/** The characters that the longest text at `index` needs. */
+function textChars(frame: Frame, messages: Messages, index: number): number {
+  return Math.max(MIN_CHARS, ...entriesAt(frame, index).map((entry) => textWidth([...cellText(messages, entry, MAX_CHARS)])));
 }
 
-/** The width of the narrowest column that holds `term`, px. Room for two digits is always kept. */
+/** The width of a column that holds `term` and `chars` characters on one line, as a low row needs; px. */
+function textPitch(font: number, term: number, chars: number): number {
+  return ((String(term).length + chars) * CHAR + SPACE) * font + INSET + GAP;
+}
+
+/** The width of the narrowest column that holds `term`, and a two-digit index above it; px. */
 export function minPitch(font: number, term: number): number {
-  return Math.max(2, String(term).length) * CHAR * font + BORDERS + COMPACT_GAP;
+  return Math.max((2 * CHAR + SPACE) * font, String(term).length * CHAR * font + BORDERS + GAP);
 }
 
-/** The x of the boundary after `count` columns, px from the row's left edge. Markers between two indexes are placed by it. */
-export function boundaryAfter(count: number, { cellsAt, pitch, gap }: LogLayout): number {
-  return cellsAt + count * pitch - gap / 2;
+export function covers(outer: IndexRange, inner: IndexRange): boolean {
+  return outer.first <= inner.first && outer.last >= inner.last;
 }
 
-/** Every how many indexes the axis has a label, so that labels up to `last` stay `LABEL_GAP` apart. */
-export function labelStep(last: number, { font, pitch }: LogLayout): number {
-  const width = (String(last).length * CHAR + LABEL_GAP) * font;
-  return [1, 2, 5].find((step) => step * pitch >= width) ?? 10;
+function lengthOf({ first, last }: IndexRange): number {
+  return last - first + 1;
+}
+
+function indexesOf(range: IndexRange): number[] {
+  return Array.from({ length: lengthOf(range) }, (_, at) => range.first + at);
+}
+
+/** The x after `count` columns, px from the row's left edge. A fraction reaches into the next column. */
+export function boundaryAfter(count: number, { cellsAt, columns }: LogLayout): number {
+  return columns.reduce((x, { width }, at) => x + width * Math.max(0, Math.min(1, count - at)), cellsAt - GAP / 2);
+}
+
+/** Every how many indexes the axis labels columns of this width, so that labels up to `last` stay apart. */
+export function labelStep({ last, font }: LogLayout, { width }: LogColumn): number {
+  return [1, 2, 5].find((step) => step * width >= (String(last).length * CHAR + SPACE) * font) ?? 10;
 }
 
 /**
- * The React key of an index's cell. An index keeps its element while it is visible, and a new index reuses the one that has just
+ * The React key of an index's cell. An index keeps its element while it is visible, and a new index reuses one that has
  * scrolled out. In a busy log dozens change at once, and updating elements is cheaper than creating them.
  */
-export function slotOf(index: number, { columns }: LogLayout): number {
-  return index % columns;
-}
-
-/** Truncates a key to its last characters, with a leading ellipsis. A wide character counts as two. */
-export function keyTail(key: string, maxWidth = BADGE_CHARS): string {
-  const characters = [...replaceControlChars(key)];
-  if (textWidth(characters) <= maxWidth) return characters.join('');
-  let width = 1; // the ellipsis
-  let from = characters.length;
-  while (from > 0) {
-    const next = charWidth(characters[from - 1] ?? '');
-    if (width + next > maxWidth) break;
-    width += next;
-    from--;
-  }
-  return `…${characters.slice(from).join('')}`;
-}
-
-/** `key=value` in `maxWidth` characters. The key keeps its end and the value its start; the value gets at least a third. */
-export function keyAndValue(key: string, value: string, maxWidth: number): string {
-  const characters = [...replaceControlChars(value.slice(0, 2 * maxWidth))];
-  const shownKey = keyTail(key, maxWidth - 1 - Math.min(textWidth(characters), Math.floor(maxWidth / 3)));
-  const available = maxWidth - 1 - textWidth([...shownKey]);
-  if (textWidth(characters) <= available) return `${shownKey}=${characters.join('')}`;
-  while (characters.length > 0 && textWidth(characters) >= available) characters.pop();
-  return `${shownKey}=${characters.join('')}…`;
-}
-
-/** Whether there is a value, and `key=value` needs no truncation. */
-export function fitsWhole(key: string, value: string, maxWidth: number): boolean {
-  return value !== '' && key.length + value.length < maxWidth && textWidth([...key, ...value]) < maxWidth;
-}
-
-function textWidth(characters: readonly string[]): number {
-  return characters.reduce((sum, character) => sum + charWidth(character), 0);
-}
-
-/** 2 for characters that a monospaced font draws double width: CJK, Hangul, full-width forms and emoji. */
-function charWidth(character: string): number {
-  const code = character.codePointAt(0) ?? 0;
-  return (code >= 0x1100 && code <= 0x115f) ||
-    (code >= 0x2e80 && code <= 0xa4cf) ||
-    (code >= 0xac00 && code <= 0xd7a3) ||
-    (code >= 0xf900 && code <= 0xfaff) ||
-    (code >= 0xff00 && code <= 0xff60) ||
-    code >= 0x1f300
-    ? 2
-    : 1;
+export function slotOf(index: number, { capacity }: LogLayout): number {
+  return index % capacity;
 }

@@ -1,47 +1,67 @@
-/** Chooses the log's layout from its measured width, the relevant range of indexes and the user's zoom. */
+/** Chooses the log's columns from its measured width, the frame, and the user's scrolling and zoom. */
 import { type RefObject, useLayoutEffect, useState } from 'react';
-import { shallow } from 'zustand/vanilla/shallow';
-import { type Frame, highestTerm, type IndexRange, type MemberFrame, relevantRange } from '../../../view/index.ts';
+import { deepEqual } from '../../../base/index.ts';
+import {
+  type Frame,
+  followedRange,
+  type IndexRange,
+  type LogGrid,
+  logGrid,
+  logWindow,
+  type MemberFrame,
+  relevantRange,
+} from '../../../view/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun } from '../../core/hooks.ts';
-import { type LogLayout, layoutColumns, layoutLog, showsKeys } from './layout.ts';
+import { covers, type LogLayout, layoutLog, ROW_LABEL, ROW_LABEL_WITH_ROLE, scaleOf } from './layout.ts';
 
-/** Width of a row's header in em: name and crown, or on a phone with the role below. */
-export const ROW_LABEL = 3.5;
-const ROW_LABEL_WITH_ROLE = 6;
+/** The index that the user has scrolled to, and the edge at which it stays however many columns fit. */
+export interface LogScroll {
+  readonly edge: 'first' | 'last';
+  readonly index: number;
+}
+
+interface LogOptions {
+  readonly phone: boolean;
+  /** Shows exactly these indexes. */
+  readonly range: IndexRange | undefined;
+  /** Undefined follows the log. */
+  readonly scroll: LogScroll | undefined;
+  /** Every entry shows its text. */
+  readonly isZoomed: boolean;
+  /** Finds the leader whose progress markers must fit. */
+  readonly markedLeaderOf: (frame: Frame) => MemberFrame | undefined;
+}
 
 interface LogLayoutState {
   readonly layout: LogLayout;
+  readonly grid: LogGrid;
+  /** Factor on the row height. */
+  readonly scale: number;
   /** The last index that can be scrolled to. */
   readonly end: number;
-  /** Switches between cells with keys and compact cells. */
-  readonly toggleZoom: () => void;
+  /** Entries of the user's, or differences between the logs, are out of view. */
+  readonly hidesRelevant: boolean;
 }
 
-/**
- * @param range shows exactly these indexes
- * @param markedLeaderOf finds the leader whose progress markers must fit
- */
-export function useLogLayout(
-  body: RefObject<HTMLElement | null>,
-  phone: boolean,
-  range: IndexRange | undefined,
-  markedLeaderOf: (frame: Frame) => MemberFrame | undefined,
-): LogLayoutState {
+export function useLogLayout(body: RefObject<HTMLElement | null>, options: LogOptions): LogLayoutState {
+  const { phone, range: exact, scroll, isZoomed, markedLeaderOf } = options;
   const size = useSize(body);
+  const messages = useMessages();
   const { exampleCalls } = useRun();
-  const { first, last, term } = useFrame(
-    (frame) => ({ ...relevantRange(frame, exampleCalls, markedLeaderOf(frame)), term: highestTerm(frame) }),
-    shallow,
-  );
-  const [zoom, setZoom] = useState<'auto' | 'in' | 'out'>('auto');
-  const box = { ...size, label: phone ? ROW_LABEL_WITH_ROLE : ROW_LABEL, term };
-  const wanted = { auto: last - first + 1, in: 1, out: Number.POSITIVE_INFINITY };
-  const layout = range === undefined ? layoutLog(box, wanted[zoom]) : layoutColumns(box, range.last - range.first + 1);
-  const toggleZoom = () => {
-    const isAutoDifferent = showsKeys(layoutLog(box, wanted.auto)) !== showsKeys(layout);
-    setZoom(isAutoDifferent ? 'auto' : showsKeys(layout) ? 'out' : 'in');
-  };
-  return { layout, end: last, toggleZoom };
+  const scale = exact === undefined ? scaleOf(size) : 1;
+  const box = { width: size.width, font: size.font * scale, label: phone ? ROW_LABEL_WITH_ROLE : ROW_LABEL };
+  return useFrame((frame) => {
+    const marked = markedLeaderOf(frame);
+    const range = exact ?? relevantRange(frame, exampleCalls, marked);
+    const windowOf = (columns: number) => {
+      if (scroll === undefined) return exact ?? followedRange(frame, columns, marked);
+      return logWindow(frame, { columns, last: Math.min(range.last, scroll.index + (scroll.edge === 'first' ? columns - 1 : 0)) });
+    };
+    const layout = layoutLog(frame, messages, box, { range, windowOf, mode: exact ? 'exact' : isZoomed ? 'texts' : 'auto' });
+    const grid = logGrid(frame, { columns: layout.columns.length, last: layout.last });
+    return { layout, grid, scale, end: range.last, hidesRelevant: !covers(layout, range) };
+  }, deepEqual);
 }
 
 /** Measures the width of a row, and reads the smallest text size from the `--fs-0` token; px. */

@@ -50,7 +50,7 @@ it('labels each cell with its member, its entry and the state of that entry', { 
   expect({ ...cell(4, highestCommitIndex).dataset }).toMatchObject({ term: '3', fill: 'applied', kind: 'noop' });
   expect(cell(4, highestCommitIndex).dataset.replaced).toBeUndefined();
   expect(cell(1, highestCommitIndex).getAttribute('aria-label')).toBe(
-    `put color = red · term 2 · index ${highestCommitIndex} · persisted on n1 · will be overwritten by the committed entry of term 3`,
+    `put color = red · term 2 · index ${highestCommitIndex} · persisted on n1 · conflicts with the committed entry of term 3`,
   );
   expect([...page.querySelectorAll('tbody')].map((group) => group.dataset.quorum)).toEqual(['false', 'true']);
 });
@@ -85,15 +85,18 @@ it('scrolls to the first entry on Home', { tags: 'long' }, async () => {
   expect(page.querySelector('section')?.dataset.first).toBe('1');
 });
 
-it('zooms between cells with keys and compact cells', { tags: 'long' }, async () => {
-  const { highestCommitIndex } = app.runs.getState().run.frame();
+it('zooms in to the text of every entry, and only then needs its scrollbar', { tags: 'long' }, async () => {
   const zoom = () => act(async () => page.querySelector<HTMLElement>('button[aria-label^="Zoom"]')?.click());
-  expect(cell(1, highestCommitIndex).textContent).toContain('color');
+  const state = () => [
+    page.querySelector('td[data-detail="term"], td[data-detail="kind"]') !== null,
+    page.querySelector('[role="slider"]') !== null,
+  ];
+  expect(cell(1, app.runs.getState().run.frame().highestCommitIndex).textContent).toContain('color=red');
+  expect(state()).toEqual([true, false]);
   await zoom();
-  expect(cell(1, highestCommitIndex).textContent).toBe('2');
-  expect(page.querySelectorAll('td[data-member="1"]')).toHaveLength(16);
+  expect(state()).toEqual([false, true]);
   await zoom();
-  expect(cell(1, highestCommitIndex).textContent).toContain('color');
+  expect(state()).toEqual([true, false]);
 });
 
 it('marks nextIndex and matchIndex on demand, and says which of two leaders keeps them', { tags: 'long' }, async () => {

@@ -1,49 +1,96 @@
 /** The log's columns at a given width, and the truncation of keys and values. */
 import { describe, expect, it } from 'vitest';
 import { deepEqual } from '../../../../src/base/index.ts';
-import { keyAndValue, keyTail, labelStep, layoutLog, minPitch } from '../../../../src/ui/regions/log/layout.ts';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
+import { cellText, keyAndValue, keyEnds, keyTail } from '../../../../src/ui/regions/log/cellText.ts';
+import { boundaryAfter, type LogBox, type LogLayout, labelStep, layoutLog } from '../../../../src/ui/regions/log/layout.ts';
+import { type EntryText, type Frame, followedRange, needsRepair, relevantRange } from '../../../../src/view/index.ts';
+import { frameOf, memberOf, textsOf } from '../../../view/buildFrame.ts';
 
 describe('columns', () => {
-  const box = (column: number, more = {}) => ({ width: column - 32, font: 12, label: 3.5, term: 8, ...more });
-
-  it('step from key and value to the term alone as the range grows, and keep their size in between', () => {
-    const layouts = Array.from({ length: 100 }, (_, at) => layoutLog(box(440), at + 1));
-    expect([...new Set(layouts.map(({ columns, detail }) => `${columns} ${detail}`))]).toEqual([
-      '4 value',
-      '7 key',
-      '11 kind',
-      '13 term',
-      '16 term',
-    ]);
-    for (const [at, { columns }] of layouts.entries()) expect(columns).toBeGreaterThanOrEqual(Math.min(16, at + 1));
+  const PROJECTOR = { width: 488, font: 16, label: 3.5 };
+  const LAPTOP = { width: 408, font: 12, label: 3.5 };
+  const PHONE = { width: 328, font: 12, label: 6 };
+  const layoutOf = (frame: Frame, box: LogBox, mode: 'auto' | 'texts' = 'auto') =>
+    layoutLog(frame, ENGLISH, box, { range: relevantRange(frame), windowOf: (columns) => followedRange(frame, columns), mode });
+  const put = (term: number, index: number, key: string, value: string, call = index): EntryText => ({
+    term,
+    index,
+    kind: 'put',
+    key,
+    value,
+    call,
   });
+  const shownText = (layout: LogLayout, entry: EntryText) =>
+    cellText(ENGLISH, entry, layout.columns[entry.index - layout.first]?.chars ?? 0);
+  const cluster = (count: number, terms: string, commit: number, texts: readonly EntryText[]) =>
+    frameOf(
+      Array.from({ length: count }, (_, at) => memberOf(at + 1, terms, commit, at === 0 ? { role: 'leader' } : {})),
+      { texts: textsOf(...texts) },
+    );
 
-  it('are 16 in a column of 384 px, and enough for Figure 7 on a phone and in presentation mode', () => {
-    expect(layoutLog(box(384), 16).columns).toBe(16);
-    expect(layoutLog(box(360, { label: 6 }), 13).columns).toBeGreaterThanOrEqual(13);
-    expect(layoutLog(box(435, { font: 16 }), 13).columns).toBeGreaterThanOrEqual(13);
-  });
-
-  it('fill their row, and always hold the highest term at the full text size', () => {
-    for (let column = 200; column < 2000; column += 37) {
-      for (const term of [2, 45, 1234]) {
-        const { columns, pitch, cellsAt, font } = layoutLog(box(column, { term }), 500);
-        expect(cellsAt + columns * pitch).toBeCloseTo(column - 32);
-        expect(font).toBeGreaterThanOrEqual(12);
-        expect(pitch).toBeGreaterThanOrEqual(minPitch(font, term));
+  it('show the writes on both sides of a partition in full, within the row and without an empty column', () => {
+    let seed = 1;
+    const upTo = (most: number) => {
+      seed = (seed * 48_271) % 2_147_483_647;
+      return 1 + (seed % most);
+    };
+    for (let round = 0; round < 300; round++) {
+      const [count, shared, term] = [2 + upTo(5), 3 + upTo(120), upTo(7)];
+      const [key, common] = ['abcdef'.slice(0, upTo(6)), `${term} `.repeat(shared)];
+      const older = Array.from({ length: upTo(shared) - 1 }, (_, at) => put(term, shared - at, 'k'.repeat(upTo(30)), 'old'));
+      const lost = put(term, shared + 1, key, 'uvwxyz'.slice(0, upTo(6)));
+      const kept = put(term + 1, shared + 2, key, 'mnopqr'.slice(0, upTo(6)));
+      const commit = shared + upTo(2);
+      const members = Array.from({ length: count }, (_, at) =>
+        at < (count - 1) >> 1
+          ? memberOf(at + 1, `${common}${term}`, shared)
+          : memberOf(at + 1, `${common}${term + 1} ${term + 1}`, commit, {
+              leader: count,
+              role: at === count - 1 ? 'leader' : 'follower',
+            }),
+      );
+      const frame = frameOf(members, { texts: textsOf(...older, lost, kept) });
+      for (const box of [PROJECTOR, LAPTOP, PHONE]) {
+        for (const mode of ['auto', 'texts'] as const) {
+          const layout = layoutOf(frame, box, mode);
+          expect([lost, kept].map((entry) => shownText(layout, entry))).toEqual([`${key}=${lost.value}`, `${key}=${kept.value}`]);
+          expect(layout.last).toBe(shared + 2);
+          expect(boundaryAfter(layout.columns.length, layout)).toBeLessThanOrEqual(box.width);
+        }
       }
     }
   });
 
-  it('have fewer index labels when the indexes are wider than the cells', () => {
-    const compact = layoutLog(box(440), 16);
-    expect([99, 100, 1_000_000].map((last) => labelStep(last, compact))).toEqual([1, 2, 5]);
+  it('shrink entries that no client requested, and stay where they are while a write commits', () => {
+    const [before, after] = [14, 15].map((commit) =>
+      layoutOf(cluster(3, '1 '.repeat(15), commit, [put(1, 15, 'name', 'etcd')]), LAPTOP),
+    );
+    expect(after).toEqual(before);
+    expect(after?.columns.map(({ chars }) => chars).filter(Boolean)).toEqual([9]);
   });
 
-  it('label every index of Figure 7 in presentation mode, and every other one where two digits would run together', () => {
-    const presentation = box(463, { font: 16 });
-    expect([12, 16].map((last) => labelStep(last, layoutLog(presentation, last)))).toEqual([1, 2]);
+  it('give a long key its prefix', () => {
+    const entry = put(1, 9, '/cron/jobs/job1', 'hourly');
+    expect(shownText(layoutOf(cluster(3, '1 '.repeat(9), 9, [entry]), PHONE), entry)).toBe('/cron/jobs/job1=hourly');
   });
+
+  it('show and label every index of a preset log as long as Figure 7', () => {
+    const presets = Array.from({ length: 13 }, (_, at) => put(1, at + 1, `i${at + 1}`, 't1', 0));
+    for (const box of [PROJECTOR, LAPTOP, PHONE]) {
+      const layout = layoutOf(cluster(7, '1 '.repeat(13), 0, presets), box);
+      expect(layout.columns.map((column) => [column.chars, labelStep(layout, column)])).toEqual(Array(13).fill([0, 1]));
+    }
+  });
+
+  it('offer the markers for a conflict or a lagging member, but not for ordinary replication', () => {
+    const beside = (terms: string) => needsRepair(frameOf([memberOf(1, '1 2 2', 3), memberOf(2, terms, 1)]));
+    expect(['1 2 2', '1 2', '1', '1 2 3'].map(beside)).toEqual([false, false, true, true]);
+  });
+});
+
+it('a key that is truncated in the middle keeps its prefix', () => {
+  expect([15, 12].map((width) => keyEnds('/cron/jobs/job1', width))).toEqual(['/cron/jobs/job1', '/cron/j…job1']);
 });
 
 it('a key with its value keeps the end of the key and the start of the value', () => {

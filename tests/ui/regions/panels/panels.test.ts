@@ -10,14 +10,24 @@ import { revisionAt, revisionScale, rulerTicks, slotAt } from '../../../../src/u
 import { createSceneRun } from '../../inlineRun.ts';
 
 describe('revision scale', () => {
+  const chart = { width: 412, keyChars: 5 };
+
+  it('widens the key column for long keys, up to about half of the chart', () => {
+    expect([5, 15, 90].map((keyChars) => revisionScale({ width: 400, keyChars }, 2, 3, undefined, 3).left)).toEqual([
+      72,
+      118,
+      expect.closeTo(220),
+    ]);
+  });
+
   it('shows all revisions if they fit, otherwise the newest', () => {
-    expect(revisionScale(340, 2, 11, undefined, 11)).toMatchObject({ first: 2, last: 11, slot: 34 });
-    expect(revisionScale(340, 2, 3, undefined, 3).slot).toBe(96);
-    expect(revisionScale(340, 2, 500, undefined, 500)).toMatchObject({ first: 480, last: 500 });
+    expect(revisionScale(chart, 2, 11, undefined, 11)).toMatchObject({ first: 2, last: 11, slot: 34 });
+    expect(revisionScale(chart, 2, 3, undefined, 3).slot).toBe(96);
+    expect(revisionScale(chart, 2, 500, undefined, 500)).toMatchObject({ first: 480, last: 500 });
   });
 
   it('keeps the handle inside the window, and finds the revision under the pointer', () => {
-    const scale = revisionScale(340, 2, 500, undefined, 100);
+    const scale = revisionScale(chart, 2, 500, undefined, 100);
     expect(scale.first).toBe(100);
     for (const revision of [100, 107, 120]) expect(revisionAt(scale, slotAt(scale, revision) + 1)).toBe(revision);
     expect(revisionAt(scale, -500)).toBe(99); // a drag past the edge scrolls by one
@@ -25,7 +35,7 @@ describe('revision scale', () => {
   });
 
   it('labels round revisions without overlap', () => {
-    const scale = revisionScale(340, 2, 5000, undefined, 5000);
+    const scale = revisionScale(chart, 2, 5000, undefined, 5000);
     const marks = rulerTicks(scale);
     expect(marks.length).toBeGreaterThan(2);
     for (let i = 1; i < marks.length; i++)

@@ -5,25 +5,22 @@ import { replaceControlChars, truncate } from '../../../../base/index.ts';
 import type { KeyRibbon, PastLease, RevisionOrigin, RibbonBar } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
-import { keyTail } from '../../log/layout.ts';
+import { keyEnds } from '../../log/cellText.ts';
 import { LeaseRing } from '../leases/LeaseRing.tsx';
 import { useRevisionHighlight } from '../shared/revisionHooks.ts';
 import styles from './Keys.module.css';
-import { KEY_COLUMN, type RevisionScale, slotAt } from './revisionScale.ts';
+import { CHAR_WIDTH, KEY_GAP, type RevisionScale, slotAt } from './revisionScale.ts';
 
 /** Minimum width of a bar for each of its texts, px. */
 const MIN_VALUE_WIDTH = 30;
 const MIN_VERSION_WIDTH = 30;
 const MIN_TERM_WIDTH = 84;
 const MIN_DELETED_WIDTH = 62;
-/** A bar's padding and the width of one character, px. */
+/** A bar's padding, px. */
 const BAR_PADDING = 13;
-const CHAR_WIDTH = 7.3;
 /** Size of the lease ring at the end of a ribbon, and the minimum width of a bar that shows one, px. */
 const LEASE_RING = 24;
 const MIN_RING_WIDTH = 72;
-/** Maximum number of characters shown of a key. */
-const KEY_TEXT = 9;
 
 interface KeyVersionsRowProps {
   readonly ribbon: KeyRibbon;
@@ -54,11 +51,12 @@ export function KeyVersionsRow({ ribbon, top, scale, origins, leases, isFollowed
       <button
         type="button"
         className={styles.label}
+        style={{ width: scale.left - 2 }}
         tabIndex={-1}
         title={messages.follow(ribbon.key)}
         onClick={() => pageState.getState().followKey(ribbon.key)}
       >
-        {keyTail(ribbon.key, KEY_TEXT)}
+        {keyEnds(ribbon.key, Math.floor((scale.left - KEY_GAP) / CHAR_WIDTH))}
       </button>
       {ribbon.bars.map((bar) => (
         <Bar
@@ -72,7 +70,7 @@ export function KeyVersionsRow({ ribbon, top, scale, origins, leases, isFollowed
         />
       ))}
       {lease !== undefined && (
-        <span className={styles.lease} style={{ left: KEY_COLUMN + slotAt(scale, scale.last + 1) - LEASE_RING - 6 }}>
+        <span className={styles.lease} style={{ left: slotAt(scale, scale.last + 1) - LEASE_RING - 6 }}>
           <LeaseRing lease={lease} size={LEASE_RING} />
         </span>
       )}
@@ -116,7 +114,7 @@ function Bar({ bar, keyName, scale, origin, highlight, reserved }: BarProps) {
       aria-label={label}
       aria-pressed={highlight === 'selected'}
       title={label}
-      style={{ left: KEY_COLUMN + left, width }}
+      style={{ left, width }}
       onClick={() => {
         const { select } = selection.getState();
         select(highlight === 'selected' ? undefined : target);

@@ -2,10 +2,10 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
 import styles from './Keys.module.css';
-import { KEY_COLUMN, type RevisionScale, revisionAt, rulerTicks, slotAt } from './revisionScale.ts';
+import { type RevisionScale, revisionAt, rulerTicks, slotAt } from './revisionScale.ts';
 
 /** Space needed for the texts before and after the handle, px. The text before it may also use the key column. */
-const SPACE_BEFORE = 66;
+const SPACE_BEFORE = 138;
 const SPACE_AFTER = 80;
 
 interface RevisionRulerProps {
@@ -13,7 +13,7 @@ interface RevisionRulerProps {
   readonly revision: number;
   readonly oldest: number;
   readonly newest: number;
-  /** The handle's x within the plot, px. */
+  /** The handle's x within the chart, px. */
   readonly at: number;
   readonly onRevision: (revision: number) => void;
   readonly children: React.ReactNode;
@@ -26,7 +26,7 @@ export function RevisionRuler({ scale, revision, oldest, newest, at, onRevision,
 
   const move = (event: PointerEvent) => {
     const box = track.current?.getBoundingClientRect();
-    if (box !== undefined) onRevision(Math.max(oldest, Math.min(newest, revisionAt(scale, event.clientX - box.left - KEY_COLUMN))));
+    if (box !== undefined) onRevision(Math.max(oldest, Math.min(newest, revisionAt(scale, event.clientX - box.left))));
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const next = {
@@ -52,6 +52,7 @@ export function RevisionRuler({ scale, revision, oldest, newest, at, onRevision,
       tabIndex={0}
       data-arrows="own"
       aria-label={messages.ruler}
+      title={messages.drag}
       aria-valuemin={oldest}
       aria-valuemax={newest}
       aria-valuenow={revision}
@@ -67,26 +68,26 @@ export function RevisionRuler({ scale, revision, oldest, newest, at, onRevision,
       onKeyDown={onKeyDown}
     >
       <span className={styles.rulerName}>{messages.revision}</span>
-      <i className={styles.axis} style={{ left: KEY_COLUMN, width }} />
+      <i className={styles.axis} style={{ left: scale.left, width: width - scale.left }} />
       {rulerTicks(scale)
         .filter((tick) => Math.abs(tick - revision) * scale.slot >= 4) /* the handle shows its own number */
         .map((tick) => (
-          <span key={tick} className={styles.mark} style={{ left: KEY_COLUMN + slotAt(scale, tick) + scale.slot / 2 }}>
+          <span key={tick} className={styles.mark} style={{ left: slotAt(scale, tick) + scale.slot / 2 }}>
             {tick}
           </span>
         ))}
       {children}
-      <i className={styles.handleLine} style={{ left: KEY_COLUMN + at }} />
-      <span className={styles.handle} style={{ left: KEY_COLUMN + at }}>
+      <i className={styles.handleLine} style={{ left: at }} />
+      <span className={styles.handle} style={{ left: at }}>
         {revision}
       </span>
       {(isNewest || at > SPACE_BEFORE) && (
-        <span className={styles.handleText} data-side="before" style={{ left: KEY_COLUMN + at }}>
+        <span className={styles.handleText} data-side="before" style={{ left: at }}>
           {isNewest ? messages.drag : messages.storeAtRevision}
         </span>
       )}
       {!isNewest && width - at > SPACE_AFTER && (
-        <span className={styles.handleText} data-side="after" style={{ left: KEY_COLUMN + at }}>
+        <span className={styles.handleText} data-side="after" style={{ left: at }}>
           {messages.ofNewest(newest)}
         </span>
       )}

@@ -1,13 +1,14 @@
 /** Version history chart: a ribbon per key with a bar per version, above a ruler that selects the revision to show. */
-import { useLayoutEffect, useRef, useState } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { keyRibbon, type PastLease, type PastStore } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../../core/hooks.ts';
+import { textWidth } from '../../log/cellText.ts';
 import { useRevisionEntries } from '../shared/revisionHooks.ts';
 import styles from './Keys.module.css';
 import { KeyVersionsRow, moveBarFocus } from './KeyVersionsRow.tsx';
 import { RevisionRuler } from './RevisionRuler.tsx';
-import { KEY_COLUMN, revisionScale, slotAt } from './revisionScale.ts';
+import { revisionScale, slotAt } from './revisionScale.ts';
 
 /** Heights of a row, px. */
 const ROW = 44;
@@ -31,7 +32,7 @@ export function VersionChart({ store, leases, oldest, revision, followed, onRevi
   const messages = useMessages().panels.keys;
   const phone = useMedia(PHONE);
   const rows = useRef<HTMLDivElement>(null);
-  const [size, setSize] = useState({ width: 340, height: 176 });
+  const [size, setSize] = useState({ width: 412, height: 176 });
   const [scrolled, setScrolled] = useState(0);
   const [first, setFirst] = useState<number | undefined>(undefined);
   const short = useMedia('(max-height: 759px)');
@@ -40,14 +41,15 @@ export function VersionChart({ store, leases, oldest, revision, followed, onRevi
   useLayoutEffect(() => {
     const element = rows.current;
     if (element === null) return;
-    const measure = () => setSize({ width: element.clientWidth - KEY_COLUMN, height: element.clientHeight });
+    const measure = () => setSize({ width: element.clientWidth, height: element.clientHeight });
     const observer = new ResizeObserver(measure);
     observer.observe(element);
     measure();
     return () => observer.disconnect();
   }, []);
 
-  const scale = revisionScale(size.width, oldestShown(store), store.revision, first, revision);
+  const keyChars = useMemo(() => Math.max(0, ...store.keys.map(({ key }) => textWidth([...key.slice(0, 100)]))), [store.keys]);
+  const scale = revisionScale({ width: size.width, keyChars }, oldestShown(store), store.revision, first, revision);
   const from = Math.max(0, Math.floor(scrolled / row) - OVERSCAN);
   const to = Math.min(store.keys.length, Math.ceil((scrolled + size.height) / row) + OVERSCAN);
   const ribbons = store.keys.slice(from, to).map((key) => keyRibbon(key, store, scale.first, scale.last));
@@ -69,19 +71,15 @@ export function VersionChart({ store, leases, oldest, revision, followed, onRevi
   const handleAt = slotAt(scale, revision) + scale.slot / 2;
   const lines = (
     <>
-      {isCompacted && <i className={styles.compaction} style={{ left: KEY_COLUMN + compactedAt }} />}
-      <i className={styles.handleLine} style={{ left: KEY_COLUMN + handleAt }} />
+      {isCompacted && <i className={styles.compaction} style={{ left: compactedAt }} />}
+      <i className={styles.handleLine} style={{ left: handleAt }} />
     </>
   );
   return (
     <div className={styles.ribbons} data-rows={phone ? 'touch' : short ? 'short' : undefined}>
       <p className={styles.above}>
         {isCompacted && (
-          <b
-            className={styles.compactedText}
-            data-compacted={store.compactRevision}
-            style={textBeside(KEY_COLUMN + compactedAt, size.width + KEY_COLUMN)}
-          >
+          <b className={styles.compactedText} data-compacted={store.compactRevision} style={textBeside(compactedAt, size.width)}>
             {messages.compacted(store.compactRevision)}
           </b>
         )}
@@ -100,7 +98,7 @@ export function VersionChart({ store, leases, oldest, revision, followed, onRevi
         onKeyDown={moveBarFocus}
       >
         <div className={styles.sheet} style={{ height: store.keys.length * row }}>
-          {isCompacted && <i className={styles.hatch} style={{ left: KEY_COLUMN, width: Math.max(0, compactedAt) }} />}
+          {isCompacted && <i className={styles.hatch} style={{ left: scale.left, width: Math.max(0, compactedAt - scale.left) }} />}
           <ul aria-label={messages.versionHistory}>
             {ribbons.map((ribbon, i) => (
               <KeyVersionsRow
@@ -129,7 +127,7 @@ export function VersionChart({ store, leases, oldest, revision, followed, onRevi
           onRevision(next);
         }}
       >
-        {isCompacted && <i className={styles.compaction} style={{ left: KEY_COLUMN + compactedAt }} />}
+        {isCompacted && <i className={styles.compaction} style={{ left: compactedAt }} />}
       </RevisionRuler>
     </div>
   );

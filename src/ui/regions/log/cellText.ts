@@ -1,0 +1,76 @@
+/** The line of text in a log cell, and the truncation of keys and values. */
+import { replaceControlChars } from '../../../base/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
+import type { LogCell } from '../../../view/index.ts';
+
+/** Characters in a cell outside the grid. */
+export const BADGE_CHARS = 6;
+
+/** An entry's text in at most `maxWidth` characters. A put without a value shows its key alone. */
+export function cellText(
+  { log }: Messages,
+  { kind, key, value }: Pick<LogCell, 'kind' | 'key' | 'value'>,
+  maxWidth: number,
+): string {
+  if (kind === 'other') return isInternal(key) ? log.internalEntries[key] : log.short.other;
+  if (kind === 'put' && value !== '') return keyAndValue(key, value, maxWidth);
+  return kind === 'put' || kind === 'delete' ? keyTail(key, maxWidth) : log.short[kind];
+}
+
+/** Whether `key` names one of etcd's internal entries, which no client requested. */
+export function isInternal(key: string): key is keyof Messages['log']['internalEntries'] {
+  return key === 'memberAttributes' || key === 'clusterVersion';
+}
+
+/** Truncates a key to its last characters, with a leading ellipsis. A wide character counts as two. */
+export function keyTail(key: string, maxWidth = BADGE_CHARS): string {
+  const characters = [...replaceControlChars(key)];
+  if (textWidth(characters) <= maxWidth) return characters.join('');
+  let width = 1; // the ellipsis
+  let from = characters.length;
+  while (from > 0) {
+    const next = charWidth(characters[from - 1] ?? '');
+    if (width + next > maxWidth) break;
+    width += next;
+    from--;
+  }
+  return `…${characters.slice(from).join('')}`;
+}
+
+/** Truncates a key in the middle, so that both its prefix and its last characters can be read. */
+export function keyEnds(key: string, maxWidth: number): string {
+  const whole = keyTail(key, maxWidth);
+  if (whole === replaceControlChars(key)) return whole;
+  const tail = keyTail(key, Math.ceil(maxWidth / 3) + 1);
+  const head = [...replaceControlChars(key.slice(0, 2 * maxWidth))];
+  while (head.length > 0 && textWidth([...head, ...tail]) > maxWidth) head.pop();
+  return head.join('') + tail;
+}
+
+/** `key=value` in `maxWidth` characters. The key keeps its end and the value its start; the value gets at least a third. */
+export function keyAndValue(key: string, value: string, maxWidth: number): string {
+  const characters = [...replaceControlChars(value.slice(0, 2 * maxWidth))];
+  const shownKey = keyTail(key, maxWidth - 1 - Math.min(textWidth(characters), Math.floor(maxWidth / 3)));
+  const available = maxWidth - 1 - textWidth([...shownKey]);
+  if (textWidth(characters) <= available) return `${shownKey}=${characters.join('')}`;
+  while (characters.length > 0 && textWidth(characters) >= available) characters.pop();
+  return `${shownKey}=${characters.join('')}…`;
+}
+
+/** The width in characters of a monospaced font. */
+export function textWidth(characters: readonly string[]): number {
+  return characters.reduce((sum, character) => sum + charWidth(character), 0);
+}
+
+/** 2 for characters that a monospaced font draws double width: CJK, Hangul, full-width forms and emoji. */
+function charWidth(character: string): number {
+  const code = character.codePointAt(0) ?? 0;
+  return (code >= 0x1100 && code <= 0x115f) ||
+    (code >= 0x2e80 && code <= 0xa4cf) ||
+    (code >= 0xac00 && code <= 0xd7a3) ||
+    (code >= 0xf900 && code <= 0xfaff) ||
+    (code >= 0xff00 && code <= 0xff60) ||
+    code >= 0x1f300
+    ? 2
+    : 1;
+}
