@@ -156,7 +156,9 @@ function textChars(frame: Frame, messages: Messages, index: number): number {
 
 /** The width of a column that holds `term` and `chars` characters on one line, as a low row needs; px. */
 function textPitch(font: number, term: number, chars: number): number {
-  return ((String(term).length + chars) * CHAR + SPACE) * font + INSET + GAP;
+  // A hinted font advances by whole pixels.
+  const char = Math.max(CHAR * font, Math.round(CHAR * Math.ceil(font)));
+  return (String(term).length + chars) * char + SPACE * font + INSET + GAP;
 }
 
 /** The width of the narrowest column that holds `term`, and a two-digit index above it; px. */
