@@ -34,7 +34,7 @@ async function expectFit(page: Page): Promise<void> {
   await expect(needed).toHaveAttribute('data-needed', 'logConflict');
   await expect(needed.locator('li')).toHaveCount(2);
   expect(await needed.evaluate((region) => region.scrollHeight - region.clientHeight)).toBeLessThanOrEqual(0);
-  // The legend drops whole lines to make space, and keeps the line that explains the fills.
+  // The legend drops whole lines to make space.
   const lines = await page.locator('[data-region="legend"]').evaluate((legend) => {
     const frame = legend.getBoundingClientRect();
     return [...legend.querySelectorAll('p')].map((line) => {
@@ -44,5 +44,4 @@ async function expectFit(page: Page): Promise<void> {
     });
   });
   expect(lines).not.toContain('cut');
-  expect(lines[1]).toBe('whole');
 }

@@ -47,10 +47,10 @@ export function keyEnds(key: string, maxWidth: number): string {
   return head.join('') + tail;
 }
 
-/** `key=value` in `maxWidth` characters. The key keeps its end and the value its start; the value gets at least a third. */
+/** `key=value` in `maxWidth` characters. The key keeps its end and the value its start; the value gets up to half at the key's expense. */
 export function keyAndValue(key: string, value: string, maxWidth: number): string {
   const characters = [...replaceControlChars(value.slice(0, 2 * maxWidth))];
-  const shownKey = keyTail(key, maxWidth - 1 - Math.min(textWidth(characters), Math.floor(maxWidth / 3)));
+  const shownKey = keyTail(key, maxWidth - 1 - Math.min(textWidth(characters), Math.floor(maxWidth / 2)));
   const available = maxWidth - 1 - textWidth([...shownKey]);
   if (textWidth(characters) <= available) return `${shownKey}=${characters.join('')}`;
   while (characters.length > 0 && textWidth(characters) >= available) characters.pop();

@@ -113,8 +113,13 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
       wide = next;
     }
   } else {
-    for (const index of importantIndexes(frame)) if (wide.size < MAX_IMPORTANT) widen([index], FAIR_CHARS, false);
-    for (const index of [...wide.keys()]) widen([index], MAX_CHARS, false);
+    // The first two, which in a partition are the writes of its sides, share the row before either is lengthened.
+    const important = importantIndexes(frame).slice(0, MAX_IMPORTANT);
+    for (const index of important.slice(0, 2)) widen([index], FAIR_CHARS, false);
+    for (const index of important) {
+      widen([index], FAIR_CHARS, false);
+      widen([index], MAX_CHARS, false);
+    }
     const roomy = tight + ICON * font;
     if (showsRange(windowWith(wide, roomy))) pitch = roomy;
     const having = (test: (entry: EntryText) => boolean) =>

@@ -104,7 +104,7 @@ it('a key with its value keeps the end of the key and the start of the value', (
   expect(pairs.map(([key, value]) => keyAndValue(key, value, 11))).toEqual([
     'color=green',
     'color=turq…',
-    '…s/job1=ho…',
+    '…job1=hour…',
     'k=任期任期…',
     'k=',
   ]);
