@@ -51,7 +51,9 @@ test('a first visit has at most 25 controls; others appear once used, stay, and 
       .filter((control) => control.checkVisibility({ visibilityProperty: true }))
       // Members and links are drawn in SVG, and glossary words are part of a sentence.
       .filter((control) => control.closest('svg, h2, p') === null)
-      .map((control) => control.ariaLabel ?? control.textContent),
+      .map((control) => control.ariaLabel ?? control.textContent)
+      // The log's rows begin with a member.
+      .filter((name) => !/^n\d(leader)?$/.test(name)),
   );
   expect(controls).toContain('Put a key');
   expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(25);

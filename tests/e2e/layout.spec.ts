@@ -131,8 +131,16 @@ test('in presentation mode', async ({ page }) => {
   await partitionAndElect(page);
   await expectLayoutAt(page, 'a partition', [DESKTOP, LARGE]);
   await openConsole(page);
+  await runLine(page, 'help');
+  await expectLayoutAt(page, 'the console', [DESKTOP]);
+  const [stage, log, output] = await Promise.all(['stage', 'log', 'prompt'].map((name) => region(page, name).boundingBox()));
+  expect(stage?.width).toBeGreaterThanOrEqual(700);
+  expect(stage?.height).toBeGreaterThanOrEqual(400);
+  expect(log?.width).toBeGreaterThanOrEqual(520);
+  expect(output?.height).toBeLessThanOrEqual(150);
+  await expect(region(page, 'rail')).toHaveCount(0);
   await expectLayoutAt(page, 'the console', [LARGE]);
-  await openTimeline(page);
+  await pressShortcut(page, 't');
   await expect(page.getByRole('log'), 'the console stays above the timeline').toBeVisible();
   await expectLayoutAt(page, 'the console and the timeline', [LARGE]);
 });
@@ -288,18 +296,18 @@ test(
     await openTimeline(page);
     await expectSize('console', 260);
     await drag('console', { x: 0, y: -200 });
-    await expectSize('console', 340);
+    await expectSize('console', 280);
     await edge('console').press('ArrowDown');
-    await expectSize('console', 324);
+    await expectSize('console', 264);
 
     await page.reload();
     await ready(page);
     await expect(dockTab(page, 'timeline')).toHaveAttribute('aria-expanded', 'true');
-    await expectSize('console', 324);
+    await expectSize('console', 264);
     await expectSize('column', 536);
     await expectSpaceForRing(page);
     await edge('column').dblclick();
-    await expectSize('column', 440);
+    await expectSize('column', 486);
   },
 );
 

@@ -86,7 +86,7 @@ test('pasted and typed scripts', async ({ page }) => {
   await test.step('during a slow script, the page points to the speed menu', async () => {
     await prompt(page).press('Control+l');
     await paste(page, 'for i in 1 2 3 4 5 6 7 8 9; do put k $i; done\nput k end\n');
-    const notice = page.getByRole('status').filter({ hasText: 'use the “Speed” menu beside the clock (now “Auto”).' });
+    const notice = page.getByRole('status').filter({ hasText: 'use the “Speed” menu beside the clock (now “Auto speed”).' });
     await expect(notice).toHaveCount(0);
     await playButton(page).click();
     await expect(notice).toBeVisible();

@@ -15,7 +15,7 @@ const AXIS_HEIGHT = 20;
 /** Height of the scrubber's strip of term bands, px. */
 const STRIP_HEIGHT = 5;
 /** Space between that strip and the bottom of the window, px. */
-const STRIP_MARGIN = 4;
+const STRIP_MARGIN = 1;
 
 /** @returns the markers, for hit testing */
 export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView, tokens: Tokens): readonly MarkerTarget[] {

@@ -14,6 +14,7 @@ import {
   useFrameValue,
   useLanguage,
   useMedia,
+  usePageState,
   useRecent,
   useRun,
   useRunState,
@@ -113,10 +114,12 @@ function BackToMyRun() {
 function ToolButtons() {
   const { chrome, persistence, topbar } = useMessages();
   const { open } = useApp().overlay.getState();
+  // The welcome bar offers a new user's first steps. The shortcut works meanwhile.
+  const hasSearch = usePageState((page) => !page.isWelcomeOpen);
   const button = { type: 'button', className: controls.button, 'data-kind': 'quiet' } as const;
   return (
     <>
-      <button
+      {hasSearch && <button
         {...button}
         data-action="search"
         aria-label={topbar.search}
@@ -126,7 +129,7 @@ function ToolButtons() {
       >
         <Icon name="search" />
         <kbd className={styles.keys}>{SEARCH_KEYS}</kbd>
-      </button>
+      </button>}
       <button {...button} data-action="send" onClick={() => open('share')}>
         <span className={styles.decoration}>
           <Icon name="send" />
