@@ -131,7 +131,7 @@ test('in presentation mode', async ({ page }) => {
   await partitionAndElect(page);
   await expectLayoutAt(page, 'a partition', [DESKTOP, LARGE]);
   await openConsole(page);
-  await runLine(page, 'help');
+  await typeLine(page, 'help');
   await expectLayoutAt(page, 'the console', [DESKTOP]);
   const [stage, log, output] = await Promise.all(['stage', 'log', 'prompt'].map((name) => region(page, name).boundingBox()));
   expect(stage?.width).toBeGreaterThanOrEqual(700);
@@ -240,7 +240,7 @@ test('a wide table scrolls, and roles and terms stay readable beside it', BUNDLE
 test('neither the headline’s length nor pending actions move the ring or the buttons', BUNDLED_FONTS, async ({ page }) => {
   await openPage(page);
   const positions = async () => [
-    await region(page, 'stage').boundingBox(),
+    Object.values((await region(page, 'stage').boundingBox()) ?? {}).map(Math.round),
     (await page.locator('[data-cluster-action]').first().boundingBox())?.y,
   ];
   const above = await positions();

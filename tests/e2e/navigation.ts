@@ -115,6 +115,8 @@ export const dockTab = (page: Page, tab: 'console' | 'timeline' | 'sequence' | '
 
 /** Opens the dock's Timeline tab, which has the lanes, the branch tracks and the annotations' texts. */
 export async function openTimeline(page: Page): Promise<void> {
+  // Without stored settings, the tabs are behind one button.
+  await page.locator('[data-dock-tabs]').evaluate((tabs) => tabs.querySelector<HTMLElement>('[data-action="showViews"]')?.click());
   if ((await dockTab(page, 'timeline').getAttribute('aria-expanded')) === 'false') await dockTab(page, 'timeline').click();
   await expect(page.locator('[data-region="lanes"]')).toBeVisible();
 }

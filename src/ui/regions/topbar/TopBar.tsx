@@ -119,17 +119,19 @@ function ToolButtons() {
   const button = { type: 'button', className: controls.button, 'data-kind': 'quiet' } as const;
   return (
     <>
-      {hasSearch && <button
-        {...button}
-        data-action="search"
-        aria-label={topbar.search}
-        aria-keyshortcuts="Control+K Meta+K"
-        title={`${topbar.search} (${SEARCH_KEYS})`}
-        onClick={() => open('palette', { query: '' })}
-      >
-        <Icon name="search" />
-        <kbd className={styles.keys}>{SEARCH_KEYS}</kbd>
-      </button>}
+      {hasSearch && (
+        <button
+          {...button}
+          data-action="search"
+          aria-label={topbar.search}
+          aria-keyshortcuts="Control+K Meta+K"
+          title={`${topbar.search} (${SEARCH_KEYS})`}
+          onClick={() => open('palette', { query: '' })}
+        >
+          <Icon name="search" />
+          <kbd className={styles.keys}>{SEARCH_KEYS}</kbd>
+        </button>
+      )}
       <button {...button} data-action="send" onClick={() => open('share')}>
         <span className={styles.decoration}>
           <Icon name="send" />
