@@ -163,10 +163,8 @@ async function advanceUntil(page: Page, condition: string): Promise<void> {
   );
 }
 
-/** The second press accepts the suggested partition, which leaves the leader in the minority. */
+/** Leaves the leader in the minority. */
 async function partition(page: Page): Promise<void> {
-  await page.click('[data-cluster-action="split"]');
-  await evaluate(page, '');
   await page.click('[data-cluster-action="split"]');
 }
 

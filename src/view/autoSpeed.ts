@@ -1,6 +1,6 @@
 /** Chooses the automatic playback speed, and the size of a step, from the cluster's activity. */
 
-import { getsHeartbeats, isActive } from './availability/index.ts';
+import { getsHeartbeats, isActive, modelOf, reachesQuorum, stepsDown } from './availability/index.ts';
 import type { CallFrame, Flight, FlightKind, Frame, MemberFrame, RaftTiming } from './frame/frame.ts';
 import { syncTimeOf } from './frame/machineSelectors.ts';
 import { hasRecentRefusal } from './frame/recentVoteRefusals.ts';
@@ -21,6 +21,18 @@ export function autoSpeedOf(mode: SpeedMode, { slowestStep, heartbeat, electionT
   if (mode === 'decide') return decide;
   // Never below real time while waiting, because the clients' timeouts do not shrink with the cluster's.
   return mode === 'idle' ? clamp(heartbeat / 1_000_000, decide, 1) : clamp(electionTimeout / 1_000_000, 1, 10);
+}
+
+/**
+ * The automatic speed's upper limit while a cut-off leader has yet to step down; otherwise Infinity. It steps down no sooner than
+ * 0.8 election timeouts after the cut, which this stretches to 8 real seconds: time to send it a write.
+ */
+export function speedLimitOf(frame: Frame): number {
+  const running = frame.members.filter(({ health }) => health === 'up');
+  const isCutOff = (member: MemberFrame) =>
+    member.role === 'leader' && !reachesQuorum(frame, member) && stepsDown(modelOf(frame), member) === 'yes';
+  const hasQuorum = running.filter(({ isVoter }) => isVoter).length >= frame.quorum;
+  return hasQuorum && running.some(isCutOff) ? frame.timing.electionTimeout / 10_000_000 : Number.POSITIVE_INFINITY;
 }
 
 function clamp(value: number, min: number, max: number): number {

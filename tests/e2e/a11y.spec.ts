@@ -34,14 +34,13 @@ for (const theme of ['light', 'black'] as const) {
     expect(await runLine(page, 'get color')).toContain('color');
     const split = actionButton(page, 'split');
     await split.click();
-    await split.click();
     await advanceBy(page, 300_000);
     await stageMember(page, 1).click();
     await expect(memberMenu(page, 1)).toBeVisible();
     await checkPage();
 
     await page.keyboard.press('Escape');
-    await page.locator('[data-action="split-console"]').click();
+    await page.locator('[data-action="side-consoles"]').click();
     await expect(page.locator('[data-pane="right"]')).toBeVisible();
     await openTimeline(page);
     await pressShortcut(page, 'ArrowLeft');

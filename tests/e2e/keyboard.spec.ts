@@ -27,9 +27,8 @@ test('the partition scenario by keyboard only', async ({ page }) => {
   await advanceUntilAnswered(page);
   const { leader, term } = await leaderOf(page);
 
-  await test.step('Partition, pressed twice, builds the suggested partition', async () => {
+  await test.step('Partition leaves the leader in the minority', async () => {
     await tabTo(page, actionButton(page, 'split'));
-    await page.keyboard.press('Enter');
     await page.keyboard.press('Enter');
     await advanceBy(page, 1_000);
     await expect(page.locator('li[data-island]')).toHaveCount(2);

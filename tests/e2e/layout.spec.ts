@@ -47,7 +47,6 @@ const BUNDLED_FONTS = { tag: '@bundled-fonts' };
 async function partitionAndElect(page: Page): Promise<void> {
   const split = page.locator('button[data-cluster-action="split"]');
   await split.click();
-  await split.click();
   const { term } = await leaderOf(page);
   await advanceUntil(
     page,

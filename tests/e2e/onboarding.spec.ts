@@ -12,7 +12,6 @@ import {
   SECOND,
   stageMember,
 } from './helpers.ts';
-import { actionButton } from './navigation.ts';
 
 test('a glossary tooltip, the label on example data, and the first step in the help', async ({ page }) => {
   await openPage(page);
@@ -56,20 +55,6 @@ test('hint chips appear with their tool, do not look like faults, and disappear'
   await expect(hint).toHaveText('click to cut');
   await page.mouse.move(600, 20);
   await expect(hint).toHaveCount(0);
-
-  await actionButton(page, 'split').click();
-  await expect(hint).toHaveText('drag to partition');
-  const line = page.locator('[data-state="suggested"]');
-  // A real wall has another colour.
-  expect(await line.evaluate((element) => getComputedStyle(element).stroke)).not.toBe(
-    await line.evaluate((element) => {
-      element.removeAttribute('data-state');
-      return getComputedStyle(element).stroke;
-    }),
-  );
-  await page.keyboard.press('Escape');
-  await expect(hint).toHaveCount(0);
-  await expect(line).toHaveCount(0);
 });
 
 test('a write right after opening cancels the remaining example put', async ({ page }) => {

@@ -3,21 +3,12 @@ import { expect, type Locator } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, memberState, openPage, prompt, sessionTab, typeLine } from './helpers.ts';
 import { coveredMenuItems } from './layoutChecks.ts';
-import { actionButton, backToLiveButton, endpointButton, newSessionButton, timeline } from './navigation.ts';
+import { backToLiveButton, endpointButton, newSessionButton, timeline } from './navigation.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
 test('the stage, the tabs and the menu', async ({ page }) => {
   await openPage(page);
-
-  await test.step('a tap on the empty stage cancels Partition', async () => {
-    const split = actionButton(page, 'split');
-    await split.tap();
-    await expect(page.getByText('Tap the background to cancel.')).toBeVisible();
-    await page.locator('[data-region="stage"]').tap({ position: { x: 8, y: 8 } });
-    await expect(split).toHaveAttribute('aria-pressed', 'false');
-    expect(await inPage(page, (run) => run.state().waiting)).toEqual([]);
-  });
 
   await test.step('the first tabs are Cluster, Log and Timeline', async () => {
     const tabs = page.getByRole('navigation', { name: 'Views' }).getByRole('tab');

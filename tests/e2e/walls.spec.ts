@@ -23,10 +23,8 @@ async function dragLabel(page: Page, offset: { readonly x: number; readonly y: n
   await advanceBy(page, 1_000);
 }
 
-/** The first press suggests a wall, and the second builds it. */
 async function splitOnce(page: Page): Promise<void> {
   const split = actionButton(page, 'split');
-  await split.click();
   await split.click();
   await advanceBy(page, 1_000);
 }

@@ -107,6 +107,7 @@ export function openInlineRun(scenario: Scenario, journal: readonly JournalEntry
         actInline(cluster, action);
         onBatch(advance(cluster.kernel.now + 1));
       },
+      withdrawExamples() {},
       whenActionsRecorded: async () => {},
       isBusy: () => false,
       digests: async () => digestsInline(cluster),

@@ -13,6 +13,12 @@ export const console = {
   splitTitle: 'Two consoles side by side. Ctrl+\\ switches between them.',
   /** Offered while a command such as `watch` blocks the session. */
   second: 'Open a second console',
+  sides: 'Console on each side',
+  sidesShort: 'Both sides',
+  /** @param letter of a partition's group, as on the stage */
+  side: (letter: string) => `side ${letter}`,
+  postponed: 'Runs once this side has a leader. Enter: now.',
+  clockWaits: 'Clock waits for you',
   panes: { left: 'Left console', right: 'Right console' },
   add: 'New session',
   newOutput: 'new output',

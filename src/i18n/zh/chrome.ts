@@ -85,7 +85,7 @@ export const chrome: typeof english = {
   startTitle: '启动进程，从磁盘恢复状态',
   crashTitle: '杀掉进程（kill -9）：内存状态丢失，磁盘数据保留',
   cutTitle: '再点击要切断的链路',
-  partitionTitle: '制造网络分区：在集群图上拖出一条分区线',
+  partitionTitle: '把 Leader 分到少数派一侧。也可以在集群图上拖出分区线，自己划分。',
   putTitle: '在终端执行 put，写入节点下方显示的 key',
   noLeader: '当前没有 Leader',
   modes: { cut: '点击要切断的链路，按 Esc 取消。', split: '在集群图上拖出分区线，或再按一次“网络分区”。按 Esc 取消。' },

@@ -2,7 +2,7 @@
 import type { Action, Fault, JournalEntry, SimTime, TimedFault } from '../../sim/index.ts';
 import type { BusClient } from './busClient.ts';
 import { createPendingActions } from './pendingActions.ts';
-import { brake, type Clock } from './playbackClock.ts';
+import { brake, type Clock, setTyping } from './playbackClock.ts';
 import type { ActionGuard } from './run/actionsInterface.ts';
 import type { StatePublisher } from './statePublisher.ts';
 
@@ -12,6 +12,8 @@ interface Dependencies {
   readonly bus: BusClient;
   /** Defers a callback until the run has opened; before that the bus has no cluster. */
   readonly afterOpening: (act: () => void) => void;
+  /** Whether one of the page's example puts has been sent and not answered. */
+  readonly isExampleOpen: () => boolean;
 }
 
 interface ActionSender {
@@ -19,8 +21,12 @@ interface ActionSender {
   perform(actions: readonly Action[]): boolean;
   setGuard(guard: ActionGuard): void;
   refusalCount(): number;
-  /** Sends the actions that were held while paused. */
+  /** Sends the actions that were held while paused, or behind an example put. */
   release(): void;
+  /** Whether actions are waiting for an example put to finish, so that it does not become part of the user's scene. */
+  isBehindExample(): boolean;
+  /** Cancels the remaining example puts, as the first action does. */
+  cancelExamples(): void;
   /** Removes held actions. Returns false if any of them has already been sent. */
   takeBack(actions: readonly Action[]): boolean;
   schedule(faults: readonly TimedFault[], isNeeded?: (fault: Fault) => boolean): boolean;
@@ -31,14 +37,16 @@ interface ActionSender {
   markExecuted(entries: readonly JournalEntry[]): void;
   waiting(): readonly Action[];
   unexecuted(): readonly Action[];
-  /** Whether an action has been sent, which cancels the remaining example puts. */
+  /** Whether the user has acted or begun to type, which cancels the remaining example puts. */
   hasActed(): boolean;
 }
 
-export function createActionSender({ clock, publisher, bus, afterOpening }: Dependencies): ActionSender {
+export function createActionSender({ clock, publisher, bus, afterOpening, isExampleOpen }: Dependencies): ActionSender {
   const { state, update } = publisher;
   const pending = createPendingActions();
   let hasActed = false;
+  let hasSent = false;
+  const behindExample: Action[] = [];
   let scheduled: TimedFault[] = [];
   let isScheduledNeeded: ((fault: Fault) => boolean) | undefined;
   let guard: ActionGuard | undefined;
@@ -52,6 +60,7 @@ export function createActionSender({ clock, publisher, bus, afterOpening }: Depe
 
   function send(action: Action): void {
     hasActed = true;
+    hasSent = true;
     if (state().phase === 'starting') afterOpening(() => bus.act(action));
     else bus.act(action);
   }
@@ -64,9 +73,11 @@ export function createActionSender({ clock, publisher, bus, afterOpening }: Depe
 
   function sendOrHold(action: Action): void {
     brake(clock);
+    setTyping(clock, false);
     if (state().playing) {
       pending.trackSent(action);
-      send(action);
+      if (behindExample.length > 0 || (!hasSent && isExampleOpen())) behindExample.push(action);
+      else send(action);
       return;
     }
     // A call that is cancelled while still held is dropped, together with its cancellation.
@@ -90,7 +101,12 @@ export function createActionSender({ clock, publisher, bus, afterOpening }: Depe
     },
     refusalCount: () => refusalCount,
     release() {
-      for (const action of pending.release()) send(action);
+      for (const action of [...behindExample.splice(0), ...pending.release()]) send(action);
+    },
+    isBehindExample: () => behindExample.length > 0,
+    cancelExamples() {
+      hasActed = true;
+      bus.withdrawExamples();
     },
     takeBack,
     schedule(faults, isNeeded) {

@@ -11,6 +11,8 @@ export interface BusClient {
   /** Resolves when the bus has advanced and the listener has processed the batch. */
   advance(until: SimTime, stop?: StopAt): Promise<void>;
   act(action: Action): void;
+  /** Withdraws the example calls that have not started. The first action does that too. */
+  withdrawExamples(): void;
   /** Resolves when every action sent so far has been recorded in the journal. */
   whenActionsRecorded(): Promise<unknown>;
   /** Whether an advance or an action is outstanding. */
@@ -43,7 +45,8 @@ export function createBusClient(worker: Worker, examples: number, { onBatch, onF
   const control = new MessageChannel();
   const rows = new MessageChannel();
   const bus: Remote<BusControl> = wrap<BusControl>(control.port1);
-  const act = withdrawExamplesOnFirstAction(bus, examples);
+  let withdrawn: Promise<void> | undefined;
+  const withdrawExamples = () => (withdrawn ??= bus.withdrawCalls(examples));
   const advances: { readonly request: AdvanceRequest; resolve(): void }[] = [];
   let lastAction: Promise<unknown> = Promise.resolve();
   let actionsInFlight = 0;
@@ -89,7 +92,7 @@ export function createBusClient(worker: Worker, examples: number, { onBatch, onF
     },
     act(action) {
       actionsInFlight++;
-      lastAction = act(action).then(
+      lastAction = Promise.all([withdrawExamples(), bus.act(action)]).then(
         () => {
           actionsInFlight--;
           onResponse();
@@ -97,6 +100,7 @@ export function createBusClient(worker: Worker, examples: number, { onBatch, onF
         (error: unknown) => onFailure(failureOf(error)),
       );
     },
+    withdrawExamples: () => void withdrawExamples().catch((error: unknown) => onFailure(failureOf(error))),
     whenActionsRecorded: () => lastAction,
     isBusy: () => advances.length > 0 || actionsInFlight > 0,
     digests: () => bus.digests(),
@@ -107,14 +111,5 @@ export function createBusClient(worker: Worker, examples: number, { onBatch, onF
       bus[releaseProxy]();
       worker.terminate(); // and with it the members' workers, which it started
     },
-  };
-}
-
-/** @param examples calls up to this number are examples; those that have not started by the first action are withdrawn */
-function withdrawExamplesOnFirstAction(bus: Remote<BusControl>, examples: number): (action: Action) => Promise<unknown> {
-  let withdrawn: Promise<void> | undefined;
-  return (action) => {
-    withdrawn ??= bus.withdrawCalls(examples);
-    return Promise.all([withdrawn, bus.act(action)]);
   };
 }

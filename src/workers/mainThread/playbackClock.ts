@@ -1,5 +1,5 @@
 /** The playback clock: decides how far virtual time advances in one animation frame. Playback speed exists only here. */
-import { autoSpeedOf, earliestDeadline, type Frame, speedModeOf } from '../../view/index.ts';
+import { autoSpeedOf, earliestDeadline, type Frame, speedLimitOf, speedModeOf } from '../../view/index.ts';
 import type { Speed } from './runInterface.ts';
 
 /** Upper limit on a frame's duration, for a tab that was hidden or a slow machine; ms. */
@@ -8,6 +8,9 @@ const MAX_FRAME_MS = 100;
 const EASE_MS = 350;
 /** Easing snaps to the target speed above this fraction of it. */
 const SNAP_RATIO = 0.97;
+
+/** How long the automatic speed waits after a keystroke in a half-typed command; ms. */
+const TYPING_WAIT_MS = 10_000;
 
 export interface Clock {
   speed: Speed;
@@ -19,6 +22,8 @@ export interface Clock {
   lastFrame: number | undefined;
   /** Fraction of a microsecond carried over from the previous frame. */
   remainder: number;
+  /** Real time for which the clock still waits for the next keystroke; ms. */
+  typingWaitMs: number;
 }
 
 /** Until the first frame gives the run's settings. */
@@ -26,16 +31,22 @@ const INITIAL_SPEED = 1 / 50;
 
 /** A stopped clock that starts at the slowest automatic speed. */
 export function createClock(): Clock {
-  return { speed: 'auto', factor: INITIAL_SPEED, slowest: INITIAL_SPEED, lastFrame: undefined, remainder: 0 };
+  return { speed: 'auto', factor: INITIAL_SPEED, slowest: INITIAL_SPEED, lastFrame: undefined, remainder: 0, typingWaitMs: 0 };
 }
 
-/** Virtual µs to advance in this frame. Also adapts the automatic speed to the cluster's activity. */
-export function frameBudget(clock: Clock, nowMs: number, frame: Frame): number {
+/**
+ * Virtual µs to advance in this frame. Also adapts the automatic speed to the cluster's activity.
+ *
+ * @param hasStopAhead playback will pause at an annotation, so the user needs no time to act before that
+ */
+export function frameBudget(clock: Clock, nowMs: number, frame: Frame, hasStopAhead = false): number {
   // A frame's timestamp can be earlier than that of a `passTime` call made between frames.
   const last = clock.lastFrame ?? nowMs;
   const elapsed = Math.max(0, Math.min(MAX_FRAME_MS, nowMs - last));
   clock.lastFrame = Math.max(last, nowMs);
-  setFactor(clock, frame, elapsed);
+  clock.typingWaitMs = Math.max(0, clock.typingWaitMs - (clock.lastFrame - last));
+  if (clock.typingWaitMs > 0) return 0;
+  setFactor(clock, frame, elapsed, hasStopAhead);
   const exact = elapsed * 1_000 * clock.factor + clock.remainder;
   const whole = Math.floor(exact);
   clock.remainder = exact - whole;
@@ -54,6 +65,11 @@ export function brake(clock: Clock): void {
   if (clock.speed === 'auto') clock.factor = Math.min(clock.factor, clock.slowest);
 }
 
+/** Starts the wait for the next keystroke, or ends it. A fixed speed never waits. */
+export function setTyping(clock: Clock, isTyping: boolean): void {
+  clock.typingWaitMs = isTyping && clock.speed === 'auto' ? TYPING_WAIT_MS : 0;
+}
+
 /** The speed rounded for display, such as 1/12 or 1.5. It changes in steps even while the clock eases smoothly. */
 export function displayFactor(clock: Clock): number {
   return clock.factor < 1 ? 1 / Math.round(1 / clock.factor) : Math.round(clock.factor * 10) / 10;
@@ -65,13 +81,14 @@ export function resetFrameTiming(clock: Clock): void {
   clock.remainder = 0;
 }
 
-function setFactor(clock: Clock, frame: Frame, elapsed: number): void {
+function setFactor(clock: Clock, frame: Frame, elapsed: number, hasStopAhead: boolean): void {
   clock.slowest = autoSpeedOf('decide', frame.timing);
   if (clock.speed !== 'auto') {
     clock.factor = clock.speed;
     return;
   }
-  const target = autoSpeedOf(speedModeOf(frame), frame.timing);
+  const usual = autoSpeedOf(speedModeOf(frame), frame.timing);
+  const target = hasStopAhead ? usual : Math.min(usual, speedLimitOf(frame));
   if (target <= clock.factor) clock.factor = target;
   else {
     const eased = clock.factor * (target / clock.factor) ** Math.min(1, elapsed / EASE_MS);

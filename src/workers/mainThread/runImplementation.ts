@@ -14,7 +14,7 @@ import { createActionSender } from './actionSender.ts';
 import { previousAnnotationTime } from './annotationStops.ts';
 import { type BusClient, type BusListener, createBusClient } from './busClient.ts';
 import { createHistorianClient } from './historianClient.ts';
-import { clampToDeadline, createClock, displayFactor, frameBudget, resetFrameTiming } from './playbackClock.ts';
+import { clampToDeadline, createClock, displayFactor, frameBudget, resetFrameTiming, setTyping } from './playbackClock.ts';
 import type { ResumedRun } from './resumeFromCheckpoint.ts';
 import type { Run } from './runInterface.ts';
 import { nextStepTime, previousStepTime } from './stepTargets.ts';
@@ -83,7 +83,14 @@ export function openPageRun(
     onChunkMissing: () => update({ isPartMissing: true }),
     onFailure: fail,
   });
-  const actions = createActionSender({ clock, bus, publisher: trace.publisher, afterOpening: (act) => void opened.then(act) });
+  const isExampleOpen = () => frameBuilder.frame.calls.some((call) => call.id <= setup.exampleCalls && call.state === 'open');
+  const actions = createActionSender({
+    clock,
+    bus,
+    publisher: trace.publisher,
+    afterOpening: (act) => void opened.then(act),
+    isExampleOpen,
+  });
   const { release } = actions;
   const actAll = (all: readonly Action[]) => !isDisposed && actions.perform(all);
   const perform = (action: Action) => actAll([action]);
@@ -205,6 +212,12 @@ export function openPageRun(
     return Math.min(goal, callers.nextWake(recording.live), actions.nextScheduled());
   }
 
+  /** Fast-forwards through the example put, and one stride further for the followers to apply it. Then sends the user's actions. */
+  function finishExample(): void {
+    const isAnswered = !isExampleOpen();
+    void advance(clampToNextWake(recording.live + SCRIPT_STRIDE)).then(() => isAnswered && state().playing && release());
+  }
+
   /** Advances by this frame's share of virtual time. If the bus is busy, the next call makes up the difference. */
   function passTime(nowMs: number): void {
     const { atLive, playing, phase } = state();
@@ -214,11 +227,16 @@ export function openPageRun(
       pause();
       return;
     }
-    const budget = frameBudget(clock, nowMs, frameBuilder.frame);
-    update({ factor: displayFactor(clock) });
-    if (budget === 0) return;
+    if (atLive && actions.isBehindExample()) {
+      finishExample();
+      return;
+    }
     const before = trace.playhead();
-    const goal = Math.min(trace.nextStop(before), clampToDeadline(clock, before, before + budget, frameBuilder.frame));
+    const stop = trace.nextStop(before);
+    const budget = frameBudget(clock, nowMs, frameBuilder.frame, Number.isFinite(stop));
+    update({ factor: displayFactor(clock), isWaitingForTyping: clock.typingWaitMs > 0 });
+    if (budget === 0) return;
+    const goal = Math.min(stop, clampToDeadline(clock, before, before + budget, frameBuilder.frame));
     if (atLive) void advance(clampToNextWake(goal));
     else {
       seekTo(goal);
@@ -251,6 +269,7 @@ export function openPageRun(
     passTime,
     play() {
       resetFrameTiming(clock);
+      setTyping(clock, false);
       release();
       update({ playing: true });
     },
@@ -289,8 +308,15 @@ export function openPageRun(
     backToLive: () => seekTo(recording.live),
     setSpeed(speed) {
       clock.speed = speed;
+      setTyping(clock, false);
       if (speed !== 'auto') clock.factor = speed;
       update({ speed, factor: displayFactor(clock) });
+    },
+    setTyping(isTyping) {
+      const { playing, phase } = state();
+      setTyping(clock, isTyping);
+      const hasExamples = setup.exampleCalls > 0 && plannedEntries(setup, recording.live, actions.hasActed()).length > 0;
+      if (isTyping && playing && phase === 'ready' && hasExamples) actions.cancelExamples();
     },
     act: perform,
     actAll,

@@ -31,6 +31,7 @@ test('a paused run publishes its violations, and answers for the playhead', asyn
         onBatch({ now: until, rows: packRows(rows), hash: traceDigest(cluster.kernel.hash), ...rest });
       },
       act() {},
+      withdrawExamples() {},
       whenActionsRecorded: async () => {},
       isBusy: () => false,
       digests: async () => [],

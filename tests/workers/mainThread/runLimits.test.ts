@@ -1,13 +1,10 @@
 /** Long runs in the page's `Run`, with the real bus, members and historian behind message ports. */
 import { afterEach, expect, test } from 'vitest';
 import { type Action, freshScenario, type JournalEntry, MAX_RUN_TIME, SECOND } from '../../../src/sim/index.ts';
-import { startBus } from '../../../src/workers/bus/bus.ts';
-import { startHistorian } from '../../../src/workers/historian/historian.ts';
 import type { Run } from '../../../src/workers/index.ts';
 import { openPageRun } from '../../../src/workers/mainThread/runImplementation.ts';
-import { startMember } from '../../../src/workers/member/member.ts';
-import type { MemberResponse, WorkerRole } from '../../../src/workers/shared/protocol.ts';
 import type { RunSetup } from '../../../src/workers/shared/runSetup.ts';
+import { startWorker } from './inlineWorkers.ts';
 
 const HOUR = 3_600 * SECOND;
 const WORKLOAD: Action = { type: 'workload', rate: 100, reads: 50, keys: 10 };
@@ -17,13 +14,6 @@ const runs: Run[] = [];
 afterEach(() => {
   for (const run of runs.splice(0)) run.dispose();
 });
-
-function startWorker(role: WorkerRole): Worker {
-  const worker = { onmessage(_: { data: MemberResponse }) {}, terminate() {}, postMessage: {} };
-  const respond = (data: MemberResponse) => queueMicrotask(() => worker.onmessage({ data }));
-  worker.postMessage = role === 'bus' ? startBus(startWorker) : role === 'historian' ? startHistorian : startMember(respond);
-  return worker as unknown as Worker; // the clients use nothing else
-}
 
 const journalOf = (...actions: Action[]): JournalEntry[] => actions.map((action, order) => ({ at: 2 * SECOND, order, action }));
 

@@ -16,10 +16,10 @@ export function quickActionCommands({ app, messages }: CommandContext): readonly
       id: item.type,
       text: labelOf(messages, item),
       run: () => {
-        // Cutting and partitioning continue on the stage.
+        // Cutting continues on the stage.
         app.pageState.getState().setTab('stage');
         const { maximized, restore } = app.workbench.getState();
-        if (maximized !== 'stage' && (item.type === 'cut' || item.type === 'split')) restore();
+        if (maximized !== 'stage' && item.type === 'cut') restore();
         press(item, app.actions, app.stageTool.getState());
       },
     }));

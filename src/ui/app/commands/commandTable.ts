@@ -208,6 +208,7 @@ const layout: CommandGroup = ({ app, messages }) => {
       run: () => workbench.toggleDockTab(id),
     })),
     split !== undefined && { id: 'split', text: messages.console.split, chosen: split.isOn(), isToggle: true, run: split.toggle },
+    split !== undefined && { id: 'goCode', text: messages.console.goTitle, run: () => app.overlay.getState().open('goCode') },
     {
       id: 'maximize',
       text: text.maximize,

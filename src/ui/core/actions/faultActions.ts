@@ -1,9 +1,10 @@
 /** The user's faults and repairs. Toasts and inverses come from `view/fold/faults/table.ts`, unless an action combines several faults. */
 
 import { formatAction } from '../../../i18n/index.ts';
-import { cutState, describeFault, isCut, linksWithRules, undoFault } from '../../../view/index.ts';
+import { cutState, describeFault, isCut, isPresent, linksWithRules, undoFault } from '../../../view/index.ts';
 import type { Fault, Links, Run } from '../../../workers/index.ts';
 import { allLinks, bothWays, causesPartition, linksOf, pendingOnLink } from '../run/linkLists.ts';
+import { minorityOf } from '../run/partitionSides.ts';
 import type { FirstRunHintId } from '../stores/settings.ts';
 import type { WallPlan } from '../stores/stageTool.ts';
 import type { LocalizedText } from '../stores/toasts.ts';
@@ -11,6 +12,9 @@ import type { Dispatcher, UndoCaveat } from './dispatcher.ts';
 
 /** Latency of a link that the user slows down, µs: far more than usual, but less than an election timeout. */
 export const SLOW_LATENCY = 200_000;
+
+/** The stage moves a wall's line to where it separates the two sides. */
+const MIDDLE: WallPlan['line'] = { x1: 0.5, y1: 0, x2: 0.5, y2: 1 };
 
 interface MemberActions {
   /** Crashes a member's process, like `kill -9`. */
@@ -41,6 +45,8 @@ interface LinkActions {
 }
 
 interface WallActions {
+  /** Builds a wall that leaves the leader in a minority. */
+  partition(): void;
   /** Cuts the links that the line crosses. A wall is created only if that partitions the cluster. */
   buildWall(plan: WallPlan): void;
   removeWall(wall: number): void;
@@ -181,6 +187,13 @@ function wallActions({ run, inject, showError }: Injector): WallActions {
   }
 
   return {
+    partition() {
+      const frame = run().frame();
+      const minority = minorityOf(frame);
+      const others = frame.members.filter((member) => isPresent(member) && !minority.includes(member.ordinal));
+      const links = bothWays(minority.flatMap((a) => others.map(({ ordinal }) => [a, ordinal] as const)));
+      inject([newWall({ line: MIDDLE, links })], 'messages');
+    },
     buildWall(plan) {
       if (causesPartition(run().frame(), plan.links)) inject([newWall(plan)], 'messages', { hint: 'split' });
       else cutAcross(plan.links);

@@ -2,7 +2,7 @@
  * The store of console sessions, each with its own shell and endpoint. Sessions outlive their components (a phone shows one region
  * at a time) and end with their run.
  */
-import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createStore } from 'zustand/vanilla';
 import {
   commandAt,
   createShell,
@@ -23,11 +23,11 @@ import { BACKUP_FILE, canServe, modelOf } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { formatTimestamp } from '../format/formatTimestamp.ts';
 import { backupOf } from '../run/backup.ts';
+import { endpointOn, opposingSides } from '../run/partitionSides.ts';
 import {
   initialPanes,
   isBlocked,
   isUsed,
-  type Pane,
   singlePane,
   withoutSession,
   withRevealed,
@@ -35,62 +35,10 @@ import {
   withSession,
   withShown,
 } from './consolePanes.ts';
+import type { ConsoleStore, Consoles, ConsoleTab, Sessions } from './consoleState.ts';
+import { submitTyped } from './sideConsoles.ts';
 
-/** One session. Persisted as it is. */
-export interface ConsoleTab {
-  /** The client number that identifies the session in the trace. */
-  readonly client: number;
-  /** Ordinal of the member that it connects to. */
-  readonly member: number;
-  readonly session: SessionState;
-  /** The lines typed so far of a multi-line command, with their newlines; '' if there are none. */
-  readonly begun: string;
-  /** Endpoint changes by line number, so that old prompts keep their member's name. */
-  readonly asked: readonly { readonly fromLine: number; readonly member: number }[];
-  /** Number of the first line that the user has not seen. */
-  readonly seen: number;
-  /** The session's shell holds files or functions, which are not persisted. Missing in records of release 7237d82 and earlier. */
-  readonly hasShellData?: boolean;
-}
-
-export interface Consoles {
-  readonly tabs: readonly ConsoleTab[];
-  /** Client number of the session that takes input. Its pane always shows it. */
-  readonly active: number;
-  /** One pane, or two from left to right. */
-  readonly panes: readonly Pane[];
-  /** Whether the console is expanded. */
-  readonly open: boolean;
-  shell(client: number): MultilineShell | undefined;
-  /** Adds and activates a session with the same endpoint and in the same pane as the active one. */
-  add(): void;
-  /** Closes a session and ends its command. The last session cannot be closed. */
-  close(client: number): void;
-  activate(client: number): void;
-  setMember(client: number, member: number): void;
-  /**
-   * Activates an idle session, preferably a visible one, or adds one. It stays in the background if both panes show blocked sessions.
-   * With `member`, it is connected to that member and always shown.
-   *
-   * @returns its client number
-   */
-  activateIdle(member?: number): number;
-  /** Expands the console and activates the other pane, which is opened first if there is only one. */
-  activateOtherPane(): void;
-  /** Closes the right pane. Its sessions keep running, as tabs of the left one. */
-  unsplit(): void;
-  setOpen(open: boolean): void;
-  /** Runs lines as if typed, one after the other. */
-  submit(client: number, text: string): void;
-}
-
-/** The serializable part of the console state. */
-export interface Sessions extends Pick<Consoles, 'tabs' | 'active' | 'open'> {
-  /** Missing in files, links, and records of release 7237d82 and earlier. */
-  readonly panes?: readonly Pane[] | undefined;
-}
-
-export type ConsoleStore = StoreApi<Consoles>;
+export type { ConsoleStore, Consoles, ConsoleTab, Sessions };
 
 export interface ConsoleOptions {
   /** Called when a typed command puts, gets or deletes a key. */
@@ -131,7 +79,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
 
   const isWritable = () => run.state().atLive && options.isReadOnly?.(run) !== true;
 
-  const store = createStore<Consoles>()((set, get) => {
+  const store: ConsoleStore = createStore<Consoles>()((set, get) => {
     const change = (client: number, part: Partial<ConsoleTab>) =>
       set({ tabs: get().tabs.map((tab) => (tab.client === client ? { ...tab, ...part } : tab)) });
 
@@ -172,6 +120,14 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       return spare;
     };
 
+    /** An idle session other than `taken` that is connected to the member: one that already was, if possible. */
+    const sessionAt = (member: number, taken?: number): number => {
+      const idle = get().tabs.filter((tab) => isIdle(tab) && tab.client !== taken);
+      const { client } = idle.find((tab) => tab.member === member) ?? idle[0] ?? append(member);
+      get().setMember(client, member);
+      return client;
+    };
+
     /** Creates a session without adding its tab. */
     const startSession = (member: number, before?: ConsoleTab): ConsoleTab => {
       const client = before?.client ?? next++;
@@ -202,7 +158,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         },
       );
       const input = withMultilineInput(baseShell, {
-        submit: (text) => get().submit(client, text),
+        submit: (text) => submitTyped(run, store, client, text),
         onPendingLines: (begun) => change(client, { begun }),
       });
       const interrupt = () => {
@@ -232,6 +188,8 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       panes:
         stored === undefined || first === undefined ? singlePane(tabs, active) : initialPanes(stored.tabs, active, stored.panes),
       open: stored?.open ?? false,
+      sides: [],
+      postponed: undefined,
       shell: (client) => shells.get(client),
       add: () => get().activate(append(tabOf(get().active)?.member ?? 1).client),
       close: (client) => {
@@ -278,6 +236,14 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
           const second = secondSession(current);
           set({ panes: withSecondPane(get().panes, second.client), active: second.client });
         } else set({ active: other.shown });
+        get().setOpen(true);
+      },
+      openSides: () => {
+        const sides = opposingSides(run.frame());
+        if (sides === undefined) return;
+        const left = sessionAt(endpointOn(sides[0]));
+        const right = sessionAt(endpointOn(sides[1]), left);
+        set({ sides: [left, right], panes: withSecondPane(singlePane(get().tabs, left), right), active: left });
         get().setOpen(true);
       },
       unsplit: () => {

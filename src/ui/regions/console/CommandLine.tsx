@@ -52,6 +52,14 @@ export function CommandLine({
   // A request that has been sent by stepping no longer waits for play.
   const isWaitingForPlay = useRunState((state) => !state.playing && state.waiting.some((action) => action.type === 'call'));
   const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(tab.client));
+  const isClockWaiting = useRunState((state) => state.playing && state.isWaitingForTyping === true);
+  const { active, postponed } = store.getState();
+  const note =
+    postponed?.client === tab.client
+      ? messages.console.postponed
+      : isClockWaiting && active === tab.client
+        ? messages.console.clockWaits
+        : '';
   const busy = atLive && tab.session.running !== undefined;
 
   const placeholder = (): string => {
@@ -80,6 +88,11 @@ export function CommandLine({
         completionData={addressesOf(summaries)}
         namesOf={(prefix) => run.query('names', run.playhead() + 1, tab.member, prefix)}
       />
+      {note !== '' && (
+        <span className={styles.note} role="status">
+          {note}
+        </span>
+      )}
       {children}
       {onSecondPane !== undefined && (
         <button

@@ -2,8 +2,11 @@
 import { type KeyboardEvent, useCallback, useEffect, useLayoutEffect, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useMessages } from '../../core/appContext.tsx';
-import { PHONE, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
+import { PHONE, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
+import { useIsOperatorView } from '../../core/operatorView.ts';
+import { opposingSides } from '../../core/run/partitionSides.ts';
 import { isBlocked, singlePane } from '../../core/stores/consolePanes.ts';
+import { hasSideConsoles } from '../../core/stores/sideConsoles.ts';
 import styles from './ConsolePane.module.css';
 import { ConsoleToolbar } from './ConsoleToolbar.tsx';
 import { SessionPane } from './SessionPane.tsx';
@@ -25,6 +28,21 @@ export function ConsolePane({ isAlwaysOpen = false }: { readonly isAlwaysOpen?: 
   usePromptHandle(store, focusInput);
   useSheetHeight(root, phone && open);
 
+  // If another session becomes active while the user is typing, the focus follows it.
+  const wasTyping = useRef(false);
+  useEffect(
+    () =>
+      store.subscribe((now, before) => {
+        if (now.active !== before.active) wasTyping.current = document.activeElement === activeInput();
+      }),
+    [store, activeInput],
+  );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs when the active session changes
+  useLayoutEffect(() => {
+    if (wasTyping.current) focusInput();
+    wasTyping.current = false;
+  }, [active]);
+
   const collapse = useCallback(() => {
     store.getState().setOpen(false);
     activeInput()?.blur();
@@ -34,7 +52,7 @@ export function ConsolePane({ isAlwaysOpen = false }: { readonly isAlwaysOpen?: 
     if (isAlwaysOpen && !open) store.getState().setOpen(true);
   }, [isAlwaysOpen, open, store]);
 
-  // On a phone the open console covers the stage, which the Cut a link and Partition tools need.
+  // On a phone the open console covers the stage, which the Cut a link tool needs.
   const mode = useStageTool((tool) => tool.mode);
   useEffect(() => {
     if (phone && mode !== 'none') collapse();
@@ -61,6 +79,10 @@ export function ConsolePane({ isAlwaysOpen = false }: { readonly isAlwaysOpen?: 
   const isSplit = open && panes.length > 1;
   const shown = panes.map((pane) => tabs.find(({ client }) => client === pane.shown));
   const current = tabs.find(({ client }) => client === active);
+  const isOperatorView = useIsOperatorView();
+  const isPartitioned = useFrame((frame) => opposingSides(frame) !== undefined);
+  const hasSides = useFrame((frame) => hasSideConsoles(frame, consoles)) && (phone || isSplit);
+  const offersSides = atLive && isPartitioned && !hasSides && !isOperatorView;
   const offersSecond = !phone && atLive && !isSplit && current !== undefined && isBlocked(current);
 
   return (
@@ -93,6 +115,7 @@ export function ConsolePane({ isAlwaysOpen = false }: { readonly isAlwaysOpen?: 
                 <ConsoleToolbar
                   open={open}
                   isSplit={isSplit}
+                  onOpenSides={offersSides ? () => changePanes(consoles.openSides) : undefined}
                   onToggleSplit={isSplit ? () => changePanes(consoles.unsplit) : switchPane}
                   onToggleOpen={isAlwaysOpen ? undefined : open ? collapse : () => consoles.setOpen(true)}
                 />

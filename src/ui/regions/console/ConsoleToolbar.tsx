@@ -1,57 +1,69 @@
-/** The buttons that act on the whole console: Go code, split and collapse. */
+/** The buttons that act on the whole console: a console on each side, Go code, split and collapse. */
 
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { PHONE, useMedia } from '../../core/hooks.ts';
+import { PHONE, useMedia, useSettings } from '../../core/hooks.ts';
 import styles from './ConsolePane.module.css';
 
 interface ConsoleToolbarProps {
   readonly open: boolean;
   readonly isSplit: boolean;
+  /** Undefined: there is no partition, or each side has its console. */
+  readonly onOpenSides: (() => void) | undefined;
   readonly onToggleSplit: () => void;
   /** Undefined: the console cannot be collapsed. */
   readonly onToggleOpen: (() => void) | undefined;
 }
 
-export function ConsoleToolbar({ open, isSplit, onToggleSplit, onToggleOpen }: ConsoleToolbarProps) {
+export function ConsoleToolbar({ open, isSplit, onOpenSides, onToggleSplit, onToggleOpen }: ConsoleToolbarProps) {
   const messages = useMessages().console;
   const { overlay } = useApp();
   const phone = useMedia(PHONE);
+  const isPresenting = useSettings((settings) => settings.isPresentationMode);
+  const sides = onOpenSides && (
+    <button type="button" className={styles.sides} data-action="side-consoles" onClick={onOpenSides}>
+      {phone ? messages.sidesShort : messages.sides}
+    </button>
+  );
   if (phone && open)
     return (
-      <button type="button" className={styles.done} onClick={onToggleOpen}>
-        {messages.done}
-      </button>
+      <>
+        {sides}
+        <button type="button" className={styles.done} onClick={onToggleOpen}>
+          {messages.done}
+        </button>
+      </>
     );
   return (
     <>
-      {open && (
-        <>
-          <button
-            type="button"
-            className={styles.go}
-            data-action="go"
-            title={messages.goTitle}
-            aria-label={messages.goTitle}
-            onClick={() => overlay.getState().open('goCode')}
-          >
-            {messages.go}
-          </button>
-          <button
-            type="button"
-            className={styles.split}
-            data-action="split-console"
-            title={messages.splitTitle}
-            aria-pressed={isSplit}
-            onClick={onToggleSplit}
-          >
-            <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-              <path d="M1.75 3h12.5v10H1.75zM8 3v10" fill="none" stroke="currentColor" strokeWidth="1.5" strokeLinejoin="round" />
-              {isSplit && <path d="M8 3h6v10H8z" fill="currentColor" />}
-            </svg>
-            {messages.split}
-          </button>
-        </>
+      {sides}
+      {open && !isPresenting && (
+        <button
+          type="button"
+          className={styles.go}
+          data-action="go"
+          title={messages.goTitle}
+          aria-label={messages.goTitle}
+          onClick={() => overlay.getState().open('goCode')}
+        >
+          {messages.go}
+        </button>
+      )}
+      {open && (isSplit || !sides) && (
+        <button
+          type="button"
+          className={styles.split}
+          data-action="split-console"
+          title={messages.splitTitle}
+          aria-pressed={isSplit}
+          onClick={onToggleSplit}
+        >
+          <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
+            <path d="M1.75 3h12.5v10H1.75zM8 3v10" fill="none" stroke="currentColor" strokeWidth="1.5" strokeLinejoin="round" />
+            {isSplit && <path d="M8 3h6v10H8z" fill="currentColor" />}
+          </svg>
+          <span className={isPresenting ? 'visually-hidden' : undefined}>{messages.split}</span>
+        </button>
       )}
       {onToggleOpen && (
         <button

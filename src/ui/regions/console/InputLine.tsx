@@ -11,6 +11,7 @@ import {
   wantsSecret,
 } from '../../../console/index.ts';
 import { loadRunFormat } from '../../../workers/index.ts';
+import { useRun } from '../../core/hooks.ts';
 import { useHeldKey } from '../../core/keyboardShortcuts.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
@@ -21,6 +22,7 @@ import { type EditableLine, editByControl, type HistoryMatch, insert, lineOf, se
 export function InputLine(props: InputLineProps) {
   const { inputRef, tab, shell, label, above, placeholder, onOpen, onOffer, completionData, namesOf } = props;
   const { session, client, begun } = tab;
+  const run = useRun();
   const isTabbing = useHeldKey('Tab');
   /** The caret or selection to restore once React has rendered the text. */
   const caret = useRef<Pick<EditableLine, 'from' | 'to'> | undefined>(undefined);
@@ -36,6 +38,7 @@ export function InputLine(props: InputLineProps) {
   }, [session.input]);
 
   const write = (line: EditableLine) => {
+    run.setTyping(line.text !== '');
     caret.current = line;
     shell?.edit(line.text);
     inputRef.current?.setSelectionRange(line.from, line.to);
@@ -85,6 +88,8 @@ export function InputLine(props: InputLineProps) {
     // Opens on the first real key, since a user who arrived by Tab may just be passing through.
     if (event.key.length === 1 || event.key === 'Enter' || event.key.startsWith('Arrow')) onOpen();
     const element = event.currentTarget;
+    const isEnd = event.key === 'Enter' || isInterrupt(event);
+    run.setTyping(!isEnd && (element.value !== '' || event.key === 'ArrowUp'));
     const control = controlKeyOf(event);
     if (control !== undefined) {
       const edited = editByControl(control, lineOf(element));
@@ -119,6 +124,7 @@ export function InputLine(props: InputLineProps) {
     const pasted = event.clipboardData.getData('text').replace(/\r\n?/g, '\n');
     if (!pasted.includes('\n')) return;
     event.preventDefault();
+    run.setTyping(false);
     void shell?.enter(insert(lineOf(event.currentTarget), pasted).text);
   };
 
@@ -142,9 +148,11 @@ export function InputLine(props: InputLineProps) {
         caret.current = undefined;
         // An input method's text arrives without a key press.
         onOpen();
+        run.setTyping(event.currentTarget.value !== '');
         shell?.edit(lineOf(event.currentTarget).text);
       }}
       onFocus={() => !isTabbing() && onOpen()}
+      onBlur={() => run.setTyping(false)}
       onClick={onOpen}
       onKeyDown={onKeyDown}
       onPaste={onPaste}

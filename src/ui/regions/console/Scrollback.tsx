@@ -27,6 +27,8 @@ import { hangingIndent, lineFormat, ScrollbackLine } from './ScrollbackLine.tsx'
 const PAGE = 400;
 /** Within this distance of the bottom, the scrollback follows new output; px. */
 const FOLLOW_THRESHOLD_PX = 24;
+/** A longer command could cover its own error if it stayed in view; characters. */
+const MAX_PINNED_LENGTH = 40;
 
 interface ScrollbackProps {
   readonly tab: ConsoleTab;
@@ -177,6 +179,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
             data-kind={line.kind === 'said' ? 'hint' : line.kind}
             data-diagnostic={isDiagnostic ? (opened.has(line.number) ? 'whole' : 'collapsed') : undefined}
             data-line={line.number}
+            data-pinned={(line.number === lastCommandLine && isPinned(tab.session, line, until)) || undefined}
             data-form={lineFormat(line)}
             style={hangingIndent(line)}
             data-revision={target?.type === 'revision' ? target.revision : undefined}
@@ -270,6 +273,10 @@ function isLineHighlighted(highlighted: Highlight, session: SessionState, line: 
 function hasFailed({ finished }: SessionState, command: number, until: number): boolean {
   const found = finished.findLast((each) => each.command === command);
   return found !== undefined && found.until <= until && found.exit.code !== 0 && found.exit.signal === undefined;
+}
+
+function isPinned(session: SessionState, line: SessionLine, until: number): boolean {
+  return line.kind === 'echo' && line.text.length <= MAX_PINNED_LENGTH && hasFailed(session, line.command, until);
 }
 
 /** The trace id of a command's latest call; 0 = none. */

@@ -2,8 +2,8 @@
 import type { KeyboardEvent } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { PHONE, useFrame, useMedia, useRunState } from '../../core/hooks.ts';
-import { isBlocked } from '../../core/stores/consolePanes.ts';
+import { PHONE, useFrame, useMedia, useRunState, useSettings } from '../../core/hooks.ts';
+import { isBlocked, isUsed } from '../../core/stores/consolePanes.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
 import styles from './ConsolePane.module.css';
 import { EndpointMenu } from './endpoint/EndpointMenu.tsx';
@@ -13,6 +13,9 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
   const { console: messages, panels } = useMessages();
   const atLive = useRunState((state) => state.atLive);
   const phone = useMedia(PHONE);
+  const isPresenting = useSettings((settings) => settings.isPresentationMode);
+  const isFirstVisit = useSettings((settings) => settings.visits <= 1);
+  const hasMenu = store.getState().open || !isFirstVisit || tabs.some(isUsed);
   const onKeyDown = (event: KeyboardEvent) => {
     const at = tabs.findIndex((tab) => tab.client === active);
     const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: tabs.length - 1 }[event.key];
@@ -51,7 +54,8 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
             >
               {summary !== undefined && <RoleGlyph summary={summary} />}
               <span className={styles.tabName}>{name}</span>
-              {!phone && <span className={styles.client}>{panels.watches.tab(tab.client)}</span>}
+              {summary?.side !== undefined && <span className={styles.side}>{messages.side(summary.side)}</span>}
+              {!phone && !isPresenting && <span className={styles.client}>{panels.watches.tab(tab.client)}</span>}
               <ClientFaults client={tab.client} />
               {atLive && tab.session.nextLine > tab.seen && (
                 <span className={styles.unread}>
@@ -59,7 +63,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
                 </span>
               )}
             </button>
-            {isActive && (
+            {isActive && hasMenu && (
               <EndpointMenu
                 summaries={summaries}
                 client={tab.client}
@@ -67,7 +71,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
                 onChoose={(member) => store.getState().setMember(tab.client, member)}
               />
             )}
-            {isActive && canClose && (
+            {isActive && canClose && !isPresenting && (
               <button
                 type="button"
                 className={styles.close}

@@ -34,7 +34,7 @@ export function ActionBar() {
         data-undoes-fault={undoesFault(item)}
         data-is-extra={isExtra(item)}
         data-tone={item.type === 'put' || undoesFault(item) ? 'ink' : 'fault'}
-        aria-pressed={item.type === 'cut' || item.type === 'split' ? item.type === mode : undefined}
+        aria-pressed={item.type === 'cut' ? mode === 'cut' : undefined}
         aria-disabled={isDisabled}
         title={isDisabled ? messages.chrome.noLeader : titleOf(messages, item)}
         onClick={() => {
@@ -123,16 +123,9 @@ export function press(item: ActionBarItem, actions: AppActions, modes: StageTool
       if (modes.mode === 'cut') modes.leave();
       else modes.enter('cut');
       return;
-    case 'split': {
-      if (modes.mode !== 'split') {
-        modes.enter('split');
-        return;
-      }
-      // A second press builds the wall that the stage suggests.
-      const plan = modes.suggestWall?.();
+    case 'split':
       modes.leave();
-      if (plan !== undefined) actions.buildWall(plan);
-    }
+      actions.partition();
   }
 }
 

@@ -42,7 +42,7 @@ export interface RunActions {
   pendingActions(): readonly Action[];
   /** The example puts that the page has yet to perform. */
   planned(): readonly JournalEntry[];
-  /** Whether the user has acted, which cancels the remaining example puts. */
+  /** Whether the user has acted or begun to type, which cancels the remaining example puts. */
   hasActed(): boolean;
   /** Calls up to this number are the page's example puts; 0 = none. */
   readonly exampleCalls: number;

@@ -24,6 +24,8 @@ export interface RunState {
   readonly speed: Speed;
   /** Virtual seconds per real second right now. */
   readonly factor: number;
+  /** The clock stands still, because the user is typing a command. */
+  readonly isWaitingForTyping?: boolean;
   /** Actions that were accepted while paused and run on play or step. */
   readonly waiting: readonly Action[];
   /** The time of the last fault that `schedule` has yet to perform. Undefined: there is none. */
@@ -87,6 +89,11 @@ export interface RunPlayback {
   seek(time: number): void;
   backToLive(): void;
   setSpeed(speed: Speed): void;
+  /**
+   * Call with true at each keystroke in a half-typed command, and with false when it is entered or abandoned. During playback a
+   * keystroke cancels the remaining example puts, and stops the automatic speed for up to 10 real seconds.
+   */
+  setTyping(isTyping: boolean): void;
   /** Sets the title and annotations, without affecting the simulation. */
   setAnnotations(annotations: RunAnnotations): void;
 

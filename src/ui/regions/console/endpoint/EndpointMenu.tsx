@@ -46,7 +46,7 @@ export function EndpointMenu({ summaries, client, member, onChoose }: EndpointMe
         ...summaries.map((status, index) => ({
           id: status.name,
           icon: <RoleGlyph summary={status} />,
-          text: memberTitle(messages, status),
+          text: memberTitle(messages, status) + (status.side === undefined ? '' : ` · ${messages.console.side(status.side)}`),
           chosen: index + 1 === member,
           choose: () => onChoose(index + 1),
           ...(index === 0 && !isPhone && { heading: messages.console.endpoints }),

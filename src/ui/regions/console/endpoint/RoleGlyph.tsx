@@ -15,6 +15,8 @@ export interface MemberSummary {
   readonly leaderMark: LeaderMarkStyle;
   /** Undefined in the operator view, where roles are found out with `endpoint status`. */
   readonly state: MemberState | undefined;
+  /** The letter of its group. Undefined without a partition, and in the operator view. */
+  readonly side?: string | undefined;
 }
 
 export function RoleGlyph({ summary }: { readonly summary: MemberSummary }) {

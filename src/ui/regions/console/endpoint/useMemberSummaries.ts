@@ -5,6 +5,7 @@ import { type CompletionData, EMPTY_COMPLETION_DATA } from '../../../../console/
 import { leaderMarkOf, memberState } from '../../../../view/index.ts';
 import { useFrame } from '../../../core/hooks.ts';
 import { useIsOperatorView } from '../../../core/operatorView.ts';
+import { sideOf } from '../../../core/run/partitionSides.ts';
 import type { MemberSummary } from './RoleGlyph.tsx';
 
 export function useMemberSummaries(): readonly MemberSummary[] {
@@ -18,6 +19,7 @@ export function useMemberSummaries(): readonly MemberSummary[] {
         term: member.term,
         leaderMark: leaderMarkOf(frame, member),
         state: isOperatorView ? undefined : memberState(member),
+        side: isOperatorView ? undefined : sideOf(frame, member.ordinal)?.label,
       })),
     deepEqual,
   );

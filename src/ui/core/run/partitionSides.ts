@@ -1,0 +1,42 @@
+/** The two sides of a partition: which members the Partition button cuts off, and which member a console connects to on each. */
+import { type Frame, type Island, isPresent, topLeader } from '../../../view/index.ts';
+
+/** The leader and its next neighbours on the ring: fewer than half of the members, and no more than the others can spare. */
+export function minorityOf(frame: Frame): readonly number[] {
+  const present = frame.members.filter(isPresent);
+  const first = Math.max(
+    0,
+    present.findIndex(({ ordinal }) => ordinal === topLeader(frame)?.ordinal),
+  );
+  const ring = [...present.slice(first), ...present.slice(0, first)];
+  const keepsQuorum = (size: number) =>
+    ring.slice(size).filter(({ isVoter, health }) => isVoter && health === 'up').length >= frame.quorum;
+  let size = 1;
+  while (2 * (size + 1) < ring.length && keepsQuorum(size + 1)) size++;
+  return ring.slice(0, size).map(({ ordinal }) => ordinal);
+}
+
+/** The group of a running member. Undefined unless the cluster is partitioned. */
+export function sideOf({ islands }: Frame, member: number): Island | undefined {
+  return islands.length < 2 ? undefined : islands.find(({ members }) => members.includes(member));
+}
+
+/** A group without a quorum, preferably a leader's, and another one, preferably with a quorum. Undefined: there is no partition. */
+export function opposingSides({ islands }: Frame): readonly [Island, Island] | undefined {
+  const minorities = islands.filter(({ hasQuorum }) => !hasQuorum);
+  const first = minorities.find(({ leader }) => leader !== 0) ?? minorities[0];
+  const others = islands.filter((island) => island !== first);
+  const second = others.find(({ hasQuorum }) => hasQuorum) ?? others[0];
+  return first && second && [first, second];
+}
+
+/** The group's leader, or else its first member. */
+export function endpointOn({ leader, members }: Island): number {
+  return leader !== 0 ? leader : (members[0] ?? 1);
+}
+
+/** Whether the member's side has a quorum but has yet to give it a leader. A write that it forwards to the old one is lost. */
+export function awaitsElection(frame: Frame, member: number): boolean {
+  const side = sideOf(frame, member);
+  return side?.hasQuorum === true && !side.members.includes(frame.members[member - 1]?.leader ?? 0);
+}

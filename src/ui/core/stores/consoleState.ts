@@ -1,0 +1,66 @@
+/** The state and actions of the console store. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { MultilineShell, SessionState } from '../../../console/index.ts';
+import type { Pane } from './consolePanes.ts';
+
+/** One session. Persisted as it is. */
+export interface ConsoleTab {
+  /** The client number that identifies the session in the trace. */
+  readonly client: number;
+  /** Ordinal of the member that it connects to. */
+  readonly member: number;
+  readonly session: SessionState;
+  /** The lines typed so far of a multi-line command, with their newlines; '' if there are none. */
+  readonly begun: string;
+  /** Endpoint changes by line number, so that old prompts keep their member's name. */
+  readonly asked: readonly { readonly fromLine: number; readonly member: number }[];
+  /** Number of the first line that the user has not seen. */
+  readonly seen: number;
+  /** The session's shell holds files or functions, which are not persisted. Missing in records of release 7237d82 and earlier. */
+  readonly hasShellData?: boolean;
+}
+
+export interface Consoles {
+  readonly tabs: readonly ConsoleTab[];
+  /** Client number of the session that takes input. Its pane always shows it. */
+  readonly active: number;
+  /** One pane, or two from left to right. */
+  readonly panes: readonly Pane[];
+  /** Whether the console is expanded. */
+  readonly open: boolean;
+  /** The clients that `openSides` has connected: to the side without a quorum, and to the other. Empty before that. */
+  readonly sides: readonly number[];
+  /** The session whose entered write waits for its side to elect a leader. */
+  readonly postponed: { readonly client: number } | undefined;
+  shell(client: number): MultilineShell | undefined;
+  /** Adds and activates a session with the same endpoint and in the same pane as the active one. */
+  add(): void;
+  /** Closes a session and ends its command. The last session cannot be closed. */
+  close(client: number): void;
+  activate(client: number): void;
+  setMember(client: number, member: number): void;
+  /**
+   * Activates an idle session, preferably a visible one, or adds one. It stays in the background if both panes show blocked sessions.
+   * With `member`, it is connected to that member and always shown.
+   *
+   * @returns its client number
+   */
+  activateIdle(member?: number): number;
+  /** Expands the console and activates the other pane, which is opened first if there is only one. */
+  activateOtherPane(): void;
+  /** Expands the console with an idle session on each side of the partition, and activates the one without a quorum. */
+  openSides(): void;
+  /** Closes the right pane. Its sessions keep running, as tabs of the left one. */
+  unsplit(): void;
+  setOpen(open: boolean): void;
+  /** Runs lines as if typed, one after the other. */
+  submit(client: number, text: string): void;
+}
+
+/** The serializable part of the console state. */
+export interface Sessions extends Pick<Consoles, 'tabs' | 'active' | 'open'> {
+  /** Missing in files, links, and records of release 7237d82 and earlier. */
+  readonly panes?: readonly Pane[] | undefined;
+}
+
+export type ConsoleStore = StoreApi<Consoles>;

@@ -1,0 +1,53 @@
+// The partition scene as a teacher plays it: three clicks and two commands, on a projector and on a phone.
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
+import {
+  advanceBy,
+  advanceUntil,
+  advanceUntilAnswered,
+  allAgree,
+  inPage,
+  leaderOf,
+  memberState,
+  openPage,
+  prompt,
+  SECOND,
+} from './helpers.ts';
+import { actionButton } from './navigation.ts';
+
+for (const [name, viewport, presentation] of [
+  ['projector', { width: 1280, height: 720 }, true],
+  ['phone', { width: 390, height: 844 }, false],
+] as const)
+  test(`three clicks and two commands on a ${name}`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await openPage(page, { presentation });
+    await advanceUntilAnswered(page);
+    const { leader } = await leaderOf(page);
+    const consoles = page.locator('[data-region="prompt"]');
+
+    await actionButton(page, 'split').click();
+    await advanceBy(page, 1_000);
+    await page.getByRole('button', { name: /Console on each side|Both sides/ }).click();
+    await expect(page.getByRole('textbox', { name: `etcdctl, n${leader}` })).toBeFocused();
+    await expect(consoles.getByRole('tab', { name: /side [AB]/ })).toHaveCount(2);
+
+    await page.keyboard.type('put color blue\nput color yellow\n');
+    await expect(consoles.getByText('Runs once this side has a leader')).toBeInViewport();
+    await advanceUntil(page, (run) => run.frame().calls.some((call) => call.id > 4 && call.state !== 'open'), {
+      within: 4 * SECOND,
+    });
+    await expect(consoles.getByText('OK', { exact: true })).toBeInViewport();
+    await expect(prompt(page)).toBeFocused();
+    expect(await inPage(page, (run) => run.frame().calls.filter(({ state }) => state === 'open').length)).toBe(1);
+
+    if (presentation) {
+      await advanceUntilAnswered(page, 6 * SECOND);
+      await expect(consoles.locator('[data-kind="echo"]').first()).toBeInViewport({ ratio: 0.9 });
+      await expect(consoles.getByRole('button', { name: /Go code|Inspect/ })).toHaveCount(0);
+    }
+
+    await page.getByRole('button', { name: /^Heal/ }).click();
+    await advanceUntil(page, allAgree, { within: 5 * SECOND });
+    for (const member of [1, 2, 3, 4, 5]) await expect(memberState(page, member)).toHaveAttribute('data-value', 'yellow');
+  });

@@ -1,0 +1,98 @@
+/** The partition scene at the automatic speed, on the real engine, with injected real time. */
+import { expect, test } from 'vitest';
+import { freshScenario, MILLISECOND, SECOND } from '../../../../src/sim/index.ts';
+import { bothWays } from '../../../../src/ui/core/run/linkLists.ts';
+import { minorityOf } from '../../../../src/ui/core/run/partitionSides.ts';
+import { createConsoles } from '../../../../src/ui/core/stores/consoles.ts';
+import { topLeader } from '../../../../src/view/index.ts';
+import { openInlineRun } from '../../inlineRun.ts';
+
+const FRAME_MS = 100;
+
+function partitioned(members: number, seed: number, at = 4 * SECOND) {
+  const run = openInlineRun(freshScenario(members, seed), [], at);
+  const leader = topLeader(run.frame())?.ordinal ?? 0;
+  const minority = minorityOf(run.frame());
+  const others = run.frame().members.filter(({ ordinal }) => !minority.includes(ordinal));
+  run.play();
+  run.act({ type: 'cut', cause: 'hand', links: bothWays(minority.flatMap((a) => others.map((b) => [a, b.ordinal] as const))) });
+  let now = 0;
+  /** Plays for this many real seconds. */
+  const play = (seconds: number) => {
+    for (const end = now + seconds * 1000; now < end; now += FRAME_MS) run.animate(now);
+  };
+  const ignore = () => '';
+  const options = {
+    followKey: ignore,
+    wake: ignore,
+    runInNewBranch: ignore,
+    save: ignore,
+    helpText: ignore,
+    shellResetText: ignore,
+  };
+  const store = createConsoles(run, { ...options, canSplit: () => true, firstClient: 1 });
+  const active = () => store.getState().tabs.find(({ client }) => client === store.getState().active);
+  const enter = (line: string) => store.getState().shell(store.getState().active)?.enter(line);
+  return { run, leader, play, store, active, enter };
+}
+
+test('a cut-off leader lasts 8 real seconds, wherever between two quorum checks it is cut off', () => {
+  for (let offset = 0; offset < 1000; offset += 90) {
+    const { run, leader, play } = partitioned(3, 1, 4 * SECOND + offset * MILLISECOND);
+    play(8);
+    expect(run.frame().members[leader - 1]?.role).toBe('leader');
+    play(25);
+    expect(run.frame().members[leader - 1]?.role).not.toBe('leader');
+  }
+});
+
+test('the clock waits for 10 seconds after each keystroke, until Enter, and not at a fixed speed', () => {
+  const { run, play } = partitioned(3, 1);
+  const moves = (seconds: number) => {
+    const before = run.live();
+    play(seconds);
+    return [run.live() > before, run.state().isWaitingForTyping];
+  };
+  play(1);
+  for (let key = 0; key < 2; key++) {
+    run.setTyping(true);
+    expect(moves(9.8)).toEqual([false, true]);
+  }
+  expect(moves(0.4)).toEqual([true, false]);
+  run.setTyping(true);
+  run.setTyping(false);
+  expect(moves(0.2)).toEqual([true, false]);
+  run.setSpeed(1);
+  run.setTyping(true);
+  expect(moves(0.2)).toEqual([true, false]);
+});
+
+test.each([3, 4, 5, 7])('with %i members, the second write commits while the first still waits', async (members) => {
+  const { run, leader, play, store, active, enter } = partitioned(members, members);
+  store.getState().openSides();
+  expect(active()?.member).toBe(leader);
+  await enter('put color blue');
+  expect(active()?.member).not.toBe(leader);
+  await enter('put color yellow');
+  expect(active()?.session).toMatchObject({ input: 'put color yellow', running: undefined });
+  const output = () => active()?.session.lines.flatMap((line) => (line.kind === 'stdout' ? [line.text] : []));
+  for (let second = 0; second < 40 && output()?.length === 0; second++) play(1);
+  expect([output(), active()?.session.input]).toEqual([['OK'], '']);
+  expect(run.frame().calls.find(({ member }) => member === leader)?.state).toBe('open');
+});
+
+test('editing a postponed write cancels it, and a second Enter sends it', async () => {
+  const { run, play, store, active, enter } = partitioned(3, 1);
+  store.getState().openSides();
+  store.getState().activateOtherPane();
+  await enter('put a 1');
+  await enter('put a 1');
+  expect(active()?.session.running?.line).toBe('put a 1');
+  const shell = store.getState().shell(store.getState().active);
+  shell?.interrupt();
+  await enter('put a 2');
+  shell?.edit('put a 23');
+  play(30);
+  expect(run.journal().filter(({ action }) => action.type === 'call')).toHaveLength(1);
+  expect(active()?.session.input).toBe('put a 23');
+});
