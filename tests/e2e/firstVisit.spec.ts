@@ -63,7 +63,7 @@ test('a first visit has at most 25 controls; others appear once used, stay, and 
   await page.evaluate(() => document.fonts.ready);
   const before = await boxes();
   expect(before).toHaveLength(5);
-  for (const action of ['split', 'split', 'put', 'stop', 'heal', 'start']) {
+  for (const action of ['split', 'put', 'stop', 'heal', 'start']) {
     await page.locator(`[data-cluster-action="${action}"]`).click();
     await advanceBy(page, 2_500_000);
     expect(await boxes(), `after ${action}`).toEqual(before);

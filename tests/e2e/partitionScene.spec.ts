@@ -30,7 +30,7 @@ for (const [name, viewport, presentation] of [
     await advanceBy(page, 1_000);
     await page.getByRole('button', { name: /Console on each side|Both sides/ }).click();
     await expect(page.getByRole('textbox', { name: `etcdctl, n${leader}` })).toBeFocused();
-    await expect(consoles.getByRole('tab', { name: /side [AB]/ })).toHaveCount(2);
+    await expect(consoles.getByRole('tab', { name: /[AB]/ })).toHaveCount(2);
 
     await page.keyboard.type('put color blue\nput color yellow\n');
     await expect(consoles.getByText('Runs once this side has a leader')).toBeInViewport();
@@ -47,7 +47,7 @@ for (const [name, viewport, presentation] of [
       await expect(consoles.getByRole('button', { name: /Go code|Inspect/ })).toHaveCount(0);
     }
 
-    await page.getByRole('button', { name: /^Heal/ }).click();
+    await (presentation ? actionButton(page, 'heal') : consoles.getByRole('button', { name: 'Heal' })).click();
     await advanceUntil(page, allAgree, { within: 5 * SECOND });
     for (const member of [1, 2, 3, 4, 5]) await expect(memberState(page, member)).toHaveAttribute('data-value', 'yellow');
   });

@@ -96,11 +96,9 @@ export const chrome = {
   noLeader: 'There is no leader',
   modes: {
     cut: 'Click a link to cut it. Esc cancels.',
-    split: 'Drag a line across the cluster, or press Partition again. Esc cancels.',
   },
   modesByTouch: {
     cut: 'Tap a link to cut it, or tap Cut again to cancel.',
-    split: 'Drag a line across the cluster, or tap Partition again. Tap the background to cancel.',
   },
   waiting: 'Runs on play:',
   waitFor: (first: string, more: number) => (more === 0 ? first : `${first} and ${more} more`),

@@ -169,7 +169,6 @@ export const stage = {
   noValue: 'not set',
 
   cutHint: 'click to cut',
-  partitionHint: 'drag to partition',
   past: 'Viewing history. An action here starts a new branch.',
 
   flight: {

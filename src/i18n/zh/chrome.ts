@@ -88,10 +88,9 @@ export const chrome: typeof english = {
   partitionTitle: '把 Leader 分到少数派一侧。也可以在集群图上拖出分区线，自己划分。',
   putTitle: '在终端执行 put，写入节点下方显示的 key',
   noLeader: '当前没有 Leader',
-  modes: { cut: '点击要切断的链路，按 Esc 取消。', split: '在集群图上拖出分区线，或再按一次“网络分区”。按 Esc 取消。' },
+  modes: { cut: '点击要切断的链路，按 Esc 取消。' },
   modesByTouch: {
     cut: '点击要切断的链路，再点“切断”可取消。',
-    split: '在集群图上拖出分区线，或再点一次“网络分区”。点空白处取消。',
   },
   waiting: '播放时执行：',
   waitFor: (first, more) => (more === 0 ? first : `${first}，还有 ${more} 项`),

@@ -147,7 +147,6 @@ export const stage: typeof english = {
   noValue: '不存在',
 
   cutHint: '点击切断',
-  partitionHint: '拖动制造分区',
   past: '正在回看历史，在此操作会新建分支。',
 
   flight: {

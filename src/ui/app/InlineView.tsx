@@ -14,7 +14,7 @@ import styles from './InlineView.module.css';
 export function InlineView({ view, cluster }: { readonly view: InlineViewId; readonly cluster: ReactNode }) {
   const { chrome, log, panels, workbench } = useMessages();
   const [isClusterChosen, setClusterChosen] = useState(false);
-  // The Cut a link and Partition tools act on the diagram.
+  // The Cut a link tool acts on the diagram.
   const showsCluster = useStageTool(({ mode }) => mode !== 'none') || isClusterChosen;
   const name = view === 'log' ? log.title : isPanel(view) ? panels.names[view] : workbench.tabs[view];
   return (

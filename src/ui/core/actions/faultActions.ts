@@ -182,7 +182,6 @@ function wallActions({ run, inject, showError }: Injector): WallActions {
     const open = links.filter(([from, to]) => !isCut(frame, from, to));
     inject([{ type: 'cut', cause: 'hand', links: open }], 'messages', {
       text: crossed.length === 1 ? undefined : ({ chrome }) => chrome.cutLinks(crossed.length),
-      hint: 'split',
     });
   }
 
@@ -195,7 +194,7 @@ function wallActions({ run, inject, showError }: Injector): WallActions {
       inject([newWall({ line: MIDDLE, links })], 'messages');
     },
     buildWall(plan) {
-      if (causesPartition(run().frame(), plan.links)) inject([newWall(plan)], 'messages', { hint: 'split' });
+      if (causesPartition(run().frame(), plan.links)) inject([newWall(plan)], 'messages');
       else cutAcross(plan.links);
     },
     removeWall(id) {

@@ -4,7 +4,7 @@ import type { Language } from '../../../i18n/index.ts';
 
 /** 'black': the dark theme with a black stage, for projectors in dark rooms. */
 export type ThemeChoice = 'light' | 'dark' | 'black' | 'system';
-/** The hints shown on first use. 'type' is no longer shown, but stored settings may contain it. */
+/** The hints shown on first use. Only 'cut' is still shown, but stored settings may contain the others. */
 export type FirstRunHintId = 'cut' | 'split' | 'type';
 
 /** The dock's tabs other than the console. Each needs a row in `regions/dock/dockTable.ts` and a label in the translations. */

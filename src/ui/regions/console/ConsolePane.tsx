@@ -116,6 +116,7 @@ export function ConsolePane({ isAlwaysOpen = false }: { readonly isAlwaysOpen?: 
                   open={open}
                   isSplit={isSplit}
                   onOpenSides={offersSides ? () => changePanes(consoles.openSides) : undefined}
+                  hasSides={atLive && hasSides}
                   onToggleSplit={isSplit ? () => changePanes(consoles.unsplit) : switchPane}
                   onToggleOpen={isAlwaysOpen ? undefined : open ? collapse : () => consoles.setOpen(true)}
                 />

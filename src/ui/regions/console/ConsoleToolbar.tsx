@@ -10,14 +10,16 @@ interface ConsoleToolbarProps {
   readonly isSplit: boolean;
   /** Undefined: there is no partition, or each side has its console. */
   readonly onOpenSides: (() => void) | undefined;
+  /** Each side of a partition has its console. */
+  readonly hasSides: boolean;
   readonly onToggleSplit: () => void;
   /** Undefined: the console cannot be collapsed. */
   readonly onToggleOpen: (() => void) | undefined;
 }
 
-export function ConsoleToolbar({ open, isSplit, onOpenSides, onToggleSplit, onToggleOpen }: ConsoleToolbarProps) {
-  const messages = useMessages().console;
-  const { overlay } = useApp();
+export function ConsoleToolbar({ open, isSplit, onOpenSides, hasSides, onToggleSplit, onToggleOpen }: ConsoleToolbarProps) {
+  const { console: messages, chrome } = useMessages();
+  const { actions, overlay } = useApp();
   const phone = useMedia(PHONE);
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
   const sides = onOpenSides && (
@@ -29,6 +31,19 @@ export function ConsoleToolbar({ open, isSplit, onOpenSides, onToggleSplit, onTo
     return (
       <>
         {sides}
+        {/* The open console covers the action bar. */}
+        {hasSides && (
+          <button
+            type="button"
+            className={styles.sides}
+            onClick={() => {
+              actions.healAll();
+              onToggleOpen?.();
+            }}
+          >
+            {chrome.healShort}
+          </button>
+        )}
         <button type="button" className={styles.done} onClick={onToggleOpen}>
           {messages.done}
         </button>

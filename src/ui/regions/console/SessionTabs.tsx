@@ -54,7 +54,9 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
             >
               {summary !== undefined && <RoleGlyph summary={summary} />}
               <span className={styles.tabName}>{name}</span>
-              {summary?.side !== undefined && <span className={styles.side}>{messages.side(summary.side)}</span>}
+              {summary?.side !== undefined && (
+                <span className={styles.side}>{phone ? summary.side : messages.side(summary.side)}</span>
+              )}
               {!phone && !isPresenting && <span className={styles.client}>{panels.watches.tab(tab.client)}</span>}
               <ClientFaults client={tab.client} />
               {atLive && tab.session.nextLine > tab.seen && (

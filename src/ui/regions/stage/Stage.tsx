@@ -1,16 +1,16 @@
 /** The cluster diagram at the playhead: composes members, links, in-flight messages, walls and islands. See README.md. */
-import { memo, type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { memo, type ReactNode, useEffect, useRef } from 'react';
 import { cutState, type Frame, followedKey as followedKeyOf } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState, useRun, useRunState, useScreenReaderFrame, useSelection, useStageTool } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';
-import { hintOnLine, hintOnLink } from './geometry/hintPositions.ts';
+import { hintOnLink } from './geometry/hintPositions.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box, Segment } from './geometry/primitives.ts';
 import { useBox, useLayout } from './geometry/useLayout.ts';
-import { defaultWall, placeWall, wallSegment } from './geometry/wallPosition.ts';
+import { placeWall } from './geometry/wallPosition.ts';
 import { LinkLayer } from './links/LinkLayer.tsx';
 import { pendingLinkAction } from './links/linkView.ts';
 import { MemberBadges } from './members/Badges.tsx';
@@ -43,7 +43,7 @@ export function Stage() {
  * that ten updates a second do not re-render the whole stage.
  */
 function Cluster({ box }: { readonly box: Box }) {
-  const { actions, stageTool } = useApp();
+  const { actions } = useApp();
   const messages = useMessages().stage;
   const atLive = useRunState((state) => state.atLive);
   const isReady = useRunState((state) => state.phase !== 'starting');
@@ -55,13 +55,12 @@ function Cluster({ box }: { readonly box: Box }) {
   const menus = useMenus(layout);
   const wall = useWallDrag(layout, partitions.walls);
   const tip = useFlightTooltip(layout);
-  const suggested = useSuggestedWall(layout, wall.draft !== undefined);
-  const draft = wall.draft ?? suggested;
+  const { draft } = wall;
   const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
   const highlighted = tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: a click on the background closes menus, as Esc does
-    // biome-ignore lint/a11y/noStaticElementInteractions: a drag draws a wall; the Split button and the arrow keys do the same
+    // biome-ignore lint/a11y/noStaticElementInteractions: a drag draws a wall; the Partition button and the arrow keys do the same
     <div
       className={styles.cluster}
       data-mode={mode}
@@ -86,8 +85,6 @@ function Cluster({ box }: { readonly box: Box }) {
       onClick={(event) => {
         if (event.target instanceof Element && event.target.closest('[role=button],button,[role=menu],[role=toolbar]') === null) {
           menus.close(false);
-          // Cut mode stays active, because the user may just have missed a link.
-          if (mode === 'split') stageTool.getState().leave();
         }
       }}
     >
@@ -110,7 +107,7 @@ function Cluster({ box }: { readonly box: Box }) {
           walls={partitions.walls}
           captions={partitions.captions}
         >
-          {draft !== undefined && <DraftWall segment={draft} state={wall.draft === undefined ? 'suggested' : 'drawn'} />}
+          {draft !== undefined && <DraftWall segment={draft} state="drawn" />}
           <PendingWalls layout={layout} />
           <Walls walls={partitions.walls} onRemove={actions.removeWall} onKey={wall.press} onBlur={wall.leave} />
           <MemberLayer
@@ -142,7 +139,7 @@ function Cluster({ box }: { readonly box: Box }) {
       {showsTooltip && wall.draft === undefined && (
         <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} layout={layout} />}</WithFrame>
       )}
-      <StageHint layout={layout} menus={menus} drawn={wall.draft} suggested={suggested} isHidden={showsTooltip} />
+      <StageHint layout={layout} menus={menus} drawn={wall.draft} isHidden={showsTooltip} />
       {isReady && <StageMenus layout={layout} menus={menus} followedKey={followedKey} />}
       <A11yDescription past={!atLive} followedKey={shownKey} />
     </div>
@@ -182,25 +179,6 @@ function useFollowedKey(): { readonly followedKey: string; readonly shownKey: st
   return { followedKey: key, shownKey: putKey === undefined && hasPresetLogs ? '' : key };
 }
 
-/** The wall that the Split button would build. Also registers the callback that plans it, since only the stage has the layout. */
-function useSuggestedWall(layout: StageLayout, isDrawing: boolean): Segment | undefined {
-  const { stageTool } = useApp();
-  const run = useRun();
-  const mode = useStageTool((state) => state.mode);
-  useEffect(() => {
-    stageTool.getState().setSuggestWall(() => {
-      const suggestion = defaultWall(run.frame(), layout);
-      return suggestion === undefined ? undefined : { line: suggestion.line, links: suggestion.links };
-    });
-    return () => stageTool.getState().setSuggestWall(undefined);
-  }, [stageTool, run, layout]);
-  const frame = useFrame((current) => (mode === 'split' && !isDrawing ? current : undefined));
-  return useMemo(() => {
-    const suggestion = frame === undefined ? undefined : defaultWall(frame, layout);
-    return suggestion === undefined ? undefined : wallSegment(suggestion.line, layout.box);
-  }, [frame, layout]);
-}
-
 /** Walls built while playback is paused, which take effect on play. */
 function PendingWalls({ layout }: { readonly layout: StageLayout }) {
   const waiting = useRunState((state) => state.waiting);
@@ -215,13 +193,12 @@ interface StageHintProps {
   readonly layout: StageLayout;
   readonly menus: Menus;
   readonly drawn: Segment | undefined;
-  readonly suggested: Segment | undefined;
   /** A message's tooltip is open. The hint would cover it, and a click on a message selects it instead of cutting its link. */
   readonly isHidden: boolean;
 }
 
-/** On first visits, a hint that explains how to cut the hovered link or draw a wall. */
-function StageHint({ layout, menus, drawn, suggested, isHidden }: StageHintProps) {
+/** On first visits, a hint that explains how to cut the hovered link. */
+function StageHint({ layout, menus, drawn, isHidden }: StageHintProps) {
   const atLive = useRunState((state) => state.atLive);
   const hovered = useSelection((state) => state.hovered);
   const hoveredLink = hovered?.type === 'link' && drawn === undefined && menus.link === undefined ? hovered : undefined;
@@ -231,15 +208,7 @@ function StageHint({ layout, menus, drawn, suggested, isHidden }: StageHintProps
     ({ waiting }) => hoveredLink !== undefined && pendingLinkAction(waiting, hoveredLink.a, hoveredLink.b) === 'cut',
   );
   const wouldCut = isOpen && !isCutPending;
-  const hintId = useFirstRunHint(
-    !atLive || isHidden ? undefined : suggested !== undefined ? 'split' : wouldCut ? 'cut' : undefined,
-  );
-  const line = drawn ?? suggested;
-  const at =
-    hintId === 'cut' && hoveredLink !== undefined
-      ? hintOnLink(layout, hoveredLink.a, hoveredLink.b)
-      : line === undefined
-        ? { x: 0, y: 0 }
-        : hintOnLine(line, layout);
+  const hintId = useFirstRunHint(atLive && !isHidden && wouldCut ? 'cut' : undefined);
+  const at = hoveredLink === undefined ? { x: 0, y: 0 } : hintOnLink(layout, hoveredLink.a, hoveredLink.b);
   return <FirstRunHint hintId={hintId} at={at} />;
 }

@@ -157,7 +157,7 @@ interface DefaultWall {
 }
 
 /**
- * The wall that the Split button builds. It puts the leader of the highest term into the largest possible minority (with one
+ * A wall that puts the leader of the highest term into the largest possible minority (with one
  * neighbour in a cluster of five), choosing the neighbours that give the widest margin. Without a leader, all groups of neighbours
  * are candidates. Undefined for a single member, and on a stage with no room for a wall.
  */

@@ -17,7 +17,7 @@ interface LinkLayerProps {
   readonly className: string | undefined;
   readonly layout: StageLayout;
   readonly menus: Menus;
-  /** The wall that is being drawn or suggested. */
+  /** The wall that is being drawn. */
   readonly draft: Segment | undefined;
   /** The user is drawing it. */
   readonly isDrawing: boolean;

@@ -1,4 +1,4 @@
-/** First-run hints for cutting a link and drawing a wall. Each is retired once the user has done it, or after the third visit. */
+/** The first-run hint for cutting a link. It is retired once the user has done it, or after the third visit. */
 import { AnimatePresence, m } from 'framer-motion';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useMedia, usePageState, useSettings } from '../../../core/hooks.ts';
@@ -8,9 +8,9 @@ import styles from './FirstRunHint.module.css';
 
 const MAX_VISITS = 3;
 
-type StageHint = Exclude<FirstRunHintId, 'type'>;
+type StageHint = Extract<FirstRunHintId, 'cut'>;
 
-/** The hint to show for the hovered element or the active tool. Undefined once it is retired, below the welcome banner, and on touch screens. */
+/** The hint to show for the hovered element. Undefined once it is retired, below the welcome banner, and on touch screens. */
 export function useFirstRunHint(at: StageHint | undefined): StageHint | undefined {
   const isPointer = useMedia('(hover: hover)');
   const isNew = useSettings(
@@ -24,7 +24,6 @@ export function useFirstRunHint(at: StageHint | undefined): StageHint | undefine
 export function FirstRunHint({ hintId, at }: { readonly hintId: StageHint | undefined; readonly at: Point }) {
   const messages = useMessages().stage;
   const { tokens } = useApp();
-  const text = { cut: messages.cutHint, split: messages.partitionHint };
   return (
     <AnimatePresence>
       {hintId !== undefined && (
@@ -39,7 +38,7 @@ export function FirstRunHint({ hintId, at }: { readonly hintId: StageHint | unde
           exit={{ opacity: 0 }}
           transition={{ duration: tokens.px('--dur-hint') / 1000 }}
         >
-          <span>{text[hintId]}</span>
+          <span>{messages.cutHint}</span>
         </m.div>
       )}
     </AnimatePresence>

@@ -1,6 +1,6 @@
 /** Pointer and keyboard gestures for walls: drag across the stage to draw one; drag its label or use the arrow keys to move it. */
 import { type PointerEvent, useEffect, useRef, useState } from 'react';
-import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useApp } from '../../../core/appContext.tsx';
 import type { StageLayout } from '../geometry/layout.ts';
 import { extendToBox, type Point, type Segment } from '../geometry/primitives.ts';
 import { crossedLinks, wallLine } from '../geometry/wallPosition.ts';
@@ -8,7 +8,7 @@ import type { WallView } from './Walls.tsx';
 
 /** A pointer that moves less than this is a click, px. */
 const DRAG_THRESHOLD = 7;
-/** A shorter wall is ignored as accidental unless the Split tool is active, px. */
+/** A shorter wall is ignored as accidental, px. */
 const MIN_WALL_LENGTH = 40;
 /** Distance that an arrow key moves a wall, px. */
 const KEY_STEP = 24;
@@ -44,7 +44,6 @@ interface Drag {
 /** A drag may begin on a link, never on a member or a button. */
 export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): WallDrag {
   const { actions, stageTool } = useApp();
-  const { nothingCut } = useMessages().chrome;
   const [draft, setDraft] = useState<Segment | undefined>(undefined);
   const drag = useRef<Drag | undefined>(undefined);
   const dragged = useRef(false);
@@ -110,10 +109,7 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
       const line = lineTo(at(event), activeDrag);
       if (activeDrag.wall !== undefined) return moveTo(activeDrag.wall.id, line);
       const plan = planOf(line);
-      const isSplitMode = stageTool.getState().mode === 'split';
-      if (plan.links.length === 0) {
-        if (isSplitMode) actions.refuse(nothingCut);
-      } else if (isSplitMode || Math.hypot(line.to.x - line.from.x, line.to.y - line.from.y) >= MIN_WALL_LENGTH) {
+      if (plan.links.length > 0 && Math.hypot(line.to.x - line.from.x, line.to.y - line.from.y) >= MIN_WALL_LENGTH) {
         actions.buildWall(plan);
         stageTool.getState().leave();
       }
