@@ -5,7 +5,7 @@ import catalogJson from './compiled/heads.json';
 import { PATHS, type PathId } from './course.ts';
 import type { Catalog, Drill, LabRun, Lesson, LessonSummary } from './types.ts';
 
-export { forbiddenKind } from './challenges/actionKinds.ts';
+export { forbiddenKind, kindOf } from './challenges/actionKinds.ts';
 export { challengeOf, runWithChallenge } from './challenges/challenge.ts';
 export { Judge } from './challenges/judge.ts';
 export { judgeChallenge } from './challenges/judgeChallenge.ts';

@@ -62,3 +62,18 @@ test('the notes window controls the presentation, which shows no controls', asyn
   await expect(menuButton(page, 'view')).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('data-mode', 'desktop');
 });
+
+test('PageDown alone goes through a lesson, past its question and on to the next lesson', async ({ page }) => {
+  await openUnseeded(page, './?lesson=L01');
+  const lesson = page.locator('[data-lesson][data-step]');
+  await expect(lesson).toHaveAttribute('data-lesson', 'L01');
+  await openClassSetup(page);
+  const opening = page.waitForEvent('popup');
+  await page.getByRole('button', { name: 'Open speaker notes' }).click();
+  await (await opening).close();
+  const advance = async () => {
+    await page.keyboard.press('PageDown');
+    return lesson.getAttribute('data-lesson');
+  };
+  await expect.poll(advance, { intervals: [100] }).not.toBe('L01');
+});

@@ -91,11 +91,13 @@ test(
     // The challenge, on a cluster of its own.
     await page.getByRole('button', { name: 'Try it' }).click();
     await expect(page.getByRole('region', { name: 'Lesson 4: The leader crashes' })).toHaveAttribute('data-where', 'challenge');
-    // An action that is not allowed is refused, and the attempt goes on.
+    // An action that is not allowed is not offered.
     await expect(page.locator('[data-challenge="open"]')).toBeVisible();
-    await actionButton(page, 'stopLeader').click();
-    await expect(page.getByText('This challenge does not allow crashes.').first()).toBeVisible();
+    await expect(actionButton(page, 'put')).toBeVisible();
+    await expect(actionButton(page, 'stopLeader')).toHaveCount(0);
     await page.locator('[data-stage-member="3"]').click();
+    await expect(page.getByRole('menuitem', { name: /Transfer leadership here/ })).toBeVisible();
+    await expect(page.getByRole('menuitem', { name: /^Crash/ })).toHaveCount(0);
     await page.getByRole('menuitem', { name: /Transfer leadership here/ }).click();
     await advanceUntilShown(page, 'Challenge solved.');
     await expect(page.getByRole('button', { name: /^Next: / })).toBeVisible();
@@ -187,9 +189,8 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
     /^Incorrect\. A single copy would be lost with n1.* n1 and n2 are two of three/,
   );
   await expect(lesson.getByRole('img', { name: 'Step 3 of 7' })).toBeVisible();
-  // The line that points at a region is decorative.
   await next(page).click();
-  await expect(page.locator('[data-topic="log"]')).toHaveAttribute('aria-hidden', 'true');
+  await expect(page.locator('[data-region="log"]')).toHaveCSS('outline-style', 'solid');
   await test.step('a step opens the view that it speaks of, and going back closes it', async () => {
     await page.keyboard.press('ArrowRight');
     await skip(page);

@@ -137,13 +137,15 @@ test('in a random sequence of replacements, undo and reload, every run that was 
   await expect(recentRunList(page).getByRole('listitem'), failureContext).toHaveCount(model.length - 1);
 });
 
-test('Undo in the tutorial returns to the run from before the tutorial, and the exercise is kept too', async ({ page }) => {
+test('"Back to my run" in the tutorial returns to the run from before the tutorial, and the exercise is kept too', async ({
+  page,
+}) => {
   await openUnseeded(page);
   await enterCommand(page, 'own');
   await replacing(page, () => openTutorialRow(page, 10));
   await enterCommand(page, 'exercise');
   for (let i = 0; i < 3; i++) await replacing(page, () => nextTutorialRow(page));
-  await replacing(page, () => page.keyboard.press('Escape').then(() => page.locator('[data-action="undo"]').click()));
+  await replacing(page, () => backButton(page).click());
   expect(await commandNamesOf(page)).toEqual(['own']);
   await expect(page.locator('[data-region="tutorial"]')).toHaveCount(0);
   await openMyRuns(page);

@@ -53,10 +53,6 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
   await openTutorialRow(page, 47);
   const marked = page.locator('[data-panel="memberLog"] [aria-current]').filter({ hasText: 'starting local member' });
   await expect(marked).toBeInViewport();
-  const toast = page.locator('[data-tone="done"]');
-  const serverLog = await page.locator('section[data-panel="memberLog"]').boundingBox();
-  const toastTops = await toast.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
-  expect(Math.max(0, ...toastTops), 'the toast is off the server log').toBeLessThan(serverLog?.y ?? 0);
   await whenAutosaving(page);
   await page.reload();
   await expect(tutorial).toContainText('Tutorial 47/56');

@@ -1,6 +1,7 @@
 /** The desktop layout: the dock's tabs, and maximizing regions. */
 export const workbench = {
   dock: 'Dock',
+  quorumCard: 'Quorum',
   tabs: { console: 'Console', timeline: 'Timeline', sequence: 'Sequence diagram', events: 'Events', history: 'Client history' },
   /** Where the full names would leave no room for the prompt. */
   moreViews: 'More views',

@@ -1,4 +1,5 @@
 /** Renders each activity's parts of the page: a banner at the top, and a header and a step in the headline. */
+import { useLayoutEffect } from 'react';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { useActivity, usePageState, useRunState, useRuns } from '../core/hooks.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
@@ -19,6 +20,7 @@ const ChallengeBar = lazyComponent(
 );
 
 export function ActivityBanners() {
+  useSubjectOutline();
   const activity = useActivity((current) => current);
   const isInAssignment = useRuns((runs) => runs.isInAssignment);
   const opening = usePageState((page) => page.openingRow);
@@ -27,10 +29,22 @@ export function ActivityBanners() {
     <>
       {activity.type === 'grading' && <GradingBar submission={activity.submission} item={activity.item} />}
       {isInAssignment && <AssignmentBar />}
-      {row !== undefined && <TutorialBar number={row} isOpening={opening !== undefined} />}
+      {row !== undefined && <TutorialBar />}
       {task !== undefined && <SceneTaskBar id={task} />}
     </>
   );
+}
+
+/** Names the outlined region for `subject.css`. A member's corners take the place of the stage's outline. */
+function useSubjectOutline(): void {
+  const region = usePageState(({ subject }) => (subject?.region === 'stage' && subject.member ? undefined : subject?.region));
+  useLayoutEffect(() => {
+    if (region === undefined) return;
+    document.documentElement.dataset.subject = region;
+    return () => {
+      delete document.documentElement.dataset.subject;
+    };
+  }, [region]);
 }
 
 /** A challenge belongs to the run, so a file or a link can have one in any activity. */

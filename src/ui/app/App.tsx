@@ -28,6 +28,7 @@ import { useLoadedMessages } from '../core/lazy/useLoadedMessages.ts';
 import { useIsOperatorView } from '../core/operatorView.ts';
 import { type Slots, SlotsContext } from '../core/slots.ts';
 import { shownPanels } from '../core/stores/panels.ts';
+import { inlineViewOf } from '../core/stores/subject.ts';
 import { visibleDockView } from '../core/stores/workbench.ts';
 import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK } from '../core/theme/mediaQueries.ts';
@@ -201,16 +202,18 @@ function Phone() {
 
 function PhoneStageTab() {
   const starting = useStarting();
-  const view = usePageState((page) => page.inlineView);
+  const view = usePageState((page) => inlineViewOf(page.subject));
   return (
     <section className={styles.stage}>
       <Headline />
       <div className={styles.cluster} data-inline-view={view} inert={starting}>
         {view === undefined ? <Stage /> : <InlineView key={view} view={view} cluster={<Stage />} />}
       </div>
-      <div className={styles.prompt} data-sheet-slot>
-        <ConsolePane />
-      </div>
+      {view !== 'console' && (
+        <div className={styles.prompt} data-sheet-slot>
+          <ConsolePane />
+        </div>
+      )}
     </section>
   );
 }

@@ -1,22 +1,34 @@
-/** On a phone, the view that a caption opens, in place of the cluster diagram. Buttons switch between the two. */
-import { type ReactNode, useState } from 'react';
+/** On a phone, the subject of a step, a row or a caption, in place of the cluster diagram. Buttons switch between the two. */
+import { type ReactNode, useEffect, useState } from 'react';
 import { useMessages } from '../core/appContext.tsx';
 import { useStageTool } from '../core/hooks.ts';
-import type { InlineViewId } from '../core/stores/pageState.ts';
 import { isPanel } from '../core/stores/panels.ts';
+import type { SubjectRegion } from '../core/stores/subject.ts';
+import { ConsolePane } from '../regions/console/ConsolePane.tsx';
+import { useConsoles } from '../regions/console/useConsoles.ts';
 import { LazyView } from '../regions/dock/Dock.tsx';
 import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../regions/panels/LazyPanel.tsx';
 import tabs from '../regions/panels/PhoneTabs.module.css';
+import { QuorumStatus } from '../regions/quorum/QuorumStatus.tsx';
 import { TimelineBar } from '../regions/timeline/TimelineBar.tsx';
 import styles from './InlineView.module.css';
+
+type InlineViewId = Exclude<SubjectRegion, 'stage'>;
 
 export function InlineView({ view, cluster }: { readonly view: InlineViewId; readonly cluster: ReactNode }) {
   const { chrome, log, panels, workbench } = useMessages();
   const [isClusterChosen, setClusterChosen] = useState(false);
   // The Cut a link tool acts on the diagram.
   const showsCluster = useStageTool(({ mode }) => mode !== 'none') || isClusterChosen;
-  const name = view === 'log' ? log.title : isPanel(view) ? panels.names[view] : workbench.tabs[view];
+  const name =
+    view === 'log'
+      ? log.title
+      : view === 'needed'
+        ? workbench.quorumCard
+        : isPanel(view)
+          ? panels.names[view]
+          : workbench.tabs[view];
   return (
     <div className={`${tabs.inspect} ${styles.inline}`}>
       <fieldset className={tabs.choice} aria-label={panels.inspect}>
@@ -32,13 +44,24 @@ export function InlineView({ view, cluster }: { readonly view: InlineViewId; rea
           </button>
         ))}
       </fieldset>
-      <div className={styles.content}>{showsCluster ? cluster : contentOf(view)}</div>
+      <div className={styles.content} data-subject-view={showsCluster ? undefined : view}>
+        {showsCluster ? cluster : contentOf(view)}
+      </div>
     </div>
   );
 }
 
 function contentOf(view: InlineViewId): ReactNode {
   if (view === 'log') return <ReplicatedLog />;
+  if (view === 'needed') return <QuorumStatus />;
+  if (view === 'console') return <InlineConsole />;
   if (isPanel(view)) return <LazyPanel panel={view} />;
   return view === 'timeline' ? <TimelineBar form="tall" /> : <LazyView view={view} />;
+}
+
+/** Closes afterwards, or its sheet would cover the next step's text. */
+function InlineConsole() {
+  const { store } = useConsoles();
+  useEffect(() => () => store.getState().setOpen(false), [store]);
+  return <ConsolePane isAlwaysOpen />;
 }

@@ -4,6 +4,7 @@ import { createRoot, type Root } from 'react-dom/client';
 import '../components/styles/tokens.css';
 import '../components/styles/base.css';
 import '../components/styles/banner.css';
+import '../components/styles/subject.css';
 import { ENGLISH, loadMessages } from '../../i18n/index.ts';
 import type { Run } from '../../workers/index.ts';
 import { type AppServices, createAppServices } from '../core/appContext.tsx';

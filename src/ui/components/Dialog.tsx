@@ -7,11 +7,13 @@ interface DialogProps {
   readonly labelledBy: string;
   /** 'content': as wide as its content. */
   readonly size: 'text' | 'page' | 'content';
+  /** Stays usable at the top of the window, above the dialog. */
+  readonly banner?: ReactNode;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-export function Dialog({ labelledBy, size, onClose, children }: DialogProps) {
+export function Dialog({ labelledBy, size, banner, onClose, children }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (
@@ -21,12 +23,14 @@ export function Dialog({ labelledBy, size, onClose, children }: DialogProps) {
       ref={dialog}
       className={styles.dialog}
       data-size={size}
+      data-has-banner={Boolean(banner) || undefined}
       aria-labelledby={labelledBy}
       onClose={onClose}
       onClick={(event) => {
         if (event.target === event.currentTarget) onClose();
       }}
     >
+      {banner}
       <div className={styles.body}>{children}</div>
     </dialog>
   );

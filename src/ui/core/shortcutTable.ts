@@ -18,7 +18,7 @@ export interface KeyPress {
 }
 
 /** The shortcuts whose handler a component supplies, with `useShortcut`. */
-export type ComponentShortcut = 'backFromCause' | 'chooseAnswer' | 'notesNext' | 'notesBack' | 'notesReveal';
+export type ComponentShortcut = 'backFromCause' | 'chooseAnswer' | 'classNext' | 'classBack' | 'notesReveal';
 
 export interface Shortcut {
   /** Matches {@link KeyPress.key}. Omitted: a widget handles the keys itself, and the row is only listed in the help. */
@@ -51,6 +51,9 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: /^ $/, when: isSpaceFree, capture: hasPointerFocus, help: ['Space', 'play'], run: togglePlayback },
   { key: /^ArrowLeft$/, when: areArrowsFree, capture: hasPointerFocus, help: ['← →', 'step'], run: stepBack },
   { key: /^ArrowRight$/, when: areArrowsFree, capture: hasPointerFocus, help: ['Shift →', 'stepEvent'], run: stepForward },
+  // In both windows of a class, the keys that a presentation clicker sends work wherever the focus is.
+  { key: /^PageDown$/, when: isOutsideDialogs, capture: () => true, run: 'classNext' },
+  { key: /^PageUp$/, when: isOutsideDialogs, capture: () => true, run: 'classBack' },
   { key: /^Page(Up|Down)$/, help: ['PgUp PgDn', 'goToAnnotation'], run: goToAdjacentStep },
   { key: /^m$/, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
   { help: ['← ↑ ↓ →', 'moveWall'] },
@@ -77,14 +80,18 @@ export const SHORTCUTS: readonly Shortcut[] = [
 
   { key: /^\?$/, help: ['?', 'help'], run: (app) => app.overlay.getState().open('help') },
 
-  // The presenter notes, with the keys that presentation clickers send.
-  { key: /^(ArrowRight|PageDown)$/, run: 'notesNext' },
-  { key: /^(ArrowLeft|PageUp)$/, run: 'notesBack' },
+  // The presenter notes.
+  { key: /^ArrowRight$/, run: 'classNext' },
+  { key: /^ArrowLeft$/, run: 'classBack' },
   { key: /^Enter$/, when: (press) => !isIn(press, 'input, button'), run: 'notesReveal' },
 ];
 
 function isIn({ target }: KeyPress, selector: string): boolean {
   return target?.closest(selector) != null;
+}
+
+function isOutsideDialogs(press: KeyPress): boolean {
+  return !isIn(press, 'dialog');
 }
 
 function isTyping(press: KeyPress): boolean {

@@ -50,7 +50,11 @@ export function importRun(app: AppServices, name: string, read: Result<ReadRun, 
   return undefined;
 }
 
-/** Replaces the current run with a saved one, with Undo. @param ignored the unknown fields of its file */
+/**
+ * Replaces the current run with a saved one. A file or a link gets a toast with Undo; the page's own content does not.
+ *
+ * @param ignored the unknown fields of its file
+ */
 export function openSaved(
   app: AppServices,
   saved: SavedRun,
@@ -58,7 +62,9 @@ export function openSaved(
   ignored: readonly string[] = [],
 ): Run {
   const opened = startImportedRun(saved);
-  replaceRun(app, { ...opened, ...options, toast: (messages) => messages.persistence.opened(saved.title, ignored) });
+  const isContent = options.activity?.type === 'scene' || options.activity?.type === 'exercise';
+  const toast: Replacement['toast'] = (messages) => messages.persistence.opened(saved.title, ignored);
+  replaceRun(app, { ...opened, ...options, ...(isContent ? {} : { toast }) });
   void warnIfReplayDiffers(app, opened.run, saved.digests);
   return opened.run;
 }

@@ -44,3 +44,14 @@ export function activityAt(index: SequenceIndex, time: number, filter: SequenceF
   }
   return { from, to, isTruncated, isSilent };
 }
+
+/**
+ * Like {@link activityAt}, for a diagram that can show only a few messages well: the latest burst with messages since an action,
+ * without what came before that action.
+ */
+export function messagesSince(index: SequenceIndex, since: number, time: number, filter: SequenceFilter): Activity | undefined {
+  const latest = activityAt(index, time, filter);
+  let burst = latest;
+  while (burst?.isSilent && burst.from > since) burst = activityAt(index, burst.from - 1, filter);
+  return burst === undefined || burst.isSilent || burst.to < since ? latest : { ...burst, from: Math.max(burst.from, since) };
+}

@@ -31,11 +31,11 @@ function setUp() {
 
 it('gives a key to one mounted handler that accepts it', () => {
   const { Bind, press, render } = setUp();
-  const older = <Bind key="older" id="notesNext" />;
-  render([older, <Bind key="newer" id="notesNext" />]);
-  expect(press('PageDown')).toEqual(['notesNext']);
-  render([older, <Bind key="newer" id="notesNext" accepts={false} />]);
-  expect(press('PageDown')).toEqual(['notesNext']);
+  const older = <Bind key="older" id="classNext" />;
+  render([older, <Bind key="newer" id="classNext" />]);
+  expect(press('PageDown')).toEqual(['classNext']);
+  render([older, <Bind key="newer" id="classNext" accepts={false} />]);
+  expect(press('PageDown')).toEqual(['classNext']);
   render([]);
   expect(press('PageDown')).toEqual([]);
 });
@@ -44,7 +44,7 @@ it('leaves other keys to a field, to an element that uses them, and to the brows
   const { Bind, press, render } = setUp();
   render(
     <>
-      <Bind id="notesNext" />
+      <Bind id="classNext" />
       <Bind id="notesReveal" />
       <input />
       <button type="button" />
@@ -52,11 +52,12 @@ it('leaves other keys to a field, to an element that uses them, and to the brows
     </>,
   );
   expect([press('PageDown'), press('Enter'), press('ArrowRight', 'button')].flat()).toEqual([
-    'notesNext',
+    'classNext',
     'notesReveal',
-    'notesNext',
+    'classNext',
   ]);
-  expect([press('PageDown', 'input'), press('PageDown', '[role="tab"]'), press('Enter', 'button')].flat()).toEqual([]);
+  expect([press('ArrowRight', 'input'), press('ArrowRight', '[role="tab"]'), press('Enter', 'button')].flat()).toEqual([]);
+  expect(press('PageDown', 'input'), 'a clicker works in the vote field').toEqual(['classNext']);
   expect([{ ctrlKey: true }, { metaKey: true }, { altKey: true }].flatMap((more) => press('PageDown', undefined, more))).toEqual(
     [],
   );

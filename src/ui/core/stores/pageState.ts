@@ -3,15 +3,11 @@
  * controlled.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { ClientBridgeState, Mark } from '../../../workers/index.ts';
-import type { PanelId } from './panels.ts';
-import type { DockView } from './settings.ts';
+import type { ActionKind, ClientBridgeState, Mark } from '../../../workers/index.ts';
+import type { Subject } from './subject.ts';
 
 /** The region that a phone shows. */
 export type PhoneTab = 'stage' | 'log' | 'time' | 'keys' | 'inspect' | 'invariants';
-
-/** A panel, a view of the dock, or the Raft log. */
-export type InlineViewId = PanelId | DockView | 'log';
 
 /** Lets other components control the console. */
 export interface PromptHandle {
@@ -37,8 +33,12 @@ export interface PortBridge extends ClientBridgeState {
 
 export interface PageState {
   readonly tab: PhoneTab;
-  /** The view that a caption has opened. A phone shows it in place of the cluster diagram. */
-  readonly inlineView: InlineViewId | undefined;
+  /** What the current step, row or caption speaks of. */
+  readonly subject: Subject | undefined;
+  /** The kinds of action that the action bar offers in a lesson's scene. Undefined: all. */
+  readonly lessonActions: readonly ActionKind[] | undefined;
+  /** The kinds of action that a challenge allows, until its verdict. Undefined: all. */
+  readonly challengeActions: readonly ActionKind[] | undefined;
   /** Undefined while no console is mounted. */
   readonly prompt: PromptHandle | undefined;
   /** The key whose value is shown under each member. */
@@ -67,7 +67,9 @@ export type PageStateStore = StoreApi<PageState>;
 export function createPageState(): PageStateStore {
   return createStore<PageState>()((set) => ({
     tab: 'stage',
-    inlineView: undefined,
+    subject: undefined,
+    lessonActions: undefined,
+    challengeActions: undefined,
     prompt: undefined,
     followedKey: 'color',
     editedAnnotation: undefined,

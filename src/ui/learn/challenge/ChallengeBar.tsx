@@ -11,7 +11,7 @@ import { PHONE, useFrameValue, useLanguage, useMedia } from '../../core/hooks.ts
 import { reveal, useIsUnrevealed } from '../../core/operatorView.ts';
 import { VerdictIcon } from '../../regions/annotations/AnswerButtons.tsx';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
-import { showView } from '../../regions/annotations/showView.ts';
+import { openView } from '../../regions/annotations/showSubject.ts';
 import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
 import styles from './ChallengeBar.module.css';
 import { ContinueButton } from './ContinueButton.tsx';
@@ -40,7 +40,7 @@ export function ChallengeBar() {
   // On a phone, the view would replace the cluster diagram, on which the user has to act.
   const isPhone = useMedia(PHONE);
   const view = isPhone ? undefined : challenge?.show;
-  useEffect(() => view && showView(app, { view }), [app, view]);
+  useEffect(() => view && openView(app, view), [app, view]);
   if (challenge === undefined) return undefined;
   const { hints } = challenge;
   const hasPassed = verdict !== undefined && isPassed(verdict);

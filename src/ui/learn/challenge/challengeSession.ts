@@ -87,7 +87,7 @@ interface JudgedRun {
 export const challengeSessionOf = perApp(createChallengeSession);
 
 function createChallengeSession(app: AppServices): ChallengeSession {
-  const { recent, runs, scheduler, toasts } = app;
+  const { pageState, recent, runs, scheduler, toasts } = app;
   const store = createStore<ChallengeState>(() => ({ hint: -1 }));
   let judged = new WeakMap<Run, JudgedRun>();
   let attached: { readonly challenge: Challenge; readonly owner: ChallengeOwner } | undefined;
@@ -142,6 +142,7 @@ function createChallengeSession(app: AppServices): ChallengeSession {
     const [challenge, verdict, miss] = [now?.challenge, now?.judge.verdict, now?.judge.miss];
     if (challenge === before.challenge && now?.owner === before.owner && verdict === before.verdict && miss === before.miss) return;
     const hint = deepEqual(challenge?.hints, before.challenge?.hints) ? before.hint : -1;
+    pageState.setState({ challengeActions: verdict === undefined ? challenge?.allowed : undefined });
     store.setState({ challenge, owner: now?.owner, verdict, miss, hint });
   }
 

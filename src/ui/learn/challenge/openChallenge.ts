@@ -7,7 +7,7 @@ import type { Replacement } from '../../session/replaceRun.ts';
 import { challengeSessionOf } from './challengeSession.ts';
 
 /**
- * Replaces the current run with the challenge's start, with Undo, and plays. The task, hints and verdict appear above the headline.
+ * Replaces the current run with the challenge's start, and plays. The task, hints and verdict appear above the headline.
  */
 export function openChallenge(app: AppServices, challenge: Challenge, options: Pick<Replacement, 'activity' | 'info'>): void {
   // The rules apply from the first action, even if the bar's chunk is still loading.

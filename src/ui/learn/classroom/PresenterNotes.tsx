@@ -30,8 +30,8 @@ export function PresenterNotes({ name }: { readonly name: string }) {
 
 function Page({ projector: { state, hasEnded, press } }: { readonly projector: ProjectorConnection }) {
   const messages = classroomMessages(useMessages());
-  useShortcut('notesNext', () => press({ type: 'next' }));
-  useShortcut('notesBack', () => press({ type: 'back' }));
+  useShortcut('classNext', () => press({ type: 'next' }));
+  useShortcut('classBack', () => press({ type: 'back' }));
   useShortcut('notesReveal', () => press({ type: 'reveal' }));
   useEffect(() => {
     document.title = messages.notesTitle;

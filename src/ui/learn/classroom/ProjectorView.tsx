@@ -7,6 +7,7 @@ import { classroomMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { type ClassroomController, createClassroomController } from './classroomController.ts';
 import { openNotes } from './notesWindow.ts';
 import styles from './ProjectorView.module.css';
@@ -37,6 +38,8 @@ export function ProjectorView() {
 function Overlays({ controller }: { readonly controller: ClassroomController }) {
   const messages = classroomMessages(useMessages());
   const { projectorState, hasNotes } = useStore(controller.store);
+  useShortcut('classNext', () => controller.execute({ type: 'next' }));
+  useShortcut('classBack', () => controller.execute({ type: 'back' }));
   const question = projectorState?.current.find((mark) => mark.type === 'question');
   const isQuestionOpen = question !== undefined && projectorState?.isAnswered === false;
   return (

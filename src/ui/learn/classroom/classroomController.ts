@@ -32,6 +32,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
   const send = (message: ProjectorMessage) => channel.postMessage(message);
   let classState = stored;
   let last = '';
+  let isOpeningLesson = false;
   /** The notes count as missing only after a delay, because they may be loading. */
   let notesTimeout = setTimeout(() => store.setState({ hasNotes: false }), 2 * RELOAD_GRACE_MS);
 
@@ -88,11 +89,19 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     publish();
   }
 
+  /** Ignores a repeated press, which would discard the lesson that is starting and begin again. */
+  async function openNextLesson(id: string): Promise<void> {
+    if (isOpeningLesson) return;
+    isOpeningLesson = true;
+    await player?.open(id).finally(() => (isOpeningLesson = false));
+  }
+
   /** Plays to the next annotation; a second press skips to it. */
   function goForward(run: Run): void {
     const lesson = lessonState();
     const nextLesson = lesson?.steps[lesson.at]?.type === 'end' ? nextOnPath(lesson.lesson.id) : undefined;
-    if (nextLesson !== undefined) return void player?.open(nextLesson.id);
+    if (nextLesson !== undefined) return void openNextLesson(nextLesson.id);
+    if (lesson?.where === 'step' && lesson.steps[lesson.at]?.type === 'ask' && !lesson.chosen.has(lesson.at)) return void reveal();
     if (navigateActivity(runs.getState().activity, 'next')) return;
     if (run.state().playing) {
       if (!goToAnnotation(run, false)) run.pause();
@@ -113,7 +122,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const right = question.answers.findIndex(({ isRight }) => isRight);
     const mostVoted = mostVotedAnswer(rounds);
     if (lessonState() !== undefined) {
-      if (mostVoted === undefined) player?.skipQuestion();
+      if (mostVoted === undefined) player?.next();
       else player?.choose(mostVoted);
       return;
     }

@@ -22,7 +22,7 @@ export function StepContent({ page, actionBar }: StepProps) {
     case 'caption':
       return (
         <div className={said.current} data-marked="caption">
-          <StepHeading topic={step.mark.of}>{localize(language, step.mark.text)}</StepHeading>
+          <StepHeading>{localize(language, step.mark.text)}</StepHeading>
           <p className={styles.page}>{lookHint ?? page}</p>
           {actionBar}
         </div>
@@ -30,10 +30,7 @@ export function StepContent({ page, actionBar }: StepProps) {
     case 'ask':
       return (
         <div className={said.current} data-marked="question">
-          {/* Pointing at the quorum card would give the answer away. */}
-          <StepHeading topic={step.mark.of === 'needed' ? undefined : step.mark.of}>
-            {localize(language, step.mark.text)}
-          </StepHeading>
+          <StepHeading>{localize(language, step.mark.text)}</StepHeading>
           {lookHint !== undefined && <p className={styles.page}>{lookHint}</p>}
           <AnswerChoices key={current.at} current={current} question={step.mark} />
         </div>

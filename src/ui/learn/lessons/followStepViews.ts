@@ -1,20 +1,43 @@
-/** Keeps the view of the current step open, however the step was reached. */
-import { showView } from '../../regions/annotations/showView.ts';
-import type { LessonStore } from './lessonState.ts';
-import { viewAt } from './steps.ts';
+/** Keeps the subject of the current step in view, and offers only the scene's kinds of action, however the step was reached. */
+import { kindOf } from '../../../lessons/index.ts';
+import type { ActionKind } from '../../../workers/index.ts';
+import { PHONE } from '../../core/hooks.ts';
+import { isPanel } from '../../core/stores/panels.ts';
+import { openView, showSubject } from '../../regions/annotations/showSubject.ts';
+import type { LessonState, LessonStore } from './lessonState.ts';
+import { lastDataPanel, subjectAt } from './steps.ts';
 
-/** The view stays open during playback to the next step, and while the user experiments. A phone then shows the cluster instead. */
-export function followStepViews(app: Parameters<typeof showView>[0], store: LessonStore): void {
+type Stores = Parameters<typeof showSubject>[0];
+
+export function followStepViews(app: Stores, store: LessonStore): void {
   let undo: (() => void) | undefined;
   store.subscribe(({ current }, { current: before }) => {
-    if (current?.where === 'between' || current?.where === 'branch') return app.pageState.setState({ inlineView: undefined });
     if (current?.where === before?.where && current?.at === before?.at && current?.lesson === before?.lesson) return;
-    const view = current?.where === 'step' ? viewAt(current.steps, current.at) : undefined;
-    const step = current?.where === 'step' ? current.steps[current.at] : undefined;
-    const pointsAtLog = step !== undefined && step.type !== 'end' && step.mark.of === 'log';
+    app.pageState.setState({ lessonActions: current && actionsOf(current) });
+    if (current?.where === 'between' || current?.where === 'branch') {
+      // A panel stays open during playback and while the user experiments. A phone shows the cluster instead.
+      const region = app.pageState.getState().subject?.region ?? '';
+      const keepsRoom = current.where === 'between' && isPanel(region) && !app.media(PHONE).matches;
+      if (!keepsRoom) app.pageState.setState({ subject: undefined });
+      return;
+    }
     undo?.();
-    // A phone has no Raft log beside the text, so it shows it inline unless the step opens a view.
-    app.pageState.setState({ inlineView: pointsAtLog ? 'log' : undefined });
-    undo = view && showView(app, view);
+    undo = current && show(app, current);
   });
+}
+
+function show(app: Stores, { where, lesson, steps, at }: LessonState): (() => void) | undefined {
+  const subject = where === 'step' ? subjectAt(steps, at) : undefined;
+  if (subject !== undefined) return showSubject(app, subject);
+  // The ending and the challenge keep the panel that the lesson has used, unless the challenge names its own view.
+  const keepsPanel = where === 'challenge' ? lesson.challenge?.show === undefined : steps[at]?.type === 'end';
+  const panel = keepsPanel ? lastDataPanel(steps) : undefined;
+  return panel === undefined || app.media(PHONE).matches ? undefined : openView(app, panel);
+}
+
+/** The kinds of action in the current scene, writes, and repairs. Undefined in a branch or a challenge. */
+function actionsOf({ where, lesson, steps, at }: LessonState): readonly ActionKind[] | undefined {
+  if (where === 'branch' || where === 'challenge') return undefined;
+  const used = (lesson.scenes[steps[at]?.scene ?? 0]?.journal ?? []).flatMap(({ action }) => kindOf(action) ?? []);
+  return ['write', 'start', 'heal', ...used.filter((kind) => kind !== 'read')];
 }

@@ -47,8 +47,6 @@ export interface LessonPlayer {
   back(): void;
   /** Locks in an answer and plays its result. */
   choose(answer: number): void;
-  /** Plays a question's result without an answer. */
-  skipQuestion(): void;
   /** Turns automatic advancing on or off. */
   setAutoplay(isAutoplay: boolean): void;
   /** Returns from a branch or a challenge to the last step. */
@@ -190,7 +188,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const run = openSavedRun({ ...saved, title: '' }, examples);
     if (!(await waitForStart(run, token))) return;
     if (lessonState() === undefined) panelsBefore = panels.getState().open;
-    // Each step opens the panel that it refers to (see PointerLine). Another lesson's panels could cover this one's text.
+    // Each step opens the panel that it refers to. Another lesson's panels could cover this one's text.
     if (lessonState()?.lesson.id !== current.lesson.id) panels.setState({ open: [], focusTarget: undefined });
     followFirstKey(app, scene);
     makeCurrent(
@@ -258,14 +256,15 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     syncStep();
   }
 
-  function next(mayPass = false): void {
+  function next(): void {
     const current = lessonState();
     if (current === undefined || current.where === 'branch' || current.where === 'challenge') return;
     const run = currentRun();
     const step = current.steps[current.at];
-    if (current.where === 'step' && step?.type === 'ask' && !current.chosen.has(current.at) && !current.isAutoplay && !mayPass) {
-      // An unanswered question blocks advancing. In a class, the vote takes the place of the answer buttons.
-      if (!app.overlay.getState().opened.projector) document.querySelector<HTMLElement>('[data-answer]')?.focus();
+    // An unanswered question blocks advancing, except in a class, which votes instead.
+    const mayPass = current.isAutoplay || app.overlay.getState().opened.projector !== undefined;
+    if (current.where === 'step' && step?.type === 'ask' && !current.chosen.has(current.at) && !mayPass) {
+      document.querySelector<HTMLElement>('[data-answer]')?.focus();
       return;
     }
     const to = Math.min(stepAfter(current.steps, current.at, run.playhead()), lastStepOf(current));
@@ -362,8 +361,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     store,
     open,
     resume,
-    next: () => next(),
-    skipQuestion: () => next(true),
+    next,
     back,
     setAssigned(lessons) {
       assignedLessons = lessons;

@@ -1,7 +1,8 @@
 /** Flattens a lesson's scenes into steps, and navigates between them. Pure. */
 import { below, createPrng } from '../../../base/index.ts';
 import type { Lesson } from '../../../lessons/index.ts';
-import type { Mark, SavedRun, ShownView } from '../../../workers/index.ts';
+import type { Mark, SavedRun } from '../../../workers/index.ts';
+import { type Subject, subjectOf } from '../../core/stores/subject.ts';
 
 type Question = Extract<Mark, { readonly type: 'question' }>;
 
@@ -29,11 +30,23 @@ export function stepsOf({ scenes }: Pick<Lesson, 'scenes'>): readonly Step[] {
   return last === undefined ? [] : [...steps, { type: 'end', scene: last.scene, at: last.at }];
 }
 
-/** The view that a step opens. An explanation prefers that of the next step, which is at the same moment. */
-export function viewAt(steps: readonly Step[], at: number): ShownView | undefined {
-  const step = steps[at];
+/** Undefined for the ending, and for an annotation with neither `of` nor `show`. */
+export function subjectAt(steps: readonly Step[], at: number): Subject | undefined {
+  const [step, next] = [steps[at], steps[at + 1]];
   if (step === undefined || step.type === 'end') return undefined;
-  return (step.type === 'explain' ? viewAt(steps, at + 1) : undefined) ?? step.mark.show;
+  const { of, show } = step.mark;
+  // The quorum card would give the answer away, and is hidden.
+  if (step.type === 'ask') return subjectOf({ of: of === 'needed' ? 'stage' : of, show });
+  // An explanation prefers the view of the next step, which is at the same moment.
+  const nextView = step.type === 'explain' && next?.type !== 'end' ? next?.mark.show : undefined;
+  return subjectOf({ of, show: nextView ?? show });
+}
+
+/** The panel of keys, watches or leases that the steps show last. */
+export function lastDataPanel(steps: readonly Step[]): 'keys' | 'watches' | 'leases' | undefined {
+  return steps
+    .map((_, at) => subjectAt(steps, at)?.region)
+    .findLast((region) => region === 'keys' || region === 'watches' || region === 'leases');
 }
 
 /** Shuffles the answers by the scene's seed, so that the order is the same for all users, who refer to answers by letter. */

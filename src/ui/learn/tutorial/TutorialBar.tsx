@@ -4,7 +4,8 @@ import { tutorialMessages } from '../../../i18n/index.ts';
 import { LESSONS } from '../../../lessons/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useActivity, useLanguage } from '../../core/hooks.ts';
+import { useActivity, useLanguage, useOverlay, usePageState } from '../../core/hooks.ts';
+import { tutorialRowOf } from '../../core/stores/activity.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { endTutorial, openRow } from './openRow.ts';
 import { RunButton } from './RunButton.tsx';
@@ -12,8 +13,13 @@ import { exerciseOf, lesson } from './rows/row.ts';
 import { ROWS } from './rows/table.ts';
 import styles from './TutorialBar.module.css';
 
-/** @param number counted from 1 @param isOpening the row's run is not on the page yet */
-export function TutorialBar({ number, isOpening }: { readonly number: number; readonly isOpening: boolean }) {
+/** @param isInExhibit the page's own bar is inert behind an exhibit's dialog, which therefore has a copy */
+export function TutorialBar({ isInExhibit = false }: { readonly isInExhibit?: boolean }) {
+  const opening = usePageState((page) => page.openingRow);
+  const openRowNumber = useActivity(tutorialRowOf);
+  const number = opening?.row ?? openRowNumber ?? 0;
+  const isOpening = opening !== undefined;
+  const isCovered = useOverlay(({ opened }) => opened.exhibit !== undefined) && !isInExhibit;
   const messages = tutorialMessages(useMessages());
   const language = useLanguage();
   const app = useApp();
@@ -37,7 +43,14 @@ export function TutorialBar({ number, isOpening }: { readonly number: number; re
     />
   );
   return (
-    <section className={styles.bar} aria-label={messages.title} data-region="tutorial" aria-busy={isOpening}>
+    <section
+      className={styles.bar}
+      aria-label={messages.title}
+      data-region={isCovered ? undefined : 'tutorial'}
+      aria-busy={isOpening}
+      inert={isCovered}
+      aria-hidden={isCovered || undefined}
+    >
       <Button kind="quiet" title={messages.list} onClick={() => app.overlay.getState().open('tutorial')}>
         {messages.at(number, ROWS.length)}
       </Button>
@@ -57,7 +70,7 @@ export function TutorialBar({ number, isOpening }: { readonly number: number; re
       </p>
       {isOpening && <span className={styles.action}>{messages.opening}</span>}
       {commands !== undefined && !isOpening && !isInRelatedLesson && <RunButton exercise={exercise} onRestart={restart} />}
-      {!isOpening && (isInRelatedLesson || exhibit !== undefined) && (
+      {!isOpening && !isInExhibit && (isInRelatedLesson || exhibit !== undefined) && (
         <span className={styles.action}>
           <Button
             onClick={() =>

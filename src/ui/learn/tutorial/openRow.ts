@@ -6,16 +6,15 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { perApp } from '../../core/perApp.ts';
 import { FREE, originOf, tutorialRowOf } from '../../core/stores/activity.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
-import type { LocalizedText } from '../../core/stores/toasts.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
-import { showView } from '../../regions/annotations/showView.ts';
-import { closeExercise, replaceRun, undoReplacement } from '../../session/replaceRun.ts';
+import { showSubject } from '../../regions/annotations/showSubject.ts';
+import { closeExercise, replaceRun } from '../../session/replaceRun.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { stepsOf } from '../lessons/steps.ts';
 import { loadLessonPosition } from '../lessons/storedPosition.ts';
 import { preparedRun } from './preparedRun.ts';
-import { type Exercise, exerciseOf, type LessonTarget, type PageTarget, type RowTarget, type SceneTarget } from './rows/row.ts';
+import { exerciseOf, type LessonTarget, type PageTarget, type RowTarget, type SceneTarget, subjectOfRow } from './rows/row.ts';
 import { ROWS } from './rows/table.ts';
 import { saveTutorialPosition, saveVisit } from './storedProgress.ts';
 
@@ -48,9 +47,8 @@ export function openRow(app: AppServices, number: number, title: string, target 
       return app.actions.reportChunkError();
     }
     if (!isCurrentRequest()) return;
-    const { exhibit, showsLog } = exerciseOf(target);
-    if (showsLog === true) app.pageState.getState().setTab('log');
-    showRow(app, exerciseOf(target));
+    const { exhibit } = exerciseOf(target);
+    showRow(app, target);
     app.pageState.setState({ openingRow: undefined });
     if (exhibit !== undefined) open('exhibit', { exhibit });
   });
@@ -63,7 +61,7 @@ export async function resumeRow(app: AppServices): Promise<void> {
   await whenStarted(app.runs.getState().run);
   const target = ROWS[(tutorialRowOf(app.runs.getState().activity) ?? 0) - 1]?.opens;
   // A lesson, also a related one, opens its own views.
-  if (target !== undefined && loadLessonPosition() === undefined) showRow(app, exerciseOf(target));
+  if (target !== undefined && loadLessonPosition() === undefined) showRow(app, target);
 }
 
 /** Closes the tutorial's bar. A lesson stays open; any other run of a row becomes the user's own. */
@@ -101,9 +99,10 @@ function hideView(state: TutorialState): void {
   state.hideView = undefined;
 }
 
-function showRow(app: AppServices, { show, isRealTime }: Exercise): void {
-  stateOf(app).hideView = show && showView(app, show);
-  if (isRealTime === true) app.runs.getState().run.setSpeed(1);
+function showRow(app: AppServices, target: RowTarget): void {
+  const subject = subjectOfRow(target);
+  stateOf(app).hideView = subject && showSubject(app, subject);
+  if (exerciseOf(target).isRealTime === true) app.runs.getState().run.setSpeed(1);
 }
 
 async function openTarget(
@@ -113,19 +112,16 @@ async function openTarget(
   title: string,
   isCurrentRequest: () => boolean,
 ): Promise<void> {
-  const { actions, runs } = app;
-  const toast: LocalizedText = (messages) => messages.persistence.opened(title, []);
   if (target.type === 'lesson') {
     const [step] = await matchingSteps(target);
     if (!isCurrentRequest()) return;
-    const { run: replaced, activity } = runs.getState();
+    const { activity } = app.runs.getState();
     clearPage(app, 'name');
     // A step's dock tab would otherwise remember an earlier row's console, and reopen it when the step ends.
     if (originOf(activity) === 'exercise') app.workbench.setState({ isConsoleOpen: false });
     await openLesson(app, target.id, { step, tutorialRow: row });
     // The bar may have been closed while the lesson started.
     if (app.pageState.getState().openingRow === undefined) endTutorial(app);
-    if (runs.getState().run !== replaced) actions.announceReplacement(toast, () => undoReplacement(app));
     return;
   }
   const saved = await loadRun(target, title);
@@ -136,7 +132,6 @@ async function openTarget(
     run,
     activity: { type: 'tutorial', row },
     sessions: importSessions({ ...saved.consoles, isOpen: false }),
-    toast,
   });
   await whenStarted(run);
 }

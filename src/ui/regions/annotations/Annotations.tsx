@@ -8,11 +8,12 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 import { useActivity, useLanguage, usePageState, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
+import { subjectOf } from '../../core/stores/subject.ts';
 import { AnnotationEditor } from './AnnotationEditor.tsx';
 import styles from './Annotations.module.css';
 import { AnswerButtons } from './AnswerButtons.tsx';
 import { localize } from './annotationHelpers.ts';
-import { showView } from './showView.ts';
+import { showSubject } from './showSubject.ts';
 
 /** Longer texts are truncated, because a run file may contain any length. */
 const MAX_TEXT_LENGTH = 4_000;
@@ -33,7 +34,10 @@ export function Annotations({ marks, defaultHeadline, actionBar }: AnnotationsPr
   const app = useApp();
   const hasPanels = useHasInspector();
   const view = marks.findLast(({ show }) => show !== undefined)?.show;
-  useEffect(() => (hasPanels && view !== undefined ? showView(app, view) : undefined), [app, hasPanels, view]);
+  useEffect(() => {
+    const subject = hasPanels ? subjectOf({ show: view }) : undefined;
+    return subject && showSubject(app, subject);
+  }, [app, hasPanels, view]);
   if (edited !== undefined) return <AnnotationEditor mark={edited} />;
   const question = marks.find((mark) => mark.type === 'question');
   const captions = marks.filter((mark) => mark.type === 'caption');

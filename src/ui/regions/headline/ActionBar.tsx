@@ -6,7 +6,8 @@ import { describeAction } from '../../../view/index.ts';
 import { ActionBarIcon } from '../../components/Icon.tsx';
 import type { AppActions } from '../../core/actions/appActions.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { PHONE, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
+import { PHONE, useFrame, useMedia, usePageState, useRunState, useStageTool } from '../../core/hooks.ts';
+import { isOffered } from '../../core/offeredActions.ts';
 import type { StageToolState } from '../../core/stores/stageTool.ts';
 import { type ActionBarItem, actionBarItems, slotOf, undoesFault } from './actionBarItems.ts';
 import { FaultsButton } from './FaultsButton.tsx';
@@ -18,7 +19,8 @@ export function ActionBar() {
   const brief = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
   const mode = useStageTool((tool) => tool.mode);
-  const items = useFrame(actionBarItems, sameItems);
+  const kinds = usePageState((page) => page.challengeActions ?? page.lessonActions);
+  const items = useFrame(actionBarItems, sameItems).filter(({ type }) => isOffered(type, kinds));
   const isExtra = (item: ActionBarItem) => undoesFault(item) && slotOf(item) !== 'split';
 
   function renderButton(item: ActionBarItem) {
@@ -52,7 +54,7 @@ export function ActionBar() {
   return (
     <div className={styles.actionBar} role="toolbar" aria-label={messages.chrome.quickActions} data-past={!atLive}>
       {items.filter((item) => !isExtra(item)).map(renderButton)}
-      <FaultsButton />
+      {isOffered('faults', kinds) && <FaultsButton />}
       {items.filter(isExtra).map(renderButton)}
       {atLive ? <PendingActions /> : <BranchButton />}
     </div>

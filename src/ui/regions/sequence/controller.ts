@@ -4,6 +4,7 @@ import {
   adjacentSequenceId,
   firstIdAfter,
   firstIdFrom,
+  messagesSince,
   type SequenceEvent,
   type SequenceIndex,
   sequenceEventAt,
@@ -39,8 +40,10 @@ interface Resolved {
 
 /** A burst gets at least this many link latencies of width, which is enough for a forwarded write. */
 const MIN_SPAN_IN_LATENCIES = 5;
+/** In a narrower diagram, a burst within a range of seconds is a single stroke, px. */
+const NARROW = 600;
 
-export function createController({ runs, selection, sequence, scheduler, tokens }: AppServices): DiagramController {
+export function createController({ pageState, runs, selection, sequence, scheduler, tokens }: AppServices): DiagramController {
   let painted: ReturnType<DiagramController['painted']>;
   const painter = createDiagramCanvas(tokens);
   let resolved: Resolved | undefined;
@@ -88,12 +91,19 @@ export function createController({ runs, selection, sequence, scheduler, tokens 
     setRange(revealTime(keepsRange ? range : fitted, time, run().live()), follow);
   }
 
-  function followedRange(index: SequenceIndex): TimeRange {
+  function followedRange(index: SequenceIndex, width: number): TimeRange {
     const { range, follow, filter } = sequence.getState();
     const playhead = run().playhead();
     if (range !== undefined && (follow === 'off' || pinnedAt === run().journal().length)) return range;
     if (range !== undefined && follow === 'playhead') return followPlayhead(range, playhead);
-    return fitActivity(activityAt(index, playhead, filter), playhead, range, minSpan());
+    const isFocused = width < NARROW || pageState.getState().subject?.region === 'sequence';
+    const lastAction = isFocused
+      ? run()
+          .journal()
+          .findLast(({ at }) => at <= playhead)
+      : undefined;
+    const activity = isFocused ? messagesSince(index, lastAction?.at ?? 0, playhead, filter) : activityAt(index, playhead, filter);
+    return fitActivity(activity, playhead, range, minSpan());
   }
 
   function selectedEvent(): SequenceEvent | undefined {
@@ -131,7 +141,7 @@ export function createController({ runs, selection, sequence, scheduler, tokens 
       if (width === 0 || height === 0) return;
       const index = sequenceOf(run().recording());
       const { highlight } = resolveSelection(index);
-      const range = followedRange(index);
+      const range = followedRange(index, width);
       const { follow, filter } = sequence.getState();
       setRange(range, follow);
       const [live, playhead, members] = [run().live(), run().playhead(), run().frame().members.length];

@@ -51,7 +51,8 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     newestAt = Math.max(newestAt, ...all.map(({ leftAt }) => leftAt));
     const dropped = overLimit(all, current());
     for (const { key } of dropped) deleteRecent(key);
-    if (dropped.some(({ kind }) => kind !== 'untouched')) reportDropped();
+    // Each row of the tutorial leaves an exercise behind. The list of recent runs states their limit.
+    if (dropped.some(({ kind }) => kind === 'own' || kind === 'scene')) reportDropped();
     recent.setState(({ keys }) => ({ keys: keys.filter((key) => !dropped.some((each) => each.key === key)) }));
     recent.setState({ previous: previousRun(ofTab(all), current()) });
   }

@@ -1,25 +1,32 @@
 /** The view of a lesson step is open however the step is reached, and the user's own layout returns afterwards. */
 import { expect, it } from 'vitest';
-import { loadLesson } from '../../../../src/lessons/index.ts';
+import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
+import { isOffered } from '../../../../src/ui/core/offeredActions.ts';
 import { createPageState } from '../../../../src/ui/core/stores/pageState.ts';
 import { createPanels } from '../../../../src/ui/core/stores/panels.ts';
 import { createSelection } from '../../../../src/ui/core/stores/selection.ts';
+import { createSequenceStore } from '../../../../src/ui/core/stores/sequence.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { createWorkbench, visibleDockView } from '../../../../src/ui/core/stores/workbench.ts';
 import { followStepViews } from '../../../../src/ui/learn/lessons/followStepViews.ts';
 import { createLessonStore, type LessonState } from '../../../../src/ui/learn/lessons/lessonState.ts';
-import { stepsOf } from '../../../../src/ui/learn/lessons/steps.ts';
-import { showView } from '../../../../src/ui/regions/annotations/showView.ts';
+import { stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/steps.ts';
+import { showSubject } from '../../../../src/ui/regions/annotations/showSubject.ts';
 
 async function playerOf(id: string, isPhone = false) {
-  const stores = { pageState: createPageState(), panels: createPanels(), selection: createSelection() };
+  const stores = {
+    pageState: createPageState(),
+    panels: createPanels(),
+    selection: createSelection(),
+    sequence: createSequenceStore(),
+  };
   const app = { ...stores, workbench: createWorkbench(createSettings(undefined)), media: () => ({ matches: isPhone }) };
   const store = createLessonStore();
   followStepViews(app, store);
   const lesson = await loadLesson(id);
   const go = (at: number, where: LessonState['where'] = 'step') =>
     store.setState({ current: { lesson, steps: stepsOf(lesson), at, where, chosen: new Map(), isAutoplay: false } });
-  return { ...app, go, leave: () => store.setState({ current: undefined }) };
+  return { ...app, steps: stepsOf(lesson), go, leave: () => store.setState({ current: undefined }) };
 }
 
 it('opens a panel on its subject, keeps it during playback, and closes it on a step back', async () => {
@@ -33,10 +40,10 @@ it('opens a panel on its subject, keeps it during playback, and closes it on a s
 });
 
 it('puts a dock view in place of the console, which returns after the lesson', async () => {
-  const { workbench, go, leave } = await playerOf('L01');
+  const { workbench, steps, go, leave } = await playerOf('L05');
   workbench.getState().setConsoleOpen(true);
-  go(4);
-  expect(visibleDockView(workbench.getState())).toBe('sequence');
+  go(steps.findIndex((_, at) => subjectAt(steps, at)?.region === 'timeline'));
+  expect(visibleDockView(workbench.getState())).toBe('timeline');
   leave();
   expect(workbench.getState()).toMatchObject({ isConsoleOpen: true, dockView: undefined });
 });
@@ -44,18 +51,39 @@ it('puts a dock view in place of the console, which returns after the lesson', a
 it('shows the view beside the text on a phone, and the cluster during playback', async () => {
   const { pageState, go } = await playerOf('L17', true);
   go(0);
-  expect(pageState.getState()).toMatchObject({ tab: 'stage', inlineView: 'keys' });
+  expect(pageState.getState()).toMatchObject({ tab: 'stage', subject: { region: 'keys' } });
   go(0, 'between');
-  expect(pageState.getState().inlineView).toBeUndefined();
+  expect(pageState.getState().subject?.region).toBeUndefined();
 });
 
 it.each([
   ['L17', 'keys'],
   ['L10', 'log'],
-])('keeps the view of %s when a caption of the replaced run closes its own', async (id, inlineView) => {
+])('keeps the view of %s when a caption of the replaced run closes its own', async (id, region) => {
   const player = await playerOf(id, true);
-  const closeCaption = showView(player, { view: 'keys' });
+  const closeCaption = showSubject(player, { region: 'keys', member: undefined, needsLog: false, show: undefined });
   player.go(0);
   closeCaption();
-  expect(player.pageState.getState().inlineView).toBe(inlineView);
+  expect(player.pageState.getState().subject?.region).toBe(region);
+});
+
+it('keeps the panel of the lesson open after its last step', async () => {
+  const { panels, steps, go } = await playerOf('L17');
+  go(0);
+  go(steps.length - 1);
+  expect(panels.getState().open).toEqual(['keys']);
+});
+
+it('offers the kinds of action of the scene, and all of them in a branch', async () => {
+  const { pageState, go } = await playerOf('L05');
+  const offered = () => ['stop', 'split', 'put', 'faults'].filter((id) => isOffered(id, pageState.getState().lessonActions));
+  go(0);
+  expect(offered()).toEqual(['stop', 'put']);
+  go(0, 'branch');
+  expect(offered()).toHaveLength(4);
+});
+
+it.each(LESSONS)('every step of $id names its subject', async ({ id }) => {
+  const steps = stepsOf(await loadLesson(id));
+  expect(steps.filter((step, at) => step.type !== 'end' && subjectAt(steps, at) === undefined)).toEqual([]);
 });

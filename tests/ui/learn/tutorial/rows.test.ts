@@ -12,6 +12,7 @@ import { compileGoal, environmentOf, holds } from '../../../../src/lessons/index
 import { readRun, writeRun } from '../../../../src/runs/index.ts';
 import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
 import { tutorialRowOf } from '../../../../src/ui/core/stores/activity.ts';
+import { inlineViewOf, isTallView } from '../../../../src/ui/core/stores/subject.ts';
 import { endTutorial, openRow } from '../../../../src/ui/learn/tutorial/openRow.ts';
 import { enteredCount, offerCommand, runCommand } from '../../../../src/ui/learn/tutorial/rowCommands.ts';
 import { exerciseOf } from '../../../../src/ui/learn/tutorial/rows/row.ts';
@@ -31,9 +32,11 @@ function isTrue(app: AppServices, condition: string): boolean {
 
 /** Everything that is in view besides the cluster. A laptop always shows the Raft log, so the phone's state stands for it. */
 function viewsOf({ overlay, pageState, panels, workbench }: AppServices, isPhone: boolean): readonly string[] {
-  const { tab, inlineView } = pageState.getState();
+  const { tab, subject } = pageState.getState();
+  const inlineView = subject?.region === 'console' ? undefined : inlineViewOf(subject);
   const { dockView, maximized } = workbench.getState();
-  const shown = isPhone ? [inlineView] : [...panels.getState().open, dockView, maximized, inlineView === 'log' ? 'log' : undefined];
+  const inColumn = inlineView === 'log' || isTallView(inlineView) ? inlineView : undefined;
+  const shown = isPhone ? [inlineView] : [...panels.getState().open, dockView, maximized, inColumn];
   return [...shown, tab === 'stage' ? undefined : tab, overlay.getState().opened.exhibit?.exhibit].filter(
     (view) => view !== undefined,
   );
@@ -53,6 +56,7 @@ async function expectOpened(app: AppServices, number: number, isPhone: boolean):
     bar: { number: tutorialRowOf(activity), opening: app.pageState.getState().openingRow },
     afterReload: loadTutorialRow(app.recent.getState().infoOf(run).id),
     toast: app.toasts.getState().current?.text(ENGLISH),
+    hasSubject: (app.pageState.getState().subject ?? app.overlay.getState().opened.exhibit) !== undefined,
     isRealTime: run.state().speed === 1,
     hasMarkedLine: app.panels.getState().highlightedLine !== undefined,
     hasOldKey: app.pageState.getState().followedKey === 'old',
@@ -64,7 +68,8 @@ async function expectOpened(app: AppServices, number: number, isPhone: boolean):
     views: expected.view === undefined ? [] : [expected.view],
     bar: { number },
     afterReload: number,
-    toast: expect.stringContaining(`topic ${number}`),
+    toast: undefined,
+    hasSubject: true,
     isRealTime: number === 41,
     hasMarkedLine: expected.line !== undefined,
     hasOldKey: false,

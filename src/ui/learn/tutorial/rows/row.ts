@@ -1,6 +1,7 @@
 /** The types of a tutorial row and of what it opens, and the functions that the table is written with. */
 import type { MarkText, ShownView } from '../../../../workers/index.ts';
 import type { ExhibitId } from '../../../core/stores/overlay.ts';
+import { type Subject, subjectOf } from '../../../core/stores/subject.ts';
 
 export interface Section {
   /** The original heading, and its translation. */
@@ -42,7 +43,7 @@ export interface Exercise {
   /** The result is what the commands print, so a phone opens its console. */
   readonly readsOutput?: boolean;
   readonly show?: ShownView;
-  /** The result is in the Raft log, so a phone opens that tab. */
+  /** The result is in the Raft log. */
   readonly showsLog?: boolean;
   /** Plays at real speed, not at the automatic one. */
   readonly isRealTime?: boolean;
@@ -75,6 +76,12 @@ export interface PageTarget extends Exercise {
 
 export function exerciseOf(target: RowTarget): Exercise {
   return target.type === 'lesson' ? {} : target;
+}
+
+/** Undefined for a lesson, whose step has its own, and for an exhibit, which covers the page. */
+export function subjectOfRow(target: RowTarget): Subject | undefined {
+  if (target.type === 'lesson' || target.exhibit !== undefined) return undefined;
+  return subjectOf({ of: target.showsLog ? 'log' : target.readsOutput ? 'console' : 'stage', show: target.show });
 }
 
 export function section(english: string, chinese: string, rows: readonly Row[]): Section {

@@ -4,14 +4,16 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
 import { useApp } from '../../../core/appContext.tsx';
-import { useFrame, useMedia, usePanels, useSettings, useWorkbench } from '../../../core/hooks.ts';
+import { useFrame, useMedia, usePageState, usePanels, useSettings, useWorkbench } from '../../../core/hooks.ts';
 import { useAfterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
 import { shownPanels } from '../../../core/stores/panels.ts';
+import { isTallView } from '../../../core/stores/subject.ts';
 import { Legend } from '../../log/Legend.tsx';
 import { ReplicatedLog } from '../../log/ReplicatedLog.tsx';
 import { QuorumStatus } from '../../quorum/QuorumStatus.tsx';
 import { LazyPanel } from '../LazyPanel.tsx';
 import styles from './Sidebar.module.css';
+import { SubjectView } from './SubjectView.tsx';
 
 export function Sidebar() {
   const { panels: store } = useApp();
@@ -23,6 +25,10 @@ export function Sidebar() {
   const showsProgress = useWorkbench((state) => state.showsProgress);
   const isAfterFirstPaint = useAfterFirstPaint();
   const place = shown.length === 0 ? undefined : isWide ? 'beside' : 'below';
+  const subject = usePageState((page) => page.subject);
+  const region = subject?.region;
+  const tallView = shown.length === 0 && isTallView(region) ? region : undefined;
+  const isPanelSubject = place === 'below' && shown[0] === region && !subject?.needsLog;
   const panels = (
     <div className={styles.panels} data-maximizable="panel">
       {shown.map((panel) => (
@@ -33,9 +39,10 @@ export function Sidebar() {
   const style = { '--rows': rows } as CSSProperties; // the type omits custom properties
   return (
     <>
-      <aside className={styles.column} data-panels={place} style={style}>
+      <aside className={styles.column} data-panels={place} data-has-subject={isPanelSubject || undefined} style={style}>
         <ResizeHandle region={place === 'below' ? 'panels' : 'column'} side="left" />
-        {isAfterFirstPaint && (
+        {tallView !== undefined && <SubjectView view={tallView} />}
+        {isAfterFirstPaint && tallView === undefined && (
           <>
             <div className={styles.log} data-maximizable="log" data-tall={showsProgress || undefined}>
               <ReplicatedLog />

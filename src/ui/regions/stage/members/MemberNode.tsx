@@ -12,6 +12,7 @@ import { MemberLabel, VoteTally } from './MemberLabel.tsx';
 import styles from './MemberNode.module.css';
 import { MemberShape } from './MemberShape.tsx';
 import { type MemberView, sameView } from './memberView.ts';
+import { SubjectCorners } from './SubjectCorners.tsx';
 
 interface MemberNodeProps {
   readonly view: MemberView;
@@ -82,6 +83,7 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
     >
       <circle className={styles.clear} r={gap} />
       <circle className={styles.halo} r={gap} />
+      <SubjectCorners member={view.ordinal} radius={gap - 2} />
       <circle className={styles.focus} r={gap + 2} />
       <AnimatedLeaderMark leads={leads} leaderMark={view.leaderMark} layout={layout} />
       <MemberShape view={view} layout={layout} />

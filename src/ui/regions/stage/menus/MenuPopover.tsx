@@ -2,8 +2,9 @@
 
 import { type ReactNode, useState } from 'react';
 import { MenuPopup, Popover } from '../../../components/popups/popups.ts';
-import { useMedia } from '../../../core/hooks.ts';
+import { useMedia, usePageState } from '../../../core/hooks.ts';
 import type { MenuItem } from '../../../core/menuItem.ts';
+import { isOffered } from '../../../core/offeredActions.ts';
 import type { Point } from '../geometry/primitives.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
 import { CLOCK_PATH, DISK_PATH } from '../geometry/svgPaths.ts';
@@ -63,7 +64,9 @@ interface MenuPopoverProps {
   readonly onClose: () => void;
 }
 
-export function MenuPopover({ label, groups, center, radius, onClose }: MenuPopoverProps) {
+export function MenuPopover({ label, groups: allGroups, center, radius, onClose }: MenuPopoverProps) {
+  const allowed = usePageState((page) => page.challengeActions);
+  const groups = allGroups.map((items) => items.filter(({ id }) => isOffered(id, allowed))).filter(({ length }) => length > 0);
   const side = useMedia('(max-width: 639px)') ? 'bottom' : 'right';
   const [pickerId, setPickerId] = useState('');
   const picked = groups.flat().find(({ id }) => id === pickerId);

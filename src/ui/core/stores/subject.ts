@@ -1,0 +1,35 @@
+/** The subject of a lesson step, a tutorial row or a caption: the part of the page that its text speaks of. Pure. */
+import type { Mark, ShownView } from '../../../workers/index.ts';
+
+/** `needed` is the quorum card. */
+export type SubjectRegion = ShownView['view'] | 'stage' | 'log' | 'needed';
+
+export interface Subject {
+  readonly region: SubjectRegion;
+  /** Ordinal of the member that is outlined on the stage. */
+  readonly member: number | undefined;
+  /** The text also speaks of the Raft log, so a panel must not take its place. */
+  readonly needsLog: boolean;
+  /** What the region's view shows and selects. */
+  readonly show: ShownView | undefined;
+}
+
+/** The view in `show` comes before a region in `of`. Undefined if there is neither. */
+export function subjectOf({ of, show }: { readonly of?: Mark['of']; readonly show?: ShownView | undefined }): Subject | undefined {
+  const region = show?.view ?? (isMember(of) ? 'stage' : of);
+  return region && { region, member: isMember(of) ? Number(of.slice(1)) : undefined, needsLog: of === 'log', show };
+}
+
+function isMember(topic: Mark['of']): topic is Extract<Mark['of'], `n${number}`> {
+  return /^n\d$/.test(topic ?? '');
+}
+
+/** These views need more height than the dock has, so as a subject they take the right column. */
+export function isTallView(region: SubjectRegion | undefined): region is 'sequence' | 'events' | 'history' {
+  return region === 'sequence' || region === 'events' || region === 'history';
+}
+
+/** The view that a phone shows in place of the cluster diagram. */
+export function inlineViewOf(subject: Subject | undefined): Exclude<SubjectRegion, 'stage'> | undefined {
+  return subject?.region === 'stage' ? undefined : subject?.region;
+}

@@ -1,0 +1,178 @@
+/**
+ * Lesson steps, challenges, drills and tutorial rows have their subject outlined, in view and unclipped, on a laptop and a phone.
+ * Of those with the same layout, the one with the longest text is checked; with TEST_SCALE, all are. SUBJECT_SHOTS=DIR saves a picture of each.
+ */
+import { readFileSync } from 'node:fs';
+import { expect, type Page } from '@playwright/test';
+import { readLesson } from '../../src/lessons/load.ts';
+import type { Catalog, Lesson } from '../../src/lessons/types.ts';
+import { type Subject, subjectOf } from '../../src/ui/core/stores/subject.ts';
+import { type Step, stepsOf, subjectAt } from '../../src/ui/learn/lessons/steps.ts';
+import { exerciseOf, subjectOfRow } from '../../src/ui/learn/tutorial/rows/row.ts';
+import { ROWS } from '../../src/ui/learn/tutorial/rows/table.ts';
+import { scaled } from '../scale.ts';
+import { test, whileVisible } from './fixtures.ts';
+import { openUnseeded } from './helpers.ts';
+import { openLessonList, openTutorialRow, phoneTab } from './navigation.ts';
+
+const readCompiled = (name: string) => JSON.parse(readFileSync(`src/lessons/compiled/${name}.json`, 'utf8'));
+const { lessons: LESSONS, drills: DRILLS }: Catalog = readCompiled('heads');
+const SCREENS = { laptop: { width: 1366, height: 657 }, phone: { width: 390, height: 844 } };
+const SELECTORS: Readonly<Record<string, string>> = {
+  console: '[data-region="prompt"]',
+  timeline: '[data-region="lanes"], [data-form="tall"]',
+};
+/** In px. Other regions need 100. */
+const MIN_HEIGHTS: Readonly<Record<string, number>> = { sequence: 260, history: 200, console: 80, needed: 80 };
+
+interface Case {
+  readonly name: string;
+  readonly subject: Subject | undefined;
+  /** Cases of one kind differ only in their text. */
+  readonly kind: string;
+  readonly text: unknown;
+}
+
+const loadLesson = (id: string) => readLesson(readCompiled(`lessons/${id}`));
+
+function chosen<T extends Case>(cases: readonly T[]): readonly T[] {
+  if (scaled(1) > 1) return cases;
+  const byLength = cases.toSorted((a, b) => JSON.stringify(a.text).length - JSON.stringify(b.text).length);
+  const longest = new Map(
+    byLength.map((each) => [`${each.kind} ${each.subject?.region} ${each.subject?.member !== undefined}`, each]),
+  );
+  return cases.filter((each) => [...longest.values()].includes(each));
+}
+
+function textOf(step: Step): unknown {
+  if (step.type === 'end') return '';
+  return step.type === 'caption'
+    ? step.mark.text
+    : [step.mark.text, step.mark.answers.map((each) => each[step.type === 'ask' ? 'text' : 'why'])];
+}
+
+function casesOf(lesson: Lesson) {
+  const steps = stepsOf(lesson);
+  return steps.map((step, at) => ({
+    lesson,
+    at,
+    name: `${lesson.id}-${at + 1}`,
+    subject: subjectAt(steps, at),
+    kind: step.type,
+    text: textOf(step),
+  }));
+}
+
+/** Runs in the page. */
+function problemsOf({ selector, minHeight, isOutlined }: { selector: string; minHeight: number; isOutlined: boolean }): string[] {
+  const element = document.querySelector(selector);
+  if (element === null) return ['missing'];
+  const { left, top, right, bottom, height } = element.getBoundingClientRect();
+  const problems = height < minHeight ? [`${Math.round(height)} px high`] : [];
+  if (!element.checkVisibility({ visibilityProperty: true })) problems.push('hidden');
+  for (let parent = element.parentElement; parent !== null; parent = parent.parentElement) {
+    const isRoot = parent === document.documentElement;
+    if (!isRoot && getComputedStyle(parent).overflowY === 'visible') continue;
+    const box = isRoot ? new DOMRect(0, 0, innerWidth, innerHeight) : parent.getBoundingClientRect();
+    const excess = Math.max(box.left - left, box.top - top, right - box.right, bottom - box.bottom);
+    if (excess > 1) problems.push(`${Math.round(excess)} px clipped by ${parent.tagName}`);
+  }
+  const outlined = element.closest('[data-subject-view]') ?? element;
+  if (isOutlined && getComputedStyle(outlined).outlineStyle === 'none') problems.push('no outline');
+  if (document.querySelector('[data-tone="done"]') !== null) problems.push('a toast');
+  return problems;
+}
+
+async function expectInView(page: Page, name: string, selector: string, minHeight: number, isOutlined = false): Promise<void> {
+  await page.evaluate(() => window.etcdscope?.whenIdle());
+  await expect
+    .configure({ soft: true })
+    .poll(() => page.evaluate(problemsOf, { selector, minHeight, isOutlined }), { message: `${name}: ${selector}`, timeout: 2_000 })
+    .toEqual([]);
+  const path = `${process.env.SUBJECT_SHOTS}/${page.viewportSize()?.width}-${name}.jpg`;
+  if (process.env.SUBJECT_SHOTS) await whileVisible(page, () => page.screenshot({ path, quality: 60 }));
+}
+
+function expectSubject(page: Page, name: string, { region, member }: Subject): Promise<void> {
+  if (region === 'stage' && member !== undefined)
+    return expectInView(page, name, `[data-stage-member="${member}"] [data-subject-corners]`, 30);
+  const selector = SELECTORS[region] ?? `[data-region="${region}"], [data-region="panel"][data-panel="${region}"]`;
+  return expectInView(page, name, selector, MIN_HEIGHTS[region] ?? 100, true);
+}
+
+/** Runs in the page: answers questions and skips playback until the step is shown. */
+async function walkTo({ id, at }: { id: string; at: number }): Promise<void> {
+  for (;;) {
+    await window.etcdscope?.whenIdle();
+    const { lesson, step, where } = document.querySelector<HTMLElement>('[data-lesson][data-step]')?.dataset ?? {};
+    if (lesson !== id) continue;
+    if (where === 'step' && Number(step) >= at) return;
+    if (where === 'step' || window.etcdscope?.run().state().playing)
+      (
+        document.querySelector<HTMLElement>('[data-answer]') ?? document.querySelector<HTMLElement>('[data-action="nextInLesson"]')
+      )?.click();
+  }
+}
+
+async function openFromList(page: Page, title: string): Promise<void> {
+  await openLessonList(page);
+  await page.getByRole('dialog').getByRole('button', { name: title }).first().click();
+}
+
+for (const [screen, viewport] of Object.entries(SCREENS)) {
+  test.describe(`on a ${screen}`, () => {
+    test.use({ viewport, contextOptions: { reducedMotion: 'reduce' } });
+    test.beforeEach(async ({ page }) => {
+      test.setTimeout(scaled(180_000));
+      await openUnseeded(page);
+    });
+
+    test('lesson steps show their subjects', async ({ page }) => {
+      const lessons = LESSONS.map(({ id }) => loadLesson(id));
+      if (screen === 'phone') await phoneTab(page, 'Keys').click();
+      let open: Lesson | undefined;
+      for (const { lesson, at, name, subject } of chosen(lessons.flatMap(casesOf).filter((each) => each.subject !== undefined))) {
+        if (lesson !== open) await openFromList(page, lesson.title.en);
+        open = lesson;
+        await page.evaluate(walkTo, { id: lesson.id, at });
+        if (subject !== undefined) await expectSubject(page, name, subject);
+        await expect.soft(page.locator('[data-marked] h2'), name).toBeInViewport({ ratio: 0.9 });
+      }
+    });
+
+    test('tutorial rows and drills show their subjects', async ({ page }) => {
+      const rows = ROWS.map(({ opens, claim, task, correction }, at) => ({
+        opens,
+        number: at + 1,
+        name: `row-${at + 1}`,
+        text: [claim, task, correction],
+      }));
+      const cases = rows.map(({ opens, ...row }) => {
+        const kind = `${opens.type} ${exerciseOf(opens).commands !== undefined}`;
+        if (opens.type !== 'lesson') return { ...row, kind, subject: subjectOfRow(opens) };
+        const step = casesOf(loadLesson(opens.id)).find(({ text }) => JSON.stringify([text].flat()[0]).includes(opens.step));
+        return { ...row, kind: `${kind} ${step?.kind}`, subject: step?.subject ?? subjectOf({ of: 'stage' }) };
+      });
+      for (const { number, name, subject } of chosen(cases)) {
+        await openTutorialRow(page, number);
+        const bar = page.locator('[data-region="tutorial"][aria-busy="false"]').filter({ hasText: `${number}/` });
+        await bar.waitFor();
+        if (subject !== undefined) await expectSubject(page, name, subject);
+        else {
+          await expectInView(page, name, 'dialog > :has([data-exhibit])', 200);
+          await bar.locator('[data-to]:enabled').last().click();
+          await expect(bar).toHaveCount(0);
+          await page.locator('[data-region="tutorial"][aria-busy="false"]').waitFor();
+          await page.keyboard.press('Escape');
+        }
+      }
+      const drills = DRILLS.map(({ id, title }) => ({ name: id, title, subject: undefined, kind: 'drill', text: title }));
+      for (const { name, title } of chosen(drills)) {
+        await openFromList(page, title.en);
+        await page.locator('[data-region="operator"] [data-challenge]').waitFor();
+        await expectInView(page, name, '[data-region="prompt"]', 30);
+        await expectInView(page, name, '[data-region="panel"][data-panel="memberLog"]', 120);
+      }
+    });
+  });
+}
