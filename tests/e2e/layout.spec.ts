@@ -230,7 +230,7 @@ test('a wide table scrolls, and roles and terms stay readable beside it', BUNDLE
   const { leader, term } = await leaderOf(page);
   await typeLine(page, 'member add n6 --peer-urls=http://n6:2380 --learner');
   await advanceUntil(page, (run) => (run.frame().members[5]?.term ?? 0) > 0);
-  await expect(page.locator('[data-stage-member]').filter({ hasText: `term ${term}` })).toHaveCount(6);
+  await expect(page.locator('[data-stage-member]').getByText(new RegExp(`^(term )?${term}$`))).toHaveCount(6);
   await expect(page.locator(`[data-stage-member="${leader}"]`)).toContainText(/leader/i);
   await expect(page.locator('[data-stage-member="6"]')).toContainText(/learner/i);
   await expectLayoutAt(page, 'a learner', [DESKTOP]);

@@ -27,6 +27,7 @@ import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { shownPanels } from '../../core/stores/panels.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
+import { useIsUsed } from '../../core/useIsUsed.ts';
 import { CommitLine } from './CommitLine.tsx';
 import { EntryTooltip, type TooltipAnchor, tooltipBoxOf } from './EntryTooltip.tsx';
 import { activeCell, type CellPosition, moveCell } from './gridNavigation.ts';
@@ -57,6 +58,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   const phone = useMedia(PHONE);
   const body = useRef<HTMLDivElement>(null);
   const [scroll, setScroll] = useState<LogScroll | undefined>(undefined);
+  const hasUsedPanels = useIsUsed('panels');
   const [isZoomed, setZoomed] = useState(false);
   const selected = useSelection((state) => state.selected);
   const showsProgress = useWorkbench((state) => state.showsProgress);
@@ -212,7 +214,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
             nextIndex
           </button>
         )}
-        {range === undefined && (
+        {range === undefined && (phone || hasUsedPanels) && (
           <button
             type="button"
             className={styles.zoom}
