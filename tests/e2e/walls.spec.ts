@@ -56,7 +56,7 @@ test('moving a wall', async ({ page }) => {
     expect(await inPage(page, (run) => run.frame().walls.map(({ line }) => line))).toEqual(before);
 
     await page.keyboard.press('ArrowLeft');
-    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
     await advanceBy(page, 1_000);
     await expect(page.getByText('Partition moved')).toBeVisible();

@@ -8,7 +8,15 @@ import { loadLabRun } from '../../src/lessons/index.ts';
 import { type Action, callLabel, callText, freshScenario, SECOND, withSwitches } from '../../src/sim/index.ts';
 import { firstDifference, frameDifferences } from '../../src/ui/features/compare/runDifferences.ts';
 import { describeCallState } from '../../src/ui/regions/stage/members/ClientLabel.tsx';
-import { bandLeaderAt, formatCallFrame, logEnd } from '../../src/view/index.ts';
+import {
+  bandLeaderAt,
+  clientCalls,
+  type Frame,
+  formatCallFrame,
+  isOutdated,
+  logEnd,
+  uncommittedPut,
+} from '../../src/view/index.ts';
 import { savedRunSetup } from '../../src/workers/shared/runSetup.ts';
 import { createSceneRun, openInlineRun, put } from './inlineRun.ts';
 
@@ -47,6 +55,31 @@ it.each([
   expect(shown.map((each) => formatCallFrame(each))).toEqual([label]);
   expect(run.timeline().events.at(-1)?.text).toBe(label);
   expect(shown.map((each) => describeCallState(frame, each, ENGLISH.stage, run.recording().reads.get(4)))).toEqual([result]);
+});
+
+it('shows a client on each side of a partition, and tells an old and an uncommitted value from the newest', () => {
+  const journal = [{ at: 3 * SECOND, order: 0, action: put(1, 1, 'name', 'etcd') }];
+  const old = open(freshScenario(3, 1), journal, 3.5 * SECOND)
+    .frame()
+    .members.find(({ role }) => role === 'leader')?.ordinal;
+  const [cutOff = 0, other = 0, third = 0] = [old, ...[1, 2, 3].filter((member) => member !== old)];
+  const links = [other, third].flatMap((member) => [[cutOff, member] as const, [member, cutOff] as const]);
+  const steps: readonly (readonly [number, Action])[] = [
+    [4, { type: 'cut', cause: 'wall:1', links }],
+    [4.1, put(2, cutOff, 'name', 'lost')],
+    [8, { ...put(3, other, 'name', 'etcd'), client: 2 } as Action], // `put` returns a call
+    [12, { ...put(4, third, 'x', '1'), client: 2 } as Action], // as above
+  ];
+  const all = [...journal, ...steps.map(([at, action], i) => ({ at: Math.round(at * SECOND), order: i + 1, action }))];
+  const frameAt = (seconds: number) => open(freshScenario(3, 1), all, seconds * SECOND).frame();
+  const clientsAt = (frame: Frame) =>
+    [cutOff, other, third].map((member) => clientCalls(frame, member, 0).map(({ id, state }) => `${id} ${state}`));
+  const frame = frameAt(9);
+  expect(clientsAt(frame)).toEqual([['2 open'], ['3 ok'], []]);
+  expect(frame.members.filter((member) => isOutdated(frame, member, 'name')).map(({ ordinal }) => ordinal)).toEqual([cutOff]);
+  expect(frame.members.flatMap((member) => uncommittedPut(frame, member, 'name') ?? [])).toEqual(['lost']);
+  expect(clientsAt(frameAt(13))).toEqual([['2 timeout'], [], ['4 ok']]);
+  expect(clientsAt(frameAt(43))).toEqual([[], [], []]);
 });
 
 it('keeps a text that was given to a call', () => {

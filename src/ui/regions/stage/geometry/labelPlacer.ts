@@ -22,7 +22,7 @@ export interface Label<Position extends Rect> {
 
 /** Minimum distances of a label from the edges of the box and from other labels, px. */
 export const EDGE = 2;
-const SPACING = 2;
+const SPACING = 3;
 /** The same from the middle of a wall, at scale 1. */
 export const WALL_CLEARANCE = 5;
 
