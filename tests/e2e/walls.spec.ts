@@ -1,8 +1,9 @@
 // Moving a partition's wall by its label: it then separates other members, Undo moves it back, and dragging it away removes it.
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openPage, ready } from './helpers.ts';
+import { advanceBy, advanceUntilAnswered, inPage, openPage, ready } from './helpers.ts';
 import { actionButton } from './navigation.ts';
+import { inspectRing } from './ringChecks.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
@@ -75,12 +76,13 @@ test('moving a wall', async ({ page }) => {
     const before = await islands(page);
     const original = await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })));
 
-    // Drag it across a third of the stage, so that it separates other members.
-    const width = (await page.locator('[data-region="stage"]').boundingBox())?.width ?? 0;
-    const { leader } = await leaderOf(page);
-    const x = await page.locator(`[data-stage-member="${leader}"] circle`).first().boundingBox();
-    const direction = (x?.x ?? 0) > width / 2 ? -1 : 1;
-    await dragLabel(page, { x: direction * width * 0.36, y: 0 });
+    // Drag it into the majority, so that it separates other members.
+    const { centres } = await inspectRing(page);
+    const [minority = [], majority = []] = before.map((members) => members?.split(' ') ?? []).sort((a, b) => a.length - b.length);
+    const mean = (members: readonly string[], axis: 0 | 1) =>
+      members.reduce((sum, member) => sum + (centres[Number(member) - 1]?.[axis] ?? 0), 0) / members.length;
+    const [x, y] = [mean(majority, 0) - mean(minority, 0), mean(majority, 1) - mean(minority, 1)];
+    await dragLabel(page, { x: 0.7 * x, y: 0.7 * y });
     await expect(page.locator('[data-wall]')).toHaveCount(1);
     await expect.poll(() => islands(page)).not.toEqual(before);
     expect(await islands(page)).toHaveLength(2);
@@ -91,7 +93,7 @@ test('moving a wall', async ({ page }) => {
     await expect.poll(() => islands(page)).toEqual(before);
     expect(await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })))).toEqual(original);
 
-    await dragLabel(page, { x: -direction * width, y: 0 });
+    await dragLabel(page, { x: -0.8 * x, y: -0.8 * y });
     await expect(page.locator('[data-wall]')).toHaveCount(0);
     await expect.poll(() => islands(page)).toHaveLength(0); // islands are listed only during a partition
 
