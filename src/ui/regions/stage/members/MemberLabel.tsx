@@ -97,7 +97,7 @@ function valueParts(
   layout: StageLayout,
 ): readonly [string, string, string] {
   const { followedKey, value, isValueOld, pendingValue } = view;
-  const old = isValueOld ? `\u00a0${messages.oldValue}` : '';
+  const old = isValueOld && value !== undefined ? `\u00a0${messages.oldValue}` : '';
   const note = pendingValue === undefined ? old : `${old}\u00a0→ ${shorten([pendingValue], width * 0.4, layout)}?`;
   const shown = shorten([value ?? messages.noValue], width * (pendingValue === undefined ? 0.7 : 0.4), layout);
   const chars = [...followedKey].slice(-20);
