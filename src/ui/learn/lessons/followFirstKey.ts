@@ -3,9 +3,11 @@ import { readableKey } from '../../../base/index.ts';
 import type { SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 
-export function followFirstKey({ pageState }: AppServices, { journal }: SavedRun): void {
-  const [key] = journal.flatMap(({ action }) =>
-    action.type === 'call' && action.request.type === 'put' ? [readableKey(action.request.key)] : [],
-  );
+export function followFirstKey({ pageState }: Pick<AppServices, 'pageState'>, { journal }: SavedRun): void {
+  const [key] = journal.flatMap(({ action }) => {
+    if (action.type !== 'call') return [];
+    const operations = action.request.type === 'txn' ? action.request.success : [action.request];
+    return operations.flatMap((operation) => (operation.type === 'put' ? [readableKey(operation.key)] : []));
+  });
   if (key !== undefined) pageState.getState().followKey(key);
 }

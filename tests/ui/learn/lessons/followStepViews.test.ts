@@ -8,6 +8,7 @@ import { createSelection } from '../../../../src/ui/core/stores/selection.ts';
 import { createSequenceStore } from '../../../../src/ui/core/stores/sequence.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { createWorkbench, visibleDockView } from '../../../../src/ui/core/stores/workbench.ts';
+import { followFirstKey } from '../../../../src/ui/learn/lessons/followFirstKey.ts';
 import { followStepViews } from '../../../../src/ui/learn/lessons/followStepViews.ts';
 import { createLessonStore, type LessonState } from '../../../../src/ui/learn/lessons/lessonState.ts';
 import { stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/steps.ts';
@@ -86,4 +87,10 @@ it('offers the kinds of action of the scene, and all of them in a branch', async
 it.each(LESSONS)('every step of $id names its subject', async ({ id }) => {
   const steps = stepsOf(await loadLesson(id));
   expect(steps.filter((step, at) => step.type !== 'end' && subjectAt(steps, at) === undefined)).toEqual([]);
+});
+
+it('follows the key that a scene writes first, also in a transaction', async () => {
+  const pageState = createPageState();
+  for (const scene of (await loadLesson('L16')).scenes.slice(0, 1)) followFirstKey({ pageState }, scene);
+  expect(pageState.getState().followedKey).toBe('/lock');
 });
