@@ -53,8 +53,7 @@ export const console = {
     `On play: ${line}${next === undefined ? '' : `, then ${next}`}${more.length === 0 ? '' : ` and ${more.length} more`}`,
   /** Shown beside the button that cancels the command. */
   pausedPlaceholder: 'This client is paused. Resume it in its menu.',
-  runningShort: (line: string) => `running: ${line}`,
-  running: (line: string) => `${line} is running. Ctrl-C stops it.`,
+  running: (line: string) => `running: ${line}`,
   passwordInput: 'Password (input is hidden).',
   readingInput: 'Reading standard input. Ctrl-D ends it; Ctrl-C cancels.',
   continuation: 'The command continues on this line.',

@@ -44,7 +44,10 @@ export const legend = {
       'Old value',
       'A member shows the value that it has applied. Another member has applied a later write of this key.',
     ),
-    pendingValue: row('Uncommitted value', 'After the arrow: a put in the member’s log that it does not know to be committed.'),
+    pendingValue: row(
+      'Uncommitted value',
+      'With a question mark: a put in the member’s log that it does not know to be committed.',
+    ),
     miniLog: row('Mini log', 'The member’s entries at the latest indexes, filled as in the Raft log.'),
   },
   glyphs: {

@@ -35,7 +35,7 @@ export const stage = {
   blocked: 'blocked in fsync',
   lifecycle: {
     shutdown: (name: string) => `Shut down ${name}`,
-    shutdownNote: (isLeader: boolean): string => (isLeader ? 'SIGTERM: it transfers leadership first' : 'SIGTERM'),
+    shutdownNote: (isLeader: boolean): string => (isLeader ? 'SIGTERM: it tries to transfer leadership' : 'SIGTERM'),
     menu: 'Data and start flags',
     wipe: 'Delete the data directory',
     wipeNote: 'It forgets its log, term and vote',

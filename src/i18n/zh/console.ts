@@ -49,8 +49,7 @@ export const console: typeof english = {
   pendingCommands: ([line = '', next, ...more]) =>
     `播放后继续：${line}${next === undefined ? '' : `，然后 ${next}`}${more.length === 0 ? '' : `，还有 ${more.length} 行`}`,
   pausedPlaceholder: '此客户端已暂停，可在它的菜单中恢复。',
-  runningShort: (line) => `运行中：${line}`,
-  running: (line) => `${line} 运行中，按 Ctrl-C 结束。`,
+  running: (line) => `运行中：${line}`,
   passwordInput: '请输入密码（不回显）。',
   readingInput: '正在读取标准输入，Ctrl-D 结束，Ctrl-C 取消。',
   continuation: '命令未完，请继续输入。',

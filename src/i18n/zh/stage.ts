@@ -27,7 +27,7 @@ export const stage: typeof english = {
   blocked: '阻塞在 fsync 上',
   lifecycle: {
     shutdown: (name) => `关闭 ${name}`,
-    shutdownNote: (isLeader) => (isLeader ? 'SIGTERM：先转移 Leader 再退出' : 'SIGTERM'),
+    shutdownNote: (isLeader) => (isLeader ? 'SIGTERM：先尝试转移 Leader 再退出' : 'SIGTERM'),
     menu: '数据目录与启动参数',
     wipe: '删除数据目录',
     wipeNote: '日志、任期和投票记录全部丢失',

@@ -18,7 +18,7 @@ export const LIFECYCLE_FAULTS: FaultDefinitions<'shutdown' | 'wipe' | 'startExis
       forEachMember(
         'shutdown',
         'shutdown 2',
-        { en: 'send SIGTERM: a leader transfers leadership first', zh: '发送 SIGTERM：Leader 会先转移 Leader 身份' },
+        { en: 'send SIGTERM: a leader tries to transfer leadership', zh: '发送 SIGTERM：Leader 会先尝试转移 Leader 身份' },
         MEMBERS_OR_REMOVED,
       ),
     ],

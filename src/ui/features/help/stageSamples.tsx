@@ -106,8 +106,9 @@ function ValueSample({ isOld }: { readonly isOld: boolean }) {
   return (
     <Drawing>
       <text className={labelStyles.value} y={4} fontSize={13} textAnchor="middle" data-old={isOld}>
-        x=<tspan className={labelStyles.current}>1</tspan>
-        <tspan className={labelStyles.note}> {isOld ? oldValue : '→ 2?'}</tspan>
+        {isOld ? 'x=' : 'x=1→'}
+        <tspan className={labelStyles.current}>{isOld ? '1' : '2?'}</tspan>
+        {isOld && <tspan className={labelStyles.note}> {oldValue}</tspan>}
       </text>
     </Drawing>
   );

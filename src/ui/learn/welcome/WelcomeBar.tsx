@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useClusterKey, usePageState } from '../../core/hooks.ts';
+import { useClusterKey, usePageState, useSettings } from '../../core/hooks.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import styles from './WelcomeBar.module.css';
 
@@ -16,7 +16,8 @@ export function WelcomeBar() {
   useEffect(() => {
     if (!isFirstRun) app.pageState.setState({ isWelcomeOpen: false });
   }, [app, isFirstRun]);
-  if (!isOpen || !isFirstRun) return undefined;
+  const isPresentationMode = useSettings((settings) => settings.isPresentationMode);
+  if (!isOpen || !isFirstRun || isPresentationMode) return undefined;
 
   const starts = {
     lesson: () => openLesson(app),

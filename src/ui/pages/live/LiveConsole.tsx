@@ -28,7 +28,6 @@ import styles from './LivePage.module.css';
 import { limitScrollback } from './limitScrollback.ts';
 import type { LiveCluster, LiveClusterProps } from './liveCluster.ts';
 import { sendRequest } from './sendRequest.ts';
-import { usePhone } from './usePhone.ts';
 
 /** The hints about command syntax. All others explain the simulated cluster and are hidden here. */
 const SYNTAX_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
@@ -66,7 +65,6 @@ export function LiveConsole({ live }: LiveClusterProps) {
   const allMessages = useMessages();
   const messages = liveMessages(allMessages).prompt;
   const { shell, session, begun } = useShell(live, allMessages);
-  const phone = usePhone();
   const input = useRef<HTMLInputElement>(null);
   const log = useRef<HTMLDivElement>(null);
   const atEnd = useRef(true);
@@ -130,7 +128,7 @@ export function LiveConsole({ live }: LiveClusterProps) {
           shell={shell}
           label={messages.label}
           above={undefined}
-          placeholder={placeholderOf(allMessages, { session, begun }, 'live', 'name', phone ? 'sheet' : 'desktop')}
+          placeholder={placeholderOf(allMessages, { session, begun }, 'live', 'name', true)}
           onOpen={() => {
             atEnd.current = true;
           }}

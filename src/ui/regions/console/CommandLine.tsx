@@ -67,7 +67,7 @@ export function CommandLine({
     if (isPaused && busy) return messages.console.pausedPlaceholder;
     const error = open || busy || !atLive ? undefined : unreadError(tab);
     const time = !atLive ? 'past' : isWaitingForPlay ? 'paused' : 'live';
-    return error ?? placeholderOf(messages, tab, time, followedKey, phone ? (open ? 'sheet' : 'line') : 'desktop');
+    return error ?? placeholderOf(messages, tab, time, followedKey, open || !phone);
   };
 
   return (

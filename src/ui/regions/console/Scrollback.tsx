@@ -88,7 +88,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
     const outputTop = isHint ? undefined : longOutputStart(element, tab.session);
     // Long output is shown from its start. The next command scrolls to the end again.
     atEnd.current = outputTop === undefined;
-    element.scrollTop = outputTop ?? element.scrollHeight;
+    element.scrollTop = outputTop ?? endOffset(element);
     element.scrollLeft = 0;
   }, [newest, tab.client, tab.begun]);
 
@@ -96,7 +96,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever a write's outcome becomes known
   useLayoutEffect(() => {
     const element = log.current;
-    if (element !== null && atEnd.current) element.scrollTop = element.scrollHeight;
+    if (element !== null && atEnd.current) element.scrollTop = endOffset(element);
   }, [outcomes]);
 
   // Completions and a phone's keyboard shrink the scrollback.
@@ -104,7 +104,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
     const element = log.current;
     if (element === null) return;
     const observer = new ResizeObserver(() => {
-      if (atEnd.current) element.scrollTop = element.scrollHeight;
+      if (atEnd.current) element.scrollTop = endOffset(element);
     });
     observer.observe(element);
     return () => observer.disconnect();
@@ -150,9 +150,8 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
       aria-label={label}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
       tabIndex={0}
-      onScroll={(event) => {
-        const { scrollTop, scrollHeight, clientHeight } = event.currentTarget;
-        atEnd.current = scrollHeight - clientHeight - scrollTop < FOLLOW_THRESHOLD_PX;
+      onScroll={({ currentTarget }) => {
+        atEnd.current = endOffset(currentTarget) - currentTarget.scrollTop < FOLLOW_THRESHOLD_PX;
       }}
       onKeyDown={onKeyDown}
       onBlur={() => {
@@ -221,6 +220,18 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   );
 }
 
+/** The scroll offset that shows the newest output. A hint gives way to the error that it explains. */
+function endOffset(log: HTMLElement): number {
+  const end = log.scrollHeight - log.clientHeight;
+  const error = log.lastElementChild?.previousElementSibling;
+  if (!error?.matches('[data-kind="stderr"]:has(+ [data-kind="hint"])')) return end;
+  return Math.min(end, offsetIn(log, error) - (log.querySelector('[data-pinned]')?.clientHeight ?? 0));
+}
+
+function offsetIn(log: HTMLElement, line: Element): number {
+  return log.scrollTop + line.getBoundingClientRect().top - log.getBoundingClientRect().top;
+}
+
 /**
  * The scroll offset of the last command, if it printed more at once than fits. Undefined for streamed output, which is followed.
  */
@@ -231,7 +242,7 @@ function longOutputStart(log: HTMLElement, { lines, running }: SessionState): nu
     return undefined;
   const element = log.querySelector(`[data-line="${echo.number}"]`);
   if (element === null) return undefined;
-  const top = log.scrollTop + element.getBoundingClientRect().top - log.getBoundingClientRect().top;
+  const top = offsetIn(log, element);
   return log.scrollHeight - top > log.clientHeight ? top : undefined;
 }
 

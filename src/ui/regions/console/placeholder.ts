@@ -4,13 +4,13 @@ import type { Messages } from '../../../i18n/index.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
 import { plainLine } from './SessionTabs.tsx';
 
-/** @param layout the available space: a phone's 'sheet' needs short texts, and its closed 'line' has no prompt sign either */
+/** @param hasPromptSign false for a phone's closed console */
 export function placeholderOf(
   messages: Messages,
   { session, begun }: Pick<ConsoleTab, 'session' | 'begun'>,
   time: 'live' | 'paused' | 'past',
   followedKey: string,
-  layout: 'desktop' | 'sheet' | 'line',
+  hasPromptSign: boolean,
 ): string {
   const { console } = messages;
   if (time === 'past') return console.past;
@@ -19,8 +19,7 @@ export function placeholderOf(
     return quote === undefined ? console.continuation : console.openQuote(quote);
   }
   const { running, queue } = session;
-  if (running === undefined)
-    return session.lines.length === 0 ? console.example(followedKey) : layout === 'line' ? 'etcdctl …' : '';
+  if (running === undefined) return session.lines.length === 0 ? console.example(followedKey) : hasPromptSign ? '' : 'etcdctl …';
   if (wantsSecret(session)) return console.passwordInput;
   if (wantsInput(session)) return console.readingInput;
   const line = plainLine(running.line);
@@ -31,5 +30,5 @@ export function placeholderOf(
     return console.pendingCommands([line, ...next]);
   }
   if (queue.length > 0) return console.queued(queue.length);
-  return (layout === 'desktop' ? console.running : console.runningShort)(line);
+  return console.running(line);
 }

@@ -55,14 +55,18 @@ function fitIn(element: HTMLElement, minScale: number): Measurement {
   const text = document.createRange();
   text.selectNodeContents(element);
   const letter = text.getBoundingClientRect().width / Math.max(1, estimateTextWidth(element.textContent ?? ''));
-  element.style.whiteSpace = '';
   if (scale < minScale) write(element, '1', true);
-  else write(element, Math.min(1, scale * 0.995).toFixed(3), false);
+  else if (scale < 1) {
+    // Glyph widths are not proportional to the font size, so the scaled text is measured again.
+    write(element, scale.toFixed(3), false);
+    write(element, ((0.995 * scale * width) / Math.max(1, element.scrollWidth)).toFixed(3), false);
+  }
+  element.style.whiteSpace = '';
   return { width, letter };
 }
 
 function write(element: HTMLElement, scale: string, isTwoLines: boolean): void {
   if (element.style.getPropertyValue('--fit') !== scale) element.style.setProperty('--fit', scale);
-  if (isTwoLines) element.dataset.lines = '2';
-  else delete element.dataset.lines;
+  const lines = isTwoLines ? '2' : '1';
+  if (element.dataset.lines !== lines) element.dataset.lines = lines;
 }

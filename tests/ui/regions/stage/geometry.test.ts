@@ -9,29 +9,9 @@ import {
   positionOf,
 } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { along, crossing, type Segment, sideOf } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import {
-  crossedLinks,
-  defaultWall,
-  placeWall,
-  wallLine,
-  wallSegment,
-} from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
+import { crossedLinks, placeWall, wallLine, wallSegment } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
 import { separatedIslands } from '../../../../src/ui/regions/stage/walls/islandLayout.ts';
-import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
-
-test('without a leader, the suggested wall has the widest possible margin', () => {
-  const layout = layoutStage(5, { width: 832, height: 382 });
-  const clearance = (leader: number) => {
-    const line = wallSegment(defaultWall(quietFrame(5, leader), layout)?.line ?? { x1: 0, y1: 0, x2: 0, y2: 0 }, layout.box);
-    return Math.min(...layout.members.map((place) => Math.abs(sideOf(line, place))));
-  };
-  expect(clearance(0)).toBe(Math.max(...[1, 2, 3, 4, 5].map(clearance)));
-});
-
-test('the suggested wall separates two members, and a single member has none', () => {
-  expect(defaultWall(quietFrame(2, 2), layoutStage(2, { width: 832, height: 424 }))?.minority).toEqual([2]);
-  expect(defaultWall(quietFrame(1, 1), layoutStage(1, { width: 832, height: 424 }))).toBeUndefined();
-});
+import { flightOf } from '../../../view/buildFrame.ts';
 
 test('segments cross inside both, not beyond an end', () => {
   const a = { from: { x: 0, y: 0 }, to: { x: 10, y: 0 } };
@@ -87,10 +67,11 @@ describe('a drawn wall', () => {
 
   test('from a desktop separates the same members on a phone', () => {
     const phone = layoutStage(5, { width: 390, height: 450 }, 42);
-    for (let leader = 1; leader <= 5; leader++) {
-      const wall = defaultWall(quietFrame(5, leader), desktop);
-      if (wall === undefined) throw new Error('five members can be parted');
-      expect(pairs(phone, placeWall(wall, phone))).toEqual(wall.links.map(String).sort());
+    for (const share of [0.35, 0.45, 0.55, 0.65]) {
+      const line = { x1: share, y1: 0, x2: share, y2: 1 };
+      const links = crossedLinks(desktop, wallSegment(line, desktop.box));
+      expect(links).not.toEqual([]);
+      expect(pairs(phone, placeWall({ line, links }, phone))).toEqual(links.map(String).sort());
     }
   });
 });

@@ -10,7 +10,7 @@ import {
   type StageLayout,
   scissorsPosition,
 } from '../../../../src/ui/regions/stage/geometry/layout.ts';
-import { coveredMembers, labelRects, leaderMarkRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
+import { coversMember, labelRects, leaderMarkRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import {
   along,
   distanceTo,
@@ -20,11 +20,10 @@ import {
   type Rect,
   rectsOverlap,
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { avoidWalls, crossedLinks, defaultWall } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
+import { avoidWalls, crossedLinks } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
 import { islandArea } from '../../../../src/ui/regions/stage/walls/islandLayout.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
 import type { Island, WallFrame } from '../../../../src/view/index.ts';
-import { quietFrame } from '../../../view/buildFrame.ts';
 
 /** Width, height and base radius. */
 type Stage = readonly [number, number, number];
@@ -128,6 +127,7 @@ describe('the ring', { tags: 'long' }, () => {
 
   test('shrinks its members and then drops the last rows of their labels', () => {
     expect(layoutOn(5, [1000, 700, 56])).toMatchObject({ radius: 60, detail: 'full' });
+    expect(layoutOn(5, [1200, 800, 84]).detail, 'presentation mode has no mini logs').toBe('role');
     expect(layoutOn(7, [700, 400, 70])).toMatchObject({ detail: 'role', fontSize: 16.25 });
     expect(layoutOn(9, [390, 450, 42])).toMatchObject({ detail: 'client', fontSize: 12 });
   });
@@ -192,27 +192,23 @@ describe('a partition', { tags: 'long' }, () => {
     expect(problemsOn(PARTITION_STAGES, count, check)).toEqual([]);
   });
 
-  test.each([3, 5, 7])('suggested for %i members has a wall, shading and free labels, whichever member leads', (count) => {
+  test.each([3, 5, 7])('of %i members has a wall, shading and free labels, whichever neighbours it cuts off', (count) => {
     const check = (layout: StageLayout) =>
-      placedOrdinals(layout).flatMap((leader) => {
-        const wall = defaultWall(quietFrame(count, leader), layout);
-        if (wall === undefined) return [`n${leader} leads: no wall`];
-        expect(wall.minority).toContain(leader);
-        expect(wall.minority).toHaveLength((count - 1) / 2);
-        const { islands } = partitionFrame([wall.minority, placedOrdinals(layout).filter((m) => !wall.minority.includes(m))]);
-        const walls = [{ ...wall, id: 1, since: 0 }];
+      placedOrdinals(layout).flatMap((first) => {
+        const minority = placedOrdinals(layout).filter((m) => (m - first + count) % count < (count - 1) / 2);
+        const { islands, walls } = partitionFrame([minority, placedOrdinals(layout).filter((m) => !minority.includes(m))]);
         const avoided = avoidWalls(layout, walls);
         const views = placePartition({ islands, walls }, avoided, messages);
         expect(views.walls.map(({ label }) => label)).toEqual([expect.anything()]);
         // Letters stand in where the wall cannot run from edge to edge.
-        if (views.letters.size === 0) expect([...views.shadedMembers]).toEqual(wall.minority);
+        if (views.letters.size === 0) expect([...views.shadedMembers]).toEqual(minority);
         const scissors = memberPairs(count).map(([a, b]) => scissorsPosition(layout, a, b));
         const isFree = (rect: Rect) =>
           isInBox(layout, rect) &&
-          coveredMembers(avoided, rect) === 0 &&
+          !avoided.members.some((place) => coversMember(avoided, place, rect)) &&
           scissors.every((point) => distanceTo(rect, point) > 0) &&
           views.captions.every((other) => other === rect || !rectsOverlap(rect, other));
-        return views.captions.every(isFree) ? [] : [`n${leader} leads: a label covers something`];
+        return views.captions.every(isFree) ? [] : [`${minority}: a label covers something`];
       });
     expect(problemsOn(PARTITION_STAGES, count, check)).toEqual([]);
   });

@@ -1,5 +1,5 @@
 /** Sizes and bounding boxes, in px, of a member's disc, crown and label. */
-import type { LabelDetail, MemberPosition, MemberSizes, RingLayout } from './layoutTypes.ts';
+import type { LabelDetail, MemberPosition, MemberSizes } from './layoutTypes.ts';
 import { type Box, corners, distanceTo, type Point, polar, type Rect, rectsOverlap } from './primitives.ts';
 
 /** Six cells of 16 with gaps of 3. */
@@ -99,11 +99,6 @@ export function coversMember(sizes: MemberSizes, place: MemberPosition, rect: Re
     rectsOverlap(rect, leaderMarkRect(sizes, place)) ||
     labelRects(place).some((label) => rectsOverlap(rect, label))
   );
-}
-
-/** The number of members whose disc, crown or label a rectangle overlaps. */
-export function coveredMembers(layout: RingLayout, rect: Rect): number {
-  return layout.members.filter((place) => coversMember(layout, place, rect)).length;
 }
 
 /** Points on a circle just outside a member's outer ring. */

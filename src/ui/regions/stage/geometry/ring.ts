@@ -23,6 +23,8 @@ const RADII: readonly (readonly [LabelDetail, number, number])[] = [
   ['client', 20, 10],
   ['value', 20, 10],
 ];
+/** Presentation mode has no mini logs, which cannot be read from a distance. */
+const PRESENTATION_RADII: typeof RADII = RADII.map(([detail, ...radii]) => [detail === 'full' ? 'role' : detail, ...radii]);
 const MIN_RADIUS = 9;
 
 /** The corners of a regular polygon on the unit circle, clockwise from the top. One member is centred, and two are side by side. */
@@ -38,7 +40,7 @@ export function ringPoints(count: number): readonly Point[] {
 export function fitRing(ordinals: readonly number[], box: Box, base: number): RingLayout {
   const scale = base > 64 ? base / 56 : 1;
   const preferred = preferredRadius(ordinals.length, box, base);
-  for (const [detail, largest, smallest] of RADII) {
+  for (const [detail, largest, smallest] of scale > 1 ? PRESENTATION_RADII : RADII) {
     const from = Math.min(preferred, largest * scale);
     for (const radius of descending(from, Math.min(from, smallest * scale), 3 * scale)) {
       const ring = placeWithLabels({ ordinals, box, base, sizes: memberSizes(radius, scale, detail) });

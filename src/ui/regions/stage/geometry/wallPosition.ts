@@ -1,7 +1,7 @@
 /**
- * Wall geometry: fits a wall between the members that it separates, finds the links it crosses and suggests a default partition.
+ * Wall geometry: fits a wall between the members that it separates, and finds the links it crosses.
  */
-import { type Frame, topLeader, type WallFrame } from '../../../../view/index.ts';
+import type { WallFrame } from '../../../../view/index.ts';
 import type { WallLine } from '../../../../workers/index.ts';
 import { isObstructed, WALL_CLEARANCE } from './labelPlacer.ts';
 import { isPlaced, memberPairs, placedOrdinals, positionOf, type StageLayout } from './layout.ts';
@@ -115,7 +115,7 @@ function separate(
   one: readonly number[],
   other: readonly number[],
   layout: StageLayout,
-): { readonly line: Segment; readonly margin: number; readonly clear: boolean } | undefined {
+): { readonly line: Segment; readonly clear: boolean } | undefined {
   const withLabel: typeof memberOutline = (sizes, place) => [
     ...discOutline(sizes, place),
     ...labelRects(place).flatMap((label) => corners(grow(label, (WALL_CLEARANCE - 2) * layout.scale))),
@@ -123,8 +123,8 @@ function separate(
   const withCrown: typeof memberOutline = (sizes, place) => [...withLabel(sizes, place), ...memberOutline(sizes, place)];
   for (const outline of [withCrown, withLabel, discOutline]) {
     const pointsOf = (members: readonly number[]) => members.flatMap((member) => outline(layout, positionOf(layout, member)));
-    const separator = widestGap(pointsOf(one), pointsOf(other));
-    if (separator !== undefined) return { ...separator, clear: outline !== discOutline };
+    const line = widestGap(pointsOf(one), pointsOf(other));
+    if (line !== undefined) return { line, clear: outline !== discOutline };
   }
   return undefined;
 }
@@ -147,46 +147,8 @@ export function crossedLinks(layout: StageLayout, line: Segment): readonly (read
     .flatMap(([a, b]) => [[a, b] as const, [b, a] as const]);
 }
 
-/** A suggested wall. */
-interface DefaultWall {
-  readonly line: WallLine;
-  /** Both directions of every link it crosses. */
-  readonly links: readonly (readonly [number, number])[];
-  /** Ordinals on the minority side, including the leader; ascending. */
-  readonly minority: readonly number[];
-}
-
-/**
- * A wall that puts the leader of the highest term into the largest possible minority (with one
- * neighbour in a cluster of five), choosing the neighbours that give the widest margin. Without a leader, all groups of neighbours
- * are candidates. Undefined for a single member, and on a stage with no room for a wall.
- */
-export function defaultWall(frame: Frame, layout: StageLayout): DefaultWall | undefined {
-  const count = layout.members.length;
-  if (count < 2) return undefined;
-  const ordinals = placedOrdinals(layout);
-  const leader = ordinals.indexOf(topLeader(frame)?.ordinal ?? 0);
-  const size = Math.max(1, Math.ceil(count / 2) - 1);
-  let best: { readonly line: Segment; readonly margin: number; readonly minority: readonly number[] } | undefined;
-  for (let shift = 0; shift < (leader < 0 ? count : size); shift++) {
-    const minority = Array.from(
-      { length: size },
-      (_, i) => ordinals[(Math.max(0, leader) - shift + i + count) % count] as number, // the modulo keeps it in range
-    ).sort((a, b) => a - b);
-    const majority = ordinals.filter((m) => !minority.includes(m));
-    const separator = separate(minority, majority, layout);
-    if (separator === undefined) continue;
-    // A line that has to run over labels is the last resort.
-    const margin = separator.clear ? separator.margin : separator.margin - 10_000;
-    if (best === undefined || margin > best.margin) best = { line: extendToBox(separator.line, layout.box, 8), margin, minority };
-  }
-  if (best === undefined) return undefined;
-  const line = best.line.from.y <= best.line.to.y ? best.line : { from: best.line.to, to: best.line.from };
-  return { line: wallLine(line, layout.box), links: crossedLinks(layout, line), minority: best.minority };
-}
-
 /** The line that separates two sets of points with the widest margin, or undefined when none separates them. */
-function widestGap(a: readonly Point[], b: readonly Point[]): { readonly line: Segment; readonly margin: number } | undefined {
+function widestGap(a: readonly Point[], b: readonly Point[]): Segment | undefined {
   const hullA = hull(a);
   const hullB = hull(b);
   let best: { readonly from: Point; readonly to: Point; readonly distance: number } | undefined;
@@ -215,5 +177,5 @@ function widestGap(a: readonly Point[], b: readonly Point[]): { readonly line: S
   const sides = hullA.map((p) => Math.sign(sideOf(line, p)));
   const others = hullB.map((p) => Math.sign(sideOf(line, p)));
   const isSeparating = sides.every((s) => s === sides[0]) && others.every((s) => s === -(sides[0] ?? 0));
-  return isSeparating ? { line, margin: best.distance / 2 } : undefined;
+  return isSeparating ? line : undefined;
 }

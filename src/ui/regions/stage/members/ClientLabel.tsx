@@ -1,4 +1,7 @@
-/** A client in its member's label: the request, and below it a speech bubble with the result. The request opens the inspector. */
+/**
+ * A client in its member's label: the request, and below it a speech bubble with the member's name and the result.
+ * The request opens the inspector.
+ */
 
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Messages } from '../../../../i18n/index.ts';
@@ -20,6 +23,9 @@ import { shorten, textWidth } from '../geometry/textWidth.ts';
 import { FittedText } from './FittedText.tsx';
 import styles from './MemberLabel.module.css';
 
+/** Between the text and the sides of the label, px. The card extends 2 px further. */
+const PADDING = 4;
+
 export function ClientLabel({ position, layout }: { readonly position: MemberPosition; readonly layout: StageLayout }) {
   const { stage: messages, console: labels } = useMessages();
   const { inspect } = useApp();
@@ -29,11 +35,12 @@ export function ClientLabel({ position, layout }: { readonly position: MemberPos
     const [call, ...others] = clientCalls(frame, position.ordinal, run.exampleCalls);
     if (call === undefined) return undefined;
     const more = others.length > 0 ? ` +${others.length}` : '';
+    const name = frame.members[position.ordinal - 1]?.name ?? '';
     // A workload's requests change too fast to read.
-    if (isWorkloadCall(call.id)) return { id: 0, state: 'open', request: messages.workload, result: '', more } as const;
+    if (isWorkloadCall(call.id)) return { id: 0, state: 'open', request: messages.workload, result: '', name, more } as const;
     const isExample = call.id <= run.exampleCalls && call.state === 'open';
     const result = isExample ? messages.example : describeCallState(frame, call, messages, run.recording().reads.get(call.id));
-    return { id: call.id, state: call.state, request: formatCallFrame(call), result, more };
+    return { id: call.id, state: call.state, request: formatCallFrame(call), result, name, more };
   }, shallow);
   const [rect] = labelRects(position);
   const rows = position.label && labelRows(layout, position.label);
@@ -41,8 +48,9 @@ export function ClientLabel({ position, layout }: { readonly position: MemberPos
   const [line, size] = [lineHeight(layout), layout.fontSize];
   const indent = size * 1.35;
   const request = shorten([view.request], rect.width, layout);
-  const result = shorten([view.result], rect.width - indent - textWidth(view.more, layout), layout) + view.more;
-  const width = Math.min(rect.width, Math.max(textWidth(request, layout), indent + textWidth(result, layout)));
+  const named = view.result === '' ? view.name : `${view.name}: ${view.result}`;
+  const result = shorten([named, view.result], rect.width - indent - textWidth(view.more, layout), layout) + view.more;
+  const width = Math.min(rect.width - 2 * PADDING, Math.max(textWidth(request, layout), indent + textWidth(result, layout)));
   const open = () => inspect({ type: 'call', call: view.id });
   const button = {
     role: 'button',
@@ -58,12 +66,12 @@ export function ClientLabel({ position, layout }: { readonly position: MemberPos
   return (
     <g
       className={styles.client}
-      transform={`translate(${round(rect.x + rows.align * (rect.width - width))} ${round(rect.y + rows.client)})`}
+      transform={`translate(${round(rect.x + PADDING + rows.align * (rect.width - 2 * PADDING - width))} ${round(rect.y + rows.client)})`}
       data-client-at={position.ordinal}
       data-state={view.state}
       {...(hasInspector && view.id !== 0 ? button : { 'aria-hidden': true })}
     >
-      <rect className={styles.card} x={-2} width={round(width + 4)} height={round(2 * line)} rx={4} />
+      <rect className={styles.card} x={-2 - PADDING} width={round(width + 4 + 2 * PADDING)} height={round(2 * line)} rx={4} />
       <FittedText className={styles.request} y={round(size * 0.92)} text={request} maxWidth={width} layout={layout} />
       <g transform={`translate(1 ${round(line + size * 0.1)}) scale(${round(size / 16)})`}>
         <ClientMark state={view.state} />

@@ -74,7 +74,7 @@ export function MemberLabel({ view, layout, rect, roleText }: MemberLabelProps) 
           className={styles.value}
           text={parts.join('')}
           data-member-value
-          data-old={view.isValueOld}
+          data-old={view.isValueOld && view.pendingValue === undefined}
           {...row(rows.value)}
         >
           {parts[0]}
@@ -87,8 +87,8 @@ export function MemberLabel({ view, layout, rect, roleText }: MemberLabelProps) 
 }
 
 /**
- * The value line in three parts: `key=`, the applied value, and a note that it is old or that an uncommitted one follows. The key
- * is shortened first, keeping its end, which is the distinctive part.
+ * The value line in three parts, of which the middle one is emphasized: `key=`, the applied value and a note that it is old; or
+ * `key=applied→` and `uncommitted?`. The key is shortened first, keeping its end, which is the distinctive part.
  */
 function valueParts(
   view: MemberView,
@@ -97,17 +97,20 @@ function valueParts(
   layout: StageLayout,
 ): readonly [string, string, string] {
   const { followedKey, value, isValueOld, pendingValue } = view;
-  const old = isValueOld && value !== undefined ? `\u00a0${messages.oldValue}` : '';
-  const note = pendingValue === undefined ? old : `${old}\u00a0→ ${shorten([pendingValue], width * 0.4, layout)}?`;
-  const shown = shorten([value ?? messages.noValue], width * (pendingValue === undefined ? 0.7 : 0.4), layout);
+  const short = (text: string, share: number) => shorten([text], width * share, layout);
+  const [before, newest, note] =
+    pendingValue !== undefined
+      ? [value === undefined ? '' : `${short(value, 0.43)}→`, `${short(pendingValue, 0.43)}?`, '']
+      : value === undefined
+        ? [messages.noValue, '', '']
+        : ['', short(value, 0.7), isValueOld ? `\u00a0${messages.oldValue}` : ''];
   const chars = [...followedKey].slice(-20);
   const endings = chars.slice(5).map((_, i) => `…${chars.slice(i + 1).join('')}`);
-  const keys = [followedKey, ...endings];
   const key =
-    keys
-      .map((each) => each + (value === undefined ? ' ' : '='))
-      .find((each) => fits(each + shown + note, pendingValue === undefined ? width : width * 0.8, layout)) ?? '';
-  return value === undefined ? [key + shown, '', note] : [key, shown, note];
+    [followedKey, ...endings]
+      .map((each) => each + (newest === '' ? ' ' : '='))
+      .find((each) => fits(each + before + newest + note, width, layout)) ?? '';
+  return [key + before, newest, note];
 }
 
 /** A candidate's votes, inside its ring above its name: one dot per vote needed, filled if granted. */
