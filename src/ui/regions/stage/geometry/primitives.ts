@@ -193,7 +193,8 @@ export function meanOf(points: readonly Point[]): Point {
 /** Rectangles of one size on a grid over the box, by ascending cost. */
 export function gridOver(box: Box, size: Box, costOf: (rect: Rect) => number): readonly Rect[] {
   const steps = 17;
-  const at = (step: number, free: number) => Math.round(8 + ((free - 16) * step) / (steps - 1));
+  const margin = box.width < 500 ? 8 : 14;
+  const at = (step: number, free: number) => Math.round(margin + ((free - 2 * margin) * step) / (steps - 1));
   return Array.from({ length: steps * steps }, (_, i) => {
     const rect = { x: at(i % steps, box.width - size.width), y: at(Math.floor(i / steps), box.height - size.height), ...size };
     return { rect, cost: costOf(rect) };

@@ -55,10 +55,7 @@ export function islandLabel(
     ['brief', letter + dots, line],
   ] as const;
   // Far from other members if walls bound the area, where it cannot be taken for part of a member's label.
-  const distanceCost = (rect: Rect) => (island.walled ? -distanceFrom(members, rect) : distanceFrom(own, rect));
-  // Positions at the edge of the stage come last.
-  const isAtEdge = ({ x, y, width, height }: Rect) => Math.min(x, y, box.width - x - width, box.height - y - height) < fontSize / 2;
-  const costOf = (rect: Rect) => distanceCost(rect) + (isAtEdge(rect) ? box.width + box.height : 0);
+  const costOf = (rect: Rect) => (island.walled ? -distanceFrom(members, rect) : distanceFrom(own, rect));
   function* candidates() {
     for (const [form, width, height] of forms)
       for (const rect of gridOver(box, { width, height }, costOf)) {
