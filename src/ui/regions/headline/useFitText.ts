@@ -4,6 +4,8 @@ import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 
 /** Text whose estimated width is below this fraction of the line is assumed to fit. */
 const SAFE_FRACTION = 0.8;
+/** Bounds the measurements of text that does not scale, as in a narrow headline. */
+const MAX_PASSES = 5;
 
 /** The last measurement, px. */
 interface Measurement {
@@ -50,17 +52,17 @@ function fitIn(element: HTMLElement, minScale: number): Measurement {
   write(element, '1', false);
   element.style.whiteSpace = 'nowrap';
   const width = element.clientWidth;
-  const scale = width / Math.max(1, element.scrollWidth);
   // scrollWidth is never below clientWidth, so a Range measures text that is shorter than its line.
   const text = document.createRange();
   text.selectNodeContents(element);
   const letter = text.getBoundingClientRect().width / Math.max(1, estimateTextWidth(element.textContent ?? ''));
-  if (scale < minScale) write(element, '1', true);
-  else if (scale < 1) {
-    // Glyph widths are not proportional to the font size, so the scaled text is measured again.
+  // Glyphs may advance by whole pixels, so the width is not proportional to the scale, and each scale is measured again.
+  let scale = 1;
+  for (let pass = 0; pass < MAX_PASSES && scale >= minScale && element.scrollWidth > width; pass++) {
+    scale *= (width / element.scrollWidth) * 0.995;
     write(element, scale.toFixed(3), false);
-    write(element, ((0.995 * scale * width) / Math.max(1, element.scrollWidth)).toFixed(3), false);
   }
+  if (scale < minScale) write(element, '1', true);
   element.style.whiteSpace = '';
   return { width, letter };
 }
