@@ -6,6 +6,7 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { MIN_MINI_LOG_RADIUS, MIN_TERM_TEXT_RADIUS } from '../geometry/memberBounds.ts';
+import type { Rect } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { LeaderMark, Name, nameBaseline } from './LeaderMarkAndName.tsx';
 import { MemberLabel, VoteTally } from './MemberLabel.tsx';
@@ -94,12 +95,20 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
         </text>
       )}
       {view.votes.length > 1 && radius >= MIN_MINI_LOG_RADIUS * scale && <VoteTally view={view} radius={radius} />}
+      {place.label !== undefined && <CentredBounds label={place.label} />}
       {place.label !== undefined && (
         <MemberLabel view={view} layout={layout} rect={place.label} roleText={roleText || (small && isUp ? term : '')} />
       )}
     </g>
   );
 }, sameProps);
+
+/** Keeps the button's bounding box centred on the disc, because assistive technology and scripts click the centre of that box. */
+function CentredBounds({ label }: { readonly label: Rect }) {
+  const x = round(Math.max(-label.x, label.x + label.width));
+  const y = round(Math.max(-label.y, label.y + label.height));
+  return <rect x={-x} y={-y} width={2 * x} height={2 * y} fill="none" />;
+}
 
 function sameProps(a: MemberNodeProps, b: MemberNodeProps): boolean {
   return (
