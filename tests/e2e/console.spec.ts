@@ -137,7 +137,7 @@ test('input and completion', async ({ page }) => {
   });
 });
 
-test('the console opens on request, keeps its height, never covers the stage, and stays open for a stage tool', async ({
+test('the console opens on request, grows to a limit, never covers the stage, and stays open for a stage tool', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -168,10 +168,12 @@ test('the console opens on request, keeps its height, never covers the stage, an
   await page.keyboard.press('/');
   await expect(prompt(page)).toBeFocused();
   await expect(page.getByRole('log')).toContainText('Error: context deadline exceeded');
-  const open = await expectNoOverlap();
-  expect(open).toBeGreaterThan(collapsed);
+  const short = await expectNoOverlap();
+  expect(short).toBeGreaterThan(collapsed);
   await typeLine(page, 'help get');
-  expect(await expectNoOverlap()).toBe(open);
+  await expect.poll(expectNoOverlap).toBeGreaterThan(short);
+  const open = await expectNoOverlap();
+  expect(open).toBeLessThan(720 / 4);
   // Entering a command scrolls back to the end.
   const log = page.getByRole('log');
   await log.evaluate((element) => element.scrollTo(0, 0));

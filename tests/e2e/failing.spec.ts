@@ -25,7 +25,7 @@ import {
   typeLine,
   waitForPrompt,
 } from './helpers.ts';
-import { chooseMenuItem, panel } from './navigation.ts';
+import { chooseMenuItem, panel, showPanelButtons } from './navigation.ts';
 
 /** A site whose files can be removed while a page is open. */
 interface Site {
@@ -91,6 +91,7 @@ for (const [language, part] of [
       .click();
     await ready(page);
     await expect(failure(page)).toHaveCount(0);
+    await showPanelButtons(page);
     await expect(invariantBadge(page)).toHaveAttribute('data-invariants', 'hold');
     site.close();
   });

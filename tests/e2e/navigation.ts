@@ -117,7 +117,10 @@ export const dockTab = (page: Page, tab: 'console' | 'timeline' | 'sequence' | '
 export async function openTimeline(page: Page): Promise<void> {
   // Without stored settings, the tabs are behind one button.
   await page.locator('[data-dock-tabs]').evaluate((tabs) => tabs.querySelector<HTMLElement>('[data-action="showViews"]')?.click());
-  if ((await dockTab(page, 'timeline').getAttribute('aria-expanded')) === 'false') await dockTab(page, 'timeline').click();
+  const tab = dockTab(page, 'timeline');
+  // In presentation mode, the open console hides the tabs.
+  if ((await tab.getAttribute('aria-expanded')) === 'false')
+    await ((await tab.isVisible()) ? tab.click() : chooseMenuItem(page, 'view', 'timeline'));
   await expect(page.locator('[data-region="lanes"]')).toBeVisible();
 }
 
@@ -140,6 +143,8 @@ type PanelId = keyof typeof PANELS;
 
 export const panel = (page: Page, id: PanelId) => page.getByRole('region', { name: PANELS[id].name, exact: true });
 export const panelButton = (page: Page, id: PanelId) => page.getByRole('button', { name: PANELS[id].name, exact: true });
+/** A new user's rail has one button, which shows those of the panels. */
+export const showPanelButtons = (page: Page) => page.locator('[data-action="showPanels"]').click();
 export const openPanel = (page: Page, id: PanelId) => pressShortcut(page, PANELS[id].shortcut);
 export const phoneTab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
 

@@ -4,8 +4,8 @@ import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 
 /** Text whose estimated width is below this fraction of the line is assumed to fit. */
 const SAFE_FRACTION = 0.8;
-/** Bounds the measurements of text that does not scale, as in a narrow headline. */
-const MAX_PASSES = 5;
+/** Each attempt multiplies the scale by this or less. */
+const SHRINK_FACTOR = 0.98;
 
 /** The last measurement, px. */
 interface Measurement {
@@ -55,12 +55,14 @@ function fitIn(element: HTMLElement, minScale: number): Measurement {
   // scrollWidth is never below clientWidth, so a Range measures text that is shorter than its line.
   const text = document.createRange();
   text.selectNodeContents(element);
-  const letter = text.getBoundingClientRect().width / Math.max(1, estimateTextWidth(element.textContent ?? ''));
+  let textWidth = text.getBoundingClientRect().width;
+  const letter = textWidth / Math.max(1, estimateTextWidth(element.textContent ?? ''));
   // Glyphs may advance by whole pixels, so the width is not proportional to the scale, and each scale is measured again.
   let scale = 1;
-  for (let pass = 0; pass < MAX_PASSES && scale >= minScale && element.scrollWidth > width; pass++) {
-    scale *= (width / element.scrollWidth) * 0.995;
+  while (scale >= minScale && textWidth > width - 1) {
+    scale *= Math.min(SHRINK_FACTOR, (width - 1) / textWidth);
     write(element, scale.toFixed(3), false);
+    textWidth = text.getBoundingClientRect().width;
   }
   if (scale < minScale) write(element, '1', true);
   element.style.whiteSpace = '';

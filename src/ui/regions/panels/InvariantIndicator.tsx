@@ -1,5 +1,6 @@
 /** The indicator of the invariants at the playhead. It is the content of their panel's button, in the rail and in the phone's tab bar. */
 import { useMessages } from '../../core/appContext.tsx';
+import { useRunState } from '../../core/hooks.ts';
 import { useIsMonitored } from '../../core/useIsMonitored.ts';
 import { useException, useLatestViolation } from '../../core/useLatestViolation.ts';
 import styles from './InvariantIndicator.module.css';
@@ -18,10 +19,12 @@ const QUALIFIED_ICONS = {
   undecided: `${SHIELD}M8 8a2 2 0 1 1 3 1.7c-.7.4-1 .7-1 1.3M10 13.5v.1`,
 };
 
-/** Whether an invariant is violated, or holds only with a qualification. */
+/** Whether an invariant is violated, holds only with a qualification, or can no longer be checked. */
 export function useHasInvariantReport(): boolean {
   const [latest, exception] = [useLatestViolation(), useException()];
-  return latest !== undefined || exception !== undefined;
+  // The monitor is also off while a run starts, which needs no report.
+  const hasStopped = useRunState(({ phase, replayCheck }) => phase === 'failed' || replayCheck === 'differs');
+  return latest !== undefined || exception !== undefined || hasStopped;
 }
 
 /** @param isCompact for a label of one line */
