@@ -73,7 +73,10 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
       await expect(inspector.locator('[data-holds="false"]')).toContainText('version("stock") > "0"');
       await expect(inspector.locator('[data-taken="true"]')).toContainText('put refused yes');
       // The open console takes no height from the inspector.
-      expect((await inspector.boundingBox())?.height).toBeGreaterThan(380);
+      const [box, output] = [await inspector.boundingBox(), await scrollback.boundingBox()];
+      if (box === null || output === null) throw new Error('the inspector or the console has no box');
+      expect(box.y + box.height).toBeGreaterThan(output.y + output.height);
+      expect(box.height).toBeGreaterThan(360);
     },
   });
 

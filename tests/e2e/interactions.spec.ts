@@ -30,17 +30,18 @@ const pendingActions = (page: Page) => inPage(page, (run) => run.state().waiting
 
 test('the space bar toggles playback after any click, and presses a button that was focused by keyboard', async ({ page }) => {
   await openQuiet(page);
+  const stage = page.locator('[data-region="stage"]');
   const clicked = [
     stageMember(page, 3), // opens its menu
     page.locator('td[data-member="2"]').last(),
     menuButton(page, 'view'), // its menu opens
     page.getByRole('button', { name: 'Collapse the console' }).or(page.getByRole('button', { name: 'Open the console' })),
     timeline(page),
-    page.locator('[data-region="stage"]'),
+    stage,
   ];
   for (const target of clicked) {
     await inPage(page, (run) => run.backToLive());
-    await target.click();
+    await target.click(target === stage ? { position: { x: 8, y: 8 } } : {}); // a link may cross the stage's centre
     await page.keyboard.press('Space');
     expect(await isPlaying(page), `after a click on ${target}`).toBe(true);
     await page.keyboard.press('Space');
@@ -74,28 +75,21 @@ test('the space bar toggles playback after any click, and presses a button that 
 
 test('the second click of a double click is ignored if the button has changed', async ({ page }) => {
   await openPage(page);
-  const stop = actionButton(page, 'stopLeader');
-  const box = await stop.boundingBox();
+  const box = await actionButton(page, 'split').boundingBox();
   if (box === null) throw new Error('the button has no box');
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  const countWalls = async () => {
+    await advanceBy(page, 1_000);
+    return inPage(page, (run) => run.frame().walls.length);
+  };
   await page.mouse.click(x, y);
-  await advanceBy(page, 1_000);
-  const start = page.getByRole('button', { name: 'Start n4' }).first();
-  await expect(start).toBeVisible();
-  const actions = () =>
-    inPage(page, (run) =>
-      run
-        .journal()
-        .map(({ action }) => action.type)
-        .filter((type) => type !== 'call'),
-    );
+  expect(await countWalls()).toBe(1);
+  await expect(actionButton(page, 'heal')).toBeVisible();
   await page.mouse.down({ clickCount: 2 });
   await page.mouse.up({ clickCount: 2 });
-  await advanceBy(page, 1_000);
-  expect(await actions()).toEqual(['crash']);
+  expect(await countWalls()).toBe(1);
   await page.mouse.click(x, y);
-  await advanceBy(page, 1_000);
-  expect(await actions()).toEqual(['crash', 'restart']);
+  expect(await countWalls()).toBe(0);
 });
 
 /** Advances until a message is in the middle of its link, where a click would otherwise cut the link. */
