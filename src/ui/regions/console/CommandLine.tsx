@@ -85,6 +85,7 @@ export function CommandLine({
         placeholder={placeholder()}
         onOpen={() => store.getState().setOpen(true)}
         onOffer={onOffer}
+        onTyping={(isTyping) => run.setTyping(isTyping)}
         completionData={addressesOf(summaries)}
         namesOf={(prefix) => run.query('names', run.playhead() + 1, tab.member, prefix)}
       />

@@ -11,7 +11,6 @@ import {
   wantsSecret,
 } from '../../../console/index.ts';
 import { loadRunFormat } from '../../../workers/index.ts';
-import { useRun } from '../../core/hooks.ts';
 import { useHeldKey } from '../../core/keyboardShortcuts.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
@@ -20,9 +19,8 @@ import { applyCompletion, type CompletionList } from './prompt/Completions.tsx';
 import { type EditableLine, editByControl, type HistoryMatch, insert, lineOf, searchHistory } from './prompt/lineEditing.ts';
 
 export function InputLine(props: InputLineProps) {
-  const { inputRef, tab, shell, label, above, placeholder, onOpen, onOffer, completionData, namesOf } = props;
+  const { inputRef, tab, shell, label, above, placeholder, onOpen, onTyping, onOffer, completionData, namesOf } = props;
   const { session, client, begun } = tab;
-  const run = useRun();
   const isTabbing = useHeldKey('Tab');
   /** The caret or selection to restore once React has rendered the text. */
   const caret = useRef<Pick<EditableLine, 'from' | 'to'> | undefined>(undefined);
@@ -38,7 +36,7 @@ export function InputLine(props: InputLineProps) {
   }, [session.input]);
 
   const write = (line: EditableLine) => {
-    run.setTyping(line.text !== '');
+    onTyping?.(line.text !== '');
     caret.current = line;
     shell?.edit(line.text);
     inputRef.current?.setSelectionRange(line.from, line.to);
@@ -89,7 +87,7 @@ export function InputLine(props: InputLineProps) {
     if (event.key.length === 1 || event.key === 'Enter' || event.key.startsWith('Arrow')) onOpen();
     const element = event.currentTarget;
     const isEnd = event.key === 'Enter' || isInterrupt(event);
-    run.setTyping(!isEnd && (element.value !== '' || event.key === 'ArrowUp'));
+    onTyping?.(!isEnd && (element.value !== '' || event.key === 'ArrowUp'));
     const control = controlKeyOf(event);
     if (control !== undefined) {
       const edited = editByControl(control, lineOf(element));
@@ -124,7 +122,7 @@ export function InputLine(props: InputLineProps) {
     const pasted = event.clipboardData.getData('text').replace(/\r\n?/g, '\n');
     if (!pasted.includes('\n')) return;
     event.preventDefault();
-    run.setTyping(false);
+    onTyping?.(false);
     void shell?.enter(insert(lineOf(event.currentTarget), pasted).text);
   };
 
@@ -148,11 +146,11 @@ export function InputLine(props: InputLineProps) {
         caret.current = undefined;
         // An input method's text arrives without a key press.
         onOpen();
-        run.setTyping(event.currentTarget.value !== '');
+        onTyping?.(event.currentTarget.value !== '');
         shell?.edit(lineOf(event.currentTarget).text);
       }}
       onFocus={() => !isTabbing() && onOpen()}
-      onBlur={() => run.setTyping(false)}
+      onBlur={() => onTyping?.(false)}
       onClick={onOpen}
       onKeyDown={onKeyDown}
       onPaste={onPaste}
@@ -170,6 +168,8 @@ interface InputLineProps {
   readonly placeholder: string;
   /** Called when the user is about to type. */
   readonly onOpen: () => void;
+  /** Called on each keystroke, with whether a command is half typed. */
+  readonly onTyping?: (isTyping: boolean) => void;
   /** Called with the candidates of an ambiguous completion, or with undefined to hide them. */
   readonly onOffer: (offer: CompletionList | undefined) => void;
   /** Completion data that needs no lookup: the members' addresses. */
