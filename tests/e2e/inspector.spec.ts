@@ -146,7 +146,6 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
     async byKeyboard() {
       await tabTo(page, page.locator('[role="grid"] td[tabindex="0"]'));
       await page.keyboard.press('End');
-      await page.keyboard.press('ArrowLeft');
       await page.keyboard.press('Enter');
       await press(page, overwritten);
     },
