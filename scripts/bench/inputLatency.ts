@@ -75,6 +75,7 @@ const INTERACTIONS: readonly (readonly [name: string, act: Interaction, undo?: I
   ['member', press('[data-stage-member="2"] circle'), key('Escape')],
   ['pause', key('Space'), key('Space')],
   ['cut', press('button[data-cluster-action="cut"]'), key('Escape')],
+  ['split', press('button[data-cluster-action="split"]'), press('button[data-cluster-action="heal"]')],
   ['view', press('[data-menu="view"] > button'), key('Escape')],
   ['help', key('?'), key('Escape')],
   ['language', press('[data-action="language"]'), press('[data-action="language"]')],

@@ -2,9 +2,9 @@
  * Benchmarks the built page in headless Chromium without a GPU, and prints `{"figures": […]}`. Run by `npm run bench -- ui`;
  * results are in docs/performance.md. Each function describes its method.
  *
- *     tsx scripts/bench/ui.ts [inspection]
+ *     tsx scripts/bench/ui.ts [PART...]
  *
- * With `inspection`, it measures only the sequence diagram and the inspector.
+ * It measures the named `PARTS`, or all of them. With ETCDSCOPE_BUILT=1 it does not build the page first.
  */
 import { loadavg } from 'node:os';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
@@ -60,27 +60,28 @@ const load = () =>
     .map((value) => value.toFixed(1))
     .join(' ');
 
-async function main(): Promise<void> {
+const PARTS: Readonly<Record<string, (browser: Browser, url: string) => Figure[] | Promise<Figure[]>>> = {
+  size: firstView,
+  start: measureStartTimes,
+  answer: answers,
+  frames,
+  seek: tenMinutes,
+  inspection,
+};
+
+async function main(names: readonly string[]): Promise<void> {
+  const parts = (names.length > 0 ? names : Object.keys(PARTS)).map((name) => {
+    const part = PARTS[name];
+    if (part === undefined) throw new Error(`unknown part ${name}; the parts are ${Object.keys(PARTS).join(', ')}`);
+    return part;
+  });
   if (process.env.ETCDSCOPE_BUILT !== '1') await build({ logLevel: 'error' });
   const server = await serve({ root: 'dist' });
   const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
   log(`${browser.version()}, load ${load()}`);
   try {
-    const figures =
-      process.argv[2] === 'inspection'
-        ? await inspection(browser, server.url)
-        : [
-            ...firstView(),
-            ...(await measureStartTimes()),
-            ...[...(await measureInputLatency(browser, server.url))].map(([name, value]) => ({
-              id: `ui/answer/${name}`,
-              value,
-              unit: 'ms',
-            })),
-            ...(await frames(browser, server.url)),
-            ...(await tenMinutes(browser, server.url)),
-            ...(await inspection(browser, server.url)),
-          ];
+    const figures: Figure[] = [];
+    for (const measure of parts) figures.push(...(await measure(browser, server.url)));
     log(`load ${load()}`);
     process.stdout.write(`${JSON.stringify({ figures })}\n`);
   } finally {
@@ -103,6 +104,10 @@ async function measureStartTimes(): Promise<Figure[]> {
     { id: 'ui/members=5/first-content', value: content, unit: 'ms' },
     { id: 'ui/members=5/alive', value: alive, unit: 'ms' },
   ]);
+}
+
+async function answers(browser: Browser, url: string): Promise<Figure[]> {
+  return [...(await measureInputLatency(browser, url))].map(([name, value]) => ({ id: `ui/answer/${name}`, value, unit: 'ms' }));
 }
 
 /**
@@ -462,4 +467,4 @@ function quantile(values: readonly number[], share: number): number {
   return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? Number.NaN;
 }
 
-await main();
+await main(process.argv.slice(2));
