@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { build, defineConfig, type InlineConfig, normalizePath, type Plugin } from 'vite';
 import project from './package.json' with { type: 'json' };
+import { compress } from './scripts/build/compressPlugin.ts';
 import { engineIdOfSources } from './scripts/build/engineId.ts';
 import { firstViewChunk } from './scripts/build/firstViewChunkPlugin.ts';
 import { guide } from './scripts/build/guidePlugin.ts';
@@ -157,6 +158,7 @@ export default defineConfig({
     firstPaintScript(),
     guide(CONTENT_SECURITY_POLICY),
     offline(pathOf('src/ui/app/offline/serviceWorker.ts'), TARGET),
+    compress(),
   ],
   // With the default format a worker's dynamic imports are silently inlined.
   worker: { format: 'es', plugins: () => [precompute, notices.collect()] },
@@ -164,6 +166,7 @@ export default defineConfig({
     target: TARGET,
     // A file inlined as a data: address would be refused by the policy.
     assetsInlineLimit: 0,
+    reportCompressedSize: false,
     // In kB. Two chunks exceed Vite's 500 on purpose: the first view is one script, whose budget scripts/checks/checkSize.ts enforces,
     // and just-bash is a prebuilt bundle of 1,400 that is lazy-loaded with the shell.
     chunkSizeWarningLimit: 1_500,

@@ -1,10 +1,10 @@
 /** The HTTP server for the built page: static files, and a channel to each page opened on this machine. */
-import { createReadStream, type Stats, statSync } from 'node:fs';
-import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { type Stats, statSync } from 'node:fs';
+import { createServer, type RequestListener, type ServerResponse } from 'node:http';
 import { extname, join, resolve, sep } from 'node:path';
-import { pipeline } from 'node:stream';
 import { type Channels, type OnPage, openChannels } from './channelServer.ts';
 import { isWildcard, networkAddresses } from './networkAddresses.ts';
+import { createRepresentationCache, type Representation } from './representations.ts';
 
 export interface ServeOptions {
   /** Folder whose files are served. */
@@ -47,14 +47,14 @@ const TYPES: Readonly<Record<string, string>> = {
 
 /** Starts a server. Rejects if it cannot listen on the port. */
 export function serve({ root, port = 0, host = LOOPBACK, base = '/', onPage }: ServeOptions): Promise<Server> {
-  const folder = resolve(root);
+  const serveStatic = staticHandler(resolve(root), base);
   let channels: Channels | undefined;
   let bound = port;
   const networkUrls = () => (isWildcard(host) ? networkAddresses() : []).map((address) => `http://${address}:${bound}${base}`);
   const server = createServer((request, response) => {
     // The share dialog in the teacher's own tab asks for this (`src/ui/features/share/networkUrls.ts`).
     if (request.url === `${base}network-addresses.txt`) sendText(response, 200, networkUrls().join('\n'));
-    else if (channels?.handleKeyRequest(request, response) !== true) serveStatic(folder, base, request, response);
+    else if (channels?.handleKeyRequest(request, response) !== true) serveStatic(request, response);
   });
   if (onPage !== undefined) channels = openChannels(server, base, onPage);
   return new Promise((fulfil, reject) => {
@@ -89,31 +89,43 @@ export async function serveWithFallbackPort(port: number, options: Omit<ServeOpt
   }
 }
 
-function serveStatic(folder: string, base: string, request: IncomingMessage, response: ServerResponse): void {
-  const path = (request.url ?? '/').replace(/[?#].*$/, '');
-  const file = path.startsWith(base) ? fileAt(folder, path.slice(base.length)) : undefined;
-  if (request.method !== 'GET' && request.method !== 'HEAD') sendText(response, 405, 'Method not allowed', { Allow: 'GET, HEAD' });
-  // Without the trailing slash, the page's relative URLs would resolve to the parent path.
-  else if (`${path}/` === base) sendText(response, 308, 'Moved', { Location: base });
-  else if (file === undefined) sendText(response, 404, 'Not found');
-  else send(folder, file, request.method === 'HEAD', response);
+function staticHandler(folder: string, base: string): RequestListener {
+  const selectRepresentation = createRepresentationCache();
+  return (request, response) => {
+    const path = (request.url ?? '/').replace(/[?#].*$/, '');
+    const found = path.startsWith(base) ? fileAt(folder, path.slice(base.length)) : undefined;
+    const selected = found && selectRepresentation(found.file, found.stats, String(request.headers['accept-encoding']));
+    if (request.method !== 'GET' && request.method !== 'HEAD') sendText(response, 405, 'Method not allowed', { Allow: 'GET, HEAD' });
+    // Without the trailing slash, the page's relative URLs would resolve to the parent path.
+    else if (`${path}/` === base) sendText(response, 308, 'Moved', { Location: base });
+    else if (found === undefined || selected === undefined) sendText(response, 404, 'Not found');
+    else send(folder, found.file, selected, response);
+  };
 }
 
-function send(folder: string, { file, size }: Found, isHead: boolean, response: ServerResponse): void {
-  response.writeHead(200, {
-    'Content-Type': TYPES[extname(file)] ?? 'application/octet-stream',
-    'Content-Length': size,
+function send(folder: string, file: string, { encoding, body, etag }: Representation, response: ServerResponse): void {
+  const cacheHeaders = {
     // File names under assets/ contain a content hash.
     'Cache-Control': file.startsWith(join(folder, 'assets') + sep) ? 'public, max-age=31536000, immutable' : 'no-cache',
-    'X-Content-Type-Options': 'nosniff',
-  });
-  if (isHead) response.end();
-  else pipeline(createReadStream(file), response, () => undefined); // a client that disconnects is no error
+    ETag: etag,
+    Vary: 'Accept-Encoding',
+  };
+  if (response.req.headers['if-none-match']?.includes(etag)) response.writeHead(304, cacheHeaders).end();
+  else
+    response
+      .writeHead(200, {
+        ...cacheHeaders,
+        'Content-Type': TYPES[extname(file)] ?? 'application/octet-stream',
+        'Content-Length': body.length,
+        ...(encoding !== 'identity' && { 'Content-Encoding': encoding }),
+        'X-Content-Type-Options': 'nosniff',
+      })
+      .end(body); // Node omits the body for HEAD
 }
 
 interface Found {
   readonly file: string;
-  readonly size: number;
+  readonly stats: Stats;
 }
 
 /** Resolves a URL path to a file inside the folder; undefined if there is none, or it is hidden. */
@@ -130,7 +142,7 @@ function fileAt(folder: string, encoded: string): Found | undefined {
   if (file !== folder && !file.startsWith(folder + sep)) return undefined;
   const found = statsOf(file)?.isDirectory() ? join(file, 'index.html') : file;
   const stats = statsOf(found);
-  return stats?.isFile() ? { file: found, size: stats.size } : undefined;
+  return stats?.isFile() ? { file: found, stats } : undefined;
 }
 
 /** Any failure means "no such file": the client chooses the path, and can provoke ENOTDIR, ENAMETOOLONG, ELOOP or EACCES. */

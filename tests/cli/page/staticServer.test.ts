@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { type IncomingHttpHeaders, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Server, serve, serveWithFallbackPort } from '../../../src/cli/page/staticServer.ts';
@@ -40,9 +41,9 @@ interface Reply {
   readonly body: string;
 }
 
-function send(to: Server, path: string, method = 'GET'): Promise<Reply> {
+function send(to: Server, path: string, method = 'GET', headers = {}): Promise<Reply> {
   return new Promise((fulfil, reject) => {
-    const sent = request({ host: '127.0.0.1', port: new URL(to.url).port, path, method }, (response) => {
+    const sent = request({ host: '127.0.0.1', port: new URL(to.url).port, path, method, headers }, (response) => {
       let body = '';
       response.setEncoding('utf8').on('data', (text: string) => {
         body += text;
@@ -52,6 +53,43 @@ function send(to: Server, path: string, method = 'GET'): Promise<Reply> {
     sent.on('error', reject).end();
   });
 }
+
+describe('compressed copies and validators', () => {
+  const text = 'let a;'.repeat(100);
+  const copies = { gzip: gzipSync(text), br: brotliCompressSync(text) };
+  const write = (name: string) => {
+    writeFileSync(join(folder, 'dist', name), text);
+    writeFileSync(join(folder, 'dist', `${name}.gz`), copies.gzip);
+    writeFileSync(join(folder, 'dist', `${name}.br`), copies.br);
+  };
+
+  it.each([
+    ['gzip, deflate', 'gzip'],
+    ['gzip, deflate, br, zstd', 'br'],
+    ['br;q=0, GZIP ; q=0.5', 'gzip'],
+    ['gzip;q=0.0', undefined],
+    ['', undefined],
+  ] as const)('Accept-Encoding "%s" gets %s', async (accepted, encoding) => {
+    write('both.js');
+    expect((await send(server, '/both.js', 'GET', { 'Accept-Encoding': accepted })).headers).toMatchObject({
+      ...(encoding && { 'content-encoding': encoding }),
+      'content-length': String((encoding ? copies[encoding] : text).length),
+      'content-type': 'text/javascript; charset=utf-8',
+      vary: 'Accept-Encoding',
+    });
+  });
+
+  it('answers 304 until the file is edited, and then ignores its stale copies', async () => {
+    write('edited.js');
+    const { etag } = (await send(server, '/edited.js', 'GET', { 'Accept-Encoding': 'gzip' })).headers;
+    const revalidate = (accepted: string) =>
+      send(server, '/edited.js', 'GET', { 'Accept-Encoding': accepted, 'If-None-Match': `"other", W/${etag}` });
+    expect(await revalidate('gzip')).toMatchObject({ status: 304, body: '', headers: { etag, vary: 'Accept-Encoding' } });
+    expect(await revalidate('')).toMatchObject({ status: 200, body: text });
+    writeFileSync(join(folder, 'dist/edited.js'), 'let b;');
+    expect(await revalidate('gzip')).toMatchObject({ status: 200, body: 'let b;' });
+  });
+});
 
 describe('existing files', () => {
   it('are served on the loopback interface, at a port that the system picks', () => {
