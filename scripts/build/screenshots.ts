@@ -22,12 +22,12 @@ interface Scene {
 const LANGUAGES = ['en', 'zh'];
 const VIEWPORT = { width: 1366, height: 768 };
 const PROMPT = '[data-pane][data-active] input';
-const LEADER = `run.frame().members.find((member) => member.role === 'leader').ordinal`;
 const HAS_CANDIDATE = `run.frame().members.some((member) => member.role === 'candidate')`;
 
 const SCENES: Readonly<Record<string, Scene>> = {
   partition: {
-    viewport: { width: 1120, height: 640 },
+    viewport: { width: 1280, height: 720 },
+    settings: { hall: true },
     async play(page, capture) {
       const recordFrames = async (frames: number, strideMs: number, delayMs: number) => {
         for (let frame = 0; frame < frames; frame++) {
@@ -39,12 +39,16 @@ const SCENES: Readonly<Record<string, Scene>> = {
       await capture(1_500);
       await partition(page);
       await recordFrames(1, 1, 1_800);
-      await chooseForMember(page, await evaluate(page, `return ${LEADER}`), 'put');
+      await page.click('[data-action="side-consoles"]');
+      await type(page, 'put color blue');
       await recordFrames(9, 3, 160);
       await recordFrames(1, 30, 2_000);
       await advanceUntil(page, `run.frame().members.some((member) => member.role === 'preCandidate')`);
       await recordFrames(16, 4, 180);
-      await recordFrames(1, 40, 2_500);
+      await recordFrames(1, 150, 1_500);
+      await type(page, 'put color yellow');
+      await recordFrames(6, 10, 180);
+      await recordFrames(1, 100, 4_000);
       await page.click('[data-cluster-action="heal"]');
       await recordFrames(1, 1, 1_200);
       await recordFrames(14, 8, 180);
@@ -166,11 +170,6 @@ async function advanceUntil(page: Page, condition: string): Promise<void> {
 /** Leaves the leader in the minority. */
 async function partition(page: Page): Promise<void> {
   await page.click('[data-cluster-action="split"]');
-}
-
-async function chooseForMember(page: Page, member: number, verb: string): Promise<void> {
-  await page.click(`[data-stage-member="${member}"]`);
-  await page.click(`[role="menuitem"][data-cluster-action="${verb}"]`);
 }
 
 async function type(page: Page, line: string): Promise<void> {

@@ -243,7 +243,8 @@ function longOutputStart(log: HTMLElement, { lines, running }: SessionState): nu
   const element = log.querySelector(`[data-line="${echo.number}"]`);
   if (element === null) return undefined;
   const top = offsetIn(log, element);
-  return log.scrollHeight - top > log.clientHeight ? top : undefined;
+  // Both heights are rounded to whole pixels.
+  return log.scrollHeight - top > log.clientHeight + 1 ? top : undefined;
 }
 
 /** The lines up to `until`. Exit lines are shown only for commands ended by Ctrl-C. */
