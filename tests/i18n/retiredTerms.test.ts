@@ -24,7 +24,7 @@ const RETIRED: readonly (readonly [retired: RegExp, standard: string])[] = [
   [/您/, '你'],
   [/控制台|(?<!锁|持锁者的)会话/, '终端'],
   [/(?<!添加|移除|修改|集群|现有|需要)成员(?!变更|管理)/, '节点'],
-  [/(name\}|members\)\}|节点) ?(已停止|崩溃)|(stopped|down): '已停止'|停机/, '宕机'],
+  [/(name\}|members\)\}|节点) ?(已停止|崩溃)|(stopped|down): '已停止'|停机/, '宕机 after a crash, 未运行 if the reason is unknown'],
   [/条(空|新的|已提交的)?日志|(?<!Raft |服务)日志 (\d|\$\{)|日志中的一条记录/, '条目'],
   [/服务端日志/, '服务日志'],
   [/(保存|最近)的记录/, '运行记录'],

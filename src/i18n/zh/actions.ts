@@ -4,7 +4,7 @@ import { messageActions } from './messageActions.ts';
 
 export const actions: typeof english = {
   stop: {
-    active: ({ name }) => `${name} 已宕机`,
+    active: ({ name }) => `${name} 未运行`,
     label: ({ name }) => [`${name} 宕机`, name],
     done: ({ name }) => `${name} 已宕机`,
     branch: ({ name }) => `${name} 宕机`,

@@ -121,7 +121,7 @@ export const chrome: typeof english = {
     leader: 'Leader',
     stale: '旧 Leader',
     learner: 'Learner',
-    stopped: '宕机',
+    stopped: '未运行',
     joining: '未启动',
     removed: '已移除',
   },

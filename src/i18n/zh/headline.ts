@@ -52,7 +52,7 @@ function describeLeader(status: LeaderStatus): string {
     case 'noLeaderYet':
       return '尚未选出 Leader';
     case 'noLeader':
-      return status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} 已${status.isPaused ? '暂停' : '宕机'}`;
+      return status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} ${status.isPaused ? '已暂停' : '未运行'}`;
     case 'noQuorum':
       return '凑不齐多数派，选不出 Leader';
     default:
@@ -104,7 +104,7 @@ function describeActivity(activity: ClusterActivity): string {
     case 'joint':
       return '处于联合共识阶段';
     case 'stopped':
-      return `${list(activity.members)} 已宕机`;
+      return `${list(activity.members)} 未运行`;
     case 'paused':
       return `${list(activity.members)} 已暂停`;
     case 'blocked':

@@ -27,7 +27,7 @@ export const log: typeof english = {
     follower: 'Follower',
     candidate: 'Candidate',
     preCandidate: 'PreCand.',
-    stopped: '宕机',
+    stopped: '未运行',
   },
   leaderMark: { solid: 'Leader', hollow: '旧 Leader' },
   entry: {

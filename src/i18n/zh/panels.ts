@@ -38,7 +38,7 @@ export const panels: typeof english = {
   member: (name, role) => (role === '' ? name : `${name}，${role}`),
   loading: '加载中…',
   missing: '部分页面加载失败，请刷新页面重试。',
-  stopped: (name) => `${name} 已宕机`,
+  stopped: (name) => `${name} 未运行`,
   stoppedWhy: (name) =>
     `节点无法处理读请求，因此不显示 key。数据和日志仍在磁盘上：${name} 重启后会加载存储，并继续应用已提交的条目。`,
   joining: (name) => `${name} 尚未启动`,

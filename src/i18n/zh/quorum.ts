@@ -6,7 +6,7 @@ import { describeFaults } from './activeFaults.ts';
 const list = (names: readonly string[]) => names.join('、');
 const range = (from: number, to: number) => (from === to ? String(from) : `${from}–${to}`);
 const nodes = (hasLearners: boolean) => (hasLearners ? '投票节点' : '节点');
-const OFFLINE = { unreachable: '失联', blocked: '等待 fsync', paused: '已暂停', stopped: '宕机', joining: '未启动' };
+const OFFLINE = { unreachable: '失联', blocked: '等待 fsync', paused: '已暂停', stopped: '未运行', joining: '未启动' };
 
 export const quorum: typeof english = {
   region: '多数派',

@@ -43,7 +43,7 @@ export const requestInspector: typeof english = {
     holdersNote: '“已提交”指该节点已经得知它提交了。',
     yes: '是',
     no: '否',
-    stopped: (name) => `${name}（宕机）`,
+    stopped: (name) => `${name}（未运行）`,
     snapshot: '已压缩进快照',
     absent: '没有这个条目',
     hasOther: (term) => `该位置是任期 ${term} 的条目`,

@@ -57,7 +57,7 @@ export const sequence: typeof english = {
   workload: ['后台负载', '负载'],
   client: (client) => `客户端 ${client}`,
   clients: (count) => `${count} 个客户端`,
-  roles: { leader: 'Leader', follower: 'Follower', candidate: 'Candidate', preCandidate: 'PreCandidate', stopped: '宕机' },
+  roles: { leader: 'Leader', follower: 'Follower', candidate: 'Candidate', preCandidate: 'PreCandidate', stopped: '未运行' },
   arrows: {
     accepted: (index) => `确认到 ${index}`,
     rejectedAt: (index) => `拒绝（${index} 不匹配）`,

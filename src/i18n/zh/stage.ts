@@ -16,7 +16,7 @@ export const stage: typeof english = {
   voted: (name) => `已投给 ${name}`,
   stopped: '已宕机',
   threw: '内部错误',
-  down: '宕机',
+  down: '未运行',
   shuttingDown: '正在关闭',
   shutDown: '已关闭',
   wiped: '数据已删除',
