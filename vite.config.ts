@@ -3,13 +3,15 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { build, defineConfig, type InlineConfig, normalizePath, type Plugin } from 'vite';
 import project from './package.json' with { type: 'json' };
+import { chunkGroups } from './scripts/build/chunkGroupsPlugin.ts';
+import { PAGE_CHUNKS, WORKER_CHUNKS, WORKER_ENTRY } from './scripts/build/chunkTable.ts';
 import { compress } from './scripts/build/compressPlugin.ts';
 import { engineIdOfSources } from './scripts/build/engineId.ts';
-import { firstViewChunk } from './scripts/build/firstViewChunkPlugin.ts';
 import { guide } from './scripts/build/guidePlugin.ts';
 import { thirdPartyNotices } from './scripts/build/noticesPlugin.ts';
 import { offline } from './scripts/build/offlinePlugin.ts';
 import { precomputed } from './scripts/build/precomputedPlugin.ts';
+import { preloadTable } from './scripts/build/preloadTable.ts';
 
 /**
  * What the built page may load: its own files and nothing else. No inline script, no eval, no other origin.
@@ -114,7 +116,15 @@ function firstPaintScript(): Plugin {
           attrs: { rel: 'preload', as: 'script', href: `./${fileName}`, fetchpriority: 'high' },
           injectTo: 'head-prepend',
         },
-        { tag: 'script', attrs: { src: `./${fileName}`, 'data-worker': `./${workerOf(Object.keys(bundle))}` }, injectTo: 'body' },
+        {
+          tag: 'script',
+          attrs: {
+            src: `./${fileName}`,
+            'data-worker': `./${workerOf(Object.keys(bundle))}`,
+            'data-chunks': JSON.stringify(preloadTable(bundle)),
+          },
+          injectTo: 'body',
+        },
       ],
     },
   };
@@ -134,12 +144,12 @@ function pathOf(file: string): string {
 /** Converts browserslist entries to build targets: "safari >= 16.4" to safari16.4, ios_saf to ios. */
 const TARGET = project.browserslist.map((browser) => browser.replace('ios_saf', 'ios').replace(' >= ', ''));
 
-/** Configuration shared by the main build and the throwaway build of `firstViewChunk`. */
+/** Configuration shared by the main build and the throwaway builds of `chunkGroups`. */
 const sharedConfig = (): InlineConfig => ({
   // The shell's gzip imports it, and browsers do not have it.
   resolve: { alias: { 'node:zlib': pathOf('src/shell/zlibStub.ts') } },
   plugins: [react(), engineId(), precompute],
-  build: { target: TARGET },
+  build: { target: TARGET, reportCompressedSize: false },
 });
 
 const notices = thirdPartyNotices();
@@ -150,7 +160,7 @@ export default defineConfig({
   base: './',
   plugins: [
     sharedConfig().plugins,
-    firstViewChunk(sharedConfig),
+    chunkGroups('index.html', PAGE_CHUNKS, sharedConfig),
     contentSecurityPolicy(),
     publishedAddress(),
     notices.collect(),
@@ -161,12 +171,11 @@ export default defineConfig({
     compress(),
   ],
   // With the default format a worker's dynamic imports are silently inlined.
-  worker: { format: 'es', plugins: () => [precompute, notices.collect()] },
+  worker: { format: 'es', plugins: () => [precompute, chunkGroups(WORKER_ENTRY, WORKER_CHUNKS, sharedConfig), notices.collect()] },
   build: {
-    target: TARGET,
+    ...sharedConfig().build,
     // A file inlined as a data: address would be refused by the policy.
     assetsInlineLimit: 0,
-    reportCompressedSize: false,
     // In kB. Two chunks exceed Vite's 500 on purpose: the first view is one script, whose budget scripts/checks/checkSize.ts enforces,
     // and just-bash is a prebuilt bundle of 1,400 that is lazy-loaded with the shell.
     chunkSizeWarningLimit: 1_500,

@@ -11,11 +11,12 @@ import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
 import { build } from 'vite';
 import type { Figure } from '../../src/cli/bench/figure.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
-import { measureBundle } from '../checks/checkSize.ts';
+import { BUDGETS, measureVisit, sum } from '../checks/checkSize.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
 import { measureInputLatency } from './inputLatency.ts';
 import { countCalls, loadedScripts, measureDiagram, measureInspector } from './inspection.ts';
+import { measurePageLoad } from './pageLoad.ts';
 import { ETCDSCOPE, measureStartup } from './startupTime.ts';
 
 /** The part of the scripting API (src/ui/app/scriptingApi.ts) that this benchmark uses. */
@@ -62,6 +63,7 @@ const load = () =>
 
 const PARTS: Readonly<Record<string, (browser: Browser, url: string) => Figure[] | Promise<Figure[]>>> = {
   size: firstView,
+  load: (browser) => measurePageLoad(browser, log),
   start: measureStartTimes,
   answer: answers,
   frames,
@@ -90,10 +92,9 @@ async function main(names: readonly string[]): Promise<void> {
   }
 }
 
-/** Size of the files needed for the first view, gzip -9. */
+/** Everything that is transferred without an action of the user, workers and fonts included; gzip. */
 function firstView(): Figure[] {
-  const { firstView: files } = measureBundle('dist');
-  const bytes = [...files.values()].reduce((sum, size) => sum + size, 0);
+  const bytes = sum(measureVisit('dist', BUDGETS['the first view with fonts']));
   return [{ id: 'ui/first-view', value: bytes / 1_000, unit: 'kB' }];
 }
 

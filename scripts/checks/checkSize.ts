@@ -1,50 +1,62 @@
 /**
- * Checks the size of the first view (index.html, its scripts and styles, and the worker entry) and of the fonts against their
- * budgets. Prints each file and the totals in kB (1,000 bytes, gzip -9).
+ * Checks the bytes and requests of a first visit against their budgets, as `etcdscope` sends them over plain http (gzip). Prints
+ * each file and the totals in kB (1,000 bytes). `scripts/bench/pageLoad.ts` measures the same in a browser.
  *
  *     tsx scripts/checks/checkSize.ts
  */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { gzipSync } from 'node:zlib';
 import { parse, type Reference, referenceOf, walk } from './syntaxTree.ts';
 
-/** Bytes, gzipped. */
-export const FIRST_VIEW_BUDGET = 300_000;
-
-/** Bytes on disk: WOFF2 is already compressed. */
-export const FONT_BUDGET = 100_000;
-
-export interface BundleSize {
-  /** Gzipped bytes of each file of the first view, in discovery order. */
-  readonly firstView: ReadonlyMap<string, number>;
-  /** The same for lazy-loaded files. */
-  readonly lazy: ReadonlyMap<string, number>;
-  /** Bytes of each font that the scripts reference. */
-  readonly fonts: ReadonlyMap<string, number>;
+export interface Visit {
+  /** The names of the chunks that it imports dynamically (`scripts/build/chunkTable.ts`). */
+  readonly chunks: readonly string[];
+  /** A slow connection goes without them (`src/ui/core/fonts/preloadFonts.ts`). */
+  readonly hasFonts?: boolean;
 }
 
-/** Measures the build in `folder`. Throws if a referenced file is missing. */
-export function measureBundle(folder: string): BundleSize {
-  const firstView = new Map<string, number>();
-  const lazyFiles = new Map<string, number>();
-  const fonts = new Map<string, number>();
-  const lazyQueue: string[] = [];
-  const add = (file: string, into: Map<string, number>): void => {
-    if (firstView.has(file) || lazyFiles.has(file)) return;
-    const content = readFileSync(join(folder, file));
-    into.set(file, gzipSync(content, { level: 9 }).length);
-    for (const { kind, specifier } of referencesOf(file, content.toString())) {
-      const target = posix.join(posix.dirname(file), specifier);
-      if (target.endsWith('.woff2')) fonts.set(target, statSync(join(folder, target)).size);
-      else if (kind === 'dynamic') lazyQueue.push(target);
-      else if (kind === 'static' || /\.m?js$/.test(target)) add(target, into);
+interface Budget extends Visit {
+  readonly maxSize: number;
+  readonly maxRequests: number;
+}
+
+/** The chunks that load without any action of the user. */
+const FIRST_VIEW = ['bus', 'autosave', 'console', 'popups', 'historian', 'monitor', 'member'];
+
+export const BUDGETS = {
+  'the cluster runs': { chunks: ['bus'], maxSize: 450_000, maxRequests: 12 },
+  'a lesson opens': { chunks: ['bus', 'lessons', 'L05'], maxSize: 650_000, maxRequests: 18 },
+  'the first view': { chunks: FIRST_VIEW, maxSize: 750_000, maxRequests: 28 },
+  'the first view with fonts': { chunks: FIRST_VIEW, hasFonts: true, maxSize: 840_000, maxRequests: 30 },
+  'a lesson plays': { chunks: [...FIRST_VIEW, 'lessons', 'L05'], maxSize: 820_000, maxRequests: 32 },
+  'a pipe': { chunks: [...FIRST_VIEW, 'lazyEntry'], maxSize: 1_200_000, maxRequests: 30 },
+} satisfies Record<string, Budget>;
+
+/** The bytes sent for each file of a visit, in discovery order. Throws if a file or a chunk is missing. */
+export function measureVisit(folder: string, { chunks, hasFonts = false }: Visit): ReadonlyMap<string, number> {
+  const assets = readdirSync(join(folder, 'assets')).map((file) => `assets/${file}`);
+  const withoutHash = (file: string) => file.replace(/-[\w-]{8}\./, '.');
+  const named = (name: string) => assets.filter((file) => withoutHash(file) === name);
+  const sizes = new Map<string, number>();
+  const add = (file: string): void => {
+    if (sizes.has(file)) return;
+    const path = join(folder, file);
+    sizes.set(file, statSync(existsSync(`${path}.gz`) ? `${path}.gz` : path).size);
+    // A chunk's styles have its name.
+    for (const styles of named(withoutHash(file).replace(/\.js$/, '.css'))) add(styles);
+    for (const { kind, specifier } of referencesOf(path)) {
+      const isLoaded = kind === 'url' ? specifier.endsWith('.js') || (hasFonts && specifier.endsWith('.woff2')) : kind === 'static';
+      if (isLoaded) add(posix.join(posix.dirname(file), specifier));
     }
   };
-  add('index.html', firstView);
-  for (let file = lazyQueue.shift(); file !== undefined; file = lazyQueue.shift()) add(file, lazyFiles);
-  return { firstView, lazy: lazyFiles, fonts };
+  add('index.html');
+  for (const name of chunks) {
+    const [file, ...others] = named(`assets/${name}.js`);
+    if (file === undefined || others.length > 0) throw new Error(`the build must have one chunk named ${name}`);
+    add(file);
+  }
+  return sizes;
 }
 
 /** Total size in bytes. */
@@ -52,7 +64,16 @@ export function sum(sizes: ReadonlyMap<string, number>): number {
   return [...sizes.values()].reduce((total, bytes) => total + bytes, 0);
 }
 
-function referencesOf(file: string, text: string): Reference[] {
+/** By path. Parsing takes most of the time, and the visits share their files. */
+const parsed = new Map<string, readonly Reference[]>();
+
+function referencesOf(path: string): readonly Reference[] {
+  const references = parsed.get(path) ?? parseReferences(path, readFileSync(path, 'utf8'));
+  parsed.set(path, references);
+  return references;
+}
+
+function parseReferences(file: string, text: string): Reference[] {
   if (file.endsWith('.html')) {
     // The touch icon and the manifest are fetched only when the page is installed.
     const tags = text.matchAll(/<(?:script|link)\b(?![^>]*rel="(?:apple-touch-icon|manifest)")[^>]*?\s(?:src|href)="([^"]+)"/g);
@@ -71,12 +92,17 @@ function referencesOf(file: string, text: string): Reference[] {
 
 function main(): void {
   if (!existsSync('dist/index.html')) throw new Error('There is no dist/index.html: run `npm run build` first.');
-  const { firstView, lazy, fonts } = measureBundle('dist');
-  for (const [file, bytes] of firstView) console.log(`${kB(bytes).padStart(8)} kB  ${file}`);
-  const total = sum(firstView);
-  console.log(`${kB(total).padStart(8)} kB  first view, of ${kB(FIRST_VIEW_BUDGET)} kB; ${kB(sum(lazy))} kB more on demand`);
-  console.log(`${kB(sum(fonts)).padStart(8)} kB  fonts, of ${kB(FONT_BUDGET)} kB: ${[...fonts.keys()].join(', ')}`);
-  if (total > FIRST_VIEW_BUDGET || sum(fonts) > FONT_BUDGET) process.exitCode = 1;
+  const printed = new Set<string>();
+  for (const [name, budget] of Object.entries(BUDGETS)) {
+    const sizes = measureVisit('dist', budget);
+    for (const [file, bytes] of sizes) {
+      if (!printed.has(file)) console.log(`${kB(bytes).padStart(8)} kB    ${file}`);
+      printed.add(file);
+    }
+    const limits = `of ${kB(budget.maxSize)} kB; ${sizes.size} requests, of ${budget.maxRequests}`;
+    console.log(`${kB(sum(sizes)).padStart(8)} kB  ${name}, ${limits}`);
+    if (sum(sizes) > budget.maxSize || sizes.size > budget.maxRequests) process.exitCode = 1;
+  }
 }
 
 function kB(bytes: number): string {

@@ -68,7 +68,7 @@ for (const [language, part] of [
   ['en', 'entry'],
   ['zh', 'bus'],
   ['en', 'historian'],
-  ['zh', 'monitorChunk'],
+  ['zh', 'monitor'],
 ] as const) {
   test(`a page whose ${part} cannot be loaded says so, in ${language}`, async ({ page }) => {
     const site = await openSite();
@@ -106,7 +106,7 @@ test('a missing chunk of a query or of a dialog’s worker is reported in place,
     await expect(alert.getByRole('button', { name: ENGLISH.chrome.reload })).toBeVisible();
     await expect(within.getByText(ENGLISH.panels.loading)).toHaveCount(0);
   };
-  site.missing = ['whyChunk', 'eventLogChunk', 'searchWorker', 'exhibitWorker', 'graderWorker'];
+  site.missing = ['whyChunk', 'searchWorker', 'exhibitWorker', 'graderWorker'];
   await advanceUntilAnswered(page);
   await page.getByRole('button', { name: 'Why?' }).first().click();
   await expectReported(panel(page, 'inspector'));
@@ -134,7 +134,7 @@ test('a missing chunk of a query or of a dialog’s worker is reported in place,
   site.close();
 });
 
-for (const chunk of ['popups', 'painterWorker', 'motionFeatures'])
+for (const chunk of ['popups', 'painterWorker'])
   test(`a missing chunk that has no place on the page (${chunk}) gets a toast with Reload`, async ({ page }) => {
     const site = await openSite();
     site.missing = [chunk];

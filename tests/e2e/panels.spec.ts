@@ -220,7 +220,7 @@ test.describe('on a phone', () => {
     await expect(panel(page, 'keys').locator('[data-key="color"] [data-bar]').first()).toBeVisible();
     await expectAccessible(page);
     await test.step('the buttons keep their size while a panel loads', async () => {
-      const requested = new Promise<Route>((resolve) => void page.route('**/InspectorPanel-*.js', resolve, { times: 1 }));
+      const requested = new Promise<Route>((resolve) => void page.route('**/inspector-*.js', resolve, { times: 1 }));
       await phoneTab(page, 'Inspect').tap();
       const chunk = await requested;
       const whileLoading = await panelButton(page, 'leases').boundingBox();

@@ -95,7 +95,8 @@ function staticHandler(folder: string, base: string): RequestListener {
     const path = (request.url ?? '/').replace(/[?#].*$/, '');
     const found = path.startsWith(base) ? fileAt(folder, path.slice(base.length)) : undefined;
     const selected = found && selectRepresentation(found.file, found.stats, String(request.headers['accept-encoding']));
-    if (request.method !== 'GET' && request.method !== 'HEAD') sendText(response, 405, 'Method not allowed', { Allow: 'GET, HEAD' });
+    if (request.method !== 'GET' && request.method !== 'HEAD')
+      sendText(response, 405, 'Method not allowed', { Allow: 'GET, HEAD' });
     // Without the trailing slash, the page's relative URLs would resolve to the parent path.
     else if (`${path}/` === base) sendText(response, 308, 'Moved', { Location: base });
     else if (found === undefined || selected === undefined) sendText(response, 404, 'Not found');

@@ -7,10 +7,11 @@ import '../core/fonts/preloadFonts.ts';
 import { createRoot } from 'react-dom/client';
 import { DEFAULT_RUN, keepMembersInline, openRestoredRun, openRun, type Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
+import { loadFontFaces } from '../core/fonts/loadFontFaces.ts';
 import { PRELOADED_FONTS } from '../core/fonts/preloadFonts.ts';
-import { installFonts } from '../core/fonts/webFonts.ts';
+import { installFonts, WEB_FONTS } from '../core/fonts/webFonts.ts';
 import { blockInputMethodKeys } from '../core/keyEvents.ts';
-import { afterFirstPaint } from '../core/lazy/afterFirstPaint.ts';
+import { afterFirstPaint, deferLazyChunks } from '../core/lazy/afterFirstPaint.ts';
 import { type StartRun, whenStarted } from '../core/stores/runs.ts';
 import { loadClass } from '../learn/classroom/storedClass.ts';
 import { runParamOf } from '../persistence/importExport/runLink.ts';
@@ -22,8 +23,8 @@ import { createScriptingApi } from './scriptingApi.ts';
 import { enableAutosave, loadInitialRun, openAssignments, openLinkedContent, openLinksOnHashChange } from './startup.ts';
 import { readUrlParams } from './urlParams.ts';
 
-/** The service worker is registered this long after startup, when the first view has loaded, ms. */
-const SERVICE_WORKER_DELAY_MS = 4_000;
+/** From the moment at which the first view is complete, however long that takes. Leaves the network to a first command; ms. */
+const PRECACHE_DELAY_MS = 4_000;
 
 blockInputMethodKeys();
 const { seed: givenSeed, quotaBytes, embed, notes, isLive, contentLink } = readUrlParams(window.location.search);
@@ -66,23 +67,28 @@ else if (canStart) {
     openLinksOnHashChange(app, embed !== undefined);
     // An assignment comes first, because it has its own copies of its lessons.
     const assignmentsOpened = embed === undefined ? openAssignments(app) : undefined;
-    if (embed === undefined && contentLink !== undefined)
-      assignmentsOpened?.then(() => openLinkedContent(app, contentLink)).catch(app.actions.reportChunkError);
+    const contentOpened =
+      contentLink && assignmentsOpened?.then(() => openLinkedContent(app, contentLink)).catch(app.actions.reportChunkError);
+    // A stored or shared run may take long to replay, and its progress bar is a lazy chunk.
+    if (loading === undefined) deferLazyChunks(contentOpened ?? whenStarted(first));
     if (loadClass() !== undefined) app.overlay.getState().open('projector');
     if (embed === undefined && contentLink !== undefined) WEB_STORAGE.lessonPosition.write(undefined);
     if (embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined)
       void Promise.all([loadLessonPlayer(app), assignmentsOpened]).then(([player]) => player?.resume(hasLink));
     if (resumes ? loading === undefined : embed === undefined)
       void Promise.all([whenStarted(first), rendered.then(afterFirstPaint)]).then(() => enableAutosave(app, resumes));
-    // Precaching must not compete with the first view. The development server's files change too often to cache.
-    if (import.meta.env.PROD)
-      setTimeout(
-        () => import('./offline/registerServiceWorker.ts').then(({ registerServiceWorker }) => registerServiceWorker(app)),
-        SERVICE_WORKER_DELAY_MS,
-      );
+    void window.etcdscope.whenIdle().then(() => setTimeout(() => precache(app), PRECACHE_DELAY_MS));
     return app;
   };
   // A fresh cluster starts synchronously.
   if (loading === undefined) begin(start(DEFAULT_RUN.members));
   else void loading.then((startPage) => startPage(begin, () => start(DEFAULT_RUN.members)));
+}
+
+/** Downloads what only a later visit needs. */
+function precache(app: AppServices): void {
+  if (PRELOADED_FONTS === undefined) void loadFontFaces(WEB_FONTS);
+  // The development server's files change too often to cache.
+  if (import.meta.env.PROD)
+    void import('./offline/registerServiceWorker.ts').then(({ registerServiceWorker }) => registerServiceWorker(app));
 }

@@ -10,7 +10,7 @@ import type { Run } from '../../workers/index.ts';
 import { type AppServices, createAppServices } from '../core/appContext.tsx';
 import { lazyService } from '../core/lazy/lazyService.ts';
 import type { StartRun } from '../core/stores/runs.ts';
-import { createSettings, type SettingsStore } from '../core/stores/settings.ts';
+import { browserLanguage, createSettings, type SettingsStore } from '../core/stores/settings.ts';
 import { applyFontWidth, applyLanguage, applyRegionSizes, applyTheme } from '../core/theme/applyTheme.ts';
 import type { EmbedOptions } from '../pages/embed/embedParams.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
@@ -55,7 +55,7 @@ export function mount(
 /** Settings persisted in localStorage; the language defaults to the browser's. @param embed overrides them without saving */
 export function browserSettings(embed?: EmbedOptions): SettingsStore {
   const storage = WEB_STORAGE.settings;
-  const language = navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en';
+  const language = browserLanguage();
   if (embed === undefined) return createSettings(storage, {}, language);
   const { theme, language: embedLanguage } = embed;
   const fixed = { ...(theme && { theme }), ...(embedLanguage && { language: embedLanguage }) };

@@ -5,6 +5,7 @@ import type { AppServices } from '../core/appContext.tsx';
 import { SCENE } from '../core/stores/activity.ts';
 import type { ContentLink } from '../core/stores/overlay.ts';
 import { openSaved } from '../session/importRun.ts';
+import { openChallenge } from './challenge/openChallenge.ts';
 import { followFirstKey } from './lessons/followFirstKey.ts';
 import { openLesson } from './lessons/openLesson.ts';
 
@@ -17,10 +18,7 @@ const CONTENT: Readonly<Record<ContentLink['kind'], Open>> = {
     openSaved(app, { ...(await loadScene(id)), title: title[languageOf(app)] }, { activity: { type: 'scene', task: id } });
   }),
   drill: fromList(DRILLS, async (app, { id }) => {
-    const [{ title, story, challenge }, { openChallenge }] = await Promise.all([
-      loadDrill(id),
-      import('./challenge/openChallenge.ts'),
-    ]);
+    const { title, story, challenge } = await loadDrill(id);
     openChallenge(app, { ...challenge, story, run: { ...challenge.run, title: title[languageOf(app)] } }, { activity: SCENE });
   }),
   async lab(app, name) {

@@ -33,6 +33,7 @@ import { showsWelcome } from '../firstVisit.ts';
 import { initialRunSource } from '../initialRunSource.ts';
 import { readUrlParams } from '../urlParams.ts';
 import { BLANK_RUN_VIEW, DEFAULT_RUN_VIEW } from './prebuiltMemberViews.ts';
+import { preloadChunks } from './preloadChunks.ts';
 
 /** A non-breaking space, which gives an empty element the height of one line. */
 const BLANK_LINE = '\u00a0';
@@ -42,9 +43,10 @@ const { notes, isLive } = readUrlParams(window.location.search);
 if (document.getElementById('root')?.firstChild === null && notes === undefined && !isLive) {
   try {
     const shown = predictCluster();
-    const { worker } = document.currentScript?.dataset ?? {};
+    const { worker, chunks = '{}' } = document.currentScript?.dataset ?? {};
     draw(document.documentElement, shown);
     if (worker !== undefined) prestartBus(worker);
+    preloadChunks(JSON.parse(chunks));
   } catch (error) {
     // The app still loads without the first paint.
     console.warn('etcdscope: no first picture', error);

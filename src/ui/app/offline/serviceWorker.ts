@@ -29,21 +29,25 @@ const PREFIX = 'etcdscope ';
 const CACHE_NAME = `${PREFIX}${worker.registration.scope} ${VERSION}`;
 /** A tab that still runs the previous version may request its chunks. */
 const MAX_VERSIONS = 2;
+/** Of a browser's six connections to a server. With all of them in use, a chunk that the page needs would wait in line. */
+const PARALLEL_DOWNLOADS = 3;
 
 const urlOf = (file: string) => new URL(file, worker.registration.scope).href;
 
 async function precache(): Promise<void> {
   const cache = await caches.open(CACHE_NAME);
-  await Promise.all(
-    FILES.map(async (file) => {
+  const queue = FILES.values();
+  const download = async () => {
+    for (const file of queue) {
       const address = urlOf(file);
       // A content-hashed file is identical in every version.
       const known = file.startsWith('assets/') ? await caches.match(address) : undefined;
       const response = known ?? (await fetch(address, { cache: file.startsWith('assets/') ? 'default' : 'reload' }));
       if (!response.ok) throw new Error(`${address}: ${response.status}`);
       await cache.put(address, response);
-    }),
-  );
+    }
+  };
+  await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, download));
 }
 
 async function deleteOldCaches(): Promise<void> {

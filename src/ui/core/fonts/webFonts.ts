@@ -4,7 +4,7 @@
  */
 import inter from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url';
 import mono from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
-import { loadFontFaces, type WebFont } from './loadFontFaces.ts';
+import type { WebFont } from './loadFontFaces.ts';
 
 /** How long the first render waits for the fonts if the cluster is ready sooner, ms. */
 const FONT_TIMEOUT_MS = 300;
@@ -18,10 +18,7 @@ const FONT_TIMEOUT_MS = 300;
  * @param cluster resolves when there is a cluster to show
  */
 export async function installFonts(preloaded: Promise<readonly FontFace[]> | undefined, cluster: Promise<void>): Promise<void> {
-  if (preloaded === undefined) {
-    void cluster.then(() => loadFontFaces(WEB_FONTS));
-    return;
-  }
+  if (preloaded === undefined) return;
   let isDrawn = false;
   const installed = preloaded.then((faces) => {
     if (!isDrawn) for (const face of faces) document.fonts.add(face);

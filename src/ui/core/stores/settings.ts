@@ -149,3 +149,8 @@ function isDockView(value: unknown): value is DockView {
 function isHintId(value: unknown): value is FirstRunHintId {
   return value === 'cut' || value === 'split' || value === 'type';
 }
+
+/** The language of a user who has not chosen one. */
+export function browserLanguage(): Language {
+  return navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en';
+}

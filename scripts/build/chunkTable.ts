@@ -1,0 +1,73 @@
+/** Which modules are loaded together, and so share a chunk (`chunkGroupsPlugin.ts`). */
+import type { Tier } from './chunkGroupsPlugin.ts';
+
+const ui = (...files: readonly string[]) => files.map((file) => `src/ui/${file}`);
+
+export const PAGE_CHUNKS: readonly Tier[] = [
+  { groups: { page: ['index.html'] } },
+  // What follows the first paint, or a link.
+  {
+    shared: 'common',
+    groups: {
+      autosave: ui(
+        'app/restoreTab.ts',
+        'app/offline/registerServiceWorker.ts',
+        'session/branches/branchManager.ts',
+        'session/importRun.ts',
+        'session/recentRuns/manager.ts',
+      ),
+      console: [...ui('regions/console/ConsolePane.tsx', 'regions/dock/DockConsole.tsx'), 'src/console/index.ts'],
+      popups: ui(
+        'app/commands/menuItems.ts',
+        'components/glossary/termFinder.ts',
+        'components/popups/popups.ts',
+        'core/lazy/motionFeatures.ts',
+        'regions/stage/canvas/startPainter.ts',
+        'regions/stage/menus/StageMenus.tsx',
+      ),
+      lessons: [
+        ...ui(
+          'learn/challenge/ChallengeBar.tsx',
+          'learn/lessons/lessonChunk.ts',
+          'learn/openContent.ts',
+          'learn/scenes/SceneTaskBar.tsx',
+          'regions/annotations/Annotations.tsx',
+          'regions/log/progressChunk.ts',
+          'regions/timeline/AnnotationRow.tsx',
+        ),
+        'src/lessons/load.ts',
+        'src/runs/index.ts',
+      ],
+    },
+  },
+  // What a click opens.
+  {
+    shared: 'inspection',
+    groups: {
+      inspector: ui('regions/panels/inspector/InspectorPanel.tsx'),
+      panels: ui(
+        'regions/panels/invariants/InvariantsPanel.tsx',
+        'regions/panels/keys/KeysPanel.tsx',
+        'regions/panels/leases/LeasesPanel.tsx',
+        'regions/panels/serverLog/ServerLogPanel.tsx',
+        'regions/panels/watches/WatchesPanel.tsx',
+      ),
+      diagram: ui('regions/events/EventList.tsx', 'regions/sequence/SequenceDiagram.tsx'),
+    },
+  },
+];
+
+export const WORKER_ENTRY = 'src/workers/entry.ts';
+
+export const WORKER_CHUNKS: readonly Tier[] = [
+  { groups: { entry: [WORKER_ENTRY] } },
+  {
+    shared: 'engine',
+    groups: {
+      bus: ['src/workers/bus/bus.ts'],
+      member: ['src/workers/member/member.ts'],
+      historian: ['src/workers/historian/historian.ts', 'src/workers/historian/eventLogChunk.ts'],
+    },
+  },
+  { groups: { monitor: ['src/workers/historian/monitorChunk.ts'] } },
+];
