@@ -28,3 +28,11 @@ for (const base of ['/', '/courses/distributed systems/etcd/'.replaceAll(' ', '%
     await server.close();
   });
 }
+
+test('the chunks of a linked lesson and of the language are requested before the main script has arrived', async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem('etcdscope.settings', '{"language":"zh"}'));
+  await page.route('**/assets/index-*.js', () => undefined); // never answered
+  const responses = ['lessons', 'common', 'L05', 'zh'].map((name) => page.waitForResponse(`**/assets/${name}-*.js`));
+  await page.goto('./?lesson=l05', { waitUntil: 'commit' });
+  for (const response of await Promise.all(responses)) expect(response.status()).toBe(200);
+});
