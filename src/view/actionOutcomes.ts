@@ -1,7 +1,8 @@
 /** Summarizes from the recorded rows what each action of a run led to, so that runs with different timing can be compared. */
 import { type Action, EndRow, isWorkloadCall, OUTCOME_CODE, ROW_KIND, RoleRow, SnapshotRow, StopRow } from '../sim/index.ts';
 import { describeAction } from './fold/faults/table.ts';
-import { type Recording, recordedRow } from './fold/traceRecording.ts';
+import { recordedRow } from './fold/rowStore.ts';
+import type { Recording } from './fold/traceRecording.ts';
 import type { ActionDescription } from './frame/faultTypes.ts';
 
 /** The counts cover the time from the action to the next action that has a description. */

@@ -1,15 +1,18 @@
 /** Computes the `Frame` at any playhead by folding the recording forward from the nearest keyframe. */
 import { assert, cloneChunks, deepEqual, firstWhere } from '../base/index.ts';
 import { tablesOf } from './fold/logTables.ts';
+import { recordedRow, recordedTime } from './fold/rowStore.ts';
 import { cloneFold, createFold, type Fold, type FoldedMember, isFormer } from './fold/state.ts';
-import { type Recording, recordedRow, recordedTime } from './fold/traceRecording.ts';
+import type { Recording } from './fold/traceRecording.ts';
 import { foldRow, settleFold } from './foldTrace.ts';
 import type { ConfigFrame, Frame, Island, MemberFrame } from './frame/frame.ts';
 import { islandsOf } from './frame/islands.ts';
 import { initialConfig, quorumOf } from './frame/quorum.ts';
 
 /** Rows between two keyframes. */
-const KEYFRAME_INTERVAL = 2_048;
+const KEYFRAME_INTERVAL = 8_192;
+/** With more messages in flight, the intervals grow. */
+const MANY_FLIGHTS = 2_048;
 /** During a long fold, messages that have arrived are cleared after this many rows. */
 const SETTLE_INTERVAL = 256;
 
@@ -105,7 +108,7 @@ export function resetFrameBuilder(frameBuilder: FrameBuilder, fold: Fold): void 
  * whose messages multiply would take quadratic time and memory.
  */
 function isDue({ position, flights }: Fold, interval: number): boolean {
-  return position % (flights.size > KEYFRAME_INTERVAL ? 2 ** Math.ceil(Math.log2(flights.size)) : interval) === 0;
+  return position % (flights.size > MANY_FLIGHTS ? Math.max(interval, 2 ** Math.ceil(Math.log2(flights.size))) : interval) === 0;
 }
 
 /** Call before each row: now and then, processes the messages that arrived before its `time`. */

@@ -49,13 +49,13 @@ export { repairOf } from './fold/faults/messages.ts';
 export { activeFaultsOf, describeAction, describeFault, undoFault } from './fold/faults/table.ts';
 export { STOP_WORKLOAD } from './fold/faults/workload.ts';
 export type { ReadResult } from './fold/readResults.ts';
+export { recordedRow } from './fold/rowStore.ts';
 export {
   countRowsWithoutPhases,
   createRecording,
   type Increment,
   type Recording,
   record,
-  recordedRow,
   rowsUpTo,
 } from './fold/traceRecording.ts';
 export { formatCallFrame } from './formatCall.ts';

@@ -2,6 +2,7 @@
 import { assert, chunkAt, chunkSlice } from '../base/index.ts';
 import { type JournalEntry, type RowBatch, rowAt } from '../sim/index.ts';
 import { addRevision } from './fold/logTables.ts';
+import { appendRows, createRowStore, prependRows, type RowStore } from './fold/rowStore.ts';
 import { createFold, type Fold } from './fold/state.ts';
 import { record } from './fold/traceRecording.ts';
 import { foldRow } from './foldTrace.ts';
@@ -50,18 +51,18 @@ export function restoreRecording(
 
 /** The rows before the checkpoint, collected as they are replayed. */
 export interface Backfill {
-  readonly batches: RowBatch[];
+  readonly store: RowStore;
   readonly keyframes: Fold[];
   readonly fold: Fold;
 }
 
 export function createBackfill(members: number): Backfill {
-  return { batches: [], keyframes: [createFold(members)], fold: createFold(members) };
+  return { store: createRowStore(), keyframes: [createFold(members)], fold: createFold(members) };
 }
 
 /** Appends the next batch of replayed rows. */
-export function appendBackfill({ batches, keyframes, fold }: Backfill, rows: RowBatch, { recording }: FrameBuilder): void {
-  batches.push(rows);
+export function appendBackfill({ store, keyframes, fold }: Backfill, rows: RowBatch, { recording }: FrameBuilder): void {
+  appendRows(store, rows);
   for (let i = 0; i < rows.count; i++) {
     const row = rowAt(rows, i);
     settleIfDue(fold, row.time);
@@ -72,16 +73,8 @@ export function appendBackfill({ batches, keyframes, fold }: Backfill, rows: Row
 
 /** Prepends the completed backfill, after which the recording covers the whole run. */
 export function finishBackfill({ recording, keyframes }: FrameBuilder, backfill: Backfill): void {
-  const { fold, batches } = backfill;
+  const { fold, store } = backfill;
   assert(fold.position === recording.first, 'what was missing is there', { count: fold.position, missing: recording.first });
-  const starts: number[] = [];
-  let count = 0;
-  for (const batch of batches) {
-    starts.push(count);
-    count += batch.count;
-  }
-  recording.batches.unshift(...batches);
-  recording.starts.unshift(...starts);
-  recording.first = 0;
+  prependRows(recording, store);
   keyframes.unshift(...backfill.keyframes);
 }

@@ -4,7 +4,8 @@ import { type Action, BootRow, type Fault, isStart, MessageFaultRow, ROW_KIND, R
 import { membersOf } from './fold/faults/faultView.ts';
 import { describeAction, isHarmful } from './fold/faults/table.ts';
 import { ROLES } from './fold/members.ts';
-import { type Recording, recordedRow } from './fold/traceRecording.ts';
+import { recordedRow } from './fold/rowStore.ts';
+import type { Recording } from './fold/traceRecording.ts';
 import type { LaneSegment, TermBand, Timeline, TimelineEvent, WorkloadSample } from './frame/timeline.ts';
 import { sampleWorkload } from './frame/workload.ts';
 

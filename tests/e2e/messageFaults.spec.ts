@@ -28,7 +28,12 @@ test('one AppendEntries is dropped in the past, and the leader repairs the log',
   const rejecters = await inPage(
     page,
     (run, [send, reject]) =>
-      run.recording().batches.flatMap(({ kind, p, a }) => [...a].filter((_, row) => kind[row] === send && p[row] === reject)),
+      // The newest rows are not compressed.
+      run
+        .recording()
+        .batches.flatMap((rows) =>
+          'p' in rows ? [...rows.a].filter((_, i) => rows.kind[i] === send && rows.p[i] === reject) : [],
+        ),
     [ROW_KIND.send, MESSAGE_CODE.reject],
   );
   expect([...new Set(rejecters)]).toEqual([to]);

@@ -39,10 +39,11 @@ function put(call: number, member: number): Action {
 }
 
 /** Two seconds to elect; then puts, a leader crash, a partition, its healing, and a restart. */
-function makeRecording(): { recording: Recording; leader: number } {
+function makeRecording(rate = 0): { recording: Recording; leader: number } {
   const run = createInlineRun(freshScenario(MEMBERS, 7));
   const recording = createRecording(MEMBERS);
   const timeline = createFrameBuilder(recording, NAMES);
+  if (rate > 0) actInline(run, { type: 'workload', rate, reads: 0, keys: 10 });
   let call = 0;
   let leader = 0;
   const links = (side: readonly number[]) =>
@@ -89,7 +90,7 @@ describe('the frame at a playhead', () => {
   });
 
   it('is the same regardless of the seek path', { tags: 'long' }, () => {
-    expect(recording.count).toBeGreaterThan(2_500); // more than one keyframe
+    const { recording } = makeRecording(60);
     const frameBuilder = createFrameBuilder(recording, NAMES);
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: END }), { minLength: 1, maxLength: 6 }), (times) => {
@@ -97,8 +98,9 @@ describe('the frame at a playhead', () => {
         for (const time of times) frame = project(frameBuilder, time);
         expect(plain(frame)).toEqual(plain(fromScratch(recording, times.at(-1) ?? 0)));
       }),
-      { numRuns: 60, seed: 4 },
+      { numRuns: 25, seed: 4 },
     );
+    expect(frameBuilder.keyframes.length).toBeGreaterThan(2);
   });
 
   it('keeps what did not change', () => {

@@ -44,7 +44,7 @@ function summaryOf(frame: Frame): unknown {
 test('a view checkpoint replaces all rows before it', () => {
   fc.assert(
     fc.property(fc.nat(1_000), fc.nat(40), (seed, stop) => {
-      const options = { members: 5, duration: 8 * SECOND, clients: 3, rate: 10 };
+      const options = { members: 5, duration: 8 * SECOND, clients: 3, rate: 60 };
       const plan = planRun({ ...options, seed, faults: new Set(FAULT_KINDS) });
       const run = createInlineRun(plan.scenario, { journal: plan.journal });
       const whole = createView();

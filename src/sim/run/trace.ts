@@ -191,10 +191,9 @@ export function asLost(send: Row): Row {
   return { ...send, r: -send.r };
 }
 
-/** Puts rows into columns, in their order. */
-export function packRows(rows: readonly Row[]): RowBatch {
-  const count = rows.length;
-  const batch: RowBatch = {
+/** A batch of rows that are all zeroes. */
+export function createRowBatch(count: number): RowBatch {
+  return {
     count,
     time: new Float64Array(count),
     kind: new Uint8Array(count),
@@ -207,6 +206,12 @@ export function packRows(rows: readonly Row[]): RowBatch {
     r: new Int32Array(count),
     ref: new Float64Array(count),
   };
+}
+
+/** Puts rows into columns, in their order. */
+export function packRows(rows: readonly Row[]): RowBatch {
+  const count = rows.length;
+  const batch = createRowBatch(count);
   for (let i = 0; i < count; i++) {
     const row = rows[i] as Row; // i < count
     batch.time[i] = row.time;

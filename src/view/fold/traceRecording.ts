@@ -1,4 +1,4 @@
-/** The main thread's append-only store of the trace: all row batches, user actions, entry texts and key changes. */
+/** The main thread's append-only store of the trace: all rows, user actions, entry texts and key changes. */
 import { firstWhere } from '../../base/index.ts';
 import { electionTicks, tickIntervalOf } from '../../engine/server/index.ts';
 import type {
@@ -16,6 +16,7 @@ import { freshScenario, ROW_KIND, rowAt } from '../../sim/index.ts';
 import type { EntryText, Environment, RaftTiming } from '../frame/frame.ts';
 import { addToTables, createLogTables, type Generations } from './logTables.ts';
 import { addReadResults, type ReadResult } from './readResults.ts';
+import { appendRows, createRowStore, type RowStore, recordedTime } from './rowStore.ts';
 
 /** The output of one advance. */
 export interface Increment extends Pick<ReleasedOutput, 'actions' | 'entries' | 'changes' | 'stores' | 'statuses'> {
@@ -23,20 +24,13 @@ export interface Increment extends Pick<ReleasedOutput, 'actions' | 'entries' | 
   readonly notifications?: ReleasedOutput['notifications'];
 }
 
-export interface Recording extends Generations {
+export interface Recording extends Generations, RowStore {
   readonly members: number;
   readonly timing: RaftTiming;
   readonly environment: Environment;
   readonly unsafe: readonly UnsafeSwitch[];
   /** The members' initial store; set before the first row. */
   initialStore: InitialStore;
-  readonly batches: RowBatch[];
-  /** starts[i] = rows before batch i. */
-  readonly starts: number[];
-  /** Position of the first available row; > 0 if the recording starts at a checkpoint. */
-  first: number;
-  /** One past the last row. */
-  count: number;
   /** The rows cover every event before this time. */
   live: number;
   /** By order in the journal. */
@@ -66,10 +60,7 @@ export function createRecording(members: number, scenario: Scenario = freshScena
     environment: { latency, jitter, uneven, diskSync, bandwidth, quotaBytes },
     unsafe: scenario.unsafe ?? [],
     initialStore: { index: 0, values: new Map() },
-    batches: [],
-    starts: [],
-    first: 0,
-    count: 0,
+    ...createRowStore(),
     live: 0,
     actions: new Map(),
     ...createLogTables(),
@@ -95,24 +86,8 @@ export function record(
   addReadResults(recording.reads, increment.notifications ?? []);
   recording.stores.push(...increment.stores);
   recording.statuses.push(...increment.statuses);
-  if (increment.rows.count > 0) {
-    recording.batches.push(increment.rows);
-    recording.starts.push(recording.count);
-    recording.count += increment.rows.count;
-  }
+  appendRows(recording, increment.rows);
   recording.live = live;
-}
-
-/** Row `position` of first … count - 1. */
-export function recordedRow(recording: Recording, position: number): Row {
-  const batch = batchOf(recording, position);
-  return rowAt(recording.batches[batch] as RowBatch, position - (recording.starts[batch] as number)); // batchOf finds a batch
-}
-
-/** The time of a row, without reading its other columns. */
-export function recordedTime(recording: Recording, position: number): number {
-  const batch = batchOf(recording, position);
-  return (recording.batches[batch] as RowBatch).time[position - (recording.starts[batch] as number)] as number; // as above
 }
 
 /** Number of rows, without those that only record a call's phase. Reads the whole trace. */
@@ -132,17 +107,4 @@ function tableRows(rows: RowBatch): Row[] {
   for (let i = 0; i < rows.count; i++)
     if (rows.kind[i] === ROW_KIND.apply || rows.kind[i] === ROW_KIND.boot) found.push(rowAt(rows, i));
   return found;
-}
-
-function batchOf(recording: Recording, position: number): number {
-  const { starts } = recording;
-  let low = 0;
-  let high = starts.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if ((starts[middle] as number) <= position)
-      low = middle; // middle is in range
-    else high = middle - 1;
-  }
-  return low;
 }

@@ -1,6 +1,6 @@
 /** Finds the events of a message, a call or a log entry. */
 import { AppendRow, type EventRef, eventRefOfRow, ROW_KIND } from '../../sim/index.ts';
-import { recordedRow } from '../fold/traceRecording.ts';
+import { recordedRow } from '../fold/rowStore.ts';
 import type { LanePoint } from './causalCone.ts';
 import type { SequenceEvent } from './events.ts';
 import { firstIdAfter, firstIdFrom, sequenceEventAt } from './readEvents.ts';

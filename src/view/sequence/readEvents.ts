@@ -22,7 +22,7 @@ import {
 import { describeFault, isHarmful } from '../fold/faults/table.ts';
 import { flightOf } from '../fold/flights.ts';
 import { ROLES, refusalOf } from '../fold/members.ts';
-import { recordedRow } from '../fold/traceRecording.ts';
+import { recordedRow } from '../fold/rowStore.ts';
 import {
   type FaultBand,
   type Loss,

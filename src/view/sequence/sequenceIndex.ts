@@ -2,6 +2,7 @@
  * Indexes a recording's rows as sequence events, incrementally and only when asked. The index is a set of columns by event id, with
  * sorted id lists by kind and lane, so that any range is found by binary search. `readEvents.ts` makes records from it.
  */
+
 import {
   AnswerRow,
   AppendRow,
@@ -24,6 +25,7 @@ import {
   SnapshotRow,
   StopRow,
 } from '../../sim/index.ts';
+import { batchAt } from '../fold/rowStore.ts';
 import type { Recording } from '../fold/traceRecording.ts';
 import { type Lane, SEQUENCE_KINDS, type SequenceKind } from './events.ts';
 import { addBoot, addFault, type FaultBands } from './faultBands.ts';
@@ -72,9 +74,8 @@ export interface SequenceIndex {
   readonly recording: Recording;
   /** `recording.first` when indexing began. */
   readonly first: number;
-  /** The next row and batch to index. */
+  /** The next row to index. */
   position: number;
-  batch: number;
   count: number;
   columns: Columns;
   /** In the order of `SEQUENCE_KINDS`. */
@@ -103,11 +104,8 @@ export function sequenceOf(recording: Recording): SequenceIndex {
     index = createIndex(recording);
     indexes.set(recording, index);
   }
-  for (const batch of recording.batches.slice(index.batch)) {
-    reserve(index, batch.count);
-    addBatch(index, batch);
-    index.batch++;
-  }
+  reserve(index, recording.count - index.position);
+  while (index.position < recording.count) addBatch(index, batchAt(recording, index.position));
   updateLatestEnds(index);
   return index;
 }
@@ -126,7 +124,6 @@ function createIndex(recording: Recording): SequenceIndex {
     recording,
     first: recording.first,
     position: recording.first,
-    batch: 0,
     count: 0,
     columns: createColumns(recording.count - recording.first),
     kinds: SEQUENCE_KINDS.map(() => ({ ids: [], latestEnd: [], byLane: new Map(), lostByLane: new Map() })),
@@ -185,9 +182,8 @@ function phaseOf(rows: RowBatch, i: number): number {
   }
 }
 
-function addBatch(index: SequenceIndex, rows: RowBatch): void {
-  const start = index.position;
-  for (let first = 0, end = 0; first < rows.count; first = end) {
+function addBatch(index: SequenceIndex, { rows, start }: ReturnType<typeof batchAt>): void {
+  for (let first = index.position - start, end = first; first < rows.count; first = end) {
     let phases = 0;
     for (; end < rows.count && rows.time[end] === rows.time[first]; end++) phases |= 1 << phaseOf(rows, end);
     for (let phase = 0; phases >> phase !== 0; phase++) {

@@ -1,5 +1,7 @@
 /** The sequence model against the frames of the same run, and happens-before against a search of the message graph. */
+
 import { describe, expect, it } from 'vitest';
+import { expandRows } from '../../../src/view/fold/compressedRows.ts';
 import {
   activityAt,
   coneOfEvent,
@@ -59,7 +61,7 @@ describe('the sequence model', { tags: 'long' }, () => {
     const { run, index } = await load();
     const { actions, batches, live } = run.recording();
     const growing = { ...createRecording(5), actions };
-    for (const rows of batches) {
+    for (const rows of batches.map(expandRows)) {
       record(growing, { rows, actions: [], entries: [], changes: [], stores: [], statuses: [] }, live);
       sequenceOf(growing);
     }
