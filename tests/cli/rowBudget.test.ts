@@ -31,7 +31,7 @@ const FORMATS = ['json', 'mermaid', 'shiviz'];
 test('a day of workload is refused without a replay, but its beginning can be traced', () => {
   const path = fileOf({ journal: [WORKLOAD], end: 86_400 });
   const message =
-    'The run is too long: the limit is 6,500,000 trace rows (recorded events), or fewer if messages multiply. Raise the limit with --max-rows.';
+    'The run is too long: the limit is 10,000,000 trace rows (recorded events), or fewer if messages multiply. Raise the limit with --max-rows.';
   expect(() => sim(path)).toThrow(message);
   expect(() => trace(path)).toThrow(message);
   expect(trace(path, '--to', '2').length).toBeGreaterThan(50);

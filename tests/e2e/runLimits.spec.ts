@@ -25,7 +25,7 @@ test('a run beyond an hour opens, and the row budget refuses a file or pauses th
 
   await test.step('a file far above the budget is refused', async () => {
     await drop(page, 'day.json', fileOf({ journal: [{ at: 1, workload: 100 }], end: 86_400 }));
-    await expect(page.getByText('the limit is 6,500,000 trace rows')).toBeVisible();
+    await expect(page.getByText('the limit is 10,000,000 trace rows')).toBeVisible();
     await page.keyboard.press('Escape');
   });
 

@@ -45,16 +45,16 @@ test.each([
   expect(bound).toBeLessThanOrEqual(simulated);
 });
 
-test('five members fit 20 minutes of 100 puts a second, and three idle hours', () => {
-  expect(ratesOf({ journal: [PUTS] }).simulated * 20 * 60).toBeLessThan(MAX_RUN_ROWS);
+test('five members fit 30 minutes of 100 puts a second, and three idle hours', () => {
+  expect(ratesOf({ journal: [PUTS] }).simulated * 30 * 60).toBeLessThan(MAX_RUN_ROWS);
   expect(ratesOf({}).simulated * 3 * 3_600).toBeLessThan(MAX_RUN_ROWS);
 });
 
 test.each([
   ['a day of workload', { journal: [{ at: 1, workload: 100 }], end: 86_400 }, false],
-  ['an hour of workload', { journal: [{ at: 1, workload: 100 }], end: 3_600 }, false],
+  ['two hours of workload', { journal: [{ at: 1, workload: 100 }], end: 7_200 }, false],
   ['a day of workload without a quorum', { journal: [stop(1), stop(2), stop(3), PUTS], end: 86_400 }, false],
-  ['an idle day of nine members, one of them stopped', { scenario: { members: 9 }, journal: [stop(1)], end: 86_400 }, false],
+  ['an idle day of nine members', { scenario: { members: 9 }, end: 86_400 }, false],
   ['half an hour of workload', { journal: [{ at: 1, workload: 100 }], end: 1_800 }, true],
   ['an idle day of three members', { scenario: { members: 3 }, end: 86_400 }, true],
   ['a day of a stopped cluster', { journal: [1, 2, 3, 4, 5].map(stop), end: 86_400 }, true],

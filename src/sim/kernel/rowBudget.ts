@@ -7,7 +7,7 @@ import { SECOND, type SimTime } from '../run/scenario.ts';
 import type { Kernel } from './state.ts';
 
 /** The budget of a run on the page, and the default of the commands that replay a run file (docs/run-format.md). */
-export const MAX_RUN_ROWS = 6_500_000;
+export const MAX_RUN_ROWS = 10_000_000;
 
 /**
  * Rows within one virtual second that also end a run. Multiplying messages are all in flight at once, and would fill the memory before
