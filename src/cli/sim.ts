@@ -1,4 +1,5 @@
 /** `etcdscope sim`: runs seeded random workloads under random faults, and checks all invariants. */
+import { setFlagsFromString } from 'node:v8';
 import { CHAOS_KINDS, MAX_RUN_ROWS, SECOND, UNSAFE_SWITCHES } from '../sim/index.ts';
 import { isChildProcess } from './shared/childProcesses.ts';
 import { invocationOf } from './shared/installation.ts';
@@ -57,6 +58,8 @@ Excused damage, such as a write lost to a wipe, and undecided checks leave it at
 `;
 
 const BATCH = 100;
+/** From this many calls, a run saves memory by collecting garbage more often. V8 otherwise lets the heap grow to four times what is live. */
+const MANY_CALLS = 20_000;
 
 /** Labels of the counts, in print order. */
 const COUNT_LABELS: Readonly<Record<string, string>> = {
@@ -103,6 +106,8 @@ function main(args: ParsedArgs): number {
     return 0;
   }
   const config = readSimConfig(args);
+  if (config.type !== 'lives' && (config.common.rate * config.common.duration) / SECOND >= MANY_CALLS)
+    setFlagsFromString('--heap-growing-percent=25');
   if (args.flags.has('list'))
     process.stdout.write(
       `${config.isJson ? JSON.stringify({ faults: FAULT_KINDS, unsafe: UNSAFE_SWITCHES }) : FAULT_KINDS.join('\n')}\n`,

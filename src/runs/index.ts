@@ -21,7 +21,7 @@ export { minRows, withinRowBudget } from './model/minRows.ts';
 export * from './model/savedRun.ts';
 export { type ShownView, VIEW_NAMES } from './model/shownView.ts';
 export { MOMENT } from './notation/sharedShapes.ts';
-export { hashResponses, type ResponseHashes, resultDigest } from './resultDigest.ts';
+export { hashResponses, isResult, type ResponseHashes, resultDigest } from './resultDigest.ts';
 export { type ReadRun, readRunFile, toRunFile, writeRunFile } from './runFile.ts';
 export { decodeRunLink, encodeRunLink } from './runLink.ts';
 export { NETWORK_NAMES, NETWORK_PRESETS, type NetworkPreset, zoneOf } from './settings/networkPresets.ts';

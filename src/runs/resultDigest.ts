@@ -17,13 +17,18 @@ export type ResponseHashes = Map<number, Hash>;
 /** Hashes `ReleasedOutput.notifications` in order, without its timing. */
 export function hashResponses(responses: ResponseHashes, notifications: readonly ClientNotification[]): void {
   for (const item of notifications) {
-    if (item.type === 'begin' || item.type === 'failed') continue; // neither is a result
+    if (!isResult(item)) continue;
     const hash = responses.get(item.call) ?? createHash();
     responses.set(item.call, hash);
     if (item.type === 'message') hashValue(hash, hashableResponse(item.response));
     else if (item.outcome.type === 'ok') hashValue(hash, hashableResponse(item.outcome.response));
     else hashValue(hash, item.outcome);
   }
+}
+
+/** Whether a notification is part of the digest. */
+export function isResult(item: ClientNotification): item is Extract<ClientNotification, { type: 'message' | 'end' }> {
+  return item.type === 'message' || item.type === 'end';
 }
 
 /** The digest at the run's current time. @param responses all responses so far */

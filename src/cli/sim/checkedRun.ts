@@ -14,8 +14,10 @@ import {
   type InlineRun,
   invariantReport,
   isWorkloadCall,
+  MILLISECOND,
   type Monitor,
   makeViolation,
+  type ReleasedOutput,
   type Row,
   recordClientCalls,
   SECOND,
@@ -70,6 +72,8 @@ export interface CheckedRun {
 }
 
 const STRIDE = 1 * SECOND;
+/** The reads of the final check are usually answered within this time, which is advanced in short steps to hold fewer rows. */
+const READ_BACK_TIME = 50 * MILLISECOND;
 
 /** Attaches the checkers. Call it before the run advances. */
 export function observe(run: InlineRun, onProgress?: CheckedRun['onProgress'], onRows?: CheckedRun['onRows']): CheckedRun {
@@ -84,15 +88,21 @@ export function observe(run: InlineRun, onProgress?: CheckedRun['onProgress'], o
 }
 
 /** Advances the run to `until`, checking each trace row. */
-export function advanceAndCheck({ run, monitor, history, errorStacks, onProgress, onRows }: CheckedRun, until: SimTime): void {
+export function advanceAndCheck(checked: CheckedRun, until: SimTime): void {
+  const { run, history } = checked;
   while (run.kernel.now < until) {
-    const released = advanceInline(run, Math.min(until, run.kernel.now + STRIDE));
-    checkReleased(monitor, released);
-    onRows?.(released.rows);
-    recordClientCalls(history, released.actions, released.notifications);
-    for (const { stack } of released.thrown) errorStacks.push(stack);
-    onProgress?.(run.kernel.now);
+    const { actions, notifications } = checkAdvance(checked, Math.min(until, run.kernel.now + STRIDE));
+    recordClientCalls(history, actions, notifications);
   }
+}
+
+function checkAdvance({ run, monitor, errorStacks, onProgress, onRows }: CheckedRun, until: SimTime): ReleasedOutput {
+  const released = advanceInline(run, until);
+  checkReleased(monitor, released);
+  onRows?.(released.rows);
+  for (const { stack } of released.thrown) errorStacks.push(stack);
+  onProgress?.(run.kernel.now);
+  return released;
 }
 
 /**
@@ -104,21 +114,24 @@ export function advanceAndCheck({ run, monitor, history, errorStacks, onProgress
 export function finishRun(checked: CheckedRun, nextCall: number, ordinals: readonly number[]): Report {
   const { run, monitor, history, errorStacks } = checked;
   const { kernel } = run;
-  const expected = sendReadBacks(run, ordinals, [...history.calls.values()], nextCall);
-  advanceAndCheck(checked, kernel.now + 6 * SECOND);
+  const readBackAt = kernel.now;
+  const writes = [...history.calls.values()].filter(isAcknowledgedWrite);
+  const results = readBack(checked, writes, ordinals, nextCall);
   const violations = violationsOf(monitor);
   if (ordinals.length > 0) {
     const compared = new Map([...membersOf(run)].filter(([ordinal]) => ordinals.includes(ordinal)));
     violations.push(...checkAgreement(compared, ordinals.length, kernel.now));
   }
-  for (const [number, { write, member }] of expected) {
-    const violation = compareReadBack(history.calls.get(number), write, member);
-    if (violation !== undefined) violations.push(violation);
-  }
+  results.forEach((rule, i) => {
+    if (rule === undefined) return;
+    const { call, request } = writes[Math.floor(i / ordinals.length)] as AcknowledgedWrite; // one result for each write and member
+    const at = i % ordinals.length;
+    violations.push(makeViolation(rule, readBackAt, { members: ordinals.slice(at, at + 1), key: request.key, call }));
+  });
 
   const workloadCalls = [...history.calls.values()].filter((call) => call.call < nextCall || isWorkloadCall(call.call));
   const answered = workloadCalls.filter((call) => call.outcome?.type === 'ok');
-  const writes = answered.filter(({ request }) => request.type !== 'range').length;
+  const writeCount = answered.filter(({ request }) => request.type !== 'range').length;
   const { elections, crashes, committed, overwritten, lost, snapshots } = monitor.cluster.seen;
   return {
     seed: kernel.scenario.seed,
@@ -132,10 +145,10 @@ export function finishRun(checked: CheckedRun, nextCall: number, ordinals: reado
     counts: {
       rows: kernel.hash.rows,
       calls: workloadCalls.length,
-      writesAnswered: writes,
-      readsAnswered: answered.length - writes,
+      writesAnswered: writeCount,
+      readsAnswered: answered.length - writeCount,
       unanswered: workloadCalls.length - answered.length,
-      readBack: expected.size,
+      readBack: results.length,
       leaderChanges: Math.max(0, elections - 1),
       crashes,
       committed,
@@ -153,58 +166,70 @@ export function violationsOf({ findings, panics }: Monitor): Violation[] {
   return [...findings.violations, ...bugs].sort((a, b) => a.time - b.time);
 }
 
-interface Expected {
-  readonly write: ClientCall;
-  readonly member: number;
+type Outcome = NonNullable<ClientCall['outcome']>;
+
+interface AcknowledgedWrite extends ClientCall {
+  readonly request: Extract<ClientCall['request'], { type: 'put' | 'deleteRange' }>;
+  outcome: Extract<Outcome, { type: 'ok' }>;
 }
+
+function isAcknowledgedWrite(call: ClientCall): call is AcknowledgedWrite {
+  return call.outcome?.type === 'ok' && (call.request.type === 'put' || call.request.type === 'deleteRange');
+}
+
+/** The rule that a read violates, if any. */
+type ReadBackResult = 'readBack' | 'recovery' | undefined;
 
 /**
- * Sends each member a linearizable read of each acknowledged write, at its revision. @returns the expected result by call number
+ * Sends each member a linearizable read of each write, at its revision. All reads are open at once, and are a long run's peak of
+ * memory, so each response is compared and dropped as it arrives.
+ *
+ * @returns the results by write, then by member
  */
-function sendReadBacks(
-  run: InlineRun,
+function readBack(
+  checked: CheckedRun,
+  writes: readonly AcknowledgedWrite[],
   ordinals: readonly number[],
-  calls: readonly ClientCall[],
   firstCall: number,
-): Map<number, Expected> {
-  const expected = new Map<number, Expected>();
-  let number = firstCall;
-  for (const write of calls) {
-    const { request, outcome } = write;
-    if (outcome?.type !== 'ok' || (request.type !== 'put' && request.type !== 'deleteRange')) continue;
-    const { revision } = outcome.response.header;
-    for (const ordinal of ordinals) {
-      const call = number++;
-      expected.set(call, { write, member: ordinal });
-      actInline(run, {
-        type: 'call',
-        client: 100 + ordinal,
-        call,
-        endpoints: [ordinal],
-        request: readOf(request.key, revision, false),
-        timeout: 5 * SECOND,
-        requireLeader: false,
-        text: '',
-      });
+): ReadBackResult[] {
+  const { run, history } = checked;
+  const { kernel } = run;
+  const results: ReadBackResult[] = [];
+  const targets = ordinals.map((ordinal) => ({ client: 100 + ordinal, endpoints: [ordinal] }));
+  for (const {
+    request: { key },
+    outcome,
+  } of writes) {
+    const request = readOf(key, outcome.response.header.revision, false);
+    for (const { client, endpoints } of targets) {
+      const call = firstCall + results.length;
+      results.push('recovery'); // until it is answered
+      actInline(run, { type: 'call', client, call, endpoints, request, timeout: 5 * SECOND, requireLeader: false, text: '' });
     }
   }
-  return expected;
+  const start = kernel.now;
+  const end = start + 6 * SECOND;
+  while (kernel.now < end) {
+    const stride = kernel.now < start + READ_BACK_TIME ? MILLISECOND : STRIDE;
+    const { notifications } = checkAdvance(checked, Math.min(end, kernel.now + stride));
+    recordClientCalls(history, [], notifications);
+    for (const item of notifications) {
+      const i = item.call - firstCall;
+      const write = writes[Math.floor(i / ordinals.length)];
+      if (item.type === 'end' && write !== undefined) results[i] = compareReadBack(item.outcome, write);
+    }
+  }
+  return results;
 }
 
-function compareReadBack(read: ClientCall | undefined, write: ClientCall, member: number): Violation | undefined {
-  const { request, outcome } = write;
-  const key = 'key' in request ? request.key : '';
-  const fields = { members: [member], key, call: write.call };
-  const time = read?.called ?? 0;
-  if (read?.outcome?.type !== 'ok' || read.outcome.response.type !== 'range') {
-    const isRefused = read?.outcome?.type === 'error';
-    return makeViolation(isRefused ? 'readBack' : 'recovery', time, fields);
-  }
-  const found = read.outcome.response.kvs[0];
-  if (request.type === 'deleteRange') return found === undefined ? undefined : makeViolation('readBack', time, fields);
-  const revision = outcome?.type === 'ok' ? outcome.response.header.revision : 0;
-  const matches = request.type === 'put' && found?.value === request.value && found.modRevision === revision;
-  return matches ? undefined : makeViolation('readBack', time, fields);
+function compareReadBack(read: Outcome, { request, outcome }: AcknowledgedWrite): ReadBackResult {
+  if (read.type !== 'ok' || read.response.type !== 'range') return read.type === 'error' ? 'readBack' : 'recovery';
+  const found = read.response.kvs[0];
+  const matches =
+    request.type === 'put'
+      ? found?.value === request.value && found.modRevision === outcome.response.header.revision
+      : found === undefined;
+  return matches ? undefined : 'readBack';
 }
 
 function membersOf(run: InlineRun): Map<number, Member> {

@@ -88,18 +88,20 @@ export function collectCurrent(kv: Kv, options: KeyRange, limit: number): KeyVal
 }
 
 function collectPast(kv: Kv, options: RangeOptions, revision: number): KeyValue[] {
-  const found: KeyValue[] = [];
-  const take = (newest: Version): void => {
-    const version = versionAtRevision(kv.log, newest, revision);
-    if (version !== undefined && !isTombstone(version)) found.push(version.kv);
+  const pairOf = (newest: Version | undefined): KeyValue | undefined => {
+    const version = newest && versionAtRevision(kv.log, newest, revision);
+    return version === undefined || isTombstone(version) ? undefined : version.kv;
   };
   if (options.rangeEnd === '') {
-    const newest = findNewest(kv.keys, options.key);
-    if (newest !== undefined) take(newest);
-  } else {
-    const { start, end } = intervalOf(options);
-    visitNewest(kv.keys, start, end, take);
+    const pair = pairOf(findNewest(kv.keys, options.key));
+    return pair === undefined ? [] : [pair]; // responses are retained, and `push` would reserve room for 17
   }
+  const found: KeyValue[] = [];
+  const { start, end } = intervalOf(options);
+  visitNewest(kv.keys, start, end, (newest) => {
+    const pair = pairOf(newest);
+    if (pair !== undefined) found.push(pair);
+  });
   return found;
 }
 

@@ -108,7 +108,16 @@ export function recordOutcome(model: ClusterModel, { call, time, client, outcome
 
 function acknowledge(model: ClusterModel, origin: FactOrigin, record: EntryRecord): void {
   const { call, index, term, kind, key, value, generation = 0 } = record;
-  const write: AcknowledgedWrite = { ...origin, type: 'acknowledged', call, entry: { index, term, kind, key, value } };
+  const { time, member, client, event } = origin; // a field after a spread is several times slower
+  const write: AcknowledgedWrite = {
+    time,
+    member,
+    client,
+    event,
+    type: 'acknowledged',
+    call,
+    entry: { index, term, kind, key, value },
+  };
   if (generation !== model.generation) {
     // The cluster that was replaced is still serving writes.
     if (model.origin !== undefined && index >= model.generationStart)

@@ -13,12 +13,17 @@ import {
   cloneChunks,
   createChunks,
 } from '../../base/index.ts';
-import type { LogIndex } from '../../engine/raft/index.ts';
+import type { Entry, LogIndex } from '../../engine/raft/index.ts';
 import type { DiskRecord } from '../../engine/server/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 
+/** Records between two merges. */
+const MERGE_INTERVAL = 512;
+/** A record with this many entries is not merged again, so that copies of the disk keep sharing it. */
+const LONG_RECORD = 128;
+
 export interface Disk {
-  readonly records: Chunks<DiskRecord>;
+  records: Chunks<DiskRecord>;
   /** Records before this position are durable. */
   synced: number;
   /** Once the records in [start, end) are durable, all records before `start` are dropped. */
@@ -50,10 +55,39 @@ export function diskWrite(disk: Disk, records: readonly DiskRecord[], replaces: 
 /** Marks everything before `position` as durable. */
 export function diskSynced(disk: Disk, position: number): void {
   assert(position <= disk.records.end, 'the synced position has been written', { position, end: disk.records.end });
+  const isMergeDue = Math.floor(position / MERGE_INTERVAL) > Math.floor(disk.synced / MERGE_INTERVAL);
   disk.synced = Math.max(disk.synced, position);
-  if (disk.replacing === undefined || disk.replacing.end > disk.synced) return;
-  chunkDrop(disk.records, disk.replacing.start);
-  disk.replacing = undefined;
+  if (disk.replacing !== undefined && disk.replacing.end <= disk.synced) {
+    chunkDrop(disk.records, disk.replacing.start);
+    disk.replacing = undefined;
+  }
+  // `replacing` and `cached` refer to positions that a merge would change.
+  if (isMergeDue && disk.replacing === undefined && disk.cached === undefined) mergeSynced(disk);
+}
+
+/**
+ * Replaces the durable records by fewer that boot the same member, because two records for each entry take more memory than the
+ * entry. Superseded hard states are dropped and consecutive entries joined. The list then starts later, so later positions stay.
+ */
+function mergeSynced(disk: Disk): void {
+  const { records, synced } = disk;
+  const durable = chunkSlice(records, records.start, synced);
+  const hardState = durable.findLast(({ type }) => type === 'hardState');
+  const merged: DiskRecord[] = [];
+  let joined: Entry[] = [];
+  for (const record of durable) {
+    if (record.type === 'hardState' && record !== hardState) continue;
+    if (record.type !== 'entries' || record.entries.length >= LONG_RECORD) {
+      merged.push(record);
+      joined = [];
+    } else if (joined.length > 0 && record.entries[0]?.index === (joined.at(-1)?.index ?? 0) + 1) joined.push(...record.entries);
+    else {
+      joined = [...record.entries];
+      merged.push({ type: 'entries', entries: joined });
+    }
+  }
+  disk.records = createChunks(synced - merged.length);
+  for (const record of [...merged, ...chunkSlice(records, synced, records.end)]) chunkPush(disk.records, record);
 }
 
 /** Drops the unsynced records. */

@@ -57,7 +57,7 @@ export function nextWorkloadCall(seed: number, { rate, reads, keys, endpoints }:
       type: 'call',
       client: WORKLOAD_CLIENT,
       call: FIRST_CALL + startMs,
-      endpoints: [...endpoints.slice(first), ...endpoints.slice(0, first)],
+      endpoints: endpoints.slice(first).concat(endpoints.slice(0, first)), // a spread reserves spare room
       request,
       timeout: WORKLOAD_TIMEOUT,
       requireLeader: false,

@@ -1,5 +1,5 @@
 /** Computes a run's state digest (defined in `runs`) at any replayed moment, for comparing a run across releases. */
-import { hashResponses, type ResponseHashes, resultDigest } from '../../runs/index.ts';
+import { hashResponses, isResult, type ResponseHashes, resultDigest } from '../../runs/index.ts';
 import { type ClientNotification, copyAt, type History, type SimTime } from '../../sim/index.ts';
 
 export interface DigestTracker {
@@ -31,7 +31,7 @@ export function createDigestTracker(): DigestTracker {
 
   return {
     record(notifications) {
-      for (const each of notifications) events.push(each);
+      for (const each of notifications) if (isResult(each)) events.push(each);
     },
     at(history, time) {
       const cached = cache.get(time);

@@ -34,21 +34,10 @@ export function encodeCommand({ requestId, request, auth }: Command): Bytes {
   return encodeField(entryField(request.type), request) + encodeHeader(requestId, auth);
 }
 
-/** Recently decoded commands, by entry data. In one thread, every member would otherwise decode the same entry again. */
-const decoded = new Map<Bytes, Command>();
-const MAX_DECODED = 256;
-const MAX_DECODED_BYTES = 1_024;
-
 /** Decodes entry data that {@link encodeCommand} produced. */
 export function decodeCommand(data: Bytes): Command {
-  const isCached = data.length <= MAX_DECODED_BYTES;
-  const known = isCached ? decoded.get(data) : undefined;
-  if (known !== undefined) return known;
   const [{ requestId, user, revision }, request] = decodeEntry(data);
-  const command = { requestId, request: request as LoggedRequest, auth: { user, revision } }; // cluster commands are decoded separately
-  if (decoded.size === MAX_DECODED) decoded.clear();
-  if (isCached) decoded.set(data, command);
-  return command;
+  return { requestId, request: request as LoggedRequest, auth: { user, revision } }; // cluster commands are decoded separately
 }
 
 /** A cluster command is encoded header first and a client request header last, which tells the two apart. */
@@ -66,8 +55,7 @@ export function decodeClusterCommand(data: Bytes): ClusterCommand | undefined {
 
 /** The request id in an entry's header; undefined if the data cannot be decoded, at which a member throws when it appends it. */
 export function decodeRequestId(data: Bytes): Id64 | undefined {
-  const entry = decode(InternalRaftRequest, data);
-  return entry.ok ? (Object.values(entry.value)[0] as RequestHeader | undefined)?.requestId : undefined; // the header is always first
+  return fieldsOf(data)?.[0]?.requestId;
 }
 
 function encodeHeader(requestId: Id64, { user, revision }: AuthInfo): Bytes {
@@ -75,10 +63,29 @@ function encodeHeader(requestId: Id64, { user, revision }: AuthInfo): Bytes {
 }
 
 function decodeEntry(data: Bytes): readonly [RequestHeader, LoggedRequest | ClusterChange] {
-  const entry = decode(InternalRaftRequest, data);
-  assert(entry.ok, 'an entry holds what was written into it');
-  // The header is always the first property, followed by exactly one request.
-  const [header, request] = Object.values(entry.value) as unknown as [RequestHeader, LoggedRequest | ClusterChange | undefined];
-  assert(request !== undefined, 'an entry with data holds a command');
+  const fields = fieldsOf(data);
+  assert(fields !== undefined, 'an entry holds what was written into it');
+  const [header, request] = fields;
+  assert(header !== undefined && request !== undefined, 'an entry with data holds a command');
   return [header, request];
+}
+
+type EntryFields = readonly [header?: RequestHeader, request?: LoggedRequest | ClusterChange];
+
+/** Recently decoded entries, by their data. In one thread, the kernel and every member would otherwise decode the same entry again. */
+const decoded = new Map<Bytes, EntryFields>();
+const MAX_DECODED = 256;
+const MAX_DECODED_BYTES = 1_024;
+
+/** Undefined if the data cannot be decoded. */
+function fieldsOf(data: Bytes): EntryFields | undefined {
+  const isCached = data.length <= MAX_DECODED_BYTES;
+  const known = isCached ? decoded.get(data) : undefined;
+  if (known !== undefined) return known;
+  const entry = decode(InternalRaftRequest, data);
+  if (!entry.ok) return undefined;
+  const fields = Object.values(entry.value) as unknown as EntryFields; // the header is always first, followed by exactly one request
+  if (decoded.size === MAX_DECODED) decoded.clear();
+  if (isCached) decoded.set(data, fields);
+  return fields;
 }

@@ -26,7 +26,7 @@ export interface MemberConfig {
   readonly catchUpEntries: number;
   /** Raft's storage mode. etcd's server writes synchronously. */
   readonly storageWrites: 'sync' | 'async';
-  /** Disk position of the first retained record. */
+  /** The disk position after the boot records, minus their number. */
   readonly diskStart: number;
   /** Seed of the member's own random stream. */
   readonly seed: number;

@@ -30,7 +30,7 @@ export interface AppliedEntry {
 export interface Revision {
   readonly entry: AppliedEntry;
   /** In execution order. A deletion has version 0. */
-  readonly changes: KeyValue[];
+  changes: KeyValue[];
 }
 
 export interface ModelStore {
@@ -72,7 +72,10 @@ export function addVersion(store: ModelStore, version: KeyValue): void {
   if (versions.length === 0) store.versions.set(version.key, versions);
   reindex(store, versions.at(-1), version);
   versions.push(version);
-  chunkAt(store.revisions, version.modRevision)?.changes.push(version);
+  const revision = chunkAt(store.revisions, version.modRevision);
+  // Most revisions have one change, and a first `push` reserves room for 17.
+  if (revision?.changes.length === 0) revision.changes = [version];
+  else revision?.changes.push(version);
 }
 
 /** Undoes all revisions after `revision`. */
