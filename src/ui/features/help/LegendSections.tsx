@@ -1,5 +1,5 @@
 /** The legend of every shape on the stage, in the log and in the sequence diagram. A row without a sample or a text is a type error. */
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { legendMessages } from '../../../i18n/index.ts';
 import type { EntryKind, Fill } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
@@ -35,11 +35,13 @@ export function LegendSections() {
   );
 }
 
+/** The samples are most of the help's elements, so they are rendered only while their section is open. */
 function Section({ name, title, children }: { readonly name: string; readonly title: string; readonly children: ReactNode }) {
+  const [isOpen, setOpen] = useState(false);
   return (
-    <details className={styles.section} data-legend-section={name}>
+    <details className={styles.section} data-legend-section={name} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{title}</summary>
-      <ul className={styles.rows}>{children}</ul>
+      {isOpen && <ul className={styles.rows}>{children}</ul>}
     </details>
   );
 }

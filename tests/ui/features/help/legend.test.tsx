@@ -1,7 +1,8 @@
 // @vitest-environment happy-dom
 /** The help's legend has a row with a sample for every message glyph and every kind of entry, in both languages. */
 import { readFileSync } from 'node:fs';
-import { renderToStaticMarkup } from 'react-dom/server';
+import { flushSync } from 'react-dom';
+import { createRoot } from 'react-dom/client';
 import { expect, it } from 'vitest';
 import { ENGLISH, type Messages } from '../../../../src/i18n/index.ts';
 import { zh } from '../../../../src/i18n/zh/index.ts';
@@ -18,26 +19,35 @@ function literalsOf(path: string, type: string): readonly string[] {
   return literals;
 }
 
-function render(messages: Messages): HTMLElement {
+/** Returns a copy of the legend with every section opened. */
+async function render(messages: Messages): Promise<HTMLElement> {
   const run = createSceneRun('open');
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const page = document.createElement('div');
-  page.innerHTML = renderToStaticMarkup(
-    <AppProvider app={app}>
-      <MessagesProvider messages={messages}>
-        <LegendSections />
-      </MessagesProvider>
-    </AppProvider>,
+  const root = createRoot(page);
+  flushSync(() =>
+    root.render(
+      <AppProvider app={app}>
+        <MessagesProvider messages={messages}>
+          <LegendSections />
+        </MessagesProvider>
+      </AppProvider>,
+    ),
   );
+  expect(page.querySelector('[data-legend]')).toBeNull();
+  for (const section of page.querySelectorAll('details')) section.open = true;
+  await expect.poll(() => page.querySelectorAll('details > ul').length).toBe(page.children.length);
+  const copy = page.cloneNode(true) as HTMLElement;
+  root.unmount();
   run.dispose();
-  return page;
+  return copy;
 }
 
 it.for([
   ['English', ENGLISH, /[a-z]{3}/],
   ['Chinese', zh, /\p{Script=Han}/u],
-] as const)('explains every glyph, fill and kind of entry in %s', { tags: 'long' }, ([, messages, script]) => {
-  const rows = [...render(messages).querySelectorAll<HTMLElement>('[data-legend]')];
+] as const)('explains every glyph, fill and kind of entry in %s', { tags: 'long' }, async ([, messages, script]) => {
+  const rows = [...(await render(messages)).querySelectorAll<HTMLElement>('[data-legend]')];
   const frame = 'src/view/frame/frame.ts';
   const glyphs = [...literalsOf(frame, 'FlightKind'), ...literalsOf('src/ui/regions/stage/canvas/messageGlyphs.ts', 'GlyphKind')];
   expect(rows.map((row) => row.dataset.legend)).toEqual(
