@@ -71,10 +71,10 @@ export function entriesAt(frame: Frame, index: number): readonly EntryText[] {
 }
 
 /**
- * The indexes of the requested entries whose text matters most, in that order: the one that the headline names, each member's
+ * Up to `limit` indexes of the requested entries whose text matters most, in that order: the one that the headline names, each member's
  * newest, those of waiting requests, the first at which the logs differ, and the one before the newest.
  */
-export function importantIndexes(frame: Frame): readonly number[] {
+export function importantIndexes(frame: Frame, limit: number): readonly number[] {
   const newestOn = ({ log }: MemberFrame, upTo = logEnd(log)): number => {
     for (let index = upTo; index > Math.max(0, upTo - LOOKBACK); index--)
       if ((entryText(frame.texts, logTerm(log, index), index)?.call ?? 0) > 0) return index;
@@ -86,7 +86,10 @@ export function importantIndexes(frame: Frame): readonly number[] {
   const waiting = frame.calls.filter(({ state }) => state === 'open').map(({ index }) => index);
   const previous = Math.max(0, ...members.map((member) => newestOn(member, Math.min(logEnd(member.log), (newest[0] ?? 0) - 1))));
   const indexes = new Set([headlineIndex(frame) ?? 0, ...newest, ...waiting, agreedUpTo(frame) + 1, previous]);
-  return [...indexes].filter((index) => index > 0 && entriesAt(frame, index).some(({ call }) => call > 0));
+  const important: number[] = [];
+  for (const index of indexes)
+    if (important.length < limit && index > 0 && entriesAt(frame, index).some(({ call }) => call > 0)) important.push(index);
+  return important;
 }
 
 /** Whether logs conflict, or one lacks several committed entries. Ordinary replication of one write causes neither. */

@@ -81,6 +81,8 @@ export function hasPendingChange(model: Model, group: Group): boolean {
   const carriesChange = ({ kind, from, to, term, index, arrivesAt, lostAt }: Flight) => {
     const sender = frame.members[from - 1];
     if (kind !== 'append' || lostAt !== undefined || sender === undefined || !includes(group, to)) return false;
+    // The logs of the group are searched anyway.
+    if (index <= logEnd(sender.log) && group.includes(sender)) return false;
     return (Number.isFinite(arrivesAt) || carries(model, 'MsgApp', from, to) !== 'no') && hasChange(sender, index, term);
   };
   return group.some((member) => hasChange(member, logEnd(member.log))) || frame.flights.some(carriesChange);

@@ -114,7 +114,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
     }
   } else {
     // The first two, which in a partition are the writes of its sides, share the row before either is lengthened.
-    const important = importantIndexes(frame).slice(0, MAX_IMPORTANT);
+    const important = importantIndexes(frame, MAX_IMPORTANT);
     for (const index of important.slice(0, 2)) widen([index], FAIR_CHARS, false);
     for (const index of important) {
       widen([index], FAIR_CHARS, false);
@@ -145,7 +145,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
 /** The width of a row that shows all of `range`, with the texts of its important entries or of all; px. */
 export function rowWidth(frame: Frame, messages: Messages, font: number, range: IndexRange, texts: 'important' | 'all'): number {
   const term = highestTerm(frame);
-  const important = importantIndexes(frame).slice(0, MAX_IMPORTANT);
+  const important = importantIndexes(frame, MAX_IMPORTANT);
   const widthAt = (index: number) => {
     const isWrite = entriesAt(frame, index).some(({ kind, call }) => kind === 'put' || call > 0);
     if (texts === 'all' ? isWrite : important.includes(index)) return textPitch(font, term, textChars(frame, messages, index));

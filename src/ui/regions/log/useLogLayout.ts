@@ -1,5 +1,5 @@
 /** Chooses the log's columns from its measured width, the frame, and the user's scrolling and zoom. */
-import { type RefObject, useLayoutEffect, useState } from 'react';
+import { type RefObject, useCallback, useLayoutEffect, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import {
   type Frame,
@@ -50,18 +50,26 @@ export function useLogLayout(body: RefObject<HTMLElement | null>, options: LogOp
   const messages = useMessages();
   const { exampleCalls } = useRun();
   const scale = exact === undefined ? scaleOf(size) : 1;
-  const box = { width: size.width, font: size.font * scale, label: phone ? ROW_LABEL_WITH_ROLE : ROW_LABEL };
-  return useFrame((frame) => {
-    const marked = markedLeaderOf(frame);
-    const range = exact ?? relevantRange(frame, exampleCalls, marked);
-    const windowOf = (columns: number) => {
-      if (scroll === undefined) return exact ?? followedRange(frame, columns, marked);
-      return logWindow(frame, { columns, last: Math.min(range.last, scroll.index + (scroll.edge === 'first' ? columns - 1 : 0)) });
-    };
-    const layout = layoutLog(frame, messages, box, { range, windowOf, mode: exact ? 'exact' : isZoomed ? 'texts' : 'auto' });
-    const grid = logGrid(frame, { columns: layout.columns.length, last: layout.last });
-    return { layout, grid, scale, end: range.last, hidesRelevant: !covers(layout, range) };
-  }, deepEqual);
+  // A new selector would lay out the same frame again in the render that its result causes.
+  const select = useCallback(
+    (frame: Frame): LogLayoutState => {
+      const box = { width: size.width, font: size.font * scale, label: phone ? ROW_LABEL_WITH_ROLE : ROW_LABEL };
+      const marked = markedLeaderOf(frame);
+      const range = exact ?? relevantRange(frame, exampleCalls, marked);
+      const windowOf = (columns: number) => {
+        if (scroll === undefined) return exact ?? followedRange(frame, columns, marked);
+        return logWindow(frame, {
+          columns,
+          last: Math.min(range.last, scroll.index + (scroll.edge === 'first' ? columns - 1 : 0)),
+        });
+      };
+      const layout = layoutLog(frame, messages, box, { range, windowOf, mode: exact ? 'exact' : isZoomed ? 'texts' : 'auto' });
+      const grid = logGrid(frame, { columns: layout.columns.length, last: layout.last });
+      return { layout, grid, scale, end: range.last, hidesRelevant: !covers(layout, range) };
+    },
+    [size, scale, phone, exact, scroll, isZoomed, markedLeaderOf, exampleCalls, messages],
+  );
+  return useFrame(select, deepEqual);
 }
 
 /** Measures the width of a row, and reads the smallest text size from the `--fs-0` token; px. */
