@@ -86,6 +86,7 @@ it('scrolls to the first entry on Home', { tags: 'long' }, async () => {
 });
 
 it('zooms in to the text of every entry, and only then needs its scrollbar', { tags: 'long' }, async () => {
+  await act(async () => app.settings.getState().markUsed('panels'));
   const zoom = () => act(async () => page.querySelector<HTMLElement>('button[aria-label^="Zoom"]')?.click());
   const state = () => [
     page.querySelector('td[data-detail="term"], td[data-detail="kind"]') !== null,
