@@ -25,18 +25,23 @@ export const LAYERS: readonly Layer[] = [
   layer(
     'ui',
     10,
-    ['workers', 'channel', 'shell', 'i18n', INPUTS, 'console', 'lessons', 'view', 'base'],
+    ['workers', 'channel', 'shell', 'i18n', INPUTS, 'console', 'lessons', 'view', 'figures', 'base'],
     ['react', 'react-dom', '@base-ui', 'framer-motion', 'zustand', 'idb', 'uqr', '@fontsource-variable', 'GLOSSARY.md'],
   ),
-  layer('workers', 9, ['channel', 'assignments', 'console', 'view', 'runs', 'sim', 'engine/server', 'base'], ['comlink']),
+  layer(
+    'workers',
+    9,
+    ['channel', 'assignments', 'console', 'view', 'runs', 'sim', 'engine/server', 'figures', 'base'],
+    ['comlink'],
+  ),
   layer('shell', 8, ['console', 'base'], ['just-bash']),
-  layer('i18n', 7, ['assignments', 'console', 'view:explainHeadline', 'runs', 'engine/server:api/errors', 'base'], []),
+  layer('i18n', 7, ['assignments', 'console', 'view:explainHeadline', 'runs', 'engine/server:api/errors', 'figures', 'base'], []),
   layer('channel', 6, ['console', 'base'], []),
   // Not through the index of lessons, so that the workers' bundle gets no copy of the built-in lessons.
   layer(
     'assignments',
     6,
-    ['lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict', 'runs', 'sim', 'base'],
+    ['lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict', 'runs', 'sim', 'figures', 'base'],
     ['postal-mime', '@zip.js/zip.js', 'htmlparser2'],
   ),
   layer('console', 5, ['view', WIRE, 'base'], []),
@@ -47,11 +52,12 @@ export const LAYERS: readonly Layer[] = [
   pure('engine/server', 2, ['engine/raft', 'engine/kv', 'base'], []),
   pure('engine/raft', 1, ['base'], []),
   pure('engine/kv', 1, ['base'], []),
+  pure('figures', 1, ['base'], []),
   pure('base', 0, [], ['@noble/hashes']),
   layer(
     'cli',
     undefined,
-    ['channel', 'shell', 'i18n', INPUTS, 'console', 'lessons', 'view', 'runs', 'sim', ...ENGINE, 'base'],
+    ['channel', 'shell', 'i18n', INPUTS, 'console', 'lessons', 'view', 'runs', 'sim', ...ENGINE, 'figures', 'base'],
     ['node:', 'ws', 'yaml'],
   ),
 ];

@@ -45,6 +45,7 @@ export { workloadMessages } from './en/workload.ts';
 export { formatAction } from './formatAction.ts';
 export { formatDiagnosis } from './formatDiagnosis.ts';
 export { formatEvent, mermaidLabels } from './formatEvent.ts';
+export * from './formatFigure.ts';
 export * from './formatGrades.ts';
 export { formatHint } from './formatHint.ts';
 export { formatRunReadError } from './formatRunReadError.ts';

@@ -19,6 +19,7 @@ import type { exhibits } from './exhibits.ts';
 import type { externalClients } from './externalClients.ts';
 import type { externalClientsBar } from './externalClientsBar.ts';
 import type { faultList } from './faultList.ts';
+import type { figures } from './figures.ts';
 import type { goalEditor } from './goalEditor.ts';
 import type { goCode } from './goCode.ts';
 import type { grading } from './grading.ts';
@@ -63,6 +64,7 @@ export interface LazyMessages {
   readonly help: typeof help;
   readonly inspector: typeof inspector;
   readonly invariants: typeof invariants;
+  readonly figures: typeof figures;
   readonly violations: typeof violations;
   readonly legend: typeof legend;
   readonly progress: typeof progress;

@@ -24,6 +24,7 @@ import { exhibits } from './exhibits.ts';
 import { externalClients } from './externalClients.ts';
 import { externalClientsBar } from './externalClientsBar.ts';
 import { faultList } from './faultList.ts';
+import { figures } from './figures.ts';
 import { goalEditor } from './goalEditor.ts';
 import { goCode } from './goCode.ts';
 import { grading } from './grading.ts';
@@ -88,6 +89,7 @@ export const zh: Messages = {
   help,
   inspector,
   invariants,
+  figures,
   violations,
   legend,
   panels,

@@ -1,0 +1,59 @@
+/** Formats the verdicts about a figure of logs, and the errors in its text. */
+import { truncate, unreachable } from '../base/index.ts';
+import type { Ballot, BrokenRule, FigureError, Step, Verdict } from '../figures/index.ts';
+import { figureMessages } from './en/figures.ts';
+import type { Messages } from './en/messages.ts';
+
+/** A member's name by its number, from 1. */
+type NameOf = (member: number) => string;
+
+const MAX_QUOTED_LENGTH = 40;
+
+/** Whether the logs can occur, and if not, why. */
+export function describeVerdict(messages: Messages, verdict: Verdict): string {
+  const texts = figureMessages(messages);
+  if (verdict.possible === undefined) return texts.undecided;
+  if (!verdict.possible) return texts.impossible(describeBrokenRule(messages, verdict.rule));
+  return verdict.needsLaterTerm ? texts.possibleLater : texts.possible;
+}
+
+export function describeBrokenRule(messages: Messages, rule: BrokenRule): string {
+  const texts = figureMessages(messages);
+  switch (rule.type) {
+    case 'termsDecrease':
+    case 'aboveCurrentTerm':
+    case 'noHistory':
+      return texts[rule.type];
+    case 'logMatching':
+      return texts.logMatching(rule.index, rule.term);
+    case 'termBeginsTwice':
+    case 'noMajority':
+      return texts[rule.type](rule.term);
+    default:
+      return unreachable(rule);
+  }
+}
+
+export function describeStep(messages: Messages, step: Step, nameOf: NameOf): string {
+  const texts = figureMessages(messages);
+  const indexes = [...new Set(step.replicated.map(({ upTo }) => upTo))].sort((a, b) => b - a);
+  const receiversOf = (index: number) => step.replicated.filter(({ upTo }) => upTo === index).map(({ member }) => nameOf(member));
+  return texts.sentences([
+    texts.elected(
+      step.term,
+      nameOf(step.leader),
+      step.voters.map((voter) => nameOf(voter)),
+    ),
+    ...(step.appended > 0 ? [texts.appended(step.appended)] : []),
+    ...indexes.map((index) => texts.replicated(receiversOf(index), index)),
+  ]);
+}
+
+export function describeBallot(messages: Messages, ballot: Ballot, nameOf: NameOf): string {
+  return figureMessages(messages).ballots[ballot.reason](nameOf(ballot.voter));
+}
+
+export function describeFigureError(messages: Messages, { code, row, text = '' }: FigureError): string {
+  const texts = figureMessages(messages);
+  return texts.inRow(row, texts.errors[code](truncate(text, MAX_QUOTED_LENGTH)));
+}
