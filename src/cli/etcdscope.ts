@@ -21,6 +21,7 @@ const COMMANDS: Readonly<Record<string, { readonly description: string; readonly
   sim: { description: 'check invariants under random workloads and faults', load: () => import('./sim.ts') },
   transcript: { description: 'replay a session of etcdctl commands', load: () => import('./transcript.ts') },
   trace: { description: "print a run file's events as JSON, Mermaid or ShiViz text", load: () => import('./trace.ts') },
+  logs: { description: 'decide whether logs can occur, who can win and what is safe', load: () => import('./logs.ts') },
   grade: { description: 'grade the submissions of an assignment', load: () => import('./grade.ts') },
   conformance: { description: 'run the data-driven test files of etcd-io/raft', load: () => import('./conformance.ts') },
   bench: { description: 'run the benchmarks', load: () => import('./bench.ts') },

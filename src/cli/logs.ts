@@ -1,0 +1,28 @@
+/** Analyzes a figure of logs: `npm run logs -- "1 1 2" "1 1" -`. The output is described in docs/logs.md. */
+import { analyzeFigure, MAX_INDEX, MAX_MEMBERS } from '../figures/index.ts';
+import { readFigure } from './logs/readFigure.ts';
+import { jsonReport, textReport } from './logs/report.ts';
+import { invocationOf } from './shared/installation.ts';
+import { runCommand } from './shared/parseArguments.ts';
+
+const HELP = `usage: ${invocationOf('logs')} LOG... [--term N] [--json]
+
+Decides by the rules of the Raft paper whether these logs can occur, who can win the next election, and which entries are safe
+(reference: docs/logs.md). Example: ${invocationOf('logs')} "1 1 2" "1 1" -
+
+  LOG        the terms of one member's entries, or - for an empty log; up to ${MAX_MEMBERS} logs of ${MAX_INDEX} entries
+  --term N   the highest term that has begun (default: later terms are allowed)
+  --json     print one JSON object, with possible, reason, electable, safe and history
+  --help     print this help
+
+Exit code: 0 for any verdict, 2 for invalid arguments.
+`;
+
+const known = { flags: ['json'], values: ['term'] };
+
+process.exitCode = runCommand({ name: 'logs', help: HELP, known }, process.argv.slice(2), (args) => {
+  const figure = readFigure(args);
+  const verdict = analyzeFigure(figure);
+  process.stdout.write(`${args.flags.has('json') ? JSON.stringify(jsonReport(verdict)) : textReport(figure, verdict)}\n`);
+  return 0;
+});

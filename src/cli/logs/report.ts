@@ -1,0 +1,42 @@
+/** The output of `logs`, as text and as JSON. */
+import type { Figure, Step, Verdict } from '../../figures/index.ts';
+import { describeBallot, describeStep, describeVerdict, ENGLISH } from '../../i18n/index.ts';
+
+export function jsonReport(verdict: Verdict): object {
+  const head = { possible: verdict.possible ?? null, reason: describeVerdict(ENGLISH, verdict) };
+  if (verdict.possible === undefined) return head;
+  if (!verdict.possible) return { ...head, rule: verdict.rule };
+  const { candidacies, safety, history, needsLaterTerm } = verdict;
+  const electable = candidacies.filter(({ canWin }) => canWin).map(({ member }) => member);
+  return { ...head, electable, safe: safety.index ?? null, needsLaterTerm, history, losses: safety.losses };
+}
+
+export function textReport(figure: Figure, verdict: Verdict): string {
+  const nameOf = (member: number) => figure.names?.[member - 1] || `n${member}`;
+  const describeSteps = (steps: readonly Step[]) =>
+    steps.flatMap((step) => [
+      `  ${describeStep(ENGLISH, step, nameOf)}`,
+      `    ${step.logs.map((log) => log.join(' ') || '-').join(' / ')}`,
+    ]);
+  const lines = [describeVerdict(ENGLISH, verdict)];
+  if (verdict.possible === false && verdict.rule.cells.length > 0) {
+    lines.push(`See ${verdict.rule.cells.map(({ member, index }) => `${nameOf(member)} at index ${index}`).join(', ')}.`);
+  }
+  if (!verdict.possible) return lines.join('\n');
+  lines.push(...describeSteps(verdict.history), '', 'The next election:');
+  for (const { member, canWin, ballots } of verdict.candidacies) {
+    lines.push(`  ${nameOf(member)} ${canWin ? 'can' : 'cannot'} win.`);
+    lines.push(...ballots.map((ballot) => `    ${describeBallot(ENGLISH, ballot, nameOf)}`));
+  }
+  const { prefix, losses } = verdict.safety;
+  lines.push(
+    '',
+    prefix.length === 0 ? 'No entry is safe.' : `Safe up to index ${prefix.length}: ${prefix.join(' ')}`,
+    'An entry is safe if every possible future leader has it, after all members restart with no message in flight.',
+    'That is not the same as committed.',
+  );
+  for (const { index, term, future } of losses) {
+    lines.push('', `The entry of term ${term} at index ${index} can be lost, with all that follow it:`, ...describeSteps(future));
+  }
+  return lines.join('\n');
+}

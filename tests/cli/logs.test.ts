@@ -1,0 +1,32 @@
+/** The `logs` command, as a process. */
+import { expect, it } from 'vitest';
+import { runCli } from './support.ts';
+
+it('prints the verdicts as JSON', { tags: 'long' }, () => {
+  const possible = runCli('logs', ['1 1 2', '1 1', '-', '--json']);
+  expect(possible.code).toBe(0);
+  expect(JSON.parse(possible.stdout)).toMatchObject({
+    possible: true,
+    electable: [1, 2],
+    safe: 2,
+    history: [{ term: 1 }, { term: 2 }],
+  });
+  const impossible = runCli('logs', ['1', '1', '3', '--term', '3', '--json']);
+  expect(impossible.code).toBe(0);
+  expect(JSON.parse(impossible.stdout)).toMatchObject({ possible: false, reason: expect.stringContaining('leader of term 3') });
+});
+
+it('prints them as text, with the names of the rows', { tags: 'long' }, () => {
+  const { stdout } = runCli('logs', ['A: 1 1 2', 'B: 1 1', '']);
+  for (const line of ['Term 2: A is elected', 'n3 cannot win.', 'Safe up to index 2', 'term 2 at index 3 can be lost']) {
+    expect(stdout).toContain(line);
+  }
+});
+
+it('names the row and the cause of bad input', { tags: 'long' }, () => {
+  expect(runCli('logs', ['1', '1 x'])).toMatchObject({
+    code: 2,
+    stdout: '',
+    stderr: expect.stringContaining('Row 2: “x” is not a term'),
+  });
+});

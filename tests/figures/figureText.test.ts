@@ -1,0 +1,70 @@
+/** Figures as people type and paste them. */
+import { expect, it } from 'vitest';
+import { below, createPrng, pick } from '../../src/base/index.ts';
+import { FIGURE_7, type Figure, figureParam, formatFigure, parseFigure } from '../../src/figures/index.ts';
+
+const logs = [[1, 1, 2], [1], []];
+const names = ['S1', 'S2', 'S3'];
+
+it.each<[string, Figure]>([
+  ['1 1 2\n1\n-', { logs }],
+  ['1,1,2/1/-', { logs }],
+  ['\ufeff1, 1 , 2,\r\n  1\r\n—\r\n\r\n', { logs }],
+  ['１，１、２／１／－', { logs }],
+  ['[1, 1, 2]\n[1]\n[]', { logs }],
+  ['1\t1\t2\n1\t\t\n-\t-\t-', { logs }],
+  ['1 \t 1\u3000\u00a02/1 - -/-', { logs }],
+  ['S1: 1 1 2\nS2：1\nS3:', { logs, names }],
+  ['index\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t\t\nS3\t\t\t', { logs, names }],
+  ['S1,1,1,2\nS2,1,,\nS3,,,', { logs, names }],
+  ['S1 1 1 2 / S2 1 / S3 -', { logs, names }],
+  ['(a) 1 1 2\nServer 2: 1\n节点三：-', { logs, names: ['a', 'Server 2', '节点三'] }],
+  ['当前任期：４\n1 1 2/1/-', { logs, term: 4 }],
+  ['1(x: 1/2) 1 2 （put(y, 3)）', { logs: [[1, 1, 2]], commands: [['x: 1/2', '', 'put(y, 3)']] }],
+])('reads %j', (text, figure) => {
+  expect(parseFigure(text)).toEqual({ ok: true, value: figure });
+});
+
+it.each([
+  [' \n', 'noRows', 1],
+  ['1//2', 'emptyRow', 2],
+  ['1\n\n2', 'emptyRow', 2],
+  ['1/1 x', 'notATerm', 2],
+  ['0', 'notATerm', 1],
+  ['1 -2', 'notATerm', 1],
+  ['1.5', 'notATerm', 1],
+  ['1²', 'notATerm', 1],
+  ['1000000', 'notATerm', 1],
+  ['1 1; 1 2', 'notATerm', 1],
+  ['Server 1 1 2', 'notATerm', 1],
+  ['1 1 2 S2: 1', 'notATerm', 1],
+  ['S1 1 1 S2: 1', 'notATerm', 1],
+  ['S1: 1 1 S2: 1', 'notATerm', 1],
+  ['(1,1,2)', 'notATerm', 1],
+  ['\t1\t2\t3\nS1\t1\t1\t2', 'missingEntry', 1],
+  ['1,,2', 'missingEntry', 1],
+  ['1\t\t2', 'missingEntry', 1],
+  ['1 - 2', 'missingEntry', 1],
+  ['1(x 2', 'unclosedCommand', 1],
+  ['term: 1 1 2', 'badCurrentTerm', 1],
+  ['1/term=2/term=3', 'badCurrentTerm', 3],
+  ['1\n'.repeat(10), 'tooManyMembers', 10],
+  [`1/${'1 '.repeat(31)}`, 'tooManyEntries', 2],
+])('refuses %j', (text, code, row) => {
+  expect(parseFigure(text)).toMatchObject({ ok: false, error: { code, row } });
+});
+
+it('reads back what it writes, with any names and commands', () => {
+  const prng = createPrng(1, 'texts');
+  const pieces = [...'a1:：/／()（）\\＼,-[]节', '😀', 'x y', '1 2', 'a\nb', 'term', 'index'];
+  const text = () => Array.from({ length: 1 + below(prng, 3) }, () => pick(prng, pieces)).join('');
+  const random = Array.from({ length: 500 }, () => ({
+    logs,
+    names: logs.map(text),
+    commands: logs.map((log) => log.map(text)),
+  }));
+  for (const figure of [FIGURE_7, { logs: new Array(9).fill(new Array(30).fill(7)) }, ...random]) {
+    for (const write of [formatFigure, figureParam]) expect(parseFigure(write(figure))).toEqual({ ok: true, value: figure });
+  }
+  expect(figureParam({ logs })).toBe('1,1,2/1/-');
+});
