@@ -19,6 +19,8 @@ interface Row {
 
 /** `S1:`, `(a)`, `S1 ` and a word before a tab. Another word needs its colon: in `Server 1 1 2`, the first 1 may be part of the name. */
 const NAME = /^(?:[^:]*:|\(_*\)|\p{L}+\d+(?=[\s,]|$)|\p{L}[^\t,]*(?=\t)|\p{L}+(?=,))/u;
+/** In `1 1 2: 3` or `S1 1 S2: 1`, the text before the colon is more likely entries than a name. */
+const ENTRIES_IN_NAME = /(?:^|[\s,])\d+[\s,(]+[^\s:]/;
 const CURRENT_TERM = /^(?:(?:current ?)?term|(?:当前)?任期)(?!\p{L})\s*[:=]?\s*/iu;
 const INDEX_HEADING = /^(?:(?:log )?index(?:es)?|(?:日志)?索引)(?!\p{L})\s*:?/iu;
 
@@ -43,6 +45,9 @@ export function parseFigure(text: string): Result<Figure, FigureError> {
     }
   }
   if (rows.length === 0) return fail({ code: 'noRows', row: 1 });
+  // A spreadsheet's heading of indexes, with an empty corner cell, must not become a log.
+  const hasEmptyCorner = /^\ufeff?[\r\n]*\t/.test(text) && rows[0]?.name === '' && rows.some((row) => row.name !== '');
+  if (hasEmptyCorner) return fail({ code: 'missingEntry', row: 1 });
   return ok({
     logs: rows.map((row) => row.terms),
     ...(term !== undefined && { term }),
@@ -66,7 +71,8 @@ function rowsOf({ logs, names, commands, term }: Figure, separator: string, afte
       const command = escapeText(commands?.[member]?.[i] ?? '', '\\()');
       return command === '' ? `${entryTerm}` : `${entryTerm}(${command})`;
     });
-    const name = escapeText(names?.[member] ?? '', '\\():/');
+    const typed = names?.[member] ?? '';
+    const name = escapeText(typed, /\d[\s,]/.test(syntaxOf(escapeText(typed, '\\()'))) ? '\\():/ ,\t' : '\\():/');
     const isKeyword = CURRENT_TERM.test(syntaxOf(name)) || INDEX_HEADING.test(syntaxOf(name));
     return `${isKeyword ? '\\' : ''}${name}${name === '' ? '' : afterName}${entries.join(separator) || '-'}`;
   });
@@ -77,8 +83,8 @@ function parseRow(line: Source): Result<Row, [code: FigureErrorCode, text?: stri
   if (line.text === '') return fail(['emptyRow']);
   if (/\((?!_*\))/.test(line.syntax)) return fail(['unclosedCommand']);
   const label = NAME.exec(line.syntax)?.[0] ?? '';
-  // In `1 1 2: 3` or `1:x`, the text before the colon is more likely entries than a name.
-  if (/^\d+[\s,(]+[\d_]/.test(label)) return fail(['notATerm', line.text.slice(0, label.length)]);
+  if (ENTRIES_IN_NAME.test(label) || (label.startsWith('(') && /^.[^\p{L}]*\p{N}/u.test(line.text.slice(0, label.length))))
+    return fail(['notATerm', line.text.slice(0, label.length)]);
   let name = trim(slice(line, 0, label.length - (label.endsWith(':') ? 1 : 0)));
   if (/^\(_*\)$/.test(name.syntax)) name = slice(name, 1, -1);
   let body = trim(slice(line, label.length));

@@ -15,21 +15,17 @@ interface Fork {
 
 /** @param term the last term that has begun */
 export function safetyOf(logs: readonly Terms[], term: number): Safety {
-  for (let prefix: Terms = []; ; ) {
-    const index = prefix.length + 1;
-    const nextTerms = new Set(logs.flatMap((log) => (startsWith(log, prefix) ? log.slice(index - 1, index) : [])));
-    const losses = [];
-    for (const next of nextTerms) {
-      const entry: Terms = [...prefix, next];
-      const future = new Future(logs, term).lose(entry);
-      if (future === undefined) {
-        prefix = entry;
-        break;
-      }
-      losses.push({ index, term: next, future });
+  const losses: Safety['losses'][number][] = [];
+  let prefix: Terms = [];
+  for (let index = 1; prefix.length === index - 1; index++) {
+    const before = prefix;
+    for (const next of new Set(logs.flatMap((log) => (startsWith(log, before) ? log.slice(index - 1, index) : [])))) {
+      const future = new Future(logs, term).lose([...before, next]);
+      if (future === undefined) prefix = [...before, next];
+      else losses.push({ index, term: next, future });
     }
-    if (prefix.length < index) return { index: prefix.length, prefix, losses };
   }
+  return { index: prefix.length, prefix, losses };
 }
 
 /** Builds a future term by term. Members are positions in `logs`. */
