@@ -26,7 +26,8 @@ for (const theme of ['light', 'black'] as const) {
     // The page behind a dialog is inert, and has been checked already.
     const checkDialog = () => expectAccessibleInBothThemes(page, 'dialog[open]');
     await openPage(page, { theme, presentation: theme === 'black', firstVisit: true });
-    await expect(page.locator('[data-region="welcome"]')).toBeVisible();
+    // Presentation mode has no welcome bar.
+    await expect(page.locator('[data-region="welcome"]')).toBeVisible({ visible: theme === 'light' });
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme === 'light' ? 'light' : 'dark');
     await checkPage();
 

@@ -168,7 +168,8 @@ test('a partition and its consoles survive reloads and an upgrade of the databas
       for (const place of stores[0]?.values ?? []) toVersion1(place as Parameters<typeof toVersion1>[0]);
       const tail = JSON.parse(sessionStorage.getItem('etcdscope.tail') ?? '{}') as { place?: Parameters<typeof toVersion1>[0] };
       if (tail.place !== undefined) toVersion1(tail.place);
-      sessionStorage.setItem('etcdscope.tail', JSON.stringify(tail));
+      // The copy has a plan of its own until the first write after a reload. Version 1 had none.
+      sessionStorage.setItem('etcdscope.tail', JSON.stringify({ ...tail, plan: undefined }));
       await done(indexedDB.deleteDatabase('etcdscope'));
       const opening = indexedDB.open('etcdscope', 1);
       opening.addEventListener('upgradeneeded', () => {

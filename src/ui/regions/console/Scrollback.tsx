@@ -243,8 +243,8 @@ function longOutputStart(log: HTMLElement, { lines, running }: SessionState): nu
   const element = log.querySelector(`[data-line="${echo.number}"]`);
   if (element === null) return undefined;
   const top = offsetIn(log, element);
-  // Both heights are rounded to whole pixels.
-  return log.scrollHeight - top > log.clientHeight + 1 ? top : undefined;
+  // The bottom padding need not fit, and both heights are rounded to whole pixels.
+  return log.scrollHeight - top > log.clientHeight + 2 ? top : undefined;
 }
 
 /** The lines up to `until`. Exit lines are shown only for commands ended by Ctrl-C. */

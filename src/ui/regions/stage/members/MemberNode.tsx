@@ -90,7 +90,11 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       <MemberShape view={view} layout={layout} />
       <Name view={view} layout={layout} />
       {!small && (hasTermText || isUp) && (
-        <text className={styles.term} y={round(nameBaseline(layout) + termSize * (hasTermText ? 1.28 : 1.1))} fontSize={termSize}>
+        <text
+          className={styles.term}
+          y={round(nameBaseline(layout) + (hasTermText ? Math.max(termSize * 1.28, termSize + radius / 8) : termSize * 1.1))}
+          fontSize={termSize}
+        >
           {hasTermText ? term : view.term}
         </text>
       )}
