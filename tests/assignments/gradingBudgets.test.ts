@@ -85,9 +85,8 @@ it.each([
 
 it('does not replay a start that exceeds the budget of a run', () => {
   const start = 23 * 3_600 * SECOND;
-  const idle = challengeAt(start, freshScenario(9, 1));
   const journal = [{ at: 0, order: 0, action: { type: 'workload', rate: 100, reads: 0, keys: 10 } }] as const;
-  const replay = replayChallenge({ ...idle, run: { ...idle.run, journal } }, journal, start + SECOND);
+  const replay = replayChallenge(challengeAt(start, freshScenario(9, 1), journal), journal, start + SECOND);
   expect(replay.next()).toEqual({ done: true, value: { outcome: 'tooLong', at: start } });
 });
 
