@@ -109,7 +109,7 @@ test('a hint gives way to a tooltip, and "On play" goes once a request has been 
   const input = page.locator('[data-region="prompt"] input');
   await expect(input).toHaveAttribute('placeholder', /^On play/);
   await advanceBy(page, 500);
-  await expect(input).toHaveAttribute('placeholder', /^put /);
+  await expect(input).toHaveAttribute('placeholder', /^running: put /);
 
   const { from, to } = await inPage(page, async (run) => {
     await run.advanceTo(run.live() + 2_000);
