@@ -5,7 +5,7 @@ const ui = (...files: readonly string[]) => files.map((file) => `src/ui/${file}`
 
 export const PAGE_CHUNKS: readonly Tier[] = [
   { groups: { page: ['index.html'] } },
-  // What follows the first paint, or a link.
+  // Loaded after the first paint, or for a link.
   {
     shared: 'common',
     groups: {
@@ -40,7 +40,7 @@ export const PAGE_CHUNKS: readonly Tier[] = [
       ],
     },
   },
-  // What a click opens.
+  // Loaded on a click.
   {
     shared: 'inspection',
     groups: {

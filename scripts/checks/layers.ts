@@ -25,15 +25,10 @@ export const LAYERS: readonly Layer[] = [
   layer(
     'ui',
     10,
-    ['workers', 'channel', 'shell', 'i18n', INPUTS, 'console', 'lessons', 'view', 'figures', 'base'],
+    ['workers', 'channel', 'shell', 'i18n', INPUTS, 'console', 'lessons', 'view', 'base'],
     ['react', 'react-dom', '@base-ui', 'framer-motion', 'zustand', 'idb', 'uqr', '@fontsource-variable', 'GLOSSARY.md'],
   ),
-  layer(
-    'workers',
-    9,
-    ['channel', 'assignments', 'console', 'view', 'runs', 'sim', 'engine/server', 'figures', 'base'],
-    ['comlink'],
-  ),
+  layer('workers', 9, ['channel', 'assignments', 'console', 'view', 'runs', 'sim', 'engine/server', 'base'], ['comlink']),
   layer('shell', 8, ['console', 'base'], ['just-bash']),
   layer('i18n', 7, ['assignments', 'console', 'view:explainHeadline', 'runs', 'engine/server:api/errors', 'figures', 'base'], []),
   layer('channel', 6, ['console', 'base'], []),
@@ -41,7 +36,7 @@ export const LAYERS: readonly Layer[] = [
   layer(
     'assignments',
     6,
-    ['lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict', 'runs', 'sim', 'figures', 'base'],
+    ['lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict', 'runs', 'sim', 'base'],
     ['postal-mime', '@zip.js/zip.js', 'htmlparser2'],
   ),
   layer('console', 5, ['view', WIRE, 'base'], []),

@@ -1,5 +1,5 @@
 /**
- * A depth-first search over the leaders and voters of each term. What a follower receives is not chosen: a state has, for each
+ * A depth-first search over the leaders and voters of each term. It does not branch on replication: a state has, for each
  * member, the set of logs that it may have. Members are interchangeable until they are matched with the figure's logs at the end.
  */
 import { lastTerm, majorityOf } from './elections.ts';

@@ -1,6 +1,6 @@
 /** Assembles a served cluster: member ports, the control port, the keep file and the recording of the run. */
 import type { ServerOptions as MemberOptions, StateSnapshot } from '../../engine/server/index.ts';
-import { exitErrorOf, type InlineRun, MAX_MEMBERS, SECOND, toServerLine } from '../../sim/index.ts';
+import { exitErrorOf, type InlineRun, leaderInline, MAX_MEMBERS, SECOND, toServerLine } from '../../sim/index.ts';
 import { UsageError } from '../shared/parseArguments.ts';
 import { readRun } from '../shared/readRunFile.ts';
 import { configuredOrdinals, controlContextOf } from './controlContext.ts';
@@ -200,7 +200,7 @@ async function openServer(options: ServerOptions): Promise<Server> {
 
 function statusOf({ cluster, recorder }: Instance, endpoints: readonly string[]) {
   const { run } = cluster;
-  const { leader } = controlContextOf(run);
+  const leader = leaderInline(run);
   const places = configuredOrdinals(run.kernel);
   // The kernel also has slots for ordinals that an action only mentioned.
   const current = run.kernel.members.filter(({ ordinal }) => places.includes(ordinal));

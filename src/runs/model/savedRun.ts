@@ -107,7 +107,7 @@ export type MarkText = string | { readonly en: string; readonly zh: string };
 
 export type Mark = Caption | Question;
 
-/** What a mark can be about: a member or a part of the page. */
+/** The subjects of annotations: members and regions of the page. */
 export const TOPICS = [
   ...(['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8', 'n9'] as const),
   ...(['stage', 'log', 'needed', 'console', 'timeline'] as const),

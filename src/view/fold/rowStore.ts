@@ -1,4 +1,5 @@
 /** Stores the rows of a trace by position: the newest in the batches in which they arrived, and all others compressed. */
+import { firstWhere } from '../../base/index.ts';
 import { packRows, type Row, type RowBatch, rowAt } from '../../sim/index.ts';
 import { compressRows, expandRows, type StoredRows } from './compressedRows.ts';
 
@@ -81,13 +82,5 @@ function compressRecent(store: RowStore): void {
 }
 
 function batchIndexOf(starts: readonly number[], position: number): number {
-  let low = 0;
-  let high = starts.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if ((starts[middle] as number) <= position)
-      low = middle; // middle is in range
-    else high = middle - 1;
-  }
-  return low;
+  return Math.max(0, firstWhere(starts.length, (i) => (starts[i] as number) > position) - 1); // i is in range
 }

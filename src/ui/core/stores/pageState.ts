@@ -33,7 +33,7 @@ export interface PortBridge extends ClientBridgeState {
 
 export interface PageState {
   readonly tab: PhoneTab;
-  /** What the current step, row or caption speaks of. */
+  /** The subject of the current lesson step, tutorial row or caption. */
   readonly subject: Subject | undefined;
   /** The kinds of action that the action bar offers in a lesson's scene. Undefined: all. */
   readonly lessonActions: readonly ActionKind[] | undefined;

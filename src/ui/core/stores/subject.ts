@@ -10,7 +10,7 @@ export interface Subject {
   readonly member: number | undefined;
   /** The text also speaks of the Raft log, so a panel must not take its place. */
   readonly needsLog: boolean;
-  /** What the region's view shows and selects. */
+  /** The view to open, with the member and the item to select in it. */
   readonly show: ShownView | undefined;
 }
 

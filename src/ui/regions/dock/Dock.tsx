@@ -1,6 +1,5 @@
 /** The bottom dock: a tab for the console and for each view. While the console is closed, its prompt stands beside the tabs. */
 import { type ComponentType, createElement, useLayoutEffect } from 'react';
-import { flushSync } from 'react-dom';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../components/ResizeHandle.tsx';
@@ -9,7 +8,7 @@ import { useBranches, useMedia, useSettings, useWorkbench } from '../../core/hoo
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import type { DockView } from '../../core/stores/settings.ts';
 import { DOCK_TABS, type DockTab, isDockTabVisible, visibleDockView } from '../../core/stores/workbench.ts';
-import { useIsUsed } from '../../core/useIsUsed.ts';
+import { useIsUsed, useShowControls } from '../../core/useIsUsed.ts';
 import styles from './Dock.module.css';
 import { DOCK_TABLE } from './dockTable.ts';
 
@@ -25,13 +24,14 @@ const views: Partial<Record<DockView, ComponentType>> = {};
 /** @param isNarrow the right column extends beside it */
 export function Dock({ isNarrow = false }: { readonly isNarrow?: boolean }) {
   const messages = useMessages().workbench;
-  const { settings, workbench } = useApp();
+  const { workbench } = useApp();
   const isConsoleOpen = useWorkbench((state) => state.isConsoleOpen);
   const view = useWorkbench(visibleDockView);
   const isTall = useMedia(TALL);
   useLayoutEffect(() => workbench.getState().setCanStack(isTall), [workbench, isTall]);
   const hasBranches = useBranches(({ tree }) => tree !== undefined);
   const hasTabs = useIsUsed('views', view !== undefined || hasBranches);
+  const showViews = useShowControls('views');
   const isOpen = isConsoleOpen || view !== undefined;
   return (
     <section
@@ -48,15 +48,7 @@ export function Dock({ isNarrow = false }: { readonly isNarrow?: boolean }) {
         {hasTabs ? (
           DOCK_TABS.map((tab) => <Tab key={tab} tab={tab} isNarrow={isNarrow} />)
         ) : (
-          <button
-            type="button"
-            className={styles.tab}
-            data-action="showViews"
-            onClick={({ currentTarget: { parentElement } }) => {
-              flushSync(() => settings.getState().markUsed('views'));
-              parentElement?.querySelector('button')?.focus();
-            }}
-          >
+          <button type="button" className={styles.tab} data-action="showViews" onClick={showViews}>
             {messages.moreViews}
           </button>
         )}

@@ -102,7 +102,6 @@ function Cluster({ box }: { readonly box: Box }) {
           layout={layout}
           menus={menus}
           draft={draft}
-          isDrawing={wall.draft !== undefined}
           shaded={partitions.shadedMembers}
           walls={partitions.walls}
           captions={partitions.captions}

@@ -3,12 +3,11 @@
  * button that expands it, and presentation mode has no rail. The invariants are shown regardless while they have something to report.
  */
 
-import { flushSync } from 'react-dom';
 import { shallow } from 'zustand/vanilla/shallow';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { usePanels, useSettings } from '../../../core/hooks.ts';
 import { PANEL_KEYS, PANELS, shownPanels } from '../../../core/stores/panels.ts';
-import { useIsUsed } from '../../../core/useIsUsed.ts';
+import { useIsUsed, useShowControls } from '../../../core/useIsUsed.ts';
 import { InvariantIndicator, useHasInvariantReport } from '../InvariantIndicator.tsx';
 import { PANEL_TABLE } from '../panelTable.ts';
 import { OutlineIcon } from '../shared/OutlineIcon.tsx';
@@ -18,25 +17,18 @@ const PANELS_ICON = 'M3 4h14v12h-14z M12 4v12';
 
 export function PanelRail() {
   const messages = useMessages().panels;
-  const { panels, settings } = useApp();
+  const { panels } = useApp();
   const shown = usePanels(shownPanels, shallow);
   const isPresentationMode = useSettings((current) => current.isPresentationMode);
   const isExpanded = useIsUsed('panels', shown.length > 0) && !isPresentationMode;
+  const showPanels = useShowControls('panels');
   const hasReport = useHasInvariantReport();
   if (isPresentationMode && !hasReport) return undefined;
 
   return (
     <nav className={styles.rail} aria-label={messages.rail} data-region="rail">
       {!isExpanded && !isPresentationMode && (
-        <button
-          type="button"
-          className={styles.panel}
-          data-action="showPanels"
-          onClick={({ currentTarget: { parentElement } }) => {
-            flushSync(() => settings.getState().markUsed('panels'));
-            parentElement?.querySelector('button')?.focus();
-          }}
-        >
+        <button type="button" className={styles.panel} data-action="showPanels" onClick={showPanels}>
           <OutlineIcon path={PANELS_ICON} />
           <span className={styles.name}>{messages.rail}</span>
         </button>

@@ -11,7 +11,7 @@ export interface MemberPosition {
 }
 
 /**
- * What every member's label has room for. `full`: a value, a client, a role and a mini log. `role` has no mini log, `narrow` is also
+ * The detail levels of member labels. `full`: a value, a client, a role and a mini log. `role` has no mini log, `narrow` is also
  * narrower, and `client` has no role either. `value` and `none` are for boxes smaller than a phone's.
  */
 export const LABEL_DETAILS = ['full', 'role', 'narrow', 'client', 'value', 'none'] as const;

@@ -19,8 +19,6 @@ interface LinkLayerProps {
   readonly menus: Menus;
   /** The wall that is being drawn. */
   readonly draft: Segment | undefined;
-  /** The user is drawing it. */
-  readonly isDrawing: boolean;
   /** Members in islands without a quorum, whose background is shaded. */
   readonly shaded: ReadonlySet<number>;
   /** The walls that are drawn. */
@@ -31,7 +29,7 @@ interface LinkLayerProps {
   readonly children: ReactNode;
 }
 
-export function LinkLayer({ className, layout, menus, draft, isDrawing, shaded, walls, captions, children }: LinkLayerProps) {
+export function LinkLayer({ className, layout, menus, draft, shaded, walls, captions, children }: LinkLayerProps) {
   const { actions, selection, stageTool } = useApp();
   const all = useMessages();
   const messages = all.stage;
@@ -41,7 +39,7 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, shaded, 
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const { link, links: roving, leaveLink } = menus;
   const showsControls = (a: number, b: number) =>
-    !isDrawing && ((hovered?.type === 'link' && hovered.a === a && hovered.b === b) || (link?.a === a && link.b === b));
+    draft === undefined && ((hovered?.type === 'link' && hovered.a === a && hovered.b === b) || (link?.a === a && link.b === b));
   const labelOf = (description: ActionDescription) => formatAction(all, description, String).label[0] ?? '';
   const views = useFrame(
     (frame) =>

@@ -100,7 +100,7 @@ export function ClientMark({ state }: { readonly state: CallFrame['state'] }) {
   );
 }
 
-/** What the client knows of its call. Exported for tests. */
+/** The call's state or result, as its client sees it. Exported for tests. */
 export function describeCallState(frame: Frame, call: CallFrame, messages: Messages['stage'], read?: ReadResult): string {
   const { result } = messages;
   if (call.state === 'open') {
