@@ -174,6 +174,8 @@ export default defineConfig({
   worker: { format: 'es', plugins: () => [precompute, chunkGroups(WORKER_ENTRY, WORKER_CHUNKS, sharedConfig), notices.collect()] },
   build: {
     ...sharedConfig().build,
+    // The throwaway builds run in a plugin, so the bundler would warn of slow plugins at every `npm start`.
+    rolldownOptions: { checks: { bundlerTimings: false } },
     // A file inlined as a data: address would be refused by the policy.
     assetsInlineLimit: 0,
     // In kB. Two chunks exceed Vite's 500 on purpose: the first view is one script, whose budget scripts/checks/checkSize.ts enforces,
