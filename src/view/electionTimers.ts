@@ -5,7 +5,7 @@
 import type { Action } from '../sim/index.ts';
 import { hears, reaches } from './availability/index.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
-import { hasNewerLog, topLeader } from './frame/lookup.ts';
+import { hasNewerLog, highestTermLeader } from './frame/lookup.ts';
 
 /** Running voters that reach each other. */
 export interface SplitVoteCandidates {
@@ -39,7 +39,7 @@ export function memberWithNewestLog(members: readonly MemberFrame[]): MemberFram
 /** The leader that all other voters hear. With CheckQuorum they ignore any candidate in the meantime. Thesis §4.2.3. */
 export function leaderHeardByOthers(frame: Frame, member: MemberFrame): MemberFrame | undefined {
   const others = frame.members.filter((other) => other.isVoter && other !== member && reaches(frame, member, other));
-  const leader = topLeader(frame);
+  const leader = highestTermLeader(frame);
   if (leader === undefined || leader === member || others.length === 0) return undefined;
   const followsLeader = (other: MemberFrame) =>
     other === leader || (other.leader === leader.ordinal && hears(frame, other, leader));

@@ -69,7 +69,7 @@ export { progressOf } from './frame/flightProgress.ts';
 export type * from './frame/frame.ts';
 export { islandOf } from './frame/islands.ts';
 export { type CutState, cutPairs, cutState, isCut, isLinked, isWalled } from './frame/links.ts';
-export { highestTerm, logEnd, logTerm, topLeader } from './frame/lookup.ts';
+export { highestTerm, highestTermLeader, logEnd, logTerm } from './frame/lookup.ts';
 export { clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from './frame/machineSelectors.ts';
 export {
   freeSlot,
@@ -110,7 +110,7 @@ export * from './requests/index.ts';
 export { BACKUP_FILE, membersToRestore, restoreFaults } from './restoreFaults.ts';
 export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
 export { catchUp } from './selectors/catchUp.ts';
-export { betterEndpoint, type RequestNeed, reconfigAllowedAt } from './selectors/chooseEndpoint.ts';
+export { betterEndpoint, type RequestRequirement, reconfigAllowedAt } from './selectors/chooseEndpoint.ts';
 export { cannotBeCommitted, committedTerm, fateOf, finalFateOf } from './selectors/entryFate.ts';
 export type { LeaderMarkStyle, LogCell, LogGrid, LogRow } from './selectors/logGrid.ts';
 export {
@@ -134,7 +134,7 @@ export {
   updateViewCheckpoint,
   type ViewCheckpoint,
 } from './viewCheckpoint.ts';
-export { exceptionAt, type FirstViolation, firstViolations, latestViolation, violationTimes } from './violations.ts';
+export { type FirstViolation, firstViolations, invariantCaveatAt, latestViolation, violationTimes } from './violations.ts';
 export * from './watchesPanelData.ts';
 export { answerWhy } from './why/answerWhy.ts';
 export type { WhySource } from './why/clusterState.ts';

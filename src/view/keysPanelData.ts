@@ -4,7 +4,7 @@
 
 import { entryText } from './frame/entryTexts.ts';
 import type { Frame } from './frame/frame.ts';
-import { topLeader } from './frame/lookup.ts';
+import { highestTermLeader } from './frame/lookup.ts';
 import { committedTerm } from './selectors/entryFate.ts';
 
 /** One change of a key. A deletion has version 0. */
@@ -71,7 +71,7 @@ export interface KeyRow {
 
 /** Ordinal of the member whose store is shown by default: the leader, or else the running member that has applied most. */
 export function defaultStoreMember(frame: Frame): number {
-  const leader = topLeader(frame);
+  const leader = highestTermLeader(frame);
   if (leader !== undefined) return leader.ordinal;
   let best = frame.members[0];
   for (const member of frame.members) {

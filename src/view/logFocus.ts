@@ -2,7 +2,7 @@
 import { explain } from './explainHeadline.ts';
 import { entryText, entryTextOn } from './frame/entryTexts.ts';
 import type { EntryKind, EntryText, Frame, MemberFrame } from './frame/frame.ts';
-import { logEnd, logTerm, matchingIndex, topLeader } from './frame/lookup.ts';
+import { highestTermLeader, logEnd, logTerm, matchingIndex } from './frame/lookup.ts';
 import { isPresent } from './frame/membership.ts';
 import { committedTerm } from './selectors/entryFate.ts';
 import { fillAt, logWindow, newestIndex } from './selectors/logGrid.ts';
@@ -101,7 +101,7 @@ export function needsRepair(frame: Frame): boolean {
 /** The leader whose progress the log marks: the selected member if it leads, or else the leader of the highest term. */
 export function markedLeader(frame: Frame, selected: number): MemberFrame | undefined {
   const member = frame.members[selected - 1];
-  return member?.health === 'up' && member.role === 'leader' ? member : topLeader(frame);
+  return member?.health === 'up' && member.role === 'leader' ? member : highestTermLeader(frame);
 }
 
 /** Ordinal of the follower whose repair has the latest step; 0 = none is under repair. */

@@ -7,7 +7,7 @@ import { isFailedStart, isWorkloadCall, presetPut, WORKLOAD_KEY_PREFIX } from '.
 import { reaches } from './availability/index.ts';
 import { entryText, entryTextOn } from './frame/entryTexts.ts';
 import type { CallFrame, Fill, Frame, MemberFrame } from './frame/frame.ts';
-import { logEnd, logTerm, topLeader } from './frame/lookup.ts';
+import { highestTermLeader, logEnd, logTerm } from './frame/lookup.ts';
 import { freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
 import { refusalsOf } from './frame/recentVoteRefusals.ts';
 import { catchUp } from './selectors/catchUp.ts';
@@ -19,7 +19,7 @@ export type RoleLabel =
   | {
       readonly type:
         | 'leader'
-        | 'oldLeader'
+        | 'staleLeader'
         | 'candidate'
         | 'preCandidate'
         | 'stopped'
@@ -46,7 +46,7 @@ export function roleLabelOf(frame: Frame, member: MemberFrame): RoleLabel | unde
   if (member.isLearner) return { type: 'learner' };
   switch (member.role) {
     case 'leader':
-      return { type: leaderMarkOf(frame, member) === 'hollow' ? 'oldLeader' : 'leader' };
+      return { type: leaderMarkOf(frame, member) === 'stale' ? 'staleLeader' : 'leader' };
     case 'candidate':
       return { type: 'candidate' };
     case 'preCandidate':
@@ -253,7 +253,7 @@ export type UnavailableReason =
 
 /** A membership action on a member. `disabledReason` says why it is unavailable now, if it is. */
 export interface MembershipOption {
-  readonly id: 'makeLeader' | 'promote' | 'replace' | 'remove';
+  readonly id: 'transferLeadership' | 'promote' | 'replace' | 'remove';
   readonly disabledReason: UnavailableReason | undefined;
 }
 
@@ -262,12 +262,12 @@ const PROMOTION_THRESHOLD = 0.9;
 
 export function membershipOptions(frame: Frame, member: MemberFrame): readonly MembershipOption[] {
   if (membershipStatusOf(member) === 'removed') return [];
-  const leader = topLeader(frame);
+  const leader = highestTermLeader(frame);
   const actions: MembershipOption[] = [];
   if (member.isLearner) actions.push({ id: 'promote', disabledReason: whyNotPromotable(member, leader) });
   // Compare ordinals, because `member` may come from an earlier frame.
   else if (member.ordinal !== leader?.ordinal)
-    actions.push({ id: 'makeLeader', disabledReason: whyNotTransferable(frame, member, leader) });
+    actions.push({ id: 'transferLeadership', disabledReason: whyNotTransferable(frame, member, leader) });
   const voters = votersOf(frame);
   if (member.isVoter && voters.length > 1) {
     const full = freeSlot(frame) === undefined;

@@ -29,7 +29,7 @@ export function latestViolation(violations: readonly Violation[], time: number):
 }
 
 /** The exception to "the invariants hold" up to `time`. Damage goes first. */
-export function exceptionAt(exceptions: FirstExceptions | undefined, time: number): 'excused' | 'undecided' | undefined {
+export function invariantCaveatAt(exceptions: FirstExceptions | undefined, time: number): 'excused' | 'undecided' | undefined {
   if (exceptions === undefined) return undefined;
   if (exceptions.excusedAt <= time) return 'excused';
   return exceptions.undecidedAt <= time ? 'undecided' : undefined;

@@ -23,7 +23,7 @@ import {
   type Frame,
   type MemberFrame,
   project,
-  type RequestNeed,
+  type RequestRequirement,
   reconfigAllowedAt,
   record,
 } from '../../src/view/index.ts';
@@ -120,7 +120,7 @@ it('predicts when each member accepts a membership change', { tags: 'long' }, ()
 });
 
 /** Whether etcd finds the cluster unhealthy. Asked in a copy, so that the run is unaffected. */
-function isRefused(run: InlineRun, member: number, need: RequestNeed): boolean {
+function isRefused(run: InlineRun, member: number, need: RequestRequirement): boolean {
   const copy = cloneInlineRun(run);
   const fifth = run.kernel.membership.members.find(({ name }) => name === 'n5' || name === 'm5');
   if (fifth === undefined) throw new Error('there are five');

@@ -69,7 +69,7 @@ describe('islands', () => {
       ['B', true, ['n3', 'n4', 'n5']],
     ]);
     const rows = grid.groups.flatMap((group) => group.rows);
-    expect(rows.map((row) => row.leaderMark)).toEqual(['hollow', 'none', 'none', 'solid', 'none']);
+    expect(rows.map((row) => row.leaderMark)).toEqual(['stale', 'none', 'none', 'current', 'none']);
     expect(
       rows.map((row) => row.cells.map((cell) => `${cell.term}${cell.replacedBy === 0 ? '' : `>${cell.replacedBy}`}`).join(' ')),
     ).toEqual(['3 3>4 0', '3 3>4 0', '3 4 0', '3 4 4', '3 4 0']);

@@ -3,7 +3,7 @@ import { formatHex } from '../../base/index.ts';
 import { describeUnknown, type RunPoint } from '../../lessons/index.ts';
 import { type ShownView, VIEW_NAMES } from '../../runs/index.ts';
 import { hostLines, type InlineRun, type SimTime, toServerLine } from '../../sim/index.ts';
-import { type FlightKind, logTerm, passesFilter, topLeader } from '../../view/index.ts';
+import { type FlightKind, highestTermLeader, logTerm, passesFilter } from '../../view/index.ts';
 import type { YamlNode } from './yaml.ts';
 
 const MESSAGE_KINDS: Readonly<Record<string, readonly FlightKind[]>> = {
@@ -63,7 +63,7 @@ export function resolveShow(
   run: InlineRun,
   clientOf: (command: string) => number,
 ): ShownView | string {
-  const owner = member ?? topLeader(frame)?.ordinal ?? 0;
+  const owner = member ?? highestTermLeader(frame)?.ordinal ?? 0;
   if (owner === 0 && (line ?? entry) !== undefined) return 'there is no leader: name a member';
   if (line !== undefined) {
     const text = line.text();

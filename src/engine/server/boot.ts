@@ -19,7 +19,7 @@ import { createCalls } from './localState/callState.ts';
 import { createClusterChanges } from './localState/clusterChangeState.ts';
 import { createCompaction, createCompactor } from './localState/compactionState.ts';
 import { createDisk } from './localState/diskState.ts';
-import { createMeters } from './localState/labelledMetrics.ts';
+import { createLabelledMetrics } from './localState/labelledMetrics.ts';
 import { createLessor } from './localState/lessorState.ts';
 import { createLogins } from './localState/loginState.ts';
 import { createCounters } from './localState/metricCounters.ts';
@@ -129,7 +129,7 @@ function startMember(
     changes: createClusterChanges(),
     compaction: createCompaction(now),
     counters: createCounters(),
-    meters: createMeters(),
+    labelledMetrics: createLabelledMetrics(),
   };
   if (state !== undefined) installState(member, state);
   growFile(member);

@@ -98,7 +98,7 @@ function executeGrant(member: Member, { id, ttl }: LeaseGrantRequest): Result<Un
   if (!lease.ok) return lease;
   startLease(member, lease.value);
   member.counters.etcd_debugging_lease_granted_total++;
-  if (!isReplay(member)) observe(member.meters, 'etcd_debugging_lease_ttl_total', lease.value.ttl);
+  if (!isReplay(member)) observe(member.labelledMetrics, 'etcd_debugging_lease_ttl_total', lease.value.ttl);
   return ok({ type: 'leaseGrant', header: headerOf(member), id, ttl: lease.value.ttl });
 }
 
@@ -144,7 +144,7 @@ function countAlarm(member: Member, { memberId, alarm }: AlarmMember, change: nu
     ['alarm_type', String(alarm).toUpperCase()],
     ['server_id', formatHex(memberId)],
   ] as const;
-  addCount(member.meters, 'etcd_debugging_server_alarms', labels, change);
+  addCount(member.labelledMetrics, 'etcd_debugging_server_alarms', labels, change);
 }
 
 function executeAuth(member: Member, request: LoggedAuthRequest): Result<UnaryResponse, ApiErrorCode> {

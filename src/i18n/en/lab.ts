@@ -111,8 +111,8 @@ export const lab = {
   groups: { elections: 'Elections', replication: 'Log replication', storage: 'Storage', clients: 'Reads, writes and leases' },
   rule: 'Rule',
   purpose: 'Why',
-  showDamage: 'Show the damage',
-  showDamageOf: (title: string) => `Show the damage: ${title}`,
+  showViolation: 'Show the damage',
+  showViolationOf: (title: string) => `Show the damage: ${title}`,
   selected: (names: readonly string[]) =>
     names.length === 0
       ? 'No switch selected'

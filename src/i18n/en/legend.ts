@@ -16,7 +16,7 @@ export const legend = {
   },
   members: {
     leader: row('Leader', 'A filled disc with a crown.'),
-    oldLeader: row('Stale leader', 'A hollow crown: it has not learned that a higher term has a leader.'),
+    staleLeader: row('Stale leader', 'A hollow crown: it has not learned that a higher term has a leader.'),
     follower: row('Follower', 'A ring.'),
     preCandidate: row('Pre-candidate', 'One arc per voter; a hollow arc is a granted pre-vote.'),
     candidate: row('Candidate', 'One arc per voter: thick granted, thin pending, cross rejected, dotted unreachable.'),

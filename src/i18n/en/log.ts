@@ -30,7 +30,7 @@ export const log = {
     preCandidate: 'pre-cand.',
     stopped: 'down',
   },
-  leaderMark: { solid: 'leader', hollow: 'stale leader' },
+  leaderMark: { current: 'leader', stale: 'stale leader' },
   entry: {
     noop: (term: number) => `no-op entry from the new leader of term ${term}`,
     put: (key: string, value: string) => `put ${key} = ${value}`,

@@ -11,8 +11,8 @@ export const lab: typeof english = {
   groups: { elections: '选举', replication: '日志复制', storage: '存储', clients: '读写与租约' },
   rule: '规则',
   purpose: '原因',
-  showDamage: '演示后果',
-  showDamageOf: (title) => `演示后果：${title}`,
+  showViolation: '演示后果',
+  showViolationOf: (title) => `演示后果：${title}`,
   selected: (names) =>
     names.length === 0 ? '未勾选开关' : names.length > 3 ? `已勾选 ${names.length} 个开关` : `已勾选：${names.join('、')}`,
   start: '启动新集群',

@@ -13,7 +13,7 @@ export const legend: typeof english = {
   },
   members: {
     leader: ['Leader', '带皇冠的实心圆。'],
-    oldLeader: ['旧 Leader', '空心皇冠：它还不知道更高的任期已经选出了 Leader。'],
+    staleLeader: ['旧 Leader', '空心皇冠：它还不知道更高的任期已经选出了 Leader。'],
     follower: ['Follower', '圆环。'],
     preCandidate: ['PreCandidate', '每个投票节点一段弧；空心弧表示已获得 PreVote 票。'],
     candidate: ['Candidate', '每个投票节点一段弧：粗线同意，细线等待，叉号拒绝，点线失联。'],

@@ -29,7 +29,7 @@ export const log: typeof english = {
     preCandidate: 'PreCand.',
     stopped: '未运行',
   },
-  leaderMark: { solid: 'Leader', hollow: '旧 Leader' },
+  leaderMark: { current: 'Leader', stale: '旧 Leader' },
   entry: {
     noop: (term) => `空条目（no-op），由任期 ${term} 的新 Leader 写入`,
     put: (key, value) => `put ${key} = ${value}`,

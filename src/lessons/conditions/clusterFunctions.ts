@@ -6,12 +6,12 @@ import {
   type CallFrame,
   committedTerm,
   type Frame,
+  highestTermLeader,
   isPaused,
   isPresent,
   logEnd,
   logTerm,
   type MemberFrame,
-  topLeader,
 } from '../../view/index.ts';
 import type { Environment, Value } from './evaluate.ts';
 import { leaseCount, removalCount, restoreBump, timeSinceAlarm } from './operations.ts';
@@ -28,7 +28,7 @@ export interface RunPoint {
 /** Members are ordinals (0 = none), and times are in µs. */
 const FUNCTIONS = {
   /** The leader of the highest term. */
-  leader: ({ frame }: RunPoint) => topLeader({ members: running(frame) })?.ordinal ?? 0,
+  leader: ({ frame }: RunPoint) => highestTermLeader({ members: running(frame) })?.ordinal ?? 0,
   /** Number of running members that consider themselves leader. */
   leaders: ({ frame }: RunPoint) => running(frame).filter(({ role }) => role === 'leader').length,
   /** `stopped` for any member that is not running, including a paused one. */

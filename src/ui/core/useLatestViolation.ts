@@ -1,7 +1,7 @@
 /** The hooks for the violation and the exception that the page shows at the playhead. */
 import { useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { exceptionAt, type FirstViolation, latestViolation } from '../../view/index.ts';
+import { type FirstViolation, invariantCaveatAt, latestViolation } from '../../view/index.ts';
 import type { RunState } from '../../workers/index.ts';
 import { usePainter, useRun, useRunState } from './hooks.ts';
 
@@ -11,8 +11,8 @@ export function useLatestViolation(): FirstViolation | undefined {
 }
 
 /** Whether damage was excused, or a check undecided, up to the playhead. */
-export function useException(): ReturnType<typeof exceptionAt> {
-  return useAtPlayhead(({ exceptions }, time) => exceptionAt(exceptions, time));
+export function useInvariantCaveat(): ReturnType<typeof invariantCaveatAt> {
+  return useAtPlayhead(({ exceptions }, time) => invariantCaveatAt(exceptions, time));
 }
 
 function useAtPlayhead<T>(select: (state: RunState, playhead: number) => T): T {

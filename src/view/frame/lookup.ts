@@ -24,7 +24,7 @@ export function matchingIndex({ committed }: Pick<Frame, 'committed'>, member: M
 }
 
 /** The running leader with the highest term, except in a cluster that was replaced; undefined if there is none. */
-export function topLeader(frame: Pick<Frame, 'members'>): MemberFrame | undefined {
+export function highestTermLeader(frame: Pick<Frame, 'members'>): MemberFrame | undefined {
   let top: MemberFrame | undefined;
   for (const member of frame.members) {
     if (member.health !== 'up' || member.role !== 'leader' || member.former !== undefined) continue;

@@ -3,10 +3,10 @@ import { isLinked, PEER_TIMEOUT, pairIndex } from '../../sim/index.ts';
 import { canLead, leaderWithQuorum, reaches } from '../availability/index.ts';
 import { linkDelayOf } from '../frame/faultSelectors.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { topLeader } from '../frame/lookup.ts';
+import { highestTermLeader } from '../frame/lookup.ts';
 
 /** The kind of request. 'any' needs a member that reaches a leader; membership changes also need long-lived peer connections. */
-export type RequestNeed =
+export type RequestRequirement =
   | { readonly type: 'any' }
   /** Only the leader serves it. */
   | { readonly type: 'lead' }
@@ -24,11 +24,11 @@ const MIN_CONNECTED_TIME = 5_050_000;
  * A better endpoint than the member with ordinal `member`; undefined if there is none. A running voter is only replaced by one that
  * reaches a leader when it does not, or that accepts the request earlier. Learners serve none of these requests.
  */
-export function betterEndpoint(frame: Frame, member: number, need: RequestNeed = { type: 'any' }): MemberFrame | undefined {
+export function betterEndpoint(frame: Frame, member: number, need: RequestRequirement = { type: 'any' }): MemberFrame | undefined {
   const current = frame.members[member - 1];
   const leader = leaderWithQuorum(frame);
   if (need.type === 'lead') {
-    const anyLeader = leader ?? topLeader(frame);
+    const anyLeader = leader ?? highestTermLeader(frame);
     return anyLeader === current ? undefined : anyLeader;
   }
   const running = frame.members.filter((one) => one.isVoter && one.health === 'up');
@@ -44,7 +44,7 @@ export function betterEndpoint(frame: Frame, member: number, need: RequestNeed =
 }
 
 /** The earliest time at which any serving member accepts a membership change, virtual µs; undefined if now, or unknown. */
-export function reconfigAllowedAt(frame: Frame, need: RequestNeed): number | undefined {
+export function reconfigAllowedAt(frame: Frame, need: RequestRequirement): number | undefined {
   const leader = leaderWithQuorum(frame);
   if (leader === undefined || hasUnnoticedRestart(frame) || hasSlowLink(frame)) return undefined;
   const serving = frame.members.filter((one) => one.isVoter && reaches(frame, one, leader));
@@ -71,7 +71,7 @@ function hasUnnoticedRestart({ members, linkCutAt, time }: Frame): boolean {
 }
 
 /** When this member starts to accept a membership change: once enough voters have been connected to it for long enough. */
-export function memberAcceptsReconfigAt(frame: Frame, endpoint: MemberFrame, need: RequestNeed): number | undefined {
+export function memberAcceptsReconfigAt(frame: Frame, endpoint: MemberFrame, need: RequestRequirement): number | undefined {
   const { voters } = frame.config;
   const all = voters.length + frame.config.unplacedVoters;
   const majority = (count: number) => Math.floor(count / 2) + 1;

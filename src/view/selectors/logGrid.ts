@@ -7,13 +7,13 @@ import { entryTextOn } from '../frame/entryTexts.ts';
 import type { EntryKind, Fill, Frame, Health, MemberFrame, Role } from '../frame/frame.ts';
 import { islandOf } from '../frame/islands.ts';
 import { isLinked } from '../frame/links.ts';
-import { logEnd, logTerm, topLeader } from '../frame/lookup.ts';
+import { highestTermLeader, logEnd, logTerm } from '../frame/lookup.ts';
 import { isPresent, type MembershipStatus, membershipStatusOf } from '../frame/membership.ts';
 import { catchUp } from './catchUp.ts';
 import { committedTerm } from './entryFate.ts';
 
 /** The leader icon: solid for the current leader, hollow for a deposed leader that does not know it yet. */
-export type LeaderMarkStyle = 'none' | 'solid' | 'hollow';
+export type LeaderMarkStyle = 'none' | 'current' | 'stale';
 
 /** One index of one member's log. */
 export interface LogCell {
@@ -106,7 +106,7 @@ export function fillAt(member: MemberFrame, index: number): Fill | undefined {
 /** Solid for the leader with the highest term, hollow for any other member that considers itself leader. */
 export function leaderMarkOf(frame: Frame, member: MemberFrame): LeaderMarkStyle {
   if (member.health !== 'up' || member.role !== 'leader') return 'none';
-  return member.former !== undefined || topLeader(frame)?.term === member.term ? 'solid' : 'hollow';
+  return member.former !== undefined || highestTermLeader(frame)?.term === member.term ? 'current' : 'stale';
 }
 
 /** Highest index that any member holds. */

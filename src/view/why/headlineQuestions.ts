@@ -2,7 +2,7 @@
 import { actionRef, type JournalEntry } from '../../sim/index.ts';
 import type { Explanation, Rationale } from '../explain/explanation.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { logEnd, logTerm, topLeader } from '../frame/lookup.ts';
+import { highestTermLeader, logEnd, logTerm } from '../frame/lookup.ts';
 import type { WhySubject } from './subject.ts';
 
 interface Headline {
@@ -135,7 +135,7 @@ const TOPICS: Readonly<Record<Rationale['type'], readonly Topic[]>> = {
 /** The most direct question first. */
 export function headlineQuestions(frame: Frame, explanation: Explanation, journal: readonly JournalEntry[]): WhySubject[] {
   const { why, activity, leaderStatus } = explanation;
-  const leader = topLeader(frame);
+  const leader = highestTermLeader(frame);
   const mentioned = [...new Set(stringsIn([why, activity, leaderStatus]))].flatMap(
     (name) => frame.members.find((member) => member.name === name) ?? [],
   );

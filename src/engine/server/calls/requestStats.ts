@@ -29,7 +29,7 @@ export function recordRequest(member: Member, { call, request }: IncomingRequest
   const isStream = opensStream || type === 'leaseKeepAlive';
   member.counters.etcd_network_client_grpc_received_bytes_total += requestSize(request);
   if (request.type === 'watchProgress') return; // sent on an existing stream
-  addCount(member.meters, 'etcd_server_client_requests_total', isStream ? STREAM : UNARY, 1);
+  addCount(member.labelledMetrics, 'etcd_server_client_requests_total', isStream ? STREAM : UNARY, 1);
   if (!isStream) member.calls.open.set(call, { request, startedAt: member.now });
 }
 

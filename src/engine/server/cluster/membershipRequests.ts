@@ -183,9 +183,9 @@ function promote(member: Member, requester: Omit<PendingConfiguration, 'requestI
 }
 
 /** The leader counts promotions, whichever member received the request. */
-function countPromotion({ counters, meters }: Member, refusal: ApiErrorCode | undefined): void {
+function countPromotion({ counters, labelledMetrics }: Member, refusal: ApiErrorCode | undefined): void {
   if (refusal === undefined) counters.etcd_server_learner_promote_successes++;
-  else addCount(meters, 'etcd_server_learner_promote_failures', [['Reason', internalErrorText(refusal)]], 1);
+  else addCount(labelledMetrics, 'etcd_server_learner_promote_failures', [['Reason', internalErrorText(refusal)]], 1);
 }
 
 /** Drops a canceled request. A change that was already proposed continues. */

@@ -130,7 +130,7 @@ export function sendSnapshot(member: Member, message: Message): void {
     ...sizes,
   ]);
   writeServerLine(member, 'info', 'sent database snapshot to writer', sizes);
-  addCount(member.meters, 'etcd_network_peer_sent_bytes_total', [['To', formatHex(message.to)]], size);
+  addCount(member.labelledMetrics, 'etcd_network_peer_sent_bytes_total', [['To', formatHex(message.to)]], size);
   member.outputs.push({ type: 'send', message: { ...message, snapshot }, state, size });
 }
 
@@ -193,7 +193,7 @@ export function logReceivedSnapshot(member: Member, message: Message, state: Sta
     ...sizeFields('incoming-snapshot-size', size),
     took,
   ]);
-  addCount(member.meters, 'etcd_network_peer_received_bytes_total', [['From', formatHex(message.from)]], size);
+  addCount(member.labelledMetrics, 'etcd_network_peer_received_bytes_total', [['From', formatHex(message.from)]], size);
 }
 
 /** Logs etcd's steps of restoring each store from a snapshot and reconnecting to the peers. */

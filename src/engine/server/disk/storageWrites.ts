@@ -60,7 +60,7 @@ const SLOW_SYNC = 1_000_000;
 
 function measureSync(member: Member, { startedAt }: PendingDiskWrite): void {
   const took = member.now - startedAt;
-  observe(member.meters, 'etcd_disk_wal_fsync_duration_seconds', took / 1_000_000);
+  observe(member.labelledMetrics, 'etcd_disk_wal_fsync_duration_seconds', took / 1_000_000);
   if (took <= SLOW_SYNC) return;
   writeServerLine(member, 'warn', 'slow fdatasync', [
     ['took', goDuration(took)],

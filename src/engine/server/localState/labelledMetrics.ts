@@ -4,7 +4,7 @@
 export type Labels = readonly (readonly [name: string, value: string])[];
 
 /** Mutated in place; each clone of a member has its own. */
-export interface Meters {
+export interface LabelledMetrics {
   /** By name and labels. */
   readonly counts: Map<string, LabelledCount>;
   readonly histograms: Map<string, Histogram>;
@@ -50,13 +50,13 @@ const UNLABELLED_HISTOGRAMS: readonly HistogramName[] = [
   'etcd_mvcc_hash_rev_duration_seconds',
 ];
 
-export function createMeters(): Meters {
-  const meters: Meters = { counts: new Map(), histograms: new Map(), committedIndex: 0 };
-  for (const name of UNLABELLED_HISTOGRAMS) histogramOf(meters, name, NO_LABELS);
-  return meters;
+export function createLabelledMetrics(): LabelledMetrics {
+  const labelledMetrics: LabelledMetrics = { counts: new Map(), histograms: new Map(), committedIndex: 0 };
+  for (const name of UNLABELLED_HISTOGRAMS) histogramOf(labelledMetrics, name, NO_LABELS);
+  return labelledMetrics;
 }
 
-export function cloneMeters({ counts, histograms, committedIndex }: Meters): Meters {
+export function cloneLabelledMetrics({ counts, histograms, committedIndex }: LabelledMetrics): LabelledMetrics {
   return {
     committedIndex,
     counts: new Map([...counts].map(([key, count]) => [key, { ...count }])),
@@ -69,12 +69,12 @@ export function boundsOf(name: HistogramName): readonly number[] {
 }
 
 /** Adds to a counter. Adding 0 creates the series. */
-export function addCount(meters: Meters, name: string, labels: Labels, value: number): void {
-  counterOf(meters, name, labels).value += value;
+export function addCount(labelledMetrics: LabelledMetrics, name: string, labels: Labels, value: number): void {
+  counterOf(labelledMetrics, name, labels).value += value;
 }
 
 /** A counter, which is created on first use. */
-export function counterOf({ counts }: Meters, name: string, labels: Labels): LabelledCount {
+export function counterOf({ counts }: LabelledMetrics, name: string, labels: Labels): LabelledCount {
   const key = keyOf(name, labels);
   let count = counts.get(key);
   if (count === undefined) {
@@ -85,13 +85,13 @@ export function counterOf({ counts }: Meters, name: string, labels: Labels): Lab
 }
 
 /** Sets a gauge. */
-export function setCount(meters: Meters, name: string, labels: Labels, value: number): void {
-  meters.counts.set(keyOf(name, labels), { name, labels, value });
+export function setCount(labelledMetrics: LabelledMetrics, name: string, labels: Labels, value: number): void {
+  labelledMetrics.counts.set(keyOf(name, labels), { name, labels, value });
 }
 
 /** Records an observation in a histogram. */
-export function observe(meters: Meters, name: HistogramName, value: number, labels: Labels = NO_LABELS): void {
-  const histogram = histogramOf(meters, name, labels);
+export function observe(labelledMetrics: LabelledMetrics, name: HistogramName, value: number, labels: Labels = NO_LABELS): void {
+  const histogram = histogramOf(labelledMetrics, name, labels);
   histogram.count++;
   histogram.sum += value;
   const bucket = BOUNDS[name].findIndex((bound) => value <= bound);
@@ -100,7 +100,7 @@ export function observe(meters: Meters, name: HistogramName, value: number, labe
 
 const NO_LABELS: Labels = [];
 
-function histogramOf({ histograms }: Meters, name: HistogramName, labels: Labels): Histogram {
+function histogramOf({ histograms }: LabelledMetrics, name: HistogramName, labels: Labels): Histogram {
   const key = keyOf(name, labels);
   let histogram = histograms.get(key);
   if (histogram === undefined) {

@@ -1,5 +1,5 @@
 /** Unlabelled Prometheus counters since the process started. Used only for `/metrics`. */
-import { type Meters, observe } from './labelledMetrics.ts';
+import { type LabelledMetrics, observe } from './labelledMetrics.ts';
 
 /** Keyed by etcd's metric names. Mutated in place; each clone of a member has its own. */
 export type Counters = Record<(typeof COUNTERS)[number], number>;
@@ -58,9 +58,9 @@ export function countStoreTxn(counters: Counters, { ranges, puts, deletes, putSi
 
 /** Counts a standalone range, which is its own store transaction. */
 export function countRange(
-  { counters, meters }: { readonly counters: Counters; readonly meters: Meters },
+  { counters, labelledMetrics }: { readonly counters: Counters; readonly labelledMetrics: LabelledMetrics },
   isSuccess: boolean,
 ): void {
   counters.etcd_mvcc_range_total++;
-  observe(meters, 'etcd_server_range_duration_seconds', 0, [['success', String(isSuccess)]]);
+  observe(labelledMetrics, 'etcd_server_range_duration_seconds', 0, [['success', String(isSuccess)]]);
 }

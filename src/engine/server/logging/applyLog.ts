@@ -45,7 +45,7 @@ export function observeApply(member: Member, op: string, isSuccess: boolean): vo
     ['success', String(isSuccess)],
     ['version', 'v3'],
   ] as const;
-  observe(member.meters, 'etcd_server_apply_duration_seconds', 0, labels);
+  observe(member.labelledMetrics, 'etcd_server_apply_duration_seconds', 0, labels);
 }
 
 /** The size of the response that etcd builds for some failed requests and logs but never sends. */

@@ -42,8 +42,8 @@ export function countConnectedSince(member: Member, members: readonly MemberInfo
 /** Handles the loss of a peer connection. @returns whether there was one */
 export function onDisconnected(member: Member, peer: Id64): boolean {
   if (!member.links.peers.delete(peer)) return false;
-  addCount(member.meters, 'etcd_network_active_peers', linkLabels(member, peer), -1);
-  addCount(member.meters, 'etcd_network_disconnected_peers_total', linkLabels(member, peer), 1);
+  addCount(member.labelledMetrics, 'etcd_network_active_peers', linkLabels(member, peer), -1);
+  addCount(member.labelledMetrics, 'etcd_network_disconnected_peers_total', linkLabels(member, peer), 1);
   return true;
 }
 
@@ -54,13 +54,13 @@ export function onConnected(member: Member, peer: Id64, roundTrip: number): void
     logRejectedPeer(member, peer);
   } else if (!member.links.peers.has(peer)) {
     member.links.peers.set(peer, { since: member.now, roundTrip });
-    addCount(member.meters, 'etcd_network_active_peers', linkLabels(member, peer), 1);
+    addCount(member.labelledMetrics, 'etcd_network_active_peers', linkLabels(member, peer), 1);
   }
 }
 
 /** Counts a failed send and reports it to Raft. */
 export function onUnreachable(member: Member, peer: Id64): void {
-  addCount(member.meters, 'etcd_network_peer_sent_failures_total', [['To', formatHex(peer)]], 1);
+  addCount(member.labelledMetrics, 'etcd_network_peer_sent_failures_total', [['To', formatHex(peer)]], 1);
   reportUnreachable(member.raft, peer);
 }
 
@@ -116,6 +116,6 @@ function reportStatus(member: Member, peer: MemberInfo, { roundTrip, clockDrift 
     else if (condition === 'cut' && !(hasConnection && roundTripper === 'ROUND_TRIPPER_SNAPSHOT')) error = 'dialTimeout';
     if (error !== undefined) logUnhealthyPeer(member, peer, roundTripper, roundTrip, error);
     if (clockDrift > MAX_CLOCK_DRIFT) logClockDrift(member, peer, roundTripper, clockDrift, roundTrip, error);
-    observe(member.meters, 'etcd_network_peer_round_trip_time_seconds', roundTrip / 1e6, to);
+    observe(member.labelledMetrics, 'etcd_network_peer_round_trip_time_seconds', roundTrip / 1e6, to);
   }
 }

@@ -1,7 +1,7 @@
 /** Metrics for peer traffic: bytes sent and received, and late heartbeats. */
 import { formatHex, goDuration, varint64Size, varintSize } from '../../../base/index.ts';
 import type { Entry, MemberId, Message, Snapshot } from '../../raft/index.ts';
-import { counterOf, type LabelledCount, type Meters } from '../localState/labelledMetrics.ts';
+import { counterOf, type LabelledCount, type LabelledMetrics } from '../localState/labelledMetrics.ts';
 import { idField, writeServerLine } from '../logging/logger.ts';
 import { tickIntervalOf } from '../process/serverFlags.ts';
 import type { Member } from '../state/memberState.ts';
@@ -23,25 +23,25 @@ export function checkHeartbeatDelay(member: Member, to: MemberId): void {
   ]);
 }
 
-export function countSent({ meters }: Member, message: Message): void {
-  sentBytes(meters, message.to).value += raftMessageSize(message);
+export function countSent({ labelledMetrics }: Member, message: Message): void {
+  sentBytes(labelledMetrics, message.to).value += raftMessageSize(message);
 }
 
-export function countReceived({ meters }: Member, message: Message): void {
-  receivedBytes(meters, message.from).value += raftMessageSize(message);
+export function countReceived({ labelledMetrics }: Member, message: Message): void {
+  receivedBytes(labelledMetrics, message.from).value += raftMessageSize(message);
 }
 
 const sentBytes = peerCounter('etcd_network_peer_sent_bytes_total', 'To');
 const receivedBytes = peerCounter('etcd_network_peer_received_bytes_total', 'From');
 
 /** A memoized lookup of a peer's counter. Building its key for every message took 3% of a simulation. */
-function peerCounter(name: string, label: string): (meters: Meters, peer: MemberId) => LabelledCount {
-  const cache = new WeakMap<Meters, Map<MemberId, LabelledCount>>();
-  return (meters, peer) => {
-    const known = cache.get(meters)?.get(peer);
+function peerCounter(name: string, label: string): (labelledMetrics: LabelledMetrics, peer: MemberId) => LabelledCount {
+  const cache = new WeakMap<LabelledMetrics, Map<MemberId, LabelledCount>>();
+  return (labelledMetrics, peer) => {
+    const known = cache.get(labelledMetrics)?.get(peer);
     if (known !== undefined) return known;
-    const counter = counterOf(meters, name, [[label, formatHex(peer)]]);
-    cache.set(meters, new Map(cache.get(meters)).set(peer, counter));
+    const counter = counterOf(labelledMetrics, name, [[label, formatHex(peer)]]);
+    cache.set(labelledMetrics, new Map(cache.get(labelledMetrics)).set(peer, counter));
     return counter;
   };
 }

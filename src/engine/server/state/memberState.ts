@@ -24,7 +24,7 @@ import { copyFlat, copyWith } from '../localState/clone.ts';
 import type { ClusterChanges } from '../localState/clusterChangeState.ts';
 import type { Compaction } from '../localState/compactionState.ts';
 import type { Disk } from '../localState/diskState.ts';
-import { cloneMeters, type Meters } from '../localState/labelledMetrics.ts';
+import { cloneLabelledMetrics, type LabelledMetrics } from '../localState/labelledMetrics.ts';
 import type { Lessor } from '../localState/lessorState.ts';
 import type { Logins } from '../localState/loginState.ts';
 import type { Counters } from '../localState/metricCounters.ts';
@@ -61,7 +61,7 @@ export interface Member extends StateMachine {
   readonly changes: ClusterChanges;
   readonly compaction: Compaction;
   counters: Counters;
-  readonly meters: Meters;
+  readonly labelledMetrics: LabelledMetrics;
   /** May read the member, but must not change it. Remove it before the member is cloned or serialized. */
   observer?: ((step: ServerStep) => void) | undefined;
 }
@@ -92,7 +92,7 @@ export function cloneMember(member: Member): Member {
     changes: copyFlat,
     compaction: copyFlat,
     counters: copyFlat,
-    meters: cloneMeters,
+    labelledMetrics: cloneLabelledMetrics,
   });
 }
 

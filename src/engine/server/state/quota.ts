@@ -53,10 +53,10 @@ export function quotaOf(member: Member): number {
 }
 
 /** Counts a backend commit if entries were applied. etcd commits every 100 ms; here a commit takes no virtual time. */
-export function tickBackend({ meters, appliedIndex }: Member): void {
-  if (appliedIndex === meters.committedIndex) return;
-  meters.committedIndex = appliedIndex;
-  observe(meters, 'etcd_disk_backend_commit_duration_seconds', 0);
+export function tickBackend({ labelledMetrics, appliedIndex }: Member): void {
+  if (appliedIndex === labelledMetrics.committedIndex) return;
+  labelledMetrics.committedIndex = appliedIndex;
+  observe(labelledMetrics, 'etcd_disk_backend_commit_duration_seconds', 0);
 }
 
 /** Whether a request fits within the quota. One that adds no data always fits. */

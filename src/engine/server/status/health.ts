@@ -121,9 +121,9 @@ function runCheck(member: Member, name: Check, failure: ApiErrorCode | undefined
   }
 }
 
-function countCheck({ meters }: Member, type: string, name: string, isSuccess: boolean): void {
+function countCheck({ labelledMetrics }: Member, type: string, name: string, isSuccess: boolean): void {
   setCount(
-    meters,
+    labelledMetrics,
     'etcd_server_healthcheck',
     [
       ['name', name],
@@ -136,5 +136,5 @@ function countCheck({ meters }: Member, type: string, name: string, isSuccess: b
     ['status', isSuccess ? 'success' : 'error'],
     ['type', type],
   ] as const;
-  addCount(meters, 'etcd_server_healthchecks_total', labels, 1);
+  addCount(labelledMetrics, 'etcd_server_healthchecks_total', labels, 1);
 }

@@ -55,14 +55,14 @@ export function answerHashKv(member: Member, call: CallId, revision: number): vo
   const result = hashKv(member.kv, revision);
   if (!result.ok) member.outputs.push({ type: 'refuse', call, error: result.error });
   else {
-    observe(member.meters, 'etcd_mvcc_hash_rev_duration_seconds', 0);
+    observe(member.labelledMetrics, 'etcd_mvcc_hash_rev_duration_seconds', 0);
     member.outputs.push({ type: 'answer', call, response: { type: 'hashKv', header: headerOf(member), ...result.value } });
   }
 }
 
 /** Responds with a hash of this member's whole key-value store. */
 export function answerHash(member: Member, call: CallId): void {
-  observe(member.meters, 'etcd_mvcc_hash_duration_seconds', 0);
+  observe(member.labelledMetrics, 'etcd_mvcc_hash_duration_seconds', 0);
   const hash = Number.parseInt(digestOf(kvState(member.kv).versions).slice(0, 8), 16);
   member.outputs.push({ type: 'answer', call, response: { type: 'hash', header: headerOf(member), hash } });
 }

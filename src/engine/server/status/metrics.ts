@@ -31,7 +31,7 @@ export function inspectionOf(member: Member): InspectResponse {
     alarms: member.alarms,
     metrics: metricsOf(member),
     corrections: correctionsOf(member),
-    histograms: [...member.meters.histograms.values()].map(sampleOf),
+    histograms: [...member.labelledMetrics.histograms.values()].map(sampleOf),
     commandLine: commandLineOf(member.config),
     raftStatus: statusJson(status(member.raft)),
   };
@@ -65,7 +65,7 @@ function metricsOf(member: Member): MetricSample[] {
   };
   return [
     ...Object.entries(samples).map(([name, value]): MetricSample => ({ name, labels: [], value })),
-    ...member.meters.counts.values(),
+    ...member.labelledMetrics.counts.values(),
     ...knownPeers(member),
     ...features(member),
     ...clusterVersion(member),

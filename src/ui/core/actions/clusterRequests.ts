@@ -5,7 +5,7 @@
 
 import { formatHex, type Id64 } from '../../../base/index.ts';
 import type { CallOutcome, UnaryRequest } from '../../../console/index.ts';
-import { betterEndpoint, freeSlot, type RequestNeed, reconfigAllowedAt } from '../../../view/index.ts';
+import { betterEndpoint, freeSlot, type RequestRequirement, reconfigAllowedAt } from '../../../view/index.ts';
 import type { Action, Run } from '../../../workers/index.ts';
 import { formatClock } from '../format/formatTime.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
@@ -74,7 +74,7 @@ export function createClusterRequests({
   });
 
   /** Runs a command against a member that can answer it. @param onFailed see `PromptHandle.submit` */
-  function submitToConsole(line: string, need: RequestNeed, onFailed?: (message: string) => void): void {
+  function submitToConsole(line: string, need: RequestRequirement, onFailed?: (message: string) => void): void {
     const { prompt } = pageState.getState();
     if (prompt === undefined) {
       queued?.push(() => submitToConsole(line, need, onFailed));
@@ -86,7 +86,7 @@ export function createClusterRequests({
   }
 
   /** Shows etcd's error, and the time from which the request would be accepted. */
-  function showRefusal(reason: string, need: RequestNeed): void {
+  function showRefusal(reason: string, need: RequestRequirement): void {
     const until = reconfigAllowedAt(run().frame(), need);
     showError((messages) =>
       until === undefined ? messages.chrome.refused(reason) : messages.chrome.refusedUntil(reason, formatClock(until)),
@@ -101,7 +101,7 @@ export function createClusterRequests({
   }
 
   /** Runs a command in the active session and shows a toast, which etcd's error replaces if the command fails. */
-  function submit(line: string, need: RequestNeed, text: LocalizedText): void {
+  function submit(line: string, need: RequestRequirement, text: LocalizedText): void {
     const before = run().state().waiting;
     const isForbidden = watchGuard();
     submitToConsole(line, need, (message) => isForbidden() || showRefusal(message.replace(/^Error: /, ''), need));
@@ -111,7 +111,7 @@ export function createClusterRequests({
   }
 
   /** The endpoint to try first, regardless of the console's endpoint. */
-  function bestEndpointsFor(need: RequestNeed): readonly string[] {
+  function bestEndpointsFor(need: RequestRequirement): readonly string[] {
     const best = betterEndpoint(run().frame(), 0, need);
     return best === undefined ? [] : [`${best.name}:2379`];
   }
@@ -180,7 +180,7 @@ export function createClusterRequests({
         return;
       }
       withMember(member, (id, others) => {
-        const need: RequestNeed = { type: 'replace', member };
+        const need: RequestRequirement = { type: 'replace', member };
         const endpoints = [...bestEndpointsFor(need), ...others];
         const before = run().state().waiting;
         const isForbidden = watchGuard();

@@ -1,7 +1,7 @@
 /** Carries out `fault LINE` in a run. The grammar is lazy-loaded. */
 import type { FaultResult } from '../../../console/index.ts';
 import { formatAction, type Language, type Messages } from '../../../i18n/index.ts';
-import { describeFault, type Frame, isCut, isPresent, presentOrdinals, topLeader } from '../../../view/index.ts';
+import { describeFault, type Frame, highestTermLeader, isCut, isPresent, presentOrdinals } from '../../../view/index.ts';
 import { type FaultContext, loadRunFormat, type Run } from '../../../workers/index.ts';
 import { isDrill } from './drill.ts';
 
@@ -50,7 +50,7 @@ function faultContextOf(frame: Frame): FaultContext {
     members: presentOrdinals(frame),
     removed: frame.members.filter((member) => member.hasStarted && !isPresent(member)).map(({ ordinal }) => ordinal),
     destroyed: frame.members.filter(({ isDestroyed }) => isDestroyed).map(({ ordinal }) => ordinal),
-    leader: topLeader(frame)?.ordinal ?? 0,
+    leader: highestTermLeader(frame)?.ordinal ?? 0,
     isRunning: (member) => frame.members[member - 1]?.health === 'up',
     isCut: (from, to) => isCut(frame, from, to),
     rules: frame.faults.rules,

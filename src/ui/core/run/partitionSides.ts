@@ -1,12 +1,12 @@
 /** The two sides of a partition: which members the Partition button cuts off, and which member a console connects to on each. */
-import { type Frame, type Island, isPresent, topLeader } from '../../../view/index.ts';
+import { type Frame, highestTermLeader, type Island, isPresent } from '../../../view/index.ts';
 
 /** The leader and its next neighbours on the ring: fewer than half of the members, and no more than the others can spare. */
 export function minorityOf(frame: Frame): readonly number[] {
   const present = frame.members.filter(isPresent);
   const first = Math.max(
     0,
-    present.findIndex(({ ordinal }) => ordinal === topLeader(frame)?.ordinal),
+    present.findIndex(({ ordinal }) => ordinal === highestTermLeader(frame)?.ordinal),
   );
   const ring = [...present.slice(first), ...present.slice(0, first)];
   const keepsQuorum = (size: number) =>

@@ -1,6 +1,6 @@
 /** Above a comparison with the rules restored: the violation on the left, and what happens in its place on the right. */
 import { formatViolation, invariantMessages, violationMessages } from '../../../i18n/index.ts';
-import { exceptionAt, latestViolation, type Violation } from '../../../view/index.ts';
+import { invariantCaveatAt, latestViolation, type Violation } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import styles from './CompareDialog.module.css';
@@ -19,7 +19,7 @@ export function RestoredSummary({ comparison: { playback, restored }, violation 
   const nameOf = (member: number) => (member === 0 ? '' : (unsafe.frame().members[member - 1]?.name ?? `n${member}`));
   const sentences = formatViolation(messages, nameOf, formatClock);
   const remaining = latestViolation(safe.state().violations, playback.end);
-  const holds = exceptionAt(safe.state().exceptions, playback.end) === undefined ? instead.allHold : instead.noViolation;
+  const holds = invariantCaveatAt(safe.state().exceptions, playback.end) === undefined ? instead.allHold : instead.noViolation;
 
   function describe(fact: RestoredFact): string {
     switch (fact.type) {

@@ -50,7 +50,7 @@ function RestartButton() {
   const services = useApp();
   return (
     <Button
-      className={styles.watch}
+      className={styles.slowMotion}
       kind="primary"
       title={messages.continueNote}
       onClick={() => void restartFromSnapshot(services)}
@@ -66,7 +66,7 @@ function SlowPlaybackToggle({ bridge: { speed, setSlowMotion } }: { readonly bri
   const isSlowMotion = speed === 'auto';
   return (
     <Button
-      className={styles.watch}
+      className={styles.slowMotion}
       title={isSlowMotion ? undefined : messages.slowMotionNote}
       onClick={() => setSlowMotion(!isSlowMotion)}
     >

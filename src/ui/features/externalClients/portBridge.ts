@@ -15,7 +15,7 @@ export async function openPortBridge({ runs, overlay, pageState, scheduler, toas
     toasts.getState().show({ text: (messages) => externalClientsMessages(messages).noServer, undo: undefined, tone: 'refused' });
     return;
   }
-  const watch = (isSlowMotion: boolean) => bridge.watch(isSlowMotion);
+  const setSlowMotion = (isSlowMotion: boolean) => bridge.setSlowMotion(isSlowMotion);
   const speed = loadPortSpeed();
   pageState.setState({
     portBridge: {
@@ -25,7 +25,7 @@ export async function openPortBridge({ runs, overlay, pageState, scheduler, toas
       waiting: 0,
       budgetLevel: 'normal',
       isDisconnected: false,
-      setSlowMotion: watch,
+      setSlowMotion,
       close,
     },
   });
@@ -38,7 +38,7 @@ export async function openPortBridge({ runs, overlay, pageState, scheduler, toas
     onChange(state) {
       if (state.isDisconnected) unsubscribe();
       if (state.ports.length > 0) persistPorts(state.ports, state.speed);
-      pageState.setState({ portBridge: { ...state, setSlowMotion: watch, close } });
+      pageState.setState({ portBridge: { ...state, setSlowMotion, close } });
     },
   });
   const unsubscribe = runs.subscribe(({ run, activity }, before) => {

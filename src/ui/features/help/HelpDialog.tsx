@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { helpMessages, legendMessages } from '../../../i18n/index.ts';
-import { autoSpeedOf, topLeader } from '../../../view/index.ts';
+import { autoSpeedOf, highestTermLeader } from '../../../view/index.ts';
 import type { Scenario } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -45,7 +45,7 @@ export function HelpDialog() {
         <HelpItem mark={<ClockIcon />}>
           {help.slow(latencyRange(run.scenario), formatSpeed(autoSpeedOf('decide', run.frame().timing)))}
         </HelpItem>
-        <HelpItem mark={<HelpIcon name="put" tone="ink" />}>{help.example}</HelpItem>
+        <HelpItem mark={<HelpIcon name="put" tone="neutral" />}>{help.example}</HelpItem>
       </ul>
       <h3 className={styles.heading}>{help.legend}</h3>
       <ul className={styles.columns}>
@@ -58,7 +58,7 @@ export function HelpDialog() {
         <HelpItem mark={<HelpIcon name="cut" />}>{help.link}</HelpItem>
         <HelpItem mark={<HelpIcon name="split" />}>{help.wall}</HelpItem>
         <HelpItem mark={<HelpIcon name="stop" />}>{help.member}</HelpItem>
-        <HelpItem mark={<HelpIcon name="put" tone="ink" />}>{help.type}</HelpItem>
+        <HelpItem mark={<HelpIcon name="put" tone="neutral" />}>{help.type}</HelpItem>
         <HelpItem mark={<PlayheadIcon />}>{help.time}</HelpItem>
       </ul>
       <h3 className={styles.heading}>{help.keys}</h3>
@@ -88,7 +88,7 @@ function FirstStep() {
   const help = helpMessages(messages);
   const { actions, overlay, scheduler } = useApp();
   const run = useRun();
-  const leader = useFrame((frame) => topLeader(frame)?.ordinal);
+  const leader = useFrame((frame) => highestTermLeader(frame)?.ordinal);
   const mayAct = useRunState((state) => state.phase === 'ready') && leader !== undefined;
   const stopLeader = () => {
     overlay.getState().close('help');
@@ -130,7 +130,7 @@ function HelpItem({ mark, children }: { readonly mark: ReactNode; readonly child
   );
 }
 
-function HelpIcon({ name, tone = 'fault' }: { readonly name: ActionBarIconName; readonly tone?: 'fault' | 'ink' }) {
+function HelpIcon({ name, tone = 'fault' }: { readonly name: ActionBarIconName; readonly tone?: 'fault' | 'neutral' }) {
   return (
     <span className={styles.action} data-tone={tone}>
       <ActionBarIcon name={name} />

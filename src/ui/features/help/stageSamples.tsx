@@ -49,7 +49,7 @@ function Drawing({ children }: { readonly children: ReactNode }) {
 }
 
 interface MemberSampleProps extends Partial<ShapeView> {
-  readonly leaderMark?: 'solid' | 'hollow';
+  readonly leaderMark?: 'current' | 'stale';
   readonly children?: ReactNode;
 }
 
@@ -114,14 +114,14 @@ function ValueSample({ isOld }: { readonly isOld: boolean }) {
   );
 }
 
-const LEADER = { role: 'leader', leaderMark: 'solid' } as const;
+const LEADER = { role: 'leader', leaderMark: 'current' } as const;
 const PRE_CANDIDATE = { role: 'preCandidate', votes: ['granted', 'granted', 'waiting'] } as const;
 const CANDIDATE = { role: 'candidate', votes: ['granted', 'waiting', 'refused', 'unreachable'] } as const;
 const MINI_FILLS = ['applied', 'applied', 'applied', 'committed', 'disk', 'memory'] as const;
 
 export const MEMBER_SAMPLES = {
   leader: <MemberSample {...LEADER} />,
-  oldLeader: <MemberSample {...LEADER} leaderMark="hollow" />,
+  staleLeader: <MemberSample {...LEADER} leaderMark="stale" />,
   follower: <MemberSample />,
   preCandidate: <MemberSample {...PRE_CANDIDATE} />,
   candidate: <MemberSample {...CANDIDATE} />,

@@ -5,7 +5,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Language } from '../../../i18n/index.ts';
-import { type IndexRange, markedLeader, topLeader } from '../../../view/index.ts';
+import { highestTermLeader, type IndexRange, markedLeader } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { type CanvasRecorder, createCanvasRecorder } from '../../components/image/canvasRecorder.ts';
 import { type DisplayList, parseColour } from '../../components/image/displayList.ts';
@@ -42,7 +42,7 @@ function copyProgressMarkers(page: AppServices, image: AppServices, run: Run): v
   image.workbench.getState().setShowsProgress(true);
   const { selected } = page.selection.getState();
   const frame = run.frame();
-  if (selected?.type === 'member' && markedLeader(frame, selected.member) !== topLeader(frame))
+  if (selected?.type === 'member' && markedLeader(frame, selected.member) !== highestTermLeader(frame))
     image.selection.getState().select(selected);
 }
 

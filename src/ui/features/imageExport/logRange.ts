@@ -1,6 +1,6 @@
 /** The range of log indexes in an exported image: its default, its validation, and the width that it needs. */
 import type { Messages } from '../../../i18n/index.ts';
-import { type Frame, followedRange, type IndexRange, newestIndex, topLeader } from '../../../view/index.ts';
+import { type Frame, followedRange, highestTermLeader, type IndexRange, newestIndex } from '../../../view/index.ts';
 import { rowWidth } from '../../regions/log/layout.ts';
 
 /** The image layouts that contain the log. */
@@ -28,7 +28,7 @@ export function lastExportable(frame: Frame, showsProgress = false): number {
 
 /** The whole log if it is legible; otherwise as many indexes as are, around those that the page shows. */
 export function defaultRange(frame: Frame, messages: Messages, layout: LayoutWithLog, showsProgress = false): IndexRange {
-  const marked = showsProgress ? topLeader(frame) : undefined;
+  const marked = showsProgress ? highestTermLeader(frame) : undefined;
   for (let count = DEFAULT_INDEXES[layout]; ; count--) {
     const last = Math.min(lastExportable(frame, showsProgress), followedRange(frame, count, marked).last);
     const range = { first: Math.max(1, last - count + 1), last };

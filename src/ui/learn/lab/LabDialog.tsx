@@ -34,7 +34,7 @@ export function LabDialog() {
     setSelected(isSelected ? [...selected, name] : selected.filter((other) => other !== name));
   }
 
-  function showDamage(name: UnsafeSwitch): void {
+  function showViolation(name: UnsafeSwitch): void {
     close();
     void openContent(app, { kind: 'lab', id: name });
   }
@@ -56,7 +56,13 @@ export function LabDialog() {
           <h3 id={`lab-${id}`}>{texts.groups[id]}</h3>
           <ul>
             {names.map((name) => (
-              <SwitchRow key={name} name={name} isSelected={selected.includes(name)} onSelect={select} onShowDamage={showDamage} />
+              <SwitchRow
+                key={name}
+                name={name}
+                isSelected={selected.includes(name)}
+                onSelect={select}
+                onShowViolation={showViolation}
+              />
             ))}
           </ul>
         </section>

@@ -10,10 +10,10 @@ interface SwitchRowProps {
   readonly name: UnsafeSwitch;
   readonly isSelected: boolean;
   readonly onSelect: (name: UnsafeSwitch, isSelected: boolean) => void;
-  readonly onShowDamage: (name: UnsafeSwitch) => void;
+  readonly onShowViolation: (name: UnsafeSwitch) => void;
 }
 
-export function SwitchRow({ name, isSelected, onSelect, onShowDamage }: SwitchRowProps) {
+export function SwitchRow({ name, isSelected, onSelect, onShowViolation }: SwitchRowProps) {
   const texts = labMessages(useMessages());
   const { title, rule, purpose } = texts.switches[name];
   return (
@@ -35,9 +35,9 @@ export function SwitchRow({ name, isSelected, onSelect, onShowDamage }: SwitchRo
         <dt>{texts.purpose}</dt>
         <dd>{purpose}</dd>
       </dl>
-      <Button aria-label={texts.showDamageOf(title)} onClick={() => onShowDamage(name)}>
+      <Button aria-label={texts.showViolationOf(title)} onClick={() => onShowViolation(name)}>
         <Icon name="play" />
-        {texts.showDamage}
+        {texts.showViolation}
       </Button>
     </li>
   );

@@ -36,7 +36,7 @@ function MemberCard({ member }: { readonly member: MemberStatus }) {
     health: status === undefined ? 'stopped' : 'up',
     role: isLeader ? 'leader' : 'follower',
     term: status?.raftTerm ?? 0,
-    leaderMark: isLeader ? 'solid' : 'none',
+    leaderMark: isLeader ? 'current' : 'none',
     state: isLeader ? 'leader' : 'follower',
   } as const;
   const facts = [

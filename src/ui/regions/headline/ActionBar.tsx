@@ -35,7 +35,7 @@ export function ActionBar() {
         data-member={item.type === 'stop' || item.type === 'start' ? item.member : undefined}
         data-undoes-fault={undoesFault(item)}
         data-is-extra={isExtra(item)}
-        data-tone={item.type === 'put' || undoesFault(item) ? 'ink' : 'fault'}
+        data-tone={item.type === 'put' || undoesFault(item) ? 'neutral' : 'fault'}
         aria-pressed={item.type === 'cut' ? mode === 'cut' : undefined}
         aria-disabled={isDisabled}
         title={isDisabled ? messages.chrome.noLeader : titleOf(messages, item)}

@@ -89,7 +89,7 @@ function roleOf(row: LogRow, messages: ReturnType<typeof useMessages>['log']): s
 
 function roleKey(row: LogRow) {
   if (row.health !== 'up') return 'stopped' as const;
-  return row.leaderMark === 'hollow' ? ('stale' as const) : row.role;
+  return row.leaderMark === 'stale' ? ('stale' as const) : row.role;
 }
 
 function isSelected(target: Selectable | undefined, cell: { readonly term: number; readonly index: number }): boolean {

@@ -2,7 +2,7 @@
 import { useMessages } from '../../core/appContext.tsx';
 import { useRunState } from '../../core/hooks.ts';
 import { useIsMonitored } from '../../core/useIsMonitored.ts';
-import { useException, useLatestViolation } from '../../core/useLatestViolation.ts';
+import { useInvariantCaveat, useLatestViolation } from '../../core/useLatestViolation.ts';
 import styles from './InvariantIndicator.module.css';
 import { PANEL_TABLE } from './panelTable.ts';
 import { OutlineIcon } from './shared/OutlineIcon.tsx';
@@ -21,7 +21,7 @@ const QUALIFIED_ICONS = {
 
 /** Whether an invariant is violated, holds only with a qualification, or can no longer be checked. */
 export function useHasInvariantReport(): boolean {
-  const [latest, exception] = [useLatestViolation(), useException()];
+  const [latest, exception] = [useLatestViolation(), useInvariantCaveat()];
   // The monitor is also off while a run starts, which needs no report.
   const hasStopped = useRunState(({ phase, replayCheck }) => phase === 'failed' || replayCheck === 'differs');
   return latest !== undefined || exception !== undefined || hasStopped;
@@ -31,7 +31,7 @@ export function useHasInvariantReport(): boolean {
 export function InvariantIndicator({ isCompact = false }: { readonly isCompact?: boolean }) {
   const { names, invariants: texts } = useMessages().panels;
   const latest = useLatestViolation();
-  const exception = useException();
+  const exception = useInvariantCaveat();
   const qualified = useIsMonitored() ? exception : 'unchecked';
   if (latest === undefined && qualified !== undefined)
     return (

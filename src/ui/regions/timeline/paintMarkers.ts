@@ -179,8 +179,8 @@ function drawWarningSign(ctx: Context2D, x: number, tokens: Tokens): void {
 }
 
 export function drawPlayhead(ctx: Context2D, view: TimelineView, lanes: Lanes, x: number, tokens: Tokens, timeX: number): void {
-  const ink = tokens.text('--text');
-  ctx.strokeStyle = ctx.fillStyle = ink;
+  const textColor = tokens.text('--text');
+  ctx.strokeStyle = ctx.fillStyle = textColor;
   ctx.lineWidth = 2;
   ctx.beginPath();
   ctx.moveTo(x, view.form === 'lanes' ? lanes.top : 8);
@@ -200,7 +200,7 @@ export function drawPlayhead(ctx: Context2D, view: TimelineView, lanes: Lanes, x
   const width = widthOf(ctx, timeFont(tokens), text.replace(/\d/g, '0'), view.widths);
   ctx.fillStyle = tokens.text('--panel');
   ctx.fillRect(timeX - 3, 4, width + 6, 17);
-  ctx.fillStyle = ink;
+  ctx.fillStyle = textColor;
   ctx.fillText(text, timeX, 16.5);
 }
 

@@ -42,7 +42,7 @@ interface ClientBridge {
   /** Call when the result of `isOpen` may have changed. */
   refresh(): void;
   /** Turns automatic speed on or off; it slows time enough to watch requests in flight. */
-  watch(isWatched: boolean): void;
+  setSlowMotion(isSlowMotion: boolean): void;
   /** Closes the ports. */
   close(): void;
 }
@@ -172,21 +172,21 @@ export function openClientBridge(
 
   return {
     serve(next) {
-      const isWatched = time.chosen() === 'auto';
+      const isSlowMotion = time.chosen() === 'auto';
       detachRun();
       run = next;
       orphanedCalls = undefined;
       proxies.clear();
       budget = trackRequestBudget(run.journal);
       cluster = memberStatesOf(run);
-      time = createRealTimeDriver(run, wake, isWatched ? 'auto' : undefined);
+      time = createRealTimeDriver(run, wake, isSlowMotion ? 'auto' : undefined);
       unsubscribe = run.subscribe(refresh);
       send({ cluster });
       refresh();
     },
     refresh,
-    watch(isWatched) {
-      time.watch(isWatched);
+    setSlowMotion(isSlowMotion) {
+      time.setSlowMotion(isSlowMotion);
       handleChange();
     },
     close() {

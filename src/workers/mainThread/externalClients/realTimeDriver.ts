@@ -10,7 +10,7 @@ import { createSpeedOverride, type SpeedOverride } from './speedOverride.ts';
 const LINGER_MS = 2_000;
 const TICKS_PER_FRAME = 4;
 
-interface RealTimeDriver extends Pick<SpeedOverride, 'watch' | 'chosen'> {
+interface RealTimeDriver extends Pick<SpeedOverride, 'setSlowMotion' | 'chosen'> {
   /** Reports whether any client is connected, and whether any awaits a response. */
   setActivity(hasClients: boolean, isResponseAwaited: boolean): void;
   /** Stops the ticker and restores the run's own speed. */
@@ -62,8 +62,8 @@ export function createRealTimeDriver(run: Run, wake: () => void, savedSpeed: Spe
     },
     end,
     chosen: speed.chosen,
-    watch(isWatched) {
-      speed.watch(isWatched);
+    setSlowMotion(isSlowMotion) {
+      speed.setSlowMotion(isSlowMotion);
       wake();
     },
   };

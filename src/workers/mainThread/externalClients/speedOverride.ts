@@ -10,7 +10,7 @@ export interface SpeedOverride {
   /** Call when no client is connected any more. */
   end(): void;
   /** Turns automatic speed on or off, for watching requests in flight. */
-  watch(isWatched: boolean): void;
+  setSlowMotion(isSlowMotion: boolean): void;
   /** The speed that the user chose for external clients; undefined if none. */
   chosen(): Speed | undefined;
 }
@@ -22,14 +22,14 @@ interface SpeedControl {
 
 /** @param savedSpeed the user's choice before the page was reloaded */
 export function createSpeedOverride(run: SpeedControl, savedSpeed: Speed | undefined): SpeedOverride {
-  let isWatched = savedSpeed === 'auto';
+  let isSlowMotion = savedSpeed === 'auto';
   let hasClients = false;
   /** The current speed of 1 was set here, not by the user. */
   let isOverridden = false;
   if (typeof savedSpeed === 'number') run.setSpeed(savedSpeed);
 
   function applyRealTime(): void {
-    if (!hasClients || isWatched || run.state().speed !== 'auto') return;
+    if (!hasClients || isSlowMotion || run.state().speed !== 'auto') return;
     isOverridden = true;
     run.setSpeed(1);
   }
@@ -39,8 +39,8 @@ export function createSpeedOverride(run: SpeedControl, savedSpeed: Speed | undef
     const { speed } = run.state();
     if (isOverridden && speed !== 1) {
       isOverridden = false;
-      isWatched = speed === 'auto';
-    } else if (speed !== 'auto') isWatched = false;
+      isSlowMotion = speed === 'auto';
+    } else if (speed !== 'auto') isSlowMotion = false;
   }
 
   return {
@@ -57,9 +57,9 @@ export function createSpeedOverride(run: SpeedControl, savedSpeed: Speed | undef
       isOverridden = false;
       if (wasOverridden) run.setSpeed('auto');
     },
-    watch(next) {
+    setSlowMotion(next) {
       isOverridden = false;
-      isWatched = next;
+      isSlowMotion = next;
       if (next) run.setSpeed('auto');
       else applyRealTime();
     },
@@ -67,7 +67,7 @@ export function createSpeedOverride(run: SpeedControl, savedSpeed: Speed | undef
       detectUserChoice();
       const { speed } = run.state();
       if (isOverridden) return undefined;
-      return speed !== 'auto' || isWatched ? speed : undefined;
+      return speed !== 'auto' || isSlowMotion ? speed : undefined;
     },
   };
 }

@@ -4,14 +4,14 @@ import { freshScenario, MILLISECOND, SECOND } from '../../../../src/sim/index.ts
 import { bothWays } from '../../../../src/ui/core/run/linkLists.ts';
 import { minorityOf } from '../../../../src/ui/core/run/partitionSides.ts';
 import { createConsoles } from '../../../../src/ui/core/stores/consoles.ts';
-import { topLeader } from '../../../../src/view/index.ts';
+import { highestTermLeader } from '../../../../src/view/index.ts';
 import { openInlineRun } from '../../inlineRun.ts';
 
 const FRAME_MS = 100;
 
 function partitioned(members: number, seed: number, at = 4 * SECOND) {
   const run = openInlineRun(freshScenario(members, seed), [], at);
-  const leader = topLeader(run.frame())?.ordinal ?? 0;
+  const leader = highestTermLeader(run.frame())?.ordinal ?? 0;
   const minority = minorityOf(run.frame());
   const others = run.frame().members.filter(({ ordinal }) => !minority.includes(ordinal));
   run.play();

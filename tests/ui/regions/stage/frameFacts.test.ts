@@ -35,7 +35,7 @@ describe('role labels', () => {
         memberWithLog(3, { term: 3, leader: 2 }),
       ],
     });
-    expect(frame.members.map((member) => roleLabelOf(frame, member)?.type)).toEqual(['oldLeader', 'leader', undefined]);
+    expect(frame.members.map((member) => roleLabelOf(frame, member)?.type)).toEqual(['staleLeader', 'leader', undefined]);
   });
 
   test('a member without a leader shows its vote, and a crashed or failed member shows its state', () => {
@@ -221,7 +221,7 @@ describe('membership', () => {
     const optionIds = (at: number) => membershipOptions(frame, members[at] as never).map((option) => option.id);
     expect([optionIds(0), optionIds(1)]).toEqual([
       ['replace', 'remove'],
-      ['makeLeader', 'replace', 'remove'],
+      ['transferLeadership', 'replace', 'remove'],
     ]);
     // Nor to the leader itself, when the frame is slightly newer than the menu.
     expect(membershipOptions(frame, memberWithLog(1, { role: 'leader' })).map((option) => option.id)).toEqual([

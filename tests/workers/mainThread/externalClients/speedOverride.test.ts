@@ -37,12 +37,12 @@ test.each(['button', 'menu'])(
     const run = runAt('auto');
     const speed = createSpeedOverride(run, undefined);
     speed.begin();
-    if (trigger === 'button') speed.watch(true);
+    if (trigger === 'button') speed.setSlowMotion(true);
     else run.setSpeed('auto');
     speed.end();
     speed.begin();
     expect([run.state().speed, speed.chosen()]).toEqual(['auto', 'auto']);
-    speed.watch(false);
+    speed.setSlowMotion(false);
     expect([run.state().speed, speed.chosen()]).toEqual([1, undefined]);
   },
 );
@@ -51,7 +51,7 @@ test.each<Speed>([0.1, 1, 'auto'])('%s, chosen by hand, is there after a reload 
   const before = runAt('auto');
   const speed = createSpeedOverride(before, undefined);
   speed.begin();
-  speed.watch(true);
+  speed.setSlowMotion(true);
   before.setSpeed(chosen);
   const run = runAt('auto');
   createSpeedOverride(run, speed.chosen()).begin();

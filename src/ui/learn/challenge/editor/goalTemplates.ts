@@ -1,6 +1,6 @@
 /** The templates of the goal editor. Each fills in the goal, the task in both languages and the allowed actions. */
 import type { BilingualText } from '../../../../lessons/index.ts';
-import { type Frame, highestTerm, topLeader, votersOf } from '../../../../view/index.ts';
+import { type Frame, highestTerm, highestTermLeader, votersOf } from '../../../../view/index.ts';
 import type { ActionKind } from '../../../../workers/index.ts';
 
 interface GoalTemplate {
@@ -18,7 +18,7 @@ const NETWORK: readonly ActionKind[] = ['cut', 'heal', 'slow', 'messages'];
 
 const GOAL_TEMPLATES = {
   leader: {
-    choices: (start) => votersOf(start).flatMap((member) => (member === topLeader(start) ? [] : member.ordinal)),
+    choices: (start) => votersOf(start).flatMap((member) => (member === highestTermLeader(start) ? [] : member.ordinal)),
     prefix: 'n',
     goal: (member) => `leader() == n${member}`,
     text: (member) => ({ en: `Make n${member} the leader.`, zh: `让 n${member} 成为 Leader。` }),

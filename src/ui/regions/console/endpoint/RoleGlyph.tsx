@@ -40,7 +40,7 @@ export function RoleGlyph({ summary }: { readonly summary: MemberSummary }) {
 
 /** The translated name of a member's role or state. */
 export function roleName({ chrome: { roles } }: Messages, { state, leaderMark }: MemberSummary): string {
-  return state === undefined ? '' : roles[state === 'leader' && leaderMark === 'hollow' ? 'stale' : state];
+  return state === undefined ? '' : roles[state === 'leader' && leaderMark === 'stale' ? 'stale' : state];
 }
 
 /** A member's name with its role, if that is known. */

@@ -14,7 +14,7 @@ export function Availability({ availability, time }: Pick<InvariantReport, 'avai
   return (
     <section data-availability>
       <h3 className={shared.heading}>{texts.availability}</h3>
-      <dl className={styles.meters}>
+      <dl className={styles.labelledMetrics}>
         <dt>{texts.leaderlessNow}</dt>
         <dd>{leaderlessFor === undefined ? texts.hasLeader : texts.duration(leaderlessFor)}</dd>
         <dt>{texts.leaderlessTotal}</dt>

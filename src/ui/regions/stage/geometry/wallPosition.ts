@@ -120,8 +120,8 @@ function separate(
     ...discOutline(sizes, place),
     ...labelRects(place).flatMap((label) => corners(grow(label, (WALL_CLEARANCE - 2) * layout.scale))),
   ];
-  const withCrown: typeof memberOutline = (sizes, place) => [...withLabel(sizes, place), ...memberOutline(sizes, place)];
-  for (const outline of [withCrown, withLabel, discOutline]) {
+  const withLeaderMark: typeof memberOutline = (sizes, place) => [...withLabel(sizes, place), ...memberOutline(sizes, place)];
+  for (const outline of [withLeaderMark, withLabel, discOutline]) {
     const pointsOf = (members: readonly number[]) => members.flatMap((member) => outline(layout, positionOf(layout, member)));
     const line = widestGap(pointsOf(one), pointsOf(other));
     if (line !== undefined) return { line, clear: outline !== discOutline };

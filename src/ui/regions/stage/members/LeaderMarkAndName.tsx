@@ -12,7 +12,7 @@ export function LeaderMark({ view, layout }: { readonly view: Pick<MemberView, '
       className={styles.leaderMark}
       d={leaderMarkPath(leaderMarkWidth(layout))}
       transform={`translate(0 ${round(-radius * 0.95)})`}
-      strokeWidth={view.leaderMark === 'hollow' ? Math.max(1.6, radius * 0.05) : Math.max(2, radius * 0.09)}
+      strokeWidth={view.leaderMark === 'stale' ? Math.max(1.6, radius * 0.05) : Math.max(2, radius * 0.09)}
     />
   );
 }

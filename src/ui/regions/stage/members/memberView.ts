@@ -38,7 +38,7 @@ export interface MemberView {
   readonly isClockWrong?: boolean;
   readonly role: Role;
   readonly term: number;
-  readonly leaderMark: 'none' | 'solid' | 'hollow';
+  readonly leaderMark: 'none' | 'current' | 'stale';
   /** The translated role name; '' = none. */
   readonly roleText: string;
   readonly votes: readonly VoteMark[];

@@ -4,6 +4,7 @@ import {
   cutState,
   type Frame,
   freeSlot,
+  highestTermLeader,
   isPaused,
   isPresent,
   leaderHeardByOthers,
@@ -11,10 +12,9 @@ import {
   type MemberFrame,
   membershipOptions,
   memberWithNewestLog,
-  type RequestNeed,
+  type RequestRequirement,
   reconfigAllowedAt,
   splitVoteCandidates,
-  topLeader,
   type UnavailableReason,
 } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
@@ -88,7 +88,7 @@ function electionItems(
   const { leaders, timers, needed } = rivals;
   const stopped = leaders.map(({ ordinal }) => ordinal);
   const choice: MemberPickerSpec = {
-    title: messages.timersTogether,
+    title: messages.simultaneousTimeouts,
     members: timers,
     actionFor: (selected) => {
       const newest = memberWithNewestLog(timers.filter(({ ordinal }) => selected.includes(ordinal)));
@@ -110,11 +110,11 @@ function electionItems(
   ];
 }
 
-const MEMBERSHIP_ICONS = { makeLeader: 'leader', promote: 'promote', replace: 'replace', remove: 'remove' } as const;
+const MEMBERSHIP_ICONS = { transferLeadership: 'leader', promote: 'promote', replace: 'replace', remove: 'remove' } as const;
 
 /** The times from which etcd accepts each kind of membership change, joined into a string for change detection. */
 export function membershipGateKey(frame: Frame, member: number): string {
-  const changes: readonly RequestNeed[] = [{ type: 'add' }, { type: 'remove', member }, { type: 'replace', member }];
+  const changes: readonly RequestRequirement[] = [{ type: 'add' }, { type: 'remove', member }, { type: 'replace', member }];
   return changes.map((change) => reconfigAllowedAt(frame, change) ?? '').join();
 }
 
@@ -122,7 +122,7 @@ export function membershipGateKey(frame: Frame, member: number): string {
 function membershipItems(member: MemberFrame, { frame, messages, actions, onDone }: MenuContext): readonly StageMenuItem[] {
   const { ordinal } = member;
   const free = freeSlot(frame);
-  const noteFor = (change: RequestNeed) => {
+  const noteFor = (change: RequestRequirement) => {
     const until = reconfigAllowedAt(frame, change);
     return until === undefined ? undefined : messages.notBefore(formatClock(until));
   };
@@ -132,7 +132,7 @@ function membershipItems(member: MemberFrame, { frame, messages, actions, onDone
     icon: StageMenuItem['icon'],
     disabledReason: string | undefined,
     act: () => void,
-    change: RequestNeed = { type: 'any' },
+    change: RequestRequirement = { type: 'any' },
   ): StageMenuItem => ({
     id,
     text,
@@ -143,7 +143,7 @@ function membershipItems(member: MemberFrame, { frame, messages, actions, onDone
     act: disabledReason === undefined ? chain(act, onDone) : () => actions.refuse(disabledReason),
   });
   const changes = {
-    makeLeader: undefined,
+    transferLeadership: undefined,
     promote: undefined,
     replace: { type: 'replace', member: ordinal },
     remove: { type: 'remove', member: ordinal },
@@ -151,14 +151,14 @@ function membershipItems(member: MemberFrame, { frame, messages, actions, onDone
   const list = membershipOptions(frame, member).map(({ id, disabledReason }) => {
     const text = id === 'replace' ? messages.replace(free === undefined ? undefined : `n${free}`) : messages[id];
     const act = {
-      makeLeader: () => actions.transferLeadership(ordinal),
+      transferLeadership: () => actions.transferLeadership(ordinal),
       promote: () => actions.promote(ordinal),
       replace: () => actions.replace(ordinal),
       remove: () => actions.remove(ordinal),
     }[id];
     return offer(id, text, MEMBERSHIP_ICONS[id], disabledReason && describeReason(disabledReason, messages), act, changes[id]);
   });
-  if (topLeader(frame)?.ordinal !== ordinal) return list;
+  if (highestTermLeader(frame)?.ordinal !== ordinal) return list;
   const full = free === undefined ? messages.reason.full : undefined;
   return [
     ...list,
@@ -213,7 +213,8 @@ export function linkMenuItems(a: number, b: number, context: MenuContext): reado
       add(`cut-${from}-${to}`, messages.cutOneWay(name(from), name(to)), 'cut', () => actions.cutLink(from, to, true));
   }
   if (cut !== 'none') add('heal', messages.heal, 'heal', () => actions.healLink(a, b));
-  if (linkDelayOf(frame, a, b) !== undefined) add('quicken', messages.resetLatency, 'timer', () => actions.restoreLinkSpeed(a, b));
+  if (linkDelayOf(frame, a, b) !== undefined)
+    add('resetLatency', messages.resetLatency, 'timer', () => actions.restoreLinkSpeed(a, b));
   else if (cut !== 'both') add('slow', messages.slow(SLOW_LATENCY / 1_000), 'slow', () => actions.slowLink(a, b));
   return cut === 'both' ? [list] : [list, messageFaultItems(a, b, context)];
 }
