@@ -34,6 +34,7 @@ import {
   explainJoint,
   explainLag,
   explainLogConflict,
+  explainRemovedLeader,
   explainShutdown,
   explainTransfer,
 } from './explain/members.ts';
@@ -191,6 +192,7 @@ function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, '
     explainAlarm(frame, leader) ??
     explainClientRequest(frame, leader) ??
     explainRecentWrite(frame, leader) ??
+    explainRemovedLeader(leader) ??
     election ??
     explainFirstEntry(frame, leader) ??
     explainJoint(frame) ??

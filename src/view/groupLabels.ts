@@ -1,5 +1,5 @@
 /** The data of the labels on a partition's groups. */
-import { claimCommit, claimNoCommit, leaderWithQuorum, modelOf, type WithClaims } from './availability/index.ts';
+import { activeLeaders, claimCommit, claimNoCommit, modelOf, reachesQuorum, type WithClaims } from './availability/index.ts';
 import type { Frame, Island } from './frame/frame.ts';
 
 /** Whether an island can commit under its leader, can elect a leader first, or can do neither. */
@@ -10,8 +10,8 @@ export function groupLabelOf(frame: Frame, island: Island): WithClaims & { reado
   const members = frame.members.filter(({ ordinal }) => island.members.includes(ordinal));
   const commits = claimCommit(model, members);
   if (commits.length > 0) {
-    const leader = leaderWithQuorum(frame);
-    return { ability: leader !== undefined && members.includes(leader) ? 'commit' : 'elect', claims: commits };
+    const hasLeader = activeLeaders(frame).some((leader) => members.includes(leader) && reachesQuorum(frame, leader));
+    return { ability: hasLeader ? 'commit' : 'elect', claims: commits };
   }
   const claims = claimNoCommit(model, members);
   return { ability: claims.length > 0 ? 'none' : 'uncertain', claims };

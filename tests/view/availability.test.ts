@@ -296,3 +296,48 @@ it('does not say that a member applies a committed entry that its stalled disk l
   expect(frame().members.map(({ commitIndex, appliedIndex }) => commitIndex - appliedIndex)).toEqual([0, 0, 1]);
   expect(page()).toContain('applied on 2 of 3');
 });
+
+const LED_BY_N1 = { electionTimeouts: { 1: [10], 2: [14], 3: [17] } };
+
+it('does not call a write lost while it waits for a leader', () => {
+  const { fault, put, wait, page, frame } = cluster(3, LED_BY_N1);
+  fault('cut 1-3');
+  wait(3);
+  put(3);
+  expect(page()).toContain('The write may still be committed or lost.');
+  fault('heal');
+  wait(0.5);
+  expect(frame().members.map(({ commitIndex }) => commitIndex)).toEqual([9, 9, 9]);
+});
+
+it('says that a write waits for a quorum only if it is not lost', () => {
+  const { fault, put, page } = cluster(3, LED_BY_N1);
+  fault('stop 2', 'cut 1-3');
+  put(3);
+  expect(page()).not.toContain('waits until');
+  put(1);
+  expect(page()).toContain('put a 2 waits until n1 is part of a quorum');
+});
+
+it('gives no interval of zero for heartbeats that a resumed member has just read', () => {
+  const { fault, wait, page } = cluster(3, LED_BY_N1);
+  fault('pause 2', 'stop 3');
+  wait(5);
+  fault('resume 2');
+  expect(page()).toContain('it had heard from leader n1 within the last 0.1 s.');
+});
+
+it('labels the group of each leader as committing when half is a quorum', () => {
+  const { fault, wait, frame } = cluster(4, { ...LED_BY_N1, unsafe: ['half-is-quorum'] });
+  fault('split 1,2 | 3,4');
+  wait(3);
+  expect(frame().islands.map((island) => islandAbility(frame(), island))).toEqual(['commit', 'commit']);
+});
+
+it('says that a leader has removed itself', () => {
+  const { run, wait, page } = cluster(3, LED_BY_N1);
+  wait(5);
+  actInline(run, askAt(1, 1, { type: 'memberRemove', id: memberOf(run.kernel, 1).id }));
+  wait(0.3);
+  expect(page()).toContain('n1 leads term 2. It has been removed from the cluster. A removed leader accepts no proposals');
+});

@@ -95,6 +95,8 @@ function describeActivity(activity: ClusterActivity): string {
       return `${activity.isLearner ? 'Learner ' : ''}${activity.member} is catching up.`;
     case 'transfer':
       return `It transfers leadership to ${activity.to}.`;
+    case 'leaderRemoved':
+      return 'It has been removed from the cluster.';
     case 'alarm':
       return activity.alarm === 'nospace' ? 'NOSPACE alarm: puts are rejected.' : 'CORRUPT alarm: writes are rejected.';
     case 'joint':
@@ -221,6 +223,8 @@ function why(reason: Rationale): string {
       return `${reason.to} has the whole log, so it starts the election for term ${reason.term + 1} without waiting for its timer.`;
     case 'joint':
       return `Until the change completes, every decision needs ${reason.old} of the old voters and ${reason.new} of the new.`;
+    case 'leaderRemoved':
+      return 'A removed leader accepts no proposals, so new writes need a new leader.';
     case 'alarm':
       return reason.alarm === 'nospace'
         ? 'The store is over its quota; reads and deletes still work. Free space with del, compaction and defrag, then run alarm disarm.'
@@ -303,7 +307,7 @@ function refused(reason: VoteRejection): string {
         return `${rejection} still followed ${leader}, having counted too few ticks for an election timeout.`;
       if (reason.overdue === 'fsync')
         return `${rejection} still followed ${leader}, because a member blocked in fsync does not tick.`;
-      return `${rejection} had heard from leader ${leader} within the last ${seconds(Math.ceil(ago / 100_000) * 100_000)}.`;
+      return `${rejection} had heard from leader ${leader} within the last ${seconds(Math.max(1, Math.ceil(ago / 100_000)) * 100_000)}.`;
     }
     default:
       return unreachable(reason);

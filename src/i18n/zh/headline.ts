@@ -115,6 +115,8 @@ function describeActivity(activity: ClusterActivity): string {
       return `${activity.member} 时钟走得${activity.isFast ? '快' : '慢'}`;
     case 'wallClock':
       return `${activity.member} 系统时间${activity.error > 0 ? '快' : '慢'}了 ${durationText(Math.abs(activity.error))}`;
+    case 'leaderRemoved':
+      return '它已被移出集群';
     case 'shuttingDown':
       return `${activity.member} 正在关闭`;
     case 'joining':
@@ -231,6 +233,8 @@ function why(reason: Rationale): string {
       return describeFaults(reason.faults, reason.isBlocking);
     case 'splitBrain':
       return `${reason.old} 是旧集群的 Leader，${reason.forced} 则强制建立了新集群，两边的数据可能不一致。`;
+    case 'leaderRemoved':
+      return '被移除的 Leader 不再接受提案，新的写入要等选出新 Leader。';
     case 'shuttingDown':
       return `收到 SIGTERM 后，它拒绝新的客户端，等待未结束的请求和 watch，${reason.isLeader ? '尝试转移 Leader 后' : '然后'}退出。`;
     case 'breach':
@@ -292,7 +296,7 @@ function refused(reason: VoteRejection): string {
       return `${reason.voter} 忽略了 ${reason.candidate} 的投票请求：当时它自己就是 Leader。`;
     case 'hearsLeader': {
       const { voters, leader, candidate, ago, isAnswered } = reason;
-      const heard = seconds(Math.ceil(ago / 100_000) * 100_000);
+      const heard = seconds(Math.max(1, Math.ceil(ago / 100_000)) * 100_000);
       const cause = {
         fsync: `阻塞在 fsync 上时不会 tick，所以仍认为 ${leader} 是 Leader`,
         ticks: `累计的 tick 数还不够一个选举超时，所以仍认为 ${leader} 是 Leader`,

@@ -61,6 +61,11 @@ export function explainTransfer(frame: Frame, leader: MemberFrame): Finding | un
   return { activity: { type: 'transfer', to }, why: obstacle ?? { type: 'transfer', leader: leader.name, to, term: leader.term } };
 }
 
+export function explainRemovedLeader(leader: MemberFrame): Finding | undefined {
+  if (membershipStatusOf(leader) !== 'removed') return undefined;
+  return { activity: { type: 'leaderRemoved' }, why: { type: 'leaderRemoved' } };
+}
+
 export function explainShutdown(frame: Frame, leader: MemberFrame): Finding | undefined {
   const member = frame.members.find(({ health, ending }) => health === 'up' && ending === 'shuttingDown');
   if (member === undefined) return undefined;

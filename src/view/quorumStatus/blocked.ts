@@ -22,15 +22,13 @@ import type { CallFrame, Frame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { votersOf } from '../frame/membership.ts';
 import { type CallEntry, callFateOf, committedTerm } from '../selectors/entryFate.ts';
-import { type RequestState, requestStateOf, writeOutcomeOf } from '../selectors/requestState.ts';
+import { pendingWriteOutcomeOf, type RequestState, requestStateOf } from '../selectors/requestState.ts';
 import type { QuorumStatusData, StuckCall } from './types.ts';
 
 export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
   const voters = votersOf(frame);
   if (voters.length === 0 || frame.members.some((member) => canLead(frame, member))) return undefined;
-  const call = frame.calls.find(
-    (each) => each.state === 'open' && each.answer === undefined && each.kind !== 'watch' && each.member > 0,
-  );
+  const call = frame.calls.find((each) => waitsForQuorum(frame, each));
   const model = modelOf(frame);
   const running = countVoters(frame, frame.config, (voter) => isActive(frame, voter));
   const split = running.have >= running.needed;
@@ -48,6 +46,12 @@ export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
     call: call === undefined ? undefined : stuckCall(call),
     endpoint: frame.members[(call?.member ?? 0) - 1]?.name ?? '',
   };
+}
+
+/** A quorum does not help a write that is lost already. */
+function waitsForQuorum(frame: Frame, call: CallFrame): boolean {
+  const isWaiting = call.state === 'open' && call.answer === undefined && call.kind !== 'watch' && call.member > 0;
+  return isWaiting && pendingWriteOutcomeOf(frame, call) !== 'lost';
 }
 
 /** A call at a member that cannot serve it, or one whose record shows that it does not advance. */
@@ -70,7 +74,7 @@ export function blockedCallStatus(frame: Frame): QuorumStatusData | undefined {
       call: stuckCall(call),
       diagnosis,
       fails: failure.length > 0,
-      outcome: writeOutcomeOf(frame, call),
+      outcome: pendingWriteOutcomeOf(frame, call),
       claims,
     };
   }

@@ -105,3 +105,10 @@ export function writeOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
       return 'none';
   }
 }
+
+/** The state of a write whose client still waits. Its member proposes it once it is ready and knows a leader. */
+export function pendingWriteOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
+  const outcome = writeOutcomeOf(frame, call);
+  const state = requestStateOf(frame, call)?.type;
+  return outcome === 'lost' && (state === 'notReady' || state === 'noLeader') ? 'open' : outcome;
+}

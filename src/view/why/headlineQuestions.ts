@@ -93,6 +93,7 @@ const TOPICS: Readonly<Record<Rationale['type'], readonly Topic[]>> = {
   stepsDown: [quorum, leadership],
   learnsNewTerm: [leadership, leaders],
   joint: [quorum, configEntry],
+  leaderRemoved: [configEntry, leadership],
 
   firstTimer: [leadership],
   preVote: [candidates, leadership],
