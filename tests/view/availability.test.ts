@@ -341,3 +341,13 @@ it('says that a leader has removed itself', () => {
   wait(0.3);
   expect(page()).toContain('n1 leads term 2. It has been removed from the cluster. A removed leader accepts no proposals');
 });
+
+it('calls a write lost that waits for a leader at a removed member', () => {
+  const { run, fault, put, wait, page } = cluster(3, LED_BY_N1);
+  wait(5);
+  fault('isolate 3');
+  actInline(run, askAt(1, 9, { type: 'memberRemove', id: memberOf(run.kernel, 3).id }));
+  wait(3);
+  put(3);
+  expect(page()).toContain('The write can no longer be committed.');
+});

@@ -1,6 +1,7 @@
 /** Where a request without a response is, and what has become of a write. Both are read from its recorded phase. */
 import { unreachable } from '../../base/index.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
+import { membershipStatusOf } from '../frame/membership.ts';
 import { callFateOf, cannotBeCommitted } from './entryFate.ts';
 
 /** Members are identified by name. `member` is the one that the client has asked, unless stated otherwise. */
@@ -106,9 +107,11 @@ export function writeOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
   }
 }
 
-/** The state of a write whose client still waits. Its member proposes it once it is ready and knows a leader. */
+/** The state of a write whose client still waits. Its member proposes it once it is ready and knows a leader, unless it is removed. */
 export function pendingWriteOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
   const outcome = writeOutcomeOf(frame, call);
   const state = requestStateOf(frame, call)?.type;
-  return outcome === 'lost' && (state === 'notReady' || state === 'noLeader') ? 'open' : outcome;
+  const endpoint = frame.members[call.member - 1];
+  const isMember = endpoint !== undefined && membershipStatusOf(endpoint) !== 'removed';
+  return outcome === 'lost' && isMember && (state === 'notReady' || state === 'noLeader') ? 'open' : outcome;
 }
