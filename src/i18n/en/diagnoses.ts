@@ -69,10 +69,10 @@ export const diagnoses = {
     return isPast ? `To recover from this, ${text}.` : `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
   },
   retry: (member: string, isAtOnce: boolean, isPast: boolean): string => {
-    if (!isPast) return `Send it again${isAtOnce ? '' : ' in a few seconds'}.`;
+    if (!isPast) return isAtOnce ? 'Send it again.' : 'Send it again; it may take several attempts.';
     return isAtOnce
       ? `By then, ${member} had a leader and a quorum again. Retry.`
-      : `${member} could reach a quorum. Retry in a few seconds.`;
+      : `${member} could reach a quorum. Retry; it may take several attempts.`;
   },
   /** By the outcome of a write whose client still waits. */
   pendingWrite: {

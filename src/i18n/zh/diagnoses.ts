@@ -55,8 +55,8 @@ export const diagnoses: typeof english = {
   allSteps: (repairs, ask) => [...repairs, ...(ask === undefined ? [] : [`改连 ${ask}`])].join('，并'),
   advice: (ways, isPast) => `${isPast ? '可以' : '请'}${ways.join('，或')}。`,
   retry: (member, isAtOnce, isPast) => {
-    if (!isPast) return `请${isAtOnce ? '' : '过几秒'}重新发送。`;
-    return isAtOnce ? `当时 ${member} 已重新连上 Leader 和多数派，请重试。` : `当时 ${member} 能连通多数派，请过几秒重试。`;
+    if (!isPast) return isAtOnce ? '请重新发送。' : '请重新发送，可能要试几次。';
+    return isAtOnce ? `当时 ${member} 已重新连上 Leader 和多数派，请重试。` : `当时 ${member} 能连通多数派，请重试，可能要试几次。`;
   },
   pendingWrite: { open: '这次写入可能提交，也可能丢失。', lost: '这次写入已不可能提交。', committed: '', none: '' },
   afterRead: '线性一致读依赖 Leader 和多数派；加 --consistency=s 可直接读节点的本地存储。',
