@@ -86,7 +86,11 @@ function explainLeadership(frame: Frame): Explanation {
 
 function explainNoLeader(frame: Frame): Explanation {
   const model = modelOf(frame);
-  const former = frame.members[frame.lastLeader - 1];
+  // A paused or blocked leader keeps its role, also after a later term has begun.
+  const suspended = frame.members.find(
+    (member) => member.role === 'leader' && member.health === 'up' && member.former === undefined,
+  );
+  const former = frame.members[frame.lastLeader - 1] ?? suspended;
   const absence = former && absenceOf(frame, former);
   const isFirstTerm = frame.members.every((member) => member.term === 0);
   let leaderStatus: LeaderStatus = { type: 'noLeader', stopped: absence && former?.name, isPaused: absence === 'paused' };
@@ -101,7 +105,8 @@ function explainNoLeader(frame: Frame): Explanation {
     const noCommit = claimNoCommit(model, frame.members);
     const { have: reached, voters: members, needed, side } = bestReach(frame, frame.members);
     const why = explainHiddenAbsence(frame) ?? { type: 'tooFew', reached, members, needed, side, claims: noCommit };
-    if (claims.length > 0 && noCommit.length > 0) return { leaderStatus: { type: 'noQuorum', claims }, activity, why };
+    if (claims.length > 0 && noCommit.length > 0)
+      return { leaderStatus: suspended === undefined ? { type: 'noQuorum', claims } : leaderStatus, activity, why };
     return { leaderStatus, ...(explainElection(frame) ?? { activity, why }) };
   }
   const election = explainElection(frame);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { formatDiagnosis } from '../../src/i18n/formatDiagnosis.ts';
 import { ENGLISH, loadMessages } from '../../src/i18n/index.ts';
-import { diagnoseRequest, type Frame, type MemberFrame, quorumStatusOf } from '../../src/view/index.ts';
+import { diagnoseRequest, explain, type Frame, type MemberFrame, quorumStatusOf } from '../../src/view/index.ts';
 import { callOf, logOf, quietFrame } from './buildFrame.ts';
 import { pageSentences } from './pageSentences.tsx';
 
@@ -37,4 +37,12 @@ test('the hint after a timeout', async () => {
     expect.stringMatching(/n2 已暂停/),
     expect.stringMatching(/让 n2 或 n3 恢复运行/),
   ]);
+});
+
+test.each([1, 0])('without a quorum, the headline names the paused leader (last leader: %i)', (lastLeader) => {
+  const frame = { ...frameWithPaused(1, 2), calls: [], lastLeader };
+  expect(explain(frame)).toMatchObject({
+    leaderStatus: { type: 'noLeader', stopped: 'n1', isPaused: true },
+    why: { type: 'tooFew' },
+  });
 });
