@@ -1,26 +1,34 @@
 /** Finds the active faults that matter to a question of the availability model, and the actions that began them. */
 import { deepEqual } from '../../base/index.ts';
-import { actionRef, type EventRef, type Fault, hasLink, isFault } from '../../sim/index.ts';
+import { actionRef, type EventRef, type Fault, hasLink, isFault, memberRef } from '../../sim/index.ts';
 import { type Answer, type Model, modelAfter } from '../availability/index.ts';
 import { activeFaultsOf, describeFault, isHarmful } from '../fold/faults/table.ts';
 import type { ActiveFault } from '../frame/faultTypes.ts';
 import type { ClusterState, Status } from './clusterState.ts';
+import type { Reason } from './reasons.ts';
 
 export interface FaultInEffect extends ActiveFault {
+  /** The action that began it, or the exit of `exitedMember`. */
   readonly action: EventRef;
+  /** A member whose process ended by itself, for example in a panic. */
+  readonly exitedMember?: number;
 }
 
 const RANK: Readonly<Record<Answer, number>> = { no: 0, uncertain: 1, yes: 2 };
 
-/** Oldest first. A member that exited by itself is not among them. */
+/** Oldest first. */
 export function faultsInEffect({ model: { frame }, run: { kernel } }: ClusterState): FaultInEffect[] {
   const executed = kernel.journal.slice(0, kernel.done);
   return activeFaultsOf(frame)
-    .flatMap((fault) => {
+    .flatMap((fault): FaultInEffect | [] => {
       // A crash before the member's latest start does not explain why it is down now.
-      const from = fault.description.is === 'stop' ? (frame.members[(fault.description.members[0] ?? 0) - 1]?.since ?? 0) : 0;
+      const stopped = fault.description.is === 'stop' ? frame.members[(fault.description.members[0] ?? 0) - 1] : undefined;
+      const from = stopped?.since ?? 0;
       const entry = executed.findLast(({ at, action }) => at >= from && isFault(action) && startsFault(action, fault));
-      return entry === undefined ? [] : { ...fault, action: actionRef(entry) };
+      if (entry !== undefined) return { ...fault, action: actionRef(entry) };
+      return stopped === undefined
+        ? []
+        : { ...fault, action: memberRef('stop', stopped.ordinal, from), exitedMember: stopped.ordinal };
     })
     .sort((a, b) => a.action.at - b.action.at);
 }
@@ -70,7 +78,10 @@ export function faultsAffecting(cluster: ClusterState, evaluate: (conditions: Mo
 export function faultStatus(faults: readonly FaultInEffect[]): Status | undefined {
   const last = faults.at(-1);
   const reasons = faults.map(
-    ({ description, action }) => ({ type: 'faultInEffect', action: description, since: action.at }) as const,
+    ({ description, action, exitedMember }): Reason =>
+      exitedMember === undefined
+        ? { type: 'faultInEffect', action: description, since: action.at }
+        : { type: 'notRunning', member: exitedMember, isRemoved: false },
   );
   return last && { reasons, cause: last.action };
 }

@@ -105,3 +105,15 @@ it('has an answer for every headline of a random run', { timeout: scaled(30_000)
     expect([seed, times.filter((time) => !isAnswered(time))]).toEqual([seed, []]);
   }
 });
+
+it('lists a member that has panicked among the faults', () => {
+  const cluster = ledByN1();
+  act(cluster, crash(2));
+  act(cluster, { type: 'wipe', member: 2 });
+  act(cluster, { type: 'startExisting', member: 2 });
+  pass(cluster, SECOND);
+  expect(why(cluster, { type: 'faults' })).toContain('n2 is not running.');
+  expect(why(cluster, { type: 'faults' }, 'zh')).toContain('n2 没在运行。');
+  const answer = answerWhy(sourceOf(cluster), cluster.run.kernel.now, { type: 'faults' }, true);
+  expect(answer?.chain[0]?.reason).toMatchObject({ type: 'stop', member: 2, how: 'panic' });
+});

@@ -30,7 +30,11 @@ function Explanation({ subject, isNested = false }: { readonly subject: WhySubje
       <Heading id={headingId}>{texts.question(answer.question)}</Heading>
       {answer.statements.map((statement) => (
         <Statement
-          key={statement.reason.type === 'faultInEffect' ? JSON.stringify(statement.reason) : statement.reason.type}
+          key={
+            ['faultInEffect', 'notRunning'].includes(statement.reason.type)
+              ? JSON.stringify(statement.reason)
+              : statement.reason.type
+          }
           statement={statement}
         />
       ))}
