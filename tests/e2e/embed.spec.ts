@@ -3,6 +3,8 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Frame, type Page, test } from '@playwright/test';
 import { chooseInlineMembers } from './fixtures.ts';
+import { openUnseeded } from './helpers.ts';
+import { linkField } from './navigation.ts';
 
 let host: Server;
 
@@ -13,11 +15,11 @@ test.afterEach(() => {
   host.closeAllConnections();
 });
 
-/** The slide handles keys itself and does not scroll, because a click on a moving frame would miss. @param count of frames */
-async function openSlide(page: Page, baseURL: string | undefined, count: number): Promise<readonly Frame[]> {
+/** The slide handles keys itself and does not scroll, because a click on a moving frame would miss. @param count of frames @param hash the first frame's run */
+async function openSlide(page: Page, baseURL: string | undefined, count: number, hash = ''): Promise<readonly Frame[]> {
   const frame = (query: string) => `<iframe src="${baseURL}?embed=${query}" width="800" height="420"></iframe>`;
   const content = [
-    frame('stage,log&theme=dark'),
+    frame(`stage,log&theme=dark${hash}`),
     frame('statement,stage&language=zh'),
     `<div style="height: 2000px"></div>${frame('stage')}`,
   ];
@@ -59,6 +61,20 @@ test('embedded frames show their regions, leave keys to the host page, and pause
   const [fullPage] = await Promise.all([page.context().waitForEvent('page'), first.locator('[data-action="whole"]').click()]);
   await fullPage.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
   await expect(fullPage.locator('[data-region="topbar"]')).toBeVisible();
+});
+
+test('a hidden drill leaves keys and touches to the host page', async ({ page, baseURL }) => {
+  await openUnseeded(page, './?drill=oneWayPartition');
+  await expect(page.locator('[data-region="operator"] [data-challenge="open"]')).toBeVisible();
+  await page.getByRole('button', { name: 'Share' }).click();
+  const [frame] = await openSlide(page, baseURL, 1, new URL(await linkField(page).inputValue()).hash);
+  if (frame === undefined) throw new Error('the slide has no frame');
+  await expect(frame.locator('[data-region="operator"] main')).toHaveAttribute('data-held', 'false');
+  await frame.getByRole('button', { name: 'Reveal' }).click();
+  await expect(frame.locator('[data-part="statement"] [data-challenge]')).toBeVisible();
+  await expect(frame.locator('[data-region="prompt"]')).not.toHaveAttribute('data-open');
+  await page.keyboard.press('PageDown');
+  await expect.poll(() => page.title()).toBe('PageDown');
 });
 
 test.describe('on a phone', () => {

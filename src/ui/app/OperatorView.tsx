@@ -4,7 +4,7 @@ import { challengeMessages } from '../../i18n/index.ts';
 import { Toasts } from '../components/Toasts.tsx';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { hasVisibleFrame, PHONE, useMedia, useRun, useRunState } from '../core/hooks.ts';
-import { usePauseOffScreen } from '../pages/embed/useEmbedBehaviour.ts';
+import { useEmbedBehaviour } from '../pages/embed/useEmbedBehaviour.ts';
 import { ConsolePane } from '../regions/console/ConsolePane.tsx';
 import { useConsoles } from '../regions/console/useConsoles.ts';
 import { FailureAlerts } from '../regions/headline/FailureAlerts.tsx';
@@ -27,13 +27,13 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
     if (panels.getState().member === 0) panels.getState().showMember(1);
   }, [panels]);
   useConsoleHandover();
-  usePauseOffScreen(isEmbedded);
+  const embedProps = useEmbedBehaviour(isEmbedded);
   const serverLog = !isStarting && <LazyPanel panel="memberLog" />;
   return (
     <div className={phone ? layout.phone : layout.desktop} data-starting={isStarting} data-region="operator">
       {isEmbedded ? <div /> : <TopBar />}
       {phone ? (
-        <main className={layout.tab}>
+        <main className={layout.tab} {...embedProps}>
           <section className={layout.stage}>
             <Task isStarting={isStarting} />
             <div className={`${layout.cluster} ${styles.log}`} data-inline-view="memberLog">
@@ -45,7 +45,7 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
           </section>
         </main>
       ) : (
-        <main className={styles.columns}>
+        <main className={styles.columns} {...embedProps}>
           <Task isStarting={isStarting} />
           <div className={styles.console}>{!isStarting && <ConsolePane isAlwaysOpen />}</div>
           <div className={styles.log}>{serverLog}</div>
@@ -67,7 +67,8 @@ function useConsoleHandover(): void {
   useLayoutEffect(() => {
     return () => {
       const focused = document.activeElement;
-      if (focused?.closest('[data-challenge]')) store.getState().setOpen(false);
+      // In an embed, a click does not focus the button.
+      if (document.querySelector('[data-challenge]:focus-within, [data-challenge] button:hover')) store.getState().setOpen(false);
       if (!(focused instanceof HTMLInputElement) || focused.value === '' || !focused.closest('[data-region="prompt"]')) return;
       const unsubscribe = pageState.subscribe(({ prompt }) => {
         if (prompt === undefined) return;

@@ -28,7 +28,7 @@ export function ChallengeBar() {
   // Replacing the run remounts the page, which drops the keyboard focus.
   useEffect(() => {
     const page = container.current?.ownerDocument;
-    if (page !== undefined && page.activeElement === page.body) container.current?.focus({ preventScroll: true });
+    if (page !== undefined && page.activeElement === page.body) takeFocus(container.current);
   }, []);
   const isUnrevealed = useIsUnrevealed();
   useHideExplanation(container, isUnrevealed && challenge !== undefined ? 'challenge' : undefined);
@@ -81,7 +81,7 @@ export function ChallengeBar() {
               title={challenge.story ? texts.revealDrill : texts.revealChallenge}
               onClick={() => {
                 reveal(app);
-                container.current?.focus({ preventScroll: true });
+                takeFocus(container.current);
               }}
             >
               {texts.reveal}
@@ -156,4 +156,9 @@ function Result({ challenge, verdict, miss }: ChallengeState & { readonly challe
       <InlineMarkup>{(hasPassed ? challenge.why?.[language] : (explanations[outcome] ?? feedback)) ?? ''}</InlineMarkup>
     </>
   );
+}
+
+/** An embedded page must not take the focus from its host, whose arrow keys turn the slides. */
+function takeFocus(bar: HTMLElement | null): void {
+  if (window.parent === window || document.hasFocus()) bar?.focus({ preventScroll: true });
 }

@@ -1,5 +1,5 @@
 /** The embed page, for an iframe in a slide or article: the selected regions, playback controls and a link to the full app. */
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { loadRunFormat, switchesOf } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
@@ -35,11 +35,10 @@ export function EmbedPage({ embed }: { readonly embed: EmbedOptions }) {
   const run = useRun();
   const starting = useRunState(() => !hasVisibleFrame(run));
   const parts = useRunState(() => isDrill(run)) ? withDrillParts(embed.parts) : embed.parts;
-  const content = useRef<HTMLElement>(null);
-  const isActive = useEmbedBehaviour(content);
+  const embedProps = useEmbedBehaviour(true);
   return (
     <div className={styles.page} data-starting={starting}>
-      <main ref={content} className={styles.content} data-held={isActive}>
+      <main className={styles.content} {...embedProps}>
         {parts.map((part) => {
           const Part = PARTS[part];
           return (

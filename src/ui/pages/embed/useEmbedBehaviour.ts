@@ -1,12 +1,15 @@
 /** Embed mode: pauses playback off screen, and captures no keys or touches from the host page until activated. */
-import { type RefObject, useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useApp } from '../../core/appContext.tsx';
+import './touchGuard.css';
 
-/** @returns whether `content` receives touches: true from a tap on it until the frame loses focus */
-export function useEmbedBehaviour(content: RefObject<HTMLElement | null>): boolean {
-  usePauseOffScreen(true);
+/** @returns the props of the page's `<main>`, whose content receives touches from a tap on it until the frame loses focus */
+export function useEmbedBehaviour(isEmbedded: boolean) {
+  usePauseOffScreen(isEmbedded);
+  const content = useRef<HTMLElement>(null);
   const [isActive, setActive] = useState(false);
   useEffect(() => {
+    if (!isEmbedded) return;
     const { current } = content;
     const activate = () => setActive(true);
     const deactivate = () => setActive(false);
@@ -18,8 +21,8 @@ export function useEmbedBehaviour(content: RefObject<HTMLElement | null>): boole
       window.removeEventListener('blur', deactivate);
       window.removeEventListener('mousedown', preventFocus, true);
     };
-  }, [content]);
-  return isActive;
+  }, [isEmbedded]);
+  return isEmbedded ? { ref: content, 'data-held': isActive } : {};
 }
 
 /** Keeps a click from focusing the iframe, so that arrow keys still turn the host's slides. Form fields and Tab still focus it. */
@@ -28,7 +31,7 @@ function preventFocus(event: MouseEvent): void {
   if (!isTyping) event.preventDefault();
 }
 
-export function usePauseOffScreen(isEnabled: boolean): void {
+function usePauseOffScreen(isEnabled: boolean): void {
   const { runs, scheduler } = useApp();
   useEffect(() => {
     if (!isEnabled) return;
