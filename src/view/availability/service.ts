@@ -32,7 +32,8 @@ export function canServe(model: Model, member: MemberFrame, request: RequestKind
   const group = groupOf(model, member);
   const leaders = futureLeaders(model, group);
   const isVoter = latestConfig(model, group).voters.includes(member.ordinal);
-  if (isVoter && !mayBeRejected(model, request) && leaders.length > 0 && !mayStayUnready(model, member)) {
+  const mayFailAnyway = mayBeRejected(model, request) || (request === 'read' && !guarantees(model, 'majority'));
+  if (isVoter && !mayFailAnyway && leaders.length > 0 && !mayStayUnready(model, member)) {
     const needed: readonly RequestKind[] = publicationOf(model, member) === undefined ? [request] : [request, 'write'];
     if (leaders.every((leader) => needed.every((kind) => servesThrough(model, member, leader, kind) === 'yes'))) return 'yes';
   }

@@ -7,6 +7,8 @@ type Guarantee =
   | 'safety'
   /** A leader needs the votes of a quorum. */
   | 'voteQuorum'
+  /** A quorum is a majority. Otherwise a leader may be a quorum alone, yet it confirms a read only when a follower responds. */
+  | 'majority'
   /** A follower that receives the leader's messages comes to have the leader's log. */
   | 'replication'
   /** A member starts with the entries that it has acknowledged. */
@@ -22,7 +24,7 @@ const REMOVED_GUARANTEES: Readonly<Record<UnsafeSwitch, readonly Guarantee[]>> =
   'commit-old-term-entries': ['safety'],
   'forget-vote': ['safety'],
   'no-fsync': ['safety', 'durability'],
-  'half-is-quorum': ['safety'],
+  'half-is-quorum': ['safety', 'majority'],
   'no-joint-consensus': ['safety'],
   'skip-prev-log-check': ['safety', 'replication'],
   'raw-heartbeat-commit': ['safety', 'replication'],

@@ -29,6 +29,7 @@ it.each([
   [157, 'a removed leader drops the publication of a new member'],
   [317, 'the publications of restored members are dropped'],
   [700, 'a new member receives its publication within a snapshot'],
+  [1239, 'one of two members is a quorum, but cannot confirm a read'],
 ])('no claim is false in seed %i, where %s', (seed) => {
   expect(checkSeed(seed).falseClaims).toEqual([]);
 });
