@@ -34,6 +34,7 @@ import {
   explainJoint,
   explainLag,
   explainLogConflict,
+  explainPendingTransfer,
   explainRemovedLeader,
   explainShutdown,
   explainTransfer,
@@ -194,6 +195,7 @@ function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, '
     explainFailedCampaign(frame, leader) ??
     explainTransfer(frame, leader) ??
     explainShutdown(frame, leader) ??
+    explainPendingTransfer(frame, leader) ??
     explainAlarm(frame, leader) ??
     explainClientRequest(frame, leader) ??
     explainRecentWrite(frame, leader) ??

@@ -95,6 +95,8 @@ function describeActivity(activity: ClusterActivity): string {
       return `${activity.isLearner ? 'Learner ' : ''}${activity.member} is catching up.`;
     case 'transfer':
       return `It transfers leadership to ${activity.to}.`;
+    case 'transferPending':
+      return 'It is transferring leadership and drops new writes.';
     case 'leaderRemoved':
       return 'It has been removed from the cluster.';
     case 'alarm':
@@ -221,6 +223,8 @@ function why(reason: Rationale): string {
     }
     case 'transfer':
       return `${reason.to} has the whole log, so it starts the election for term ${reason.term + 1} without waiting for its timer.`;
+    case 'transferTimeout':
+      return 'A leader abandons a transfer that takes longer than an election timeout.';
     case 'joint':
       return `Until the change completes, every decision needs ${reason.old} of the old voters and ${reason.new} of the new.`;
     case 'leaderRemoved':

@@ -114,6 +114,7 @@ export const quorum = {
   fsync: (members: readonly string[]) => `${listWithVerb(members, 'is', 'are')} blocked in fsync`,
   fsyncBold: {
     noQuorum: 'Too few voters are left for a quorum.',
+    slow: 'A quorum has to wait for a slow fsync.',
     election: 'The followers will elect a new leader.',
     noHeartbeats: 'The followers get no heartbeats.',
     tolerated: 'The others still form a quorum.',

@@ -33,6 +33,8 @@ export function describeRequest(state: RequestState, isPast = false): string {
         : `${state.member} forwarded the write. ${state.leader} was the leader and appended it, but no quorum ${tense('has ', '')}acknowledged it.`;
     case 'committed':
       return `Entry ${state.index} ${is} committed, but ${state.member} ${tense('has', 'had')} applied only up to ${state.applied}.`;
+    case 'readBlocked':
+      return `The read ${tense('waits', 'waited')} at ${state.member}, which ${is} blocked in fsync.`;
     case 'readIndex':
       return state.member === state.leader
         ? `No quorum ${tense('has', 'had')} confirmed that ${state.leader} ${is} still the leader.`

@@ -39,7 +39,7 @@ export const whyStates: SentenceTable<StateReason> = {
     `${name(member)}’s election timer expired ${count} times in a row, until ${clock(until)}${lastTerm > term ? `, and each campaign raised its term, from term ${term} on` : ''}.`,
   ],
   behind: ({ leader, member, match, last }, { name }) => [
-    `${name(leader)}’s log ends at index ${last}, and ${name(member)} has acknowledged ${match === 0 ? 'none of it' : `it up to index ${match}`}.`,
+    `${name(leader)}’s log ends at index ${last}, and ${match === 0 ? `in this term it has not learned how much of it ${name(member)} has` : `${name(member)} has acknowledged it up to index ${match}`}.`,
     'A commit needs only a quorum, so a leader does not wait for every member.',
   ],
   needsSnapshot: ({ leader, member, compacted }, { name }) => [

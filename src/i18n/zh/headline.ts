@@ -99,6 +99,8 @@ function describeActivity(activity: ClusterActivity): string {
       return `${activity.isLearner ? 'Learner ' : ''}${activity.member} 正在追日志`;
     case 'transfer':
       return `正在把 Leader 转移给 ${activity.to}`;
+    case 'transferPending':
+      return '正在转移 Leader，新的写入会被丢弃';
     case 'alarm':
       return activity.alarm === 'nospace' ? 'NOSPACE 告警，拒绝 put' : 'CORRUPT 告警，拒绝写入';
     case 'joint':
@@ -223,6 +225,8 @@ function why(reason: Rationale): string {
     }
     case 'transfer':
       return `${reason.to} 的日志已追平，不等选举超时，直接发起任期 ${reason.term + 1} 的选举。`;
+    case 'transferTimeout':
+      return '超过一个选举超时仍未完成，Leader 就放弃转移。';
     case 'joint':
       return `成员变更完成前，选举和提交都需要旧配置的 ${reason.old} 个节点和新配置的 ${reason.new} 个节点同意。`;
     case 'alarm':

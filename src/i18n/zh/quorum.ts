@@ -97,6 +97,7 @@ export const quorum: typeof english = {
   fsync: (members) => `${members.join('、')} 阻塞在 fsync 上`,
   fsyncBold: {
     noQuorum: '可用的投票节点凑不齐多数派。',
+    slow: 'fsync 很慢，要等它返回才能凑齐多数派。',
     election: 'Follower 将选出新的 Leader。',
     noHeartbeats: 'Follower 收不到心跳。',
     tolerated: '其余节点仍能构成多数派。',

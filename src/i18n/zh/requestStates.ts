@@ -29,6 +29,8 @@ export function describeRequest(state: RequestState, isPast = false): string {
       return `${state.member === state.leader ? '' : `${state.member} 转发了这次写入。`}${state.leader} 当时是 Leader，已把写入追加到日志，但没有得到多数派确认。`;
     case 'committed':
       return `${then.trim()}条目 ${state.index} 已提交，但 ${state.member} 只应用到 ${state.applied}。`;
+    case 'readBlocked':
+      return `${then}${state.member} 阻塞在 fsync 上，读请求只能先等着。`;
     case 'readIndex':
       return state.member === state.leader
         ? `${then.trim()}多数派还没确认 ${state.leader} 仍是 Leader。`

@@ -34,7 +34,7 @@ export const whyStates: SentenceTable<StateReason> = {
     `到 ${clock(until)} 为止，${name(member)} 连续 ${count} 次选举超时${lastTerm > term ? `，任期从 ${term} 起每竞选一次就加 1` : ''}。`,
   ],
   behind: ({ leader, member, match, last }, { name }) => [
-    `${name(leader)} 的日志到索引 ${last}，${name(member)} ${match === 0 ? '还没有确认任何一条' : `只确认到索引 ${match}`}。`,
+    `${name(leader)} 的日志到索引 ${last}，${match === 0 ? `本任期内它还不知道 ${name(member)} 的日志匹配到哪里` : `${name(member)} 只确认到索引 ${match}`}。`,
     '提交只需要多数派，Leader 不会等所有节点。',
   ],
   needsSnapshot: ({ leader, member, compacted }, { name }) => [

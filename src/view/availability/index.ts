@@ -1,6 +1,6 @@
 /** Public API of the availability model. */
 export * from './claim.ts';
-export { groupOf } from './groups.ts';
+export { groupOf, isQuorum } from './groups.ts';
 export {
   canAnyCommit,
   canBeElected,
@@ -13,7 +13,7 @@ export {
   sourceOfNewerTerm,
   stepsDown,
 } from './leadership.ts';
-export { canPersist, canRun, canStart, configOf } from './members.ts';
+export { canPersist, canRun, canStart, configOf, statusOf } from './members.ts';
 export { blockingRule, carries, delivers, exchanges, isOpen, type RaftRequest } from './messages.ts';
 export { type Answer, HORIZON, type Model, modelAfter, modelOf } from './model.ts';
 export { memberFaultsOf, obstaclesTo } from './obstacles.ts';

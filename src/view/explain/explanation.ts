@@ -103,6 +103,7 @@ export type ClusterActivity =
   | { readonly type: 'catchesUp'; readonly member: string; readonly isLearner: boolean; readonly claims: readonly Claim[] }
   /** Leadership transfer. Thesis §3.10. */
   | { readonly type: 'transfer'; readonly to: string }
+  | { readonly type: 'transferPending' }
   /** The leader has applied its own removal, and has not exited yet. */
   | { readonly type: 'leaderRemoved' }
   /** An alarm blocks writes. */
@@ -271,6 +272,7 @@ export type Rationale =
       readonly index: number | undefined;
     }
   | { readonly type: 'transfer'; readonly leader: string; readonly to: string; readonly term: number }
+  | { readonly type: 'transferTimeout' }
   | { readonly type: 'leaderRemoved' }
   /** Majorities of both the old and the new voters are needed. */
   | { readonly type: 'joint'; readonly old: number; readonly new: number }

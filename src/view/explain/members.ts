@@ -15,6 +15,7 @@ import {
   modelOf,
   reaches,
   replicates,
+  statusOf,
 } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { cutPairs } from '../frame/links.ts';
@@ -52,13 +53,20 @@ export function explainLogConflict(frame: Frame, leader: MemberFrame): Finding |
   };
 }
 
-/** A leadership transfer, while its MsgTimeoutNow is in flight. Thesis §3.10. */
+/** A leadership transfer, while its MsgTimeoutNow is in flight to a member that can act on it. Thesis §3.10. */
 export function explainTransfer(frame: Frame, leader: MemberFrame): Finding | undefined {
   const transfer = transferOf(frame);
-  const to = transfer?.from === leader.ordinal ? frame.members[transfer.to - 1]?.name : undefined;
-  if (to === undefined) return undefined;
-  const obstacle = explainObstacle(frame, (model) => carries(model, 'MsgTimeoutNow', leader.ordinal, transfer?.to ?? 0) !== 'no');
+  const target = transfer?.from === leader.ordinal ? frame.members[transfer.to - 1] : undefined;
+  if (target === undefined || !isActive(frame, target)) return undefined;
+  const to = target.name;
+  const obstacle = explainObstacle(frame, (model) => carries(model, 'MsgTimeoutNow', leader.ordinal, target.ordinal) !== 'no');
   return { activity: { type: 'transfer', to }, why: obstacle ?? { type: 'transfer', leader: leader.name, to, term: leader.term } };
+}
+
+/** The rest of a transfer, in which the leader waits for its target. */
+export function explainPendingTransfer(frame: Frame, leader: MemberFrame): Finding | undefined {
+  if (statusOf(modelOf(frame), leader)?.isTransferring !== true) return undefined;
+  return { activity: { type: 'transferPending' }, why: explainActiveFaults(frame) ?? { type: 'transferTimeout' } };
 }
 
 export function explainRemovedLeader(leader: MemberFrame): Finding | undefined {

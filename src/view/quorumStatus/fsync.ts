@@ -1,7 +1,18 @@
 /** Quorum status while members are blocked in fsync. */
 import type { Fault } from '../../sim/index.ts';
-import { absentMembers, canLead, claimCommit, claimSuccess, leaderWithQuorum, modelOf } from '../availability/index.ts';
+import {
+  absentMembers,
+  canLead,
+  claimCommit,
+  claimSuccess,
+  isQuorum,
+  leaderWithQuorum,
+  modelOf,
+  ownConfig,
+  reachesUnlessBlocked,
+} from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { syncTimeOf } from '../frame/machineSelectors.ts';
 import type { QuorumStatusData } from './types.ts';
 
 /** The leader is blocked and has no successor yet, or no quorum is left beside the blocked members. */
@@ -14,7 +25,7 @@ export function blockingSyncStatus(frame: Frame): QuorumStatusData | undefined {
     return {
       type: 'fsync',
       members: namesOf(blocked),
-      effect: 'noQuorum',
+      effect: hasQuorumAfterSync(frame) ? 'slow' : 'noQuorum',
       claims: claimSuccess(model, undefined, 'write', repairs),
     };
   }
@@ -32,6 +43,17 @@ export function toleratedSyncStatus(frame: Frame): QuorumStatusData | undefined 
   const blocked = absentMembers(frame, 'blocked');
   const claims = blocked.length === 0 ? [] : claimCommit(modelOf(frame), frame.members);
   return claims.length === 0 ? undefined : { type: 'fsync', members: namesOf(blocked), effect: 'tolerated', claims };
+}
+
+/** Whether a member reaches a quorum once the fsyncs that are only slow have returned. */
+function hasQuorumAfterSync(frame: Frame): boolean {
+  const unstalled = frame.members.filter(({ ordinal }) => syncTimeOf(frame, ordinal) !== Number.POSITIVE_INFINITY);
+  return unstalled.some((member) =>
+    isQuorum(
+      ownConfig(frame, member),
+      unstalled.filter((other) => reachesUnlessBlocked(frame, member, other)),
+    ),
+  );
 }
 
 function namesOf(members: readonly MemberFrame[]): readonly string[] {

@@ -198,13 +198,13 @@ export type QuorumStatusData =
       readonly others: number;
     }
   /**
-   * These members are blocked in fsync. `effect`: the others have no quorum (with `claims`: until the disks are repaired), will elect a
-   * new leader, get no heartbeats with an uncertain outcome, or carry on.
+   * These members are blocked in fsync. `effect`: the others have no quorum (with `claims`: until the disks are repaired), have one only
+   * after a slow fsync, will elect a new leader, get no heartbeats with an uncertain outcome, or carry on.
    */
   | {
       readonly type: 'fsync';
       readonly members: readonly string[];
-      readonly effect: 'noQuorum' | 'election' | 'noHeartbeats' | 'tolerated';
+      readonly effect: 'noQuorum' | 'slow' | 'election' | 'noHeartbeats' | 'tolerated';
       readonly claims: readonly Claim[];
     }
   /** An open call's entry has been overwritten by a committed one, so the call will get no response. Raft §5.3. */

@@ -1,6 +1,7 @@
 /** Where a request without a response is, and what has become of a write. Both are read from its recorded phase. */
 import { unreachable } from '../../base/index.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
+import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
 import { callFateOf, cannotBeCommitted } from './entryFate.ts';
 
@@ -11,6 +12,8 @@ export type RequestState =
   | { readonly type: 'notRunning'; readonly member: string; readonly isPaused: boolean }
   /** The member has not finished starting; knows no leader; or forwards it after the fsync in progress. */
   | { readonly type: 'notReady' | 'noLeader' | 'proposed'; readonly member: string }
+  /** The member of a read is blocked in fsync, so its ReadIndex request may not have left. */
+  | { readonly type: 'readBlocked'; readonly member: string }
   /** `member` sent the latest message that carried it. 'paused' and 'unread': it has arrived, and `to` has not acted on it. */
   | {
       readonly type: 'forwarded';
@@ -58,6 +61,7 @@ export function requestStateOf(frame: Frame, call: CallFrame): RequestState | un
       if (callFateOf(frame, call) !== 'committed') return { type: 'appended', member, leader: nameOf(phase.leader) };
       return applied < call.index ? { type: 'committed', member, index: call.index, applied } : undefined;
     case 'readIndex':
+      if (isInFaultySync(frame, endpoint)) return { type: 'readBlocked', member };
       return endpoint.leader === 0 ? { type: 'noLeader', member } : { type: 'readIndex', member, leader: nameOf(endpoint.leader) };
     case 'apply':
       return applied < phase.index ? { type: 'readApply', member, index: phase.index, applied } : undefined;

@@ -1,6 +1,7 @@
 /** Explains why a client's request is waiting, or how it ended. */
 
 import type { CausalEvent, EventLog, EventOf, MemberRaftState } from '../../sim/index.ts';
+import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { type ClusterState, clusterStateAt, type Status, termAt, type WhyContext } from './clusterState.ts';
 import { firstCommit, superseded, uncommittedStatus } from './entry.ts';
 import { causeOf, reasonOf } from './eventReasons.ts';
@@ -130,7 +131,10 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
     return orObstacle({ type: 'knowsNoLeader', member }, missingQuorum(cluster, state), lostLeader);
   }
   const isRead = [...server.reads.waiting, ...(server.reads.round?.reads ?? [])].some(isOwn);
-  if (!isRead) return orObstacle({ type: 'inProgress', member }, leaderObstacle(cluster, state));
+  // A member that is blocked in fsync may not have sent its ReadIndex request.
+  const { frame } = cluster.model;
+  const isSyncing = frame.members.some((each) => each.ordinal === member && isInFaultySync(frame, each));
+  if (!isRead || isSyncing) return orObstacle({ type: 'inProgress', member }, leaderObstacle(cluster, state));
   const leader = cluster.members.get(state.lead);
   const isPostponed = leader?.role === 'StateLeader' && termAt(cluster, leader.member, leader.commit) !== leader.term;
   const reason: Reason = isPostponed

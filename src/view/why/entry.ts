@@ -3,7 +3,7 @@
 import type { CausalEvent, EventLog, EventOf, LogPosition, MemberRaftState } from '../../sim/index.ts';
 import { type ClusterState, clusterStateAt, countQuorum, type Status, termAt, type WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
-import { missingQuorum, withSlowDisk } from './obstacles.ts';
+import { inactivity, missingQuorum, withSlowDisk } from './obstacles.ts';
 import type { Reason, ReasonOf } from './reasons.ts';
 import type { Finding } from './subject.ts';
 
@@ -44,7 +44,7 @@ export function uncommittedStatus(
   const obstacle = holder && missingQuorum(cluster, holder);
   const status = (...reasons: Reason[]) => ({
     reasons: [...reasons, ...(obstacle?.reasons ?? [])],
-    cause: obstacle?.cause ?? appended,
+    cause: (holder === undefined ? lostLeadership(log, cluster, appended) : obstacle?.cause) ?? appended,
     isOverwritten: false,
   });
   const replaced = superseded(cluster, { term, index });
@@ -57,6 +57,16 @@ export function uncommittedStatus(
   while (ownIndex < top.lastIndex && termAt(cluster, top.member, ownIndex) < top.term) ownIndex++;
   const older: Reason = { type: 'olderTerm', leader: top.member, leaderTerm: top.term, index, term, ownIndex };
   return obstacle === undefined ? status(older, awaitsAcks(top, ownIndex)) : status(older);
+}
+
+/** What keeps the former leader that appended an entry from a quorum, or else its latest change of role since. */
+function lostLeadership(log: EventLog, cluster: ClusterState, appended: CausalEvent | null): Status['cause'] | undefined {
+  if (appended?.kind !== 'append') return undefined;
+  const state = cluster.members.get(appended.member);
+  const obstacle = state === undefined ? inactivity(cluster, appended.member) : missingQuorum(cluster, state, 'MsgApp');
+  if (obstacle?.cause) return obstacle.cause;
+  const change = log.lastRoleChange(appended.member, cluster.time, 'any');
+  return change !== undefined && change.at > appended.at ? change : undefined;
 }
 
 /** A reason if a running member has committed the index of this uncommitted entry, and so another entry. */

@@ -102,6 +102,7 @@ const TOPICS: Readonly<Record<Rationale['type'], readonly Topic[]>> = {
   refused: [refusal, candidates, leadership],
   firstEntry: [lastEntry, leadership],
   transfer: [transferAction, leadership],
+  transferTimeout: [transferAction, leadership],
   shuttingDown: [transferAction, leadership],
 
   sent: [request],

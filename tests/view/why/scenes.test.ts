@@ -129,7 +129,7 @@ it('a put in the minority waits, times out and is overwritten', () => {
         "Why did this request time out?",
         "The client had no response after 5 s and gave up. [etcd]",
         "The write is lost: its entry 2 of term 1 will never be committed, because an entry of term 2 is committed at that index. etcd does not tell the client this. [Raft §5.4.3]",
-        "← A client ran “put color blue”.",
+        "← User action: Cut links.",
       ],
       [
         "Why is n1 a pre-candidate?",

@@ -110,8 +110,9 @@ function OneWayLeaderCard({ fact, messages }: FactProps<'hearsNoQuorum'>) {
 }
 
 function FsyncCard({ fact: { members, effect, claims }, messages }: FactProps<'fsync'>) {
-  const advice = effect === 'noQuorum' && claims.length > 0 && messages.repairDisks(members.length);
-  const why = useSentences(messages.fsyncWhy[effect === 'noHeartbeats' ? 'election' : effect], advice);
+  const lacksQuorum = effect === 'noQuorum' || effect === 'slow';
+  const advice = lacksQuorum && claims.length > 0 && messages.repairDisks(members.length);
+  const why = useSentences(messages.fsyncWhy[lacksQuorum ? 'noQuorum' : effect === 'noHeartbeats' ? 'election' : effect], advice);
   return (
     <QuorumCard title={messages.fsync(members)}>
       <CardText bold={messages.fsyncBold[effect]}>{why}</CardText>
