@@ -6,7 +6,7 @@ import { PATHS, type PathId } from './course.ts';
 import type { Catalog, Drill, LabRun, Lesson, LessonSummary } from './types.ts';
 
 export { forbiddenKind, kindOf } from './challenges/actionKinds.ts';
-export { challengeOf, runWithChallenge } from './challenges/challenge.ts';
+export { challengeOf, playingChallenge, runWithChallenge } from './challenges/challenge.ts';
 export { Judge } from './challenges/judge.ts';
 export { judgeChallenge } from './challenges/judgeChallenge.ts';
 export { isPassed, type Outcome, type Verdict } from './challenges/verdict.ts';

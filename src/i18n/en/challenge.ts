@@ -4,6 +4,8 @@ import { lazyGroup } from './lazyGroup.ts';
 export const challenge = {
   region: 'Challenge',
   timeLeft: (time: string) => `${time} left`,
+  timeLeftAtStart: (time: string) => `${time} left once you act`,
+  startClock: 'Start clock',
   timeLeftTitle: 'Virtual time. It stands still while you pause.',
   allowed: (kinds: readonly string[]) => `Allowed: ${['reads', ...kinds].join(', ')}`,
   forbidden: (kinds: readonly string[]) => `Not allowed: ${kinds.join(', ')}`,

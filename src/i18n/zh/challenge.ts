@@ -4,6 +4,8 @@ import type { challenge as english } from '../en/challenge.ts';
 export const challenge: typeof english = {
   region: '挑战',
   timeLeft: (time) => `剩余 ${time}`,
+  timeLeftAtStart: (time) => `剩余 ${time}，操作后计时`,
+  startClock: '开始计时',
   timeLeftTitle: '按虚拟时间计算，暂停时不计时。',
   allowed: (kinds) => `允许：${['读取', ...kinds].join('、')}`,
   forbidden: (kinds) => `禁止：${kinds.join('、')}`,

@@ -12,6 +12,11 @@ export function runWithChallenge({ run, ...rules }: Challenge): SavedRun {
   return { ...run, challenge: { ...rules, at: run.end, setup: run.journal } };
 }
 
+/** The same run, set to open playing at the start. Its clock waits there for the first action. */
+export function playingChallenge(challenge: Challenge): SavedRun {
+  return { ...runWithChallenge(challenge), place: { at: challenge.run.end, isPlaying: true } };
+}
+
 /** The challenge that a run holds. Whatever happened after its start is left out. */
 export function challengeOf(run: Pick<SavedRun, 'title' | 'scenario' | 'challenge'> & Partial<SavedRun>): Challenge | undefined {
   if (run.challenge === undefined) return undefined;

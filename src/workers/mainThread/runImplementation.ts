@@ -53,6 +53,8 @@ export function openPageRun(
   let isAwaitingBus = false;
   /** A frame found the bus busy. The skipped time passes as soon as the bus responds, not in the next frame. */
   let hasSkippedFrame = false;
+  /** A run that opens playing does so without a call of `play`. */
+  let isPlayRequested = false;
   /** Resolvers of `whenIdle`, and of promises that wait for a worker that may fail. */
   const idleWaiters: (() => void)[] = [];
   const workerWaiters = new Set<() => void>();
@@ -218,6 +220,12 @@ export function openPageRun(
     void advance(clampToNextWake(recording.live + SCRIPT_STRIDE)).then(() => isAnswered && state().playing && release());
   }
 
+  /** A challenge stays at its start while its task is being read: until an action, a console timer, a scheduled fault or `play`. */
+  function isWaitingToStart(): boolean {
+    if (isPlayRequested || actions.hasActed() || state().annotations.challenge?.at !== trace.playhead()) return false;
+    return state().atLive && !Number.isFinite(clampToNextWake(Number.POSITIVE_INFINITY));
+  }
+
   /** Advances by this frame's share of virtual time. If the bus is busy, the next call makes up the difference. */
   function passTime(nowMs: number): void {
     const { atLive, playing, phase } = state();
@@ -231,6 +239,8 @@ export function openPageRun(
       finishExample();
       return;
     }
+    update({ isWaitingToStart: isWaitingToStart() });
+    if (state().isWaitingToStart) return;
     const before = trace.playhead();
     const stop = trace.nextStop(before);
     const budget = frameBudget(clock, nowMs, frameBuilder.frame, Number.isFinite(stop));
@@ -268,6 +278,7 @@ export function openPageRun(
     },
     passTime,
     play() {
+      isPlayRequested = true;
       resetFrameTiming(clock);
       setTyping(clock, false);
       release();

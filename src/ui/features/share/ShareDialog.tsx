@@ -1,7 +1,7 @@
 /** The share dialog: offers the current state of the run as a link, a QR code and a file. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { formatRunReadError, shareMessages } from '../../../i18n/index.ts';
-import { runWithChallenge } from '../../../lessons/index.ts';
+import { playingChallenge } from '../../../lessons/index.ts';
 import { loadRunFormat, type Run, type RunReadError, type SavedRun, switchesOf } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
@@ -103,7 +103,7 @@ export function ShareDialog() {
 
 function challengeStartOf(run: Run): SavedRun | undefined {
   const challenge = challengeOfRun(run);
-  return challenge && { ...runWithChallenge(challenge), place: { at: challenge.run.end, isPlaying: true } };
+  return challenge && playingChallenge(challenge);
 }
 
 /** Saves the whole run, also past the playhead. If the file could not be opened again, reports that while the run still exists. */

@@ -160,7 +160,8 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
     pageState.getState().setTab('stage');
     const [lesson, challenge] = [lessons[index]?.lesson, challengeAt(index)];
     if (store.getState().challengeAt === index) {
-      runs.getState().run.play();
+      const { run } = runs.getState();
+      if (!run.state().playing) run.play();
       return scheduler.wake();
     }
     if (lesson !== undefined) {

@@ -7,7 +7,7 @@ import { ACTION_KINDS } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { PHONE, useFrameValue, useLanguage, useMedia } from '../../core/hooks.ts';
+import { PHONE, useFrameValue, useLanguage, useMedia, useRunState } from '../../core/hooks.ts';
 import { reveal, useIsUnrevealed } from '../../core/operatorView.ts';
 import { VerdictIcon } from '../../regions/annotations/AnswerButtons.tsx';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
@@ -41,6 +41,7 @@ export function ChallengeBar() {
   const isPhone = useMedia(PHONE);
   const view = isPhone ? undefined : challenge?.show;
   useEffect(() => view && openView(app, view), [app, view]);
+  const isWaiting = useRunState((run) => run.playing && run.isWaitingToStart === true);
   if (challenge === undefined) return undefined;
   const { hints } = challenge;
   const hasPassed = verdict !== undefined && isPassed(verdict);
@@ -64,7 +65,7 @@ export function ChallengeBar() {
       </p>
       <div className={styles.row}>
         <div className={styles.status}>
-          {verdict === undefined && <Rules challenge={challenge} />}
+          {verdict === undefined && <Rules challenge={challenge} isWaiting={isWaiting} />}
           <p className={styles.result} role="status">
             <Result {...state} challenge={challenge} />
           </p>
@@ -89,10 +90,10 @@ export function ChallengeBar() {
           )}
           <Button
             kind={verdict !== undefined && !hasPassed ? 'primary' : miss === undefined || hasPassed ? 'quiet' : undefined}
-            data-action="beginAgain"
-            onClick={session.tryAgain}
+            data-action={isWaiting ? 'startClock' : 'beginAgain'}
+            onClick={isWaiting ? () => app.runs.getState().run.play() : session.tryAgain}
           >
-            {texts.tryAgain}
+            {isWaiting ? texts.startClock : texts.tryAgain}
           </Button>
           {hasPassed && owner?.next && <ContinueButton next={owner.next} />}
           {owner?.next === undefined && (
@@ -121,7 +122,7 @@ function leave({ runs, toasts }: AppServices): void {
 }
 
 /** The time left at the playhead, and the shorter of the lists of allowed and forbidden actions. */
-function Rules({ challenge }: { readonly challenge: Challenge }) {
+function Rules({ challenge, isWaiting }: { readonly challenge: Challenge; readonly isWaiting: boolean }) {
   const texts = challengeMessages(useMessages());
   const { allowed, limit, run } = challenge;
   const seconds = useFrameValue(({ time }) => Math.ceil(Math.max(0, Math.min(limit, run.end + limit - time)) / 1e6));
@@ -129,7 +130,9 @@ function Rules({ challenge }: { readonly challenge: Challenge }) {
   const names = (kinds: typeof allowed) => kinds.map((kind) => texts.kinds[kind]);
   return (
     <p className={styles.rules}>
-      <span title={texts.timeLeftTitle}>{texts.timeLeft(formatClock(seconds * 1e6).slice(0, -4))}</span>
+      <span title={texts.timeLeftTitle}>
+        {(isWaiting ? texts.timeLeftAtStart : texts.timeLeft)(formatClock(seconds * 1e6).slice(0, -4))}
+      </span>
       {forbidden.length > 0 && ' · '}
       {forbidden.length > 0 &&
         (forbidden.length < allowed.length ? texts.forbidden(names(forbidden)) : texts.allowed(names(allowed)))}

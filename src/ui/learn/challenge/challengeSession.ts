@@ -13,7 +13,7 @@ import {
   forbiddenKind,
   isPassed,
   Judge,
-  runWithChallenge,
+  playingChallenge,
   type Verdict,
 } from '../../../lessons/index.ts';
 import { type Action, type JournalEntry, openSavedRun, type Run, type RunChallenge } from '../../../workers/index.ts';
@@ -170,8 +170,8 @@ function createChallengeSession(app: AppServices): ChallengeSession {
     tryAgain() {
       const { challenge } = store.getState();
       if (challenge === undefined) return;
-      const saved = runWithChallenge(challenge);
-      const run = openSavedRun({ ...saved, place: { at: saved.end, isPlaying: true } });
+      const saved = playingChallenge(challenge);
+      const run = openSavedRun(saved);
       const { activity } = runs.getState();
       // Retries are not the user's own runs, so they never push those out of the recent runs.
       replaceRun(app, {

@@ -4,7 +4,7 @@
  * lesson.
  */
 
-import { LESSONS, loadLesson, runWithChallenge } from '../../../lessons/index.ts';
+import { LESSONS, loadLesson, playingChallenge, runWithChallenge } from '../../../lessons/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { perApp } from '../../core/perApp.ts';
@@ -309,11 +309,10 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const current = lessonState();
     if (current?.lesson.challenge === undefined) return;
     const token = ++requestCount;
-    const run = openSavedRun(runWithChallenge(current.lesson.challenge));
+    const run = openSavedRun(playingChallenge(current.lesson.challenge));
     if (!(await waitForStart(run, token))) return;
     attachChallenge(current.lesson);
     makeCurrent({ ...current, where: 'challenge', isAutoplay: false }, run, currentRow());
-    run.play();
   }
 
   function attachChallenge({ id, challenge }: PlayedLesson): void {

@@ -40,7 +40,7 @@ function usePauseOffScreen(isEnabled: boolean): void {
       const { run } = runs.getState();
       // A busy page receives several changes at once, oldest first.
       const isVisible = entries.at(-1)?.isIntersecting === true;
-      if (!isVisible && run.state().playing) {
+      if (!isVisible && run.state().playing && !run.state().isWaitingToStart) {
         run.pause();
         isAutoPaused = true;
       } else if (isVisible && isAutoPaused) {

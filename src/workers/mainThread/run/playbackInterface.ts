@@ -26,6 +26,8 @@ export interface RunState {
   readonly factor: number;
   /** The clock stands still, because the user is typing a command. */
   readonly isWaitingForTyping?: boolean;
+  /** The clock stands still at the start of a challenge that has opened playing, until the first action or `play`. */
+  readonly isWaitingToStart?: boolean;
   /** Actions that were accepted while paused and run on play or step. */
   readonly waiting: readonly Action[];
   /** The time of the last fault that `schedule` has yet to perform. Undefined: there is none. */

@@ -40,6 +40,31 @@ test('a run does not hold a challenge that differs only in its scenario', async 
   expect([isOpen(challenge), isOpen({ ...challenge, run: { ...challenge.run, scenario } })]).toEqual([true, false]);
 });
 
+test.each<[string, (app: AppServices) => unknown]>([
+  ['an action', (app) => app.actions.stop(2)],
+  ['a command that only waits', (app) => consolesOf(app).getState().submit(1, 'sleep 5')],
+  ['Play', (app) => runOf(app).play()],
+])('a challenge and its retry stay at the start until %s', async (_, start) => {
+  const { challenge } = await loadLesson('L20');
+  const app = createInlineApp(false);
+  let nowMs = 0;
+  const hasAdvanced = async () => {
+    for (let frame = 0; frame < 5; frame++) {
+      nowMs += 100;
+      runOf(app).passTime(nowMs);
+      await runOf(app).whenIdle();
+    }
+    return runOf(app).live() > challenge.run.end;
+  };
+  for (const begin of [() => openChallenge(app, challenge, { activity: SCENE }), () => challengeSessionOf(app).tryAgain()]) {
+    begin();
+    await until(() => expect(runOf(app).state().phase).toBe('ready'));
+    expect([await hasAdvanced(), runOf(app).state().isWaitingToStart]).toEqual([false, true]);
+    start(app);
+    await until(async () => expect(await hasAdvanced()).toBe(true));
+  }
+});
+
 test('forbidden faults, requests and schedules are refused with the reason, and leave no trace', { tags: ['long'] }, async () => {
   const { challenge } = await loadLesson('L20');
   const app = await open(challenge);
