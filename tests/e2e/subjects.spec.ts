@@ -89,8 +89,10 @@ async function expectInView(page: Page, name: string, selector: string, minHeigh
     .configure({ soft: true })
     .poll(() => page.evaluate(problemsOf, { selector, minHeight, isOutlined }), { message: `${name}: ${selector}`, timeout: 2_000 })
     .toEqual([]);
+  if (!process.env.SUBJECT_SHOTS) return;
+  await expect(page.getByText(/^(Loading|Simulating)\s?…$/).filter({ visible: true })).toHaveCount(0);
   const path = `${process.env.SUBJECT_SHOTS}/${page.viewportSize()?.width}-${name}.jpg`;
-  if (process.env.SUBJECT_SHOTS) await whileVisible(page, () => page.screenshot({ path, quality: 60 }));
+  await whileVisible(page, () => page.screenshot({ path, quality: 60 }));
 }
 
 function expectSubject(page: Page, name: string, { region, member }: Subject): Promise<void> {

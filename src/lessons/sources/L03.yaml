@@ -8,7 +8,7 @@ steps:
   - say:
       en: "n3 is about to be isolated. Meanwhile, clients write k three times."
       zh: "接下来隔离 n3，其间客户端对 k 写入三次。"
-    of: n3
+    of: log
   - do:
       - isolate n3
       - a = n1$ put k 1

@@ -40,6 +40,7 @@ steps:
       en: "With `--consistency=s`, n3 returned `old` from its local store. The default get is still waiting. Next, n3 is reconnected."
       zh: "加了 `--consistency=s`，n3 从本地存储读出了 `old`。默认的 get 仍在等待。接下来恢复 n3 的网络。"
     of: n3
+    show: history
   - do: rejoin n3
   - until: ok(plain)
   - expect: prints(plain) == 'x new'
@@ -87,6 +88,7 @@ steps:
       en: "With `--consistency=s`, n1 returned `old`. For a default get, even the leader first confirms its leadership with a quorum (ReadIndex). No follower responds, so the read waits."
       zh: "加了 `--consistency=s`，n1 返回 `old`。而处理默认的 get 时，Leader 也要先向多数派确认自己的身份（ReadIndex）；现在收不到响应，读请求只能等待。"
     of: n1
+    show: history
   - until: role(n1) != leader
   - do: heal all
   - until: ok(plain)
