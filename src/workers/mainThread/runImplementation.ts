@@ -282,7 +282,7 @@ export function openPageRun(
       resetFrameTiming(clock);
       setTyping(clock, false);
       release();
-      update({ playing: true });
+      update({ playing: true, isWaitingToStart: false });
     },
     pause,
     step(unit) {
