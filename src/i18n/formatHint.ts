@@ -144,11 +144,17 @@ function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { 
   // No member has read the request, and a serializable read would fare no better.
   const isUnread = hint.unreached !== undefined || ['stopped', 'paused', 'removed'].includes(diagnosis?.obstacle?.type ?? '');
   const isWrite = request === 'put' || request === 'deleteRange';
+  const fate = isWrite
+    ? formatOutcome(hints, outcome ?? (isUnread && hint.unreached?.type !== 'isolatedClient' ? 'none' : 'open'), hint)
+    : '';
+  // A low console shows only the first lines of a hint, so a certain loss comes before its cause.
+  const [first, last] = outcome === 'lost' ? [fate, ''] : ['', fate];
   return joinSentences(
     hints,
+    first,
     hasFact ? '' : hints.deadline(memberNames(endpoints), String(seconds)),
     cause,
-    isWrite ? formatOutcome(hints, outcome ?? (isUnread && hint.unreached?.type !== 'isolatedClient' ? 'none' : 'open'), hint) : '',
+    last,
     request === 'range' && isOwnStore !== true && retry === undefined && !isUnread ? hints.afterRead : '',
   );
 }

@@ -17,7 +17,7 @@ export const console = {
   sidesShort: 'Both sides',
   /** @param letter of a partition's group, as on the stage */
   side: (letter: string) => `side ${letter}`,
-  postponed: 'Runs once this side has a leader. Enter: now.',
+  postponed: 'Runs once this side has a leader, or on Enter.',
   clockWaits: 'Clock waits for you',
   panes: { left: 'Left console', right: 'Right console' },
   add: 'New session',

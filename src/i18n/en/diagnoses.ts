@@ -72,7 +72,7 @@ export const diagnoses = {
     if (!isPast) return isAtOnce ? 'Send it again.' : 'Send it again; it may take several attempts.';
     return isAtOnce
       ? `By then, ${member} had a leader and a quorum again. Retry.`
-      : `${member} could reach a quorum. Retry; it may take several attempts.`;
+      : `By then, ${member} could reach a quorum. Retry; it may take several attempts.`;
   },
   /** By the outcome of a write whose client still waits. */
   pendingWrite: {

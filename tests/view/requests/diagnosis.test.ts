@@ -77,10 +77,10 @@ it('a put at the old leader of a partition was appended there, and had no quorum
   const { fault, failedPut, hintOf, deadline, frame } = cluster();
   fault('split 1,2 | 3');
   expect(failedPut(3)).toMatch(
-    /^n3 was the leader and appended the write, but no quorum acknowledged it\. n3 reached 1 of 3 voters, including itself; quorum is 2\. To recover from this, heal the partition, or connect to n\d\. The write is lost and will never commit\.$/,
+    /^The write is lost and will never commit\. n3 was the leader and appended the write, but no quorum acknowledged it\. n3 reached 1 of 3 voters, including itself; quorum is 2\. To recover from this, heal the partition, or connect to n\d\.$/,
   );
   expect(hintOf(deadline(3), chinese)).toMatch(
-    /^n3 当时是 Leader，已把写入追加到日志，但没有得到多数派确认。.*可以修复分区，或改连 n\d。/,
+    /^这次写入已丢失，不会再提交。n3 当时是 Leader，已把写入追加到日志，但没有得到多数派确认。.*可以修复分区，或改连 n\d。/,
   );
   expect(claimsOf(frame())).toContainEqual(
     expect.objectContaining({ member: 3, repairs: [expect.objectContaining({ type: 'heal' })] }),
@@ -92,14 +92,16 @@ it('the record is still read when an advance has run far past the deadline', () 
   fault('split 1,2 | 3');
   put(3);
   wait(8);
-  expect(hintOf(deadline(3))).toMatch(/^n3 was the leader and appended the write.* is lost/);
+  expect(hintOf(deadline(3))).toMatch(/^The write is lost and will never commit\. n3 was the leader and appended the write/);
 });
 
 it('a later put there waited for a leader, which it could not reach', () => {
   const { fault, wait, failedPut } = cluster();
   fault('split 1,2 | 3');
   wait(3);
-  expect(failedPut(3)).toMatch(/^n3 knew no leader, so the request waited there\. n3 could not reach the leader, n\d\..* is lost/);
+  expect(failedPut(3)).toMatch(
+    /^The write is lost.* n3 knew no leader, so the request waited there\. n3 could not reach the leader, n\d\./,
+  );
 });
 
 it('a put that was forwarded to a paused leader is not sent to the next one', () => {
@@ -175,7 +177,7 @@ it('advises starting only members that can start, and all that are needed', () =
   wait(1);
   expect(failedPut(3)).toContain('To recover from this, start n1.');
   fault('stop 3');
-  expect(hintOf(deadline(3))).toMatch(/^n3 was not running\. To recover from this, start n1 and start n3\./);
+  expect(hintOf(deadline(3))).toMatch(/n3 was not running\. To recover from this, start n1 and start n3\./);
 });
 
 it('a learner refuses a put, and is not counted as a voter', () => {

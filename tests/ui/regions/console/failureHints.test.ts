@@ -45,7 +45,7 @@ it('reports the outcome of a write without a response, according to the log', ()
   const with4 = (terms: string, commit: number) =>
     frameOf([memberOf(1, terms, commit, { ...{ role: first?.role ?? 'leader' } }), ...others], { calls: [call] });
   expect(hintText(with4('1 1 1 1', 4))).toMatch(/The write was committed anyway, but the client got no response\.$/);
-  expect(hintText(with4('1 1 1 2', 4))).toMatch(/The write is lost and will never commit\.$/);
+  expect(hintText(with4('1 1 1 2', 4))).toMatch(/^The write is lost and will never commit\./);
   expect(hintText(with4('1 1 1 1', 3))).toMatch(/The outcome of the write was unknown at that point\.$/);
 });
 
