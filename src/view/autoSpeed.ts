@@ -1,16 +1,26 @@
 /** Chooses the automatic playback speed, and the size of a step, from the cluster's activity. */
 
-import { getsHeartbeats, isActive, modelOf, reachesQuorum, stepsDown } from './availability/index.ts';
+import {
+  activeLeaders,
+  carries,
+  getsHeartbeats,
+  isActive,
+  modelOf,
+  reaches,
+  reachesQuorum,
+  stepsDown,
+} from './availability/index.ts';
 import type { CallFrame, Flight, FlightKind, Frame, MemberFrame, RaftTiming } from './frame/frame.ts';
+import { logEnd, matchingIndex } from './frame/lookup.ts';
 import { syncTimeOf } from './frame/machineSelectors.ts';
 import { hasRecentRefusal } from './frame/recentVoteRefusals.ts';
 import { quorumStatusOf } from './quorumStatus/index.ts';
 
 /**
- * 'decide': slow motion while a decision is in progress; 'idle': all members hear a leader; 'wait': real time, waiting for
- * timeouts or showing a workload.
+ * 'decide': slow motion while a decision is in progress; 'idle': all members hear a leader; 'overwrite': as slow as 'idle',
+ * until a heartbeat reaches a member with conflicting entries; 'wait': real time, waiting for timeouts or showing a workload.
  */
-export type SpeedMode = 'decide' | 'idle' | 'wait';
+export type SpeedMode = 'decide' | 'idle' | 'overwrite' | 'wait';
 
 /**
  * Virtual seconds per real second. Within limits, a message or an fsync takes half a real second, and a heartbeat interval and an
@@ -20,19 +30,34 @@ export function autoSpeedOf(mode: SpeedMode, { slowestStep, heartbeat, electionT
   const decide = clamp(slowestStep / 500_000, 1 / 250, 1 / 2);
   if (mode === 'decide') return decide;
   // Never below real time while waiting, because the clients' timeouts do not shrink with the cluster's.
-  return mode === 'idle' ? clamp(heartbeat / 1_000_000, decide, 1) : clamp(electionTimeout / 1_000_000, 1, 10);
+  return mode === 'wait' ? clamp(electionTimeout / 1_000_000, 1, 10) : clamp(heartbeat / 1_000_000, decide, 1);
 }
 
-/**
- * The automatic speed's upper limit while a cut-off leader has yet to step down; otherwise Infinity. It steps down no sooner than
- * 0.8 election timeouts after the cut, which this stretches to 8 real seconds: time to send it a write.
- */
-export function speedLimitOf(frame: Frame): number {
+/** The leader that is about to step down because it is cut off from a running quorum. */
+export function cutOffLeaderOf(frame: Frame): MemberFrame | undefined {
   const running = frame.members.filter(({ health }) => health === 'up');
-  const isCutOff = (member: MemberFrame) =>
-    member.role === 'leader' && !reachesQuorum(frame, member) && stepsDown(modelOf(frame), member) === 'yes';
-  const hasQuorum = running.filter(({ isVoter }) => isVoter).length >= frame.quorum;
-  return hasQuorum && running.some(isCutOff) ? frame.timing.electionTimeout / 10_000_000 : Number.POSITIVE_INFINITY;
+  if (running.filter(({ isVoter }) => isVoter).length < frame.quorum) return undefined;
+  return running.find(
+    (member) => member.role === 'leader' && !reachesQuorum(frame, member) && stepsDown(modelOf(frame), member) === 'yes',
+  );
+}
+
+/** Real time for which a cut-off leader lasts at least; ms. */
+const MIN_CUT_OFF_MS = 8_000;
+
+/**
+ * The automatic speed's upper limit while there is a cut-off leader. It steps down no sooner than 0.8 election timeouts after the
+ * cut, which this stretches to 8 real seconds: time to send it a write. Once it has had both, the rest of the wait for the election
+ * is not stretched.
+ *
+ * @param shownMs real time for which it has been cut off
+ */
+export function speedLimitOf(frame: Frame, cutOff: MemberFrame, shownMs: number): number {
+  const hasWrite = frame.calls.some(
+    ({ state, phase }) => state === 'open' && phase.type === 'appended' && phase.leader === cutOff.ordinal,
+  );
+  const isOnlyWaiting = shownMs >= MIN_CUT_OFF_MS && hasWrite && activeLeaders(frame).length === 1;
+  return isOnlyWaiting ? Number.POSITIVE_INFINITY : frame.timing.electionTimeout / 10_000_000;
 }
 
 function clamp(value: number, min: number, max: number): number {
@@ -45,6 +70,8 @@ const MAX_WATCHED_SYNC = 20_000;
 export function speedModeOf(frame: Frame): SpeedMode {
   if (frame.faults.workload !== undefined) return isDecidingUnderLoad(frame) ? 'decide' : 'wait';
   if (isDeciding(frame)) return 'decide';
+  if (activeLeaders(frame).some((leader) => frame.members.some((member) => willOverwrite(frame, leader, member))))
+    return 'overwrite';
   return frame.members.every((member) => hearsLeader(frame, member)) && hasNoPendingCall(frame) ? 'idle' : 'wait';
 }
 
@@ -88,7 +115,7 @@ export function earliestDeadline(frame: Frame): number {
 }
 
 function isDeciding(frame: Frame): boolean {
-  for (const flight of frame.flights) if (isDecisive(flight) && arrives(frame, flight)) return true;
+  for (const flight of frame.flights) if (isDecisive(frame, flight) && arrives(frame, flight)) return true;
   for (const call of frame.calls) {
     if (frame.time < call.arrivesAt) return true;
     if (call.answer !== undefined && frame.time < call.answer.arrivesAt) return true;
@@ -115,11 +142,18 @@ function isDecidingUnderLoad(frame: Frame): boolean {
   return frame.calls.some(isFollowed) || frame.flights.some((flight) => SLOW_UNDER_LOAD.has(flight.kind) && arrives(frame, flight));
 }
 
-function isDecisive(flight: Flight): boolean {
+function isDecisive(frame: Frame, flight: Flight): boolean {
+  const [from, to] = [frame.members[flight.from - 1], frame.members[flight.to - 1]];
+  if (from === undefined || to === undefined) return false;
   switch (flight.kind) {
     case 'heartbeat':
+      return flight.carriesRead || willOverwrite(frame, from, to);
     case 'heartbeatAck':
-      return flight.carriesRead;
+      return flight.carriesRead || willOverwrite(frame, to, from);
+    case 'preVote':
+      return isPreVoteWatched(frame, from);
+    case 'preVoteGranted':
+      return isPreVoteWatched(frame, to);
     case 'commit':
     case 'timeoutNow':
     case 'other':
@@ -127,6 +161,22 @@ function isDecisive(flight: Flight): boolean {
     default:
       return true;
   }
+}
+
+/** Whether the leader's next append will overwrite entries of the member. After a partition, a heartbeat leads to that append. */
+function willOverwrite(frame: Frame, leader: MemberFrame, member: MemberFrame): boolean {
+  return (
+    leader.role === 'leader' &&
+    leader.term >= member.term &&
+    matchingIndex(frame, member, leader) < Math.min(logEnd(member.log), logEnd(leader.log)) &&
+    reaches(frame, leader, member) &&
+    carries(modelOf(frame), 'MsgApp', leader.ordinal, member.ordinal) !== 'no'
+  );
+}
+
+/** A minority repeats its pre-votes in vain. In slow motion they would only prolong the wait for a client's timeout. */
+function isPreVoteWatched(frame: Frame, candidate: MemberFrame): boolean {
+  return hasNoPendingCall(frame) || reachesQuorum(frame, candidate);
 }
 
 /** A delayed or held message slows playback only for this long before it arrives, µs. */

@@ -37,7 +37,7 @@ export {
   type Workload,
 } from '../sim/index.ts';
 export { type ActionOutcome, outcomesOf, type RunOutcomes } from './actionOutcomes.ts';
-export { autoSpeedOf, earliestDeadline, speedLimitOf, speedModeOf, stepLimitOf } from './autoSpeed.ts';
+export { autoSpeedOf, cutOffLeaderOf, earliestDeadline, speedLimitOf, speedModeOf, stepLimitOf } from './autoSpeed.ts';
 export * from './availability/index.ts';
 export * from './clientHistory/index.ts';
 export * from './diagnosis/index.ts';

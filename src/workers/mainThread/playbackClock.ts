@@ -1,5 +1,5 @@
 /** The playback clock: decides how far virtual time advances in one animation frame. Playback speed exists only here. */
-import { autoSpeedOf, earliestDeadline, type Frame, speedLimitOf, speedModeOf } from '../../view/index.ts';
+import { autoSpeedOf, cutOffLeaderOf, earliestDeadline, type Frame, speedLimitOf, speedModeOf } from '../../view/index.ts';
 import type { Speed } from './runInterface.ts';
 
 /** Upper limit on a frame's duration, for a tab that was hidden or a slow machine; ms. */
@@ -24,6 +24,8 @@ export interface Clock {
   remainder: number;
   /** Real time for which the clock still waits for the next keystroke; ms. */
   typingWaitMs: number;
+  /** Real time for which playback has shown a cut-off leader; ms. */
+  cutOffMs: number;
 }
 
 /** Until the first frame gives the run's settings. */
@@ -31,7 +33,15 @@ const INITIAL_SPEED = 1 / 50;
 
 /** A stopped clock that starts at the slowest automatic speed. */
 export function createClock(): Clock {
-  return { speed: 'auto', factor: INITIAL_SPEED, slowest: INITIAL_SPEED, lastFrame: undefined, remainder: 0, typingWaitMs: 0 };
+  return {
+    speed: 'auto',
+    factor: INITIAL_SPEED,
+    slowest: INITIAL_SPEED,
+    lastFrame: undefined,
+    remainder: 0,
+    typingWaitMs: 0,
+    cutOffMs: 0,
+  };
 }
 
 /**
@@ -45,8 +55,10 @@ export function frameBudget(clock: Clock, nowMs: number, frame: Frame, hasStopAh
   const elapsed = Math.max(0, Math.min(MAX_FRAME_MS, nowMs - last));
   clock.lastFrame = Math.max(last, nowMs);
   clock.typingWaitMs = Math.max(0, clock.typingWaitMs - (clock.lastFrame - last));
+  const cutOff = clock.speed === 'auto' && !hasStopAhead ? cutOffLeaderOf(frame) : undefined;
+  clock.cutOffMs = cutOff === undefined ? 0 : clock.cutOffMs + elapsed;
   if (clock.typingWaitMs > 0) return 0;
-  setFactor(clock, frame, elapsed, hasStopAhead);
+  setFactor(clock, frame, elapsed, cutOff === undefined ? Number.POSITIVE_INFINITY : speedLimitOf(frame, cutOff, clock.cutOffMs));
   const exact = elapsed * 1_000 * clock.factor + clock.remainder;
   const whole = Math.floor(exact);
   clock.remainder = exact - whole;
@@ -81,14 +93,13 @@ export function resetFrameTiming(clock: Clock): void {
   clock.remainder = 0;
 }
 
-function setFactor(clock: Clock, frame: Frame, elapsed: number, hasStopAhead: boolean): void {
+function setFactor(clock: Clock, frame: Frame, elapsed: number, limit: number): void {
   clock.slowest = autoSpeedOf('decide', frame.timing);
   if (clock.speed !== 'auto') {
     clock.factor = clock.speed;
     return;
   }
-  const usual = autoSpeedOf(speedModeOf(frame), frame.timing);
-  const target = hasStopAhead ? usual : Math.min(usual, speedLimitOf(frame));
+  const target = Math.min(autoSpeedOf(speedModeOf(frame), frame.timing), limit);
   if (target <= clock.factor) clock.factor = target;
   else {
     const eased = clock.factor * (target / clock.factor) ** Math.min(1, elapsed / EASE_MS);

@@ -4,7 +4,7 @@ import { freshScenario, MILLISECOND, SECOND } from '../../../../src/sim/index.ts
 import { bothWays } from '../../../../src/ui/core/run/linkLists.ts';
 import { minorityOf } from '../../../../src/ui/core/run/partitionSides.ts';
 import { createConsoles } from '../../../../src/ui/core/stores/consoles.ts';
-import { highestTermLeader } from '../../../../src/view/index.ts';
+import { type Frame, highestTermLeader, logEnd, logTerm } from '../../../../src/view/index.ts';
 import { openInlineRun } from '../../inlineRun.ts';
 
 const FRAME_MS = 100;
@@ -15,7 +15,8 @@ function partitioned(members: number, seed: number, at = 4 * SECOND) {
   const minority = minorityOf(run.frame());
   const others = run.frame().members.filter(({ ordinal }) => !minority.includes(ordinal));
   run.play();
-  run.act({ type: 'cut', cause: 'hand', links: bothWays(minority.flatMap((a) => others.map((b) => [a, b.ordinal] as const))) });
+  const links = bothWays(minority.flatMap((a) => others.map((b) => [a, b.ordinal] as const)));
+  run.act({ type: 'cut', cause: 'hand', links });
   let now = 0;
   /** Plays for this many real seconds. */
   const play = (seconds: number) => {
@@ -33,7 +34,7 @@ function partitioned(members: number, seed: number, at = 4 * SECOND) {
   const store = createConsoles(run, { ...options, canSplit: () => true, firstClient: 1 });
   const active = () => store.getState().tabs.find(({ client }) => client === store.getState().active);
   const enter = (line: string) => store.getState().shell(store.getState().active)?.enter(line);
-  return { run, leader, play, store, active, enter };
+  return { run, leader, links, play, store, active, enter };
 }
 
 test('a cut-off leader lasts 8 real seconds, wherever between two quorum checks it is cut off', () => {
@@ -95,4 +96,30 @@ test('editing a postponed write cancels it, and a second Enter sends it', async 
   play(30);
   expect(run.journal().filter(({ action }) => action.type === 'call')).toHaveLength(1);
   expect(active()?.session.input).toBe('put a 23');
+});
+
+test.each([1, 2, 3])('with a write on each side, waits are short and the overwrite is slow (seed %i)', async (seed) => {
+  const { run, leader, links, play, store, enter } = partitioned(5, seed);
+  const secondsUntil = (isDone: (frame: Frame) => boolean) => {
+    let frames = 0;
+    for (; !isDone(run.frame()) && frames < 600; frames++) play(FRAME_MS / 1000);
+    return (frames * FRAME_MS) / 1000;
+  };
+  store.getState().openSides();
+  await enter('put color blue');
+  await enter('put color yellow');
+  play(8);
+  expect(run.frame().members[leader - 1]?.role).toBe('leader');
+  const election = secondsUntil(({ flights }) => flights.some(({ kind }) => kind === 'vote'));
+  const ok = secondsUntil(({ calls }) => calls.some(({ value, state }) => value === 'yellow' && state === 'ok'));
+  const timeout = secondsUntil(({ calls }) => calls.some(({ state }) => state === 'timeout'));
+  run.act({ type: 'heal', cause: 'all', links });
+  const overwrite = secondsUntil(({ members }) =>
+    members.every(({ log }) => logTerm(log, logEnd(log)) === highestTermLeader({ members })?.term),
+  );
+  expect(election).toBeLessThan(4);
+  expect(ok).toBeLessThan(5);
+  expect(timeout).toBeLessThan(9);
+  expect(overwrite).toBeGreaterThan(1.2);
+  expect(overwrite).toBeLessThan(4);
 });
