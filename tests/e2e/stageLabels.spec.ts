@@ -124,3 +124,22 @@ for (const [index, { presentation, sizes }] of WINDOWS.entries())
         }
       }
     });
+
+test('a link among nine members on a phone is cut and healed from the menu of a member', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openPage(page);
+  await page.evaluate(() => void window.etcdscope?.open({ scenario: { members: 9, seed: 7 } }));
+  await ready(page);
+  for (const [name, cut] of [
+    ['Cut n7–n3', 'both'],
+    ['Heal n7–n3', 'none'],
+  ] as const) {
+    await page.locator('[data-stage-member="7"]').click();
+    await page.getByRole('menuitem', { name: 'Links' }).click();
+    const item = page.getByRole('menuitem', { name });
+    await expect(item).toBeInViewport({ ratio: 1 });
+    expect((await item.boundingBox())?.height).toBeGreaterThanOrEqual(24);
+    await item.click();
+    await expect(page.locator('[data-link="3-7"]')).toHaveAttribute('data-cut', cut);
+  }
+});

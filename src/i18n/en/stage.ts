@@ -103,6 +103,8 @@ export const stage = {
     end: { loss: 'End message loss', duplicate: 'End duplication', reorder: 'End reordering' },
   },
   linkMenu: (a: string, b: string) => `Link ${a}–${b}`,
+  memberLinks: 'Links',
+  toggleLink: { cut: (a: string, b: string) => `Cut ${a}–${b}`, heal: (a: string, b: string) => `Heal ${a}–${b}` },
   cutBothWays: 'Cut both directions',
   cutOneWay: (from: string, to: string) => `Cut only ${from} → ${to}`,
   heal: 'Heal',

@@ -89,6 +89,8 @@ export const stage: typeof english = {
     end: { loss: '结束丢包', duplicate: '结束重复', reorder: '结束乱序' },
   },
   linkMenu: (a, b) => `链路 ${a}–${b}`,
+  memberLinks: '链路',
+  toggleLink: { cut: (a, b) => `切断 ${a}–${b}`, heal: (a, b) => `修复 ${a}–${b}` },
   cutBothWays: '双向切断',
   cutOneWay: (from, to) => `只切断 ${from} → ${to}`,
   heal: '修复',

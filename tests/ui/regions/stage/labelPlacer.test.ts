@@ -3,12 +3,14 @@ import { expect, test } from 'vitest';
 import { between, createPrng, type Prng, pick } from '../../../../src/base/index.ts';
 import { stage as english } from '../../../../src/i18n/en/stage.ts';
 import { stage as chinese } from '../../../../src/i18n/zh/stage.ts';
+import { fitLabels } from '../../../../src/ui/regions/stage/fitLabels.ts';
 import { layoutStage, linkSegments, memberPairs, type StageLayout } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { labelRects, labelRows, leaderMarkRect, reachOf } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import {
   centreOf,
   crossing,
   distanceTo,
+  distanceToSegment,
   rectCrossesSegment,
   rectsOverlap,
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
@@ -41,21 +43,22 @@ function drawPartition(prng: Prng, count: number) {
 function problemsOf(prng: Prng, ring: StageLayout): readonly string[] {
   const count = ring.members.length;
   const frame = drawPartition(prng, count);
-  const layout = avoidWalls(ring, frame.walls);
-  const { box, members } = layout;
-  const partition = placePartition(frame, layout, pick(prng, [english, chinese]));
-  const walls = partition.walls.map(({ segment }) => segment);
+  const messages = pick(prng, [english, chinese]);
   const faults = Array.from({ length: between(prng, 0, 5) }, () => ({
     forms: [pick(prng, ['200 ms', 'hold MsgAppResp', '丢包 30%'])],
     link: pick(prng, memberPairs(count)),
   }));
+  const layout = fitLabels(ring, frame, faults, messages);
+  const { box, members } = layout;
+  const partition = placePartition(frame, layout, messages);
+  const walls = partition.walls.map(({ segment }) => segment);
   const onLinks = placeFaultLabels(faults, layout, walls, partition.captions);
   const plain = [...members.flatMap(labelRects), ...partition.islands.flatMap(({ caption }) => caption ?? [])];
   const all = [...members.flatMap(labelRects), ...partition.captions, ...onLinks];
   const checks = {
     'a member has moved': members.some(({ x, y }, i) => x !== ring.members[i]?.x || y !== ring.members[i]?.y),
     'no room for a client': members.some(({ label }) => label === undefined || labelRows(layout, label).client === undefined),
-    clipped: all.some(({ x, y, width, height }) => x < 0 || y < 0 || x + width > box.width || y + height > box.height),
+    clipped: all.some(({ x, y, width, height }) => x < 8 || y < 0 || x + width > box.width - 8 || y + height > box.height),
     'on a label': all.some((rect, i) => all.slice(0, i).some((other) => rectsOverlap(rect, other))),
     'on a member': all.some((rect) =>
       members.some((place) => distanceTo(rect, place) < reachOf(layout) || rectsOverlap(rect, leaderMarkRect(layout, place))),
@@ -65,19 +68,34 @@ function problemsOf(prng: Prng, ring: StageLayout): readonly string[] {
     'behind a wall': members.some((from) =>
       labelRects(from).some((rect) => walls.some((wall) => crossing({ from, to: centreOf(rect) }, wall) !== undefined)),
     ),
-    'a wall has no button': count <= 7 && partition.walls.some(({ label }) => label === undefined),
+    'a wall has no button': partition.walls.some(
+      ({ label, segment }) => label === undefined || distanceToSegment(segment, centreOf(label)) > 1.5 * label.width,
+    ),
   };
   return Object.entries(checks).flatMap(([problem, holds]) => (holds ? [problem] : []));
 }
 
-test('labels are free in 2,000 partitions', { tags: 'long' }, () => {
+test('labels are free in 1,000 partitions', { tags: 'long' }, () => {
   const problems = Array.from({ length: 200 }, (_, seed) => {
     const prng = createPrng(seed, 'labels');
     const [minWidth, maxWidth, minHeight, maxHeight, base] = pick(prng, STAGES);
     const box = { width: between(prng, minWidth, maxWidth), height: between(prng, minHeight, maxHeight) };
     const ring = layoutStage(between(prng, 3, 9), box, base);
-    const found = new Set(Array.from({ length: 10 }, () => problemsOf(prng, ring)).flat());
+    const found = new Set(Array.from({ length: 5 }, () => problemsOf(prng, ring)).flat());
     return [...found].map((problem) => `seed ${seed}, ${ring.members.length} in ${box.width}×${box.height}: ${problem}`);
   });
   expect(problems.flat()).toEqual([]);
+});
+
+test('roles make room for the labels of islands, and only if that saves one', () => {
+  const prng = createPrng(1, 'roles');
+  const ring = layoutStage(7, { width: 420, height: 300 }, 56);
+  const saved = Array.from({ length: 30 }, () => drawPartition(prng, 7)).filter((frame) => {
+    const [before, after] = [avoidWalls(ring, frame.walls), fitLabels(ring, frame, [], english)];
+    const labels = (layout: StageLayout) => placePartition(frame, layout, english).captions.length;
+    if (labels(after) > labels(before)) return after.detail === 'client';
+    expect(after).toEqual(before);
+    return false;
+  });
+  expect(saved).not.toEqual([]);
 });

@@ -192,7 +192,7 @@ describe('a partition', { tags: 'long' }, () => {
     expect(problemsOn(PARTITION_STAGES, count, check)).toEqual([]);
   });
 
-  test.each([3, 5, 7])('of %i members has a wall, shading and free labels, whichever neighbours it cuts off', (count) => {
+  test.each([3, 5, 7, 9])('of %i members has a wall, shading and free labels, whichever neighbours it cuts off', (count) => {
     const check = (layout: StageLayout) =>
       placedOrdinals(layout).flatMap((first) => {
         const minority = placedOrdinals(layout).filter((m) => (m - first + count) % count < (count - 1) / 2);

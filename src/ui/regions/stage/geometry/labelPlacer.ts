@@ -21,7 +21,7 @@ export interface Label<Position extends Rect> {
 }
 
 /** Minimum distances of a label from the edges of the box and from other labels, px. */
-export const EDGE = 2;
+export const EDGE = { x: 8, y: 2 } as const;
 const SPACING = 3;
 /** The same from the middle of a wall, at scale 1. */
 export const WALL_CLEARANCE = 5;
@@ -31,8 +31,8 @@ export function createPlacer({ ring, links, walls, labels }: Obstacles) {
   const placed = [...labels];
   const { box, members, glyph, scale } = ring;
   const isFree = (rect: Rect, { owner, isOpaque = false }: Label<Rect>) => {
-    if (rect.x < EDGE || rect.y < EDGE || rect.x + rect.width > box.width - EDGE || rect.y + rect.height > box.height - EDGE)
-      return false;
+    if (Math.min(rect.x, box.width - rect.x - rect.width) < EDGE.x) return false;
+    if (Math.min(rect.y, box.height - rect.y - rect.height) < EDGE.y) return false;
     const [spaced, withMessages] = [grow(rect, SPACING), grow(rect, glyph * 0.4)];
     return (
       !placed.some((other) => rectsOverlap(spaced, other)) &&

@@ -14,8 +14,13 @@ export interface MemberPosition {
  * The detail levels of member labels. `full`: a value, a client, a role and a mini log. `role` has no mini log, `narrow` is also
  * narrower, and `client` has no role either. `value` and `none` are for boxes smaller than a phone's.
  */
-export const LABEL_DETAILS = ['full', 'role', 'narrow', 'client', 'value', 'none'] as const;
+const LABEL_DETAILS = ['full', 'role', 'narrow', 'client', 'value', 'none'] as const;
 export type LabelDetail = (typeof LABEL_DETAILS)[number];
+
+/** The levels below one that still have a value and a client, in descending order. */
+export function lesserDetails(detail: LabelDetail): readonly LabelDetail[] {
+  return LABEL_DETAILS.slice(LABEL_DETAILS.indexOf(detail) + 1, LABEL_DETAILS.indexOf('value'));
+}
 
 /** Sizes shared by all members. Lengths are px. */
 export interface MemberSizes {

@@ -49,7 +49,7 @@ export function fitRing(ordinals: readonly number[], box: Box, base: number): Ri
   }
   for (let radius = Math.min(preferred, 18); ; radius--) {
     const sizes = memberSizes(radius, scale, 'none');
-    const margins = { top: EDGE - leaderMarkRect(sizes, ORIGIN).y, bottom: sizes.gap };
+    const margins = { top: EDGE.y - leaderMarkRect(sizes, ORIGIN).y, bottom: sizes.gap };
     const members = placeOnEllipse({ ordinals, box, base, sizes }, box.width / 2 - sizes.gap, margins);
     if (radius <= MIN_RADIUS || linksAreClear(members, sizes)) return { ...sizes, box, members };
   }
@@ -78,7 +78,7 @@ interface RingParams {
 /** The tallest ring of members of this size around which all labels fit, preferably beside it; undefined if there is none. */
 function placeWithLabels(params: RingParams): RingLayout | undefined {
   const { box, sizes } = params;
-  const widest = box.width / 2 - reachOf(sizes) - EDGE - 2;
+  const widest = box.width / 2 - reachOf(sizes) - EDGE.x - 2;
   for (const share of [1, 0.75, 0.5, 0.25, 0]) {
     for (const margins of marginChoices(params)) {
       const members = placeOnEllipse(params, widest - share * labelSize(sizes).width, margins);
@@ -101,15 +101,15 @@ interface Margins {
  * it is clear of walls on either side, unless the box is too low.
  */
 function marginChoices({ ordinals, sizes }: RingParams): readonly Margins[] {
-  const height = labelSize(sizes).height + EDGE + 2;
+  const height = labelSize(sizes).height + EDGE.y + 2;
   const reach = reachOf(sizes);
   const above = Math.max(reach, -leaderMarkRect(sizes, ORIGIN).y) + height;
-  const [beside, below] = [Math.max(reach + EDGE, height * 0.65), reach + height];
+  const [beside, below] = [Math.max(reach + EDGE.y, height * 0.65), reach + height];
   return [
     ...(ordinals.length % 2 === 0 ? [] : [{ top: above, bottom: beside }]),
     { top: above, bottom: below },
     {
-      top: Math.max(above - height + EDGE, height + sizes.glyph / 2),
+      top: Math.max(above - height + EDGE.y, height + sizes.glyph / 2),
       bottom: ordinals.length % 2 === 0 ? height + sizes.glyph / 2 : beside,
     },
   ];

@@ -5,7 +5,7 @@ import type { WallFrame } from '../../../../view/index.ts';
 import type { WallLine } from '../../../../workers/index.ts';
 import { isObstructed, WALL_CLEARANCE } from './labelPlacer.ts';
 import { isPlaced, memberPairs, placedOrdinals, positionOf, type StageLayout } from './layout.ts';
-import { LABEL_DETAILS } from './layoutTypes.ts';
+import { lesserDetails } from './layoutTypes.ts';
 import { discOutline, labelRects, memberOutline, memberSizes } from './memberBounds.ts';
 import { memberLabeller } from './memberLabels.ts';
 import {
@@ -73,8 +73,7 @@ export function avoidWalls(layout: StageLayout, walls: readonly Pick<WallFrame, 
   const segments = segmentsIn(layout);
   if (segments.every((wall) => isClearOfLabels(wall, layout))) return layout;
   const lines = WALL_TILTS.map((tilt) => segments.map((wall) => tilted(wall, tilt, layout)));
-  const details = LABEL_DETAILS.slice(LABEL_DETAILS.indexOf(layout.detail));
-  for (const detail of details.filter((each) => each === layout.detail || (each !== 'value' && each !== 'none'))) {
+  for (const detail of [layout.detail, ...lesserDetails(layout.detail)]) {
     const resized = { ...layout, ...memberSizes(layout.radius, layout.scale, detail) };
     const labelMembers = memberLabeller(resized);
     for (const each of lines) {

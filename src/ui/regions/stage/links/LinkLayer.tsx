@@ -1,8 +1,7 @@
 /** The SVG layer of all links, with the handlers that cut and heal them. */
 import { type ReactNode, useCallback } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { formatAction } from '../../../../i18n/index.ts';
-import { type ActionDescription, cutState, type WallFrame } from '../../../../view/index.ts';
+import { cutState, type WallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
@@ -40,11 +39,10 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
   const { link, links: roving, leaveLink } = menus;
   const showsControls = (a: number, b: number) =>
     draft === undefined && ((hovered?.type === 'link' && hovered.a === a && hovered.b === b) || (link?.a === a && link.b === b));
-  const labelOf = (description: ActionDescription) => formatAction(all, description, String).label[0] ?? '';
   const views = useFrame(
     (frame) =>
       memberPairs(layout.members.map((place) => place.ordinal)).map(([a, b]) =>
-        linkView(frame, a, b, { layout, showsControls: showsControls(a, b), draft, waiting, shaded, walls, labelOf }),
+        linkView(frame, a, b, { layout, showsControls: showsControls(a, b), draft, waiting, shaded, walls, messages: all }),
       ),
     sameViews,
   );
@@ -96,7 +94,7 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
           />
         ))}
       </g>
-      <FaultLabels views={views} layout={layout} walls={walls} occupied={captions} />
+      <FaultLabels layout={layout} walls={walls} occupied={captions} />
       {children}
       {views.map(
         (view) =>

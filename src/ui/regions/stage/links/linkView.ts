@@ -1,6 +1,6 @@
 /** The view model of a link, its accessible label and its pending action. */
+import { formatAction, type Messages } from '../../../../i18n/index.ts';
 import {
-  type ActionDescription,
   type CutState,
   cutState,
   describeMessageFault,
@@ -42,7 +42,7 @@ interface LinkViewOptions {
   readonly layout: StageLayout;
   readonly showsControls: boolean;
   /** Omitted: rules are not shown. */
-  readonly labelOf?: (description: ActionDescription) => string;
+  readonly messages?: Messages;
   /** The wall that is being drawn. */
   readonly draft: Segment | undefined;
   /** The walls that are drawn. */
@@ -52,8 +52,9 @@ interface LinkViewOptions {
   readonly shaded: ReadonlySet<number>;
 }
 
-export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
-  const { layout, showsControls, draft, waiting, shaded, walls, labelOf } = options;
+export type LinkFaults = Pick<LinkView, 'a' | 'b' | 'cut' | 'latency' | 'rules'>;
+
+export function linkFaults(frame: Frame, a: number, b: number, messages: Messages | undefined): LinkFaults {
   const cut = cutState(frame, a, b);
   return {
     a,
@@ -62,11 +63,20 @@ export function linkView(frame: Frame, a: number, b: number, options: LinkViewOp
     // A fully cut link carries nothing, so its latency is not shown.
     latency: cut === 'both' ? undefined : linkDelayOf(frame, a, b),
     rules:
-      cut === 'both' || labelOf === undefined
+      cut === 'both' || messages === undefined
         ? ''
         : rulesBetween(frame.faults.rules, a, b)
-            .map((rule) => labelOf(describeMessageFault(rule)))
+            .map((rule) => formatAction(messages, describeMessageFault(rule), String).label[0] ?? '')
             .join('\n'),
+  };
+}
+
+export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
+  const { layout, showsControls, draft, waiting, shaded, walls, messages } = options;
+  const faults = linkFaults(frame, a, b, messages);
+  const { cut } = faults;
+  return {
+    ...faults,
     walled: cut === 'both' && isWalled({ walls }, a, b),
     isLeaderLink:
       cut === 'none' &&

@@ -64,9 +64,20 @@ interface MenuPopoverProps {
   readonly onClose: () => void;
 }
 
+/** Without the items that a lesson or challenge does not offer, and the groups and submenus that are then empty. */
+function offeredItems(groups: MenuPopoverProps['groups'], allowed: Parameters<typeof isOffered>[1]): MenuPopoverProps['groups'] {
+  return groups
+    .map((items) =>
+      items
+        .map((item) => (item.submenu === undefined ? item : { ...item, submenu: offeredItems(item.submenu, allowed) }))
+        .filter(({ id, submenu }) => isOffered(id, allowed) && submenu?.length !== 0),
+    )
+    .filter(({ length }) => length > 0);
+}
+
 export function MenuPopover({ label, groups: allGroups, center, radius, onClose }: MenuPopoverProps) {
   const allowed = usePageState((page) => page.challengeActions);
-  const groups = allGroups.map((items) => items.filter(({ id }) => isOffered(id, allowed))).filter(({ length }) => length > 0);
+  const groups = offeredItems(allGroups, allowed);
   const side = useMedia('(max-width: 639px)') ? 'bottom' : 'right';
   const [pickerId, setPickerId] = useState('');
   const picked = groups.flat().find(({ id }) => id === pickerId);

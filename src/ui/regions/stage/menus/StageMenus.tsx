@@ -5,7 +5,7 @@ import { useFrame, useFrameValue, usePageState, useRun } from '../../../core/hoo
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { MenuPopover } from './MenuPopover.tsx';
-import { linkMenuItems, memberMenuItems, membershipGateKey } from './menuItems.ts';
+import { linkMenuItems, memberLinkItems, memberMenuItems, membershipGateKey } from './menuItems.ts';
 import type { LinkMenuTarget, Menus } from './useMenus.ts';
 
 interface MenuProps {
@@ -40,19 +40,12 @@ function MemberMenu({ ordinal, layout, followedKey, onClose }: MemberMenuProps) 
   const center = layout.members.find((place) => place.ordinal === ordinal);
   if (member === undefined || center === undefined) return undefined;
   const onDone = () => onClose(isKeyboardFocus());
+  const context = { frame: run.frame(), messages, actions: app.actions, run, prompt, followedKey, inspect, onDone };
+  const [faults = [], ...others] = memberMenuItems(member, context);
   return (
     <MenuPopover
       label={messages.memberActions(member.name)}
-      groups={memberMenuItems(member, {
-        frame: run.frame(),
-        messages,
-        actions: app.actions,
-        run,
-        prompt,
-        followedKey,
-        inspect,
-        onDone,
-      })}
+      groups={[[...faults, ...memberLinkItems(member, context)], ...others]}
       center={center}
       radius={layout.outer + 10}
       onClose={() => onClose(true)}

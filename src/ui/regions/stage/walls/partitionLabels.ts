@@ -1,12 +1,13 @@
 /** The forms and candidate positions of the labels of walls and islands. */
 import type { Island } from '../../../../view/index.ts';
 import type { Label } from '../geometry/labelPlacer.ts';
-import type { StageLayout } from '../geometry/layout.ts';
+import { memberPairs, placedOrdinals, type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import {
   along,
   centreOf,
   distanceTo,
+  distanceToSegment,
   gridOver,
   inside,
   type Point,
@@ -17,12 +18,23 @@ import {
 import { textWidth } from '../geometry/textWidth.ts';
 import type { IslandArea } from './islandLayout.ts';
 
-/** The button that removes a wall: on the wall, as near to one of its ends as possible. */
-export function wallButton(wall: Segment, { scale }: StageLayout): Label<Rect> {
+/** The button that removes a wall: on the wall, as near to one of its ends as possible, or else beside it; preferably clear of scissors. */
+export function wallButton(wall: Segment, layout: StageLayout): Label<Rect> {
+  const { box, scale } = layout;
   const downwards = wall.from.y <= wall.to.y ? wall : { from: wall.to, to: wall.from };
   const fractions = Array.from({ length: 61 }, (_, i) => (i % 2 === 0 ? i / 120 : 1 - i / 120));
   const size = { width: 24 * scale, height: 24 * scale };
-  return { candidates: fractions.map((fraction) => rectAround(along(downwards, fraction), size)), isOpaque: true };
+  const scissors = memberPairs(placedOrdinals(layout)).map(([a, b]) => scissorsPosition(layout, a, b));
+  function* candidates() {
+    const onWall = fractions.map((fraction) => rectAround(along(downwards, fraction), size));
+    const isClear = (rect: Rect) => scissors.every((point) => distanceTo(rect, point) > 0);
+    yield* onWall.filter(isClear);
+    const distanceOf = (rect: Rect) => distanceToSegment(wall, centreOf(rect));
+    const others = gridOver(box, size, distanceOf);
+    yield* others.filter((rect) => distanceOf(rect) < size.width && isClear(rect));
+    yield* [...onWall, ...others];
+  }
+  return { candidates: candidates(), isOpaque: true };
 }
 
 /** An island's label has its letter, its quorum dots and its status: on one line or two; or without the dots, or the status. */

@@ -27,11 +27,8 @@ interface PartitionViews {
 export function usePartitionViews(layout: StageLayout): PartitionViews {
   const messages = useMessages().stage;
   const frame = useFrame((current) => current, isSamePartitioning);
-  const islandsKey = frame.islands
-    .map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, ...members].join())
-    .join(' ');
   // biome-ignore lint/correctness/useExhaustiveDependencies: the frame changes with every message, and `islandsKey` covers what matters
-  const placed = useMemo(() => placePartition(frame, layout, messages), [islandsKey, frame.walls, layout, messages]);
+  const placed = useMemo(() => placePartition(frame, layout, messages), [islandsKey(frame), frame.walls, layout, messages]);
   return useMemo(() => {
     const islands = placed.islands.map((before): IslandView => {
       const island = frame.islands.find(({ label }) => label === before.label) ?? before;
@@ -40,6 +37,11 @@ export function usePartitionViews(layout: StageLayout): PartitionViews {
     });
     return { ...placed, islands };
   }, [placed, frame]);
+}
+
+/** Changes when the labels of islands must be placed again. */
+export function islandsKey({ islands }: Frame): string {
+  return islands.map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, ...members].join()).join(' ');
 }
 
 /** An unpartitioned cluster has no island labels, so changes to its members are ignored. */

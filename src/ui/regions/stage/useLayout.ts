@@ -1,12 +1,14 @@
 /** Hooks that measure the stage and compute its layout. */
 import { useLayoutEffect, useMemo, useState } from 'react';
-import { presentOrdinals } from '../../../../view/index.ts';
-import { useApp } from '../../../core/appContext.tsx';
-import { useFrame } from '../../../core/hooks.ts';
-import { layoutStage, type StageLayout } from './layout.ts';
-import type { Box } from './primitives.ts';
-import { useLayoutTransition } from './useLayoutTransition.ts';
-import { avoidWalls } from './wallPosition.ts';
+import { presentOrdinals } from '../../../view/index.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useFrame } from '../../core/hooks.ts';
+import { fitLabels } from './fitLabels.ts';
+import { layoutStage, type StageLayout } from './geometry/layout.ts';
+import type { Box } from './geometry/primitives.ts';
+import { useLayoutTransition } from './geometry/useLayoutTransition.ts';
+import { useFaultLabels } from './links/useFaultLabels.ts';
+import { islandsKey } from './walls/usePartitionViews.ts';
 
 /** Tracks the size of an element; undefined until it has been measured. */
 export function useBox(element: { readonly current: HTMLElement | null }): Box | undefined {
@@ -43,7 +45,12 @@ export function useLayout(box: Box): StageLayout {
     () => layoutStage(ordinalsKey.split(' ').map(Number), box, tokens.px('--member-radius') || 56, tokens.fontWidthFactor()),
     [ordinalsKey, box, tokens, tokenVersion],
   );
-  const walls = useFrame((frame) => frame.walls);
-  const target = useMemo(() => avoidWalls(ring, walls), [ring, walls]);
+  const frame = useFrame(
+    (current) => current,
+    (a, b) => a.walls === b.walls && islandsKey(a) === islandsKey(b),
+  );
+  const faults = useFaultLabels();
+  const messages = useMessages().stage;
+  const target = useMemo(() => fitLabels(ring, frame, faults, messages), [ring, frame, faults, messages]);
   return useLayoutTransition(target);
 }

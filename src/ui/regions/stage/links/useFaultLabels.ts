@@ -1,0 +1,44 @@
+/** The texts that name paused and isolated clients, the faults that many links share, and the latency and newest rule of each other link. */
+import { useMemo } from 'react';
+import { presentOrdinals } from '../../../../view/index.ts';
+import { useMessages } from '../../../core/appContext.tsx';
+import { useFrame } from '../../../core/hooks.ts';
+import { memberPairs } from '../geometry/layout.ts';
+import type { StageMessages } from '../menus/menuItems.ts';
+import { type LinkFaults, linkFaults } from './linkView.ts';
+import type { FaultLabel } from './placeFaultLabels.ts';
+import { rulesOf, sharedLabels } from './sharedLabels.ts';
+
+/** In order of priority. The list keeps its identity until a text changes. */
+export function useFaultLabels(): readonly FaultLabel[] {
+  const all = useMessages();
+  const frame = useFrame(
+    (current) => current,
+    (a, b) => a.faults === b.faults && a.cut === b.cut && presentOrdinals(a).join() === presentOrdinals(b).join(),
+  );
+  const { pausedClients: paused, isolatedClients: isolated } = frame.faults;
+  const ordinals = presentOrdinals(frame);
+  const links = memberPairs(ordinals).map(([a, b]) => linkFaults(frame, a, b, all));
+  const labels = [
+    ...(paused.length === 0 ? [] : [{ forms: [all.stage.clientsPaused(paused.join(', '))] }]),
+    ...(isolated.length === 0 ? [] : [{ forms: [all.stage.clientsIsolated(isolated.join(', '))] }]),
+    ...linkLabels(links, ordinals.length, all.stage),
+  ];
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the labels are compared by content
+  return useMemo(() => labels, [JSON.stringify(labels)]);
+}
+
+function linkLabels(views: readonly LinkFaults[], members: number, messages: StageMessages): readonly FaultLabel[] {
+  const { rules, latency } = sharedLabels(views, members);
+  const shared = latency === undefined ? [...rules] : [...rules, [messages.latency(latency.time / 1_000), latency.links] as const];
+  return [
+    ...shared.map(([label, count]) => ({ forms: [`${messages.onLinks(count, views.length)}\n${label}`, label] })),
+    ...views.flatMap((view): readonly FaultLabel[] => {
+      const own = rulesOf(view).filter((rule) => !rules.has(rule));
+      const more = own.length > 1 ? ` +${own.length - 1}` : '';
+      const rule = own.slice(-1).map((text) => [text, text.replace(' ', '\n'), text.split(' ')[0]].map((form) => form + more));
+      const delay = view.latency === undefined || latency !== undefined ? [] : [[messages.latency(view.latency / 1_000)]];
+      return [...rule, ...delay].map((forms) => ({ forms, link: [view.a, view.b] }));
+    }),
+  ];
+}
