@@ -65,8 +65,7 @@ export function createTermFinder(language: Language): (text: string) => readonly
 export type PunctuatedSegment = TextSegment & { readonly before: string; readonly after: string };
 
 const OPENING_PUNCTUATION = /[^\s\p{L}\p{N}]+$/u;
-/** Includes a number that ends a bracket, as in （任期 2） and (term 2). */
-const CLOSING_PUNCTUATION = /^(?: \d+(?=[)）]))?[^\s\p{L}\p{N}]+/u;
+const CLOSING_PUNCTUATION = /^[^\s\p{L}\p{N}]+/u;
 
 /** Moves adjacent punctuation into each term's segment, because browsers may break a line on either side of a button. */
 export function attachPunctuation(pieces: readonly TextSegment[]): readonly PunctuatedSegment[] {

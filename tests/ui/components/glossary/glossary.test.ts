@@ -74,7 +74,3 @@ test('attaches adjacent punctuation to a term exactly once', () => {
       }
   }
 });
-
-test('keeps a term and its number in brackets on one line', () => {
-  expect(attachPunctuation(createTermFinder('zh')('n1（任期 2），正在'))[1]).toMatchObject({ before: '（', after: ' 2），' });
-});
