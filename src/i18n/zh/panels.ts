@@ -3,7 +3,7 @@ import type { panels as english } from '../en/panels.ts';
 
 export const panels: typeof english = {
   rail: '面板',
-  names: { inspector: '检查器', keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志', invariants: '不变式' },
+  names: { inspector: '检查器', keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志', invariants: '安全检查' },
   short: { inspector: '检查器', keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志' },
   inspect: '详情',
   invariants: {
