@@ -49,7 +49,7 @@ function ConflictRow({ version, overwritten, needed, leader, messages }: Conflic
       <CardText
         bold={`${messages.conflictEntry(entryName, entry.term)} ${fate === 'committed' ? messages.conflictCommitted : messages.conflictDisks(version.disks)}`}
       >
-        {describeFate(version, overwritten, leader, messages)}
+        <span className={styles.fate}>{describeFate(version, overwritten, leader, messages)}</span>
       </CardText>
     </li>
   );
