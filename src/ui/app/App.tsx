@@ -156,15 +156,18 @@ function Desktop() {
   );
 }
 
-/** Whether the right column extends beside the dock: while a panel with much text is below the log, if the dock can spare the width. */
+/**
+ * Whether the right column extends beside the dock, if the dock can spare the width: while a panel below the log has much text, or
+ * shares a short window with the console.
+ */
 function useTallColumn(): boolean {
-  const isBelowLog = usePanels(
-    (panels) => panels.maxShown === 1 && shownPanels(panels).some((panel) => panel === 'inspector' || panel === 'invariants'),
-  );
+  const belowLog = usePanels((panels) => (panels.maxShown === 1 ? shownPanels(panels)[0] : undefined));
+  const isShort = useWorkbench((state) => state.isConsoleOpen && !state.canStack);
+  const needsHeight = belowLog === 'inspector' || belowLog === 'invariants' || (belowLog !== undefined && isShort);
   const isWideEnough = useMedia(
     useSettings((settings) => settings.isPresentationMode) ? '(min-width: 1270px)' : '(min-width: 1000px)',
   );
-  return isBelowLog && isWideEnough;
+  return needsHeight && isWideEnough;
 }
 
 /** The annotations move from the scrubber to the lanes while those are visible. */
@@ -194,7 +197,9 @@ function Phone() {
           {tab === 'inspect' && <InspectTab />}
         </div>
       </main>
-      <PhoneTransport />
+      <PhoneTransport>
+        <Toasts />
+      </PhoneTransport>
       <PhoneTabBar />
     </div>
   );

@@ -52,7 +52,7 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
         </main>
       )}
       {!phone && <Toasts isAtTop />}
-      {(phone || isEmbedded) && <PhoneTransport />}
+      {(phone || isEmbedded) && <PhoneTransport>{phone && <Toasts />}</PhoneTransport>}
     </div>
   );
 }

@@ -5,7 +5,6 @@ import { reconfigAllowedAt } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
-import { Toasts } from '../../components/Toasts.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import {
   PHONE,
@@ -47,7 +46,6 @@ export function TopBar() {
       )}
       <div className={styles.right}>
         {phone && <LanguageButton />}
-        {phone && <Toasts />}
         <BackToMyRun />
         {phone ? (
           <CommandMenu menu="more" name="more" label={chrome.more} button={<Icon name="more" />} iconOnly align="end" />
