@@ -154,7 +154,7 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
       tabIndex={0}
       onScroll={(event) => {
         const { scrollTop, scrollHeight, clientHeight } = event.currentTarget;
-        atEnd.current = scrollHeight - clientHeight - scrollTop < FOLLOW_THRESHOLD_PX;
+        atEnd.current = highlighted === undefined && scrollHeight - clientHeight - scrollTop < FOLLOW_THRESHOLD_PX;
       }}
     >
       {answer.lines.map((line) => (
