@@ -75,13 +75,13 @@ function problemsOf(prng: Prng, ring: StageLayout): readonly string[] {
   return Object.entries(checks).flatMap(([problem, holds]) => (holds ? [problem] : []));
 }
 
-test('labels are free in 1,000 partitions', { tags: 'long' }, () => {
+test('labels are free in 2,000 partitions', { tags: 'long' }, () => {
   const problems = Array.from({ length: 200 }, (_, seed) => {
     const prng = createPrng(seed, 'labels');
     const [minWidth, maxWidth, minHeight, maxHeight, base] = pick(prng, STAGES);
     const box = { width: between(prng, minWidth, maxWidth), height: between(prng, minHeight, maxHeight) };
     const ring = layoutStage(between(prng, 3, 9), box, base);
-    const found = new Set(Array.from({ length: 5 }, () => problemsOf(prng, ring)).flat());
+    const found = new Set(Array.from({ length: 10 }, () => problemsOf(prng, ring)).flat());
     return [...found].map((problem) => `seed ${seed}, ${ring.members.length} in ${box.width}×${box.height}: ${problem}`);
   });
   expect(problems.flat()).toEqual([]);
