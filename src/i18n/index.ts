@@ -32,6 +32,7 @@ export { labMessages } from './en/lab.ts';
 export { legendMessages } from './en/legend.ts';
 export { lessonMessages } from './en/lessons.ts';
 export { liveMessages } from './en/live.ts';
+export { logEditorMessages } from './en/logEditor.ts';
 export { progressMessages } from './en/progress.ts';
 export { recoveryMessages } from './en/recovery.ts';
 export { requestInspectorMessages } from './en/requestInspector.ts';

@@ -1,7 +1,8 @@
 /**
- * The entry point of the bus, member, historian, search, exhibit and grader workers. The worker's name selects its role, whose code is imported
- * on demand, so that all workers share the same chunks. Messages that arrive before the role has loaded are buffered.
+ * The entry point of the bus, member, historian, search, exhibit, grader and figure workers. The worker's name selects its role, whose code is
+ * imported on demand, so that all workers share the same chunks. Messages that arrive before the role has loaded are buffered.
  */
+import type { Figure } from '../figures/index.ts';
 import type { WorkerFailure, WorkerInit, WorkerRole } from './shared/protocol.ts';
 import { installTrustedTypesPolicy } from './shared/trustedTypes.ts';
 import { isChunkError } from './shared/workerFailure.ts';
@@ -64,6 +65,10 @@ async function loadRole(role: WorkerRole): Promise<(message: unknown) => void> {
   if (role === 'grader') {
     const { startGraderWorker } = await import('./grader/graderWorker.ts');
     return startGraderWorker((verdicts) => scope.postMessage(verdicts));
+  }
+  if (role === 'figure') {
+    const { analyzeFigure } = await import('../figures/index.ts');
+    return (figure) => scope.postMessage(analyzeFigure(figure as Figure)); // the client sends only figures
   }
   const { startMember } = await import('./member/member.ts');
   return startMember((message) => scope.postMessage(message));

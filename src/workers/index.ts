@@ -25,6 +25,7 @@ export {
   MAX_CHALLENGE_LIMIT,
   MAX_CONDITION_LENGTH,
   MAX_HINTS,
+  MAX_PRESET_TERM,
   MAX_TITLE_LENGTH,
   NETWORK_NAMES,
   NETWORK_PRESETS,
@@ -57,6 +58,7 @@ export type {
   WriteOutcome,
 } from '../sim/index.ts';
 export {
+  areLogsPossible,
   INVARIANTS,
   invariantOf,
   isSupportingRule,
@@ -68,6 +70,7 @@ export {
 } from '../sim/index.ts';
 export { type ExhibitClient, startExhibitClient } from './exhibitClient.ts';
 export type { ExhibitResults, ExhibitTask } from './exhibits/exhibitWorker.ts';
+export { createFigureClient, type FigureClient, type FigureOutcome } from './figureClient.ts';
 export { keepMembersInline } from './mainThread/busClient.ts';
 export type { ClientBridgeState } from './mainThread/externalClients/clientBridge.ts';
 export { prestartBus } from './mainThread/prestartBus.ts';

@@ -15,6 +15,8 @@ export const commands = {
     glossary: 'Glossary',
   },
   newCluster: 'New cluster',
+  logEditor: 'Log editor…',
+  logEditorNote: 'Your own logs: can they occur, who can win, what is safe?',
   membership: 'Membership',
   memberChanges: { promote: 'Promote a learner', replace: 'Replace a member', remove: 'Remove a member' },
   clients: 'Clients',

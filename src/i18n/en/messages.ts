@@ -21,6 +21,7 @@ import type { externalClientsBar } from './externalClientsBar.ts';
 import type { faultList } from './faultList.ts';
 import type { figures } from './figures.ts';
 import type { goalEditor } from './goalEditor.ts';
+import type { logEditor } from './logEditor.ts';
 import type { goCode } from './goCode.ts';
 import type { grading } from './grading.ts';
 import type { help } from './help.ts';
@@ -59,6 +60,7 @@ export interface LazyMessages {
   readonly events: typeof events;
   readonly exhibits: typeof exhibits;
   readonly faultList: typeof faultList;
+  readonly logEditor: typeof logEditor;
   readonly goCode: typeof goCode;
   readonly grading: typeof grading;
   readonly help: typeof help;

@@ -15,6 +15,8 @@ export const commands: typeof english = {
     glossary: '术语',
   },
   newCluster: '新建集群',
+  logEditor: '日志编辑器…',
+  logEditorNote: '输入各节点的日志：能否出现、谁能当选、哪些条目安全',
   membership: '成员变更',
   memberChanges: { promote: '提升 Learner', replace: '替换节点', remove: '移除节点' },
   clients: '客户端',

@@ -38,6 +38,7 @@ import { legend } from './legend.ts';
 import { lessons } from './lessons.ts';
 import { live } from './live.ts';
 import { log } from './log.ts';
+import { logEditor } from './logEditor.ts';
 import { panels } from './panels.ts';
 import { persistence } from './persistence.ts';
 import { progress } from './progress.ts';
@@ -74,6 +75,7 @@ export const zh: Messages = {
   storeHistory,
   chrome,
   log,
+  logEditor,
   progress,
   console,
   etcdctlHelp,

@@ -20,7 +20,7 @@ import {
   type UnsafeSwitch,
   withSwitches,
 } from '../../sim/index.ts';
-import { MAX_BCRYPT_COST } from '../model/limits.ts';
+import { MAX_BCRYPT_COST, MAX_PRESET_TERM } from '../model/limits.ts';
 import type { FormatVersion } from '../model/savedRun.ts';
 import { BYTES, duration, MEMBER, NUMBER, TEXT } from '../notation/sharedShapes.ts';
 import { type Fields, list, optional, record, required, variants, withDefault } from '../validation/containers.ts';
@@ -41,7 +41,7 @@ const COUNT = integer(1, Number.MAX_SAFE_INTEGER);
 const TICKS = integer(10, 100_000);
 
 /** A term in a preset log. */
-const TERM = integer(1, 1_000_000);
+const TERM = integer(1, MAX_PRESET_TERM);
 const LOG = record<PresetLog>({
   terms: required(list(TERM, { most: 1_000 }), 'Term of each entry; the entry at index 3 of term 2 is: put i3 t2'),
   term: required(TERM, 'Current term'),

@@ -28,3 +28,6 @@ export const MAX_CHALLENGE_LIMIT: SimTime = 1_800 * SECOND;
 /** Applies separately to a challenge's hints and its feedback. */
 export const MAX_HINTS = 20;
 export const MAX_CONDITION_LENGTH = 5_000;
+
+/** The highest term of a preset log. */
+export const MAX_PRESET_TERM = 1_000_000;

@@ -1,12 +1,11 @@
 /** Chooses the first run of the page: a link, the run that the tab had before a reload, or a fresh cluster, which needs no lazy chunk. */
 import type { Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
-import type { ContentLink } from '../core/stores/overlay.ts';
 import { whenStarted } from '../core/stores/runs.ts';
 import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
 import { initialRunSource } from './initialRunSource.ts';
-import { CONTENT_PARAMS } from './urlParams.ts';
+import { CONTENT_PARAMS, type UrlLink } from './urlParams.ts';
 
 /**
  * Mounts the page with its first run. @param begin mounts the page around a run @param start starts the fallback, a fresh cluster
@@ -82,13 +81,17 @@ export async function openAssignments(app: AppServices): Promise<void> {
   }
 }
 
-/** Replaces the first run with a URL's lesson or scene, and removes the parameter, so that a reload continues instead of starting over. */
-export async function openLinkedContent(app: AppServices, link: ContentLink): Promise<void> {
-  const [{ openContent }] = await Promise.all([import('../learn/openContent.ts'), whenStarted(app.runs.getState().run)]);
+/** Opens a URL's lesson, scene or logs, and removes the parameter, so that a reload continues instead of starting over. */
+export async function openLinkedContent(app: AppServices, link: UrlLink): Promise<void> {
+  const loading =
+    link.kind === 'logs'
+      ? import('../features/logEditor/draft.ts').then((module) => () => module.openLinkedLogs(app, link.id))
+      : import('../learn/openContent.ts').then((module) => () => module.openContent(app, link));
+  const [open] = await Promise.all([loading, whenStarted(app.runs.getState().run)]);
   const url = new URL(window.location.href);
   for (const name of CONTENT_PARAMS) url.searchParams.delete(name);
   window.history.replaceState(window.history.state, '', url);
-  await openContent(app, link);
+  await open();
 }
 
 /** Removes the link and the names of its switches from the URL, so that a reload continues the run instead of reopening the link. */

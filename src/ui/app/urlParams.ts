@@ -13,11 +13,14 @@ interface UrlParams {
   readonly notes: string | undefined;
   /** `?live` opens the page for a real etcd cluster. */
   readonly isLive: boolean;
-  /** `?lesson=ID`, `?drill=ID`, `?scene=ID` or `?lab=SWITCH` opens that lesson, drill, scene or prepared run. */
-  readonly contentLink: ContentLink | undefined;
+  /** `?lesson=ID`, `?drill=ID`, `?scene=ID` or `?lab=SWITCH` opens that lesson, drill, scene or prepared run; `?logs=ROWS` the log editor. */
+  readonly contentLink: UrlLink | undefined;
 }
 
-export const CONTENT_PARAMS = ['lesson', 'drill', 'scene', 'lab'] as const;
+/** The `id` of logs is their rows. */
+export type UrlLink = ContentLink | { readonly kind: 'logs'; readonly id: string };
+
+export const CONTENT_PARAMS = ['lesson', 'drill', 'scene', 'lab', 'logs'] as const;
 
 /** Numeric parameters with any other value are ignored. @param search `location.search` */
 export function readUrlParams(search: string): UrlParams {

@@ -37,6 +37,8 @@ export const WEB_STORAGE = {
   assignments: jsonItem('localStorage', 'etcdscope.assignments.1'),
   assignmentProgress: jsonItem('localStorage', 'etcdscope.assignments.progress.1'),
   assignmentDraft: jsonItem('localStorage', 'etcdscope.assignments.draft.1'),
+  /** The log editor's rows, and the earlier ones that its Undo restores. */
+  logEditor: jsonItem('localStorage', 'etcdscope.logEditor.1'),
 
   /** The name under which this tab's run is autosaved. */
   tabName: autosaveItem(textItem, 'etcdscope.tab'),

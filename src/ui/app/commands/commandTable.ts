@@ -59,6 +59,12 @@ const cluster: CommandGroup = (context) => {
         run: () => app.overlay.getState().open('clusterSettings'),
       },
       { id: 'restore', text: messages.snapshotRestore.choose, run: () => openFile(app) },
+      !isInAssignment(app) && {
+        id: 'logEditor',
+        text: text.logEditor,
+        note: text.logEditorNote,
+        run: () => app.overlay.getState().open('logEditor'),
+      },
     ]),
     ...section(text.membership, [
       { id: 'addLearner', text: stage.addLearner, note, run: () => actions.addMember(true) },

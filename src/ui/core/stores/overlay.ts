@@ -16,6 +16,7 @@ const EXCLUSIVE_DIALOGS = [
   'workload',
   'chaos',
   'lab',
+  'logEditor',
   'exhibit',
   'grading',
   'goal',

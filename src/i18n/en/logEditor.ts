@@ -1,0 +1,74 @@
+/** Messages of the log editor. Those of its verdicts, which the command line shares, are in figures.ts. */
+import { lazyGroup } from './lazyGroup.ts';
+
+export const logEditor = {
+  title: 'Log editor',
+  close: 'Close',
+  notInAssignment: 'The log editor is not available while an assignment is open, because it would give the answers.',
+  notInDrill: 'The log editor is not available until the drill is over.',
+
+  startFrom: 'Start from',
+  currentRun: 'This run',
+  figure: (number: number) => `Figure ${number}`,
+  undo: 'Undo',
+  runTooLong: (name: string, length: number, most: number) =>
+    `${name} has ${length} entries, and the editor takes at most ${most}. Rewind the run to an earlier time.`,
+  runCompacted: (name: string) => `A snapshot has replaced the first entries of ${name}. Rewind the run to an earlier time.`,
+  notStored: 'The browser’s storage is unavailable, so these rows will be lost when the page is closed.',
+
+  rows: 'Logs as text',
+  rowsHint: 'One row of terms for each member, such as S1: 1 1 2. An empty log is a dash (-).',
+  term: 'Current term',
+  anyTerm: 'any',
+  commands: 'Commands',
+  addMember: 'Add a member',
+  removeMember: (name: string) => `Remove ${name}`,
+  grid: 'Logs',
+  gridHint: 'Type a term in a cell, or empty it to remove the entry. Arrow keys move between cells.',
+  index: 'Index',
+  cell: (name: string, index: number) => `${name}, index ${index}`,
+  commandCell: (cell: string) => `Command of ${cell}`,
+  badTerm: 'A term is a whole number, starting at 1.',
+  badCommand: 'This command cannot be written in the rows. Use a short one, such as x=3.',
+  marks: { broken: 'breaks the rule', safe: 'safe', changed: 'written in this step', watched: 'the entry that can be lost' },
+
+  checking: 'Checking…',
+  noFigure: 'The verdicts appear once the rows can be read.',
+  failed: 'The logs could not be checked.',
+  retry: 'Reloading the page keeps your rows.',
+  occurs: 'Can these logs occur?',
+  showHistory: 'Show a history',
+  previous: 'Previous step',
+  next: 'Next step',
+  step: (number: number, count: number) => `Step ${number} of ${count}`,
+  emptyStart: 'All logs are empty.',
+  givenStart: 'All members restart with these logs.',
+  leader: 'leader',
+  voter: 'voted',
+
+  wins: 'Who can win the next election?',
+  winners: (names: readonly string[]) => `${names.join(', ')} can win.`,
+  candidacy: (canWin: boolean, votes: number, members: number) => `${canWin ? 'can win' : 'cannot win'}: ${votes} of ${members} votes`,
+
+  safe: 'Which entries are safe?',
+  safeUpTo: (index: number) =>
+    index === 0 ? 'No entry is safe.' : index === 1 ? 'The entry marked ✓ at index 1.' : `The entries marked ✓, up to index ${index}.`,
+  safeUndecided: 'Undecided: the search reached its limit.',
+  safeMeaning:
+    'An entry is safe if every possible future leader has it, assuming that all members restart now and no message is in flight. Safe is not the same as committed: the logs alone do not show what a leader has committed.',
+  showLoss: (index: number, term: number) => `How index ${index} of term ${term} can be lost`,
+  laterLost: 'The entries after a lost one are lost with it.',
+
+  run: 'Run from here',
+  runAnyway: 'Run anyway',
+  differences:
+    'Unlike in the paper, etcd’s new leader appends a no-op entry at once, which also commits the entries before it. The run names the members n1, n2, …, gives each entry a put of its own, and starts with nothing committed.',
+  runImpossible: 'These logs cannot occur, so Raft’s guarantees may not hold in a run that starts from them.',
+  runUndecided: 'It is undecided whether these logs can occur, so Raft’s guarantees may not hold in a run that starts from them.',
+  cannotRun: (cause: string) => `The engine cannot start from these logs. ${cause}`,
+  termTooHigh: (most: number) => `A run’s terms start at ${most.toLocaleString('en')} at most.`,
+  runTitle: 'From the log editor',
+  started: 'Started from your logs. Press Play, or click a member and trigger its election timeout.',
+};
+
+export const logEditorMessages = lazyGroup('logEditor', logEditor);

@@ -1,0 +1,189 @@
+/** The log editor. The draft's text is the only state of the figure: the grid and the fields show it parsed, and write it back formatted. */
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import {
+  type Cell,
+  FIGURE_7,
+  FIGURE_8,
+  type Figure,
+  formatFigure,
+  MAX_INDEX,
+  MAX_MEMBERS,
+  parseFigure,
+  type Verdict,
+} from '../../../figures/index.ts';
+import { describeFigureError, logEditorMessages } from '../../../i18n/index.ts';
+import { Button } from '../../components/Button.tsx';
+import controls from '../../components/controls.module.css';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import content from '../../components/dialogContent.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useRuns } from '../../core/hooks.ts';
+import { useIsOperatorView } from '../../core/operatorView.ts';
+import { draftOf } from './draft.ts';
+import { EditableGrid, type FigureEditor, parseTerm } from './EditableGrid.tsx';
+import { withMemberAdded } from './edits.ts';
+import { FieldInput } from './FieldInput.tsx';
+import styles from './LogEditorDialog.module.css';
+import { type Mark, MarkLegend } from './LogTable.tsx';
+import { RunFromHere } from './RunFromHere.tsx';
+import { figureOfFrame } from './runs.ts';
+import { useVerdict } from './useVerdict.ts';
+import { Verdicts } from './Verdicts.tsx';
+
+export function LogEditorDialog() {
+  const { overlay } = useApp();
+  const texts = logEditorMessages(useMessages());
+  // The menus do not offer the editor in these cases, but a link can still open it.
+  const isInAssignment = useRuns((runs) => runs.isInAssignment);
+  const isInDrill = useIsOperatorView();
+  const refusal = isInAssignment ? texts.notInAssignment : isInDrill ? texts.notInDrill : undefined;
+  const close = () => overlay.getState().close('logEditor');
+  return (
+    <Dialog labelledBy="log-editor-title" size={refusal === undefined ? 'content' : 'text'} onClose={close}>
+      <DialogHeader id="log-editor-title" title={texts.title} close={texts.close} onClose={close} />
+      {refusal === undefined ? <LogEditor /> : <p className={content.note}>{refusal}</p>}
+    </Dialog>
+  );
+}
+
+function LogEditor() {
+  const app = useApp();
+  const messages = useMessages();
+  const texts = logEditorMessages(messages);
+  const draft = useStore(draftOf(app));
+  const parsed = useMemo(() => parseFigure(draft.text), [draft.text]);
+  const figure = parsed.ok ? parsed.value : undefined;
+  const outcome = useVerdict(figure);
+  const verdict = outcome?.ok ? outcome.value : undefined;
+
+  // While the text is invalid, the grid keeps the last valid figure, so that the text field does not jump.
+  const [shown, setShown] = useState<Figure>(figure ?? { logs: [[]] });
+  if (figure !== undefined && figure !== shown) setShown(figure);
+  const names = shown.logs.map((_, i) => shown.names?.[i] ?? `S${i + 1}`);
+  const analysis = figure && verdict && { figure, names, verdict };
+
+  const [wantsCommands, setWantsCommands] = useState<boolean>();
+  const showsCommands = wantsCommands ?? shown.commands !== undefined;
+  /** Why the last input was refused. It lasts until the text changes. */
+  const [problem, setProblem] = useState<{ readonly text: string; readonly message: string }>();
+  const refuse = (message: string) => setProblem({ text: draft.text, message });
+
+  const editor: FigureEditor = {
+    edit(edited) {
+      const text = edited && formatFigure(edited);
+      const read = text === undefined ? undefined : parseFigure(text);
+      if (text === undefined || !read?.ok) {
+        refuse(read?.ok === false ? describeFigureError(messages, read.error) : texts.badTerm);
+        return false;
+      }
+      setProblem(undefined);
+      draft.edit(text);
+      return true;
+    },
+    replace: (replacement) => draft.replace(formatFigure(replacement)),
+    clearProblem: () => setProblem(undefined),
+  };
+
+  function loadRun(): void {
+    const loaded = figureOfFrame(app.runs.getState().run.frame());
+    if (loaded.ok) editor.replace(loaded.value);
+    else if (loaded.error.cause === 'compacted') refuse(texts.runCompacted(loaded.error.name));
+    else refuse(texts.runTooLong(loaded.error.name, loaded.error.length, MAX_INDEX));
+  }
+
+  /** A paste, or typing over a selection, is an undo step. */
+  function editText(text: string): void {
+    if (Math.abs(text.length - draft.text.length) > 1) draft.replace(text);
+    else draft.edit(text);
+  }
+
+  function editTerm(text: string): boolean {
+    const term = parseTerm(text);
+    return editor.edit(term === undefined && text.trim() !== '' ? undefined : { ...shown, term });
+  }
+
+  const failure = outcome?.ok === false ? `${texts.failed} ${texts.retry} (${outcome.error.failure.split('\n')[0]})` : undefined;
+  const marks = new Set(shown.logs.flatMap((log, row) => log.flatMap((_, i) => markOf(shown, verdict, { member: row + 1, index: i + 1 }) ?? [])));
+  return (
+    <div className={styles.editor}>
+      <div className={styles.figure}>
+        <div className={styles.bar}>
+          <span>{texts.startFrom}</span>
+          <Button onClick={loadRun}>{texts.currentRun}</Button>
+          <Button onClick={() => editor.replace(FIGURE_7)}>{texts.figure(7)}</Button>
+          <Button onClick={() => editor.replace(FIGURE_8)}>{texts.figure(8)}</Button>
+          <Button kind="quiet" aria-disabled={draft.earlier.length === 0} onClick={draft.undo}>
+            {texts.undo}
+          </Button>
+        </div>
+        <div className={styles.cells} inert={figure === undefined}>
+          <EditableGrid figure={shown} names={names} showsCommands={showsCommands} markOf={(cell) => markOf(shown, verdict, cell)} editor={editor} />
+          <div className={styles.bar}>
+            <Button
+              aria-disabled={names.length >= MAX_MEMBERS}
+              onClick={() => names.length < MAX_MEMBERS && editor.edit(withMemberAdded(shown))}
+            >
+              {texts.addMember}
+            </Button>
+            <label htmlFor="log-editor-term">{texts.term}</label>
+            <FieldInput
+              id="log-editor-term"
+              className={`${controls.field} ${styles.term}`}
+              inputMode="numeric"
+              placeholder={texts.anyTerm}
+              value={String(shown.term ?? '')}
+              onText={editTerm}
+              onLeave={editor.clearProblem}
+            />
+            <label>
+              <input type="checkbox" checked={showsCommands} onChange={({ target }) => setWantsCommands(target.checked)} /> {texts.commands}
+            </label>
+            <MarkLegend marks={[...marks]} />
+          </div>
+          <p id="log-editor-grid-hint" className={styles.hint}>
+            {texts.gridHint}
+          </p>
+        </div>
+        <p id="log-editor-problem" role="alert" className={styles.problem}>
+          {problem?.text === draft.text
+            ? problem.message
+            : !parsed.ok
+              ? describeFigureError(messages, parsed.error)
+              : !draft.isStored && texts.notStored}
+        </p>
+        <div className={styles.text}>
+          <label htmlFor="log-editor-rows">{texts.rows}</label>
+          <textarea
+            id="log-editor-rows"
+            rows={Math.min(MAX_MEMBERS + 1, Math.max(3, draft.text.split('\n').length))}
+            wrap="off"
+            spellCheck={false}
+            autoCapitalize="off"
+            aria-invalid={!parsed.ok}
+            aria-describedby="log-editor-problem log-editor-rows-hint"
+            value={draft.text}
+            onChange={({ target }) => editText(target.value)}
+          />
+          <p id="log-editor-rows-hint" className={styles.hint}>
+            {texts.rowsHint}
+          </p>
+        </div>
+      </div>
+      <div className={styles.answers}>
+        <Verdicts analysis={analysis} placeholder={failure ?? (figure === undefined ? texts.noFigure : texts.checking)} />
+      </div>
+      <footer className={styles.foot}>
+        <RunFromHere analysis={analysis} />
+      </footer>
+    </div>
+  );
+}
+
+function markOf({ logs }: Figure, verdict: Verdict | undefined, { member, index }: Cell): Mark | undefined {
+  if (verdict?.possible === false)
+    return verdict.rule.cells.some((cell) => cell.member === member && cell.index === index) ? 'broken' : undefined;
+  const term = logs[member - 1]?.[index - 1];
+  return verdict?.possible && term !== undefined && verdict.safety.prefix[index - 1] === term ? 'safe' : undefined;
+}

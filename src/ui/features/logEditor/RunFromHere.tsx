@@ -1,0 +1,46 @@
+/** The button that starts the engine with a figure's logs, beside what to know before pressing it. */
+import type { Figure, Verdict } from '../../../figures/index.ts';
+import { describeBrokenRule, logEditorMessages } from '../../../i18n/index.ts';
+import { MAX_PRESET_TERM, openSavedRun } from '../../../workers/index.ts';
+import { Button } from '../../components/Button.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useRun } from '../../core/hooks.ts';
+import { replaceRun } from '../../session/replaceRun.ts';
+import styles from './LogEditorDialog.module.css';
+import { scenarioOfFigure, unstartedRun } from './runs.ts';
+
+export function RunFromHere({ analysis }: { readonly analysis: { readonly figure: Figure; readonly verdict: Verdict } | undefined }) {
+  const app = useApp();
+  const messages = useMessages();
+  const texts = logEditorMessages(messages);
+  const { seed } = useRun().scenario;
+  const scenario = analysis && scenarioOfFigure(analysis.figure, analysis.verdict, seed);
+
+  function warningOf(): string | undefined {
+    if (analysis === undefined || scenario === undefined) return undefined;
+    const { figure, verdict } = analysis;
+    if (scenario.ok) return verdict.possible ? undefined : verdict.possible === false ? texts.runImpossible : texts.runUndecided;
+    if (scenario.error === 'termTooHigh') return texts.cannotRun(texts.termTooHigh(MAX_PRESET_TERM));
+    return texts.cannotRun(verdict.possible === false ? describeBrokenRule(messages, figure, verdict.rule) : '');
+  }
+  const warning = warningOf();
+
+  function start(): void {
+    if (!scenario?.ok) return;
+    app.overlay.getState().close('logEditor');
+    const run = openSavedRun(unstartedRun(scenario.value, texts.runTitle));
+    replaceRun(app, { run, toast: (current) => logEditorMessages(current).started });
+  }
+
+  return (
+    <div className={styles.run}>
+      <Button kind="primary" aria-disabled={!scenario?.ok} aria-describedby="log-editor-run-note" onClick={start}>
+        {scenario?.ok && warning !== undefined ? texts.runAnyway : texts.run}
+      </Button>
+      <p id="log-editor-run-note" className={styles.hint}>
+        {warning !== undefined && <strong>{warning} </strong>}
+        {scenario?.ok !== false && texts.differences}
+      </p>
+    </div>
+  );
+}

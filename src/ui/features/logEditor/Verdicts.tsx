@@ -1,0 +1,96 @@
+/** The answers to the three questions about a figure, each with its evidence. */
+import type { Candidacy, Figure, Safety, Verdict } from '../../../figures/index.ts';
+import { describeBallot, describeVerdict, logEditorMessages } from '../../../i18n/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { Stepper } from './Stepper.tsx';
+import styles from './Verdicts.module.css';
+
+interface FigureProps {
+  readonly figure: Figure;
+  readonly names: readonly string[];
+}
+
+interface VerdictsProps {
+  readonly analysis: (FigureProps & { readonly verdict: Verdict }) | undefined;
+  /** Shown while there is no analysis. */
+  readonly placeholder: string;
+}
+
+export function Verdicts({ analysis, placeholder }: VerdictsProps) {
+  const messages = useMessages();
+  const texts = logEditorMessages(messages);
+  const verdict = analysis?.verdict;
+  return (
+    <div className={styles.verdicts}>
+      <section>
+        <h3>{texts.occurs}</h3>
+        <p role="status" className={analysis ? styles.answer : styles.note}>
+          {analysis ? describeVerdict(messages, analysis.figure, analysis.verdict) : placeholder}
+        </p>
+        {analysis && verdict?.possible && verdict.history.length > 0 && (
+          <Stepper
+            {...analysis}
+            title={texts.showHistory}
+            start={{ logs: analysis.names.map(() => []), caption: texts.emptyStart }}
+            steps={verdict.history}
+          />
+        )}
+      </section>
+      {analysis && verdict?.possible && (
+        <>
+          <Election {...analysis} candidacies={verdict.candidacies} />
+          <SafeEntries {...analysis} safety={verdict.safety} />
+        </>
+      )}
+    </div>
+  );
+}
+
+function Election({ figure, names, candidacies }: FigureProps & { readonly candidacies: readonly Candidacy[] }) {
+  const messages = useMessages();
+  const texts = logEditorMessages(messages);
+  return (
+    <section>
+      <h3>{texts.wins}</h3>
+      <p className={styles.answer}>{texts.winners(names.filter((_, i) => candidacies[i]?.canWin))}</p>
+      {candidacies.map(({ member, ballots, canWin }) => (
+        <details key={member}>
+          <summary>
+            <b>{names[member - 1]}</b> {texts.candidacy(canWin, ballots.filter(({ isGranted }) => isGranted).length, ballots.length)}
+          </summary>
+          <ul className={styles.ballots}>
+            {ballots.map((ballot) => (
+              <li key={ballot.voter}>
+                <span aria-hidden="true">{ballot.isGranted ? '✓' : '✗'}</span>
+                {describeBallot(messages, figure, member, ballot)}
+              </li>
+            ))}
+          </ul>
+        </details>
+      ))}
+    </section>
+  );
+}
+
+function SafeEntries({ figure, names, safety }: FigureProps & { readonly safety: Safety }) {
+  const texts = logEditorMessages(useMessages());
+  return (
+    <section>
+      <h3>{texts.safe}</h3>
+      <p className={styles.answer}>{safety.index === undefined ? texts.safeUndecided : texts.safeUpTo(safety.index)}</p>
+      <p className={styles.note}>{texts.safeMeaning}</p>
+      {safety.losses.map(({ index, term, future }) => (
+        <Stepper
+          key={`${index} ${term}`}
+          title={texts.showLoss(index, term)}
+          figure={figure}
+          names={names}
+          start={{ logs: figure.logs, caption: texts.givenStart }}
+          steps={future}
+          watched={{ index, term }}
+        />
+      ))}
+      {safety.losses.length > 0 && <p className={styles.note}>{texts.laterLost}</p>}
+    </section>
+  );
+}

@@ -1,0 +1,35 @@
+/** The changes that the grid makes to a figure. Members and indexes count from 1. */
+import type { Cell, Figure } from '../../../figures/index.ts';
+
+/** @param term undefined removes the entry, and the later ones move up. The index after the last one appends. */
+export function withTerm(figure: Figure, { member, index }: Cell, term: number | undefined): Figure {
+  const spliced = <T>(row: readonly T[], items: readonly T[]) => [...row.slice(0, index - 1), ...items, ...row.slice(index)];
+  const isRemoved = term === undefined;
+  return {
+    ...figure,
+    logs: figure.logs.map((log, i) => (i === member - 1 ? spliced(log, isRemoved ? [] : [term]) : log)),
+    commands: figure.commands?.map((row, i) => (i === member - 1 ? spliced(row, isRemoved ? [] : [row[index - 1] ?? '']) : row)),
+  };
+}
+
+/** Entries with the same index and term are one entry (Log Matching), so all copies get the command. */
+export function withCommand(figure: Figure, { member, index }: Cell, command: string): Figure {
+  const edited = figure.logs[member - 1]?.[index - 1];
+  const commands = figure.logs.map((log, row) =>
+    log.map((term, i) => (i === index - 1 && term === edited ? command : (figure.commands?.[row]?.[i] ?? ''))),
+  );
+  return { ...figure, commands };
+}
+
+export function withMemberAdded(figure: Figure): Figure {
+  const { logs, names, commands } = figure;
+  let number = logs.length + 1;
+  while (names?.includes(`S${number}`)) number += 1;
+  return { ...figure, logs: [...logs, []], names: names && [...names, `S${number}`], commands: commands && [...commands, []] };
+}
+
+export function withoutMember(figure: Figure, member: number): Figure {
+  const without = <T>(rows: readonly T[]) => rows.filter((_, i) => i !== member - 1);
+  const { logs, names, commands } = figure;
+  return { ...figure, logs: without(logs), names: names && without(names), commands: commands && without(commands) };
+}

@@ -1,0 +1,47 @@
+/** The log editor: a link, verdicts from its worker, editing by keyboard, and a run from its logs. */
+import { expectAccessible } from './axe.ts';
+import { expect, test } from './fixtures.ts';
+import { inPage, logCell, openUnseeded, ready } from './helpers.ts';
+import { chooseMenuItem } from './navigation.ts';
+
+test('the log editor judges the logs of a link as they are edited, keeps them, and runs them', async ({ page }) => {
+  await openUnseeded(page, './?logs=1,1,2/1,1/1,3');
+  const dialog = page.getByRole('dialog', { name: 'Log editor' });
+  const rows = dialog.getByRole('textbox', { name: 'Logs as text' });
+  const cell = (name: string) => dialog.getByRole('textbox', { name, exact: true });
+  const run = dialog.getByRole('button', { name: 'Run from here' });
+
+  await test.step('a broken rule marks its cells and prevents a run', async () => {
+    await cell('S2, index 3').focus();
+    await page.keyboard.type('2 1');
+    await expect(cell('S2, index 4: breaks the rule')).toBeFocused();
+    await expect(run).toBeDisabled();
+    await expect(run).toHaveAccessibleDescription(/cannot start/);
+  });
+
+  await test.step('an emptied cell is removed, and the verdicts follow', async () => {
+    await page.keyboard.press('Backspace');
+    await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('Backspace');
+    await page.keyboard.press('ArrowUp');
+    await expect(rows).toHaveValue(/^\D*1 1 2\n\D*1 1 2\n\D*1\s*$/);
+    await expect(dialog).toContainText('S1, S2 can win.');
+    await expect(cell('S1, index 3: safe')).toBeVisible();
+    await dialog.getByText('Show a history').click();
+    await dialog.getByRole('button', { name: 'Next step' }).click();
+    await expect(dialog.getByRole('rowheader', { name: /leader/ })).toHaveCount(1);
+    await expectAccessible(page, { within: 'dialog' });
+  });
+
+  await test.step('the rows outlast the dialog, and start a run', async () => {
+    const text = await rows.inputValue();
+    await page.keyboard.press('Escape');
+    await chooseMenuItem(page, 'cluster', 'logEditor');
+    await expect(rows).toHaveValue(text);
+    await run.click();
+    await ready(page);
+    await expect(logCell(page, 2, 3)).toBeVisible();
+    expect(await inPage(page, ({ scenario }) => scenario.logs?.[2]?.terms)).toEqual([1, 1, 2]);
+  });
+});
