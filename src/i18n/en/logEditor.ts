@@ -29,7 +29,6 @@ export const logEditor = {
   cell: (name: string, index: number) => `${name}, index ${index}`,
   commandCell: (cell: string) => `Command of ${cell}`,
   badTerm: 'A term is a whole number, starting at 1.',
-  badCommand: 'This command cannot be written in the rows. Use a short one, such as x=3.',
   marks: { broken: 'breaks the rule', safe: 'safe', changed: 'written in this step', watched: 'the entry that can be lost' },
 
   checking: 'Checking…',
@@ -66,7 +65,7 @@ export const logEditor = {
   runImpossible: 'These logs cannot occur, so Raft’s guarantees may not hold in a run that starts from them.',
   runUndecided: 'It is undecided whether these logs can occur, so Raft’s guarantees may not hold in a run that starts from them.',
   cannotRun: (cause: string) => `The engine cannot start from these logs. ${cause}`,
-  termTooHigh: (most: number) => `A run’s terms start at ${most.toLocaleString('en')} at most.`,
+  termTooHigh: (most: number) => `A run cannot start in a term above ${most}.`,
   runTitle: 'From the log editor',
   started: 'Started from your logs. Press Play, or click a member and trigger its election timeout.',
 };

@@ -28,7 +28,6 @@ export const logEditor: typeof english = {
   cell: (name, index) => `${name}，索引 ${index}`,
   commandCell: (cell) => `${cell} 的命令`,
   badTerm: '任期必须是从 1 开始的整数。',
-  badCommand: '这条命令无法写入日志文本，请使用 x=3 这样的简短命令。',
   marks: { broken: '违反规则', safe: '安全', changed: '本步写入', watched: '可能丢失的条目' },
 
   checking: '正在检查…',

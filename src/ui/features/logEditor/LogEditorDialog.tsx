@@ -61,7 +61,7 @@ function LogEditor() {
   // While the text is invalid, the grid keeps the last valid figure, so that the text field does not jump.
   const [shown, setShown] = useState<Figure>(figure ?? { logs: [[]] });
   if (figure !== undefined && figure !== shown) setShown(figure);
-  const names = shown.logs.map((_, i) => shown.names?.[i] ?? `S${i + 1}`);
+  const names = shown.logs.map((_, i) => shown.names?.[i] || `S${i + 1}`);
   const analysis = figure && verdict && { figure, names, verdict };
 
   const [wantsCommands, setWantsCommands] = useState<boolean>();

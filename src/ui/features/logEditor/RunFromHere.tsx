@@ -18,10 +18,10 @@ export function RunFromHere({ analysis }: { readonly analysis: { readonly figure
 
   function warningOf(): string | undefined {
     if (analysis === undefined || scenario === undefined) return undefined;
-    const { figure, verdict } = analysis;
+    const { verdict } = analysis;
     if (scenario.ok) return verdict.possible ? undefined : verdict.possible === false ? texts.runImpossible : texts.runUndecided;
     if (scenario.error === 'termTooHigh') return texts.cannotRun(texts.termTooHigh(MAX_PRESET_TERM));
-    return texts.cannotRun(verdict.possible === false ? describeBrokenRule(messages, figure, verdict.rule) : '');
+    return texts.cannotRun(verdict.possible === false ? describeBrokenRule(messages, verdict.rule) : '');
   }
   const warning = warningOf();
 

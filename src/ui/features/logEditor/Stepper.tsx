@@ -1,6 +1,6 @@
 /** Steps through a history or a future, one term at a time, like the panels of the Raft paper's Figure 8. */
 import { useState } from 'react';
-import type { Cell, Figure, Step, Terms } from '../../../figures/index.ts';
+import type { Cell, Step, Terms } from '../../../figures/index.ts';
 import { describeStep, logEditorMessages } from '../../../i18n/index.ts';
 import { IconButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -9,7 +9,6 @@ import styles from './Verdicts.module.css';
 
 interface StepperProps {
   readonly title: string;
-  readonly figure: Figure;
   readonly names: readonly string[];
   /** The state before the first step. */
   readonly start: { readonly logs: readonly Terms[]; readonly caption: string };
@@ -28,7 +27,7 @@ export function Stepper(props: StepperProps) {
   );
 }
 
-function Panel({ title, figure, names, start, steps, watched }: StepperProps) {
+function Panel({ title, names, start, steps, watched }: StepperProps) {
   const messages = useMessages();
   const texts = logEditorMessages(messages);
   const [position, setPosition] = useState(0);
@@ -72,7 +71,7 @@ function Panel({ title, figure, names, start, steps, watched }: StepperProps) {
           </span>
         )}
       />
-      <p aria-live="polite">{step === undefined ? start.caption : describeStep(messages, figure, step)}</p>
+      <p aria-live="polite">{step === undefined ? start.caption : describeStep(messages, step, (member) => names[member - 1] ?? '')}</p>
       <MarkLegend marks={watched === undefined ? ['changed'] : ['changed', 'watched']} />
     </div>
   );

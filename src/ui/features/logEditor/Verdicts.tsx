@@ -25,11 +25,11 @@ export function Verdicts({ analysis, placeholder }: VerdictsProps) {
       <section>
         <h3>{texts.occurs}</h3>
         <p role="status" className={analysis ? styles.answer : styles.note}>
-          {analysis ? describeVerdict(messages, analysis.figure, analysis.verdict) : placeholder}
+          {analysis ? describeVerdict(messages, analysis.verdict) : placeholder}
         </p>
         {analysis && verdict?.possible && verdict.history.length > 0 && (
           <Stepper
-            {...analysis}
+            names={analysis.names}
             title={texts.showHistory}
             start={{ logs: analysis.names.map(() => []), caption: texts.emptyStart }}
             steps={verdict.history}
@@ -46,7 +46,7 @@ export function Verdicts({ analysis, placeholder }: VerdictsProps) {
   );
 }
 
-function Election({ figure, names, candidacies }: FigureProps & { readonly candidacies: readonly Candidacy[] }) {
+function Election({ names, candidacies }: FigureProps & { readonly candidacies: readonly Candidacy[] }) {
   const messages = useMessages();
   const texts = logEditorMessages(messages);
   return (
@@ -62,7 +62,7 @@ function Election({ figure, names, candidacies }: FigureProps & { readonly candi
             {ballots.map((ballot) => (
               <li key={ballot.voter}>
                 <span aria-hidden="true">{ballot.isGranted ? '✓' : '✗'}</span>
-                {describeBallot(messages, figure, member, ballot)}
+                {describeBallot(messages, ballot, (voter) => names[voter - 1] ?? '')}
               </li>
             ))}
           </ul>
@@ -83,7 +83,6 @@ function SafeEntries({ figure, names, safety }: FigureProps & { readonly safety:
         <Stepper
           key={`${index} ${term}`}
           title={texts.showLoss(index, term)}
-          figure={figure}
           names={names}
           start={{ logs: figure.logs, caption: texts.givenStart }}
           steps={future}
