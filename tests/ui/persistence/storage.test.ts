@@ -21,6 +21,7 @@ test('every item keeps its released area, key and encoding, and docs/hosting.md 
     'etcdscope.assignments.1': '"assignments"',
     'etcdscope.assignments.progress.1': '"assignmentProgress"',
     'etcdscope.assignments.draft.1': '"assignmentDraft"',
+    'etcdscope.logEditor.1': '"logEditor"',
   });
   expect(Object.fromEntries(session)).toEqual({
     'etcdscope.tab': 'tabName',
