@@ -36,7 +36,7 @@ export const LAYERS: readonly Layer[] = [
   layer(
     'assignments',
     6,
-    ['lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict', 'runs', 'sim', 'base'],
+    ['lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict', 'runs', 'sim', 'figures', 'base'],
     ['postal-mime', '@zip.js/zip.js', 'htmlparser2'],
   ),
   layer('console', 5, ['view', WIRE, 'base'], []),

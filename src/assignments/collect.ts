@@ -1,8 +1,8 @@
 /** Sorts the documents that a teacher has collected into submissions to grade, and the rest with the reason. */
 import { digestOf } from './format.ts';
 import { workKeyOf } from './identicalWork.ts';
-import { questionsOf } from './items.ts';
-import type { Assignment, DocumentError, Received, Submission } from './model.ts';
+import { isValidChoice, questionsOf } from './items.ts';
+import type { Assignment, Choice, DocumentError, Received, Submission } from './model.ts';
 
 export interface Accepted {
   readonly source: string;
@@ -88,7 +88,8 @@ function matchesAssignment({ items }: Submission, assignment: Assignment): boole
   return assignment.items.every((item, i) => {
     const { answers = [], attempt } = items[i] ?? {};
     const questions = questionsOf(item);
-    const isChoice = (answer: number | undefined, q: number) => answer === undefined || questions[q]?.answers[answer] !== undefined;
+    const isChoice = (choice: Choice | undefined, q: number) =>
+      choice === undefined || (questions[q] !== undefined && isValidChoice(questions[q], choice));
     return answers.every(isChoice) && (attempt === undefined || item.type === 'challenge');
   });
 }

@@ -12,7 +12,7 @@ import {
   withoutLine,
 } from '../runs/index.ts';
 import { findLinks, type LinkText } from './findLinks.ts';
-import { FORMAT_VERSION, readDocument, typeOf, writeDocument } from './format.ts';
+import { LATEST_VERSION, readDocument, typeOf, versionOf, writeDocument } from './format.ts';
 import { createLinkReader, type LinkReader } from './linkReader.ts';
 import type { Assignment, Document, DocumentError, ReadDocument, Submission } from './model.ts';
 import { primedDocumentModel } from './primingText.ts';
@@ -21,7 +21,7 @@ import { primedDocumentModel } from './primingText.ts';
 export const MAX_DOCUMENT_LINK_CHARACTERS = 32_000;
 
 const LINK: LinkFormat = {
-  latestVersion: FORMAT_VERSION,
+  latestVersion: LATEST_VERSION,
   maxCharacters: MAX_DOCUMENT_LINK_CHARACTERS,
   maxJsonBytes: 400_000,
   model: primedDocumentModel,
@@ -43,7 +43,7 @@ export function encodeDocumentLink(content: Assignment | Submission): Result<str
   const text = JSON.stringify(writeDocument(content));
   const read = withoutLine(readJsonText(text));
   if (!read.ok) return read;
-  const address = encodeLink(text, FORMAT_VERSION, LINK);
+  const address = encodeLink(text, versionOf(content), LINK);
   return address.ok ? ok(`#${typeOf(content)}=${address.value}`) : address;
 }
 

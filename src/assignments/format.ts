@@ -1,5 +1,6 @@
 /** Converts assignments and submissions to and from JSON. Runs and journals have the form that they have in a run file. */
 import { assert, fail, ok, type Result, sha256, utf8Encode } from '../base/index.ts';
+import { MAX_INDEX, MAX_MEMBERS, MAX_TERM } from '../figures/index.ts';
 import { type Challenge, challengeOf, runWithChallenge } from '../lessons/challenges/challenge.ts';
 import {
   ANSWERS,
@@ -9,6 +10,7 @@ import {
   EMBEDDED_RUN,
   errorAt,
   type FormatError,
+  flag,
   integer,
   isObject,
   type Json,
@@ -28,23 +30,25 @@ import {
   text,
   variants,
   withDefault,
-  word,
 } from '../runs/index.ts';
 import {
   type Assignment,
   type Attempt,
   type ChallengeItem,
+  type Choice,
   type Document,
   type Item,
   type LessonItem,
   MAX_ITEMS,
   MAX_NAME_LENGTH,
+  type QuestionFigure,
   type QuestionItem,
   type Submission,
   type Work,
 } from './model.ts';
 
-export const FORMAT_VERSION = 1;
+/** Version 2 added `chooseAll`, `figure` and lists of chosen answers. */
+export const LATEST_VERSION = 2;
 const FORMAT = /^etcdscope (assignment|submission|run) ([1-9][0-9]{0,8})$/;
 const MAX_SCENES = 50;
 const DIGEST_BYTES = 8;
@@ -68,6 +72,13 @@ const CHALLENGE: Shape<Challenge> = {
   schema: EMBEDDED_RUN.schema,
 };
 
+const TERM = integer(1, MAX_TERM);
+const FIGURE = record<QuestionFigure>({
+  logs: required(list(list(TERM, { most: MAX_INDEX }), { least: 1, most: MAX_MEMBERS })),
+  term: optional(TERM),
+  names: optional(list(TITLE, { most: MAX_MEMBERS })),
+});
+
 const ITEM = variants<'type', Item>('type', {
   lesson: record<Omit<LessonItem, 'type'>>({
     id: optional(TITLE),
@@ -81,12 +92,17 @@ const ITEM = variants<'type', Item>('type', {
     story: optional(BILINGUAL_TEXT),
     challenge: required(CHALLENGE),
   }),
-  question: record<Omit<QuestionItem, 'type'>>({ text: required(LOCALIZED_TEXT), answers: required(ANSWERS) }),
+  question: record<Omit<QuestionItem, 'type'>>({
+    text: required(LOCALIZED_TEXT),
+    figure: optional(FIGURE),
+    chooseAll: withDefault<boolean | undefined>(flag, false),
+    answers: required(ANSWERS),
+  }),
 });
 
 const ASSIGNMENT = record<Assignment & { readonly format: string }>(
   {
-    format: required(word(formatName('assignment'))),
+    format: required(TITLE),
     title: withDefault(TITLE, ''),
     items: required(list(ITEM, { least: 1, most: MAX_ITEMS })),
   },
@@ -94,11 +110,16 @@ const ASSIGNMENT = record<Assignment & { readonly format: string }>(
 );
 
 const ANSWER_INDEX = integer(0, MAX_ANSWERS - 1);
-const FIRST_ANSWER: Shape<number | undefined> = {
-  check: (json, context) => (json === null ? undefined : ANSWER_INDEX.check(json, context)),
-  read: (json) => (json === null ? undefined : ANSWER_INDEX.read(json)),
-  write: (index) => index ?? null,
-  schema: { anyOf: [ANSWER_INDEX.schema, { type: 'null' }] },
+const ANSWER_INDEXES = list(ANSWER_INDEX, { least: 1, most: MAX_ANSWERS });
+const FIRST_ANSWER: Shape<Choice | undefined> = {
+  check: (json, context) =>
+    json === null ? undefined : (Array.isArray(json) ? ANSWER_INDEXES : ANSWER_INDEX).check(json, context),
+  read(json) {
+    if (json === null) return undefined;
+    return Array.isArray(json) ? [...new Set(ANSWER_INDEXES.read(json))].sort((a, b) => a - b) : ANSWER_INDEX.read(json);
+  },
+  write: (choice) => choice ?? null,
+  schema: { anyOf: [ANSWER_INDEX.schema, ANSWER_INDEXES.schema, { type: 'null' }] },
 };
 
 const NAME_TEXT = text(MAX_NAME_LENGTH);
@@ -108,7 +129,7 @@ const NAME: Shape<string> = {
     NAME_TEXT.check(json, context) ?? (NAME_TEXT.read(json).trim() === '' ? errorAt(context, { code: 'missing' }) : undefined),
 };
 
-/** Version 1 of a submission has the actions of version 2 of a run. */
+/** A submission has the actions of version 2 of a run. */
 const ATTEMPT = record<Attempt>({ journal: withDefault(journalShape(2), []), end: required(MOMENT) }, 'ignored');
 const WORK = record<Work>(
   { answers: withDefault(list(FIRST_ANSWER, { most: MAX_SCENES * MAX_MARKS }), []), attempt: optional(ATTEMPT) },
@@ -117,7 +138,7 @@ const WORK = record<Work>(
 
 const SUBMISSION = record<Submission & { readonly format: string }>(
   {
-    format: required(word(formatName('submission'))),
+    format: required(TITLE),
     assignment: required(pattern('id', /^[0-9a-f]{16}$/)),
     title: withDefault(TITLE, ''),
     name: required(NAME),
@@ -126,8 +147,17 @@ const SUBMISSION = record<Submission & { readonly format: string }>(
   'ignored',
 );
 
-function formatName(type: Document['type']): string {
-  return `etcdscope ${type} ${FORMAT_VERSION}`;
+function formatName(type: Document['type'], version: number): string {
+  return `etcdscope ${type} ${version}`;
+}
+
+/** The oldest version that can hold the content. It is the one that is written, so digests stay and older releases read what they can. */
+export function versionOf(content: Assignment | Submission): number {
+  const needsVersion2 =
+    'name' in content
+      ? content.items.some(({ answers }) => answers.some(Array.isArray))
+      : content.items.some((item) => item.type === 'question' && (item.chooseAll === true || item.figure !== undefined));
+  return needsVersion2 ? 2 : 1;
 }
 
 export function typeOf(content: Assignment | Submission): Document['type'] {
@@ -135,7 +165,7 @@ export function typeOf(content: Assignment | Submission): Document['type'] {
 }
 
 export function writeDocument(content: Assignment | Submission): Json {
-  const format = formatName(typeOf(content));
+  const format = formatName(typeOf(content), versionOf(content));
   return 'name' in content ? SUBMISSION.write({ ...content, format }) : ASSIGNMENT.write({ ...content, format });
 }
 
@@ -146,7 +176,7 @@ export function readDocument(
   const [, type, version] = (isObject(json) && typeof json.format === 'string' ? FORMAT.exec(json.format) : null) ?? [];
   if (type === undefined) return fail({ code: 'foreign' });
   if (type === 'run') return fail({ code: 'run' });
-  if (Number(version) > FORMAT_VERSION) return fail({ code: 'newer', version: Number(version), known: FORMAT_VERSION });
+  if (Number(version) > LATEST_VERSION) return fail({ code: 'newer', version: Number(version), known: LATEST_VERSION });
   const context: CheckContext = { trail: undefined, ignored: [] };
   const problem = (type === 'assignment' ? ASSIGNMENT : SUBMISSION).check(json, context);
   if (problem !== undefined) return fail({ code: 'content', ...problem });
@@ -154,6 +184,12 @@ export function readDocument(
     type === 'assignment'
       ? { type, assignment: withoutFormat(ASSIGNMENT.read(json)) }
       : { type: 'submission', submission: withoutFormat(SUBMISSION.read(json)) };
+  const needed = versionOf(document.type === 'assignment' ? document.assignment : document.submission);
+  if (needed > Number(version))
+    return fail({
+      code: 'content',
+      ...errorAt(childContextOf(context, 'format'), { code: 'word', words: [formatName(document.type, needed)] }),
+    });
   return ok({ document, ignored: context.ignored });
 }
 

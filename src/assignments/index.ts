@@ -9,7 +9,7 @@ export {
 } from './documents.ts';
 export { digestOf } from './format.ts';
 export { inLanguage } from './inLanguage.ts';
-export { attemptOf, challengeItem, lessonItem, questionsOf, runOfAttempt } from './items.ts';
+export { attemptOf, challengeItem, indexesOf, isRightChoice, lessonItem, questionsOf, runOfAttempt } from './items.ts';
 export * from './judgeSubmission.ts';
 export * from './model.ts';
 export { type Grader, judgeAll } from './pool.ts';

@@ -3,7 +3,7 @@ import { type Challenge, runWithChallenge } from '../lessons/challenges/challeng
 import type { Verdict } from '../lessons/challenges/verdict.ts';
 import { commonPrefixLength, type SavedRun } from '../runs/index.ts';
 import type { JournalEntry, SimTime } from '../sim/index.ts';
-import type { Attempt, ChallengeItem, Item, LessonItem, QuestionItem } from './model.ts';
+import type { Attempt, ChallengeItem, Choice, Item, LessonItem, QuestionItem } from './model.ts';
 
 export function lessonItem({ id, title, look, scenes }: Omit<LessonItem, 'type'>): LessonItem {
   return { type: 'lesson', id, title, look, scenes: scenes.map(withLastDigest) };
@@ -18,11 +18,30 @@ function withLastDigest(run: SavedRun): SavedRun {
   return { ...run, digests: run.digests.slice(-1) };
 }
 
+type Question = Omit<QuestionItem, 'type'>;
+
 /** The item's questions, in the order of `Work.answers`. */
-export function questionsOf(item: Item): readonly Pick<QuestionItem, 'text' | 'answers'>[] {
+export function questionsOf(item: Item): readonly Question[] {
   if (item.type === 'challenge') return [];
   if (item.type === 'question') return [item];
   return item.scenes.flatMap(({ marks }) => marks.filter((mark) => mark.type === 'question'));
+}
+
+export function indexesOf(choice: Choice | undefined): readonly number[] {
+  return typeof choice === 'number' ? [choice] : (choice ?? []);
+}
+
+/** There is no partial credit. */
+export function isRightChoice({ answers, chooseAll }: Question, choice: Choice | undefined): boolean {
+  const chosen = indexesOf(choice);
+  return chooseAll === true
+    ? answers.every(({ isRight }, index) => isRight === chosen.includes(index))
+    : answers.some(({ isRight }, index) => isRight && index === choice);
+}
+
+/** Whether a student can have made this choice. */
+export function isValidChoice({ answers, chooseAll = false }: Question, choice: Choice): boolean {
+  return Array.isArray(choice) === chooseAll && indexesOf(choice).every((index) => index < answers.length);
 }
 
 /** @param journal the whole journal of the student's run */

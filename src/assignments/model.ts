@@ -1,5 +1,6 @@
 /** Types of an assignment and a submission (docs/assignments.md). */
 import type { Result } from '../base/index.ts';
+import type { Figure } from '../figures/index.ts';
 import type { Challenge } from '../lessons/challenges/challenge.ts';
 import type { Answer, BilingualText, MarkText, RunReadError, SavedRun } from '../runs/index.ts';
 import type { JournalEntry, SimTime } from '../sim/index.ts';
@@ -41,7 +42,16 @@ export interface QuestionItem {
   readonly type: 'question';
   readonly text: MarkText;
   readonly answers: readonly Answer[];
+  /** "Choose all that apply": the student must choose exactly the right answers. Otherwise any one of them counts. */
+  readonly chooseAll?: boolean | undefined;
+  readonly figure?: QuestionFigure | undefined;
 }
+
+/** The logs that a question is about. */
+export type QuestionFigure = Omit<Figure, 'commands'>;
+
+/** An index into a question's answers; for "choose all that apply", at least one index, ascending. */
+export type Choice = number | readonly number[];
 
 /** A student's work. It has no results and no scenario: grading takes neither from the student. */
 export interface Submission {
@@ -55,8 +65,8 @@ export interface Submission {
 }
 
 export interface Work {
-  /** The first answer to each of the item's questions, as an index into its answers; undefined if there is none. */
-  readonly answers: readonly (number | undefined)[];
+  /** The first answer to each of the item's questions; undefined if there is none. */
+  readonly answers: readonly (Choice | undefined)[];
   readonly attempt?: Attempt | undefined;
 }
 

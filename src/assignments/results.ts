@@ -2,9 +2,9 @@
 import { isPassed, type Verdict } from '../lessons/challenges/verdict.ts';
 import { SECOND } from '../sim/index.ts';
 import type { Accepted } from './collect.ts';
-import { questionsOf } from './items.ts';
+import { isRightChoice, questionsOf } from './items.ts';
 import type { Verdicts } from './judgeSubmission.ts';
-import type { Assignment, Item } from './model.ts';
+import type { Assignment, Choice, Item } from './model.ts';
 
 export interface Score {
   readonly count: number;
@@ -26,7 +26,7 @@ interface ChallengeResult {
 interface QuestionsResult {
   readonly type: 'questions';
   /** One for each question, as in the submission. */
-  readonly answers: readonly (number | undefined)[];
+  readonly answers: readonly (Choice | undefined)[];
   readonly right: Score;
 }
 
@@ -45,16 +45,14 @@ export function gradedOf(assignment: Assignment, accepted: Accepted, verdicts: V
   return { ...accepted, items, passed, right };
 }
 
-function resultOf(item: Item, chosenAnswers: readonly (number | undefined)[], verdict: Verdict | undefined): ItemResult {
+function resultOf(item: Item, chosenAnswers: readonly (Choice | undefined)[], verdict: Verdict | undefined): ItemResult {
   if (item.type === 'challenge') {
     if (verdict === undefined) return { type: 'challenge', isPassed: false };
     const seconds = Math.max(0, verdict.at - item.challenge.run.end) / SECOND;
     return { type: 'challenge', isPassed: isPassed(verdict), verdict, seconds: Number(seconds.toFixed(3)) };
   }
   const questions = questionsOf(item);
-  const count = questions.filter(({ answers }, q) =>
-    answers.some(({ isRight }, index) => isRight && index === chosenAnswers[q]),
-  ).length;
+  const count = questions.filter((question, q) => isRightChoice(question, chosenAnswers[q])).length;
   return { type: 'questions', answers: questions.map((_, q) => chosenAnswers[q]), right: { count, of: questions.length } };
 }
 

@@ -2,9 +2,11 @@
 import {
   type Assignment,
   type Cell,
+  type Choice,
   type Graded,
   type Item,
   type ItemResult,
+  indexesOf,
   printable,
   questionsOf,
   type RejectionCause,
@@ -80,8 +82,15 @@ export function formatTooSlow(messages: Messages, graded: readonly Graded[]): re
 
 /** For example `2. Why 2N+1?`. @param index from 0 */
 export function formatItem(item: Item, index: number, language: Language): string {
+  return `${index + 1}. ${formatItemTitle(item, language)}`;
+}
+
+/** Questions about figures share their texts, so such a question is named by its first line and its logs. */
+export function formatItemTitle(item: Item, language: Language): string {
   const title = item.type === 'question' ? item.text : item.title;
-  return `${index + 1}. ${typeof title === 'string' ? title : title[language]}`;
+  const text = typeof title === 'string' ? title : title[language];
+  if (item.type !== 'question' || item.figure === undefined) return text;
+  return `${text.split('\n', 1)[0]} (${item.figure.logs.map((log) => log.join(' ') || '-').join(' / ')})`;
 }
 
 /** Like {@link formatItem}, with the asterisk that marks self-reported results. */
@@ -100,6 +109,11 @@ export function formatItemResult(messages: Messages, result: ItemResult): string
   if (result.verdict === undefined) return texts.noAttempt;
   const { outcome, kind } = result.verdict;
   return kind === undefined ? texts.outcomes[outcome] : texts.forbidden(challengeMessages(messages).kinds[kind]);
+}
+
+/** The letters that the student saw, such as `B` or `AC`. */
+function formatChoice(choice: Choice | undefined): string {
+  return String.fromCharCode(...indexesOf(choice).map((index) => 65 + index)) || '?';
 }
 
 /** The header, then a row for each submission. Scores are plain numbers, because a spreadsheet takes `2/3` for a date. */
@@ -127,10 +141,7 @@ export function csvRows(
   const cellsOf = (result: ItemResult): Cell[] =>
     result.type === 'challenge'
       ? [Number(result.isPassed), formatItemResult(messages, result), result.seconds ?? '']
-      : [
-          result.right.count,
-          result.answers.map((index) => (index === undefined ? '?' : String.fromCharCode(65 + index))).join(' '),
-        ];
+      : [result.right.count, result.answers.map(formatChoice).join(' ')];
   const rows = graded.map((each) => [
     each.submission.name,
     each.passed.count,

@@ -100,7 +100,7 @@ describe('a submission', () => {
     ['foreign', 'Dear teacher'],
     ['run', '{"format": "etcdscope run 1"}'],
     ['run', 'https://example.org/#run=1abcdef'],
-    ['newer', submissionFile({ format: 'etcdscope submission 2' })],
+    ['newer', submissionFile({ format: 'etcdscope submission 3' })],
     ['content', submissionFile({ name: ' ' })],
     ['content', submissionFile({ items: [{ answer: [0] }, {}, {}] })],
   ])('is refused as %s', (code, file) => {

@@ -33,6 +33,11 @@ export const assignments = {
   question: (number: number) => `Question ${number}`,
   addQuestion: 'Add a question',
   checkRight: 'Check the box of the right answer.',
+  checkAllRight: 'Check the box of every right answer. Students must choose exactly these.',
+  chooseAll: 'Choose all that apply',
+  figureQuestions: 'Questions about logs',
+  howToAddFigure: 'Enter logs in the log editor, in the Cluster menu, and press Add to assignment. The right answers are computed.',
+  rightAnswers: (answers: readonly string[]) => `Right: ${answers.join(', ')}`,
   chosenCount: (count: number) => `${count} chosen`,
   size: (count: number, minutes: number) =>
     count === 0 ? 'No tasks yet' : `${count} ${count === 1 ? 'task' : 'tasks'}, about ${minutes} min`,
@@ -74,6 +79,14 @@ export const assignments = {
   commit: 'Submit answer',
   committed: 'Answer recorded',
   rightAnswer: 'The right answer.',
+  applies: (applies: boolean, isChosen: boolean): string =>
+    applies
+      ? isChosen
+        ? 'Applies.'
+        : 'Applies, but you did not choose it.'
+      : isChosen
+        ? 'Does not apply, but you chose it.'
+        : 'Does not apply.',
   notStored: 'This browser cannot store your progress. Hand in before you close or reload the page.',
   notStoredShort: 'Progress is not stored',
   confirmLeave: 'This browser could not store your progress. It is lost when you close or reload the page. Leave anyway?',

@@ -15,6 +15,7 @@ import type { contentLinks } from './contentLinks.ts';
 import type { counterexampleSearch } from './counterexampleSearch.ts';
 import type { etcdctlHelp } from './etcdctlHelp.ts';
 import type { events } from './events.ts';
+import type { exams } from './exams.ts';
 import type { exhibits } from './exhibits.ts';
 import type { externalClients } from './externalClients.ts';
 import type { externalClientsBar } from './externalClientsBar.ts';
@@ -88,6 +89,7 @@ export interface LazyMessages {
   readonly challenge: typeof challenge;
   readonly goalEditor: typeof goalEditor;
   readonly assignments: typeof assignments;
+  readonly exams: typeof exams;
   readonly lab: typeof lab;
   readonly counterexampleSearch: typeof counterexampleSearch;
   readonly tutorial: typeof tutorial;

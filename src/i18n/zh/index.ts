@@ -20,6 +20,7 @@ import { counterexampleSearch } from './counterexampleSearch.ts';
 import { diagnoses } from './diagnoses.ts';
 import { etcdctlHelp } from './etcdctlHelp.ts';
 import { events } from './events.ts';
+import { exams } from './exams.ts';
 import { exhibits } from './exhibits.ts';
 import { externalClients } from './externalClients.ts';
 import { externalClientsBar } from './externalClientsBar.ts';
@@ -113,6 +114,7 @@ export const zh: Messages = {
   challenge,
   goalEditor,
   assignments,
+  exams,
   lab,
   counterexampleSearch,
   tutorial,

@@ -9,18 +9,10 @@ import { ChunkError } from '../../components/ChunkError.tsx';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
+import { type AssignmentDraft, EMPTY_DRAFT, isDraftStored, loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
 import styles from './Assignments.module.css';
-import {
-  type AssignmentDraft,
-  buildAssignment,
-  EMPTY_DRAFT,
-  isDraftStored,
-  loadDraft,
-  questionFromDraft,
-  saveDraft,
-  sizeOf,
-} from './assignmentDraft.ts';
-import { BuiltInTasks, OwnChallenges, OwnQuestions } from './DraftSections.tsx';
+import { buildAssignment, questionFromDraft, sizeOf } from './assignmentDraft.ts';
+import { BuiltInTasks, FigureQuestions, OwnChallenges, OwnQuestions } from './DraftSections.tsx';
 
 export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: Assignment) => void }) {
   const texts = assignmentMessages(useMessages());
@@ -92,6 +84,7 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
       <BuiltInTasks draft={draft} onChange={change} />
       <OwnChallenges draft={draft} onChange={change} />
       <OwnQuestions draft={draft} onChange={change} />
+      <FigureQuestions draft={draft} onChange={change} />
       <footer className={styles.foot}>
         <span role="status">{error === undefined ? texts.size(count, minutes) : <b>{error}</b>}</span>
         {(cleared !== undefined || draft !== EMPTY_DRAFT) && (

@@ -1,16 +1,19 @@
-/** The sections of the assignment form: built-in lessons and drills, the teacher's own challenges, and own questions. */
+/** The sections of the assignment form: built-in lessons and drills, the teacher's own challenges and questions, and questions about figures. */
 import { type ReactNode, useMemo, useState } from 'react';
-import { annotationMessages, assignmentMessages, lessonMessages } from '../../../i18n/index.ts';
+import { annotationMessages, assignmentMessages, formatItemTitle, lessonMessages } from '../../../i18n/index.ts';
 import { challengeOf, DRILLS, LESSONS } from '../../../lessons/index.ts';
 import { MAX_ANSWERS } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
+import { FigurePicture } from '../../components/figure/FigurePicture.tsx';
+import { draftOf, isBilingual, withAnswer } from '../../core/annotationDraft.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage, useRun, useRunState } from '../../core/hooks.ts';
+import type { AssignmentDraft, DraftQuestion, PickType } from '../../persistence/storedDraft.ts';
 import { AnswerFields } from '../../regions/annotations/AnnotationEditor.tsx';
-import { type Draft, draftOf, isBilingual, withAnswer } from '../../regions/annotations/annotationDraft.ts';
+import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { BilingualField } from '../../regions/annotations/BilingualField.tsx';
 import styles from './Assignments.module.css';
-import { type AssignmentDraft, ownChallengeOf, type PickType } from './assignmentDraft.ts';
+import { itemsIn, ownChallengeOf } from './assignmentDraft.ts';
 
 interface SectionProps {
   readonly draft: AssignmentDraft;
@@ -120,7 +123,7 @@ export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
   return (
     <Section name={texts.ownQuestions} count={questions.length}>
       {questions.map((question, i) => {
-        const change = (next: Draft) => onChange({ questions: questions.with(i, next) });
+        const change = (part: Partial<DraftQuestion>) => onChange({ questions: questions.with(i, { ...question, ...part }) });
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: the fields are controlled, and hold no state of their own
           <fieldset key={i} className={styles.draftQuestion} aria-label={texts.question(i + 1)}>
@@ -128,8 +131,9 @@ export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
               <BilingualField
                 label={texts.question(i + 1)}
                 value={question.text}
+                isMultiline
                 showsBothLanguages={showsBothLanguages}
-                onChange={(text) => change({ ...question, text })}
+                onChange={(text) => change({ text })}
               />
               <CloseButton
                 label={texts.remove(texts.question(i + 1))}
@@ -139,7 +143,15 @@ export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
             <AnswerFields draft={question} showsBothLanguages={showsBothLanguages} onChange={change} />
             <p className={styles.actions}>
               {question.answers.length < MAX_ANSWERS && <Button onClick={() => change(withAnswer(question))}>{labels.add}</Button>}
-              <span className={styles.note}>{texts.checkRight}</span>
+              <label className={styles.choice}>
+                <input
+                  type="checkbox"
+                  checked={question.chooseAll === true}
+                  onChange={(event) => change({ chooseAll: event.currentTarget.checked })}
+                />
+                {texts.chooseAll}
+              </label>
+              <span className={styles.note}>{question.chooseAll ? texts.checkAllRight : texts.checkRight}</span>
             </p>
           </fieldset>
         );
@@ -157,6 +169,35 @@ export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
           </label>
         )}
       </p>
+    </Section>
+  );
+}
+
+export function FigureQuestions({ draft: { figureQuestions }, onChange }: SectionProps) {
+  const texts = assignmentMessages(useMessages());
+  const language = useLanguage();
+  const questions = useMemo(
+    () => figureQuestions.flatMap((file) => itemsIn(file).flatMap((item) => (item.type === 'question' ? { file, item } : []))),
+    [figureQuestions],
+  );
+  return (
+    <Section name={texts.figureQuestions} count={figureQuestions.length}>
+      {questions.map(({ file, item }) => (
+        <div key={file} className={styles.task}>
+          <div className={styles.text}>
+            <p className={styles.lines}>{localize(language, item.text)}</p>
+            {item.figure && <FigurePicture figure={item.figure} />}
+            <p className={styles.note}>
+              {texts.rightAnswers(item.answers.filter(({ isRight }) => isRight).map(({ text }) => localize(language, text)))}
+            </p>
+          </div>
+          <CloseButton
+            label={texts.remove(formatItemTitle(item, language))}
+            onClick={() => onChange({ figureQuestions: figureQuestions.filter((other) => other !== file) })}
+          />
+        </div>
+      ))}
+      <p className={styles.note}>{texts.howToAddFigure}</p>
     </Section>
   );
 }

@@ -1,13 +1,12 @@
 /** Handing in: lists what is still open, asks for the student's name, and offers the submission as a file and a link. */
 import { useMemo } from 'react';
 import { MAX_NAME_LENGTH } from '../../../assignments/index.ts';
-import { assignmentMessages } from '../../../i18n/index.ts';
+import { assignmentMessages, formatItemTitle } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import content from '../../components/dialogContent.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
-import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import styles from './Assignments.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
 import { useAssignmentState } from './currentAssignment.ts';
@@ -33,7 +32,7 @@ export function HandIn({ session, onBack }: { readonly session: AssignmentSessio
                 // biome-ignore lint/suspicious/noArrayIndexKey: an assignment's items never change
                 <li key={i} value={i + 1}>
                   {texts.types[item.type]}
-                  {localize(language, item.type === 'question' ? item.text : item.title)}{' '}
+                  {formatItemTitle(item, language)}{' '}
                   <span className={styles.note}>{describeProgress(texts, item, progress.items[i] ?? { answers: [] })}</span>
                 </li>
               ),

@@ -1,8 +1,9 @@
 /** A teacher's question in the task list. The right answer and the explanations are rendered only after the student has committed. */
 import { useId, useState } from 'react';
-import type { QuestionItem } from '../../../assignments/index.ts';
+import { type Choice, indexesOf, isRightChoice, type QuestionItem } from '../../../assignments/index.ts';
 import { assignmentMessages, lessonMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
+import { FigurePicture } from '../../components/figure/FigurePicture.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { VerdictIcon } from '../../regions/annotations/AnswerButtons.tsx';
@@ -12,42 +13,59 @@ import styles from './Assignments.module.css';
 
 interface QuestionTaskProps {
   readonly question: QuestionItem;
-  readonly committed: number | undefined;
-  readonly onCommit: (answer: number) => void;
+  readonly committed: Choice | undefined;
+  readonly onCommit: (choice: Choice) => void;
 }
 
-export function QuestionTask({ question: { text, answers }, committed, onCommit }: QuestionTaskProps) {
+export function QuestionTask({ question, committed, onCommit }: QuestionTaskProps) {
+  const { text, answers, figure, chooseAll = false } = question;
   const messages = useMessages();
   const texts = assignmentMessages(messages);
   const { right, wrong } = lessonMessages(messages);
   const language = useLanguage();
   const group = useId();
-  const [selected, select] = useState<number>();
+  const [selected, select] = useState<Choice>();
   const isCommitted = committed !== undefined;
-  const explained = isCommitted ? answersToExplain(answers, committed) : [];
+  const checked = indexesOf(committed ?? selected);
+  const verdict = isRightChoice(question, committed) ? right : wrong;
+  const explained = !isCommitted ? [] : chooseAll ? [...answers.keys()] : answersToExplain(answers, checked[0]);
+
+  function toggle(index: number): void {
+    const indexes = [...answers.keys()].filter((i) => checked.includes(i) !== (i === index));
+    select(indexes.length === 0 ? undefined : indexes);
+  }
+
+  function labelOf(index: number, isRight: boolean): string {
+    if (chooseAll) return texts.applies(isRight, checked.includes(index));
+    return checked.includes(index) ? verdict : texts.rightAnswer;
+  }
+
   return (
     <fieldset className={styles.question}>
       <legend className={styles.name}>{localize(language, text)}</legend>
+      {figure && <FigurePicture figure={figure} />}
+      {chooseAll && <p className={styles.note}>{texts.chooseAll}</p>}
       {answers.map((answer, i) => (
         <label key={answerLetter(i)} className={styles.choice}>
           <input
-            type="radio"
+            type={chooseAll ? 'checkbox' : 'radio'}
             name={group}
-            checked={i === (committed ?? selected)}
+            checked={checked.includes(i)}
             disabled={isCommitted}
-            onChange={() => select(i)}
+            onChange={() => (chooseAll ? toggle(i) : select(i))}
           />
           <span>
             {answerLetter(i)}. {localize(language, answer.text)}
             {explained.includes(i) && (
               <span className={styles.why}>
-                <VerdictIcon isRight={answer.isRight} />{' '}
-                <b>{i !== committed ? texts.rightAnswer : answer.isRight ? right : wrong}</b> {localize(language, answer.why)}
+                <VerdictIcon isRight={chooseAll ? answer.isRight === checked.includes(i) : answer.isRight} />{' '}
+                <b>{labelOf(i, answer.isRight)}</b> {localize(language, answer.why)}
               </span>
             )}
           </span>
         </label>
       ))}
+      {chooseAll && isCommitted && <p className={styles.name}>{verdict}</p>}
       {/* The button stays after the commit, so that it keeps the keyboard focus. */}
       <Button
         kind={isCommitted ? 'quiet' : undefined}
@@ -57,7 +75,7 @@ export function QuestionTask({ question: { text, answers }, committed, onCommit 
         {isCommitted ? texts.committed : texts.commit}
       </Button>
       <span className="visually-hidden" role="status">
-        {isCommitted && selected !== undefined && (answers[committed]?.isRight ? right : wrong)}
+        {isCommitted && selected !== undefined && verdict}
       </span>
     </fieldset>
   );

@@ -1,7 +1,7 @@
 /** The assignment that a student has open in this tab: opens its tasks, and records answers and attempts. */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { type Assignment, attemptOf, digestOf } from '../../../assignments/index.ts';
+import { type Assignment, attemptOf, type Choice, digestOf, indexesOf } from '../../../assignments/index.ts';
 import { assignmentMessages } from '../../../i18n/index.ts';
 import type { Challenge, Outcome } from '../../../lessons/index.ts';
 import type { JournalEntry, Run } from '../../../workers/index.ts';
@@ -36,7 +36,7 @@ export interface AssignmentSession {
   /** Opens a lesson or a challenge, or returns to it. */
   openItem(index: number): Promise<void>;
   /** Has no effect on a question that has been answered. */
-  answer(index: number, question: number, answer: number): void;
+  answer(index: number, question: number, answer: Choice): void;
   setName(name: string): void;
   /** Ends the assignment mode. @returns whether one of its tasks was on the page */
   close(): boolean;
@@ -79,7 +79,7 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
           copyOf: item.id,
           number: index + 1,
           backToTasks,
-          answers: () => progress.sync().items[index]?.answers ?? [],
+          answers: () => progress.sync().items[index]?.answers.map((choice) => indexesOf(choice)[0]) ?? [],
           commit: (question, chosen) => answer(index, question, chosen),
           onStep(step, isLast) {
             if (step !== store.getState().progress.items[index]?.step)

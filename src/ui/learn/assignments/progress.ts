@@ -2,7 +2,15 @@
  * A student's progress in an assignment, and the rules for changing it: the first answer and the best attempt count. Pure.
  * Each part has the time of its change, in ms since 1970, so that copies merge in any order. Version 0.2 stored no times; they count as 0.
  */
-import { type Assignment, type Attempt, type Item, questionsOf, type Submission, type Work } from '../../../assignments/index.ts';
+import {
+  type Assignment,
+  type Attempt,
+  type Choice,
+  type Item,
+  questionsOf,
+  type Submission,
+  type Work,
+} from '../../../assignments/index.ts';
 import { deepEqual } from '../../../base/index.ts';
 import { isPassed, type Outcome } from '../../../lessons/index.ts';
 
@@ -45,7 +53,7 @@ export function withStep(progress: ItemProgress, step: number, isLast: boolean, 
   return { ...progress, step, hasEnded: progress.hasEnded || isLast, steppedAt: nextTimestamp(progress.steppedAt, now) };
 }
 
-export function withAnswer(progress: ItemProgress, question: number, answer: number, now: number): ItemProgress {
+export function withAnswer(progress: ItemProgress, question: number, answer: Choice, now: number): ItemProgress {
   const { answers, answeredAt } = progress;
   if (answers[question] !== undefined) return progress;
   return {

@@ -3,10 +3,6 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { annotationMessages } from '../../../i18n/index.ts';
 import { MAX_ANSWERS, type Mark } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
-import { useApp, useMessages } from '../../core/appContext.tsx';
-import { formatClock } from '../../core/format/formatTime.ts';
-import { useFrameValue, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
-import styles from './AnnotationEditor.module.css';
 import {
   annotationFromDraft,
   type Draft,
@@ -15,7 +11,11 @@ import {
   draftOf,
   isBilingual,
   withAnswer,
-} from './annotationDraft.ts';
+} from '../../core/annotationDraft.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
+import { useFrameValue, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
+import styles from './AnnotationEditor.module.css';
 import { answerLetter, withAnnotation } from './annotationHelpers.ts';
 import { BilingualField } from './BilingualField.tsx';
 
@@ -73,6 +73,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
       onKeyDown={onKeyDown}
     >
       <BilingualField
+        isMultiline
         textareaRef={first}
         label={isQuestion ? messages.questionLabel : messages.noteLabel}
         value={draft.text}

@@ -1,20 +1,22 @@
 /** A text input of the annotation editor: one field in the current language, or one per language. */
 import type { Ref } from 'react';
 import { LANGUAGES } from '../../../i18n/index.ts';
+import type { BilingualText } from '../../core/annotationDraft.ts';
 import { useLanguage } from '../../core/hooks.ts';
 import styles from './AnnotationEditor.module.css';
-import type { BilingualText } from './annotationDraft.ts';
 
 interface BilingualFieldProps {
   readonly label: string;
   readonly value: BilingualText;
   readonly showsBothLanguages: boolean;
   readonly onChange: (value: BilingualText) => void;
-  /** If given, the fields are textareas and this ref points to the first. */
+  /** The fields are textareas. */
+  readonly isMultiline?: boolean;
+  /** Points to the first textarea. */
   readonly textareaRef?: Ref<HTMLTextAreaElement>;
 }
 
-export function BilingualField({ label, value, showsBothLanguages, onChange, textareaRef }: BilingualFieldProps) {
+export function BilingualField({ label, value, showsBothLanguages, onChange, isMultiline, textareaRef }: BilingualFieldProps) {
   const chosen = useLanguage();
   const shown = LANGUAGES.filter(({ language }) => showsBothLanguages || language === chosen);
   return (
@@ -28,7 +30,7 @@ export function BilingualField({ label, value, showsBothLanguages, onChange, tex
           value: value[language],
           className: styles.input,
         };
-        return textareaRef === undefined ? (
+        return !isMultiline ? (
           <input
             key={language}
             type="text"

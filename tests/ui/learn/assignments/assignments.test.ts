@@ -2,16 +2,8 @@
 import { expect, test, vi } from 'vitest';
 import { type Assignment, type Attempt, digestOf, lessonItem } from '../../../../src/assignments/index.ts';
 import { LESSONS, loadLesson, type Outcome } from '../../../../src/lessons/index.ts';
-import {
-  type AssignmentDraft,
-  buildAssignment,
-  EMPTY_DRAFT,
-  isDraftStored,
-  loadDraft,
-  ownChallengeOf,
-  saveDraft,
-  sizeOf,
-} from '../../../../src/ui/learn/assignments/assignmentDraft.ts';
+import { draftOf } from '../../../../src/ui/core/annotationDraft.ts';
+import { buildAssignment, ownChallengeOf, sizeOf } from '../../../../src/ui/learn/assignments/assignmentDraft.ts';
 import { emptyProgress, type ItemProgress, withAnswer, withAttempt } from '../../../../src/ui/learn/assignments/progress.ts';
 import { loadProgress, saveProgress } from '../../../../src/ui/learn/assignments/storedProgress.ts';
 import {
@@ -22,7 +14,13 @@ import {
 } from '../../../../src/ui/learn/lessons/assignedLesson.ts';
 import { stepsOf, withShuffledAnswers } from '../../../../src/ui/learn/lessons/steps.ts';
 import { loadAssignment, storeAssignment, storedAssignments } from '../../../../src/ui/persistence/storedAssignments.ts';
-import { draftOf } from '../../../../src/ui/regions/annotations/annotationDraft.ts';
+import {
+  type AssignmentDraft,
+  EMPTY_DRAFT,
+  isDraftStored,
+  loadDraft,
+  saveDraft,
+} from '../../../../src/ui/persistence/storedDraft.ts';
 import { stubWebStorage } from '../../persistence/stubWebStorage.ts';
 
 const answers = [

@@ -1,16 +1,10 @@
 /** An editor draft converts to an annotation that the run file format accepts, and back to a draft. */
 import { expect, it } from 'vitest';
-import { readRunFile, writeRunFile } from '../../../../src/runs/index.ts';
-import { freshScenario } from '../../../../src/sim/index.ts';
-import {
-  annotationFromDraft,
-  type Draft,
-  draftOf,
-  isBilingual,
-  withAnswer,
-} from '../../../../src/ui/regions/annotations/annotationDraft.ts';
-import { withAnnotation } from '../../../../src/ui/regions/annotations/annotationHelpers.ts';
-import type { Mark } from '../../../../src/workers/index.ts';
+import { readRunFile, writeRunFile } from '../../../src/runs/index.ts';
+import { freshScenario } from '../../../src/sim/index.ts';
+import { annotationFromDraft, type Draft, draftOf, isBilingual, withAnswer } from '../../../src/ui/core/annotationDraft.ts';
+import { withAnnotation } from '../../../src/ui/regions/annotations/annotationHelpers.ts';
+import type { Mark } from '../../../src/workers/index.ts';
 
 const caption = (at: number, text: string): Mark => ({ type: 'caption', at, text });
 const englishOnly = (en: string) => ({ en, zh: '' });

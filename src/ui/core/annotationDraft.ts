@@ -1,6 +1,6 @@
 /** Converts between an annotation and the editor's draft, which holds every text in both languages (one may be hidden). */
-import type { Language } from '../../../i18n/index.ts';
-import type { Mark, MarkText } from '../../../workers/index.ts';
+import type { Language } from '../../i18n/index.ts';
+import type { Mark, MarkText } from '../../workers/index.ts';
 
 export type BilingualText = Readonly<Record<Language, string>>;
 

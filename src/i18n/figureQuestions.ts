@@ -1,0 +1,137 @@
+/** Words a figure of logs for exams and homework: its text alternative, its solution, and the questions with their right answers. */
+import type { QuestionFigure, QuestionItem } from '../assignments/index.ts';
+import type { Figure, Step, Verdict } from '../figures/index.ts';
+import { type Answer, MAX_ANSWERS } from '../runs/index.ts';
+import { examMessages } from './en/exams.ts';
+import type { Messages } from './en/messages.ts';
+import { describeStep, describeVerdict } from './formatFigure.ts';
+
+export const FIGURE_TOPICS = ['occur', 'win', 'safe'] as const;
+export type FigureTopic = (typeof FIGURE_TOPICS)[number];
+
+type Possible = Extract<Verdict, { possible: true }>;
+type Wording = (messages: Messages) => string;
+
+export function namesOf({ logs, names }: QuestionFigure): readonly string[] {
+  return logs.map((_, i) => names?.[i] || `S${i + 1}`);
+}
+
+export function describeLogs(messages: Messages, figure: QuestionFigure): string {
+  const texts = examMessages(messages);
+  const logs = namesOf(figure).map((name, i) => texts.log(name, figure.logs[i] ?? []));
+  return [texts.alternative, ...logs, ...(figure.term === undefined ? [] : [texts.currentTerm(figure.term)])].join(' ');
+}
+
+/** The paragraphs below an exported figure. */
+export function describeSolution(messages: Messages, figure: Figure, verdict: Verdict): readonly string[] {
+  const texts = examMessages(messages);
+  const occurrence = describeOccurrence(messages, figure, verdict);
+  if (!verdict.possible)
+    return verdict.possible === false && verdict.rule.cells.length > 0 ? [...occurrence, texts.brokenCells] : occurrence;
+  const winners = namesOf(figure).filter((_, i) => verdict.candidacies[i]?.canWin);
+  return [...occurrence, '', texts.winners(winners), '', texts.safeIndex(verdict.safety.index), texts.safeAssumption];
+}
+
+/** The questions that have a right answer. */
+export function topicsOf(verdict: Verdict): readonly FigureTopic[] {
+  if (verdict.possible === undefined) return [];
+  if (!verdict.possible) return ['occur'];
+  return verdict.safety.index === undefined ? ['occur', 'win'] : FIGURE_TOPICS;
+}
+
+/** One question for each of {@link topicsOf} that is in `topics`. */
+export function figureQuestions(
+  figure: Figure,
+  verdict: Verdict,
+  topics: readonly FigureTopic[],
+  languages: { readonly en: Messages; readonly zh: Messages },
+): readonly QuestionItem[] {
+  const { logs, term, names } = figure;
+  const inBoth = (wording: Wording) => {
+    const [en, zh] = [wording(languages.en), wording(languages.zh)];
+    return en === zh ? en : { en, zh };
+  };
+  return topicsOf(verdict)
+    .filter((topic) => topics.includes(topic))
+    .map((topic) => {
+      const options =
+        topic === 'occur' || !verdict.possible
+          ? occurOptions(figure, verdict)
+          : (topic === 'win' ? winOptions : safeOptions)(figure, verdict);
+      return {
+        type: 'question',
+        text: inBoth((messages) => questionText(messages, topic, figure)),
+        figure: { logs, term, names },
+        chooseAll: topic === 'win',
+        answers: options.map(({ text, isRight, why }): Answer => ({ text: inBoth(text), isRight, why: why ? inBoth(why) : '' })),
+      };
+    });
+}
+
+interface Option {
+  readonly text: Wording;
+  readonly isRight: boolean;
+  readonly why?: Wording | undefined;
+}
+
+function questionText(messages: Messages, topic: FigureTopic, { term }: Figure): string {
+  const texts = examMessages(messages);
+  const assumptions = {
+    occur: [texts.rules, term === undefined ? texts.anyTerm : texts.byTerm(term)],
+    win: [texts.winAssumption],
+    safe: [texts.safeAssumption],
+  };
+  return [texts[topic], ...assumptions[topic]].join('\n');
+}
+
+function describeSteps(messages: Messages, figure: Figure, steps: readonly Step[]): readonly string[] {
+  const names = namesOf(figure);
+  return steps.map((step) => describeStep(messages, step, (member) => names[member - 1] ?? ''));
+}
+
+function describeOccurrence(messages: Messages, figure: Figure, verdict: Verdict): readonly string[] {
+  const history = verdict.possible ? verdict.history : [];
+  return [describeVerdict(messages, verdict), ...describeSteps(messages, figure, history)];
+}
+
+function occurOptions(figure: Figure, verdict: Verdict): readonly Option[] {
+  return [true, false].map((possible) => ({
+    text: (messages) => examMessages(messages)[possible ? 'yes' : 'no'],
+    isRight: possible === verdict.possible,
+    why: possible === verdict.possible ? (messages) => describeOccurrence(messages, figure, verdict).join('\n') : undefined,
+  }));
+}
+
+function winOptions(figure: Figure, { candidacies }: Possible): readonly Option[] {
+  const names = namesOf(figure);
+  const options = candidacies.map(({ member, ballots, canWin }): Option => {
+    const voters = names.filter((_, i) => ballots.some(({ voter, isGranted }) => isGranted && voter === i + 1));
+    return {
+      text: () => names[member - 1] ?? '',
+      isRight: canWin,
+      why: (messages) => examMessages(messages).votes(voters, names.length),
+    };
+  });
+  // A question needs two answers.
+  return options.length > 1 ? options : [...options, { text: (messages) => examMessages(messages).nobody, isRight: false }];
+}
+
+function safeOptions(figure: Figure, { safety: { index: safeIndex = 0, losses } }: Possible): readonly Option[] {
+  const indexCount = 1 + Math.max(1, ...figure.logs.map(({ length }) => length));
+  // Long logs have more indexes than a question has answers. Fixed blocks keep the right one's position from giving it away.
+  const count = Math.min(indexCount, MAX_ANSWERS);
+  const first = Math.min(safeIndex - (safeIndex % MAX_ANSWERS), indexCount - count);
+  const why: Wording = (messages) => {
+    const texts = examMessages(messages);
+    const lines = losses.flatMap(({ index, term, future }) => [
+      texts.loss(index, term),
+      ...describeSteps(messages, figure, future),
+    ]);
+    return lines.join('\n') || (safeIndex > 0 ? texts.allSafe : '');
+  };
+  return Array.from({ length: count }, (_, i) => first + i).map((index) => ({
+    text: (messages) => (index === 0 ? examMessages(messages).noSafeEntry : String(index)),
+    isRight: index === safeIndex,
+    why: index === safeIndex ? why : undefined,
+  }));
+}

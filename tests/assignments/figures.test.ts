@@ -1,0 +1,139 @@
+/** Version 2: "choose all that apply", and questions about figures of logs. */
+import { describe, expect, it } from 'vitest';
+import {
+  type Choice,
+  collect,
+  digestOf,
+  encodeDocumentLink,
+  gradedOf,
+  isRightChoice,
+  type QuestionItem,
+  writeDocumentFile,
+} from '../../src/assignments/index.ts';
+import { ok } from '../../src/base/index.ts';
+import { analyzeFigure, type Figure, type Verdict } from '../../src/figures/index.ts';
+import { csvRows, ENGLISH, FIGURE_TOPICS, figureQuestions, loadMessages } from '../../src/i18n/index.ts';
+import { drawFigure } from '../../src/ui/components/figure/drawFigure.ts';
+import { toSvg } from '../../src/ui/components/image/svg.ts';
+import { assignmentIn, bytesOf, readOne, submissionIn } from './support.ts';
+
+const LANGUAGES = { en: ENGLISH, zh: await loadMessages('zh') };
+/** Choose all of A, B and C, of which A and B are right; then a question that accepts A or B. */
+const ASSIGNMENT = assignmentIn(bytesOf('assignment-2.json'));
+const SUBMISSION = submissionIn(bytesOf('submission-2.json'));
+
+describe('version 2', () => {
+  it.each([
+    ['assignment-2', ASSIGNMENT, assignmentIn],
+    ['submission-2', SUBMISSION, submissionIn],
+  ])('reads and writes the file and the link of %s, and refuses it as version 1', (name, content, read) => {
+    const link = bytesOf(`${name}.txt`).trim();
+    expect(link).toMatch(/#\w+=2/);
+    expect(read(link)).toEqual(content);
+    expect(writeDocumentFile(content)).toEqual(ok(bytesOf(`${name}.json`)));
+    expect(encodeDocumentLink(content)).toEqual(ok(link.slice(link.indexOf('#'))));
+    expect(readOne(bytesOf(`${name}.json`).replace(' 2"', ' 1"'))).toMatchObject({ error: { code: 'content', path: 'format' } });
+  });
+
+  it('keeps its digest', () => {
+    expect(digestOf(ASSIGNMENT)).toBe(SUBMISSION.assignment);
+  });
+
+  it('is not written for content that version 1 can hold', () => {
+    expect(writeDocumentFile({ ...ASSIGNMENT, items: ASSIGNMENT.items.slice(1) })).toEqual(
+      ok(expect.stringContaining('assignment 1"')),
+    );
+  });
+});
+
+describe('grading', () => {
+  function collected(choices: readonly (Choice | undefined)[]) {
+    const submission = { ...SUBMISSION, items: choices.map((choice) => ({ answers: [choice] })) };
+    return collect(ASSIGNMENT, [{ source: 'a', read: ok({ type: 'submission', submission }) }]);
+  }
+
+  it.each<[(Choice | undefined)[], (string | number)[]]>([
+    [
+      [[0, 1], 0],
+      [1, 'AB', 1, 'A'],
+    ],
+    [
+      [[0], 1],
+      [0, 'A', 1, 'B'],
+    ],
+    [
+      [[0, 1, 2], 2],
+      [0, 'ABC', 0, 'C'],
+    ],
+    [
+      [undefined, undefined],
+      [0, '?', 0, '?'],
+    ],
+  ])('scores %j', (choices, cells) => {
+    const graded = collected(choices).accepted.map((accepted) => gradedOf(ASSIGNMENT, accepted, []));
+    expect(csvRows(ENGLISH, 'en', ASSIGNMENT, graded)[1]?.slice(3, 7)).toEqual(cells);
+  });
+
+  it.each<{ choices: Choice[] }>([
+    { choices: [0, 0] },
+    {
+      choices: [
+        [0, 1],
+        [0, 1],
+      ],
+    },
+    { choices: [[0, 3], 0] },
+  ])('refuses $choices', ({ choices }) => {
+    expect(collected(choices).rejected).toMatchObject([{ cause: { code: 'mismatch' } }]);
+  });
+});
+
+describe('the questions about a figure', () => {
+  const questionsAbout = (figure: Figure, verdict: Verdict = analyzeFigure(figure)) =>
+    figureQuestions(figure, verdict, FIGURE_TOPICS, LANGUAGES);
+  const rightAnswers = ({ answers }: QuestionItem) =>
+    answers.filter(({ isRight }) => isRight).map(({ text }) => (typeof text === 'string' ? text : text.en));
+  const ones = (length: number) => Array.from({ length }, () => 1);
+
+  it.each<[Figure, string[][]]>([
+    [{ logs: [[1, 1], [1], []], names: ['a', 'b', 'c'] }, [['Yes'], ['a', 'b'], ['1']]],
+    [{ logs: [[1], [1], [3]], term: 3 }, [['No']]],
+    [{ logs: [[]] }, [['Yes'], ['S1'], ['0 (no entry is safe)']]],
+    [{ logs: [ones(30), ones(14), ones(2)] }, [['Yes'], ['S1', 'S2'], ['14']]],
+    [{ logs: [ones(30)] }, [['Yes'], ['S1'], ['30']]],
+  ])('have the right answers, and can be stored: %#', (figure, expected) => {
+    const items = questionsAbout(figure);
+    expect(items.map(rightAnswers)).toEqual(expected);
+    expect(writeDocumentFile({ title: '', items }).ok).toBe(true);
+  });
+
+  it('need every member that can win', () => {
+    const [, win] = questionsAbout({ logs: [[1, 1], [1], []] });
+    expect([[0], [0, 1]].map((choice) => win && isRightChoice(win, choice))).toEqual([false, true]);
+  });
+
+  it('are not made without a verdict', () => {
+    expect(questionsAbout({ logs: [[1]] }, { possible: undefined })).toEqual([]);
+  });
+});
+
+describe('an exported figure', () => {
+  const figure: Figure = { logs: [[1, 1], [1], []], names: ['<b>', 'b', 'c'], commands: [['x=3', 'y=4'], ['x=3'], []] };
+  const svgOf = (verdict?: Verdict) =>
+    toSvg(
+      drawFigure(ENGLISH, (text) => 8 * text.length, figure, verdict),
+      [],
+      100,
+    );
+
+  it('has terms only, and names as text', () => {
+    expect(svgOf()).toContain('>&lt;b&gt;</text>');
+    expect(svgOf()).not.toMatch(/<b>|x=3|safe|stroke-width="3.5"/);
+  });
+
+  it('marks the safe entries in the solution', () => {
+    const svg = svgOf(analyzeFigure(figure));
+    expect(svg.match(/stroke-width="3.5"/g)).toHaveLength(2);
+    expect(svg).toContain('>Can win the next election: &lt;b&gt;, b.<');
+  });
+});
