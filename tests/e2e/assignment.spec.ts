@@ -26,7 +26,15 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await page.getByRole('textbox', { name: 'Answer A', exact: true }).fill('Yes');
     await page.getByRole('textbox', { name: 'Answer B', exact: true }).fill('No');
     await page.getByRole('group', { name: 'Question 1' }).getByRole('checkbox').nth(1).check();
-    await expect(page.getByText('3 tasks, about 10 min')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await chooseMenuItem(page, 'cluster', 'logEditor');
+    await page.getByRole('textbox', { name: 'Logs as text' }).fill('1 1 / 1 / -');
+    await page.getByRole('checkbox', { name: 'Can they occur?' }).uncheck();
+    await page.getByRole('checkbox', { name: 'Highest safe index' }).uncheck();
+    await button(page, 'Add to assignment').click();
+    await expect(page.getByText('The draft has 1 question about logs.')).toBeVisible();
+    await button(page, 'Open the draft').click();
+    await expect(page.getByText('4 tasks, about 11 min')).toBeVisible();
     await button(page, 'Create link').click();
     return new URL(await linkField(page).inputValue()).hash;
   });
@@ -64,6 +72,10 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await advanceBy(page, SECOND);
     await button(page, 'Back to the tasks').click();
 
+    await expect(page.getByRole('img', { name: /S1: 1, 1. S2: 1. S3: empty/ })).toBeVisible();
+    for (const name of ['B. S2', 'A. S1']) await page.getByRole('checkbox', { name }).check();
+    await button(page, 'Submit answer').last().click();
+
     await button(page, 'Hand in…').click();
     await expect(page.getByRole('list', { name: /^Still open/ }).getByRole('listitem')).toHaveText([
       new RegExp(QUESTION.slice(0, -1)),
@@ -82,7 +94,7 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
   await test.step('the teacher drops the file, reads the table and opens the run', async () => {
     await drop(page, file.name, file.data);
     const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: NAME }) });
-    await expect(row.getByRole('cell')).toContainText(['1/1', '1/2', '0/1', /passed/i, '1/1']);
+    await expect(row.getByRole('cell')).toContainText(['1/1', '2/3', '0/1', /passed/i, '1/1', '1/1']);
     await row.getByRole('button').click();
     await expect(page.locator('[data-region="gradingBar"]')).toContainText(NAME);
     await expect(page.locator('[data-challenge="solved"]')).toBeVisible();

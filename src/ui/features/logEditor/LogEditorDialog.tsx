@@ -23,6 +23,7 @@ import { useRuns } from '../../core/hooks.ts';
 import { useIsOperatorView } from '../../core/operatorView.ts';
 import { draftOf } from './draft.ts';
 import { EditableGrid, type FigureEditor, parseTerm } from './EditableGrid.tsx';
+import { ExamTools } from './ExamTools.tsx';
 import { withMemberAdded } from './edits.ts';
 import { FieldInput } from './FieldInput.tsx';
 import styles from './LogEditorDialog.module.css';
@@ -176,6 +177,7 @@ function LogEditor() {
       </div>
       <footer className={styles.foot}>
         <RunFromHere analysis={analysis} />
+        <ExamTools figure={figure} verdict={verdict} />
       </footer>
     </div>
   );
