@@ -25,10 +25,15 @@ export const LAYERS: readonly Layer[] = [
   layer(
     'ui',
     10,
-    ['workers', 'channel', 'shell', 'i18n', INPUTS, 'console', 'lessons', 'view', 'base'],
+    ['workers', 'channel', 'shell', 'i18n', INPUTS, 'console', 'lessons', 'view', 'figures', 'base'],
     ['react', 'react-dom', '@base-ui', 'framer-motion', 'zustand', 'idb', 'uqr', '@fontsource-variable', 'GLOSSARY.md'],
   ),
-  layer('workers', 9, ['channel', 'assignments', 'console', 'view', 'runs', 'sim', 'engine/server', 'base'], ['comlink']),
+  layer(
+    'workers',
+    9,
+    ['channel', 'assignments', 'console', 'view', 'runs', 'sim', 'engine/server', 'figures', 'base'],
+    ['comlink'],
+  ),
   layer('shell', 8, ['console', 'base'], ['just-bash']),
   layer('i18n', 7, ['assignments', 'console', 'view:explainHeadline', 'runs', 'engine/server:api/errors', 'figures', 'base'], []),
   layer('channel', 6, ['console', 'base'], []),

@@ -1,6 +1,7 @@
 /** The log editor: a link, verdicts from its worker, editing by keyboard, and a run from its logs. */
+import { expect } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
-import { expect, test } from './fixtures.ts';
+import { test } from './fixtures.ts';
 import { inPage, logCell, openUnseeded, ready } from './helpers.ts';
 import { chooseMenuItem } from './navigation.ts';
 

@@ -47,11 +47,16 @@ export const logEditor = {
 
   wins: 'Who can win the next election?',
   winners: (names: readonly string[]) => `${names.join(', ')} can win.`,
-  candidacy: (canWin: boolean, votes: number, members: number) => `${canWin ? 'can win' : 'cannot win'}: ${votes} of ${members} votes`,
+  candidacy: (canWin: boolean, votes: number, members: number) =>
+    `${canWin ? 'can win' : 'cannot win'}: ${votes} of ${members} votes`,
 
   safe: 'Which entries are safe?',
   safeUpTo: (index: number) =>
-    index === 0 ? 'No entry is safe.' : index === 1 ? 'The entry marked ✓ at index 1.' : `The entries marked ✓, up to index ${index}.`,
+    index === 0
+      ? 'No entry is safe.'
+      : index === 1
+        ? 'The entry marked ✓ at index 1.'
+        : `The entries marked ✓, up to index ${index}.`,
   safeUndecided: 'Undecided: the search reached its limit.',
   safeMeaning:
     'An entry is safe if every possible future leader has it, assuming that all members restart now and no message is in flight. Safe is not the same as committed: the logs alone do not show what a leader has committed.',

@@ -56,7 +56,16 @@ describe('a run from a figure', () => {
 
   it('is refused only if the engine cannot start it', () => {
     expect(start({ logs: [[1], [1], [3]], term: 3 }).ok).toBe(true);
-    for (const figure of [{ logs: [[2, 1]] }, { logs: [[2]], term: 1 }, { logs: [[1, 3], [2, 3]] }])
+    for (const figure of [
+      { logs: [[2, 1]] },
+      { logs: [[2]], term: 1 },
+      {
+        logs: [
+          [1, 3],
+          [2, 3],
+        ],
+      },
+    ])
       expect(start(figure)).toEqual({ ok: false, error: 'brokenRule' });
     expect(scenarioOfFigure({ logs: [[1_000_001]] }, { possible: undefined }, 1)).toEqual({ ok: false, error: 'termTooHigh' });
   });

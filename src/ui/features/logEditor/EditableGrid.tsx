@@ -39,7 +39,11 @@ export function EditableGrid({ figure, names, showsCommands, markOf, editor }: E
     const term = logs[member - 1]?.[index - 1];
     const mark = markOf(cell);
     const label = texts.cell(names[member - 1] ?? '', index);
-    const shared = { fitsText: true, tabIndex: member === activeMember && index === activeIndex ? 0 : -1, onFocus: () => setFocused(cell) };
+    const shared = {
+      fitsText: true,
+      tabIndex: member === activeMember && index === activeIndex ? 0 : -1,
+      onFocus: () => setFocused(cell),
+    };
     return (
       <Entry term={term} mark={mark}>
         <FieldInput
@@ -114,7 +118,8 @@ function moveFocus(event: KeyboardEvent<HTMLTableElement>): void {
     const cells = rows[row + (key === 'ArrowUp' ? -1 : 1)];
     cell = cells?.[column] ?? cells?.at(-1);
   } else if (key === 'ArrowLeft' && (isTerm || input.selectionStart === 0)) cell = rows[row]?.[column - 1];
-  else if (isForward || (key === 'ArrowRight' && (isTerm || input.selectionEnd === input.value.length))) cell = rows[row]?.[column + 1];
+  else if (isForward || (key === 'ArrowRight' && (isTerm || input.selectionEnd === input.value.length)))
+    cell = rows[row]?.[column + 1];
   else return;
   event.preventDefault();
   // Leaving an emptied cell removes its entry. The next entry then takes its place, so the focus stays.

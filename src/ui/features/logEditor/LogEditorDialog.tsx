@@ -106,7 +106,9 @@ function LogEditor() {
   }
 
   const failure = outcome?.ok === false ? `${texts.failed} ${texts.retry} (${outcome.error.failure.split('\n')[0]})` : undefined;
-  const marks = new Set(shown.logs.flatMap((log, row) => log.flatMap((_, i) => markOf(shown, verdict, { member: row + 1, index: i + 1 }) ?? [])));
+  const marks = new Set(
+    shown.logs.flatMap((log, row) => log.flatMap((_, i) => markOf(shown, verdict, { member: row + 1, index: i + 1 }) ?? [])),
+  );
   return (
     <div className={styles.editor}>
       <div className={styles.figure}>
@@ -120,7 +122,13 @@ function LogEditor() {
           </Button>
         </div>
         <div className={styles.cells} inert={figure === undefined}>
-          <EditableGrid figure={shown} names={names} showsCommands={showsCommands} markOf={(cell) => markOf(shown, verdict, cell)} editor={editor} />
+          <EditableGrid
+            figure={shown}
+            names={names}
+            showsCommands={showsCommands}
+            markOf={(cell) => markOf(shown, verdict, cell)}
+            editor={editor}
+          />
           <div className={styles.bar}>
             <Button
               aria-disabled={names.length >= MAX_MEMBERS}
@@ -139,7 +147,8 @@ function LogEditor() {
               onLeave={editor.clearProblem}
             />
             <label>
-              <input type="checkbox" checked={showsCommands} onChange={({ target }) => setWantsCommands(target.checked)} /> {texts.commands}
+              <input type="checkbox" checked={showsCommands} onChange={({ target }) => setWantsCommands(target.checked)} />{' '}
+              {texts.commands}
             </label>
             <MarkLegend marks={[...marks]} />
           </div>

@@ -9,7 +9,11 @@ import { replaceRun } from '../../session/replaceRun.ts';
 import styles from './LogEditorDialog.module.css';
 import { scenarioOfFigure, unstartedRun } from './runs.ts';
 
-export function RunFromHere({ analysis }: { readonly analysis: { readonly figure: Figure; readonly verdict: Verdict } | undefined }) {
+export function RunFromHere({
+  analysis,
+}: {
+  readonly analysis: { readonly figure: Figure; readonly verdict: Verdict } | undefined;
+}) {
   const app = useApp();
   const messages = useMessages();
   const texts = logEditorMessages(messages);

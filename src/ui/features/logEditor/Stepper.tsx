@@ -71,7 +71,9 @@ function Panel({ title, names, start, steps, watched }: StepperProps) {
           </span>
         )}
       />
-      <p aria-live="polite">{step === undefined ? start.caption : describeStep(messages, step, (member) => names[member - 1] ?? '')}</p>
+      <p aria-live="polite">
+        {step === undefined ? start.caption : describeStep(messages, step, (member) => names[member - 1] ?? '')}
+      </p>
       <MarkLegend marks={watched === undefined ? ['changed'] : ['changed', 'watched']} />
     </div>
   );

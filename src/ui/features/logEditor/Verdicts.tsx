@@ -56,7 +56,8 @@ function Election({ names, candidacies }: FigureProps & { readonly candidacies: 
       {candidacies.map(({ member, ballots, canWin }) => (
         <details key={member}>
           <summary>
-            <b>{names[member - 1]}</b> {texts.candidacy(canWin, ballots.filter(({ isGranted }) => isGranted).length, ballots.length)}
+            <b>{names[member - 1]}</b>{' '}
+            {texts.candidacy(canWin, ballots.filter(({ isGranted }) => isGranted).length, ballots.length)}
           </summary>
           <ul className={styles.ballots}>
             {ballots.map((ballot) => (
