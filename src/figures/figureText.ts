@@ -56,16 +56,7 @@ export function parseFigure(text: string): Result<Figure, FigureError> {
   });
 }
 
-export function formatFigure(figure: Figure): string {
-  return rowsOf(figure, ' ', ': ').join('\n');
-}
-
-/** The value of `?logs=`, before URL encoding. */
-export function figureParam(figure: Figure): string {
-  return rowsOf(figure, ',', ':').join('/');
-}
-
-function rowsOf({ logs, names, commands, term }: Figure, separator: string, afterName: string): string[] {
+export function formatFigure({ logs, names, commands, term }: Figure): string {
   const rows = logs.map((log, member) => {
     const entries = log.map((entryTerm, i) => {
       const command = escapeText(commands?.[member]?.[i] ?? '', '\\()');
@@ -74,9 +65,9 @@ function rowsOf({ logs, names, commands, term }: Figure, separator: string, afte
     const typed = names?.[member] ?? '';
     const name = escapeText(typed, /\d[\s,]/.test(syntaxOf(escapeText(typed, '\\()'))) ? '\\():/ ,\t' : '\\():/');
     const isKeyword = CURRENT_TERM.test(syntaxOf(name)) || INDEX_HEADING.test(syntaxOf(name));
-    return `${isKeyword ? '\\' : ''}${name}${name === '' ? '' : afterName}${entries.join(separator) || '-'}`;
+    return `${isKeyword ? '\\' : ''}${name}${name === '' ? '' : ': '}${entries.join(' ') || '-'}`;
   });
-  return term === undefined ? rows : [...rows, `term=${term}`];
+  return (term === undefined ? rows : [...rows, `term=${term}`]).join('\n');
 }
 
 function parseRow(line: Source): Result<Row, [code: FigureErrorCode, text?: string]> {

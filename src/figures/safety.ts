@@ -25,7 +25,7 @@ export function safetyOf(logs: readonly Terms[], term: number): Safety {
       else losses.push({ index, term: next, future });
     }
   }
-  return { index: prefix.length, prefix, losses };
+  return { prefix, losses };
 }
 
 /** Builds a future term by term. Members are positions in `logs`. */

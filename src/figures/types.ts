@@ -59,9 +59,7 @@ export interface Candidacy {
 }
 
 export interface Safety {
-  /** The highest safe index; 0 if there is none, undefined if undecided. */
-  readonly index: number | undefined;
-  /** The safe entries. */
+  /** The safe entries; their number is the highest safe index. */
   readonly prefix: Terms;
   /** For the first unsafe entry of each branch; later entries are lost with it. */
   readonly losses: readonly { readonly index: number; readonly term: number; readonly future: readonly Step[] }[];

@@ -29,14 +29,13 @@ export function describeSolution(messages: Messages, figure: Figure, verdict: Ve
   if (!verdict.possible)
     return verdict.possible === false && verdict.rule.cells.length > 0 ? [...occurrence, texts.brokenCells] : occurrence;
   const winners = namesOf(figure).filter((_, i) => verdict.candidacies[i]?.canWin);
-  return [...occurrence, '', texts.winners(winners), '', texts.safeIndex(verdict.safety.index), texts.safeAssumption];
+  return [...occurrence, '', texts.winners(winners), '', texts.safeIndex(verdict.safety.prefix.length), texts.safeAssumption];
 }
 
 /** The questions that have a right answer. */
 export function topicsOf(verdict: Verdict): readonly FigureTopic[] {
   if (verdict.possible === undefined) return [];
-  if (!verdict.possible) return ['occur'];
-  return verdict.safety.index === undefined ? ['occur', 'win'] : FIGURE_TOPICS;
+  return verdict.possible ? FIGURE_TOPICS : ['occur'];
 }
 
 /** One question for each of {@link topicsOf} that is in `topics`. */
@@ -116,7 +115,8 @@ function winOptions(figure: Figure, { candidacies }: Possible): readonly Option[
   return options.length > 1 ? options : [...options, { text: (messages) => examMessages(messages).nobody, isRight: false }];
 }
 
-function safeOptions(figure: Figure, { safety: { index: safeIndex = 0, losses } }: Possible): readonly Option[] {
+function safeOptions(figure: Figure, { safety: { prefix, losses } }: Possible): readonly Option[] {
+  const safeIndex = prefix.length;
   const indexCount = 1 + Math.max(1, ...figure.logs.map(({ length }) => length));
   // Long logs have more indexes than a question has answers. Fixed blocks keep the right one's position from giving it away.
   const count = Math.min(indexCount, MAX_ANSWERS);

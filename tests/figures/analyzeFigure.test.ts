@@ -31,7 +31,7 @@ it('agrees with the model on all sets of 3 logs with up to 3 entries and 3 terms
     expect(verdict.possible, key).toBe(firstTerms.has(key));
     if (!verdict.possible) continue;
     expect(verdict.needsLaterTerm, key).toBe(firstTerm > Math.max(0, ...logs.flat()));
-    expect(verdict.safety.index, key).toBe(safeIndexOf(logs, 2));
+    expect(verdict.safety.prefix.length, key).toBe(safeIndexOf(logs, 2));
   }
 });
 
@@ -53,12 +53,12 @@ it('never rules out the result of a random history, for 1 to 9 members', { tags:
 
 describe('the figures of the paper', () => {
   it('Figure 7', () => {
-    expect(analyze(FIGURE_7)).toMatchObject({ possible: true, safety: { index: 9 } });
+    expect(analyze(FIGURE_7)).toMatchObject({ possible: true, safety: { prefix: { length: 9 } } });
     expect(electableIn(FIGURE_7.logs)).toEqual([1, 2, 4, 5]);
   });
 
   it('Figure 8: the entry of term 2 is safe only once the entry of term 4 is on a majority', () => {
-    expect(analyze(FIGURE_8)).toMatchObject({ possible: true, safety: { index: 1 } });
+    expect(analyze(FIGURE_8)).toMatchObject({ possible: true, safety: { prefix: [1] } });
     expect(analyze('1 2 4 / 1 2 4 / 1 2 4 / 1 / 1 3')).toMatchObject({ safety: { prefix: [1, 2, 4] } });
   });
 });
@@ -67,7 +67,7 @@ it('an entry that all electable members have is lost if they can truncate each o
   const logs = [[1, 2, 5], [1, 4], [1, 4], [3], []];
   expect(electableIn(logs)).toEqual([1, 2, 3]);
   expect(safeIndexOf(logs, 1)).toBe(0);
-  expect(analyze({ logs })).toMatchObject({ possible: true, safety: { index: 0 } });
+  expect(analyze({ logs })).toMatchObject({ possible: true, safety: { prefix: [] } });
 });
 
 it('says when the logs need a later term', () => {

@@ -1,7 +1,7 @@
 /** Figures as people type and paste them. */
 import { expect, it } from 'vitest';
 import { below, createPrng, pick } from '../../src/base/index.ts';
-import { FIGURE_7, type Figure, figureParam, formatFigure, parseFigure } from '../../src/figures/index.ts';
+import { FIGURE_7, type Figure, formatFigure, parseFigure } from '../../src/figures/index.ts';
 
 const logs = [[1, 1, 2], [1], []];
 const names = ['S1', 'S2', 'S3'];
@@ -64,7 +64,6 @@ it('reads back what it writes, with any names and commands', () => {
     commands: logs.map((log) => log.map(text)),
   }));
   for (const figure of [FIGURE_7, { logs: new Array(9).fill(new Array(30).fill(7)) }, ...random]) {
-    for (const write of [formatFigure, figureParam]) expect(parseFigure(write(figure))).toEqual({ ok: true, value: figure });
+    expect(parseFigure(formatFigure(figure))).toEqual({ ok: true, value: figure });
   }
-  expect(figureParam({ logs })).toBe('1,1,2/1/-');
 });

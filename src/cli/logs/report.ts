@@ -8,7 +8,7 @@ export function jsonReport(verdict: Verdict): object {
   if (!verdict.possible) return { ...head, rule: verdict.rule };
   const { candidacies, safety, history, needsLaterTerm } = verdict;
   const electable = candidacies.filter(({ canWin }) => canWin).map(({ member }) => member);
-  return { ...head, electable, safe: safety.index ?? null, needsLaterTerm, history, losses: safety.losses };
+  return { ...head, electable, safe: safety.prefix.length, needsLaterTerm, history, losses: safety.losses };
 }
 
 export function textReport(figure: Figure, verdict: Verdict): string {

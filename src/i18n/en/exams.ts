@@ -13,8 +13,8 @@ export const exams = {
   notSaved: 'The image could not be saved. Try SVG.',
   brokenCells: 'Entries with a thick border break the rule.',
   winners: (names: readonly string[]) => `Can win the next election: ${names.join(', ')}.`,
-  safeIndex: (index: number | undefined) =>
-    `Highest safe index: ${index === undefined ? 'undecided' : index === 0 ? '0 (no entry is safe)' : `${index} (safe entries have a thick border)`}.`,
+  safeIndex: (index: number) =>
+    `Highest safe index: ${index === 0 ? '0 (no entry is safe)' : `${index} (safe entries have a thick border)`}.`,
 
   questions: 'Questions for homework',
   topics: { occur: 'Can they occur?', win: 'Who can win?', safe: 'Highest safe index' },
@@ -23,7 +23,6 @@ export const exams = {
   openDraft: 'Open the draft',
   undecided: 'This figure is undecided, so there are no right answers to store. Try shorter logs or fewer members.',
   onlyOccur: 'These logs cannot occur, so only the first question has an answer.',
-  safeUndecided: 'The highest safe index is undecided, so it cannot be asked.',
   chooseTopic: 'Check at least one question.',
   notAdded: 'Nothing was added, because a member’s name is too long.',
 

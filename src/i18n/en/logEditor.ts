@@ -57,7 +57,6 @@ export const logEditor = {
       : index === 1
         ? 'The entry marked ✓ at index 1.'
         : `The entries marked ✓, up to index ${index}.`,
-  safeUndecided: 'Undecided: the search reached its limit.',
   safeMeaning:
     'An entry is safe if every possible future leader has it, assuming that all members restart now and no message is in flight. Safe is not the same as committed: the logs alone do not show what a leader has committed.',
   showLoss: (index: number, term: number) => `How index ${index} of term ${term} can be lost`,

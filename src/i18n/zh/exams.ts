@@ -13,8 +13,7 @@ export const exams: typeof english = {
   notSaved: '无法保存图片，请改用 SVG。',
   brokenCells: '粗框条目违反了这条规则。',
   winners: (names) => `下一次选举可以当选的节点：${names.join('、')}。`,
-  safeIndex: (index) =>
-    `安全条目的最大索引：${index === undefined ? '无法判定' : index === 0 ? '0（没有安全的条目）' : `${index}（粗框为安全条目）`}。`,
+  safeIndex: (index) => `安全条目的最大索引：${index === 0 ? '0（没有安全的条目）' : `${index}（粗框为安全条目）`}。`,
 
   questions: '作业题',
   topics: { occur: '能否出现', win: '谁能当选', safe: '安全条目的最大索引' },
@@ -23,7 +22,6 @@ export const exams: typeof english = {
   openDraft: '打开草稿',
   undecided: '这组日志无法判定，得不出正确答案。请缩短日志或减少节点。',
   onlyOccur: '这些日志不可能出现，只能出第一题。',
-  safeUndecided: '安全条目的最大索引无法判定，不能出这道题。',
   chooseTopic: '请至少勾选一道题。',
   notAdded: '节点名称太长，未能加入。',
 

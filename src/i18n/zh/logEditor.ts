@@ -50,7 +50,6 @@ export const logEditor: typeof english = {
 
   safe: '哪些条目是安全的？',
   safeUpTo: (index) => (index === 0 ? '没有安全的条目。' : `标有 ✓ 的条目，到索引 ${index} 为止。`),
-  safeUndecided: '无法判定：搜索已达到步数上限。',
   safeMeaning:
     '假设所有节点此刻重启，且网络中没有未送达的消息：如果今后任何可能的 Leader 都含有某个条目，它就是安全的。安全不等于已提交，仅凭日志看不出 Leader 提交到了哪里。',
   showLoss: (index, term) => `索引 ${index}、任期 ${term} 的条目如何丢失`,

@@ -69,9 +69,7 @@ export function drawFigure(messages: Messages, measure: Measure, figure: Questio
 function isMarked({ logs }: Figure, verdict: Verdict | undefined, row: number, position: number): boolean {
   if (verdict?.possible === false)
     return verdict.rule.cells.some(({ member, index }) => member === row + 1 && index === position + 1);
-  return (
-    verdict?.possible === true && verdict.safety.index !== undefined && verdict.safety.prefix[position] === logs[row]?.[position]
-  );
+  return verdict?.possible === true && verdict.safety.prefix[position] === logs[row]?.[position];
 }
 
 /** A word with the spaces after it, or a Chinese character, each with any closing punctuation. */

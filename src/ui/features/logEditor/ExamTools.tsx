@@ -49,7 +49,7 @@ function AddToAssignment({ figure, verdict }: ExamToolsProps) {
   const [report, setReport] = useState<{ readonly figure: Figure; readonly message: ReactNode }>();
   const offered = verdict === undefined ? FIGURE_TOPICS : topicsOf(verdict);
   const topics = offered.filter((topic) => wanted.includes(topic));
-  const restriction = [texts.undecided, texts.onlyOccur, texts.safeUndecided][offered.length];
+  const restriction = [texts.undecided, texts.onlyOccur][offered.length];
   const isReady = figure !== undefined && verdict !== undefined && offered.length > 0;
 
   /** @returns what to tell the user */

@@ -78,7 +78,7 @@ function SafeEntries({ figure, names, safety }: FigureProps & { readonly safety:
   return (
     <section>
       <h3>{texts.safe}</h3>
-      <p className={styles.answer}>{safety.index === undefined ? texts.safeUndecided : texts.safeUpTo(safety.index)}</p>
+      <p className={styles.answer}>{texts.safeUpTo(safety.prefix.length)}</p>
       <p className={styles.note}>{texts.safeMeaning}</p>
       {safety.losses.map(({ index, term, future }) => (
         <Stepper
