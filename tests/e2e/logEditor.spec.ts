@@ -35,6 +35,16 @@ test('the log editor judges the logs of a link as they are edited, keeps them, a
     await expectAccessible(page, { within: 'dialog' });
   });
 
+  await test.step('rows pasted into a cell replace the figure, until Undo', async () => {
+    await cell('S3, index 2').evaluate((input) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text', 'a：1，2\r\nb\t1');
+      input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+    });
+    await expect(rows).toHaveValue('a: 1 2\nb: 1');
+    await dialog.getByRole('button', { name: 'Undo' }).click();
+  });
+
   await test.step('the rows outlast the dialog, and start a run', async () => {
     const text = await rows.inputValue();
     await page.keyboard.press('Escape');

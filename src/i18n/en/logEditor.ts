@@ -11,6 +11,7 @@ export const logEditor = {
   currentRun: 'This run',
   figure: (number: number) => `Figure ${number}`,
   undo: 'Undo',
+  redo: 'Redo',
   runTooLong: (name: string, length: number, most: number) =>
     `${name} has ${length} entries, and the editor takes at most ${most}. Rewind the run to an earlier time.`,
   runCompacted: (name: string) => `A snapshot has replaced the first entries of ${name}. Rewind the run to an earlier time.`,
@@ -24,7 +25,7 @@ export const logEditor = {
   addMember: 'Add a member',
   removeMember: (name: string) => `Remove ${name}`,
   grid: 'Logs',
-  gridHint: 'Type a term in a cell, or empty it to remove the entry. Arrow keys move between cells.',
+  gridHint: 'Type a term in a cell, or paste whole rows. Empty a cell to remove its entry. Arrow keys move between cells.',
   index: 'Index',
   cell: (name: string, index: number) => `${name}, index ${index}`,
   commandCell: (cell: string) => `Command of ${cell}`,
@@ -62,6 +63,7 @@ export const logEditor = {
   showLoss: (index: number, term: number) => `How index ${index} of term ${term} can be lost`,
   laterLost: 'The entries after a lost one are lost with it.',
 
+  examTools: 'Exams and homework',
   run: 'Run from here',
   runAnyway: 'Run anyway',
   differences:

@@ -11,6 +11,7 @@ export const logEditor: typeof english = {
   currentRun: '当前运行',
   figure: (number) => `论文图 ${number}`,
   undo: '撤销',
+  redo: '重做',
   runTooLong: (name, length, most) => `${name} 有 ${length} 个条目，编辑器最多支持 ${most} 个。请先回退到更早的时刻。`,
   runCompacted: (name) => `${name} 最前面的条目已被快照取代。请先回退到更早的时刻。`,
   notStored: '浏览器存储不可用，关闭页面后这些内容会丢失。',
@@ -23,7 +24,7 @@ export const logEditor: typeof english = {
   addMember: '添加节点',
   removeMember: (name) => `移除 ${name}`,
   grid: '日志',
-  gridHint: '在格子中输入任期，清空即删除该条目。可用方向键移动。',
+  gridHint: '在格子中输入任期，或粘贴多行日志。清空格子即删除该条目。可用方向键移动。',
   index: '索引',
   cell: (name, index) => `${name}，索引 ${index}`,
   commandCell: (cell) => `${cell} 的命令`,
@@ -55,6 +56,7 @@ export const logEditor: typeof english = {
   showLoss: (index, term) => `索引 ${index}、任期 ${term} 的条目如何丢失`,
   laterLost: '一个条目丢失时，它后面的条目也随之丢失。',
 
+  examTools: '考试与作业',
   run: '从这里运行',
   runAnyway: '仍然运行',
   differences:

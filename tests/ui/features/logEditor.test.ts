@@ -1,21 +1,54 @@
 /** The log editor's draft, its edits, and the runs that start from a figure. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { analyzeFigure, type Figure, formatFigure, parseFigure } from '../../../src/figures/index.ts';
+import { freshScenario, SECOND } from '../../../src/sim/index.ts';
 import { createDraft } from '../../../src/ui/features/logEditor/draft.ts';
-import { withCommand, withMemberAdded, withoutMember, withTerm } from '../../../src/ui/features/logEditor/edits.ts';
-import { scenarioOfFigure } from '../../../src/ui/features/logEditor/runs.ts';
+import { withCommand, withMemberAdded, withoutMember, withPasted, withTerm } from '../../../src/ui/features/logEditor/edits.ts';
+import { figureOfFrame, scenarioOfFigure } from '../../../src/ui/features/logEditor/runs.ts';
+import type { Run } from '../../../src/workers/index.ts';
+import { createSceneRun, openInlineRun, put } from '../inlineRun.ts';
 
 describe('the draft', () => {
-  it('keeps invalid text and the replaced texts across a reload', () => {
+  /** @returns a function that opens a tab on one shared storage */
+  function createBrowser() {
     let stored: unknown;
     const write = (value: unknown) => {
       stored = value;
       return true;
     };
-    const first = createDraft({ read: () => stored, write });
+    return () => createDraft({ read: () => stored, write });
+  }
+
+  it('keeps what another tab has stored as undo steps, once', () => {
+    const openTab = createBrowser();
+    const [first, second] = [openTab(), openTab()];
+    first.getState().edit('1 1');
+    first.getState().replace('1 2');
+    for (const text of ['3', '3 3']) second.getState().edit(text);
+    expect(openTab().getState()).toMatchObject({ text: '3 3', earlier: ['1 1', '1 2'] });
+    first.getState().replace('4');
+    expect(openTab().getState()).toMatchObject({ text: '4', earlier: ['1 1', '3 3', '1 2'] });
+  });
+
+  it('loses no text to Undo', () => {
+    const openTab = createBrowser();
+    const draft = openTab().getState();
+    draft.replace('1');
+    draft.edit('1 2');
+    draft.undo();
+    draft.redo();
+    expect(openTab().getState()).toMatchObject({ text: '1 2', later: [] });
+    draft.undo();
+    draft.replace('3');
+    expect(openTab().getState().earlier).toContain('1 2');
+  });
+
+  it('keeps invalid text and the replaced texts across a reload', () => {
+    const openTab = createBrowser();
+    const first = openTab();
     first.getState().edit('1 2 oops');
     first.getState().replace('1 / 1');
-    const reloaded = createDraft({ read: () => stored, write });
+    const reloaded = openTab();
     expect(reloaded.getState().text).toBe('1 / 1');
     reloaded.getState().undo();
     expect(reloaded.getState()).toMatchObject({ text: '1 2 oops', earlier: [] });
@@ -37,6 +70,43 @@ it('keeps commands and names with their entries and members, through the text', 
   figure = withoutMember(withMemberAdded(figure), 2);
   expect(parseFigure(formatFigure(figure))).toMatchObject({
     value: { logs: [[1, 2], [2, 4], []], names: ['S4', 'c', 'S5'], commands: [['', 'x=3'], ['x=3', ''], []] },
+  });
+});
+
+it.each([
+  ['5', '1(a) 5 3\n1'],
+  ['5\t6（x）\t7\r\n', '1(a) 5 6(x) 7\n1'],
+  ['S1: 5', '5\n1'],
+  ['a: 5\nb: 6\nc: -', 'a: 5\nb: 6\nc: -'],
+])('pastes %j into a cell', (text, expected) => {
+  const [figure, pasted] = [parseFigure('1(a) 2(b) 3 / 1'), parseFigure(text)];
+  expect(figure.ok && pasted.ok && formatFigure(withPasted(figure.value, { member: 1, index: 2 }, pasted.value))).toBe(expected);
+});
+
+describe('a figure from a run', () => {
+  function figureOf(run: Run) {
+    onTestFinished(run.dispose);
+    return figureOfFrame(run.frame());
+  }
+
+  it('has both sides of a partition, and only the majority can win', () => {
+    const figure = figureOf(createSceneRun('partition'));
+    if (!figure.ok) throw new Error(figure.error.cause);
+    expect(figure.value).toMatchObject({ names: ['n1', 'n2', 'n3', 'n4', 'n5'], term: 3 });
+    expect(figure.value.logs.map((log) => log.at(-1))).toEqual([2, 2, 3, 3, 3]);
+    const verdict = analyzeFigure(figure.value);
+    expect(verdict.possible && verdict.candidacies.map(({ canWin }) => canWin)).toEqual([false, false, true, true, true]);
+  });
+
+  it('has no current term before the first election', () => {
+    expect(figureOf(createSceneRun('booting'))).toMatchObject({ value: { logs: [[], [], [], [], []], term: undefined } });
+  });
+
+  it('is refused if a log is too long', () => {
+    const journal = Array.from({ length: 30 }, (_, i) => ({ at: 3 * SECOND, order: i, action: put(i + 1, 1, 'a', 'b') }));
+    expect(figureOf(openInlineRun(freshScenario(1, 1), journal, 4 * SECOND))).toMatchObject({
+      error: { cause: 'tooLong', name: 'n1' },
+    });
   });
 });
 

@@ -14,6 +14,8 @@ export interface FigureEditor {
   edit(figure: Figure | undefined): boolean;
   /** Applies a change that Undo can take back. */
   replace(figure: Figure): void;
+  /** Applies pasted rows or entries as an undo step, or shows why it cannot. */
+  paste(text: string, cell: Cell): void;
   clearProblem(): void;
 }
 
@@ -55,6 +57,12 @@ export function EditableGrid({ figure, names, showsCommands, markOf, editor }: E
           onText={(text) => {
             const typed = parseTerm(text);
             return text.trim() === '' || editor.edit(typed === undefined ? undefined : withTerm(figure, cell, typed));
+          }}
+          onPaste={(event) => {
+            event.preventDefault();
+            // Discards what was typed in the cell, which would hide the pasted term.
+            refocus(event.currentTarget);
+            editor.paste(event.clipboardData.getData('text'), cell);
           }}
           // An emptied cell stays until the focus leaves, so that a new term can be typed into it.
           onLeave={(text) => {
@@ -123,8 +131,12 @@ function moveFocus(event: KeyboardEvent<HTMLTableElement>): void {
   else return;
   event.preventDefault();
   // Leaving an emptied cell removes its entry. The next entry then takes its place, so the focus stays.
-  if (isTerm && input.value.trim() === '' && (isForward || key === 'ArrowRight')) {
-    input.blur();
-    input.focus();
-  } else (cell?.[isTerm ? 0 : 1] ?? cell?.[0])?.focus();
+  if (isTerm && input.value.trim() === '' && (isForward || key === 'ArrowRight')) refocus(input);
+  else (cell?.[isTerm ? 0 : 1] ?? cell?.[0])?.focus();
+}
+
+/** Ends the input's edit, and keeps the focus in it. */
+function refocus(input: HTMLInputElement): void {
+  input.blur();
+  input.focus();
 }

@@ -1,5 +1,5 @@
 /** The log editor. The draft's text is the only state of the figure: the grid and the fields show it parsed, and write it back formatted. */
-import { useMemo, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import {
   type Cell,
@@ -24,7 +24,7 @@ import { useIsOperatorView } from '../../core/operatorView.ts';
 import { draftOf } from './draft.ts';
 import { EditableGrid, type FigureEditor, parseTerm } from './EditableGrid.tsx';
 import { ExamTools } from './ExamTools.tsx';
-import { withMemberAdded } from './edits.ts';
+import { withMemberAdded, withPasted } from './edits.ts';
 import { FieldInput } from './FieldInput.tsx';
 import styles from './LogEditorDialog.module.css';
 import { type Mark, MarkLegend } from './LogTable.tsx';
@@ -71,19 +71,27 @@ function LogEditor() {
   const [problem, setProblem] = useState<{ readonly text: string; readonly message: string }>();
   const refuse = (message: string) => setProblem({ text: draft.text, message });
 
+  /** Saves the figure's text, or shows why it could not be read back. */
+  function apply(edited: Figure | undefined, save: (text: string) => void): boolean {
+    const text = edited && formatFigure(edited);
+    const read = text === undefined ? undefined : parseFigure(text);
+    if (text === undefined || !read?.ok) {
+      refuse(read?.ok === false ? describeFigureError(messages, read.error) : texts.badTerm);
+      return false;
+    }
+    setProblem(undefined);
+    save(text);
+    return true;
+  }
+
   const editor: FigureEditor = {
-    edit(edited) {
-      const text = edited && formatFigure(edited);
-      const read = text === undefined ? undefined : parseFigure(text);
-      if (text === undefined || !read?.ok) {
-        refuse(read?.ok === false ? describeFigureError(messages, read.error) : texts.badTerm);
-        return false;
-      }
-      setProblem(undefined);
-      draft.edit(text);
-      return true;
+    edit: (edited) => apply(edited, draft.edit),
+    replace: (replacement) => apply(replacement, draft.replace),
+    paste(text, cell) {
+      const pasted = parseFigure(text);
+      if (pasted.ok) editor.replace(withPasted(shown, cell, pasted.value));
+      else refuse(describeFigureError(messages, pasted.error));
     },
-    replace: (replacement) => draft.replace(formatFigure(replacement)),
     clearProblem: () => setProblem(undefined),
   };
 
@@ -105,6 +113,12 @@ function LogEditor() {
     return editor.edit(term === undefined && text.trim() !== '' ? undefined : { ...shown, term });
   }
 
+  const examTools = useRef<HTMLElement>(null);
+  function showExamTools(): void {
+    examTools.current?.focus({ preventScroll: true });
+    examTools.current?.scrollIntoView({ block: 'nearest' });
+  }
+
   const failure = outcome?.ok === false ? `${texts.failed} ${texts.retry} (${outcome.error.failure.split('\n')[0]})` : undefined;
   const marks = new Set(
     shown.logs.flatMap((log, row) => log.flatMap((_, i) => markOf(shown, verdict, { member: row + 1, index: i + 1 }) ?? [])),
@@ -119,6 +133,9 @@ function LogEditor() {
           <Button onClick={() => editor.replace(FIGURE_8)}>{texts.figure(8)}</Button>
           <Button kind="quiet" aria-disabled={draft.earlier.length === 0} onClick={draft.undo}>
             {texts.undo}
+          </Button>
+          <Button kind="quiet" aria-disabled={draft.later.length === 0} onClick={draft.redo}>
+            {texts.redo}
           </Button>
         </div>
         <div className={styles.cells} inert={figure === undefined}>
@@ -183,10 +200,15 @@ function LogEditor() {
       </div>
       <div className={styles.answers}>
         <Verdicts analysis={analysis} placeholder={failure ?? (figure === undefined ? texts.noFigure : texts.checking)} />
+        <section ref={examTools} className={styles.exam} tabIndex={-1} aria-label={texts.examTools}>
+          <ExamTools figure={figure} verdict={verdict} />
+        </section>
       </div>
       <footer className={styles.foot}>
         <RunFromHere analysis={analysis} />
-        <ExamTools figure={figure} verdict={verdict} />
+        <Button className={styles.toExam} onClick={showExamTools}>
+          {texts.examTools}
+        </Button>
       </footer>
     </div>
   );

@@ -1,5 +1,5 @@
 /** Logs as a table with a row for each member and a column for each index. The editable grid and the steps of a history share it. */
-import type { ComponentProps, ReactNode } from 'react';
+import type { ComponentProps, CSSProperties, ReactNode } from 'react';
 import type { Cell } from '../../../figures/index.ts';
 import { logEditorMessages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
@@ -25,7 +25,7 @@ export function LogTable({ names, columns, renderCell, renderMember, ...table }:
   return (
     // An editable grid scrolls by moving the focus between its cells.
     <div className={styles.scroller} tabIndex={table.role === 'grid' ? undefined : 0}>
-      <table className={styles.table} {...table}>
+      <table className={styles.table} style={{ '--columns': columns } as CSSProperties} {...table}>
         <thead>
           <tr>
             <th scope="col">{texts.index}</th>

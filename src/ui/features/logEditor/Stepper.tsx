@@ -1,5 +1,5 @@
 /** Steps through a history or a future, one term at a time, like the panels of the Raft paper's Figure 8. */
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { Cell, Step, Terms } from '../../../figures/index.ts';
 import { describeStep, logEditorMessages } from '../../../i18n/index.ts';
 import { IconButton } from '../../components/Button.tsx';
@@ -31,6 +31,10 @@ function Panel({ title, names, start, steps, watched }: StepperProps) {
   const messages = useMessages();
   const texts = logEditorMessages(messages);
   const [position, setPosition] = useState(0);
+  const panel = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    panel.current?.scrollIntoView({ block: 'start' });
+  }, []);
   const step = steps[position - 1];
   const logs = step?.logs ?? start.logs;
   const before = steps[position - 2]?.logs ?? start.logs;
@@ -54,7 +58,7 @@ function Panel({ title, names, start, steps, watched }: StepperProps) {
   };
 
   return (
-    <div className={styles.panel}>
+    <div ref={panel} className={styles.panel}>
       <div className={styles.controls}>
         {button('previous', position - 1)}
         {button('next', position + 1)}

@@ -13,6 +13,8 @@ interface Texts {
   readonly text: string;
   /** Oldest first. */
   readonly earlier: readonly string[];
+  /** What `redo` restores, next first. `replace` turns these into undo steps, so that nothing undone is lost. */
+  readonly later: readonly string[];
 }
 
 export interface Draft extends Texts {
@@ -23,34 +25,54 @@ export interface Draft extends Texts {
   /** A change that discards something: `undo` restores the text before it. */
   replace(text: string): void;
   undo(): void;
+  redo(): void;
 }
 
 export function createDraft(storage: Pick<StorageItem, 'read' | 'write'>): StoreApi<Draft> {
+  /** The record as this tab last read or wrote it. */
+  let known = parseTexts(storage.read());
   return createStore<Draft>()((set, get) => {
-    const save = (texts: Texts) => set({ ...texts, isStored: storage.write(texts) });
+    /** Texts that another tab has stored in the meantime become undo steps, since this write replaces its record. */
+    function save(texts: Texts): void {
+      const own = new Set([...allOf(known), ...allOf(texts), EXAMPLE]);
+      const foreign = allOf(parseTexts(storage.read())).filter((text) => !own.has(text));
+      const earlier = [...texts.earlier.slice(0, -1), ...foreign, ...texts.earlier.slice(-1)].slice(-MAX_UNDO_STEPS);
+      const merged = { text: texts.text, earlier, later: texts.later };
+      const isStored = storage.write(merged);
+      if (isStored) known = merged;
+      set({ ...merged, isStored });
+    }
     return {
-      ...parseTexts(storage.read()),
+      ...known,
       isStored: true,
-      edit: (text) => save({ text, earlier: get().earlier }),
+      edit: (text) => save({ ...get(), text }),
       replace(text) {
-        const { text: replaced, earlier } = get();
-        if (text !== replaced) save({ text, earlier: [...earlier, replaced].slice(-MAX_UNDO_STEPS) });
+        const { text: replaced, earlier, later } = get();
+        if (text !== replaced) save({ text, earlier: [...earlier, ...later, replaced], later: [] });
       },
       undo() {
-        const { earlier } = get();
+        const { text: undone, earlier, later } = get();
         const text = earlier.at(-1);
-        if (text !== undefined) save({ text, earlier: earlier.slice(0, -1) });
+        if (text !== undefined) save({ text, earlier: earlier.slice(0, -1), later: [undone, ...later] });
+      },
+      redo() {
+        const { text: replaced, earlier, later } = get();
+        const [text, ...rest] = later;
+        if (text !== undefined) save({ text, earlier: [...earlier, replaced], later: rest });
       },
     };
   });
 }
 
+function allOf({ text, earlier, later }: Texts): readonly string[] {
+  return [...earlier, ...later, text];
+}
+
 function parseTexts(stored: unknown): Texts {
-  const { text, earlier }: { text?: unknown; earlier?: unknown } = typeof stored === 'object' && stored !== null ? stored : {};
-  return {
-    text: typeof text === 'string' ? text : EXAMPLE,
-    earlier: Array.isArray(earlier) ? earlier.filter((each) => typeof each === 'string') : [],
-  };
+  const { text, earlier, later }: Partial<Record<keyof Texts, unknown>> =
+    typeof stored === 'object' && stored !== null ? stored : {};
+  const stringsOf = (list: unknown) => (Array.isArray(list) ? list.filter((each) => typeof each === 'string') : []);
+  return { text: typeof text === 'string' ? text : EXAMPLE, earlier: stringsOf(earlier), later: stringsOf(later) };
 }
 
 export const draftOf = perApp(() => createDraft(WEB_STORAGE.logEditor));

@@ -12,6 +12,20 @@ export function withTerm(figure: Figure, { member, index }: Cell, term: number |
   };
 }
 
+/** Several rows replace the figure, and a named row replaces the cell's row. Other entries overwrite those from the cell on. */
+export function withPasted(figure: Figure, { member, index }: Cell, pasted: Figure): Figure {
+  const [terms = [], ...otherRows] = pasted.logs;
+  if (otherRows.length > 0) return pasted;
+  const written = <T>(row: readonly T[], items: readonly T[]) =>
+    pasted.names ? items : [...row.slice(0, index - 1), ...items, ...row.slice(index - 1 + items.length)];
+  const commandsOf = ({ logs, commands }: Figure) => commands ?? logs.map((log) => log.map(() => ''));
+  return {
+    ...figure,
+    logs: figure.logs.map((log, i) => (i === member - 1 ? written(log, terms) : log)),
+    commands: commandsOf(figure).map((row, i) => (i === member - 1 ? written(row, commandsOf(pasted)[0] ?? []) : row)),
+  };
+}
+
 /** Entries with the same index and term are one entry (Log Matching), so all copies get the command. */
 export function withCommand(figure: Figure, { member, index }: Cell, command: string): Figure {
   const edited = figure.logs[member - 1]?.[index - 1];
