@@ -28,8 +28,17 @@ export function describeSolution(messages: Messages, figure: Figure, verdict: Ve
   const occurrence = describeOccurrence(messages, figure, verdict);
   if (!verdict.possible)
     return verdict.possible === false && verdict.rule.cells.length > 0 ? [...occurrence, texts.brokenCells] : occurrence;
-  const winners = namesOf(figure).filter((_, i) => verdict.candidacies[i]?.canWin);
-  return [...occurrence, '', texts.winners(winners), '', texts.safeIndex(verdict.safety.prefix.length), texts.safeAssumption];
+  const names = namesOf(figure);
+  return [
+    ...occurrence,
+    '',
+    texts.winners(names.filter((_, i) => verdict.candidacies[i]?.canWin)),
+    ...verdict.candidacies.map((candidacy, i) => texts.candidate(names[i] ?? '', describeVotes(messages, figure, candidacy))),
+    '',
+    texts.safeIndex(verdict.safety.prefix.length),
+    texts.safeAssumption,
+    ...describeLosses(messages, figure, verdict),
+  ];
 }
 
 /** The questions that have a right answer. */
@@ -80,7 +89,7 @@ function questionText(messages: Messages, topic: FigureTopic, { term }: Figure):
     win: [texts.winAssumption],
     safe: [texts.safeAssumption],
   };
-  return [texts[topic], ...assumptions[topic]].join('\n');
+  return [texts[topic], ...assumptions[topic], texts.boxes].join('\n');
 }
 
 function describeSteps(messages: Messages, figure: Figure, steps: readonly Step[]): readonly string[] {
@@ -93,6 +102,19 @@ function describeOccurrence(messages: Messages, figure: Figure, verdict: Verdict
   return [describeVerdict(messages, verdict), ...describeSteps(messages, figure, history)];
 }
 
+function describeVotes(messages: Messages, figure: Figure, { ballots }: Possible['candidacies'][number]): string {
+  const names = namesOf(figure);
+  const voters = names.filter((_, i) => ballots.some(({ voter, isGranted }) => isGranted && voter === i + 1));
+  return examMessages(messages).votes(voters, names.length);
+}
+
+function describeLosses(messages: Messages, figure: Figure, { safety }: Possible): readonly string[] {
+  return safety.losses.flatMap(({ index, term, future }) => [
+    examMessages(messages).loss(index, term),
+    ...describeSteps(messages, figure, future),
+  ]);
+}
+
 function occurOptions(figure: Figure, verdict: Verdict): readonly Option[] {
   return [true, false].map((possible) => ({
     text: (messages) => examMessages(messages)[possible ? 'yes' : 'no'],
@@ -103,32 +125,25 @@ function occurOptions(figure: Figure, verdict: Verdict): readonly Option[] {
 
 function winOptions(figure: Figure, { candidacies }: Possible): readonly Option[] {
   const names = namesOf(figure);
-  const options = candidacies.map(({ member, ballots, canWin }): Option => {
-    const voters = names.filter((_, i) => ballots.some(({ voter, isGranted }) => isGranted && voter === i + 1));
-    return {
-      text: () => names[member - 1] ?? '',
-      isRight: canWin,
-      why: (messages) => examMessages(messages).votes(voters, names.length),
-    };
-  });
+  const options = candidacies.map(
+    (candidacy): Option => ({
+      text: () => names[candidacy.member - 1] ?? '',
+      isRight: candidacy.canWin,
+      why: (messages) => describeVotes(messages, figure, candidacy),
+    }),
+  );
   // A question needs two answers.
   return options.length > 1 ? options : [...options, { text: (messages) => examMessages(messages).nobody, isRight: false }];
 }
 
-function safeOptions(figure: Figure, { safety: { prefix, losses } }: Possible): readonly Option[] {
-  const safeIndex = prefix.length;
+function safeOptions(figure: Figure, verdict: Possible): readonly Option[] {
+  const safeIndex = verdict.safety.prefix.length;
   const indexCount = 1 + Math.max(1, ...figure.logs.map(({ length }) => length));
   // Long logs have more indexes than a question has answers. Fixed blocks keep the right one's position from giving it away.
   const count = Math.min(indexCount, MAX_ANSWERS);
   const first = Math.min(safeIndex - (safeIndex % MAX_ANSWERS), indexCount - count);
-  const why: Wording = (messages) => {
-    const texts = examMessages(messages);
-    const lines = losses.flatMap(({ index, term, future }) => [
-      texts.loss(index, term),
-      ...describeSteps(messages, figure, future),
-    ]);
-    return lines.join('\n') || (safeIndex > 0 ? texts.allSafe : '');
-  };
+  const why: Wording = (messages) =>
+    describeLosses(messages, figure, verdict).join('\n') || (safeIndex > 0 ? examMessages(messages).allSafe : '');
   return Array.from({ length: count }, (_, i) => first + i).map((index) => ({
     text: (messages) => (index === 0 ? examMessages(messages).noSafeEntry : String(index)),
     isRight: index === safeIndex,

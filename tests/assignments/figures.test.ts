@@ -136,4 +136,10 @@ describe('an exported figure', () => {
     expect(svg.match(/stroke-width="3.5"/g)).toHaveLength(2);
     expect(svg).toContain('>Can win the next election: &lt;b&gt;, b.<');
   });
+
+  it('gives the votes, and a future that loses an entry, in the solution', () => {
+    const svg = svgOf(analyzeFigure(figure));
+    expect(svg).toContain('>b: 2 of 3 would vote for it: b, c.<');
+    expect(svg).toContain('>The entry of term 1 at index 2 can be lost');
+  });
 });

@@ -26,8 +26,8 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await page.getByRole('textbox', { name: 'Answer A', exact: true }).fill('Yes');
     await page.getByRole('textbox', { name: 'Answer B', exact: true }).fill('No');
     await page.getByRole('group', { name: 'Question 1' }).getByRole('checkbox').nth(1).check();
-    await page.keyboard.press('Escape');
-    await chooseMenuItem(page, 'cluster', 'logEditor');
+    await page.getByText('Questions about logs').click();
+    await button(page, 'Open the log editor').click();
     await page.getByRole('textbox', { name: 'Logs as text' }).fill('1 1 / 1 / -');
     await page.getByRole('checkbox', { name: 'Can they occur?' }).uncheck();
     await page.getByRole('checkbox', { name: 'Highest safe index' }).uncheck();
@@ -74,6 +74,9 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
 
     await expect(page.getByRole('img', { name: /S1: 1, 1. S2: 1. S3: empty/ })).toBeVisible();
     for (const name of ['B. S2', 'A. S1']) await page.getByRole('checkbox', { name }).check();
+    await button(page, 'Hand in…').click();
+    await expect(page.getByText('Selected but not submitted.')).toBeVisible();
+    await page.getByRole('dialog').getByRole('button', { name: 'Back to the tasks' }).click();
     await button(page, 'Submit answer').last().click();
 
     await button(page, 'Hand in…').click();

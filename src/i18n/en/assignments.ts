@@ -37,6 +37,9 @@ export const assignments = {
   chooseAll: 'Choose all that apply',
   figureQuestions: 'Questions about logs',
   howToAddFigure: 'Enter logs in the log editor, in the Cluster menu, and press Add to assignment. The right answers are computed.',
+  openLogEditor: 'Open the log editor',
+  figureHint:
+    'Asking who can win or what is safe suggests that the logs can occur. To avoid that hint, ask “Can these logs occur?” about separate figures.',
   rightAnswers: (answers: readonly string[]) => `Right: ${answers.join(', ')}`,
   chosenCount: (count: number) => `${count} chosen`,
   size: (count: number, minutes: number) =>
@@ -64,7 +67,8 @@ export const assignments = {
   tasks: 'Tasks',
   backToTasks: 'Back to the tasks',
   leave: 'Leave the assignment',
-  rules: 'Your first answer to each question counts. You can try a challenge as often as you like.',
+  rules: 'Your first answer to each question counts.',
+  challengeRules: ' You can try a challenge as often as you like.',
   progressStored: ' Your progress is kept in this browser.',
   onlyProgressStored: ' This browser has stored your progress, but not the assignment: keep its link or file.',
   doneCount: (done: number, all: number) => `${done} of ${all} done`,
@@ -77,6 +81,7 @@ export const assignments = {
   tryAgain: 'Try again',
   reopen: 'Open',
   commit: 'Submit answer',
+  notCommitted: 'Selected but not submitted. Go back and press Submit answer.',
   committed: 'Answer recorded',
   rightAnswer: 'The right answer.',
   applies: (applies: boolean, isChosen: boolean): string =>

@@ -13,6 +13,7 @@ export const exams = {
   notSaved: 'The image could not be saved. Try SVG.',
   brokenCells: 'Entries with a thick border break the rule.',
   winners: (names: readonly string[]) => `Can win the next election: ${names.join(', ')}.`,
+  candidate: (name: string, votes: string) => `${name}: ${votes}`,
   safeIndex: (index: number) =>
     `Highest safe index: ${index === 0 ? '0 (no entry is safe)' : `${index} (safe entries have a thick border)`}.`,
 
@@ -27,8 +28,8 @@ export const exams = {
   notAdded: 'Nothing was added, because a member’s name is too long.',
 
   occur: 'Can these logs occur in Raft?',
-  rules:
-    'Each box is an entry with its term. Follow the Raft paper: a leader need not append anything, and an AppendEntries is atomic.',
+  boxes: 'Each box is an entry with its term.',
+  rules: 'Follow the Raft paper: a leader need not append anything, and an AppendEntries is atomic.',
   byTerm: (term: number) => `No member has reached a term after ${term}.`,
   anyTerm: 'There may have been leaders in later terms than those shown.',
   yes: 'Yes',

@@ -13,6 +13,7 @@ export const exams: typeof english = {
   notSaved: '无法保存图片，请改用 SVG。',
   brokenCells: '粗框条目违反了这条规则。',
   winners: (names) => `下一次选举可以当选的节点：${names.join('、')}。`,
+  candidate: (name, votes) => `${name}：${votes}`,
   safeIndex: (index) => `安全条目的最大索引：${index === 0 ? '0（没有安全的条目）' : `${index}（粗框为安全条目）`}。`,
 
   questions: '作业题',
@@ -26,7 +27,8 @@ export const exams: typeof english = {
   notAdded: '节点名称太长，未能加入。',
 
   occur: '在 Raft 中，这些日志可能出现吗？',
-  rules: '每个方框是一个条目，数字是它的任期。以 Raft 论文为准：Leader 可以不追加任何条目，AppendEntries 是原子的。',
+  boxes: '每个方框是一个条目，数字是它的任期。',
+  rules: '以 Raft 论文为准：Leader 可以不追加任何条目，AppendEntries 是原子的。',
   byTerm: (term) => `所有节点的任期都不超过 ${term}。`,
   anyTerm: '比图中更大的任期也可能产生过 Leader。',
   yes: '可能',

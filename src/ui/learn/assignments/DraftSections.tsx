@@ -6,8 +6,8 @@ import { MAX_ANSWERS } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { FigurePicture } from '../../components/figure/FigurePicture.tsx';
 import { draftOf, isBilingual, withAnswer } from '../../core/annotationDraft.ts';
-import { useMessages } from '../../core/appContext.tsx';
-import { useLanguage, useRun, useRunState } from '../../core/hooks.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useLanguage, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import type { AssignmentDraft, DraftQuestion, PickType } from '../../persistence/storedDraft.ts';
 import { AnswerFields } from '../../regions/annotations/AnnotationEditor.tsx';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
@@ -174,6 +174,8 @@ export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
 }
 
 export function FigureQuestions({ draft: { figureQuestions }, onChange }: SectionProps) {
+  const { overlay } = useApp();
+  const isInAssignment = useRuns((runs) => runs.isInAssignment);
   const texts = assignmentMessages(useMessages());
   const language = useLanguage();
   const questions = useMemo(
@@ -182,6 +184,7 @@ export function FigureQuestions({ draft: { figureQuestions }, onChange }: Sectio
   );
   return (
     <Section name={texts.figureQuestions} count={figureQuestions.length}>
+      {questions.length > 1 && <p className={styles.note}>{texts.figureHint}</p>}
       {questions.map(({ file, item }) => (
         <div key={file} className={styles.task}>
           <div className={styles.text}>
@@ -198,6 +201,7 @@ export function FigureQuestions({ draft: { figureQuestions }, onChange }: Sectio
         </div>
       ))}
       <p className={styles.note}>{texts.howToAddFigure}</p>
+      {!isInAssignment && <Button onClick={() => overlay.getState().open('logEditor')}>{texts.openLogEditor}</Button>}
     </Section>
   );
 }

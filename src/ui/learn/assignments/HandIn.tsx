@@ -17,7 +17,7 @@ import { submissionOf, unfinishedItems } from './progress.ts';
 export function HandIn({ session, onBack }: { readonly session: AssignmentSession; readonly onBack: () => void }) {
   const texts = assignmentMessages(useMessages());
   const language = useLanguage();
-  const { progress } = useAssignmentState(session);
+  const { progress, selected } = useAssignmentState(session);
   const { assignment, digest } = session;
   const submission = useMemo(() => submissionOf(digest, assignment.title, progress), [digest, assignment, progress]);
   const unfinished = unfinishedItems(assignment, progress);
@@ -33,7 +33,11 @@ export function HandIn({ session, onBack }: { readonly session: AssignmentSessio
                 <li key={i} value={i + 1}>
                   {texts.types[item.type]}
                   {formatItemTitle(item, language)}{' '}
-                  <span className={styles.note}>{describeProgress(texts, item, progress.items[i] ?? { answers: [] })}</span>
+                  {selected[i] === undefined ? (
+                    <span className={styles.note}>{describeProgress(texts, item, progress.items[i] ?? { answers: [] })}</span>
+                  ) : (
+                    <b>{texts.notCommitted}</b>
+                  )}
                 </li>
               ),
           )}

@@ -1,5 +1,5 @@
 /** A teacher's question in the task list. The right answer and the explanations are rendered only after the student has committed. */
-import { useId, useState } from 'react';
+import { useId } from 'react';
 import { type Choice, indexesOf, isRightChoice, type QuestionItem } from '../../../assignments/index.ts';
 import { assignmentMessages, lessonMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
@@ -13,26 +13,29 @@ import styles from './Assignments.module.css';
 
 interface QuestionTaskProps {
   readonly question: QuestionItem;
+  readonly selected: Choice | undefined;
   readonly committed: Choice | undefined;
+  readonly onSelect: (choice: Choice | undefined) => void;
   readonly onCommit: (choice: Choice) => void;
 }
 
-export function QuestionTask({ question, committed, onCommit }: QuestionTaskProps) {
+export function QuestionTask({ question, selected, committed, onSelect, onCommit }: QuestionTaskProps) {
   const { text, answers, figure, chooseAll = false } = question;
   const messages = useMessages();
   const texts = assignmentMessages(messages);
   const { right, wrong } = lessonMessages(messages);
   const language = useLanguage();
   const group = useId();
-  const [selected, select] = useState<Choice>();
   const isCommitted = committed !== undefined;
   const checked = indexesOf(committed ?? selected);
   const verdict = isRightChoice(question, committed) ? right : wrong;
   const explained = !isCommitted ? [] : chooseAll ? [...answers.keys()] : answersToExplain(answers, checked[0]);
+  const wording = localize(language, text);
+  const [heading, ...assumptions] = figure ? wording.split('\n') : [wording];
 
   function toggle(index: number): void {
     const indexes = [...answers.keys()].filter((i) => checked.includes(i) !== (i === index));
-    select(indexes.length === 0 ? undefined : indexes);
+    onSelect(indexes.length === 0 ? undefined : indexes);
   }
 
   function labelOf(index: number, isRight: boolean): string {
@@ -42,7 +45,10 @@ export function QuestionTask({ question, committed, onCommit }: QuestionTaskProp
 
   return (
     <fieldset className={styles.question}>
-      <legend className={styles.name}>{localize(language, text)}</legend>
+      <legend className={styles.name}>
+        {heading}
+        {assumptions.length > 0 && <span className={styles.assumptions}>{assumptions.join('\n')}</span>}
+      </legend>
       {figure && <FigurePicture figure={figure} />}
       {chooseAll && <p className={styles.note}>{texts.chooseAll}</p>}
       {answers.map((answer, i) => (
@@ -52,7 +58,7 @@ export function QuestionTask({ question, committed, onCommit }: QuestionTaskProp
             name={group}
             checked={checked.includes(i)}
             disabled={isCommitted}
-            onChange={() => (chooseAll ? toggle(i) : select(i))}
+            onChange={() => (chooseAll ? toggle(i) : onSelect(i))}
           />
           <span>
             {answerLetter(i)}. {localize(language, answer.text)}

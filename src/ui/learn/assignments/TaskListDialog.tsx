@@ -25,7 +25,7 @@ export function TaskListDialog() {
 function TaskList({ session }: { readonly session: AssignmentSession }) {
   const { overlay } = useApp();
   const texts = assignmentMessages(useMessages());
-  const { progress, isStored, challengeAt } = useAssignmentState(session);
+  const { progress, isStored, challengeAt, selected } = useAssignmentState(session);
   const [isHandingIn, setHandingIn] = useState(false);
   const { title, items } = session.assignment;
   const unfinished = unfinishedItems(session.assignment, progress);
@@ -46,6 +46,7 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
           <>
             <p className={content.intro}>
               {texts.rules}
+              {items.some(({ type }) => type === 'challenge') && texts.challengeRules}
               {isStored && (session.isAssignmentStored ? texts.progressStored : texts.onlyProgressStored)}
             </p>
             <ol className={styles.list} aria-label={texts.tasks}>
@@ -55,11 +56,14 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
                 return (
                   // biome-ignore lint/suspicious/noArrayIndexKey: an assignment's items never change
                   <li key={i} className={styles.task} data-status={status}>
-                    <b className={styles.number}>{status === 'done' ? <Icon name="check" /> : i + 1}</b>
+                    {/* Beside a question, a check mark would read as a right answer. */}
+                    <b className={styles.number}>{status === 'done' && item.type !== 'question' ? <Icon name="check" /> : i + 1}</b>
                     {item.type === 'question' ? (
                       <QuestionTask
                         question={item}
+                        selected={selected[i]}
                         committed={own.answers[0]}
+                        onSelect={(choice) => session.select(i, choice)}
                         onCommit={(answer) => session.answer(i, 0, answer)}
                       />
                     ) : (

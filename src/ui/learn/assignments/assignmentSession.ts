@@ -23,6 +23,8 @@ const POLL_INTERVAL_MS = 400;
 export interface AssignmentState extends ProgressState {
   /** Index of the challenge that the current run holds. */
   readonly challengeAt: number | undefined;
+  /** Answers that are selected but not submitted, by item index. They outlive the task list, but not a reload. */
+  readonly selected: Readonly<Record<number, Choice | undefined>>;
 }
 
 export interface AssignmentSession {
@@ -35,6 +37,7 @@ export interface AssignmentSession {
   showTasks(): void;
   /** Opens a lesson or a challenge, or returns to it. */
   openItem(index: number): Promise<void>;
+  select(index: number, choice: Choice | undefined): void;
   /** Has no effect on a question that has been answered. */
   answer(index: number, question: number, answer: Choice): void;
   setName(name: string): void;
@@ -49,7 +52,7 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
   const challenges = challengeSessionOf(app);
   const isAssignmentStored = storeAssignment(assignment, false);
   const progress = openProgress(digest, assignment);
-  const store = createStore<AssignmentState>(() => ({ ...progress.store.getState(), challengeAt: undefined }));
+  const store = createStore<AssignmentState>(() => ({ ...progress.store.getState(), challengeAt: undefined, selected: {} }));
   const unsubscribeProgress = progress.store.subscribe((state) => store.setState(state));
   /** When the student last acted in this tab. A run that was only left open or reloaded must not replace a later attempt. */
   let actedAt = 0;
@@ -203,6 +206,7 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
     isAssignmentStored,
     store,
     openItem,
+    select: (index, choice) => store.setState(({ selected }) => ({ selected: { ...selected, [index]: choice } })),
     answer,
     setName: (name) => progress.change((before) => withName(before, name, Date.now())),
     showTasks,
