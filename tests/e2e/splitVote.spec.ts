@@ -58,13 +58,13 @@ test('by keyboard; a single election timeout is ignored', async ({ page }) => {
   await page.keyboard.press('Enter');
   const singleTimeoutItem = page.getByRole('menuitem', { name: /^Trigger election timeout/ });
   await expect(singleTimeoutItem).toContainText(/Members that get n\d’s heartbeats will ignore it/);
-  for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowDown');
+  for (let i = 0; i < 6; i++) await page.keyboard.press('ArrowDown');
   await expect(singleTimeoutItem).toBeFocused();
   await page.keyboard.press('Enter');
   await advanceBy(page, 500_000);
   expect((await leaderOf(page)).term).toBe(term - 1);
   await page.keyboard.press('Enter');
-  for (let i = 0; i < 6; i++) await page.keyboard.press('ArrowDown');
+  for (let i = 0; i < 7; i++) await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await expect(confirmButton(page)).toBeFocused();
   await page.keyboard.press('Enter');

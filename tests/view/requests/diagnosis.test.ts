@@ -177,7 +177,9 @@ it('advises starting only members that can start, and all that are needed', () =
   wait(1);
   expect(failedPut(3)).toContain('To recover from this, start n1.');
   fault('stop 3');
-  expect(hintOf(deadline(3))).toMatch(/n3 was not running\. To recover from this, start n1 and start n3\./);
+  expect(hintOf(deadline(3))).toMatch(
+    /^The write is lost and will never commit\. n3 was not running\. To recover from this, start n1 and start n3\./,
+  );
 });
 
 it('a learner refuses a put, and is not counted as a voter', () => {
