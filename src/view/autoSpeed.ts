@@ -151,9 +151,9 @@ function isDecisive(frame: Frame, flight: Flight): boolean {
     case 'heartbeatAck':
       return flight.carriesRead || willOverwrite(frame, to, from);
     case 'preVote':
-      return isPreVoteWatched(frame, from);
+      return isPreVoteDecisive(frame, from);
     case 'preVoteGranted':
-      return isPreVoteWatched(frame, to);
+      return isPreVoteDecisive(frame, to);
     case 'commit':
     case 'timeoutNow':
     case 'other':
@@ -175,7 +175,7 @@ function willOverwrite(frame: Frame, leader: MemberFrame, member: MemberFrame): 
 }
 
 /** A minority repeats its pre-votes in vain. In slow motion they would only prolong the wait for a client's timeout. */
-function isPreVoteWatched(frame: Frame, candidate: MemberFrame): boolean {
+function isPreVoteDecisive(frame: Frame, candidate: MemberFrame): boolean {
   return hasNoPendingCall(frame) || reachesQuorum(frame, candidate);
 }
 

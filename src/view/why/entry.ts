@@ -59,7 +59,7 @@ export function uncommittedStatus(
   return obstacle === undefined ? status(older, awaitsAcks(top, ownIndex)) : status(older);
 }
 
-/** What keeps the former leader that appended an entry from a quorum, or else its latest change of role since. */
+/** The cause of the former leader's missing quorum, or else its latest role change after the append. */
 function lostLeadership(log: EventLog, cluster: ClusterState, appended: CausalEvent | null): Status['cause'] | undefined {
   if (appended?.kind !== 'append') return undefined;
   const state = cluster.members.get(appended.member);

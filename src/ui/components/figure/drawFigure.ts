@@ -1,6 +1,6 @@
 /** Draws a figure of logs as in the Raft paper: terms only, black on white. */
 import type { QuestionFigure } from '../../../assignments/index.ts';
-import type { Figure, Verdict } from '../../../figures/index.ts';
+import { cellVerdictOf, type Verdict } from '../../../figures/index.ts';
 import { describeLogs, describeSolution, examMessages, type Messages, namesOf } from '../../../i18n/index.ts';
 import { boxPath, type DisplayList, type Font, IDENTITY, type ShapeItem, type TextItem } from '../image/displayList.ts';
 
@@ -46,7 +46,10 @@ export function drawFigure(messages: Messages, measure: Measure, figure: Questio
   const rows = logs.flatMap((log, row) => [
     text(names[row] ?? '', labelsEnd, topOf(row) + 20, 'end'),
     ...log.flatMap((entryTerm, i) => [
-      box(boxPath(leftOf(i), topOf(row), cellWidth, CELL), isMarked(figure, verdict, row, i) ? 3.5 : 1),
+      box(
+        boxPath(leftOf(i), topOf(row), cellWidth, CELL),
+        cellVerdictOf(figure, verdict, { member: row + 1, index: i + 1 }) ? 3.5 : 1,
+      ),
       text(String(entryTerm), leftOf(i + 0.5), topOf(row) + 20, 'middle'),
     ]),
   ]);
@@ -63,13 +66,6 @@ export function drawFigure(messages: Messages, measure: Measure, figure: Questio
     parts: [...header, ...rows, ...below],
     title: [describeLogs(messages, figure), ...solution].join(' '),
   };
-}
-
-/** Whether the entry is safe, or breaks a rule. @param row from 0, like `position` */
-function isMarked({ logs }: Figure, verdict: Verdict | undefined, row: number, position: number): boolean {
-  if (verdict?.possible === false)
-    return verdict.rule.cells.some(({ member, index }) => member === row + 1 && index === position + 1);
-  return verdict?.possible === true && verdict.safety.prefix[position] === logs[row]?.[position];
 }
 
 /** A word with the spaces after it, or a Chinese character, each with any closing punctuation. */

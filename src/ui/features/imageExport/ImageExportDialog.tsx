@@ -6,9 +6,8 @@ import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import type { DisplayList } from '../../components/image/displayList.ts';
-import { fetchFonts } from '../../components/image/fetchFonts.ts';
-import { rasterize, toPng } from '../../components/image/png.ts';
-import { toSvg } from '../../components/image/svg.ts';
+import { type ImageType, toImageFile } from '../../components/image/imageFile.ts';
+import { rasterize } from '../../components/image/png.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useLanguage, useRun, useWorkbench } from '../../core/hooks.ts';
@@ -174,21 +173,15 @@ interface ExportButtonsProps {
 function ExportButtons({ displayList, isStale, outputWidth, name }: ExportButtonsProps) {
   const messages = imageExportMessages(useMessages());
   const [outcome, setOutcome] = useState<'copied' | 'failed'>();
-  const png = () => {
-    const canvas = document.createElement('canvas');
-    rasterize(canvas, displayList, outputWidth);
-    return toPng(canvas);
-  };
+  const file = (type: ImageType) => toImageFile(displayList, type, outputWidth);
   const attempt = (work: () => Promise<'copied' | undefined>) => () => void work().then(setOutcome, () => setOutcome('failed'));
   const copy = attempt(async () => {
     // Safari requires the promise to be passed unawaited.
-    await navigator.clipboard.write([new ClipboardItem({ 'image/png': png() })]);
+    await navigator.clipboard.write([new ClipboardItem({ 'image/png': file('png') })]);
     return 'copied';
   });
-  const savePng = attempt(async () => downloadBlob(`${name}.png`, await png()));
-  const saveSvg = attempt(async () =>
-    downloadBlob(`${name}.svg`, new Blob([toSvg(displayList, await fetchFonts(), outputWidth)], { type: 'image/svg+xml' })),
-  );
+  const savePng = attempt(async () => downloadBlob(`${name}.png`, await file('png')));
+  const saveSvg = attempt(async () => downloadBlob(`${name}.svg`, await file('svg')));
   return (
     <footer className={styles.foot}>
       <p className={styles.note} role="status">

@@ -2,7 +2,7 @@
 import { useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import {
-  type Cell,
+  cellVerdictOf,
   FIGURE_7,
   FIGURE_8,
   type Figure,
@@ -10,9 +10,8 @@ import {
   MAX_INDEX,
   MAX_MEMBERS,
   parseFigure,
-  type Verdict,
 } from '../../../figures/index.ts';
-import { describeFigureError, logEditorMessages } from '../../../i18n/index.ts';
+import { describeFigureError, logEditorMessages, namesOf } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -27,7 +26,7 @@ import { ExamTools } from './ExamTools.tsx';
 import { withMemberAdded, withPasted } from './edits.ts';
 import { FieldInput } from './FieldInput.tsx';
 import styles from './LogEditorDialog.module.css';
-import { type Mark, MarkLegend } from './LogTable.tsx';
+import { MarkLegend } from './LogTable.tsx';
 import { RunFromHere } from './RunFromHere.tsx';
 import { figureOfFrame } from './runs.ts';
 import { useVerdict } from './useVerdict.ts';
@@ -62,7 +61,7 @@ function LogEditor() {
   // While the text is invalid, the grid keeps the last valid figure, so that the text field does not jump.
   const [shown, setShown] = useState<Figure>(figure ?? { logs: [[]] });
   if (figure !== undefined && figure !== shown) setShown(figure);
-  const names = shown.logs.map((_, i) => shown.names?.[i] || `S${i + 1}`);
+  const names = namesOf(shown);
   const analysis = figure && verdict && { figure, names, verdict };
 
   const [wantsCommands, setWantsCommands] = useState<boolean>();
@@ -121,7 +120,7 @@ function LogEditor() {
 
   const failure = outcome?.ok === false ? `${texts.failed} ${texts.retry} (${outcome.error.failure.split('\n')[0]})` : undefined;
   const marks = new Set(
-    shown.logs.flatMap((log, row) => log.flatMap((_, i) => markOf(shown, verdict, { member: row + 1, index: i + 1 }) ?? [])),
+    shown.logs.flatMap((log, row) => log.flatMap((_, i) => cellVerdictOf(shown, verdict, { member: row + 1, index: i + 1 }) ?? [])),
   );
   return (
     <div className={styles.editor}>
@@ -143,7 +142,7 @@ function LogEditor() {
             figure={shown}
             names={names}
             showsCommands={showsCommands}
-            markOf={(cell) => markOf(shown, verdict, cell)}
+            markOf={(cell) => cellVerdictOf(shown, verdict, cell)}
             editor={editor}
           />
           <div className={styles.bar}>
@@ -212,11 +211,4 @@ function LogEditor() {
       </footer>
     </div>
   );
-}
-
-function markOf({ logs }: Figure, verdict: Verdict | undefined, { member, index }: Cell): Mark | undefined {
-  if (verdict?.possible === false)
-    return verdict.rule.cells.some((cell) => cell.member === member && cell.index === index) ? 'broken' : undefined;
-  const term = logs[member - 1]?.[index - 1];
-  return verdict?.possible && term !== undefined && verdict.safety.prefix[index - 1] === term ? 'safe' : undefined;
 }

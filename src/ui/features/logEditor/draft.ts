@@ -11,9 +11,9 @@ const MAX_UNDO_STEPS = 50;
 interface Texts {
   /** As typed, so it need not be valid. */
   readonly text: string;
-  /** Oldest first. */
+  /** The undo stack, oldest first. */
   readonly earlier: readonly string[];
-  /** What `redo` restores, next first. `replace` turns these into undo steps, so that nothing undone is lost. */
+  /** The redo stack, next first. `replace` moves it to the undo stack instead of clearing it. */
   readonly later: readonly string[];
 }
 

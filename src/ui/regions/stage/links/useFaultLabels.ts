@@ -1,6 +1,7 @@
 /** The texts that name paused and isolated clients, the faults that many links share, and the latency and newest rule of each other link. */
 import { useMemo } from 'react';
-import { presentOrdinals } from '../../../../view/index.ts';
+import type { Messages } from '../../../../i18n/index.ts';
+import { type Frame, presentOrdinals } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
 import { memberPairs } from '../geometry/layout.ts';
@@ -16,16 +17,20 @@ export function useFaultLabels(): readonly FaultLabel[] {
     (current) => current,
     (a, b) => a.faults === b.faults && a.cut === b.cut && presentOrdinals(a).join() === presentOrdinals(b).join(),
   );
+  const labels = useMemo(() => faultLabelsOf(frame, all), [frame, all]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: compared by content, since a fault without a label must not repeat the layout
+  return useMemo(() => labels, [JSON.stringify(labels)]);
+}
+
+function faultLabelsOf(frame: Frame, all: Messages): readonly FaultLabel[] {
   const { pausedClients: paused, isolatedClients: isolated } = frame.faults;
   const ordinals = presentOrdinals(frame);
   const links = memberPairs(ordinals).map(([a, b]) => linkFaults(frame, a, b, all));
-  const labels = [
+  return [
     ...(paused.length === 0 ? [] : [{ forms: [all.stage.clientsPaused(paused.join(', '))] }]),
     ...(isolated.length === 0 ? [] : [{ forms: [all.stage.clientsIsolated(isolated.join(', '))] }]),
     ...linkLabels(links, ordinals.length, all.stage),
   ];
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the labels are compared by content
-  return useMemo(() => labels, [JSON.stringify(labels)]);
 }
 
 function linkLabels(views: readonly LinkFaults[], members: number, messages: StageMessages): readonly FaultLabel[] {
