@@ -23,6 +23,7 @@ import { startHistorian } from '../../src/workers/historian/historian.ts';
 import type { Run } from '../../src/workers/index.ts';
 import { openPageRun } from '../../src/workers/mainThread/runImplementation.ts';
 import type { Batch } from '../../src/workers/shared/protocol.ts';
+import { awaitAfterFile } from '../backgroundWork.ts';
 
 type Script = readonly (readonly [seconds: number, action: Action])[];
 
@@ -116,5 +117,7 @@ export function openInlineRun(scenario: Scenario, journal: readonly JournalEntry
     }),
   );
   run.pause();
+  // The historian lazy-loads the invariant monitor for its replay, and answers a query only after that.
+  awaitAfterFile(() => run.query('digests', 0));
   return run;
 }
