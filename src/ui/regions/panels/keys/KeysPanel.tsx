@@ -10,7 +10,7 @@ import { LockQueues } from '../locks/LockQueues.tsx';
 import shared from '../shared/List.module.css';
 import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
 import { EmptyState, Panel } from '../shared/Panel.tsx';
-import { QueryPending } from '../shared/QueryPending.tsx';
+import { PanelPending } from '../shared/QueryPending.tsx';
 import styles from './Keys.module.css';
 import { KeyTable } from './KeyTable.tsx';
 import { VersionChart } from './VersionChart.tsx';
@@ -68,13 +68,7 @@ export function KeysPanel() {
           onChange={(event) => setPrefix(event.target.value)}
         />
       )}
-      {result === undefined ? (
-        <p className={shared.secondary}>
-          <QueryPending />
-        </p>
-      ) : (
-        <Body {...result} leases={leases ?? NO_LEASES} />
-      )}
+      {result === undefined ? <PanelPending /> : <Body {...result} leases={leases ?? NO_LEASES} />}
     </Panel>
   );
 }

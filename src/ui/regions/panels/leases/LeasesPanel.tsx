@@ -13,7 +13,7 @@ import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { LockQueues } from '../locks/LockQueues.tsx';
 import shared from '../shared/List.module.css';
 import { EmptyState, Panel } from '../shared/Panel.tsx';
-import { QueryPending } from '../shared/QueryPending.tsx';
+import { PanelPending } from '../shared/QueryPending.tsx';
 import { ExpiredLeases, useExpiredLeases } from './ExpiredLeases.tsx';
 import { LeaseRing } from './LeaseRing.tsx';
 import styles from './Leases.module.css';
@@ -29,9 +29,7 @@ export function LeasesPanel() {
   if (leases === undefined) {
     return (
       <Panel panel="leases">
-        <p className={shared.secondary}>
-          <QueryPending />
-        </p>
+        <PanelPending />
       </Panel>
     );
   }

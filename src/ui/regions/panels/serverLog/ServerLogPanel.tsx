@@ -25,7 +25,7 @@ import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import shared from '../shared/List.module.css';
 import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';
-import { QueryPending } from '../shared/QueryPending.tsx';
+import { PanelPending } from '../shared/QueryPending.tsx';
 import styles from './ServerLog.module.css';
 
 /** Within this distance of the bottom, the list keeps scrolling to new lines; px. */
@@ -91,9 +91,7 @@ export function ServerLogPanel() {
         </fieldset>
       </div>
       {answer === undefined ? (
-        <p className={shared.secondary}>
-          <QueryPending />
-        </p>
+        <PanelPending />
       ) : (
         <Lines key={answer.member} answer={answer} isJson={isJson} isFiltered={deferredText !== ''} />
       )}

@@ -2,6 +2,7 @@
 import { ChunkError } from '../../../components/ChunkError.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useRunState } from '../../../core/hooks.ts';
+import styles from './List.module.css';
 
 /** @param needsChunk the query lazy-loads code in the historian, which may be missing while the run continues */
 export function QueryPending({ needsChunk = false }: { readonly needsChunk?: boolean }) {
@@ -10,4 +11,13 @@ export function QueryPending({ needsChunk = false }: { readonly needsChunk?: boo
   const isPartMissing = useRunState((state) => state.isPartMissing);
   if (isPartMissing && (hasFailed || needsChunk)) return <ChunkError />;
   return hasFailed ? chrome.runFailed : panels.loading;
+}
+
+/** The same as a panel's only paragraph. */
+export function PanelPending() {
+  return (
+    <p className={styles.secondary}>
+      <QueryPending />
+    </p>
+  );
 }

@@ -19,6 +19,7 @@ import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { useHighlight } from '../../log/highlight.ts';
 import shared from '../shared/List.module.css';
 import { EmptyState, Panel } from '../shared/Panel.tsx';
+import { PanelPending } from '../shared/QueryPending.tsx';
 import { RevisionButton } from '../shared/RevisionButton.tsx';
 import { useRevisionHighlight } from '../shared/revisionHooks.ts';
 import { WatchEvents } from './WatchEvents.tsx';
@@ -46,7 +47,13 @@ export function WatchesPanel() {
   const ended = watches?.ended.slice(-MAX_ENDED).reverse() ?? [];
   const calls = [...(watches?.open ?? []), ...(watches?.away ?? []), ...ended].map(({ call }) => call);
   const received = useHistoryQuery(`${revision} ${calls.join()}`, (run, time) => run.query('watchEvents', time, calls));
-  if (watches === undefined) return <Panel panel="watches">{undefined}</Panel>;
+  if (watches === undefined) {
+    return (
+      <Panel panel="watches">
+        <PanelPending />
+      </Panel>
+    );
+  }
   const eventsOf = (watch: PastWatch, isEnded = false) => {
     const found = received?.find(({ call }) => call === watch.call);
     return found === undefined || (isEnded && found.count === 0) ? undefined : <WatchEvents received={found} />;
