@@ -135,7 +135,7 @@ export const panels = {
           return `${watch.key} up to ${watch.rangeEnd}`;
       }
     },
-    from: (revision: number) => (revision === 0 ? 'from its creation' : `from revision ${revision}`),
+    from: (revision: number) => (revision === 0 ? 'events since its creation' : `from revision ${revision}`),
     only: { put: 'puts only', delete: 'deletes only' },
     withPrevious: 'with prev_kv',
     open: 'Active',
@@ -149,7 +149,7 @@ export const panels = {
     remainingWhy: (leader: string) => `by the clock of leader ${leader}`,
     /** Shown after an election, which restarts the lease's TTL. */
     remainingAfterReset: (seconds: string) => `${seconds} s left`,
-    remainingAfterResetWhy: (leader: string) => `new leader ${leader} reset the TTL, plus a grace period`,
+    remainingAfterResetWhy: (leader: string) => `new leader ${leader} reset the TTL, plus one election timeout`,
     paused: 'Paused',
     pausedWhy: 'leases cannot expire without a leader',
     expired: 'Expired',

@@ -89,7 +89,7 @@ export const panels: typeof english = {
     emptyTitle: '暂无 watch',
     emptyWhy: 'watch 会实时推送 key 的每次变更。',
     emptyAction: (key) => `watch ${key}`,
-    synced: '已同步',
+    synced: '最新',
     syncedWhy: (revision) => `已同步到 revision ${revision}`,
     catchingUp: '追赶中',
     catchingUpWhy: (at, revision, missed) => `已同步到 revision ${at}，最新为 ${revision}；正在读取历史，待发送：${missed}`,
@@ -120,7 +120,7 @@ export const panels: typeof english = {
           return `${watch.key} 到 ${watch.rangeEnd} 之前`;
       }
     },
-    from: (revision) => (revision === 0 ? '从创建时起' : `从 revision ${revision} 起`),
+    from: (revision) => (revision === 0 ? '只接收创建之后的事件' : `从 revision ${revision} 起`),
     only: { put: '仅 PUT', delete: '仅 DELETE' },
     withPrevious: '附带 prev_kv',
     open: '进行中',
@@ -133,7 +133,7 @@ export const panels: typeof english = {
     remaining: (seconds, ttl) => `共 ${ttl} 秒，剩余 ${seconds} 秒`,
     remainingWhy: (leader) => `以 Leader ${leader} 的时钟为准`,
     remainingAfterReset: (seconds) => `剩余 ${seconds} 秒`,
-    remainingAfterResetWhy: (leader) => `新 Leader ${leader} 重置了 TTL，并加上一段宽限期`,
+    remainingAfterResetWhy: (leader) => `新 Leader ${leader} 重置了 TTL，并加上一个选举超时`,
     paused: '暂停',
     pausedWhy: '没有 Leader 时租约不会过期',
     expired: '已过期',

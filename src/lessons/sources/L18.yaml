@@ -32,8 +32,8 @@ steps:
       - ok(g0) && prints(g0) == ''
       - prints(g1) == '/cron/jobs/job1 {...job1}'
   - say:
-      en: "No output: a get needs the exact key, or `--prefix`. Next, a client of n2 watches the prefix /cron/jobs/, and another client updates job2 and then deletes it."
-      zh: "没有输出：get 默认精确匹配，按前缀查询要加 `--prefix`。接下来一个客户端在 n2 上 watch 前缀 /cron/jobs/，再由另一个客户端修改并删除 job2。"
+      en: "That get prints nothing: it needs the exact key, or `--prefix`. Next, a client of n2 watches the prefix /cron/jobs/, and another client updates job2 and then deletes it."
+      zh: "这条 get 没有输出：它默认精确匹配，按前缀查询要加 `--prefix`。接下来一个客户端在 n2 上 watch 前缀 /cron/jobs/，再由另一个客户端修改并删除 job2。"
     of: keys
     show: keys
   - do:
@@ -50,8 +50,8 @@ steps:
     of: watches
     show: watches
   - ask:
-      en: "The watch is connected to n2. n2 crashes, and then job3 is written on n1. Is the event lost?"
-      zh: "watch 连的是 n2。现在 n2 宕机，随后在 n1 上写入 job3。这个事件会丢吗？"
+      en: "The watch is connected to n2. Its `--endpoints` are n2 and n3. Now n2 crashes, and then job3 is written on n1. Is the event lost?"
+      zh: "watch 的 `--endpoints` 是 n2 和 n3，当前连的是 n2。现在 n2 宕机，随后在 n1 上写入 job3。这个事件会丢吗？"
     of: watches
     show: watches
     answers:
@@ -76,8 +76,8 @@ steps:
     show: watches
 challenge:
   text:
-    en: "Write a key that `get /cron/jobs --prefix` returns although it is not “in the directory”."
-    zh: "写入一个“不在该目录下”，却能被 `get /cron/jobs --prefix` 查到的 key。"
+    en: "Write a key that `get /cron/jobs --prefix` returns although it is not in the “directory” /cron/jobs/."
+    zh: "写入一个不在 /cron/jobs/ “目录”下，却能被 `get /cron/jobs --prefix` 查到的 key。"
   why:
     en: "A prefix is just the first bytes of a key. End it with a slash to match only keys “in the directory”."
     zh: "前缀只是 key 开头的若干字节。要只匹配“目录下”的 key，前缀必须以斜杠结尾。"

@@ -48,8 +48,8 @@ steps:
   - do: [g = n1$ lease grant 5, wait 100ms, n1$ put /svc/b up --lease=$g, wait 3950ms]
   - expect: all(n => kv(n, '/svc/b') == up)
   - ask:
-      en: "Another lease of 5 s has one second left, and now the leader crashes. What does the new leader do with it?"
-      zh: "另一个 5 秒的租约还剩 1 秒，这时 Leader 宕机。新 Leader 会怎么处理它？"
+      en: "In a new cluster, a lease of 5 s has one second left, and now the leader crashes. What does the new leader do with it?"
+      zh: "换一个新集群：一个 5 秒的租约还剩 1 秒，这时 Leader 宕机。新 Leader 会怎么处理它？"
     of: leases
     show: leases
     answers:
@@ -84,7 +84,7 @@ steps:
 challenge:
   text:
     en: "/svc/c has a lease of 5 s, with 2 s left. You cannot renew it, but you can crash and start members. Keep the key until the clock shows 00:14.3, when it is 13 s old."
-    zh: "/svc/c 的租约为 5 秒，还剩 2 秒。不能续约，但可以让节点宕机和启动。请让这个 key 保留到时钟显示 00:14.3，即总共存活 13 秒。"
+    zh: "/svc/c 的租约为 5 秒，还剩 2 秒。不能续约，但可以让节点宕机，也可以重新启动它。请让这个 key 保留到时钟显示 00:14.3，即总共存活 13 秒。"
   why:
     en: "Only a leader expires leases, and each new leader restarts the countdown. A cluster with no stable leader keeps the keys of dead clients."
     zh: "只有 Leader 会让租约过期，而每个新 Leader 都会重新计时。Leader 不稳定时，已崩溃的客户端留下的 key 就一直不会消失。"

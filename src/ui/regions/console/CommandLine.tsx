@@ -49,6 +49,8 @@ export function CommandLine({
   const atLive = useRunState((state) => state.atLive);
   const removed = useRemovedEndpoint(tab.member);
   const followedKey = usePageState((state) => exampleKeyOf(run, state.followedKey));
+  const canWrite = usePageState((state) => state.challengeActions?.includes('write') ?? true);
+  const example = canWrite ? messages.console.example(followedKey) : `etcdctl get ${followedKey}`;
   // A request that has been sent by stepping no longer waits for play.
   const isWaitingForPlay = useRunState((state) => !state.playing && state.waiting.some((action) => action.type === 'call'));
   const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(tab.client));
@@ -67,7 +69,7 @@ export function CommandLine({
     if (isPaused && busy) return messages.console.pausedPlaceholder;
     const error = open || busy || !atLive ? undefined : unreadError(tab);
     const time = !atLive ? 'past' : isWaitingForPlay ? 'paused' : 'live';
-    return error ?? placeholderOf(messages, tab, time, followedKey, open || !phone);
+    return error ?? placeholderOf(messages, tab, time, example, open || !phone);
   };
 
   return (

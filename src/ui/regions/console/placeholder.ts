@@ -9,7 +9,7 @@ export function placeholderOf(
   messages: Messages,
   { session, begun }: Pick<ConsoleTab, 'session' | 'begun'>,
   time: 'live' | 'paused' | 'past',
-  followedKey: string,
+  example: string,
   hasPromptSign: boolean,
 ): string {
   const { console } = messages;
@@ -19,7 +19,7 @@ export function placeholderOf(
     return quote === undefined ? console.continuation : console.openQuote(quote);
   }
   const { running, queue } = session;
-  if (running === undefined) return session.lines.length === 0 ? console.example(followedKey) : hasPromptSign ? '' : 'etcdctl …';
+  if (running === undefined) return session.lines.length === 0 ? example : hasPromptSign ? '' : 'etcdctl …';
   if (wantsSecret(session)) return console.passwordInput;
   if (wantsInput(session)) return console.readingInput;
   const line = plainLine(running.line);

@@ -69,7 +69,7 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
               >
                 <th scope="row">
                   <button type="button" className={styles.key} title={messages.follow(key)} onClick={() => onFollow(key)}>
-                    {key}
+                    <span>{key}</span>
                   </button>
                 </th>
                 <td className={styles.cellValue} title={isDeleted ? undefined : version.value}>
