@@ -20,9 +20,12 @@ Exit code: 0 for any verdict, 2 for invalid arguments.
 
 const known = { flags: ['json'], values: ['term'] };
 
-process.exitCode = runCommand({ name: 'logs', help: HELP, known }, process.argv.slice(2), (args) => {
+// A figure may begin with an empty log, as in `-/1 1`. The space keeps it from being read as an option.
+const argv = process.argv.slice(2).map((arg, i, all) => (/^-[^-a-z]/i.test(arg) && all[i - 1] !== '--term' ? ` ${arg}` : arg));
+
+process.exitCode = runCommand({ name: 'logs', help: HELP, known }, argv, (args) => {
   const figure = readFigure(args);
   const verdict = analyzeFigure(figure);
-  process.stdout.write(`${args.flags.has('json') ? JSON.stringify(jsonReport(verdict)) : textReport(figure, verdict)}\n`);
+  process.stdout.write(`${args.flags.has('json') ? JSON.stringify(jsonReport(figure, verdict)) : textReport(figure, verdict)}\n`);
   return 0;
 });

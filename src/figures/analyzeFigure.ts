@@ -6,7 +6,7 @@ import { safetyOf } from './safety.ts';
 import type { BrokenRule, Figure, Step, Verdict } from './types.ts';
 
 /** About two seconds. Steps are counted, not timed, so that every machine gives the same verdict. */
-const MAX_STEPS = 12_000_000;
+const MAX_STEPS = 5_000_000;
 
 /** Histories with up to this many extra leaders are tried before the complete search. */
 const FEW_LEADERS = 2;

@@ -17,7 +17,7 @@ export function findBrokenRule(figure: Figure): BrokenRule | undefined {
   }
   const above = entries.filter(({ term }) => term > (figure.term ?? term));
   if (above.length > 0) return { type: 'aboveCurrentTerm', cells: cellsOf(above) };
-  return checkLogMatching(entries) ?? checkTermStarts(entries) ?? checkVoters(figure, entries);
+  return checkLogMatching(entries) ?? checkTermStarts(entries) ?? checkVoters(figure, entries) ?? checkBranches(figure, entries);
 }
 
 /** The first entry of a term, in each log that has one. */
@@ -61,6 +61,25 @@ function checkVoters({ logs, term: currentTerm }: Figure, entries: readonly Entr
     });
     if (logs.length - refusing.length < majorityOf(logs.length)) {
       return { type: 'noMajority', term, cells: cellsOf([first, ...refusing]) };
+    }
+  }
+  return undefined;
+}
+
+/**
+ * Entries of earlier terms already existed at a term's election. Each branch of them was on a member of its own, which refused the
+ * candidate if the branch is more up to date.
+ */
+function checkBranches({ logs }: Figure, entries: readonly Entry[]): BrokenRule | undefined {
+  for (const first of entries.filter(beginsTerm).sort((a, b) => a.term - b.term)) {
+    const candidate = first.log.slice(0, first.index - 1);
+    const earlier = logs.map((log) => log.filter((term) => term < first.term));
+    const refusing = earlier.flatMap((log, i) => {
+      const isContained = earlier.some((other, j) => startsWith(other, log) && (other.length > log.length || j < i));
+      return !isContained && compareLogs(log, candidate) > 0 ? [{ member: i + 1, index: log.length }] : [];
+    });
+    if (logs.length - refusing.length < majorityOf(logs.length)) {
+      return { type: 'noMajority', term: first.term, cells: cellsOf([first, ...refusing]) };
     }
   }
   return undefined;

@@ -21,33 +21,47 @@ interface Row {
 const NAME = /^(?:[^:]*:|\(_*\)|\p{L}+\d+(?=[\s,]|$)|\p{L}[^\t,]*(?=\t)|\p{L}+(?=,))/u;
 /** In `1 1 2: 3` or `S1 1 S2: 1`, the text before the colon is more likely entries than a name. */
 const ENTRIES_IN_NAME = /(?:^|[\s,])\d+[\s,(]+[^\s:]/;
-const CURRENT_TERM = /^(?:(?:current ?)?term|(?:当前)?任期)(?!\p{L})\s*[:=]?\s*/iu;
-const INDEX_HEADING = /^(?:(?:log )?index(?:es)?|(?:日志)?索引)(?!\p{L})\s*:?/iu;
+const CURRENT_TERM = /^(?:(?:current[ _-]?)?term|(?:当前)?任期)(?!\p{L})\s*[:=]?\s*/iu;
+const INDEX_HEADING = /^(?:(?:log )?(?:index(?:es)?|indices|idx)|(?:日志)?索引|下标|序号)(?!\p{L})\s*:?/iu;
+/** The start of a row that is surely a log: a name with a colon, or one such as `S1`, `a` or `(a)`. */
+const MEMBER_LABEL = /^(?:[^:]*:|\(|\p{L}[^\t,]*\d *[\t,]|\p{L}+\d|[a-z](?!\p{L}))/iu;
+/** The line below the heading of a Markdown table. */
+const TABLE_RULE = /^\|?(?: *:?-{2,}:? *\|)+(?: *:?-{2,}:?)?$/;
 
 export function parseFigure(text: string): Result<Figure, FigureError> {
-  const source = trim({ text, syntax: syntaxOf(text) });
-  if (source.text === '') return fail({ code: 'noRows', row: 1 });
+  const syntax = syntaxOf(text);
+  if (syntax.trim() === '') return fail({ code: 'noRows', row: 1 });
+  // A spreadsheet's empty row consists of tabs, and must not vanish like a blank line.
+  const lines = split(trim({ text, syntax }, syntax.replaceAll('\t', '_')), /\r\n|[\n\r\u2028\u2029/]/g).map((line) => trim(line));
   const rows: Row[] = [];
   let term: number | undefined;
-  for (const [i, line] of split(source, /\r\n|[\n\r\u2028\u2029/]/g)
-    .map(trim)
-    .entries()) {
+  let possibleHeading: number | undefined;
+  for (const [i, typed] of lines.entries()) {
+    if (TABLE_RULE.test(typed.syntax)) continue;
+    const line = withoutPipes(typed);
     const refuse = (code: FigureErrorCode, part = line.text) => fail({ code, row: i + 1, text: part });
     const termLabel = CURRENT_TERM.exec(line.syntax)?.[0];
+    const indexLabel = INDEX_HEADING.exec(line.syntax)?.[0];
     if (termLabel !== undefined) {
       const value = termOf(line.syntax.slice(termLabel.length));
       if (value === undefined || term !== undefined) return refuse('badCurrentTerm');
       term = value;
-    } else if (!isIndexHeading(line)) {
+    } else if (indexLabel !== undefined) {
+      if (!countsFromOne(line.syntax.slice(indexLabel.length).match(/[^\s,]+/g) ?? [])) return refuse('badHeading');
+    } else {
       const row = parseRow(line);
       if (!row.ok) return refuse(...row.error);
+      const { terms } = row.value;
+      if (rows.length === 0 && terms.length > 0 && countsFromOne(terms) && !MEMBER_LABEL.test(line.syntax)) {
+        if (TABLE_RULE.test(lines[i + 1]?.syntax ?? '')) continue;
+        possibleHeading = i + 1;
+      }
       if (rows.push(row.value) > MAX_MEMBERS) return refuse('tooManyMembers');
     }
   }
   if (rows.length === 0) return fail({ code: 'noRows', row: 1 });
-  // A spreadsheet's heading of indexes, with an empty corner cell, must not become a log.
-  const hasEmptyCorner = /^\ufeff?[\r\n]*\t/.test(text) && rows[0]?.name === '' && rows.some((row) => row.name !== '');
-  if (hasEmptyCorner) return fail({ code: 'missingEntry', row: 1 });
+  // Above named logs, `1 2 3` or `Server,1,2,3` may be a heading of indexes.
+  if (possibleHeading !== undefined && rows[1]?.name) return fail({ code: 'ambiguousHeading', row: possibleHeading });
   return ok({
     logs: rows.map((row) => row.terms),
     ...(term !== undefined && { term }),
@@ -63,22 +77,25 @@ export function formatFigure({ logs, names, commands, term }: Figure): string {
       return command === '' ? `${entryTerm}` : `${entryTerm}(${command})`;
     });
     const typed = names?.[member] ?? '';
-    const name = escapeText(typed, /\d[\s,]/.test(syntaxOf(escapeText(typed, '\\()'))) ? '\\():/ ,\t' : '\\():/');
+    const name = escapeText(typed, /\d[\s,]/.test(syntaxOf(escapeText(typed, '\\()'))) ? '\\():/| ,\t' : '\\():/|');
+    const needsColon = name !== '' || (member === 0 && Boolean(names?.[1]) && log.length > 0 && countsFromOne(log));
     const isKeyword = CURRENT_TERM.test(syntaxOf(name)) || INDEX_HEADING.test(syntaxOf(name));
-    return `${isKeyword ? '\\' : ''}${name}${name === '' ? '' : ': '}${entries.join(' ') || '-'}`;
+    return `${isKeyword ? '\\' : ''}${name}${needsColon ? ': ' : ''}${entries.join(' ') || '-'}`;
   });
   return (term === undefined ? rows : [...rows, `term=${term}`]).join('\n');
 }
 
 function parseRow(line: Source): Result<Row, [code: FigureErrorCode, text?: string]> {
-  if (line.text === '') return fail(['emptyRow']);
+  if (/^[\s,]*$/.test(line.syntax)) return fail(['emptyRow']);
   if (/\((?!_*\))/.test(line.syntax)) return fail(['unclosedCommand']);
   const label = NAME.exec(line.syntax)?.[0] ?? '';
   if (ENTRIES_IN_NAME.test(label) || (label.startsWith('(') && /^.[^\p{L}]*\p{N}/u.test(line.text.slice(0, label.length))))
     return fail(['notATerm', line.text.slice(0, label.length)]);
   let name = trim(slice(line, 0, label.length - (label.endsWith(':') ? 1 : 0)));
   if (/^\(_*\)$/.test(name.syntax)) name = slice(name, 1, -1);
-  let body = trim(slice(line, label.length));
+  let body = slice(line, label.length);
+  if (!label.endsWith(':') && /^ *\t *\t\s*\d/.test(body.syntax)) return fail(['missingEntry']);
+  body = trim(body);
   if (label !== '' && body.syntax.startsWith(',')) body = trim(slice(body, 1));
   if (/^\[.*\]$/.test(body.syntax)) body = trim(slice(body, 1, -1));
   // Spreadsheets pad short rows with empty cells or dashes.
@@ -98,15 +115,19 @@ function parseRow(line: Source): Result<Row, [code: FigureErrorCode, text?: stri
   return ok(row);
 }
 
-/** Whether the row is a heading such as `index: 1 2 3`. */
-function isIndexHeading({ syntax }: Source): boolean {
-  const label = INDEX_HEADING.exec(syntax)?.[0];
-  return label !== undefined && (syntax.slice(label.length).match(/[^\s,]+/g) ?? []).every((cell, i) => cell === `${i + 1}`);
+/** Turns a row of a Markdown table into one of a spreadsheet. */
+function withoutPipes(line: Source): Source {
+  return line.syntax.startsWith('|') ? trim({ text: line.text, syntax: line.syntax.replaceAll('|', '\t') }) : line;
+}
+
+function countsFromOne(cells: readonly (string | number)[]): boolean {
+  return cells.every((cell, i) => `${cell}` === `${i + 1}`);
 }
 
 function termOf(digits: string): number | undefined {
   const term = Number(digits);
-  return /^\d+$/.test(digits) && term >= 1 && term <= MAX_TERM ? term : undefined;
+  // With leading zeros, `1,001` would be two entries of term 1.
+  return /^[1-9]\d*$/.test(digits) && term <= MAX_TERM ? term : undefined;
 }
 
 function syntaxOf(text: string): string {
@@ -132,8 +153,9 @@ function slice({ text, syntax }: Source, start: number, end?: number): Source {
   return { text: text.slice(start, end), syntax: syntax.slice(start, end) };
 }
 
-function trim(source: Source): Source {
-  return slice(source, source.syntax.length - source.syntax.trimStart().length, source.syntax.trimEnd().length);
+/** @param pattern the text whose white space decides, of the same length */
+function trim(source: Source, pattern = source.syntax): Source {
+  return slice(source, pattern.length - pattern.trimStart().length, pattern.trimEnd().length);
 }
 
 function split(source: Source, separator: RegExp): Source[] {

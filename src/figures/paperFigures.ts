@@ -1,9 +1,9 @@
 /** The logs of the Raft paper's figures. */
 import type { Figure } from './types.ts';
 
-/** The leader of term 8 and six followers. */
+/** L, the leader of term 8, and six followers. */
 export const FIGURE_7: Figure = {
-  names: ['leader', 'a', 'b', 'c', 'd', 'e', 'f'],
+  names: ['L', 'a', 'b', 'c', 'd', 'e', 'f'],
   term: 8,
   logs: [
     [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],

@@ -84,6 +84,8 @@ export type FigureErrorCode =
   | 'missingEntry'
   | 'unclosedCommand'
   | 'badCurrentTerm'
+  | 'badHeading'
+  | 'ambiguousHeading'
   | 'tooManyMembers'
   | 'tooManyEntries';
 

@@ -18,9 +18,19 @@ it('prints the verdicts as JSON', { tags: 'long' }, () => {
 
 it('prints them as text, with the names of the rows', { tags: 'long' }, () => {
   const { stdout } = runCli('logs', ['A: 1 1 2', 'B: 1 1', '']);
-  for (const line of ['Term 2: A is elected', 'n3 cannot win.', 'Safe up to index 2', 'term 2 at index 3 can be lost']) {
+  for (const line of [
+    'A: 1 1 2 (3 entries)',
+    'Term 2: A is elected',
+    'n3 cannot win.',
+    'Safe up to index 2',
+    'term 2 at index 3 can be lost',
+  ]) {
     expect(stdout).toContain(line);
   }
+});
+
+it('reads a figure that begins with an empty log', { tags: 'long' }, () => {
+  expect(JSON.parse(runCli('logs', ['-\r\n111 4\r\n', '1', '--json']).stdout)).toMatchObject({ logs: [[], [111, 4], [1]] });
 });
 
 it('names the row and the cause of bad input', { tags: 'long' }, () => {

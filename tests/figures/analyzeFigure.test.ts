@@ -75,6 +75,10 @@ it('says when the logs need a later term', () => {
   expect(analyze('1 / 1 / 999999 / term=999999')).toMatchObject({ possible: false });
 });
 
+it('is undecided when the search runs out of steps', { tags: 'long' }, () => {
+  expect(analyze('7 7 / - / 2 9 13 13 / 3 / 11 11 / 11 11 / - / 12 12 / 11 14 14 / term=14')).toEqual({ possible: undefined });
+});
+
 it.each([
   ['1 2 1', { type: 'termsDecrease' }, '1:2 1:3'],
   ['1 3 / 1 / term=2', { type: 'aboveCurrentTerm' }, '1:2'],
@@ -82,7 +86,8 @@ it.each([
   ['1(x) / 1 / 1(y)', { type: 'logMatching', index: 1, term: 1 }, '1:1 3:1'],
   ['1 2 / 2', { type: 'termBeginsTwice', term: 2 }, '1:2 2:1'],
   ['1 / 1 / 3 / term=3', { type: 'noMajority', term: 3 }, '3:1 1:1 2:1'],
-  ['1 2 / 1 3 / 5', { type: 'noMajority', term: 5 }, '3:1'],
+  ['1 2 / 1 3 / 5', { type: 'noMajority', term: 5 }, '3:1 1:2 2:2'],
+  ['10 / 20 / 30 / 40 / 50', { type: 'noMajority', term: 40 }, '4:1 1:1 2:1 3:1'],
 ])('%s breaks a rule', (text, rule, marked) => {
   const cells = marked.split(' ').map((cell) => ({ member: Number(cell[0]), index: Number(cell[2]) }));
   expect(analyze(text)).toEqual({ possible: false, rule: { ...rule, cells } });

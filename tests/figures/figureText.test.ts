@@ -16,6 +16,10 @@ it.each<[string, Figure]>([
   ['1 \t 1\u3000\u00a02/1 - -/-', { logs }],
   ['S1: 1 1 2\nS2：1\nS3:', { logs, names }],
   ['index\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t\t\nS3\t\t\t', { logs, names }],
+  ['| Server | 1 | 2 | 3 |\n|:--|---|---|--:|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | | |\n| S3 | - | | |', { logs, names }],
+  ['|   | 1 | 2 | 3 |\r\n| --- | --- | --- | --- |\r\n|S1|1|1|2|\r\n|S2|1|||\r\n|S3||||\r\n', { logs, names }],
+  ['idx: 1 2 3\n1 1 2\n1\n-\ncurrent_term: 4', { logs, term: 4 }],
+  ['Server 1\t1\t2\nServer 2\t1', { logs: [[1, 2], [1]], names: ['Server 1', 'Server 2'] }],
   ['S1,1,1,2\nS2,1,,\nS3,,,', { logs, names }],
   ['S1 1 1 2 / S2 1 / S3 -', { logs, names }],
   ['(a) 1 1 2\nServer 2: 1\n节点三：-', { logs, names: ['a', 'Server 2', '节点三'] }],
@@ -41,7 +45,16 @@ it.each([
   ['S1 1 1 S2: 1', 'notATerm', 1],
   ['S1: 1 1 S2: 1', 'notATerm', 1],
   ['(1,1,2)', 'notATerm', 1],
-  ['\t1\t2\t3\nS1\t1\t1\t2', 'missingEntry', 1],
+  ['1,001', 'notATerm', 1],
+  ['\t1\t2\t3\nS1\t1\t1\t2', 'ambiguousHeading', 1],
+  ['    1 2 3\nS1: 1 1 2', 'ambiguousHeading', 1],
+  ['Server,1,2,3\nS1,1,1,2', 'ambiguousHeading', 1],
+  ['节点\t1\t2\nS1\t1\t1', 'ambiguousHeading', 1],
+  ['index: 4 5 6\n1 1 2', 'badHeading', 1],
+  ['1\t1\n\t\n', 'emptyRow', 2],
+  ['S1,1,1\n,,\n', 'emptyRow', 2],
+  ['S1\t\t1\t2', 'missingEntry', 1],
+  ['| S1 | | 1 |', 'missingEntry', 1],
   ['1,,2', 'missingEntry', 1],
   ['1\t\t2', 'missingEntry', 1],
   ['1 - 2', 'missingEntry', 1],
@@ -56,14 +69,19 @@ it.each([
 
 it('reads back what it writes, with any names and commands', () => {
   const prng = createPrng(1, 'texts');
-  const pieces = [...'a1:：/／()（）\\＼,-[]节', '😀', 'x y', '1 2', 'a\nb', 'term', 'index'];
+  const pieces = [...'a1:：/／()（）\\＼,-[]|节', '😀', 'x y', '1 2', 'a\nb', 'term', 'index'];
   const text = () => Array.from({ length: 1 + below(prng, 3) }, () => pick(prng, pieces)).join('');
   const random = Array.from({ length: 500 }, () => ({
     logs,
     names: logs.map(text),
     commands: logs.map((log) => log.map(text)),
   }));
-  for (const figure of [FIGURE_7, { logs: new Array(9).fill(new Array(30).fill(7)) }, ...random]) {
+  for (const figure of [
+    FIGURE_7,
+    { logs: [[1, 2], [1]], names: ['', 'b'] },
+    { logs: new Array(9).fill(new Array(30).fill(7)) },
+    ...random,
+  ]) {
     expect(parseFigure(formatFigure(figure))).toEqual({ ok: true, value: figure });
   }
 });

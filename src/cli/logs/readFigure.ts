@@ -5,7 +5,9 @@ import { integerOption, type ParsedArgs, UsageError } from '../shared/parseArgum
 
 /** Throws {@link UsageError}, which names the row and the cause. */
 export function readFigure(args: ParsedArgs): Figure {
-  const parsed = parseFigure(args.operands.map((row) => row.trim() || '-').join('\n'));
+  const parsed = parseFigure(
+    args.operands.map((row) => (row.trim() === '' ? '-' : row.replace(/^[\r\n]+|[\r\n]+$/g, ''))).join('\n'),
+  );
   if (!parsed.ok) throw new UsageError(describeFigureError(ENGLISH, parsed.error));
   if (!args.values.has('term')) return parsed.value;
   const term = integerOption(args, 'term', 0, 0, MAX_TERM);

@@ -1,14 +1,18 @@
 /** The output of `logs`, as text and as JSON. */
-import type { Figure, Step, Verdict } from '../../figures/index.ts';
+import type { Figure, Step, Terms, Verdict } from '../../figures/index.ts';
 import { describeBallot, describeStep, describeVerdict, ENGLISH } from '../../i18n/index.ts';
 
-export function jsonReport(verdict: Verdict): object {
-  const head = { possible: verdict.possible ?? null, reason: describeVerdict(ENGLISH, verdict) };
+export function jsonReport({ logs }: Figure, verdict: Verdict): object {
+  const head = { possible: verdict.possible ?? null, reason: describeVerdict(ENGLISH, verdict), logs };
   if (verdict.possible === undefined) return head;
   if (!verdict.possible) return { ...head, rule: verdict.rule };
   const { candidacies, safety, history, needsLaterTerm } = verdict;
   const electable = candidacies.filter(({ canWin }) => canWin).map(({ member }) => member);
   return { ...head, electable, safe: safety.prefix.length, needsLaterTerm, history, losses: safety.losses };
+}
+
+function describeLength({ length }: Terms): string {
+  return length === 1 ? '1 entry' : `${length} entries`;
 }
 
 export function textReport(figure: Figure, verdict: Verdict): string {
@@ -18,7 +22,9 @@ export function textReport(figure: Figure, verdict: Verdict): string {
       `  ${describeStep(ENGLISH, step, nameOf)}`,
       `    ${step.logs.map((log) => log.join(' ') || '-').join(' / ')}`,
     ]);
-  const lines = [describeVerdict(ENGLISH, verdict)];
+  // The logs as they were read: `111 4` has two entries, and `1 1 2` without quotes is three logs.
+  const logs = figure.logs.map((log, i) => `${nameOf(i + 1)}: ${log.join(' ') || '-'} (${describeLength(log)})`);
+  const lines = [...logs, '', describeVerdict(ENGLISH, verdict)];
   if (verdict.possible === false && verdict.rule.cells.length > 0) {
     lines.push(`See ${verdict.rule.cells.map(({ member, index }) => `${nameOf(member)} at index ${index}`).join(', ')}.`);
   }
