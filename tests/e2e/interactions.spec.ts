@@ -309,7 +309,8 @@ test.describe('by touch', () => {
     expect(await pendingActions(page)).toEqual([]);
 
     await tap(link);
-    expect(await pendingActions(page)).toEqual(['cut']);
+    // The click follows the touch in a later task.
+    await expect.poll(() => pendingActions(page)).toEqual(['cut']);
     await page.locator('[data-more]').tap();
     await page.getByRole('menuitem', { name: 'Cut only' }).first().tap();
     await advanceBy(page, 1_000);

@@ -79,6 +79,9 @@ function problemsOf({ selector, minHeight, isOutlined }: { selector: string; min
   }
   const outlined = element.closest('[data-subject-view]') ?? element;
   if (isOutlined && getComputedStyle(outlined).outlineStyle === 'none') problems.push('no outline');
+  const line = document.querySelector('[data-sheet-slot]');
+  if (line?.parentElement && line.getBoundingClientRect().bottom > line.parentElement.getBoundingClientRect().bottom + 1)
+    problems.push('the console is cut off');
   if (document.querySelector('[data-tone="done"]') !== null) problems.push('a toast');
   return problems;
 }

@@ -196,10 +196,9 @@ function Phone() {
           {(tab === 'keys' || tab === 'invariants') && <LazyPanel key={tab} panel={tab} />}
           {tab === 'inspect' && <InspectTab />}
         </div>
+        {tab !== 'stage' && <Toasts />}
       </main>
-      <PhoneTransport>
-        <Toasts />
-      </PhoneTransport>
+      <PhoneTransport />
       <PhoneTabBar />
     </div>
   );
@@ -214,6 +213,7 @@ function PhoneStageTab() {
       <div className={styles.cluster} data-inline-view={view} inert={starting}>
         {view === undefined ? <Stage /> : <InlineView key={view} view={view} cluster={<Stage />} />}
       </div>
+      <Toasts />
       {view !== 'console' && (
         <div className={styles.prompt} data-sheet-slot>
           <ConsolePane />
