@@ -309,8 +309,7 @@ test.describe('by touch', () => {
     expect(await pendingActions(page)).toEqual([]);
 
     await tap(link);
-    // The click follows the touch in a later task.
-    await expect.poll(() => pendingActions(page)).toEqual(['cut']);
+    expect(await pendingActions(page)).toEqual(['cut']);
     await page.locator('[data-more]').tap();
     await page.getByRole('menuitem', { name: 'Cut only' }).first().tap();
     await advanceBy(page, 1_000);

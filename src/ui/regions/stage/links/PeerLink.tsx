@@ -42,6 +42,8 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
     if (longPressTimer.current !== undefined) clearTimeout(longPressTimer.current);
     longPressTimer.current = undefined;
   };
+  /** A tap shows the controls only with its click. On focus they would appear under the finger and take the end of the press. */
+  const isPressed = useRef(false);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
@@ -89,7 +91,14 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       data-shaded={view.shaded}
       onClick={(event) => {
         cancelLongPress();
-        if (!opened.current) onPress(...(event.detail === 0 ? ([a, b] as const) : targetLink(event)));
+        isPressed.current = false;
+        if (opened.current) return;
+        const [from, to] = event.detail === 0 ? [a, b] : targetLink(event);
+        onHover({ a: from, b: to });
+        onPress(from, to);
+      }}
+      onMouseDown={() => {
+        isPressed.current = true;
       }}
       onKeyDown={onKeyDown}
       onContextMenu={onContextMenu}
@@ -105,8 +114,11 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
         cancelLongPress();
         onHover(undefined);
       }}
-      onFocus={() => onHover({ a, b })}
-      onBlur={() => onHover(undefined)}
+      onFocus={() => isPressed.current || onHover({ a, b })}
+      onBlur={() => {
+        isPressed.current = false;
+        onHover(undefined);
+      }}
     >
       <g transform={linkTransform(segment)}>
         {view.showsControls && <path className={styles.underlay} d={`M0 0H${round(length)}`} />}
