@@ -25,19 +25,23 @@ const CURRENT_TERM = /^(?:(?:current[ _-]?)?term|(?:当前)?任期)(?!\p{L})\s*[
 const INDEX_HEADING = /^(?:(?:log )?(?:index(?:es)?|indices|idx)|(?:日志)?索引|下标|序号)(?!\p{L})\s*:?/iu;
 /** The start of a row that is surely a log: a name with a colon, or one such as `S1`, `a` or `(a)`. */
 const MEMBER_LABEL = /^(?:[^:]*:|\(|\p{L}[^\t,]*\d *[\t,]|\p{L}+\d|[a-z](?!\p{L}))/iu;
-/** The line below the heading of a Markdown table. */
-const TABLE_RULE = /^\|?(?: *:?-{2,}:? *\|)+(?: *:?-{2,}:?)?$/;
+/** Without entries or a dash, a first row with another name is more likely a title, such as `Logs:`. */
+const MEMBER_NAME = /^(?:\(?\p{L}\)?|.*\p{N}|节点.)$/u;
+const TABLE_RULE = /^\|(?: *:?-+:? *\|)+(?: *:?-+:?)?$/;
 
 export function parseFigure(text: string): Result<Figure, FigureError> {
   const syntax = syntaxOf(text);
   if (syntax.trim() === '') return fail({ code: 'noRows', row: 1 });
   // A spreadsheet's empty row consists of tabs, and must not vanish like a blank line.
   const lines = split(trim({ text, syntax }, syntax.replaceAll('\t', '_')), /\r\n|[\n\r\u2028\u2029/]/g).map((line) => trim(line));
+  // The second line of a Markdown table. Further down, dashes are an empty log.
+  const tableRule = lines.findIndex(({ syntax }) => syntax.startsWith('|')) + 1;
+  const isTableRule = (i: number) => i === tableRule && TABLE_RULE.test(lines[i]?.syntax ?? '');
   const rows: Row[] = [];
   let term: number | undefined;
   let possibleHeading: number | undefined;
   for (const [i, typed] of lines.entries()) {
-    if (TABLE_RULE.test(typed.syntax)) continue;
+    if (isTableRule(i)) continue;
     const line = withoutPipes(typed);
     const refuse = (code: FigureErrorCode, part = line.text) => fail({ code, row: i + 1, text: part });
     const termLabel = CURRENT_TERM.exec(line.syntax)?.[0];
@@ -51,9 +55,10 @@ export function parseFigure(text: string): Result<Figure, FigureError> {
     } else {
       const row = parseRow(line);
       if (!row.ok) return refuse(...row.error);
-      const { terms } = row.value;
+      const { name, terms } = row.value;
+      if (rows.length === 0 && line.syntax.endsWith(':') && !MEMBER_NAME.test(name)) return refuse('ambiguousHeading');
       if (rows.length === 0 && terms.length > 0 && countsFromOne(terms) && !MEMBER_LABEL.test(line.syntax)) {
-        if (TABLE_RULE.test(lines[i + 1]?.syntax ?? '')) continue;
+        if (isTableRule(i + 1)) continue;
         possibleHeading = i + 1;
       }
       if (rows.push(row.value) > MAX_MEMBERS) return refuse('tooManyMembers');

@@ -21,7 +21,7 @@ const errors: Readonly<Record<FigureErrorCode, (text: string) => string>> = {
   badCurrentTerm: () => `give the current term once, as a number from 1 to ${MAX_TERM}, such as term=4.`,
   badHeading: () => 'the indexes must count 1 2 3 and so on. Give each log from its first entry.',
   ambiguousHeading: () =>
-    'this may be a heading of indexes. If so, remove the row. If it is a log, begin it with a name and a colon.',
+    'this may be a heading. If so, remove the row. If it is a log, give it a name, a colon, and its terms or a dash.',
   tooManyMembers: () => `a figure has at most ${MAX_MEMBERS} members.`,
   tooManyEntries: () => `a log has at most ${MAX_INDEX} entries.`,
 };

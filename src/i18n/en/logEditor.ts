@@ -18,7 +18,7 @@ export const logEditor = {
   notStored: 'The browser’s storage is unavailable, so these rows will be lost when the page is closed.',
 
   rows: 'Logs as text',
-  rowsHint: 'One row of terms for each member, such as S1: 1 1 2. An empty log is a dash (-).',
+  rowsHint: 'One row of terms for each member, such as S1: 1, 1, 2. An empty log is a dash (-).',
   term: 'Current term',
   anyTerm: 'any',
   commands: 'Commands',
@@ -67,7 +67,7 @@ export const logEditor = {
   run: 'Run from here',
   runAnyway: 'Run anyway',
   differences:
-    'Unlike in the paper, etcd’s new leader appends a no-op entry at once, which also commits the entries before it. The run names the members n1, n2, …, gives each entry a put of its own, and starts with nothing committed.',
+    'Unlike in the paper, etcd’s new leader appends a no-op entry at once. Committing it also commits the entries before it. The run names the members n1, n2, …, gives each entry a put of its own, and starts with nothing committed.',
   runImpossible: 'These logs cannot occur, so Raft’s guarantees may not hold in a run that starts from them.',
   runUndecided: 'It is undecided whether these logs can occur, so Raft’s guarantees may not hold in a run that starts from them.',
   cannotRun: (cause: string) => `The engine cannot start from these logs. ${cause}`,

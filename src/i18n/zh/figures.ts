@@ -33,7 +33,7 @@ export const figures: typeof english = {
     unclosedCommand: () => '缺少右括号。',
     badCurrentTerm: () => `当前任期只能写一次，取值为 1 到 ${MAX_TERM}，例如 term=4。`,
     badHeading: () => '索引必须从 1 开始依次递增。每份日志都要从第一个条目写起。',
-    ambiguousHeading: () => '这一行可能是索引表头。如果是，请删除；如果是日志，请在行首写上名称和冒号。',
+    ambiguousHeading: () => '这一行可能是表头。如果是，请删除；如果是日志，请依次写上名称、冒号和各条目的任期，空日志写作 -。',
     tooManyMembers: () => `最多支持 ${MAX_MEMBERS} 个节点。`,
     tooManyEntries: () => `每份日志最多 ${MAX_INDEX} 个条目。`,
   },

@@ -17,7 +17,7 @@ export const logEditor: typeof english = {
   notStored: '浏览器存储不可用，关闭页面后这些内容会丢失。',
 
   rows: '日志文本',
-  rowsHint: '每个节点一行，依次写出各条目的任期，如 S1: 1 1 2。空日志写作“-”。',
+  rowsHint: '每个节点一行，依次写出各条目的任期，如 S1: 1, 1, 2。空日志写作“-”。',
   term: '当前任期',
   anyTerm: '不限',
   commands: '命令',
