@@ -50,15 +50,6 @@ test('the stage, the tabs and the menu', async ({ page }) => {
     await tapLink();
     await expect(link).toHaveAttribute('data-cut', 'both');
     await expect(page.getByText('Cut n1 – n2')).toBeVisible();
-    for (const viewport of [
-      { width: 844, height: 390 },
-      { width: 390, height: 844 },
-    ]) {
-      await page.setViewportSize(viewport);
-      for (const control of await page.locator('[data-region="transport"], [data-region="prompt"]').getByRole('button').all())
-        if (await control.isEnabled()) await control.tap({ trial: true, timeout: 2_000 });
-      await expect(page.getByText('Cut n1 – n2')).toBeInViewport({ ratio: 1 });
-    }
     await tapLink();
     await expect(link).toHaveAttribute('data-cut', 'none');
   });

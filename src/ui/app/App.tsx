@@ -196,9 +196,10 @@ function Phone() {
           {(tab === 'keys' || tab === 'invariants') && <LazyPanel key={tab} panel={tab} />}
           {tab === 'inspect' && <InspectTab />}
         </div>
-        {tab !== 'stage' && <Toasts />}
       </main>
-      <PhoneTransport />
+      <PhoneTransport>
+        <Toasts />
+      </PhoneTransport>
       <PhoneTabBar />
     </div>
   );
@@ -213,7 +214,6 @@ function PhoneStageTab() {
       <div className={styles.cluster} data-inline-view={view} inert={starting}>
         {view === undefined ? <Stage /> : <InlineView key={view} view={view} cluster={<Stage />} />}
       </div>
-      <Toasts />
       {view !== 'console' && (
         <div className={styles.prompt} data-sheet-slot>
           <ConsolePane />

@@ -39,7 +39,6 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
             <div className={`${layout.cluster} ${styles.log}`} data-inline-view="memberLog">
               {serverLog}
             </div>
-            <Toasts />
             <div className={layout.prompt} data-sheet-slot>
               <ConsolePane />
             </div>
@@ -53,7 +52,7 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
         </main>
       )}
       {!phone && <Toasts isAtTop />}
-      {(phone || isEmbedded) && <PhoneTransport />}
+      {(phone || isEmbedded) && <PhoneTransport>{phone && <Toasts />}</PhoneTransport>}
     </div>
   );
 }

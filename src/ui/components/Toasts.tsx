@@ -1,4 +1,4 @@
-/** Shows the current toast with its Undo button: at the right end of the dock, or in a row of its own on a phone. */
+/** Shows the current toast with its Undo button: at the right end of the dock, or beside a phone's playback buttons. */
 import { m } from 'framer-motion';
 import { useEffect, useState } from 'react';
 import { useApp, useMessages } from '../core/appContext.tsx';

@@ -1,5 +1,5 @@
 /** The bars at the bottom of the phone layout: playback controls and the tab bar. */
-import { type KeyboardEvent, useRef } from 'react';
+import { type KeyboardEvent, type ReactNode, useRef } from 'react';
 import type { Messages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { usePageState } from '../../core/hooks.ts';
@@ -22,7 +22,7 @@ const TABS: readonly { readonly tab: PhoneTab; readonly icon?: string }[] = [
   { tab: 'invariants' },
 ];
 
-export function PhoneTransport() {
+export function PhoneTransport({ children }: { readonly children?: ReactNode }) {
   const messages = useMessages();
   return (
     <section className={styles.transport} data-region="transport" aria-label={messages.chrome.playback}>
@@ -30,6 +30,7 @@ export function PhoneTransport() {
       <SpeedMenu withClock />
       <span className={styles.space} />
       <LiveIndicator />
+      {children}
     </section>
   );
 }
