@@ -109,6 +109,7 @@ export { type Recovery, recoveryOf } from './recovery.ts';
 export * from './requests/index.ts';
 export { BACKUP_FILE, membersToRestore, restoreFaults } from './restoreFaults.ts';
 export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
+export * from './rules/index.ts';
 export { catchUp } from './selectors/catchUp.ts';
 export { betterEndpoint, type RequestRequirement, reconfigAllowedAt } from './selectors/chooseEndpoint.ts';
 export { cannotBeCommitted, committedTerm, fateOf, finalFateOf } from './selectors/entryFate.ts';
