@@ -25,27 +25,33 @@ export const LAYERS: readonly Layer[] = [
   layer(
     'ui',
     10,
-    ['workers', 'channel', 'shell', 'i18n', INPUTS, 'console', 'lessons', 'view', 'figures', 'base'],
+    ['workers', 'channel', 'shell', 'i18n', INPUTS, 'practice', 'console', 'lessons', 'view', 'figures', 'base'],
     ['react', 'react-dom', '@base-ui', 'framer-motion', 'zustand', 'idb', 'uqr', '@fontsource-variable', 'GLOSSARY.md'],
   ),
   layer(
     'workers',
     9,
-    ['channel', 'assignments', 'console', 'view', 'runs', 'sim', 'engine/server', 'figures', 'base'],
+    ['channel', 'assignments', 'practice', 'console', 'view', 'runs', 'sim', 'engine/server', 'figures', 'base'],
     ['comlink'],
   ),
   layer('shell', 8, ['console', 'base'], ['just-bash']),
-  layer('i18n', 7, ['assignments', 'console', 'view:explainHeadline', 'runs', 'engine/server:api/errors', 'figures', 'base'], []),
+  layer(
+    'i18n',
+    7,
+    ['assignments', 'practice', 'console', 'view:explainHeadline', 'runs', 'engine/server:api/errors', 'figures', 'base'],
+    [],
+  ),
   layer('channel', 6, ['console', 'base'], []),
   // Not through the index of lessons, so that the workers' bundle gets no copy of the built-in lessons.
   layer(
     'assignments',
     6,
-    ['lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict', 'runs', 'sim', 'figures', 'base'],
+    ['lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict', 'practice', 'runs', 'sim', 'figures', 'base'],
     ['postal-mime', '@zip.js/zip.js', 'htmlparser2'],
   ),
   layer('console', 5, ['view', WIRE, 'base'], []),
   layer('lessons', 5, ['view', 'runs', 'sim', 'base'], []),
+  pure('practice', 5, ['view', 'sim', 'engine/raft', 'figures', 'base'], []),
   layer('view', 4, ['sim', ...ENGINE, 'base'], []),
   pure('runs', 4, ['sim', ...ENGINE, 'base'], []),
   pure('sim', 3, [...ENGINE, 'base'], []),
@@ -57,7 +63,7 @@ export const LAYERS: readonly Layer[] = [
   layer(
     'cli',
     undefined,
-    ['channel', 'shell', 'i18n', INPUTS, 'console', 'lessons', 'view', 'runs', 'sim', ...ENGINE, 'figures', 'base'],
+    ['channel', 'shell', 'i18n', INPUTS, 'practice', 'console', 'lessons', 'view', 'runs', 'sim', ...ENGINE, 'figures', 'base'],
     ['node:', 'ws', 'yaml'],
   ),
 ];

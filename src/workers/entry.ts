@@ -1,8 +1,10 @@
 /**
- * The entry point of the bus, member, historian, search, exhibit, grader and figure workers. The worker's name selects its role, whose code is
- * imported on demand, so that all workers share the same chunks. Messages that arrive before the role has loaded are buffered.
+ * The entry point of the bus, member, historian, search, exhibit, grader, figure and exercise workers. The worker's name selects its role,
+ * whose code is imported on demand, so that all workers share the same chunks. Messages that arrive before the role has loaded
+ * are buffered.
  */
 import type { Figure } from '../figures/index.ts';
+import type { ExerciseId } from '../practice/index.ts';
 import type { WorkerFailure, WorkerInit, WorkerRole } from './shared/protocol.ts';
 import { installTrustedTypesPolicy } from './shared/trustedTypes.ts';
 import { isChunkError } from './shared/workerFailure.ts';
@@ -69,6 +71,13 @@ async function loadRole(role: WorkerRole): Promise<(message: unknown) => void> {
   if (role === 'figure') {
     const { analyzeFigure } = await import('../figures/index.ts');
     return (figure) => scope.postMessage(analyzeFigure(figure as Figure)); // the client sends only figures
+  }
+  if (role === 'exercise') {
+    const { generateExercise } = await import('../practice/index.ts');
+    return (message) => {
+      const { kind, seed } = message as ExerciseId; // the client sends only ids
+      scope.postMessage(generateExercise(kind, seed));
+    };
   }
   const { startMember } = await import('./member/member.ts');
   return startMember((message) => scope.postMessage(message));

@@ -68,6 +68,7 @@ export {
   WRITE_PLAN,
   withSwitches,
 } from '../sim/index.ts';
+export { createExerciseClient, type ExerciseClient, type ExerciseOutcome } from './exerciseClient.ts';
 export { type ExhibitClient, startExhibitClient } from './exhibitClient.ts';
 export type { ExhibitResults, ExhibitTask } from './exhibits/exhibitWorker.ts';
 export { createFigureClient, type FigureClient, type FigureOutcome } from './figureClient.ts';

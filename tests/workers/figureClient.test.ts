@@ -18,7 +18,7 @@ function setUp() {
     workers.push(new FakeWorker());
     return workers.at(-1) as unknown as Worker; // it has what the client uses
   });
-  const analyze = (name: string) => client.analyze({ logs: [[1]] }, (outcome) => outcomes.push([name, outcome]));
+  const analyze = (name: string) => client.request({ logs: [[1]] }, (outcome) => outcomes.push([name, outcome]));
   const reply = (worker: number, data: unknown) => workers[worker]?.onmessage?.({ data });
   return { workers, outcomes, analyze, reply };
 }

@@ -22,7 +22,7 @@ import type {
 import type { Checkpoint } from './checkpoint.ts';
 
 /** A worker's role, passed as its name. */
-export type WorkerRole = 'bus' | 'historian' | 'search' | 'exhibit' | 'grader' | 'figure' | `member:${number}`;
+export type WorkerRole = 'bus' | 'historian' | 'search' | 'exhibit' | 'grader' | 'figure' | 'exercise' | `member:${number}`;
 
 /** The first message to the bus and to the historian; it transfers their ports. */
 export interface WorkerInit {

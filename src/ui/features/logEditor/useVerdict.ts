@@ -13,7 +13,7 @@ export function useVerdict(figure: Figure | undefined): FigureOutcome | undefine
   useEffect(() => client.stop, [client]);
   useEffect(() => {
     if (figure === undefined) return;
-    const timer = setTimeout(() => client.analyze(figure, (outcome) => setLatest({ figure, outcome })), DEBOUNCE_MS);
+    const timer = setTimeout(() => client.request(figure, (outcome) => setLatest({ figure, outcome })), DEBOUNCE_MS);
     return () => {
       clearTimeout(timer);
       client.cancel();

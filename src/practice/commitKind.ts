@@ -1,0 +1,28 @@
+/** "How far may you commit?", asked of a leader when a follower acknowledges new entries. */
+import { majorityOf } from '../figures/index.ts';
+import type { QuestionOf } from './exercise.ts';
+import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
+
+const CASE: RaftCase = { run: 'replication', rules: ['leaderCommit'] };
+const CASES = { plain: CASE, withOlderTerms: CASE, belowAcknowledged: CASE, noMajority: CASE, oldTermOnMajority: CASE };
+
+/** With fewer entries to commit, there would be little to choose from. */
+const MIN_UNCOMMITTED = 2;
+
+export const COMMIT: RaftKindDefinition<'commit', keyof typeof CASES> = {
+  cases: CASES,
+  isQuestion: (question): question is QuestionOf<'commit'> => question.message.type === 'appendEntriesReply',
+  caseOf({ state: { currentTerm, log, commitIndex, matchIndex = [] }, message }) {
+    const isNews = message.term === currentTerm && message.matchIndex > Math.max(commitIndex, matchIndex[message.from - 1] ?? 0);
+    if (!isNews || log.length - commitIndex < MIN_UNCOMMITTED) return undefined;
+    const descending = matchIndex.with(message.from - 1, message.matchIndex).sort((a, b) => b - a);
+    const onMajority = descending[majorityOf(descending.length) - 1] ?? 0;
+    if (onMajority <= commitIndex) return 'noMajority';
+    if (log[onMajority - 1] !== currentTerm) return 'oldTermOnMajority';
+    if (onMajority < message.matchIndex) return 'belowAcknowledged';
+    return log[commitIndex] === currentTerm ? 'plain' : 'withOlderTerms';
+  },
+  optionsOf: ({ state: { log, commitIndex } }) =>
+    Array.from({ length: log.length - commitIndex + 1 }, (_, i) => ({ commitIndex: commitIndex + i })),
+  outcomeOf: ({ commitIndex }) => ({ commitIndex }),
+};

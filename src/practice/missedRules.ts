@@ -1,0 +1,41 @@
+/** Names the rules of Figure 2 that a wrong answer overlooks. */
+import type { BrokenRule } from '../figures/index.ts';
+import type { RuleId } from '../view/index.ts';
+import { type Choice, type Exercise, type ExerciseContent, isRightAnswer, type RaftKind } from './exercise.ts';
+import type { RaftKindDefinition } from './raftKind.ts';
+import { RAFT_KINDS } from './raftKindTable.ts';
+
+/** The rules that keep logs from breaking each property. */
+const PREVENTED_BY: Readonly<Record<BrokenRule['type'], readonly RuleId[]>> = {
+  termsDecrease: ['appendTerm'],
+  aboveCurrentTerm: ['higherTerm'],
+  logMatching: ['appendPrev'],
+  termBeginsTwice: ['voteOnce', 'appendPrev'],
+  noMajority: ['voteUpToDate', 'winElection'],
+  noHistory: ['voteUpToDate', 'winElection'],
+};
+
+/** Empty if and only if the choice is right. */
+export function missedRules(exercise: Exercise, choice: Choice): readonly RuleId[] {
+  if (isRightAnswer(exercise, choice)) return [];
+  switch (exercise.kind) {
+    case 'possible':
+      // Logs that can occur look impossible if one forgets who may win, and that only a conflict removes entries.
+      return exercise.verdict.possible === false ? PREVENTED_BY[exercise.verdict.rule.type] : ['voteUpToDate', 'appendConflict'];
+    case 'electable':
+      return ['voteUpToDate', 'winElection'];
+    case 'safe':
+      // Too high: a member without the entry can win, and overwrite it. Too low: no such member can win.
+      return Number(choice) > exercise.answer ? ['voteUpToDate', 'appendConflict'] : ['voteUpToDate'];
+    default:
+      return missedRaftRules(exercise.kind, exercise, Number(choice));
+  }
+}
+
+function missedRaftRules<Kind extends RaftKind>(kind: Kind, exercise: ExerciseContent<Kind>, choice: number): readonly RuleId[] {
+  const definition: RaftKindDefinition<Kind> = RAFT_KINDS[kind];
+  const { question, options, answer } = exercise;
+  const [chosen, right] = [options[choice], options[answer]];
+  const specific = chosen && right && definition.rulesMissedBy?.(chosen, right, question);
+  return specific ?? definition.cases[definition.caseOf(question) ?? '']?.rules ?? [];
+}

@@ -1,0 +1,25 @@
+/** What defines a kind of exercise about a message. */
+import type { EventOf } from '../sim/index.ts';
+import type { RuleId } from '../view/index.ts';
+import type { MemberState, OptionOf, QuestionOf, RaftKind, RaftQuestion } from './exercise.ts';
+import type { RunType } from './randomRun.ts';
+
+export interface RaftCase {
+  /** The type of run in which it is most common. */
+  readonly run: RunType;
+  /** The rules that it is about. */
+  readonly rules: readonly RuleId[];
+}
+
+export interface RaftKindDefinition<Kind extends RaftKind, Case extends string = string> {
+  /** All are asked equally often. Their order is part of the generator's version. */
+  readonly cases: Readonly<Record<Case, RaftCase>>;
+  isQuestion(question: RaftQuestion): question is QuestionOf<Kind>;
+  /** Undefined if the question is not asked. */
+  caseOf(question: QuestionOf<Kind>): Case | undefined;
+  optionsOf(question: QuestionOf<Kind>): readonly OptionOf<Kind>[];
+  /** What the engine did. */
+  outcomeOf(after: MemberState, event: EventOf<'receive'>): OptionOf<Kind>;
+  /** The rules that a wrong option overlooks, if they are not those of the case. */
+  rulesMissedBy?(chosen: OptionOf<Kind>, right: OptionOf<Kind>, question: QuestionOf<Kind>): readonly RuleId[] | undefined;
+}

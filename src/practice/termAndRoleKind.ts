@@ -1,0 +1,47 @@
+/** "What are your term and role now?" */
+import { majorityOf } from '../figures/index.ts';
+import type { RaftQuestion, Role } from './exercise.ts';
+import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
+
+const CASES = {
+  followerAdoptsTerm: { run: 'elections', rules: ['higherTerm'] },
+  candidateStepsDown: { run: 'elections', rules: ['higherTerm'] },
+  leaderStepsDown: { run: 'takeover', rules: ['higherTerm'] },
+  leaderFound: { run: 'takeover', rules: ['leaderFound'] },
+  elected: { run: 'elections', rules: ['winElection'] },
+  tooFewVotes: { run: 'elections', rules: ['winElection'] },
+  uncountedVote: { run: 'elections', rules: ['winElection'] },
+  rivalOfSameTerm: { run: 'elections', rules: ['higherTerm'] },
+  staleRequest: { run: 'takeover', rules: ['higherTerm'] },
+} as const satisfies Record<string, RaftCase>;
+
+const ROLES: readonly Role[] = ['follower', 'candidate', 'leader'];
+
+export const TERM_AND_ROLE: RaftKindDefinition<'termAndRole', keyof typeof CASES> = {
+  cases: CASES,
+  isQuestion: (_question): _question is RaftQuestion => true,
+  caseOf({ state: { role, currentTerm, memberCount, votes = [] }, message }) {
+    if (message.term > currentTerm) return role === 'follower' ? 'followerAdoptsTerm' : (`${role}StepsDown` as const);
+    if (role === 'follower' || message.type === 'appendEntriesReply') return undefined;
+    const isStale = message.term < currentTerm;
+    if (message.type === 'requestVote') return isStale ? 'staleRequest' : 'rivalOfSameTerm';
+    if (message.type === 'appendEntries') return isStale ? 'staleRequest' : 'leaderFound';
+    if (role === 'leader' || !message.voteGranted) return undefined;
+    const lacksOneVote = votes.length + 1 === majorityOf(memberCount);
+    // A vote of an older term, or a repeated one, which would otherwise decide the election.
+    if (isStale || votes.includes(message.from)) return lacksOneVote ? 'uncountedVote' : undefined;
+    return lacksOneVote ? 'elected' : 'tooFewVotes';
+  },
+  optionsOf({ state: { currentTerm }, message }) {
+    const other = message.term === currentTerm ? currentTerm + 1 : message.term;
+    return [currentTerm, other].sort((a, b) => a - b).flatMap((term) => ROLES.map((role) => ({ term, role })));
+  },
+  outcomeOf: ({ currentTerm, role }) => ({ term: currentTerm, role }),
+  rulesMissedBy(chosen, right, { state, message }) {
+    // Only a higher term changes the term.
+    if (chosen.role === right.role) return ['higherTerm'];
+    const isWrongWin = state.role === 'candidate' && right.role === 'candidate' && chosen.role === 'leader';
+    if (isWrongWin) return ['winElection'];
+    return message.type === 'appendEntries' && message.term < state.currentTerm ? ['appendTerm'] : undefined;
+  },
+};
