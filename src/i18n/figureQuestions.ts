@@ -68,7 +68,7 @@ export function figureQuestions(
           : (topic === 'win' ? winOptions : safeOptions)(figure, verdict);
       return {
         type: 'question',
-        text: inBoth((messages) => questionText(messages, topic, figure)),
+        text: inBoth((messages) => questionLines(messages, topic, figure).join('\n')),
         figure: { logs, term, names },
         chooseAll: topic === 'win',
         answers: options.map(({ text, isRight, why }): Answer => ({ text: inBoth(text), isRight, why: why ? inBoth(why) : '' })),
@@ -82,14 +82,15 @@ interface Option {
   readonly why?: Wording | undefined;
 }
 
-function questionText(messages: Messages, topic: FigureTopic, { term }: Figure): string {
+/** The question, followed by its assumptions. */
+export function questionLines(messages: Messages, topic: FigureTopic, { term }: Figure): readonly string[] {
   const texts = examMessages(messages);
   const assumptions = {
     occur: [texts.rules, term === undefined ? texts.anyTerm : texts.byTerm(term)],
     win: [texts.winAssumption],
     safe: [texts.safeAssumption],
   };
-  return [texts[topic], ...assumptions[topic], texts.boxes].join('\n');
+  return [texts[topic], ...assumptions[topic], texts.boxes];
 }
 
 function describeSteps(messages: Messages, figure: Figure, steps: readonly Step[]): readonly string[] {

@@ -33,6 +33,8 @@ export { labMessages } from './en/lab.ts';
 export { legendMessages } from './en/legend.ts';
 export { lessonMessages } from './en/lessons.ts';
 export { liveMessages } from './en/live.ts';
+export { practiceMessages } from './en/practice.ts';
+export { describeExercise, describeOptions } from './formatExercise.ts';
 export { logEditorMessages } from './en/logEditor.ts';
 export { progressMessages } from './en/progress.ts';
 export { recoveryMessages } from './en/recovery.ts';

@@ -33,6 +33,7 @@ import type { lab } from './lab.ts';
 import type { legend } from './legend.ts';
 import type { lessons } from './lessons.ts';
 import type { live } from './live.ts';
+import type { practice } from './practice.ts';
 import type { logEditor } from './logEditor.ts';
 import type { progress } from './progress.ts';
 import type { recovery } from './recovery.ts';
@@ -62,6 +63,7 @@ export interface LazyMessages {
   readonly exhibits: typeof exhibits;
   readonly faultList: typeof faultList;
   readonly logEditor: typeof logEditor;
+  readonly practice: typeof practice;
   readonly goCode: typeof goCode;
   readonly grading: typeof grading;
   readonly help: typeof help;

@@ -39,6 +39,7 @@ import { legend } from './legend.ts';
 import { lessons } from './lessons.ts';
 import { live } from './live.ts';
 import { log } from './log.ts';
+import { practice } from './practice.ts';
 import { logEditor } from './logEditor.ts';
 import { panels } from './panels.ts';
 import { persistence } from './persistence.ts';
@@ -77,6 +78,7 @@ export const zh: Messages = {
   chrome,
   log,
   logEditor,
+  practice,
   progress,
   console,
   etcdctlHelp,

@@ -15,7 +15,7 @@ interface LogTableProps extends ComponentProps<'table'> {
   readonly columns: number;
   readonly renderCell: (cell: Cell) => ReactNode;
   /** Follows the member's name. */
-  readonly renderMember: (member: number) => ReactNode;
+  readonly renderMember?: (member: number) => ReactNode;
 }
 
 export function LogTable({ names, columns, renderCell, renderMember, ...table }: LogTableProps) {
@@ -41,7 +41,7 @@ export function LogTable({ names, columns, renderCell, renderMember, ...table }:
             <tr key={member}>
               <th scope="row">
                 <div className={styles.member}>
-                  <span className={styles.name}>{name}</span> {renderMember(member)}
+                  <span className={styles.name}>{name}</span> {renderMember?.(member)}
                 </div>
               </th>
               {indexes.map((index) => (
@@ -58,7 +58,7 @@ export function LogTable({ names, columns, renderCell, renderMember, ...table }:
 interface EntryProps {
   /** Undefined: the place for the next entry. */
   readonly term: number | undefined;
-  readonly mark: Mark | undefined;
+  readonly mark?: Mark | undefined;
   readonly children: ReactNode;
 }
 

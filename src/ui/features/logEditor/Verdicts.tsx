@@ -1,6 +1,7 @@
 /** The answers to the three questions about a figure, each with its evidence. */
 import type { Candidacy, Figure, Safety, Verdict } from '../../../figures/index.ts';
 import { describeBallot, describeVerdict, logEditorMessages } from '../../../i18n/index.ts';
+import type { FigureKind } from '../../../practice/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { Stepper } from './Stepper.tsx';
 import styles from './Verdicts.module.css';
@@ -10,18 +11,46 @@ interface FigureProps {
   readonly names: readonly string[];
 }
 
+type Analysis = FigureProps & { readonly verdict: Verdict };
+
 interface VerdictsProps {
-  readonly analysis: (FigureProps & { readonly verdict: Verdict }) | undefined;
+  readonly analysis: Analysis | undefined;
   /** Shown while there is no analysis. */
   readonly placeholder: string;
 }
 
 export function Verdicts({ analysis, placeholder }: VerdictsProps) {
+  const verdict = analysis?.verdict;
+  return (
+    <div className={styles.verdicts}>
+      <Occurrence analysis={analysis} placeholder={placeholder} />
+      {analysis && verdict?.possible && (
+        <>
+          <Election {...analysis} candidacies={verdict.candidacies} />
+          <SafeEntries {...analysis} safety={verdict.safety} />
+        </>
+      )}
+    </div>
+  );
+}
+
+/** The answer to one of the questions. */
+export function SingleVerdict({ kind, analysis }: { readonly kind: FigureKind; readonly analysis: Analysis }) {
+  const { verdict } = analysis;
+  return (
+    <div className={styles.verdicts}>
+      {kind === 'possible' && <Occurrence analysis={analysis} placeholder="" />}
+      {kind === 'electable' && verdict.possible && <Election {...analysis} candidacies={verdict.candidacies} />}
+      {kind === 'safe' && verdict.possible && <SafeEntries {...analysis} safety={verdict.safety} />}
+    </div>
+  );
+}
+
+function Occurrence({ analysis, placeholder }: VerdictsProps) {
   const messages = useMessages();
   const texts = logEditorMessages(messages);
   const verdict = analysis?.verdict;
   return (
-    <div className={styles.verdicts}>
       <section>
         <h3>{texts.occurs}</h3>
         <p role="status" className={analysis ? styles.answer : styles.note}>
@@ -36,13 +65,6 @@ export function Verdicts({ analysis, placeholder }: VerdictsProps) {
           />
         )}
       </section>
-      {analysis && verdict?.possible && (
-        <>
-          <Election {...analysis} candidacies={verdict.candidacies} />
-          <SafeEntries {...analysis} safety={verdict.safety} />
-        </>
-      )}
-    </div>
   );
 }
 

@@ -1,0 +1,68 @@
+/** Messages of practice exercises. The questions about figures of logs are in exams.ts. */
+import type { ExerciseKind, RaftKind, Rpc } from '../../practice/index.ts';
+import { lazyGroup } from './lazyGroup.ts';
+
+const kinds: Readonly<Record<ExerciseKind, string>> = {
+  vote: 'Granting a vote',
+  append: 'Accepting entries',
+  commit: 'Committing',
+  termAndRole: 'Term and role',
+  possible: 'Can these logs occur?',
+  electable: 'Who can win?',
+  safe: 'Safe entries',
+};
+
+const questions: Readonly<Record<RaftKind, string>> = {
+  vote: 'Do you grant this vote?',
+  append: 'Do you accept this AppendEntries, and what is your log afterwards?',
+  commit: 'What is your commitIndex after this reply?',
+  termAndRole: 'What are your term and role after this message?',
+};
+
+const arrives: Readonly<Record<Rpc['type'], (sender: string) => string>> = {
+  requestVote: (sender) => `RequestVote from ${sender}`,
+  requestVoteReply: (sender) => `RequestVote reply from ${sender}`,
+  appendEntries: (sender) => `AppendEntries from ${sender}`,
+  appendEntriesReply: (sender) => `AppendEntries reply from ${sender}`,
+};
+
+export const practice = {
+  title: 'Practice',
+  close: 'Close',
+  kinds,
+  chooseKinds: (chosen: number, all: number) => `Kinds of exercise (${chosen} of ${all})`,
+  keepOneKind: 'At least one kind stays selected.',
+  score: (right: number, answered: number) => `${right} of ${answered} correct`,
+  badSeed: (text: string, digits: number) =>
+    `The link’s seed “${text}” was ignored. A seed is a whole number of at most ${digits} digits, as in ?practice=7.`,
+  loading: 'Preparing the exercise…',
+  failed: (cause: string) => `The exercise could not be prepared: ${cause}`,
+
+  questions,
+  followFigure2: 'Follow Figure 2 of the Raft paper.',
+  sentences: (sentences: readonly string[]) => sentences.join(' '),
+  you: (name: string, role: string, members: number) => `You are ${name}, a ${role} in a cluster of ${members}`,
+  arrives,
+  votes: 'votes received',
+  empty: 'empty',
+  termsOf: (name: string) => `${name}: the term at each index`,
+  acknowledges: (index: number) => `It answers your request for the log up to index ${index}.`,
+
+  grant: 'Grant the vote',
+  deny: 'Do not grant it',
+  accept: 'Accept',
+  reject: 'Reject',
+  withLog: (decision: string, log: string) => `${decision}; the log is ${log}`,
+  termAndRole: (term: number, role: string) => `Term ${term}, ${role}`,
+
+  rightAnswer: (options: readonly string[]) => `Right answer: ${options.join(', ')}.`,
+  yourAnswer: (options: readonly string[]) => `You chose ${options.join(', ')}.`,
+  missedRule: 'The rule you missed:',
+  next: 'Next exercise',
+  showInRun: 'Show in the run',
+  runTitle: 'From a practice exercise',
+  inRun: (name: string) => `The exercise’s message has just reached ${name}.`,
+  back: 'Back to practice',
+};
+
+export const practiceMessages = lazyGroup('practice', practice);

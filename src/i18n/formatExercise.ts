@@ -1,0 +1,53 @@
+/** Words an exercise's question and options. Nothing here reads its answer. */
+import { unreachable } from '../base/index.ts';
+import type { Terms } from '../figures/index.ts';
+import type { Exercise } from '../practice/index.ts';
+import { examMessages } from './en/exams.ts';
+import type { Messages } from './en/messages.ts';
+import { practiceMessages } from './en/practice.ts';
+import { namesOf, questionLines } from './figureQuestions.ts';
+
+const TOPICS = { possible: 'occur', electable: 'win', safe: 'safe' } as const;
+
+export function describeExercise(messages: Messages, exercise: Exercise): { question: string; assumptions: string } {
+  const texts = practiceMessages(messages);
+  const [question = '', ...assumptions] =
+    'verdict' in exercise
+      ? questionLines(messages, TOPICS[exercise.kind], exercise.question)
+      : [texts.questions[exercise.kind], texts.followFigure2, examMessages(messages).boxes];
+  return { question, assumptions: texts.sentences(assumptions) };
+}
+
+export interface OptionWording {
+  readonly text: string;
+  /** If the option has a log, `label` and the drawn `log` together say the same as `text`. */
+  readonly label?: string;
+  readonly log?: Terms;
+}
+
+export function describeOptions(messages: Messages, exercise: Exercise): readonly OptionWording[] {
+  const texts = practiceMessages(messages);
+  const exams = examMessages(messages);
+  switch (exercise.kind) {
+    case 'vote':
+      return exercise.options.map(({ isGranted }) => ({ text: isGranted ? texts.grant : texts.deny }));
+    case 'append':
+      return exercise.options.map(({ isAccepted, log }) => {
+        const label = isAccepted ? texts.accept : texts.reject;
+        const text = texts.withLog(label, log.join(', ') || texts.empty);
+        return log.length === 0 ? { text } : { text, label, log };
+      });
+    case 'commit':
+      return exercise.options.map(({ commitIndex }) => ({ text: String(commitIndex) }));
+    case 'termAndRole':
+      return exercise.options.map(({ term, role }) => ({ text: texts.termAndRole(term, messages.chrome.roles[role]) }));
+    case 'possible':
+      return exercise.options.map(({ isPossible }) => ({ text: isPossible ? exams.yes : exams.no }));
+    case 'electable':
+      return exercise.options.map(({ member }) => ({ text: namesOf(exercise.question)[member - 1] ?? '' }));
+    case 'safe':
+      return exercise.options.map(({ index }) => ({ text: index === 0 ? exams.noSafeEntry : String(index) }));
+    default:
+      return unreachable(exercise);
+  }
+}

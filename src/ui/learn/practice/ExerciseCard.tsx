@@ -1,0 +1,147 @@
+/** One exercise: what is given, the options, and after the first answer the verdict with its explanation. */
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { indexesOf } from '../../../assignments/index.ts';
+import { assignmentMessages, describeExercise, describeOptions, lessonMessages, practiceMessages } from '../../../i18n/index.ts';
+import { type Choice, type Exercise, isRightAnswer } from '../../../practice/index.ts';
+import { Button } from '../../components/Button.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import answers from '../../regions/annotations/AnswerButtons.module.css';
+import { VerdictIcon } from '../../regions/annotations/AnswerButtons.tsx';
+import { answerLetter } from '../../regions/annotations/annotationHelpers.ts';
+import styles from './ExerciseCard.module.css';
+import { Explanation } from './Explanation.tsx';
+import { Given, InlineLog } from './Given.tsx';
+
+interface ExerciseCardProps {
+  readonly exercise: Exercise;
+  /** The first answer. While it is undefined, nothing that depends on the right answer is rendered. */
+  readonly choice: Choice | undefined;
+  readonly onAnswer: (choice: Choice) => void;
+  /** Buttons such as Next, shown with the verdict. */
+  readonly children?: ReactNode;
+}
+
+/**
+ * The focus goes to the verdict after an answer, and to the question of a new exercise. Neither is a button, so a second press of
+ * Enter does not skip the explanation or answer the next exercise.
+ */
+export function ExerciseCard(props: ExerciseCardProps) {
+  return <Card key={`${props.exercise.kind} ${props.exercise.seed}`} {...props} />;
+}
+
+function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
+  const messages = useMessages();
+  const { question, assumptions } = describeExercise(messages, exercise);
+  const id = useId();
+  const heading = useRef<HTMLHeadingElement>(null);
+  const verdict = useRef<HTMLDivElement>(null);
+  const isAnswered = choice !== undefined;
+  const [wasAnswered] = useState(isAnswered);
+  useEffect(() => {
+    // The focus is on the body if the button that had it is gone. Any other control keeps it.
+    if (document.activeElement !== document.body) return;
+    heading.current?.closest('dialog')?.scrollTo(0, 0);
+    heading.current?.focus();
+  }, []);
+  useEffect(() => {
+    if (isAnswered && !wasAnswered) verdict.current?.focus();
+  }, [isAnswered, wasAnswered]);
+  return (
+    <section className={styles.card} aria-labelledby={id} data-exercise={exercise.kind}>
+      <h3 ref={heading} id={id} className={styles.question} tabIndex={-1}>
+        {question}
+      </h3>
+      <p className={styles.assumptions}>{assumptions}</p>
+      <div className={styles.columns}>
+        <div className={styles.given}>
+          <Given exercise={exercise} isAnswered={isAnswered} />
+        </div>
+        <div className={styles.answering}>
+          <Options exercise={exercise} choice={choice} onAnswer={onAnswer} labelledBy={id} />
+          {isAnswered && (
+            <>
+              <div className={styles.result}>
+                <div ref={verdict} className={styles.verdict} tabIndex={-1} data-result>
+                  <Verdict exercise={exercise} choice={choice} />
+                </div>
+                {children && <div className={styles.actions}>{children}</div>}
+              </div>
+              <Explanation exercise={exercise} />
+            </>
+          )}
+        </div>
+      </div>
+    </section>
+  );
+}
+
+function Options({ exercise, choice, onAnswer, labelledBy }: ExerciseCardProps & { readonly labelledBy: string }) {
+  const messages = useMessages();
+  const texts = practiceMessages(messages);
+  const { chooseAll, commit } = assignmentMessages(messages);
+  const [selected, setSelected] = useState<readonly number[]>([]);
+  const options = describeOptions(messages, exercise);
+  const isMultiple = exercise.kind === 'electable';
+  const isAnswered = choice !== undefined;
+  const chosen = indexesOf(choice ?? selected);
+  const right = isAnswered ? indexesOf(exercise.answer) : [];
+
+  function press(position: number): void {
+    if (isMultiple) setSelected([...options.keys()].filter((i) => selected.includes(i) !== (i === position)));
+    else onAnswer(position);
+  }
+
+  return (
+    <>
+      {isMultiple && <p className={styles.note}>{chooseAll}</p>}
+      <fieldset className={`${answers.answers} ${styles.options}`} aria-labelledby={labelledBy} data-kind={exercise.kind}>
+        {options.map(({ text, label = text, log }, i) => {
+          const verdict = right.includes(i) ? 'right' : isAnswered && chosen.includes(i) ? 'wrong' : undefined;
+          return (
+            <button
+              key={text}
+              type="button"
+              className={answers.answer}
+              data-answer={answerLetter(i)}
+              data-verdict={verdict}
+              aria-pressed={isMultiple || isAnswered ? chosen.includes(i) : undefined}
+              disabled={isAnswered && verdict === undefined}
+              aria-disabled={isAnswered}
+              onClick={() => isAnswered || press(i)}
+            >
+              <b className={answers.letter}>{verdict ? <VerdictIcon isRight={verdict === 'right'} /> : answerLetter(i)}</b>
+              <span aria-hidden="true">{label}</span>
+              {log && <InlineLog log={log} />}
+              <span className="visually-hidden">{verdict === 'right' ? texts.rightAnswer([text]) : text}</span>
+            </button>
+          );
+        })}
+      </fieldset>
+      {isMultiple && !isAnswered && (
+        <Button
+          kind={selected.length > 0 ? 'primary' : undefined}
+          className={styles.submit}
+          aria-disabled={selected.length === 0}
+          onClick={() => selected.length > 0 && onAnswer(selected)}
+        >
+          {commit}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function Verdict({ exercise, choice }: { readonly exercise: Exercise; readonly choice: Choice }) {
+  const messages = useMessages();
+  const texts = practiceMessages(messages);
+  const { right, wrong } = lessonMessages(messages);
+  const isRight = isRightAnswer(exercise, choice);
+  const options = describeOptions(messages, exercise);
+  const textsOf = (each: Choice) => indexesOf(each).map((i) => options[i]?.text ?? '');
+  return (
+    <p>
+      <b>{isRight ? right : wrong}</b> {!isRight && texts.rightAnswer(textsOf(exercise.answer))}{' '}
+      {!isRight && exercise.kind === 'electable' && texts.yourAnswer(textsOf(choice))}
+    </p>
+  );
+}

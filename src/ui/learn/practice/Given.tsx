@@ -1,0 +1,155 @@
+/** What an exercise gives: a member's state and a message, with the names of Figure 2, or a figure of logs. */
+import type { ReactNode } from 'react';
+import { unreachable } from '../../../base/index.ts';
+import { cellVerdictOf, type Terms } from '../../../figures/index.ts';
+import { examMessages, logEditorMessages, namesOf, practiceMessages } from '../../../i18n/index.ts';
+import type { Exercise, FigureExercise, MemberState, Rpc } from '../../../practice/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { Entry, LogTable, MarkLegend } from '../../features/logEditor/LogTable.tsx';
+import styles from './ExerciseCard.module.css';
+
+type Variables = Readonly<Record<string, ReactNode>>;
+
+export function Given({ exercise, isAnswered }: { readonly exercise: Exercise; readonly isAnswered: boolean }) {
+  const messages = useMessages();
+  const texts = practiceMessages(messages);
+  if ('verdict' in exercise) return <GivenFigure exercise={exercise} isAnswered={isAnswered} />;
+  const { state, message } = exercise.question;
+  const sent = message.type === 'appendEntries' && message.entries.length > 0 ? message : undefined;
+  // Both tables have the same columns, so that equal indexes line up.
+  const columns = Math.max(1, state.log.length, sent ? sent.prevLogIndex + sent.entries.length : 0);
+  return (
+    <>
+      <Box
+        title={texts.you(nameOf(state.member), messages.chrome.roles[state.role], state.memberCount)}
+        variables={stateVariables(state, texts)}
+      >
+        {state.log.length > 0 && <LogRow name="log" first={1} terms={state.log} columns={columns} />}
+      </Box>
+      <Box title={texts.arrives[message.type](nameOf(message.from))} variables={messageVariables(message, texts)}>
+        {sent && <LogRow name="entries" first={sent.prevLogIndex + 1} terms={sent.entries} columns={columns} />}
+        {message.type === 'appendEntriesReply' && message.success && (
+          <p className={styles.note}>{texts.acknowledges(message.matchIndex)}</p>
+        )}
+      </Box>
+    </>
+  );
+}
+
+/** A log inside an option, which also has it as text. */
+export function InlineLog({ log }: { readonly log: Terms }) {
+  return (
+    <span className={styles.inlineLog} aria-hidden="true">
+      {[...log.entries()].map(([position, term]) => (
+        <Entry key={position} term={term}>
+          {term}
+        </Entry>
+      ))}
+    </span>
+  );
+}
+
+function nameOf(member: number): string {
+  return `n${member}`;
+}
+
+function stateVariables(state: MemberState, texts: ReturnType<typeof practiceMessages>): Variables {
+  const { currentTerm, votedFor, commitIndex, log, votes, matchIndex } = state;
+  return {
+    currentTerm,
+    votedFor: votedFor === 0 ? 'null' : nameOf(votedFor),
+    commitIndex,
+    ...(log.length === 0 && { log: texts.empty }),
+    ...(votes && { [texts.votes]: votes.map(nameOf).join(', ') }),
+    ...Object.fromEntries(matchIndex?.flatMap((index, i) => (i + 1 === state.member ? [] : [[`matchIndex[${nameOf(i + 1)}]`, index]])) ?? []),
+  };
+}
+
+function messageVariables(message: Rpc, texts: ReturnType<typeof practiceMessages>): Variables {
+  const { term, from } = message;
+  switch (message.type) {
+    case 'requestVote':
+      return { term, candidateId: nameOf(from), lastLogIndex: message.lastLogIndex, lastLogTerm: message.lastLogTerm };
+    case 'requestVoteReply':
+      return { term, voteGranted: String(message.voteGranted) };
+    case 'appendEntries': {
+      const { prevLogIndex, prevLogTerm, leaderCommit, entries } = message;
+      return { term, prevLogIndex, prevLogTerm, leaderCommit, ...(entries.length === 0 && { entries: texts.empty }) };
+    }
+    case 'appendEntriesReply':
+      return { term, success: String(message.success) };
+    default:
+      return unreachable(message);
+  }
+}
+
+function Box({ title, variables, children }: { readonly title: string; readonly variables: Variables; readonly children: ReactNode }) {
+  return (
+    <div className={styles.box}>
+      <h4>{title}</h4>
+      <dl className={styles.variables}>
+        {Object.entries(variables).map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      {children}
+    </div>
+  );
+}
+
+interface LogRowProps {
+  readonly name: string;
+  /** The index of the first of `terms`. */
+  readonly first: number;
+  readonly terms: Terms;
+  readonly columns: number;
+}
+
+function LogRow({ name, first, terms, columns }: LogRowProps) {
+  return (
+    <LogTable
+      aria-label={practiceMessages(useMessages()).termsOf(name)}
+      names={[name]}
+      columns={columns}
+      renderCell={({ index }) => {
+        const term = terms[index - first];
+        return term && <Entry term={term}>{term}</Entry>;
+      }}
+    />
+  );
+}
+
+/** After the answer, it marks the entries that the explanation speaks of. */
+function GivenFigure({ exercise, isAnswered }: { readonly exercise: FigureExercise; readonly isAnswered: boolean }) {
+  const messages = useMessages();
+  const texts = examMessages(messages);
+  const { marks } = logEditorMessages(messages);
+  const { kind, question: figure, verdict } = exercise;
+  const isMarked = isAnswered && (kind === 'safe' || verdict.possible === false);
+  return (
+    <div className={styles.box}>
+      {figure.term !== undefined && <h4>{texts.currentTerm(figure.term)}</h4>}
+      <LogTable
+        aria-label={texts.alternative}
+        names={namesOf(figure)}
+        columns={Math.max(1, ...figure.logs.map((log) => log.length))}
+        renderCell={(cell) => {
+          const term = figure.logs[cell.member - 1]?.[cell.index - 1];
+          const mark = isMarked ? cellVerdictOf(figure, verdict, cell) : undefined;
+          return (
+            term && (
+              <Entry term={term} mark={mark}>
+                {term}
+                {mark && <span className="visually-hidden">, {marks[mark]}</span>}
+              </Entry>
+            )
+          );
+        }}
+      />
+      {isMarked && verdict.possible === false && verdict.rule.cells.length > 0 && <MarkLegend marks={['broken']} />}
+    </div>
+  );
+}
