@@ -61,7 +61,6 @@ export const practice = {
   next: 'Next exercise',
   showInRun: 'Show in the run',
   runTitle: 'From a practice exercise',
-  inRun: (name: string) => `The exercise’s message has just reached ${name}.`,
   back: 'Back to practice',
 };
 

@@ -53,6 +53,5 @@ export const practice: typeof english = {
   next: '下一题',
   showInRun: '在集群中查看',
   runTitle: '来自练习题',
-  inRun: (name) => `题目中的消息刚刚到达 ${name}。`,
   back: '返回练习',
 };

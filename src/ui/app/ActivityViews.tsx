@@ -14,6 +14,7 @@ const AssignmentBar = lazyComponent(
 );
 const TutorialBar = lazyComponent(() => import('../learn/tutorial/TutorialBar.tsx').then((m) => m.TutorialBar), ChunkError);
 const SceneTaskBar = lazyComponent(() => import('../learn/scenes/SceneTaskBar.tsx').then((m) => m.SceneTaskBar), ChunkError);
+const PracticeBar = lazyComponent(() => import('../learn/practice/PracticeBar.tsx').then((m) => m.PracticeBar), ChunkError);
 const ChallengeBar = lazyComponent(
   () => import('../learn/challenge/ChallengeBar.tsx').then((m) => m.ChallengeBar),
   () => undefined,
@@ -29,6 +30,7 @@ export function ActivityBanners() {
     <>
       {activity.type === 'grading' && <GradingBar submission={activity.submission} item={activity.item} />}
       {isInAssignment && <AssignmentBar />}
+      {activity.type === 'practice' && <PracticeBar />}
       {row !== undefined && <TutorialBar />}
       {task !== undefined && <SceneTaskBar id={task} />}
     </>

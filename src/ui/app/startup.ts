@@ -81,17 +81,20 @@ export async function openAssignments(app: AppServices): Promise<void> {
   }
 }
 
-/** Opens a URL's lesson, scene or logs, and removes the parameter, so that a reload continues instead of starting over. */
+/** Opens a URL's lesson, scene, logs or practice, and removes the parameter, so that a reload continues instead of starting over. */
 export async function openLinkedContent(app: AppServices, link: UrlLink): Promise<void> {
-  const loading =
-    link.kind === 'logs'
-      ? import('../features/logEditor/draft.ts').then((module) => () => module.openLinkedLogs(app, link.id))
-      : import('../learn/openContent.ts').then((module) => () => module.openContent(app, link));
-  const [open] = await Promise.all([loading, whenStarted(app.runs.getState().run)]);
+  const [open] = await Promise.all([loadOpener(link), whenStarted(app.runs.getState().run)]);
   const url = new URL(window.location.href);
   for (const name of CONTENT_PARAMS) url.searchParams.delete(name);
   window.history.replaceState(window.history.state, '', url);
-  await open();
+  await open(app, link.id);
+}
+
+async function loadOpener({ kind }: UrlLink): Promise<(app: AppServices, id: string) => unknown> {
+  if (kind === 'logs') return (await import('../features/logEditor/draft.ts')).openLinkedLogs;
+  if (kind === 'practice') return (await import('../learn/practice/practiceStore.ts')).openLinkedPractice;
+  const { openContent } = await import('../learn/openContent.ts');
+  return (app, id) => openContent(app, { kind, id });
 }
 
 /** Removes the link and the names of its switches from the URL, so that a reload continues the run instead of reopening the link. */

@@ -13,14 +13,14 @@ interface UrlParams {
   readonly notes: string | undefined;
   /** `?live` opens the page for a real etcd cluster. */
   readonly isLive: boolean;
-  /** `?lesson=ID`, `?drill=ID`, `?scene=ID` or `?lab=SWITCH` opens that lesson, drill, scene or prepared run; `?logs=ROWS` the log editor. */
+  /** `?lesson=ID`, `?drill=ID`, `?scene=ID` or `?lab=SWITCH` opens that lesson, drill, scene or prepared run; `?logs=ROWS` the log editor; `?practice=SEED` practice. */
   readonly contentLink: UrlLink | undefined;
 }
 
-/** The `id` of logs is their rows. */
-export type UrlLink = ContentLink | { readonly kind: 'logs'; readonly id: string };
+/** The `id` of logs is their rows, and that of practice its seed. */
+export type UrlLink = ContentLink | { readonly kind: 'logs' | 'practice'; readonly id: string };
 
-export const CONTENT_PARAMS = ['lesson', 'drill', 'scene', 'lab', 'logs'] as const;
+export const CONTENT_PARAMS = ['lesson', 'drill', 'scene', 'lab', 'logs', 'practice'] as const;
 
 /** Numeric parameters with any other value are ignored. @param search `location.search` */
 export function readUrlParams(search: string): UrlParams {
@@ -31,7 +31,7 @@ export function readUrlParams(search: string): UrlParams {
     embed: parseEmbedParams(params),
     notes: params.get('notes') ?? undefined,
     isLive: params.has('live'),
-    contentLink: CONTENT_PARAMS.map((kind) => ({ kind, id: params.get(kind) ?? '' })).find(({ id }) => id !== ''),
+    contentLink: CONTENT_PARAMS.map((kind) => ({ kind, id: params.get(kind) ?? '' })).find(({ kind, id }) => id !== '' || (kind === 'practice' && params.has(kind))),
   };
 }
 

@@ -57,6 +57,8 @@ export const WEB_STORAGE = {
   openAssignment: textItem('sessionStorage', 'etcdscope.assignment'),
   /** Present while the tab shows the tutorial bar. */
   tutorialPosition: autosaveItem(jsonItem, 'etcdscope.tutorial.row'),
+  /** The current exercise of free practice, and the results so far. */
+  practice: jsonItem('sessionStorage', 'etcdscope.practice.1'),
   /** The class in progress, with its votes. */
   classroom: jsonItem('sessionStorage', 'etcdscope.class'),
   /** The ports opened for external clients, and the speed chosen for them. */

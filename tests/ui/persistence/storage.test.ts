@@ -33,6 +33,7 @@ test('every item keeps its released area, key and encoding, and docs/hosting.md 
     'etcdscope.lesson': '"lessonPosition"',
     'etcdscope.assignment': 'openAssignment',
     'etcdscope.tutorial.row': '"tutorialPosition"',
+    'etcdscope.practice.1': '"practice"',
     'etcdscope.class': '"classroom"',
     'etcdscope.ports': '"clientPorts"',
     'etcdscope.ports.pace': '"clientSpeed"',

@@ -83,6 +83,12 @@ const learn: CommandGroup = ({ app, language, messages }) => [
   { id: 'lessons', text: messages.persistence.lessons, run: () => app.overlay.getState().open('lessons') },
   { id: 'tutorial', text: messages.persistence.tutorial, run: () => app.overlay.getState().open('tutorial') },
   {
+    id: 'practice',
+    text: commandMessages(messages).practice,
+    note: commandMessages(messages).practiceNote,
+    run: () => app.overlay.getState().open('practice'),
+  },
+  {
     id: 'lab',
     text: labMessages(messages).command,
     note: labMessages(messages).commandNote,

@@ -19,7 +19,7 @@ function neededChunks(): readonly string[] {
   if (source !== undefined) names.push('autosave');
   // The lessons' chunk has the run format, and shows a run's annotations.
   if (source?.link !== undefined) names.push('lessons');
-  if (contentLink !== undefined && contentLink.kind !== 'logs') {
+  if (contentLink !== undefined && contentLink.kind !== 'logs' && contentLink.kind !== 'practice') {
     const { kind, id } = contentLink;
     names.push('lessons', kind === 'lab' ? kind : `${kind}s/${id.toLowerCase()}`);
   }

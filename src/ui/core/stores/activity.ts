@@ -11,6 +11,8 @@ export type Activity =
   | { readonly type: 'tutorial'; readonly row: number }
   /** A challenge of the open assignment, or the run of a lesson that has been closed or has not yet resumed after a reload. */
   | { readonly type: 'exercise' }
+  /** The run of a practice exercise. */
+  | { readonly type: 'practice' }
   /** The attempt of `submission` at the assignment's item of index `item`. */
   | { readonly type: 'grading'; readonly submission: Submission; readonly item: number };
 
@@ -42,6 +44,7 @@ const ORIGINS: Readonly<Record<Activity['type'], RunOrigin>> = {
   lesson: 'exercise',
   tutorial: 'exercise',
   exercise: 'exercise',
+  practice: 'scene',
   grading: 'scene',
 };
 

@@ -17,6 +17,7 @@ const EXCLUSIVE_DIALOGS = [
   'chaos',
   'lab',
   'logEditor',
+  'practice',
   'exhibit',
   'grading',
   'goal',

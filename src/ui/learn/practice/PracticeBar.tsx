@@ -1,0 +1,18 @@
+/** The banner above an exercise's run, with the way back to practice. */
+import { practiceMessages } from '../../../i18n/index.ts';
+import { Button, CloseButton } from '../../components/Button.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { SCENE } from '../../core/stores/activity.ts';
+import styles from '../scenes/SceneTaskBar.module.css';
+
+export function PracticeBar() {
+  const { overlay, runs } = useApp();
+  const texts = practiceMessages(useMessages());
+  return (
+    <section className={styles.bar} aria-label={texts.title} data-region="practice">
+      <p className={styles.text}>{texts.runTitle}</p>
+      <Button onClick={() => overlay.getState().open('practice')}>{texts.back}</Button>
+      <CloseButton label={texts.close} title={texts.close} onClick={() => runs.getState().setActivity(SCENE)} />
+    </section>
+  );
+}

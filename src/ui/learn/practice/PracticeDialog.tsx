@@ -1,0 +1,78 @@
+/** Free practice: one exercise after another, of the kinds that the student has chosen. */
+import { useStore } from 'zustand';
+import { truncate } from '../../../base/index.ts';
+import { practiceMessages } from '../../../i18n/index.ts';
+import { EXERCISE_KINDS, isRightAnswer, type RaftExercise } from '../../../practice/index.ts';
+import { Button } from '../../components/Button.tsx';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
+import { unstartedRun } from '../../features/logEditor/runs.ts';
+import { openSaved } from '../../session/importRun.ts';
+import { ExerciseCard } from './ExerciseCard.tsx';
+import styles from './Practice.module.css';
+import { MAX_SEED_DIGITS, type Practice, practiceOf } from './practiceStore.ts';
+import { useExercise } from './useExercise.tsx';
+
+const MAX_QUOTED_LENGTH = 30;
+
+export function PracticeDialog() {
+  const app = useApp();
+  const texts = practiceMessages(useMessages());
+  const practice = useStore(practiceOf(app));
+  const { current, choice, results, badSeed } = practice;
+  const { exercise, placeholder } = useExercise(current);
+  const close = () => app.overlay.getState().close('practice');
+  return (
+    <Dialog labelledBy="practice-title" size="content" onClose={close}>
+      <div className={styles.practice}>
+        <DialogHeader id="practice-title" title={texts.title} close={texts.close} onClose={close} />
+        {badSeed !== undefined && (
+          <p className={styles.warning} role="alert">
+            {texts.badSeed(truncate(badSeed, MAX_QUOTED_LENGTH), MAX_SEED_DIGITS)}
+          </p>
+        )}
+        <div className={styles.settings}>
+          <Kinds {...practice} />
+          {results.length > 0 && <p className={styles.score}>{texts.score(results.filter(({ isRight }) => isRight).length, results.length)}</p>}
+        </div>
+        {exercise === undefined ? (
+          placeholder
+        ) : (
+          <ExerciseCard exercise={exercise} choice={choice} onAnswer={(answer) => practice.answer(answer, isRightAnswer(exercise, answer))}>
+            <Button kind="primary" onClick={practice.next}>
+              {texts.next}
+            </Button>
+            {'run' in exercise && <Button onClick={() => showInRun(app, exercise, texts.runTitle)}>{texts.showInRun}</Button>}
+          </ExerciseCard>
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+function Kinds({ kinds, toggleKind }: Practice) {
+  const texts = practiceMessages(useMessages());
+  return (
+    <details>
+      <summary>{texts.chooseKinds(kinds.length, EXERCISE_KINDS.length)}</summary>
+      <div className={styles.kinds}>
+        {EXERCISE_KINDS.map((kind) => (
+          <label key={kind}>
+            <input type="checkbox" checked={kinds.includes(kind)} onChange={() => toggleKind(kind)} />
+            {texts.kinds[kind]}
+          </label>
+        ))}
+        <span role="status">{kinds.length === 1 && texts.keepOneKind}</span>
+      </div>
+    </details>
+  );
+}
+
+/** Opens the exercise's run, paused just after the member's decision, which the Rules panel shows. */
+function showInRun(app: AppServices, { run: { scenario, journal, at }, decision }: RaftExercise, title: string): void {
+  const end = at + 1;
+  app.overlay.getState().close('practice');
+  const saved = { ...unstartedRun(scenario, title), journal, end, place: { at: end, isPlaying: false } };
+  openSaved(app, saved, { activity: { type: 'practice' } });
+}

@@ -1,0 +1,94 @@
+/** The place in free practice: the current exercise and the results so far. It outlives the dialog, and a reload of the tab. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { type Choice, EXERCISE_KINDS, type ExerciseId, type ExerciseKind, type ExerciseResult, nextExercise } from '../../../practice/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import { perApp } from '../../core/perApp.ts';
+import { type StorageItem, WEB_STORAGE } from '../../persistence/storage.ts';
+
+/** Every such number is a safe integer. */
+export const MAX_SEED_DIGITS = 15;
+
+interface Position {
+  readonly seed: number;
+  /** Not empty. */
+  readonly kinds: readonly ExerciseKind[];
+  /** Includes that of the current exercise once it is answered. */
+  readonly results: readonly ExerciseResult[];
+  readonly current: ExerciseId;
+  readonly choice: Choice | undefined;
+}
+
+export interface Practice extends Position {
+  /** The text of a link's seed that is not a whole number. It lasts until the next change. */
+  readonly badSeed: string | undefined;
+  /** Starts over with the seed of a link. Without a valid one, practice continues. */
+  start(seed: string): void;
+  /** Only the first answer counts. */
+  answer(choice: Choice, isRight: boolean): void;
+  next(): void;
+  /** The last kind stays. An unanswered exercise of a removed kind is replaced. */
+  toggleKind(kind: ExerciseKind): void;
+}
+
+/** @param freshSeed is used if nothing is stored */
+export function createPractice(storage: Pick<StorageItem, 'read' | 'write'>, freshSeed: number): StoreApi<Practice> {
+  return createStore<Practice>()((set, get) => {
+    function save(changes: Partial<Position>): void {
+      set({ ...changes, badSeed: undefined });
+      const { seed, kinds, results, current, choice } = get();
+      storage.write({ seed, kinds, results, current, choice });
+    }
+    const stored = storage.read();
+    return {
+      ...(isPosition(stored) ? stored : firstPosition(freshSeed)),
+      badSeed: undefined,
+      start(text) {
+        const digits = text.normalize('NFKC').trim();
+        if (/^\d+$/.test(digits) && digits.length <= MAX_SEED_DIGITS) save(firstPosition(Number(digits)));
+        else if (digits !== '') set({ badSeed: text });
+      },
+      answer(choice, isRight) {
+        const { results, current, choice: first } = get();
+        if (first === undefined) save({ choice, results: [...results, { kind: current.kind, isRight }] });
+      },
+      next() {
+        const { seed, kinds, results } = get();
+        save({ current: nextExercise(seed, kinds, results), choice: undefined });
+      },
+      toggleKind(toggled) {
+        const { kinds: before, current, choice, next } = get();
+        const kinds = EXERCISE_KINDS.filter((kind) => before.includes(kind) !== (kind === toggled));
+        if (kinds.length === 0) return;
+        save({ kinds });
+        if (choice === undefined && !kinds.includes(current.kind)) next();
+      },
+    };
+  });
+}
+
+function firstPosition(seed: number): Position {
+  return { seed, kinds: EXERCISE_KINDS, results: [], current: nextExercise(seed, EXERCISE_KINDS, []), choice: undefined };
+}
+
+function isPosition(stored: unknown): stored is Position {
+  // Each field is checked below.
+  const { seed, kinds, results, current, choice } = (stored ?? {}) as Partial<Position>;
+  const isKind = (kind: unknown) => EXERCISE_KINDS.some((known) => known === kind);
+  return (
+    [seed, current?.seed, ...[choice ?? []].flat()].every(Number.isSafeInteger) &&
+    isKind(current?.kind) &&
+    Array.isArray(kinds) &&
+    kinds.length > 0 &&
+    kinds.every(isKind) &&
+    Array.isArray(results) &&
+    results.every((result) => isKind(result?.kind))
+  );
+}
+
+export const practiceOf = perApp(() => createPractice(WEB_STORAGE.practice, Math.floor(Math.random() * 1e9)));
+
+/** Opens practice with the seed of `?practice=`. */
+export function openLinkedPractice(app: AppServices, seed: string): void {
+  practiceOf(app).getState().start(seed);
+  app.overlay.getState().open('practice');
+}
