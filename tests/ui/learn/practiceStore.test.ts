@@ -1,0 +1,63 @@
+/** The place in free practice: seeds of links, first answers, the choice of kinds, and storage. */
+import { expect, test } from 'vitest';
+import { EXERCISE_KINDS } from '../../../src/practice/index.ts';
+import { readUrlParams } from '../../../src/ui/app/urlParams.ts';
+import { createPractice } from '../../../src/ui/learn/practice/practiceStore.ts';
+
+function memoryStorage(json = 'null') {
+  let stored = json;
+  return {
+    read: (): unknown => JSON.parse(stored),
+    write(value: unknown) {
+      stored = JSON.stringify(value);
+      return true;
+    },
+  };
+}
+
+test('a seed gives the same first exercise whatever came before, and other text leaves the place alone', () => {
+  const first = createPractice(memoryStorage(), 7).getState().current;
+  const { getState } = createPractice(memoryStorage(), 1);
+  getState().toggleKind(first.kind);
+  getState().answer(0, true);
+  getState().start(' ７');
+  expect(getState()).toMatchObject({ current: first, kinds: EXERCISE_KINDS, results: [], choice: undefined });
+
+  getState().answer(1, false);
+  for (const text of ['', 'abc', '-1', '1.5', '1e3', '1'.repeat(16)]) {
+    getState().start(text);
+    expect(getState()).toMatchObject({ current: first, choice: 1, badSeed: text || undefined });
+  }
+  getState().next();
+  expect(getState().badSeed).toBeUndefined();
+  expect(readUrlParams('?practice').contentLink).toEqual({ kind: 'practice', id: '' });
+});
+
+test('only the first answer counts, also after a reload', () => {
+  const storage = memoryStorage();
+  const before = createPractice(storage, 1).getState();
+  before.answer([0, 2], false);
+  const { getState } = createPractice(storage, 2);
+  getState().answer([0], true);
+  expect(getState()).toMatchObject({ current: before.current, choice: [0, 2], results: [{ isRight: false }] });
+});
+
+test('removing a kind replaces its exercise unless that is answered, and the last kind stays', () => {
+  const { getState } = createPractice(memoryStorage(), 1);
+  const removed = getState().current.kind;
+  getState().toggleKind(removed);
+  const { current } = getState();
+  expect(current.kind).not.toBe(removed);
+  getState().answer(0, true);
+  getState().toggleKind(current.kind);
+  expect(getState().current).toEqual(current);
+  for (const kind of getState().kinds) getState().toggleKind(kind);
+  getState().next();
+  expect(getState().kinds).toEqual([getState().current.kind]);
+});
+
+test('a damaged record starts afresh', () => {
+  const { seed, kinds, results, current } = createPractice(memoryStorage(), 1).getState();
+  for (const damage of [{ seed: '1' }, { kinds: [] }, { kinds: ['x'] }, { results: [null] }, { current: null }, { choice: 'A' }])
+    expect(createPractice(memoryStorage(JSON.stringify({ seed, kinds, results, current, ...damage })), 2).getState().seed).toBe(2);
+});
