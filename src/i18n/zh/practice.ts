@@ -7,7 +7,7 @@ export const practice: typeof english = {
   kinds: {
     vote: '是否投票',
     append: '追加日志',
-    commit: '提交位置',
+    commit: '能否提交',
     termAndRole: '任期与角色',
     possible: '日志能否出现',
     electable: '谁能当选',

@@ -31,7 +31,9 @@ export function readUrlParams(search: string): UrlParams {
     embed: parseEmbedParams(params),
     notes: params.get('notes') ?? undefined,
     isLive: params.has('live'),
-    contentLink: CONTENT_PARAMS.map((kind) => ({ kind, id: params.get(kind) ?? '' })).find(({ kind, id }) => id !== '' || (kind === 'practice' && params.has(kind))),
+    contentLink: CONTENT_PARAMS.map((kind) => ({ kind, id: params.get(kind) ?? '' })).find(
+      ({ kind, id }) => id !== '' || (kind === 'practice' && params.has(kind)),
+    ),
   };
 }
 

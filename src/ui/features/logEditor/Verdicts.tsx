@@ -51,20 +51,20 @@ function Occurrence({ analysis, placeholder }: VerdictsProps) {
   const texts = logEditorMessages(messages);
   const verdict = analysis?.verdict;
   return (
-      <section>
-        <h3>{texts.occurs}</h3>
-        <p role="status" className={analysis ? styles.answer : styles.note}>
-          {analysis ? describeVerdict(messages, analysis.verdict) : placeholder}
-        </p>
-        {analysis && verdict?.possible && verdict.history.length > 0 && (
-          <Stepper
-            names={analysis.names}
-            title={texts.showHistory}
-            start={{ logs: analysis.names.map(() => []), caption: texts.emptyStart }}
-            steps={verdict.history}
-          />
-        )}
-      </section>
+    <section>
+      <h3>{texts.occurs}</h3>
+      <p role="status" className={analysis ? styles.answer : styles.note}>
+        {analysis ? describeVerdict(messages, analysis.verdict) : placeholder}
+      </p>
+      {analysis && verdict?.possible && verdict.history.length > 0 && (
+        <Stepper
+          names={analysis.names}
+          title={texts.showHistory}
+          start={{ logs: analysis.names.map(() => []), caption: texts.emptyStart }}
+          steps={verdict.history}
+        />
+      )}
+    </section>
   );
 }
 

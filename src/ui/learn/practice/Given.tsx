@@ -61,7 +61,9 @@ function stateVariables(state: MemberState, texts: ReturnType<typeof practiceMes
     commitIndex,
     ...(log.length === 0 && { log: texts.empty }),
     ...(votes && { [texts.votes]: votes.map(nameOf).join(', ') }),
-    ...Object.fromEntries(matchIndex?.flatMap((index, i) => (i + 1 === state.member ? [] : [[`matchIndex[${nameOf(i + 1)}]`, index]])) ?? []),
+    ...Object.fromEntries(
+      matchIndex?.flatMap((index, i) => (i + 1 === state.member ? [] : [[`matchIndex[${nameOf(i + 1)}]`, index]])) ?? [],
+    ),
   };
 }
 
@@ -83,7 +85,15 @@ function messageVariables(message: Rpc, texts: ReturnType<typeof practiceMessage
   }
 }
 
-function Box({ title, variables, children }: { readonly title: string; readonly variables: Variables; readonly children: ReactNode }) {
+function Box({
+  title,
+  variables,
+  children,
+}: {
+  readonly title: string;
+  readonly variables: Variables;
+  readonly children: ReactNode;
+}) {
   return (
     <div className={styles.box}>
       <h4>{title}</h4>

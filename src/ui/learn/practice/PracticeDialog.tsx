@@ -34,12 +34,18 @@ export function PracticeDialog() {
         )}
         <div className={styles.settings}>
           <Kinds {...practice} />
-          {results.length > 0 && <p className={styles.score}>{texts.score(results.filter(({ isRight }) => isRight).length, results.length)}</p>}
+          {results.length > 0 && (
+            <p className={styles.score}>{texts.score(results.filter(({ isRight }) => isRight).length, results.length)}</p>
+          )}
         </div>
         {exercise === undefined ? (
           placeholder
         ) : (
-          <ExerciseCard exercise={exercise} choice={choice} onAnswer={(answer) => practice.answer(answer, isRightAnswer(exercise, answer))}>
+          <ExerciseCard
+            exercise={exercise}
+            choice={choice}
+            onAnswer={(answer) => practice.answer(answer, isRightAnswer(exercise, answer))}
+          >
             <Button kind="primary" onClick={practice.next}>
               {texts.next}
             </Button>
@@ -75,4 +81,5 @@ function showInRun(app: AppServices, { run: { scenario, journal, at }, decision 
   app.overlay.getState().close('practice');
   const saved = { ...unstartedRun(scenario, title), journal, end, place: { at: end, isPlaying: false } };
   openSaved(app, saved, { activity: { type: 'practice' } });
+  app.panels.getState().showMember(decision.member);
 }

@@ -1,6 +1,13 @@
 /** The place in free practice: the current exercise and the results so far. It outlives the dialog, and a reload of the tab. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { type Choice, EXERCISE_KINDS, type ExerciseId, type ExerciseKind, type ExerciseResult, nextExercise } from '../../../practice/index.ts';
+import {
+  type Choice,
+  EXERCISE_KINDS,
+  type ExerciseId,
+  type ExerciseKind,
+  type ExerciseResult,
+  nextExercise,
+} from '../../../practice/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { perApp } from '../../core/perApp.ts';
 import { type StorageItem, WEB_STORAGE } from '../../persistence/storage.ts';
