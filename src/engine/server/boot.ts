@@ -161,7 +161,7 @@ function bootstrapCluster(member: Member): void {
 }
 
 /** Rebuilds Raft's storage from the disk records, and returns it with the applied state of the latest snapshot. */
-function readDisk(
+export function readDisk(
   config: MemberConfig,
   records: readonly DiskRecord[],
 ): { storage: MemoryStorage; state: StateSnapshot | undefined } {

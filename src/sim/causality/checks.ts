@@ -1,7 +1,7 @@
 /** The check that decided what a member did with a message, with the values that it compared. Members are ordinals. */
 import type { ProgressState, RaftRole } from '../../engine/raft/index.ts';
 import type { SimTime } from '../run/scenario.ts';
-import type { Configuration, Tally } from './raftState.ts';
+import type { Configuration, PeerProgress, Tally } from './raftState.ts';
 
 export interface LogPosition {
   readonly term: number;
@@ -32,12 +32,17 @@ interface StaleTerm {
 
 /** Checks of a MsgApp, MsgHeartbeat or MsgSnap. Raft §5.3, §7. */
 type FollowerCheck =
-  /** `appended` entries were new. If `truncatedFrom` > 0, the entries from that index on conflicted and were removed first. */
+  /**
+   * `appended` entries were new. If `truncatedFrom` > 0, the entries from that index on conflicted and were removed first; the
+   * first had `truncatedTerm`. `ownTerm`, at prevLogIndex, differs from prevLogTerm only with `skip-prev-log-check`.
+   */
   | {
       readonly type: 'appendAccepted';
       readonly prev: LogPosition;
+      readonly ownTerm: number;
       readonly appended: number;
       readonly truncatedFrom: number;
+      readonly truncatedTerm: number;
       readonly matchIndex: number;
     }
   /** The log ends before prevLogIndex. */
@@ -73,6 +78,8 @@ type LeaderCheck =
       readonly type: 'ackCounted';
       readonly before: ProgressMark;
       readonly after: ProgressMark;
+      readonly progress: readonly PeerProgress[];
+      readonly config: Configuration;
       readonly quorumAt: LogPosition;
       readonly commit: number;
     }

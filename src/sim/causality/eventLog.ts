@@ -1,6 +1,7 @@
 /** Implements the queries of the causal event log on traced windows. */
 import { hasLink } from '../run/messageFaults.ts';
 import { SECOND, type SimTime } from '../run/scenario.ts';
+import { ACTIVITY_FILTERS } from './activity.ts';
 import { eventsOfCall } from './callEvents.ts';
 import { eventsOfEntry } from './entryEvents.ts';
 import type { EventLog } from './eventLogInterface.ts';
@@ -19,6 +20,7 @@ import {
   type Window,
   windowAt,
   windowsBetween,
+  windowsWhere,
 } from './windows.ts';
 
 /** How far ahead effects are sought, in units of `searchUnit`. It covers an election timeout. */
@@ -44,6 +46,16 @@ export function createEventLog<Run extends RunState>(source: ReplaySource<Run>, 
   return {
     get,
     between,
+    find(activity, time, direction, matches) {
+      const [from, to] = direction === 'forward' ? [time, Number.POSITIVE_INFINITY] : [0, time];
+      const isWanted = (event: CausalEvent) => event.at >= from && event.at < to && matches(event);
+      for (const window of windowsWhere(windows, from, to, ACTIVITY_FILTERS[activity], direction)) {
+        const event = direction === 'forward' ? window.events.find(isWanted) : window.events.findLast(isWanted);
+        if (event !== undefined) return resolvePlaceholders(windows, window, event);
+      }
+      return undefined;
+    },
+    localStepsOf: ({ id, at }) => windowAt(windows, at)?.recording.localSteps.get(id) ?? [],
     chainOf(ref, limit = MAX_CHAIN) {
       const chain: CausalEvent[] = [];
       for (let next: EventRef | null = ref; next !== null && chain.length < limit; ) {

@@ -1,13 +1,27 @@
 /** The queries of the causal event log. They cover the history up to its current end; lists are in order of occurrence. */
 import type { SimTime } from '../run/scenario.ts';
+import type { Activity } from './activity.ts';
 import type { EventRef } from './eventRef.ts';
-import type { CausalEvent, EventOf, Flight } from './events.ts';
+import type { CausalEvent, EventOf, Flight, RaftStep } from './events.ts';
 import type { MemberRaftState } from './raftState.ts';
 
 export interface EventLog {
   get(ref: EventRef): CausalEvent | undefined;
   /** The events in [from, to). It replays lazily, so a whole run can be streamed in bounded memory. */
   between(from: SimTime, to: SimTime): Iterable<CausalEvent>;
+  /**
+   * The first event at or after `time` that matches, or the last one before it. Spans without the activity are not replayed.
+   *
+   * @param matches must not read references to events of earlier instants, which are not resolved yet
+   */
+  find(
+    activity: Activity,
+    time: SimTime,
+    direction: 'forward' | 'backward',
+    matches: (event: CausalEvent) => boolean,
+  ): CausalEvent | undefined;
+  /** The local messages that Raft stepped because of an event: a timer's, a proposal, or a member's own vote or acknowledgement. */
+  localStepsOf(ref: EventRef): readonly RaftStep[];
   /** The event, its cause, that event's cause, and so on to a root; at most `limit` events. */
   chainOf(ref: EventRef, limit?: number): CausalEvent[];
   /** The events before `until` that this one caused directly. By default it looks 2.5 s ahead, which covers an election timeout. */

@@ -97,6 +97,20 @@ interface SentFields extends InFlight {
   readonly waitedFor: EventRef | null;
 }
 
+/** A message that member `to` has stepped. For a local one, such as a timer's or its own acknowledgement, `from` is `to`. */
+export interface RaftStep {
+  readonly from: number;
+  readonly to: number;
+  readonly message: Message;
+  readonly before: RaftState;
+  readonly after: RaftState;
+  /** Undefined for a timer's message. */
+  readonly check: Check | undefined;
+  readonly replies: readonly Message[];
+  /** The receiver of each reply. */
+  readonly recipients: readonly number[];
+}
+
 type LossReason = 'cut' | 'stopped' | 'absent' | LossEffect;
 
 type NetworkEvent =
@@ -105,14 +119,7 @@ type NetworkEvent =
   /** A message outside the Raft protocol. */
   | (SentFields & { readonly kind: 'peerMessage'; readonly message: PeerMessage })
   /** Cause: the message. `replies` are the messages that Raft produced, which may be sent later; see `EventLog.flightOf`. */
-  | (InFlight & {
-      readonly kind: 'receive';
-      readonly message: Message;
-      readonly before: RaftState;
-      readonly after: RaftState;
-      readonly check: Check;
-      readonly replies: readonly Message[];
-    })
+  | (InFlight & RaftStep & { readonly kind: 'receive'; readonly check: Check })
   | (InFlight & { readonly kind: 'peerReceive'; readonly message: PeerMessage })
   /**
    * Cause: for `cut`, the action that cut the link (a message sent on a cut link is lost at once); for `stopped`, the receiver's
@@ -243,6 +250,8 @@ type LogEvent =
       readonly kind: 'apply';
       readonly index: number;
       readonly entry: Entry | undefined;
+      /** The commit index at that time. */
+      readonly commit: number;
       /** The store's revision afterwards. The entry produced it if `changes` is not empty. A deletion has version 0. */
       readonly revision: number;
       readonly changes: readonly KeyValue[];

@@ -27,6 +27,8 @@ export interface InputContext {
   trigger: EventRef | (() => EventRef);
   /** The last apply, proposal or confirmed read during this input, which causes what the server does next. */
   latest: EventRef | undefined;
+  /** The event of the last local step during this input that has one. */
+  lastStep?: EventRef | undefined;
   /** Number of outputs that have been attributed. */
   outputCount: number;
   /** The messages that Raft has queued during this input. */

@@ -7,7 +7,7 @@ import { type MemberId, type Message, raftTermAt, type StepError, trackerQuorumI
 import { virtualTime } from '../environment/machine.ts';
 import { clockOf, type Host, ordinalOf, tickLengthOf } from '../host/index.ts';
 import type { Check, LogPosition, ProgressMark, VoteCheck } from './checks.ts';
-import { configurationOf, type RaftState, raftStateOf, tallyOf } from './raftState.ts';
+import { configurationOf, progressOf, type RaftState, raftStateOf, tallyOf } from './raftState.ts';
 
 /** The state that a step may change, read before the step. */
 export interface StepStart {
@@ -34,6 +34,8 @@ export interface StepResult {
   /** The number of new entries, and the index from which old ones were removed first (0 = none). */
   readonly appended: number;
   readonly truncatedFrom: number;
+  /** The term of the first entry that was removed. */
+  readonly truncatedTerm: number;
 }
 
 const NO_VOTES: ReadonlyMap<MemberId, boolean> = new Map();
@@ -142,8 +144,9 @@ function followerCheck(host: Host, message: Message, { state, termAtIndex }: Ste
       : { type: 'prevMismatch', prev, ownTerm: termAtIndex, hint };
   }
   if (prev.index < commit) return { type: 'belowCommit', prev, commit };
-  const { appended, truncatedFrom } = result;
-  return { type: 'appendAccepted', prev, appended, truncatedFrom, matchIndex: reply?.index ?? 0 };
+  const { appended, truncatedFrom, truncatedTerm } = result;
+  const change = { appended, truncatedFrom, truncatedTerm };
+  return { type: 'appendAccepted', prev, ownTerm: termAtIndex ?? 0, ...change, matchIndex: reply?.index ?? 0 };
 }
 
 function leaderCheck(host: Host, message: Message, start: StepStart, before: ProgressMark, result: StepResult): Check {
@@ -164,7 +167,8 @@ function leaderCheck(host: Host, message: Message, start: StepStart, before: Pro
     return { type: 'staleAck', index, matchIndex: before.matchIndex };
   const quorumIndex = trackerQuorumIndex(raft.rules, raft.tracker);
   const quorumAt = { term: raftTermAt(raft, quorumIndex) ?? 0, index: quorumIndex };
-  return { type: 'ackCounted', before, after, quorumAt, commit: result.after.commit };
+  const quorum = { progress: progressOf(host), config: configurationOf(host), quorumAt };
+  return { type: 'ackCounted', before, after, ...quorum, commit: result.after.commit };
 }
 
 /** Undefined if the member's role ignores the message. */

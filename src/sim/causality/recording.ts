@@ -6,7 +6,7 @@
 import type { Host } from '../host/index.ts';
 import { type Kernel, MESSAGE_IDS_PER_MEMBER } from '../kernel/index.ts';
 import { type EventRef, START_REF } from './eventRef.ts';
-import type { CausalEvent, EventKind, EventOf } from './events.ts';
+import type { CausalEvent, EventKind, EventOf, RaftStep } from './events.ts';
 
 /** The state of a run between two advances. */
 export interface RunState {
@@ -25,6 +25,8 @@ export interface Lookup {
 }
 
 export interface Recording {
+  /** By the id of the event that they belong to. */
+  readonly localSteps: Map<string, readonly RaftStep[]>;
   /** Events of one instant are ordered by the kernel's source number, and then by `order`. */
   readonly records: { readonly source: number; readonly order: number; readonly event: CausalEvent }[];
   readonly byId: Map<string, CausalEvent>;
@@ -40,7 +42,15 @@ type BodyOf<Event> = Event extends unknown ? Omit<Event, 'id' | 'at' | 'cause'> 
 export type EventBody = BodyOf<CausalEvent>;
 
 export function createRecording(): Recording {
-  return { records: [], byId: new Map(), marks: new Map(), lookups: new Map(), placeholders: new Map(), nextOrder: 0 };
+  return {
+    localSteps: new Map(),
+    records: [],
+    byId: new Map(),
+    marks: new Map(),
+    lookups: new Map(),
+    placeholders: new Map(),
+    nextOrder: 0,
+  };
 }
 
 /** Adds an event. Returns its reference, which has a suffix if the id was taken. */

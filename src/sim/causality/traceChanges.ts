@@ -129,12 +129,12 @@ export function markApply(trace: MemberTrace, ref: EventRef): void {
 
 /** The state of a leader's snapshot has replaced the member's. */
 function traceInstalledState(trace: MemberTrace): void {
-  const { appliedIndex: index, kv } = trace.host.member;
+  const { appliedIndex: index, kv, raft } = trace.host.member;
   const result = { entry: undefined, revision: currentRevision(kv), changes: [], txn: undefined, error: undefined };
   const ref = emit(
     trace,
     lastMarkedEvent(trace, `commit ${index}`),
-    { kind: 'apply', member: trace.ordinal, index, ...result },
+    { kind: 'apply', member: trace.ordinal, index, commit: raft.log.committed, ...result },
     index,
   );
   trace.handling.latest = ref;

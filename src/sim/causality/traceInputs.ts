@@ -33,7 +33,10 @@ export function traceBoot(trace: MemberTrace, cause: EventRef): EventRef {
   if (state.applied > 0) {
     const result = { entry: undefined, revision: currentRevision(host.member.kv), changes: [], txn: undefined, error: undefined };
     seen.revision = 0;
-    markApply(trace, emit(trace, commit ?? boot, { kind: 'apply', member, index: state.applied, ...result }, state.applied));
+    markApply(
+      trace,
+      emit(trace, commit ?? boot, { kind: 'apply', member, index: state.applied, commit: state.commit, ...result }, state.applied),
+    );
   }
   return boot;
 }
@@ -95,7 +98,8 @@ export function traceInput(trace: MemberTrace, input: MemberInput, delivery: Del
       const before = raftStateOf(host);
       // This check stands unless the message reaches Raft.
       const check = { type: 'unknownSender', isRemoved: host.member.membership.removed.includes(message.from) } as const;
-      const body = { kind: 'receive', flight, from, to: member, message, before, after: before, check, replies: [] } as const;
+      const step = { message, before, after: before, check, replies: [], recipients: [] };
+      const body = { kind: 'receive', flight, from, to: member, ...step } as const;
       return record(recording, member, receiveRef(flight, time), sentRef(recording, flight), body);
     }
     case 'peerMessage': {

@@ -52,7 +52,7 @@ export function traceServerStep(trace: MemberTrace, step: ServerStep): void {
 }
 
 function beginApply(trace: MemberTrace, entry: Entry): EventRef {
-  const { kv } = trace.host.member;
+  const { kv, raft } = trace.host.member;
   const { type, data, index } = entry;
   const request =
     type === 'EntryNormal' && data && decodeClusterCommand(data) === undefined ? decodeCommand(data).request : undefined;
@@ -61,7 +61,7 @@ function beginApply(trace: MemberTrace, entry: Entry): EventRef {
   return emit(
     trace,
     lastMarkedEvent(trace, `commit ${index}`),
-    { kind: 'apply', member: trace.ordinal, index, entry, ...result },
+    { kind: 'apply', member: trace.ordinal, index, entry, commit: raft.log.committed, ...result },
     index,
   );
 }

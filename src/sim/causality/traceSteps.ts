@@ -2,6 +2,7 @@
 import { type Id64, ZERO_ID } from '../../base/index.ts';
 import {
   type Entry,
+  isLocalMessage,
   isQuorumActive,
   type Message,
   raftTermAt,
@@ -149,14 +150,28 @@ function endStep(trace: MemberTrace, message: Message, step: Step, error: StepEr
     // A transport's report that changes a peer's progress has an effect, so its event must exist.
     const peer = step.progress && raft.tracker.progress.find(({ id }) => id === message.from);
     if (peer !== undefined && peer.state !== step.progress?.state) cause();
-  } else if (isReceived(trace, message)) {
-    amend<'receive'>(recording, ref, {
-      after,
-      replies,
-      check: checkOf(host, message, step, { after, replies, error, ...replicated }),
-    });
-  } else if (message.type === 'MsgProp') amend<'proposal'>(recording, ref, { isDropped: error !== undefined });
+  }
+  const truncatedTerm = replicated.truncatedFrom > 0 ? (step.conflicting[0]?.term ?? 0) : 0;
+  const result = { after, replies, error, truncatedTerm, ...replicated };
+  const recipients = replies.map(({ to }) => ordinalOf(host, to));
+  if (ref !== undefined && isReceived(trace, message)) {
+    amend<'receive'>(recording, ref, { after, replies, recipients, check: checkOf(host, message, step, result) });
+    return;
+  }
+  if (ref !== undefined && message.type === 'MsgProp') amend<'proposal'>(recording, ref, { isDropped: error !== undefined });
+  if (REPORT_TYPES.includes(message.type)) return;
+  // A step without an event belongs to the last step that has one, or else to the input.
+  const { handling, ordinal } = trace;
+  handling.lastStep = ref ?? handling.lastStep;
+  const owner = handling.input?.type === 'synced' && ref === undefined ? handling.trigger : (handling.lastStep ?? handling.trigger);
+  if (typeof owner === 'function') return;
+  const check = isLocalMessage(message.type) ? undefined : checkOf(host, message, step, result);
+  const local = { from: ordinal, to: ordinal, message, before, after, check, replies, recipients };
+  recording.localSteps.set(owner.id, [...(recording.localSteps.get(owner.id) ?? []), local]);
 }
+
+/** Reports of the storage and the transport, which decide nothing. */
+const REPORT_TYPES: readonly Message['type'][] = ['MsgStorageAppendResp', 'MsgStorageApplyResp', 'MsgUnreachable', 'MsgSnapStatus'];
 
 const LEADER_TYPES: readonly Message['type'][] = ['MsgApp', 'MsgHeartbeat', 'MsgSnap'];
 

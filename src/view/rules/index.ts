@@ -1,5 +1,8 @@
 /** Public API of Figure 2's rules. */
 export type { Decision, Figure2State, IndexRange, MatchIndex, RuleOutcome, RuleUse, RuleUseOf } from './decision.ts';
+export { decisionOf } from './decisionOf.ts';
+export { figure2StateOf } from './figure2State.ts';
+export { decisionAt, decisionOfEvent, decisionOfFlight, findUse } from './findDecisions.ts';
 export {
   DEPARTURE_IDS,
   DEPARTURES,

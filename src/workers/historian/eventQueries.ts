@@ -2,7 +2,7 @@
 import type { CausalEvent, EventLog, EventRef, History, SimTime } from '../../sim/index.ts';
 
 /** The part of `QueryContext` that the log needs. */
-interface LogContext {
+export interface LogContext {
   readonly history: History;
   whenBackfilled(): Promise<void>;
 }

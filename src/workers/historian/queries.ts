@@ -43,6 +43,7 @@ import { locksOf, watchEventsOf } from './coordinationQueries.ts';
 import type { DigestTracker } from './digestTracker.ts';
 import { EVENT_QUERIES, loadEventLog } from './eventQueries.ts';
 import type { InvariantTracker } from './invariantTracker.ts';
+import { RULE_QUERIES } from './ruleQueries.ts';
 
 /** Limit on the keys in a response; the user finds others by prefix. */
 const MAX_KEYS = 400;
@@ -72,6 +73,7 @@ type Query = (context: QueryContext, time: SimTime, ...args: never[]) => unknown
 
 const QUERIES = {
   ...EVENT_QUERIES,
+  ...RULE_QUERIES,
   message: queryMessage,
   /** A member's keys and its state digest. */
   member({ history }, time, member: number): PastMember {

@@ -1,0 +1,15 @@
+/** Crashes a copy of a member's disk, and reads it as a boot does. */
+import type { MemoryStorage } from '../engine/raft/index.ts';
+import { readDisk } from '../engine/server/index.ts';
+import { cloneDisk, type Disk, diskCrash, diskRecords } from './environment/disk.ts';
+import type { Host } from './host/index.ts';
+import type { SimTime } from './run/scenario.ts';
+import { loseUnsavedData } from './unsafe/crashDamage.ts';
+
+/** The log and hard state with which the host's member would restart after a crash at `time`. */
+export function storageAfterCrash(host: Host, disk: Disk, time: SimTime): MemoryStorage {
+  const copy = cloneDisk(disk);
+  diskCrash(copy);
+  loseUnsavedData(copy, time);
+  return readDisk(host.config.member, diskRecords(copy)).storage;
+}
