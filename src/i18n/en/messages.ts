@@ -38,6 +38,7 @@ import type { practice } from './practice.ts';
 import type { progress } from './progress.ts';
 import type { recovery } from './recovery.ts';
 import type { requestInspector } from './requestInspector.ts';
+import type { rules } from './rules.ts';
 import type { runReadErrors } from './runReadErrors.ts';
 import type { savedRuns } from './savedRuns.ts';
 import type { sequence } from './sequence.ts';
@@ -80,6 +81,7 @@ export interface LazyMessages {
   readonly live: typeof live;
   readonly imageExport: typeof imageExport;
   readonly requestInspector: typeof requestInspector;
+  readonly rules: typeof rules;
   readonly runReadErrors: typeof runReadErrors;
   readonly sequence: typeof sequence;
   readonly share: typeof share;

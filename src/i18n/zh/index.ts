@@ -47,6 +47,7 @@ import { progress } from './progress.ts';
 import { quorum } from './quorum.ts';
 import { recovery } from './recovery.ts';
 import { requestInspector } from './requestInspector.ts';
+import { rules } from './rules.ts';
 import { runReadErrors } from './runReadErrors.ts';
 import { savedRuns } from './savedRuns.ts';
 import { sequence } from './sequence.ts';
@@ -107,6 +108,7 @@ export const zh: Messages = {
   externalClientsBar,
   live,
   imageExport,
+  rules,
   runReadErrors,
   sequence,
   share,

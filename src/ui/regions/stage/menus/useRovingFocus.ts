@@ -1,4 +1,4 @@
-/** Roving tabindex (WAI-ARIA APG): a group of SVG elements is one tab stop, and the arrow keys move the focus within it. */
+/** Roving tabindex (WAI-ARIA APG): a group of elements is one tab stop, and the arrow keys move the focus within it. */
 import { useMemo, useRef, useState } from 'react';
 
 export interface RovingFocus {
@@ -10,14 +10,14 @@ export interface RovingFocus {
   readonly move: (from: string, key: string) => void;
   readonly focus: (id: string | undefined) => void;
   /** A `ref` callback for the element with this id. */
-  readonly refFor: (id: string) => (element: SVGGElement | null) => void;
+  readonly refFor: (id: string) => (element: HTMLOrSVGElement | null) => void;
 }
 
 /** @param ids space-separated, in focus order */
 export function useRovingFocus(ids: string): RovingFocus {
   const all = useMemo(() => (ids === '' ? [] : ids.split(' ')), [ids]);
   const [current, setCurrent] = useState(all[0]);
-  const elements = useRef(new Map<string, SVGGElement>());
+  const elements = useRef(new Map<string, HTMLOrSVGElement>());
   const steps = useMemo(() => {
     const focus = (id: string | undefined) => elements.current.get(id ?? '')?.focus();
     return {
@@ -28,7 +28,7 @@ export function useRovingFocus(ids: string): RovingFocus {
         setCurrent(next);
         focus(next);
       },
-      refFor: (id: string) => (element: SVGGElement | null) => {
+      refFor: (id: string) => (element: HTMLOrSVGElement | null) => {
         if (element === null) elements.current.delete(id);
         else elements.current.set(id, element);
       },

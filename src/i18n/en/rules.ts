@@ -1,0 +1,98 @@
+/** The Rules panel: the rules of Figure 2 and Figure 13 in our own words, and etcd's departures from them. */
+import type { DepartureId, RuleId, RuleSection } from '../../view/index.ts';
+import { lazyGroup } from './lazyGroup.ts';
+import { ruleUses } from './ruleUses.ts';
+
+const sections: Readonly<Record<RuleSection, string>> = {
+  state: 'State',
+  requestVote: 'RequestVote',
+  appendEntries: 'AppendEntries',
+  installSnapshot: 'InstallSnapshot',
+  allServers: 'All servers',
+  followers: 'Followers',
+  candidates: 'Candidates',
+  leaders: 'Leaders',
+};
+
+/** `name` identifies a rule outside its section. */
+const table: Readonly<Record<RuleId | DepartureId, readonly [name: string, text: string]>> = {
+  persist: ['Persist before responding', 'Save persistent state to disk before responding.'],
+  voteTerm: ['No vote in an older term', 'Reject if term < currentTerm.'],
+  voteOnce: ['One vote per term', 'Reject if votedFor names another candidate.'],
+  voteUpToDate: ['Up-to-date check', 'Grant only if its log is at least as up to date: last term, then length.'],
+  appendTerm: ['No append from an older term', 'Reject if term < currentTerm.'],
+  appendPrev: ['Consistency check', 'Reject unless the log has prevLogTerm at prevLogIndex.'],
+  appendConflict: ['Truncate only at a conflict', 'Same index, different term: delete that entry and all after it.'],
+  appendNew: ['Append new entries', 'Append the entries that the log lacks.'],
+  appendCommit: ['Follower’s commit rule', 'If leaderCommit > commitIndex, take min(leaderCommit, last new index).'],
+  snapshotSend: ['Send a snapshot', 'The leader sends it if the entries needed are compacted.'],
+  snapshotTerm: ['No snapshot from an older term', 'Stop if term < currentTerm.'],
+  snapshotRetain: ['Keep a log that matches the snapshot', 'If the log has its last entry, keep the entries after that.'],
+  snapshotReplace: ['Install the snapshot', 'Otherwise discard the log and load the snapshot.'],
+  apply: ['Apply committed entries', 'While lastApplied < commitIndex, apply the next entry.'],
+  higherTerm: ['Adopt a higher term', 'Any message with a higher term: adopt it and become a follower.'],
+  followerTimeout: ['Follower’s election timeout', 'No leader heard and no vote granted for an election timeout: campaign.'],
+  startElection: ['Start an election', 'Increment currentTerm, vote for itself, reset the timer, request votes.'],
+  winElection: ['Win with a majority', 'Votes from a majority: become leader.'],
+  leaderFound: ['Follow this term’s leader', 'AppendEntries from this term’s leader: become a follower.'],
+  candidateTimeout: ['Candidate’s election timeout', 'Election timeout: campaign again.'],
+  heartbeat: ['Send heartbeats', 'Send heartbeats from the election on, so that no follower times out.'],
+  clientCommand: ['Append a client’s command', 'Append a client’s command; respond once it is applied.'],
+  replicate: ['Replicate from nextIndex', 'Send each follower the entries from its nextIndex on.'],
+  appendSucceeded: ['Advance matchIndex', 'Accepted: advance its matchIndex and nextIndex.'],
+  appendFailed: ['Lower nextIndex and retry', 'Logs do not match: lower its nextIndex and retry.'],
+  leaderCommit: ['Leader’s commit rule', 'Commit up to N if a majority has matchIndex ≥ N and entry N is of currentTerm.'],
+
+  persistedCommit: ['Persisted commit index', 'The commit index is saved too, though without an fsync of its own.'],
+  ignoredOldVote: ['Old vote requests are ignored', 'A vote request of an older term gets no response.'],
+  leaderKnown: ['Known leader', 'A member that knows this term’s leader gives no new vote in it.'],
+  belowCommit: ['Append below the commit index', 'If prevLogIndex < commitIndex, it only acknowledges commitIndex.'],
+  wholeSnapshot: ['Snapshot in one piece', 'One message, without offset and done.'],
+  configAtApply: ['Configuration at apply', 'A configuration takes effect when it is applied, not when it is appended.'],
+  staleMessage: ['Stale messages', 'A message that no longer matters is ignored.'],
+  preVote: ['PreVote', 'Before it raises its term, a member asks whether a majority would vote for it.'],
+  transfer: ['Leadership transfer', 'A leader can tell a follower that has caught up to campaign at once.'],
+  noOp: ['No-op entry', 'A new leader appends an empty entry, so that earlier entries can commit. §8 has it; Figure 2 does not.'],
+  campaignLost: ['Lost campaign', 'A candidate that can no longer win becomes a follower at once.'],
+  separateHeartbeats: ['Separate heartbeats', 'They skip the consistency check, so their commit index is capped at matchIndex.'],
+  checkQuorum: [
+    'CheckQuorum',
+    'A leader that hears from no majority steps down. A member that hears from a leader ignores vote requests.',
+  ],
+  forwarding: ['Forwarding', 'A follower forwards a request to the leader instead of redirecting the client.'],
+  readIndex: ['ReadIndex', 'A read gets no entry: the leader notes its commit index and confirms its leadership with heartbeats.'],
+  sendBeforeFsync: ['Send before fsync', 'The leader sends entries while it writes them, and counts itself after its fsync.'],
+  rejectionHints: ['Rejection hints', 'A rejection says where the logs may match, so nextIndex can skip whole terms.'],
+};
+
+export const rules = {
+  sections,
+  table,
+  uses: ruleUses,
+  outcomes: { decided: 'Decided', passed: 'Passed' },
+  removedBy: (switches: string) => `Removed or weakened by ${switches}`,
+  departures: 'etcd’s departures',
+  decidedBy: (member: string, time: string, names: readonly string[]) => `${member} at ${time}: ${names.join(' · ')}`,
+  hint: 'Step, or select a message, to see the rule that decides. Choose a rule to go to its use.',
+  noDecision: 'No rule has decided on the selected item.',
+  searching: (name: string) => `${name}: searching…`,
+  noUse: {
+    next: (name: string) => `${name}: no later use in this run so far.`,
+    previous: (name: string) => `${name}: no earlier use in this run.`,
+    any: (name: string) => `${name}: not used in this run so far.`,
+  },
+  goTo: { next: (name: string) => `Next use: ${name}`, previous: (name: string) => `Previous use: ${name}` },
+  state: {
+    persistent: 'persistent',
+    volatile: 'volatile',
+    none: 'none',
+    empty: 'empty',
+    leaderOnly: 'leader only',
+    logEnd: (index: number, term: number) => `to ${index} (term ${term})`,
+    down: 'It is not running, so it has no state in memory.',
+    crash: (lost: readonly string[]) =>
+      lost.length === 0 ? 'A crash now loses only volatile state.' : `A crash now also loses ${lost.join(', ')}.`,
+  },
+};
+
+export const rulesMessages = lazyGroup('rules', rules);

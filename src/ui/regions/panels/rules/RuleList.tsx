@@ -1,0 +1,130 @@
+/** Figure 2 as boxes of rules, with a decision marked in them. It reads no run, so practice shows it too. */
+import type { ComponentProps, KeyboardEvent, ReactNode } from 'react';
+import { formatRuleUse, rulesMessages } from '../../../../i18n/index.ts';
+import type { Decision, RuleSection } from '../../../../view/index.ts';
+import { Icon } from '../../../components/Icon.tsx';
+import { useMessages } from '../../../core/appContext.tsx';
+import { useRovingFocus } from '../../stage/menus/useRovingFocus.ts';
+import styles from './RuleList.module.css';
+import { type AnyRule, type RuleRow, ruleRows, type Switches } from './ruleRows.ts';
+
+/** The sections in the figures' order, grouped into the columns of a wide list. */
+const COLUMNS: readonly (readonly RuleSection[])[] = [
+  ['state', 'requestVote'],
+  ['appendEntries', 'installSnapshot'],
+  ['allServers', 'followers', 'candidates'],
+  ['leaders'],
+];
+
+/** Where the Raft paper explains a section's rules. */
+const PAPER_SECTIONS: Readonly<Partial<Record<RuleSection, string>>> = {
+  requestVote: '§5.2, §5.4.1',
+  appendEntries: '§5.3',
+  installSnapshot: '§7',
+  allServers: '§5.1, §5.3',
+  followers: '§5.2',
+  candidates: '§5.2',
+  leaders: '§5.2–5.4',
+};
+
+/** ← and → are left to playback. */
+const MOVE_KEYS = ['ArrowUp', 'ArrowDown', 'Home', 'End'];
+
+interface RuleListProps {
+  readonly decision: Decision | undefined;
+  /** The sections to show; `used` stands for those in which the decision marks a rule. Default: all. */
+  readonly sections?: readonly RuleSection[] | 'used';
+  readonly showsDepartures?: boolean;
+  /** The run's unsafe switches, which strike out their rules. */
+  readonly unsafe?: Switches;
+  readonly nameOf?: (member: number) => string;
+  /** Goes above the rule of the State box. */
+  readonly state?: ReactNode;
+  /** Makes the rules buttons, with one tab stop. */
+  readonly onChoose?: (rule: AnyRule) => void;
+}
+
+export function RuleList(props: RuleListProps) {
+  const { decision, sections, showsDepartures = false, unsafe = [], nameOf = (member) => `n${member}`, state, onChoose } = props;
+  const texts = rulesMessages(useMessages());
+  const columns = COLUMNS.map((column) =>
+    column
+      .map((section) => ({ section, rows: ruleRows(section, decision, unsafe, showsDepartures) }))
+      .filter(({ section, rows }) => (sections === 'used' ? rows.some((row) => row.use) : (sections?.includes(section) ?? true))),
+  ).filter((column) => column.length > 0);
+  const focus = useRovingFocus(
+    columns
+      .flat()
+      .flatMap(({ rows }) => rows.map((row) => row.rule))
+      .join(' '),
+  );
+  const buttonProps = (rule: AnyRule) =>
+    onChoose && {
+      ref: focus.refFor(rule),
+      tabIndex: focus.tabbable === rule ? 0 : -1,
+      onFocus: () => focus.setTabStop(rule),
+      onClick: () => onChoose(rule),
+      onKeyDown: (event: KeyboardEvent) => {
+        if (!MOVE_KEYS.includes(event.key)) return;
+        event.preventDefault();
+        focus.move(rule, event.key);
+      },
+    };
+  return (
+    <div className={styles.list}>
+      {columns.map((column) => (
+        <div key={column[0]?.section} className={styles.column}>
+          {column.map(({ section, rows }) => (
+            <div key={section} className={styles.box} data-section={section}>
+              <h3>
+                {texts.sections[section]} <small>{PAPER_SECTIONS[section]}</small>
+              </h3>
+              {section === 'state' && state}
+              <ul>
+                {rows.map((row) => (
+                  <Rule key={row.rule} row={row} nameOf={nameOf} button={buttonProps(row.rule)} />
+                ))}
+              </ul>
+            </div>
+          ))}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+interface RuleProps {
+  readonly row: RuleRow;
+  readonly nameOf: (member: number) => string;
+  readonly button: ComponentProps<'button'> | undefined;
+}
+
+function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, button }: RuleProps) {
+  const messages = useMessages();
+  const texts = rulesMessages(messages);
+  const [name, text] = texts.table[rule];
+  const Text = removedBy.length > 0 ? 's' : 'span';
+  const content = (
+    <>
+      <span className={styles.mark}>{outcome && <Icon name={outcome === 'decided' ? 'play' : 'check'} />}</span>
+      {outcome && <span className="visually-hidden">{texts.outcomes[outcome]}: </span>}
+      <Text>
+        {isDeparture && <b className={styles.departure}>etcd · {name} </b>}
+        {text}
+      </Text>
+      {removedBy.length > 0 && <span className={styles.removed}> {texts.removedBy(removedBy.join(', '))}</span>}
+      {use && <span className={styles.values}> {formatRuleUse(messages, use, nameOf)}</span>}
+    </>
+  );
+  return (
+    <li data-rule={rule} data-outcome={outcome} data-departure={isDeparture || undefined}>
+      {button === undefined ? (
+        <div className={styles.rule}>{content}</div>
+      ) : (
+        <button type="button" className={styles.rule} title={name} {...button}>
+          {content}
+        </button>
+      )}
+    </li>
+  );
+}

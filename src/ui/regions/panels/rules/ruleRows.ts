@@ -1,0 +1,60 @@
+/** Which rules and departures the list shows, and in what state. Pure. */
+import {
+  DEPARTURE_IDS,
+  DEPARTURES,
+  type Decision,
+  type DepartureId,
+  REMOVED_BY,
+  RULE_SECTIONS,
+  type RuleId,
+  type RuleSection,
+  type RuleUse,
+} from '../../../../view/index.ts';
+
+export type AnyRule = RuleId | DepartureId;
+export type Switches = readonly (keyof typeof REMOVED_BY)[];
+
+export interface RuleRow {
+  readonly rule: AnyRule;
+  readonly isDeparture: boolean;
+  readonly use: RuleUse | undefined;
+  /** A check that an unsafe switch has removed cannot pass. */
+  readonly outcome: RuleUse['outcome'] | undefined;
+  readonly removedBy: Switches;
+}
+
+/** A section's rules, each followed by its departures. Without `showsDepartures`, only by those that have decided or are removed. */
+export function ruleRows(
+  section: RuleSection,
+  decision: Decision | undefined,
+  unsafe: Switches,
+  showsDepartures: boolean,
+): RuleRow[] {
+  const rowOf = (rule: AnyRule): RuleRow => {
+    const use = decision?.uses.find((each) => each.rule === rule);
+    const removedBy = unsafe.filter((name) => REMOVED_BY[name]?.includes(rule));
+    const outcome = use?.outcome === 'passed' && removedBy.length > 0 ? undefined : use?.outcome;
+    return { rule, isDeparture: rule in DEPARTURES, use, outcome, removedBy };
+  };
+  return RULE_SECTIONS[section]
+    .flatMap((rule) => [rule, ...DEPARTURE_IDS.filter((departure) => DEPARTURES[departure] === rule)])
+    .map(rowOf)
+    .filter((row) => !row.isDeparture || showsDepartures || row.outcome === 'decided' || row.removedBy.length > 0);
+}
+
+/** These often accompany another rule's decision. */
+const ACCOMPANYING: readonly AnyRule[] = [
+  'higherTerm',
+  'replicate',
+  'sendBeforeFsync',
+  'noOp',
+  'rejectionHints',
+  'separateHeartbeats',
+];
+
+/** The rules that decided, the main one first: the last that does not merely accompany another. */
+export function decidingRules(decision: Decision | undefined): readonly AnyRule[] {
+  const rules = decision?.uses.filter((use) => use.outcome === 'decided').map((use) => use.rule) ?? [];
+  const main = rules.findLast((rule) => !ACCOMPANYING.includes(rule));
+  return main === undefined ? rules : [main, ...rules.filter((rule) => rule !== main)];
+}
