@@ -1,11 +1,14 @@
-/** Words an exercise's question and options. Nothing here reads its answer. */
+/** Words an exercise's question and options, which do not depend on its answer, and the rules that a wrong answer has missed. */
 import { unreachable } from '../base/index.ts';
 import type { Terms } from '../figures/index.ts';
 import type { Exercise } from '../practice/index.ts';
+import type { RuleId } from '../view/index.ts';
 import { examMessages } from './en/exams.ts';
 import type { Messages } from './en/messages.ts';
 import { practiceMessages } from './en/practice.ts';
+import { rulesMessages } from './en/rules.ts';
 import { namesOf, questionLines } from './figureQuestions.ts';
+import { formatRuleUse } from './formatRule.ts';
 
 const TOPICS = { possible: 'occur', electable: 'win', safe: 'safe' } as const;
 
@@ -50,4 +53,16 @@ export function describeOptions(messages: Messages, exercise: Exercise): readonl
     default:
       return unreachable(exercise);
   }
+}
+
+/** The rule's name, and the rule with the numbers that the member compared. A figure has no decision, so its verdict has the numbers. */
+export function describeMissedRule(messages: Messages, exercise: Exercise, rule: RuleId): { title: string; text: string } {
+  const texts = practiceMessages(messages);
+  const [name, text] = rulesMessages(messages).table[rule];
+  if ('verdict' in exercise) return { title: texts.relevantRule(name), text };
+  const use = exercise.decision.uses.find((each) => each.rule === rule);
+  return {
+    title: texts.missedRule(name),
+    text: use ? texts.sentences([text, formatRuleUse(messages, use, (member) => `n${member}`)]) : text,
+  };
 }

@@ -51,7 +51,7 @@ export * from './figureQuestions.ts';
 export { formatAction } from './formatAction.ts';
 export { formatDiagnosis } from './formatDiagnosis.ts';
 export { formatEvent, mermaidLabels } from './formatEvent.ts';
-export { describeExercise, describeOptions } from './formatExercise.ts';
+export { describeExercise, describeMissedRule, describeOptions } from './formatExercise.ts';
 export * from './formatFigure.ts';
 export * from './formatGrades.ts';
 export { formatHint } from './formatHint.ts';

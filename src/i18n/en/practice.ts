@@ -57,7 +57,8 @@ export const practice = {
 
   rightAnswer: (options: readonly string[]) => `Right answer: ${options.join(', ')}.`,
   yourAnswer: (options: readonly string[]) => `You chose ${options.join(', ')}.`,
-  missedRule: 'The rule you missed:',
+  missedRule: (name: string) => `Missed rule: ${name}.`,
+  relevantRule: (name: string) => `Rule to review: ${name}.`,
   next: 'Next exercise',
   showInRun: 'Show in the run',
   runTitle: 'From a practice exercise',

@@ -49,7 +49,8 @@ export const practice: typeof english = {
 
   rightAnswer: (options) => `正确答案：${options.join('、')}。`,
   yourAnswer: (options) => `你选了 ${options.join('、')}。`,
-  missedRule: '你忽略的规则：',
+  missedRule: (name) => `忽略的规则：${name}。`,
+  relevantRule: (name) => `相关规则：${name}。`,
   next: '下一题',
   showInRun: '在集群中查看',
   runTitle: '来自练习题',

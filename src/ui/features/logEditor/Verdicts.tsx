@@ -34,13 +34,20 @@ export function Verdicts({ analysis, placeholder }: VerdictsProps) {
   );
 }
 
-/** The answer to one of the questions. */
-export function SingleVerdict({ kind, analysis }: { readonly kind: FigureKind; readonly analysis: Analysis }) {
+interface SingleVerdictProps {
+  readonly kind: FigureKind;
+  readonly analysis: Analysis;
+  /** The candidates whose ballots are shown at once. */
+  readonly expanded: readonly number[];
+}
+
+/** The answer to one of the questions, which the caller has asked already. */
+export function SingleVerdict({ kind, analysis, expanded }: SingleVerdictProps) {
   const { verdict } = analysis;
   return (
-    <div className={styles.verdicts}>
+    <div className={`${styles.verdicts} ${styles.single}`}>
       {kind === 'possible' && <Occurrence analysis={analysis} placeholder="" />}
-      {kind === 'electable' && verdict.possible && <Election {...analysis} candidacies={verdict.candidacies} />}
+      {kind === 'electable' && verdict.possible && <Election {...analysis} expanded={expanded} candidacies={verdict.candidacies} />}
       {kind === 'safe' && verdict.possible && <SafeEntries {...analysis} safety={verdict.safety} />}
     </div>
   );
@@ -68,7 +75,12 @@ function Occurrence({ analysis, placeholder }: VerdictsProps) {
   );
 }
 
-function Election({ names, candidacies }: FigureProps & { readonly candidacies: readonly Candidacy[] }) {
+interface ElectionProps extends FigureProps {
+  readonly candidacies: readonly Candidacy[];
+  readonly expanded?: readonly number[];
+}
+
+function Election({ names, candidacies, expanded }: ElectionProps) {
   const messages = useMessages();
   const texts = logEditorMessages(messages);
   return (
@@ -76,7 +88,7 @@ function Election({ names, candidacies }: FigureProps & { readonly candidacies: 
       <h3>{texts.wins}</h3>
       <p className={styles.answer}>{texts.winners(names.filter((_, i) => candidacies[i]?.canWin))}</p>
       {candidacies.map(({ member, ballots, canWin }) => (
-        <details key={member}>
+        <details key={member} open={expanded?.includes(member)}>
           <summary>
             <b>{names[member - 1]}</b>{' '}
             {texts.candidacy(canWin, ballots.filter(({ isGranted }) => isGranted).length, ballots.length)}

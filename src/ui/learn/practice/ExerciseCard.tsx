@@ -1,8 +1,15 @@
 /** One exercise: what is given, the options, and after the first answer the verdict with its explanation. */
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { indexesOf } from '../../../assignments/index.ts';
-import { assignmentMessages, describeExercise, describeOptions, lessonMessages, practiceMessages } from '../../../i18n/index.ts';
-import { type Choice, type Exercise, isRightAnswer } from '../../../practice/index.ts';
+import {
+  assignmentMessages,
+  describeExercise,
+  describeMissedRule,
+  describeOptions,
+  lessonMessages,
+  practiceMessages,
+} from '../../../i18n/index.ts';
+import { type Choice, type Exercise, isRightAnswer, missedRules } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import answers from '../../regions/annotations/AnswerButtons.module.css';
@@ -66,7 +73,7 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
                 </div>
                 {children && <div className={styles.actions}>{children}</div>}
               </div>
-              <Explanation exercise={exercise} />
+              <Explanation exercise={exercise} choice={choice} />
             </>
           )}
         </div>
@@ -139,9 +146,19 @@ function Verdict({ exercise, choice }: { readonly exercise: Exercise; readonly c
   const options = describeOptions(messages, exercise);
   const textsOf = (each: Choice) => indexesOf(each).map((i) => options[i]?.text ?? '');
   return (
-    <p>
-      <b>{isRight ? right : wrong}</b> {!isRight && texts.rightAnswer(textsOf(exercise.answer))}{' '}
-      {!isRight && exercise.kind === 'electable' && texts.yourAnswer(textsOf(choice))}
-    </p>
+    <>
+      <p>
+        <b>{isRight ? right : wrong}</b> {!isRight && texts.rightAnswer(textsOf(exercise.answer))}{' '}
+        {!isRight && exercise.kind === 'electable' && texts.yourAnswer(textsOf(choice))}
+      </p>
+      {missedRules(exercise, choice).map((rule) => {
+        const { title, text } = describeMissedRule(messages, exercise, rule);
+        return (
+          <p key={rule}>
+            <b>{title}</b> {text}
+          </p>
+        );
+      })}
+    </>
   );
 }

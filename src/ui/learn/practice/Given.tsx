@@ -61,9 +61,9 @@ function stateVariables(state: MemberState, texts: ReturnType<typeof practiceMes
     commitIndex,
     ...(log.length === 0 && { log: texts.empty }),
     ...(votes && { [texts.votes]: votes.map(nameOf).join(', ') }),
-    ...Object.fromEntries(
-      matchIndex?.flatMap((index, i) => (i + 1 === state.member ? [] : [[`matchIndex[${nameOf(i + 1)}]`, index]])) ?? [],
-    ),
+    ...(matchIndex && {
+      matchIndex: matchIndex.flatMap((index, i) => (i + 1 === state.member ? [] : `${nameOf(i + 1)}:${index}`)).join(', '),
+    }),
   };
 }
 

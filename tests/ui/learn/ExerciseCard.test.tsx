@@ -1,0 +1,52 @@
+/** What an exercise's card shows before and after the answer, in both languages. */
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, test } from 'vitest';
+import { describeOptions, ENGLISH, formatRuleUse, lessonMessages, type Messages, ruleName } from '../../../src/i18n/index.ts';
+import { zh } from '../../../src/i18n/zh/index.ts';
+import {
+  type Choice,
+  EXERCISE_KINDS,
+  type Exercise,
+  generateExercise,
+  isRightAnswer,
+  missedRules,
+} from '../../../src/practice/index.ts';
+import { MessagesProvider } from '../../../src/ui/core/appContext.tsx';
+import { ExerciseCard } from '../../../src/ui/learn/practice/ExerciseCard.tsx';
+
+const CASES = EXERCISE_KINDS.flatMap((kind) =>
+  [ENGLISH, zh].map((messages, seed) => ({ messages, exercise: generateExercise(kind, seed) })),
+);
+
+function render(messages: Messages, exercise: Exercise, choice?: Choice): string {
+  return renderToStaticMarkup(
+    <MessagesProvider messages={messages}>
+      <ExerciseCard exercise={exercise} choice={choice} onAnswer={() => undefined} />
+    </MessagesProvider>,
+  );
+}
+
+test('before the answer, the markup depends only on the question and the options, which all read differently', () => {
+  for (const { messages, exercise } of CASES) {
+    const solution = 'verdict' in exercise ? { verdict: { possible: undefined } } : { decision: undefined, run: undefined };
+    const unsolved = { ...exercise, ...solution, answer: -1 } as Exercise; // the card must not need these fields yet
+    expect(render(messages, exercise)).toBe(render(messages, unsolved));
+    expect(new Set(describeOptions(messages, exercise).map(({ text }) => text)).size).toBe(exercise.options.length);
+  }
+});
+
+test('every choice gets its verdict, and a wrong one the missed rules with the numbers that were compared', () => {
+  for (const { messages, exercise } of CASES)
+    for (const position of exercise.options.keys()) {
+      const choice = exercise.kind === 'electable' ? [position] : position;
+      const [, verdict] = /data-result.*?>(.*?)<\/div>/.exec(render(messages, exercise, choice)) ?? [];
+      const missed = missedRules(exercise, choice);
+      const uses = 'decision' in exercise ? exercise.decision.uses.filter(({ rule }) => missed.some((each) => each === rule)) : [];
+      const expected = [
+        lessonMessages(messages)[isRightAnswer(exercise, choice) ? 'right' : 'wrong'],
+        ...missed.map((rule) => ruleName(messages, rule)),
+        ...uses.map((use) => formatRuleUse(messages, use, (member) => `n${member}`)),
+      ];
+      for (const text of expected) expect(verdict).toContain(renderToStaticMarkup(text));
+    }
+});
