@@ -138,6 +138,7 @@ const PANELS = {
   leases: { name: 'Leases', shortcut: '3' },
   memberLog: { name: 'Server log', shortcut: '4' },
   invariants: { name: 'Invariants', shortcut: '5' },
+  rules: { name: 'Rules', shortcut: '6' },
 } as const;
 type PanelId = keyof typeof PANELS;
 

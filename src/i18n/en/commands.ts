@@ -38,6 +38,7 @@ export const commands = {
   previousCluster: 'Back to the previous cluster',
   layout: 'Layout',
   maximize: 'Maximize',
+  rulesPanel: 'Rules (Figure 2)',
   resetLayout: 'Reset to the default layout',
   stepEvent: 'Next event',
   withSubject: (subject: string, action: string) => `${subject}: ${action}`,

@@ -10,9 +10,10 @@ export const panels = {
     leases: 'Leases',
     memberLog: 'Server log',
     invariants: 'Invariants',
+    rules: 'Rules',
   },
   /** Labels for the panel rail, which is 52 px wide. The invariants panel has its indicator instead. */
-  short: { inspector: 'Inspect', keys: 'Keys', watches: 'Watches', leases: 'Leases', memberLog: 'Server log' },
+  short: { inspector: 'Inspect', keys: 'Keys', watches: 'Watches', leases: 'Leases', memberLog: 'Server log', rules: 'Rules' },
   inspect: 'Inspect',
   /** The indicator and the timeline. The panel's own messages are in `invariants.ts`. */
   invariants: {

@@ -74,7 +74,6 @@ export const rules = {
   departures: 'etcd’s departures',
   decidedBy: (member: string, time: string, names: readonly string[]) => `${member} at ${time}: ${names.join(' · ')}`,
   hint: 'Step, or select a message, to see the rule that decides. Choose a rule to go to its use.',
-  noDecision: 'No rule has decided on the selected item.',
   searching: (name: string) => `${name}: searching…`,
   noUse: {
     next: (name: string) => `${name}: no later use in this run so far.`,

@@ -38,6 +38,7 @@ export const commands: typeof english = {
   previousCluster: '回到之前的集群',
   layout: '布局',
   maximize: '最大化',
+  rulesPanel: '规则（图 2）',
   resetLayout: '恢复默认布局',
   stepEvent: '下一个事件',
   withSubject: (subject, action) => `${subject}：${action}`,

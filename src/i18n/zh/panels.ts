@@ -3,8 +3,8 @@ import type { panels as english } from '../en/panels.ts';
 
 export const panels: typeof english = {
   rail: '面板',
-  names: { inspector: '检查器', keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志', invariants: '安全检查' },
-  short: { inspector: '检查器', keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志' },
+  names: { inspector: '检查器', keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志', invariants: '安全检查', rules: '规则' },
+  short: { inspector: '检查器', keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志', rules: '规则' },
   inspect: '详情',
   invariants: {
     hold: '安全检查\u200b通过',

@@ -65,7 +65,6 @@ export const rules: typeof english = {
   departures: 'etcd 与论文的差异',
   decidedBy: (member, time, names) => `${member}（${time}）：${names.join(' · ')}`,
   hint: '单步执行或选中一条消息，查看起作用的规则。点击规则可跳到用到它的时刻。',
-  noDecision: '还没有规则对选中的对象起作用。',
   searching: (name) => `${name}：正在查找…`,
   noUse: {
     next: (name) => `${name}：此后还没有用到。`,

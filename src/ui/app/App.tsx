@@ -163,7 +163,7 @@ function Desktop() {
 function useTallColumn(): boolean {
   const belowLog = usePanels((panels) => (panels.maxShown === 1 ? shownPanels(panels)[0] : undefined));
   const isShort = useWorkbench((state) => state.isConsoleOpen && !state.canStack);
-  const needsHeight = belowLog === 'inspector' || belowLog === 'invariants' || (belowLog !== undefined && isShort);
+  const needsHeight = belowLog !== undefined && (isShort || ['inspector', 'invariants', 'rules'].includes(belowLog));
   const isWideEnough = useMedia(
     useSettings((settings) => settings.isPresentationMode) ? '(min-width: 1270px)' : '(min-width: 1000px)',
   );

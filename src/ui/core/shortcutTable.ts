@@ -59,7 +59,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { help: ['← ↑ ↓ →', 'moveWall'] },
   { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: focusConsole },
   { help: ['Ctrl \\', 'otherConsole'] },
-  { key: /^\d$/, help: ['1 – 5', 'togglePanel'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
+  { key: /^\d$/, help: ['1 – 6', 'togglePanel'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
   { key: /^l$/, help: ['L', 'backToLive'], run: (app) => app.runs.getState().run.backToLive() },
   { key: /^z$/, ctrl: true, when: isUndoFree, help: ['Ctrl Z', 'undo'], run: (app) => app.actions.undo() },
   { key: /^[a-z]$/, when: (press) => !isTyping(press), run: 'chooseAnswer' },

@@ -47,7 +47,7 @@ const playback: CommandGroup = ({ app, messages }) => {
 const panels: CommandGroup = ({ app, messages }) =>
   PANELS.map((id) => ({
     id,
-    text: messages.panels.names[id],
+    text: id === 'rules' ? commandMessages(messages).rulesPanel : messages.panels.names[id],
     ...(id === 'inspector' && { note: messages.panels.why }),
     keys: PANEL_KEYS[id],
     run: () => app.showPanel(id),

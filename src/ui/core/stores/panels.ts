@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
 /** In the order of the rail. */
-export const PANELS = ['inspector', 'keys', 'watches', 'leases', 'memberLog', 'invariants'] as const;
+export const PANELS = ['inspector', 'keys', 'watches', 'leases', 'memberLog', 'invariants', 'rules'] as const;
 
 /** The type checker requires a row in `regions/panels/panelTable.ts` and labels in the translations for each id. */
 export type PanelId = (typeof PANELS)[number];
@@ -24,6 +24,7 @@ export const PANEL_KEYS: Readonly<Record<PanelId, string>> = {
   leases: '3',
   memberLog: '4',
   invariants: '5',
+  rules: '6',
 };
 
 /** Panels shown in a wide window. Opening another closes the least recently opened one. */
@@ -40,6 +41,8 @@ export interface Panels {
   readonly member: number;
   /** The server log highlights its last line that contains this text. */
   readonly highlightedLine: string | undefined;
+  /** The Rules panel lists all of etcd's departures from the paper. */
+  readonly showsDepartures: boolean;
   /** The panel that has just been opened and takes the focus. */
   readonly focusTarget: PanelId | undefined;
   /** Closes a visible panel; opens any other. */
@@ -76,6 +79,7 @@ export function createPanels(): PanelStore {
     inspected: 'inspector',
     member: 0,
     highlightedLine: undefined,
+    showsDepartures: false,
     focusTarget: undefined,
     toggle: (panel) => {
       if (shownPanels(get()).includes(panel)) get().close(panel);

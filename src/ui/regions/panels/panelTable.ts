@@ -35,4 +35,8 @@ export const PANEL_TABLE: Readonly<Record<PanelId, PanelDefinition>> = {
     icon: 'M10 2l6.5 2.5v5c0 4-2.7 7-6.5 8.5c-3.8-1.5-6.5-4.5-6.5-8.5v-5zM7 10l2.2 2.2L13.2 8',
     load: async () => (await import('./invariants/InvariantsPanel.tsx')).InvariantsPanel,
   },
+  rules: {
+    icon: 'M2.5 5l1.5 1.5L6.5 3.5M2.5 10.5L4 12l2.5-3M9.5 5h8M9.5 10.5h8M3.5 16h1.5M9.5 16h8',
+    load: async () => (await import('./rules/RulesPanel.tsx')).RulesPanel,
+  },
 };

@@ -63,6 +63,10 @@ describe('the command table', { tags: 'long' }, () => {
       timeline: 'view/timeline',
       'maximize log': 'view/maximize-log',
       leases: 'panels/leases',
+      rules: 'panels/rules',
+      'Figure 2': 'panels/rules',
+      '图 2': 'panels/rules',
+      图2: 'panels/rules',
       partition: 'quickActions/split',
     };
     for (const entries of [paletteEntries(english(app), [chinese(app)]), paletteEntries(chinese(app), [english(app)])]) {

@@ -1,0 +1,77 @@
+/** The Rules panel: Figure 2 of the Raft paper, with the rule that has just decided and a member's state. */
+import { useEffect, useRef } from 'react';
+import { formatRuleUse, ruleName, rulesMessages } from '../../../../i18n/index.ts';
+import { switchesOf } from '../../../../workers/index.ts';
+import { IconButton } from '../../../components/Button.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { formatClock } from '../../../core/format/formatTime.ts';
+import { usePanels, useRun, useWorkbench } from '../../../core/hooks.ts';
+import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
+import { Panel } from '../shared/Panel.tsx';
+import { MemberState } from './MemberState.tsx';
+import { RuleList } from './RuleList.tsx';
+import styles from './RulesPanel.module.css';
+import { decidingRules } from './ruleRows.ts';
+import { useDecision } from './useDecision.ts';
+
+export function RulesPanel() {
+  const messages = useMessages();
+  const texts = rulesMessages(messages);
+  const { panels } = useApp();
+  const unsafe = switchesOf(useRun().scenario);
+  const nameOf = useMemberName();
+  const showsDepartures = usePanels((state) => state.showsDepartures);
+  const maximized = useWorkbench((state) => state.maximized);
+  const { decision, search, goToUse } = useDecision();
+  const deciding = decidingRules(decision);
+  const current = search?.rule ?? deciding[0];
+  const body = useRef<HTMLDivElement>(null);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls for each decision, and when the layout changes
+  useEffect(() => {
+    const rule = body.current?.querySelector(`[data-rule="${current}"]`);
+    // The current rule comes last, so that it is in view even if the others do not fit.
+    const marked = [...(body.current?.querySelectorAll('[data-outcome]') ?? [])].reverse();
+    for (const element of [...marked, rule]) element?.scrollIntoView({ block: 'nearest' });
+  }, [decision, maximized]);
+
+  function status(): string {
+    if (search?.status === 'searching') return texts.searching(ruleName(messages, search.rule));
+    if (search?.status === 'none') return texts.noUse[search.direction](ruleName(messages, search.rule));
+    if (decision === undefined) return texts.hint;
+    const names = deciding.map((rule) => ruleName(messages, rule));
+    return texts.decidedBy(nameOf(decision.member), formatClock(decision.at), names);
+  }
+
+  const use = decision?.uses.find(({ rule }) => rule === current);
+  const departures = (
+    <label className={styles.switch}>
+      <input type="checkbox" checked={showsDepartures} onChange={({ target }) => panels.setState({ showsDepartures: target.checked })} />
+      {texts.departures}
+    </label>
+  );
+  return (
+    <Panel panel="rules" tools={departures}>
+      <div className={styles.status} data-has-decision={decision !== undefined || undefined}>
+        <p role="status">
+          {status()} {use && <span className="visually-hidden">{formatRuleUse(messages, use, nameOf)}</span>}
+        </p>
+        {current !== undefined &&
+          (['previous', 'next'] as const).map((direction) => {
+            const label = texts.goTo[direction](ruleName(messages, current));
+            return <IconButton key={direction} icon={direction} label={label} title={label} onClick={() => goToUse(current, direction)} />;
+          })}
+      </div>
+      <div ref={body} className={styles.body}>
+        <RuleList
+          decision={decision}
+          showsDepartures={showsDepartures}
+          unsafe={unsafe}
+          nameOf={nameOf}
+          state={<MemberState />}
+          onChoose={(rule) => goToUse(rule, 'any')}
+        />
+      </div>
+    </Panel>
+  );
+}

@@ -1,0 +1,93 @@
+/** The decision that the Rules panel shows, and navigation to the uses of a rule. */
+import { useEffect, useRef, useState } from 'react';
+import type { Decision } from '../../../../view/index.ts';
+import { isChunkError, type RunHistory } from '../../../../workers/index.ts';
+import { useApp } from '../../../core/appContext.tsx';
+import { useFrameValue, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
+import type { Selectable } from '../../../core/stores/selection.ts';
+import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { type AnyRule, decidingRules } from './ruleRows.ts';
+
+/** `any`: the next use, or else the previous one. */
+export type Direction = 'next' | 'previous' | 'any';
+
+/** The search for a rule's use. It applies until the playhead or the selection changes. */
+interface Search {
+  readonly rule: AnyRule;
+  readonly direction: Direction;
+  readonly playhead: number;
+  readonly selected: Selectable | undefined;
+  readonly decision: Decision | undefined;
+  readonly status: 'searching' | 'found' | 'none';
+}
+
+interface ShownDecision {
+  readonly decision: Decision | undefined;
+  readonly search: Search | undefined;
+  /** Pauses, and moves the playhead to a use of the rule. */
+  goToUse(rule: AnyRule, direction: Direction): void;
+}
+
+export function useDecision(): ShownDecision {
+  const { actions } = useApp();
+  const run = useRun();
+  const isPlaying = useRunState((state) => state.playing);
+  // Undefined during playback, so that the list stays still.
+  const playhead = useFrameValue((frame) => (isPlaying ? undefined : frame.time));
+  const selected = useSelection((state) => state.selected);
+  const queried = useQueriedDecision(playhead, selected);
+  const [latest, setLatest] = useState<Search>();
+  const search = latest?.playhead === playhead && latest?.selected === selected ? latest : undefined;
+  const decision = search?.decision ?? queried;
+  const searchCount = useRef(0);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: discards the search when the run is replaced or the panel closes
+  useEffect(
+    () => () => {
+      searchCount.current++;
+      setLatest(undefined);
+    },
+    [run],
+  );
+
+  async function find(rule: AnyRule, direction: Direction): Promise<void> {
+    run.pause();
+    const count = ++searchCount.current;
+    const from = run.playhead();
+    const isShown = decision?.at === from && decidingRules(decision).includes(rule);
+    const started = { rule, direction: direction === 'any' && isShown ? 'next' : direction, playhead: from, selected, decision } as const;
+    setLatest({ ...started, status: 'searching' });
+    let found = started.direction === 'previous' ? undefined : await run.query('ruleUse', from + 1, rule, 'next');
+    if (started.direction !== 'next') found ??= await run.query('ruleUse', from + 1, rule, 'previous');
+    if (count !== searchCount.current) return;
+    if (run.playhead() !== from) return setLatest(undefined);
+    if (found === undefined) return setLatest({ ...started, status: 'none' });
+    run.seek(found.at);
+    setLatest({ ...started, playhead: found.at, decision: found, status: 'found' });
+  }
+
+  const goToUse = (rule: AnyRule, direction: Direction) =>
+    void find(rule, direction).catch((error: unknown) => {
+      setLatest(undefined);
+      // A failed run reports itself.
+      if (isChunkError(error)) actions.reportChunkError();
+    });
+  return { decision, search, goToUse };
+}
+
+/** That of the selected message or event, unless the playhead has since stopped at another decision. */
+function useQueriedDecision(playhead: number | undefined, selected: Selectable | undefined): Decision | undefined {
+  const run = useRun();
+  const [selection, setSelection] = useState({ selected, at: run.playhead() });
+  if (selection.selected !== selected) setSelection({ selected, at: run.playhead() });
+  return useHistoryQuery(JSON.stringify([playhead, selected]), async (history, time) => {
+    const ofSelection = await decisionOfSelection(history, time, selected);
+    if (playhead === undefined || (ofSelection !== undefined && playhead === selection.at)) return ofSelection;
+    return (await history.query('decision', time)) ?? ofSelection;
+  });
+}
+
+function decisionOfSelection(history: RunHistory, time: number, selected: Selectable | undefined) {
+  if (selected?.type === 'flight') return history.query('flightDecision', time, selected.flight, selected.sentAt);
+  return selected?.type === 'event' ? history.query('eventDecision', time, selected.ref) : undefined;
+}
