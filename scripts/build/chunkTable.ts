@@ -52,6 +52,7 @@ export const PAGE_CHUNKS: readonly Tier[] = [
         'regions/panels/serverLog/ServerLogPanel.tsx',
         'regions/panels/watches/WatchesPanel.tsx',
       ),
+      rules: ui('regions/panels/rules/RulesPanel.tsx'),
       diagram: ui('regions/events/EventList.tsx', 'regions/sequence/SequenceDiagram.tsx'),
     },
   },

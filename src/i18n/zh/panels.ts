@@ -3,7 +3,15 @@ import type { panels as english } from '../en/panels.ts';
 
 export const panels: typeof english = {
   rail: '面板',
-  names: { inspector: '检查器', keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志', invariants: '安全检查', rules: '规则' },
+  names: {
+    inspector: '检查器',
+    keys: '键值',
+    watches: 'Watch',
+    leases: '租约',
+    memberLog: '服务日志',
+    invariants: '安全检查',
+    rules: '规则',
+  },
   short: { inspector: '检查器', keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志', rules: '规则' },
   inspect: '详情',
   invariants: {

@@ -2,9 +2,9 @@
 import { formatRange, rulesMessages } from '../../../../i18n/index.ts';
 import type { Figure2State } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
 import { useFrameValue } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
 import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
 import { QueryPending } from '../shared/QueryPending.tsx';
 import styles from './MemberState.module.css';
@@ -14,7 +14,9 @@ export function MemberState() {
   const nameOf = useMemberName();
   const member = usePanelMember();
   const playhead = useFrameValue((frame) => frame.time);
-  const answer = useHistoryQuery(`${member} ${playhead}`, async (run, time) => ({ state: await run.query('figure2State', time, member) }));
+  const answer = useHistoryQuery(`${member} ${playhead}`, async (run, time) => ({
+    state: await run.query('figure2State', time, member),
+  }));
   const state = answer?.state;
   const voteOf = (vote: number) => (vote === 0 ? texts.none : nameOf(vote));
   const ofPeers = (field: 'nextIndex' | 'matchIndex') =>

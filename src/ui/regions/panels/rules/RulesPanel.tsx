@@ -46,7 +46,11 @@ export function RulesPanel() {
   const use = decision?.uses.find(({ rule }) => rule === current);
   const departures = (
     <label className={styles.switch}>
-      <input type="checkbox" checked={showsDepartures} onChange={({ target }) => panels.setState({ showsDepartures: target.checked })} />
+      <input
+        type="checkbox"
+        checked={showsDepartures}
+        onChange={({ target }) => panels.setState({ showsDepartures: target.checked })}
+      />
       {texts.departures}
     </label>
   );
@@ -59,7 +63,15 @@ export function RulesPanel() {
         {current !== undefined &&
           (['previous', 'next'] as const).map((direction) => {
             const label = texts.goTo[direction](ruleName(messages, current));
-            return <IconButton key={direction} icon={direction} label={label} title={label} onClick={() => goToUse(current, direction)} />;
+            return (
+              <IconButton
+                key={direction}
+                icon={direction}
+                label={label}
+                title={label}
+                onClick={() => goToUse(current, direction)}
+              />
+            );
           })}
       </div>
       <div ref={body} className={styles.body}>

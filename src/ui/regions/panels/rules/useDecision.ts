@@ -55,7 +55,13 @@ export function useDecision(): ShownDecision {
     const count = ++searchCount.current;
     const from = run.playhead();
     const isShown = decision?.at === from && decidingRules(decision).includes(rule);
-    const started = { rule, direction: direction === 'any' && isShown ? 'next' : direction, playhead: from, selected, decision } as const;
+    const started = {
+      rule,
+      direction: direction === 'any' && isShown ? 'next' : direction,
+      playhead: from,
+      selected,
+      decision,
+    } as const;
     setLatest({ ...started, status: 'searching' });
     let found = started.direction === 'previous' ? undefined : await run.query('ruleUse', from + 1, rule, 'next');
     if (started.direction !== 'next') found ??= await run.query('ruleUse', from + 1, rule, 'previous');

@@ -1,0 +1,44 @@
+// The Rules panel: going to a rule's use by keyboard, stepping, and the maximized layout of a lecture.
+import { expect } from '@playwright/test';
+import { expectAccessibleInBothThemes } from './axe.ts';
+import { test } from './fixtures.ts';
+import { inPage, openPage, prompt, runLine } from './helpers.ts';
+import { maximizeButton, openPanel, panel, pressShortcut } from './navigation.ts';
+
+test('the rules go to their uses, and follow the steps', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, { presentation: true });
+  await prompt(page).focus();
+  await runLine(page, 'put fruit apple');
+  await openPanel(page, 'rules');
+  const rules = panel(page, 'rules');
+  const rule = (id: string) => rules.locator(`[data-rule="${id}"]`);
+  await expect(rules.locator('[data-rule] [tabindex="0"]')).toHaveCount(1);
+  await expect(rule('readIndex')).toHaveCount(0);
+
+  await rule('persist').getByRole('button').press('End');
+  await page.keyboard.press('Enter');
+  await expect(rule('leaderCommit').getByRole('button')).toHaveAccessibleName(/^Decided: .* commitIndex \d+ → \d+/);
+  await expect(rule('leaderCommit').getByRole('button')).toBeFocused();
+  expect(await inPage(page, (run) => run.state().atLive)).toBe(false);
+
+  await rule('voteUpToDate').getByRole('button').click();
+  await expect(rules.getByRole('status')).toContainText('Up-to-date check');
+  await expect(rule('voteTerm').getByRole('button')).toHaveAccessibleName(/^Passed: /);
+  await expectAccessibleInBothThemes(page, '[data-region="panel"]');
+
+  // Steps lead to the election's end, whose rule starts out of view.
+  await expect(rule('winElection')).not.toBeInViewport();
+  await rules.getByRole('checkbox').check();
+  await expect(rule('readIndex')).toHaveCount(1);
+  await rules.getByRole('checkbox').uncheck();
+  await expect(async () => {
+    if ((await inPage(page, (run) => run.frame().members.some(({ role }) => role === 'leader'))) === false)
+      await pressShortcut(page, 'ArrowRight');
+    await expect(rule('winElection')).toContainText('leader of term', { timeout: 300 });
+  }).toPass({ intervals: [0] });
+  await expect(rule('winElection')).toBeInViewport({ ratio: 0.9 });
+
+  await maximizeButton(page, 'panel').click();
+  for (const id of ['persist', 'appendTerm', 'winElection', 'heartbeat']) await expect(rule(id)).toBeInViewport({ ratio: 0.9 });
+});

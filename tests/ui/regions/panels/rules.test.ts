@@ -1,0 +1,80 @@
+/** Tests which rules the Rules panel lists and marks, and that its sentences state the compared numbers. */
+import { describe, expect, it } from 'vitest';
+import { ENGLISH, formatRuleUse } from '../../../../src/i18n/index.ts';
+import { zh } from '../../../../src/i18n/zh/index.ts';
+import { decidingRules, ruleRows } from '../../../../src/ui/regions/panels/rules/ruleRows.ts';
+import type { Decision, RuleUse } from '../../../../src/view/index.ts';
+
+const decisionOf = (...uses: RuleUse[]): Decision => ({ member: 1, at: 0, ref: { id: 'receive:1', at: 0 }, uses });
+const config = { voters: [1, 2, 3], votersOutgoing: [], learners: [], quorum: 2, quorumOutgoing: 0 };
+
+describe('the rows', () => {
+  const noOp: RuleUse = { rule: 'noOp', outcome: 'decided', entry: { term: 2, index: 5 } };
+  const won: RuleUse = {
+    rule: 'winElection',
+    outcome: 'decided',
+    term: 2,
+    isWon: true,
+    config,
+    tally: { granted: [1, 2], rejected: [] },
+  };
+
+  it('have a departure only if all are shown, it has decided, or it is removed', () => {
+    const departures = (...args: Parameters<typeof ruleRows>) =>
+      ruleRows(...args).flatMap((row) => (row.isDeparture ? row.rule : []));
+    expect(departures('candidates', undefined, [], false)).toEqual([]);
+    expect(departures('candidates', undefined, [], true)).toContain('noOp');
+    expect(departures('candidates', decisionOf(won, noOp), [], false)).toEqual(['noOp']);
+    expect(departures('leaders', undefined, ['local-read'], false)).toEqual(['readIndex']);
+  });
+
+  it('do not tick a removed check', () => {
+    const prev = { term: 2, index: 4 };
+    const decision = decisionOf({ rule: 'appendPrev', outcome: 'passed', prev, ownTerm: 1, lastIndex: 4, isAccepted: true });
+    expect(ruleRows('appendEntries', decision, [], false)[1]).toMatchObject({ outcome: 'passed', removedBy: [] });
+    expect(ruleRows('appendEntries', decision, ['skip-prev-log-check'], false)[1]).toMatchObject({
+      outcome: undefined,
+      removedBy: ['skip-prev-log-check'],
+    });
+  });
+
+  it('name the main rule before those that accompany it', () => {
+    const higher: RuleUse = { rule: 'higherTerm', outcome: 'decided', term: 2, currentTerm: 1, role: 'StateFollower' };
+    expect(decidingRules(decisionOf(higher, won, noOp))).toEqual(['winElection', 'higherTerm', 'noOp']);
+  });
+});
+
+describe('a sentence', () => {
+  const sentences = (use: RuleUse) => [ENGLISH, zh].map((messages) => formatRuleUse(messages, use, (member) => `n${member}`));
+
+  it('compares last terms before lengths, and reports a vote that broke the rule', () => {
+    const vote = {
+      rule: 'voteUpToDate',
+      outcome: 'decided',
+      candidate: 2,
+      candidateLast: { term: 2, index: 9 },
+      ownLast: { term: 3, index: 5 },
+      isPreVote: false,
+    } as const;
+    expect(sentences({ ...vote, isGranted: false })).toEqual([
+      'n2’s last term 2 < own 3 (last indexes 9 and 5): vote rejected.',
+      'n2 的最后任期 2 < 自己的 3（最后索引分别为 9 和 5）：拒绝投票。',
+    ]);
+    expect(sentences({ ...vote, isGranted: true })).toEqual([expect.stringContaining('anyway'), expect.stringContaining('仍然')]);
+    expect(sentences({ ...vote, candidateLast: { term: 3, index: 5 }, isGranted: true })[0]).toMatch(/5 = own 5: vote granted\.$/);
+  });
+
+  it('names both quorums of a joint configuration, and the term that prevents a commit', () => {
+    const [english] = sentences({
+      rule: 'leaderCommit',
+      outcome: 'decided',
+      matchIndexes: [1, 2, 3, 4].map((member) => ({ member, matchIndex: 6 })),
+      config: { ...config, votersOutgoing: [1, 2, 4], quorumOutgoing: 2 },
+      quorumAt: { term: 2, index: 6 },
+      currentTerm: 4,
+      before: 5,
+      after: 5,
+    });
+    expect(english).toContain('2 of 3 new and 2 of 3 old voters, N = 6, of term 2 ≠ currentTerm 4: commitIndex stays 5');
+  });
+});
