@@ -1,18 +1,18 @@
 /** "Do you accept this AppendEntries, and what is your log afterwards?" Every rejection that is asked has exactly one reason. */
 import { createPrng, deepEqual } from '../base/index.ts';
-import { commonLength, type Terms } from '../figures/index.ts';
+import { commonLength, startsWith, type Terms } from '../figures/index.ts';
 import { shuffled } from '../sim/index.ts';
 import type { OptionOf, QuestionOf } from './exercise.ts';
 import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
 
 const CASES = {
-  plain: { run: 'replication', rules: ['appendNew'] },
-  overlap: { run: 'replication', rules: ['appendNew'] },
-  conflict: { run: 'replication', rules: ['appendConflict'] },
-  delayed: { run: 'replication', rules: ['appendConflict'] },
-  staleTerm: { run: 'takeover', rules: ['appendTerm'] },
-  gap: { run: 'replication', rules: ['appendPrev'] },
-  mismatch: { run: 'replication', rules: ['appendPrev'] },
+  plain: { type: 'replication', rules: ['appendNew'] },
+  overlap: { type: 'replication', oneEntry: false, rules: ['appendNew'] },
+  conflict: { type: 'replication', logs: (leader, other) => !startsWith(leader, other), rules: ['appendConflict'] },
+  delayed: { type: 'burst', rules: ['appendConflict'] },
+  staleTerm: { type: 'takeover', rules: ['appendTerm'] },
+  gap: { type: 'replication', rules: ['appendPrev'] },
+  mismatch: { type: 'replication', logs: (leader, other) => other.length >= leader.length && !startsWith(other, leader), rules: ['appendPrev'] },
 } as const satisfies Record<string, RaftCase>;
 
 /** So that every option's log fits on a phone. */

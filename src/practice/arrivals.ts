@@ -8,6 +8,7 @@ import {
   createInlineRun,
   type EventOf,
   type Host,
+  type InlineRun,
   memberRaftStateOf,
   ordinalOf,
   ordinalsUpTo,
@@ -16,7 +17,6 @@ import {
   type SimTime,
 } from '../sim/index.ts';
 import type { MemberState, RaftQuestion, Role, Rpc } from './exercise.ts';
-import type { RandomRun } from './randomRun.ts';
 
 export interface Arrival {
   readonly question: RaftQuestion;
@@ -34,9 +34,8 @@ const ROLES: Readonly<Record<RaftRole, Role>> = {
   StateLeader: 'leader',
 };
 
-/** In order of time, whatever the order in which the kernel runs the members. */
-export function arrivalsOf({ scenario, journal, end }: RandomRun): readonly Arrival[] {
-  const run = createInlineRun(scenario, { journal });
+/** Simulates up to `until`. The arrivals are in order of time, whatever the order in which the kernel runs the members. */
+export function arrivalsUntil(run: InlineRun, until: SimTime): readonly Arrival[] {
   const arrivals: Arrival[] = [];
   let pending: Omit<Arrival, 'after'> | undefined;
   const ignore = () => {};
@@ -56,16 +55,14 @@ export function arrivalsOf({ scenario, journal, end }: RandomRun): readonly Arri
       if (pending !== undefined) arrivals.push({ ...pending, after: stateOf(host) });
     },
   };
-  advanceInline(run, end);
+  advanceInline(run, until);
   return arrivals.sort((a, b) => a.at - b.at || a.flight - b.flight);
 }
 
 /** Replays the run up to an arrival with the causal event log, which is too slow for the search. */
-export function receiveEventOf({ scenario, journal }: RandomRun, { flight, at }: Arrival): EventOf<'receive'> {
-  const start = createInlineRun(scenario);
-  const run = createInlineRun(scenario, { journal });
-  advanceInline(run, at + 1);
-  const log = createEventLog({ run, checkpoints: [start], clone: cloneInlineRun, advance: advanceInline });
+export function receiveEventOf(run: InlineRun, { flight, at }: Arrival): EventOf<'receive'> {
+  const checkpoints = [createInlineRun(run.kernel.scenario)];
+  const log = createEventLog({ run, checkpoints, clone: cloneInlineRun, advance: advanceInline }, at + 1);
   const event = log.get(receiveRef(flight, at));
   assert(event?.kind === 'receive', 'the replay has the same arrival', { flight, at });
   return event;

@@ -1,10 +1,15 @@
 /** "How far may you commit?", asked of a leader when a follower acknowledges new entries. */
-import { majorityOf } from '../figures/index.ts';
+import { majorityOf, startsWith } from '../figures/index.ts';
 import type { QuestionOf } from './exercise.ts';
 import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
 
-const CASE: RaftCase = { run: 'replication', rules: ['leaderCommit'] };
-const CASES = { plain: CASE, withOlderTerms: CASE, belowAcknowledged: CASE, noMajority: CASE, oldTermOnMajority: CASE };
+const CASES = {
+  plain: { type: 'burst', rules: ['leaderCommit'] },
+  withOlderTerms: { type: 'replication', rules: ['leaderCommit'] },
+  belowAcknowledged: { type: 'replication', memberCount: 5, oneEntry: false, rules: ['leaderCommit'] },
+  noMajority: { type: 'replication', memberCount: 5, rules: ['leaderCommit'] },
+  oldTermOnMajority: { type: 'replication', oneEntry: true, logs: (leader, other) => !startsWith(other, leader), rules: ['leaderCommit'] },
+} as const satisfies Record<string, RaftCase>;
 
 /** With fewer entries to commit, there would be little to choose from. */
 const MIN_UNCOMMITTED = 2;

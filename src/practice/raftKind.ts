@@ -2,11 +2,9 @@
 import type { EventOf } from '../sim/index.ts';
 import type { RuleId } from '../view/index.ts';
 import type { MemberState, OptionOf, QuestionOf, RaftKind, RaftQuestion } from './exercise.ts';
-import type { RunType } from './randomRun.ts';
+import type { RunPlan } from './randomRun.ts';
 
-export interface RaftCase {
-  /** The type of run in which it is most common. */
-  readonly run: RunType;
+export interface RaftCase extends RunPlan {
   /** The rules that it is about. */
   readonly rules: readonly RuleId[];
 }

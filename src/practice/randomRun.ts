@@ -1,5 +1,6 @@
 /** Draws a short run that starts from random logs, with forced elections, puts, and a network that repeats and reorders messages. */
 import { between, chance, next, type Prng, pick } from '../base/index.ts';
+import type { Terms } from '../figures/index.ts';
 import {
   type Action,
   type JournalEntry,
@@ -7,13 +8,26 @@ import {
   MILLISECOND,
   ordinalsUpTo,
   plainPut,
+  type PresetLog,
   type Scenario,
   type SimTime,
 } from '../sim/index.ts';
 import { electableOf, randomLogs } from './randomLogs.ts';
 
-/** `elections`: several members campaign at once. `replication`: one wins and takes puts. `takeover`: then others campaign. */
-export type RunType = 'elections' | 'replication' | 'takeover';
+/** Makes a case likely. */
+export interface RunPlan {
+  /**
+   * `elections`: several members campaign. In the others, a member that can win does. `rivals`: so does another, in the same term.
+   * `takeover`: others campaign later. `replication`: it takes puts. `burst`: it takes them faster than it can replicate them.
+   */
+  readonly type: 'elections' | 'rivals' | 'takeover' | 'replication' | 'burst';
+  /** Omitted: 3 or 5. */
+  readonly memberCount?: number;
+  /** Omitted: drawn. */
+  readonly oneEntry?: boolean;
+  /** How the log of the first candidate should compare with that of some other member. */
+  readonly logs?: (candidate: Terms, other: Terms) => boolean;
+}
 
 export interface RandomRun {
   readonly scenario: Scenario;
@@ -21,36 +35,39 @@ export interface RandomRun {
   readonly end: SimTime;
 }
 
-const DURATION_MS: Readonly<Record<RunType, number>> = { elections: 60, replication: 130, takeover: 110 };
+const DURATION_MS: Readonly<Record<RunPlan['type'], number>> = { elections: 60, rivals: 70, takeover: 110, replication: 140, burst: 140 };
 const MAX_PRESET_LENGTH = 6;
+const MAX_LOG_DRAWS = 100;
 
-export function randomRun(prng: Prng, type: RunType): RandomRun {
-  const members = ordinalsUpTo(pick(prng, [3, 5]));
-  const disks = randomLogs(prng, members.length, MAX_PRESET_LENGTH);
-  const links = linksAmong(members);
+export function randomRun(prng: Prng, plan: RunPlan): RandomRun {
+  const { type, memberCount = pick(prng, [3, 3, 5]), oneEntry = chance(prng, 1, 2) } = plan;
+  const members = ordinalsUpTo(memberCount);
+  const { disks, candidate } = drawStart(prng, plan, memberCount);
+  const others = members.filter((member) => member !== candidate);
   const actions: { readonly at: SimTime; readonly action: Action }[] = [];
-  const add = (fromMs: number, toMs: number, action: Action) =>
-    actions.push({ at: between(prng, fromMs, toMs) * MILLISECOND, action });
-  const timeOut = (fromMs: number, toMs: number, member: number) =>
-    add(fromMs, toMs, { type: 'electionTimeout', members: [member] });
+  const add = (fromMs: number, toMs: number, action: Action) => actions.push({ at: between(prng, fromMs, toMs) * MILLISECOND, action });
+  const timeOut = (count: number, fromMs: number, toMs: number, among: readonly number[]) => {
+    for (let i = 0; i < count; i++) add(fromMs, toMs, { type: 'electionTimeout', members: [pick(prng, among)] });
+  };
+  const put = (count: number, fromMs: number, toMs: number) => {
+    for (const call of ordinalsUpTo(count)) add(fromMs, toMs, putAt(candidate, call));
+  };
 
-  add(0, 0, { type: 'duplicate', links, percent: 20 });
+  const links = linksAmong(members);
   add(0, 0, { type: 'reorder', links, delay: 15 * MILLISECOND });
-  if (type === 'elections') {
-    for (let count = between(prng, 2, 4); count > 0; count--) timeOut(1, 30, pick(prng, members));
-  } else {
-    const term = Math.max(...disks.map((disk) => disk.term));
-    const upToDate = electableOf(disks).filter((disk) => disk.term === term);
-    const leader = disks.indexOf(pick(prng, upToDate)) + 1;
-    timeOut(1, 1, leader);
-    for (let call = 1, count = between(prng, 1, 3); call <= count; call++) add(30, 90, putAt(leader, call));
-    if (type === 'takeover') for (let count = between(prng, 1, 2); count > 0; count--) timeOut(5, 70, pick(prng, members));
-  }
+  if (type === 'burst') add(70, 70, { type: 'duplicate', links, percent: 50 });
+  else add(0, 0, { type: 'duplicate', links, percent: 20 });
+  timeOut(1, 1, 1, [candidate]);
+  if (type === 'elections') timeOut(between(prng, 1, 3), 1, 30, members);
+  if (type === 'rivals') timeOut(1, 1, 8, others);
+  if (type === 'takeover') timeOut(between(prng, 1, 2), 30, 70, others);
+  if (type === 'takeover' || type === 'replication') put(between(prng, 1, 3), 40, 90);
+  if (type === 'burst') put(between(prng, 2, 3), 75, 80);
 
   // Every setting is stated, so that a change of defaults cannot change an exercise.
   const scenario: Scenario = {
     seed: next(prng),
-    members: members.length,
+    members: memberCount,
     epoch: 1_767_225_600_000,
     latency: 10 * MILLISECOND,
     jitter: 2 * MILLISECOND,
@@ -66,10 +83,24 @@ export function randomRun(prng: Prng, type: RunType): RandomRun {
     bandwidth: 10_000_000,
     naming: 'explorer',
     logs: Object.fromEntries(disks.map((disk, i) => [i + 1, disk])),
-    ...(chance(prng, 1, 2) && { oneEntry: true }),
+    ...(oneEntry && { oneEntry }),
   };
   const journal = actions.sort((a, b) => a.at - b.at).map((entry, order) => ({ ...entry, order }));
   return { scenario, journal, end: DURATION_MS[type] * MILLISECOND };
+}
+
+/** Draws logs until they suit the plan, or for at most {@link MAX_LOG_DRAWS} times, and the member that campaigns first. */
+function drawStart(prng: Prng, { type, logs }: RunPlan, memberCount: number): { disks: readonly PresetLog[]; candidate: number } {
+  for (let draw = 1; ; draw++) {
+    const drawn = randomLogs(prng, memberCount, MAX_PRESET_LENGTH);
+    const first = pick(prng, type === 'elections' ? drawn : electableOf(drawn));
+    const isSuitable = logs === undefined || drawn.some((other) => other !== first && logs(first.terms, other.terms));
+    if (!isSuitable && draw < MAX_LOG_DRAWS) continue;
+    // These members have heard of the highest term, so that their campaigns are not stale.
+    const term = Math.max(...drawn.map((disk) => disk.term));
+    const hasHeard = (disk: PresetLog) => disk.term < term && (disk === first || type === 'rivals' || type === 'takeover');
+    return { disks: drawn.map((disk) => (hasHeard(disk) ? { ...disk, term, vote: 0 } : disk)), candidate: drawn.indexOf(first) + 1 };
+  }
 }
 
 function putAt(member: number, call: number): Action {

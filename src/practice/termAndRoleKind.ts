@@ -4,15 +4,15 @@ import type { RaftQuestion, Role } from './exercise.ts';
 import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
 
 const CASES = {
-  followerAdoptsTerm: { run: 'elections', rules: ['higherTerm'] },
-  candidateStepsDown: { run: 'elections', rules: ['higherTerm'] },
-  leaderStepsDown: { run: 'takeover', rules: ['higherTerm'] },
-  leaderFound: { run: 'takeover', rules: ['leaderFound'] },
-  elected: { run: 'elections', rules: ['winElection'] },
-  tooFewVotes: { run: 'elections', rules: ['winElection'] },
-  uncountedVote: { run: 'elections', rules: ['winElection'] },
-  rivalOfSameTerm: { run: 'elections', rules: ['higherTerm'] },
-  staleRequest: { run: 'takeover', rules: ['higherTerm'] },
+  followerAdoptsTerm: { type: 'elections', rules: ['higherTerm'] },
+  candidateStepsDown: { type: 'elections', rules: ['higherTerm'] },
+  leaderStepsDown: { type: 'takeover', rules: ['higherTerm'] },
+  leaderFound: { type: 'rivals', rules: ['leaderFound'] },
+  elected: { type: 'elections', rules: ['winElection'] },
+  tooFewVotes: { type: 'elections', memberCount: 5, rules: ['winElection'] },
+  uncountedVote: { type: 'elections', rules: ['winElection'] },
+  rivalOfSameTerm: { type: 'elections', rules: ['higherTerm'] },
+  staleRequest: { type: 'takeover', rules: ['higherTerm'] },
 } as const satisfies Record<string, RaftCase>;
 
 const ROLES: readonly Role[] = ['follower', 'candidate', 'leader'];

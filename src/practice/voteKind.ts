@@ -1,17 +1,17 @@
 /** "Do you grant this vote?" Every refusal that is asked has exactly one reason. */
-import { lastTerm } from '../figures/index.ts';
+import { lastTerm, type Terms } from '../figures/index.ts';
 import type { QuestionOf } from './exercise.ts';
 import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
 
 const CASES = {
-  plain: { run: 'elections', rules: ['voteUpToDate'] },
-  shorterButNewer: { run: 'elections', rules: ['voteUpToDate'] },
-  votedInOlderTerm: { run: 'elections', rules: ['higherTerm', 'voteOnce'] },
-  repeated: { run: 'elections', rules: ['voteOnce'] },
-  staleTerm: { run: 'elections', rules: ['voteTerm'] },
-  alreadyVoted: { run: 'elections', rules: ['voteOnce'] },
-  longerButOlder: { run: 'elections', rules: ['voteUpToDate'] },
-  behind: { run: 'elections', rules: ['voteUpToDate'] },
+  plain: { type: 'elections', rules: ['voteUpToDate'] },
+  shorterButNewer: { type: 'elections', logs: (candidate, other) => isLongerButOlder(other, candidate), rules: ['voteUpToDate'] },
+  votedInOlderTerm: { type: 'elections', rules: ['higherTerm', 'voteOnce'] },
+  repeated: { type: 'elections', rules: ['voteOnce'] },
+  staleTerm: { type: 'elections', rules: ['voteTerm'] },
+  alreadyVoted: { type: 'elections', rules: ['voteOnce'] },
+  longerButOlder: { type: 'elections', logs: isLongerButOlder, rules: ['voteUpToDate'] },
+  behind: { type: 'elections', rules: ['voteUpToDate'] },
 } as const satisfies Record<string, RaftCase>;
 
 export const VOTE: RaftKindDefinition<'vote', keyof typeof CASES> = {
@@ -30,3 +30,7 @@ export const VOTE: RaftKindDefinition<'vote', keyof typeof CASES> = {
   optionsOf: () => [{ isGranted: true }, { isGranted: false }],
   outcomeOf: (_after, { check }) => ({ isGranted: check.type === 'voteGranted' }),
 };
+
+function isLongerButOlder(a: Terms, b: Terms): boolean {
+  return a.length > b.length && lastTerm(a) < lastTerm(b);
+}
