@@ -9,7 +9,7 @@ const CASES = {
   plain: { type: 'replication', rules: ['appendNew'] },
   overlap: { type: 'replication', oneEntry: false, rules: ['appendNew'] },
   conflict: { type: 'replication', logs: (leader, other) => !startsWith(leader, other), rules: ['appendConflict'] },
-  delayed: { type: 'burst', rules: ['appendConflict'] },
+  delayed: { type: 'burst', memberCount: 3, oneEntry: false, rules: ['appendConflict'] },
   staleTerm: { type: 'takeover', rules: ['appendTerm'] },
   gap: { type: 'replication', rules: ['appendPrev'] },
   mismatch: { type: 'replication', logs: (leader, other) => other.length >= leader.length && !startsWith(other, leader), rules: ['appendPrev'] },
@@ -20,7 +20,7 @@ const MAX_ENTRIES = 3;
 
 export const APPEND: RaftKindDefinition<'append', keyof typeof CASES> = {
   cases: CASES,
-  isQuestion: (question): question is QuestionOf<'append'> => question.message.type === 'appendEntries',
+  messageType: 'appendEntries',
   caseOf({ state: { currentTerm, log }, message: { term, prevLogIndex, prevLogTerm, entries } }) {
     if (log.length === 0 || prevLogIndex === 0 || entries.length === 0 || entries.length > MAX_ENTRIES) return undefined;
     const isMatching = log[prevLogIndex - 1] === prevLogTerm;
@@ -34,7 +34,9 @@ export const APPEND: RaftKindDefinition<'append', keyof typeof CASES> = {
   optionsOf,
   outcomeOf: ({ log }, { check }) => ({ isAccepted: check.type === 'appendAccepted', log }),
   rulesMissedBy(chosen, right, { state, message }) {
-    if (chosen.isAccepted || !right.isAccepted) return undefined;
+    if (chosen.isAccepted) return undefined;
+    // A rejection ends the request before anything is deleted.
+    if (!right.isAccepted) return [message.term < state.currentTerm ? 'appendTerm' : 'appendPrev', 'appendConflict'];
     if (message.term > state.currentTerm) return ['higherTerm', 'appendPrev'];
     return state.role === 'candidate' ? ['leaderFound', 'appendPrev'] : ['appendPrev'];
   },

@@ -1,4 +1,4 @@
-/** Simulates a run, and lists the arrivals of messages that can be asked about, each with what the engine did. */
+/** Finds the arrival of a message in a run, with its receiver's state before and after. */
 import { assert } from '../base/index.ts';
 import { type Message, type RaftRole, raftTermAt } from '../engine/raft/index.ts';
 import {
@@ -9,6 +9,7 @@ import {
   type EventOf,
   type Host,
   type InlineRun,
+  MILLISECOND,
   memberRaftStateOf,
   ordinalOf,
   ordinalsUpTo,
@@ -18,13 +19,22 @@ import {
 } from '../sim/index.ts';
 import type { MemberState, RaftQuestion, Role, Rpc } from './exercise.ts';
 
-export interface Arrival {
-  readonly question: RaftQuestion;
+export interface Arrival<Question extends RaftQuestion> {
+  readonly question: Question;
   readonly at: SimTime;
   /** The message's id. */
   readonly flight: number;
   readonly after: MemberState;
 }
+
+export interface ArrivalFilter<Question extends RaftQuestion> {
+  /** Omitted: all types. */
+  readonly messageType?: Rpc['type'] | undefined;
+  isWanted(question: RaftQuestion): question is Question;
+}
+
+/** A run is simulated in steps of this length, up to the first that has a wanted arrival. */
+const STEP: SimTime = 10 * MILLISECOND;
 
 /** The runs have no PreVote, and so no pre-candidates. */
 const ROLES: Readonly<Record<RaftRole, Role>> = {
@@ -34,10 +44,14 @@ const ROLES: Readonly<Record<RaftRole, Role>> = {
   StateLeader: 'leader',
 };
 
-/** Simulates up to `until`. The arrivals are in order of time, whatever the order in which the kernel runs the members. */
-export function arrivalsUntil(run: InlineRun, until: SimTime): readonly Arrival[] {
-  const arrivals: Arrival[] = [];
-  let pending: Omit<Arrival, 'after'> | undefined;
+/** Simulates up to the first wanted arrival before `end`, or a little further. */
+export function firstArrival<Question extends RaftQuestion>(
+  run: InlineRun,
+  end: SimTime,
+  { messageType, isWanted }: ArrivalFilter<Question>,
+): Arrival<Question> | undefined {
+  const arrivals: Arrival<Question>[] = [];
+  let pending: Omit<Arrival<Question>, 'after'> | undefined;
   const ignore = () => {};
   run.kernel.observer = {
     onBoot: ignore,
@@ -47,20 +61,23 @@ export function arrivalsUntil(run: InlineRun, until: SimTime): readonly Arrival[
     onClientEffects: ignore,
     beforeInput(host, input, at, delivery) {
       const message = input.type === 'message' ? rpcOf(host, input.message) : undefined;
+      if (message === undefined || message.type !== (messageType ?? message.type)) return;
+      const question = { state: stateOf(host), message };
       const { ref: flight = 0 }: Partial<QueuedDelivery> = delivery ?? {};
-      const question = message && { state: stateOf(host), message };
-      pending = question !== undefined && followsFigure2(host, question) ? { question, at, flight } : undefined;
+      if (followsFigure2(host, question) && isWanted(question)) pending = { question, at, flight };
     },
     afterInput(host) {
       if (pending !== undefined) arrivals.push({ ...pending, after: stateOf(host) });
+      pending = undefined;
     },
   };
-  advanceInline(run, until);
-  return arrivals.sort((a, b) => a.at - b.at || a.flight - b.flight);
+  for (let until = STEP; until <= end && arrivals.length === 0; until += STEP) advanceInline(run, until);
+  // The kernel runs members ahead of each other.
+  return arrivals.sort((a, b) => a.at - b.at || a.flight - b.flight)[0];
 }
 
 /** Replays the run up to an arrival with the causal event log, which is too slow for the search. */
-export function receiveEventOf(run: InlineRun, { flight, at }: Arrival): EventOf<'receive'> {
+export function receiveEventOf(run: InlineRun, { flight, at }: Arrival<RaftQuestion>): EventOf<'receive'> {
   const checkpoints = [createInlineRun(run.kernel.scenario)];
   const log = createEventLog({ run, checkpoints, clone: cloneInlineRun, advance: advanceInline }, at + 1);
   const event = log.get(receiveRef(flight, at));

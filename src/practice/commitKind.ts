@@ -1,12 +1,11 @@
 /** "How far may you commit?", asked of a leader when a follower acknowledges new entries. */
 import { majorityOf, startsWith } from '../figures/index.ts';
-import type { QuestionOf } from './exercise.ts';
 import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
 
 const CASES = {
-  plain: { type: 'burst', rules: ['leaderCommit'] },
+  plain: { type: 'burst', oneEntry: false, rules: ['leaderCommit'] },
   withOlderTerms: { type: 'replication', rules: ['leaderCommit'] },
-  belowAcknowledged: { type: 'replication', memberCount: 5, oneEntry: false, rules: ['leaderCommit'] },
+  belowAcknowledged: { type: 'burst', memberCount: 5, oneEntry: false, rules: ['leaderCommit'] },
   noMajority: { type: 'replication', memberCount: 5, rules: ['leaderCommit'] },
   oldTermOnMajority: { type: 'replication', oneEntry: true, logs: (leader, other) => !startsWith(other, leader), rules: ['leaderCommit'] },
 } as const satisfies Record<string, RaftCase>;
@@ -16,7 +15,7 @@ const MIN_UNCOMMITTED = 2;
 
 export const COMMIT: RaftKindDefinition<'commit', keyof typeof CASES> = {
   cases: CASES,
-  isQuestion: (question): question is QuestionOf<'commit'> => question.message.type === 'appendEntriesReply',
+  messageType: 'appendEntriesReply',
   caseOf({ state: { currentTerm, log, commitIndex, matchIndex = [] }, message }) {
     const isNews = message.term === currentTerm && message.matchIndex > Math.max(commitIndex, matchIndex[message.from - 1] ?? 0);
     if (!isNews || log.length - commitIndex < MIN_UNCOMMITTED) return undefined;

@@ -1,16 +1,13 @@
 /** Draws a case, and searches random runs for a message that is an instance of it. */
 import { assert, deepEqual, type Prng, pick } from '../base/index.ts';
-import { createInlineRun, type InlineRun, MILLISECOND, type SimTime } from '../sim/index.ts';
-import { decisionOf } from '../view/index.ts';
-import { type Arrival, arrivalsUntil, receiveEventOf } from './arrivals.ts';
+import { createInlineRun } from '../sim/index.ts';
+import { firstArrival, receiveEventOf } from './arrivals.ts';
 import type { ExerciseContent, QuestionOf, RaftKind, RaftQuestion, RaftSource } from './exercise.ts';
 import type { RaftKindDefinition } from './raftKind.ts';
 import { RAFT_KINDS } from './raftKindTable.ts';
 import { randomRun } from './randomRun.ts';
 
 const MAX_RUNS = 200;
-/** A run is simulated in steps of this length, up to the first that has the case. */
-const STEP: SimTime = 10 * MILLISECOND;
 /** So that a log fits on a phone. */
 const MAX_LOG_LENGTH = 8;
 
@@ -18,35 +15,22 @@ const MAX_LOG_LENGTH = 8;
 export function findRaftExercise<Kind extends RaftKind>(kind: Kind, prng: Prng): (ExerciseContent<Kind> & RaftSource) | undefined {
   const definition: RaftKindDefinition<Kind> = RAFT_KINDS[kind];
   const [name, plan] = pick(prng, Object.entries(definition.cases));
-  const isInstance = (question: RaftQuestion): question is QuestionOf<Kind> =>
-    question.state.log.length <= MAX_LOG_LENGTH && definition.isQuestion(question) && definition.caseOf(question) === name;
+  const { messageType } = definition;
+  const isWanted = (question: RaftQuestion): question is QuestionOf<Kind> =>
+    question.state.log.length <= MAX_LOG_LENGTH && definition.caseOf(question as QuestionOf<Kind>) === name; // it has `messageType`
   for (let attempt = 0; attempt < MAX_RUNS; attempt++) {
     const { scenario, journal, end } = randomRun(prng, plan);
     const run = createInlineRun(scenario, { journal });
-    const arrival = firstArrival(run, end, isInstance);
+    const arrival = firstArrival(run, end, { messageType, isWanted });
     if (arrival === undefined) continue;
     const { question, after, at } = arrival;
     const event = receiveEventOf(run, arrival);
     const options = definition.optionsOf(question);
     const outcome = definition.outcomeOf(after, event);
     const answer = options.findIndex((option) => deepEqual(option, outcome));
-    const decision = decisionOf(event);
+    const decision = { member: event.to, at: event.at, ref: { id: event.id, at: event.at }, uses: [] };
     assert(answer >= 0 && decision !== undefined, "the engine's step is a decision and one of the options", { kind, name });
     return { question, options, answer, decision, run: { scenario, journal: journal.filter((entry) => entry.at <= at), at } };
-  }
-  return undefined;
-}
-
-function firstArrival<Question extends RaftQuestion>(
-  run: InlineRun,
-  end: SimTime,
-  isWanted: (question: RaftQuestion) => question is Question,
-): (Arrival & { readonly question: Question }) | undefined {
-  for (let until = STEP; until <= end; until += STEP) {
-    for (const arrival of arrivalsUntil(run, until)) {
-      const { question } = arrival;
-      if (isWanted(question)) return { ...arrival, question };
-    }
   }
   return undefined;
 }

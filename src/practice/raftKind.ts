@@ -1,7 +1,7 @@
 /** What defines a kind of exercise about a message. */
 import type { EventOf } from '../sim/index.ts';
 import type { RuleId } from '../view/index.ts';
-import type { MemberState, OptionOf, QuestionOf, RaftKind, RaftQuestion } from './exercise.ts';
+import type { MemberState, OptionOf, QuestionOf, RaftKind } from './exercise.ts';
 import type { RunPlan } from './randomRun.ts';
 
 export interface RaftCase extends RunPlan {
@@ -12,7 +12,8 @@ export interface RaftCase extends RunPlan {
 export interface RaftKindDefinition<Kind extends RaftKind, Case extends string = string> {
   /** All are asked equally often. Their order is part of the generator's version. */
   readonly cases: Readonly<Record<Case, RaftCase>>;
-  isQuestion(question: RaftQuestion): question is QuestionOf<Kind>;
+  /** Omitted: any. */
+  readonly messageType?: QuestionOf<Kind>['message']['type'];
   /** Undefined if the question is not asked. */
   caseOf(question: QuestionOf<Kind>): Case | undefined;
   optionsOf(question: QuestionOf<Kind>): readonly OptionOf<Kind>[];

@@ -18,7 +18,7 @@ import { electableOf, randomLogs } from './randomLogs.ts';
 export interface RunPlan {
   /**
    * `elections`: several members campaign. In the others, a member that can win does. `rivals`: so does another, in the same term.
-   * `takeover`: others campaign later. `replication`: it takes puts. `burst`: it takes them faster than it can replicate them.
+   * `takeover`: others campaign later. `replication`: it takes puts. `burst`: it takes them at once, and many replies are lost.
    */
   readonly type: 'elections' | 'rivals' | 'takeover' | 'replication' | 'burst';
   /** Omitted: 3 or 5. */
@@ -35,7 +35,7 @@ export interface RandomRun {
   readonly end: SimTime;
 }
 
-const DURATION_MS: Readonly<Record<RunPlan['type'], number>> = { elections: 60, rivals: 70, takeover: 110, replication: 140, burst: 140 };
+const DURATION_MS: Readonly<Record<RunPlan['type'], number>> = { elections: 60, rivals: 70, takeover: 110, replication: 140, burst: 100 };
 const MAX_PRESET_LENGTH = 6;
 const MAX_LOG_DRAWS = 100;
 
@@ -54,15 +54,19 @@ export function randomRun(prng: Prng, plan: RunPlan): RandomRun {
   };
 
   const links = linksAmong(members);
-  add(0, 0, { type: 'reorder', links, delay: 15 * MILLISECOND });
-  if (type === 'burst') add(70, 70, { type: 'duplicate', links, percent: 50 });
-  else add(0, 0, { type: 'duplicate', links, percent: 20 });
+  if (type === 'burst') {
+    add(65, 65, { type: 'duplicate', links: links.filter(([from]) => from === candidate), percent: 50 });
+    add(65, 65, { type: 'loss', links: links.filter(([, to]) => to === candidate), percent: 60 });
+  } else {
+    add(0, 0, { type: 'reorder', links, delay: 10 * MILLISECOND });
+    add(0, 0, { type: 'duplicate', links, percent: 20 });
+  }
   timeOut(1, 1, 1, [candidate]);
   if (type === 'elections') timeOut(between(prng, 1, 3), 1, 30, members);
   if (type === 'rivals') timeOut(1, 1, 8, others);
   if (type === 'takeover') timeOut(between(prng, 1, 2), 30, 70, others);
   if (type === 'takeover' || type === 'replication') put(between(prng, 1, 3), 40, 90);
-  if (type === 'burst') put(between(prng, 2, 3), 75, 80);
+  if (type === 'burst') put(between(prng, 2, 3), 66, 70);
 
   // Every setting is stated, so that a change of defaults cannot change an exercise.
   const scenario: Scenario = {

@@ -13,7 +13,8 @@ const RETRY_GAP = 2;
 
 /**
  * The next exercise of free practice. A kind whose latest answer was wrong comes back after {@link RETRY_GAP} others, or as soon after
- * that as earlier misses allow. Otherwise it is one of the kinds that were asked least often.
+ * that as earlier misses allow. Otherwise it is one of the kinds that were asked least often. So is every third exercise, so that
+ * misses cannot crowd out the other kinds.
  *
  * @param kinds not empty
  * @param results of all exercises so far, in order
@@ -23,7 +24,7 @@ export function nextExercise(seed: number, kinds: readonly ExerciseKind[], resul
   const latest = (kind: ExerciseKind) => results.findLastIndex((result) => result.kind === kind);
   const count = (kind: ExerciseKind) => results.filter((result) => result.kind === kind).length;
   const missed = kinds.filter((kind) => results[latest(kind)]?.isRight === false).sort((a, b) => latest(a) - latest(b));
-  const due = missed.find((kind) => latest(kind) < results.length - RETRY_GAP);
+  const due = results.length % 3 === 2 ? undefined : missed.find((kind) => latest(kind) < results.length - RETRY_GAP);
   const fewest = Math.min(...kinds.map(count));
   const leastAsked = kinds.filter((kind) => count(kind) === fewest);
   return { kind: due ?? pick(prng, leastAsked), seed: next(prng) };

@@ -1,6 +1,6 @@
 /** "What are your term and role now?" */
 import { majorityOf } from '../figures/index.ts';
-import type { RaftQuestion, Role } from './exercise.ts';
+import type { Role } from './exercise.ts';
 import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
 
 const CASES = {
@@ -19,7 +19,6 @@ const ROLES: readonly Role[] = ['follower', 'candidate', 'leader'];
 
 export const TERM_AND_ROLE: RaftKindDefinition<'termAndRole', keyof typeof CASES> = {
   cases: CASES,
-  isQuestion: (_question): _question is RaftQuestion => true,
   caseOf({ state: { role, currentTerm, memberCount, votes = [] }, message }) {
     if (message.term > currentTerm) return role === 'follower' ? 'followerAdoptsTerm' : (`${role}StepsDown` as const);
     if (role === 'follower' || message.type === 'appendEntriesReply') return undefined;

@@ -1,6 +1,5 @@
 /** "Do you grant this vote?" Every refusal that is asked has exactly one reason. */
 import { lastTerm, type Terms } from '../figures/index.ts';
-import type { QuestionOf } from './exercise.ts';
 import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
 
 const CASES = {
@@ -16,7 +15,7 @@ const CASES = {
 
 export const VOTE: RaftKindDefinition<'vote', keyof typeof CASES> = {
   cases: CASES,
-  isQuestion: (question): question is QuestionOf<'vote'> => question.message.type === 'requestVote',
+  messageType: 'requestVote',
   caseOf({ state: { currentTerm, votedFor, log }, message: { from, term, lastLogIndex, lastLogTerm } }) {
     const isBehind = (lastLogTerm - lastTerm(log) || lastLogIndex - log.length) < 0;
     const hasVotedForOther = votedFor !== 0 && votedFor !== from;
