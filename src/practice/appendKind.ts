@@ -12,7 +12,11 @@ const CASES = {
   delayed: { type: 'burst', memberCount: 3, oneEntry: false, rules: ['appendConflict'] },
   staleTerm: { type: 'takeover', rules: ['appendTerm'] },
   gap: { type: 'replication', rules: ['appendPrev'] },
-  mismatch: { type: 'replication', logs: (leader, other) => other.length >= leader.length && !startsWith(other, leader), rules: ['appendPrev'] },
+  mismatch: {
+    type: 'replication',
+    logs: (leader, other) => other.length >= leader.length && !startsWith(other, leader),
+    rules: ['appendPrev'],
+  },
 } as const satisfies Record<string, RaftCase>;
 
 /** So that every option's log fits on a phone. */

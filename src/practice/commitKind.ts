@@ -7,7 +7,12 @@ const CASES = {
   withOlderTerms: { type: 'replication', rules: ['leaderCommit'] },
   belowAcknowledged: { type: 'burst', memberCount: 5, oneEntry: false, rules: ['leaderCommit'] },
   noMajority: { type: 'replication', memberCount: 5, rules: ['leaderCommit'] },
-  oldTermOnMajority: { type: 'replication', oneEntry: true, logs: (leader, other) => !startsWith(other, leader), rules: ['leaderCommit'] },
+  oldTermOnMajority: {
+    type: 'replication',
+    oneEntry: true,
+    logs: (leader, other) => !startsWith(other, leader),
+    rules: ['leaderCommit'],
+  },
 } as const satisfies Record<string, RaftCase>;
 
 /** With fewer entries to commit, there would be little to choose from. */

@@ -1,6 +1,7 @@
 /** Draws a case, and searches random runs for a message that is an instance of it. */
 import { assert, deepEqual, type Prng, pick } from '../base/index.ts';
 import { createInlineRun } from '../sim/index.ts';
+import { decisionOf } from '../view/index.ts';
 import { firstArrival, receiveEventOf } from './arrivals.ts';
 import type { ExerciseContent, QuestionOf, RaftKind, RaftQuestion, RaftSource } from './exercise.ts';
 import type { RaftKindDefinition } from './raftKind.ts';
@@ -28,7 +29,7 @@ export function findRaftExercise<Kind extends RaftKind>(kind: Kind, prng: Prng):
     const options = definition.optionsOf(question);
     const outcome = definition.outcomeOf(after, event);
     const answer = options.findIndex((option) => deepEqual(option, outcome));
-    const decision = { member: event.to, at: event.at, ref: { id: event.id, at: event.at }, uses: [] };
+    const decision = decisionOf(event);
     assert(answer >= 0 && decision !== undefined, "the engine's step is a decision and one of the options", { kind, name });
     return { question, options, answer, decision, run: { scenario, journal: journal.filter((entry) => entry.at <= at), at } };
   }

@@ -7,8 +7,8 @@ import {
   linksAmong,
   MILLISECOND,
   ordinalsUpTo,
-  plainPut,
   type PresetLog,
+  plainPut,
   type Scenario,
   type SimTime,
 } from '../sim/index.ts';
@@ -35,7 +35,13 @@ export interface RandomRun {
   readonly end: SimTime;
 }
 
-const DURATION_MS: Readonly<Record<RunPlan['type'], number>> = { elections: 60, rivals: 70, takeover: 110, replication: 140, burst: 100 };
+const DURATION_MS: Readonly<Record<RunPlan['type'], number>> = {
+  elections: 60,
+  rivals: 70,
+  takeover: 110,
+  replication: 140,
+  burst: 100,
+};
 const MAX_PRESET_LENGTH = 6;
 const MAX_LOG_DRAWS = 100;
 
@@ -45,7 +51,8 @@ export function randomRun(prng: Prng, plan: RunPlan): RandomRun {
   const { disks, candidate } = drawStart(prng, plan, memberCount);
   const others = members.filter((member) => member !== candidate);
   const actions: { readonly at: SimTime; readonly action: Action }[] = [];
-  const add = (fromMs: number, toMs: number, action: Action) => actions.push({ at: between(prng, fromMs, toMs) * MILLISECOND, action });
+  const add = (fromMs: number, toMs: number, action: Action) =>
+    actions.push({ at: between(prng, fromMs, toMs) * MILLISECOND, action });
   const timeOut = (count: number, fromMs: number, toMs: number, among: readonly number[]) => {
     for (let i = 0; i < count; i++) add(fromMs, toMs, { type: 'electionTimeout', members: [pick(prng, among)] });
   };
@@ -63,7 +70,12 @@ export function randomRun(prng: Prng, plan: RunPlan): RandomRun {
   }
   timeOut(1, 1, 1, [candidate]);
   if (type === 'elections') timeOut(between(prng, 1, 3), 1, 30, members);
-  if (type === 'rivals') timeOut(1, 1, 8, others);
+  if (type === 'rivals') {
+    const rival = pick(prng, others);
+    timeOut(1, 1, 8, [rival]);
+    // Otherwise it would be refused by a majority, and give up before it hears from the winner.
+    add(0, 0, { type: 'drop', links: links.filter(([from]) => from === rival), message: 'MsgVote' });
+  }
   if (type === 'takeover') timeOut(between(prng, 1, 2), 30, 70, others);
   if (type === 'takeover' || type === 'replication') put(between(prng, 1, 3), 40, 90);
   if (type === 'burst') put(between(prng, 2, 3), 66, 70);
@@ -103,7 +115,10 @@ function drawStart(prng: Prng, { type, logs }: RunPlan, memberCount: number): { 
     // These members have heard of the highest term, so that their campaigns are not stale.
     const term = Math.max(...drawn.map((disk) => disk.term));
     const hasHeard = (disk: PresetLog) => disk.term < term && (disk === first || type === 'rivals' || type === 'takeover');
-    return { disks: drawn.map((disk) => (hasHeard(disk) ? { ...disk, term, vote: 0 } : disk)), candidate: drawn.indexOf(first) + 1 };
+    return {
+      disks: drawn.map((disk) => (hasHeard(disk) ? { ...disk, term, vote: 0 } : disk)),
+      candidate: drawn.indexOf(first) + 1,
+    };
   }
 }
 

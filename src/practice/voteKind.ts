@@ -1,5 +1,5 @@
 /** "Do you grant this vote?" Every refusal that is asked has exactly one reason. */
-import { lastTerm, type Terms } from '../figures/index.ts';
+import { compareLogs, lastTerm, type Terms } from '../figures/index.ts';
 import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
 
 const CASES = {
@@ -7,7 +7,12 @@ const CASES = {
   shorterButNewer: { type: 'elections', logs: (candidate, other) => isLongerButOlder(other, candidate), rules: ['voteUpToDate'] },
   votedInOlderTerm: { type: 'elections', rules: ['higherTerm', 'voteOnce'] },
   repeated: { type: 'elections', rules: ['voteOnce'] },
-  staleTerm: { type: 'elections', rules: ['voteTerm'] },
+  staleTerm: {
+    type: 'elections',
+    memberCount: 5,
+    logs: (candidate, other) => compareLogs(candidate, other) < 0,
+    rules: ['voteTerm'],
+  },
   alreadyVoted: { type: 'elections', rules: ['voteOnce'] },
   longerButOlder: { type: 'elections', logs: isLongerButOlder, rules: ['voteUpToDate'] },
   behind: { type: 'elections', rules: ['voteUpToDate'] },

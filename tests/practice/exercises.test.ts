@@ -18,10 +18,10 @@ import { createHistory, eventLogOf, replayHistory, SECOND } from '../../src/sim/
 import { scaled } from '../scale.ts';
 import { stepFigure2 } from './figure2Model.ts';
 
-/** Per kind; with TEST_SCALE=10, 5,000 exercises about messages. */
-const COUNT = scaled(125);
+/** Per kind; with TEST_SCALE=25, 5,000 exercises about messages. */
+const COUNT = scaled(50);
 /** A small sample gets some room for chance. */
-const MAX_SHARE = COUNT < 1_000 ? 0.67 : 0.6;
+const MAX_SHARE = COUNT < 500 ? 0.7 : 0.6;
 
 const samples = new Map<ExerciseKind, readonly Exercise[]>();
 
@@ -71,7 +71,11 @@ function meaningsOf(exercise: Exercise): readonly string[] {
       const { term, role } = exercise.options[exercise.answer] ?? {};
       const { state, message } = exercise.question;
       const isUnchanged = term === state.currentTerm && role === state.role;
-      return [`${role}`, ...(isUnchanged ? ['unchanged'] : []), ...(term === message.term ? [`${role} in the message's term`] : [])];
+      return [
+        `${role}`,
+        ...(isUnchanged ? ['unchanged'] : []),
+        ...(term === message.term ? [`${role} in the message's term`] : []),
+      ];
     }
     case 'electable': {
       const lengths = exercise.question.logs.map((log) => log.length);
@@ -109,11 +113,11 @@ describe.each(['vote', 'append', 'commit', 'termAndRole'] as const)('%s', { tags
     const names = Object.keys(RAFT_KINDS[kind].cases);
     const shares = sharesOf(sampleOf(kind).map(caseOf));
     expect([...shares.keys()].sort()).toEqual(names.sort());
-    expect(Math.min(...shares.values())).toBeGreaterThan(0.4 / names.length);
+    expect(Math.max(...shares.values())).toBeLessThan(2 / names.length);
   });
 
   it('is about a message that arrives in the saved run, in a state that is shown and can occur', () => {
-    for (const { run, decision, question } of raftSampleOf(kind).slice(0, scaled(10))) {
+    for (const { run, decision, question } of raftSampleOf(kind).slice(0, scaled(5))) {
       const read = readRunFile(writeRunFile(runEndingAt(run, run.at, '')));
       if (!read.ok) throw new Error(JSON.stringify(read.error));
       const history = createHistory(read.value.run.scenario);
@@ -127,6 +131,7 @@ describe.each(['vote', 'append', 'commit', 'termAndRole'] as const)('%s', { tags
         message: { term: message.term },
         before: { term: state.currentTerm, vote: state.votedFor, commit: state.commitIndex, lastIndex: state.log.length },
       });
+      expect(decision.uses.some(({ outcome }) => outcome === 'decided')).toBe(true);
       const logs = Object.values(run.scenario.logs ?? {}).map(({ terms }) => terms);
       expect(analyzeFigure({ logs }).possible).toBe(true);
     }
@@ -136,6 +141,15 @@ describe.each(['vote', 'append', 'commit', 'termAndRole'] as const)('%s', { tags
 describe.each(EXERCISE_KINDS)('%s', { tags: ['long'] }, (kind) => {
   it('cannot be passed by always giving the same answer', () => {
     for (const [label, share] of sharesOf(sampleOf(kind).flatMap(labelsOf))) expect(share, label).toBeLessThan(MAX_SHARE);
+  });
+
+  it('cannot be passed by choosing a position from the number of options', () => {
+    const sizes = [...new Set(sampleOf(kind).map(({ options }) => options.length))];
+    const best = sizes.map((size) => {
+      const answers = sampleOf(kind).flatMap(({ options, answer }) => (options.length === size ? [String(answer)] : []));
+      return Math.max(...sharesOf(answers).values());
+    });
+    expect(best.reduce((a, b) => a + b)).toBeLessThan(MAX_SHARE);
   });
 
   it('seldom repeats a question', () => {

@@ -46,7 +46,8 @@ export function stepFigure2({ state, message }: RaftQuestion): ModelResult {
         if (index < log.length && log[index] !== term) log.length = index;
         if (index === log.length) log.push(term);
       }
-      if (message.leaderCommit > commitIndex) commitIndex = Math.min(message.leaderCommit, message.prevLogIndex + message.entries.length);
+      if (message.leaderCommit > commitIndex)
+        commitIndex = Math.min(message.leaderCommit, message.prevLogIndex + message.entries.length);
       return result(true);
     }
     case 'appendEntriesReply': {

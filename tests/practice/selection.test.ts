@@ -1,6 +1,12 @@
 /** Which exercises a student gets. */
 import { expect, it } from 'vitest';
-import { assignedExercises, EXERCISE_KINDS, type ExerciseKind, type ExerciseResult, nextExercise } from '../../src/practice/index.ts';
+import {
+  assignedExercises,
+  EXERCISE_KINDS,
+  type ExerciseKind,
+  type ExerciseResult,
+  nextExercise,
+} from '../../src/practice/index.ts';
 
 function practice(count: number, isRight: (kind: ExerciseKind, position: number) => boolean): readonly ExerciseKind[] {
   const results: ExerciseResult[] = [];

@@ -1,0 +1,49 @@
+/**
+ * Grading generates a student's exercises again, so these values must never change. If this fails, submissions would be graded against
+ * other questions than their authors saw: undo the change, or add a generator version beside this one.
+ */
+import { expect, it } from 'vitest';
+import { sha256 } from '../../src/base/index.ts';
+import {
+  assignedExercises,
+  EXERCISE_KINDS,
+  type ExerciseKind,
+  GENERATOR_VERSION,
+  generateExercise,
+} from '../../src/practice/index.ts';
+
+/** They reach every case. */
+const SEEDS = [...Array.from({ length: 30 }, (_, seed) => seed), -1, 2 ** 32 - 1, Number.MAX_SAFE_INTEGER];
+
+function digestOf(kind: ExerciseKind): string {
+  const contents = SEEDS.map((seed) => generateExercise(kind, seed)).map(({ question, options, answer }) => [
+    question,
+    options,
+    answer,
+  ]);
+  return Buffer.from(sha256(JSON.stringify(contents)), 'latin1')
+    .toString('hex')
+    .slice(0, 16);
+}
+
+it('generates the exercises of version 1', { tags: ['long'] }, () => {
+  expect(GENERATOR_VERSION).toBe(1);
+  expect(Object.fromEntries(EXERCISE_KINDS.map((kind) => [kind, digestOf(kind)]))).toEqual({
+    vote: 'cb28488e6159b4e5',
+    append: 'ce417da6e2bffa55',
+    commit: 'c080c0e6d1d0a183',
+    termAndRole: '54cda2f73e32e920',
+    possible: '1dd069a5f6c64f39',
+    electable: 'f15cec6dff76fe4d',
+    safe: '190fadfc52f508cc',
+  });
+});
+
+it('assigns the exercises of version 1', () => {
+  expect(assignedExercises('0123456789abcdef', 2, '李伟 Li', EXERCISE_KINDS, 4)).toEqual([
+    { kind: 'termAndRole', seed: 1463076508 },
+    { kind: 'vote', seed: 1273349937 },
+    { kind: 'commit', seed: 715242391 },
+    { kind: 'append', seed: 3427839204 },
+  ]);
+});
