@@ -82,4 +82,6 @@ function showInRun(app: AppServices, { run: { scenario, journal, at }, decision 
   const saved = { ...unstartedRun(scenario, title), journal, end, place: { at: end, isPlaying: false } };
   openSaved(app, saved, { activity: { type: 'practice' } });
   app.panels.getState().showMember(decision.member);
+  app.selection.getState().select({ type: 'event', ref: decision.ref });
+  app.showPanel('rules');
 }

@@ -1,0 +1,48 @@
+/** Free practice by keyboard: a link, an exercise from the worker, its explanation and its run. */
+import { expect } from '@playwright/test';
+import { EXERCISE_KINDS, generateExercise, nextExercise } from '../../src/practice/index.ts';
+import { expectAccessible } from './axe.ts';
+import { test } from './fixtures.ts';
+import { inPage, openUnseeded } from './helpers.ts';
+
+test('practice explains a wrong answer, shows its run, and continues where it was', async ({ page }) => {
+  const seed = [...Array(100).keys()].find((each) => nextExercise(each, EXERCISE_KINDS, []).kind === 'append') ?? 0;
+  const exercise = generateExercise('append', nextExercise(seed, EXERCISE_KINDS, []).seed);
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await openUnseeded(page, `./?practice=${seed}`);
+  const dialog = page.getByRole('dialog', { name: 'Practice' });
+  const options = dialog.locator('[data-answer]');
+  const verdict = dialog.locator('[data-result]');
+
+  await test.step('a second Enter leaves the explanation in place', async () => {
+    await expect(options.last()).toBeInViewport({ ratio: 1 });
+    await expectAccessible(page, { within: 'dialog' });
+    await options.nth(exercise.answer === 0 ? 1 : 0).press('Enter');
+    await page.keyboard.press('Enter');
+    await expect(verdict).toBeFocused();
+    await expect(verdict).toContainText(/Incorrect.*Missed rule/);
+    await expectAccessible(page, { within: 'dialog' });
+  });
+
+  await test.step('the run opens at the decision, and practice resumes', async () => {
+    const decided = dialog.locator('[data-rule][data-outcome="decided"]').first();
+    const explanation = (await decided.textContent()) ?? '';
+    const rule = await decided.getAttribute('data-rule');
+    await dialog.getByRole('button', { name: 'Show in the run' }).click();
+    await expect(dialog).toBeHidden();
+    await expect(page.locator(`[data-rule="${rule}"][data-outcome="decided"]`)).toHaveText(explanation);
+    expect(await inPage(page, (run) => run.state().playing)).toBe(false);
+    await page.getByRole('button', { name: 'Back to practice' }).click();
+    await expect(dialog).toContainText('0 of 1 correct');
+  });
+
+  await test.step('Next follows the verdict, and a second Enter does not answer', async () => {
+    await verdict.press('Tab');
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('Enter');
+    await expect(dialog.getByRole('heading', { level: 3 })).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(verdict).toBeHidden();
+    await expect(dialog).toContainText('0 of 1 correct');
+  });
+});
