@@ -7,6 +7,7 @@ import {
   raftFirstIndex,
   raftLastIndex,
   raftTermAt,
+  storageLastIndex,
 } from '../../engine/raft/index.ts';
 import { faultySync, type Host, ordinalOf, tickLengthOf, timeAfterRaftTicks } from '../host/index.ts';
 import type { SimTime } from '../run/scenario.ts';
@@ -88,7 +89,8 @@ export function raftStateOf(host: Host): RaftState {
     firstIndex: raftFirstIndex(raft),
     lastIndex,
     lastTerm: raftTermAt(raft, lastIndex) ?? 0,
-    durable: host.emitted.durable,
+    // Within an fsync's input, the emitted value is still the earlier one. A leader's stored log has no stale tail.
+    durable: raft.role === 'StateLeader' ? storageLastIndex(raft.storage) : host.emitted.durable,
     electionElapsed: raft.electionElapsed,
     electionTimeout: raft.randomizedElectionTimeout,
   };

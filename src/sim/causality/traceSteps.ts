@@ -159,7 +159,7 @@ function endStep(trace: MemberTrace, message: Message, step: Step, error: StepEr
     return;
   }
   if (ref !== undefined && message.type === 'MsgProp') amend<'proposal'>(recording, ref, { isDropped: error !== undefined });
-  if (REPORT_TYPES.includes(message.type)) return;
+  if (REPORT_TYPES.includes(message.type) && after.lastIndex === before.lastIndex) return;
   // A step without an event belongs to the last step that has one, or else to the input.
   const { handling, ordinal } = trace;
   handling.lastStep = ref ?? handling.lastStep;
@@ -170,7 +170,7 @@ function endStep(trace: MemberTrace, message: Message, step: Step, error: StepEr
   recording.localSteps.set(owner.id, [...(recording.localSteps.get(owner.id) ?? []), local]);
 }
 
-/** Reports of the storage and the transport, which decide nothing. */
+/** Reports of the storage and the transport, which decide nothing, unless an apply makes the leader leave a joint configuration. */
 const REPORT_TYPES: readonly Message['type'][] = ['MsgStorageAppendResp', 'MsgStorageApplyResp', 'MsgUnreachable', 'MsgSnapStatus'];
 
 const LEADER_TYPES: readonly Message['type'][] = ['MsgApp', 'MsgHeartbeat', 'MsgSnap'];

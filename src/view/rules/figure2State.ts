@@ -64,5 +64,5 @@ function lastCommonIndex(raft: Raft, storage: MemoryStorage, from: number): numb
 
 function storedTermAt(storage: MemoryStorage, index: number): number | undefined {
   const term = storageTerm(storage, index);
-  return typeof term === 'number' ? term : undefined;
+  return term.ok ? term.value : undefined;
 }

@@ -9,11 +9,16 @@ type Id = RuleId | DepartureId;
 /** Of several decisions in one instant, one that has only these is not what a step has stopped for. */
 const ROUTINE: readonly Id[] = ['heartbeat', 'separateHeartbeats', 'checkQuorum', 'staleMessage', 'readIndex', 'persist'];
 
+/** The decision that a step shows. In the past a step stops at its instant, and at the end of the run 1 µs after it. */
+export function decisionAt(log: EventLog, playhead: SimTime): Decision | undefined {
+  return decisionIn(log, playhead) ?? decisionIn(log, playhead - 1);
+}
+
 /**
  * The main decision of an instant, followed by the member's applies in that instant. A step does not stop where a follower accepts
  * entries, but at the fsync after it, so an fsync is preceded by the checks of the request whose result it has made durable.
  */
-export function decisionAt(log: EventLog, at: SimTime): Decision | undefined {
+function decisionIn(log: EventLog, at: SimTime): Decision | undefined {
   const decisions = [...log.between(at, at + 1)].flatMap((event) => decisionOf(event, log) ?? []);
   const isNotable = ({ uses }: Decision) => uses.some(({ rule, outcome }) => outcome === 'decided' && !ROUTINE.includes(rule));
   const main = decisions.find(isNotable) ?? decisions[0];
@@ -60,11 +65,14 @@ const ACTIVITIES: readonly (readonly [Activity, readonly Id[]])[] = [
   ['election', ['persistedCommit', 'ignoredOldVote', 'leaderKnown', 'preVote', 'noOp', 'campaignLost']],
 ];
 
-/** The nearest decision after or before the instant `at` in which a rule decided. A check that merely passed does not count. */
-export function findUse(log: EventLog, rule: Id, at: SimTime, direction: 'next' | 'previous'): Decision | undefined {
+/** The nearest decision by a rule, other than the one at the playhead. A check that merely passed does not count. */
+export function findUse(log: EventLog, rule: Id, playhead: SimTime, direction: 'next' | 'previous'): Decision | undefined {
   const activity = ACTIVITIES.find(([, rules]) => rules.includes(rule))?.[0] ?? 'replication';
   const matches = (event: CausalEvent) =>
     decisionOf(event, log)?.uses.some((use) => use.rule === rule && use.outcome === 'decided') === true;
-  const event = direction === 'next' ? log.find(activity, at + 1, 'forward', matches) : log.find(activity, at, 'backward', matches);
+  const event =
+    direction === 'next'
+      ? log.find(activity, playhead + 1, 'forward', matches)
+      : log.find(activity, playhead - 1, 'backward', matches);
   return event && decisionOf(event, log);
 }

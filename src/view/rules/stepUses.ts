@@ -14,6 +14,9 @@ export function* stepUses(step: RaftStep): Generator<RuleUse> {
   if (message.term > before.term && after.term >= message.term && message.type !== 'MsgPreVote' && check?.type !== 'voteCounted')
     yield decided({ rule: 'higherTerm', term: message.term, currentTerm: before.term, role: before.role });
   if (check !== undefined) yield* checkUses(step, check);
+  else if (after.lastIndex > before.lastIndex)
+    // The leader proposes to itself to leave a joint configuration.
+    yield proposalUse(step);
   if (after.role === 'StateCandidate' && after.term > before.term)
     yield decided({ rule: 'startElection', term: after.term, last: { term: after.lastTerm, index: after.lastIndex } });
   if (after.role === 'StateLeader') yield* sendUses(step);
@@ -83,7 +86,7 @@ function* checkUses(step: RaftStep, check: Check): Generator<RuleUse> {
       return;
     }
     case 'proposalAppended':
-      return yield decided({ rule: 'clientCommand', entries: { first: check.index, last: after.lastIndex }, term: after.term });
+      return yield proposalUse(step);
     case 'forwarded':
       return yield decided({ rule: 'forwarding', step: 'forwarded', leader: check.lead });
     case 'dropped':
@@ -113,6 +116,10 @@ function* checkUses(step: RaftStep, check: Check): Generator<RuleUse> {
     default:
       return unreachable(check);
   }
+}
+
+function proposalUse({ before, after }: RaftStep): RuleUse {
+  return decided({ rule: 'clientCommand', entries: { first: before.lastIndex + 1, last: after.lastIndex }, term: after.term });
 }
 
 function* staleTermUses({ from, to, message: { type, term }, before, replies }: RaftStep): Generator<RuleUse> {

@@ -6,13 +6,13 @@ import { type LogContext, loadEventLog } from './eventQueries.ts';
 const loadRules = () => import('./rulesChunk.ts');
 
 export const RULE_QUERIES = {
-  /** The decision in the instant just before the time, which is where a step stops. */
+  /** The decision that a step shows. The time is just after the playhead. */
   decision: async (context: LogContext, time: SimTime) => (await loadRules()).decisionAt(await loadEventLog(context), time - 1),
   eventDecision: async (context: LogContext, time: SimTime, ref: EventRef) =>
     (await loadRules()).decisionOfEvent(await loadEventLog(context), ref, time),
   flightDecision: async (context: LogContext, time: SimTime, flight: number, sentAt: SimTime) =>
     (await loadRules()).decisionOfFlight(await loadEventLog(context), flight, sentAt, time),
-  /** The next or previous decision by a rule, not counting the instant just before the time. */
+  /** The next or previous decision by a rule, other than the one at the playhead. */
   ruleUse: async (context: LogContext, time: SimTime, rule: RuleId | DepartureId, direction: 'next' | 'previous') =>
     (await loadRules()).findUse(await loadEventLog(context), rule, time - 1, direction),
   /** Undefined if the member is not running. */

@@ -1,0 +1,156 @@
+/** The decisions at the playhead and of a selection, the search for a rule's use, and what a crash would lose. */
+import { expect, test } from 'vitest';
+import { raftTermAt } from '../../../src/engine/raft/index.ts';
+import { createEventLog } from '../../../src/sim/causality/index.ts';
+import {
+  actInline,
+  advanceInline,
+  cloneInlineRun,
+  createInlineRun,
+  eventLogOf,
+  type History,
+  type InlineRun,
+  type ListedSwitch,
+  MILLISECOND,
+  memberRaftStateOf,
+  SECOND,
+} from '../../../src/sim/index.ts';
+import {
+  DEPARTURE_IDS,
+  type Decision,
+  decisionAt,
+  decisionOf,
+  decisionOfFlight,
+  figure2StateOf,
+  findUse,
+  RULE_IDS,
+} from '../../../src/view/index.ts';
+import { scaled } from '../../scale.ts';
+import { ask, createCluster, leaderOf, pass, put } from '../../sim/support.ts';
+import { historyOf, rulesRun } from './rulesRun.ts';
+
+const summaryOf = (decision: Decision | undefined) =>
+  decision?.uses.map(({ rule, outcome }) => (outcome === 'decided' ? rule : `(${rule})`)).join(' ');
+
+const rerun = ({ run: { kernel } }: History) => createInlineRun(kernel.scenario, { journal: kernel.journal });
+
+/** An election, a put at 3 s, and then `idle` µs. */
+function quietRun(idle: number): History {
+  const cluster = createCluster(3, { seed: 1 });
+  pass(cluster, 3 * SECOND);
+  ask(cluster, put('k', 'v'), [leaderOf(cluster)]);
+  pass(cluster, idle);
+  return historyOf(cluster);
+}
+
+test('the steps of an election and a put show their rules', () => {
+  const history = quietRun(SECOND);
+  const log = eventLogOf(history);
+  const run = rerun(history);
+  const shown = new Set<string | undefined>();
+  while (run.kernel.now < 4 * SECOND) {
+    advanceInline(run, 4 * SECOND, 'decision');
+    shown.add(summaryOf(decisionAt(log, run.kernel.now)));
+    expect(decisionAt(log, run.kernel.now - 1)).toEqual(decisionAt(log, run.kernel.now));
+  }
+  expect([...shown]).toEqual(
+    expect.arrayContaining([
+      'followerTimeout preVote',
+      '(voteTerm) voteUpToDate preVote',
+      'higherTerm (voteTerm) (voteOnce) voteUpToDate persist',
+      'winElection noOp replicate sendBeforeFsync',
+      'clientCommand replicate sendBeforeFsync',
+      '(appendTerm) (appendPrev) (appendConflict) appendNew (appendCommit) persist',
+      'persist (leaderCommit)',
+      'appendSucceeded leaderCommit apply',
+      '(appendTerm) (appendPrev) appendCommit apply',
+    ]),
+  );
+});
+
+test("a message shows its sender's decision until it has been received", () => {
+  const log = eventLogOf(quietRun(SECOND));
+  const sent = [...log.between(3 * SECOND, 4 * SECOND)].find(
+    (event) => event.kind === 'message' && event.message.entries.length > 0,
+  );
+  if (sent?.kind !== 'message') throw new Error('the put is not replicated');
+  const at = (time: number) => decisionOfFlight(log, sent.flight, sent.at, time);
+  expect(at(sent.arrivesAt)).toMatchObject({ member: sent.from, at: sent.at });
+  expect(at(sent.arrivesAt + 1)).toMatchObject({ member: sent.to, at: sent.arrivesAt });
+  expect(decisionOfFlight(log, sent.flight, sent.at + 1, 4 * SECOND)).toBeUndefined();
+});
+
+test('the search finds the same uses as a scan of all events', { timeout: scaled(30_000) }, () => {
+  for (const history of [quietRun(3 * SECOND), ...Array.from({ length: scaled(1) }, (_, i) => rulesRun(i + 1))]) {
+    const { run, checkpoints } = history;
+    // Short windows give the filters more to skip.
+    const log = createEventLog({ run, checkpoints, clone: cloneInlineRun, advance: advanceInline }, 200 * MILLISECOND);
+    const decisions = [...log.between(0, run.kernel.now)].flatMap((event) => decisionOf(event, log) ?? []);
+    for (const id of [...RULE_IDS, ...DEPARTURE_IDS]) {
+      const uses = decisions.filter((decision) => decision.uses.some(({ rule, outcome }) => rule === id && outcome === 'decided'));
+      for (const time of [0, run.kernel.now, ...uses.filter((_, i) => i % 40 === 0).map(({ at }) => at)]) {
+        expect(findUse(log, id, time, 'next')?.ref, id).toEqual(uses.find(({ at }) => at > time)?.ref);
+        expect(findUse(log, id, time, 'previous')?.ref, id).toEqual(uses.findLast(({ at }) => at < time - 1)?.ref);
+      }
+    }
+  }
+});
+
+test('the search does not replay the idle part of a long run', () => {
+  const { run, checkpoints } = quietRun(300 * SECOND);
+  let replayed = 0;
+  const advance = (copy: InlineRun, until: number) => {
+    replayed += until - copy.kernel.now;
+    return advanceInline(copy, until);
+  };
+  const log = createEventLog({ run, checkpoints, clone: cloneInlineRun, advance });
+  expect(findUse(log, 'winElection', run.kernel.now, 'previous')?.at).toBeLessThan(3 * SECOND);
+  expect(findUse(log, 'clientCommand', run.kernel.now, 'previous')?.at).toBeLessThan(4 * SECOND);
+  expect(findUse(log, 'readIndex', 0, 'next')).toBeUndefined();
+  expect(replayed).toBeLessThan(60 * SECOND);
+});
+
+test.each<[ListedSwitch[]]>([[[]], [['no-fsync']], [['forget-vote']]])(
+  'a restart finds what the state has predicted, with %j',
+  { timeout: 30_000 },
+  (unsafe) => {
+    const history = rulesRun(3, unsafe);
+    const events = [...eventLogOf(history).between(SECOND, history.run.kernel.now)];
+    const changes = events.flatMap((event) =>
+      ['role', 'append', 'truncate', 'fsync', 'snapshot'].includes(event.kind) && 'member' in event ? event : [],
+    );
+    const run = rerun(history);
+    const lost = { term: 0, vote: 0, entries: 0, nothing: 0 };
+    for (const { member, at } of changes.filter(({ kind }, i) => kind === 'role' || kind === 'truncate' || i % 7 === 0)) {
+      advanceInline(run, Math.max(run.kernel.now, at + 1));
+      const state = figure2StateOf(run, member);
+      if (state === undefined) continue;
+      const copy = cloneInlineRun(run);
+      copy.kernel.journal.length = copy.kernel.done;
+      actInline(copy, { type: 'crash', member });
+      actInline(copy, { type: 'restart', member });
+      advanceInline(copy, copy.kernel.now + 1);
+      const host = copy.hosts.get(member);
+      // A member with an empty disk bootstraps again.
+      if (host === undefined || state.afterCrash.currentTerm === 0) continue;
+      const { term, vote, lastIndex, lastTerm, commit } = memberRaftStateOf(host, false);
+      const { lostEntries, ...predicted } = state.afterCrash;
+      expect(predicted).toEqual({
+        currentTerm: term,
+        votedFor: vote,
+        last: { term: lastTerm, index: lastIndex },
+        commitIndex: commit,
+      });
+      for (const { term: entryTerm, first, last } of state.log) {
+        for (let index = first; index <= last; index++) {
+          const isKept = index <= host.member.raft.storage.snapshot.index || raftTermAt(host.member.raft, index) === entryTerm;
+          expect(isKept, `entry ${index}`).toBe(index < (lostEntries?.first ?? Number.POSITIVE_INFINITY));
+        }
+      }
+      const losses = { term: term !== state.currentTerm, vote: vote !== state.votedFor, entries: lostEntries !== undefined };
+      for (const name of ['term', 'vote', 'entries'] as const) lost[name] += Number(losses[name]);
+      lost.nothing += Number(!Object.values(losses).includes(true));
+    }
+    expect(Math.min(...Object.values(lost)), JSON.stringify(lost)).toBeGreaterThan(0);
+  },
+);
