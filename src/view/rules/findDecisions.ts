@@ -41,11 +41,12 @@ export function decisionOfEvent(log: EventLog, ref: EventRef, time: SimTime): De
   return decisionBehind(log, event);
 }
 
-/** The receiver's decision if it has handled the message before `time`; until then, the decision that sent it. */
+/** The receiver's decision if it has handled the message before `time`; otherwise the decision that sent it. */
 export function decisionOfFlight(log: EventLog, flight: number, sentAt: SimTime, time: SimTime): Decision | undefined {
   const { message, receive } = log.flightOf(flight, sentAt) ?? {};
   if (message?.kind !== 'message' || message.at !== sentAt) return undefined;
-  return receive !== undefined && receive.at < time ? decisionOf(receive, log) : decisionBehind(log, log.get(message.origin));
+  const received = receive !== undefined && receive.at < time ? decisionOf(receive, log) : undefined;
+  return received ?? decisionBehind(log, log.get(message.origin));
 }
 
 /** Follows the causes within one instant. */

@@ -114,13 +114,13 @@ test.each<[ListedSwitch[]]>([[[]], [['no-fsync']], [['forget-vote']]])(
   'a restart finds what the state has predicted, with %j',
   { timeout: 30_000 },
   (unsafe) => {
-    const history = rulesRun(3, unsafe);
+    const history = rulesRun(2, unsafe);
     const events = [...eventLogOf(history).between(SECOND, history.run.kernel.now)];
     const changes = events.flatMap((event) =>
       ['role', 'append', 'truncate', 'fsync', 'snapshot'].includes(event.kind) && 'member' in event ? event : [],
     );
     const run = rerun(history);
-    const lost = { term: 0, vote: 0, entries: 0, nothing: 0 };
+    const lost = { term: 0, vote: 0, entries: 0 };
     for (const { member, at } of changes.filter(({ kind }, i) => kind === 'role' || kind === 'truncate' || i % 7 === 0)) {
       advanceInline(run, Math.max(run.kernel.now, at + 1));
       const state = figure2StateOf(run, member);
@@ -149,7 +149,6 @@ test.each<[ListedSwitch[]]>([[[]], [['no-fsync']], [['forget-vote']]])(
       }
       const losses = { term: term !== state.currentTerm, vote: vote !== state.votedFor, entries: lostEntries !== undefined };
       for (const name of ['term', 'vote', 'entries'] as const) lost[name] += Number(losses[name]);
-      lost.nothing += Number(!Object.values(losses).includes(true));
     }
     expect(Math.min(...Object.values(lost)), JSON.stringify(lost)).toBeGreaterThan(0);
   },

@@ -5,12 +5,14 @@ import {
   CHAOS_KINDS,
   createHistory,
   drawChaos,
+  type Fault,
   type History,
   type ListedSwitch,
   MILLISECOND,
   ordinalsUpTo,
   replayHistory,
   SECOND,
+  type TimedFault,
 } from '../../../src/sim/index.ts';
 import { act, ask, type Cluster, createCluster, get, leaderOf, pass, put } from '../../sim/support.ts';
 
@@ -19,22 +21,24 @@ const DURATION = 12 * SECOND;
 export function rulesRun(seed: number, unsafe: readonly ListedSwitch[] = []): History {
   const prng = createPrng(seed, 'rules');
   const members = ordinalsUpTo(seed % 25 === 0 ? 1 : pick(prng, [3, 3, 4, 5]));
+  const isLagging = seed % 4 === 1 || seed % 4 === 2;
   const cluster = createCluster(members.length, {
     seed,
     scenario: {
       boot: pick(prng, ['etcd', 'lean'] as const),
       storageWrites: pick(prng, ['sync', 'sync', 'async'] as const),
-      preVote: chance(prng, 1, 2),
+      preVote: chance(prng, 1, 2) && seed % 4 !== 2,
       checkQuorum: chance(prng, 1, 2),
       oneEntry: chance(prng, 1, 3),
       diskSync: pick(prng, [2, 2, 30]) * MILLISECOND,
-      snapshotCount: pick(prng, [4, 8, 10_000]),
+      snapshotCount: isLagging ? 2 : pick(prng, [8, 10_000]),
       catchUpEntries: below(prng, 3),
       ...(unsafe.length > 0 && { unsafe }),
     },
   });
-  const chaos = { members, clients: [1], start: 2 * SECOND, end: DURATION - SECOND };
+  const chaos = { members, clients: [1], start: (isLagging ? 6 : 2) * SECOND, end: DURATION - SECOND };
   const faults = [
+    ...(isLagging ? snapshotFaults(members, seed % 4 === 2) : []),
     ...drawChaos({ ...chaos, seed, kinds: CHAOS_KINDS }).actions,
     ...drawChaos({ ...chaos, seed: seed + 1_000_000, kinds: ['election', 'hold', 'reorder', 'duplicate', 'partition'] }).actions,
   ].sort((a, b) => a.at - b.at);
@@ -56,6 +60,19 @@ export function rulesRun(seed: number, unsafe: readonly ListedSwitch[] = []): Hi
     ask(cluster, request, [(chance(prng, 1, 2) && leaderOf(cluster)) || pick(prng, members)], { timeout: 2 * SECOND });
   }
   return historyOf(cluster);
+}
+
+/** Member 1 needs a snapshot, which arrives twice, or after the member has moved on to a later term. */
+function snapshotFaults(members: readonly number[], isLate: boolean): TimedFault[] {
+  const links = members.slice(1).map((from) => [from, 1] as const);
+  const actions: [number, Fault][] = [
+    [0.5, { type: 'crash', member: 1 }],
+    [4, isLate ? { type: 'hold', links, message: 'MsgSnap' } : { type: 'duplicate', links, percent: 100 }],
+    [4, { type: 'restart', member: 1 }],
+    [5, { type: 'electionTimeout', members: [1] }],
+    [5.5, isLate ? { type: 'release', links, message: 'MsgSnap' } : { type: 'duplicate', links, percent: 0 }],
+  ];
+  return actions.map(([seconds, action]) => ({ at: seconds * SECOND, action }));
 }
 
 export function historyOf({ run }: Cluster): History {
