@@ -23,6 +23,8 @@ export type RejectionCause =
   | { readonly code: 'onlyAssignment' }
   /** It has the assignment's digest, but other items or answers. */
   | { readonly code: 'mismatch' }
+  /** An answer that is not among the options of that exercise. Both numbers count from 1. */
+  | { readonly code: 'exerciseChoice'; readonly item: number; readonly exercise: number }
   /** The same submission as that of the source `of`. */
   | { readonly code: 'duplicate'; readonly of: string };
 
@@ -87,9 +89,12 @@ function matchesAssignment({ items }: Submission, assignment: Assignment): boole
   if (items.length !== assignment.items.length) return false;
   return assignment.items.every((item, i) => {
     const { answers = [], attempt } = items[i] ?? {};
+    // The options of exercises are known only once they are generated: see `gradeClass`.
+    if (item.type === 'practice') return answers.length <= item.count && attempt === undefined;
     const questions = questionsOf(item);
     const isChoice = (choice: Choice | undefined, q: number) =>
-      choice === undefined || (questions[q] !== undefined && isValidChoice(questions[q], choice));
+      choice === undefined ||
+      (questions[q] !== undefined && isValidChoice(choice, questions[q].answers.length, questions[q].chooseAll));
     return answers.every(isChoice) && (attempt === undefined || item.type === 'challenge');
   });
 }

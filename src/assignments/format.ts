@@ -2,6 +2,7 @@
 import { assert, fail, ok, type Result, sha256, utf8Encode } from '../base/index.ts';
 import { MAX_INDEX, MAX_MEMBERS, MAX_TERM } from '../figures/index.ts';
 import { type Challenge, challengeOf, runWithChallenge } from '../lessons/challenges/challenge.ts';
+import { EXERCISE_KINDS, GENERATOR_VERSION } from '../practice/index.ts';
 import {
   ANSWERS,
   BILINGUAL_TEXT,
@@ -30,6 +31,7 @@ import {
   text,
   variants,
   withDefault,
+  word,
 } from '../runs/index.ts';
 import {
   type Assignment,
@@ -37,17 +39,20 @@ import {
   type ChallengeItem,
   type Choice,
   type Document,
+  type DocumentError,
   type Item,
   type LessonItem,
+  MAX_EXERCISES,
   MAX_ITEMS,
   MAX_NAME_LENGTH,
+  type PracticeItem,
   type QuestionFigure,
   type QuestionItem,
   type Submission,
   type Work,
 } from './model.ts';
 
-/** Version 2 added `chooseAll`, `figure` and lists of chosen answers. */
+/** Version 2 added `chooseAll`, `figure`, `practice` items and lists of chosen answers. */
 export const LATEST_VERSION = 2;
 const FORMAT = /^etcdscope (assignment|submission|run) ([1-9][0-9]{0,8})$/;
 const MAX_SCENES = 50;
@@ -97,6 +102,11 @@ const ITEM = variants<'type', Item>('type', {
     figure: optional(FIGURE),
     chooseAll: withDefault<boolean | undefined>(flag, false),
     answers: required(ANSWERS),
+  }),
+  practice: record<Omit<PracticeItem, 'type'>>({
+    kinds: required(list(word(...EXERCISE_KINDS), { least: 1, most: EXERCISE_KINDS.length })),
+    count: required(integer(1, MAX_EXERCISES)),
+    generator: required(integer(1, GENERATOR_VERSION)),
   }),
 });
 
@@ -156,7 +166,10 @@ export function versionOf(content: Assignment | Submission): number {
   const needsVersion2 =
     'name' in content
       ? content.items.some(({ answers }) => answers.some(Array.isArray))
-      : content.items.some((item) => item.type === 'question' && (item.chooseAll === true || item.figure !== undefined));
+      : content.items.some(
+          (item) =>
+            item.type === 'practice' || (item.type === 'question' && (item.chooseAll === true || item.figure !== undefined)),
+        );
   return needsVersion2 ? 2 : 1;
 }
 
@@ -169,14 +182,19 @@ export function writeDocument(content: Assignment | Submission): Json {
   return 'name' in content ? SUBMISSION.write({ ...content, format }) : ASSIGNMENT.write({ ...content, format });
 }
 
+type ReadError = FormatError | Extract<DocumentError, { readonly code: 'run' | 'newerGenerator' | 'manyExercises' }>;
+
 /** @returns the document, and the unknown fields that were ignored */
 export function readDocument(
   json: Json,
-): Result<{ readonly document: Document; readonly ignored: readonly ShapeError[] }, FormatError | { readonly code: 'run' }> {
+): Result<{ readonly document: Document; readonly ignored: readonly ShapeError[] }, ReadError> {
   const [, type, version] = (isObject(json) && typeof json.format === 'string' ? FORMAT.exec(json.format) : null) ?? [];
   if (type === undefined) return fail({ code: 'foreign' });
   if (type === 'run') return fail({ code: 'run' });
   if (Number(version) > LATEST_VERSION) return fail({ code: 'newer', version: Number(version), known: LATEST_VERSION });
+  // Before the content is checked: a newer generator may have other kinds and fields.
+  const generator = newerGeneratorIn(json);
+  if (generator !== undefined) return fail({ code: 'newerGenerator', version: generator, known: GENERATOR_VERSION });
   const context: CheckContext = { trail: undefined, ignored: [] };
   const problem = (type === 'assignment' ? ASSIGNMENT : SUBMISSION).check(json, context);
   if (problem !== undefined) return fail({ code: 'content', ...problem });
@@ -190,7 +208,20 @@ export function readDocument(
       code: 'content',
       ...errorAt(childContextOf(context, 'format'), { code: 'word', words: [formatName(document.type, needed)] }),
     });
+  if (document.type === 'assignment' && exerciseCountOf(document.assignment) > MAX_EXERCISES)
+    return fail({ code: 'manyExercises', most: MAX_EXERCISES });
   return ok({ document, ignored: context.ignored });
+}
+
+function newerGeneratorIn(json: Json): number | undefined {
+  const items: readonly Json[] = isObject(json) && Array.isArray(json.items) ? json.items : [];
+  return items
+    .map((item) => (isObject(item) && item.type === 'practice' && typeof item.generator === 'number' ? item.generator : 0))
+    .find((version) => Number.isInteger(version) && version > GENERATOR_VERSION);
+}
+
+function exerciseCountOf({ items }: Assignment): number {
+  return items.reduce((sum, item) => sum + (item.type === 'practice' ? item.count : 0), 0);
 }
 
 function withoutFormat<T extends { readonly format: string }>({ format: _, ...content }: T): Omit<T, 'format'> {

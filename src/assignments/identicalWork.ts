@@ -1,6 +1,6 @@
 /** Recognizes the same work under different names. */
 import { digestOf } from './format.ts';
-import { questionsOf } from './items.ts';
+import { answersTo } from './items.ts';
 import type { Assignment, Submission } from './model.ts';
 
 /**
@@ -13,9 +13,9 @@ export function workKeyOf(assignment: Assignment, submission: Submission): strin
   );
   if (!hasTimedAction) return undefined;
   const items = assignment.items.map((item, i) => {
-    const { answers = [], attempt } = submission.items[i] ?? {};
+    const { answers, attempt } = submission.items[i] ?? {};
     // How long an attempt was left playing is not part of the work.
-    return { answers: questionsOf(item).map((_, q) => answers[q]), attempt: attempt && { ...attempt, end: 0 } };
+    return { answers: answersTo(item, answers), attempt: attempt && { ...attempt, end: 0 } };
   });
   return digestOf({ ...submission, title: '', name: '', items });
 }

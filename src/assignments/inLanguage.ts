@@ -14,6 +14,7 @@ export function inLanguage({ title, items }: Assignment, language: keyof Bilingu
   const run = (each: SavedRun): SavedRun => ({ ...each, marks: each.marks.map(mark) });
 
   function item(each: Item): Item {
+    if (each.type === 'practice') return each;
     if (each.type === 'question') return { ...each, text: pickText(each.text), answers: each.answers.map(answer) };
     if (each.type === 'lesson')
       return {

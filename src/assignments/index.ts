@@ -9,9 +9,20 @@ export {
 } from './documents.ts';
 export { digestOf } from './format.ts';
 export { inLanguage } from './inLanguage.ts';
-export { attemptOf, challengeItem, indexesOf, isRightChoice, lessonItem, questionsOf, runOfAttempt } from './items.ts';
+export {
+  answerCountOf,
+  answersTo,
+  attemptOf,
+  challengeItem,
+  exercisesOf,
+  indexesOf,
+  isRightChoice,
+  lessonItem,
+  questionsOf,
+  runOfAttempt,
+} from './items.ts';
 export * from './judgeSubmission.ts';
 export * from './model.ts';
 export { type Grader, judgeAll } from './pool.ts';
 export { printable } from './printable.ts';
-export { byName, type Graded, gradedOf, type ItemResult, type Score } from './results.ts';
+export { type Graded, gradeClass, gradedOf, type ItemResult, type Score } from './results.ts';

@@ -1,9 +1,10 @@
 /** Makes the items of an assignment and the work on them, keeping only what playing and grading need. */
 import { type Challenge, runWithChallenge } from '../lessons/challenges/challenge.ts';
 import type { Verdict } from '../lessons/challenges/verdict.ts';
+import { assignedExercises, type ExerciseId } from '../practice/index.ts';
 import { commonPrefixLength, type SavedRun } from '../runs/index.ts';
 import type { JournalEntry, SimTime } from '../sim/index.ts';
-import type { Attempt, ChallengeItem, Choice, Item, LessonItem, QuestionItem } from './model.ts';
+import type { Attempt, ChallengeItem, Choice, Item, LessonItem, PracticeItem, QuestionItem, Work } from './model.ts';
 
 export function lessonItem({ id, title, look, scenes }: Omit<LessonItem, 'type'>): LessonItem {
   return { type: 'lesson', id, title, look, scenes: scenes.map(withLastDigest) };
@@ -20,11 +21,32 @@ function withLastDigest(run: SavedRun): SavedRun {
 
 type Question = Omit<QuestionItem, 'type'>;
 
-/** The item's questions, in the order of `Work.answers`. */
+/** The questions that the item holds, in the order of `Work.answers`. */
 export function questionsOf(item: Item): readonly Question[] {
-  if (item.type === 'challenge') return [];
+  if (item.type === 'challenge' || item.type === 'practice') return [];
   if (item.type === 'question') return [item];
   return item.scenes.flatMap(({ marks }) => marks.filter((mark) => mark.type === 'question'));
+}
+
+/** A student's exercises, in the order of `Work.answers`. Stored grades depend on them. @param index the item's position */
+export function exercisesOf(digest: string, index: number, { kinds, count }: PracticeItem, name: string): readonly ExerciseId[] {
+  // Lower case alone would keep ß apart from SS, and a final ς from σ. Copying a name often adds invisible characters.
+  const folded = name
+    .normalize('NFKC')
+    .replace(/[\s\p{Cf}]/gu, '')
+    .toLowerCase()
+    .toUpperCase();
+  return assignedExercises(digest, index, folded, kinds, count);
+}
+
+/** The number of its questions or exercises. */
+export function answerCountOf(item: Item): number {
+  return item.type === 'practice' ? item.count : questionsOf(item).length;
+}
+
+/** One answer for each question or exercise of the item; undefined where none is given. */
+export function answersTo(item: Item, given: Work['answers'] = []): Work['answers'] {
+  return Array.from({ length: answerCountOf(item) }, (_, q) => given[q]);
 }
 
 export function indexesOf(choice: Choice | undefined): readonly number[] {
@@ -40,8 +62,8 @@ export function isRightChoice({ answers, chooseAll }: Question, choice: Choice |
 }
 
 /** Whether a student can have made this choice. */
-export function isValidChoice({ answers, chooseAll = false }: Question, choice: Choice): boolean {
-  return Array.isArray(choice) === chooseAll && indexesOf(choice).every((index) => index < answers.length);
+export function isValidChoice(choice: Choice, optionCount: number, chooseAll = false): boolean {
+  return Array.isArray(choice) === chooseAll && indexesOf(choice).every((index) => index < optionCount);
 }
 
 /** @param journal the whole journal of the student's run */

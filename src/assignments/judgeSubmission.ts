@@ -1,12 +1,22 @@
-/** Grades a submission. Challenges are replayed from the assignment's own start; answers can only be taken as reported. */
+/** Grades a submission. Challenges are replayed from the assignment's own start, and exercises are generated again. Answers can only be taken as reported. */
 import type { Challenge } from '../lessons/challenges/challenge.ts';
 import { judgeChallenge, replayChallenge } from '../lessons/challenges/judgeChallenge.ts';
 import type { Verdict } from '../lessons/challenges/verdict.ts';
-import { journalOf } from './items.ts';
+import { type Exercise, type ExerciseId, generateExercise } from '../practice/index.ts';
+import { exercisesOf, journalOf } from './items.ts';
 import type { Assignment, Attempt, Submission } from './model.ts';
 
-/** One for each item; undefined unless it is a challenge with an attempt. */
-export type Verdicts = readonly (Verdict | undefined)[];
+/** One for each item: the verdict of a challenge with an attempt, the solutions of exercises, or else undefined. */
+export type Verdicts = readonly (Verdict | Solutions | undefined)[];
+
+export interface Solutions {
+  readonly solutions: readonly Solution[];
+}
+
+export interface Solution extends ExerciseId {
+  readonly optionCount: number;
+  readonly answer: Exercise['answer'];
+}
 
 export interface GradingTask {
   readonly assignment: Assignment;
@@ -18,16 +28,34 @@ export interface AttemptTask {
   readonly attempt: Attempt;
 }
 
-/** Pure, and the only expensive part of grading. It has no limit of real time. */
-export function judgeSubmission(task: GradingTask): Verdicts {
-  return attemptsOf(task).map(
-    (each) => each && judgeChallenge(each.challenge, journalOf(each.challenge, each.attempt), each.attempt.end),
-  );
+export interface ExercisesTask {
+  readonly exercises: readonly ExerciseId[];
+}
+
+export type ItemTask = AttemptTask | ExercisesTask;
+
+/** Pure, and the only expensive part of grading. By default it has no limit of real time. */
+export function judgeSubmission(task: GradingTask, replay = judgeAttempt): Verdicts {
+  return itemTasksOf(task).map((each) => each && ('exercises' in each ? solveExercises(each) : replay(each)));
+}
+
+function judgeAttempt({ challenge, attempt }: AttemptTask): Verdict {
+  return judgeChallenge(challenge, journalOf(challenge, attempt), attempt.end);
+}
+
+/** It needs no limit of real time: a student chooses only the seeds. */
+export function solveExercises({ exercises }: ExercisesTask): Solutions {
+  const solutions = exercises.map(({ kind, seed }) => {
+    const { options, answer } = generateExercise(kind, seed);
+    return { kind, seed, optionCount: options.length, answer };
+  });
+  return { solutions };
 }
 
 /** In the order of {@link Verdicts}. */
-export function attemptsOf({ assignment, submission }: GradingTask): readonly (AttemptTask | undefined)[] {
+export function itemTasksOf({ assignment, submission }: GradingTask): readonly (ItemTask | undefined)[] {
   return assignment.items.map((item, i) => {
+    if (item.type === 'practice') return { exercises: exercisesOf(submission.assignment, i, item, submission.name) };
     const attempt = submission.items[i]?.attempt;
     return item.type === 'challenge' && attempt !== undefined ? { challenge: item.challenge, attempt } : undefined;
   });

@@ -2,11 +2,14 @@
 import type { Result } from '../base/index.ts';
 import type { Figure } from '../figures/index.ts';
 import type { Challenge } from '../lessons/challenges/challenge.ts';
+import type { ExerciseKind } from '../practice/index.ts';
 import type { Answer, BilingualText, MarkText, RunReadError, SavedRun } from '../runs/index.ts';
 import type { JournalEntry, SimTime } from '../sim/index.ts';
 
 export const MAX_ITEMS = 100;
 export const MAX_NAME_LENGTH = 100;
+/** In all items together. It bounds the time of grading, which generates each student's exercises. */
+export const MAX_EXERCISES = 50;
 
 /** Holds its content and never refers to a built-in lesson, so that an update of the lessons cannot change it. */
 export interface Assignment {
@@ -14,7 +17,7 @@ export interface Assignment {
   readonly items: readonly Item[];
 }
 
-export type Item = LessonItem | ChallengeItem | QuestionItem;
+export type Item = LessonItem | ChallengeItem | QuestionItem | PracticeItem;
 
 /** Runs with captions and questions. */
 export interface LessonItem {
@@ -47,6 +50,15 @@ export interface QuestionItem {
   readonly figure?: QuestionFigure | undefined;
 }
 
+/** Exercises that each student draws from the assignment's digest, the item's index and their name. */
+export interface PracticeItem {
+  readonly type: 'practice';
+  readonly kinds: readonly ExerciseKind[];
+  readonly count: number;
+  /** The version of the generator, whose output never changes. */
+  readonly generator: number;
+}
+
 /** The logs that a question is about. */
 export type QuestionFigure = Omit<Figure, 'commands'>;
 
@@ -65,7 +77,7 @@ export interface Submission {
 }
 
 export interface Work {
-  /** The first answer to each of the item's questions; undefined if there is none. */
+  /** The first answer to each of the item's questions or exercises; undefined if there is none. */
   readonly answers: readonly (Choice | undefined)[];
   readonly attempt?: Attempt | undefined;
 }
@@ -88,6 +100,8 @@ export type DocumentError =
   | { readonly code: 'empty' }
   /** A run file or a link to a run. */
   | { readonly code: 'run' }
+  | { readonly code: 'newerGenerator'; readonly version: number; readonly known: number }
+  | { readonly code: 'manyExercises'; readonly most: number }
   /** An archive other than ZIP. */
   | { readonly code: 'archive' }
   /** A ZIP archive or an entry of one. */

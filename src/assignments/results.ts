@@ -1,9 +1,10 @@
 /** The results of a class: for each submission, what it achieved in each item. */
 import { isPassed, type Verdict } from '../lessons/challenges/verdict.ts';
+import { isRightAnswer } from '../practice/index.ts';
 import { SECOND } from '../sim/index.ts';
-import type { Accepted } from './collect.ts';
-import { isRightChoice, questionsOf } from './items.ts';
-import type { Verdicts } from './judgeSubmission.ts';
+import type { Accepted, Rejected, RejectionCause } from './collect.ts';
+import { answersTo, isRightChoice, isValidChoice, questionsOf } from './items.ts';
+import type { Solution, Verdicts } from './judgeSubmission.ts';
 import type { Assignment, Choice, Item } from './model.ts';
 
 export interface Score {
@@ -28,14 +29,54 @@ interface QuestionsResult {
   /** One for each question, as in the submission. */
   readonly answers: readonly (Choice | undefined)[];
   readonly right: Score;
+  /** For a practice item, one for each answer. */
+  readonly exercises?: readonly ExerciseResult[];
+}
+
+interface ExerciseResult extends Solution {
+  readonly isRight: boolean;
 }
 
 export interface Graded extends Accepted {
   readonly items: readonly ItemResult[];
   /** Challenges. */
   readonly passed: Score;
-  /** Questions. */
+  /** Questions and exercises. */
   readonly right: Score;
+}
+
+/**
+ * Leaves out submissions that have no verdicts yet, and rejects those with an answer that their exercise does not offer.
+ * @returns the graded ones by name
+ */
+export function gradeClass(
+  assignment: Assignment,
+  accepted: readonly Accepted[],
+  verdictsOf: (accepted: Accepted, index: number) => Verdicts | undefined,
+): { readonly graded: readonly Graded[]; readonly rejected: readonly Rejected[] } {
+  const graded: Graded[] = [];
+  const rejected: Rejected[] = [];
+  for (const [index, each] of accepted.entries()) {
+    const verdicts = verdictsOf(each, index);
+    if (verdicts === undefined) continue;
+    const row = gradedOf(assignment, each, verdicts);
+    const cause = invalidChoiceIn(row);
+    if (cause === undefined) graded.push(row);
+    else rejected.push({ source: each.source, cause });
+  }
+  return { graded: byName(graded), rejected };
+}
+
+function invalidChoiceIn({ items }: Graded): RejectionCause | undefined {
+  for (const [i, result] of items.entries()) {
+    if (result.type !== 'questions') continue;
+    for (const [q, { answer, optionCount }] of result.exercises?.entries() ?? []) {
+      const choice = result.answers[q];
+      if (choice !== undefined && !isValidChoice(choice, optionCount, Array.isArray(answer)))
+        return { code: 'exerciseChoice', item: i + 1, exercise: q + 1 };
+    }
+  }
+  return undefined;
 }
 
 export function gradedOf(assignment: Assignment, accepted: Accepted, verdicts: Verdicts): Graded {
@@ -45,15 +86,18 @@ export function gradedOf(assignment: Assignment, accepted: Accepted, verdicts: V
   return { ...accepted, items, passed, right };
 }
 
-function resultOf(item: Item, chosenAnswers: readonly (Choice | undefined)[], verdict: Verdict | undefined): ItemResult {
+function resultOf(item: Item, chosenAnswers: readonly (Choice | undefined)[], verdict: Verdicts[number]): ItemResult {
   if (item.type === 'challenge') {
-    if (verdict === undefined) return { type: 'challenge', isPassed: false };
+    if (verdict === undefined || 'solutions' in verdict) return { type: 'challenge', isPassed: false };
     const seconds = Math.max(0, verdict.at - item.challenge.run.end) / SECOND;
     return { type: 'challenge', isPassed: isPassed(verdict), verdict, seconds: Number(seconds.toFixed(3)) };
   }
-  const questions = questionsOf(item);
-  const count = questions.filter((question, q) => isRightChoice(question, chosenAnswers[q])).length;
-  return { type: 'questions', answers: questions.map((_, q) => chosenAnswers[q]), right: { count, of: questions.length } };
+  const answers = answersTo(item, chosenAnswers);
+  const scored = (count: number) => ({ type: 'questions', answers, right: { count, of: answers.length } }) as const;
+  if (verdict === undefined || !('solutions' in verdict))
+    return scored(questionsOf(item).filter((question, q) => isRightChoice(question, answers[q])).length);
+  const exercises = verdict.solutions.map((solution, q) => ({ ...solution, isRight: isRightAnswer(solution, answers[q]) }));
+  return { ...scored(exercises.filter(({ isRight }) => isRight).length), exercises };
 }
 
 function sum(scores: readonly Score[]): Score {
@@ -61,7 +105,7 @@ function sum(scores: readonly Score[]): Score {
 }
 
 /** Chinese names are ordered by pinyin, and numbers by value. */
-export function byName(graded: readonly Graded[]): readonly Graded[] {
+function byName(graded: readonly Graded[]): readonly Graded[] {
   const { compare } = new Intl.Collator('zh', { numeric: true });
   return graded.toSorted((a, b) => compare(a.submission.name, b.submission.name) || compare(a.source, b.source));
 }

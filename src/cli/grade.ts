@@ -9,7 +9,8 @@ import { writeLines } from './shared/writeLines.ts';
 const HELP = `usage: ${invocationOf('grade')} ASSIGNMENT FILE... [--csv FILE] [--json] [--language en|zh] [--jobs N]
 
 Grades submissions and prints a table (reference: docs/assignments.md). Each challenge is verified by replaying
-the student's actions from the assignment's own start. Answers to questions are self-reported.
+the student's actions from the assignment's own start. Exercises are generated again from the student's name.
+Answers to questions and exercises are self-reported.
 
   ASSIGNMENT     the assignment's file, or its link in quotes
   FILE           a submission's file or link, a text or HTML with links, a mail (.eml, mbox),

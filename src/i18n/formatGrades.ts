@@ -1,6 +1,7 @@
 /** Formats the results of grading and the reasons for not grading a file, and lays out the CSV. */
 import {
   type Assignment,
+  answerCountOf,
   type Cell,
   type Choice,
   type Graded,
@@ -8,7 +9,6 @@ import {
   type ItemResult,
   indexesOf,
   printable,
-  questionsOf,
   type RejectionCause,
   type Score,
 } from '../assignments/index.ts';
@@ -45,6 +45,12 @@ export function formatDocumentError(messages: Messages, cause: RejectionCause): 
       return errors.unreadable(cause.message);
     case 'newer':
       return errors.newer(cause.version, cause.known);
+    case 'newerGenerator':
+      return errors.newerGenerator(cause.version, cause.known);
+    case 'manyExercises':
+      return errors.manyExercises(cause.most);
+    case 'exerciseChoice':
+      return errors.exerciseChoice(cause.item, cause.exercise);
     case 'long':
       return errors.long[cause.unit](cause.most);
     case 'otherAssignment':
@@ -81,12 +87,13 @@ export function formatTooSlow(messages: Messages, graded: readonly Graded[]): re
 }
 
 /** For example `2. Why 2N+1?`. @param index from 0 */
-export function formatItem(item: Item, index: number, language: Language): string {
-  return `${index + 1}. ${formatItemTitle(item, language)}`;
+export function formatItem(messages: Messages, item: Item, index: number, language: Language): string {
+  return `${index + 1}. ${formatItemTitle(messages, item, language)}`;
 }
 
 /** Questions about figures share their texts, so such a question is named by its first line and its logs. */
-export function formatItemTitle(item: Item, language: Language): string {
+export function formatItemTitle(messages: Messages, item: Item, language: Language): string {
+  if (item.type === 'practice') return gradingMessages(messages).exercises(item.count);
   const title = item.type === 'question' ? item.text : item.title;
   const text = typeof title === 'string' ? title : title[language];
   if (item.type !== 'question' || item.figure === undefined) return text;
@@ -94,8 +101,8 @@ export function formatItemTitle(item: Item, language: Language): string {
 }
 
 /** Like {@link formatItem}, with the asterisk that marks self-reported results. */
-export function formatMarkedItem(item: Item, index: number, language: Language): string {
-  const label = formatItem(item, index, language);
+export function formatMarkedItem(messages: Messages, item: Item, index: number, language: Language): string {
+  const label = formatItem(messages, item, index, language);
   return item.type === 'challenge' ? label : label.replace('.', '*.');
 }
 
@@ -129,19 +136,28 @@ export function csvRows(
   const header = [
     texts.name,
     columns.outOf(columns.passed, items.filter(({ type }) => type === 'challenge').length),
-    columns.outOf(columns.right, items.flatMap(questionsOf).length),
+    columns.outOf(
+      columns.right,
+      items.reduce((sum, item) => sum + answerCountOf(item), 0),
+    ),
     ...items.flatMap((item, i) =>
       item.type === 'challenge'
-        ? [columns.points(formatItem(item, i, language)), columns.verdict(i + 1), columns.seconds(i + 1)]
-        : [columns.score(formatItem(item, i, language), questionsOf(item).length), columns.answers(i + 1)],
+        ? [columns.points(formatItem(messages, item, i, language)), columns.verdict(i + 1), columns.seconds(i + 1)]
+        : [
+            columns.score(formatItem(messages, item, i, language), answerCountOf(item)),
+            columns.answers(i + 1),
+            ...(item.type === 'practice' ? [columns.rightAnswers(i + 1), columns.kinds(i + 1)] : []),
+          ],
     ),
     texts.file,
     texts.note,
   ];
-  const cellsOf = (result: ItemResult): Cell[] =>
-    result.type === 'challenge'
-      ? [Number(result.isPassed), formatItemResult(messages, result), result.seconds ?? '']
-      : [result.right.count, result.answers.map(formatChoice).join(' ')];
+  function cellsOf(result: ItemResult): Cell[] {
+    if (result.type === 'challenge') return [Number(result.isPassed), formatItemResult(messages, result), result.seconds ?? ''];
+    const { right, answers, exercises } = result;
+    const lists = exercises ? [exercises.map(({ answer }) => formatChoice(answer)), exercises.map(({ kind }) => kind)] : [];
+    return [right.count, ...[answers.map(formatChoice), ...lists].map((list) => list.join(' '))];
+  }
   const rows = graded.map((each) => [
     each.submission.name,
     each.passed.count,

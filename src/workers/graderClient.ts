@@ -1,5 +1,5 @@
 /** Starts the workers that replay submissions, and replaces one whose replay passes its limit of real time. */
-import { type AttemptTask, attemptsOf, type Grader, tooSlowVerdict, type Verdicts } from '../assignments/index.ts';
+import { type Grader, type ItemTask, itemTasksOf, tooSlowVerdict, type Verdicts } from '../assignments/index.ts';
 import type { GraderReport } from './grader/graderWorker.ts';
 import type { WorkerFailure } from './shared/protocol.ts';
 import { errorOf, failureOfEvent, isFailure } from './shared/workerFailure.ts';
@@ -33,14 +33,14 @@ export function startGrader(createWorker: () => Worker): { readonly grader: Grad
     worker.terminate();
   }
 
-  const replay = (attempt: AttemptTask) =>
+  const judge = (task: ItemTask) =>
     new Promise<Verdicts[number]>((resolve, reject) => {
       let startMs: number | undefined;
       const fail = (failure: WorkerFailure) => reject(errorOf(failure));
       function interrupt(): void {
         stop();
         worker = createWorker();
-        resolve(tooSlowVerdict(attempt));
+        if ('attempt' in task) resolve(tooSlowVerdict(task));
       }
       worker.onmessage = ({ data }: MessageEvent<GraderReport | WorkerFailure>) => {
         clearTimeout(timer);
@@ -50,13 +50,13 @@ export function startGrader(createWorker: () => Worker): { readonly grader: Grad
         timer = setTimeout(interrupt, startMs + data.timeLimitMs - performance.now());
       };
       worker.onerror = (event) => fail(failureOfEvent('grader', event));
-      worker.postMessage(attempt);
+      worker.postMessage(task);
     });
 
   return {
     async grader(task) {
       const verdicts: Verdicts[number][] = [];
-      for (const attempt of attemptsOf(task)) verdicts.push(attempt && (await replay(attempt)));
+      for (const each of itemTasksOf(task)) verdicts.push(each && (await judge(each)));
       return verdicts;
     },
     stop,

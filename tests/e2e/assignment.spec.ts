@@ -103,3 +103,42 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await expect(page.locator('[data-challenge="solved"]')).toBeVisible();
   });
 });
+
+test('exercises are drawn from a name that stays fixed, and their first answers are graded', async ({ page }) => {
+  await openUnseeded(page);
+  await chooseMenuItem(page, 'learn', 'assignments');
+  await page.getByRole('textbox', { name: 'Title' }).fill('Votes');
+  await page.getByText('Practice exercises').click();
+  await page.getByRole('checkbox', { name: 'Granting a vote' }).check();
+  await page.getByRole('textbox', { name: 'Number of exercises' }).fill('2');
+  await button(page, 'Create link').click();
+  await button(page, 'Open as a student').click();
+
+  const name = page.getByRole('textbox', { name: 'Your name' });
+  const answer = async (letter: string) => {
+    await page.locator(`[data-exercise] [data-answer="${letter}"]`).click();
+    await expect(page.locator('[data-result]')).toBeVisible();
+    return (await page.locator('[data-answer][data-verdict="wrong"]').count()) === 0 ? 1 : 0;
+  };
+  await button(page, 'Start · Practice: 2 exercises').click();
+  await name.fill(NAME);
+  await name.press('Enter');
+  const first = await answer('A');
+
+  await page.reload();
+  await button(page, 'Tasks').click();
+  await button(page, 'Continue · Practice: 2 exercises').click();
+  await expect(page.getByText(`Exercise 2 of 2 for ${NAME}`)).toBeVisible();
+  const score = `${first + (await answer('B'))}/2`;
+  await button(page, 'Previous').click();
+  await expect(page.locator('[data-answer="A"]')).toHaveAttribute('aria-pressed', 'true');
+  await page.getByRole('dialog').getByRole('button', { name: 'Tasks', exact: true }).click();
+  await button(page, 'Hand in…').click();
+  await expect(name).not.toBeEditable();
+  const link = await linkField(page).inputValue();
+  await page.keyboard.press('Escape');
+
+  await page.evaluate((hash) => location.assign(hash), new URL(link).hash);
+  const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: NAME }) });
+  await expect(row.getByRole('cell')).toContainText(['–', score, score]);
+});

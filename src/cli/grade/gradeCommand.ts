@@ -2,7 +2,7 @@
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
-import { byName, collect, gradedOf, printable, type Received, type Rejected, writeCsv } from '../../assignments/index.ts';
+import { collect, gradeClass, printable, type Received, type Rejected, writeCsv } from '../../assignments/index.ts';
 import { csvRows, formatDocumentError, formatTooSlow, gradingMessages, loadMessages } from '../../i18n/index.ts';
 import { integerOption, type KnownOptions, type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
 import { judgeInProcesses } from './judgeInProcesses.ts';
@@ -35,13 +35,14 @@ export async function gradeCommand(args: ParsedArgs): Promise<GradeOutput> {
   const isFirstOperand = ({ source, read }: Received) =>
     read.ok && read.value.type === 'assignment' && resolve(source) === resolve(first);
   const received = (await readOperands(operands, csv)).filter((each) => !isFirstOperand(each));
-  const { accepted, rejected, skipped } = collect(assignment, received);
-  if (accepted.length + rejected.length === 0) throw new UsageError('found no submissions');
+  const { accepted, rejected: unread, skipped } = collect(assignment, received);
+  if (accepted.length + unread.length === 0) throw new UsageError('found no submissions');
   const usualJobs = Math.min(availableParallelism(), Math.ceil(accepted.length / SUBMISSIONS_PER_PROCESS));
   const jobs = Math.min(integerOption(args, 'jobs', usualJobs, 1, 1_024), accepted.length);
   const submissions = accepted.map(({ submission }) => submission);
   const verdicts = await judgeInProcesses(assignment, submissions, jobs);
-  const graded = byName(accepted.map((each, i) => gradedOf(assignment, each, verdicts[i] ?? [])));
+  const { graded, rejected: invalid } = gradeClass(assignment, accepted, (_, i) => verdicts[i]);
+  const rejected = [...unread, ...invalid];
 
   const messages = await loadMessages(language);
   const report = { messages, language, assignment, graded, rejected, skipped } as const;

@@ -4,15 +4,16 @@ import { createContext, Script } from 'node:vm';
 import {
   type Assignment,
   type AttemptTask,
-  attemptsOf,
   type Grader,
   type GradingTask,
   judgeAll,
+  judgeSubmission,
   replayAttempt,
   type Submission,
   tooSlowVerdict,
   type Verdicts,
 } from '../../assignments/index.ts';
+import type { Verdict } from '../../lessons/index.ts';
 import { forkChildren, sendToParent, showProgress } from '../shared/childProcesses.ts';
 
 export async function judgeInProcesses(
@@ -38,14 +39,14 @@ export async function judgeInProcesses(
 
 /** @param timeScale multiplies the limits of real time */
 export function judgeInTime(task: GradingTask, timeScale = 1): Verdicts {
-  return attemptsOf(task).map((attempt) => attempt && replayInTime(attempt, timeScale));
+  return judgeSubmission(task, (attempt) => replayInTime(attempt, timeScale));
 }
 
 /** The timeout of a script is Node's only way to interrupt synchronous code. */
 const CALL_NEXT = new Script('next()');
 const context = createContext();
 
-function replayInTime(attempt: AttemptTask, timeScale: number): Verdicts[number] {
+function replayInTime(attempt: AttemptTask, timeScale: number): Verdict {
   const replay = replayAttempt(attempt);
   context.next = () => replay.next();
   const startMs = performance.now();

@@ -37,7 +37,7 @@ export function tableLines({ messages, language, assignment, graded, rejected }:
   const header = [texts.name, texts.challenges, texts.questions, ...numbers, texts.file];
   return [
     printable(`${title || texts.untitled} (${digestOf(assignment)})`),
-    ...items.map((item, i) => printable(`  ${formatMarkedItem(item, i, language)}`)),
+    ...items.map((item, i) => printable(`  ${formatMarkedItem(messages, item, i, language)}`)),
     '',
     ...alignColumns([header, ...rows].map((row) => row.map(printable))),
     '',
@@ -51,7 +51,7 @@ export function jsonReport({ messages, language, assignment, graded, rejected, s
   const json = JSON.stringify({
     title: assignment.title,
     digest: digestOf(assignment),
-    items: assignment.items.map((item, i) => ({ type: item.type, label: formatItem(item, i, language) })),
+    items: assignment.items.map((item, i) => ({ type: item.type, label: formatItem(messages, item, i, language) })),
     graded: graded.map(({ submission: { name }, source, hasSharedName, identicalTo, passed, right, items }) => ({
       name,
       source,
@@ -61,7 +61,12 @@ export function jsonReport({ messages, language, assignment, graded, rejected, s
       questions: right,
       items: items.map((result) =>
         result.type === 'questions'
-          ? { selfReported: true, answers: result.answers, right: result.right.count }
+          ? {
+              selfReported: true,
+              answers: result.answers,
+              right: result.right.count,
+              exercises: result.exercises?.map(({ kind, seed, answer, isRight }) => ({ kind, seed, rightAnswer: answer, isRight })),
+            }
           : {
               passed: result.isPassed,
               outcome: result.verdict?.outcome ?? 'notAttempted',

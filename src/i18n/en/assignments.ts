@@ -41,6 +41,10 @@ export const assignments = {
   figureHint:
     'Asking who can win or what is safe suggests that the logs can occur. To avoid that hint, ask “Can these logs occur?” about separate figures.',
   rightAnswers: (answers: readonly string[]) => `Right: ${answers.join(', ')}`,
+  exercises: 'Practice exercises',
+  exercisesNote: 'Check the kinds to ask. Each student gets their own exercises, drawn from their name.',
+  exerciseCount: 'Number of exercises',
+  invalidCount: (min: number, max: number) => `Enter a number of exercises from ${min} to ${max}, at least one for each kind.`,
   chosenCount: (count: number) => `${count} chosen`,
   size: (count: number, minutes: number) =>
     count === 0 ? 'No tasks yet' : `${count} ${count === 1 ? 'task' : 'tasks'}, about ${minutes} min`,
@@ -92,6 +96,11 @@ export const assignments = {
       : isChosen
         ? 'Does not apply, but you chose it.'
         : 'Does not apply.',
+  askName: 'Your exercises are drawn from your name, and you hand in under that name. Check it now: you cannot change it later.',
+  fixName: 'Start with this name',
+  fixedName: 'Your exercises were drawn from this name, so it cannot be changed.',
+  exerciseNumber: (number: number, count: number, name: string) => `Exercise ${number} of ${count} for ${name}`,
+  previous: 'Previous',
   notStored: 'This browser cannot store your progress. Hand in before you close or reload the page.',
   notStoredShort: 'Progress is not stored',
   confirmLeave: 'This browser could not store your progress. It is lost when you close or reload the page. Leave anyway?',

@@ -34,6 +34,7 @@ export const grading = {
   note: 'Note',
   challenges: 'Challenges',
   questions: 'Questions*',
+  exercises: (count: number) => `Practice: ${formatCount(count, 'exercise', 'exercises')}`,
   selfReported: '* Self-reported: first answers cannot be verified. Challenges are verified by replay.',
   howToOpen: 'Click a verdict, or choose it with the arrow keys, to open that run.',
   sharedName: 'repeated name',
@@ -57,6 +58,8 @@ export const grading = {
     seconds: (number: number) => `${number}. Virtual seconds`,
     score: (item: string, count: number) => `${item} (self-reported, of ${count})`,
     answers: (number: number) => `${number}. First answers`,
+    rightAnswers: (number: number) => `${number}. Right answers`,
+    kinds: (number: number) => `${number}. Kinds`,
   },
   noAttempt: 'not attempted',
   outcomes: {
@@ -101,6 +104,11 @@ export const grading = {
     unreadable: (message: string) => `The file cannot be read: ${message}`,
     newer: (version: number, known: number) =>
       `This is from a newer etcdscope: it has format ${version}, and this version reads formats up to ${known}.`,
+    newerGenerator: (version: number, known: number) =>
+      `This is from a newer etcdscope: its exercises need generator ${version}, and this version has generators up to ${known}.`,
+    manyExercises: (max: number) => `Too many exercises: the limit for one assignment is ${max}.`,
+    exerciseChoice: (item: number, exercise: number) =>
+      `Its answer to exercise ${exercise} of task ${item} is not among the options. The name or the answers were changed after it was handed in.`,
     long: {
       bytes: (max: number) => `Too large: the limit is ${max.toLocaleString('en')} bytes.`,
       characters: (max: number) => `Too long for a link: the limit is ${max.toLocaleString('en')} characters. Use a file.`,

@@ -28,6 +28,7 @@ export const grading: typeof english = {
   note: '备注',
   challenges: '挑战',
   questions: '选择题*',
+  exercises: (count) => `练习：${count} 道题`,
   selfReported: '* 学生自报：首次作答无法核实。挑战均经重放验证。',
   howToOpen: '点击判定结果（或用方向键选择），即可查看操作记录。',
   sharedName: '姓名重复',
@@ -50,6 +51,8 @@ export const grading: typeof english = {
     seconds: (number) => `${number}. 虚拟用时（秒）`,
     score: (item, count) => `${item}（学生自报，共 ${count} 题）`,
     answers: (number) => `${number}. 首次作答`,
+    rightAnswers: (number) => `${number}. 正确答案`,
+    kinds: (number) => `${number}. 题型`,
   },
   noAttempt: '未作答',
   outcomes: {
@@ -91,6 +94,9 @@ export const grading: typeof english = {
     },
     unreadable: (message) => `无法读取文件：${message}`,
     newer: (version, known) => `它来自更新的 etcdscope：格式版本为 ${version}，当前最高支持 ${known}。`,
+    newerGenerator: (version, known) => `它来自更新的 etcdscope：练习题生成器版本为 ${version}，当前最高支持 ${known}。`,
+    manyExercises: (most) => `练习题过多，一份作业最多 ${most} 道。`,
+    exerciseChoice: (item, exercise) => `第 ${item} 项任务中第 ${exercise} 题的答案不在选项之内，姓名或答案在提交后被改动过。`,
     long: {
       bytes: (most) => `内容过大，上限为 ${most.toLocaleString('zh')} 字节。`,
       characters: (most) => `链接放不下这么多内容，上限为 ${most.toLocaleString('zh')} 个字符。请改用文件。`,

@@ -2,6 +2,7 @@
 import { deepEqual } from '../../base/index.ts';
 import type { Language } from '../../i18n/index.ts';
 import type { Challenge } from '../../lessons/index.ts';
+import type { ExerciseKind } from '../../practice/index.ts';
 import type { Draft } from '../core/annotationDraft.ts';
 import { WEB_STORAGE } from './storage.ts';
 
@@ -16,6 +17,10 @@ export interface AssignmentDraft {
   readonly questions: readonly DraftQuestion[];
   /** Questions from the log editor, each as an assignment file. */
   readonly figureQuestions: readonly string[];
+  /** Without a kind, the assignment has no exercises. */
+  readonly exerciseKinds: readonly ExerciseKind[];
+  /** As typed. */
+  readonly exerciseCount: string;
   readonly language: Language | 'both';
 }
 
@@ -36,6 +41,8 @@ export const EMPTY_DRAFT: AssignmentDraft = {
   challenges: [],
   questions: [],
   figureQuestions: [],
+  exerciseKinds: [],
+  exerciseCount: '10',
   language: 'both',
 };
 
@@ -55,10 +62,11 @@ export function loadDraft(): AssignmentDraft {
 function storedDraft(): AssignmentDraft {
   // Written by `saveDraft`. A record with another shape is ignored.
   const draft = WEB_STORAGE.assignmentDraft.read() as Partial<AssignmentDraft> | null | undefined;
-  const { title, picks, challenges, questions, figureQuestions = [] } = draft ?? {};
+  const { title, picks, challenges, questions, figureQuestions = [], exerciseKinds = [], exerciseCount = '' } = draft ?? {};
   const isValid =
     typeof title === 'string' &&
-    [picks?.lesson, picks?.challenge, picks?.drill, challenges, questions, figureQuestions].every(Array.isArray);
+    typeof exerciseCount === 'string' &&
+    [picks?.lesson, picks?.challenge, picks?.drill, challenges, questions, figureQuestions, exerciseKinds].every(Array.isArray);
   return isValid ? { ...EMPTY_DRAFT, ...draft } : EMPTY_DRAFT;
 }
 

@@ -1,7 +1,7 @@
 /** The form for a new assignment. Every change is saved as the draft, and the form follows changes in other tabs. */
 
 import { type ReactNode, useEffect, useState } from 'react';
-import { type Assignment, MAX_ITEMS } from '../../../assignments/index.ts';
+import { type Assignment, MAX_EXERCISES, MAX_ITEMS } from '../../../assignments/index.ts';
 import { assignmentMessages, LANGUAGES } from '../../../i18n/index.ts';
 import { MAX_TITLE_LENGTH } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
@@ -11,8 +11,8 @@ import { useMessages } from '../../core/appContext.tsx';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { type AssignmentDraft, EMPTY_DRAFT, isDraftStored, loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
 import styles from './Assignments.module.css';
-import { buildAssignment, questionFromDraft, sizeOf } from './assignmentDraft.ts';
-import { BuiltInTasks, FigureQuestions, OwnChallenges, OwnQuestions } from './DraftSections.tsx';
+import { buildAssignment, practiceFromDraft, questionFromDraft, sizeOf } from './assignmentDraft.ts';
+import { BuiltInTasks, Exercises, FigureQuestions, OwnChallenges, OwnQuestions } from './DraftSections.tsx';
 
 export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: Assignment) => void }) {
   const texts = assignmentMessages(useMessages());
@@ -41,6 +41,8 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
     const invalid = draft.questions.findIndex((question) => questionFromDraft(question) === undefined);
     if (count === 0 || count > MAX_ITEMS) setError(texts.needsTasks(MAX_ITEMS));
     else if (invalid !== -1) setError(texts.invalidQuestion(invalid + 1));
+    else if (draft.exerciseKinds.length > 0 && practiceFromDraft(draft) === undefined)
+      setError(texts.invalidCount(draft.exerciseKinds.length, MAX_EXERCISES));
     else if (draft.title.trim() === '') setError(texts.needsTitle);
     else buildAssignment(draft).then(onCreate, () => setError(<ChunkError />));
   }
@@ -85,6 +87,7 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
       <OwnChallenges draft={draft} onChange={change} />
       <OwnQuestions draft={draft} onChange={change} />
       <FigureQuestions draft={draft} onChange={change} />
+      <Exercises draft={draft} onChange={change} />
       <footer className={styles.foot}>
         <span role="status">{error === undefined ? texts.size(count, minutes) : <b>{error}</b>}</span>
         {(cleared !== undefined || draft !== EMPTY_DRAFT) && (

@@ -1,9 +1,11 @@
-/** The sections of the assignment form: built-in lessons and drills, the teacher's own challenges and questions, and questions about figures. */
+/** The sections of the assignment form: built-in lessons and drills, the teacher's own challenges and questions, questions about figures, and exercises. */
 import { type ReactNode, useMemo, useState } from 'react';
-import { annotationMessages, assignmentMessages, formatItemTitle, lessonMessages } from '../../../i18n/index.ts';
+import { annotationMessages, assignmentMessages, formatItemTitle, lessonMessages, practiceMessages } from '../../../i18n/index.ts';
 import { challengeOf, DRILLS, LESSONS } from '../../../lessons/index.ts';
+import { EXERCISE_KINDS } from '../../../practice/index.ts';
 import { MAX_ANSWERS } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
+import controls from '../../components/controls.module.css';
 import { FigurePicture } from '../../components/figure/FigurePicture.tsx';
 import { draftOf, isBilingual, withAnswer } from '../../core/annotationDraft.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -20,7 +22,7 @@ interface SectionProps {
   readonly onChange: (part: Partial<AssignmentDraft>) => void;
 }
 
-/** @param count the number of its tasks in the draft; it starts open if there are any */
+/** @param count how many of its tasks or kinds are in the draft; it starts open if there are any */
 function Section({ name, count, children }: { readonly name: string; readonly count: number; readonly children: ReactNode }) {
   const texts = assignmentMessages(useMessages());
   const [startsOpen] = useState(count > 0);
@@ -176,7 +178,8 @@ export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
 export function FigureQuestions({ draft: { figureQuestions }, onChange }: SectionProps) {
   const { overlay } = useApp();
   const isInAssignment = useRuns((runs) => runs.isInAssignment);
-  const texts = assignmentMessages(useMessages());
+  const messages = useMessages();
+  const texts = assignmentMessages(messages);
   const language = useLanguage();
   const questions = useMemo(
     () => figureQuestions.flatMap((file) => itemsIn(file).flatMap((item) => (item.type === 'question' ? { file, item } : []))),
@@ -195,13 +198,45 @@ export function FigureQuestions({ draft: { figureQuestions }, onChange }: Sectio
             </p>
           </div>
           <CloseButton
-            label={texts.remove(formatItemTitle(item, language))}
+            label={texts.remove(formatItemTitle(messages, item, language))}
             onClick={() => onChange({ figureQuestions: figureQuestions.filter((other) => other !== file) })}
           />
         </div>
       ))}
       <p className={styles.note}>{texts.howToAddFigure}</p>
       {!isInAssignment && <Button onClick={() => overlay.getState().open('logEditor')}>{texts.openLogEditor}</Button>}
+    </Section>
+  );
+}
+
+export function Exercises({ draft: { exerciseKinds, exerciseCount }, onChange }: SectionProps) {
+  const messages = useMessages();
+  const texts = assignmentMessages(messages);
+  return (
+    <Section name={texts.exercises} count={exerciseKinds.length}>
+      <p className={styles.note}>{texts.exercisesNote}</p>
+      {EXERCISE_KINDS.map((kind) => (
+        <label key={kind} className={styles.choice}>
+          <input
+            type="checkbox"
+            checked={exerciseKinds.includes(kind)}
+            onChange={() =>
+              onChange({ exerciseKinds: EXERCISE_KINDS.filter((each) => exerciseKinds.includes(each) !== (each === kind)) })
+            }
+          />
+          {practiceMessages(messages).kinds[kind]}
+        </label>
+      ))}
+      <label className={styles.choice}>
+        {texts.exerciseCount}
+        <input
+          className={controls.field}
+          inputMode="numeric"
+          size={3}
+          value={exerciseCount}
+          onChange={(event) => onChange({ exerciseCount: event.currentTarget.value })}
+        />
+      </label>
     </Section>
   );
 }

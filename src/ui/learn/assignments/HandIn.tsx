@@ -1,9 +1,7 @@
 /** Handing in: lists what is still open, asks for the student's name, and offers the submission as a file and a link. */
 import { useMemo } from 'react';
-import { MAX_NAME_LENGTH } from '../../../assignments/index.ts';
-import { assignmentMessages, formatItemTitle } from '../../../i18n/index.ts';
+import { assignmentMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
-import controls from '../../components/controls.module.css';
 import content from '../../components/dialogContent.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
@@ -11,11 +9,13 @@ import styles from './Assignments.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
 import { useAssignmentState } from './currentAssignment.ts';
 import { DocumentExport } from './DocumentExport.tsx';
-import { describeProgress } from './describeItem.ts';
+import { describeItem, describeProgress } from './describeItem.ts';
+import { NameField } from './NameField.tsx';
 import { submissionOf, unfinishedItems } from './progress.ts';
 
 export function HandIn({ session, onBack }: { readonly session: AssignmentSession; readonly onBack: () => void }) {
-  const texts = assignmentMessages(useMessages());
+  const messages = useMessages();
+  const texts = assignmentMessages(messages);
   const language = useLanguage();
   const { progress, selected } = useAssignmentState(session);
   const { assignment, digest } = session;
@@ -31,8 +31,7 @@ export function HandIn({ session, onBack }: { readonly session: AssignmentSessio
               unfinished.includes(i) && (
                 // biome-ignore lint/suspicious/noArrayIndexKey: an assignment's items never change
                 <li key={i} value={i + 1}>
-                  {texts.types[item.type]}
-                  {formatItemTitle(item, language)}{' '}
+                  {describeItem(messages, item, language)}{' '}
                   {selected[i] === undefined ? (
                     <span className={styles.note}>{describeProgress(texts, item, progress.items[i] ?? { answers: [] })}</span>
                   ) : (
@@ -43,16 +42,7 @@ export function HandIn({ session, onBack }: { readonly session: AssignmentSessio
           )}
         </ol>
       )}
-      <label className={styles.field}>
-        {texts.name}
-        <input
-          className={controls.field}
-          autoComplete="name"
-          maxLength={MAX_NAME_LENGTH}
-          value={progress.name}
-          onChange={(event) => session.setName(event.currentTarget.value)}
-        />
-      </label>
+      <NameField session={session} />
       <p className={content.intro}>{submission.name === '' ? texts.needsName : texts.sendToTeacher}</p>
       {submission.name !== '' && <DocumentExport content={submission} />}
       <footer className={styles.foot}>

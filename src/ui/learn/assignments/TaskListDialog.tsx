@@ -1,6 +1,6 @@
-/** The student's view of an assignment: the list of tasks, and handing in. */
+/** The student's view of an assignment: the list of tasks, its exercises, and handing in. */
 import { useState } from 'react';
-import type { ChallengeItem, LessonItem } from '../../../assignments/index.ts';
+import type { Item, QuestionItem } from '../../../assignments/index.ts';
 import { assignmentMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -9,10 +9,12 @@ import content from '../../components/dialogContent.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
+import practiceStyles from '../practice/Practice.module.css';
 import styles from './Assignments.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
 import { useAssignmentSession, useAssignmentState } from './currentAssignment.ts';
-import { describeProgress } from './describeItem.ts';
+import { describeItem, describeProgress } from './describeItem.ts';
+import { ExercisesTask } from './ExercisesTask.tsx';
 import { HandIn } from './HandIn.tsx';
 import { type ItemProgress, statusOf, unfinishedItems } from './progress.ts';
 import { QuestionTask } from './QuestionTask.tsx';
@@ -26,23 +28,29 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
   const { overlay } = useApp();
   const texts = assignmentMessages(useMessages());
   const { progress, isStored, challengeAt, selected } = useAssignmentState(session);
-  const [isHandingIn, setHandingIn] = useState(false);
+  // A number is the index of a practice item.
+  const [view, setView] = useState<'tasks' | 'handIn' | number>('tasks');
   const { title, items } = session.assignment;
   const unfinished = unfinishedItems(session.assignment, progress);
+  const shown = typeof view === 'number' ? items[view] : undefined;
+  const isExercise = shown !== undefined && progress.isNameFixed === true;
+  const showTasks = () => setView('tasks');
   const close = () => overlay.getState().close('assignmentTasks');
   return (
-    // The key reopens the dialog for the other view, which moves the focus and the scroll position to its start.
-    <Dialog key={String(isHandingIn)} labelledBy="tasks-title" size="page" onClose={close}>
-      <div className={styles.content}>
+    // The key reopens the dialog for another view, which moves the focus and the scroll position to its start.
+    <Dialog key={view} labelledBy="tasks-title" size={isExercise ? 'content' : 'page'} onClose={close}>
+      <div className={isExercise ? `${styles.content} ${practiceStyles.practice}` : styles.content}>
         <DialogHeader id="tasks-title" title={title || texts.assignment} close={texts.close} onClose={close} />
         {!isStored && (
           <p className={styles.warning} role="alert">
             {texts.notStored}
           </p>
         )}
-        {isHandingIn ? (
-          <HandIn session={session} onBack={() => setHandingIn(false)} />
-        ) : (
+        {view === 'handIn' && <HandIn session={session} onBack={showTasks} />}
+        {typeof view === 'number' && shown?.type === 'practice' && (
+          <ExercisesTask session={session} index={view} item={shown} onBack={showTasks} />
+        )}
+        {view === 'tasks' && (
           <>
             <p className={content.intro}>
               {texts.rules}
@@ -67,12 +75,12 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
                         onCommit={(answer) => session.answer(i, 0, answer)}
                       />
                     ) : (
-                      <RunTask
+                      <TaskRow
                         item={item}
                         progress={own}
                         isCurrent={i === challengeAt}
                         isNext={i === unfinished[0]}
-                        onOpen={() => void session.openItem(i)}
+                        onOpen={() => (item.type === 'practice' ? setView(i) : void session.openItem(i))}
                       />
                     )}
                   </li>
@@ -81,7 +89,7 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
             </ol>
             <footer className={styles.foot}>
               <span role="status">{texts.doneCount(items.length - unfinished.length, items.length)}</span>
-              <Button kind={unfinished.length === 0 ? 'primary' : undefined} onClick={() => setHandingIn(true)}>
+              <Button kind={unfinished.length === 0 ? 'primary' : undefined} onClick={() => setView('handIn')}>
                 {texts.handIn}
               </Button>
             </footer>
@@ -92,8 +100,8 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
   );
 }
 
-interface RunTaskProps {
-  readonly item: LessonItem | ChallengeItem;
+interface TaskRowProps {
+  readonly item: Exclude<Item, QuestionItem>;
   readonly progress: ItemProgress;
   /** Its run is on the page. */
   readonly isCurrent: boolean;
@@ -102,13 +110,14 @@ interface RunTaskProps {
   readonly onOpen: () => void;
 }
 
-function RunTask({ item, progress, isCurrent, isNext, onOpen }: RunTaskProps) {
-  const texts = assignmentMessages(useMessages());
+function TaskRow({ item, progress, isCurrent, isNext, onOpen }: TaskRowProps) {
+  const messages = useMessages();
+  const texts = assignmentMessages(messages);
   const language = useLanguage();
   const status = statusOf(item, progress);
-  const retry = item.type === 'lesson' ? texts.resume : texts.tryAgain;
+  const retry = item.type === 'challenge' ? texts.tryAgain : texts.resume;
   const verb = status === 'done' ? texts.reopen : isCurrent ? texts.resume : status === 'open' ? texts.start : retry;
-  const name = `${texts.types[item.type]}${item.title[language]}`;
+  const name = describeItem(messages, item, language);
   return (
     <>
       <div className={styles.text}>

@@ -5,11 +5,14 @@ import {
   type Item,
   inLanguage,
   lessonItem,
+  MAX_EXERCISES,
+  type PracticeItem,
   readDocuments,
   writeDocumentFile,
 } from '../../../assignments/index.ts';
 import type { Language } from '../../../i18n/index.ts';
 import { type Challenge, DRILLS, LESSONS, loadDrill, loadLesson } from '../../../lessons/index.ts';
+import { EXERCISE_KINDS, GENERATOR_VERSION } from '../../../practice/index.ts';
 import { annotationFromDraft } from '../../core/annotationDraft.ts';
 import type { AssignmentDraft, DraftQuestion, OwnChallenge, PickType } from '../../persistence/storedDraft.ts';
 import { withShuffledAnswers } from '../lessons/steps.ts';
@@ -50,6 +53,7 @@ export function sizeOf(draft: AssignmentDraft): { readonly count: number; readon
     ...pickedTasks(draft).map(({ minutes }) => minutes),
     ...draft.challenges.map(() => CHALLENGE_MINUTES),
     ...[...draft.questions, ...draft.figureQuestions].map(() => QUESTION_MINUTES),
+    ...(draft.exerciseKinds.length === 0 ? [] : [(practiceFromDraft(draft)?.count ?? 0) * QUESTION_MINUTES]),
   ];
   return { count: all.length, minutes: all.reduce((sum, minutes) => sum + minutes, 0) };
 }
@@ -60,6 +64,15 @@ export function questionFromDraft(draft: DraftQuestion): Item | undefined {
   return typeof mark === 'string' || mark.type !== 'question'
     ? undefined
     : { type: 'question', text: mark.text, answers: mark.answers, chooseAll: draft.chooseAll === true };
+}
+
+/** Undefined: it has no kind, or its count is not a whole number from the number of kinds to the limit. */
+export function practiceFromDraft({ exerciseKinds, exerciseCount }: AssignmentDraft): PracticeItem | undefined {
+  const kinds = EXERCISE_KINDS.filter((kind) => exerciseKinds.includes(kind));
+  const count = Number(/^\d+$/.exec(exerciseCount.normalize('NFKC').trim())?.[0]);
+  return kinds.length > 0 && count >= kinds.length && count <= MAX_EXERCISES
+    ? { type: 'practice', kinds, count, generator: GENERATOR_VERSION }
+    : undefined;
 }
 
 /** @param file an assignment file in the draft */
@@ -80,9 +93,10 @@ export async function buildAssignment(draft: AssignmentDraft): Promise<Assignmen
   );
   const challenges = draft.challenges.flatMap(({ file }) => itemsIn(file));
   const questions = draft.questions.flatMap((question) => questionFromDraft(question) ?? []);
+  const practice = practiceFromDraft(draft);
   const assignment = {
     title: draft.title.trim(),
-    items: [...picked, ...challenges, ...questions, ...draft.figureQuestions.flatMap(itemsIn)],
+    items: [...picked, ...challenges, ...questions, ...draft.figureQuestions.flatMap(itemsIn), ...(practice ? [practice] : [])],
   };
   return draft.language === 'both' ? assignment : inLanguage(assignment, draft.language);
 }

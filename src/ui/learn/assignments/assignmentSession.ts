@@ -14,7 +14,7 @@ import { type Continuation, challengeSessionOf } from '../challenge/challengeSes
 import { openChallenge } from '../challenge/openChallenge.ts';
 import type { AssignedLesson } from '../lessons/assignedLesson.ts';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
-import { type ItemProgress, withAnswer, withAttempt, withName, withStep } from './progress.ts';
+import { type ItemProgress, withAnswer, withAttempt, withExerciseAnswer, withFixedName, withName, withStep } from './progress.ts';
 import { openProgress, type ProgressState } from './progressStore.ts';
 
 /** The journal is polled, as in autosave. */
@@ -40,7 +40,12 @@ export interface AssignmentSession {
   select(index: number, choice: Choice | undefined): void;
   /** Has no effect on a question that has been answered. */
   answer(index: number, question: number, answer: Choice): void;
+  /** Like `answer`. @param name the name that the exercise was drawn from */
+  answerExercise(name: string, index: number, exercise: number, answer: Choice): void;
+  /** Has no effect once the name is fixed. */
   setName(name: string): void;
+  /** Fixes the name that exercises are drawn from. */
+  fixName(name: string): void;
   /** Ends the assignment mode. @returns whether one of its tasks was on the page */
   close(): boolean;
 }
@@ -209,6 +214,9 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
     select: (index, choice) => store.setState(({ selected }) => ({ selected: { ...selected, [index]: choice } })),
     answer,
     setName: (name) => progress.change((before) => withName(before, name, Date.now())),
+    fixName: (name) => progress.change((before) => withFixedName(before, name, Date.now())),
+    answerExercise: (name, index, exercise, chosen) =>
+      progress.change((before) => withExerciseAnswer(before, name, index, exercise, chosen, Date.now())),
     showTasks,
     close() {
       const hadTask = isInLesson() || store.getState().challengeAt !== undefined;

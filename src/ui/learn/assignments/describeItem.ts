@@ -1,7 +1,14 @@
-/** Words a student's progress in one item. It never says whether an answer was right. */
+/** Names an item, and words a student's progress in it. It never says whether an answer was right. */
 import type { Item } from '../../../assignments/index.ts';
-import type { assignmentMessages } from '../../../i18n/index.ts';
+import { assignmentMessages, formatItemTitle, type Language, type Messages } from '../../../i18n/index.ts';
 import { answeredCount, type ItemProgress, statusOf } from './progress.ts';
+
+/** Its type and its title. The title of a practice item names its type. */
+export function describeItem(messages: Messages, item: Item, language: Language): string {
+  return (
+    (item.type === 'practice' ? '' : assignmentMessages(messages).types[item.type]) + formatItemTitle(messages, item, language)
+  );
+}
 
 export function describeProgress(texts: ReturnType<typeof assignmentMessages>, item: Item, progress: ItemProgress): string {
   const status = statusOf(item, progress);

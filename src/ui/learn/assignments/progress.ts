@@ -5,9 +5,9 @@
 import {
   type Assignment,
   type Attempt,
+  answersTo,
   type Choice,
   type Item,
-  questionsOf,
   type Submission,
   type Work,
 } from '../../../assignments/index.ts';
@@ -25,11 +25,15 @@ export interface ItemProgress extends Work {
   readonly answeredAt?: readonly number[] | undefined;
   readonly attemptedAt?: number | undefined;
   readonly steppedAt?: number | undefined;
+  /** The name that the answered exercises were drawn from. */
+  readonly drawnFor?: string | undefined;
 }
 
 export interface Progress {
   readonly name: string;
   readonly namedAt?: number | undefined;
+  /** Exercises have been drawn from the name, so it no longer changes. */
+  readonly isNameFixed?: boolean | undefined;
   /** One for each item of the assignment. */
   readonly items: readonly ItemProgress[];
 }
@@ -37,7 +41,7 @@ export interface Progress {
 type ItemStatus = 'open' | 'begun' | 'done';
 
 export function emptyProgress({ items }: Assignment): Progress {
-  return { name: '', items: items.map((item) => ({ answers: questionsOf(item).map(() => undefined) })) };
+  return { name: '', items: items.map((item) => ({ answers: answersTo(item) })) };
 }
 
 /** A change must be later than the one that it replaces, also within a millisecond or after the clock was set back. */
@@ -46,7 +50,26 @@ function nextTimestamp(replacedAt: number | undefined, now: number): number {
 }
 
 export function withName(progress: Progress, name: string, now: number): Progress {
-  return { ...progress, name, namedAt: nextTimestamp(progress.namedAt, now) };
+  return progress.isNameFixed ? progress : { ...progress, name, namedAt: nextTimestamp(progress.namedAt, now) };
+}
+
+/** Has no effect if the name is blank, or one is fixed already. */
+export function withFixedName(progress: Progress, name: string, now: number): Progress {
+  return name.trim() === '' ? progress : { ...withName(progress, name.trim(), now), isNameFixed: true };
+}
+
+/** @param name the name that the exercise was drawn from. Has no effect if another tab had fixed a different one before. */
+export function withExerciseAnswer(
+  progress: Progress,
+  name: string,
+  index: number,
+  exercise: number,
+  answer: Choice,
+  now: number,
+): Progress {
+  const item = progress.items[index];
+  if (item === undefined || name !== progress.name) return progress;
+  return { ...progress, items: progress.items.with(index, { ...withAnswer(item, exercise, answer, now), drawnFor: name }) };
 }
 
 export function withStep(progress: ItemProgress, step: number, isLast: boolean, now: number): ItemProgress {
@@ -88,8 +111,19 @@ function isBetterAttempt(a: ItemProgress, b: ItemProgress): boolean {
 
 /** Combines two copies. Where their times are equal, `a` counts. */
 export function merge(a: Progress, b: Progress): Progress {
-  const { name, namedAt } = (b.namedAt ?? 0) > (a.namedAt ?? 0) || (a.name === '' && a.namedAt === undefined) ? b : a;
-  return { name, namedAt, items: a.items.map((item, i) => mergeItem(item, b.items[i] ?? item)) };
+  const { name, namedAt, isNameFixed } = replacesName(b, a) ? b : a;
+  // Two tabs may each fix a name before they hear of each other. Answers for the name that loses belong to other exercises.
+  const valid = (item: ItemProgress): ItemProgress =>
+    (item.drawnFor ?? name) === name ? item : { answers: item.answers.map(() => undefined) };
+  return { name, namedAt, isNameFixed, items: a.items.map((item, i) => mergeItem(valid(item), valid(b.items[i] ?? item))) };
+}
+
+/** The first fixed name counts, or else the latest name. */
+function replacesName(b: Progress, a: Progress): boolean {
+  const timeDifference = (b.namedAt ?? 0) - (a.namedAt ?? 0);
+  if (a.isNameFixed && b.isNameFixed) return timeDifference === 0 ? b.name < a.name : timeDifference < 0;
+  if (a.isNameFixed || b.isNameFixed) return b.isNameFixed === true;
+  return timeDifference > 0 || (a.name === '' && a.namedAt === undefined);
 }
 
 /** Whether `b` adds nothing to `a`. */
@@ -112,6 +146,7 @@ function mergeItem(a: ItemProgress, b: ItemProgress): ItemProgress {
     step,
     steppedAt,
     hasEnded: a.hasEnded === true || b.hasEnded === true,
+    drawnFor: a.drawnFor ?? b.drawnFor,
   };
 }
 

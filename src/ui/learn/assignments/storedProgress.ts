@@ -7,6 +7,7 @@ interface StoredProgress {
   /** May be empty, unlike the name in a submission. */
   readonly name: string;
   readonly namedAt?: number | undefined;
+  readonly isNameFixed?: boolean | undefined;
   readonly file: string;
   readonly items: readonly Omit<ItemProgress, 'answers' | 'attempt'>[];
 }
@@ -18,13 +19,14 @@ function readAll(): Readonly<Record<string, Partial<StoredProgress> | null>> {
 
 /** Undefined: there is no valid record. */
 export function loadProgress(digest: string, assignment: Assignment): Progress | undefined {
-  const { name, namedAt, file, items } = readAll()[digest] ?? {};
+  const { name, namedAt, isNameFixed, file, items } = readAll()[digest] ?? {};
   const [read] = typeof file === 'string' ? readDocuments(file) : [];
   if (read?.ok !== true || read.value.type !== 'submission' || typeof name !== 'string' || !Array.isArray(items)) return undefined;
   const works = read.value.submission.items;
   return {
     name,
     namedAt,
+    isNameFixed,
     items: emptyProgress(assignment).items.map(({ answers }, i) => ({
       ...items[i],
       answers: answers.map((_, question) => works[i]?.answers[question]),
@@ -38,6 +40,6 @@ export function saveProgress(digest: string, progress: Progress): boolean {
   const file = writeDocumentFile(submissionOf(digest, '', { ...progress, name: '-' }));
   if (!file.ok) return false;
   const items = progress.items.map(({ answers: _answers, attempt: _attempt, ...rest }) => rest);
-  const stored: StoredProgress = { name: progress.name, namedAt: progress.namedAt, file: file.value, items };
+  const stored: StoredProgress = { ...progress, file: file.value, items };
   return WEB_STORAGE.assignmentProgress.write({ ...readAll(), [digest]: stored });
 }

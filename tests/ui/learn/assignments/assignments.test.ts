@@ -50,7 +50,7 @@ test('a draft survives a reload, and builds the same assignment in the order of 
   };
   saveDraft(draft);
   const built = await buildAssignment(loadDraft());
-  expect(built.items.map((item) => (item.type === 'question' ? item.text : `${item.type} ${item.id ?? item.title.en}`))).toEqual([
+  expect(built.items.map((item) => (!('title' in item) ? item.text : `${item.type} ${item.id ?? item.title.en}`))).toEqual([
     'lesson L01',
     'challenge L01',
     'lesson L05',

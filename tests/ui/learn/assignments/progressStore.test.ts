@@ -1,13 +1,17 @@
 /** Several tabs work on one assignment, in seeded orders, with storage that fills up and writes that overwrite each other. */
-import { expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { type Assignment, type Attempt, digestOf } from '../../../../src/assignments/index.ts';
 import { below, createPrng } from '../../../../src/base/index.ts';
 import type { Outcome } from '../../../../src/lessons/index.ts';
 import {
+  emptyProgress,
   type ItemProgress,
+  merge,
   type Progress,
   withAnswer,
   withAttempt,
+  withExerciseAnswer,
+  withFixedName,
   withName,
 } from '../../../../src/ui/learn/assignments/progress.ts';
 import { createProgressStore, type ProgressStore } from '../../../../src/ui/learn/assignments/progressStore.ts';
@@ -131,4 +135,34 @@ test('a record of version 0.2, which has no times, opens unchanged, and its answ
   });
   expect(summaryOf(tab.sync())).toEqual({ name: 'Li', answers: [2, 1, undefined], end: 5 });
   expect(tab.sync().items[0]).toMatchObject({ outcome: 'timeout', step: 3, hasEnded: true });
+});
+
+describe('the name that exercises are drawn from', () => {
+  const PRACTICE: Assignment = { title: '', items: [{ type: 'practice', kinds: ['vote'], count: 2, generator: 1 }, ...QUIZ.items] };
+  const open = () => createProgressStore(digestOf(PRACTICE), PRACTICE, () => {});
+  const workOf = ({ name, items }: Progress) => [name, items[0]?.answers, items[1]?.answers];
+
+  test('is fixed in every tab and after a reload, as are the first answers', () => {
+    stubWebStorage('localStorage');
+    const [first, second] = [open(), open()];
+    first.change((progress) => withFixedName(progress, ' ', 1));
+    first.change((progress) => withFixedName(progress, ' Ann ', 2));
+    first.change((progress) => withExerciseAnswer(progress, 'Ann', 0, 0, 1, 3));
+    for (const tab of [second, open()]) {
+      tab.change((progress) => withName(progress, 'Bo', 4));
+      tab.change((progress) => withFixedName(progress, 'Bo', 1));
+      tab.change((progress) => withExerciseAnswer(progress, 'Ann', 0, 0, 0, 5));
+      tab.change((progress) => withExerciseAnswer(progress, 'Bo', 0, 1, 0, 6));
+      tab.receive(withName(emptyProgress(PRACTICE), 'Bo', 7));
+      expect(workOf(tab.sync())).toEqual(['Ann', [1, undefined], [undefined]]);
+    }
+  });
+
+  test.each([1, 2])('is the same in two tabs that fixed their own, and only the answers for it stay: %i', (boNamedAt) => {
+    const started = (name: string, at: number, exercise: number) =>
+      withExerciseAnswer(withFixedName(emptyProgress(PRACTICE), name, at), name, 0, exercise, 1, at);
+    const ann = started('Ann', 1, 0);
+    const bo = inItem(1, (item) => withAnswer(item, 0, 2, 3))(started('Bo', boNamedAt, 1));
+    for (const merged of [merge(ann, bo), merge(bo, ann)]) expect(workOf(merged)).toEqual(['Ann', [1, undefined], [2]]);
+  });
 });

@@ -26,7 +26,11 @@ export function GradingBar({ submission, item: index }: { readonly submission: S
     <section className={styles.bar} aria-label={texts.title} data-region="gradingBar">
       <p>
         {item !== undefined && result !== undefined
-          ? texts.viewing(printable(submission.name), formatItem(item, index, language), formatItemResult(messages, result))
+          ? texts.viewing(
+              printable(submission.name),
+              formatItem(messages, item, index, language),
+              formatItemResult(messages, result),
+            )
           : texts.title}
       </p>
       <Button ref={back} onClick={() => app.overlay.getState().open('grading')}>

@@ -19,7 +19,7 @@ export const ResultsTable = memo(function ResultsTable({ assignment, graded }: R
   const texts = gradingMessages(messages);
   const language = useLanguage();
   const body = useRef<HTMLTableSectionElement>(null);
-  const labels = assignment.items.map((item, i) => formatMarkedItem(item, i, language));
+  const labels = assignment.items.map((item, i) => formatMarkedItem(messages, item, i, language));
   const { activity } = app.runs.getState();
   const viewed = activity.type === 'grading' ? activity : undefined;
 

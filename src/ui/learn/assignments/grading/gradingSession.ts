@@ -5,11 +5,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import {
   type Assignment,
-  byName,
   collect,
   digestOf,
   type Graded,
-  gradedOf,
+  gradeClass,
   judgeAll,
   type Received,
   type Rejected,
@@ -90,17 +89,14 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
     const thisBatch: typeof batch = { isCancelled: false };
     batch = thisBatch;
     const { accepted, rejected, skipped } = collect(assignment, received);
-    const rows = () =>
-      byName(
-        accepted.flatMap((each) => {
-          const verdicts = judged.get(each.submission);
-          return verdicts === undefined ? [] : gradedOf(assignment, each, verdicts);
-        }),
-      );
+    const results = () => {
+      const { graded, rejected: invalid } = gradeClass(assignment, accepted, ({ submission }) => judged.get(submission));
+      return { graded, rejected: [...rejected, ...invalid] };
+    };
     const waiting = accepted.map(({ submission }) => submission).filter((submission) => !judged.has(submission));
     const count = accepted.length;
     let done = count - waiting.length;
-    store.setState({ rejected, skipped, graded: rows(), progress: done < count ? { done, count } : undefined });
+    store.setState({ ...results(), skipped, progress: done < count ? { done, count } : undefined });
     if (done === count) return;
     let failure: string | undefined;
     try {
@@ -114,7 +110,7 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
       failure = error instanceof Error ? error.message : String(error);
     }
     thisBatch.graders?.stop();
-    if (!thisBatch.isCancelled) store.setState({ graded: rows(), progress: undefined, failure });
+    if (!thisBatch.isCancelled) store.setState({ ...results(), progress: undefined, failure });
     thisBatch.isCancelled = true;
   }
 

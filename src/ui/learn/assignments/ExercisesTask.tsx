@@ -1,0 +1,90 @@
+/** A practice item: asks for the student's name, then shows the exercises that are drawn from it, one at a time. */
+import { useState } from 'react';
+import { exercisesOf, type PracticeItem } from '../../../assignments/index.ts';
+import { assignmentMessages, practiceMessages } from '../../../i18n/index.ts';
+import type { ExerciseId } from '../../../practice/index.ts';
+import { Button } from '../../components/Button.tsx';
+import content from '../../components/dialogContent.module.css';
+import { useMessages } from '../../core/appContext.tsx';
+import { ExerciseCard } from '../practice/ExerciseCard.tsx';
+import { useExercise } from '../practice/useExercise.tsx';
+import styles from './Assignments.module.css';
+import type { AssignmentSession } from './assignmentSession.ts';
+import { useAssignmentState } from './currentAssignment.ts';
+import { NameField } from './NameField.tsx';
+
+interface ExercisesTaskProps {
+  readonly session: AssignmentSession;
+  readonly item: PracticeItem;
+  /** The item's position. */
+  readonly index: number;
+  readonly onBack: () => void;
+}
+
+export function ExercisesTask(props: ExercisesTaskProps) {
+  const { name, isNameFixed } = useAssignmentState(props.session).progress;
+  return isNameFixed ? <Exercises key={name} {...props} /> : <NameForm {...props} />;
+}
+
+function NameForm({ session, onBack }: ExercisesTaskProps) {
+  const texts = assignmentMessages(useMessages());
+  const { name } = useAssignmentState(session).progress;
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        session.fixName(name);
+      }}
+    >
+      <p className={content.intro}>{texts.askName}</p>
+      <NameField session={session} />
+      <footer className={styles.foot}>
+        <Button kind="quiet" onClick={onBack}>
+          {texts.backToTasks}
+        </Button>
+        <span />
+        <Button kind="primary" onClick={(event) => event.currentTarget.form?.requestSubmit()}>
+          {texts.fixName}
+        </Button>
+      </footer>
+    </form>
+  );
+}
+
+function Exercises({ session, item, index, onBack }: ExercisesTaskProps) {
+  const messages = useMessages();
+  const texts = assignmentMessages(messages);
+  const { name, items } = useAssignmentState(session).progress;
+  const answers = items[index]?.answers ?? [];
+  const [position, setPosition] = useState(Math.max(0, answers.indexOf(undefined)));
+  const { exercise, placeholder } = useExercise(exercisesOf(session.digest, index, item, name)[position] as ExerciseId); // it has `count`
+  const isLast = position === item.count - 1;
+  return (
+    <>
+      <div className={styles.exerciseBar}>
+        <span role="status">{texts.exerciseNumber(position + 1, item.count, name)}</span>
+        {position > 0 && (
+          <Button kind="quiet" onClick={() => setPosition(position - 1)}>
+            {texts.previous}
+          </Button>
+        )}
+        <Button kind="quiet" onClick={onBack}>
+          {texts.tasks}
+        </Button>
+      </div>
+      {exercise === undefined ? (
+        placeholder
+      ) : (
+        <ExerciseCard
+          exercise={exercise}
+          choice={answers[position]}
+          onAnswer={(choice) => session.answerExercise(name, index, position, choice)}
+        >
+          <Button kind="primary" onClick={isLast ? onBack : () => setPosition(position + 1)}>
+            {isLast ? texts.backToTasks : practiceMessages(messages).next}
+          </Button>
+        </ExerciseCard>
+      )}
+    </>
+  );
+}

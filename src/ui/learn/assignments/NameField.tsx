@@ -1,0 +1,37 @@
+/** The student's name, which all tabs share. It is read-only once exercises have been drawn from it. */
+import { useId } from 'react';
+import { MAX_NAME_LENGTH } from '../../../assignments/index.ts';
+import { assignmentMessages } from '../../../i18n/index.ts';
+import controls from '../../components/controls.module.css';
+import { useMessages } from '../../core/appContext.tsx';
+import styles from './Assignments.module.css';
+import type { AssignmentSession } from './assignmentSession.ts';
+import { useAssignmentState } from './currentAssignment.ts';
+
+export function NameField({ session }: { readonly session: AssignmentSession }) {
+  const texts = assignmentMessages(useMessages());
+  const { name, isNameFixed } = useAssignmentState(session).progress;
+  const id = useId();
+  return (
+    <div className={styles.field}>
+      <label htmlFor={id}>{texts.name}</label>
+      <input
+        id={id}
+        className={controls.field}
+        autoComplete="name"
+        maxLength={MAX_NAME_LENGTH}
+        required
+        pattern=".*\S.*"
+        readOnly={isNameFixed}
+        aria-describedby={`${id}-note`}
+        value={name}
+        onChange={(event) => session.setName(event.currentTarget.value)}
+      />
+      {isNameFixed && (
+        <span id={`${id}-note`} className={styles.note}>
+          {texts.fixedName}
+        </span>
+      )}
+    </div>
+  );
+}
