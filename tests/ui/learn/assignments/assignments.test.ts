@@ -50,13 +50,9 @@ test('a draft survives a reload, and builds the same assignment in the order of 
   };
   saveDraft(draft);
   const built = await buildAssignment(loadDraft());
-  expect(built.items.map((item) => (!('title' in item) ? item.text : `${item.type} ${item.id ?? item.title.en}`))).toEqual([
-    'lesson L01',
-    'challenge L01',
-    'lesson L05',
-    'challenge Mine',
-    'Two of four?',
-  ]);
+  expect(
+    built.items.map((item) => ('title' in item ? `${item.type} ${item.id ?? item.title.en}` : 'text' in item && item.text)),
+  ).toEqual(['lesson L01', 'challenge L01', 'lesson L05', 'challenge Mine', 'Two of four?']);
   expect(sizeOf(draft).count).toBe(5);
   // Students read it from a link or from storage, and their submissions name its digest.
   storeAssignment(built, true);
