@@ -7,7 +7,7 @@ import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
 
 const CASES = {
   plain: { type: 'replication', rules: ['appendNew'] },
-  overlap: { type: 'replication', oneEntry: false, rules: ['appendNew'] },
+  overlap: { type: 'pipeline', oneEntry: false, rules: ['appendNew'] },
   conflict: { type: 'replication', logs: (leader, other) => !startsWith(leader, other), rules: ['appendConflict'] },
   delayed: { type: 'burst', memberCount: 3, oneEntry: false, rules: ['appendConflict'] },
   staleTerm: { type: 'takeover', rules: ['appendTerm'] },
@@ -33,6 +33,8 @@ export const APPEND: RaftKindDefinition<'append', keyof typeof CASES> = {
     const rest = log.slice(prevLogIndex);
     if (rest.length === 0) return 'plain';
     if (commonLength(rest, entries) < Math.min(rest.length, entries.length)) return 'conflict';
+    // With exact repeats too, the log would stay unchanged in most answers.
+    if (rest.length === entries.length) return undefined;
     return rest.length > entries.length ? 'delayed' : 'overlap';
   },
   optionsOf,

@@ -19,8 +19,9 @@ export interface RunPlan {
   /**
    * `elections`: several members campaign. In the others, a member that can win does. `rivals`: so does another, in the same term.
    * `takeover`: others campaign later. `replication`: it takes puts. `burst`: it takes them at once, and many replies are lost.
+   * `pipeline`: it takes them at once, and their messages overtake each other.
    */
-  readonly type: 'elections' | 'rivals' | 'takeover' | 'replication' | 'burst';
+  readonly type: 'elections' | 'rivals' | 'takeover' | 'replication' | 'burst' | 'pipeline';
   /** Omitted: 3 or 5. */
   readonly memberCount?: number;
   /** Omitted: drawn. */
@@ -41,6 +42,7 @@ const DURATION_MS: Readonly<Record<RunPlan['type'], number>> = {
   takeover: 110,
   replication: 140,
   burst: 100,
+  pipeline: 140,
 };
 const MAX_PRESET_LENGTH = 6;
 const MAX_LOG_DRAWS = 100;
@@ -78,7 +80,7 @@ export function randomRun(prng: Prng, plan: RunPlan): RandomRun {
   }
   if (type === 'takeover') timeOut(between(prng, 1, 2), 30, 70, others);
   if (type === 'takeover' || type === 'replication') put(between(prng, 1, 3), 40, 90);
-  if (type === 'burst') put(between(prng, 2, 3), 66, 70);
+  if (type === 'burst' || type === 'pipeline') put(between(prng, 2, 3), 66, 70);
 
   // Every setting is stated, so that a change of defaults cannot change an exercise.
   const scenario: Scenario = {

@@ -63,7 +63,8 @@ function meaningsOf(exercise: Exercise): readonly string[] {
     case 'append': {
       const { isAccepted, log = [] } = exercise.options[exercise.answer] ?? {};
       const isLongest = exercise.options.every((other) => other.isAccepted !== isAccepted || other.log.length <= log.length);
-      return [`accepted ${isAccepted}, longest ${isLongest}`];
+      const isUnchanged = String(log) === String(exercise.question.state.log);
+      return [`accepted ${isAccepted}`, `unchanged ${isUnchanged}`, `accepted ${isAccepted}, longest ${isLongest}`];
     }
     case 'commit':
       return exercise.options[exercise.answer]?.commitIndex === exercise.question.message.matchIndex ? ['as acknowledged'] : [];

@@ -30,7 +30,7 @@ it('generates the exercises of version 1', { tags: ['long'] }, () => {
   expect(GENERATOR_VERSION).toBe(1);
   expect(Object.fromEntries(EXERCISE_KINDS.map((kind) => [kind, digestOf(kind)]))).toEqual({
     vote: 'cb28488e6159b4e5',
-    append: 'ce417da6e2bffa55',
+    append: 'e0a25ecdbcccce53',
     commit: 'c080c0e6d1d0a183',
     termAndRole: '54cda2f73e32e920',
     possible: '1dd069a5f6c64f39',
