@@ -1,7 +1,7 @@
 /** Words an exercise's question and options, which do not depend on its answer, and the rules that a wrong answer has missed. */
 import { unreachable } from '../base/index.ts';
 import type { Terms } from '../figures/index.ts';
-import type { Exercise } from '../practice/index.ts';
+import type { Exercise, RaftExercise } from '../practice/index.ts';
 import type { RuleId } from '../view/index.ts';
 import { examMessages } from './en/exams.ts';
 import type { Messages } from './en/messages.ts';
@@ -55,14 +55,29 @@ export function describeOptions(messages: Messages, exercise: Exercise): readonl
   }
 }
 
-/** The rule's name, and the rule with the numbers that the member compared. A figure has no decision, so its verdict has the numbers. */
-export function describeMissedRule(messages: Messages, exercise: Exercise, rule: RuleId): { title: string; text: string } {
+export interface MissedRule {
+  readonly title: string;
+  readonly text: string;
+  /** The rule with the exercise's numbers. Those of a figure are in its verdict. */
+  readonly values?: string | undefined;
+}
+
+export function describeMissedRule(messages: Messages, exercise: Exercise, rule: RuleId): MissedRule {
   const texts = practiceMessages(messages);
   const [name, text] = rulesMessages(messages).table[rule];
   if ('verdict' in exercise) return { title: texts.relevantRule(name), text };
   const use = exercise.decision.uses.find((each) => each.rule === rule);
-  return {
-    title: texts.missedRule(name),
-    text: use ? texts.sentences([text, formatRuleUse(messages, use, (member) => `n${member}`)]) : text,
-  };
+  const values = use ? formatRuleUse(messages, use, (member) => `n${member}`) : describeUnusedRule(messages, exercise, rule);
+  return { title: texts.missedRule(name), text, values };
+}
+
+/** Why the member did not use a rule that the wrong answer has applied. */
+function describeUnusedRule(messages: Messages, { question: { state, message } }: RaftExercise, rule: RuleId): string | undefined {
+  const texts = practiceMessages(messages);
+  if (rule === 'higherTerm') return texts.termStays(message.term, state.currentTerm);
+  if (rule === 'appendConflict') return texts.logStays;
+  if (rule !== 'winElection' || state.votes === undefined) return undefined;
+  const isStaleReply = message.type === 'requestVoteReply' && message.term < state.currentTerm;
+  const votesStay = texts.votesStay(state.votes.length, state.memberCount);
+  return isStaleReply ? texts.sentences([texts.staleReply(message.term, state.currentTerm), votesStay]) : votesStay;
 }

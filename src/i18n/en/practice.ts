@@ -46,7 +46,7 @@ export const practice = {
   votes: 'votes received',
   empty: 'empty',
   termsOf: (name: string) => `${name}: the term at each index`,
-  acknowledges: (index: number) => `It answers your request for the log up to index ${index}.`,
+  acknowledges: (index: number) => `It answers your request for the log up to index\u00a0${index}.`,
 
   grant: 'Grant the vote',
   deny: 'Do not grant it',
@@ -59,9 +59,14 @@ export const practice = {
   yourAnswer: (options: readonly string[]) => `You chose ${options.join(', ')}.`,
   missedRule: (name: string) => `Missed rule: ${name}.`,
   relevantRule: (name: string) => `Rule to review: ${name}.`,
+  termStays: (term: number, currentTerm: number) => `term ${term} is not above currentTerm ${currentTerm}, which stays.`,
+  logStays: 'This request deletes nothing.',
+  staleReply: (term: number, currentTerm: number) => `A reply of term ${term} does not count in term ${currentTerm}.`,
+  votesStay: (votes: number, members: number) => `You still have ${votes} of ${members} votes.`,
   next: 'Next exercise',
   showInRun: 'Show in the run',
   runTitle: 'From a practice exercise',
+  noCheckQuorum: 'As in the paper, this run has no CheckQuorum.',
   back: 'Back to practice',
 };
 

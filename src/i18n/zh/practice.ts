@@ -51,8 +51,13 @@ export const practice: typeof english = {
   yourAnswer: (options) => `你选了 ${options.join('、')}。`,
   missedRule: (name) => `忽略的规则：${name}。`,
   relevantRule: (name) => `相关规则：${name}。`,
+  termStays: (term, currentTerm) => `term ${term} 不大于 currentTerm ${currentTerm}，任期不变。`,
+  logStays: '这条请求不会删除任何条目。',
+  staleReply: (term, currentTerm) => `任期 ${term} 的响应不计入任期 ${currentTerm} 的选举。`,
+  votesStay: (votes, members) => `${members} 票中你仍只有 ${votes} 票。`,
   next: '下一题',
   showInRun: '在集群中查看',
   runTitle: '来自练习题',
+  noCheckQuorum: '与论文一致，这个集群没有启用 CheckQuorum。',
   back: '返回练习',
 };

@@ -1,7 +1,7 @@
 /** What an exercise's card shows before and after the answer, in both languages. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { describeOptions, ENGLISH, formatRuleUse, lessonMessages, type Messages, ruleName } from '../../../src/i18n/index.ts';
+import { describeMissedRule, describeOptions, ENGLISH, formatRuleUse, lessonMessages, type Messages, ruleName } from '../../../src/i18n/index.ts';
 import { zh } from '../../../src/i18n/zh/index.ts';
 import {
   type Choice,
@@ -49,4 +49,13 @@ test('every choice gets its verdict, and a wrong one the missed rules with the n
       ];
       for (const text of expected) expect(verdict).toContain(renderToStaticMarkup(text));
     }
+});
+
+test('a missed rule that the member did not use says why not', () => {
+  const exercise = {
+    decision: { uses: [] },
+    question: { state: { currentTerm: 4, memberCount: 5, votes: [3, 5] }, message: { type: 'requestVoteReply', term: 3 } },
+  } as unknown as Exercise; // only these fields are read
+  expect(describeMissedRule(ENGLISH, exercise, 'winElection').values).toMatch(/term 3 does not count in term 4.* 2 of 5/);
+  expect(describeMissedRule(ENGLISH, exercise, 'higherTerm').values).toMatch(/term 3 is not above currentTerm 4/);
 });

@@ -152,10 +152,10 @@ function Verdict({ exercise, choice }: { readonly exercise: Exercise; readonly c
         {!isRight && exercise.kind === 'electable' && texts.yourAnswer(textsOf(choice))}
       </p>
       {missedRules(exercise, choice).map((rule) => {
-        const { title, text } = describeMissedRule(messages, exercise, rule);
+        const { title, text, values } = describeMissedRule(messages, exercise, rule);
         return (
           <p key={rule}>
-            <b>{title}</b> {text}
+            <b>{title}</b> {text} <span className={styles.values}>{values}</span>
           </p>
         );
       })}
