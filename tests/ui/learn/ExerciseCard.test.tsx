@@ -1,7 +1,15 @@
 /** What an exercise's card shows before and after the answer, in both languages. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { describeMissedRule, describeOptions, ENGLISH, formatRuleUse, lessonMessages, type Messages, ruleName } from '../../../src/i18n/index.ts';
+import {
+  describeMissedRule,
+  describeOptions,
+  ENGLISH,
+  formatRuleUse,
+  lessonMessages,
+  type Messages,
+  ruleName,
+} from '../../../src/i18n/index.ts';
 import { zh } from '../../../src/i18n/zh/index.ts';
 import {
   type Choice,
