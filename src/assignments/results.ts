@@ -33,7 +33,9 @@ interface QuestionsResult {
   readonly exercises?: readonly ExerciseResult[];
 }
 
-interface ExerciseResult extends Solution {
+interface ExerciseResult extends Omit<Solution, 'answer'> {
+  /** Undefined if the exercise was not answered: students can grade their own submission, and must not learn it that way. */
+  readonly rightAnswer: Choice | undefined;
   readonly isRight: boolean;
 }
 
@@ -70,9 +72,9 @@ export function gradeClass(
 function invalidChoiceIn({ items }: Graded): RejectionCause | undefined {
   for (const [i, result] of items.entries()) {
     if (result.type !== 'questions') continue;
-    for (const [q, { answer, optionCount }] of result.exercises?.entries() ?? []) {
+    for (const [q, { rightAnswer, optionCount }] of result.exercises?.entries() ?? []) {
       const choice = result.answers[q];
-      if (choice !== undefined && !isValidChoice(choice, optionCount, Array.isArray(answer)))
+      if (choice !== undefined && !isValidChoice(choice, optionCount, Array.isArray(rightAnswer)))
         return { code: 'exerciseChoice', item: i + 1, exercise: q + 1 };
     }
   }
@@ -96,7 +98,11 @@ function resultOf(item: Item, chosenAnswers: readonly (Choice | undefined)[], ve
   const scored = (count: number) => ({ type: 'questions', answers, right: { count, of: answers.length } }) as const;
   if (verdict === undefined || !('solutions' in verdict))
     return scored(questionsOf(item).filter((question, q) => isRightChoice(question, answers[q])).length);
-  const exercises = verdict.solutions.map((solution, q) => ({ ...solution, isRight: isRightAnswer(solution, answers[q]) }));
+  const exercises = verdict.solutions.map(({ answer, ...solution }, q) => ({
+    ...solution,
+    rightAnswer: answers[q] === undefined ? undefined : answer,
+    isRight: isRightAnswer({ answer }, answers[q]),
+  }));
   return { ...scored(exercises.filter(({ isRight }) => isRight).length), exercises };
 }
 

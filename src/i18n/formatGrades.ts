@@ -155,7 +155,9 @@ export function csvRows(
   function cellsOf(result: ItemResult): Cell[] {
     if (result.type === 'challenge') return [Number(result.isPassed), formatItemResult(messages, result), result.seconds ?? ''];
     const { right, answers, exercises } = result;
-    const lists = exercises ? [exercises.map(({ answer }) => formatChoice(answer)), exercises.map(({ kind }) => kind)] : [];
+    const lists = exercises
+      ? [exercises.map(({ rightAnswer }) => formatChoice(rightAnswer)), exercises.map(({ kind }) => kind)]
+      : [];
     return [right.count, ...[answers.map(formatChoice), ...lists].map((list) => list.join(' '))];
   }
   const rows = graded.map((each) => [

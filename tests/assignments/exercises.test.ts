@@ -55,7 +55,7 @@ describe('a stored submission keeps its grade', () => {
         7,
         7,
         'D D A B F A B BCDE B ?',
-        'D D A B F A A BCDE A D',
+        'D D A B F A A BCDE A ?',
         'append append commit vote safe commit vote electable possible termAndRole',
       ],
     ]);

@@ -65,7 +65,7 @@ export function jsonReport({ messages, language, assignment, graded, rejected, s
               selfReported: true,
               answers: result.answers,
               right: result.right.count,
-              exercises: result.exercises?.map(({ kind, seed, answer, isRight }) => ({ kind, seed, rightAnswer: answer, isRight })),
+              exercises: result.exercises?.map(({ kind, seed, rightAnswer, isRight }) => ({ kind, seed, rightAnswer, isRight })),
             }
           : {
               passed: result.isPassed,
