@@ -43,7 +43,7 @@ export const ruleUses: RuleUseTexts = {
     const { candidateLast: theirs, ownLast: own } = use;
     const compared =
       theirs.term === own.term
-        ? `Both logs end in term ${own.term}. ${name(use.candidate)}’s last index ${theirs.index} ${relation(theirs.index, own.index)} own ${own.index}`
+        ? `Same last term ${own.term}; ${name(use.candidate)}’s last index ${theirs.index} ${relation(theirs.index, own.index)} own ${own.index}`
         : `${name(use.candidate)}’s last term ${theirs.term} ${relation(theirs.term, own.term)} own ${own.term} (last indexes ${theirs.index} and ${own.index})`;
     return `${compared}: ${use.isPreVote ? 'pre-vote' : 'vote'} ${verdict(use.isGranted, !isOlder(use), 'granted')}.`;
   },

@@ -90,7 +90,7 @@ export const rules = {
     logEnd: (index: number, term: number) => `to ${index} (term ${term})`,
     down: 'It is not running, so it has no state in memory.',
     crash: (lost: readonly string[]) =>
-      lost.length === 0 ? 'A crash now loses only volatile state.' : `A crash now also loses ${lost.join(', ')}.`,
+      lost.length === 0 ? 'A crash now loses only volatile state.' : `A crash now loses ${lost.join(', ')} and volatile state.`,
   },
 };
 

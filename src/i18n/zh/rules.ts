@@ -80,6 +80,6 @@ export const rules: typeof english = {
     leaderOnly: '仅 Leader 有',
     logEnd: (index, term) => `到 ${index}（任期 ${term}）`,
     down: '该节点未运行，内存中没有状态。',
-    crash: (lost) => (lost.length === 0 ? '此刻宕机只会丢失易失状态。' : `此刻宕机还会丢失 ${lost.join('、')}。`),
+    crash: (lost) => (lost.length === 0 ? '此刻宕机只会丢失易失状态。' : `此刻宕机会丢失 ${lost.join('、')} 和易失状态。`),
   },
 };

@@ -2,12 +2,15 @@
 import { formatRange, rulesMessages } from '../../../../i18n/index.ts';
 import type { Figure2State } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useFrameValue } from '../../../core/hooks.ts';
+import { useFrame, useFrameValue } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
 import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
 import { QueryPending } from '../shared/QueryPending.tsx';
 import styles from './MemberState.module.css';
+
+/** As many as fit a column of the maximized panel. */
+const PEERS_PER_TABLE = 4;
 
 export function MemberState() {
   const texts = rulesMessages(useMessages()).state;
@@ -19,8 +22,6 @@ export function MemberState() {
   }));
   const state = answer?.state;
   const voteOf = (vote: number) => (vote === 0 ? texts.none : nameOf(vote));
-  const ofPeers = (field: 'nextIndex' | 'matchIndex') =>
-    state?.role === 'StateLeader' ? state.peers.map((peer) => `${nameOf(peer.member)}:${peer[field]}`).join(' ') : texts.leaderOnly;
 
   const persistent = {
     currentTerm: state?.currentTerm,
@@ -30,8 +31,6 @@ export function MemberState() {
   const volatile = {
     commitIndex: state?.commitIndex,
     lastApplied: state?.lastApplied,
-    'nextIndex[]': state && ofPeers('nextIndex'),
-    'matchIndex[]': state && ofPeers('matchIndex'),
   };
 
   function lostInCrash({ currentTerm, votedFor, afterCrash }: Figure2State): string[] {
@@ -51,6 +50,7 @@ export function MemberState() {
       </div>
       <Variables title={texts.persistent} values={persistent} />
       <Variables title={texts.volatile} values={volatile} />
+      <PeerIndexes member={member} peers={state?.peers ?? []} />
       <p className={styles.crash} data-loses={lost.length > 0 || undefined}>
         {answer === undefined ? <QueryPending needsChunk /> : state === undefined ? texts.down : texts.crash(lost)}
       </p>
@@ -72,4 +72,35 @@ function Variables({ title, values }: { readonly title: string; readonly values:
       </dl>
     </div>
   );
+}
+
+/** Has a column for every other member, also while this one is not the leader. */
+function PeerIndexes({ member, peers }: Pick<Figure2State, 'member' | 'peers'>) {
+  const texts = rulesMessages(useMessages()).state;
+  const nameOf = useMemberName();
+  const count = useFrame((frame) => frame.members.length);
+  const others = Array.from({ length: count }, (_, i) => i + 1).filter((other) => other !== member);
+  const tables = others.flatMap((_, i) => (i % PEERS_PER_TABLE === 0 ? [others.slice(i, i + PEERS_PER_TABLE)] : []));
+  return tables.map((columns) => (
+    <table key={columns[0]} className={styles.peers}>
+      <tbody>
+        <tr>
+          <td>{texts.leaderOnly}</td>
+          {columns.map((other) => (
+            <th key={other} scope="col">
+              {nameOf(other)}
+            </th>
+          ))}
+        </tr>
+        {(['nextIndex', 'matchIndex'] as const).map((field) => (
+          <tr key={field}>
+            <th scope="row">{field}[]</th>
+            {columns.map((other) => (
+              <td key={other}>{peers.find((peer) => peer.member === other)?.[field] ?? '–'}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  ));
 }

@@ -33,7 +33,7 @@ export function RulesPanel() {
     // The current rule comes last, so that it is in view even if the others do not fit.
     const marked = [...(body.current?.querySelectorAll('[data-outcome]') ?? [])].reverse();
     for (const element of [...marked, rule]) element?.scrollIntoView({ block: 'nearest' });
-  }, [decision, maximized]);
+  }, [decision, maximized, showsDepartures]);
 
   function status(): string {
     if (search?.status === 'searching') return texts.searching(ruleName(messages, search.rule));

@@ -44,6 +44,7 @@ export function ruleRows(
 
 /** These often accompany another rule's decision. */
 const ACCOMPANYING: readonly AnyRule[] = [
+  'persist',
   'higherTerm',
   'replicate',
   'sendBeforeFsync',
