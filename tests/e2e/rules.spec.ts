@@ -32,13 +32,11 @@ test('the rules go to their uses, and follow the steps', async ({ page }) => {
   await rules.getByRole('checkbox').check();
   await expect(rule('readIndex')).toHaveCount(1);
   await rules.getByRole('checkbox').uncheck();
-  await expect(async () => {
-    if ((await inPage(page, (run) => run.frame().members.some(({ role }) => role === 'leader'))) === false)
-      await pressShortcut(page, 'ArrowRight');
-    await expect(rule('winElection')).toContainText('leader of term', { timeout: 300 });
-  }).toPass({ intervals: [0] });
+  for (let step = 0; step < 20 && !(await inPage(page, (run) => run.frame().members.some(({ role }) => role === 'leader'))); step++)
+    await pressShortcut(page, 'ArrowRight');
+  await expect(rule('winElection')).toContainText('leader of term');
   await expect(rule('winElection')).toBeInViewport({ ratio: 0.9 });
 
   await maximizeButton(page, 'panel').click();
-  for (const id of ['persist', 'appendTerm', 'winElection', 'heartbeat']) await expect(rule(id)).toBeInViewport({ ratio: 0.9 });
+  for (const id of ['persist', 'appendNew', 'winElection', 'replicate']) await expect(rule(id)).toBeInViewport({ ratio: 0.9 });
 });

@@ -10,7 +10,7 @@ import type { ConsoleRegistry } from './stores/consoleRegistry.ts';
 import type { Sessions } from './stores/consoles.ts';
 import { createOverlayStore, type OverlayStore } from './stores/overlay.ts';
 import { createPageState, type PageStateStore } from './stores/pageState.ts';
-import { createPanels, hasOwnTab, type PanelId, type PanelStore } from './stores/panels.ts';
+import { createPanels, hasOwnTab, type PanelId, type PanelStore, shownPanels } from './stores/panels.ts';
 import { createRecent, type RecentStore } from './stores/recentRuns.ts';
 import { revealOpenedContent } from './stores/revealOpenedContent.ts';
 import { createRuns, type RunStore, type StartRun } from './stores/runs.ts';
@@ -53,6 +53,8 @@ export interface AppServices {
   readonly showPanel: (panel: PanelId) => void;
   /** Selects an item and shows the inspector, which takes the focus if it was closed. Without an item, the selection stays. */
   readonly inspect: (item?: Selectable) => void;
+  /** Like `inspect`, but leaves a message or event to the Rules panel if that is open. */
+  readonly showDetails: (item?: Selectable) => void;
   /** The range and filter of the sequence diagram and the event list. */
   readonly sequence: SequenceStore;
   /** `matchMedia` of the window that contains the page. */
@@ -108,6 +110,12 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     if (item !== undefined) selection.getState().select(item);
     showPanel('inspector');
   };
+  const showDetails = (item?: Selectable) => {
+    if (item !== undefined) selection.getState().select(item);
+    const type = selection.getState().selected?.type;
+    const hasRules = !media(PHONE).matches && shownPanels(panels.getState()).includes('rules');
+    if (!hasRules || (type !== 'flight' && type !== 'event')) inspect();
+  };
   return {
     settings,
     selection,
@@ -134,6 +142,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     sequence,
     showPanel,
     inspect,
+    showDetails,
     media,
   };
 }

@@ -19,7 +19,7 @@ export function EventRows({ search, current }: { readonly search: EventSearch; r
   const { index, ids } = search;
   const messages = useMessages();
   const texts = eventMessages(messages).list;
-  const { inspect, scheduler, selection } = useApp();
+  const { showDetails, scheduler, selection } = useApp();
   const run = useRun();
   const listId = useId();
   const list = useRef<HTMLDivElement>(null);
@@ -61,7 +61,7 @@ export function EventRows({ search, current }: { readonly search: EventSearch; r
     const event = select(position);
     if (event === undefined) return;
     if (seeks) run.seek(event.at);
-    else inspect();
+    else showDetails();
     scheduler.wake();
   }
 

@@ -7,7 +7,7 @@ import { attachGestures, type GestureTarget, handleKey } from './gestures.ts';
 
 /** @param describe the tooltip of an item; it must keep its identity */
 export function useDiagramSurface<Item>(controller: GestureTarget<Item>, describe: (item: Item | undefined) => string) {
-  const { inspect, scheduler, selection } = useApp();
+  const { showDetails, scheduler, selection } = useApp();
   const surface = useRef<HTMLDivElement>(null);
   const size = useRef<Size>({ width: 0, height: 0 });
   // The inspector would replace a diagram that fills the window, so there a click only selects.
@@ -31,14 +31,14 @@ export function useDiagramSurface<Item>(controller: GestureTarget<Item>, describ
     const element = surface.current;
     if (element === null) return;
     return attachGestures(element, controller, {
-      onClick: () => fillsWindow || inspect(),
+      onClick: () => fillsWindow || showDetails(),
       onHover: (item) => element.setAttribute('title', describe(item)),
     });
-  }, [inspect, controller, describe, fillsWindow]);
+  }, [showDetails, controller, describe, fillsWindow]);
 
   function onKeyDown(event: KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (handleKey(controller, event.key, event.shiftKey, inspect)) event.preventDefault();
+    if (handleKey(controller, event.key, event.shiftKey, showDetails)) event.preventDefault();
   }
 
   return { surface, size, fillsWindow, onKeyDown };

@@ -29,6 +29,8 @@ export function RulesPanel() {
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls for each decision, and when the layout changes
   useEffect(() => {
+    // Side by side, the boxes nearly fit, so they return to their usual place.
+    if (maximized === 'panel') body.current?.scrollTo({ top: 0 });
     const rule = body.current?.querySelector(`[data-rule="${current}"]`);
     // The current rule comes last, so that it is in view even if the others do not fit.
     const marked = [...(body.current?.querySelectorAll('[data-outcome]') ?? [])].reverse();

@@ -27,7 +27,7 @@ interface FlightTooltipState {
 
 export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
   const run = useRun();
-  const { selection, panels, inspect } = useApp();
+  const { selection, panels, showDetails } = useApp();
   const hasInspector = useHasInspector();
   const [flight, setFlight] = useState<number | undefined>(undefined);
   const [clicked, setClicked] = useState<FlightHit | undefined>(undefined);
@@ -71,7 +71,7 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
       setClicked(hit);
       if (hit === undefined) return false;
       const item = { type: 'flight', flight: hit.flight.id, sentAt: hit.flight.sentAt } as const;
-      if (hasInspector) inspect(item);
+      if (hasInspector) showDetails(item);
       else selection.getState().select(item);
       return true;
     },
