@@ -1,22 +1,23 @@
 /** Filters that tell from two states of a run whether a kind of Raft activity may have happened between them. */
 import { ZERO_ID } from '../../base/index.ts';
-import { type MemberId, type Message, raftFirstIndex, raftLastIndex } from '../../engine/raft/index.ts';
+import { type MemberId, type Message, raftFirstIndex, raftLastIndex, raftTermAt } from '../../engine/raft/index.ts';
 import type { Member } from '../../engine/server/index.ts';
 import { roleVersionOf, unsentMessages } from './memberTrace.ts';
 import { changeFilter, type RunState, type SpanFilter } from './recording.ts';
 
 /**
- * `election`: a boot, a campaign, or a message of another term. `snapshot`: a MsgSnap. `replication`: anything but heartbeats and
- * quorum checks.
+ * `election`: a boot, a campaign, or a message of another term. `snapshot`: a MsgSnap. `truncation`: a follower removes entries.
+ * `replication`: anything but heartbeats and quorum checks.
  */
-export type Activity = 'election' | 'snapshot' | 'replication' | 'checkQuorum' | 'any';
+export type Activity = 'election' | 'snapshot' | 'truncation' | 'replication' | 'checkQuorum' | 'any';
 
 const mayElect: SpanFilter = (before, after) =>
   hasActed(before, after) || hasRoleChanged(before, after) || !isStable(before) || !isStable(after);
 
 export const ACTIVITY_FILTERS: Readonly<Record<Activity, SpanFilter>> = {
   election: mayElect,
-  snapshot: (before, after) => mayElect(before, after) || membersOf(after).some(({ raft }) => raftFirstIndex(raft) > 1),
+  snapshot: (before, after) => mayElect(before, after) || mayNeedSnapshot(before, after),
+  truncation: (before, after) => mayElect(before, after) || mayTruncate(before),
   replication: (before, after) =>
     mayElect(before, after) || hasLogOrCallChanged(before, after) || !isIdle(before) || !isIdle(after),
   checkQuorum: ({ kernel }) => kernel.scenario.checkQuorum,
@@ -39,6 +40,23 @@ function isStable(run: RunState): boolean {
   return (
     members.every(({ raft, appliedIndex }) => raft.term === term && raft.lead !== ZERO_ID && appliedIndex === raft.log.committed) &&
     pendingMessages(run).every((message) => !message.type.includes('Vote') && (message.term === term || message.term === 0))
+  );
+}
+
+/** Whether a MsgSnap is pending, or the leader compacts entries that a follower had not acknowledged before. */
+function mayNeedSnapshot(before: RunState, after: RunState): boolean {
+  const firstIndex = Math.max(...membersOf(after).map(({ raft }) => raftFirstIndex(raft)));
+  const peers = membersOf(before).flatMap(({ raft }) => (raft.role === 'StateLeader' ? raft.tracker.progress : []));
+  return (
+    peers.some(({ matchIndex }) => matchIndex + 1 < firstIndex) || pendingMessages(before).some(({ type }) => type === 'MsgSnap')
+  );
+}
+
+/** A log that ends in the current term is a prefix of the leader's, unless an unsafe switch is on. */
+function mayTruncate(run: RunState): boolean {
+  return (
+    run.kernel.scenario.unsafe !== undefined ||
+    membersOf(run).some(({ raft }) => raftTermAt(raft, raftLastIndex(raft)) !== raft.term)
   );
 }
 

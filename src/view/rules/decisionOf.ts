@@ -17,8 +17,12 @@ export function decisionOf(event: CausalEvent, log?: EventLog): Decision | undef
   return uses.some(({ outcome }) => outcome === 'decided') ? { member, at, ref: { id, at }, uses } : undefined;
 }
 
+/** One fsync may bring a leader several of its own acknowledgements. A use that decided is preferred to a later one that passed. */
 export function lastOfEachRule(uses: readonly RuleUse[]): RuleUse[] {
-  return uses.filter((use, position) => uses.findLastIndex(({ rule }) => rule === use.rule) === position);
+  return uses.filter((use) => {
+    const same = uses.filter(({ rule }) => rule === use.rule);
+    return use === (same.findLast(({ outcome }) => outcome === 'decided') ?? same.at(-1));
+  });
 }
 
 function* eventUses(event: CausalEvent, step: RaftStep | undefined, log: EventLog | undefined): Generator<RuleUse> {

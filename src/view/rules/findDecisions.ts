@@ -23,7 +23,7 @@ function decisionIn(log: EventLog, at: SimTime): Decision | undefined {
   const isNotable = ({ uses }: Decision) => uses.some(({ rule, outcome }) => outcome === 'decided' && !ROUTINE.includes(rule));
   const main = decisions.find(isNotable) ?? decisions[0];
   if (main === undefined) return undefined;
-  const applies = decisions.filter(({ member, uses }) => member === main.member && uses[0]?.rule === 'apply');
+  const applies = decisions.filter((other) => other !== main && other.member === main.member && other.uses[0]?.rule === 'apply');
   return { ...main, uses: lastOfEachRule([...persistedUses(log, main), ...[main, ...applies].flatMap(({ uses }) => uses)]) };
 }
 
@@ -60,6 +60,7 @@ function decisionBehind(log: EventLog, event: CausalEvent | undefined): Decision
 const ACTIVITIES: readonly (readonly [Activity, readonly Id[]])[] = [
   ['any', ['heartbeat', 'separateHeartbeats']],
   ['checkQuorum', ['checkQuorum']],
+  ['truncation', ['appendConflict']],
   ['snapshot', ['snapshotSend', 'snapshotRetain', 'snapshotReplace', 'wholeSnapshot']],
   ['election', ['voteTerm', 'voteOnce', 'voteUpToDate', 'appendTerm', 'snapshotTerm', 'higherTerm', 'followerTimeout']],
   ['election', ['startElection', 'winElection', 'leaderFound', 'candidateTimeout']],

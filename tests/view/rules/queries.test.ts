@@ -26,7 +26,7 @@ import {
   RULE_IDS,
 } from '../../../src/view/index.ts';
 import { scaled } from '../../scale.ts';
-import { ask, createCluster, leaderOf, pass, put } from '../../sim/support.ts';
+import { act, ask, createCluster, healAll, isolate, leaderOf, pass, put } from '../../sim/support.ts';
 import { historyOf, rulesRun } from './rulesRun.ts';
 
 const summaryOf = (decision: Decision | undefined) =>
@@ -40,6 +40,18 @@ function quietRun(idle: number): History {
   pass(cluster, 3 * SECOND);
   ask(cluster, put('k', 'v'), [leaderOf(cluster)]);
   pass(cluster, idle);
+  return historyOf(cluster);
+}
+
+/** Few actions, so that the search must tell from the members' states where something happens. */
+function workloadRun(seed: number): History {
+  const cluster = createCluster(3, { seed, scenario: { preVote: seed % 2 === 0, snapshotCount: 4, catchUpEntries: 0 } });
+  act(cluster, { type: 'workload', rate: 3, reads: 50, keys: 2 });
+  pass(cluster, 4 * SECOND);
+  isolate(cluster, [leaderOf(cluster)]);
+  pass(cluster, 7 * SECOND);
+  healAll(cluster);
+  pass(cluster, 3 * SECOND);
   return historyOf(cluster);
 }
 
@@ -81,14 +93,14 @@ test("a message shows its sender's decision until it has been received", () => {
 });
 
 test('the search finds the same uses as a scan of all events', { timeout: scaled(30_000) }, () => {
-  for (const history of [quietRun(3 * SECOND), ...Array.from({ length: scaled(1) }, (_, i) => rulesRun(i + 1))]) {
+  for (const history of Array.from({ length: scaled(1) }, (_, i) => workloadRun(i + 1))) {
     const { run, checkpoints } = history;
     // Short windows give the filters more to skip.
     const log = createEventLog({ run, checkpoints, clone: cloneInlineRun, advance: advanceInline }, 200 * MILLISECOND);
     const decisions = [...log.between(0, run.kernel.now)].flatMap((event) => decisionOf(event, log) ?? []);
     for (const id of [...RULE_IDS, ...DEPARTURE_IDS]) {
       const uses = decisions.filter((decision) => decision.uses.some(({ rule, outcome }) => rule === id && outcome === 'decided'));
-      for (const time of [0, run.kernel.now, ...uses.filter((_, i) => i % 40 === 0).map(({ at }) => at)]) {
+      for (const time of [0, run.kernel.now, ...uses.filter((_, i) => i < 10 || i % 20 === 0).map(({ at }) => at)]) {
         expect(findUse(log, id, time, 'next')?.ref, id).toEqual(uses.find(({ at }) => at > time)?.ref);
         expect(findUse(log, id, time, 'previous')?.ref, id).toEqual(uses.findLast(({ at }) => at < time - 1)?.ref);
       }

@@ -7,6 +7,7 @@ import {
   drawChaos,
   type Fault,
   type History,
+  isAtRowBudget,
   type ListedSwitch,
   MILLISECOND,
   ordinalsUpTo,
@@ -17,6 +18,8 @@ import {
 import { act, ask, type Cluster, createCluster, get, leaderOf, pass, put } from '../../sim/support.ts';
 
 const DURATION = 12 * SECOND;
+/** With an unsafe switch, two members may exchange messages without end. */
+const MAX_ROWS = 30_000;
 
 export function rulesRun(seed: number, unsafe: readonly ListedSwitch[] = []): History {
   const prng = createPrng(seed, 'rules');
@@ -42,7 +45,8 @@ export function rulesRun(seed: number, unsafe: readonly ListedSwitch[] = []): Hi
     ...drawChaos({ ...chaos, seed, kinds: CHAOS_KINDS }).actions,
     ...drawChaos({ ...chaos, seed: seed + 1_000_000, kinds: ['election', 'hold', 'reorder', 'duplicate', 'partition'] }).actions,
   ].sort((a, b) => a.at - b.at);
-  while (cluster.run.kernel.now < DURATION) {
+  cluster.run.kernel.maxRows = MAX_ROWS;
+  while (cluster.run.kernel.now < DURATION && !isAtRowBudget(cluster.run.kernel)) {
     pass(cluster, 1 + below(prng, 300 * MILLISECOND));
     for (let due = faults[0]; due !== undefined && due.at <= cluster.run.kernel.now; due = faults[0]) {
       act(cluster, due.action);
