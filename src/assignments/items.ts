@@ -30,13 +30,7 @@ export function questionsOf(item: Item): readonly Question[] {
 
 /** A student's exercises, in the order of `Work.answers`. Stored grades depend on them. @param index the item's position */
 export function exercisesOf(digest: string, index: number, { kinds, count }: PracticeItem, name: string): readonly ExerciseId[] {
-  // Lower case alone would keep ß apart from SS, and a final ς from σ. Copying a name often adds invisible characters.
-  const folded = name
-    .normalize('NFKC')
-    .replace(/[\s\p{Cf}]/gu, '')
-    .toLowerCase()
-    .toUpperCase();
-  return assignedExercises(digest, index, folded, kinds, count);
+  return assignedExercises(digest, index, name, kinds, count);
 }
 
 /** The number of its questions or exercises. */

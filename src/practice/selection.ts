@@ -32,7 +32,7 @@ export function nextExercise(seed: number, kinds: readonly ExerciseKind[], resul
 
 /**
  * A student's exercises for one item of an assignment. Each kind comes up equally often, give or take one. Names that differ only in
- * case, character width or white space get the same exercises.
+ * case, character width, white space or invisible characters get the same exercises.
  */
 export function assignedExercises(
   assignmentDigest: string,
@@ -41,7 +41,9 @@ export function assignedExercises(
   kinds: readonly ExerciseKind[],
   count: number,
 ): readonly ExerciseId[] {
-  const student = name.normalize('NFKC').toLowerCase().replace(/\s/g, '');
+  const visible = name.normalize('NFKC').replace(/[\s\p{Cf}]/gu, '');
+  // Lower case alone would keep ß apart from SS, and a final ς from σ.
+  const student = visible.toLowerCase().toUpperCase().toLowerCase();
   const prng = createPrng(item, `${assignmentDigest} ${student}`);
   // The same kinds for every student, so that their grades can be compared.
   const rounds = Array.from({ length: Math.ceil(count / kinds.length) }, () => kinds);

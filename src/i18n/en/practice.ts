@@ -51,7 +51,7 @@ export const practice = {
   grant: 'Grant the vote',
   deny: 'Do not grant it',
   accept: 'Accept',
-  reject: 'Reject',
+  reject: 'Do not accept',
   withLog: (decision: string, log: string) => `${decision}; the log is ${log}`,
   termAndRole: (term: number, role: string) => `Term ${term}, ${role}`,
 

@@ -43,7 +43,7 @@ export const practice: typeof english = {
   grant: '投票',
   deny: '不投票',
   accept: '接受',
-  reject: '拒绝',
+  reject: '不接受',
   withLog: (decision, log) => `${decision}，日志：${log}`,
   termAndRole: (term, role) => `任期 ${term}，${role}`,
 

@@ -8,6 +8,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { gradedOf, judgeSubmission } from '../../../src/assignments/index.ts';
 import { DRILLS, SCENES } from '../../../src/lessons/index.ts';
+import { generateExercise } from '../../../src/practice/index.ts';
 import { readRunFile } from '../../../src/runs/index.ts';
 import type { AppServices } from '../../../src/ui/core/appContext.tsx';
 import { enterAssignment, leaveAssignment } from '../../../src/ui/learn/assignments/currentAssignment.ts';
@@ -15,6 +16,7 @@ import { openAttempt } from '../../../src/ui/learn/assignments/grading/openAttem
 import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
 import { loadLessonPosition } from '../../../src/ui/learn/lessons/storedPosition.ts';
 import { openContent } from '../../../src/ui/learn/openContent.ts';
+import { showInRun } from '../../../src/ui/learn/practice/PracticeDialog.tsx';
 import { openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
 import { ROWS } from '../../../src/ui/learn/tutorial/rows/table.ts';
 import { WEB_STORAGE } from '../../../src/ui/persistence/storage.ts';
@@ -30,6 +32,7 @@ const rowOf = (type: string) => 1 + ROWS.findLastIndex(({ opens }) => opens.type
 const CHALLENGE = ASSIGNMENT.items.findIndex(({ type }) => type === 'challenge');
 const submission = submissionIn(bytesOf('submission-1.json'));
 const GRADED = gradedOf(ASSIGNMENT, { submission } as never, judgeSubmission({ assignment: ASSIGNMENT, submission })); // only its submission is read
+const EXERCISE = generateExercise('vote', 1);
 const SCENE = SCENES[0]?.id ?? '';
 
 const openTask = async (app: AppServices, index: number) => (await enterAssignment(app, ASSIGNMENT))?.openItem(index);
@@ -44,6 +47,7 @@ const ACTIVITIES: Readonly<Record<string, readonly [(app: AppServices) => unknow
   row: [(app) => openRow(app, rowOf('page'), ''), { type: 'tutorial', row: rowOf('page') }],
   'row with a lesson': [(app) => openRow(app, rowOf('lesson'), ''), { type: 'lesson', tutorialRow: rowOf('lesson') }],
   'assigned challenge': [(app) => openTask(app, CHALLENGE), { type: 'exercise' }],
+  practice: [(app) => 'run' in EXERCISE && showInRun(app, EXERCISE, ''), { type: 'practice' }],
   attempt: [(app) => openAttempt(app, ASSIGNMENT, GRADED, CHALLENGE), { type: 'grading', item: CHALLENGE }],
 };
 
@@ -62,18 +66,20 @@ async function openPage(isPhone: boolean): Promise<AppServices> {
   return app;
 }
 
-async function open(app: AppServices, name: string): Promise<void> {
+async function open(app: AppServices, name: string, isPhone = false): Promise<void> {
   const [start, activity] = ACTIVITIES[name] ?? [];
   app.pageState.getState().setTab('keys');
   await start?.(app);
   const isLesson = activity?.type === 'lesson';
+  // On a phone, practice opens the Rules panel's tab.
+  const tab = name === 'practice' && isPhone ? 'inspect' : 'stage';
   expect(app.runs.getState().activity, name).toMatchObject(activity ?? {});
   expect({
     tab: app.pageState.getState().tab,
     hasLesson: lessonPlayerOf(app).store.getState().current !== undefined,
     resumesLesson: loadLessonPosition() !== undefined,
     resumesRow: WEB_STORAGE.tutorialPosition.read() !== undefined,
-  }).toEqual({ tab: 'stage', hasLesson: isLesson, resumesLesson: isLesson, resumesRow: name.startsWith('row') });
+  }).toEqual({ tab, hasLesson: isLesson, resumesLesson: isLesson, resumesRow: name.startsWith('row') });
 }
 
 afterEach(async () => {
@@ -87,8 +93,8 @@ describe.each([
   it.each(Object.keys(ACTIVITIES))('from %s to every activity', async (from) => {
     const app = await openPage(isPhone);
     for (const to of Object.keys(ACTIVITIES)) {
-      await open(app, from);
-      await open(app, to);
+      await open(app, from, isPhone);
+      await open(app, to, isPhone);
     }
     await until(() => expect(app.recent.getState().previous?.title).toBe('mine'));
     await (await loadRecentManager(app))?.open(app.recent.getState().previous?.key ?? '');

@@ -76,7 +76,7 @@ function Kinds({ kinds, toggleKind }: Practice) {
 }
 
 /** Opens the exercise's run, paused just after the member's decision, which the Rules panel shows. */
-function showInRun(app: AppServices, { run: { scenario, journal, at }, decision }: RaftExercise, title: string): void {
+export function showInRun(app: AppServices, { run: { scenario, journal, at }, decision }: RaftExercise, title: string): void {
   const end = at + 1;
   app.overlay.getState().close('practice');
   const saved = { ...unstartedRun(scenario, title), journal, end, place: { at: end, isPlaying: false } };
