@@ -11,4 +11,4 @@ const realSetImmediate = setImmediate;
 afterAll(async () => {
   await settleBackgroundWork();
   await new Promise<void>((resolve) => realSetImmediate(() => realSetImmediate(resolve)));
-});
+}, 120_000);

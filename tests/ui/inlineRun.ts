@@ -98,6 +98,7 @@ export function openInlineRun(scenario: Scenario, journal: readonly JournalEntry
     const { rows, ...rest } = advanceInline(cluster, until, stop);
     return { now: cluster.kernel.now, rows: packRows(rows), hash: traceDigest(cluster.kernel.hash), ...rest };
   };
+  let isDisposed = false;
   const run = openPageRun(
     { scenario, journal, openAt, nextCall: 10, exampleCalls: 0, pacing: 'horizons', prebuiltBatch: advance(openAt) },
     () => ({ postMessage: startHistorian, terminate() {} }) as unknown as Worker, // the historian's client uses no other method
@@ -113,11 +114,13 @@ export function openInlineRun(scenario: Scenario, journal: readonly JournalEntry
       isBusy: () => false,
       digests: async () => digestsInline(cluster),
       abandonAdvances() {},
-      dispose() {},
+      dispose() {
+        isDisposed = true;
+      },
     }),
   );
   run.pause();
-  // The historian lazy-loads the invariant monitor for its replay, and answers a query only after that.
-  awaitAfterFile(() => run.query('digests', 0));
+  // The historian lazy-loads the invariant monitor for its replay, and answers a query only after that. A disposed run never answers.
+  awaitAfterFile(async () => isDisposed || run.query('digests', 0));
   return run;
 }
