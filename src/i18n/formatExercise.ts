@@ -1,6 +1,6 @@
 /** Words an exercise's question and options, which do not depend on its answer, and the rules that a wrong answer has missed. */
 import { unreachable } from '../base/index.ts';
-import type { Terms } from '../figures/index.ts';
+import { majorityOf, type Terms } from '../figures/index.ts';
 import type { Exercise, RaftExercise } from '../practice/index.ts';
 import type { RuleId } from '../view/index.ts';
 import { examMessages } from './en/exams.ts';
@@ -67,17 +67,20 @@ export function describeMissedRule(messages: Messages, exercise: Exercise, rule:
   const [name, text] = rulesMessages(messages).table[rule];
   if ('verdict' in exercise) return { title: texts.relevantRule(name), text };
   const use = exercise.decision.uses.find((each) => each.rule === rule);
-  const values = use ? formatRuleUse(messages, use, (member) => `n${member}`) : describeUnusedRule(messages, exercise, rule);
+  const values = describeNoEffect(messages, exercise, rule) ?? (use && formatRuleUse(messages, use, (member) => `n${member}`));
   return { title: texts.missedRule(name), text, values };
 }
 
-/** Why the member did not use a rule that the wrong answer has applied. */
-function describeUnusedRule(messages: Messages, { question: { state, message } }: RaftExercise, rule: RuleId): string | undefined {
+/** Why a rule that the wrong answer has applied changes nothing. Undefined if it does, or if its own numbers say why. */
+function describeNoEffect(messages: Messages, exercise: RaftExercise, rule: RuleId): string | undefined {
   const texts = practiceMessages(messages);
-  if (rule === 'higherTerm') return texts.termStays(message.term, state.currentTerm);
-  if (rule === 'appendConflict') return texts.logStays;
+  const { state, message } = exercise.question;
+  const isUsed = exercise.decision.uses.some((use) => use.rule === rule);
+  if (rule === 'higherTerm' && !isUsed) return texts.termStays(message.term, state.currentTerm);
+  if (rule === 'appendConflict' && !isUsed) return texts.logStays;
   if (rule !== 'winElection' || state.votes === undefined) return undefined;
-  const isStaleReply = message.type === 'requestVoteReply' && message.term < state.currentTerm;
-  const votesStay = texts.votesStay(state.votes.length, state.memberCount);
-  return isStaleReply ? texts.sentences([texts.staleReply(message.term, state.currentTerm), votesStay]) : votesStay;
+  const votesStay = texts.votesStay(state.votes.length, majorityOf(state.memberCount));
+  if (message.type !== 'requestVoteReply') return votesStay;
+  if (message.term < state.currentTerm) return texts.sentences([texts.staleReply(message.term, state.currentTerm), votesStay]);
+  return state.votes.includes(message.from) ? texts.sentences([texts.repeatedVote(`n${message.from}`), votesStay]) : undefined;
 }

@@ -1,7 +1,7 @@
 /** Draws a case, and searches random runs for a message that is an instance of it. */
 import { assert, deepEqual, type Prng, pick } from '../base/index.ts';
 import { createInlineRun } from '../sim/index.ts';
-import { decisionOf } from '../view/index.ts';
+import { type Decision, decisionOf, RULE_IDS } from '../view/index.ts';
 import { firstArrival, receiveEventOf } from './arrivals.ts';
 import type { ExerciseContent, QuestionOf, RaftKind, RaftQuestion, RaftSource } from './exercise.ts';
 import type { RaftKindDefinition } from './raftKind.ts';
@@ -31,7 +31,16 @@ export function findRaftExercise<Kind extends RaftKind>(kind: Kind, prng: Prng):
     const answer = options.findIndex((option) => deepEqual(option, outcome));
     const decision = decisionOf(event);
     assert(answer >= 0 && decision !== undefined, "the engine's step is a decision and one of the options", { kind, name });
-    return { question, options, answer, decision, run: { scenario, journal: journal.filter((entry) => entry.at <= at), at } };
+    const shownRun = { scenario, journal: journal.filter((entry) => entry.at <= at), at };
+    return { question, options, answer, decision: asInQuestion(decision), run: shownRun };
   }
   return undefined;
+}
+
+/** Leaves out what the question neither shows nor asks: etcd's departures, the entries sent next, and earlier refusals of a vote. */
+function asInQuestion(decision: Decision): Decision {
+  const uses = decision.uses
+    .filter(({ rule }) => rule !== 'replicate' && RULE_IDS.some((id) => id === rule))
+    .map((use) => (use.rule === 'winElection' ? { ...use, tally: { ...use.tally, rejected: [] } } : use));
+  return { ...decision, uses };
 }

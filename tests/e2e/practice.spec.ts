@@ -34,6 +34,8 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
     expect(await inPage(page, (run) => run.state().playing)).toBe(false);
     await page.getByRole('button', { name: 'Back to practice' }).click();
     await expect(dialog).toContainText('0 of 1 correct');
+    await page.reload();
+    await expect(dialog).toContainText('0 of 1 correct');
   });
 
   await test.step('Next follows the verdict, and a second Enter does not answer', async () => {

@@ -46,7 +46,7 @@ export const practice = {
   votes: 'votes received',
   empty: 'empty',
   termsOf: (name: string) => `${name}: the term at each index`,
-  acknowledges: (index: number) => `It answers your request for the log up to index\u00a0${index}.`,
+  acknowledges: (index: number) => `It answers a request with your entries up to index\u00a0${index}.`,
 
   grant: 'Grant the vote',
   deny: 'Do not grant it',
@@ -62,7 +62,8 @@ export const practice = {
   termStays: (term: number, currentTerm: number) => `term ${term} is not above currentTerm ${currentTerm}, which stays.`,
   logStays: 'This request deletes nothing.',
   staleReply: (term: number, currentTerm: number) => `A reply of term ${term} does not count in term ${currentTerm}.`,
-  votesStay: (votes: number, members: number) => `You still have ${votes} of ${members} votes.`,
+  repeatedVote: (name: string) => `${name}’s vote counts only once.`,
+  votesStay: (votes: number, needed: number) => `You still have ${votes} of the ${needed} votes that you need.`,
   next: 'Next exercise',
   showInRun: 'Show in the run',
   runTitle: 'From a practice exercise',

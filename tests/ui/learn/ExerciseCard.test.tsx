@@ -49,7 +49,10 @@ test('every choice gets its verdict, and a wrong one the missed rules with the n
       const choice = exercise.kind === 'electable' ? [position] : position;
       const [, verdict] = /data-result.*?>(.*?)<\/div>/.exec(render(messages, exercise, choice)) ?? [];
       const missed = missedRules(exercise, choice);
-      const uses = 'decision' in exercise ? exercise.decision.uses.filter(({ rule }) => missed.some((each) => each === rule)) : [];
+      // The next test covers a vote that does not count.
+      const compared = missed.filter((rule) => rule !== 'winElection');
+      const uses =
+        'decision' in exercise ? exercise.decision.uses.filter(({ rule }) => compared.some((each) => each === rule)) : [];
       const expected = [
         lessonMessages(messages)[isRightAnswer(exercise, choice) ? 'right' : 'wrong'],
         ...missed.map((rule) => ruleName(messages, rule)),
@@ -64,6 +67,8 @@ test('a missed rule that the member did not use says why not', () => {
     decision: { uses: [] },
     question: { state: { currentTerm: 4, memberCount: 5, votes: [3, 5] }, message: { type: 'requestVoteReply', term: 3 } },
   } as unknown as Exercise; // only these fields are read
-  expect(describeMissedRule(ENGLISH, exercise, 'winElection').values).toMatch(/term 3 does not count in term 4.* 2 of 5/);
+  expect(describeMissedRule(ENGLISH, exercise, 'winElection').values).toMatch(/term 3 does not count in term 4.* 2 of the 3/);
+  const repeated = { ...exercise, question: { ...exercise.question, message: { type: 'requestVoteReply', term: 4, from: 5 } } };
+  expect(describeMissedRule(ENGLISH, repeated as Exercise, 'winElection').values).toMatch(/n5’s vote counts only once/);
   expect(describeMissedRule(ENGLISH, exercise, 'higherTerm').values).toMatch(/term 3 is not above currentTerm 4/);
 });

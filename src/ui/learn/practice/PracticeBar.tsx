@@ -1,4 +1,5 @@
 /** The banner above an exercise's run, with the way back to practice. */
+import { useEffect, useRef } from 'react';
 import { practiceMessages } from '../../../i18n/index.ts';
 import { switchesOf } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
@@ -10,13 +11,19 @@ import styles from '../scenes/SceneTaskBar.module.css';
 export function PracticeBar() {
   const { overlay, runs } = useApp();
   const texts = practiceMessages(useMessages());
-  const switches = switchesOf(useRun().scenario);
+  const run = useRun();
+  const switches = switchesOf(run.scenario);
+  const back = useRef<HTMLButtonElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each run is opened from the dialog, whose button had the focus
+  useEffect(() => back.current?.focus(), [run]);
   return (
     <section className={styles.bar} aria-label={texts.title} data-region="practice">
       <p className={styles.text}>
         <b>{texts.runTitle}</b> {switches.includes('no-check-quorum') && texts.noCheckQuorum}
       </p>
-      <Button onClick={() => overlay.getState().open('practice')}>{texts.back}</Button>
+      <Button ref={back} onClick={() => overlay.getState().open('practice')}>
+        {texts.back}
+      </Button>
       <CloseButton label={texts.close} title={texts.close} onClick={() => runs.getState().setActivity(SCENE)} />
     </section>
   );

@@ -1,4 +1,5 @@
 /** Free practice: one exercise after another, of the kinds that the student has chosen. */
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { truncate } from '../../../base/index.ts';
 import { practiceMessages } from '../../../i18n/index.ts';
@@ -23,6 +24,10 @@ export function PracticeDialog() {
   const { current, choice, results, badSeed } = practice;
   const { exercise, placeholder } = useExercise(current);
   const close = () => app.overlay.getState().close('practice');
+  useEffect(() => {
+    markInUrl(true);
+    return () => markInUrl(false);
+  }, []);
   return (
     <Dialog labelledBy="practice-title" size="content" onClose={close}>
       <div className={styles.practice}>
@@ -55,6 +60,14 @@ export function PracticeDialog() {
       </div>
     </Dialog>
   );
+}
+
+/** With `?practice` and no seed, a reload continues the exercise. */
+function markInUrl(isOpen: boolean): void {
+  const url = new URL(window.location.href);
+  if (isOpen) url.searchParams.set('practice', '');
+  else url.searchParams.delete('practice');
+  window.history.replaceState(window.history.state, '', url);
 }
 
 function Kinds({ kinds, toggleKind }: Practice) {
