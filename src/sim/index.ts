@@ -97,5 +97,5 @@ export {
 } from './run/workload.ts';
 export * from './search/index.ts';
 export * from './serializeCluster.ts';
-export { storageAfterCrash } from './storageAfterCrash.ts';
+export { storageAfterCrash, storageOnDisk } from './storageAfterCrash.ts';
 export { ETCD_RULES, type KernelRules, type PlainMemberConfig, rulesOf, withRules } from './unsafe/brokenRules.ts';

@@ -20,11 +20,11 @@ function quorumOf({ voters, votersOutgoing, quorum, quorumOutgoing }: VoteCount[
 
 function count({ tally, config }: VoteCount, name: NameOf): string {
   const rejected = tally.rejected.length === 0 ? '' : `, rejected by ${members(tally.rejected, name)}`;
-  return `Granted by ${members(tally.granted, name)}${rejected}; it needs ${quorumOf(config)}`;
+  return `Granted by ${members(tally.granted, name)}${rejected}; a quorum is ${quorumOf(config)}`;
 }
 
 function timeout({ timeout: duration, isForced, term }: Omit<RuleUseOf<'followerTimeout'>, 'rule'>): string {
-  return `${isForced ? 'Its election timeout was triggered' : `Its timeout of ${milliseconds(duration)} expired`} in term ${term}.`;
+  return `${isForced ? 'The election timeout was triggered' : `The timeout of ${milliseconds(duration)} expired`} in term ${term}.`;
 }
 
 export const ruleUses: RuleUseTexts = {
@@ -58,14 +58,14 @@ export const ruleUses: RuleUseTexts = {
     (conflict ? `Entry ${conflict.index} has term ${conflict.ownTerm}, the leader’s ${conflict.term}` : 'No conflict') +
     (removed ? `: ${entries(removed)} deleted${conflict ? '' : ' anyway'}.` : ': nothing is deleted.'),
   appendNew: ({ sent, appended, lastIndex }) =>
-    `${appended ? `Appended ${entries(appended)}` : `It already has ${entries(sent)}`}; the log ends at ${lastIndex}.`,
+    `${appended ? `Appended ${entries(appended)}` : `The log already has ${entries(sent)}`}; the log ends at ${lastIndex}.`,
   appendCommit: ({ leaderCommit, lastNew, before, after }) =>
     `leaderCommit ${leaderCommit}${lastNew === undefined ? '' : `, last new index ${lastNew}`}: commitIndex ${after > before ? `${before} → ${after}` : `stays ${before}`}.`,
-  snapshotSend: ({ to, firstIndex }, name) => `The log starts at ${firstIndex}, too late for ${name(to)}: it gets a snapshot.`,
+  snapshotSend: ({ to, firstIndex }, name) => `The log starts at ${firstIndex}, too late for ${name(to)}, which gets a snapshot.`,
   snapshotTerm: (use) => `${compareTerms(use)}${use.term < use.currentTerm ? ': ignored' : ''}.`,
   snapshotRetain: ({ snapshot, commit, reason }) => {
     if (reason === 'committed') return `The snapshot ends at ${snapshot.index} ≤ commitIndex ${commit}: the log is kept.`;
-    return reason === 'inLog' ? `The log has ${position(snapshot)}: it is kept.` : `The log lacks ${position(snapshot)}.`;
+    return reason === 'inLog' ? `The log has ${position(snapshot)} and is kept.` : `The log lacks ${position(snapshot)}.`;
   },
   snapshotReplace: ({ snapshot, lastIndex }) =>
     `The snapshot up to ${position(snapshot)} replaces a log that ended at ${lastIndex}.`,
@@ -75,9 +75,9 @@ export const ruleUses: RuleUseTexts = {
       ? `${compareTerms(use)}: the ${ROLES[use.role]} ${use.role === 'StateFollower' ? 'moves to' : 'becomes a follower in'} term ${use.term}.`
       : `${compareTerms(use)}.`,
   followerTimeout: timeout,
-  startElection: ({ term, last }) => `It campaigns in term ${term}, with lastLogIndex ${last.index} and lastLogTerm ${last.term}.`,
+  startElection: ({ term, last }) => `Campaigns in term ${term}, with lastLogIndex ${last.index} and lastLogTerm ${last.term}.`,
   winElection: (use, name) => `${count(use, name)}: ${use.isWon ? `leader of term ${use.term}` : 'not elected'}.`,
-  leaderFound: ({ leader, term }, name) => `${name(leader)} leads term ${term}: it becomes a follower.`,
+  leaderFound: ({ leader, term }, name) => `${name(leader)} leads term ${term}: the candidate becomes a follower.`,
   candidateTimeout: timeout,
   heartbeat: ({ term, to }, name) => `Heartbeats of term ${term} to ${members(to, name)}.`,
   clientCommand: ({ entries: appended, term }) => `Appended ${entries(appended)} in term ${term}.`,
@@ -98,7 +98,7 @@ export const ruleUses: RuleUseTexts = {
     return `matchIndex ${matches}. With ${quorumOf(config)}, N = ${quorumAt.index}${term}: commitIndex ${after > before ? `${before} → ${after}` : `stays ${before}`}.`;
   },
 
-  persistedCommit: ({ commit }) => `It restarts with commitIndex ${commit}.`,
+  persistedCommit: ({ commit }) => `The member restarts with commitIndex ${commit}.`,
   ignoredOldVote: (use, name) => `${compareTerms(use)}: ${name(use.candidate)} gets no response.`,
   leaderKnown: ({ leader, term, candidate }, name) => `${name(leader)} leads term ${term}: ${name(candidate)} is rejected.`,
   belowCommit: ({ prevIndex, commit }) => `prevLogIndex ${prevIndex} < commitIndex ${commit}: the log is unchanged.`,
@@ -107,7 +107,7 @@ export const ruleUses: RuleUseTexts = {
     if (use.step === 'applied') return `Entry ${use.index} is applied: a quorum is now ${quorumOf(use.config)}.`;
     if (use.step === 'unknownSender') return `${name(use.sender)} is not in the applied configuration: ignored.`;
     if (use.step === 'notMember') return 'The member is not in the snapshot’s configuration: ignored.';
-    return 'It does not campaign: it is no voter, or must first apply a snapshot or a configuration change.';
+    return 'No campaign: the member is no voter, or must first apply a snapshot or a configuration change.';
   },
   staleMessage: (use, name) => {
     if (use.step === 'olderTerm') return `${compareTerms(use)}: ignored.`;
@@ -115,20 +115,19 @@ export const ruleUses: RuleUseTexts = {
     return `${name(use.follower)}’s response about index ${use.index} changes nothing: its matchIndex is ${use.matchIndex}.`;
   },
   preVote: (use, name) => {
-    if (use.step === 'started') return `It requests pre-votes for term ${use.term}.`;
-    if (use.step === 'counted')
-      return `${count(use, name)}: ${use.isWon ? `it may campaign in term ${use.term}` : 'no election yet'}.`;
+    if (use.step === 'started') return `The member requests pre-votes for term ${use.term}.`;
+    if (use.step === 'counted') return `${count(use, name)}: ${use.isWon ? `term ${use.term} may begin` : 'no election yet'}.`;
     return `${name(use.candidate)}’s pre-vote for term ${use.term} is ${use.isGranted ? 'granted' : 'rejected'}; currentTerm and votedFor stay.`;
   },
   transfer: (use, name) => {
     if (use.step === 'requested') return `The transfer to ${name(use.transferee)} ${use.isAccepted ? 'begins' : 'is not started'}.`;
     if (use.step === 'handedOver') return `${name(use.transferee)} has the whole log, and is told to campaign.`;
     return use.step === 'timeoutNow'
-      ? `${name(use.leader)} told it to campaign now.`
+      ? `${name(use.leader)} told this member to campaign now.`
       : 'A proposal is dropped during the transfer.';
   },
   noOp: ({ entry }) => `Appended an empty entry at ${position(entry)}.`,
-  campaignLost: (use, name) => `${count(use, name)}: it becomes a follower.`,
+  campaignLost: (use, name) => `${count(use, name)}: the candidate becomes a follower.`,
   separateHeartbeats: (use, name) => {
     if (use.step === 'received') return `A heartbeat from ${name(use.leader)}, with commit index ${use.leaderCommit}.`;
     if (use.step === 'acknowledged')
@@ -137,17 +136,17 @@ export const ruleUses: RuleUseTexts = {
   },
   checkQuorum: (use, name) => {
     if (use.step === 'checked')
-      return `Active: ${members(use.active, name)}; it needs ${quorumOf(use.config)}: it ${use.hasQuorum ? 'stays leader' : 'steps down'}.`;
+      return `Active: ${members(use.active, name)}; a quorum is ${quorumOf(use.config)}: the leader ${use.hasQuorum ? 'stays' : 'steps down'}.`;
     const heard =
       use.heardAgo === 0
         ? `${name(use.leader)} is the leader`
-        : `It heard from ${name(use.leader)} ${milliseconds(use.heardAgo)} ago`;
+        : `The member heard from ${name(use.leader)} ${milliseconds(use.heardAgo)} ago`;
     return `${heard}: ${name(use.candidate)}’s request is ignored.`;
   },
   forwarding: (use, name) =>
     use.step === 'forwarded'
       ? `Forwarded to ${name(use.leader)}.`
-      : `Dropped: ${{ noLeader: 'it knows no leader', removed: 'it has been removed', tooLarge: 'too much is uncommitted' }[use.reason]}.`,
+      : `Dropped: ${{ noLeader: 'no leader is known', removed: 'the member has been removed', tooLarge: 'too much is uncommitted' }[use.reason]}.`,
   readIndex: (use) => {
     if (use.step === 'accepted')
       return `The read index is ${use.index}, ${use.needsQuorum ? 'once a quorum confirms' : 'without heartbeats'}.`;
@@ -155,7 +154,7 @@ export const ruleUses: RuleUseTexts = {
     if (use.step === 'confirmed') return `A quorum has confirmed ${plural(use.count, 'read request')}.`;
     return `The read index is ${use.index}; lastApplied is ${use.applied}.`;
   },
-  sendBeforeFsync: ({ sent, durable }) => `Sent up to ${sent}; its own disk has up to ${durable}.`,
+  sendBeforeFsync: ({ sent, durable }) => `Sent up to ${sent}; the leader’s disk has up to ${durable}.`,
   rejectionHints: ({ step, rejectedIndex, hint }) =>
-    `${step === 'sent' ? 'It rejects' : 'The follower rejected'} prevLogIndex ${rejectedIndex}, with the hint ${position(hint)}.`,
+    `${step === 'sent' ? 'The follower rejects' : 'The follower rejected'} prevLogIndex ${rejectedIndex}, with the hint ${position(hint)}.`,
 };

@@ -107,7 +107,7 @@ export const ruleUses: RuleUseTexts = {
     if (use.step === 'applied') return `条目 ${use.index} 已应用：多数派现在${quorumOf(use.config)}。`;
     if (use.step === 'unknownSender') return `${name(use.sender)} 不在已应用的配置中：忽略。`;
     if (use.step === 'notMember') return '本节点不在快照的配置中：忽略。';
-    return '不发起选举：它没有投票权，或者要先应用快照或配置变更。';
+    return '不发起选举：本节点没有投票权，或者要先应用快照或配置变更。';
   },
   staleMessage: (use, name) => {
     if (use.step === 'olderTerm') return `${compareTerms(use)}：忽略。`;
@@ -122,7 +122,7 @@ export const ruleUses: RuleUseTexts = {
   transfer: (use, name) => {
     if (use.step === 'requested') return `${use.isAccepted ? '开始' : '未发起'}向 ${name(use.transferee)} 的转移。`;
     if (use.step === 'handedOver') return `${name(use.transferee)} 已有完整日志，通知它发起选举。`;
-    return use.step === 'timeoutNow' ? `${name(use.leader)} 通知它立即发起选举。` : '转移期间，提案被丢弃。';
+    return use.step === 'timeoutNow' ? `${name(use.leader)} 通知本节点立即发起选举。` : '转移期间，提案被丢弃。';
   },
   noOp: ({ entry }) => `在${position(entry)}追加空条目。`,
   campaignLost: (use, name) => `${count(use, name)}：转为 Follower。`,

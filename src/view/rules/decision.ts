@@ -13,6 +13,8 @@ export interface Decision {
   readonly ref: EventRef;
   /** In the order in which they were checked; each rule at most once. At least one has decided. */
   readonly uses: readonly RuleUse[];
+  /** Set if the decision is shown for a message that it sent. `rule` is set if a rule sends such messages, unlike responses. */
+  readonly sent?: { readonly rule: RuleId | DepartureId | undefined; readonly isInFlight: boolean };
 }
 
 /** `passed`: it was checked, and neither stopped the message nor changed anything. `decided`: it did one of these. */
@@ -92,6 +94,7 @@ interface ValuesByRule {
   candidateTimeout: { timeout: SimTime; isForced: boolean; term: number };
 
   heartbeat: { term: number; to: readonly number[] };
+  /** Any proposal: a client's, or the server's own. */
   clientCommand: { entries: IndexRange; term: number };
   /** The appends with entries that the leader sent, one element per follower. `entries.first` was its nextIndex. */
   replicate: { lastIndex: number; sent: readonly { to: number; entries: IndexRange }[] };
@@ -176,24 +179,25 @@ interface ValuesByRule {
   rejectionHints: { step: 'sent' | 'used'; rejectedIndex: number; hint: LogPosition };
 }
 
-/** The variables of Figure 2's State box on a running member. */
-export interface Figure2State {
-  readonly member: number;
-  readonly role: RaftRole;
+/** Figure 2's persistent state. `last` is the end of the log. */
+export interface PersistentState {
   readonly currentTerm: number;
   readonly votedFor: number;
+  readonly last: LogPosition;
+}
+
+/** The variables of Figure 2's State box on a running member. */
+export interface Figure2State extends PersistentState {
+  readonly member: number;
+  readonly role: RaftRole;
   /** The log's terms as runs, oldest first. Entries before the first run are compacted. */
   readonly log: readonly (IndexRange & { readonly term: number })[];
-  readonly last: LogPosition;
   readonly commitIndex: number;
   readonly lastApplied: number;
   /** On a leader, one element for each other member. Otherwise empty. */
   readonly peers: readonly (MatchIndex & { readonly nextIndex: number })[];
   /** What the member would read from its disk if it crashed now. */
-  readonly afterCrash: {
-    readonly currentTerm: number;
-    readonly votedFor: number;
-    readonly last: LogPosition;
+  readonly afterCrash: PersistentState & {
     readonly commitIndex: number;
     /** The entries of its log that it would not have. */
     readonly lostEntries: IndexRange | undefined;

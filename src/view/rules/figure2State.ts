@@ -1,4 +1,5 @@
 /** Reads the variables of Figure 2's State box from a member, and from its disk as a crash would leave it. */
+import { ZERO_ID } from '../../base/index.ts';
 import {
   type MemoryStorage,
   type Raft,
@@ -7,8 +8,8 @@ import {
   storageLastIndex,
   storageTerm,
 } from '../../engine/raft/index.ts';
-import { type InlineRun, memberRaftStateOf, ordinalOf, storageAfterCrash } from '../../sim/index.ts';
-import type { Figure2State } from './decision.ts';
+import { type InlineRun, memberRaftStateOf, ordinalOf, storageAfterCrash, storageOnDisk } from '../../sim/index.ts';
+import type { Figure2State, PersistentState } from './decision.ts';
 import { rangeOf } from './uses.ts';
 
 /** Undefined if the member is not running. */
@@ -34,13 +35,25 @@ export function figure2StateOf({ hosts, kernel }: InlineRun, member: number): Fi
       peer === member ? [] : { member: peer, matchIndex, nextIndex },
     ),
     afterCrash: {
-      currentTerm: hardState.term,
-      votedFor: ordinalOf(host, hardState.vote),
-      last: { term: storedTermAt(storage, storedIndex) ?? 0, index: storedIndex },
+      ...persistentStateOf(storage, ordinalOf(host, hardState.vote)),
       commitIndex: Math.max(hardState.commit, snapshot.index),
       lostEntries: rangeOf(lastCommonIndex(raft, storage, Math.min(lastIndex, storedIndex)) + 1, lastIndex),
     },
   };
+}
+
+/** What a member that is not running has on its disk. Undefined if the run has no such member. */
+export function storedStateOf({ kernel }: InlineRun, member: number): PersistentState | undefined {
+  const slot = kernel.members[member - 1];
+  if (slot === undefined) return undefined;
+  const storage = storageOnDisk(kernel, slot);
+  const { vote } = storage.hardState;
+  return persistentStateOf(storage, vote === ZERO_ID ? 0 : kernel.members.findIndex(({ id }) => id === vote) + 1);
+}
+
+function persistentStateOf(storage: MemoryStorage, votedFor: number): PersistentState {
+  const index = storageLastIndex(storage);
+  return { currentTerm: storage.hardState.term, votedFor, last: { term: storedTermAt(storage, index) ?? 0, index } };
 }
 
 function termRunsOf(raft: Raft, lastIndex: number): Figure2State['log'] {

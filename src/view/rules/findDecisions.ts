@@ -1,29 +1,57 @@
-/** Finds decisions in a run's event log: at an instant, for a selected event or message, and by rule. */
-import type { Activity, CausalEvent, EventLog, EventRef, SimTime } from '../../sim/index.ts';
+/** Finds decisions in a run's event log: of a step, for a selected event or message, and by rule. */
+import {
+  type Activity,
+  type CausalEvent,
+  type EventLog,
+  type EventOf,
+  type EventRef,
+  SECOND,
+  type SimTime,
+} from '../../sim/index.ts';
 import type { Decision } from './decision.ts';
 import { decisionOf, lastOfEachRule } from './decisionOf.ts';
+import { decidingRules, IMPORTANCE, importanceOf } from './importance.ts';
 import type { DepartureId, RuleId } from './ruleTable.ts';
 
 type Id = RuleId | DepartureId;
 
-/** Of several decisions in one instant, one that has only these is not what a step has stopped for. */
-const ROUTINE: readonly Id[] = ['heartbeat', 'separateHeartbeats', 'checkQuorum', 'staleMessage', 'readIndex', 'persist'];
+/** A step can be minutes long. Only its end is searched. */
+const MAX_LOOKBACK: SimTime = SECOND;
 
-/** The decision that a step shows. In the past a step stops at its instant, and at the end of the run 1 µs after it. */
-export function decisionAt(log: EventLog, playhead: SimTime): Decision | undefined {
-  return decisionIn(log, playhead) ?? decisionIn(log, playhead - 1);
+/**
+ * One decision for each member that has decided in a step and has not stopped since, the most instructive first. In the past a step
+ * stops at its instant, and at the end of the run 1 µs after it.
+ *
+ * @param previousStop the instant of the step before; routine decisions between the two stops are left out
+ */
+export function decisionsOfStep(log: EventLog, previousStop: SimTime, playhead: SimTime): Decision[] {
+  const from = Math.max(0, playhead - MAX_LOOKBACK, Math.min(previousStop + 1, playhead - 1));
+  const byMember = new Map<number, Decision[]>();
+  for (const event of log.between(from, playhead + 1)) {
+    if (event.kind === 'stop') byMember.delete(event.member);
+    const decision = decisionOf(event, log);
+    if (decision === undefined || (decision.at < playhead - 1 && importanceOf(decision) <= IMPORTANCE.routine)) continue;
+    byMember.set(decision.member, [...(byMember.get(decision.member) ?? []), decision]);
+  }
+  const atStop = (decision: Decision) => Number(decision.at >= playhead - 1);
+  // An fsync at the stop gives way to what the member has decided since the previous one.
+  const isCurrent = (decision: Decision) => (decidingRules(decision).join() === 'persist' ? 0 : atStop(decision));
+  const instructive = (decision: Decision) => Number(importanceOf(decision) >= IMPORTANCE.rejection);
+  const byImportance = (a: Decision, b: Decision) => importanceOf(b) - importanceOf(a) || b.at - a.at;
+  return [...byMember.values()]
+    .flatMap((own) => {
+      const [main] = own.toSorted((a, b) => isCurrent(b) - isCurrent(a) || byImportance(a, b));
+      return main === undefined ? [] : withContext(log, main, own);
+    })
+    .sort((a, b) => instructive(b) - instructive(a) || (instructive(a) ? 0 : atStop(b) - atStop(a)) || byImportance(a, b));
 }
 
 /**
- * The main decision of an instant, followed by the member's applies in that instant. A step does not stop where a follower accepts
- * entries, but at the fsync after it, so an fsync is preceded by the checks of the request whose result it has made durable.
+ * Adds the member's applies in the same instant. A step does not stop where a follower accepts entries, but at the fsync after it,
+ * so an fsync is preceded by the checks of the request whose result it has made durable.
  */
-function decisionIn(log: EventLog, at: SimTime): Decision | undefined {
-  const decisions = [...log.between(at, at + 1)].flatMap((event) => decisionOf(event, log) ?? []);
-  const isNotable = ({ uses }: Decision) => uses.some(({ rule, outcome }) => outcome === 'decided' && !ROUTINE.includes(rule));
-  const main = decisions.find(isNotable) ?? decisions[0];
-  if (main === undefined) return undefined;
-  const applies = decisions.filter((other) => other !== main && other.member === main.member && other.uses[0]?.rule === 'apply');
+function withContext(log: EventLog, main: Decision, own: readonly Decision[]): Decision {
+  const applies = own.filter((other) => other !== main && other.at === main.at && other.uses[0]?.rule === 'apply');
   return { ...main, uses: lastOfEachRule([...persistedUses(log, main), ...[main, ...applies].flatMap(({ uses }) => uses)]) };
 }
 
@@ -43,10 +71,28 @@ export function decisionOfEvent(log: EventLog, ref: EventRef, time: SimTime): De
 
 /** The receiver's decision if it has handled the message before `time`; otherwise the decision that sent it. */
 export function decisionOfFlight(log: EventLog, flight: number, sentAt: SimTime, time: SimTime): Decision | undefined {
-  const { message, receive } = log.flightOf(flight, sentAt) ?? {};
+  const { message, receive, loss } = log.flightOf(flight, sentAt) ?? {};
   if (message?.kind !== 'message' || message.at !== sentAt) return undefined;
-  const received = receive !== undefined && receive.at < time ? decisionOf(receive, log) : undefined;
-  return received ?? decisionBehind(log, log.get(message.origin));
+  const hasArrived = receive !== undefined && receive.at < time;
+  const received = hasArrived ? decisionOf(receive, log) : undefined;
+  if (received !== undefined) return received;
+  const sender = decisionBehind(log, log.get(message.origin));
+  const isLost = loss !== undefined && loss.at < time;
+  return sender && { ...sender, sent: { rule: sendingRule(message), isInFlight: !hasArrived && !isLost } };
+}
+
+const SENDING_RULES: Readonly<Partial<Record<EventOf<'message'>['message']['type'], Id>>> = {
+  MsgApp: 'replicate',
+  MsgHeartbeat: 'heartbeat',
+  MsgPreVote: 'preVote',
+  MsgVote: 'startElection',
+  MsgSnap: 'snapshotSend',
+  MsgTimeoutNow: 'transfer',
+};
+
+/** An append without entries announces a commit or probes, and the decision's main rule says which. */
+function sendingRule({ message: { type, entries } }: EventOf<'message'>): Id | undefined {
+  return type === 'MsgApp' && entries.length === 0 ? undefined : SENDING_RULES[type];
 }
 
 /** Follows the causes within one instant. */

@@ -1,8 +1,18 @@
 /** Public API of Figure 2's rules. */
-export type { Decision, Figure2State, IndexRange, MatchIndex, RuleOutcome, RuleUse, RuleUseOf } from './decision.ts';
+export type {
+  Decision,
+  Figure2State,
+  IndexRange,
+  MatchIndex,
+  PersistentState,
+  RuleOutcome,
+  RuleUse,
+  RuleUseOf,
+} from './decision.ts';
 export { decisionOf } from './decisionOf.ts';
-export { figure2StateOf } from './figure2State.ts';
-export { decisionAt, decisionOfEvent, decisionOfFlight, findUse } from './findDecisions.ts';
+export { figure2StateOf, storedStateOf } from './figure2State.ts';
+export { decisionOfEvent, decisionOfFlight, decisionsOfStep, findUse } from './findDecisions.ts';
+export { decidingRules } from './importance.ts';
 export {
   DEPARTURE_IDS,
   DEPARTURES,

@@ -6,8 +6,9 @@ import { type LogContext, loadEventLog } from './eventQueries.ts';
 const loadRules = () => import('./rulesChunk.ts');
 
 export const RULE_QUERIES = {
-  /** The decision that a step shows. The time is just after the playhead. */
-  decision: async (context: LogContext, time: SimTime) => (await loadRules()).decisionAt(await loadEventLog(context), time - 1),
+  /** The members' decisions in the step that ends at the playhead. The time is just after the playhead. */
+  stepDecisions: async (context: LogContext, time: SimTime, previousStop: SimTime) =>
+    (await loadRules()).decisionsOfStep(await loadEventLog(context), previousStop, time - 1),
   eventDecision: async (context: LogContext, time: SimTime, ref: EventRef) =>
     (await loadRules()).decisionOfEvent(await loadEventLog(context), ref, time),
   flightDecision: async (context: LogContext, time: SimTime, flight: number, sentAt: SimTime) =>
@@ -15,7 +16,11 @@ export const RULE_QUERIES = {
   /** The next or previous decision by a rule, other than the one at the playhead. */
   ruleUse: async (context: LogContext, time: SimTime, rule: RuleId | DepartureId, direction: 'next' | 'previous') =>
     (await loadRules()).findUse(await loadEventLog(context), rule, time - 1, direction),
-  /** Undefined if the member is not running. */
-  figure2State: async ({ history }: LogContext, time: SimTime, member: number) =>
-    (await loadRules()).figure2StateOf(runAt(history, time), member),
+  /** `running` is undefined if the member is not running, and then `persistent` is read from its disk. */
+  figure2State: async ({ history }: LogContext, time: SimTime, member: number) => {
+    const { figure2StateOf, storedStateOf } = await loadRules();
+    const run = runAt(history, time);
+    const running = figure2StateOf(run, member);
+    return { member, running, persistent: running ?? storedStateOf(run, member) };
+  },
 };

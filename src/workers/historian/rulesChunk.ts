@@ -1,2 +1,2 @@
 /** The entry of the lazy chunk of Figure 2's rules. */
-export { decisionAt, decisionOfEvent, decisionOfFlight, figure2StateOf, findUse } from '../../view/index.ts';
+export { decisionOfEvent, decisionOfFlight, decisionsOfStep, figure2StateOf, findUse, storedStateOf } from '../../view/index.ts';

@@ -1,11 +1,13 @@
 /** The decisions at the playhead and of a selection, the search for a rule's use, and what a crash would lose. */
 import { expect, test } from 'vitest';
 import { raftTermAt } from '../../../src/engine/raft/index.ts';
+import { loadScene } from '../../../src/lessons/index.ts';
 import { createEventLog } from '../../../src/sim/causality/index.ts';
 import {
   actInline,
   advanceInline,
   cloneInlineRun,
+  createHistory,
   createInlineRun,
   eventLogOf,
   type History,
@@ -13,17 +15,20 @@ import {
   type ListedSwitch,
   MILLISECOND,
   memberRaftStateOf,
+  replayHistory,
   SECOND,
 } from '../../../src/sim/index.ts';
 import {
   DEPARTURE_IDS,
   type Decision,
-  decisionAt,
+  decidingRules,
   decisionOf,
   decisionOfFlight,
+  decisionsOfStep,
   figure2StateOf,
   findUse,
   RULE_IDS,
+  storedStateOf,
 } from '../../../src/view/index.ts';
 import { scaled } from '../../scale.ts';
 import { act, ask, createCluster, healAll, isolate, leaderOf, pass, put } from '../../sim/support.ts';
@@ -55,16 +60,63 @@ function workloadRun(seed: number): History {
   return historyOf(cluster);
 }
 
-test('the steps of an election and a put show their rules', () => {
-  const history = quietRun(SECOND);
-  const log = eventLogOf(history);
-  const run = rerun(history);
-  const shown = new Set<string | undefined>();
-  while (run.kernel.now < 4 * SECOND) {
-    advanceInline(run, 4 * SECOND, 'decision');
-    shown.add(summaryOf(decisionAt(log, run.kernel.now)));
-    expect(decisionAt(log, run.kernel.now - 1)).toEqual(decisionAt(log, run.kernel.now));
+/** The decisions of each step up to `end`. */
+function stepsOf(history: History, end: number): Decision[][] {
+  const [log, run] = [eventLogOf(history), rerun(history)];
+  const steps: Decision[][] = [];
+  while (run.kernel.now < end) {
+    const previousStop = run.kernel.now - 1;
+    advanceInline(run, end, 'decision');
+    const decisions = decisionsOfStep(log, previousStop, run.kernel.now);
+    // In the past, the same step stops 1 µs earlier.
+    if (run.kernel.now < end) expect(decisionsOfStep(log, previousStop, run.kernel.now - 1)).toEqual(decisions);
+    steps.push(decisions);
   }
+  return steps;
+}
+
+test('the steps of Figure 7 have every vote and deletion, and lead with the deletions and rejections', async () => {
+  const history = createHistory((await loadScene('figure7')).scenario);
+  replayHistory(history, [], 2 * SECOND);
+  const steps = stepsOf(history, 2 * SECOND);
+  const withMain = (rule: string) => steps.filter(([first]) => decidingRules(first)[0] === rule);
+  const contested = withMain('voteUpToDate').filter((step) => step.length > 2);
+  // The pre-votes, the votes, and the votes' fsyncs.
+  expect(contested.map((step) => step.slice(0, 3).map(({ member }) => member))).toEqual([
+    [4, 5, 2],
+    [4, 5, 2],
+    [4, 5, 2],
+  ]);
+  const shown = steps.flat().map(({ ref }) => ref.id);
+  const deletions = [...eventLogOf(history).between(0, 2 * SECOND)].filter((event) => event.kind === 'truncate');
+  expect(deletions.map(({ member }) => member).sort()).toEqual([4, 5, 6, 7]);
+  for (const { cause } of deletions) expect(shown).toContain(cause?.id);
+  expect(withMain('appendConflict')[0]?.map(({ member }) => member)).toEqual([4, 5, 2]);
+  // The candidate counts its own vote between two stops.
+  expect(steps.flat().some(({ uses }) => uses.some((use) => use.rule === 'winElection' && !use.isWon))).toBe(true);
+});
+
+test('a crashed member has no current decision, and keeps its persistent state', () => {
+  const cluster = createCluster(3, { seed: 1 });
+  pass(cluster, 3 * SECOND);
+  const member = leaderOf(cluster);
+  advanceInline(cluster.run, 4 * SECOND, 'heartbeat');
+  const { now } = cluster.run.kernel;
+  const before = figure2StateOf(cluster.run, member);
+  const deciders = () => decisionsOfStep(eventLogOf(historyOf(cluster)), now - 2, now).map((decision) => decision.member);
+  expect(deciders()).toEqual([member]);
+  act(cluster, { type: 'crash', member });
+  pass(cluster, 1);
+  expect(deciders()).toEqual([]);
+  expect(storedStateOf(cluster.run, member)).toEqual({ currentTerm: before?.currentTerm, votedFor: member, last: before?.last });
+});
+
+test('the steps of an election and a put show their rules', () => {
+  const decisions = stepsOf(quietRun(SECOND), 4 * SECOND).map(([first]) => first);
+  const shown = new Set(decisions.map(summaryOf));
+  const mainRule = (summary: string) => decidingRules(decisions.find((decision) => summaryOf(decision) === summary))[0];
+  expect(mainRule('appendSucceeded leaderCommit apply')).toBe('leaderCommit');
+  expect(mainRule('(voteTerm) voteUpToDate preVote')).toBe('voteUpToDate');
   expect([...shown]).toEqual(
     expect.arrayContaining([
       'followerTimeout preVote',
@@ -82,12 +134,12 @@ test('the steps of an election and a put show their rules', () => {
 
 test("a message shows its sender's decision until it has been received", () => {
   const log = eventLogOf(quietRun(SECOND));
-  const sent = [...log.between(3 * SECOND, 4 * SECOND)].find(
-    (event) => event.kind === 'message' && event.message.entries.length > 0,
-  );
-  if (sent?.kind !== 'message') throw new Error('the put is not replicated');
+  const sent = [...log.between(0, 3 * SECOND)].find((event) => event.kind === 'message' && event.message.type === 'MsgApp');
+  if (sent?.kind !== 'message') throw new Error('the no-op is not replicated');
   const at = (time: number) => decisionOfFlight(log, sent.flight, sent.at, time);
-  expect(at(sent.arrivesAt)).toMatchObject({ member: sent.from, at: sent.at });
+  expect(at(sent.arrivesAt)).toMatchObject({ member: sent.from, at: sent.at, sent: { isInFlight: true } });
+  expect(decidingRules(at(sent.arrivesAt)).slice(0, 2)).toEqual(['replicate', 'winElection']);
+  expect(at(sent.arrivesAt + 1)?.sent).toBeUndefined();
   expect(at(sent.arrivesAt + 1)).toMatchObject({ member: sent.to, at: sent.arrivesAt });
   expect(decisionOfFlight(log, sent.flight, sent.at + 1, 4 * SECOND)).toBeUndefined();
 });

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { ENGLISH, formatRuleUse } from '../../../../src/i18n/index.ts';
 import { zh } from '../../../../src/i18n/zh/index.ts';
-import { decidingRules, ruleRows } from '../../../../src/ui/regions/panels/rules/ruleRows.ts';
-import type { Decision, RuleUse } from '../../../../src/view/index.ts';
+import { ruleRows } from '../../../../src/ui/regions/panels/rules/ruleRows.ts';
+import { type Decision, decidingRules, type RuleUse } from '../../../../src/view/index.ts';
 
 const decisionOf = (...uses: RuleUse[]): Decision => ({ member: 1, at: 0, ref: { id: 'receive:1', at: 0 }, uses });
 const config = { voters: [1, 2, 3], votersOutgoing: [], learners: [], quorum: 2, quorumOutgoing: 0 };

@@ -5,32 +5,30 @@ import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useFrameValue } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
-import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
+import { MemberSelect } from '../shared/MemberSelect.tsx';
 import { QueryPending } from '../shared/QueryPending.tsx';
 import styles from './MemberState.module.css';
 
 /** As many as fit a column of the maximized panel. */
 const PEERS_PER_TABLE = 4;
 
-export function MemberState() {
+export function MemberState({ member: requested }: { readonly member: number }) {
   const texts = rulesMessages(useMessages()).state;
   const nameOf = useMemberName();
-  const member = usePanelMember();
   const playhead = useFrameValue((frame) => frame.time);
-  const answer = useHistoryQuery(`${member} ${playhead}`, async (run, time) => ({
-    state: await run.query('figure2State', time, member),
-  }));
-  const state = answer?.state;
+  const answer = useHistoryQuery(`${requested} ${playhead}`, (run, time) => run.query('figure2State', time, requested));
+  // The name changes together with the values.
+  const { member = requested, running: state, persistent: stored } = answer ?? {};
   const voteOf = (vote: number) => (vote === 0 ? texts.none : nameOf(vote));
 
   const persistent = {
-    currentTerm: state?.currentTerm,
-    votedFor: state && voteOf(state.votedFor),
-    'log[]': state && (state.last.index === 0 ? texts.empty : texts.logEnd(state.last.index, state.last.term)),
+    currentTerm: stored?.currentTerm,
+    votedFor: stored && voteOf(stored.votedFor),
+    'log[]': stored && (stored.last.index === 0 ? texts.empty : texts.logEnd(stored.last.index, stored.last.term)),
   };
   const volatile = {
-    commitIndex: state?.commitIndex,
-    lastApplied: state?.lastApplied,
+    commitIndex: state?.commitIndex ?? (stored && texts.lost),
+    lastApplied: state?.lastApplied ?? (stored && texts.lost),
   };
 
   function lostInCrash({ currentTerm, votedFor, afterCrash }: Figure2State): string[] {
@@ -46,13 +44,19 @@ export function MemberState() {
   return (
     <div className={styles.state}>
       <div className={styles.member}>
-        <MemberSelect member={member} />
+        <MemberSelect member={member} defaultText={texts.followDecision} />
       </div>
       <Variables title={texts.persistent} values={persistent} />
       <Variables title={texts.volatile} values={volatile} />
       <PeerIndexes member={member} peers={state?.peers ?? []} />
       <p className={styles.crash} data-loses={lost.length > 0 || undefined}>
-        {answer === undefined ? <QueryPending needsChunk /> : state === undefined ? texts.down : texts.crash(lost)}
+        {answer === undefined ? (
+          <QueryPending needsChunk />
+        ) : state === undefined ? (
+          texts.down(nameOf(member))
+        ) : (
+          texts.crash(nameOf(member), lost)
+        )}
       </p>
     </div>
   );

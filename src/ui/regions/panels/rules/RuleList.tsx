@@ -38,8 +38,8 @@ interface RuleListProps {
   /** The run's unsafe switches, which strike out their rules. */
   readonly unsafe?: Switches;
   readonly nameOf?: (member: number) => string;
-  /** Goes above the rule of the State box. */
-  readonly state?: ReactNode;
+  /** A member's variables, which go above the rule of the State box. */
+  readonly state?: { readonly member: number; readonly content: ReactNode };
   /** Makes the rules buttons, with one tab stop. */
   readonly onChoose?: (rule: AnyRule) => void;
 }
@@ -58,6 +58,8 @@ export function RuleList(props: RuleListProps) {
       .flatMap(({ rows }) => rows.map((row) => row.rule))
       .join(' '),
   );
+  // Below one member's variables, a sentence about another member names it.
+  const subject = state && decision && state.member !== decision.member ? `${nameOf(decision.member)} · ` : '';
   const buttonProps = (rule: AnyRule) =>
     onChoose && {
       ref: focus.refFor(rule),
@@ -79,10 +81,16 @@ export function RuleList(props: RuleListProps) {
               <h3>
                 {texts.sections[section]} <small>{PAPER_SECTIONS[section]}</small>
               </h3>
-              {section === 'state' && state}
+              {section === 'state' && state?.content}
               <ul>
                 {rows.map((row) => (
-                  <Rule key={row.rule} row={row} nameOf={nameOf} button={buttonProps(row.rule)} />
+                  <Rule
+                    key={row.rule}
+                    row={row}
+                    nameOf={nameOf}
+                    subject={section === 'state' ? subject : ''}
+                    button={buttonProps(row.rule)}
+                  />
                 ))}
               </ul>
             </div>
@@ -96,10 +104,12 @@ export function RuleList(props: RuleListProps) {
 interface RuleProps {
   readonly row: RuleRow;
   readonly nameOf: (member: number) => string;
+  /** Precedes the sentence with the values. */
+  readonly subject: string;
   readonly button: ComponentProps<'button'> | undefined;
 }
 
-function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, button }: RuleProps) {
+function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, subject, button }: RuleProps) {
   const messages = useMessages();
   const texts = rulesMessages(messages);
   const [name, text] = texts.table[rule];
@@ -113,7 +123,7 @@ function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, but
         {text}
       </Text>
       {removedBy.length > 0 && <span className={styles.removed}> {texts.removedBy(removedBy.join(', '))}</span>}
-      {use && <span className={styles.values}> {formatRuleUse(messages, use, nameOf)}</span>}
+      {use && <span className={styles.values}> {subject + formatRuleUse(messages, use, nameOf)}</span>}
     </>
   );
   return (

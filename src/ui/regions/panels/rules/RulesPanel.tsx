@@ -1,17 +1,18 @@
 /** The Rules panel: Figure 2 of the Raft paper, with the rule that has just decided and a member's state. */
 import { useEffect, useRef } from 'react';
 import { formatRuleUse, ruleName, rulesMessages } from '../../../../i18n/index.ts';
+import { decidingRules } from '../../../../view/index.ts';
 import { switchesOf } from '../../../../workers/index.ts';
 import { IconButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
-import { usePanels, useRun, useWorkbench } from '../../../core/hooks.ts';
+import { useFrame, usePanels, useRun, useWorkbench } from '../../../core/hooks.ts';
 import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
+import { usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';
 import { MemberState } from './MemberState.tsx';
 import { RuleList } from './RuleList.tsx';
 import styles from './RulesPanel.module.css';
-import { decidingRules } from './ruleRows.ts';
 import { useDecision } from './useDecision.ts';
 
 export function RulesPanel() {
@@ -22,7 +23,9 @@ export function RulesPanel() {
   const nameOf = useMemberName();
   const showsDepartures = usePanels((state) => state.showsDepartures);
   const maximized = useWorkbench((state) => state.maximized);
-  const { decision, search, goToUse } = useDecision();
+  const { decision, members, chooseMember, search, goToUse } = useDecision();
+  const member = usePanelMember(decision?.member);
+  const hasStopped = useFrame((frame) => decision !== undefined && frame.members[decision.member - 1]?.health !== 'up');
   const deciding = decidingRules(decision);
   const current = search?.rule ?? deciding[0];
   const body = useRef<HTMLDivElement>(null);
@@ -42,7 +45,9 @@ export function RulesPanel() {
     if (search?.status === 'none') return texts.noUse[search.direction](ruleName(messages, search.rule));
     if (decision === undefined) return texts.hint;
     const names = deciding.map((rule) => ruleName(messages, rule));
-    return texts.decidedBy(nameOf(decision.member), formatClock(decision.at), names);
+    const name = nameOf(decision.member);
+    const summary = texts.decidedBy(hasStopped ? texts.stoppedSince(name) : name, formatClock(decision.at), names);
+    return decision.sent === undefined ? summary : texts.whySent(decision.sent.isInFlight, summary);
   }
 
   const use = decision?.uses.find(({ rule }) => rule === current);
@@ -59,7 +64,16 @@ export function RulesPanel() {
   return (
     <Panel panel="rules" tools={departures}>
       <div className={styles.status} data-has-decision={decision !== undefined || undefined}>
-        <p role="status">
+        {members.length > 1 && (
+          <fieldset className={styles.members} aria-label={texts.decidingMembers}>
+            {members.map((each) => (
+              <button key={each} type="button" aria-pressed={each === decision?.member} onClick={() => chooseMember(each)}>
+                {nameOf(each)}
+              </button>
+            ))}
+          </fieldset>
+        )}
+        <p role="status" title={status()}>
           {status()} {use && <span className="visually-hidden">{formatRuleUse(messages, use, nameOf)}</span>}
         </p>
         {current !== undefined &&
@@ -82,7 +96,7 @@ export function RulesPanel() {
           showsDepartures={showsDepartures}
           unsafe={unsafe}
           nameOf={nameOf}
-          state={<MemberState />}
+          state={{ member, content: <MemberState member={member} /> }}
           onChoose={(rule) => goToUse(rule, 'any')}
         />
       </div>

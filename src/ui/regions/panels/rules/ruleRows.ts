@@ -41,21 +41,3 @@ export function ruleRows(
     .map(rowOf)
     .filter((row) => !row.isDeparture || showsDepartures || row.outcome === 'decided' || row.removedBy.length > 0);
 }
-
-/** These often accompany another rule's decision. */
-const ACCOMPANYING: readonly AnyRule[] = [
-  'persist',
-  'higherTerm',
-  'replicate',
-  'sendBeforeFsync',
-  'noOp',
-  'rejectionHints',
-  'separateHeartbeats',
-];
-
-/** The rules that decided, the main one first: the last that does not merely accompany another. */
-export function decidingRules(decision: Decision | undefined): readonly AnyRule[] {
-  const rules = decision?.uses.filter((use) => use.outcome === 'decided').map((use) => use.rule) ?? [];
-  const main = rules.findLast((rule) => !ACCOMPANYING.includes(rule));
-  return main === undefined ? rules : [main, ...rules.filter((rule) => rule !== main)];
-}

@@ -1,12 +1,12 @@
 /** The decision that the Rules panel shows, and navigation to the uses of a rule. */
 import { useEffect, useRef, useState } from 'react';
-import type { Decision } from '../../../../view/index.ts';
-import { isChunkError, type RunHistory } from '../../../../workers/index.ts';
+import { type Decision, decidingRules } from '../../../../view/index.ts';
+import { isChunkError, previousStepTime, type RunHistory } from '../../../../workers/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
-import { useFrameValue, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
+import { useFrameValue, usePanels, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
-import { type AnyRule, decidingRules } from './ruleRows.ts';
+import type { AnyRule } from './ruleRows.ts';
 
 /** `any`: the next use, or else the previous one. */
 export type Direction = 'next' | 'previous' | 'any';
@@ -23,22 +23,27 @@ interface Search {
 
 interface ShownDecision {
   readonly decision: Decision | undefined;
+  /** The members that have decided in the step, in ascending order. */
+  readonly members: readonly number[];
+  /** Makes the panels show this member. Choosing the shown one again returns to the default. */
+  chooseMember(member: number): void;
   readonly search: Search | undefined;
   /** Pauses, and moves the playhead to a use of the rule. */
   goToUse(rule: AnyRule, direction: Direction): void;
 }
 
 export function useDecision(): ShownDecision {
-  const { actions } = useApp();
+  const { actions, panels } = useApp();
   const run = useRun();
   const isPlaying = useRunState((state) => state.playing);
   // Undefined during playback, so that the list stays still.
   const playhead = useFrameValue((frame) => (isPlaying ? undefined : frame.time));
   const selected = useSelection((state) => state.selected);
-  const queried = useQueriedDecision(playhead, selected);
+  const queried = useQueriedDecisions(playhead, selected) ?? [];
+  const chosen = usePanels((state) => state.member);
   const [latest, setLatest] = useState<Search>();
   const search = latest?.playhead === playhead && latest?.selected === selected ? latest : undefined;
-  const decision = search?.decision ?? queried;
+  const decision = search?.decision ?? queried.find(({ member }) => member === chosen) ?? queried[0];
   const searchCount = useRef(0);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: discards the search when the run is replaced or the panel closes
@@ -78,18 +83,28 @@ export function useDecision(): ShownDecision {
       // A failed run reports itself.
       if (isChunkError(error)) actions.reportChunkError();
     });
-  return { decision, search, goToUse };
+
+  function chooseMember(member: number): void {
+    setLatest(undefined);
+    panels.getState().showMember(member === chosen && member === decision?.member ? 0 : member);
+  }
+
+  const members = queried.map(({ member }) => member).sort((a, b) => a - b);
+  return { decision, members, chooseMember, search, goToUse };
 }
 
-/** That of the selected message or event, unless the playhead has since stopped at another decision. */
-function useQueriedDecision(playhead: number | undefined, selected: Selectable | undefined): Decision | undefined {
+/** That of the selected message or event, unless the playhead has since stopped at other decisions. */
+function useQueriedDecisions(playhead: number | undefined, selected: Selectable | undefined): Decision[] | undefined {
   const run = useRun();
   const [selection, setSelection] = useState({ selected, at: run.playhead() });
   if (selection.selected !== selected) setSelection({ selected, at: run.playhead() });
   return useHistoryQuery(JSON.stringify([playhead, selected]), async (history, time) => {
-    const ofSelection = await decisionOfSelection(history, time, selected);
-    if (playhead === undefined || (ofSelection !== undefined && playhead === selection.at)) return ofSelection;
-    return (await history.query('decision', time)) ?? ofSelection;
+    const found = await decisionOfSelection(history, time, selected);
+    const ofSelection = found === undefined ? [] : [found];
+    if (playhead === undefined || (found !== undefined && playhead === selection.at)) return ofSelection;
+    const previousStop = previousStepTime(run.timeline(), run.recording(), playhead - 1);
+    const ofStep = await history.query('stepDecisions', time, previousStop);
+    return ofStep.length > 0 ? ofStep : ofSelection;
   });
 }
 

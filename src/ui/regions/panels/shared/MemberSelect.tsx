@@ -11,13 +11,14 @@ import { memberTitle, RoleGlyph, roleName } from '../../console/endpoint/RoleGly
 import { useMemberSummaries } from '../../console/endpoint/useMemberSummaries.ts';
 import styles from './MemberSelect.module.css';
 
-/** Ordinal of the member that panels show. */
-export function usePanelMember(): number {
+/** Ordinal of the member that panels show. @param preferred replaces the leader as the default */
+export function usePanelMember(preferred?: number): number {
   const chosen = usePanels((state) => state.member);
-  return useFrame((frame) => (frame.members[chosen - 1] === undefined ? defaultStoreMember(frame) : chosen));
+  return useFrame((frame) => (frame.members[chosen - 1] === undefined ? (preferred ?? defaultStoreMember(frame)) : chosen));
 }
 
-export function MemberSelect({ member }: { readonly member: number }) {
+/** @param defaultText the label of the default, if that is not the leader */
+export function MemberSelect({ member, defaultText }: { readonly member: number; readonly defaultText?: string }) {
   const messages = useMessages();
   const { panels } = useApp();
   const chosen = usePanels((state) => state.member);
@@ -30,7 +31,12 @@ export function MemberSelect({ member }: { readonly member: number }) {
   const shown = statuses[member - 1];
   if (shown === undefined) return undefined;
   const choices = [
-    { id: 'leader', text: messages.panels.followLeader, chosen: chosen === 0, choose: () => panels.getState().showMember(0) },
+    {
+      id: 'leader',
+      text: defaultText ?? messages.panels.followLeader,
+      chosen: chosen === 0,
+      choose: () => panels.getState().showMember(0),
+    },
     ...statuses.map(
       (status, at): MenuItem => ({
         id: status.name,
