@@ -38,7 +38,7 @@ export const ruleUses: RuleUseTexts = {
   },
   voteTerm: (use) => `${compareTerms(use)}${use.term < use.currentTerm ? ': no vote' : ''}.`,
   voteOnce: ({ term, votedFor, candidate, outcome }, name) =>
-    `In term ${term}, votedFor is ${votedFor === 0 ? 'none' : name(votedFor)}${outcome === 'decided' ? `: ${name(candidate)} is rejected` : ''}.`,
+    `In term ${term}, votedFor is ${votedFor === 0 ? 'none' : name(votedFor)}${outcome === 'decided' ? `: ${name(candidate)} is rejected` : votedFor === 0 ? '' : ', the same candidate'}.`,
   voteUpToDate: (use, name) => {
     const { candidateLast: theirs, ownLast: own } = use;
     const compared =
@@ -47,7 +47,8 @@ export const ruleUses: RuleUseTexts = {
         : `${name(use.candidate)}’s last term ${theirs.term} ${relation(theirs.term, own.term)} own ${own.term} (last indexes ${theirs.index} and ${own.index})`;
     return `${compared}: ${use.isPreVote ? 'pre-vote' : 'vote'} ${verdict(use.isGranted, !isOlder(use), 'granted')}.`;
   },
-  appendTerm: (use) => `${compareTerms(use)}${use.term < use.currentTerm ? (use.isAnswered ? ': rejected' : ': ignored') : ''}.`,
+  appendTerm: (use) =>
+    `${compareTerms(use)}${use.term < use.currentTerm ? (use.isAnswered ? ': rejected' : ': not accepted, and etcd sends no response') : ''}.`,
   appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }) => {
     if (ownTerm === undefined) return `The log ends at ${lastIndex}, before prevLogIndex ${prev.index}: rejected.`;
     if (prev.index === 0) return 'prevLogIndex is 0, which every log matches.';
@@ -72,7 +73,7 @@ export const ruleUses: RuleUseTexts = {
   apply: ({ index, commit }) => `commitIndex is ${commit}: lastApplied becomes ${index}.`,
   higherTerm: (use) =>
     use.term > use.currentTerm
-      ? `${compareTerms(use)}: the ${ROLES[use.role]} ${use.role === 'StateFollower' ? 'moves to' : 'becomes a follower in'} term ${use.term}.`
+      ? `${compareTerms(use)}: the ${ROLES[use.role]} ${use.role === 'StateFollower' ? 'moves to' : 'becomes a follower in'} term ${use.term}, where it has not voted yet.`
       : `${compareTerms(use)}.`,
   followerTimeout: timeout,
   startElection: ({ term, last }) => `Campaigns in term ${term}, with lastLogIndex ${last.index} and lastLogTerm ${last.term}.`,
@@ -86,7 +87,7 @@ export const ruleUses: RuleUseTexts = {
       .map((range) => `${range} to ${list(sent.filter((each) => entries(each.entries) === range).map(({ to }) => name(to)))}`)
       .join('; ')}.`,
   appendSucceeded: ({ follower, before, matchIndex, nextIndex }, name) =>
-    `${name(follower)}: matchIndex ${matchIndex > before ? `${before} → ` : 'stays '}${matchIndex}, nextIndex ${nextIndex}.`,
+    `${name(follower)}: matchIndex ${matchIndex > before ? `${before} → ` : 'stays '}${matchIndex}, nextIndex ${nextIndex}${nextIndex > matchIndex + 1 ? ' (etcd advances it when it sends)' : ''}.`,
   appendFailed: ({ follower, rejectedIndex, nextIndex }, name) =>
     `${name(follower)} rejected prevLogIndex ${rejectedIndex}: its nextIndex becomes ${nextIndex}.`,
   leaderCommit: ({ matchIndexes, config, quorumAt, currentTerm, before, after }, name) => {

@@ -78,6 +78,7 @@ export const rules = {
   outcomes: { decided: 'Decided', passed: 'Passed' },
   removedBy: (switches: string) => `Removed or weakened by ${switches}`,
   departures: 'etcd’s departures',
+  steps: 'Figure 2, step by step',
   decidedBy: (member: string, time: string, names: readonly string[]) => `${member} at ${time}: ${names.join(' · ')}`,
   stoppedSince: (member: string) => `${member} (now down)`,
   whySent: (isInFlight: boolean, decision: string) => `${isInFlight ? 'Still in flight. ' : ''}Why it was sent: ${decision}`,

@@ -37,7 +37,7 @@ export const ruleUses: RuleUseTexts = {
   },
   voteTerm: (use) => `${compareTerms(use)}${use.term < use.currentTerm ? '：不投票' : ''}。`,
   voteOnce: ({ term, votedFor, candidate, outcome }, name) =>
-    `任期 ${term} 中${votedFor === 0 ? '尚未投票' : `已投给 ${name(votedFor)}`}${outcome === 'decided' ? `：拒绝 ${name(candidate)}` : ''}。`,
+    `任期 ${term} 中${votedFor === 0 ? '尚未投票' : `已投给 ${name(votedFor)}`}${outcome === 'decided' ? `：拒绝 ${name(candidate)}` : votedFor === 0 ? '' : '，正是这个 Candidate'}。`,
   voteUpToDate: (use, name) => {
     const { candidateLast: theirs, ownLast: own } = use;
     const compared =
@@ -46,7 +46,8 @@ export const ruleUses: RuleUseTexts = {
         : `${name(use.candidate)} 的最后任期 ${theirs.term} ${relation(theirs.term, own.term)} 自己的 ${own.term}（最后索引分别为 ${theirs.index} 和 ${own.index}）`;
     return `${compared}：${verdict(use.isGranted, !isOlder(use), '同意')}${use.isPreVote ? ' PreVote' : '投票'}。`;
   },
-  appendTerm: (use) => `${compareTerms(use)}${use.term < use.currentTerm ? (use.isAnswered ? '：拒绝' : '：忽略') : ''}。`,
+  appendTerm: (use) =>
+    `${compareTerms(use)}${use.term < use.currentTerm ? (use.isAnswered ? '：拒绝' : '：不接受，etcd 也不作响应') : ''}。`,
   appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }) => {
     if (ownTerm === undefined) return `日志只到索引 ${lastIndex}，没有 prevLogIndex ${prev.index}：拒绝。`;
     if (prev.index === 0) return 'prevLogIndex 为 0，任何日志都匹配。';
@@ -70,7 +71,7 @@ export const ruleUses: RuleUseTexts = {
   apply: ({ index, commit }) => `commitIndex 为 ${commit}：lastApplied 变为 ${index}。`,
   higherTerm: (use) =>
     use.term > use.currentTerm
-      ? `${compareTerms(use)}：${ROLES[use.role]} 进入任期 ${use.term}${use.role === 'StateFollower' ? '' : '，转为 Follower'}。`
+      ? `${compareTerms(use)}：${ROLES[use.role]} 进入任期 ${use.term}${use.role === 'StateFollower' ? '' : '，转为 Follower'}，新任期里尚未投票。`
       : `${compareTerms(use)}。`,
   followerTimeout: timeout,
   startElection: ({ term, last }) => `在任期 ${term} 发起选举，lastLogIndex 为 ${last.index}，lastLogTerm 为 ${last.term}。`,
@@ -86,7 +87,7 @@ export const ruleUses: RuleUseTexts = {
       )
       .join('；')}。`,
   appendSucceeded: ({ follower, before, matchIndex, nextIndex }, name) =>
-    `${name(follower)}：matchIndex ${matchIndex > before ? `${before} → ` : '仍为 '}${matchIndex}，nextIndex 为 ${nextIndex}。`,
+    `${name(follower)}：matchIndex ${matchIndex > before ? `${before} → ` : '仍为 '}${matchIndex}，nextIndex 为 ${nextIndex}${nextIndex > matchIndex + 1 ? '（etcd 在发送时就推进它）' : ''}。`,
   appendFailed: ({ follower, rejectedIndex, nextIndex }, name) =>
     `${name(follower)} 拒绝了 prevLogIndex ${rejectedIndex}：它的 nextIndex 变为 ${nextIndex}。`,
   leaderCommit: ({ matchIndexes, config, quorumAt, currentTerm, before, after }, name) => {

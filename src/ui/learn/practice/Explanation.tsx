@@ -3,10 +3,11 @@ import { indexesOf } from '../../../assignments/index.ts';
 import { namesOf } from '../../../i18n/index.ts';
 import type { Choice, Exercise } from '../../../practice/index.ts';
 import { SingleVerdict } from '../../features/logEditor/Verdicts.tsx';
-import { RuleList } from '../../regions/panels/rules/RuleList.tsx';
+import { DecisionSteps } from '../../regions/panels/rules/RuleList.tsx';
 
 export function Explanation({ exercise, choice }: { readonly exercise: Exercise; readonly choice: Choice }) {
-  if ('decision' in exercise) return <RuleList decision={exercise.decision} sections="used" />;
+  // Figure 2 has no rule for a reply of an older term.
+  if ('decision' in exercise) return exercise.decision.uses.length > 0 && <DecisionSteps decision={exercise.decision} />;
   const { kind, question: figure, verdict, answer } = exercise;
   const misjudged =
     kind === 'electable' ? exercise.options.filter((_, i) => indexesOf(choice).includes(i) !== indexesOf(answer).includes(i)) : [];

@@ -1,7 +1,7 @@
-/** Figure 2 as boxes of rules, with a decision marked in them. It reads no run, so practice shows it too. */
+/** Figure 2 as boxes of rules, with a decision marked in them. It reads no run, so practice shows a decision's rules too. */
 import type { ComponentProps, KeyboardEvent, ReactNode } from 'react';
 import { formatRuleUse, rulesMessages } from '../../../../i18n/index.ts';
-import type { Decision, RuleSection } from '../../../../view/index.ts';
+import { DEPARTURES, type Decision, type RuleSection } from '../../../../view/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useRovingFocus } from '../../stage/menus/useRovingFocus.ts';
@@ -32,26 +32,21 @@ const MOVE_KEYS = ['ArrowUp', 'ArrowDown', 'Home', 'End'];
 
 interface RuleListProps {
   readonly decision: Decision | undefined;
-  /** The sections to show; `used` stands for those in which the decision marks a rule. Default: all. */
-  readonly sections?: readonly RuleSection[] | 'used';
-  readonly showsDepartures?: boolean;
+  readonly showsDepartures: boolean;
   /** The run's unsafe switches, which strike out their rules. */
-  readonly unsafe?: Switches;
-  readonly nameOf?: (member: number) => string;
+  readonly unsafe: Switches;
+  readonly nameOf: (member: number) => string;
   /** A member's variables, which go above the rule of the State box. */
-  readonly state?: { readonly member: number; readonly content: ReactNode };
-  /** Makes the rules buttons, with one tab stop. */
-  readonly onChoose?: (rule: AnyRule) => void;
+  readonly state: { readonly member: number; readonly content: ReactNode };
+  /** The rules are buttons, with one tab stop. */
+  readonly onChoose: (rule: AnyRule) => void;
 }
 
-export function RuleList(props: RuleListProps) {
-  const { decision, sections, showsDepartures = false, unsafe = [], nameOf = (member) => `n${member}`, state, onChoose } = props;
+export function RuleList({ decision, showsDepartures, unsafe, nameOf, state, onChoose }: RuleListProps) {
   const texts = rulesMessages(useMessages());
   const columns = COLUMNS.map((column) =>
-    column
-      .map((section) => ({ section, rows: ruleRows(section, decision, unsafe, showsDepartures) }))
-      .filter(({ section, rows }) => (sections === 'used' ? rows.some((row) => row.use) : (sections?.includes(section) ?? true))),
-  ).filter((column) => column.length > 0);
+    column.map((section) => ({ section, rows: ruleRows(section, decision, unsafe, showsDepartures) })),
+  );
   const focus = useRovingFocus(
     columns
       .flat()
@@ -59,19 +54,18 @@ export function RuleList(props: RuleListProps) {
       .join(' '),
   );
   // Below one member's variables, a sentence about another member names it.
-  const subject = state && decision && state.member !== decision.member ? `${nameOf(decision.member)} · ` : '';
-  const buttonProps = (rule: AnyRule) =>
-    onChoose && {
-      ref: focus.refFor(rule),
-      tabIndex: focus.tabbable === rule ? 0 : -1,
-      onFocus: () => focus.setTabStop(rule),
-      onClick: () => onChoose(rule),
-      onKeyDown: (event: KeyboardEvent) => {
-        if (!MOVE_KEYS.includes(event.key)) return;
-        event.preventDefault();
-        focus.move(rule, event.key);
-      },
-    };
+  const subject = decision && state.member !== decision.member ? `${nameOf(decision.member)} · ` : '';
+  const buttonProps = (rule: AnyRule) => ({
+    ref: focus.refFor(rule),
+    tabIndex: focus.tabbable === rule ? 0 : -1,
+    onFocus: () => focus.setTabStop(rule),
+    onClick: () => onChoose(rule),
+    onKeyDown: (event: KeyboardEvent) => {
+      if (!MOVE_KEYS.includes(event.key)) return;
+      event.preventDefault();
+      focus.move(rule, event.key);
+    },
+  });
   return (
     <div className={styles.list}>
       {columns.map((column) => (
@@ -81,7 +75,7 @@ export function RuleList(props: RuleListProps) {
               <h3>
                 {texts.sections[section]} <small>{PAPER_SECTIONS[section]}</small>
               </h3>
-              {section === 'state' && state?.content}
+              {section === 'state' && state.content}
               <ul>
                 {rows.map((row) => (
                   <Rule
@@ -97,6 +91,23 @@ export function RuleList(props: RuleListProps) {
           ))}
         </div>
       ))}
+    </div>
+  );
+}
+
+/** Only the rules of one decision, in the order in which the member checked them. */
+export function DecisionSteps({ decision }: { readonly decision: Decision }) {
+  return (
+    <div className={styles.list}>
+      <div className={styles.box}>
+        <h3>{rulesMessages(useMessages()).steps}</h3>
+        <ol>
+          {decision.uses.map((use) => {
+            const row = { rule: use.rule, isDeparture: use.rule in DEPARTURES, use, outcome: use.outcome, removedBy: [] };
+            return <Rule key={use.rule} row={row} nameOf={(member) => `n${member}`} subject="" button={undefined} />;
+          })}
+        </ol>
+      </div>
     </div>
   );
 }
