@@ -132,7 +132,9 @@ describe.each(['vote', 'append', 'commit', 'termAndRole'] as const)('%s', { tags
         message: { term: message.term },
         before: { term: state.currentTerm, vote: state.votedFor, commit: state.commitIndex, lastIndex: state.log.length },
       });
-      expect(decision.uses.some(({ outcome }) => outcome === 'decided')).toBe(true);
+      // Figure 2 has no rule for a reply of an older term.
+      const isStaleReply = message.type.endsWith('Reply') && message.term < state.currentTerm;
+      expect(decision.uses.some(({ outcome }) => outcome === 'decided')).toBe(!isStaleReply);
       const logs = Object.values(run.scenario.logs ?? {}).map(({ terms }) => terms);
       expect(analyzeFigure({ logs }).possible).toBe(true);
     }
