@@ -2,6 +2,7 @@
 import { createPrng, deepEqual } from '../base/index.ts';
 import { commonLength, startsWith, type Terms } from '../figures/index.ts';
 import { shuffled } from '../sim/index.ts';
+import type { RuleId } from '../view/index.ts';
 import type { OptionOf, QuestionOf } from './exercise.ts';
 import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
 
@@ -43,8 +44,9 @@ export const APPEND: RaftKindDefinition<'append', keyof typeof CASES> = {
     if (chosen.isAccepted) return undefined;
     // A rejection ends the request before anything is deleted.
     if (!right.isAccepted) return [message.term < state.currentTerm ? 'appendTerm' : 'appendPrev', 'appendConflict'];
-    if (message.term > state.currentTerm) return ['higherTerm', 'appendPrev'];
-    return state.role === 'candidate' ? ['leaderFound', 'appendPrev'] : ['appendPrev'];
+    const aboutTerm: readonly RuleId[] =
+      message.term > state.currentTerm ? ['higherTerm'] : state.role === 'candidate' ? ['leaderFound'] : [];
+    return chosen.log.length < state.log.length ? [...aboutTerm, 'appendPrev', 'appendConflict'] : [...aboutTerm, 'appendPrev'];
   },
 };
 

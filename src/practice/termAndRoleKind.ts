@@ -40,7 +40,9 @@ export const TERM_AND_ROLE: RaftKindDefinition<'termAndRole', keyof typeof CASES
     // Only a higher term changes the term.
     if (chosen.role === right.role) return ['higherTerm'];
     const isWrongWin = state.role === 'candidate' && right.role === 'candidate' && chosen.role === 'leader';
-    if (isWrongWin) return ['winElection'];
-    return message.type === 'appendEntries' && message.term < state.currentTerm ? ['appendTerm'] : undefined;
+    const isStaleAppend = message.type === 'appendEntries' && message.term < state.currentTerm;
+    if (!isWrongWin && !isStaleAppend) return undefined;
+    const aboutRole = isWrongWin ? 'winElection' : 'appendTerm';
+    return chosen.term === right.term ? [aboutRole] : [aboutRole, 'higherTerm'];
   },
 };

@@ -15,6 +15,7 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
   const verdict = dialog.locator('[data-result]');
 
   await test.step('a second Enter leaves the explanation in place', async () => {
+    await expect(dialog.getByRole('heading', { level: 3 })).toBeFocused();
     await expect(options.last()).toBeInViewport({ ratio: 1 });
     await expectAccessible(page, { within: 'dialog' });
     await options.nth(exercise.answer === 0 ? 1 : 0).press('Enter');

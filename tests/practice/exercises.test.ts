@@ -176,7 +176,7 @@ it.each([
   ['vote', 'alreadyVoted', { isGranted: true }, ['voteOnce']],
   ['vote', 'votedInOlderTerm', { isGranted: false }, ['higherTerm', 'voteOnce']],
   ['append', 'delayed', { isAccepted: true }, ['appendConflict']],
-  ['append', 'delayed', { isAccepted: false }, ['appendPrev']],
+  ['append', 'delayed', { isAccepted: false }, ['appendPrev', 'appendConflict']],
   ['append', 'staleTerm', { isAccepted: true }, ['appendTerm']],
   ['append', 'staleTerm', { isAccepted: false }, ['appendTerm', 'appendConflict']],
   ['commit', 'oldTermOnMajority', {}, ['leaderCommit']],
@@ -188,4 +188,14 @@ it.each([
   const hasFields = (option: object) => Object.entries(fields).every(([key, value]) => Reflect.get(option, key) === value);
   const choice = exercise.options.findIndex((option, i) => i !== exercise.answer && hasFields(option));
   expect(missedRules(exercise, choice)).toEqual(rules);
+});
+
+it('names both mistakes of an answer that has two', { tags: ['long'] }, () => {
+  const rival = exerciseWith('termAndRole', 'rivalOfSameTerm');
+  expect(missedRules(rival, rival.options.length - 1)).toEqual(['winElection', 'higherTerm']);
+  const plain = exerciseWith('append', 'plain');
+  const rejections = plain.options.flatMap((option, i) =>
+    'isAccepted' in option && !option.isAccepted ? [missedRules(plain, i)] : [],
+  );
+  expect(rejections.map((rules) => rules.includes('appendConflict')).sort()).toEqual([false, true]);
 });

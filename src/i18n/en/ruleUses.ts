@@ -48,7 +48,7 @@ export const ruleUses: RuleUseTexts = {
     return `${compared}: ${use.isPreVote ? 'pre-vote' : 'vote'} ${verdict(use.isGranted, !isOlder(use), 'granted')}.`;
   },
   appendTerm: (use) =>
-    `${compareTerms(use)}${use.term < use.currentTerm ? (use.isAnswered ? ': rejected' : ': not accepted, and etcd sends no response') : ''}.`,
+    `${compareTerms(use)}${use.term < use.currentTerm ? (use.isAnswered ? ': rejected' : ': not accepted. Without PreVote and CheckQuorum, etcd sends no response') : ''}.`,
   appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }) => {
     if (ownTerm === undefined) return `The log ends at ${lastIndex}, before prevLogIndex ${prev.index}: rejected.`;
     if (prev.index === 0) return 'prevLogIndex is 0, which every log matches.';

@@ -51,7 +51,7 @@ const table: Readonly<Record<RuleId | DepartureId, readonly [name: string, text:
   configAtApply: ['Configuration at apply', 'A configuration takes effect when it is applied, not when it is appended.'],
   staleMessage: [
     'Stale messages',
-    'A message is ignored if it has an older term, is meant for another role, or answers an append that the leader has moved past.',
+    'Ignored: a response of an older term or to an append that the leader has moved past, and a message for another role.',
   ],
   preVote: ['PreVote', 'Before raising its term, a member asks whether a majority would grant their votes.'],
   transfer: ['Leadership transfer', 'A leader can tell a follower that has caught up to campaign at once.'],
@@ -88,7 +88,7 @@ export const rules = {
   noUse: {
     next: (name: string) => `${name}: no later use in this run so far.`,
     previous: (name: string) => `${name}: no earlier use in this run.`,
-    any: (name: string) => `${name}: not used in this run so far.`,
+    any: (name: string) => `${name}: it has not decided a step of this run so far.`,
   },
   goTo: { next: (name: string) => `Next use: ${name}`, previous: (name: string) => `Previous use: ${name}` },
   state: {

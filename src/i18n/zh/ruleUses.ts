@@ -47,7 +47,7 @@ export const ruleUses: RuleUseTexts = {
     return `${compared}：${verdict(use.isGranted, !isOlder(use), '同意')}${use.isPreVote ? ' PreVote' : '投票'}。`;
   },
   appendTerm: (use) =>
-    `${compareTerms(use)}${use.term < use.currentTerm ? (use.isAnswered ? '：拒绝' : '：不接受，etcd 也不作响应') : ''}。`,
+    `${compareTerms(use)}${use.term < use.currentTerm ? (use.isAnswered ? '：拒绝' : '：不接受。未启用 PreVote 和 CheckQuorum 时，etcd 不作响应') : ''}。`,
   appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }) => {
     if (ownTerm === undefined) return `日志只到索引 ${lastIndex}，没有 prevLogIndex ${prev.index}：拒绝。`;
     if (prev.index === 0) return 'prevLogIndex 为 0，任何日志都匹配。';

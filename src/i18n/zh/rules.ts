@@ -47,7 +47,7 @@ export const rules: typeof english = {
     belowCommit: ['早于 commit index 的追加', '若 prevLogIndex < commitIndex，只确认到 commitIndex。'],
     wholeSnapshot: ['快照不分块', '只用一条消息，没有 offset 和 done。'],
     configAtApply: ['配置在应用时生效', '新配置在条目应用时生效，而不是追加时。'],
-    staleMessage: ['过时的消息', '消息的任期较旧、与当前角色不符，或响应的是已过时的追加：直接忽略。'],
+    staleMessage: ['过时的消息', '旧任期的响应、对已过时的追加的响应，以及与当前角色不符的消息：直接忽略。'],
     preVote: ['PreVote', '增加任期之前，先询问多数派是否愿意投票。'],
     transfer: ['Leader 转移', 'Leader 可以让已追上日志的 Follower 立即发起选举。'],
     noOp: ['空条目（no-op）', '新 Leader 先追加一个空条目，使之前的条目得以提交。见 §8，图 2 中没有。'],
@@ -73,7 +73,7 @@ export const rules: typeof english = {
   noUse: {
     next: (name) => `${name}：此后还没有用到。`,
     previous: (name) => `${name}：此前没有用到。`,
-    any: (name) => `${name}：本次运行还没有用到。`,
+    any: (name) => `${name}：到目前为止，它还没有决定过任何一步。`,
   },
   goTo: { next: (name) => `下一次用到：${name}`, previous: (name) => `上一次用到：${name}` },
   state: {

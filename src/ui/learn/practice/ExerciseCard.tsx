@@ -45,8 +45,8 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
   const isAnswered = choice !== undefined;
   const [wasAnswered] = useState(isAnswered);
   useEffect(() => {
-    // The focus is on the body if the button that had it is gone. Any other control keeps it.
-    if (document.activeElement !== document.body) return;
+    // The focus is on the body if its button is gone, and on Close in a new dialog. Any other control keeps it.
+    if (!document.activeElement?.matches('body, dialog header button')) return;
     heading.current?.closest('dialog')?.scrollTo(0, 0);
     heading.current?.focus();
   }, []);
