@@ -2,7 +2,7 @@
 import type { Result } from '../base/index.ts';
 import type { Figure } from '../figures/index.ts';
 import type { Challenge } from '../lessons/challenges/challenge.ts';
-import type { ExerciseKind } from '../practice/index.ts';
+import type { Choice, ExerciseKind } from '../practice/index.ts';
 import type { Answer, BilingualText, MarkText, RunReadError, SavedRun } from '../runs/index.ts';
 import type { JournalEntry, SimTime } from '../sim/index.ts';
 
@@ -62,8 +62,7 @@ export interface PracticeItem {
 /** The logs that a question is about. */
 export type QuestionFigure = Omit<Figure, 'commands'>;
 
-/** An index into a question's answers; for "choose all that apply", at least one index, ascending. */
-export type Choice = number | readonly number[];
+export type { Choice };
 
 /** A student's work. It has no results and no scenario: grading takes neither from the student. */
 export interface Submission {

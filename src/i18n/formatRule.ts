@@ -1,11 +1,11 @@
 /** The name of a rule, and the sentence about one of its uses. */
-import type { DepartureId, RuleId, RuleUse } from '../view/index.ts';
+import type { AnyRule, RuleUse } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import { rulesMessages } from './en/rules.ts';
 import type { NameOf } from './en/ruleUseParts.ts';
 
 /** A short name that needs no section around it, such as "One vote per term". */
-export function ruleName(messages: Messages, rule: RuleId | DepartureId): string {
+export function ruleName(messages: Messages, rule: AnyRule): string {
   return rulesMessages(messages).table[rule][0];
 }
 

@@ -32,6 +32,7 @@ export { invariantMessages } from './en/invariants.ts';
 export { labMessages } from './en/lab.ts';
 export { legendMessages } from './en/legend.ts';
 export { lessonMessages } from './en/lessons.ts';
+export { plural } from './en/lists.ts';
 export { liveMessages } from './en/live.ts';
 export { logEditorMessages } from './en/logEditor.ts';
 export { practiceMessages } from './en/practice.ts';

@@ -16,7 +16,7 @@ export interface ExerciseId {
   readonly seed: number;
 }
 
-/** The position of an option, or for `electable` the positions of all chosen options. */
+/** The index of an option. For `electable` and any other "choose all that apply", at least one index, ascending. */
 export type Choice = number | readonly number[];
 
 export type Role = 'follower' | 'candidate' | 'leader';
@@ -60,15 +60,15 @@ export interface RaftQuestion<Message extends Rpc = Rpc> {
   readonly message: Message;
 }
 
-/** What each kind shows, and one of its options. */
+/** The question type and the option type of each kind. */
 interface Kinds {
   /** Does the member grant its vote? A request that it ignores is not granted. */
   vote: { question: RaftQuestion<RpcOf<'requestVote'>>; option: { readonly isGranted: boolean } };
   /** Does the member accept the request, and what is its log afterwards? A request that it ignores is not accepted. */
   append: { question: RaftQuestion<RpcOf<'appendEntries'>>; option: { readonly isAccepted: boolean; readonly log: Terms } };
-  /** What is the leader's commitIndex afterwards? */
+  /** Asks for the leader's commitIndex after the reply. */
   commit: { question: RaftQuestion<RpcOf<'appendEntriesReply'>>; option: { readonly commitIndex: number } };
-  /** What are the member's term and role afterwards? */
+  /** Asks for the member's term and role after the message. */
   termAndRole: { question: RaftQuestion; option: { readonly term: number; readonly role: Role } };
   /** Can these logs occur? */
   possible: { question: Figure; option: { readonly isPossible: boolean } };

@@ -2,6 +2,7 @@
 import { below, between, type Prng, pick } from '../base/index.ts';
 import {
   analyzeFigure,
+  candidaciesOf,
   commonLength,
   type Figure,
   findBrokenRule,
@@ -12,7 +13,7 @@ import {
 } from '../figures/index.ts';
 import { ordinalsUpTo } from '../sim/index.ts';
 import type { FigureExercise, FigureKind } from './exercise.ts';
-import { electableOf, randomLogs } from './randomLogs.ts';
+import { randomLogs } from './randomLogs.ts';
 
 type Logs = readonly Terms[];
 
@@ -46,9 +47,8 @@ export function figureCaseOf(kind: FigureKind, logs: Logs): string {
   if (kind === 'possible') return findBrokenRule({ logs })?.type ?? 'occurs';
   if (kind === 'electable') {
     const longest = Math.max(...logs.map((log) => log.length));
-    const winners = electableOf(logs.map((terms) => ({ terms })));
-    const isLoser = (log: Terms) => !winners.some(({ terms }) => terms === log);
-    return logs.some((log) => log.length === longest && isLoser(log)) ? 'longestLoses' : 'longestWins';
+    const candidacies = candidaciesOf(logs);
+    return logs.some((log, i) => log.length === longest && !candidacies[i]?.canWin) ? 'longestLoses' : 'longestWins';
   }
   const safe = safetyOf(logs, Math.max(...logs.map(lastTerm))).prefix.length;
   if (safe < longestPrefixOn(logs, majorityOf(logs.length))) return 'unsafeOnMajority';

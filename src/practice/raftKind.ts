@@ -1,4 +1,4 @@
-/** What defines a kind of exercise about a message. */
+/** The interface of an exercise kind about a Raft message: its cases, options and outcome. */
 import type { EventOf } from '../sim/index.ts';
 import type { RuleId } from '../view/index.ts';
 import type { MemberState, OptionOf, QuestionOf, RaftKind } from './exercise.ts';
@@ -17,7 +17,7 @@ export interface RaftKindDefinition<Kind extends RaftKind, Case extends string =
   /** Undefined if the question is not asked. */
   caseOf(question: QuestionOf<Kind>): Case | undefined;
   optionsOf(question: QuestionOf<Kind>): readonly OptionOf<Kind>[];
-  /** What the engine did. */
+  /** The option that matches the engine's step. */
   outcomeOf(after: MemberState, event: EventOf<'receive'>): OptionOf<Kind>;
   /** The rules that a wrong option overlooks, if they are not those of the case. */
   rulesMissedBy?(chosen: OptionOf<Kind>, right: OptionOf<Kind>, question: QuestionOf<Kind>): readonly RuleId[] | undefined;

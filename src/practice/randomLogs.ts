@@ -1,6 +1,6 @@
 /** Draws a cluster's logs by playing a few terms by the paper's rules, so that they can always occur. */
 import { below, between, chance, type Prng, pick } from '../base/index.ts';
-import { compareLogs, majorityOf, startsWith, type Terms } from '../figures/index.ts';
+import { candidaciesOf, compareLogs, majorityOf, startsWith } from '../figures/index.ts';
 import { type PresetLog, shuffled } from '../sim/index.ts';
 
 type Disk = { -readonly [Field in keyof PresetLog]: PresetLog[Field] };
@@ -13,7 +13,10 @@ export function randomLogs(prng: Prng, memberCount: number, maxLength: number): 
     term += chance(prng, 1, 4) ? 2 : 1;
     const leader = pick(prng, electableOf(disks));
     const others = disks.filter((disk) => disk !== leader);
-    const willing = shuffled(prng, votersOf(others, leader.terms));
+    const willing = shuffled(
+      prng,
+      others.filter(({ terms }) => compareLogs(leader.terms, terms) >= 0),
+    );
     for (const voter of [leader, ...willing.slice(0, between(prng, majorityOf(memberCount) - 1, willing.length))]) {
       voter.term = term;
       voter.vote = disks.indexOf(leader) + 1;
@@ -28,11 +31,8 @@ export function randomLogs(prng: Prng, memberCount: number, maxLength: number): 
 
 /** The members that a majority would vote for; never none. */
 export function electableOf<Member extends Pick<PresetLog, 'terms'>>(members: readonly Member[]): readonly Member[] {
-  return members.filter(({ terms }) => votersOf(members, terms).length >= majorityOf(members.length));
-}
-
-function votersOf<Member extends Pick<PresetLog, 'terms'>>(members: readonly Member[], candidate: Terms): readonly Member[] {
-  return members.filter(({ terms }) => compareLogs(candidate, terms) >= 0);
+  const candidacies = candidaciesOf(members.map(({ terms }) => terms));
+  return members.filter((_, i) => candidacies[i]?.canWin);
 }
 
 /** Sends each follower a prefix of the leader's log, and commits what a majority then has. */

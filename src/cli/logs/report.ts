@@ -1,6 +1,6 @@
 /** The output of `logs`, as text and as JSON. */
-import type { Figure, Step, Terms, Verdict } from '../../figures/index.ts';
-import { describeBallot, describeStep, describeVerdict, ENGLISH } from '../../i18n/index.ts';
+import type { Figure, Step, Verdict } from '../../figures/index.ts';
+import { describeBallot, describeStep, describeVerdict, ENGLISH, plural } from '../../i18n/index.ts';
 
 export function jsonReport({ logs }: Figure, verdict: Verdict): object {
   const head = { possible: verdict.possible ?? null, reason: describeVerdict(ENGLISH, verdict), logs };
@@ -11,10 +11,6 @@ export function jsonReport({ logs }: Figure, verdict: Verdict): object {
   return { ...head, electable, safe: safety.prefix.length, needsLaterTerm, history, losses: safety.losses };
 }
 
-function describeLength({ length }: Terms): string {
-  return length === 1 ? '1 entry' : `${length} entries`;
-}
-
 export function textReport(figure: Figure, verdict: Verdict): string {
   const nameOf = (member: number) => figure.names?.[member - 1] || `n${member}`;
   const describeSteps = (steps: readonly Step[]) =>
@@ -23,7 +19,7 @@ export function textReport(figure: Figure, verdict: Verdict): string {
       `    ${step.logs.map((log) => log.join(' ') || '-').join(' / ')}`,
     ]);
   // The logs as they were read: `111 4` has two entries, and `1 1 2` without quotes is three logs.
-  const logs = figure.logs.map((log, i) => `${nameOf(i + 1)}: ${log.join(' ') || '-'} (${describeLength(log)})`);
+  const logs = figure.logs.map((log, i) => `${nameOf(i + 1)}: ${log.join(' ') || '-'} (${plural(log.length, 'entry', 'entries')})`);
   const lines = [...logs, '', describeVerdict(ENGLISH, verdict)];
   if (verdict.possible === false && verdict.rule.cells.length > 0) {
     lines.push(`See ${verdict.rule.cells.map(({ member, index }) => `${nameOf(member)} at index ${index}`).join(', ')}.`);

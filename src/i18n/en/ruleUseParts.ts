@@ -1,9 +1,9 @@
-/** What the sentences about a rule's use share in every language: their type, and the notation of numbers. */
-import type { DepartureId, IndexRange, RuleId, RuleUseOf } from '../../view/index.ts';
+/** Types and number formatting for the English and Chinese texts of rule uses. */
+import type { AnyRule, IndexRange, RuleUseOf } from '../../view/index.ts';
 
 export type NameOf = (member: number) => string;
 
-export type RuleUseTexts = { readonly [Id in RuleId | DepartureId]: (use: RuleUseOf<Id>, name: NameOf) => string };
+export type RuleUseTexts = { readonly [Id in AnyRule]: (use: RuleUseOf<Id>, name: NameOf) => string };
 
 /** "4" or "4–6" */
 export function formatRange({ first, last }: IndexRange): string {

@@ -1,5 +1,5 @@
 /** The Rules panel: the rules of Figure 2 and Figure 13 in our own words, and etcd's departures from them. */
-import type { DepartureId, RuleId, RuleSection } from '../../view/index.ts';
+import type { AnyRule, RuleSection } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
 import { ruleUses } from './ruleUses.ts';
 
@@ -15,7 +15,7 @@ const sections: Readonly<Record<RuleSection, string>> = {
 };
 
 /** `name` identifies a rule outside its section. */
-const table: Readonly<Record<RuleId | DepartureId, readonly [name: string, text: string]>> = {
+const table: Readonly<Record<AnyRule, readonly [name: string, text: string]>> = {
   persist: ['Persist before responding', 'Save persistent state to disk before responding.'],
   voteTerm: ['No vote in an older term', 'Reject if term < currentTerm.'],
   voteOnce: ['One vote per term', 'Reject if votedFor names another candidate.'],

@@ -4,7 +4,7 @@
  */
 import type { RaftRole } from '../../engine/raft/index.ts';
 import type { Configuration, EventRef, LogPosition, SimTime, Tally } from '../../sim/index.ts';
-import type { DepartureId, RuleId } from './ruleTable.ts';
+import type { AnyRule } from './ruleTable.ts';
 
 export interface Decision {
   readonly member: number;
@@ -14,15 +14,15 @@ export interface Decision {
   /** In the order in which they were checked; each rule at most once. At least one has decided. */
   readonly uses: readonly RuleUse[];
   /** Set if the decision is shown for a message that it sent. `rule` is set if a rule sends such messages, unlike responses. */
-  readonly sent?: { readonly rule: RuleId | DepartureId | undefined; readonly isInFlight: boolean };
+  readonly sent?: { readonly rule: AnyRule | undefined; readonly isInFlight: boolean };
 }
 
 /** `passed`: it was checked, and neither stopped the message nor changed anything. `decided`: it did one of these. */
 export type RuleOutcome = 'passed' | 'decided';
 
 export type RuleUse = { readonly outcome: RuleOutcome } & RuleValues;
-export type RuleUseOf<Id extends RuleId | DepartureId> = Extract<RuleUse, { readonly rule: Id }>;
-export type RuleValues = { [Id in RuleId | DepartureId]: Readonly<{ rule: Id } & ValuesByRule[Id]> }[RuleId | DepartureId];
+export type RuleUseOf<Id extends AnyRule> = Extract<RuleUse, { readonly rule: Id }>;
+export type RuleValues = { [Id in AnyRule]: Readonly<{ rule: Id } & ValuesByRule[Id]> }[AnyRule];
 
 /** Both ends are included. */
 export interface IndexRange {
@@ -196,7 +196,7 @@ export interface Figure2State extends PersistentState {
   readonly lastApplied: number;
   /** On a leader, one element for each other member. Otherwise empty. */
   readonly peers: readonly (MatchIndex & { readonly nextIndex: number })[];
-  /** What the member would read from its disk if it crashed now. */
+  /** The state on the member's disk if it crashed now. */
   readonly afterCrash: PersistentState & {
     readonly commitIndex: number;
     /** The entries of its log that it would not have. */

@@ -42,7 +42,7 @@ export function figure2StateOf({ hosts, kernel }: InlineRun, member: number): Fi
   };
 }
 
-/** What a member that is not running has on its disk. Undefined if the run has no such member. */
+/** The persistent state on a stopped member's disk. Undefined if the run has no such member. */
 export function storedStateOf({ kernel }: InlineRun, member: number): PersistentState | undefined {
   const slot = kernel.members[member - 1];
   if (slot === undefined) return undefined;

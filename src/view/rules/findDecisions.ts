@@ -11,9 +11,7 @@ import {
 import type { Decision } from './decision.ts';
 import { decisionOf, lastOfEachRule } from './decisionOf.ts';
 import { decidingRules, IMPORTANCE, importanceOf } from './importance.ts';
-import type { DepartureId, RuleId } from './ruleTable.ts';
-
-type Id = RuleId | DepartureId;
+import type { AnyRule } from './ruleTable.ts';
 
 /** A step can be minutes long. Only its end is searched. */
 const MAX_LOOKBACK: SimTime = SECOND;
@@ -81,7 +79,7 @@ export function decisionOfFlight(log: EventLog, flight: number, sentAt: SimTime,
   return sender && { ...sender, sent: { rule: sendingRule(message), isInFlight: !hasArrived && !isLost } };
 }
 
-const SENDING_RULES: Readonly<Partial<Record<EventOf<'message'>['message']['type'], Id>>> = {
+const SENDING_RULES: Readonly<Partial<Record<EventOf<'message'>['message']['type'], AnyRule>>> = {
   MsgApp: 'replicate',
   MsgHeartbeat: 'heartbeat',
   MsgPreVote: 'preVote',
@@ -91,7 +89,7 @@ const SENDING_RULES: Readonly<Partial<Record<EventOf<'message'>['message']['type
 };
 
 /** An append without entries announces a commit or probes, and the decision's main rule says which. */
-function sendingRule({ message: { type, entries } }: EventOf<'message'>): Id | undefined {
+function sendingRule({ message: { type, entries } }: EventOf<'message'>): AnyRule | undefined {
   return type === 'MsgApp' && entries.length === 0 ? undefined : SENDING_RULES[type];
 }
 
@@ -103,7 +101,7 @@ function decisionBehind(log: EventLog, event: CausalEvent | undefined): Decision
 }
 
 /** The activity without which a rule cannot decide. The others need `replication`. */
-const ACTIVITIES: readonly (readonly [Activity, readonly Id[]])[] = [
+const ACTIVITIES: readonly (readonly [Activity, readonly AnyRule[]])[] = [
   ['any', ['heartbeat', 'separateHeartbeats']],
   ['checkQuorum', ['checkQuorum']],
   ['truncation', ['appendConflict']],
@@ -114,7 +112,7 @@ const ACTIVITIES: readonly (readonly [Activity, readonly Id[]])[] = [
 ];
 
 /** The nearest decision by a rule, other than the one at the playhead. A check that merely passed does not count. */
-export function findUse(log: EventLog, rule: Id, playhead: SimTime, direction: 'next' | 'previous'): Decision | undefined {
+export function findUse(log: EventLog, rule: AnyRule, playhead: SimTime, direction: 'next' | 'previous'): Decision | undefined {
   const activity = ACTIVITIES.find(([, rules]) => rules.includes(rule))?.[0] ?? 'replication';
   const matches = (event: CausalEvent) =>
     decisionOf(event, log)?.uses.some((use) => use.rule === rule && use.outcome === 'decided') === true;

@@ -14,9 +14,9 @@ export { figure2StateOf, storedStateOf } from './figure2State.ts';
 export { decisionOfEvent, decisionOfFlight, decisionsOfStep, findUse } from './findDecisions.ts';
 export { decidingRules } from './importance.ts';
 export {
+  type AnyRule,
   DEPARTURE_IDS,
   DEPARTURES,
-  type DepartureId,
   REMOVED_BY,
   RULE_IDS,
   RULE_SECTIONS,

@@ -39,12 +39,14 @@ export const DEPARTURES = {
   rejectionHints: 'appendFailed',
 } as const satisfies Record<string, RuleId>;
 
-export type DepartureId = keyof typeof DEPARTURES;
+type DepartureId = keyof typeof DEPARTURES;
+
+export type AnyRule = RuleId | DepartureId;
 
 export const DEPARTURE_IDS = Object.keys(DEPARTURES) as readonly DepartureId[]; // the keys of a literal
 
 /** The rules and departures that a switch removes or weakens. */
-export const REMOVED_BY: Readonly<Partial<Record<UnsafeSwitch, readonly (RuleId | DepartureId)[]>>> = {
+export const REMOVED_BY: Readonly<Partial<Record<UnsafeSwitch, readonly AnyRule[]>>> = {
   'count-only-own-vote': ['winElection'],
   'skip-up-to-date-check': ['voteUpToDate'],
   'commit-old-term-entries': ['leaderCommit'],

@@ -1,6 +1,6 @@
 /** The historian's queries for Figure 2's rules (`view/rules`). Their code is lazy-loaded with the first of them. */
 import { type EventRef, runAt, type SimTime } from '../../sim/index.ts';
-import type { DepartureId, RuleId } from '../../view/index.ts';
+import type { AnyRule } from '../../view/index.ts';
 import { type LogContext, loadEventLog } from './eventQueries.ts';
 
 const loadRules = () => import('./rulesChunk.ts');
@@ -14,7 +14,7 @@ export const RULE_QUERIES = {
   flightDecision: async (context: LogContext, time: SimTime, flight: number, sentAt: SimTime) =>
     (await loadRules()).decisionOfFlight(await loadEventLog(context), flight, sentAt, time),
   /** The next or previous decision by a rule, other than the one at the playhead. */
-  ruleUse: async (context: LogContext, time: SimTime, rule: RuleId | DepartureId, direction: 'next' | 'previous') =>
+  ruleUse: async (context: LogContext, time: SimTime, rule: AnyRule, direction: 'next' | 'previous') =>
     (await loadRules()).findUse(await loadEventLog(context), rule, time - 1, direction),
   /** `running` is undefined if the member is not running, and then `persistent` is read from its disk. */
   figure2State: async ({ history }: LogContext, time: SimTime, member: number) => {

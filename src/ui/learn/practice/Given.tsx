@@ -1,4 +1,4 @@
-/** What an exercise gives: a member's state and a message, with the names of Figure 2, or a figure of logs. */
+/** Renders an exercise's data: a member's state and a message, with the names of Figure 2, or a figure of logs. */
 import type { ReactNode } from 'react';
 import { unreachable } from '../../../base/index.ts';
 import { cellVerdictOf, type Terms } from '../../../figures/index.ts';

@@ -1,12 +1,12 @@
 /** Figure 2 as boxes of rules, with a decision marked in them. It reads no run, so practice shows a decision's rules too. */
 import type { ComponentProps, KeyboardEvent, ReactNode } from 'react';
 import { formatRuleUse, rulesMessages } from '../../../../i18n/index.ts';
-import { DEPARTURES, type Decision, type RuleSection } from '../../../../view/index.ts';
+import { type AnyRule, DEPARTURES, type Decision, type RuleSection } from '../../../../view/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useRovingFocus } from '../../stage/menus/useRovingFocus.ts';
 import styles from './RuleList.module.css';
-import { type AnyRule, type RuleRow, ruleRows, type Switches } from './ruleRows.ts';
+import { type RuleRow, ruleRows, type Switches } from './ruleRows.ts';
 
 /** The sections in the figures' order, grouped into the columns of a wide list. */
 const COLUMNS: readonly (readonly RuleSection[])[] = [

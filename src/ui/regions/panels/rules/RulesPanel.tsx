@@ -40,7 +40,7 @@ export function RulesPanel() {
     for (const element of [...marked, rule]) element?.scrollIntoView({ block: 'nearest' });
   }, [decision, maximized, showsDepartures]);
 
-  function status(): string {
+  function describeStatus(): string {
     if (search?.status === 'searching') return texts.searching(ruleName(messages, search.rule));
     if (search?.status === 'none') return texts.noUse[search.direction](ruleName(messages, search.rule));
     if (decision === undefined) return texts.hint;
@@ -50,6 +50,7 @@ export function RulesPanel() {
     return decision.sent === undefined ? summary : texts.whySent(decision.sent.isInFlight, summary);
   }
 
+  const status = describeStatus();
   const use = decision?.uses.find(({ rule }) => rule === current);
   const departures = (
     <label className={styles.switch}>
@@ -73,8 +74,8 @@ export function RulesPanel() {
             ))}
           </fieldset>
         )}
-        <p role="status" title={status()}>
-          {status()} {use && <span className="visually-hidden">{formatRuleUse(messages, use, nameOf)}</span>}
+        <p role="status" title={status}>
+          {status} {use && <span className="visually-hidden">{formatRuleUse(messages, use, nameOf)}</span>}
         </p>
         {current !== undefined &&
           (['previous', 'next'] as const).map((direction) => {

@@ -1,17 +1,15 @@
-/** Which rules and departures the list shows, and in what state. Pure. */
+/** Computes the rows of the rule list: rules and departures, with their outcomes and strike-outs. */
 import {
+  type AnyRule,
   DEPARTURE_IDS,
   DEPARTURES,
   type Decision,
-  type DepartureId,
   REMOVED_BY,
   RULE_SECTIONS,
-  type RuleId,
   type RuleSection,
   type RuleUse,
 } from '../../../../view/index.ts';
 
-export type AnyRule = RuleId | DepartureId;
 export type Switches = readonly (keyof typeof REMOVED_BY)[];
 
 export interface RuleRow {

@@ -1,12 +1,11 @@
 /** The decision that the Rules panel shows, and navigation to the uses of a rule. */
 import { useEffect, useRef, useState } from 'react';
-import { type Decision, decidingRules } from '../../../../view/index.ts';
+import { type AnyRule, type Decision, decidingRules } from '../../../../view/index.ts';
 import { isChunkError, previousStepTime, type RunHistory } from '../../../../workers/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { useFrameValue, usePanels, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
-import type { AnyRule } from './ruleRows.ts';
 
 /** `any`: the next use, or else the previous one. */
 export type Direction = 'next' | 'previous' | 'any';
