@@ -94,7 +94,7 @@ function testStoredRuns(release: string): void {
   });
 }
 
-for (const release of ['7237d82', '4eb0599c']) test.describe(release, () => testStoredRuns(release));
+for (const release of ['7237d82', '4eb0599c', 'ba615d7e']) test.describe(release, () => testStoredRuns(release));
 
 test('4eb0599c: an assignment continues with its answers and its attempt; the draft and the path are kept', async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
@@ -129,6 +129,45 @@ test('4eb0599c: an assignment continues with its answers and its attempt; the dr
         .getByRole('cell');
     await expect(cellsOf('张三')).toContainText(['1/1', '1/2', '0/1', /passed/i, '1/1']);
     await expect(cellsOf('Ann')).toContainText(['0/1', '0/2', '0/1', /not attempted/i, '0/1']);
+  });
+});
+
+test('ba615d7e: figure questions, exercises, the log editor and practice continue', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+
+  await test.step('handing in again gives the same submission', async () => {
+    await openWithStorage(page, 'ba615d7e/storage-in-assignment.json', true);
+    await button('Tasks').click();
+    await button('Hand in…').click();
+    await expect(page.getByRole('textbox', { name: 'Your name' })).not.toBeEditable();
+    const [download] = await Promise.all([page.waitForEvent('download'), button('Save as file').click()]);
+    expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject(jsonOf('ba615d7e/submissions/complete.json'));
+    await page.keyboard.press('Escape');
+    await button('Leave the assignment').click();
+  });
+
+  await test.step('the draft gives the same assignment', async () => {
+    await chooseMenuItem(page, 'learn', 'assignments');
+    await button('Create link').click();
+    const [download] = await Promise.all([page.waitForEvent('download'), button('Save as file').click()]);
+    expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toEqual(jsonOf('ba615d7e/assignment.json'));
+  });
+
+  await test.step('the log editor has its rows and its Undo', async () => {
+    await openWithStorage(page, 'ba615d7e/storage-in-practice.json', true);
+    await chooseMenuItem(page, 'cluster', 'logEditor');
+    const rows = page.getByRole('textbox', { name: 'Logs as text' });
+    await expect(rows).toHaveValue('甲: 1(x=3) 2\n乙: 1(x=3)\n丙: -\nterm=4');
+    for (const earlier of ['1 1 2\n1 1\n1 3', 'S1: 1 1 2\nS2: 1 1\nS3: 1 3']) {
+      await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).click();
+      await expect(rows).toHaveValue(earlier);
+    }
+  });
+
+  await test.step('practice has its answer', async () => {
+    await page.goto('./?practice');
+    await expect(page.getByRole('dialog', { name: 'Practice' })).toContainText('1 of 1 correct');
+    await expect(page.locator('[data-result]')).toBeVisible();
   });
 });
 

@@ -1,24 +1,28 @@
 /**
- * Records the files and browser storage of the latest release by using its built page and program. To record another release, change
- * `RELEASE` and add what is new in it. The run files in `RUNS` are drafts at first, which the page writes again.
+ * Records the files and browser storage of the latest release by using its built page. To record another release, change `RELEASE`,
+ * and replace what is unchanged in it with what is new.
  *
  *     npx tsx tests/released/recordStorage.ts CHECKOUT
  */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
-import { advanceBy, drop, inPage, openUnseeded, pause, pauseWhenReady, runLine, SECOND } from '../e2e/helpers.ts';
+import { advanceBy, drop, inPage, openUnseeded, pause, runLine, SECOND } from '../e2e/helpers.ts';
 import * as ui from '../e2e/navigation.ts';
 
-const RELEASE = '4eb0599c';
-const RUNS = ['faults', 'settings', 'challenge', 'unsafe'];
+const RELEASE = 'ba615d7e';
+const KINDS = [
+  'Granting a vote',
+  'Accepting entries',
+  'Committing',
+  'Term and role',
+  'Can these logs occur?',
+  'Who can win?',
+  'Safe entries',
+];
 /** Links are recorded with this address in place of the local server's. */
 const PUBLISHED = 'https://example.org/etcdscope/';
 
@@ -50,18 +54,6 @@ async function saveStorage(page: Page, name: string): Promise<void> {
   writeJson(name, { ...origins[0], origin: undefined, sessionStorage: await page.evaluate(() => ({ ...sessionStorage })) });
 }
 
-async function recordRunFiles(page: Page): Promise<void> {
-  const links: Record<string, string> = {};
-  for (const name of RUNS) {
-    const previous = await page.evaluateHandle(() => window.etcdscope?.run());
-    await drop(page, `${name}.etcdscope.json`, readFileSync(`${files}${name}.etcdscope.json`));
-    await page.waitForFunction((run) => window.etcdscope?.run() !== run, previous);
-    await pauseWhenReady(page);
-    links[name] = await saveRun(page, name);
-  }
-  writeJson('links.json', links);
-}
-
 async function recordBranches(page: Page): Promise<void> {
   await inPage(page, (run) => run.act({ type: 'shutdown', member: 2 })); // makes the run version 2
   await runLine(page, 'put mine 123');
@@ -89,92 +81,79 @@ async function recordBranches(page: Page): Promise<void> {
 }
 
 async function recordAssignment(page: Page): Promise<void> {
-  await ui.openLessonList(page);
-  await page.getByRole('dialog').getByText('Operators', { exact: true }).click();
-  await page.keyboard.press('Escape');
-
   await ui.chooseMenuItem(page, 'learn', 'assignments');
-  await fill(page, 'Title', 'Week 3 作业');
-  await page.getByText('Lessons and their challenges').click();
-  await page.getByRole('checkbox', { name: /\d\. The leader crashes/ }).check();
-  await page.getByRole('checkbox', { name: 'Challenge: The leader crashes' }).check();
-  await page.getByText('Your own questions').click();
-  await click(page, 'Add a question');
-  await fill(page, 'Question 1', 'Is 2 of 4 a quorum?');
-  await fill(page, 'Answer A', 'Yes');
-  await fill(page, 'Answer B', 'No');
-  await page.getByRole('group', { name: 'Question 1' }).getByRole('checkbox').nth(1).check();
+  await fill(page, 'Title', 'Week 5 作业');
+  await page.getByText('Questions about logs').click();
+  await click(page, 'Open the log editor');
+  await fill(page, 'Logs as text', 'a: 1 1 2 2\nb: 1 1 2\nc: 1 1');
+  await click(page, 'Add to assignment');
+  await click(page, 'Open the draft');
+  await page.getByText('Practice exercises').click();
+  for (const name of KINDS) await page.getByRole('checkbox', { name, exact: true }).check();
+  await fill(page, 'Number of exercises', String(KINDS.length));
   await click(page, 'Create link');
   writeFileSync(`${files}assignment.txt`, `${PUBLISHED}${await saveFile(page, 'assignment.json')}\n`);
-  await click(page, 'Back');
-  await fill(page, 'Title', 'Week 4 草稿');
   await page.keyboard.press('Escape');
 
-  async function handIn(name: string, file: string): Promise<string> {
+  async function handIn(file: string): Promise<string> {
     await click(page, 'Hand in…');
-    await fill(page, 'Your name', name);
     const hash = await saveFile(page, `submissions/${file}`);
     await page.getByRole('dialog').getByRole('button', { name: 'Back to the tasks' }).click();
-    return `${name}: ${PUBLISHED}${hash}\n`;
+    return `${PUBLISHED}${hash}\n`;
   }
+  const backToTasks = () => page.getByRole('dialog').getByRole('button', { name: 'Tasks', exact: true }).click();
 
   await drop(page, 'assignment.json', readFileSync(`${files}assignment.json`));
-  await click(page, 'Start · Lesson: The leader crashes');
-  await click(page, 'Skip');
-  await click(page, /one missed heartbeat/);
-  await click(page, 'Tasks');
-  const partial = await handIn('Ann', 'partial.json');
+  await click(page, /^Start · Practice/);
+  await fill(page, 'Your name', '张三');
+  await page.keyboard.press('Enter');
+  await answerExercise(page, 'A');
+  await backToTasks();
+  const partial = await handIn('partial.json');
 
-  await click(page, 'Start · Challenge: The leader crashes');
-  await page.locator('[data-challenge="open"]').waitFor();
-  await page.locator('[data-stage-member="3"]').click();
-  await page.getByRole('menuitem', { name: /Transfer leadership here/ }).click();
-  await advanceBy(page, SECOND);
-  await click(page, 'Back to the tasks');
-  await page.getByRole('radio', { name: 'B. No' }).check();
-  await click(page, 'Submit answer');
-  writeFileSync(`${files}submissions.txt`, partial + (await handIn('张三', 'passed.json')));
+  await click(page, /^Continue · Practice/);
+  for (let number = 2; number <= KINDS.length; number++) {
+    await page.getByText(`Exercise ${number} of`).waitFor();
+    await answerExercise(page, number % 2 === 0 ? 'B' : 'A');
+    if (number < KINDS.length) await click(page, 'Next exercise');
+  }
+  await backToTasks();
+  await page.getByRole('radio', { name: /^A\. Yes/ }).check();
+  for (const name of ['A. a', 'B. b']) await page.getByRole('checkbox', { name }).check();
+  await page.getByRole('radio', { name: /\. 2$/ }).check();
+  for (let question = 0; question < 3; question++) await page.getByRole('button', { name: 'Submit answer' }).first().click();
+  writeFileSync(`${files}submissions.txt`, partial + (await handIn('complete.json')));
   await saveStorage(page, 'storage-in-assignment.json');
 }
 
-async function recordBrowser(): Promise<void> {
-  const server = await serve({ root: join(checkout, 'dist') });
-  const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
-  for (const record of [recordRunFiles, recordBranches, recordAssignment]) {
+async function answerExercise(page: Page, letter: string): Promise<void> {
+  const option = page.locator(`[data-exercise] [data-answer="${letter}"]`);
+  const isMultiple = (await option.getAttribute('aria-pressed')) !== null;
+  await option.click();
+  if (isMultiple) await page.locator('[data-exercise]').getByRole('button', { name: 'Submit answer' }).click();
+  await page.locator('[data-result]').waitFor();
+}
+
+async function recordLogEditorAndPractice(page: Page): Promise<void> {
+  await openUnseeded(page, './?logs=1,1,2/1,1/1,3');
+  await page.getByRole('textbox', { name: 'Logs as text' }).waitFor();
+  await openUnseeded(page, `./?logs=${encodeURIComponent('甲: 1(x=3) 2/乙: 1(x=3)/丙: -/term=4')}`);
+  await page.getByRole('textbox', { name: 'Logs as text' }).waitFor();
+  await openUnseeded(page, './?practice=7');
+  await answerExercise(page, 'A');
+  await saveStorage(page, 'storage-in-practice.json');
+}
+
+const server = await serve({ root: join(checkout, 'dist') });
+const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
+try {
+  for (const record of [recordAssignment, recordLogEditorAndPractice, recordBranches]) {
     const page = await browser.newPage({ baseURL: server.url, serviceWorkers: 'block', viewport: { width: 1440, height: 900 } });
     await openUnseeded(page);
     await record(page);
     await page.close();
   }
+} finally {
   await browser.close();
   await server.close();
 }
-
-async function recordKeepFile(): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'etcdscope-keep-'));
-  const path = join(folder, 'store.keep');
-  for (const isFirstStart of [true, false]) {
-    const child = spawn(process.execPath, [join(checkout, 'bin/etcdscope.js'), 'serve', '--port', '0', '--keep', path]);
-    const [line] = await once(createInterface({ input: child.stdout }), 'line');
-    const endpoint = /127\.0\.0\.1:\d+/.exec(line)?.[0];
-    const post = (method: string, body: object) =>
-      fetch(`http://${endpoint}/v3/${method}`, { method: 'POST', body: JSON.stringify(body) });
-    // A start rewrites the file, so the writes of the first one end up in its snapshot.
-    if (isFirstStart) {
-      await post('lease/grant', { ID: 7, TTL: 3600 });
-      await post('kv/put', { key: btoa('color'), value: btoa('red') });
-      await post('kv/put', { key: btoa('color'), value: btoa('blue') });
-      await post('kv/put', { key: btoa('gone'), value: btoa('soon') });
-    } else {
-      await post('kv/deleterange', { key: btoa('gone') });
-      await post('kv/put', { key: btoa('bytes'), value: btoa('\x00\xff\n"'), lease: 7 });
-    }
-    child.kill('SIGKILL');
-    await once(child, 'close');
-  }
-  copyFileSync(path, `${files}store.keep`);
-  rmSync(folder, { recursive: true });
-}
-
-await recordKeepFile();
-await recordBrowser();
