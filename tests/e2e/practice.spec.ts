@@ -4,6 +4,7 @@ import { EXERCISE_KINDS, generateExercise, nextExercise } from '../../src/practi
 import { expectAccessible } from './axe.ts';
 import { test } from './fixtures.ts';
 import { inPage, openUnseeded } from './helpers.ts';
+import { whenAutosaving } from './navigation.ts';
 
 test('practice explains a wrong answer, shows its run, and continues where it was', async ({ page }) => {
   const seed = [...Array(100).keys()].find((each) => nextExercise(each, EXERCISE_KINDS, []).kind === 'append') ?? 0;
@@ -25,7 +26,7 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
     await expectAccessible(page, { within: 'dialog' });
   });
 
-  await test.step('the run opens at the decision, and practice resumes', async () => {
+  await test.step('the run opens at the decision, also after a reload, and practice resumes', async () => {
     const decided = dialog.locator('[data-rule][data-outcome="decided"]').first();
     const explanation = (await decided.textContent()) ?? '';
     const rule = await decided.getAttribute('data-rule');
@@ -33,6 +34,9 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
     await expect(dialog).toBeHidden();
     await expect(page.locator(`[data-rule="${rule}"][data-outcome="decided"]`)).toHaveText(explanation);
     expect(await inPage(page, (run) => run.state().playing)).toBe(false);
+    await whenAutosaving(page);
+    await page.reload();
+    await expect(page.locator(`[data-rule="${rule}"][data-outcome="decided"]`)).toHaveText(explanation);
     await page.getByRole('button', { name: 'Back to practice' }).click();
     await expect(dialog).toContainText('0 of 1 correct');
     await page.reload();

@@ -4,7 +4,7 @@ import { ChunkError } from '../components/ChunkError.tsx';
 import { useActivity, usePageState, useRunState, useRuns } from '../core/hooks.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
 import type { StepProps } from '../core/slots.ts';
-import { sceneTaskOf, tutorialRowOf } from '../core/stores/activity.ts';
+import { tutorialRowOf } from '../core/stores/activity.ts';
 import { loadedLessonViews } from '../learn/lessons/openLesson.ts';
 
 const GradingBar = lazyComponent(() => import('../learn/assignments/grading/GradingBar.tsx').then((m) => m.GradingBar), ChunkError);
@@ -25,14 +25,14 @@ export function ActivityBanners() {
   const activity = useActivity((current) => current);
   const isInAssignment = useRuns((runs) => runs.isInAssignment);
   const opening = usePageState((page) => page.openingRow);
-  const [row, task] = [opening?.row ?? tutorialRowOf(activity), sceneTaskOf(activity)];
+  const row = opening?.row ?? tutorialRowOf(activity);
   return (
     <>
       {activity.type === 'grading' && <GradingBar submission={activity.submission} item={activity.item} />}
       {isInAssignment && <AssignmentBar />}
       {activity.type === 'practice' && <PracticeBar />}
       {row !== undefined && <TutorialBar />}
-      {task !== undefined && <SceneTaskBar id={task} />}
+      {activity.type === 'scene' && activity.task !== undefined && <SceneTaskBar id={activity.task} />}
     </>
   );
 }
@@ -49,9 +49,14 @@ function useSubjectOutline(): void {
   }, [region]);
 }
 
+/** After a reload the views load later than the activity, which the player then sets again. */
+function useLessonViews(): ReturnType<typeof loadedLessonViews> {
+  return useActivity((activity) => activity.type === 'lesson' && activity) ? loadedLessonViews() : undefined;
+}
+
 /** A challenge belongs to the run, so a file or a link can have one in any activity. */
 export function ActivityHeader() {
-  const views = useActivity(({ type }) => type === 'lesson') ? loadedLessonViews() : undefined;
+  const views = useLessonViews();
   const hasChallenge = useRunState(({ annotations }) => annotations.challenge !== undefined);
   return (
     <>
@@ -62,6 +67,6 @@ export function ActivityHeader() {
 }
 
 export function LessonStep(props: StepProps) {
-  const views = loadedLessonViews();
+  const views = useLessonViews();
   return views && <views.StepContent {...props} />;
 }

@@ -2,7 +2,7 @@
  * The page's entry point. Opens the run in the URL, or the tab's autosaved run, or a fresh five-member cluster with the seed and
  * quota of the URL. `?lesson=` and `?scene=` then replace it. `?notes=` and `?live` mount other pages instead.
  */
-import { loadLessonPlayer } from '../learn/lessons/openLesson.ts';
+import { resumeLesson } from '../learn/lessons/openLesson.ts';
 import '../core/fonts/preloadFonts.ts';
 import { createRoot } from 'react-dom/client';
 import { DEFAULT_RUN, keepMembersInline, openRestoredRun, openRun, type Run } from '../../workers/index.ts';
@@ -73,8 +73,7 @@ else if (canStart) {
     if (loading === undefined) deferLazyChunks(contentOpened ?? whenStarted(first));
     if (loadClass() !== undefined) app.overlay.getState().open('projector');
     if (embed === undefined && contentLink !== undefined) WEB_STORAGE.lessonPosition.write(undefined);
-    if (embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined)
-      void Promise.all([loadLessonPlayer(app), assignmentsOpened]).then(([player]) => player?.resume(hasLink));
+    if (embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined) void resumeLesson(app, hasLink, assignmentsOpened);
     if (resumes ? loading === undefined : embed === undefined)
       void Promise.all([whenStarted(first), rendered.then(afterFirstPaint)]).then(() => enableAutosave(app, resumes));
     void window.etcdscope.whenIdle().then(() => setTimeout(() => precache(app), PRECACHE_DELAY_MS));

@@ -1,12 +1,9 @@
-/** Restores a tab after a reload (its run, branches and recent runs) and starts autosave. */
+/** Restores a tab after a reload (its run, activity, branches and recent runs) and starts autosave. */
 
 import type { AppServices } from '../core/appContext.tsx';
-import { SCENE } from '../core/stores/activity.ts';
 import { loadPorts } from '../features/externalClients/persistedPorts.ts';
-import { loadTutorialRow } from '../learn/tutorial/storedProgress.ts';
 import { autosave } from '../persistence/autosave.ts';
 import { type AutosaveDb, openAutosaveDb, type TabRun } from '../persistence/autosaveDb.ts';
-import { storedActivityOf } from '../persistence/autosaveRecords.ts';
 import { readTree } from '../persistence/branchDb.ts';
 import { isOtherEngine } from '../persistence/digestSampler.ts';
 import { warnIfReplayDiffers } from '../persistence/importExport/resultDigests.ts';
@@ -18,11 +15,12 @@ import { reportWrite } from '../persistence/writeStatus.ts';
 import { archiveClosedTabs, offerClosedTab } from '../session/recentRuns/closedTabs.ts';
 import { loadRecentManager } from '../session/recentRuns/loadManager.ts';
 import { historyOf, recentKey } from '../session/recentRuns/records.ts';
+import { resumeActivity } from './resumeActivity.ts';
 
 interface RestoredTab {
   /** The run that this tab had before the reload. */
   readonly storedRun: OpenedRun | undefined;
-  /** Gives {@link RestoredTab.storedRun} its consoles, branches and recent runs, and starts autosave. */
+  /** Gives {@link RestoredTab.storedRun} its consoles, activity, branches and recent runs, and starts autosave. */
   start(app: AppServices): void;
 }
 
@@ -49,19 +47,14 @@ export async function restoreTab(previousName: string | undefined): Promise<Rest
     if (previousName === undefined || stored === undefined) return { storedRun: undefined, start: (app) => startAutosave(app, db) };
     const treeKey = WEB_STORAGE.branchTreeKey.read();
     const tree = treeKey === undefined ? undefined : await readTree(treeKey);
-    const isInLesson = WEB_STORAGE.lessonPosition.read() !== undefined;
-    const { info, keys } = historyOf(previousName, stored, isInLesson);
+    const { info, keys, activity } = historyOf(previousName, stored, true);
     const opened = reopenRun(stored);
     db.markAsStored(opened.run);
     return {
       storedRun: opened,
       start(app) {
         app.attachSessions(opened);
-        const activity = storedActivityOf(info);
-        const row = activity.type === 'exercise' ? loadTutorialRow(info.id) : undefined;
-        // Without its lesson or tutorial row, an exercise continues as a scene.
-        const resumed = activity.type === 'exercise' && !isInLesson ? SCENE : activity;
-        app.runs.getState().setActivity(row === undefined ? resumed : { type: 'tutorial', row });
+        resumeActivity(app, activity).catch(app.actions.reportChunkError);
         app.recent.getState().track(opened.run, { id: info.id, isEdited: info.isEdited || tree !== undefined });
         app.recent.setState({ keys });
         const { loadManager } = app.branches.getState();
@@ -69,8 +62,6 @@ export async function restoreTab(previousName: string | undefined): Promise<Rest
         startAutosave(app, db, { isRestored: true });
         if (stored.meant !== undefined && isOtherEngine(stored.meant))
           void warnIfReplayDiffers(app, opened.run, stored.meant.digests);
-        if (row !== undefined)
-          import('../learn/tutorial/openRow.ts').then(({ resumeRow }) => resumeRow(app)).catch(app.actions.reportChunkError);
         // Reopen the ports that were open before the reload: external clients will reconnect.
         if (loadPorts() !== undefined)
           import('../features/externalClients/portBridge.ts')

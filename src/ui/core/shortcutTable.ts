@@ -3,7 +3,6 @@
 import type { Messages } from '../../i18n/index.ts';
 import type { AppServices } from './appContext.tsx';
 import { goToAnnotation } from './run/annotationNavigation.ts';
-import { navigateActivity } from './stores/activity.ts';
 import { MAXIMIZABLE_REGIONS } from './stores/workbench.ts';
 
 export interface KeyPress {
@@ -160,24 +159,24 @@ function typeIntoLoadingPalette({ overlay }: AppServices, { key, typed }: KeyPre
   return true;
 }
 
-export function togglePlayback({ runs }: AppServices): void {
+export function togglePlayback({ pageState, runs }: AppServices): void {
   const { run } = runs.getState();
   if (run.state().playing) run.pause();
-  else if (!navigateActivity(runs.getState().activity, 'play')) run.play();
+  else if (!pageState.getState().navigateLesson('play')) run.play();
 }
 
-export function stepBack({ runs }: AppServices): void {
-  if (!navigateActivity(runs.getState().activity, 'back')) runs.getState().run.stepBack();
+export function stepBack({ pageState, runs }: AppServices): void {
+  if (!pageState.getState().navigateLesson('back')) runs.getState().run.stepBack();
 }
 
-export function stepForward({ runs }: AppServices, { shiftKey }: Pick<KeyPress, 'shiftKey'>): void {
-  if (shiftKey || !navigateActivity(runs.getState().activity, 'next')) runs.getState().run.step(shiftKey ? 'row' : 'decision');
+export function stepForward({ pageState, runs }: AppServices, { shiftKey }: Pick<KeyPress, 'shiftKey'>): void {
+  if (shiftKey || !pageState.getState().navigateLesson('next')) runs.getState().run.step(shiftKey ? 'row' : 'decision');
 }
 
 /** Goes to the previous or next lesson step or annotation, if there is one. */
-function goToAdjacentStep({ runs }: AppServices, { key }: KeyPress): boolean {
+function goToAdjacentStep({ pageState, runs }: AppServices, { key }: KeyPress): boolean {
   const isBack = key === 'PageUp';
-  return navigateActivity(runs.getState().activity, isBack ? 'back' : 'next') || goToAnnotation(runs.getState().run, isBack);
+  return pageState.getState().navigateLesson(isBack ? 'back' : 'next') || goToAnnotation(runs.getState().run, isBack);
 }
 
 function focusConsole({ pageState }: AppServices): void {

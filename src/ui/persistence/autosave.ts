@@ -5,7 +5,6 @@ import type { AppServices } from '../core/appContext.tsx';
 import type { Sessions } from '../core/stores/consoles.ts';
 import { whenStarted } from '../core/stores/runs.ts';
 import type { AutosaveDb, RunContext } from './autosaveDb.ts';
-import { toStoredInfo } from './autosaveRecords.ts';
 import { createDigestSampler } from './digestSampler.ts';
 import { hasReplayed } from './reopenRun.ts';
 import { retryDelayMs } from './writeQueue.ts';
@@ -50,7 +49,7 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
 
   function contextOf(run: Run): RunContext {
     const { infoOf, keys } = app.recent.getState();
-    return { sessions: app.sessions(run), history: { info: toStoredInfo(infoOf(run), app.runs.getState().activityOf(run)), keys } };
+    return { sessions: app.sessions(run), history: { info: infoOf(run), keys, activity: app.runs.getState().activityOf(run) } };
   }
 
   function poll(): void {
@@ -69,6 +68,7 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
       sessions,
       history.info,
       history.keys,
+      history.activity,
       ...time,
     ];
     const isSame = now.every((each, i) => each === before[i]) && !checkpoints.hasNew();

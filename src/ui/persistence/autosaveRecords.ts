@@ -1,34 +1,19 @@
 /** The records that autosave writes for a tab's run. */
 
 import type { Checkpoint, JournalEntry, Scenario } from '../../workers/index.ts';
-import { type Activity, EXERCISE, FREE, originOf, sceneTaskOf } from '../core/stores/activity.ts';
 import type { ConsoleTab, Sessions } from '../core/stores/consoles.ts';
 import type { RunInfo } from '../core/stores/recentRuns.ts';
 import type { SerializedRun } from '../core/stores/serializedRun.ts';
 import type { StoredDigests } from './digestSampler.ts';
-
-/** A run's info and activity, with the field names of release 0.2.0. */
-export interface StoredRunInfo extends RunInfo {
-  readonly isGuided: boolean;
-  readonly isScene: boolean;
-  readonly sceneTask?: string | undefined;
-}
-
-export function toStoredInfo(info: RunInfo, activity: Activity): StoredRunInfo {
-  const origin = originOf(activity);
-  return { ...info, isGuided: origin === 'exercise', isScene: origin === 'scene', sceneTask: sceneTaskOf(activity) };
-}
-
-/** A lesson and the tutorial store their own positions, and take the exercise over. */
-export function storedActivityOf({ isGuided, isScene, sceneTask }: StoredRunInfo): Activity {
-  return isGuided ? EXERCISE : isScene ? { type: 'scene', task: sceneTask } : FREE;
-}
+import type { ActivityFlags } from './storedActivity.ts';
 
 /** Links a tab's run to the recent runs. */
 export interface TabHistory {
-  readonly info: StoredRunInfo;
+  readonly info: RunInfo & ActivityFlags;
   /** Of the recent runs that left the tab. */
   readonly keys: readonly string[];
+  /** Missing in records of release 0.3.0 and earlier. `historyOf` validates it. */
+  readonly activity?: unknown;
 }
 
 /** The small, frequently changing part of a stored run. */

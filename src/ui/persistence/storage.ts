@@ -51,12 +51,12 @@ export const WEB_STORAGE = {
   pendingBranches: jsonItem('sessionStorage', 'etcdscope.branches.tail.2'),
   /** Left by a page with version 1 of the branch database. Such a page reads it even if it is locked out, so it is never written. */
   pendingBranchesVersion1: jsonItem('sessionStorage', 'etcdscope.branches.tail'),
-  /** Present while the tab is in a lesson. */
+  /** The step and answers of the tab's lesson. They belong to the tab: a page that opens another run offers to return to them. */
   lessonPosition: jsonItem('sessionStorage', 'etcdscope.lesson'),
   /** The digest of the assignment that is open in this tab. */
   openAssignment: textItem('sessionStorage', 'etcdscope.assignment'),
-  /** Present while the tab shows the tutorial bar. */
-  tutorialPosition: autosaveItem(jsonItem, 'etcdscope.tutorial.row'),
+  /** Left by release 0.3.0 and earlier, and only read (storedActivity.ts). */
+  legacyTutorialRow: autosaveItem(jsonItem, 'etcdscope.tutorial.row'),
   /** The current exercise of free practice, and the results so far. */
   practice: jsonItem('sessionStorage', 'etcdscope.practice.1'),
   /** The class in progress, with its votes. */

@@ -32,7 +32,7 @@ test('every item keeps its released area, key and encoding, and docs/hosting.md 
     'etcdscope.branches.tail.2': '"pendingBranches"',
     'etcdscope.lesson': '"lessonPosition"',
     'etcdscope.assignment': 'openAssignment',
-    'etcdscope.tutorial.row': '"tutorialPosition"',
+    'etcdscope.tutorial.row': '"legacyTutorialRow"',
     'etcdscope.practice.1': '"practice"',
     'etcdscope.class': '"classroom"',
     'etcdscope.ports': '"clientPorts"',

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /**
  * Every transition from one activity to another, on a laptop and on a phone: nothing of the first remains, the second is in view, and
- * "Back to my run" still leads to the user's run. tests/e2e/activities.spec.ts adds reloads.
+ * "Back to my run" still leads to the user's run. Every activity also survives a reload.
  *
  * @module-tag long
  */
@@ -10,21 +10,28 @@ import { gradedOf, judgeSubmission } from '../../../src/assignments/index.ts';
 import { DRILLS, SCENES } from '../../../src/lessons/index.ts';
 import { generateExercise } from '../../../src/practice/index.ts';
 import { readRunFile } from '../../../src/runs/index.ts';
+import { UNSAFE_SWITCHES } from '../../../src/sim/index.ts';
+import { resumeActivity } from '../../../src/ui/app/resumeActivity.ts';
 import type { AppServices } from '../../../src/ui/core/appContext.tsx';
+import { whenStarted } from '../../../src/ui/core/stores/runs.ts';
 import { enterAssignment, leaveAssignment } from '../../../src/ui/learn/assignments/currentAssignment.ts';
 import { openAttempt } from '../../../src/ui/learn/assignments/grading/openAttempt.ts';
 import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
+import { resumeLesson } from '../../../src/ui/learn/lessons/openLesson.ts';
 import { loadLessonPosition } from '../../../src/ui/learn/lessons/storedPosition.ts';
 import { openContent } from '../../../src/ui/learn/openContent.ts';
 import { showInRun } from '../../../src/ui/learn/practice/PracticeDialog.tsx';
 import { openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
 import { ROWS } from '../../../src/ui/learn/tutorial/rows/table.ts';
+import { autosave } from '../../../src/ui/persistence/autosave.ts';
+import type { AutosaveDb, RunContext } from '../../../src/ui/persistence/autosaveDb.ts';
+import { reopenRun } from '../../../src/ui/persistence/reopenRun.ts';
 import { WEB_STORAGE } from '../../../src/ui/persistence/storage.ts';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
 import { importRun } from '../../../src/ui/session/importRun.ts';
 import { loadRecentManager, recordReplacedRuns } from '../../../src/ui/session/recentRuns/loadManager.ts';
-import { deleteRecent, listRecent } from '../../../src/ui/session/recentRuns/records.ts';
-import { resetCluster, swapRuns } from '../../../src/ui/session/replaceRun.ts';
+import { deleteRecent, historyOf, listRecent } from '../../../src/ui/session/recentRuns/records.ts';
+import { replaceRun, resetCluster, swapRuns } from '../../../src/ui/session/replaceRun.ts';
 import { ASSIGNMENT, bytesOf, submissionIn } from '../../assignments/support.ts';
 import { createInlineApp } from '../learn/tutorial/inlineApp.ts';
 
@@ -78,8 +85,7 @@ async function open(app: AppServices, name: string, isPhone = false): Promise<vo
     tab: app.pageState.getState().tab,
     hasLesson: lessonPlayerOf(app).store.getState().current !== undefined,
     resumesLesson: loadLessonPosition() !== undefined,
-    resumesRow: WEB_STORAGE.tutorialPosition.read() !== undefined,
-  }).toEqual({ tab, hasLesson: isLesson, resumesLesson: isLesson, resumesRow: name.startsWith('row') });
+  }).toEqual({ tab, hasLesson: isLesson, resumesLesson: isLesson });
 }
 
 afterEach(async () => {
@@ -101,6 +107,77 @@ describe.each([
     const { run, activity } = app.runs.getState();
     expect([run.state().annotations.title, activity.type]).toEqual(['mine', 'free']);
     await leaveAssignment(app);
+  });
+});
+
+/** Opens another page with the run and the record that autosave has written. Its lesson has not resumed yet. */
+async function reload(old: AppServices): Promise<AppServices> {
+  const { run } = old.runs.getState();
+  await whenStarted(run);
+  let written = '';
+  const write = async (_: unknown, { history }: RunContext) => {
+    written = JSON.stringify(history);
+  };
+  // Autosave polls immediately.
+  const timer = vi.spyOn(globalThis, 'setInterval').mockImplementation(((poll: () => void) => poll()) as never);
+  autosave(old, { write, writeOnUnload() {}, setDigests() {} } as unknown as AutosaveDb, true); // it never reads
+  timer.mockRestore();
+  const snapshot = (await old.branches.getState().loadManager())?.snapshot(run);
+  const stored = snapshot?.left.get(snapshot.tree.present);
+  if (stored === undefined) throw new Error('no snapshot');
+  const position = WEB_STORAGE.lessonPosition.read();
+
+  const app = await openPage(false);
+  WEB_STORAGE.lessonPosition.write(position);
+  replaceRun(app, reopenRun(stored));
+  await resumeActivity(app, historyOf('tab', { ...stored, history: JSON.parse(written) }, true).activity);
+  return app;
+}
+
+describe('a reload', () => {
+  const STARTS: Readonly<Record<string, (app: AppServices) => unknown>> = {
+    ...Object.fromEntries(Object.keys(ACTIVITIES).map((name) => [name, (app: AppServices) => open(app, name)])),
+    'run of the lab': (app) => openContent(app, { kind: 'lab', id: UNSAFE_SWITCHES[0] }),
+    demonstration: (app) => openRow(app, 1 + ROWS.findIndex(({ opens }) => opens.type === 'page' && opens.exhibit), ''),
+    'challenge of a lesson': (app) => lessonPlayerOf(app).open('L01', { step: Infinity }).then(lessonPlayerOf(app).startChallenge),
+  };
+
+  function shownIn(app: AppServices) {
+    const lesson = lessonPlayerOf(app).store.getState().current;
+    const { activity, run } = app.runs.getState();
+    const { open: panels, member } = app.panels.getState();
+    const { selected } = app.selection.getState();
+    return { activity, scenario: run.scenario, lesson: [lesson?.lesson.id, lesson?.at], panels, member, selected };
+  }
+
+  it.each(Object.keys(STARTS))('keeps the activity and the views of: %s', async (name) => {
+    const old = await openPage(false);
+    await STARTS[name]?.(old);
+    const before = shownIn(old);
+    const app = await reload(old);
+    await resumeLesson(app, false);
+    expect(shownIn(app)).toEqual(before);
+    if (name === 'assigned challenge') await leaveAssignment(app);
+  });
+
+  it('closes a lesson that cannot resume', async () => {
+    const old = await openPage(false);
+    await open(old, 'lesson');
+    WEB_STORAGE.lessonPosition.write({ ...loadLessonPosition(), id: 'unknown' });
+    const app = await reload(old);
+    await resumeLesson(app, false);
+    expect(app.runs.getState().activity).toEqual({ type: 'exercise' });
+    expect((await reload(old)).runs.getState().activity).toEqual({ type: 'exercise' });
+  });
+
+  it('does not bring a lesson back without its text, if a link has replaced it first', async () => {
+    const old = await openPage(false);
+    await open(old, 'lesson');
+    const app = await reload(old);
+    resetCluster(app, 1);
+    await resumeLesson(app, true);
+    swapRuns(app);
+    expect(app.runs.getState().activity).toEqual({ type: 'exercise' });
   });
 });
 

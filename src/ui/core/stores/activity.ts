@@ -1,5 +1,5 @@
-/** The activity: what the user is doing with the run on the page. */
-import type { Submission } from '../../../assignments/index.ts';
+/** The activity: what the user is doing with the run on the page. It is plain JSON data, which autosave stores with the run. */
+import type { EventRef } from '../../../view/index.ts';
 
 export type Activity =
   /** The user's own run: a new cluster, a file, a link or a saved run. */
@@ -9,12 +9,18 @@ export type Activity =
   | LessonActivity
   /** `row` counts from 1. */
   | { readonly type: 'tutorial'; readonly row: number }
-  /** A challenge of the open assignment, or the run of a lesson that has been closed or has not yet resumed after a reload. */
+  /** A challenge of the open assignment, or the run of a lesson that has been closed. */
   | { readonly type: 'exercise' }
-  /** The run of a practice exercise. */
-  | { readonly type: 'practice' }
-  /** The attempt of `submission` at the assignment's item of index `item`. */
-  | { readonly type: 'grading'; readonly submission: Submission; readonly item: number };
+  | PracticeActivity
+  /** A student's attempt at the assignment's item of index `item`. `submission` is a hash, so that the answers are not stored. */
+  | { readonly type: 'grading'; readonly submission: string; readonly item: number };
+
+/** The run of a practice exercise, which asks about this member's decision at this event. */
+export interface PracticeActivity {
+  readonly type: 'practice';
+  readonly member: number;
+  readonly event: EventRef;
+}
 
 export interface LessonActivity {
   readonly type: 'lesson';
@@ -25,11 +31,7 @@ export interface LessonActivity {
   readonly where: 'step' | 'between' | 'branch' | 'challenge';
   /** The row of the tutorial that has opened the lesson. */
   readonly tutorialRow: number | undefined;
-  /** Handles a playback control. @returns false if the default behaviour should apply */
-  navigate(control: PlaybackControl): boolean;
 }
-
-export type PlaybackControl = 'back' | 'next' | 'play';
 
 export const FREE: Activity = { type: 'free' };
 export const SCENE: Activity = { type: 'scene' };
@@ -52,10 +54,6 @@ export function originOf({ type }: Activity): RunOrigin {
   return ORIGINS[type];
 }
 
-export function sceneTaskOf(activity: Activity): string | undefined {
-  return activity.type === 'scene' ? activity.task : undefined;
-}
-
 export function tutorialRowOf(activity: Activity): number | undefined {
   return activity.type === 'tutorial' ? activity.row : activity.type === 'lesson' ? activity.tutorialRow : undefined;
 }
@@ -69,9 +67,4 @@ export function tutorialOrFree(activity: Activity): Activity {
 /** Whether actions start a branch even at the live edge. */
 export function isReadOnly(activity: Activity): boolean {
   return activity.type === 'lesson' && (activity.where === 'step' || activity.where === 'between');
-}
-
-/** Offers a playback control to the activity. @returns whether it has handled it */
-export function navigateActivity(activity: Activity, control: PlaybackControl): boolean {
-  return activity.type === 'lesson' && activity.navigate(control);
 }

@@ -1,6 +1,6 @@
 /**
- * Transient page state (phone tab, followed key, answers), and the handles through which console and port bridge are
- * controlled.
+ * Transient page state (phone tab, followed key, answers), and the handles through which console, port bridge and
+ * lesson are controlled.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ActionKind, ClientBridgeState, Mark } from '../../../workers/index.ts';
@@ -8,6 +8,8 @@ import type { Subject } from './subject.ts';
 
 /** The region that a phone shows. */
 export type PhoneTab = 'stage' | 'log' | 'time' | 'keys' | 'inspect' | 'invariants';
+
+export type PlaybackControl = 'back' | 'next' | 'play';
 
 /** Lets other components control the console. */
 export interface PromptHandle {
@@ -55,6 +57,8 @@ export interface PageState {
   readonly isWelcomeOpen: boolean;
   /** The `clusterKey` of the cluster whose challenge has been revealed, by its verdict or on request; 0 = none. */
   readonly revealedClusterKey: number;
+  /** Offers a playback control to the open lesson. @returns whether it has handled it */
+  navigateLesson(control: PlaybackControl): boolean;
   setTab(tab: PhoneTab): void;
   setPrompt(prompt: PromptHandle | undefined): void;
   followKey(key: string): void;
@@ -78,6 +82,7 @@ export function createPageState(): PageStateStore {
     portBridge: undefined,
     isWelcomeOpen: false,
     revealedClusterKey: 0,
+    navigateLesson: () => false,
     setTab: (tab) => set({ tab }),
     setPrompt: (prompt) => set({ prompt }),
     followKey: (followedKey) => set({ followedKey }),

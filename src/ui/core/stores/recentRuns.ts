@@ -38,8 +38,8 @@ export interface RecentRun {
   readonly lastCommand: string;
   /** The thumbnail. The name is stored. */
   readonly sketch: ThumbnailData | undefined;
-  /** The id of the scene whose task is shown with it. */
-  readonly sceneTask?: string | undefined;
+  /** Missing in records of release 0.3.0 and earlier. */
+  readonly activity?: unknown;
 }
 
 export interface RecentActions {

@@ -201,9 +201,6 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
   WEB_STORAGE.openAssignment.write(digest);
   noteActions(runs.getState().run);
   followChallenge();
-  // A reload makes it a scene, from which leaving would not return to the student's own run.
-  if (store.getState().challengeAt !== undefined && runs.getState().activity.type === 'scene')
-    runs.getState().setActivity(EXERCISE);
 
   return {
     assignment,

@@ -4,7 +4,6 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { goToAnnotation } from '../../core/run/annotationNavigation.ts';
-import { navigateActivity } from '../../core/stores/activity.ts';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
 import { loadLessonPlayer } from '../lessons/openLesson.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
@@ -102,14 +101,14 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const nextLesson = lesson?.steps[lesson.at]?.type === 'end' ? nextOnPath(lesson.lesson.id) : undefined;
     if (nextLesson !== undefined) return void openNextLesson(nextLesson.id);
     if (lesson?.where === 'step' && lesson.steps[lesson.at]?.type === 'ask' && !lesson.chosen.has(lesson.at)) return void reveal();
-    if (navigateActivity(runs.getState().activity, 'next')) return;
+    if (app.pageState.getState().navigateLesson('next')) return;
     if (run.state().playing) {
       if (!goToAnnotation(run, false)) run.pause();
     } else run.play();
   }
 
   function goBack(run: Run): void {
-    if (navigateActivity(runs.getState().activity, 'back')) return;
+    if (app.pageState.getState().navigateLesson('back')) return;
     // From a branch or a challenge, Back returns to the lesson.
     if (player?.store.getState().current !== undefined) player.returnToLesson();
     else goToAnnotation(run, true);

@@ -8,8 +8,9 @@ import { LESSONS, loadLesson, playingChallenge, runWithChallenge } from '../../.
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { perApp } from '../../core/perApp.ts';
-import { originOf, type PlaybackControl, tutorialRowOf } from '../../core/stores/activity.ts';
+import { isReadOnly, tutorialRowOf } from '../../core/stores/activity.ts';
 import type { Sessions } from '../../core/stores/consoles.ts';
+import type { PlaybackControl } from '../../core/stores/pageState.ts';
 import type { PanelId } from '../../core/stores/panels.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
@@ -84,7 +85,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     if (current === undefined) return;
     const next = { ...current, ...part };
     store.setState({ current: next });
-    runs.getState().setActivity({ type: 'lesson', where: next.where, tutorialRow: currentRow(), navigate });
+    runs.getState().setActivity({ type: 'lesson', where: next.where, tutorialRow: currentRow() });
     saveLessonState(next);
   }
 
@@ -114,7 +115,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   runs.subscribe(({ run, activity, clusterKey }, before) => {
     // A lesson that is still starting must not replace what the user has opened since.
     if (clusterKey !== before.clusterKey && !isReplacing) requestCount++;
-    if (activity.type !== 'lesson') return before.activity.type === 'lesson' && close();
+    if (activity.type !== 'lesson') return before.activity.type === 'lesson' && lessonState() && close();
     const [current, returning] = [lessonState(), previous];
     if (run !== before.run && !isReplacing) previous = current;
     const isSwap = run === before.previousRun && clusterKey !== before.clusterKey && !isReplacing;
@@ -122,6 +123,8 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
       if (current === undefined) panelsBefore = panels.getState().open;
       return enter(current?.lesson.id === returning.lesson.id ? { ...returning, chosen: current.chosen } : returning);
     }
+    // A run that was replaced after a reload, before its lesson had resumed, returns without it.
+    if (current === undefined && isSwap) return closeExercise(app);
     const scene = current && sceneOf(current);
     if (run === before.run || current === undefined || scene === undefined) return;
     subscribeToRun();
@@ -172,7 +175,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     previous = lessonState();
     store.setState({ current: state });
     isReplacing = true;
-    replaceRun(app, { run, sessions, activity: { type: 'lesson', where: state.where, tutorialRow, navigate } });
+    replaceRun(app, { run, sessions, activity: { type: 'lesson', where: state.where, tutorialRow } });
     isReplacing = false;
     saveLessonState(state);
   }
@@ -232,11 +235,11 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     if (current === undefined || clusterKey !== runs.getState().clusterKey) return;
     const scene = sceneOf(current);
     const isScene = step !== 'challenge' && scene !== undefined && isUnmodifiedScene(currentRun(), scene);
-    const hasLessonRun = originOf(runs.getState().activity) === 'exercise';
+    const { activity } = runs.getState();
     const offer = () => offerReturnToLesson(app, () => void openScene(current, current.at));
     if (hasLink) offer();
     else if (isScene) enter({ ...current, where: 'between' });
-    else if (hasLessonRun && (isAway || step === 'challenge')) enter({ ...current, where: isAway ? 'branch' : 'challenge' });
+    else if (activity.type === 'lesson' && !isReadOnly(activity)) enter({ ...current, where: activity.where });
     else if (isAway) offer();
     else await openScene(current, current.at);
   }
@@ -355,6 +358,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   }
 
   followStepViews(app, store);
+  pageState.setState({ navigateLesson: navigate });
 
   return {
     store,

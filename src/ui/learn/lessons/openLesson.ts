@@ -1,6 +1,7 @@
 /** Lazy-loads the lesson player with its components, and opens lessons. */
 import type { AppServices } from '../../core/appContext.tsx';
 import { lazyService } from '../../core/lazy/lazyService.ts';
+import { closeExercise } from '../../session/replaceRun.ts';
 import type { LessonStart } from './lessonState.ts';
 
 let chunk: typeof import('./lessonChunk.ts') | undefined;
@@ -10,9 +11,16 @@ export const loadLessonPlayer = lazyService(async (app) => {
   return chunk.lessonPlayerOf(app);
 });
 
-/** Defined whenever a lesson is open. A lazy component would suspend, and show the headline, which may give an answer away. */
+/** Defined once a lesson has opened or resumed. A lazy component would suspend, and show the headline, which may give an answer away. */
 export function loadedLessonViews(): typeof chunk {
   return chunk;
+}
+
+/** Resumes the tab's lesson after a reload, or closes it if that fails. @param assignmentsOpened an assignment has its own lessons */
+export async function resumeLesson(app: AppServices, hasLink: boolean, assignmentsOpened?: Promise<void>): Promise<void> {
+  const [player] = await Promise.all([loadLessonPlayer(app), assignmentsOpened]);
+  await player?.resume(hasLink);
+  if (app.runs.getState().activity.type === 'lesson' && player?.store.getState().current === undefined) closeExercise(app);
 }
 
 /** Resolves when the lesson is on screen. @param id e.g. L05; omitted: the first lesson */

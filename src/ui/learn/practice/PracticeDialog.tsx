@@ -13,6 +13,7 @@ import { openSaved } from '../../session/importRun.ts';
 import { ExerciseCard } from './ExerciseCard.tsx';
 import styles from './Practice.module.css';
 import { MAX_SEED_DIGITS, type Practice, practiceOf } from './practiceStore.ts';
+import { showDecision } from './showDecision.ts';
 import { useExercise } from './useExercise.tsx';
 
 const MAX_QUOTED_LENGTH = 30;
@@ -93,8 +94,7 @@ export function showInRun(app: AppServices, { run: { scenario, journal, at }, de
   const end = at + 1;
   app.overlay.getState().close('practice');
   const saved = { ...unstartedRun(scenario, title), journal, end, place: { at: end, isPlaying: false } };
-  openSaved(app, saved, { activity: { type: 'practice' } });
-  app.panels.getState().showMember(decision.member);
-  app.selection.getState().select({ type: 'event', ref: decision.ref });
-  app.showPanel('rules');
+  const activity = { type: 'practice', member: decision.member, event: decision.ref } as const;
+  openSaved(app, saved, { activity });
+  showDecision(app, activity);
 }

@@ -12,11 +12,10 @@ import { showSubject } from '../../regions/annotations/showSubject.ts';
 import { closeExercise, replaceRun } from '../../session/replaceRun.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { stepsOf } from '../lessons/steps.ts';
-import { loadLessonPosition } from '../lessons/storedPosition.ts';
 import { preparedRun } from './preparedRun.ts';
 import { exerciseOf, type LessonTarget, type PageTarget, type RowTarget, type SceneTarget, subjectOfRow } from './rows/row.ts';
 import { ROWS } from './rows/table.ts';
-import { saveTutorialPosition, saveVisit } from './storedProgress.ts';
+import { saveVisit } from './storedProgress.ts';
 
 interface TutorialState {
   /** Rows open one after the other, so that a slow one cannot replace a later one. */
@@ -56,12 +55,9 @@ export function openRow(app: AppServices, number: number, title: string, target 
 }
 
 /** Brings the row's view back after a reload. */
-export async function resumeRow(app: AppServices): Promise<void> {
-  stateOf(app);
-  await whenStarted(app.runs.getState().run);
-  const target = ROWS[(tutorialRowOf(app.runs.getState().activity) ?? 0) - 1]?.opens;
-  // A lesson, also a related one, opens its own views.
-  if (target !== undefined && loadLessonPosition() === undefined) showRow(app, target);
+export function resumeRow(app: AppServices, number: number): void {
+  const target = ROWS[number - 1]?.opens;
+  if (target !== undefined) showRow(app, target);
 }
 
 /** Closes the tutorial's bar. A lesson stays open; any other run of a row becomes the user's own. */
@@ -79,18 +75,10 @@ export async function matchingSteps({ id, step: words }: LessonTarget): Promise<
   );
 }
 
-/** Creates the state on first use. From then on the tab remembers its row, and the row's view closes with the tutorial. */
-const stateOf = perApp((app): TutorialState => {
-  const { recent, runs } = app;
+/** Creates the state on first use. From then on the row's view closes with the tutorial. */
+const stateOf = perApp(({ runs }): TutorialState => {
   const state: TutorialState = { opening: Promise.resolve(), hideView: undefined };
-  const update = () => {
-    const { run, activity } = runs.getState();
-    const row = tutorialRowOf(activity);
-    saveTutorialPosition(row === undefined ? undefined : { row, run: recent.getState().infoOf(run).id });
-    if (row === undefined) hideView(state);
-  };
-  update();
-  runs.subscribe(update);
+  runs.subscribe(({ activity }) => tutorialRowOf(activity) === undefined && hideView(state));
   return state;
 });
 

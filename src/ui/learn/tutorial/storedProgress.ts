@@ -1,4 +1,4 @@
-/** Persists the visited tutorial rows in localStorage, and the tab's current row in sessionStorage. They never leave the browser. */
+/** Persists the visited tutorial rows in localStorage. They never leave the browser. */
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 
 export interface Progress {
@@ -22,21 +22,4 @@ export function readProgress(rows: number): Progress {
 export function saveVisit(rows: number, row: number): void {
   const { visited } = readProgress(rows);
   WEB_STORAGE.tutorialProgress.write({ visited: [...new Set([...visited, row])].toSorted((a, b) => a - b), last: row });
-}
-
-/** `run` is the id of the run on the page, so that the bar does not return over another one. */
-interface TutorialPosition {
-  readonly row: number;
-  readonly run: string;
-}
-
-export function saveTutorialPosition(position: TutorialPosition | undefined): void {
-  WEB_STORAGE.tutorialPosition.write(position);
-}
-
-/** The row that the tab showed with this run before a reload. */
-export function loadTutorialRow(run: string): number | undefined {
-  // Written by `saveTutorialPosition`. A record with another shape is ignored.
-  const position = WEB_STORAGE.tutorialPosition.read() as Partial<TutorialPosition> | null | undefined;
-  return position?.run === run && Number.isInteger(position.row) ? position.row : undefined;
 }

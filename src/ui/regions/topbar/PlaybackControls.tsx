@@ -8,19 +8,19 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
-import { navigateActivity, type PlaybackControl } from '../../core/stores/activity.ts';
+import type { PlaybackControl } from '../../core/stores/pageState.ts';
 import { CommandMenu } from './CommandMenu.tsx';
 import styles from './TopBar.module.css';
 
 export function PlaybackButtons() {
   const messages = useMessages();
   const run = useRun();
-  const { runs, scheduler } = useApp();
+  const { pageState, scheduler } = useApp();
   const playing = useRunState((state) => state.playing);
   const atLive = useRunState((state) => state.atLive);
   const playLabel = playing ? messages.chrome.pause : atLive ? messages.chrome.play : messages.chrome.replay;
   /** Lets an open lesson handle the button in its own steps. */
-  const isHandledByLesson = (control: PlaybackControl) => navigateActivity(runs.getState().activity, control);
+  const isHandledByLesson = (control: PlaybackControl) => pageState.getState().navigateLesson(control);
   const press = (act: (event: MouseEvent) => void) => (event: MouseEvent) => {
     act(event);
     scheduler.wake();

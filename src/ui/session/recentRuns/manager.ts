@@ -3,19 +3,18 @@
 import { type Messages, savedRunsMessages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { type Activity, FREE, originOf, sceneTaskOf } from '../../core/stores/activity.ts';
+import { type Activity, originOf } from '../../core/stores/activity.ts';
 import type { BranchManager, SerializedTree } from '../../core/stores/branches.ts';
 import { type RecentActions, type RecentRun, randomId } from '../../core/stores/recentRuns.ts';
 import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
 import type { ClosedTab } from '../../persistence/autosaveDb.ts';
-import { storedActivityOf } from '../../persistence/autosaveRecords.ts';
 import { onTreeWrite, readTree } from '../../persistence/branchDb.ts';
 import { hasReplayed, reopenRun } from '../../persistence/reopenRun.ts';
 import { ownTabName, tabsInUse } from '../../persistence/tabName.ts';
 import { reportWrite } from '../../persistence/writeStatus.ts';
 import { singleBranchTree } from '../branches/branchTree.ts';
 import { closeExercise, replaceRun, returnToPreviousRun, undoReplacement } from '../replaceRun.ts';
-import { deleteRecent, historyOf, listRecent, recentKey, writeRecent } from './records.ts';
+import { activityOfRecent, deleteRecent, historyOf, listRecent, recentKey, writeRecent } from './records.ts';
 import { kindOf, othersOf, overLimit, previousRun, RECENT_LIMIT, runBeforeExercises } from './retentionPolicy.ts';
 
 export interface RecentManager extends RecentActions {
@@ -77,7 +76,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
       const key = recentKey(tab, info.id);
       newestAt = Math.max(newestAt + 1, Date.now());
       const thumbnail = hasReplayed(replaced) ? thumbnailDataOf(replaced) : undefined;
-      writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch: thumbnail, sceneTask: sceneTaskOf(activity) }, serialized);
+      writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch: thumbnail, activity }, serialized);
       recent.setState(({ keys }) => ({ keys: [...keys.filter((other) => other !== key), key] }));
     }
     scheduleRefresh();
@@ -85,13 +84,13 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
 
   async function recordClosed({ tab: closed, savedAt, run }: ClosedTab): Promise<void> {
     const { tree, left }: SerializedTree = (await readTree(closed)) ?? { tree: singleBranchTree(), left: new Map() };
-    const { info } = historyOf(closed, run, false);
+    const { info, activity } = historyOf(closed, run, false);
     const { id } = info;
-    const kind = kindOf({ id, isEdited: info.isEdited || left.size > 0, origin: originOf(storedActivityOf(info)) });
+    const kind = kindOf({ id, isEdited: info.isEdited || left.size > 0, origin: originOf(activity) });
     if (kind === undefined) return;
     const key = recentKey(closed, id);
     const all = new Map(left).set(tree.present, { ...run, checkpoint: undefined });
-    writeRecent({ key, id, kind, leftAt: savedAt, sketch: undefined, sceneTask: info.sceneTask }, { tree, left: all });
+    writeRecent({ key, id, kind, leftAt: savedAt, sketch: undefined, activity }, { tree, left: all });
   }
 
   /** @returns whether the run is now on the page */
@@ -103,10 +102,10 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     const isOwn = summary?.key === recentKey(tab, summary?.id ?? '');
     const openTabs = summary === undefined || isOwn ? [] : [...(await tabsInUse())];
     if (request !== requestCount || summary === undefined || serialized === undefined || stored === undefined) return false;
-    const { id, key, kind, sceneTask } = summary;
+    const { id, key, kind } = summary;
     closeExercise(app);
     const info = { id: isOwn ? id : randomId(), isEdited: kind !== 'untouched' };
-    const activity: Activity = kind === 'scene' ? { type: 'scene', task: sceneTask } : FREE;
+    const activity = activityOfRecent(summary);
     if (!isOwn) {
       recent.setState(({ keys }) => ({ keys: keys.filter((other) => other !== key) }));
       // The record of a closed tab moves to this one. An open tab keeps its record, and the run continues here as a copy.

@@ -1,12 +1,15 @@
 /** Reads and writes recent runs. Each is two records in the branch store: the run with its branches and consoles, and its summary. */
 
 import { switchesOf } from '../../../workers/index.ts';
+import { type Activity, FREE } from '../../core/stores/activity.ts';
 import type { SerializedTree } from '../../core/stores/branches.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import type { TabRun } from '../../persistence/autosaveDb.ts';
 import type { TabHistory } from '../../persistence/autosaveRecords.ts';
 import { listKeys, readSummaries, readTree, writeSummary, writeTree } from '../../persistence/branchDb.ts';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
+import { isActivity, migrateActivity } from '../../persistence/storedActivity.ts';
 
 /** Release 7237d82 stored the run that a lesson replaced under this prefix and the tab's name. */
 const LEGACY_PREFIX = 'before the lesson ';
@@ -16,13 +19,13 @@ export function recentKey(tab: string, id: string): string {
   return `recent ${tab} ${id}`;
 }
 
-/** The stored history of a tab, or one inferred from the records of an earlier release. */
-export function historyOf(tab: string, run: Omit<TabRun, 'savedAt'>, isInLesson: boolean): TabHistory {
-  if (run.history !== undefined) return run.history;
-  return {
-    info: { id: tab, isGuided: isInLesson, isScene: false, isEdited: looksEdited(run) },
+/** The stored history of a tab, or one inferred from the records of an earlier release. @param isContinued by this page, after a reload */
+export function historyOf(tab: string, run: Omit<TabRun, 'savedAt'>, isContinued: boolean): TabHistory & { activity: Activity } {
+  const { info, keys, activity }: TabHistory = run.history ?? {
+    info: { id: tab, isGuided: isContinued && WEB_STORAGE.lessonPosition.read() !== undefined, isEdited: looksEdited(run) },
     keys: [recentKey(tab, migratedId(tab))],
   };
+  return { info, keys, activity: isActivity(activity) ? activity : migrateActivity(info, isContinued ? info.id : undefined) };
 }
 
 /** Earlier releases did not record edits, so anything beyond the page's example counts as one. */
@@ -39,7 +42,7 @@ function migratedId(tab: string): string {
 }
 
 export function writeRecent(
-  head: Pick<RecentRun, 'key' | 'id' | 'kind' | 'leftAt' | 'sketch' | 'sceneTask'>,
+  head: Pick<RecentRun, 'key' | 'id' | 'kind' | 'leftAt' | 'sketch' | 'activity'>,
   serialized: SerializedTree,
 ): RecentRun | undefined {
   const run = serialized.left.get(serialized.tree.present);
@@ -60,6 +63,12 @@ export function writeRecent(
   writeTree(head.key, serialized);
   writeSummary(head.key, summary);
   return summary;
+}
+
+/** Only an edited scene is reopened with its activity. */
+export function activityOfRecent(summary: RecentRun): Activity {
+  if (summary.kind !== 'scene') return FREE;
+  return isActivity(summary.activity) ? summary.activity : migrateActivity({ ...summary, isScene: true });
 }
 
 export function deleteRecent(key: string): void {

@@ -17,8 +17,8 @@ import { endTutorial, openRow } from '../../../../src/ui/learn/tutorial/openRow.
 import { enteredCount, offerCommand, runCommand } from '../../../../src/ui/learn/tutorial/rowCommands.ts';
 import { exerciseOf } from '../../../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS } from '../../../../src/ui/learn/tutorial/rows/table.ts';
-import { loadTutorialRow } from '../../../../src/ui/learn/tutorial/storedProgress.ts';
 import { exportWholeRun } from '../../../../src/ui/persistence/importExport/exportRun.ts';
+import { isActivity } from '../../../../src/ui/persistence/storedActivity.ts';
 import { jsonLine } from '../../../../src/view/index.ts';
 import { EXPECTATIONS, type Expectation } from './expectations.ts';
 import { consolesOf, createInlineApp, pass, printed } from './inlineApp.ts';
@@ -54,7 +54,7 @@ async function expectOpened(app: AppServices, number: number, isPhone: boolean):
     opens: isTrue(app, expected.opens),
     views: viewsOf(app, isPhone),
     bar: { number: tutorialRowOf(activity), opening: app.pageState.getState().openingRow },
-    afterReload: loadTutorialRow(app.recent.getState().infoOf(run).id),
+    isStorable: isActivity(JSON.parse(JSON.stringify(activity))),
     toast: app.toasts.getState().current?.text(ENGLISH),
     hasSubject: (app.pageState.getState().subject ?? app.overlay.getState().opened.exhibit) !== undefined,
     isRealTime: run.state().speed === 1,
@@ -67,7 +67,7 @@ async function expectOpened(app: AppServices, number: number, isPhone: boolean):
     opens: true,
     views: expected.view === undefined ? [] : [expected.view],
     bar: { number },
-    afterReload: number,
+    isStorable: true,
     toast: undefined,
     hasSubject: true,
     isRealTime: number === 41,
@@ -123,7 +123,7 @@ test('on a phone, every row shows its view, also when walking backwards, and lea
   }
   endTutorial(app);
   expect(viewsOf(app, true)).toEqual([]);
-  expect(loadTutorialRow(app.recent.getState().infoOf(app.runs.getState().run).id)).toBeUndefined();
+  expect(tutorialRowOf(app.runs.getState().activity)).toBeUndefined();
   await expectOpened(app, 1, true);
 });
 

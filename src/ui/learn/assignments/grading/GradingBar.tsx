@@ -1,8 +1,9 @@
 /** The banner above a student's run. It names the attempt and leads back to the results. */
 
-import { useEffect, useRef } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { printable, type Submission } from '../../../../assignments/index.ts';
+import { printable } from '../../../../assignments/index.ts';
+import { digestOf } from '../../../../base/index.ts';
 import { formatItem, formatItemResult, gradingMessages } from '../../../../i18n/index.ts';
 import { Button, CloseButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -11,7 +12,7 @@ import { SCENE } from '../../../core/stores/activity.ts';
 import styles from './Grading.module.css';
 import { gradingSessionOf } from './openGrading.ts';
 
-export function GradingBar({ submission, item: index }: { readonly submission: Submission; readonly item: number }) {
+export function GradingBar({ submission, item: index }: { readonly submission: string; readonly item: number }) {
   const app = useApp();
   const messages = useMessages();
   const texts = gradingMessages(messages);
@@ -21,13 +22,15 @@ export function GradingBar({ submission, item: index }: { readonly submission: S
   // biome-ignore lint/correctness/useExhaustiveDependencies: each opened attempt takes the focus from the closed dialog.
   useEffect(() => back.current?.focus(), [submission, index]);
   const item = chosen?.assignment.items[index];
-  const result = graded.find((each) => each.submission === submission)?.items[index];
+  // Undefined after a reload, until the teacher adds the submissions again.
+  const student = useMemo(() => graded.find((each) => digestOf(each.submission) === submission), [graded, submission]);
+  const result = student?.items[index];
   return (
     <section className={styles.bar} aria-label={texts.title} data-region="gradingBar">
       <p>
-        {item !== undefined && result !== undefined
+        {student !== undefined && item !== undefined && result !== undefined
           ? texts.viewing(
-              printable(submission.name),
+              printable(student.submission.name),
               formatItem(messages, item, index, language),
               formatItemResult(messages, result),
             )

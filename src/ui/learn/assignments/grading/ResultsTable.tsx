@@ -1,6 +1,7 @@
 /** The results, with a row for each submission. The attempts are buttons with one tab stop; the arrow keys move between them. */
 import { type KeyboardEvent, memo, useEffect, useRef } from 'react';
 import { type Assignment, type Graded, printable } from '../../../../assignments/index.ts';
+import { digestOf } from '../../../../base/index.ts';
 import { formatFlags, formatItemResult, formatMarkedItem, formatScore, gradingMessages } from '../../../../i18n/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -39,7 +40,7 @@ export const ResultsTable = memo(function ResultsTable({ assignment, graded }: R
         type="button"
         tabIndex={-1}
         data-passed={result.isPassed}
-        aria-current={viewed?.submission === row.submission && viewed.item === column}
+        aria-current={viewed?.item === column && viewed.submission === digestOf(row.submission)}
         aria-label={texts.open(text, printable(row.submission.name), labels[column] ?? '')}
         onClick={() => openAttempt(app, assignment, row, column)}
       >

@@ -1,0 +1,44 @@
+/** Reads the activity of a stored run. */
+import { type Activity, EXERCISE, FREE } from '../core/stores/activity.ts';
+import { WEB_STORAGE } from './storage.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const fieldsOf = (value: unknown): Fields => ({ ...(typeof value === 'object' ? value : {}) });
+const isInteger = Number.isSafeInteger;
+
+const VALIDATORS: Readonly<Record<Activity['type'], (activity: Fields) => boolean>> = {
+  free: () => true,
+  scene: ({ task }) => task === undefined || typeof task === 'string',
+  lesson: ({ where, tutorialRow }) =>
+    ['step', 'between', 'branch', 'challenge'].some((each) => each === where) && isInteger(tutorialRow ?? 1),
+  tutorial: ({ row }) => isInteger(row),
+  exercise: () => true,
+  practice: ({ member, event }) => isInteger(member) && typeof fieldsOf(event).id === 'string' && isInteger(fieldsOf(event).at),
+  grading: ({ submission, item }) => typeof submission === 'string' && isInteger(item),
+};
+
+/** False also for an activity that a later release has added. */
+export function isActivity(stored: unknown): stored is Activity {
+  const fields = fieldsOf(stored);
+  return Object.entries(VALIDATORS).some(([type, isValid]) => type === fields.type && isValid(fields));
+}
+
+/** What release 0.3.0 and earlier stored in place of the activity. */
+export interface ActivityFlags {
+  readonly isGuided?: boolean;
+  readonly isScene?: boolean;
+  readonly sceneTask?: string | undefined;
+}
+
+/** @param tabRunId the run's id, if it is this tab's run, whose lesson and tutorial row were in sessionStorage */
+export function migrateActivity({ isGuided, isScene, sceneTask }: ActivityFlags, tabRunId?: string): Activity {
+  if (!isGuided) return isScene ? { type: 'scene', task: sceneTask } : FREE;
+  if (tabRunId === undefined) return EXERCISE;
+  const { run, row } = fieldsOf(WEB_STORAGE.legacyTutorialRow.read());
+  const { step, isAway } = fieldsOf(WEB_STORAGE.lessonPosition.read());
+  const tutorialRow = run === tabRunId ? row : undefined;
+  const where = isAway ? 'branch' : step === 'challenge' ? 'challenge' : 'between';
+  const activity = step === undefined ? { type: 'tutorial', row: tutorialRow } : { type: 'lesson', where, tutorialRow };
+  return isActivity(activity) ? activity : EXERCISE;
+}
