@@ -22,7 +22,11 @@ import { confStateOfConfig, createTracker, findProgress, installConfig, isVoter 
 import type { ConfChange, ConfState } from './types.ts';
 
 /**
- * Applies a committed change. Every member must call this for every committed change.
+ * Applies a committed change. Every member must call this for every committed change, or they would disagree about quorums.
+ *
+ * In the paper a configuration takes effect when it is appended, and must be undone if its entry is overwritten. Waiting until it
+ * is applied avoids that, but needs two guards so that no member acts on one that is too old: `admitConfChanges`, and the check in
+ * `startCampaign`.
  *
  * @returns the new configuration
  * @throws RaftPanic if the change is invalid
@@ -78,9 +82,11 @@ function switchTo(raft: Raft, membership: Membership): ConfState {
   }
   if (raft.role !== 'StateLeader' || config.voters.length === 0) return confState;
 
-  // A smaller quorum may commit more entries. Otherwise, probe new peers without waiting for the next proposal.
+  // A smaller quorum may already hold more entries, and no further acknowledgement need arrive to trigger the check. Otherwise,
+  // probe new peers now, so that they start catching up before the next heartbeat.
   if (maybeCommit(raft)) broadcastAppend(raft);
   else for (const peer of raft.tracker.progress) probe(raft, peer);
+  // A transferee that is no longer a voter cannot campaign, and proposals would stay blocked until the transfer timed out.
   if (raft.leadTransferee !== ZERO_ID && !isVoter(config, raft.leadTransferee)) abortTransfer(raft);
   return confState;
 }

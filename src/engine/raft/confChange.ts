@@ -69,6 +69,7 @@ export function enterJoint(
   const draft = createDraft(from);
   const violation = invariantError(from);
   if (violation !== undefined) return fail(violation);
+  // There is only one outgoing half. Replacing it would drop a quorum that other members may still be using.
   if (draft.outgoing.length > 0) return fail('config is already joint');
   if (draft.voters.length === 0) return fail("can't make a zero-voter config joint");
   draft.outgoing = draft.voters.slice();
@@ -156,7 +157,7 @@ export function invariantError(membership: Membership): string | undefined {
   return undefined;
 }
 
-/** A mutable copy of a membership that is being changed. */
+/** A mutable copy of a membership that is being changed, so that a change that fails halfway leaves the original intact. */
 interface Draft {
   voters: MemberId[];
   outgoing: MemberId[];
@@ -210,6 +211,7 @@ function applyOperations(context: ChangeContext, draft: Draft, operations: reado
         return `unexpected conf type ${String(type)}`;
     }
   }
+  // Without voters there could be no leader, and so no later change to add one.
   return draft.voters.length === 0 ? 'removed all voters' : undefined;
 }
 
@@ -247,10 +249,12 @@ function removeMember(draft: Draft, id: MemberId): void {
   remove(draft.voters, id);
   remove(draft.learners, id);
   remove(draft.learnersNext, id);
+  // An outgoing voter still counts in the outgoing quorum, so the leader must go on replicating to it.
   if (!draft.outgoing.includes(id)) dropProgress(draft, id);
 }
 
 function addProgress(context: ChangeContext, draft: Draft, id: MemberId, isLearner: boolean): void {
+  // Not `lastIndex + 1`: `switchTo` sends no empty appends, so the first probe needs an entry to carry.
   const next = Math.max(context.lastIndex, 1);
   const progress = createProgress(id, next, isLearner, context.maxInflight, context.maxInflightBytes);
   const at = draft.progress.findIndex((peer) => peer.id > id);

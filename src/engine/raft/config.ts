@@ -8,15 +8,17 @@ export interface RaftConfig {
   readonly id: MemberId;
   /** Ticks without a leader before an election; the randomized timeout lies in [electionTicks, 2 · electionTicks). */
   readonly electionTicks: number;
+  /** Must be below `electionTicks`, or followers would time out between the heartbeats of a healthy leader. Raft §5.6. */
   readonly heartbeatTicks: number;
   /** On a restart, the last index that the application has applied. Entries up to it are not returned for applying again. */
   readonly applied: LogIndex;
+  /** Writes and applies become messages to two storage threads, so that a slow disk does not hold up the next Ready. */
   readonly asyncStorageWrites: boolean;
   /** Encoded bytes of entries in one MsgApp; 0 = at most one entry, Infinity = no limit. */
   readonly maxSizePerMsg: number;
   /** Encoded bytes handed out for applying and not yet acknowledged; 0 = as `maxSizePerMsg`. */
   readonly maxCommittedSizePerReady: number;
-  /** Payload bytes of a leader's uncommitted tail; 0 = no limit. */
+  /** Payload bytes of a leader's uncommitted tail, which grows with every proposal while it has no quorum; 0 = no limit. */
   readonly maxUncommittedEntriesSize: number;
   /** Limit on in-flight MsgApp messages per follower. */
   readonly maxInflightMsgs: number;
@@ -27,8 +29,11 @@ export interface RaftConfig {
   /** Runs a PreVote round before incrementing the term, so that a partitioned member cannot disrupt the cluster. Thesis §9.6. */
   readonly preVote: boolean;
   readonly readOnlyOption: ReadOnlyOption;
+  /** A follower drops proposals: needed if entries contain something that only the leader may decide, such as a time. */
   readonly disableProposalForwarding: boolean;
+  /** The leader admits every conf change. The application must then keep them one at a time itself; see `admitConfChanges`. */
   readonly disableConfChangeValidation: boolean;
+  /** A leader steps down when it applies its own removal or demotion. Otherwise its heartbeats go on delaying the next election. */
   readonly stepDownOnRemoval: boolean;
   /** Lines below this level are not generated. */
   readonly logLevel: LogLevel;
@@ -76,6 +81,7 @@ export function configError(config: RaftConfig, hasStorage: boolean): string | u
   if (config.maxInflightBytes !== 0 && config.maxInflightBytes < config.maxSizePerMsg) {
     return 'max inflight bytes must be >= max message size';
   }
+  // Without CheckQuorum the lease never ends: a cut-off leader would serve stale reads for as long as it is cut off.
   if (config.readOnlyOption === 'leaseBased' && !config.checkQuorum) {
     return 'CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased';
   }

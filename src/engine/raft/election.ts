@@ -24,7 +24,8 @@ export function startCampaign(raft: Raft, kind: CampaignKind): void {
     writeLine(raft.lines, WARN, 'unpromotable', [raft.id]);
     return;
   }
-  // A member must not campaign while it has unapplied conf changes, because its configuration may be out of date.
+  // A configuration takes effect when it is applied. A member that is behind with applying could count votes in one that is several
+  // changes old, whose majorities need not overlap the current ones, and become a second leader.
   if (hasUnappliedConfChange(raft)) {
     writeLine(raft.lines, WARN, 'pendingChangesBlockCampaign', [raft.id, raft.term]);
     return;
@@ -33,7 +34,10 @@ export function startCampaign(raft: Raft, kind: CampaignKind): void {
   campaign(raft, kind);
 }
 
-/** Answers MsgVote or MsgPreVote of this term or, for a pre-vote, a later one. */
+/**
+ * The receiver of RequestVote, for MsgVote and MsgPreVote. `settleTerms` has already dealt with an older term, and adopted the
+ * higher term of a real vote.
+ */
 export function handleVoteRequest(raft: Raft, message: Message): void {
   const { rules } = raft;
   const isPreVote = message.type === 'MsgPreVote';
@@ -44,10 +48,13 @@ export function handleVoteRequest(raft: Raft, message: Message): void {
   writeLine(raft.lines, INFO, isGranted ? 'castVote' : 'rejectedVote', voteLine(raft, message));
   if (!isGranted) recordVoteRefusal(raft, message, isFree ? 'newerLog' : voteUnavailableReason(raft));
   const answer = createMessage(isPreVote ? 'MsgPreVoteResp' : 'MsgVoteResp', message.from);
-  // A grant carries the requested term. A pre-candidate would ignore a response with this member's older term.
+  // A granted pre-vote carries the proposed term: this member's own may be below the pre-candidate's, which would drop the response
+  // as stale. A rejection carries this member's term, so that a candidate that is behind catches up.
   answer.term = isGranted ? message.term : raft.term;
   answer.reject = !isGranted;
   send(raft, answer);
+  // `send` only queues the response, which leaves after this vote is on disk. The timer restarts so that this member does not
+  // compete with its own candidate. A pre-vote promises nothing, so it changes neither.
   if (isGranted && !isPreVote) {
     raft.electionElapsed = 0;
     raft.vote = message.from;
@@ -84,6 +91,7 @@ export function handleVoteResponse(raft: Raft, message: Message): void {
     case 'VoteWon':
       if (raft.role === 'StatePreCandidate') campaign(raft, 'election');
       else {
+        // The first append also announces the winner, before other members time out and start another election.
         becomeLeader(raft);
         broadcastAppend(raft);
       }
@@ -107,7 +115,7 @@ function campaign(raft: Raft, kind: CampaignKind): void {
   const type = isPreVote ? 'MsgPreVote' : 'MsgVote';
   for (const id of allVoters(raft.tracker.config)) {
     if (id === raft.id) {
-      // Its own vote also counts only once it is on disk.
+      // Its own vote also counts only once it is on disk. Otherwise it could win, crash, and vote for a rival in the same term.
       const own = createMessage(isPreVote ? 'MsgPreVoteResp' : 'MsgVoteResp', id);
       own.term = term;
       send(raft, own);

@@ -17,6 +17,7 @@ export function stepFollower(raft: Raft, message: Message): StepError | undefine
     case 'MsgApp':
     case 'MsgHeartbeat':
     case 'MsgSnap':
+      // Even an append that will be rejected shows that the leader is alive. Repairing a log must not set off an election.
       raft.electionElapsed = 0;
       raft.lead = message.from;
       handleFromLeader(raft, message);
@@ -30,7 +31,7 @@ export function stepFollower(raft: Raft, message: Message): StepError | undefine
       break;
     case 'MsgTimeoutNow':
       writeLine(raft.lines, INFO, 'receivedTimeoutNow', [raft.id, raft.term, message.from]);
-      // Leadership transfers skip PreVote, because this member is known not to be recovering from a partition.
+      // PreVote protects a live leader, but this one has asked to be replaced, and drops proposals until it is.
       startCampaign(raft, 'transfer');
       break;
     case 'MsgReadIndex':
@@ -50,7 +51,10 @@ export function stepFollower(raft: Raft, message: Message): StepError | undefine
   return undefined;
 }
 
-/** Shared by candidates and pre-candidates. Each counts only the responses to its own kind of request. */
+/**
+ * Shared by candidates and pre-candidates. Each counts only the responses to its own kind of request. A late pre-vote has the
+ * candidate's term, but its sender may have voted for a rival: counting it could elect two leaders.
+ */
 export function stepCandidate(raft: Raft, message: Message): StepError | undefined {
   switch (message.type) {
     case 'MsgProp':
@@ -78,6 +82,10 @@ export function stepCandidate(raft: Raft, message: Message): StepError | undefin
   return undefined;
 }
 
+/**
+ * The paper's follower redirects the client; forwarding lets a client use any member. Without a leader the proposal is dropped and
+ * not queued, or it could be committed long after its caller has given up.
+ */
 function forwardProposal(raft: Raft, message: Message): StepError | undefined {
   if (raft.lead === ZERO_ID) {
     writeLine(raft.lines, INFO, 'noLeaderForProposal', [raft.id, raft.term]);
@@ -92,7 +100,7 @@ function forwardProposal(raft: Raft, message: Message): StepError | undefined {
 }
 
 function forgetLeaderNow(raft: Raft): void {
-  // Lease-based reads rely on followers not voting for another member during the lease.
+  // A follower without a leader votes at once, so a successor could commit while the old leader still serves reads on its lease.
   if (raft.config.readOnlyOption === 'leaseBased') {
     writeLine(raft.lines, ERROR, 'notForgettingLeader', []);
   } else if (raft.lead !== ZERO_ID) {
@@ -107,11 +115,17 @@ function handleFromLeader(raft: Raft, message: Message): void {
   else handleSnapshot(raft, message);
 }
 
-/** Raft §5.3, Figure 2 (AppendEntries). */
+/**
+ * The receiver of AppendEntries. Responses are separate messages that can be lost or reordered, so each names the index that it is
+ * about; the paper's RPCs need only a flag. Raft §5.3, Figure 2.
+ */
 function handleAppend(raft: Raft, message: Message): void {
   const { log } = raft;
   const answer = createMessage('MsgAppResp', message.from);
   if (message.index < log.committed) {
+    // The preceding entry may be compacted here. The check below would then reject a log that matches, and send the leader further
+    // back, perhaps to a snapshot. No check is needed: the leader has every committed entry (Raft §5.4), so the logs are equal up
+    // to the commit index. If this append reaches beyond that, the leader will send the rest again.
     answer.index = log.committed;
   } else if (raft.rules.matchesPrevious(termAt(log, message.index), message.logTerm)) {
     answer.index = appendMatching(raft, message);
@@ -134,13 +148,21 @@ function handleAppend(raft: Raft, message: Message): void {
   send(raft, answer);
 }
 
-/** @returns the last index that the message covers */
+/**
+ * Stores an append that has passed the consistency check.
+ *
+ * @returns the last index that the message covers
+ */
 function appendMatching(raft: Raft, message: Message): LogIndex {
   const { log } = raft;
   const { entries } = message;
+  // The logs are known to match only up to here. Later entries may be a deposed leader's, so they are neither committed nor
+  // acknowledged.
   const lastNew = message.index + entries.length;
   const from = raft.rules.appendFrom(entries, findConflict(log, entries));
   if (from !== 0) {
+    // Leader Completeness rules this out. If it happens anyway, stopping is better than replacing an entry that may have been
+    // applied.
     if (from <= log.committed) fatal(log.lines, `entry ${from} conflict with committed entry [committed(${log.committed})]`);
     appendToLog(log, entries, from - message.index - 1);
   }
@@ -149,13 +171,17 @@ function appendMatching(raft: Raft, message: Message): LogIndex {
 }
 
 function handleHeartbeat(raft: Raft, message: Message): void {
+  // Safe without a consistency check only because the leader has capped this index; see `heartbeatCommit`.
   commitTo(raft.log, message.commit);
   const answer = createMessage('MsgHeartbeatResp', message.from);
   answer.context = message.context;
   send(raft, answer);
 }
 
-/** Raft §7. */
+/**
+ * The receiver of InstallSnapshot. It answers even if it ignores the snapshot, so that the leader learns where to resume. It then
+ * reports only its commit index, because later entries have not been compared with the leader's. Raft §7, Figure 13.
+ */
 function handleSnapshot(raft: Raft, message: Message): void {
   const snapshot = message.snapshot ?? EMPTY_SNAPSHOT;
   const answer = createMessage('MsgAppResp', message.from);
@@ -172,20 +198,24 @@ function handleSnapshot(raft: Raft, message: Message): void {
 /** Replaces the log and configuration with a snapshot, unless the log already contains it. Returns whether it did. */
 function restore(raft: Raft, snapshot: Snapshot): boolean {
   const { log, lines } = raft;
+  // A delayed or duplicate snapshot would take the state machine back in time.
   if (snapshot.index <= log.committed) return false;
+  // Defensive, as in etcd: a candidate has already stepped down in `stepCandidate`, and a leader never gets here.
   if (raft.role !== 'StateFollower') {
     writeLine(lines, WARN, 'restoreAsLeader', [raft.id]);
     becomeFollower(raft, raft.term + 1, ZERO_ID);
     return false;
   }
   const { confState } = snapshot;
+  // A snapshot from before this member was added would give it a configuration without itself. It waits for a newer one.
   const isMember = [confState.voters, confState.learners, confState.votersOutgoing].some((ids) => ids.includes(raft.id));
   if (!isMember) {
     writeLine(lines, WARN, 'restoreOutsideConf', [raft.id, confState]);
     return false;
   }
   if (termAt(log, snapshot.index) === snapshot.term) {
-    // The log already contains the snapshot's entry. Keep the log, including later entries, and only advance the commit index.
+    // By Log Matching, the log already has everything in the snapshot. Replacing it would discard later entries that this member
+    // may have acknowledged, and that the leader counts toward a quorum.
     writeLine(lines, INFO, 'fastForwarded', [raft.id, log.committed, lastIndex(log), lastTerm(log), snapshot.index, snapshot.term]);
     commitTo(log, snapshot.index);
     return false;

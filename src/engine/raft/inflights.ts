@@ -4,8 +4,10 @@ import { RaftPanic } from './panic.ts';
 import type { LogIndex } from './types.ts';
 
 /**
+ * Without a limit, pipelining would queue a slow follower's whole backlog in the transport, and one loss would waste all of it.
+ *
  * A ring buffer of (last index, payload bytes) per in-flight append, oldest first. It grows by doubling up to `size`. The byte
- * limit is soft: the append that exceeds it is still sent. etcd-io/raft:tracker/inflights.go.
+ * limit is soft: the append that exceeds it is still sent, or a larger entry could never be. etcd-io/raft:tracker/inflights.go.
  */
 export interface Inflights {
   /** Capacity in messages. */
@@ -46,7 +48,7 @@ export function addInflight(inflights: Inflights, index: LogIndex, bytes: number
   inflights.bytes += bytes;
 }
 
-/** Frees all appends up to and including `index`. Acknowledgements are cumulative. */
+/** Frees all appends up to and including `index`. Acknowledgements are cumulative, so a lost one does not leak its slot. */
 export function freeInflightsTo(inflights: Inflights, index: LogIndex): void {
   const capacity = inflights.indexes.length;
   while (inflights.count > 0 && (inflights.indexes[inflights.start] as LogIndex) <= index) {

@@ -40,6 +40,7 @@ export function stepLeader(raft: Raft, message: Message): StepError | undefined 
     default:
       break;
   }
+  // The remaining types are about one peer, which may have been removed while its message was in flight.
   const peer = findProgress(raft.tracker, message.from);
   if (peer === undefined) {
     writeLine(raft.lines, DEBUG, 'noProgress', [raft.id, message.from]);
@@ -58,7 +59,7 @@ export function stepLeader(raft: Raft, message: Message): StepError | undefined 
       handleSnapshotStatus(raft, peer, message.reject);
       break;
     case 'MsgUnreachable':
-      // In-flight appends are probably lost, so fall back to probing with one append at a time.
+      // An append was probably lost. The peer would reject every one that is pipelined behind it, so go back to one at a time.
       if (peer.state === 'StateReplicate') becomeProbe(peer);
       if (isEnabled(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'unreachable', [raft.id, peer.id, describeProgress(peer)]);
       break;
@@ -71,12 +72,16 @@ export function stepLeader(raft: Raft, message: Message): StepError | undefined 
   return undefined;
 }
 
-/** Steps down unless a quorum has responded since the last check. Thesis §6.2. */
+/**
+ * Steps down unless a quorum has responded since the last check. A cut-off leader never sees a higher term, and would go on
+ * accepting proposals that it cannot commit. Thesis §6.2.
+ */
 function checkQuorum(raft: Raft): void {
   if (!isQuorumActive(raft.rules, raft.tracker)) {
     writeLine(raft.lines, WARN, 'quorumNotActive', [raft.id]);
     becomeFollower(raft, raft.term, ZERO_ID);
   }
+  // Otherwise a single response would count in every later check.
   for (const peer of raft.tracker.progress) if (peer.id !== raft.id) peer.recentActive = false;
 }
 
@@ -84,7 +89,8 @@ function checkQuorum(raft: Raft): void {
 function handleRejection(raft: Raft, peer: Progress, message: Message): void {
   writeLine(raft.lines, DEBUG, 'appendRefused', [raft.id, message.rejectHint, message.logTerm, message.from, message.index]);
   let hint = message.rejectHint;
-  // The follower's hint skips its own later terms. Leader entries with a term above the hint's cannot match either.
+  // The follower's hint skips its own later terms. Leader entries with a term above the hint's cannot match either. Term 0 means
+  // that the follower knows no term there, and would skip the whole log.
   if (message.logTerm > 0) hint = findConflictByTerm(raft.log, message.rejectHint, message.logTerm).index;
   if (!maybeDecrease(peer, message.index, hint)) return;
   if (isEnabled(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'decreasedProgress', [raft.id, peer.id, describeProgress(peer)]);
@@ -94,20 +100,23 @@ function handleRejection(raft: Raft, peer: Progress, message: Message): void {
 
 /** Handles a successful append: the peer's log matches up to the message's index. Raft §5.3. */
 function handleAcknowledgement(raft: Raft, peer: Progress, message: Message): void {
-  // A response that does not advance `matchIndex` still ends probing, because it confirms that the logs match.
+  // A response that does not advance `matchIndex` still ends probing. A peer with the whole log would otherwise be probed at every
+  // heartbeat.
   const isUpdated = maybeUpdate(peer, message.index) || (peer.matchIndex === message.index && peer.state === 'StateProbe');
   if (!isUpdated) return;
   if (peer.state === 'StateProbe') becomeReplicate(peer);
   else if (peer.state === 'StateSnapshot') recoverFromSnapshot(raft, peer);
   else freeInflightsTo(peer.inflights, message.index);
 
+  // A new commit index is sent at once. A follower answers a write only after applying it, so its clients would otherwise wait for
+  // the next heartbeat. A peer that was paused during the broadcast is told when its own acknowledgement arrives.
   if (maybeCommit(raft)) {
     releasePostponedReads(raft);
     broadcastAppend(raft);
   } else if (peer.id !== raft.id && canBumpCommit(peer, raft.log.committed)) {
     sendAppend(raft, peer, true);
   }
-  // Refill the window: the acknowledgement may have freed space for more than one append.
+  // Fill the window. With one append per acknowledgement, a peer that was just probed would catch up at one per round trip.
   if (peer.id !== raft.id) while (sendAppend(raft, peer, false));
   if (peer.id === raft.leadTransferee && peer.matchIndex === lastIndex(raft.log)) {
     writeLine(raft.lines, INFO, 'timeoutNowAfterAck', [raft.id, peer.id]);
@@ -117,12 +126,19 @@ function handleAcknowledgement(raft: Raft, peer: Progress, message: Message): vo
 
 /** Resumes replication once the log reaches back to the peer's `matchIndex`, whichever snapshot brought the peer there. */
 function recoverFromSnapshot(raft: Raft, peer: Progress): void {
+  // While the peer still needs compacted entries, resuming would only start a second snapshot.
   if (peer.matchIndex + 1 < firstIndex(raft.log)) return;
   if (isEnabled(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'snapshotRecovered', [raft.id, peer.id, describeProgress(peer)]);
   becomeProbe(peer);
+  // Resumes from `matchIndex` and not from `pendingSnapshot`, which need not be the snapshot that the peer has acknowledged.
   becomeReplicate(peer);
 }
 
+/**
+ * This is how lost appends are retried; there is no retransmission timer. Without it, a peer that missed the last append would stay
+ * behind until the next proposal, and a paused one forever. If `nextIndex` is already past the lost entries, the append is empty,
+ * and its rejection moves `nextIndex` back.
+ */
 function handleHeartbeatResponse(raft: Raft, peer: Progress, message: Message): void {
   peer.recentActive = true;
   peer.msgAppFlowPaused = false;
@@ -130,18 +146,24 @@ function handleHeartbeatResponse(raft: Raft, peer: Progress, message: Message): 
   if (raft.config.readOnlyOption === 'safe' && message.context) acknowledgeRead(raft, peer.id, message.context);
 }
 
+/** The transport's report. Without it, a lost snapshot would leave the peer in `StateSnapshot`, where it is sent no appends. */
 function handleSnapshotStatus(raft: Raft, peer: Progress, failed: boolean): void {
+  // The peer's acknowledgement can arrive before the report.
   if (peer.state !== 'StateSnapshot') return;
+  // `becomeProbe` would otherwise resume after a snapshot that the peer does not have.
   if (failed) peer.pendingSnapshot = 0;
   becomeProbe(peer);
   if (isEnabled(raft.lines, DEBUG)) {
     writeLine(raft.lines, DEBUG, failed ? 'snapshotFailed' : 'snapshotSucceeded', [raft.id, peer.id, describeProgress(peer)]);
   }
-  // Before retrying, wait for the peer's MsgAppResp after a success, or for the next heartbeat response after a failure.
+  // Wait to hear from the peer. It may still be storing the snapshot, or, after a failure, be unable to receive another.
   peer.msgAppFlowPaused = true;
 }
 
-/** Transfers leadership to a peer as soon as it has the whole log. Thesis §3.10. */
+/**
+ * Transfers leadership to a peer as soon as it has the whole log. With less, voters could refuse it (`isUpToDate`), and its
+ * campaign would only depose this leader. Thesis §3.10.
+ */
 function handleTransfer(raft: Raft, peer: Progress): void {
   const { lines } = raft;
   if (peer.isLearner) {
@@ -150,6 +172,7 @@ function handleTransfer(raft: Raft, peer: Progress): void {
   }
   if (raft.leadTransferee !== ZERO_ID) {
     if (raft.leadTransferee === peer.id) {
+      // Starting again would extend the deadline, and repeated requests could block proposals indefinitely.
       writeLine(lines, INFO, 'transferRepeated', [raft.id, raft.term, peer.id, peer.id]);
       return;
     }
@@ -161,7 +184,7 @@ function handleTransfer(raft: Raft, peer: Progress): void {
     return;
   }
   writeLine(lines, INFO, 'transferStarts', [raft.id, raft.term, peer.id]);
-  // It has one election timeout to succeed.
+  // The transfer gets one full election timeout; `heartbeatTick` aborts it after that.
   raft.electionElapsed = 0;
   raft.leadTransferee = peer.id;
   if (peer.matchIndex === lastIndex(raft.log)) {

@@ -29,13 +29,16 @@ import {
 export interface RaftLog {
   storage: MemoryStorage;
   unstable: Unstable;
-  /** Highest index known to be on a quorum. applied <= applying <= committed <= last. */
+  /** The paper's commitIndex. applied <= applying <= committed <= last. */
   committed: LogIndex;
-  /** Highest index handed out for applying. */
+  /** Highest index handed out for applying. With `applied` alone, the next Ready would repeat entries still being applied. */
   applying: LogIndex;
-  /** Highest index that the application has acknowledged as applied. */
+  /** The paper's lastApplied: the highest index that the application has acknowledged as applied. */
   applied: LogIndex;
-  /** Encoded bytes handed out for applying and not yet acknowledged, and their limit. */
+  /**
+   * Encoded bytes handed out for applying and not yet acknowledged, and their limit. Without one, a member that restarts or catches
+   * up would get its whole backlog in one batch.
+   */
   applyingSize: number;
   maxApplyingSize: number;
   /** Nothing more is handed out for applying until something is acknowledged. */
@@ -45,7 +48,7 @@ export interface RaftLog {
   lines: LineSink;
 }
 
-/** Creates a log over a storage. Compacted entries count as committed and applied. */
+/** Creates a log over a storage. Compacted entries count as committed and applied, or they would not be compacted. */
 export function createLog(storage: MemoryStorage, lines: LineSink, maxApplyingSize: number): RaftLog {
   const compacted = storageFirstIndex(storage) - 1;
   return {
@@ -93,7 +96,7 @@ export function lastIndex(log: RaftLog): LogIndex {
 export function termAt(log: RaftLog, index: LogIndex): Term | undefined {
   const term = unstableTerm(log.unstable, index);
   if (term !== undefined) return term;
-  // The term just before the first index is known as well: appends are matched against it.
+  // The term just before the first index is known as well. Otherwise the first entry could be neither sent nor checked.
   if (index + 1 < firstIndex(log) || index > lastIndex(log)) return undefined;
   return knownTerm(log.storage, index);
 }
@@ -117,7 +120,8 @@ export function entryAt(log: RaftLog, index: LogIndex): Entry | undefined {
 }
 
 /**
- * Entries in [lo, hi), cut to `maxSize` encoded bytes but never to fewer than one. Bounds past the end are a bug.
+ * Entries in [lo, hi), cut to `maxSize` encoded bytes but never to fewer than one: an oversized entry would otherwise block
+ * replication and applying forever. Bounds past the end are a bug.
  *
  * @returns a fresh array, or `compacted`
  */
@@ -131,12 +135,14 @@ export function logSlice(log: RaftLog, lo: LogIndex, hi: LogIndex, maxSize: numb
   const { unstable } = log;
   if (lo >= unstable.offset) return limitEntries(unstableSlice(log.lines, unstable, lo, hi), maxSize);
 
+  // From `offset` on, storage may still hold entries that have been overwritten.
   const cut = Math.min(hi, unstable.offset);
   const stored = storageEntries(log.storage, lo, cut, maxSize);
   if (!stored.ok) {
     if (stored.error === 'compacted') return 'compacted';
     return fatal(log.lines, `entries[${lo}:${cut}) is unavailable from storage`);
   }
+  // If the size limit has cut the stored part short, adding unstable entries would leave a gap.
   if (hi <= unstable.offset || stored.value.length < cut - lo) return stored.value;
   const size = encodedSize(stored.value);
   if (size >= maxSize) return stored.value;
@@ -183,7 +189,10 @@ export function appendToLog(log: RaftLog, entries: readonly Entry[], from = 0): 
   return lastIndex(log);
 }
 
-/** The first index whose entry is missing or has a different term; 0 if all entries match. Raft §5.3. */
+/**
+ * The first index whose entry is missing or has a different term; 0 if all entries match. The data need no comparison: a term has
+ * one leader, which creates one entry per index. Raft §5.3.
+ */
 export function findConflict(log: RaftLog, entries: readonly Entry[]): LogIndex {
   for (let i = 0; i < entries.length; i++) {
     const { index, term } = entries[i] as Entry; // i < length
@@ -215,13 +224,17 @@ export function findConflict(log: RaftLog, entries: readonly Entry[]): LogIndex 
 export function findConflictByTerm(log: RaftLog, index: LogIndex, term: Term): { readonly index: LogIndex; readonly term: Term } {
   for (let i = index; i > 0; i--) {
     const ours = termAt(log, i);
+    // A compacted entry cannot be ruled out, so the search ends here.
     if (ours === undefined) return { index: i, term: 0 };
     if (ours <= term) return { index: i, term: ours };
   }
   return { index: 0, term: 0 };
 }
 
-/** Raises the commit index; never lowers it. Panics if it is past the end of the log. */
+/**
+ * Raises the commit index, and ignores a lower one: a new leader or a capped heartbeat can know less than this member, which may
+ * already have applied the entries. An index past the end means that acknowledged entries were lost, and is a panic.
+ */
 export function commitTo(log: RaftLog, committed: LogIndex): void {
   if (log.committed >= committed) return;
   const last = lastIndex(log);
@@ -251,7 +264,7 @@ export function nextCommittedEntries(log: RaftLog, allowUnstable: boolean): read
 }
 
 export function hasNextCommittedEntries(log: RaftLog, allowUnstable: boolean): boolean {
-  // A pending snapshot has to be applied first.
+  // The entries after a pending snapshot build on its state, so they must wait until it is applied.
   if (log.applyingPaused || log.unstable.snapshot !== undefined) return false;
   return log.applying < appliableIndex(log, allowUnstable);
 }
@@ -292,6 +305,7 @@ export function restoreLog(log: RaftLog, snapshot: Snapshot): void {
     snapshot.term,
   ]);
   if (log.committed < lastIndex(log)) noteTruncation(log, log.committed + 1);
+  // A snapshot is made from applied entries, so all of it is committed.
   log.committed = snapshot.index;
   restoreUnstable(unstable, snapshot);
 }

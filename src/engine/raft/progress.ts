@@ -4,22 +4,32 @@ import { RaftPanic } from './panic.ts';
 import type { LogIndex, MemberId, ProgressState, ProgressView } from './types.ts';
 
 /**
- * The leader probes with one append at a time until it finds where the logs match, then pipelines appends. A peer that needs
- * compacted entries gets a snapshot, and no appends until it has received it.
+ * The leader probes with one append at a time until it finds where the logs match: after a wrong guess, all appends behind it would
+ * be rejected too. It then pipelines appends, since waiting for each response would allow only one per round trip (thesis §10.2.2).
+ * A peer that needs compacted entries gets a snapshot, and no appends until it has received it.
  */
 export interface Progress {
   readonly id: MemberId;
-  /** Highest index known to be in the peer's log. etcd: Match. */
+  /** The peer has acknowledged that its log equals the leader's up to here. Only this index counts toward a commit. etcd: Match. */
   matchIndex: LogIndex;
-  /** First index of the next append. matchIndex < nextIndex. etcd: Next. */
+  /**
+   * First index of the next append. Unlike in the paper, it advances on sending while the peer is replicating, or each append would
+   * repeat the entries in flight. matchIndex < nextIndex. etcd: Next.
+   */
   nextIndex: LogIndex;
-  /** Highest commit index sent to the peer. */
+  /** The commit index last sent to the peer. Without it, each acknowledgement would need an empty append, just in case. */
   sentCommit: LogIndex;
   state: ProgressState;
   /** Index of the snapshot in flight; 0 = none. */
   pendingSnapshot: LogIndex;
-  /** The peer has responded during the current election timeout. */
+  /** The peer has responded since the last quorum check. Used by CheckQuorum, and to send no snapshot to a peer that is down. */
   recentActive: boolean;
+  /**
+   * No append is sent for now: a probe is unanswered, the window is full, or a snapshot has just been delivered or lost. Without
+   * it, every proposal would send the same probe again, or add to the backlog of a peer that is not keeping up. A response that
+   * moves `matchIndex` or `nextIndex` ends the pause. So does every heartbeat response: if the probe or its response was lost,
+   * nothing else would, and the peer would never get another entry.
+   */
   msgAppFlowPaused: boolean;
   inflights: Inflights;
   isLearner: boolean;
@@ -61,7 +71,7 @@ export function restartProgress(progress: Progress, matchIndex: LogIndex, nextIn
 }
 
 export function becomeProbe(progress: Progress): void {
-  // After a delivered snapshot, probing starts at the following index.
+  // A delivered snapshot is not acknowledged yet. Probing from `matchIndex` would need compacted entries, and send it again.
   const afterSnapshot = progress.state === 'StateSnapshot' ? progress.pendingSnapshot + 1 : 0;
   enterState(progress, 'StateProbe');
   progress.nextIndex = Math.max(progress.matchIndex + 1, afterSnapshot);
@@ -92,6 +102,7 @@ export function sentEntries(progress: Progress, count: number, bytes: number): v
       progress.msgAppFlowPaused = inflightsFull(progress.inflights);
       break;
     case 'StateProbe':
+      // `nextIndex` stays, because the probe may be rejected. An empty probe is cheap to repeat, and must not delay the next entry.
       if (count > 0) progress.msgAppFlowPaused = true;
       break;
     default:
@@ -99,15 +110,22 @@ export function sentEntries(progress: Progress, count: number, bytes: number): v
   }
 }
 
-/** Whether an append would give the peer a higher commit index than it has been sent. */
+/**
+ * Whether an append would give the peer a higher commit index than it has been sent. A follower commits only as far as an append
+ * reaches, so an empty one is useless once `sentCommit` covers every entry sent.
+ */
 export function canBumpCommit(progress: Progress, committed: LogIndex): boolean {
   return committed > progress.sentCommit && progress.sentCommit < progress.nextIndex - 1;
 }
 
-/** Records that the peer's log matches up to `index`. Returns false for a stale acknowledgement. */
+/**
+ * Records that the peer's log matches up to `index`. Returns false for a stale acknowledgement: responses can be reordered, and an
+ * old one must not undo a newer one.
+ */
 export function maybeUpdate(progress: Progress, index: LogIndex): boolean {
   if (index <= progress.matchIndex) return false;
   progress.matchIndex = index;
+  // Later appends may be in flight, and lowering `nextIndex` would send their entries twice.
   progress.nextIndex = Math.max(progress.nextIndex, index + 1);
   progress.msgAppFlowPaused = false;
   return true;
@@ -120,12 +138,15 @@ export function maybeUpdate(progress: Progress, index: LogIndex): boolean {
  */
 export function maybeDecrease(progress: Progress, rejected: LogIndex, hint: LogIndex): boolean {
   if (progress.state === 'StateReplicate') {
+    // A rejection of an index that the peer has acknowledged is a late one. Acting on it would stop the pipeline for nothing.
     if (rejected <= progress.matchIndex) return false;
     progress.nextIndex = progress.matchIndex + 1;
     clipSentCommit(progress);
     return true;
   }
+  // Only the current probe counts. The rejections of appends that were pipelined before it would each start another probe.
   if (progress.nextIndex - 1 !== rejected) return false;
+  // Go back at least one entry, so that probing ends, but never into the part that is known to match.
   progress.nextIndex = Math.max(Math.min(rejected, hint + 1), progress.matchIndex + 1);
   clipSentCommit(progress);
   progress.msgAppFlowPaused = false;
@@ -170,6 +191,7 @@ function enterState(progress: Progress, state: ProgressState): void {
   resetInflights(progress.inflights);
 }
 
+/** The appends from `nextIndex` on count as lost, so `canBumpCommit` must not assume that their commit index arrived. */
 function clipSentCommit(progress: Progress): void {
   progress.sentCommit = Math.min(progress.sentCommit, progress.nextIndex - 1);
 }

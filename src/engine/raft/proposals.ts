@@ -15,8 +15,9 @@ import { type ConfChange, type Entry, type LogIndex, type Message, RAFT_ERROR_TE
 /** Appends and broadcasts a proposal, unless the leader was removed or is transferring leadership. */
 export function handleProposal(raft: Raft, message: Message): StepError | undefined {
   if (message.entries.length === 0) fatal(raft.lines, `${formatHex(raft.id)} stepped empty MsgProp`);
-  // A leader that has applied its own removal may still lead, but accepts no proposals.
+  // A leader that has applied its own removal may still lead, but is about to be shut down and might never report an outcome.
   if (findProgress(raft.tracker, raft.id) === undefined) return 'proposalDropped';
+  // The transferee must have the whole log, and might never catch up with one that keeps growing. Thesis §3.10.
   if (raft.leadTransferee !== ZERO_ID) {
     writeLine(raft.lines, DEBUG, 'transferBlocksProposal', [raft.id, raft.term, raft.leadTransferee]);
     return 'proposalDropped';
@@ -33,9 +34,12 @@ export function handleProposal(raft: Raft, message: Message): StepError | undefi
  * @param size encoded bytes of the entries
  */
 export function appliedTo(raft: Raft, index: LogIndex, size: number): void {
+  // With asynchronous storage, a snapshot can overtake the report for earlier entries.
   const applied = Math.max(index, raft.log.applied);
   logAppliedTo(raft.log, applied, size);
   const { config } = raft.tracker;
+  // Checked after every apply, so that a dropped proposal, or one lost with its leader, is made again. `pendingConfIndex` prevents
+  // a second one while the first is under way.
   if (!config.autoLeave || applied < raft.pendingConfIndex || raft.role !== 'StateLeader') return;
   const error = handleProposal(raft, proposalOf(makeEntry(0, 0, 'EntryConfChangeV2', undefined)));
   if (error === undefined) writeLine(raft.lines, INFO, 'leavingJoint', [config]);
@@ -50,8 +54,10 @@ export function proposalOf(entry: Entry): Message {
 }
 
 /**
- * Replaces each conf change that is not allowed now with an empty entry. Only one change may be pending, and a joint configuration
- * must be left before the next change. Raft §6.
+ * Replaces each conf change that is not allowed now with an empty entry. A joint configuration must be left before the next change,
+ * and only one change may be pending: two changes of one voter each could leave members two voters apart, with majorities that do
+ * not overlap (`maySwitchInOneStep`). The check must come before the append, because a committed change that is invalid makes every
+ * member panic. Thesis §4.1, Raft §6.
  */
 function admitConfChanges(raft: Raft, entries: readonly Entry[]): readonly Entry[] {
   let admitted: Entry[] | undefined;

@@ -10,6 +10,7 @@ import type { LogIndex, MemberId } from './types.ts';
  */
 export function quorumIndex(rules: RaftRules, acks: LogIndex[], count: number): LogIndex {
   if (count === 0) return Number.POSITIVE_INFINITY;
+  // In ascending order, a quorum has at least the index at this position: of 3 5 7 8 9, three members have 7.
   const rank = count - rules.quorumSize(count); // 1 <= quorum size <= count
   if (count > INSERTION_SORT_MAX) return select(acks, count, rank);
   // Insertion sort: a configuration has a handful of voters, and their indexes are nearly equal.

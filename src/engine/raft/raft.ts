@@ -75,6 +75,8 @@ export function createRaft(config: RaftConfig, storage: MemoryStorage, rules: Ra
   restoreConfiguration(raft, storage.snapshot.confState);
   loadHardState(raft, storage);
   if (config.applied > 0) logAppliedTo(raft.log, config.applied, 0);
+  // Even a former leader restarts as a follower. It may have sent entries that never reached its own disk, and leading the same
+  // term again could put different ones at their indexes.
   becomeFollower(raft, raft.term, ZERO_ID);
   const peers = allVoters(raft.tracker.config);
   const { log } = raft;
@@ -95,11 +97,13 @@ export interface Peer {
 export type BootstrapError = 'noPeers' | 'nonemptyStorage';
 
 /**
- * Bootstraps a cluster: the log starts with a committed conf change for each peer, at term 1. The driver later receives and applies
- * them again. etcd-io/raft:bootstrap.go.
+ * Bootstraps a cluster: the log starts with a conf change for each peer, at term 1. No leader can be elected without a
+ * configuration, so these count as committed at once, which is safe only if every initial member is given the same list. The driver
+ * later receives and applies them again. etcd-io/raft:bootstrap.go.
  */
 export function bootstrap(raft: Raft, peers: readonly Peer[]): BootstrapError | undefined {
   if (peers.length === 0) return 'noPeers';
+  // A member with a log already belongs to a cluster, whose first entries must not be replaced.
   if (storageLastIndex(raft.log.storage) !== 0) return 'nonemptyStorage';
   becomeFollower(raft, 1, ZERO_ID);
   const changes = peers.map(
@@ -128,7 +132,10 @@ export function tick(raft: Raft): void {
  */
 export function step(raft: Raft, message: Message): StepError | undefined {
   if (!isLocalTarget(message.from)) {
+    // From a peer, these could force a campaign or mark unwritten entries as durable.
     if (isLocalMessage(message.type)) return 'localMessage';
+    // An unknown member counts in no quorum. Its requests do pass: it may be a leader that was added by an entry which this member
+    // has yet to receive, and can get only from that leader. Thesis §4.1.
     if (isResponseMessage(message.type) && findProgress(raft.tracker, message.from) === undefined) return 'peerNotFound';
   }
   return stepCore(raft, message);
@@ -277,6 +284,7 @@ function loadHardState(raft: Raft, storage: MemoryStorage): void {
   const { term, vote, commit } = storage.hardState;
   const { log } = raft;
   const last = lastIndex(log);
+  // A commit index outside the log means that the disk has lost data, possibly entries that this member has acknowledged.
   if (commit < log.committed || commit > last) {
     fatal(raft.lines, `${formatHex(raft.id)} state.commit ${commit} is out of range [${log.committed}, ${last}]`);
   }
@@ -300,9 +308,10 @@ function heartbeatTick(raft: Raft): void {
   if (raft.electionElapsed >= raft.config.electionTicks) {
     raft.electionElapsed = 0;
     if (raft.config.checkQuorum) stepOnTick(raft, createMessage('MsgCheckQuorum', ZERO_ID, raft.id));
-    // A transfer is aborted if it does not finish within one election timeout.
+    // A transfer blocks proposals, so one to a member that is down must not last forever.
     if (raft.role === 'StateLeader' && raft.leadTransferee !== ZERO_ID) abortTransfer(raft);
   }
+  // The quorum check above may just have made this member step down.
   if (raft.role !== 'StateLeader' || raft.heartbeatElapsed < raft.config.heartbeatTicks) return;
   raft.heartbeatElapsed = 0;
   stepOnTick(raft, createMessage('MsgBeat', ZERO_ID, raft.id));

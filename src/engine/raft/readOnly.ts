@@ -10,7 +10,10 @@ import type { Raft } from './state.ts';
 import { ackQuorumIndex, isSingleVoter, isVoter } from './tracker.ts';
 import type { LogIndex, MemberId, Message } from './types.ts';
 
-/** Handles MsgReadIndex on the leader. It is postponed until the leader has committed an entry of its own term. */
+/**
+ * Handles MsgReadIndex on the leader. Putting reads in the log would be linearizable too, but cost a disk write each. The read is
+ * postponed until the leader has committed an entry of its own term (`mayTakeReads`); as in etcd, a single voter does not wait.
+ */
 export function handleReadIndex(raft: Raft, request: Message): void {
   const hasSingleVoter = isSingleVoter(raft.tracker.config);
   if (!hasSingleVoter && !mayTakeReads(raft)) raft.postponedReads.push(request);
@@ -32,6 +35,7 @@ export function releasePostponedReads(raft: Raft): void {
 /** Records the read position in a heartbeat response, and responds to the reads that a quorum has confirmed, oldest first. */
 export function acknowledgeRead(raft: Raft, from: MemberId, context: Bytes): void {
   const { reads } = raft;
+  // Responses can be reordered, and an old one must not withdraw a newer acknowledgement.
   reads.acks.set(from, Math.max(reads.acks.get(from) ?? 0, decodePosition(context)));
   const confirmed = Math.min(
     ackQuorumIndex(raft.rules, raft.tracker.config, reads.acks),
@@ -48,6 +52,8 @@ function mayTakeReads(raft: Raft): boolean {
 }
 
 function serveRead(raft: Raft, request: Message, hasSingleVoter: boolean): void {
+  // Every write that was acknowledged before this read arrived is at or below this index, unless a newer leader had been elected by
+  // then. The heartbeats below rule that out.
   const index = raft.log.committed;
   const isSelfVoter = isVoter(raft.tracker.config, raft.id);
   if (!raft.rules.mustConfirmRead(raft.config.readOnlyOption, hasSingleVoter, isSelfVoter)) {
@@ -56,10 +62,12 @@ function serveRead(raft: Raft, request: Message, hasSingleVoter: boolean): void 
   }
   const { reads } = raft;
   reads.unconfirmed.push({ request, index });
+  // The leader is part of the quorum, but gets no heartbeat to respond to.
   reads.acks.set(raft.id, reads.confirmed + reads.unconfirmed.length);
   broadcastHeartbeat(raft);
 }
 
+/** Returns only the index. The member that was asked applies up to it and reads its own store, which spares the leader. */
 function answerRead(raft: Raft, request: Message, index: LogIndex): void {
   if (request.from === ZERO_ID || request.from === raft.id) {
     const entry = request.entries[0];

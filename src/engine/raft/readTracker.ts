@@ -4,7 +4,8 @@ import type { LogIndex, MemberId, Message } from './types.ts';
 
 /**
  * Reads that wait for a quorum to confirm the leader. Reads are numbered consecutively, continuing from `confirmed`. A heartbeat
- * carries the latest position, and a response acknowledges every read up to it.
+ * carries the latest position, and a response acknowledges every read up to it. Counting just any response would be unsafe: one
+ * that was sent before the read arrived does not show that no other leader has been elected in between.
  */
 export interface ReadTracker {
   confirmed: number;

@@ -35,9 +35,9 @@ export function hasReady(raft: Raft): boolean {
 }
 
 /**
- * Returns all outstanding work and marks it as in progress. With synchronous storage, the driver must complete it and call {@link
- * advance} before taking the next Ready. With asynchronous storage writes it may send all messages immediately, and steps the
- * responses of the two storage threads.
+ * Returns all outstanding work and marks it as in progress. Collecting it in batches lets one disk sync cover many entries. With
+ * synchronous storage, the driver must complete it and call {@link advance} before taking the next Ready. With asynchronous storage
+ * writes it may send all messages immediately, and steps the responses of the two storage threads.
  */
 export function ready(raft: Raft): Ready {
   const { log, rules } = raft;
@@ -55,6 +55,7 @@ export function ready(raft: Raft): Ready {
   if (raft.config.asyncStorageWrites) {
     pushStorageMessages(raft, messages, entries, durable, snapshot, committedEntries);
   } else {
+    // With two Readys outstanding, one `advance` would acknowledge both, although only the first may be on disk.
     if (raft.stepsOnAdvance.length > 0) throw new RaftPanic('two accepted Ready structs without call to Advance');
     const steps = raft.stepsOnAdvance;
     for (let i = 0; i < messagesAfterAppend.length; i++) {
@@ -100,7 +101,8 @@ function accept(
 }
 
 /**
- * Committed entries may be applied before they are durable locally, because a quorum has them, but only with synchronous storage.
+ * A committed entry is on a quorum of disks, so it may be applied before it is on this one. Not with asynchronous storage: the two
+ * threads are independent, and the state machine could get arbitrarily far ahead of the log that a restart would find.
  */
 function appliesUnstable(raft: Raft): boolean {
   return !raft.config.asyncStorageWrites;
@@ -125,6 +127,8 @@ function pushStorageMessages(
   committedEntries: readonly Entry[],
 ): void {
   const hasHardState = hardState !== undefined && !isEmptyHardState(hardState);
+  // Responses go through the append thread even if there is nothing to write: what they acknowledge may be in an earlier,
+  // unfinished write.
   if (entries.length > 0 || hasHardState || snapshot !== undefined || raft.messagesAfterAppend.length > 0) {
     const append = createMessage('MsgStorageAppend', APPEND_THREAD, raft.id);
     append.entries = entries;
@@ -155,6 +159,7 @@ function storageResponses(raft: Raft, snapshot: Snapshot | undefined): readonly 
 
 function storageAppendResponse(raft: Raft, snapshot: Snapshot | undefined): Message {
   const response = createMessage('MsgStorageAppendResp', raft.id, APPEND_THREAD);
+  // Lets `answerLowerTerm` recognize a write that began before a change of term.
   response.term = raft.term;
   if (unstableCount(raft.log.unstable) > 0) {
     // The end of the whole log, not of this write: the response confirms that the log is durable up to there.

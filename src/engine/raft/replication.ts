@@ -15,8 +15,8 @@ import { trackerQuorumIndex } from './tracker.ts';
 import { type Entry, RAFT_ERROR_TEXT } from './types.ts';
 
 /**
- * Appends entries to the leader's log, assigning its term and the next indexes. Like a follower's, the leader's own acknowledgement
- * waits until they are durable.
+ * Appends entries to the leader's log, assigning its term and the next indexes. The leader acknowledges them to itself once they
+ * are durable, like a follower. Counting its copy earlier could commit an entry that a crash then leaves on a minority.
  *
  * @returns false if the limit on uncommitted data would be exceeded
  */
@@ -42,12 +42,12 @@ export function appendEntries(raft: Raft, entries: readonly Entry[]): boolean {
 /** The empty entry that replaces a rejected conf change. */
 export const REFUSED_CHANGE: Entry = makeEntry(0, 0, 'EntryNormal', undefined, true);
 
-/** Entries have been applied: they no longer count against the quota. */
+/** Releases the quota of applied entries. Entries of earlier terms were never counted, so the difference can be negative. */
 export function shrinkUncommitted(raft: Raft, entries: readonly Entry[]): void {
   raft.uncommittedSize = Math.max(0, raft.uncommittedSize - payloadSize(entries));
 }
 
-/** Commits what a quorum holds, if the rule allows. Raft §5.4.2. */
+/** Commits what a quorum holds, if it ends in an entry of this term; `mayCommit` shows why. Raft §5.4.2. */
 export function maybeCommit(raft: Raft): boolean {
   const index = trackerQuorumIndex(raft.rules, raft.tracker);
   if (!raft.rules.mayCommit(index, raft.log.committed, termAt(raft.log, index), raft.term)) return false;
@@ -75,8 +75,10 @@ export function sendAppend(raft: Raft, peer: Progress, emptyAllowed: boolean): b
   const { log } = raft;
   const previous = peer.nextIndex - 1;
   const previousTerm = termAt(log, previous);
+  // Without the term of the preceding entry, the peer could not run the consistency check.
   if (previousTerm === undefined) return sendSnapshot(raft, peer);
-  // A full window gets no entries, but an empty append detects whether all in-flight appends were lost.
+  // A full window gets no entries, but still an empty append. If everything in flight was lost, no acknowledgement would ever free
+  // the window; the rejection of this append does.
   const isThrottled = peer.state === 'StateReplicate' && inflightsFull(peer.inflights);
   const entries = isThrottled ? NO_ENTRIES : entriesFrom(log, peer.nextIndex, raft.config.maxSizePerMsg);
   if (entries.length === 0 || entries === 'compacted') {
@@ -94,7 +96,11 @@ export function sendAppend(raft: Raft, peer: Progress, emptyAllowed: boolean): b
   return true;
 }
 
-/** Sends a heartbeat to every peer in id order, including learners. It carries the position of the latest unconfirmed read. */
+/**
+ * Sends a heartbeat to every peer in id order, including learners. In the paper it is an empty append. Here it is a separate
+ * message without flow control, or a peer whose appends are paused would time out. It carries the position of the latest
+ * unconfirmed read.
+ */
 export function broadcastHeartbeat(raft: Raft): void {
   const { confirmed, unconfirmed } = raft.reads;
   const context = unconfirmed.length === 0 ? undefined : encodePosition(confirmed + unconfirmed.length);
@@ -112,11 +118,13 @@ export function broadcastHeartbeat(raft: Raft): void {
 
 function sendSnapshot(raft: Raft, peer: Progress): boolean {
   const { log, lines } = raft;
+  // A snapshot is the whole state machine. For a peer that is down it would be built and sent in vain, again after each failure.
   if (!peer.recentActive) {
     writeLine(lines, DEBUG, 'snapshotToInactive', [peer.id]);
     return false;
   }
   const snapshot = logSnapshot(log);
+  // Giving up is safe: the progress is unchanged, so the next heartbeat response tries again.
   if (snapshot === 'snapshotTemporarilyUnavailable') {
     writeLine(lines, DEBUG, 'snapshotUnavailable', [raft.id, peer.id]);
     return false;
@@ -142,7 +150,10 @@ function sendSnapshot(raft: Raft, peer: Progress): boolean {
   return true;
 }
 
-/** Reserves quota. An oversized proposal passes if nothing is uncommitted. An empty one always passes, as a new leader's must. */
+/**
+ * Reserves quota. An oversized proposal passes if nothing is uncommitted, or it could never be accepted. An empty one always
+ * passes, because a new leader's first entry and the entry that leaves a joint configuration must not be dropped.
+ */
 function growUncommitted(raft: Raft, size: number): boolean {
   if (raft.uncommittedSize > 0 && size > 0 && raft.uncommittedSize + size > raft.config.maxUncommittedEntriesSize) return false;
   raft.uncommittedSize += size;

@@ -26,33 +26,44 @@ export function becomeCandidate(raft: Raft): void {
   writeLine(raft.lines, INFO, 'becameCandidate', [raft.id, raft.term]);
 }
 
-/** Starts a PreVote round, which changes neither term, vote nor timers. Thesis §9.6. */
+/**
+ * Starts a PreVote round, which changes neither term nor vote. A cut-off member would otherwise raise its term at every timeout,
+ * and depose a healthy leader with it on its return. Thesis §9.6.
+ */
 export function becomePreCandidate(raft: Raft): void {
   if (raft.role === 'StateLeader') throw new RaftPanic('invalid transition [leader -> pre-candidate]');
   raft.tracker.votes.clear();
+  // A timeout restarts the timer. With a leader still set, that would look like a fresh lease to `isLeaseHeld`, and the members of
+  // a cluster whose leader is dead would keep ignoring each other's pre-votes.
   raft.lead = ZERO_ID;
   raft.role = 'StatePreCandidate';
   writeLine(raft.lines, INFO, 'becamePreCandidate', [raft.id, raft.term]);
 }
 
-/** Becomes leader and appends an empty entry, so that entries of earlier terms can be committed. Raft §5.4.2, §8. */
+/**
+ * Becomes leader and appends an empty entry. Only an entry of its own term can commit those that it has inherited (`mayCommit`), so
+ * without one they, and all reads, would wait for the next write. Raft §5.4.2, §8.
+ */
 export function becomeLeader(raft: Raft): void {
   if (raft.role === 'StateFollower') throw new RaftPanic('invalid transition [follower -> leader]');
   reset(raft, raft.term);
   raft.lead = raft.id;
   raft.role = 'StateLeader';
   const self = findProgress(raft.tracker, raft.id);
+  // The leader is part of its own quorums, and needs no probe or heartbeat to know its own log.
   if (self !== undefined) {
     becomeReplicate(self);
     self.recentActive = true;
   }
-  // The uncommitted tail may contain a conf change, so no new one is accepted until the whole tail is applied.
+  // The inherited entries may contain a conf change, and accepting another would make two pending. Waiting until all of them are
+  // applied is simpler than searching them.
   raft.pendingConfIndex = lastIndex(raft.log);
   if (!appendEntries(raft, [makeEntry(0, 0, 'EntryNormal', undefined)])) throw new RaftPanic('empty entry was dropped');
   writeLine(raft.lines, INFO, 'becameLeader', [raft.id, raft.term]);
 }
 
 function reset(raft: Raft, term: Term): void {
+  // The vote outlasts a change of role. If stepping down cleared it, a member could vote twice in one term.
   if (term !== raft.term) {
     raft.term = term;
     raft.vote = ZERO_ID;
@@ -64,8 +75,11 @@ function reset(raft: Raft, term: Term): void {
   raft.leadTransferee = ZERO_ID;
   raft.tracker.votes.clear();
   const last = lastIndex(raft.log);
+  // What a peer acknowledged in an earlier term may have been overwritten since, so `matchIndex` starts at 0. `nextIndex` is only a
+  // guess, which the consistency check corrects.
   for (const peer of raft.tracker.progress) restartProgress(peer, peer.id === raft.id ? last : 0, last + 1);
   raft.pendingConfIndex = 0;
   raft.uncommittedSize = 0;
+  // Unconfirmed reads are dropped. Their indexes may already be stale, and a quorum in a later term would wrongly confirm them.
   raft.reads = createReadTracker();
 }

@@ -7,7 +7,8 @@ import type { MessageType } from './types.ts';
 
 /**
  * Queues a message for the next Ready, to be sent immediately or after all earlier state is on disk. Vote messages set their own
- * term, forwarded requests have none, and all others get the member's. etcd-io/raft:raft.go (send).
+ * term, because a pre-vote's is not the member's. Forwarded proposals and reads have none: any leader may take them, and a term
+ * would get them dropped as stale. All others get the member's. etcd-io/raft:raft.go (send).
  */
 export function send(raft: Raft, message: MessageDraft): void {
   if (message.from === ZERO_ID) message.from = raft.id;
@@ -18,7 +19,7 @@ export function send(raft: Raft, message: MessageDraft): void {
     if (message.term !== 0) fatal(raft.lines, `term should not be set when sending ${type} (was ${message.term})`);
     if (type !== 'MsgProp' && type !== 'MsgReadIndex') message.term = raft.term;
   }
-  // A self-addressed acknowledgement always waits for the disk, regardless of the `waitsForDisk` rule.
+  // A member's own vote or copy counts toward a quorum too, so it waits for the disk, whatever `waitsForDisk` says.
   if (isAcknowledgement(type) && (message.to === raft.id || raft.rules.waitsForDisk(type))) {
     raft.messagesAfterAppend.push(message);
   } else {

@@ -31,16 +31,25 @@ export interface Raft {
   readonly storage: MemoryStorage;
   readonly id: MemberId;
 
+  /** The paper's currentTerm. Persistent: a member that forgot it would accept appends from a leader that it helped to depose. */
   term: Term;
-  /** The candidate that this member voted for in `term`; `ZERO_ID` = none yet. */
+  /**
+   * The paper's votedFor; `ZERO_ID` = none yet in `term`. Persistent: a member that forgot it could vote again after a restart, and
+   * give one term two leaders.
+   */
   vote: MemberId;
   role: RaftRole;
+  /** The leader of `term`; `ZERO_ID` = unknown. Not in Figure 2: it is needed to forward requests and to protect a live leader. */
   lead: MemberId;
+  /**
+   * A learner receives the log but counts in no quorum. A new member that started as a voter could hold up commits until it had
+   * caught up. Thesis §4.2.1.
+   */
   isLearner: boolean;
   log: RaftLog;
   tracker: Tracker;
 
-  /** In ticks; for a leader, since it last checked its quorum. */
+  /** Ticks since the election timer was restarted. A leader has no such timer, and uses this to time CheckQuorum and transfers. */
   electionElapsed: number;
   /** In ticks; leaders only. */
   heartbeatElapsed: number;
@@ -52,12 +61,15 @@ export interface Raft {
 
   /** The target of a pending leadership transfer; `ZERO_ID` = none. Thesis §3.10. */
   leadTransferee: MemberId;
-  /** No conf change may be proposed before this index is applied. */
+  /** No conf change is accepted before this index is applied, so that changes happen one at a time; see `admitConfChanges`. */
   pendingConfIndex: LogIndex;
-  /** Payload bytes of a leader's uncommitted tail. */
+  /** Payload bytes that this leader has appended and not yet applied, for `maxUncommittedEntriesSize`. */
   uncommittedSize: number;
   reads: ReadTracker;
-  /** Reads that came before this leader had committed an entry of its own term. */
+  /**
+   * Reads that came before this leader had committed an entry of its own term. They have no read index yet, so unlike `reads` they
+   * can safely outlast the term.
+   */
   postponedReads: Message[];
 
   /** Messages for the next Ready. Those in `messagesAfterAppend` must wait until all earlier state is on disk. */
@@ -96,7 +108,10 @@ export function softStateOf(raft: Raft): SoftState {
   return { lead: raft.lead, role: raft.role };
 }
 
-/** Uniform in [electionTicks, 2 · electionTicks), redrawn on every change of term or role to break up split votes. Raft §5.2. */
+/**
+ * Uniform in [electionTicks, 2 · electionTicks). Members with equal timeouts would split the vote again and again, so it is redrawn
+ * whenever a member becomes follower, candidate or leader. Raft §5.2.
+ */
 export function drawElectionTimeout(raft: Raft): void {
   const { electionTicks, electionTimeouts } = raft.config;
   const pinned = electionTimeouts === undefined ? undefined : electionTimeouts[raft.timeoutDraws % electionTimeouts.length];
@@ -104,13 +119,19 @@ export function drawElectionTimeout(raft: Raft): void {
   raft.timeoutDraws++;
 }
 
-/** Whether this member may campaign: it is a voter and has no pending snapshot. */
+/**
+ * Whether this member may campaign. A learner or a removed member does not: it is in no quorum, and would only disturb the voters.
+ * A member with a pending snapshot no longer has its unapplied entries, so `startCampaign` could not search them for conf changes.
+ */
 export function isPromotable(raft: Raft): boolean {
   const self = raft.tracker.progress.find((peer) => peer.id === raft.id);
   return self !== undefined && !self.isLearner && raft.log.unstable.snapshot === undefined;
 }
 
-/** The context that lets a vote request override leader leases. etcd: campaignTransfer. */
+/**
+ * Marks the vote requests of a leadership transfer. Without it, members that still hear the old leader would ignore them (see
+ * `isLeaseHeld`). etcd: campaignTransfer.
+ */
 export const TRANSFER_CONTEXT: Bytes = 'CampaignTransfer';
 
 export function abortTransfer(raft: Raft): void {

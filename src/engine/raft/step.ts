@@ -31,38 +31,46 @@ export function stepCore(raft: Raft, message: Message): StepError | undefined {
 
 /** Applies the term rules of Raft §5.1. @returns false if the message needs no further handling */
 function settleTerms(raft: Raft, message: Message): boolean {
-  if (message.term === 0 || message.term === raft.term) return true; // term 0: a local message
+  if (message.term === 0 || message.term === raft.term) return true; // term 0: local, or a forwarded request
   return message.term > raft.term ? handleHigherTerm(raft, message) : answerLowerTerm(raft, message);
 }
 
+/** Adopts the term and steps down, except where the message is no evidence that the current leader's term is over. */
 function handleHigherTerm(raft: Raft, message: Message): boolean {
   const { type } = message;
   const isRequest = type === 'MsgVote' || type === 'MsgPreVote';
   if (isRequest && message.context !== TRANSFER_CONTEXT) {
     const { electionTicks, checkQuorum } = raft.config;
     if (raft.rules.isLeaseHeld(checkQuorum, raft.lead, raft.electionElapsed, electionTicks)) {
-      // The leader is live, so a member that returns from a partition must not depose it. Thesis §4.2.3.
+      // Refusing the vote is not enough. If this member adopted the term, its next response would depose the leader. Thesis §4.2.3.
       writeLine(raft.lines, INFO, 'leaseNotExpired', [...voteLine(raft, message), electionTicks - raft.electionElapsed]);
       recordVoteRefusal(raft, message, 'hearsLeader', false);
       return false;
     }
   }
-  // A pre-vote request changes no term, and a granted pre-vote carries the future term that it is for.
+  // A pre-vote and its grant carry a term that is only proposed. Adopting it would cause the disruption that PreVote exists to
+  // prevent. A rejection carries the voter's real term.
   if (type === 'MsgPreVote' || (type === 'MsgPreVoteResp' && !message.reject)) return true;
   writeLine(raft.lines, INFO, 'higherTerm', [raft.id, raft.term, type, message.from, message.term]);
+  // Only a leader sends these. A candidate must not be taken for one: `isVoteFree` would then refuse its own request.
   const isFromLeader = type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap';
   becomeFollower(raft, message.term, isFromLeader ? message.from : ZERO_ID);
   return true;
 }
 
+/**
+ * A peer's message of an older term changes no state: its sender may be a deposed leader, and a response may be about a log that
+ * has changed since. Figure 2 answers every such request; here, only those where silence could leave a member stuck.
+ */
 function answerLowerTerm(raft: Raft, message: Message): boolean {
   const { type } = message;
   if ((raft.config.checkQuorum || raft.config.preVote) && (type === 'MsgHeartbeat' || type === 'MsgApp')) {
-    // With CheckQuorum or PreVote, this member's campaigns cannot depose a leader of an older term. The response tells that leader
-    // the higher term, which lets this member rejoin.
+    // This member's term is above the leader's, and with either option its campaigns may never spread that term. It could be left
+    // out for good. The response deposes the leader, and the next election is in a term that this member accepts.
     send(raft, createMessage('MsgAppResp', message.from));
   } else if (type === 'MsgPreVote') {
-    // Without a response, a cluster that mixes members with and without PreVote could deadlock.
+    // A pre-candidate does not raise its own term. If it alone had a log that can win, and nobody told it the current term, it
+    // would ask for an outdated one forever and no leader would be elected.
     writeLine(raft.lines, INFO, 'rejectedVote', voteLine(raft, message));
     recordVoteRefusal(raft, message, 'laterTerm');
     const answer = createMessage('MsgPreVoteResp', message.from);
@@ -70,8 +78,9 @@ function answerLowerTerm(raft: Raft, message: Message): boolean {
     answer.reject = true;
     send(raft, answer);
   } else if (type === 'MsgStorageAppendResp') {
-    // A stale write's (term, index) may match an entry that a newer write is about to replace on disk, so it is ignored for
-    // entries. A snapshot contains only committed state, so that part is still valid.
+    // Since this write began, one leader may have replaced its entries and another restored them. Term and index would match, while
+    // the replacement is still to be written over them on disk, so they must stay unstable. A snapshot is committed and has no such
+    // risk.
     if (message.index !== 0) writeLine(raft.lines, INFO, 'lowerTermStorageAppend', [raft.id, raft.term, message.term]);
     if (message.snapshot !== undefined) snapshotStored(raft, message.snapshot);
   } else {
@@ -100,6 +109,7 @@ function dispatch(raft: Raft, message: Message): StepError | undefined {
     }
     case 'MsgVote':
     case 'MsgPreVote':
+      // A learner answers too. It may not know yet that it was promoted, and the candidate may need its vote to win.
       handleVoteRequest(raft, message);
       return undefined;
     default:

@@ -22,7 +22,7 @@ import { EMPTY_HARD_STATE, EMPTY_SNAPSHOT } from './types.ts';
 export interface MemoryStorage {
   hardState: HardState;
   snapshot: Snapshot;
-  /** The point up to which the log is compacted; its term is still known, its data is not. */
+  /** The last compacted entry. Its term is kept for the consistency check of the next entry, and for votes. Raft §7. */
   compactedIndex: LogIndex;
   compactedTerm: Term;
   /** Indexes compactedIndex + 1 … */
@@ -143,7 +143,8 @@ export function compactStorage(storage: MemoryStorage, index: LogIndex): Result<
 }
 
 /**
- * Makes a snapshot of the applied state at `index`; the log is not compacted.
+ * Makes a snapshot of the applied state at `index`. Compacting the log is a separate step, so that the driver can keep some
+ * entries: otherwise a follower that is only slightly behind would need the whole snapshot.
  *
  * @param confState undefined: the one of the snapshot before
  * @returns fails with `snapshotOutOfDate` if the present snapshot is as new

@@ -5,6 +5,7 @@ import { jointVoteResult, quorumIndex } from './quorum.ts';
 import type { RaftRules, VoteResult } from './rules.ts';
 import type { ConfState, LogIndex, MemberId, TrackerConfig } from './types.ts';
 
+/** Followers have one too, as they need the configuration to campaign. Only a leader keeps the progress up to date. */
 export interface Tracker {
   config: TrackerConfig;
   /** Every member of the configuration, sorted by id. */
@@ -88,7 +89,7 @@ export function ackQuorumIndex(rules: RaftRules, config: TrackerConfig, acknowle
   return Math.min(halfAcks(rules, config.voters, acknowledged), halfAcks(rules, config.votersOutgoing, acknowledged));
 }
 
-/** Counts the first vote of each member only. */
+/** Counts the first response of each member only, so that a duplicated message is not a second vote. */
 export function recordVote(tracker: Tracker, id: MemberId, granted: boolean): void {
   if (!tracker.votes.has(id)) tracker.votes.set(id, granted);
 }

@@ -26,7 +26,10 @@ export interface Entry {
   readonly encodedSize: number;
 }
 
-/** Persistent state, apart from the entries. Raft Figure 2. */
+/**
+ * Persistent state, apart from the entries. Raft Figure 2 has only the term and the vote. Storing the commit index too lets a
+ * restarted member apply its log, and so recover its configuration, without waiting for a leader.
+ */
 export interface HardState {
   readonly term: Term;
   readonly vote: MemberId;
@@ -35,12 +38,13 @@ export interface HardState {
 
 export type RaftRole = 'StateFollower' | 'StatePreCandidate' | 'StateCandidate' | 'StateLeader';
 
-/** Volatile state. */
+/** Volatile state. It is safe to lose: every member restarts as a follower, and the next heartbeat names the leader. */
 export interface SoftState {
   readonly lead: MemberId;
   readonly role: RaftRole;
 }
 
+/** A configuration as a snapshot stores it, since the entries that produced it get compacted. See {@link TrackerConfig}. */
 export interface ConfState {
   readonly voters: readonly MemberId[];
   readonly votersOutgoing: readonly MemberId[];
@@ -222,7 +226,10 @@ export interface TrackerConfig {
   /** The outgoing half; empty unless joint. */
   readonly votersOutgoing: readonly MemberId[];
   readonly learners: readonly MemberId[];
-  /** Outgoing voters that become learners when the joint configuration is left. */
+  /**
+   * Outgoing voters that become learners when the joint configuration is left. Until then the outgoing quorum may need them, and a
+   * member is never both a voter and a learner.
+   */
   readonly learnersNext: readonly MemberId[];
   /** Leave the joint configuration as soon as it is applied. */
   readonly autoLeave: boolean;
@@ -230,7 +237,7 @@ export interface TrackerConfig {
 
 export type ProgressState = 'StateProbe' | 'StateReplicate' | 'StateSnapshot';
 
-/** A copy of a leader's replication progress for one peer. Thesis §10.2.1 (pipelining). */
+/** A copy of a leader's replication progress for one peer. Thesis §10.2.2 (pipelining). */
 export interface ProgressView {
   readonly id: MemberId;
   /** etcd: Progress.Match. */

@@ -5,17 +5,20 @@ import { fatal, INFO, type LineSink, writeLine } from './lineSink.ts';
 import { NO_ENTRIES } from './message.ts';
 import type { Entry, LogIndex, Snapshot, Term } from './types.ts';
 
-/** `offset` may be below the storage's last index, in which case the next write replaces the storage from there on. */
+/**
+ * The engine does no I/O, so new entries stay here until the driver reports them durable. Meanwhile they can already be sent and
+ * matched against. `offset` may be below the storage's last index, in which case the next write replaces the storage from there on.
+ */
 export interface Unstable {
   snapshot: Snapshot | undefined;
-  /** The snapshot has been handed to the driver. */
+  /** The snapshot has been handed to the driver, and must not be in another Ready. */
   snapshotInProgress: boolean;
-  /** entries[head] has index `offset`. Earlier slots are already stable. */
+  /** entries[head] has index `offset`. Earlier slots are stable; removing them at once would cost a copy per write. */
   entries: Entry[];
   head: number;
   /** Index of the first unstable entry, or of the next one. */
   offset: LogIndex;
-  /** Entries before it have been handed to the driver. offset <= offsetInProgress. */
+  /** Entries before it have been handed to the driver, so a Ready during a slow write does not repeat them. At least `offset`. */
   offsetInProgress: LogIndex;
 }
 
@@ -82,7 +85,10 @@ export function acceptInProgress(unstable: Unstable): void {
   if (unstable.snapshot !== undefined) unstable.snapshotInProgress = true;
 }
 
-/** Marks entries up to (term, index) as durable. Ignored if the term differs, because that entry has since been overwritten. */
+/**
+ * Marks entries up to (term, index) as durable. Ignored if that entry was overwritten during the write: its replacement is not on
+ * disk yet, and dropping it here would bring back the old entry from storage.
+ */
 export function stableTo(sink: LineSink, unstable: Unstable, term: Term, index: LogIndex): void {
   const known = unstableTerm(unstable, index);
   if (known === undefined) {
@@ -140,7 +146,7 @@ export function truncateAndAppend(sink: LineSink, unstable: Unstable, entries: r
   } else if (first < upper) {
     writeLine(sink, INFO, 'truncateUnstable', [first]);
     unstable.entries.length = unstable.head + first - unstable.offset;
-    // Replaced entries must be handed to the driver again.
+    // The write in progress has the old entries, so their replacements must be handed to the driver too.
     unstable.offsetInProgress = Math.min(unstable.offsetInProgress, first);
   }
   for (let i = from; i < entries.length; i++) unstable.entries.push(entries[i] as Entry); // i < length
