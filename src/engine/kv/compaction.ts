@@ -21,14 +21,16 @@ export interface CompactStepResult {
 }
 
 /**
- * Schedules a compaction. Reads below `revision` fail from now on, and later calls to {@link compactStep} remove the unreachable
- * versions.
+ * Schedules a compaction. Every change adds a version, so without compactions the store would grow even if its keys did not. Reads
+ * below `revision` fail from now on, and later calls to {@link compactStep} remove the unreachable versions.
  *
  * @returns the revision; fails with `compacted` up to the compact revision, and with `futureRevision` above the current one
  */
 export function compact(kv: Kv, revision: number): Result<number, RevisionError> {
   assert(!kv.isWriting, 'a compaction is accepted between writes');
+  // Moving the compact revision back would allow reads of versions that are gone.
   if (revision <= kv.compactRevision) return fail({ code: 'compacted' });
+  // Moving it past the current revision would make that one count as compacted.
   if (revision > kv.revision) return fail({ code: 'futureRevision' });
   kv.compactions.push(createJob(revision, kv.compactRevision, kv.compactions.length === 0));
   kv.compactRevision = revision;
@@ -40,7 +42,8 @@ export function createJob(revision: number, previousRevision: number, storesHash
 }
 
 /**
- * Advances the oldest unfinished compaction, stopping early if it finishes. Has no effect on reads.
+ * Advances the oldest unfinished compaction, stopping early if it finishes. Sweeping a large store at once would hold up every
+ * write behind it. Reads cannot tell how far it has got, as it removes only what they may no longer ask for.
  *
  * @param budget the number of versions to scan; it may be exceeded by up to 255
  */
@@ -70,7 +73,8 @@ function visitVersion(kv: Kv, job: CompactionJob, version: Version): boolean {
   const isKept = survivesCompaction(kv, version, job.revision);
   if (job.storesHash) job.crc = hashVersion(job.crc, version, job.previousRevision, () => isKept);
   if (!isKept && isTombstone(version)) {
-    // If the dropped tombstone is the key's newest version, the key leaves the index.
+    // The sweep goes oldest first, so the versions that this tombstone hid are dropped before it and cannot reappear. The key
+    // leaves the index unless it has been put again; otherwise every key that ever existed would stay there.
     const isNewest = findNewest(kv.keys, version.kv.key)?.position === version.position;
     if (isNewest) kv.keys = removeKey(kv.keys, kv.owner, version.kv.key);
   }

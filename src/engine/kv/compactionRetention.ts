@@ -6,7 +6,8 @@ import { isTombstone, type Version, versionAtRevision } from './versionLog.ts';
 
 /**
  * Whether a version survives a compaction at `revision`, which must not be below the version's own. Each key's newest version up to
- * that revision survives. A tombstone survives only if it is at exactly that revision, because a watch may start there.
+ * that revision survives, however old: it is the key's value at `revision`, and dropping it would lose live data. A tombstone
+ * survives only if it is at exactly that revision, because a watch may start there and would miss the deletion.
  *
  *     put at 2, put at 4, deleted at 6     compacted at 3: 2 4 6     at 5: 4 6     at 6: 6     at 7: nothing is left
  */

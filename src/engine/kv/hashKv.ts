@@ -11,6 +11,8 @@ import { isTombstone, type Version, visitVersionsFrom } from './versionLog.ts';
  * revision of a recent compaction it returns the hash stored by that compaction, with the previous compact revision. This also
  * applies to revision 0 after `compaction 0`.
  *
+ * Raft makes the logs agree, but cannot notice a store that a bug or a bad disk has changed. Comparing hashes at one revision can.
+ *
  * @param revision main revision; 0 = the current one
  * @see etcd-io/etcd:server/storage/mvcc/hash.go
  */
@@ -49,6 +51,7 @@ export function startHash(): number {
 /** Adds one stored version to the CRC, unless it is at or below the compact revision and `isKept` rejects it. */
 export function hashVersion(crc: number, version: Version, compactRevision: number, isKept: () => boolean): number {
   const { modRevision } = version.kv;
+  // A compacted version is skipped even if it is still stored, or healthy members would disagree while one is still sweeping.
   if (modRevision <= compactRevision && !isKept()) return crc;
   // etcd before 3.5.16 drops a tombstone at the compact revision, so it is skipped to make all releases agree.
   if (modRevision === compactRevision && isTombstone(version)) return crc;

@@ -8,7 +8,7 @@ export interface KeyInterval {
   readonly end: Bytes | undefined;
 }
 
-/** A single key ends at its successor in byte order. */
+/** A single key ends at its successor in byte order. `'\0'` can mean unbounded: as a real end, it would exclude every key. */
 export function intervalOf(range: KeyRange): KeyInterval {
   if (range.rangeEnd === '') return { start: range.key, end: `${range.key}\0` };
   return { start: range.key, end: range.rangeEnd === '\0' ? undefined : range.rangeEnd };

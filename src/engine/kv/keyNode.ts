@@ -16,7 +16,7 @@ export type KeyNode = KeyLeaf | KeyInner;
 
 interface NodeBase {
   readonly owner: Owner;
-  /** numbers[i] is `abbreviateKey(key i, skip)`. */
+  /** abbreviations[i] is `abbreviateKey(key i, skip)`. */
   readonly abbreviations: number[];
   /** Length of the prefix common to all keys in the node. */
   skip: number;
@@ -25,7 +25,7 @@ interface NodeBase {
 /** A leaf takes its keys from its versions. */
 export interface KeyLeaf extends NodeBase {
   readonly newest: Version[];
-  /** pairs[i] is the key-value of newest[i]; undefined for a tombstone. */
+  /** pairs[i] is the key-value of newest[i]; undefined for a tombstone. This saves a current read one cache miss per key. */
   readonly pairs: (KeyValue | undefined)[];
   readonly children: undefined;
 }
@@ -36,7 +36,7 @@ export interface KeyInner extends NodeBase {
   readonly children: KeyNode[];
   /** shared[i]: a lower bound on the common prefix length of keys[i] and keys[i + 1]. Unused for the first and last child. */
   readonly shared: number[];
-  /** lives[i]: the number of live (not deleted) keys below children[i]. */
+  /** liveCounts[i]: the number of live (not deleted) keys below children[i]. */
   readonly liveCounts: number[];
 }
 

@@ -1,7 +1,7 @@
 /**
- * The key index: a copy-on-write B+tree from each key to its newest version. Tombstones stay until compaction removes them. Leaves
+ * The key index: a copy-on-write B+tree from each key to its newest version. A hash table could not list a range of keys. Leaves
  * hold the key-values of live keys, so a read of the current revision touches nothing else. Inner nodes count the live keys of each
- * child, so a count costs O(log n).
+ * child, so a count costs O(log n). A deleted key stays until it is compacted, because past reads find its versions through it.
  */
 import { assert, type Bytes } from '../../base/index.ts';
 import {
@@ -68,6 +68,7 @@ export function findNewest(root: KeyNode, key: Bytes): Version | undefined {
  */
 export function updateNewest(root: KeyNode, owner: Owner, key: Bytes, change: (newest: Version | undefined) => Version): KeyNode {
   let top = ownNode(root, owner, 0);
+  // Full nodes are split on the way down. A parent then always has room for the new child, and no split has to travel back up.
   if (isFull(top)) {
     top = createInner(owner, [''], [0], 0, [top], [0], [countLive(top)]);
     splitChild(top, owner, 0, key, 0);
@@ -119,6 +120,7 @@ export function removeKey(root: KeyNode, owner: Owner, key: Bytes): KeyNode {
 /** Live keys k with start <= k < end; `end` undefined = no end. O(log n). */
 export function countLiveBetween(root: KeyNode, start: Bytes, end: Bytes | undefined): number {
   const before = countLiveBelow(root, start);
+  // A request may have its end before its start, which is an empty range.
   return Math.max(0, (end === undefined ? countLive(root) : countLiveBelow(root, end)) - before);
 }
 
@@ -198,6 +200,7 @@ function removeBelow(node: KeyNode, owner: Owner, key: Bytes, shared: number): v
   const child = ownChild(node, owner, index, below);
   removeBelow(child, owner, key, below);
   const size = sizeOf(child);
+  // Siblings merge only if they fill at most half a node. A fuller result could be split again by the next few inserts.
   if (size === 0) removeChild(node, index);
   else if (index > 0 && size + sizeOf(childAt(node, index - 1)) <= capacityOf(child) / 2)
     mergeWithNext(node, owner, index - 1, shared);
@@ -275,7 +278,7 @@ function countLiveBelow(root: KeyNode, key: Bytes): number {
   let shared = 0;
   while (node.children !== undefined) {
     const index = childIndex(node, key, shared);
-    for (let i = 0; i < index; i++) count += node.liveCounts[i] as number; // i < lives.length
+    for (let i = 0; i < index; i++) count += node.liveCounts[i] as number; // i < liveCounts.length
     shared = childPrefixLength(node, index, shared);
     node = childAt(node, index);
   }

@@ -45,12 +45,13 @@ export function rangeAt(kv: Kv, options: RangeOptions, current: number): Result<
 
   const limit = options.limit > 0 ? options.limit : Number.POSITIVE_INFINITY;
   const isSorted = options.sortTarget !== 'key' || options.sortOrder === 'descend';
-  // Sorting and filtering need all pairs, so the limit is then applied last.
+  // With a sort or a filter, the first keys need not be the first results, so the limit is applied last.
   const needsAllPairs = isSorted || hasFilter(options);
   const found = isCurrent
     ? collectCurrent(kv, options, needsAllPairs ? Number.POSITIVE_INFINITY : limit)
     : collectPast(kv, options, revision);
   const isAll = needsAllPairs || !isCurrent || found.length < limit;
+  // `count` covers the whole range. If the limit ended the scan early, the index supplies it without visiting the remaining keys.
   const count = isAll ? found.length : countCurrent(kv, options);
 
   let kvs = found;
@@ -58,13 +59,16 @@ export function rangeAt(kv: Kv, options: RangeOptions, current: number): Result<
   if (isSorted) sortPairs(kvs, options.sortTarget, options.sortOrder === 'descend');
   const more = isAll ? kvs.length > limit : count > limit;
   if (kvs.length > limit) kvs = kvs.slice(0, limit);
+  // The pairs are the stored ones, so clearing their values in place would erase the data.
   if (options.keysOnly) kvs = kvs.map((pair) => ({ ...pair, value: '' }));
   return ok({ revision: current, kvs, more, count });
 }
 
 /** Returns the error for a read at `revision`, if any. Also used to check a transaction before it runs. */
 export function checkRevision(kv: Kv, revision: number, current: number = kv.revision): RevisionError | undefined {
+  // Answering with the present state would let two reads at the same revision differ.
   if (revision > current) return { code: 'futureRevision' };
+  // Some versions of that time may be gone, and their keys would silently be missing from the result.
   if (revision > 0 && revision < kv.compactRevision) return { code: 'compacted' };
   return undefined;
 }
@@ -87,6 +91,10 @@ export function collectCurrent(kv: Kv, options: KeyRange, limit: number): KeyVal
   return found;
 }
 
+/**
+ * Visits deleted keys too, since they may have been live at `revision`. The index counts only the keys that are live now, so a past
+ * count needs all pairs, whatever the limit.
+ */
 function collectPast(kv: Kv, options: RangeOptions, revision: number): KeyValue[] {
   const pairOf = (newest: Version | undefined): KeyValue | undefined => {
     const version = newest && versionAtRevision(kv.log, newest, revision);

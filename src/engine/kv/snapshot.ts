@@ -13,7 +13,10 @@ export interface KvSnapshot {
   /** The last scheduled compaction. If it is unfinished, it resumes after a restart. */
   readonly compactRevision: number;
   readonly finishedCompactRevision: number;
-  /** In the order of execution. */
+  /**
+   * In the order of execution. The newest values alone would not do: a member restored from them could not serve past reads or
+   * watches as the others do. The key index is left out, as it follows from these.
+   */
   readonly versions: readonly StoredVersion[];
 }
 
@@ -31,7 +34,10 @@ export function restoreKv(snapshot: KvSnapshot): Kv {
   return kv;
 }
 
-/** Replaces the contents with another member's snapshot. All watchers become unsynced. */
+/**
+ * Replaces the contents with another member's snapshot. The revisions that it skips were never written here, so synced watchers
+ * have not seen them. They become unsynced, and read those events from history.
+ */
 export function installSnapshot(kv: Kv, snapshot: KvSnapshot): void {
   assert(!kv.isWriting, 'a snapshot is installed between writes');
   const { owner, log, keys } = createKv();
@@ -58,5 +64,6 @@ function load(kv: Kv, snapshot: KvSnapshot): void {
   kv.compactRevision = compactRevision;
   kv.finishedCompactRevision = finishedCompactRevision;
   const isUnfinished = compactRevision > finishedCompactRevision;
+  // An interrupted sweep starts over, which is harmless. It stores no hash, because some of the versions to be hashed may be gone.
   kv.compactions = isUnfinished ? [createJob(compactRevision, finishedCompactRevision, false)] : [];
 }

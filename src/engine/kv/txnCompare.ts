@@ -7,7 +7,8 @@ import type { Compare, CompareResult, KeyValue } from './types.ts';
 
 /**
  * Whether one condition holds now. Every key in a range must satisfy it, and an empty range counts as one absent key. An absent key
- * has version, revisions and lease 0, and fails every value comparison.
+ * has version, revisions and lease 0, which is how a client says "only if it does not exist". It fails every value comparison, or
+ * it could not be told from a key with an empty value.
  *
  * @see etcd-io/etcd:server/etcdserver/txn/txn.go
  */

@@ -7,11 +7,14 @@ import type { Bytes, Id64 } from '../../base/index.ts';
 /** One key at one revision. etcd: mvccpb.KeyValue. */
 export interface KeyValue {
   readonly key: Bytes;
-  /** Main revision of the put that last created the key; 0 in a deletion. */
+  /** Main revision of the put that last created the key; 0 in a deletion. Updates keep it, so locks order their waiters by it. */
   readonly createRevision: number;
-  /** Main revision of this change. */
+  /** Main revision of this change. It never goes back, so comparing it detects a change even if the old value is restored. */
   readonly modRevision: number;
-  /** Number of writes since the key was last created: 1 after creation, 0 in a deletion. */
+  /**
+   * Number of writes since the key was last created: 1 after creation, 0 in a deletion. It restarts after a deletion, so an equal
+   * version does not prove that the key is unchanged.
+   */
   readonly version: number;
   readonly value: Bytes;
   /** `ZERO_ID`: no lease. The store only records the id; the server manages leases. */
@@ -63,7 +66,10 @@ export interface RangeOptions extends KeyRange {
 }
 
 export interface RangeResult {
-  /** The current revision, even for a historical read. It goes into the response header. */
+  /**
+   * The current revision, even for a historical read. It goes into the response header. After a current read, a watch from the next
+   * revision continues with no gap and no duplicate.
+   */
   readonly revision: number;
   readonly kvs: readonly KeyValue[];
   /** The result was truncated by the limit. */
@@ -138,7 +144,10 @@ export interface WatcherResponse {
   readonly revision: number;
   /** Positive if the start revision was compacted and the watcher was removed: the oldest readable revision. */
   readonly compactRevision: number;
-  /** By revision, then in the order of execution; a revision is never split over two responses. */
+  /**
+   * By revision, then in the order of execution. A revision is never split over two responses: a client that reconnects resumes
+   * after the last revision that it saw, and would miss the rest.
+   */
   readonly events: readonly Event[];
 }
 

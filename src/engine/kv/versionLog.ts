@@ -39,17 +39,20 @@ interface VersionChunk {
   digest: string | undefined;
 }
 
-/** All stored versions in write order. Positions are never reused, and have gaps after a compaction. */
+/**
+ * All stored versions in write order. Positions have gaps after a compaction and are never reused: a link to a dropped version
+ * would otherwise lead to some other key's.
+ */
 export interface VersionLog {
   /** The owner that may mutate `chunks` and `firstPositions`. */
   owner: Owner;
   chunks: VersionChunk[];
-  /** firsts[i] is the position of the first version of chunks[i]. */
+  /** firstPositions[i] is the position of the first version of chunks[i]. */
   firstPositions: number[];
   nextPosition: number;
 }
 
-/** Maximum number of versions in a chunk. */
+/** Maximum number of versions in a chunk. After a clone, a write copies one chunk and the chunk list instead of every version. */
 export const CHUNK_SIZE = 256;
 
 export function createVersionLog(owner: Owner): VersionLog {
@@ -130,6 +133,7 @@ export function versionAtRevision(log: VersionLog, newest: Version, revision: nu
   let version = newest;
   while (version.kv.modRevision > revision) {
     const far = version.jump === version.previous ? undefined : versionAt(log, version.jump);
+    // Jump only to a version that is still too new. Any other jump could pass over the answer.
     if (far !== undefined && far.kv.modRevision > revision) version = far;
     else {
       const near = versionAt(log, version.previous);
@@ -180,6 +184,8 @@ export function sweepChunk(
   const at = chunkOf(log, position);
   const chunk = log.chunks[at];
   if (chunk === undefined) return { visited: 0, next: undefined };
+  // Versions before `position` are skipped: `replaceChunk` can merge chunks, and `keep` hashes what it sees, so it must see each
+  // only once.
   const remaining: Version[] = [];
   let visited = 0;
   let reachedEnd = false;
@@ -193,6 +199,7 @@ export function sweepChunk(
       if (keep(version)) remaining.push(version);
     }
   }
+  // Read before `replaceChunk`, which may remove this chunk and renumber the rest.
   const next = reachedEnd ? undefined : log.firstPositions[at + 1];
   if (remaining.length < chunk.versions.length) replaceChunk(log, owner, at, remaining);
   return { visited, next };

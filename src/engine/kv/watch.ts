@@ -5,9 +5,9 @@ import type { Kv, Watcher, WatcherGroup, WatcherState, Watchers } from './state.
 import type { Event, WatchError, WatcherResponse, WatchOptions } from './types.ts';
 import { isTombstone, type Version, versionAt, versionAtRevision, visitVersionsFrom } from './versionLog.ts';
 
-/** Limit on distinct revisions in one catch-up response. etcd: watchBatchMaxRevs. */
+/** Limit on distinct revisions in one catch-up response, which could otherwise hold the whole history. etcd: watchBatchMaxRevs. */
 const BATCH_REVISIONS = 1000;
-/** Limit on watchers served in one sync round. etcd: maxWatchersPerSync. */
+/** Limit on watchers served in one sync round, which bounds its work when many clients reconnect. etcd: maxWatchersPerSync. */
 const WATCHERS_PER_SYNC = 512;
 /** Limit on buffered responses per stream. Each watcher has its own stream here. etcd: chanBufLen. */
 const STREAM_BUFFER = 128;
@@ -55,6 +55,7 @@ export function createWatcher(kv: Kv, id: number, options: WatchOptions): Result
   const { start, end } = intervalOf(options);
   if (end !== undefined && start >= end) return fail({ code: 'emptyWatcherRange' });
   const { key, rangeEnd, startRevision, prevKv, noPut, noDelete } = options;
+  // A watcher with history to read must not get new events yet: they would arrive before the older ones.
   const isSynced = startRevision === 0 || startRevision > kv.revision;
   const watcher: Watcher = {
     id,
@@ -111,7 +112,9 @@ export function syncWatchers(kv: Kv): number {
   const batches = collectBatches(kv, chosen);
   for (const watcher of chosen) {
     const batch = batches.get(watcher.id);
+    // Leaving and entering again moves a watcher that is still unsynced to the back of the queue.
     leaveState(watchers, watcher);
+    // A watcher that starts in the future can be unsynced by a snapshot. It must keep its start, or it would get earlier events.
     watcher.minRevision = batch?.moreRevision ?? Math.max(kv.revision + 1, watcher.minRevision);
     const wasSent = batch === undefined || send(kv, watcher, batch.versions, kv.revision);
     enterState(watchers, watcher, !wasSent ? 'victim' : batch?.moreRevision !== undefined ? 'unsynced' : 'synced');
@@ -131,7 +134,9 @@ export function takeWatchResponses(kv: Kv): readonly WatcherResponse[] {
 }
 
 /**
- * The revision that a progress notification for these watchers may report: all events up to it have been delivered.
+ * The revision that a progress notification for these watchers may report: all events up to it have been delivered. A client that
+ * reconnects resumes after that revision. Reporting it for a lagging watcher would lose events, and for one that starts in the
+ * future would add earlier ones.
  *
  * @returns undefined unless there is at least one watcher, all are synced and none starts in the future
  */
@@ -159,6 +164,8 @@ export function notifyWatchers(kv: Kv, main: number, changes: readonly Version[]
     const watcher = all.get(id) as Watcher; // matched ids come from `all`
     watcher.minRevision = main + 1;
     if (send(kv, watcher, matched.get(id) ?? [], main)) continue;
+    // Waiting for space would let one full stream stall every write, and dropping the events would leave a gap. A victim keeps
+    // them, and reads later ones from history.
     leaveState(kv.watchers, watcher);
     enterState(kv.watchers, watcher, 'victim');
   }
@@ -179,6 +186,7 @@ function moveVictims(kv: Kv): void {
   for (const id of [...watchers.victims]) {
     const watcher = watchers.all.get(id) as Watcher; // every victim is in `all`
     if (watcher.buffered >= STREAM_BUFFER) continue;
+    // The events are complete only up to this revision; the store may be further.
     respond(watchers, watcher, { revision: watcher.minRevision - 1, compactRevision: 0, events: watcher.waiting });
     leaveState(watchers, watcher);
     watcher.waiting = [];
@@ -186,7 +194,10 @@ function moveVictims(kv: Kv): void {
   }
 }
 
-/** Selects this round's watchers. One whose start was compacted is notified, once its stream has space, and removed. */
+/**
+ * Selects this round's watchers. One whose start was compacted is notified, once its stream has space, and removed. Going on from
+ * the compact revision would hide the gap from its client, which must read the keys again instead.
+ */
 function chooseUnsynced(kv: Kv): Watcher[] {
   const { watchers } = kv;
   const chosen: Watcher[] = [];
@@ -217,6 +228,7 @@ function collectBatches(kv: Kv, chosen: readonly Watcher[]): ReadonlyMap<number,
   for (const watcher of chosen) joinGroup(group, watcher);
   const batches = new Map<number, Batch>();
   let openCount = chosen.length;
+  // One pass over the log serves all watchers, from the one that is furthest behind.
   const from = chosen.reduce((lowest, watcher) => Math.min(lowest, watcher.minRevision), Number.POSITIVE_INFINITY);
   visitVersionsFrom(kv.log, from, (version) => {
     visitMatching(kv.watchers, group, version, (watcher) => {
@@ -227,6 +239,7 @@ function collectBatches(kv: Kv, chosen: readonly Watcher[]): ReadonlyMap<number,
       }
       if (batch.moreRevision !== undefined) return;
       const revision = version.kv.modRevision;
+      // Counts revisions and not events, so that a batch never ends within a transaction.
       if (batch.versions.at(-1)?.kv.modRevision !== revision) batch.revisions++;
       if (batch.revisions > BATCH_REVISIONS) {
         batch.moreRevision = revision;
@@ -269,7 +282,8 @@ function respond(watchers: Watchers, watcher: Watcher, response: Omit<WatcherRes
 /** The pair at the revision before a change, if that revision is still readable. */
 function pairBefore(kv: Kv, version: Version): Event['prevKv'] {
   const { createRevision, modRevision } = version.kv;
-  // A creation has no previous pair, even if the same transaction deleted the key first.
+  // A creation has no previous pair, even if the same transaction deleted the key first. A compacted one is withheld even if it is
+  // still stored, or the event would depend on how far this member's sweep has got.
   if (createRevision === modRevision || modRevision - 1 < kv.compactRevision) return undefined;
   const replaced = versionAt(kv.log, version.previous);
   const before = replaced === undefined ? undefined : versionAtRevision(kv.log, replaced, modRevision - 1);

@@ -19,16 +19,22 @@ import type {
 import { appendVersion, isTombstone, type Version } from './versionLog.ts';
 import { notifyWatchers } from './watch.ts';
 
-/** An open write transaction. All its changes get one main revision and are immediately visible to its own reads. */
+/**
+ * An open write transaction. All its changes get one main revision, so there is no revision at which a read or a watcher could see
+ * only some of them. They are immediately visible to its own reads.
+ */
 export interface KvWrite {
   readonly kv: Kv;
   /** Main revision of its changes, if there will be any. */
   readonly main: number;
-  /** In execution order. The array index is the sub revision. */
+  /** In execution order. The array index is the sub revision, which orders the changes that share a main revision. */
   readonly changes: Version[];
 }
 
-/** Opens a write. Only one can be open, it must end with {@link endWrite}, and it cannot be rolled back. */
+/**
+ * Opens a write. Only one can be open, and it must end with {@link endWrite}. It cannot be rolled back, so the caller must find
+ * everything that could make a transaction fail before its first change.
+ */
 export function beginWrite(kv: Kv): KvWrite {
   assert(!kv.isWriting, 'one write at a time');
   kv.isWriting = true;
@@ -50,6 +56,8 @@ export function writePut(write: KvWrite, options: PutOptions): Result<PutResult,
   if ((options.ignoreValue || options.ignoreLease) && getKey(kv, options.key) === undefined) return fail({ code: 'keyNotFound' });
   let result: PutResult | undefined;
   kv.keys = updateNewest(kv.keys, kv.owner, options.key, (newest) => {
+    // After a deletion the key starts a new generation. Locks rely on that: a client that released a lock and asks again must get a
+    // new `createRevision`, or it would go ahead of those already waiting.
     const prevKv = newest === undefined || isTombstone(newest) ? undefined : newest.kv;
     const pair: KeyValue = {
       key: options.key,
@@ -66,7 +74,10 @@ export function writePut(write: KvWrite, options: PutOptions): Result<PutResult,
   return ok(result);
 }
 
-/** Deletes every key of a range, in key order; nothing changes if there is none. */
+/**
+ * Deletes every key of a range, in key order; nothing changes if there is none. A deletion appends a tombstone. Removing the key
+ * instead would change what past revisions read, and leave no event for a watcher that catches up later.
+ */
 export function writeDelete(write: KvWrite, keys: KeyRange): DeleteResult {
   const { kv } = write;
   const found = collectCurrent(kv, keys, Number.POSITIVE_INFINITY);
@@ -82,7 +93,10 @@ export function writeRange(write: KvWrite, options: RangeOptions): Result<RangeR
   return rangeAt(write.kv, options, writeRevision(write));
 }
 
-/** Ends a write. If anything changed, synced watchers get the events and then the current revision increases by one. */
+/**
+ * Ends a write. If anything changed, synced watchers get the events and then the current revision increases by one. A write without
+ * changes uses no revision: it would leave no version, and `restoreKv` derives the revision from the stored versions.
+ */
 export function endWrite(write: KvWrite): WriteResult {
   const { kv, changes } = write;
   assert(kv.isWriting, 'a write is ended once');
