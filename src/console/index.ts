@@ -27,7 +27,7 @@ export { lookalikeIn } from './parse/lookalikeCharacters.ts';
 export { decodeNewlines, encodeNewlines } from './parse/newlineSymbol.ts';
 export { canonicalProgramName, locateCommand } from './parse/normalizeInvocation.ts';
 export { quoteWord, tokenize, type Variables } from './parse/tokenize.ts';
-export { COMPARE_OPERATORS, etcdctlCommand, formatOperation } from './print/etcdctlCommand.ts';
+export { etcdctlCommand, formatOperation } from './print/etcdctlCommand.ts';
 export { exampleGoProgram } from './print/exampleGoProgram.ts';
 export { goProgram } from './print/generateGoCode.ts';
 export type { FailedAttempt } from './program/clientRetryWarnings.ts';

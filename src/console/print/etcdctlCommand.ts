@@ -1,6 +1,13 @@
 /** Generates the etcdctl command that sends a request: the inverse of the commands' argument parsing. */
 import { type Bytes, formatHex, type Id64, prefixEnd, quoteGo, readableBytes, utf8Encode, ZERO_ID } from '../../base/index.ts';
-import type { ApiRequest, Compare, RangeRequest, TxnOperation, TxnRequest } from '../../engine/server/api/index.ts';
+import {
+  type ApiRequest,
+  COMPARE_OPERATORS,
+  type Compare,
+  type RangeRequest,
+  type TxnOperation,
+  type TxnRequest,
+} from '../../engine/server/api/index.ts';
 import { quoteWord } from '../parse/tokenize.ts';
 
 interface Invocation {
@@ -10,7 +17,6 @@ interface Invocation {
   readonly flags: readonly string[];
 }
 
-export const COMPARE_OPERATORS = { equal: '=', notEqual: '!=', greater: '>', less: '<' } as const;
 const SORT_TARGETS = { key: 'KEY', create: 'CREATE', mod: 'MODIFY', value: 'VALUE', version: 'VERSION' } as const;
 
 /**

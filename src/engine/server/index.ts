@@ -1,6 +1,7 @@
 /** Public API of the etcd member: booting, input handling, state types and snapshot files. */
 export * from './api/errors.ts';
 export type * from './api/index.ts';
+export { COMPARE_OPERATORS } from './api/index.ts';
 export { bootMember, readDisk } from './boot.ts';
 export { isReadOnly } from './calls/txn.ts';
 export { isLeaderless } from './calls/watches.ts';

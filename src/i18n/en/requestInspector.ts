@@ -1,4 +1,5 @@
 /** Messages of the inspector's views of a log entry and of a client request. */
+import { foundByCompare } from './compareResults.ts';
 import { lazyGroup } from './lazyGroup.ts';
 
 export const requestInspector = {
@@ -63,13 +64,7 @@ export const requestInspector = {
     always: 'no compares: always true',
     holds: 'true',
     fails: 'false',
-    actual: (value: string) => `it was ${value}`,
-    actualOf: (key: string, value: string) => `for ${key} it was ${value}`,
-    everyKey: (key: string, value: string) => `true for every key in the range; for ${key} it was ${value}`,
-    laterKey: 'false for one of the later keys in the range',
-    noKey: 'no such key, which counts as 0',
-    noValue: 'no such key, so every compare of its value fails',
-    skipped: 'not evaluated: etcd stops at the first compare that fails',
+    found: foundByCompare,
   },
   request: {
     untitled: 'Request',

@@ -67,7 +67,14 @@ function question(query: WhyQuestion, { name }: Wording): string {
     case 'election':
       return `Why did ${name(query.winner)} win term ${query.term} and not ${name(query.other)}?`;
     case 'quorum':
-      return `${query.isReached ? 'Which voters does' : 'Why does'} ${name(query.member)} ${query.isReached ? 'reach' : 'reach no quorum'}?`;
+      if (query.outcome === 'outdated') return `Why can ${name(query.member)} not commit in its term?`;
+      return query.outcome === 'reached'
+        ? `Which voters does ${name(query.member)} reach?`
+        : `Why does ${name(query.member)} reach no quorum?`;
+    case 'firstTimer':
+      return `Why does ${name(query.member)} time out first?`;
+    case 'compare':
+      return query.holds ? 'Why did the success branch run?' : 'Why did the compare fail?';
     case 'lag':
       return `Why is ${name(query.member)} behind?`;
     case 'alarm':

@@ -1,5 +1,7 @@
 /** The sentences for each state that keeps a member from leading, an entry from committing, or a request from completing. */
 import type { StateReason } from '../../view/index.ts';
+import { foundByCompare } from './compareResults.ts';
+import { listWithVerb } from './lists.ts';
 import { counted, duration, position, quorum, type SentenceTable, voteNoun } from './whyWording.ts';
 
 export const whyStates: SentenceTable<StateReason> = {
@@ -22,8 +24,19 @@ export const whyStates: SentenceTable<StateReason> = {
     'It receives the log, but neither campaigns nor counts towards a quorum until it is promoted.',
   ],
   notVoter: ({ member }, { name }) => [`${name(member)} is not a voter in its own configuration, so it does not campaign.`],
-  campaigning: ({ member, isPreVote, granted }, w) => [
-    `${w.name(member)} has ${counted(granted, voteNoun(isPreVote), w)} so far, and ${quorum(granted)}.`,
+  campaigning: ({ member, isPreVote, granted, cast }, w) => [
+    `${w.name(member)} has received ${counted(granted, voteNoun(isPreVote), w)}, and ${quorum(granted)}.`,
+    cast.members.length > granted.members.length
+      ? `Voters have cast ${counted(cast, 'vote', w)} for it, but a vote counts only once it is on disk and has arrived.`
+      : '',
+  ],
+  firstTimer: ({ member, resetAt, dueAt, next }, { name, clock }) => [
+    `${name(member)}’s election timer has run since ${clock(resetAt)} and is due at ${clock(dueAt)}${next === undefined ? '' : `; the next is ${name(next.member)}’s, at ${clock(next.dueAt)}`}.`,
+    'Election timeouts are randomized, so that one candidate usually wins before another starts.',
+  ],
+  laterTerm: ({ member, term, ahead, accepting }, w) => [
+    `${w.name(member)} leads term ${term}, but ${listWithVerb(ahead.map(w.name), 'is in a later term and ignores', 'are in a later term and ignore')} its entries.`,
+    `That leaves it ${counted(accepting, 'voter', w)}, and ${quorum(accepting)}.`,
   ],
   noQuorum({ member, reached, isOneWay }, w) {
     const isAlone = reached.members.every((voter) => voter === member);
@@ -133,6 +146,9 @@ export const whyStates: SentenceTable<StateReason> = {
   ],
   inProgress: ({ member }, { name }) => [`${name(member)} has received the request and has not finished it yet.`],
   reconnecting: () => ['The client has no connection to a member for this request.'],
+  compared: ({ compares }) => [
+    compares.map((each) => `The compare ${each.text} was ${each.result?.holds} (${foundByCompare(each)}).`).join(' '),
+  ],
   mayStillCommit: () => [
     'This does not mean that the write failed: its entry was appended and is not committed yet, but a leader that has it would commit it.',
   ],

@@ -1,5 +1,6 @@
 /** Chinese messages of the inspector's views of a log entry and of a client request. */
 import type { requestInspector as english } from '../en/requestInspector.ts';
+import { foundByCompare } from './compareResults.ts';
 
 export const requestInspector: typeof english = {
   entry: {
@@ -62,13 +63,7 @@ export const requestInspector: typeof english = {
     always: '没有条件，恒为真',
     holds: '成立',
     fails: '不成立',
-    actual: (value) => `实际为 ${value}`,
-    actualOf: (key, value) => `${key} 实际为 ${value}`,
-    everyKey: (key, value) => `范围内所有 key 都满足，其中 ${key} 为 ${value}`,
-    laterKey: '范围内靠后的某个 key 不满足',
-    noKey: 'key 不存在，按 0 比较',
-    noValue: 'key 不存在，对 value 的比较一律不成立',
-    skipped: '未求值：etcd 遇到第一个不成立的条件就停止',
+    found: foundByCompare,
   },
   request: {
     untitled: '请求',

@@ -45,6 +45,8 @@ const CALL_QUESTIONS = {
   canceled: '这个请求为什么结束？',
 };
 
+const QUORUM_QUESTIONS = { reached: '能连通哪些投票节点', missing: '为什么与多数派失联', outdated: '为什么无法在本任期提交' };
+
 const VOTE_OUTCOMES = { granted: '得到同意', rejected: '被拒绝', ignored: '被忽略' };
 
 function question(asked: WhyQuestion, { name }: Wording): string {
@@ -59,7 +61,11 @@ function question(asked: WhyQuestion, { name }: Wording): string {
     case 'election':
       return `任期 ${asked.term} 为什么是 ${name(asked.winner)} 当选，而不是 ${name(asked.other)}？`;
     case 'quorum':
-      return `${name(asked.member)} ${asked.isReached ? '能连通哪些投票节点' : '为什么与多数派失联'}？`;
+      return `${name(asked.member)} ${QUORUM_QUESTIONS[asked.outcome]}？`;
+    case 'firstTimer':
+      return `为什么 ${name(asked.member)} 最先超时？`;
+    case 'compare':
+      return asked.holds ? '为什么走 success 分支？' : '比较条件为什么不成立？';
     case 'lag':
       return `${name(asked.member)} 为什么落后？`;
     case 'alarm':

@@ -1,7 +1,8 @@
 /** The Chinese sentences for each state that keeps a member from leading, an entry from committing, or a request from completing. */
 import type { StateReason } from '../../view/index.ts';
 import { duration, type SentenceTable } from '../en/whyWording.ts';
-import { counted, position, quorum, voteNoun } from './whyWording.ts';
+import { foundByCompare } from './compareResults.ts';
+import { counted, names, position, quorum, voteNoun } from './whyWording.ts';
 
 export const whyStates: SentenceTable<StateReason> = {
   termFromDisk: ({ member, term }, { name }) => [
@@ -16,8 +17,17 @@ export const whyStates: SentenceTable<StateReason> = {
   ],
   learner: ({ member }, { name }) => [`${name(member)} 是 Learner。`, '它只接收日志，提升为投票节点之前既不参选，也不计入多数派。'],
   notVoter: ({ member }, { name }) => [`${name(member)} 在自己的配置里不是投票节点，所以不参选。`],
-  campaigning: ({ member, isPreVote, granted }, w) => [
-    `${w.name(member)} 目前有 ${counted(granted, `张${voteNoun(isPreVote)}`, w)}，${quorum(granted)}。`,
+  campaigning: ({ member, isPreVote, granted, cast }, w) => [
+    `${w.name(member)} 已收到 ${counted(granted, `张${voteNoun(isPreVote)}`, w)}，${quorum(granted)}。`,
+    cast.members.length > granted.members.length ? `已投给它的有 ${counted(cast, '票', w)}，但选票落盘并送达后才计入。` : '',
+  ],
+  firstTimer: ({ member, resetAt, dueAt, next }, { name, clock }) => [
+    `${name(member)} 的选举计时器从 ${clock(resetAt)} 开始计时，${clock(dueAt)} 到期${next === undefined ? '' : `；其次是 ${name(next.member)}，${clock(next.dueAt)} 到期`}。`,
+    '选举超时是随机的，这样通常在其他节点参选之前就已有 Candidate 当选。',
+  ],
+  laterTerm: ({ member, term, ahead, accepting }, w) => [
+    `${w.name(member)} 是任期 ${term} 的 Leader，但 ${names(ahead, w)} 已进入更高的任期，会忽略它发来的日志。`,
+    `它只剩 ${counted(accepting, '个投票节点', w)}，而${quorum(accepting)}。`,
   ],
   noQuorum({ member, reached, isOneWay }, w) {
     const isAlone = reached.members.every((voter) => voter === member);
@@ -119,6 +129,9 @@ export const whyStates: SentenceTable<StateReason> = {
   watching: ({ member }, { name }) => [`watch 在取消之前一直保持。${name(member)} 每应用一次对相关 key 的修改，就推送一个事件。`],
   inProgress: ({ member }, { name }) => [`${name(member)} 已收到请求，还没处理完。`],
   reconnecting: () => ['客户端还没有为这个请求连上任何节点。'],
+  compared: ({ compares }) => [
+    compares.map((each) => `条件 ${each.text} ${each.result?.holds ? '成立' : '不成立'}（${foundByCompare(each)}）。`).join(''),
+  ],
   mayStillCommit: () => ['这不代表写入失败：对应的条目已追加、尚未提交，持有它的 Leader 仍会把它提交。'],
   committedAnyway: ({ index, at }, { clock }) => [`不过写入其实已经生效：条目 ${index} 在 ${clock(at)} 提交。`],
 };

@@ -129,12 +129,16 @@ export function leaderWithQuorum(frame: Frame): MemberFrame | undefined {
   return leader !== undefined && reachesQuorum(frame, leader) ? leader : undefined;
 }
 
-/** Of the voters that get no heartbeats, the one whose election timer expires first; undefined if none. Learners never campaign. */
 export function firstTimer(frame: Frame): MemberFrame | undefined {
+  return expiringTimers(frame)[0];
+}
+
+/** The voters that get no heartbeats, in the order in which their election timers expire. Learners never campaign. */
+export function expiringTimers(frame: Frame): readonly MemberFrame[] {
   const leaders = activeLeaders(frame);
   const hasLeader = (member: MemberFrame) =>
     leaders.some((leader) => member.leader === leader.ordinal && getsHeartbeats(frame, member, leader));
   return frame.members
     .filter((member) => member.isVoter && isActive(frame, member) && member.timerAt > 0 && !hasLeader(member))
-    .sort((a, b) => a.timerAt - b.timerAt)[0];
+    .sort((a, b) => a.timerAt - b.timerAt);
 }

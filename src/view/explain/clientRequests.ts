@@ -13,9 +13,7 @@ import { explainSyncing } from './machines.ts';
 import { explainEffect, explainInternalWrite } from './storeChanges.ts';
 
 export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding | undefined {
-  // The leader of a forced new cluster has no part in a request to the old one.
-  const isCurrent = ({ member }: CallFrame) => frame.members[member - 1]?.former === undefined;
-  const call = frame.calls.findLast((each) => operationOf(each) !== undefined && isInProgress(each, frame.time) && isCurrent(each));
+  const call = callInProgress(frame);
   const operation = call === undefined ? undefined : operationOf(call);
   if (call === undefined || operation === undefined) return undefined;
   const endpoint = frame.members[call.member - 1];
@@ -64,7 +62,7 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
 
 /** The latest write, for a moment after it has completed, if it was a txn, a compaction or a lease expiry. */
 export function explainRecentWrite(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const call = frame.calls.findLast(({ index, state }) => index > 0 && state === 'ok');
+  const call = latestWrite(frame);
   const internal = explainInternalWrite(frame, leader, call?.index ?? 0);
   if (internal !== undefined || call === undefined) return internal;
   const [operation, why] = [operationOf(call), explainEffect(frame, call)];
@@ -101,9 +99,29 @@ export function explainFirstEntry(frame: Frame, leader: MemberFrame): Finding | 
 
 /** Describes the latest open call, for when no leader can serve it. */
 export function waitingActivity(frame: Frame): ClusterActivity | undefined {
-  const call = frame.calls.findLast((candidate) => candidate.state === 'open' && operationOf(candidate) !== undefined);
+  const call = latestOpenCall(frame);
   const operation = call === undefined ? undefined : operationOf(call);
   return operation === undefined ? undefined : { type: 'waits', operation };
+}
+
+/** The request that an activity describes; undefined if it describes none. */
+export function describedCall(frame: Frame, activity: ClusterActivity | undefined): CallFrame | undefined {
+  if (activity === undefined || !('operation' in activity || activity.type === 'confirmingRead')) return undefined;
+  return activity.type === 'waits' ? latestOpenCall(frame) : (callInProgress(frame) ?? latestWrite(frame));
+}
+
+function callInProgress(frame: Frame): CallFrame | undefined {
+  // The leader of a forced new cluster has no part in a request to the old one.
+  const isCurrent = ({ member }: CallFrame) => frame.members[member - 1]?.former === undefined;
+  return frame.calls.findLast((call) => operationOf(call) !== undefined && isInProgress(call, frame.time) && isCurrent(call));
+}
+
+function latestWrite({ calls }: Frame): CallFrame | undefined {
+  return calls.findLast(({ index, state }) => index > 0 && state === 'ok');
+}
+
+function latestOpenCall({ calls }: Frame): CallFrame | undefined {
+  return calls.findLast((call) => call.state === 'open' && operationOf(call) !== undefined);
 }
 
 function operationOf(call: CallFrame): ClientOperation | undefined {

@@ -1,9 +1,11 @@
 /** Merges a transaction with its outcome, including the values that decided each compare. */
 import { formatHex, readableBytes, ZERO_ID } from '../../base/index.ts';
 import { type KeyValue, pairHolds } from '../../engine/kv/index.ts';
-import type { Compare, TxnOperation, TxnRequest } from '../../engine/server/index.ts';
+import { COMPARE_OPERATORS, type Compare, type TxnOperation, type TxnRequest } from '../../engine/server/index.ts';
 import type { TxnOutcome } from '../../sim/index.ts';
 import type { CompareReport, TxnReport } from './types.ts';
+
+type Evaluation = TxnOutcome['compares'][number];
 
 /**
  * As in etcd, the compares after the first that fails have no result (etcd-io/etcd:server/etcdserver/txn/txn.go, applyCompares).
@@ -12,10 +14,9 @@ import type { CompareReport, TxnReport } from './types.ts';
  */
 export function txnReport(txn: TxnRequest, outcome: TxnOutcome | undefined): TxnReport {
   const failedAt = outcome?.compares.findIndex(({ holds }) => !holds) ?? -1;
-  const compares = txn.compare.map((compare, at): CompareReport => {
-    const evaluated = failedAt < 0 || at <= failedAt ? outcome?.compares[at] : undefined;
-    return { compare, expected: formatOperand(compare.target, compare), result: evaluated && resultOf(evaluated) };
-  });
+  const compares = txn.compare.map((compare, at) =>
+    compareReport(compare, failedAt < 0 || at <= failedAt ? outcome?.compares[at] : undefined),
+  );
   const nested = [...(outcome?.nested ?? [])];
   const steps = (operations: readonly TxnOperation[], isTaken: boolean) =>
     operations.map((each) => (each.type === 'txn' ? txnReport(each, isTaken ? nested.shift() : undefined) : each));
@@ -29,7 +30,15 @@ export function txnReport(txn: TxnRequest, outcome: TxnOutcome | undefined): Txn
   };
 }
 
-function resultOf({ compare, holds, pairs }: TxnOutcome['compares'][number]): CompareReport['result'] {
+export function compareReport(compare: Compare, evaluated: Evaluation | undefined): CompareReport {
+  const { key, rangeEnd, target, result } = compare;
+  const keys = rangeEnd === '' ? readableBytes(key) : `[${readableBytes(key)}, ${readableBytes(rangeEnd)})`;
+  // etcdctl requires quotes around numbers too.
+  const operand = target === 'value' ? formatOperand(target, compare) : `"${formatOperand(target, compare)}"`;
+  return { compare, text: `${target}(${keys}) ${COMPARE_OPERATORS[result]} ${operand}`, result: evaluated && resultOf(evaluated) };
+}
+
+function resultOf({ compare, holds, pairs }: Evaluation): CompareReport['result'] {
   const pair = pairs.find((each) => pairHolds(compare, each) === holds);
   const witness = pair && { key: readableBytes(pair.key), actual: formatOperand(compare.target, pair) };
   return { holds, exists: pairs.length > 0, witness };

@@ -37,8 +37,8 @@ export interface EntryReport {
 
 export interface CompareReport {
   readonly compare: Compare;
-  /** The expected value, as display text. */
-  readonly expected: string;
+  /** In etcdctl's notation. */
+  readonly text: string;
   /** Undefined: etcd did not evaluate it, because an earlier compare failed or the transaction has not run. */
   readonly result:
     | {

@@ -109,6 +109,11 @@ export function frontRunner(frame: Frame, campaigning: readonly MemberFrame[]): 
   return ranks[0]?.member;
 }
 
+/** The voters that have voted for the candidate in its term, whether or not it has received their votes. */
+export function votesCastFor(frame: Frame, { term, ordinal }: MemberFrame): readonly MemberFrame[] {
+  return votersOf(frame).filter((voter) => voter.term === term && voter.vote === ordinal);
+}
+
 /** Several candidates in one term, none of them ahead. */
 export interface SplitVote {
   readonly term: number;
@@ -134,7 +139,7 @@ export function splitVote(frame: Frame): SplitVote | undefined {
   const ofTerm = voters.filter((member) => member.term === term);
   const candidates = ofTerm
     .filter((member) => member.vote === member.ordinal)
-    .map((member) => ({ member, votes: ofTerm.filter(({ vote }) => vote === member.ordinal).length }));
+    .map((member) => ({ member, votes: votesCastFor(frame, member).length }));
   if (candidates.length < 2) return undefined;
   const isOver = !running.some((member) => member.role === 'candidate' && canSucceed(frame, member));
   const next = running.some((member) => isCampaigning(frame, member)) ? undefined : firstTimer(frame);

@@ -1,11 +1,11 @@
 /** Answers a `WhySubject` from a history's causal event log: the reasons, their rules, and the chain of causes. */
 import { unreachable } from '../../base/index.ts';
 import { type CausalEvent, type EventLog, eventLogOf, type Flight } from '../../sim/index.ts';
-import { explainCall } from './call.ts';
+import { explainCall, explainResponse } from './call.ts';
 import { chainFrom, directCause } from './causes.ts';
 import { explainAlarm, explainFaults, explainLag, explainQuorum } from './cluster.ts';
 import type { WhyContext, WhySource } from './clusterState.ts';
-import { electionOf, explainElection, explainRole, explainTerm } from './election.ts';
+import { electionOf, explainElection, explainFirstTimer, explainRole, explainTerm } from './election.ts';
 import { explainEntry } from './entry.ts';
 import { causeOf, earlierVote, reasonOf, responseReason } from './eventReasons.ts';
 import { ruleOf } from './rules.ts';
@@ -42,6 +42,8 @@ function find(context: WhyContext, subject: WhySubject): Finding | undefined {
       return explainTerm(context, subject.member);
     case 'election':
       return explainElection(context, subject.term, subject.other);
+    case 'firstTimer':
+      return explainFirstTimer(context);
     case 'quorum':
       return explainQuorum(context, subject.member);
     case 'lag':
@@ -54,6 +56,11 @@ function find(context: WhyContext, subject: WhySubject): Finding | undefined {
       return explainEntry(context, { term: subject.term, index: subject.index });
     case 'call':
       return explainCall(context, subject.call);
+    case 'response':
+      return explainResponse(
+        log,
+        log.eventsOfCall(subject.call, context.time).findLast(({ kind }) => kind === 'response'),
+      );
     case 'event':
       return explainEvent(context, log.get(subject.ref));
     case 'flight':

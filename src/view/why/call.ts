@@ -2,6 +2,7 @@
 
 import type { CausalEvent, EventLog, EventOf, MemberRaftState } from '../../sim/index.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
+import { compareReport } from '../requests/txnReport.ts';
 import { type ClusterState, clusterStateAt, type Status, termAt, type WhyContext } from './clusterState.ts';
 import { firstCommit, superseded, uncommittedStatus } from './entry.ts';
 import { causeOf, reasonOf } from './eventReasons.ts';
@@ -23,7 +24,7 @@ export function explainCall(context: WhyContext, call: number): Finding | undefi
   const question = { type: 'call', state: end.outcome.type } as const;
   const decisive = decisiveEvent(log, end);
   const reasons: Finding['reasons'][number][] = [reasonOf(log, decisive)];
-  if (end.outcome.type === 'ok') return { question, reasons, cause: decisive.cause };
+  if (end.outcome.type === 'ok') return explainResponse(log, decisive) ?? { question, reasons, cause: decisive.cause };
   const trigger = decisive.kind === 'response' ? causeOf(log, decisive) : decisive;
   let cause = decisive.cause ?? begin;
   if (trigger?.kind === 'timer') {
@@ -35,6 +36,20 @@ export function explainCall(context: WhyContext, call: number): Finding | undefi
     cause = status.cause ?? cause;
   }
   return { question, reasons: [...reasons, ...laterFate(context, events, decisive)], cause };
+}
+
+/** A txn with compares is explained by them. Undefined unless the event is a response. */
+export function explainResponse(log: EventLog, event: CausalEvent | undefined): Finding | undefined {
+  if (event?.kind !== 'response') return undefined;
+  const { cause, error } = event;
+  const trigger = causeOf(log, event);
+  const txn = trigger?.kind === 'apply' && event.response?.type === 'txn' ? trigger.txn : event.txn;
+  const reason = reasonOf(log, event);
+  if (error !== undefined || txn === undefined || txn.compares.length === 0)
+    return { question: { type: 'call', state: error === undefined ? 'ok' : 'error' }, reasons: [reason], cause };
+  const failed = txn.compares.find(({ holds }) => !holds);
+  const compares = (failed === undefined ? txn.compares : [failed]).map((each) => compareReport(each.compare, each));
+  return { question: { type: 'compare', holds: txn.succeeded }, reasons: [{ type: 'compared', compares }, reason], cause };
 }
 
 /** The response, failure, deadline or cancellation that ended a call. */

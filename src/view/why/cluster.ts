@@ -1,9 +1,10 @@
 /** Explains states of the cluster that the headline reports: a quorum, a lagging member, an alarm, and the active faults. */
 import { replicates } from '../availability/index.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
-import { clusterStateAt, countQuorum, type WhyContext } from './clusterState.ts';
+import { needsSnapshot } from '../selectors/catchUp.ts';
+import { clusterStateAt, type WhyContext } from './clusterState.ts';
 import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
-import { missingQuorum, reachedBy, requestFaults, withSlowDisk } from './obstacles.ts';
+import { countAmong, missingQuorum, peersOf, requestFaults, withSlowDisk } from './obstacles.ts';
 import type { Reason } from './reasons.ts';
 import type { Finding } from './subject.ts';
 
@@ -12,15 +13,16 @@ export function explainQuorum({ source, time }: WhyContext, member: number): Fin
   const state = cluster.members.get(member);
   if (state === undefined) return undefined;
   const voters = [...state.config.voters, ...state.config.votersOutgoing];
-  const reached = countQuorum(state.config, reachedBy(cluster, member));
+  const reached = countAmong(state, peersOf(cluster, member));
   const obstacle = missingQuorum(cluster, state);
   const faults = requestFaults(cluster, state.role === 'StateLeader' ? 'MsgApp' : 'MsgVote', member, voters);
-  const reasons: Reason[] = [
-    ...(reached.isMet ? [{ type: 'reaches', member, reached } as const] : (obstacle?.reasons ?? [])),
-    ...((reached.isMet ? (obstacle ?? faults) : faults)?.reasons ?? []),
-  ];
+  const isOutdated = obstacle?.reasons[0]?.type === 'laterTerm';
+  const outcome = isOutdated ? 'outdated' : reached.isMet ? 'reached' : 'missing';
+  const own: readonly Reason[] = outcome === 'reached' ? [{ type: 'reaches', member, reached }] : (obstacle?.reasons ?? []);
+  // The disk comes last, where it replaces its fault.
+  const reasons = [...own.filter(({ type }) => type !== 'slowDisk'), ...(faults?.reasons ?? [])];
   const status = withSlowDisk(cluster, [member, ...voters], { reasons, cause: null });
-  return { question: { type: 'quorum', member, isReached: reached.isMet }, ...status, cause: (obstacle ?? faults)?.cause ?? null };
+  return { question: { type: 'quorum', member, outcome }, ...status, cause: (obstacle ?? faults)?.cause ?? null };
 }
 
 /** Undefined unless the leader lacks the member's acknowledgement of its last entry. */
@@ -31,7 +33,8 @@ export function explainLag({ source, log, time }: WhyContext, leader: number, me
   const [from, to] = [leader, member].map((ordinal) => cluster.model.frame.members[ordinal - 1]);
   if (state === undefined || match === undefined || match >= state.lastIndex || !from || !to) return undefined;
   const reasons: Reason[] = [{ type: 'behind', leader, member, match, last: state.lastIndex }];
-  if (from.firstIndex > logEnd(to.log) + 1) reasons.push({ type: 'needsSnapshot', leader, member, compacted: from.firstIndex - 1 });
+  if (needsSnapshot(cluster.model.frame, from, to))
+    reasons.push({ type: 'needsSnapshot', leader, member, compacted: from.firstIndex - 1 });
   const faults = faultStatus(faultsAffecting(cluster, (model) => [replicates(model, from, to)]));
   // Without an active fault, the cause is what kept the first missing entry away when it was appended.
   const missing = logEnd(to.log) + 1;

@@ -1,9 +1,13 @@
 /** Explains a member's role and term, and why one member won an election and another did not. */
 
-import type { CausalEvent, EventOf, MemberRaftState, VoteCheck } from '../../sim/index.ts';
+import { type CausalEvent, type EventOf, type MemberRaftState, memberRef, type VoteCheck } from '../../sim/index.ts';
+import { expiringTimers } from '../availability/index.ts';
+import type { MemberFrame } from '../frame/frame.ts';
+import { hasNewerLog, logEnd, logTerm } from '../frame/lookup.ts';
+import { votesCastFor } from '../selectors/election.ts';
 import { type ClusterState, clusterStateAt, countQuorum, type WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
-import { inactivity, missingQuorum, reachedBy, withSlowDisk } from './obstacles.ts';
+import { countAmong, inactivity, missingQuorum, peersOf, requestFaults, withSlowDisk } from './obstacles.ts';
 import type { Reason } from './reasons.ts';
 import type { Finding, MemberRoleOrHealth } from './subject.ts';
 
@@ -27,24 +31,45 @@ export function explainRole(context: WhyContext, member: number): Finding | unde
     election,
   });
   const inactive = inactivity(cluster, member);
+  const { frame } = cluster.model;
+  const own = frame.members[member - 1];
+  const stop = own?.hasStarted && state === undefined ? log.get(memberRef('stop', member, own.since)) : undefined;
+  if (stop !== undefined) return finding('down', { reasons: [reasonOf(log, stop)], cause: stop.cause });
   if (inactive !== undefined) return finding(state === undefined ? 'down' : 'paused', inactive);
   const latest = log.lastRoleChange(member, time, 'any');
   const change = latest?.reason === 'voted' ? log.lastRoleChange(member, time, 'role') : latest;
-  if (state === undefined || change === undefined) return undefined;
+  if (state === undefined || own === undefined || change === undefined) return undefined;
   if (state.isLearner) return finding('learner', { reasons: [{ type: 'learner', member }], cause: change });
   const reasons: Reason[] = [reasonOf(log, change)];
   if (change.reason === 'campaignLost') {
     const rejection = log.chainOf(change, MAX_STEPS_TO_VOTE).find(({ kind }) => kind === 'vote');
     if (rejection !== undefined) reasons.push(reasonOf(log, rejection));
   } else if (state.role === 'StateCandidate' || state.role === 'StatePreCandidate') {
-    const granted = countQuorum(state.config, state.tally.granted);
-    const waiting: Reason = { type: 'campaigning', member, isPreVote: state.role === 'StatePreCandidate', granted };
+    const isPreVote = state.role === 'StatePreCandidate';
+    const granted = countAmong(
+      state,
+      frame.members.filter((_, i) => own.votes[i] === 'granted'),
+    );
+    const cast = countAmong(state, isPreVote ? [] : votesCastFor(frame, own));
+    const waiting: Reason = { type: 'campaigning', member, isPreVote, granted, cast };
     reasons.push(...(missingQuorum(cluster, state)?.reasons ?? [waiting]));
   } else if (state.role === 'StateLeader') reasons.push(...(missingQuorum(cluster, state)?.reasons ?? []));
   return finding(state.role, {
     ...withSlowDisk(cluster, [member], { reasons, cause: null }),
     cause: change.cause,
   });
+}
+
+/** Undefined if every voter gets heartbeats. */
+export function explainFirstTimer({ source, time }: WhyContext): Finding | undefined {
+  const cluster = clusterStateAt(source, time);
+  const [first, second] = expiringTimers(cluster.model.frame);
+  if (first === undefined) return undefined;
+  const { ordinal: member, timerFrom: resetAt, timerAt: dueAt } = first;
+  const next = second && { member: second.ordinal, dueAt: second.timerAt };
+  const faults = requestFaults(cluster, 'MsgHeartbeat', first.leader || cluster.model.frame.lastLeader, [member]);
+  const reasons: Reason[] = [{ type: 'firstTimer', member, resetAt, dueAt, next }];
+  return { question: { type: 'firstTimer', member }, reasons, cause: faults?.cause ?? null };
 }
 
 export function explainTerm({ log, time }: WhyContext, member: number): Finding | undefined {
@@ -183,20 +208,19 @@ function noCampaign(cluster: ClusterState, timer: ElectionTimer, other: number):
 }
 
 /** A reason if the voters that the member reaches would not have given it a quorum, because of their logs. Raft §5.4.1. */
-function logBehind(cluster: ClusterState, own: MemberRaftState, winner: number): Reason[] {
-  const isNewer = ({ lastTerm, lastIndex }: MemberRaftState) => (lastTerm - own.lastTerm || lastIndex - own.lastIndex) > 0;
-  const reached = countQuorum(own.config, reachedBy(cluster, own.member)).members.flatMap(
-    (member) => cluster.members.get(member) ?? [],
+function logBehind(cluster: ClusterState, state: MemberRaftState, winner: number): Reason[] {
+  const own = cluster.model.frame.members[state.member - 1];
+  if (own === undefined) return [];
+  const peers = peersOf(cluster, state.member);
+  const supporters = countAmong(
+    state,
+    peers.filter((peer) => !hasNewerLog(peer, own)),
   );
-  const supporters = countQuorum(
-    own.config,
-    reached.filter((voter) => !isNewer(voter)).map(({ member }) => member),
-  );
-  const newer = reached.filter(isNewer);
-  const voter = newer.find(({ member }) => member === winner) ?? newer[0];
+  const newer = peers.filter((peer) => peer.isVoter && hasNewerLog(peer, own));
+  const voter = newer.find(({ ordinal }) => ordinal === winner) ?? newer[0];
   if (supporters.isMet || voter === undefined) return [];
-  const lastOf = ({ lastTerm, lastIndex }: MemberRaftState) => ({ term: lastTerm, index: lastIndex });
-  return [{ type: 'logBehind', other: own.member, last: lastOf(own), voter: voter.member, voterLast: lastOf(voter), supporters }];
+  const lastOf = ({ log }: MemberFrame) => ({ term: logTerm(log, logEnd(log)), index: logEnd(log) });
+  return [{ type: 'logBehind', other: own.ordinal, last: lastOf(own), voter: voter.ordinal, voterLast: lastOf(voter), supporters }];
 }
 
 function asOf({ time }: ClusterState, reasons: readonly Reason[]): Finding['reasons'] {

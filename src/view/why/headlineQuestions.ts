@@ -1,155 +1,136 @@
-/** Chooses the questions whose answers explain a headline. */
+/** Chooses the questions about a headline. Each concerns something that it states, and has an answer that it does not give. */
 import { actionRef, type JournalEntry } from '../../sim/index.ts';
+import { activeLeaders, countReached, firstTimer, isActive } from '../availability/index.ts';
+import { describedCall } from '../explain/clientRequests.ts';
 import type { Explanation, Rationale } from '../explain/explanation.ts';
+import { activeFaultsOf } from '../fold/faults/table.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { highestTermLeader, logEnd, logTerm } from '../frame/lookup.ts';
+import { logEnd, logTerm } from '../frame/lookup.ts';
 import type { WhySubject } from './subject.ts';
 
-interface Headline {
+interface Headline extends Explanation {
   readonly frame: Frame;
-  /** The entries up to the frame. */
   readonly journal: readonly JournalEntry[];
-  /** The members that the line below the headline names, then those of the headline itself. */
+  /** The members that the line below the headline names, then those of the headline's activity. */
   readonly mentioned: readonly MemberFrame[];
   readonly leader: MemberFrame | undefined;
 }
 
-type Topic = (headline: Headline) => readonly WhySubject[];
+type Topic = (headline: Headline) => WhySubject | readonly WhySubject[] | false | undefined;
 
 const roleOf = ({ ordinal }: MemberFrame): WhySubject => ({ type: 'role', member: ordinal });
 const entryOf = ({ log }: MemberFrame, index: number): WhySubject => ({ type: 'entry', term: logTerm(log, index), index });
 
-const faults: Topic = () => [{ type: 'faults' }];
+const faults: Topic = ({ frame }) => activeFaultsOf(frame).length > 0 && { type: 'faults' };
 
-/** How the leader was elected, or why the previous one no longer leads. */
-const leadership: Topic = ({ frame, mentioned, leader }) => {
-  const member = leader ?? frame.members[frame.lastLeader - 1] ?? mentioned[0];
-  return member === undefined ? [] : [roleOf(member)];
+/** How the leaders were elected, or why the previous one no longer leads, unless the user crashed or paused it. */
+const leadership: Topic = ({ frame, leader }) => {
+  const former = frame.members[frame.lastLeader - 1];
+  if (leader !== undefined || former === undefined) return activeLeaders(frame).map(roleOf);
+  return (isActive(frame, former) || (former.health !== 'up' && (former.ending ?? 'crash') !== 'crash')) && roleOf(former);
 };
 
-const leaders: Topic = ({ frame }) => frame.members.filter(({ role, health }) => role === 'leader' && health === 'up').map(roleOf);
+/** The members that campaign, or whose campaign has failed. */
+const candidates: Topic = ({ frame, mentioned }) =>
+  mentioned.filter((member) => isActive(frame, member) && member.votes.length + member.refusals.length > 0).map(roleOf);
 
-const candidates: Topic = ({ mentioned }) =>
-  mentioned.filter(({ role }) => role === 'candidate' || role === 'preCandidate').map(roleOf);
+/** A timeout that the user has triggered while paused is in the headline, but not yet in the run. */
+const timer: Topic = ({ frame, mentioned }) => mentioned.some((member) => member === firstTimer(frame)) && { type: 'firstTimer' };
 
-/** The member whose request for votes was refused. */
-const refusal: Topic = ({ mentioned }) => mentioned.filter(({ refusals }) => refusals.length > 0).map(roleOf);
-
-/** Of the leader that the headline names first; without one, of a running voter. */
-const quorum: Topic = ({ frame, mentioned, leader }) => {
-  const running = frame.members.filter(({ health, isVoter }) => health === 'up' && isVoter);
-  const member = mentioned.find(({ role, health }) => role === 'leader' && health === 'up') ?? leader ?? running[0];
-  return member === undefined ? [{ type: 'faults' }] : [{ type: 'quorum', member: member.ordinal }];
+/** Of the leader that the line below the headline names first; without a leader, of the voter whose count it gives. */
+const quorum: Topic = ({ frame, mentioned, leader, why }) => {
+  const isCounted = (member: MemberFrame) =>
+    member.isVoter && isActive(frame, member) && 'reached' in why && countReached(frame, member).have === why.reached;
+  const member = mentioned.find((each) => activeLeaders(frame).includes(each)) ?? leader ?? frame.members.find(isCounted);
+  return member && { type: 'quorum', member: member.ordinal };
 };
 
-const request: Topic = ({ frame }) => {
-  const requests = frame.calls.filter(({ kind }) => kind !== 'watch' && kind !== 'memberList' && kind !== 'other');
-  const call = requests.findLast(({ state }) => state === 'open') ?? requests.at(-1);
-  return call === undefined ? [] : [{ type: 'call', call: call.id }];
+/** Why a write is committed, and why the request waits or has its response. */
+const request: Topic = ({ frame, activity, why }) => {
+  const call = describedCall(frame, activity);
+  // These lines already say all that is known of the request.
+  if (call === undefined || ['sent', 'forwarded', 'readChecks'].includes(why.type)) return undefined;
+  const { id, term, index } = call;
+  const entry: WhySubject[] = index > 0 ? [{ type: 'entry', term, index }] : [];
+  if (activity?.type === 'answered') return [{ type: 'response', call: id }, ...entry];
+  return [...(activity?.type === 'committed' ? entry : []), { type: 'call', call: id }];
 };
 
-const lastEntry: Topic = ({ leader }) => (leader === undefined ? [] : [entryOf(leader, logEnd(leader.log))]);
+const lastEntry: Topic = ({ leader }) => leader && entryOf(leader, logEnd(leader.log));
 
-const configEntry: Topic = ({ leader, frame: { config } }) =>
-  leader === undefined || config.index === 0 ? [] : [entryOf(leader, config.index)];
+const configEntry: Topic = ({ leader, frame: { config } }) => leader && config.index > 0 && entryOf(leader, config.index);
 
-/** The first entry that differs from the leader's, of the first named member that has one. */
-const conflict: Topic = ({ mentioned, leader }) =>
-  mentioned
-    .flatMap((member) => {
-      if (leader === undefined) return [];
-      for (let index = Math.max(member.commitIndex + 1, leader.firstIndex); index <= logEnd(member.log); index++)
-        if (logTerm(member.log, index) !== logTerm(leader.log, index)) return [entryOf(member, index)];
-      return [];
-    })
-    .slice(0, 1);
+const expiry: Topic = ({ leader, why }) =>
+  leader && why.type === 'revoked' && { type: 'lease', term: logTerm(leader.log, why.index), index: why.index };
 
-const lag: Topic = ({ mentioned, leader }) => {
-  const member = mentioned.find((each) => each !== leader);
-  return leader === undefined || member === undefined ? [] : [{ type: 'lag', leader: leader.ordinal, member: member.ordinal }];
+const conflict: Topic = ({ frame, why }) => {
+  const [first] = why.type === 'overwrites' ? why.conflicts : [];
+  const member = frame.members.find(({ name }) => name === first?.members[0]);
+  return first && member && entryOf(member, first.index);
 };
 
-const alarm: Topic = ({ leader }) => (leader === undefined ? [] : [{ type: 'alarm', member: leader.ordinal }]);
+const lag: Topic = ({ frame, leader, activity }) => {
+  const name = (activity?.type === 'catchesUp' || activity?.type === 'fallsBehind') && activity.member;
+  const member = frame.members.find((each) => each.name === name);
+  return leader && member && { type: 'lag', leader: leader.ordinal, member: member.ordinal };
+};
+
+const alarm: Topic = ({ leader }) => leader && { type: 'alarm', member: leader.ordinal };
 
 /** The latest action that passes the test. */
 const action =
   (test: (action: JournalEntry['action']) => boolean): Topic =>
-  ({ journal }) => {
-    const entry = journal.findLast((each) => test(each.action));
-    return entry === undefined ? [] : [{ type: 'event', ref: actionRef(entry) }];
+  ({ frame, journal }) => {
+    const entry = journal.findLast((each) => each.at <= frame.time && test(each.action));
+    return entry && { type: 'event', ref: actionRef(entry) };
   };
 
 const transferAction = action((each) => each.type === 'shutdown' || (each.type === 'call' && each.request.type === 'moveLeader'));
 
-/** By the type of the line below the headline. A question without an answer is not shown. */
-const TOPICS: Readonly<Record<Rationale['type'], readonly Topic[]>> = {
+/** The topics that the line below the headline adds to those of its activity and its leader. */
+const TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]>>> = {
   idle: [leadership, quorum],
-  heartbeats: [leadership, quorum],
-  singleMember: [leadership, quorum],
-  operational: [faults, leadership],
-  faultTolerance: [quorum, leadership],
-  tooFew: [quorum, leadership],
+  operational: [faults],
+  faultTolerance: [quorum],
+  tooFew: [quorum],
   hearsNoQuorum: [quorum],
-  stepsDown: [quorum, leadership],
-  learnsNewTerm: [leadership, leaders],
+  stepsDown: [quorum],
+  readChecks: [quorum],
   joint: [quorum, configEntry],
-  leaderRemoved: [configEntry, leadership],
+  leaderRemoved: [configEntry],
 
-  firstTimer: [leadership],
-  preVote: [candidates, leadership],
-  votes: [candidates, leadership],
-  splitVotes: [candidates, leadership],
-  refused: [refusal, candidates, leadership],
-  firstEntry: [lastEntry, leadership],
-  transfer: [transferAction, leadership],
-  transferTimeout: [transferAction, leadership],
-  shuttingDown: [transferAction, leadership],
+  firstTimer: [timer],
+  preVote: [candidates],
+  votes: [candidates],
+  splitVotes: [candidates, timer],
+  refused: [candidates],
+  firstEntry: [lastEntry],
+  transfer: [transferAction],
+  transferTimeout: [transferAction],
 
-  sent: [request],
-  forwarded: [request],
-  request: [request],
-  counting: [request],
-  readChecks: [request],
-  onMajority: [request],
-  compareHeld: [request],
-  compareFailed: [request],
-  neverCommitted: [request],
-  compacted: [request, lastEntry],
-  revoked: [],
-
-  overwrites: [conflict, leadership],
-  lags: [lag],
-  snapshot: [lag],
+  revoked: [expiry],
+  overwrites: [conflict],
   alarm: [alarm],
 
-  noHeartbeats: [faults, leadership],
+  noHeartbeats: [timer, faults],
   waitsForSync: [faults],
   disk: [faults],
   clockRate: [faults],
   wallClock: [faults],
-  faults: [faults, request, candidates, lag],
+  faults: [faults, candidates],
 
-  splitBrain: [action(({ type }) => type === 'forceNewCluster'), leaders],
-  breach: [leaders, request],
-  unsafe: [request, candidates, leadership],
+  splitBrain: [action(({ type }) => type === 'forceNewCluster')],
+  unsafe: [candidates],
 };
 
-/** The most direct question first. */
+/** The most direct question first. Empty if there is nothing to add to the headline. */
 export function headlineQuestions(frame: Frame, explanation: Explanation, journal: readonly JournalEntry[]): WhySubject[] {
-  const { why, activity, leaderStatus } = explanation;
-  const leader = highestTermLeader(frame);
-  const mentioned = [...new Set(stringsIn([why, activity, leaderStatus]))].flatMap(
-    (name) => frame.members.find((member) => member.name === name) ?? [],
+  const { why, activity } = explanation;
+  const mentioned = [...new Set(stringsIn([why, activity]))].flatMap(
+    (name) => frame.members.find((each) => each.name === name) ?? [],
   );
-  const headline = { frame, mentioned, leader, journal: journal.filter(({ at }) => at <= frame.time) };
-  const topics = [...TOPICS[why.type], ...(activity !== undefined && 'operation' in activity ? [request] : [])];
-  const expiry: WhySubject[] =
-    why.type === 'revoked' && leader !== undefined
-      ? [{ type: 'lease', term: logTerm(leader.log, why.index), index: why.index }]
-      : [];
-  const subjects = [...expiry, ...topics.flatMap((topic) => topic(headline))];
-  // A request has left the frame shortly before its headline ends.
-  if (subjects.length === 0) subjects.push(...lastEntry(headline), ...faults(headline));
+  const headline = { ...explanation, frame, journal, mentioned, leader: activeLeaders(frame)[0] };
+  const subjects = [request, lag, ...(TOPICS[why.type] ?? []), leadership].flatMap((topic) => topic(headline) || []);
   return [...new Map(subjects.map((subject) => [JSON.stringify(subject), subject])).values()];
 }
 

@@ -5,16 +5,19 @@ import {
   type Answer,
   canPersist,
   canRun,
-  carries,
   exchanges,
-  isOpen,
+  hears,
   type Model,
+  mayCommitInTerm,
   type RaftRequest,
+  reaches,
+  reachesUnlessBlocked,
 } from '../availability/index.ts';
-import { syncTimeOf } from '../frame/machineSelectors.ts';
+import type { MemberFrame } from '../frame/frame.ts';
+import { isBlocked, syncTimeOf } from '../frame/machineSelectors.ts';
 import { type ClusterState, countQuorum, type Status } from './clusterState.ts';
 import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
-import type { Reason } from './reasons.ts';
+import type { QuorumCount, Reason } from './reasons.ts';
 
 /** The request for which a member in each role needs a quorum of responses. */
 const REQUESTS = {
@@ -36,14 +39,18 @@ function isActive({ members }: ClusterState, member: number): boolean {
   return members.get(member)?.isPaused === false;
 }
 
-/** The running members with which the links may carry a request and its response. */
-export function reachedBy(cluster: ClusterState, member: number): number[] {
-  const { model } = cluster;
-  const isLinked = (other: number) =>
-    Object.values({ ...REQUESTS, heartbeat: 'MsgHeartbeat' } as const).some(
-      (request) => carries(model, request, member, other) !== 'no' && carries(model, `${request}Resp`, other, member) !== 'no',
-    );
-  return [...cluster.members.keys()].filter((other) => isActive(cluster, member) && isActive(cluster, other) && isLinked(other));
+/** The members with which a member has this relation of the availability model, such as `reaches`. */
+export function peersOf({ model: { frame } }: ClusterState, member: number, relation = reaches): readonly MemberFrame[] {
+  const own = frame.members[member - 1];
+  return frame.members.filter((other) => own !== undefined && relation(frame, own, other));
+}
+
+/** The voters among these members, in the configuration of `state`. */
+export function countAmong({ config }: MemberRaftState, members: readonly MemberFrame[]): QuorumCount {
+  return countQuorum(
+    config,
+    members.map(({ ordinal }) => ordinal),
+  );
 }
 
 function isRemoved({ run: { kernel } }: ClusterState, member: number): boolean {
@@ -86,16 +93,30 @@ export function requestFaults(
 /** Why a quorum does not or may not respond to a member; undefined if it certainly does, or if no fault is why it may not. */
 export function missingQuorum(cluster: ClusterState, state: MemberRaftState, requestOverride?: RaftRequest): Status | undefined {
   const { member, config } = state;
+  const { frame } = cluster.model;
+  const own = frame.members[member - 1];
   const inactive = inactivity(cluster, member);
-  if (inactive !== undefined) return inactive;
+  if (inactive !== undefined || own === undefined) return inactive;
+  if (isBlocked(frame, own)) return withSlowDisk(cluster, [member], { reasons: [], cause: null });
   const request = requestOverride ?? REQUESTS[state.role];
   const voters = [...new Set([...config.voters, ...config.votersOutgoing])];
-  const reached = countQuorum(config, reachedBy(cluster, member));
+  const peers = peersOf(cluster, member);
+  const reached = countAmong(state, peers);
+  const missing = voters.filter((voter) => !reached.members.includes(voter));
+  const causeOfMissing = () => requestFaults(cluster, request, member, missing)?.cause ?? removalOf(cluster, missing);
   if (!reached.isMet) {
-    const missing = voters.filter((voter) => !reached.members.includes(voter));
-    const cause = requestFaults(cluster, request, member, missing)?.cause ?? removalOf(cluster, missing);
-    const isOneWay = missing.some((voter) => isActive(cluster, voter) && isOpen(cluster.model, member, voter));
-    return { reasons: [{ type: 'noQuorum', member, reached, isOneWay }], cause };
+    const isOneWay = frame.members.some((voter) => missing.includes(voter.ordinal) && hears(frame, voter, own));
+    const blocked = frame.members.filter((voter) => missing.includes(voter.ordinal) && isBlocked(frame, voter));
+    const status: Status = { reasons: [{ type: 'noQuorum', member, reached, isOneWay }], cause: causeOfMissing() };
+    return withSlowDisk(cluster, countAmong(state, blocked).members, status);
+  }
+  const accepting = countAmong(
+    state,
+    peers.filter(({ term }) => term <= own.term),
+  );
+  if (own.role === 'leader' && !accepting.isMet && !mayCommitInTerm(cluster.model, own)) {
+    const ahead = reached.members.filter((voter) => !accepting.members.includes(voter));
+    return { reasons: [{ type: 'laterTerm', member, term: own.term, ahead, accepting }], cause: causeOfMissing() };
   }
   const responding = voters.filter((voter) => responds(cluster.model, request, member, voter) === 'yes');
   return countQuorum(config, responding).isMet ? undefined : requestFaults(cluster, request, member, reached.members);
@@ -103,7 +124,7 @@ export function missingQuorum(cluster: ClusterState, state: MemberRaftState, req
 
 /** Why a member cannot exchange messages with its leader; undefined if it may. */
 export function unreachableLeader(cluster: ClusterState, member: number, leader: number): Status | undefined {
-  if (reachedBy(cluster, member).includes(leader)) return undefined;
+  if (peersOf(cluster, member, reachesUnlessBlocked).some(({ ordinal }) => ordinal === leader)) return undefined;
   const reason: Reason = { type: 'leaderUnreachable', member, leader, isRunning: isActive(cluster, leader) };
   return {
     reasons: [reason],

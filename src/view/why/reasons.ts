@@ -5,6 +5,7 @@ import type { ApiErrorCode } from '../../engine/server/index.ts';
 import type { Check, EventOf, LogPosition, StopReason, VoteCheck } from '../../sim/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
+import type { CompareReport } from '../requests/types.ts';
 
 /** Some voters, and the majority that they are compared with. */
 export interface QuorumCount {
@@ -144,7 +145,11 @@ interface StateFacts {
   slowDisk: { member: number; took: number | undefined; isBlocking: boolean };
   learner: { member: number };
   notVoter: { member: number };
-  campaigning: { member: number; isPreVote: boolean; granted: QuorumCount };
+  /** `granted`: the votes that it has received. `cast`: those that voters have recorded, which a pre-vote never is. */
+  campaigning: { member: number; isPreVote: boolean; granted: QuorumCount; cast: QuorumCount };
+  firstTimer: { member: number; resetAt: number; dueAt: number; next: { member: number; dueAt: number } | undefined };
+  /** Of the voters that the leader of `term` reaches, those `ahead` are in a later term, and the others are `accepting`. */
+  laterTerm: { member: number; term: number; ahead: readonly number[]; accepting: QuorumCount };
   /** `reached`: the running voters that it can exchange messages with. `isOneWay`: further voters get its messages, but cannot respond. */
   noQuorum: { member: number; reached: QuorumCount; isOneWay: boolean };
   reaches: { member: number; reached: QuorumCount };
@@ -183,6 +188,8 @@ interface StateFacts {
   watching: { member: number };
   inProgress: { member: number };
   reconnecting: unknown;
+  /** The compares that chose a txn's branch: the first that failed, or else all. */
+  compared: { compares: readonly CompareReport[] };
   mayStillCommit: unknown;
   committedAnyway: { index: number; at: number };
 }

@@ -9,6 +9,8 @@ export type WhySubject =
   | { readonly type: 'role'; readonly member: number }
   /** Why the member is in its term. */
   | { readonly type: 'term'; readonly member: number }
+  /** Why the election timer that expires first does so. */
+  | { readonly type: 'firstTimer' }
   /** Which voters the member reaches, and why not the others. */
   | { readonly type: 'quorum'; readonly member: number }
   /** Why the member's log is behind the leader's. */
@@ -25,6 +27,8 @@ export type WhySubject =
   | { readonly type: 'entry'; readonly term: number; readonly index: number }
   /** Why the request is waiting, has failed or has succeeded. */
   | { readonly type: 'call'; readonly call: number }
+  /** Why the member gave its response to the request, which the client may not have received. */
+  | { readonly type: 'response'; readonly call: number }
   /** Why the watch with this call number received the event of this revision: that for `key`, or else its first. */
   | { readonly type: 'watchEvent'; readonly call: number; readonly revision: number; readonly key?: string }
   /** Why the lease that this entry revokes expired. */
@@ -37,8 +41,10 @@ export type WhyQuestion =
   | { readonly type: 'role'; readonly member: number; readonly role: MemberRoleOrHealth }
   | { readonly type: 'term'; readonly member: number; readonly term: number }
   | { readonly type: 'election'; readonly term: number; readonly winner: number; readonly other: number }
-  | { readonly type: 'quorum'; readonly member: number; readonly isReached: boolean }
-  | { readonly type: 'lag'; readonly member: number }
+  /** 'outdated': it reaches a quorum only with voters of a later term. */
+  | { readonly type: 'quorum'; readonly member: number; readonly outcome: 'reached' | 'missing' | 'outdated' }
+  | { readonly type: 'lag' | 'firstTimer'; readonly member: number }
+  | { readonly type: 'compare'; readonly holds: boolean }
   | { readonly type: 'entry'; readonly state: 'committed' | 'uncommitted' | 'overwritten' }
   | { readonly type: 'call'; readonly state: 'waiting' | 'open' | 'ok' | 'error' | 'timeout' | 'canceled' }
   | { readonly type: 'vote'; readonly outcome: 'granted' | 'rejected' | 'ignored'; readonly isPreVote: boolean }

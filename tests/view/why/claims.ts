@@ -207,7 +207,17 @@ export const CLAIMS: ClaimTable = {
   paused: ({ member }, { run }) => [run.hosts.has(member), !isRunning(run, member)],
   learner: ({ member }, { before }) => [before(member).server.raft.isLearner],
   notVoter: ({ member }, { before }) => [![...before(member).voters, ...before(member).outgoing].includes(member)],
-  campaigning: ({ member, isPreVote, granted }, { before }) => [
+  laterTerm: ({ member, term, ahead, accepting }, { run, before }) => [
+    before(member).term === term && ahead.every((voter) => before(voter).term > term),
+    matchesCount(
+      accepting,
+      before(member),
+      reachOf(run, member).filter((voter) => before(voter).term <= term),
+      false,
+    ),
+  ],
+  campaigning: ({ member, isPreVote, granted, cast }, { run, before }) => [
+    statesOf(run).every((voter) => !cast.members.includes(voter.member) || voter.vote === member),
     before(member).role === (isPreVote ? 'StatePreCandidate' : 'StateCandidate'),
     matchesCount(granted, before(member), before(member).granted, false),
   ],

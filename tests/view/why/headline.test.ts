@@ -1,11 +1,11 @@
 /** "Why?" beside the headline, and chains of causes that lead with the user's action. */
 import { expect, it } from 'vitest';
-import { type Action, MILLISECOND, SECOND } from '../../../src/sim/index.ts';
-import { answerWhy, explain, headlineQuestions, type WhySource, type WhySubject } from '../../../src/view/index.ts';
+import type { Compare, UnaryRequest } from '../../../src/engine/server/index.ts';
+import { ENGLISH } from '../../../src/i18n/index.ts';
+import { type Action, MILLISECOND, type Scenario, SECOND } from '../../../src/sim/index.ts';
+import { answerWhy, explain, headlineQuestions } from '../../../src/view/index.ts';
 import { clusterStateAt } from '../../../src/view/why/clusterState.ts';
-import { scaled } from '../../scale.ts';
-import { randomRun } from '../../sim/causality/randomRun.ts';
-import { act, ask, type Cluster, createLedCluster, healAll, isolate, pass, put } from '../../sim/support.ts';
+import { act, ask, type Cluster, createCluster, createLedCluster, get, healAll, isolate, pass, put } from '../../sim/support.ts';
 import { sourceOf, why } from './answerLines.ts';
 import { TEXTS } from './texts.ts';
 
@@ -13,16 +13,33 @@ function ledByN1(scenario = {}): Cluster {
   return createLedCluster(3, { scenario: { electionTimeouts: { 1: [10], 2: [14], 3: [17] }, ...scenario } });
 }
 
-/** The answer to the headline's first question. */
-function whyHeadline(cluster: Cluster): string[] {
-  const answers = questionsAt(sourceOf(cluster), cluster.run.kernel.now).map((subject) => why(cluster, subject));
-  return answers.find((lines) => lines.length > 0) ?? [];
+/** The headline at the end of a run, and the answers to its questions. */
+function headlineOf(cluster: Cluster, language: keyof typeof TEXTS = 'en'): { text: string; answers: string[][] } {
+  const { now, journal } = cluster.run.kernel;
+  const unnamed = clusterStateAt(sourceOf(cluster), now).model.frame;
+  const frame = { ...unnamed, members: unnamed.members.map((member) => ({ ...member, name: `n${member.ordinal}` })) };
+  const explanation = explain(frame);
+  return {
+    text: `${ENGLISH.headline.statement(explanation)} ${ENGLISH.headline.why(explanation.why)}`,
+    answers: headlineQuestions(frame, explanation, journal).map((subject) => why(cluster, subject, language)),
+  };
 }
 
-function questionsAt(source: WhySource, time: number): WhySubject[] {
-  const unnamed = clusterStateAt(source, time).model.frame;
-  const frame = { ...unnamed, members: unnamed.members.map((member) => ({ ...member, name: `n${member.ordinal}` })) };
-  return headlineQuestions(frame, explain(frame), source.history.run.kernel.journal);
+/** A cluster at 3 s, after the steps: an action, a request to n1, or a number of seconds. */
+function play(members: number, scenario: Partial<Scenario>, ...steps: readonly (Action | UnaryRequest | number)[]): Cluster {
+  const cluster = createCluster(members, { seed: 21, scenario });
+  for (const step of [3, ...steps]) {
+    if (typeof step === 'number') pass(cluster, Math.round(step * SECOND));
+    else if (step.type === 'put' || step.type === 'txn' || step.type === 'range') ask(cluster, step, [1]);
+    else act(cluster, step as Action); // the tests send no other requests
+  }
+  return cluster;
+}
+
+function expectAnswer(cluster: Cluster, headline: RegExp, en: RegExp, zh: RegExp): void {
+  expect(headlineOf(cluster).text).toMatch(headline);
+  expect(headlineOf(cluster).answers[0]?.join('\n')).toMatch(en);
+  expect(headlineOf(cluster, 'zh').answers[0]?.join('\n')).toMatch(zh);
 }
 
 const crash = (member: number): Action => ({ type: 'crash', member });
@@ -43,7 +60,7 @@ it.each([
   const cluster = ledByN1();
   for (const each of faults) act(cluster, each);
   pass(cluster, seconds * SECOND);
-  const lines = whyHeadline(cluster);
+  const [lines = []] = headlineOf(cluster).answers;
   expect(lines.join('\n')).toMatch(fault);
   expect(lines.at(-1)).toMatch(/^← User action/);
 });
@@ -96,16 +113,6 @@ it('traces the term of the election after a disruptive member has returned to it
   expect(roots).toEqual(new Array(3).fill('← User action: n3 isolated.'));
 });
 
-it('has an answer for every headline of a random run', { timeout: scaled(30_000) }, () => {
-  for (let seed = 1; seed <= scaled(1); seed++) {
-    const source = sourceOf(randomRun(seed, 10 * SECOND).history);
-    const times = Array.from({ length: 20 }, (_, i) => 3_000 + i * 497 * MILLISECOND);
-    const isAnswered = (time: number) =>
-      questionsAt(source, time).some((subject) => answerWhy(source, time, subject, false)?.statements.length);
-    expect([seed, times.filter((time) => !isAnswered(time))]).toEqual([seed, []]);
-  }
-});
-
 it('lists a member that has panicked among the faults', () => {
   const cluster = ledByN1();
   act(cluster, crash(2));
@@ -116,4 +123,74 @@ it('lists a member that has panicked among the faults', () => {
   expect(why(cluster, { type: 'faults' }, 'zh')).toContain('n2 没在运行。');
   const answer = answerWhy(sourceOf(cluster), cluster.run.kernel.now, { type: 'faults' }, true);
   expect(answer?.chain[0]?.reason).toMatchObject({ type: 'stop', member: 2, how: 'panic' });
+});
+
+const PAPER = { boot: 'lean', preVote: false, checkQuorum: false } as const;
+const cut = (...pairs: [number, number][]): Action => ({
+  type: 'cut',
+  cause: 'hand',
+  links: pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]),
+});
+
+it('says that the neighbours of a stale leader ignore it', () => {
+  expectAnswer(
+    play(3, PAPER, cut([2, 3]), 8.3),
+    /^Two leaders/,
+    /^Why can n2 not commit in its term\?\nn2 leads term \d, but n1 is in a later term and ignores its entries\. That leaves it 1 voter \(n2\)/,
+    /n1 已进入更高的任期.*只剩 1 个投票节点（n2）/,
+  );
+  const electionTimeouts = { 1: [10], 2: [19], 3: [19], 4: [19], 5: [12] };
+  const five = play(5, { ...PAPER, electionTimeouts }, cut([1, 4], [1, 5]), 5);
+  expectAnswer(five, /^Two leaders/, /n2 and n3 are in a later term and ignore its entries/, /n2、n3 已进入更高的任期/);
+  expect(why(five, { type: 'role', member: 1 }).join()).toContain('are in a later term');
+});
+
+it.each([
+  [4, [crash(2)], [1, 3]],
+  [6, [crash(2), crash(6)], [1, 3]],
+])('tells the votes cast from those received, among %i', (members, faults, candidates) => {
+  expectAnswer(
+    play(members, PAPER, ...faults, { type: 'electionTimeout', members: candidates }, 0.015),
+    /n1.* 2\b/,
+    /n1 has received 1 vote \(n1\).*Voters have cast 2 votes \(n1 and n\d\) for it/,
+    /n1 已收到 1 张选票（n1）.*已投给它的有 2 票/,
+  );
+});
+
+const valueIs = (key: string, value: string): Compare => ({ key, rangeEnd: '', result: 'equal', target: 'value', value });
+
+it.each([
+  [
+    [valueIs('a', '9')],
+    /^Why did the compare fail\?\nThe compare value\("a"\) = "9" was false \(it was "1"\)/,
+    /= "9" 不成立（实际为 "1"）/,
+  ],
+  [[valueIs('a', '1'), valueIs('b', '1')], /\nThe compare value\("b"\) = "1" was false \(no such key/, /不成立（key 不存在/],
+  [[valueIs('a', '1')], /^Why did the success branch run\?\n.* = "1" was true \(it was "1"\)/, /= "1" 成立（实际为 "1"）/],
+])('gives the compares that chose the branch of a txn, and the values found: %#', (compare, en, zh) => {
+  const txn = { type: 'txn', compare, success: [put('a', '2')], failure: [put('a', '3')] } as UnaryRequest; // puts are operations
+  const cluster = play(5, { boot: 'etcd' }, put('a', '1'), 0.3, txn, 0.32);
+  expectAnswer(cluster, /A txn/, en, zh);
+  expect(why(cluster, { type: 'call', call: 2 }).join('\n')).toMatch(en);
+});
+
+it('explains the election timers, and not that the leader is down', () => {
+  const crashed = play(7, { boot: 'etcd' }, put('a', '1'), 0.3, crash(7), crash(6), crash(5), get('a'), 0.4);
+  const paused = ledByN1();
+  act(paused, { type: 'pause', member: 1 });
+  pass(paused, 400 * MILLISECOND);
+  for (const cluster of [crashed, paused]) {
+    const first = /(n\d) times out first/.exec(headlineOf(cluster).text)?.[1];
+    const en = new RegExp(
+      `^Why does ${first} time out first\\?\n${first}’s election timer .* is due at .*the next is.*\n← User action`,
+    );
+    expectAnswer(cluster, /^Leader n\d is (down|paused)/, en, new RegExp(`${first} 的选举计时器.*其次是`));
+    expect(headlineOf(cluster).answers).toHaveLength(1);
+  }
+  expect(why(crashed, { type: 'role', member: 7 }).slice(0, 2)).toEqual(['Why is n7 down?', expect.stringMatching(/^n7 crashed/)]);
+});
+
+it('asks nothing when the user has crashed every member', () => {
+  const { text, answers } = headlineOf(play(3, {}, crash(1), crash(2), crash(3), 1));
+  expect([text, answers]).toEqual([expect.stringContaining('no voter is running'), []]);
 });

@@ -53,6 +53,9 @@ export type CallOutcome =
   | { readonly ok: true; readonly response: UnaryResponse }
   | { readonly ok: false; readonly error: ApiError };
 
+/** etcdctl's symbol for each result that a compare can ask for. */
+export const COMPARE_OPERATORS = { equal: '=', notEqual: '!=', greater: '>', less: '<' } as const;
+
 /** The gRPC method for each request type; '' for requests that are not part of etcd's gRPC API. */
 export const GRPC_METHODS = {
   range: 'KV/Range',

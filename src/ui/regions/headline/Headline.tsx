@@ -5,6 +5,7 @@
 
 import { m } from 'framer-motion';
 import { type ReactNode, useRef } from 'react';
+import { type Explanation, headlineQuestions } from '../../../view/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -107,7 +108,7 @@ export function Headline() {
     <div className={styles.summary} data-summary>
       <div className={styles.text}>
         <div>
-          {showsDefault && <WhyButton />}
+          {showsDefault && <WhyButton explanation={explanation} />}
           <m.h2
             ref={headline}
             key={key}
@@ -164,11 +165,13 @@ function Sentence({ text }: { readonly text: string }) {
   ));
 }
 
-/** Opens the inspector on the headline. */
-function WhyButton() {
+/** Opens the inspector on the headline, if it has something to add. */
+function WhyButton({ explanation }: { readonly explanation: Explanation }) {
   const app = useApp();
   const messages = useMessages().panels;
-  if (!useHasInspector()) return undefined;
+  const run = useRun();
+  const hasQuestions = useFrame((frame) => headlineQuestions(frame, explanation, run.journal()).length > 0);
+  if (!useHasInspector() || !hasQuestions) return undefined;
   return (
     <button type="button" className={styles.whyButton} title={messages.whyTitle} onClick={() => app.inspect({ type: 'headline' })}>
       {messages.why}

@@ -1,6 +1,5 @@
 /** A transaction in the three parts that etcdctl prompts for, with the result of each compare and the branch that it took. */
-import { readableBytes } from '../../../../../base/index.ts';
-import { COMPARE_OPERATORS, formatOperation } from '../../../../../console/index.ts';
+import { formatOperation } from '../../../../../console/index.ts';
 import { requestInspectorMessages } from '../../../../../i18n/index.ts';
 import type { CompareReport, TxnReport, TxnStep } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
@@ -78,27 +77,14 @@ function CompareLine({
   readonly hasRun: boolean;
   readonly messages: TxnMessages;
 }) {
-  const { compare, expected, result } = report;
-  // etcdctl requires quotes around numbers too.
-  const operand = compare.target === 'value' ? expected : `"${expected}"`;
-  const keys =
-    compare.rangeEnd === '' ? readableBytes(compare.key) : `[${readableBytes(compare.key)}, ${readableBytes(compare.rangeEnd)})`;
+  const { text, result } = report;
   return (
     <div data-holds={result?.holds}>
       {result !== undefined && (
         <span className={styles.verdict}>{result.holds ? `✓ ${messages.holds}` : `✗ ${messages.fails}`}</span>
       )}
-      <Code>{`${compare.target}(${keys}) ${COMPARE_OPERATORS[compare.result]} ${operand}`}</Code>
-      {hasRun && <small>{describeActual(report, messages)}</small>}
+      <Code>{text}</Code>
+      {hasRun && <small>{messages.found(report)}</small>}
     </div>
   );
-}
-
-function describeActual({ compare, result }: CompareReport, messages: TxnMessages): string {
-  if (result === undefined) return messages.skipped;
-  if (!result.exists) return compare.target === 'value' ? messages.noValue : messages.noKey;
-  if (result.witness === undefined) return messages.laterKey;
-  const { key, actual } = result.witness;
-  if (compare.rangeEnd === '') return messages.actual(actual);
-  return result.holds ? messages.everyKey(key, actual) : messages.actualOf(key, actual);
 }

@@ -1,0 +1,102 @@
+/**
+ * In seeded random situations, every question offered beside the headline has an answer that agrees with it and adds to it. For 400 runs:
+ *
+ *     TEST_SCALE=20 npm run test:unit -- tests/view/why/headlineAgreement.test.ts
+ *
+ * @module-tag long
+ */
+import { expect, it } from 'vitest';
+import { drawPlan, momentsOf } from '../../../src/cli/sim/claims/moments.ts';
+import { ENGLISH } from '../../../src/i18n/index.ts';
+import { answerWhy, type Explanation, explain, headlineQuestions, type Reason, type WhyAnswer } from '../../../src/view/index.ts';
+import { scaled } from '../../scale.ts';
+import { sourceOf } from './answerLines.ts';
+import { TEXTS } from './texts.ts';
+
+/** Reasons that only repeat the question, or the line below the headline. */
+function isRepetition({ why }: Explanation, { question }: WhyAnswer, { type }: Reason): boolean {
+  if (question.type === 'role') return type === 'notRunning' || type === 'paused' || type === 'learner';
+  const repeated: Partial<Record<typeof why.type, Reason['type']>> = {
+    sent: 'request',
+    forwarded: 'forwarding',
+    readChecks: 'confirmingRead',
+  };
+  return repeated[why.type] === type;
+}
+
+function questionAgrees({ leaderStatus, activity, why }: Explanation, { question }: WhyAnswer): boolean {
+  const result = activity?.type === 'answered' ? activity.result : undefined;
+  switch (question.type) {
+    case 'call':
+      return question.state === (result ?? 'waiting');
+    case 'compare':
+      return result === (question.holds ? 'ok' : 'compareFailed');
+    case 'entry':
+      if (activity?.type === 'committed' || why.type === 'onMajority') return question.state === 'committed';
+      return activity?.type !== 'firstEntry' || question.state === 'uncommitted';
+    case 'quorum':
+      if (why.type === 'tooFew' || why.type === 'hearsNoQuorum') return question.outcome === 'missing';
+      return !['idle', 'faultTolerance'].includes(why.type) || question.outcome !== 'missing';
+    case 'firstTimer':
+      return `n${question.member}` === ('member' in why ? why.member : 'next' in why ? why.next : 'first' in why && why.first);
+    case 'role':
+      return leaderStatus.type !== 'leads' || (question.role === 'StateLeader') === (`n${question.member}` === leaderStatus.leader);
+    default:
+      return true;
+  }
+}
+
+function reasonAgrees({ why }: Explanation, reason: Reason): boolean {
+  switch (reason.type) {
+    case 'noQuorum':
+      if (why.type === 'hearsNoQuorum' && why.leader !== `n${reason.member}`) return true;
+      return (
+        !('reached' in why) ||
+        why.side !== undefined ||
+        (reason.reached.members.length === why.reached && reason.reached.needed === why.needed)
+      );
+    case 'awaitsAcks':
+      return why.type !== 'counting' || reason.stored.outgoing !== undefined || reason.stored.members.length === why.counted;
+    case 'campaigning': {
+      const name = `n${reason.member}`;
+      if (why.type === 'splitVotes')
+        return why.candidates.some((each) => each.name === name && each.votes === reason.cast.members.length);
+      return !('granted' in why) || why.candidate !== name || why.granted === reason.granted.members.length;
+    }
+    default:
+      return true;
+  }
+}
+
+function problemsOf(explanation: Explanation, answer: WhyAnswer | undefined): string[] {
+  if (answer === undefined || answer.statements.length === 0) return ['no answer'];
+  const current = answer.statements.filter(({ asOf }) => asOf === undefined).map(({ reason }) => reason);
+  const sentences = Object.values(TEXTS).flatMap((texts) => [
+    texts.question(answer.question),
+    ...answer.statements.map(texts.explanation),
+  ]);
+  return [
+    ...(answer.statements.every(({ reason }) => isRepetition(explanation, answer, reason)) ? ['adds nothing'] : []),
+    ...(questionAgrees(explanation, answer) ? [] : [`asks ${JSON.stringify(answer.question)}`]),
+    ...current.filter((reason) => !reasonAgrees(explanation, reason)).map((reason) => `says ${JSON.stringify(reason)}`),
+    ...sentences.filter((sentence) => /undefined|NaN|\[object|\bn0\b/.test(sentence)),
+  ];
+}
+
+it('answers each question about a headline, in agreement with it and with more than it says', { timeout: scaled(60_000) }, () => {
+  const problems: string[] = [];
+  const asked = new Set<string>();
+  for (let seed = 1; seed <= scaled(20); seed++)
+    for (const { run, frame } of momentsOf(drawPlan(seed), 12)) {
+      const explanation = explain(frame);
+      const { now, journal } = run.kernel;
+      const headline = `${ENGLISH.headline.statement(explanation)} ${ENGLISH.headline.why(explanation.why)}`;
+      for (const subject of headlineQuestions(frame, explanation, journal)) {
+        asked.add(subject.type);
+        for (const problem of problemsOf(explanation, answerWhy(sourceOf({ run }), now, subject, false)))
+          problems.push(`seed ${seed} at ${now}, “${headline}”, ${JSON.stringify(subject)}: ${problem}`);
+      }
+    }
+  expect(problems).toEqual([]);
+  expect([...asked]).toEqual(expect.arrayContaining(['role', 'quorum', 'firstTimer', 'call', 'entry', 'faults']));
+});
