@@ -359,6 +359,8 @@ export function openPageRun(
           await settled(bus.whenActionsRecorded());
           await advance(clampToNextWake(Math.min(time, recording.live + SCRIPT_STRIDE)));
         }
+        // The frame may show a violation, so the monitor's findings are published with it.
+        if (scenario.unsafe !== undefined) await settled(historian.sync());
       });
     },
     digests: bus.digests,
@@ -370,7 +372,7 @@ export function openPageRun(
     hasActed: actions.hasActed,
     traceHash: () => traceHash,
     async verifyReplay() {
-      await historian.whenBackfilled();
+      await settled(historian.whenBackfilled());
       await historian.sync();
     },
     recreate: () => openPageRun(setup, startWorker),

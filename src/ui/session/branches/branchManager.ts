@@ -107,7 +107,10 @@ export function createBranchManager(app: AppServices): BranchManager {
     app.attachSessions({ run: next, sessions });
     const isReady = await new Promise<boolean>((resolve) => {
       branches.setState({ pending: { run: next, cancel: () => resolve(false) } });
-      void Promise.all([whenStarted(next), run.whenIdle()]).then(() => resolve(next.state().phase === 'ready'));
+      void Promise.all([whenStarted(next), run.whenIdle()])
+        // A violation that is on screen must not disappear while the new run's monitor catches up.
+        .then(() => (run.state().violations.length > 0 ? next.verifyReplay() : undefined))
+        .then(() => resolve(next.state().phase === 'ready'));
     });
     branches.setState({ pending: undefined });
     if (next.state().phase === 'failed') actions.reportChunkError();
