@@ -38,7 +38,7 @@ export const chrome = {
   replaced: (name: string, replacement: string) =>
     `Replacing ${name} with ${replacement} (joint consensus; not available in etcdctl)`,
   refused: (reason: string) => `Rejected: ${reason}`,
-  refusedUntil: (reason: string, clock: string) => `Rejected: ${reason}. Retry at ${clock}, 5 s after the members connected`,
+  refusedUntil: (reason: string, clock: string) => `Rejected: ${reason}. Retry at ${clock}, 5 s after a quorum connected`,
   movedLeader: (name: string) => `Transferring leadership to ${name}`,
   noResponse: 'No member responds',
   reset: 'Reset cluster',

@@ -153,7 +153,7 @@ export const stage = {
   /** Shown below a membership change that etcd does not accept yet. */
   clientsPaused: (numbers: string) => `client ${numbers} paused`,
   clientsIsolated: (numbers: string) => `client ${numbers} cut off`,
-  notBefore: (clock: string) => `Available from ${clock}, 5 s after the members connected`,
+  notBefore: (clock: string) => `Available from ${clock}, 5 s after a quorum connected`,
   memberActions: (name: string) => `Actions for ${name}`,
 
   removeWall: (sides: string) => `Heal partition ${sides}`,

@@ -8,7 +8,7 @@ export const topbar = {
   unsafe: { label: (names: string) => `Unsafe: ${names}`, notEtcd: 'etcd does not behave like this', lab: 'Lab' },
   welcome: {
     label: 'Welcome',
-    text: 'A simulated etcd cluster. New to Raft? Take the first lesson. The tutorial shows how to use this page.',
+    text: 'A simulated etcd cluster. New to Raft? Take the first lesson. The tutorial follows an article about etcd.',
     lesson: 'First lesson',
     tutorial: 'Tutorial',
     explore: 'Explore',

@@ -134,7 +134,7 @@ export const stage: typeof english = {
   },
   clientsPaused: (numbers) => `客户端 ${numbers} 已暂停`,
   clientsIsolated: (numbers) => `客户端 ${numbers} 已断网`,
-  notBefore: (clock) => `${clock} 起可用（节点需连接满 5 秒）`,
+  notBefore: (clock) => `${clock} 起可用（多数派需连接满 5 秒）`,
   memberActions: (name) => `${name} 的操作`,
 
   removeWall: (sides) => `修复分区 ${sides}`,

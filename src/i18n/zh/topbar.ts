@@ -10,7 +10,7 @@ export const topbar: typeof english = {
   unsafe: { label: (names) => `不安全：${names}`, notEtcd: '这不是 etcd 的真实行为', lab: '实验室' },
   welcome: {
     label: '欢迎',
-    text: '这是一个模拟的 etcd 集群。初学 Raft，请从第一课开始；想了解页面怎么用，请看入门教程。',
+    text: '这是一个模拟的 etcd 集群。初学 Raft，请从第一课开始；入门教程则逐条对照一篇介绍 etcd 的文章。',
     lesson: '从第一课开始',
     tutorial: '入门教程',
     explore: '自由探索',

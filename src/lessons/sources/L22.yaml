@@ -4,7 +4,7 @@ minutes: 7
 look: {en: "Count the voters: a quorum is more than half of them.", zh: "留意投票节点的个数：多数派是其中的一半以上。"}
 scenario: {electionTimeouts: {1: [10], 2: [14], 3: [18], 4: [19]}}
 steps:
-  # etcd accepts a membership change only from a member that has been connected to its peers for 5 s.
+  # etcd accepts a membership change only from a member that has been connected to a quorum for 5 s.
   - until: leader() == n1 && since() >= 6500ms
   - say:
       en: "n3 is about to fail. To be safe, we try to add its replacement n4 before we remove n3."
@@ -113,8 +113,8 @@ challenge:
       zh: "新的投票节点还没启动就会抬高多数派的门槛，Learner 则不会。"
     - en: "Add a learner from the leader's menu, which also starts it. Promote it from its own menu, and repeat."
       zh: "从 Leader 的菜单添加 Learner（会自动启动），再从它自己的菜单提升为投票节点，然后重复一遍。"
-    - en: "etcd accepts the next `member add` only after all voters have been connected for five seconds."
-      zh: "所有投票节点连通满 5 秒后，etcd 才接受下一次 `member add`。"
+    - en: "`member add` needs a quorum of the enlarged cluster that has been connected for five seconds. n1, n2 and n3 are enough, so you need not wait after promoting n4."
+      zh: "`member add` 要求连通满 5 秒的投票节点足以构成扩容后的多数派。n1、n2、n3 已经够了，提升 n4 之后不必等待。"
   solution:
     - do:
         - n1$ member add n4 --peer-urls=http://n4:2380 --learner
@@ -122,7 +122,7 @@ challenge:
         - start n4
         - wait 1s
         - n1$ member promote $n4
-        - wait 5s
+        - wait 200ms
         - n1$ member add n5 --peer-urls=http://n5:2380 --learner
         - wait 200ms
         - start n5

@@ -63,7 +63,7 @@ const DELAYS: readonly Delay[] = [
 ];
 const AFTER_REQUEST: readonly Trigger[] = ['committed', 'answered'];
 const AFTER_FAULT: readonly Trigger[] = ['voted', 'elected', 'elected', 'elected', 'committed'];
-/** etcd refuses a membership change until the members have been connected for five seconds. */
+/** etcd refuses a membership change until a quorum has been connected for five seconds. */
 const HEALTH_DELAY = 5_200 * MILLISECOND;
 
 /** The choices that one schedule draws from. Repeated items are more likely. */

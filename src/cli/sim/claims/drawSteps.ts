@@ -82,7 +82,7 @@ const STAGED: Readonly<Record<string, (prng: Prng, member: number) => Stages>> =
 
 export const DISTURBANCES: readonly string[] = [...CHAOS_KINDS, ...Object.keys(STAGED)];
 
-/** Disturbances begin in this period. etcd refuses a membership change until the members have been connected for five seconds. */
+/** Disturbances begin in this period. etcd refuses a membership change until a quorum has been connected for five seconds. */
 export const START: SimTime = 3 * SECOND;
 export const END: SimTime = 11 * SECOND;
 
