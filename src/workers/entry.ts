@@ -3,9 +3,8 @@
  * whose code is imported on demand, so that all workers share the same chunks. Messages that arrive before the role has loaded
  * are buffered.
  */
-import type { Figure } from '../figures/index.ts';
-import type { ExerciseId } from '../practice/index.ts';
-import type { WorkerFailure, WorkerInit, WorkerRole } from './shared/protocol.ts';
+import { loadService } from './services.ts';
+import type { ServiceRole, WorkerFailure, WorkerInit, WorkerRole } from './shared/protocol.ts';
 import { installTrustedTypesPolicy } from './shared/trustedTypes.ts';
 import { isChunkError } from './shared/workerFailure.ts';
 
@@ -56,31 +55,12 @@ async function loadRole(role: WorkerRole): Promise<(message: unknown) => void> {
     const { startHistorian } = await import('./historian/historian.ts');
     return (message) => startHistorian(message as WorkerInit); // the page sends the init message first
   }
-  if (role === 'search') {
-    const { startSearchWorker } = await import('./search/searchWorker.ts');
-    return startSearchWorker((report) => scope.postMessage(report));
+  if (role.startsWith('member:')) {
+    const { startMember } = await import('./member/member.ts');
+    return startMember((message) => scope.postMessage(message));
   }
-  if (role === 'exhibit') {
-    const { startExhibitWorker } = await import('./exhibits/exhibitWorker.ts');
-    return startExhibitWorker((result) => scope.postMessage(result));
-  }
-  if (role === 'grader') {
-    const { startGraderWorker } = await import('./grader/graderWorker.ts');
-    return startGraderWorker((verdicts) => scope.postMessage(verdicts));
-  }
-  if (role === 'figure') {
-    const { analyzeFigure } = await import('../figures/index.ts');
-    return (figure) => scope.postMessage(analyzeFigure(figure as Figure)); // the client sends only figures
-  }
-  if (role === 'exercise') {
-    const { generateExercise } = await import('../practice/index.ts');
-    return (message) => {
-      const { kind, seed } = message as ExerciseId; // the client sends only ids
-      scope.postMessage(generateExercise(kind, seed));
-    };
-  }
-  const { startMember } = await import('./member/member.ts');
-  return startMember((message) => scope.postMessage(message));
+  const init = await loadService(role as ServiceRole); // no other role is left
+  return (message) => init(message as WorkerInit); // the page sends only the init message
 }
 
 /** Starts a nested worker. In a build, the URL is that of this file. */

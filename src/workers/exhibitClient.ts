@@ -1,8 +1,7 @@
 /** Sends an exhibit's tasks to a worker of its own. While one is running, only the latest new task waits. */
 import type { ExhibitResults, ExhibitTask } from './exhibits/exhibitWorker.ts';
+import { createRequestClient } from './requestClient.ts';
 import type { WorkerFailure } from './shared/protocol.ts';
-import { failureOfEvent, isFailure } from './shared/workerFailure.ts';
-import { startWorker } from './startWorker.ts';
 
 export interface ExhibitClient<Task> {
   run(task: Task): void;
@@ -13,31 +12,24 @@ export interface ExhibitClient<Task> {
 export function startExhibitClient<Task extends ExhibitTask>(
   onResult: (task: Task, result: ExhibitResults[Task['type']]) => void,
   onFailure: (failure: WorkerFailure) => void,
+  client = createRequestClient('exhibit'),
 ): ExhibitClient<Task> {
-  const worker = startWorker('exhibit');
-  let running: Task | undefined;
+  let isRunning = false;
   let waiting: Task | undefined;
 
-  function startWaiting(): void {
-    [running, waiting] = [waiting, undefined];
-    if (running !== undefined) worker.postMessage(running);
+  function run(task: Task): void {
+    waiting = isRunning ? task : undefined;
+    if (isRunning) return;
+    isRunning = true;
+    client.request(task, {
+      onOutcome(outcome) {
+        if (!outcome.ok) return onFailure(outcome.error);
+        isRunning = false;
+        if (waiting !== undefined) run(waiting);
+        onResult(task, outcome.value as ExhibitResults[Task['type']]); // a result has its task's type
+      },
+    });
   }
 
-  worker.onmessage = ({ data }: MessageEvent<ExhibitResults[Task['type']] | WorkerFailure>) => {
-    if (isFailure(data)) return onFailure(data);
-    if (running !== undefined) onResult(running, data);
-    startWaiting();
-  };
-  worker.onerror = (event) => onFailure(failureOfEvent('exhibit', event));
-  return {
-    run(task) {
-      waiting = task;
-      if (running === undefined) startWaiting();
-    },
-    dispose() {
-      worker.onmessage = null;
-      worker.onerror = null;
-      worker.terminate();
-    },
-  };
+  return { run, dispose: client.stop };
 }

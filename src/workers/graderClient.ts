@@ -1,9 +1,8 @@
 /** Starts the workers that replay submissions, and replaces one whose replay passes its limit of real time. */
 import { type Grader, type ItemTask, itemTasksOf, tooSlowVerdict, type Verdicts } from '../assignments/index.ts';
-import type { GraderReport } from './grader/graderWorker.ts';
-import type { WorkerFailure } from './shared/protocol.ts';
-import { errorOf, failureOfEvent, isFailure } from './shared/workerFailure.ts';
-import { parallelWorkerCount, startWorker } from './startWorker.ts';
+import { createRequestClient, type RequestClient } from './requestClient.ts';
+import { errorOf } from './shared/workerFailure.ts';
+import { parallelWorkerCount } from './startWorker.ts';
 
 export interface Graders {
   readonly graders: readonly Grader[];
@@ -13,7 +12,7 @@ export interface Graders {
 
 /** @param tasks how many there are to do */
 export function startGraders(tasks: number): Graders {
-  const started = Array.from({ length: Math.min(tasks, parallelWorkerCount()) }, () => startGrader(() => startWorker('grader')));
+  const started = Array.from({ length: Math.min(tasks, parallelWorkerCount()) }, () => startGrader(createRequestClient('grader')));
   return {
     graders: started.map(({ grader }) => grader),
     stop() {
@@ -22,35 +21,33 @@ export function startGraders(tasks: number): Graders {
   };
 }
 
-export function startGrader(createWorker: () => Worker): { readonly grader: Grader; stop(): void } {
-  let worker = createWorker();
+export function startGrader(client: RequestClient<'grader'>): { readonly grader: Grader; stop(): void } {
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function stop(): void {
     clearTimeout(timer);
-    worker.onmessage = null;
-    worker.onerror = null;
-    worker.terminate();
+    client.stop();
   }
 
   const judge = (task: ItemTask) =>
     new Promise<Verdicts[number]>((resolve, reject) => {
       let startMs: number | undefined;
-      const fail = (failure: WorkerFailure) => reject(errorOf(failure));
       function interrupt(): void {
         stop();
-        worker = createWorker();
         if ('attempt' in task) resolve(tooSlowVerdict(task));
       }
-      worker.onmessage = ({ data }: MessageEvent<GraderReport | WorkerFailure>) => {
-        clearTimeout(timer);
-        if (isFailure(data)) return fail(data);
-        if ('verdict' in data) return resolve(data.verdict);
-        startMs ??= performance.now();
-        timer = setTimeout(interrupt, startMs + data.timeLimitMs - performance.now());
-      };
-      worker.onerror = (event) => fail(failureOfEvent('grader', event));
-      worker.postMessage(task);
+      client.request(task, {
+        onOutcome(outcome) {
+          clearTimeout(timer);
+          if (outcome.ok) resolve(outcome.value);
+          else reject(errorOf(outcome.error));
+        },
+        onProgress(limitMs) {
+          clearTimeout(timer);
+          startMs ??= performance.now();
+          timer = setTimeout(interrupt, startMs + limitMs - performance.now());
+        },
+      });
     });
 
   return {

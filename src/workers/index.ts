@@ -68,10 +68,8 @@ export {
   WRITE_PLAN,
   withSwitches,
 } from '../sim/index.ts';
-export { createExerciseClient, type ExerciseClient, type ExerciseOutcome } from './exerciseClient.ts';
 export { type ExhibitClient, startExhibitClient } from './exhibitClient.ts';
 export type { ExhibitResults, ExhibitTask } from './exhibits/exhibitWorker.ts';
-export { createFigureClient, type FigureClient, type FigureOutcome } from './figureClient.ts';
 export { keepMembersInline } from './mainThread/busClient.ts';
 export type { ClientBridgeState } from './mainThread/externalClients/clientBridge.ts';
 export { prestartBus } from './mainThread/prestartBus.ts';
@@ -79,6 +77,7 @@ export type { SnapshotReadError, SnapshotSummary } from './mainThread/readSnapsh
 export type { Run, RunHistory, RunPlayback, RunState, Speed } from './mainThread/runInterface.ts';
 export { openExampleRun, openPlannedRun, openRestoredRun, openRun, openSavedRun, type RunPlan } from './openRun.ts';
 export { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
+export { createRequestClient, type RequestOutcome } from './requestClient.ts';
 export type { Checkpoint } from './shared/checkpoint.ts';
 export { ENGINE_ID } from './shared/engineId.ts';
 export { DEFAULT_RUN, defaultScenario, type ExampleCalls, plannedEntries, type RunAnnotations } from './shared/runSetup.ts';

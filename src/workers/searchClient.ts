@@ -1,15 +1,8 @@
 /** Runs a counterexample search in workers of its own, which end with it. */
-import {
-  SEARCH_GRACE_MS,
-  type SearchOptions,
-  type SearchReport,
-  type SearchState,
-  type SearchTask,
-  startCoordinator,
-} from '../sim/index.ts';
+import { SEARCH_GRACE_MS, type SearchOptions, type SearchState, type SearchTask, startCoordinator } from '../sim/index.ts';
+import { createRequestClient } from './requestClient.ts';
 import type { WorkerFailure } from './shared/protocol.ts';
-import { failureOfEvent, isFailure } from './shared/workerFailure.ts';
-import { parallelWorkerCount, startWorker } from './startWorker.ts';
+import { parallelWorkerCount } from './startWorker.ts';
 
 export { runOfCounterexample } from '../runs/index.ts';
 
@@ -23,8 +16,13 @@ interface SearchListener {
  * @returns a function that cancels the search; the listener is not called after it
  */
 export function startSearch(options: SearchOptions, timeoutMs: number, { onState, onFailure }: SearchListener): () => void {
-  const workers = Array.from({ length: parallelWorkerCount() }, () => startWorker('search'));
-  const posts = workers.map((worker) => (task: SearchTask) => worker.postMessage(task));
+  const clients = Array.from({ length: parallelWorkerCount() }, () => createRequestClient('search'));
+  const posts = clients.map((client, index) => (task: SearchTask) => {
+    client.request(task, {
+      onOutcome: (outcome) => (outcome.ok ? coordinator.receive(index, outcome.value) : fail(outcome.error)),
+      onProgress: (report) => coordinator.receive(index, report),
+    });
+  });
   const coordinator = startCoordinator(options, posts, (state) => {
     if (state.phase === 'found' || state.phase === 'notFound') cancel();
     onState(state);
@@ -36,11 +34,7 @@ export function startSearch(options: SearchOptions, timeoutMs: number, { onState
 
   function cancel(): void {
     clearTimeout(timer);
-    for (const worker of workers) {
-      worker.onmessage = null;
-      worker.onerror = null;
-      worker.terminate();
-    }
+    for (const client of clients) client.stop();
   }
 
   function fail(failure: WorkerFailure): void {
@@ -48,10 +42,5 @@ export function startSearch(options: SearchOptions, timeoutMs: number, { onState
     onFailure(failure);
   }
 
-  for (const [index, worker] of workers.entries()) {
-    worker.onmessage = ({ data }: MessageEvent<SearchReport | WorkerFailure>) =>
-      isFailure(data) ? fail(data) : coordinator.receive(index, data);
-    worker.onerror = (event) => fail(failureOfEvent('search', event));
-  }
   return cancel;
 }

@@ -23,8 +23,9 @@ import { EXERCISE_KINDS } from '../../src/practice/index.ts';
 import { practiceFromDraft } from '../../src/ui/learn/assignments/assignmentDraft.ts';
 import { createGradingSession } from '../../src/ui/learn/assignments/grading/gradingSession.ts';
 import { EMPTY_DRAFT } from '../../src/ui/persistence/storedDraft.ts';
-import { type GraderReport, startGraderWorker } from '../../src/workers/grader/graderWorker.ts';
 import { startGrader } from '../../src/workers/graderClient.ts';
+import { createRequestClient } from '../../src/workers/requestClient.ts';
+import { startInlineService } from '../workers/inlineService.ts';
 import { assignmentIn, bytesOf, pathOf, readOne, submissionIn, ASSIGNMENT as WITH_CHALLENGE } from './support.ts';
 
 const ITEM: PracticeItem = { type: 'practice', kinds: EXERCISE_KINDS, count: 10, generator: 1 };
@@ -70,14 +71,10 @@ describe('a stored submission keeps its grade', () => {
   });
 
   it('on the page, which also lists a submission with an invalid choice', async () => {
-    const worker = {
-      onmessage: (_event: { data: GraderReport }) => {},
-      postMessage: startGraderWorker((data) => worker.onmessage({ data })),
-    };
-    const graders: Grader[] = [startGrader(() => worker as unknown as Worker).grader]; // it has all that grading uses
+    const graders: Grader[] = [startGrader(createRequestClient('grader', startInlineService)).grader];
     const { add, store } = createGradingSession(async () => ({ graders, stop() {} }));
     add(received(SUBMISSION, { ...SUBMISSION, name: 'Bo', items: [{ answers: [[9]] }] }), [ASSIGNMENT]);
-    await expect.poll(() => store.getState().progress).toBeUndefined();
+    await new Promise<void>((resolve) => store.subscribe(({ progress }) => progress ?? resolve()));
     expect(store.getState()).toMatchObject({
       graded: [{ right: { count: 7, of: 10 } }],
       rejected: [{ source: 'Bo', cause: { code: 'exerciseChoice' } }],

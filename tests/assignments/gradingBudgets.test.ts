@@ -5,6 +5,7 @@
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { type Attempt, type GradingTask, gradedOf, judgeSubmission } from '../../src/assignments/index.ts';
+import { ok } from '../../src/base/index.ts';
 import { judgeInTime } from '../../src/cli/grade/judgeInProcesses.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../src/engine/kv/index.ts';
 import type { ApiRequest } from '../../src/engine/server/index.ts';
@@ -21,8 +22,9 @@ import {
   SECOND,
   type SimTime,
 } from '../../src/sim/index.ts';
-import { type GraderReport, startGraderWorker } from '../../src/workers/grader/graderWorker.ts';
+import { gradeItem } from '../../src/workers/grader/graderWorker.ts';
 import { startGrader } from '../../src/workers/graderClient.ts';
+import type { RequestClient } from '../../src/workers/requestClient.ts';
 import { multiplyingMessages, putAtLeader, STORM_SCENARIO } from '../multiplyingMessages.ts';
 import { openInlineRun } from '../ui/inlineRun.ts';
 
@@ -122,17 +124,15 @@ describe('the limit of real time', () => {
     vi.useFakeTimers();
     const ended: number[] = [];
     let count = 0;
-    const { grader } = startGrader(() => {
-      const id = ++count;
-      const worker = {
-        onmessage: (_event: { data: GraderReport }) => {},
-        postMessage: startGraderWorker((data) => {
-          if (id > 1 || !('verdict' in data)) worker.onmessage({ data });
-        }),
-        terminate: () => ended.push(id),
-      };
-      return worker as unknown as Worker; // it has all that the client uses
-    });
+    const client: RequestClient<'grader'> = {
+      request(task, { onOutcome, onProgress }) {
+        const verdict = gradeItem(task, (limitMs) => onProgress?.(limitMs));
+        if (++count > 1) onOutcome(ok(verdict));
+      },
+      cancel() {},
+      stop: () => void ended.push(count),
+    };
+    const { grader } = startGrader(client);
     const verdicts = grader(taskOf(SOLUTION, SOLUTION));
     await vi.advanceTimersByTimeAsync(9_999);
     expect(ended).toEqual([]);

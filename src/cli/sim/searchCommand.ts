@@ -61,7 +61,7 @@ export function readSearchConfig(args: ParsedArgs): SearchConfig | undefined {
 
 /** In a child process: runs each task that the parent sends, until it disconnects. */
 export function serveSearchTasks(): void {
-  process.on('message', (task: SearchTask) => runSearchTask(task, sendToParent));
+  process.on('message', (task: SearchTask) => sendToParent(runSearchTask(task, sendToParent)));
 }
 
 /** @returns the exit code */

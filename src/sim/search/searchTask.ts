@@ -28,12 +28,11 @@ export type SearchReport =
   | { readonly type: 'batch'; readonly tries: number; readonly duration: SimTime; readonly find: SearchHit | undefined }
   | { readonly type: 'shrinking' | 'shrunk'; readonly counterexample: Counterexample };
 
-export function runSearchTask(task: SearchTask, report: (report: SearchReport) => void): void {
+export function runSearchTask(task: SearchTask, onProgress: (report: SearchReport) => void): SearchReport {
   const scheduleOf = (tryNumber: number) => drawSchedule(task.seed, tryNumber, task.unsafe);
   if (task.type === 'shrink') {
-    const counterexample = shrink(scheduleOf(task.found), (best) => report({ type: 'shrinking', counterexample: best }));
-    report({ type: 'shrunk', counterexample });
-    return;
+    const counterexample = shrink(scheduleOf(task.found), (best) => onProgress({ type: 'shrinking', counterexample: best }));
+    return { type: 'shrunk', counterexample };
   }
   let tries = 0;
   let duration = 0;
@@ -44,5 +43,5 @@ export function runSearchTask(task: SearchTask, report: (report: SearchReport) =
     const counterexample = counterexampleOf(execution);
     if (counterexample !== undefined) find = { found: task.first + tries, counterexample };
   }
-  report({ type: 'batch', tries, duration, find });
+  return { type: 'batch', tries, duration, find };
 }

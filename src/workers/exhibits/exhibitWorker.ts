@@ -1,4 +1,4 @@
-/** The worker that simulates the short runs of an exhibit. It answers each task in order, and keeps no state. */
+/** Simulates the short runs of an exhibit, in its worker. */
 import type { Bytes } from '../../base/index.ts';
 import { type SimTime, simulateLostWrites, simulatePutAndGet } from '../../sim/index.ts';
 
@@ -11,9 +11,6 @@ export interface ExhibitResults {
   readonly putAndGet: ReturnType<typeof simulatePutAndGet>;
 }
 
-export function startExhibitWorker(post: (result: ExhibitResults[ExhibitTask['type']]) => void): (message: unknown) => void {
-  return (message) => {
-    const task = message as ExhibitTask; // the page sends only tasks
-    post(task.type === 'lostWrites' ? simulateLostWrites(task.crashAt) : simulatePutAndGet(task.key, task.value));
-  };
+export function simulateExhibit(task: ExhibitTask): ExhibitResults[ExhibitTask['type']] {
+  return task.type === 'lostWrites' ? simulateLostWrites(task.crashAt) : simulatePutAndGet(task.key, task.value);
 }

@@ -21,10 +21,13 @@ import type {
 } from '../../sim/index.ts';
 import type { Checkpoint } from './checkpoint.ts';
 
-/** A worker's role, passed as its name. */
-export type WorkerRole = 'bus' | 'historian' | 'search' | 'exhibit' | 'grader' | 'figure' | 'exercise' | `member:${number}`;
+/** The roles of the request-and-reply workers (services.ts). */
+export type ServiceRole = 'search' | 'exhibit' | 'grader' | 'figure' | 'exercise';
 
-/** The first message to the bus and to the historian; it transfers their ports. */
+/** A worker's role, passed as its name. */
+export type WorkerRole = 'bus' | 'historian' | ServiceRole | `member:${number}`;
+
+/** The first message to every worker but a member; it transfers the ports. */
 export interface WorkerInit {
   /** The port for comlink RPC. */
   readonly control: MessagePort;

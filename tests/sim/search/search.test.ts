@@ -9,15 +9,7 @@ import { checkSavedRun } from '../../../src/cli/sim/checkRunFile.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../../src/engine/kv/index.ts';
 import type { ApiRequest } from '../../../src/engine/server/index.ts';
 import { readRunFile, runOfCounterexample, writeRunFile } from '../../../src/runs/index.ts';
-import {
-  type Action,
-  freshScenario,
-  isSupportingRule,
-  runSearchTask,
-  SECOND,
-  type SearchReport,
-  withSwitches,
-} from '../../../src/sim/index.ts';
+import { type Action, freshScenario, isSupportingRule, runSearchTask, SECOND, withSwitches } from '../../../src/sim/index.ts';
 import { counterexampleOf } from '../../../src/sim/search/counterexample.ts';
 import { executeJournal, executeSchedule } from '../../../src/sim/search/execute.ts';
 import { drawSchedule, type Schedule, type Step } from '../../../src/sim/search/schedule.ts';
@@ -59,9 +51,8 @@ describe('a schedule', () => {
 
 describe('the search', () => {
   it('finds nothing without a switch', () => {
-    const reports: SearchReport[] = [];
-    runSearchTask({ type: 'batch', unsafe: [], seed: 1, first: 1, count: scaled(15) }, (report) => reports.push(report));
-    expect(reports).toMatchObject([{ tries: scaled(15), find: undefined }]);
+    const report = runSearchTask({ type: 'batch', unsafe: [], seed: 1, first: 1, count: scaled(15) }, () => {});
+    expect(report).toMatchObject({ tries: scaled(15), find: undefined });
   });
 
   it('does not blame a switch for a violation that etcd has without it', () => {
@@ -113,11 +104,8 @@ describe('the row budget', () => {
       isCutShort: true,
       violation: undefined,
     });
-    const reports: SearchReport[] = [];
-    runSearchTask({ type: 'batch', unsafe: ['always-truncate'], seed: 881_001, first: 425, count: 2 }, (report) =>
-      reports.push(report),
-    );
-    expect(reports).toMatchObject([{ tries: 2, find: undefined }]);
+    const report = runSearchTask({ type: 'batch', unsafe: ['always-truncate'], seed: 881_001, first: 425, count: 2 }, () => {});
+    expect(report).toMatchObject({ tries: 2, find: undefined });
   });
 
   it.each([100, 20])('ends a journal without a switch that duplicates %i percent', (percent) => {

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { practiceMessages } from '../../../i18n/index.ts';
 import type { Exercise, ExerciseId } from '../../../practice/index.ts';
-import { createExerciseClient, type ExerciseOutcome } from '../../../workers/index.ts';
+import { createRequestClient, type RequestOutcome } from '../../../workers/index.ts';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 
@@ -15,10 +15,13 @@ interface LoadedExercise {
 
 export function useExercise({ kind, seed }: ExerciseId): LoadedExercise {
   const texts = practiceMessages(useMessages());
-  const [client] = useState(() => createExerciseClient());
-  const [latest, setLatest] = useState<ExerciseId & { readonly outcome: ExerciseOutcome }>();
+  const [client] = useState(() => createRequestClient('exercise'));
+  const [latest, setLatest] = useState<ExerciseId & { readonly outcome: RequestOutcome<'exercise'> }>();
   useEffect(() => client.stop, [client]);
-  useEffect(() => client.request({ kind, seed }, (outcome) => setLatest({ kind, seed, outcome })), [client, kind, seed]);
+  useEffect(
+    () => client.request({ kind, seed }, { onOutcome: (outcome) => setLatest({ kind, seed, outcome }) }),
+    [client, kind, seed],
+  );
   const outcome = latest?.kind === kind && latest.seed === seed ? latest.outcome : undefined;
   if (outcome?.ok !== false) return { exercise: outcome?.value, placeholder: <p>{texts.loading}</p> };
   const { isMissing, failure } = outcome.error;
