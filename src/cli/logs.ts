@@ -7,7 +7,7 @@ import { runCommand } from './shared/parseArguments.ts';
 
 const HELP = `usage: ${invocationOf('logs')} LOG... [--term N] [--json]
 
-Decides by the rules of the Raft paper whether these logs can occur, who can win the next election, and which entries are safe
+Decides by Figure 2 of the Raft paper whether these logs can occur, who can win the next election, and which entries are safe
 (reference: docs/logs.md). Example: ${invocationOf('logs')} "1 1 2" "1 1" -
 
   LOG        the terms of one member's entries, or - for an empty log; up to ${MAX_MEMBERS} logs of ${MAX_INDEX} entries

@@ -1,9 +1,10 @@
 /** Formats a `SequenceEvent` as a sentence (event list, tooltips, screen readers) and as the short label of an arrow or note. */
 import { replaceControlChars, unreachable } from '../base/index.ts';
-import type { FlightKind, MermaidLabels, SequenceEvent } from '../view/index.ts';
+import { type FlightKind, type MermaidLabels, refusalUse, type SequenceEvent } from '../view/index.ts';
 import { eventMessages, type events } from './en/events.ts';
 import type { Messages } from './en/messages.ts';
 import { formatAction } from './formatAction.ts';
+import { explainUse } from './formatRule.ts';
 
 type Texts = typeof events;
 type EventOf<Type extends SequenceEvent['type']> = Extract<SequenceEvent, { readonly type: Type }>;
@@ -38,6 +39,7 @@ const nameOf = (member: number) => `n${member || '?'}`;
 
 /** One sentence; a message that a fault has affected has more. */
 export function formatEvent(messages: Messages, event: SequenceEvent): string {
+  if (event.type === 'refusal') return explainUse(messages, event.member, refusalUse(event.refusal, event.candidate), nameOf).full;
   const texts = eventMessages(messages);
   const parts = [clauseOf(messages, event)];
   if (event.type === 'message' && event.effect !== undefined) parts.push(texts.effects[event.effect]);
@@ -50,7 +52,7 @@ export function mermaidLabels(messages: Messages): MermaidLabels {
   return { client: eventMessages(messages).client, event: (event) => labelOf(messages, event) };
 }
 
-function clauseOf(messages: Messages, event: SequenceEvent): string {
+function clauseOf(messages: Messages, event: Exclude<SequenceEvent, EventOf<'refusal'>>): string {
   const texts = eventMessages(messages);
   switch (event.type) {
     case 'message': {
@@ -67,13 +69,6 @@ function clauseOf(messages: Messages, event: SequenceEvent): string {
       return texts.abort[event.outcome](event.client, commandOf(event));
     case 'role':
       return texts.role.changes(nameOf(event.member), roleChanges(texts, event));
-    case 'refusal':
-      return texts.refusal.sentence(
-        nameOf(event.member),
-        nameOf(event.candidate),
-        event.refusal.isAnswered,
-        reasonOf(texts, event),
-      );
     case 'boot':
       return texts.boot(nameOf(event.member));
     case 'stop':
@@ -115,21 +110,6 @@ function roleChanges({ role: texts }: Texts, { member, role, term, vote, leader,
   return [leader === 0 && previous.leader > 0 ? texts.losesLeader : texts.is(role, term)];
 }
 
-function reasonOf({ refusal: texts }: Texts, { member, refusal }: EventOf<'refusal'>): string {
-  switch (refusal.type) {
-    case 'newerLog':
-      return texts.newerLog(refusal.term, refusal.index, refusal.candidateTerm, refusal.candidateIndex);
-    case 'voted':
-      return texts.voted(refusal.vote === member ? undefined : nameOf(refusal.vote), refusal.term);
-    case 'hearsLeader':
-      return refusal.leader === member ? texts.isLeader : texts.hearsLeader(nameOf(refusal.leader), Math.round(refusal.ago / 1000));
-    case 'laterTerm':
-      return texts.laterTerm(refusal.term, refusal.asked);
-    default:
-      return unreachable(refusal);
-  }
-}
-
 /** The toast's text, with the members on each side if the fault separates two groups. */
 function faultOf(messages: Messages, { fault, description }: EventOf<'fault'>): string {
   const { done } = formatAction(messages, description, nameOf);
@@ -167,6 +147,8 @@ function labelOf(messages: Messages, event: SequenceEvent): string {
       return `${event.type} ${event.index}`;
     case 'fault':
       return faultOf(messages, event);
+    case 'refusal':
+      return formatEvent(messages, event);
     default:
       return clauseOf(messages, event);
   }

@@ -1,14 +1,13 @@
-/** Words an exercise's question and options, which do not depend on its answer, and the rules that a wrong answer has missed. */
+/** Words an exercise's question and options, which do not depend on its answer, and the mistakes of a wrong answer. */
 import { unreachable } from '../base/index.ts';
 import { majorityOf, type Terms } from '../figures/index.ts';
-import type { Exercise, RaftExercise } from '../practice/index.ts';
-import type { RuleId } from '../view/index.ts';
+import type { Exercise, Mistakes, RaftExercise, Unchanged } from '../practice/index.ts';
 import { examMessages } from './en/exams.ts';
 import type { Messages } from './en/messages.ts';
 import { practiceMessages } from './en/practice.ts';
 import { rulesMessages } from './en/rules.ts';
 import { namesOf, questionLines } from './figureQuestions.ts';
-import { formatRuleUse } from './formatRule.ts';
+import { explainUse } from './formatRule.ts';
 
 const TOPICS = { possible: 'occur', electable: 'win', safe: 'safe' } as const;
 
@@ -55,32 +54,49 @@ export function describeOptions(messages: Messages, exercise: Exercise): readonl
   }
 }
 
-export interface MissedRule {
+export interface MistakeWording {
   readonly title: string;
   readonly text: string;
-  /** The rule with the exercise's numbers. Those of a figure are in its verdict. */
+  /** The member's use of a missed rule. The numbers of a figure are in its verdict. */
   readonly values?: string | undefined;
 }
 
-export function describeMissedRule(messages: Messages, exercise: Exercise, rule: RuleId): MissedRule {
+export function describeMistakes(
+  messages: Messages,
+  exercise: Exercise,
+  { rules, unchanged }: Mistakes,
+): readonly MistakeWording[] {
   const texts = practiceMessages(messages);
-  const [name, text] = rulesMessages(messages).table[rule];
-  if ('verdict' in exercise) return { title: texts.relevantRule(name), text };
-  const use = exercise.decision.uses.find((each) => each.rule === rule);
-  const values = describeNoEffect(messages, exercise, rule) ?? (use && formatRuleUse(messages, use, (member) => `n${member}`));
-  return { title: texts.missedRule(name), text, values };
+  const missed = rules.map((rule) => {
+    const [name, text] = rulesMessages(messages).table[rule];
+    if ('verdict' in exercise) return { title: texts.relevantRule(name), text };
+    const { member, uses } = exercise.decision;
+    const use = uses.find((each) => each.rule === rule);
+    return { title: texts.missedRule(name), text, values: use && explainUse(messages, member, use, (each) => `n${each}`).full };
+  });
+  return 'verdict' in exercise ? missed : [...missed, ...unchanged.map((what) => describeUnchanged(messages, exercise, what))];
 }
 
-/** Why a rule that the wrong answer has applied changes nothing. Undefined if it does, or if its own numbers say why. */
-function describeNoEffect(messages: Messages, exercise: RaftExercise, rule: RuleId): string | undefined {
-  const texts = practiceMessages(messages);
-  const { state, message } = exercise.question;
-  const isUsed = exercise.decision.uses.some((use) => use.rule === rule);
-  if (rule === 'higherTerm' && !isUsed) return texts.termStays(message.term, state.currentTerm);
-  if (rule === 'appendConflict' && !isUsed) return texts.logStays;
-  if (rule !== 'winElection' || state.votes === undefined) return undefined;
-  const votesStay = texts.votesStay(state.votes.length, majorityOf(state.memberCount));
-  if (message.type !== 'requestVoteReply') return votesStay;
-  if (message.term < state.currentTerm) return texts.sentences([texts.staleReply(message.term, state.currentTerm), votesStay]);
-  return state.votes.includes(message.from) ? texts.sentences([texts.repeatedVote(`n${message.from}`), votesStay]) : undefined;
+function describeUnchanged(messages: Messages, { question: { state, message } }: RaftExercise, what: Unchanged): MistakeWording {
+  const { unchanged: texts, arrives } = practiceMessages(messages);
+  const { currentTerm, votes = [] } = state;
+  const sender = `n${message.from}`;
+  const arrived = arrives[message.type](sender);
+  switch (what) {
+    case 'term':
+      return { title: texts.term(currentTerm), text: texts.termNotHigher(message.term) };
+    case 'role':
+      return state.role === 'leader'
+        ? { title: texts.leader, text: texts.leaderStays(arrived, message.term, currentTerm) }
+        : { title: texts.candidate, text: texts.candidateStays(arrived, message.term) };
+    case 'votes': {
+      const title = texts.votes(votes.length, majorityOf(state.memberCount));
+      if (message.type !== 'requestVoteReply') return { title, text: texts.noVote(arrived) };
+      return { title, text: message.term < currentTerm ? texts.staleReply(message.term, currentTerm) : texts.repeatedVote(sender) };
+    }
+    case 'log':
+      return { title: texts.log, text: texts.rejectionDeletesNothing };
+    default:
+      return unreachable(what);
+  }
 }

@@ -1,16 +1,38 @@
-/** The name of a rule, and the sentence about one of its uses. */
-import type { AnyRule, RuleUse } from '../view/index.ts';
+/** The name of a rule, its citation, and the sentences about one of its uses. */
+import { type AnyRule, CITATIONS, type Citation, type RuleUse } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import { rulesMessages } from './en/rules.ts';
-import type { NameOf } from './en/ruleUseParts.ts';
+import type { NameOf, UseNames, UseSentences } from './en/ruleUseParts.ts';
 
 /** A short name that needs no section around it, such as "One vote per term". */
 export function ruleName(messages: Messages, rule: AnyRule): string {
   return rulesMessages(messages).table[rule][0];
 }
 
-export function formatRuleUse(messages: Messages, use: RuleUse, nameOf: NameOf): string {
+export interface CitationText {
+  /** "Raft §5.4.1" */
+  readonly label: string;
+  /** The source's full title. */
+  readonly title: string;
+}
+
+export function formatCitation(messages: Messages, { source, sections }: Citation): CitationText {
+  const [name, title] = rulesMessages(messages).sources[source];
+  return { label: `${name} ${sections.map((section) => `§${section}`).join(', ')}`.trim(), title };
+}
+
+export interface UseExplanation {
+  /** A label without the member or a full stop, such as "no: log too old". */
+  readonly short: string;
+  /** One sentence that stands alone: what the member did, and the numbers that it compared. */
+  readonly full: string;
+  readonly citation: CitationText;
+}
+
+/** @param member the member that has used the rule */
+export function explainUse(messages: Messages, member: number, use: RuleUse, nameOf: NameOf): UseExplanation {
   // Each rule's function takes that rule's use, which the type checker cannot correlate.
-  const format = rulesMessages(messages).uses[use.rule] as (use: RuleUse, nameOf: NameOf) => string;
-  return format(use, nameOf);
+  const format = rulesMessages(messages).uses[use.rule] as (use: RuleUse, names: UseNames) => UseSentences;
+  const [short, full] = format(use, { member, self: nameOf(member), name: nameOf });
+  return { short, full, citation: formatCitation(messages, CITATIONS[use.rule]) };
 }

@@ -1,9 +1,10 @@
 /** Formats the facts of `view/why` as questions and sentences. */
-import type { Reason, Rule, WhyQuestion, WhyStatement } from '../view/index.ts';
+import type { Citation, Reason, WhyQuestion, WhyStatement } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import { type why, whyMessages } from './en/why.ts';
 import type { Sentences, Wording } from './en/whyWording.ts';
 import { formatAction } from './formatAction.ts';
+import { type CitationText, explainUse, formatCitation } from './formatRule.ts';
 
 export interface WhyTexts {
   readonly labels: (typeof why)['labels'];
@@ -15,15 +16,19 @@ export interface WhyTexts {
   summary(reason: Reason): string;
   /** One or two sentences. */
   explanation(statement: WhyStatement): string;
-  /** A short citation, and the source's full title. */
-  rule(rule: Rule): { readonly label: string; readonly title: string };
+  rule(citation: Citation): CitationText;
 }
 
 /** @param clock formats a virtual time */
 export function formatWhy(messages: Messages, nameOf: (member: number) => string, clock: (time: number) => string): WhyTexts {
   const texts = whyMessages(messages);
   const name = (member: number) => (member === 0 ? texts.unknownMember : nameOf(member));
-  const wording: Wording = { name, clock, action: (action) => formatAction(messages, action, name).done };
+  const wording: Wording = {
+    name,
+    clock,
+    action: (action) => formatAction(messages, action, name).done,
+    decision: (member, use) => (use === undefined ? '' : explainUse(messages, member, use, name).full),
+  };
   const sentencesOf = (reason: Reason): Sentences => {
     // The table has a function for each type, which the type checker cannot correlate with the reason's own type.
     const toSentences = texts.reasons[reason.type] as (reason: Reason, wording: Wording) => Sentences;
@@ -39,6 +44,6 @@ export function formatWhy(messages: Messages, nameOf: (member: number) => string
       const text = sentencesOf(reason).filter(Boolean).join(texts.sentenceSeparator);
       return asOf === undefined ? text : texts.asOf(clock(asOf), text);
     },
-    rule: texts.rule,
+    rule: (citation) => formatCitation(messages, citation),
   };
 }

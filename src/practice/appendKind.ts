@@ -2,7 +2,6 @@
 import { createPrng, deepEqual } from '../base/index.ts';
 import { commonLength, startsWith, type Terms } from '../figures/index.ts';
 import { shuffled } from '../sim/index.ts';
-import type { RuleId } from '../view/index.ts';
 import type { OptionOf, QuestionOf } from './exercise.ts';
 import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
 
@@ -40,13 +39,11 @@ export const APPEND: RaftKindDefinition<'append', keyof typeof CASES> = {
   },
   optionsOf,
   outcomeOf: ({ log }, { check }) => ({ isAccepted: check.type === 'appendAccepted', log }),
-  rulesMissedBy(chosen, right, { state, message }) {
+  mistakesOf(chosen, right, { state }) {
     if (chosen.isAccepted) return undefined;
-    // A rejection ends the request before anything is deleted.
-    if (!right.isAccepted) return [message.term < state.currentTerm ? 'appendTerm' : 'appendPrev', 'appendConflict'];
-    const aboutTerm: readonly RuleId[] =
-      message.term > state.currentTerm ? ['higherTerm'] : state.role === 'candidate' ? ['leaderFound'] : [];
-    return chosen.log.length < state.log.length ? [...aboutTerm, 'appendPrev', 'appendConflict'] : [...aboutTerm, 'appendPrev'];
+    // The rejection is right, but it ends the request before anything is deleted.
+    if (!right.isAccepted) return { rules: [], unchanged: ['log'] };
+    return { rules: chosen.log.length < state.log.length ? ['appendPrev', 'appendConflict'] : ['appendPrev'], unchanged: [] };
   },
 };
 

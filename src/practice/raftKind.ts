@@ -5,8 +5,17 @@ import type { MemberState, OptionOf, QuestionOf, RaftKind } from './exercise.ts'
 import type { RunPlan } from './randomRun.ts';
 
 export interface RaftCase extends RunPlan {
-  /** The rules that it is about. */
+  /** The rules that decide it. */
   readonly rules: readonly RuleId[];
+}
+
+/** What a wrong option changes, although no rule has changed it. */
+export type Unchanged = 'term' | 'role' | 'votes' | 'log';
+
+export interface Mistakes {
+  /** Rules that the member used, and whose result the option contradicts. */
+  readonly rules: readonly RuleId[];
+  readonly unchanged: readonly Unchanged[];
 }
 
 export interface RaftKindDefinition<Kind extends RaftKind, Case extends string = string> {
@@ -19,6 +28,6 @@ export interface RaftKindDefinition<Kind extends RaftKind, Case extends string =
   optionsOf(question: QuestionOf<Kind>): readonly OptionOf<Kind>[];
   /** The option that matches the engine's step. */
   outcomeOf(after: MemberState, event: EventOf<'receive'>): OptionOf<Kind>;
-  /** The rules that a wrong option overlooks, if they are not those of the case. */
-  rulesMissedBy?(chosen: OptionOf<Kind>, right: OptionOf<Kind>, question: QuestionOf<Kind>): readonly RuleId[] | undefined;
+  /** Those of a wrong option, if it does not just miss the rules of the case. */
+  mistakesOf?(chosen: OptionOf<Kind>, right: OptionOf<Kind>, question: QuestionOf<Kind>): Mistakes | undefined;
 }

@@ -1,7 +1,7 @@
 /** "What are your term and role now?" */
 import { majorityOf } from '../figures/index.ts';
 import type { Role } from './exercise.ts';
-import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
+import type { RaftCase, RaftKindDefinition, Unchanged } from './raftKind.ts';
 
 const CASES = {
   followerAdoptsTerm: { type: 'elections', rules: ['higherTerm'] },
@@ -10,9 +10,9 @@ const CASES = {
   leaderFound: { type: 'rivals', rules: ['leaderFound'] },
   elected: { type: 'elections', rules: ['winElection'] },
   tooFewVotes: { type: 'elections', memberCount: 5, rules: ['winElection'] },
-  uncountedVote: { type: 'elections', rules: ['winElection'] },
-  rivalOfSameTerm: { type: 'elections', rules: ['higherTerm'] },
-  staleRequest: { type: 'takeover', rules: ['higherTerm'] },
+  uncountedVote: { type: 'elections', rules: [] },
+  rivalOfSameTerm: { type: 'elections', rules: [] },
+  staleRequest: { type: 'takeover', rules: [] },
 } as const satisfies Record<string, RaftCase>;
 
 const ROLES: readonly Role[] = ['follower', 'candidate', 'leader'];
@@ -36,13 +36,17 @@ export const TERM_AND_ROLE: RaftKindDefinition<'termAndRole', keyof typeof CASES
     return [currentTerm, other].sort((a, b) => a - b).flatMap((term) => ROLES.map((role) => ({ term, role })));
   },
   outcomeOf: ({ currentTerm, role }) => ({ term: currentTerm, role }),
-  rulesMissedBy(chosen, right, { state, message }) {
-    // Only a higher term changes the term.
-    if (chosen.role === right.role) return ['higherTerm'];
-    const isWrongWin = state.role === 'candidate' && right.role === 'candidate' && chosen.role === 'leader';
-    const isStaleAppend = message.type === 'appendEntries' && message.term < state.currentTerm;
-    if (!isWrongWin && !isStaleAppend) return undefined;
-    const aboutRole = isWrongWin ? 'winElection' : 'appendTerm';
-    return chosen.term === right.term ? [aboutRole] : [aboutRole, 'higherTerm'];
+  mistakesOf(chosen, right, { state, message }) {
+    if (message.term > state.currentTerm) return undefined;
+    const term: readonly Unchanged[] = chosen.term === right.term ? [] : ['term'];
+    if (chosen.role === right.role) return { rules: [], unchanged: term };
+    if (right.role !== state.role) return { rules: [right.role === 'leader' ? 'winElection' : 'leaderFound'], unchanged: term };
+    if (chosen.role === 'leader') {
+      const isNewVote =
+        message.type === 'requestVoteReply' && message.term === state.currentTerm && !state.votes?.includes(message.from);
+      return isNewVote ? { rules: ['winElection'], unchanged: term } : { rules: [], unchanged: ['votes', ...term] };
+    }
+    const followsStaleLeader = chosen.role === 'follower' && message.type === 'appendEntries';
+    return { rules: followsStaleLeader ? ['appendTerm'] : [], unchanged: ['role', ...term] };
   },
 };

@@ -141,5 +141,5 @@ export { answerWhy } from './why/answerWhy.ts';
 export type { WhySource } from './why/clusterState.ts';
 export { headlineQuestions } from './why/headlineQuestions.ts';
 export type { EventReason, QuorumCount, Reason, ReasonOf, StateReason } from './why/reasons.ts';
-export type { Rule, WhyAnswer, WhyQuestion, WhyStatement, WhyStep, WhySubject } from './why/subject.ts';
+export type { WhyAnswer, WhyQuestion, WhyStatement, WhyStep, WhySubject } from './why/subject.ts';
 export { type FoldedHistory, whySourceOf } from './whySource.ts';

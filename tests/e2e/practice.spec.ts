@@ -22,7 +22,7 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
     await options.nth(exercise.answer === 0 ? 1 : 0).press('Enter');
     await page.keyboard.press('Enter');
     await expect(verdict).toBeFocused();
-    await expect(verdict).toContainText(/Incorrect.*Missed rule/);
+    await expect(verdict).toContainText(/Incorrect.*(Missed rule|Your log stays)/);
     await expectAccessible(page, { within: 'dialog' });
   });
 

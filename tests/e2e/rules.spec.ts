@@ -18,7 +18,7 @@ test('the rules go to their uses, and follow the steps', async ({ page }) => {
 
   await rule('persist').getByRole('button').press('End');
   await page.keyboard.press('Enter');
-  await expect(rule('leaderCommit').getByRole('button')).toHaveAccessibleName(/^Decided: .* commitIndex \d+ → \d+/);
+  await expect(rule('leaderCommit').getByRole('button')).toHaveAccessibleName(/^Decided: .* committed up to entry \d+/);
   await expect(rule('leaderCommit').getByRole('button')).toBeFocused();
   expect(await inPage(page, (run) => run.state().atLive)).toBe(false);
 
@@ -34,7 +34,7 @@ test('the rules go to their uses, and follow the steps', async ({ page }) => {
   await rules.getByRole('checkbox').uncheck();
   for (let step = 0; step < 20 && !(await inPage(page, (run) => run.frame().members.some(({ role }) => role === 'leader'))); step++)
     await pressShortcut(page, 'ArrowRight');
-  await expect(rule('winElection')).toContainText('leader of term');
+  await expect(rule('winElection')).toContainText('won the election for term');
   await expect(rule('winElection')).toBeInViewport({ ratio: 0.9 });
 
   await maximizeButton(page, 'panel').click();

@@ -13,6 +13,12 @@ const RETIRED: readonly (readonly [retired: RegExp, standard: string])[] = [
   [/\bto resign\b|\bit resigns\b/i, 'step down'],
   [/\bbeing copied\b/, 'being replicated'],
   [/\b(whoever|somebody)\b/i, 'the name of the subject'],
+  // The paper has more than Figure 2: the no-op entry is in §8, and the rejection hints are in §5.3.
+  [
+    /\b(unlike in|as in|not in|volatile in|follow) the (Raft )?paper\b(?!’s Figure)|\bthe paper (would|also|decrements)/i,
+    'Figure 2',
+  ],
+  [/与论文(的差异|不同|一致)|论文(为准|中没有|只减|的做法)/, '图 2'],
   [/个成员|投票成员/, '节点'],
   [/["'`]复制日志["'`]/, 'Raft 日志'],
   [/修订版本/, 'revision'],

@@ -9,7 +9,7 @@ import {
   type ExerciseKind,
   generateExercise,
   isRightAnswer,
-  missedRules,
+  mistakesOf,
   type RaftExercise,
 } from '../../src/practice/index.ts';
 import { RAFT_KINDS } from '../../src/practice/raftKindTable.ts';
@@ -159,14 +159,19 @@ describe.each(EXERCISE_KINDS)('%s', { tags: ['long'] }, (kind) => {
     expect(new Set(sampleOf(kind).map(({ question }) => JSON.stringify(question))).size).toBeGreaterThan(0.9 * COUNT);
   });
 
-  it('has distinct options, and names a rule for each wrong one', () => {
+  it('has distinct options, and a mistake for each wrong one, which names only rules that the member used', () => {
     for (const exercise of sampleOf(kind)) {
       const { options, answer } = exercise;
       expect(new Set(options.map((option) => JSON.stringify(option))).size).toBe(options.length);
       expect(options.length).toBeLessThanOrEqual(MAX_ANSWERS);
       const choices: Choice[] = [answer, ...options.map((_, i) => (kind === 'electable' ? [i] : i))];
       const isRight = choices.map((choice) => isRightAnswer(exercise, choice));
-      expect(choices.map((choice) => missedRules(exercise, choice).length === 0)).toEqual(isRight);
+      const mistakes = choices.map((choice) => mistakesOf(exercise, choice));
+      expect(mistakes.map(({ rules, unchanged }) => rules.length + unchanged.length === 0)).toEqual(isRight);
+      if ('decision' in exercise)
+        expect(exercise.decision.uses.map(({ rule }) => rule)).toEqual(
+          expect.arrayContaining(mistakes.flatMap(({ rules }) => rules)),
+        );
     }
   });
 });
@@ -178,24 +183,28 @@ it.each([
   ['append', 'delayed', { isAccepted: true }, ['appendConflict']],
   ['append', 'delayed', { isAccepted: false }, ['appendPrev', 'appendConflict']],
   ['append', 'staleTerm', { isAccepted: true }, ['appendTerm']],
-  ['append', 'staleTerm', { isAccepted: false }, ['appendTerm', 'appendConflict']],
+  ['append', 'staleTerm', { isAccepted: false }, ['log']],
   ['commit', 'oldTermOnMajority', {}, ['leaderCommit']],
   ['termAndRole', 'leaderFound', { role: 'candidate' }, ['leaderFound']],
-  ['termAndRole', 'leaderFound', { role: 'follower' }, ['higherTerm']],
-  ['termAndRole', 'rivalOfSameTerm', { role: 'leader' }, ['winElection']],
-] as const)('%s, %s: a wrong answer with %j overlooks %j', { tags: ['long'] }, (kind, name, fields, rules) => {
+  ['termAndRole', 'leaderFound', { role: 'follower' }, ['term']],
+  ['termAndRole', 'rivalOfSameTerm', { role: 'leader' }, ['votes']],
+  ['termAndRole', 'rivalOfSameTerm', { role: 'follower' }, ['role']],
+  ['termAndRole', 'tooFewVotes', { role: 'follower' }, ['role']],
+  ['termAndRole', 'tooFewVotes', { role: 'leader' }, ['winElection']],
+] as const)('%s, %s: a wrong answer with %j has the mistakes %j', { tags: ['long'] }, (kind, name, fields, mistakes) => {
   const exercise = exerciseWith(kind, name);
   const hasFields = (option: object) => Object.entries(fields).every(([key, value]) => Reflect.get(option, key) === value);
   const choice = exercise.options.findIndex((option, i) => i !== exercise.answer && hasFields(option));
-  expect(missedRules(exercise, choice)).toEqual(rules);
+  const { rules, unchanged } = mistakesOf(exercise, choice);
+  expect([...rules, ...unchanged]).toEqual(mistakes);
 });
 
 it('names both mistakes of an answer that has two', { tags: ['long'] }, () => {
   const rival = exerciseWith('termAndRole', 'rivalOfSameTerm');
-  expect(missedRules(rival, rival.options.length - 1)).toEqual(['winElection', 'higherTerm']);
+  expect(mistakesOf(rival, rival.options.length - 1)).toEqual({ rules: [], unchanged: ['votes', 'term'] });
   const plain = exerciseWith('append', 'plain');
   const rejections = plain.options.flatMap((option, i) =>
-    'isAccepted' in option && !option.isAccepted ? [missedRules(plain, i)] : [],
+    'isAccepted' in option && !option.isAccepted ? [mistakesOf(plain, i).rules] : [],
   );
   expect(rejections.map((rules) => rules.includes('appendConflict')).sort()).toEqual([false, true]);
 });

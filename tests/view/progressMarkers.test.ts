@@ -38,15 +38,15 @@ it('Step stops at every rejection and retry of Figure 7, and the caption compare
   const captionsFor = (name: string) => [...captions].filter((caption) => caption?.includes(name));
   expect(captionsFor('n2').slice(0, 2)).toEqual([
     'n2 rejected prevLogIndex 10: it has no such entry. Its hint is its last entry that could match: index 9, term 6.',
-    'n1 lowers n2’s nextIndex from 11 to 10 and retries. Here the hint saves nothing: the paper also decrements it by one.',
+    'n1 lowers n2’s nextIndex from 11 to 10 and retries. Here the hint saves nothing: Figure 2 also decrements it by one.',
   ]);
   expect(captionsFor('n3')[1]).toBe(
-    'n1 lowers n3’s nextIndex from 11 to 5: etcd jumps to just after the hint’s index, 4. The paper would decrement it to 10.',
+    'n1 lowers n3’s nextIndex from 11 to 5: etcd jumps to just after the hint’s index, 4. Figure 2 would decrement it to 10.',
   );
   expect(captionsFor('n6')[1]).toContain('from 11 to 6: etcd jumps over all entries newer than the hint’s term, 4.');
   expect(captionsFor('n7')).toEqual([
     'n7 rejected prevLogIndex 10: it has term 3 there, n1 has 6. Its hint is its last entry that could match: index 10, term 3.',
-    'n1 lowers n7’s nextIndex from 11 to 4: etcd jumps over all entries newer than the hint’s term, 3. The paper would decrement it to 10.',
+    'n1 lowers n7’s nextIndex from 11 to 4: etcd jumps over all entries newer than the hint’s term, 3. Figure 2 would decrement it to 10.',
     'n7 accepted after 1 retry: its matchIndex is now 11. Decrementing by one would have taken 7.',
   ]);
   expect([...captionsFor('n4'), ...captionsFor('n5')]).toEqual([]);

@@ -97,17 +97,6 @@ export const events = {
     follows: (name: string) => `follows ${name}`,
     losesLeader: 'no longer knows a leader',
   },
-  refusal: {
-    sentence: (voter: string, candidate: string, isAnswered: boolean, reason: string) =>
-      `${voter} ${isAnswered ? 'rejects' : 'ignores'} ${candidate}’s request for a vote, because ${reason}`,
-    newerLog: (term: number, index: number, candidateTerm: number, candidateIndex: number) =>
-      `its own log is more up to date (term ${term}, index ${index} against term ${candidateTerm}, index ${candidateIndex})`,
-    /** `name` is undefined if it voted for itself. */
-    voted: (name: string | undefined, term: number) => `it has voted for ${name ?? 'itself'} in term ${term}`,
-    hearsLeader: (leader: string, ms: number) => `it still follows the leader ${leader}, last heard ${ms} ms ago`,
-    isLeader: 'it is the leader',
-    laterTerm: (term: number, requestTerm: number) => `it is in term ${term} and the request is for term ${requestTerm}`,
-  },
   boot: (name: string) => `${name}’s process starts`,
   stop: {
     crash: (name: string) => `${name}’s process stops`,

@@ -29,7 +29,7 @@ export const exams = {
 
   occur: 'Can these logs occur in Raft?',
   boxes: 'Each box is an entry with its term.',
-  rules: 'Follow the Raft paper: a leader need not append anything, and an AppendEntries is atomic.',
+  rules: 'Follow Figure 2 of the Raft paper: a leader need not append anything, and an AppendEntries is atomic.',
   byTerm: (term: number) => `No member has reached a term after ${term}.`,
   anyTerm: 'There may have been leaders in later terms than those shown.',
   yes: 'Yes',

@@ -1,7 +1,6 @@
 /** Messages of the inspector: its overview, and its views of a message, member, event, link, partition and revision. */
 import type { CausalEvent, EventFieldName, FieldMeaning } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
-import { messageChecks } from './messageChecks.ts';
 
 type Texts<Key extends string> = Readonly<Record<Key, string>>;
 
@@ -124,7 +123,7 @@ export const inspector = {
     fields: 'Fields',
     columns: ['Raft paper', 'etcd', 'Value'],
     meanings,
-    notInPaper: 'not in the paper',
+    notInPaper: 'not in Figure 2',
     unused: (names: readonly string[]) => `Not set: ${names.join(', ')}.`,
     peerCall: 'A call between members over etcd’s peer HTTP API. It is not part of Raft.',
     /** Each type's name: the paper's, if it has one. */
@@ -169,8 +168,7 @@ export const inspector = {
       `It is due at ${clock}, unless it is lost first. What ${name} does with it depends on its state at that time.`,
     waits: (name: string) => `It has arrived, but ${name} is paused, and reads it only when it resumes.`,
     goToArrival: 'Go to its arrival',
-    checks: messageChecks,
-    newTerm: (name: string, from: number, to: number) => `The higher term first moves ${name} from term ${from} to term ${to}.`,
+    threw: (name: string) => `${name} stopped with an internal error while it handled this message.`,
     replies: 'Sent in response:',
     reply: (name: string, to: string) => `${name} to ${to}`,
     accepted: 'accepted',

@@ -67,7 +67,7 @@ export const logEditor = {
   run: 'Run from here',
   runAnyway: 'Run anyway',
   differences:
-    'Unlike in the paper, etcd’s new leader appends a no-op entry at once. Committing it also commits the entries before it. The run names the members n1, n2, …, gives each entry a put of its own, and starts with nothing committed.',
+    'Unlike in Figure 2, etcd’s new leader appends a no-op entry at once. Committing it also commits the entries before it. The run names the members n1, n2, …, gives each entry a put of its own, and starts with nothing committed.',
   runImpossible: 'These logs cannot occur, so Raft’s guarantees may not hold in a run that starts from them.',
   runUndecided: 'It is undecided whether these logs can occur, so Raft’s guarantees may not hold in a run that starts from them.',
   cannotRun: (cause: string) => `The engine cannot start from these logs. ${cause}`,

@@ -59,15 +59,27 @@ export const practice = {
   yourAnswer: (options: readonly string[]) => `You chose ${options.join(', ')}.`,
   missedRule: (name: string) => `Missed rule: ${name}.`,
   relevantRule: (name: string) => `Rule to review: ${name}.`,
-  termStays: (term: number, currentTerm: number) => `term ${term} is not above currentTerm ${currentTerm}, which stays.`,
-  logStays: 'This request deletes nothing.',
-  staleReply: (term: number, currentTerm: number) => `A reply of term ${term} does not count in term ${currentTerm}.`,
-  repeatedVote: (name: string) => `${name}’s vote counts only once.`,
-  votesStay: (votes: number, needed: number) => `You still have ${votes} of the ${needed} votes that you need.`,
+  /** What stays as it was, then why. */
+  unchanged: {
+    term: (term: number) => `Your term stays ${term}.`,
+    termNotHigher: (term: number) => `The message’s term, ${term}, is not higher.`,
+    candidate: 'You stay a candidate.',
+    candidateStays: (message: string, term: number) =>
+      `Only a higher term, or AppendEntries from this term’s leader, makes a candidate a follower. This ${message}, of term ${term}, is neither.`,
+    leader: 'You stay the leader.',
+    leaderStays: (message: string, term: number, currentTerm: number) =>
+      `A leader steps down only for a term above its own ${currentTerm}. This ${message} has term ${term}.`,
+    votes: (votes: number, needed: number) => `You still have ${votes} of the ${needed} votes that you need.`,
+    noVote: (message: string) => `This ${message} is not a vote for you.`,
+    staleReply: (term: number, currentTerm: number) => `A reply of term ${term} does not count in term ${currentTerm}.`,
+    repeatedVote: (name: string) => `${name}’s vote counts only once.`,
+    log: 'Your log stays as it is.',
+    rejectionDeletesNothing: 'A request that you do not accept deletes nothing.',
+  },
   next: 'Next exercise',
   showInRun: 'Show in the run',
   runTitle: 'From a practice exercise',
-  noCheckQuorum: 'As in the paper, this run has no CheckQuorum.',
+  noCheckQuorum: 'As in Figure 2, this run has no CheckQuorum.',
   back: 'Back to practice',
 };
 

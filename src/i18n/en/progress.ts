@@ -23,10 +23,10 @@ export const progress = {
   },
   jumped: ({ leader, follower }: Names, { from, to, hint, hintTerm }: LogRepair) => {
     const step = `${leader} lowers ${follower}’s nextIndex from ${from} to ${to}`;
-    if (to === from - 1) return `${step} and retries. Here the hint saves nothing: the paper also decrements it by one.`;
+    if (to === from - 1) return `${step} and retries. Here the hint saves nothing: Figure 2 also decrements it by one.`;
     const jump =
       to <= hint ? `over all entries newer than the hint’s term, ${hintTerm}` : `to just after the hint’s index, ${hint}`;
-    return `${step}: etcd jumps ${jump}. The paper would decrement it to ${from - 1}.`;
+    return `${step}: etcd jumps ${jump}. Figure 2 would decrement it to ${from - 1}.`;
   },
   fellBack: ({ leader, follower }: Names, { from, to }: LogRepair) =>
     `${leader} was sending to ${follower} without waiting for acks. It resets nextIndex from ${from} to matchIndex + 1 = ${to} and retries.`,

@@ -1,161 +1,351 @@
-/** One sentence for each use of a rule, with its numbers. It reports what the member did, which an unsafe switch may have changed. */
+/** The short and the full sentence for each use of a rule. They report what the member did, which an unsafe switch may have changed. */
 import type { IndexRange, RuleUseOf } from '../../view/index.ts';
 import { list, plural } from './lists.ts';
-import { compareTerms, formatRange, isOlder, milliseconds, type NameOf, type RuleUseTexts, relation } from './ruleUseParts.ts';
+import {
+  formatMatchIndexes,
+  formatRange,
+  groupByEntries,
+  isOlder,
+  type NameOf,
+  type RuleUseTexts,
+  type UseNames,
+  type UseSentences,
+} from './ruleUseParts.ts';
+import { duration, position, ROLE_NAMES, voteNoun } from './whyWording.ts';
 
 type VoteCount = Pick<RuleUseOf<'winElection'>, 'tally' | 'config'>;
+type TermCheck = Omit<RuleUseOf<'voteTerm'>, 'rule'>;
 
-const ROLES = { StateFollower: 'follower', StatePreCandidate: 'pre-candidate', StateCandidate: 'candidate', StateLeader: 'leader' };
+const DROPPED = {
+  noLeader: 'it knew no leader',
+  removed: 'it had been removed from the cluster',
+  tooLarge: 'too much of its log was uncommitted',
+};
 
 const entries = (range: IndexRange) => `${range.first === range.last ? 'entry' : 'entries'} ${formatRange(range)}`;
-const position = ({ index, term }: RuleUseOf<'noOp'>['entry']) => `index ${index} (term ${term})`;
 const members = (all: readonly number[], name: NameOf) => list(all.map(name)) || 'no member';
-const verdict = (isAccepted: boolean, isValid: boolean, accepted: string) =>
-  isAccepted ? (isValid ? accepted : `${accepted} anyway`) : 'rejected';
+const rejected = (candidate: number, { self, name }: UseNames) => `${self} rejected ${name(candidate)}’s request for a vote`;
+const older = ({ term, currentTerm }: TermCheck) => `term ${term} is below its currentTerm ${currentTerm}`;
 
-function quorumOf({ voters, votersOutgoing, quorum, quorumOutgoing }: VoteCount['config']): string {
-  if (votersOutgoing.length === 0) return `${quorum} of ${voters.length}`;
-  return `${quorum} of ${voters.length} new and ${quorumOutgoing} of ${votersOutgoing.length} old voters`;
+function quorum({ voters, votersOutgoing, quorum: needed, quorumOutgoing }: VoteCount['config']): string {
+  if (votersOutgoing.length === 0) return `a quorum is ${needed} of ${voters.length}`;
+  return `a quorum is ${needed} of ${voters.length} new and ${quorumOutgoing} of ${votersOutgoing.length} old voters`;
 }
 
-function count({ tally, config }: VoteCount, name: NameOf): string {
-  const rejected = tally.rejected.length === 0 ? '' : `, rejected by ${members(tally.rejected, name)}`;
-  return `Granted by ${members(tally.granted, name)}${rejected}; a quorum is ${quorumOf(config)}`;
+function count({ tally, config }: VoteCount, isPreVote: boolean, name: NameOf): string {
+  const counted = (all: readonly number[], noun: string) =>
+    `${plural(all.length, noun)}${all.length > 0 ? ` (${members(all, name)})` : ''}`;
+  const rejections = tally.rejected.length === 0 ? '' : ` and ${counted(tally.rejected, 'rejection')}`;
+  return `it had received ${counted(tally.granted, voteNoun(isPreVote))}${rejections}, and ${quorum(config)}`;
 }
 
-function timeout({ timeout: duration, isForced, term }: Omit<RuleUseOf<'followerTimeout'>, 'rule'>): string {
-  return `${isForced ? 'The election timeout was triggered' : `The timeout of ${milliseconds(duration)} expired`} in term ${term}.`;
+/** @param refusal what the member did if the term is older */
+function termCheck(use: TermCheck, { self, name }: UseNames, refusal: string): UseSentences {
+  if (use.term < use.currentTerm) return ['no: term too old', `${self} ${refusal}: ${older(use)}.`];
+  return ['term is current', `${name(use.from)}’s term ${use.term} is not below ${self}’s currentTerm ${use.currentTerm}.`];
+}
+
+function timeout(use: Omit<RuleUseOf<'followerTimeout'>, 'rule'>, { self, name }: UseNames): UseSentences {
+  if (use.isForced) return ['timed out', `The user triggered ${self}’s election timeout in term ${use.term}.`];
+  const why =
+    use.leader === 0 ? 'it knew no leader' : `it had not heard from leader ${name(use.leader)} for ${duration(use.silence)}`;
+  return ['timed out', `${self}’s election timer of ${duration(use.timeout)} expired in term ${use.term}: ${why}.`];
 }
 
 export const ruleUses: RuleUseTexts = {
-  persist: ({ ballot, entries: saved, snapshot }, name) => {
+  persist: ({ ballot, entries: saved, snapshot }, { self, name }) => {
     const parts = [
-      ballot && `currentTerm ${ballot.term}, votedFor ${ballot.vote === 0 ? 'none' : name(ballot.vote)}`,
-      snapshot > 0 && `the snapshot at ${snapshot}`,
-      saved && entries(saved),
+      ...(ballot ? [`currentTerm ${ballot.term}`, `votedFor ${ballot.vote === 0 ? 'none' : name(ballot.vote)}`] : []),
+      ...(snapshot > 0 ? [`the snapshot at index ${snapshot}`] : []),
+      ...(saved ? [entries(saved)] : []),
     ];
-    return `fsync completed: ${parts.filter(Boolean).join(', ')}.`;
+    return ['saved to disk', `${self} saved ${list(parts)} to its disk (fsync).`];
   },
-  voteTerm: (use) => `${compareTerms(use)}${use.term < use.currentTerm ? ': no vote' : ''}.`,
-  voteOnce: ({ term, votedFor, candidate, outcome }, name) =>
-    `In term ${term}, votedFor is ${votedFor === 0 ? 'none' : name(votedFor)}${outcome === 'decided' ? `: ${name(candidate)} is rejected` : votedFor === 0 ? '' : ', the same candidate'}.`,
-  voteUpToDate: (use, name) => {
+  voteTerm: (use, names) => termCheck(use, names, `gave ${names.name(use.from)} no vote`),
+  voteOnce: ({ term, votedFor, candidate, outcome }, names) => {
+    const { member, self, name } = names;
+    if (outcome === 'passed')
+      return votedFor === 0
+        ? ['not voted yet', `${self} had not voted in term ${term}.`]
+        : ['same candidate', `${self} had voted for the same candidate, ${name(candidate)}, in term ${term}.`];
+    const choice = votedFor === member ? 'itself' : name(votedFor);
+    return ['no: already voted', `${rejected(candidate, names)}: it had given its one vote of term ${term} to ${choice}.`];
+  },
+  voteUpToDate: (use, names) => {
     const { candidateLast: theirs, ownLast: own } = use;
+    const other = names.name(use.candidate);
+    const decisive = theirs.term === own.term ? 'with equal last terms, the longer log wins' : 'the later last term wins';
     const compared =
-      theirs.term === own.term
-        ? `Same last term ${own.term}; ${name(use.candidate)}’s last index ${theirs.index} ${relation(theirs.index, own.index)} own ${own.index}`
-        : `${name(use.candidate)}’s last term ${theirs.term} ${relation(theirs.term, own.term)} own ${own.term} (last indexes ${theirs.index} and ${own.index})`;
-    return `${compared}: ${use.isPreVote ? 'pre-vote' : 'vote'} ${verdict(use.isGranted, !isOlder(use), 'granted')}.`;
+      theirs.term === own.term && theirs.index === own.index
+        ? `both logs end at ${position(own)}`
+        : `${other}’s log ends at ${position(theirs)} and its own at ${position(own)}; ${decisive}`;
+    if (!use.isGranted) return ['no: log too old', `${rejected(use.candidate, names)}: ${compared}.`];
+    const granted = `${names.self} granted ${other} its ${voteNoun(use.isPreVote)}`;
+    return isOlder(use)
+      ? ['yes, despite an old log', `${granted} anyway: ${compared}.`]
+      : ['yes: log up to date', `${granted}: ${compared}.`];
   },
-  appendTerm: (use) =>
-    `${compareTerms(use)}${use.term < use.currentTerm ? (use.isAnswered ? ': rejected' : ': not accepted. Without PreVote and CheckQuorum, etcd sends no response') : ''}.`,
-  appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }) => {
-    if (ownTerm === undefined) return `The log ends at ${lastIndex}, before prevLogIndex ${prev.index}: rejected.`;
-    if (prev.index === 0) return 'prevLogIndex is 0, which every log matches.';
-    const isMatch = ownTerm === prev.term;
-    return `Entry ${prev.index} has term ${ownTerm} ${isMatch ? '=' : '≠'} prevLogTerm ${prev.term}: ${verdict(isAccepted, isMatch, 'accepted')}.`;
+  appendTerm: (use, names) =>
+    termCheck(
+      use,
+      names,
+      use.isAnswered
+        ? `rejected ${names.name(use.from)}’s request`
+        : `ignored ${names.name(use.from)}’s request, as etcd does without PreVote and CheckQuorum`,
+    ),
+  appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }, { self }) => {
+    const did = `${self} ${isAccepted ? 'accepted' : 'rejected'} the AppendEntries`;
+    if (ownTerm === undefined)
+      return ['no: log too short', `${did}: its log ends at index ${lastIndex}, before prevLogIndex ${prev.index}.`];
+    if (prev.index === 0) return ['logs match', `${did}: prevLogIndex is 0, which every log matches.`];
+    const own = `its entry ${prev.index} has term ${ownTerm}`;
+    if (ownTerm === prev.term) return ['logs match', `${did}: ${own}, as prevLogTerm requires.`];
+    const mismatch = `${own}, but prevLogTerm is ${prev.term}`;
+    return isAccepted ? ['yes, although logs differ', `${did} anyway: ${mismatch}.`] : ['no: logs differ', `${did}: ${mismatch}.`];
   },
-  appendConflict: ({ conflict, removed }) =>
-    (conflict ? `Entry ${conflict.index} has term ${conflict.ownTerm}, the leader’s ${conflict.term}` : 'No conflict') +
-    (removed ? `: ${entries(removed)} deleted${conflict ? '' : ' anyway'}.` : ': nothing is deleted.'),
-  appendNew: ({ sent, appended, lastIndex }) =>
-    `${appended ? `Appended ${entries(appended)}` : `The log already has ${entries(sent)}`}; the log ends at ${lastIndex}.`,
-  appendCommit: ({ leaderCommit, lastNew, before, after }) =>
-    `leaderCommit ${leaderCommit}${lastNew === undefined ? '' : `, last new index ${lastNew}`}: commitIndex ${after > before ? `${before} → ${after}` : `stays ${before}`}.`,
-  snapshotSend: ({ to, firstIndex }, name) => `The log starts at ${firstIndex}, too late for ${name(to)}, which gets a snapshot.`,
-  snapshotTerm: (use) => `${compareTerms(use)}${use.term < use.currentTerm ? ': ignored' : ''}.`,
-  snapshotRetain: ({ snapshot, commit, reason }) => {
-    if (reason === 'committed') return `The snapshot ends at ${snapshot.index} ≤ commitIndex ${commit}: the log is kept.`;
-    return reason === 'inLog' ? `The log has ${position(snapshot)} and is kept.` : `The log lacks ${position(snapshot)}.`;
+  appendConflict: ({ conflict, removed }, { self }) => {
+    const why = conflict
+      ? `at index ${conflict.index} it had term ${conflict.ownTerm}, which conflicts with the leader’s term ${conflict.term} there`
+      : 'no entry conflicts with the leader’s';
+    if (removed === undefined) return ['nothing deleted', `${self} deleted nothing: ${why}.`];
+    return [`deleted ${formatRange(removed)}`, `${self} deleted ${entries(removed)}${conflict ? '' : ' anyway'}: ${why}.`];
   },
-  snapshotReplace: ({ snapshot, lastIndex }) =>
-    `The snapshot up to ${position(snapshot)} replaces a log that ended at ${lastIndex}.`,
-  apply: ({ index, commit }) => `commitIndex is ${commit}: lastApplied becomes ${index}.`,
-  higherTerm: (use) =>
-    use.term > use.currentTerm
-      ? `${compareTerms(use)}: the ${ROLES[use.role]} ${use.role === 'StateFollower' ? 'moves to' : 'becomes a follower in'} term ${use.term}, where it has not voted yet.`
-      : `${compareTerms(use)}.`,
+  appendNew: ({ sent, appended, lastIndex }, { self }) => [
+    appended ? `appended ${formatRange(appended)}` : 'nothing new',
+    `${self} ${appended ? `appended the leader’s ${entries(appended)}` : `already had ${entries(sent)}`}; its log ends at index ${lastIndex}.`,
+  ],
+  appendCommit: ({ leaderCommit, lastNew, before, after }, { self }) => [
+    after > before ? `committed ${after}` : `commit stays ${before}`,
+    `${self} ${after > before ? `raised its commitIndex from ${before} to ${after}` : `kept its commitIndex at ${before}`}: leaderCommit is ${leaderCommit}${lastNew === undefined ? '' : `, and the last new index is ${lastNew}`}.`,
+  ],
+  snapshotSend: ({ to, firstIndex }, { self, name }) => [
+    'sent a snapshot',
+    `${self} had compacted the entries that ${name(to)} needs next, so it sent a snapshot: its log starts at index ${firstIndex}.`,
+  ],
+  snapshotTerm: (use, names) => termCheck(use, names, `ignored ${names.name(use.from)}’s snapshot`),
+  snapshotRetain: ({ snapshot, commit, reason }, { self }) => {
+    if (reason === undefined)
+      return ['log lacks the snapshot', `${self}’s log lacked the snapshot’s last entry, ${position(snapshot)}.`];
+    const why = reason === 'committed' ? `its commitIndex is already ${commit}` : 'it already has that entry';
+    return ['kept its log', `${self} kept its log: the snapshot ends at ${position(snapshot)}, and ${why}.`];
+  },
+  snapshotReplace: ({ snapshot, lastIndex }, { self }) => [
+    'installed the snapshot',
+    `${self} replaced its store and its log, which ended at index ${lastIndex}, with the leader’s snapshot up to ${position(snapshot)}.`,
+  ],
+  apply: ({ index, commit }, { self }) => [
+    `applied ${index}`,
+    `${self} applied its log up to entry ${index}: its commitIndex is ${commit}.`,
+  ],
+  higherTerm: ({ from, term, currentTerm, role }, { self, name }) => {
+    const why = `${name(from)}’s message carried that higher term`;
+    if (role === 'StateFollower')
+      return [`moved to term ${term}`, `${self} moved from term ${currentTerm} to term ${term}: ${why}.`];
+    return [
+      `stepped down: term ${term}`,
+      `${self}, a ${ROLE_NAMES[role]} in term ${currentTerm}, became a follower in term ${term}: ${why}.`,
+    ];
+  },
   followerTimeout: timeout,
-  startElection: ({ term, last }) => `Campaigns in term ${term}, with lastLogIndex ${last.index} and lastLogTerm ${last.term}.`,
-  winElection: (use, name) => `${count(use, name)}: ${use.isWon ? `leader of term ${use.term}` : 'not elected'}.`,
-  leaderFound: ({ leader, term }, name) => `${name(leader)} leads term ${term}: the candidate becomes a follower.`,
+  startElection: ({ term, last }, { self }) => [
+    `candidate in term ${term}`,
+    `${self} became a candidate in term ${term} and voted for itself, with lastLogIndex ${last.index} and lastLogTerm ${last.term}.`,
+  ],
+  winElection: (use, { self, name }) => [
+    use.isWon ? 'elected' : 'no majority',
+    `${self} ${use.isWon ? 'won' : 'had not won'} the election for term ${use.term}: ${count(use, false, name)}.`,
+  ],
+  leaderFound: ({ leader, term }, { self, name }) => [
+    `follows ${name(leader)}`,
+    `${self} ended its campaign and became a follower: it heard from ${name(leader)}, the leader of term ${term}.`,
+  ],
   candidateTimeout: timeout,
-  heartbeat: ({ term, to }, name) => `Heartbeats of term ${term} to ${members(to, name)}.`,
-  clientCommand: ({ entries: appended, term }) => `Appended ${entries(appended)} in term ${term}.`,
-  replicate: ({ sent }, name) =>
-    `Sent ${[...new Set(sent.map((each) => entries(each.entries)))]
-      .map((range) => `${range} to ${list(sent.filter((each) => entries(each.entries) === range).map(({ to }) => name(to)))}`)
+  heartbeat: ({ term, to }, { self, name }) => [
+    'sent heartbeats',
+    `${self} sent heartbeats of term ${term} to ${members(to, name)}, to reset their election timers.`,
+  ],
+  clientCommand: ({ entries: appended, term }, { self }) => [
+    `appended ${formatRange(appended)}`,
+    `${self}, the leader of term ${term}, appended the proposal as ${entries(appended)}.`,
+  ],
+  replicate: (use, { self, name }) => [
+    'sent entries',
+    `${self} sent its log from nextIndex on: ${groupByEntries(use)
+      .map((each) => `${entries(each.entries)} to ${members(each.to, name)}`)
       .join('; ')}.`,
-  appendSucceeded: ({ follower, before, matchIndex, nextIndex }, name) =>
-    `${name(follower)}: matchIndex ${matchIndex > before ? `${before} → ` : 'stays '}${matchIndex}, nextIndex ${nextIndex}${nextIndex > matchIndex + 1 ? ' (etcd advances it when it sends)' : ''}.`,
-  appendFailed: ({ follower, rejectedIndex, nextIndex }, name) =>
-    `${name(follower)} rejected prevLogIndex ${rejectedIndex}: its nextIndex becomes ${nextIndex}.`,
-  leaderCommit: ({ matchIndexes, config, quorumAt, currentTerm, before, after }, name) => {
-    const matches = matchIndexes.map(({ member, matchIndex }) => `${name(member)}:${matchIndex}`).join(' ');
-    const term =
-      quorumAt.index > before
-        ? `, of term ${quorumAt.term} ${quorumAt.term === currentTerm ? '=' : '≠'} currentTerm ${currentTerm}`
-        : '';
-    return `matchIndex ${matches}. With ${quorumOf(config)}, N = ${quorumAt.index}${term}: commitIndex ${after > before ? `${before} → ${after}` : `stays ${before}`}.`;
+  ],
+  appendSucceeded: ({ follower, before, matchIndex, nextIndex }, { self, name }) => [
+    `${name(follower)} has ${matchIndex}`,
+    `${self} ${matchIndex > before ? `raised ${name(follower)}’s matchIndex from ${before} to` : `confirmed ${name(follower)}’s matchIndex of`} ${matchIndex}; nextIndex is ${nextIndex}${nextIndex > matchIndex + 1 ? ' (etcd advances it when it sends)' : ''}.`,
+  ],
+  appendFailed: ({ follower, rejectedIndex, nextIndex }, { self, name }) => [
+    `retry from ${nextIndex}`,
+    `${self} lowered ${name(follower)}’s nextIndex to ${nextIndex}: their logs do not match at prevLogIndex ${rejectedIndex}.`,
+  ],
+  leaderCommit: (use, { self, name }) => {
+    const { config, quorumAt, currentTerm, before, after } = use;
+    const numbers = `(matchIndex ${formatMatchIndexes(use, name)}; ${quorum(config)})`;
+    const kept = `${self} kept its commitIndex at ${before}`;
+    if (quorumAt.index <= before)
+      return [`commit stays ${before}`, `${kept}: no later entry is known to be on a quorum ${numbers}.`];
+    const isOwn = quorumAt.term === currentTerm;
+    const term = isOwn ? 'and is of' : `but is of term ${quorumAt.term}, not of`;
+    const why = `entry ${quorumAt.index} is on a quorum ${numbers}, ${term} currentTerm ${currentTerm}`;
+    if (after === before) return ['not committed: older term', `${kept}: ${why}.`];
+    return [`committed ${after}`, `${self} committed up to entry ${after}${isOwn ? '' : ' anyway'}: ${why}.`];
   },
 
-  persistedCommit: ({ commit }) => `The member restarts with commitIndex ${commit}.`,
-  ignoredOldVote: (use, name) => `${compareTerms(use)}: ${name(use.candidate)} gets no response.`,
-  leaderKnown: ({ leader, term, candidate }, name) => `${name(leader)} leads term ${term}: ${name(candidate)} is rejected.`,
-  belowCommit: ({ prevIndex, commit }) => `prevLogIndex ${prevIndex} < commitIndex ${commit}: the log is unchanged.`,
-  wholeSnapshot: ({ snapshot }) => `The snapshot up to ${position(snapshot)} arrived as one message.`,
-  configAtApply: (use, name) => {
-    if (use.step === 'applied') return `Entry ${use.index} is applied: a quorum is now ${quorumOf(use.config)}.`;
-    if (use.step === 'unknownSender') return `${name(use.sender)} is not in the applied configuration: ignored.`;
-    if (use.step === 'notMember') return 'The member is not in the snapshot’s configuration: ignored.';
-    return 'No campaign: the member is no voter, or must first apply a snapshot or a configuration change.';
+  persistedCommit: ({ commit }, { self }) => [
+    `restored commit ${commit}`,
+    `${self} restarted with commitIndex ${commit} from its disk.`,
+  ],
+  ignoredOldVote: ({ from, term }, { self, name }) => [
+    'ignored: term too old',
+    `${self} sent no response to ${name(from)}’s RequestVote of the older term ${term}.`,
+  ],
+  leaderKnown: ({ leader, candidate }, names) => [
+    'no: has a leader',
+    `${rejected(candidate, names)}: it already knew ${names.name(leader)} as the leader of that term.`,
+  ],
+  belowCommit: ({ prevIndex, commit }, { self }) => [
+    'already committed',
+    `${self} appended nothing and acknowledged its commitIndex ${commit}: prevLogIndex ${prevIndex} is below it.`,
+  ],
+  wholeSnapshot: ({ snapshot }, { self }) => [
+    'received a snapshot',
+    `${self} received the snapshot up to ${position(snapshot)} as one message.`,
+  ],
+  configAtApply: (use, { self, name }) => {
+    if (use.step === 'applied')
+      return [
+        'new configuration',
+        `${self} applied entry ${use.index}, so its configuration took effect: the voters are ${members(use.config.voters, name)}, and ${quorum(use.config)}.`,
+      ];
+    if (use.step === 'unknownSender')
+      return ['ignored: unknown sender', `${self} ignored the message: ${name(use.sender)} is not in its configuration.`];
+    if (use.step === 'notMember')
+      return ['ignored: not a member', `${self} ignored the snapshot: it is not in the snapshot’s configuration.`];
+    return [
+      'cannot campaign',
+      `${self} did not campaign: it is no voter, or must first apply a snapshot or a configuration change.`,
+    ];
   },
-  staleMessage: (use, name) => {
-    if (use.step === 'olderTerm') return `${compareTerms(use)}: ignored.`;
-    if (use.step === 'wrongRole') return `A ${ROLES[use.role]} ignores this message.`;
-    return `${name(use.follower)}’s response about index ${use.index} changes nothing: its matchIndex is ${use.matchIndex}.`;
+  staleMessage: (use, { self, name }) => {
+    if (use.step === 'olderTerm') return ['ignored: term too old', `${self} ignored ${name(use.from)}’s message: ${older(use)}.`];
+    if (use.step === 'wrongRole')
+      return [`ignored by a ${ROLE_NAMES[use.role]}`, `${self} ignored the message: a ${ROLE_NAMES[use.role]} has no use for it.`];
+    return [
+      'ignored: outdated',
+      `${self} learned nothing from ${name(use.follower)}’s response about index ${use.index}: its matchIndex is ${use.matchIndex}.`,
+    ];
   },
-  preVote: (use, name) => {
-    if (use.step === 'started') return `The member requests pre-votes for term ${use.term}.`;
-    if (use.step === 'counted') return `${count(use, name)}: ${use.isWon ? `term ${use.term} may begin` : 'no election yet'}.`;
-    return `${name(use.candidate)}’s pre-vote for term ${use.term} is ${use.isGranted ? 'granted' : 'rejected'}; currentTerm and votedFor stay.`;
+  preVote: (use, { self, name }) => {
+    if (use.step === 'started')
+      return [
+        'asked for pre-votes',
+        `${self} became a pre-candidate: it stays in term ${use.term - 1} until a quorum would vote for it in term ${use.term}.`,
+      ];
+    if (use.step === 'counted')
+      return [
+        use.isWon ? 'won the pre-vote' : 'no majority',
+        `${self} ${use.isWon ? 'started' : 'could not start'} the election for term ${use.term}: ${count(use, true, name)}.`,
+      ];
+    const verdict = use.isGranted ? 'granted' : 'rejected';
+    return [
+      `pre-vote ${verdict}`,
+      `${self} kept its currentTerm and votedFor: it only ${verdict} ${name(use.candidate)}’s pre-vote for term ${use.term}.`,
+    ];
   },
-  transfer: (use, name) => {
-    if (use.step === 'requested') return `The transfer to ${name(use.transferee)} ${use.isAccepted ? 'begins' : 'is not started'}.`;
-    if (use.step === 'handedOver') return `${name(use.transferee)} has the whole log, and is told to campaign.`;
-    return use.step === 'timeoutNow'
-      ? `${name(use.leader)} told this member to campaign now.`
-      : 'A proposal is dropped during the transfer.';
+  transfer: (use, { self, name }) => {
+    if (use.step === 'requested')
+      return [
+        use.isAccepted ? 'transfer started' : 'no transfer',
+        `${self} ${use.isAccepted ? 'started' : 'did not start'} a transfer of its leadership to ${name(use.transferee)}.`,
+      ];
+    if (use.step === 'handedOver')
+      return [
+        `transfer to ${name(use.transferee)}`,
+        `${self} told ${name(use.transferee)}, which has its whole log, to start an election now.`,
+      ];
+    if (use.step === 'proposalDropped')
+      return ['dropped: transferring', `${self} dropped the proposal: it was transferring its leadership.`];
+    return [
+      'campaigns at once',
+      `${self} started an election without waiting for its timer, and without PreVote: ${name(use.leader)} transferred leadership to it.`,
+    ];
   },
-  noOp: ({ entry }) => `Appended an empty entry at ${position(entry)}.`,
-  campaignLost: (use, name) => `${count(use, name)}: the candidate becomes a follower.`,
-  separateHeartbeats: (use, name) => {
-    if (use.step === 'received') return `A heartbeat from ${name(use.leader)}, with commit index ${use.leaderCommit}.`;
+  noOp: ({ entry }, { self }) => [
+    'appended a no-op',
+    `${self} appended an empty entry at ${position(entry)}, whose commit also commits all earlier ones.`,
+  ],
+  campaignLost: (use, { self, name }) => [
+    'cannot win',
+    `${self} could no longer win its ${use.isPreVote ? 'PreVote round' : 'election'}, and became a follower again: ${count(use, use.isPreVote, name)}.`,
+  ],
+  separateHeartbeats: (use, { self, name }) => {
+    if (use.step === 'received')
+      return [
+        'timer reset',
+        `${self} reset its election timer on leader ${name(use.leader)}’s heartbeat, which has commit index ${use.leaderCommit} and does not compare the logs.`,
+      ];
     if (use.step === 'acknowledged')
-      return `${name(use.follower)} responded. Its matchIndex is ${use.matchIndex}; the log ends at ${use.lastIndex}.`;
-    return `commitIndex is ${use.commit}; sent as ${use.commits.map(({ to, commit }) => `${name(to)}:${commit}`).join(' ')}.`;
+      return [
+        `${name(use.follower)} is active`,
+        `${self} noted that ${name(use.follower)} is active, with matchIndex ${use.matchIndex}; its own log ends at index ${use.lastIndex}.`,
+      ];
+    const commits = use.commits.map(({ to, commit }) => `${name(to)}:${commit}`).join(' ');
+    return [`sent commit ${use.commit}`, `${self} sent its commitIndex ${use.commit} in the heartbeats as ${commits}.`];
   },
-  checkQuorum: (use, name) => {
+  checkQuorum: (use, { member, self, name }) => {
     if (use.step === 'checked')
-      return `Active: ${members(use.active, name)}; a quorum is ${quorumOf(use.config)}: the leader ${use.hasQuorum ? 'stays' : 'steps down'}.`;
-    const heard =
-      use.heardAgo === 0
-        ? `${name(use.leader)} is the leader`
-        : `The member heard from ${name(use.leader)} ${milliseconds(use.heardAgo)} ago`;
-    return `${heard}: ${name(use.candidate)}’s request is ignored.`;
+      return [
+        use.hasQuorum ? 'has a quorum' : 'stepped down: no quorum',
+        `${self} ${use.hasQuorum ? 'stayed' : 'stepped down as'} the leader: in the last election timeout, CheckQuorum counted ${members(use.active, name)} as active, and ${quorum(use.config)}.`,
+      ];
+    const { leader, heardAgo, minTimeout } = use;
+    const limit =
+      minTimeout === undefined
+        ? ''
+        : `, ${heardAgo > minTimeout ? 'but does not tick while it is paused or blocked in fsync, and so had not reached' : 'within'} the minimum election timeout of ${duration(minTimeout)}`;
+    const why =
+      leader === member
+        ? 'it was the leader itself'
+        : `it had heard from leader ${name(leader)} ${duration(heardAgo)} earlier${limit}`;
+    return ['ignored: has a leader', `${self} ignored ${name(use.candidate)}’s request for a vote: ${why}.`];
   },
-  forwarding: (use, name) =>
+  forwarding: (use, { self, name }) =>
     use.step === 'forwarded'
-      ? `Forwarded to ${name(use.leader)}.`
-      : `Dropped: ${{ noLeader: 'no leader is known', removed: 'the member has been removed', tooLarge: 'too much is uncommitted' }[use.reason]}.`,
-  readIndex: (use) => {
+      ? [`forwarded to ${name(use.leader)}`, `${self} is not the leader, so it forwarded the request to ${name(use.leader)}.`]
+      : ['dropped', `${self} dropped the request: ${DROPPED[use.reason]}.`],
+  readIndex: (use, { self }) => {
     if (use.step === 'accepted')
-      return `The read index is ${use.index}, ${use.needsQuorum ? 'once a quorum confirms' : 'without heartbeats'}.`;
-    if (use.step === 'postponed') return `No entry of term ${use.term} is committed yet: the read waits.`;
-    if (use.step === 'confirmed') return `A quorum has confirmed ${plural(use.count, 'read request')}.`;
-    return `The read index is ${use.index}; lastApplied is ${use.applied}.`;
+      return [
+        `read index ${use.index}`,
+        `${self} took its commitIndex ${use.index} as the read index, ${use.needsQuorum ? 'and a quorum must confirm that it still leads' : 'without confirming that it still leads'}.`,
+      ];
+    if (use.step === 'postponed')
+      return ['read postponed', `${self} postponed the read: it had not committed an entry of its own term ${use.term} yet.`];
+    if (use.step === 'confirmed')
+      return ['read confirmed', `A quorum confirmed that ${self} still leads, for ${plural(use.count, 'read request')}.`];
+    return [
+      `read index ${use.index}`,
+      `${self} may serve the read once it has applied read index ${use.index}; lastApplied is ${use.applied}.`,
+    ];
   },
-  sendBeforeFsync: ({ sent, durable }) => `Sent up to ${sent}; the leader’s disk has up to ${durable}.`,
-  rejectionHints: ({ step, rejectedIndex, hint }) =>
-    `${step === 'sent' ? 'The follower rejects' : 'The follower rejected'} prevLogIndex ${rejectedIndex}, with the hint ${position(hint)}.`,
+  sendBeforeFsync: ({ sent, durable }, { self }) => [
+    'sent before fsync',
+    `${self} sent its log up to index ${sent}, while its own disk had it up to ${durable}.`,
+  ],
+  rejectionHints: ({ step, rejectedIndex, hint }, { self }) => {
+    const at = hint.term === 0 ? `index ${hint.index}` : position(hint);
+    return step === 'sent'
+      ? [
+          `hint: ${hint.index}`,
+          `${self} added the hint ${at} to its rejection of prevLogIndex ${rejectedIndex}: the logs cannot match after that.`,
+        ]
+      : [
+          `used hint ${hint.index}`,
+          `${self} went back by the hint ${at}, which can skip many entries; Figure 2 decrements nextIndex.`,
+        ];
+  },
 };

@@ -1,5 +1,5 @@
 /** The Rules panel: the rules of Figure 2 and Figure 13 in our own words, and etcd's departures from them. */
-import type { AnyRule, RuleSection } from '../../view/index.ts';
+import type { AnyRule, Citation, RuleSection } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
 import { ruleUses } from './ruleUses.ts';
 
@@ -43,7 +43,7 @@ const table: Readonly<Record<AnyRule, readonly [name: string, text: string]>> = 
   appendFailed: ['Lower nextIndex and retry', 'Logs do not match: lower the follower’s nextIndex and retry.'],
   leaderCommit: ['Leader’s commit rule', 'Commit up to N if a majority has matchIndex ≥ N and entry N is of currentTerm.'],
 
-  persistedCommit: ['Persisted commit index', 'commitIndex is volatile in the paper. etcd saves it too, without an extra fsync.'],
+  persistedCommit: ['Persisted commit index', 'commitIndex is volatile in Figure 2. etcd saves it too, without an extra fsync.'],
   ignoredOldVote: ['Old vote requests are ignored', 'A vote request of an older term gets no response.'],
   leaderKnown: ['Known leader', 'A member that knows this term’s leader gives no new vote in this term.'],
   belowCommit: ['Append below the commit index', 'If prevLogIndex < commitIndex, the follower only acknowledges commitIndex.'],
@@ -75,9 +75,15 @@ export const rules = {
   sections,
   table,
   uses: ruleUses,
+  /** The short name and the full title of each source of a citation. */
+  sources: {
+    paper: ['Raft', 'In Search of an Understandable Consensus Algorithm (Extended Version)'],
+    thesis: ['Dissertation', 'Diego Ongaro, Consensus: Bridging Theory and Practice'],
+    etcd: ['etcd', 'This rule is etcd’s own, not part of Raft'],
+  } satisfies Record<Citation['source'], [name: string, title: string]>,
   outcomes: { decided: 'Decided', passed: 'Passed' },
   removedBy: (switches: string) => `Removed or weakened by ${switches}`,
-  departures: 'etcd’s departures',
+  departures: 'Departures from Figure 2',
   steps: 'Figure 2, step by step',
   decidedBy: (member: string, time: string, names: readonly string[]) => `${member} at ${time}: ${names.join(' · ')}`,
   stoppedSince: (member: string) => `${member} (now down)`,

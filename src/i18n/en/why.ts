@@ -1,6 +1,6 @@
-/** Messages of the explanations: their questions, labels and citations. The sentences are in the other `why` files. */
+/** Messages of the explanations: their questions and labels. The sentences are in the other `why` files. */
 import { unreachable } from '../../base/index.ts';
-import type { Reason, Rule, WhyQuestion } from '../../view/index.ts';
+import type { Reason, WhyQuestion } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
 import { whyEvents } from './whyEvents.ts';
 import { whyStates } from './whyStates.ts';
@@ -22,12 +22,6 @@ export const why = {
   asOf: (time: string, text: string) => `At ${time}: ${text}`,
   whyNot: (winner: string, term: number) => `Why did ${winner} win term ${term} and not`,
   question,
-  rule(rule: Rule): { readonly label: string; readonly title: string } {
-    if (rule.source === 'etcd') return { label: 'etcd', title: 'This rule is etcd’s own, not part of Raft' };
-    return rule.source === 'paper'
-      ? { label: `Raft §${rule.section}`, title: 'In Search of an Understandable Consensus Algorithm (Extended Version)' }
-      : { label: `Dissertation §${rule.section}`, title: 'Diego Ongaro, Consensus: Bridging Theory and Practice' };
-  },
   reasons,
 };
 

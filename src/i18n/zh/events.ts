@@ -73,16 +73,6 @@ export const events: typeof english = {
     follows: (name) => `跟随 ${name}`,
     losesLeader: '不再有已知的 Leader',
   },
-  refusal: {
-    sentence: (voter, candidate, isAnswered, reason) =>
-      `${voter} ${isAnswered ? '拒绝' : '忽略'} ${candidate} 的投票请求，因为${reason}`,
-    newerLog: (term, index, candidateTerm, candidateIndex) =>
-      `自己的日志比对方新（自己：任期 ${term}、索引 ${index}；对方：任期 ${candidateTerm}、索引 ${candidateIndex}）`,
-    voted: (name, term) => `它在任期 ${term} 已投给${name === undefined ? '自己' : ` ${name}`}`,
-    hearsLeader: (leader, ms) => `它仍在跟随 Leader ${leader}（上次收到消息是 ${ms} ms 前）`,
-    isLeader: '它自己就是 Leader',
-    laterTerm: (term, asked) => `它已在任期 ${term}，而请求的任期是 ${asked}`,
-  },
   boot: (name) => `${name} 的进程启动`,
   stop: {
     crash: (name) => `${name} 的进程停止`,

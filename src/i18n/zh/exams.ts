@@ -28,7 +28,7 @@ export const exams: typeof english = {
 
   occur: '在 Raft 中，这些日志可能出现吗？',
   boxes: '每个方框是一个条目，数字是它的任期。',
-  rules: '以 Raft 论文为准：Leader 可以不追加任何条目，AppendEntries 是原子的。',
+  rules: '以 Raft 论文的图 2 为准：Leader 可以不追加任何条目，AppendEntries 是原子的。',
   byTerm: (term) => `所有节点的任期都不超过 ${term}。`,
   anyTerm: '比图中更大的任期也可能产生过 Leader。',
   yes: '可能',

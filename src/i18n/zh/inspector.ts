@@ -1,6 +1,5 @@
 /** Chinese messages of the inspector. */
 import type { inspector as english } from '../en/inspector.ts';
-import { messageChecks } from './messageChecks.ts';
 
 export const inspector: typeof english = {
   none: '无',
@@ -81,7 +80,7 @@ export const inspector: typeof english = {
       snapshotIndex: '快照包含的最后一个条目',
       snapshotTerm: '这个条目的任期',
     },
-    notInPaper: '论文中没有',
+    notInPaper: '论文图 2 中没有',
     unused: (names) => `未设置的字段：${names.join('、')}。`,
     peerCall: '这是节点之间通过 etcd peer HTTP 接口发起的调用，不属于 Raft 协议。',
     names: {
@@ -124,8 +123,7 @@ export const inspector: typeof english = {
     inFlight: (name, clock) => `如果途中不丢失，将在 ${clock} 到达。${name} 如何处理，取决于它那时的状态。`,
     waits: (name) => `消息已到达，但 ${name} 处于暂停状态，恢复后才会读取。`,
     goToArrival: '跳到到达时',
-    checks: messageChecks,
-    newTerm: (name, from, to) => `消息的任期更大，${name} 先把任期从 ${from} 更新为 ${to}。`,
+    threw: (name) => `${name} 处理这条消息时因内部错误而停止。`,
     replies: '随后发出：',
     reply: (name, to) => `${name} → ${to}`,
     accepted: '接受',

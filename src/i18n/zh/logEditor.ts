@@ -60,7 +60,7 @@ export const logEditor: typeof english = {
   run: '从这里运行',
   runAnyway: '仍然运行',
   differences:
-    '与论文不同，etcd 的新 Leader 会立即追加一个空条目（no-op），提交它时也就提交了之前的条目。运行时节点名为 n1、n2……，每个条目是一条预置的 put，commit index 从 0 开始。',
+    '与论文图 2 不同，etcd 的新 Leader 会立即追加一个空条目（no-op），提交它时也就提交了之前的条目。运行时节点名为 n1、n2……，每个条目是一条预置的 put，commit index 从 0 开始。',
   runImpossible: '这些日志不可能出现，从它们开始运行时，Raft 的保证可能不成立。',
   runUndecided: '无法判定这些日志能否出现，从它们开始运行时，Raft 的保证可能不成立。',
   cannotRun: (cause) => `引擎无法从这些日志启动。${cause}`,

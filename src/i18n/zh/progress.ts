@@ -14,9 +14,9 @@ export const progress: typeof english = {
   },
   jumped: ({ leader, follower }, { from, to, hint, hintTerm }) => {
     const step = `${leader} 把 ${follower} 的 nextIndex 从 ${from} 退到 ${to} 后重试`;
-    if (to === from - 1) return `${step}。这一步 hint 没有节省，论文的做法同样是减 1。`;
+    if (to === from - 1) return `${step}。这一步 hint 没有节省，论文图 2 的做法同样是减 1。`;
     const jump = to <= hint ? `按 hint 跳过所有任期大于 ${hintTerm} 的日志` : `直接跳到 hint 的索引 ${hint} 之后`;
-    return `${step}：etcd ${jump}；论文只减 1，退到 ${from - 1}。`;
+    return `${step}：etcd ${jump}；论文图 2 只减 1，退到 ${from - 1}。`;
   },
   fellBack: ({ leader, follower }, { from, to }) =>
     `${leader} 此前不等确认就连续向 ${follower} 发送日志，现在把 nextIndex 从 ${from} 重置为 matchIndex + 1 = ${to} 后重试。`,

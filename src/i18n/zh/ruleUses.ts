@@ -1,156 +1,299 @@
-/** Chinese sentences for the uses of rules. */
+/** The short and the full Chinese sentence for each use of a rule. */
 import type { IndexRange, RuleUseOf } from '../../view/index.ts';
-import { compareTerms, formatRange, isOlder, milliseconds, type NameOf, type RuleUseTexts, relation } from '../en/ruleUseParts.ts';
+import {
+  formatMatchIndexes,
+  formatRange,
+  groupByEntries,
+  isOlder,
+  type NameOf,
+  type RuleUseTexts,
+  type UseNames,
+  type UseSentences,
+} from '../en/ruleUseParts.ts';
+import { duration } from '../en/whyWording.ts';
+import { position, ROLE_NAMES, voteNoun } from './whyWording.ts';
 
 type VoteCount = Pick<RuleUseOf<'winElection'>, 'tally' | 'config'>;
+type TermCheck = Omit<RuleUseOf<'voteTerm'>, 'rule'>;
 
-const ROLES = { StateFollower: 'Follower', StatePreCandidate: 'PreCandidate', StateCandidate: 'Candidate', StateLeader: 'Leader' };
+const DROPPED = { noLeader: '它不知道谁是 Leader', removed: '它已被移出集群', tooLarge: '未提交的数据过多' };
 
 const entries = (range: IndexRange) => `条目 ${formatRange(range)}`;
-const position = ({ index, term }: RuleUseOf<'noOp'>['entry']) => `索引 ${index}（任期 ${term}）`;
 const members = (all: readonly number[], name: NameOf) => all.map(name).join('、') || '无';
-const verdict = (isAccepted: boolean, isValid: boolean, accepted: string) =>
-  isAccepted ? (isValid ? accepted : `仍然${accepted}`) : '拒绝';
+const rejected = (candidate: number, { self, name }: UseNames) => `${self} 拒绝了 ${name(candidate)} 的投票请求`;
+const older = ({ term, currentTerm }: TermCheck) => `对方的任期 ${term} 低于自己的 currentTerm ${currentTerm}`;
 
-function quorumOf({ voters, votersOutgoing, quorum, quorumOutgoing }: VoteCount['config']): string {
-  if (votersOutgoing.length === 0) return `需要 ${voters.length} 个中的 ${quorum} 个`;
-  return `需要新配置 ${voters.length} 个中的 ${quorum} 个和旧配置 ${votersOutgoing.length} 个中的 ${quorumOutgoing} 个`;
+function quorum({ voters, votersOutgoing, quorum: needed, quorumOutgoing }: VoteCount['config']): string {
+  if (votersOutgoing.length === 0) return `多数派需要 ${voters.length} 个中的 ${needed} 个`;
+  return `多数派需要新配置 ${voters.length} 个中的 ${needed} 个和旧配置 ${votersOutgoing.length} 个中的 ${quorumOutgoing} 个`;
 }
 
-function count({ tally, config }: VoteCount, name: NameOf): string {
-  const rejected = tally.rejected.length === 0 ? '' : `；拒绝：${members(tally.rejected, name)}`;
-  return `同意：${members(tally.granted, name)}${rejected}。${quorumOf(config)}`;
+function count({ tally, config }: VoteCount, isPreVote: boolean, name: NameOf): string {
+  const counted = (all: readonly number[], noun: string) =>
+    `${all.length} ${noun}${all.length > 0 ? `（${members(all, name)}）` : ''}`;
+  const rejections = tally.rejected.length === 0 ? '' : `和 ${counted(tally.rejected, '个拒绝')}`;
+  return `它已收到 ${counted(tally.granted, `张${voteNoun(isPreVote)}`)}${rejections}，${quorum(config)}`;
 }
 
-function timeout({ timeout: duration, isForced, term }: Omit<RuleUseOf<'followerTimeout'>, 'rule'>): string {
-  return `任期 ${term} 中，${isForced ? '选举超时被手动触发' : `${milliseconds(duration)} 的选举计时器到期`}。`;
+/** @param refusal what the member did if the term is older */
+function termCheck(use: TermCheck, { self, name }: UseNames, refusal: string): UseSentences {
+  if (use.term < use.currentTerm) return ['拒绝：任期过旧', `${self} ${refusal}：${older(use)}。`];
+  return ['任期有效', `${name(use.from)} 的任期 ${use.term} 不低于 ${self} 的 currentTerm ${use.currentTerm}。`];
+}
+
+function timeout(use: Omit<RuleUseOf<'followerTimeout'>, 'rule'>, { self, name }: UseNames): UseSentences {
+  if (use.isForced) return ['选举超时', `用户在任期 ${use.term} 触发了 ${self} 的选举超时。`];
+  const why = use.leader === 0 ? '它不知道谁是 Leader' : `它已有 ${duration(use.silence)} 没收到 Leader ${name(use.leader)} 的消息`;
+  return ['选举超时', `${self} 的选举计时器（${duration(use.timeout)}）在任期 ${use.term} 超时：${why}。`];
 }
 
 export const ruleUses: RuleUseTexts = {
-  persist: ({ ballot, entries: saved, snapshot }, name) => {
+  persist: ({ ballot, entries: saved, snapshot }, { self, name }) => {
     const parts = [
       ballot && `currentTerm ${ballot.term}、votedFor ${ballot.vote === 0 ? '无' : name(ballot.vote)}`,
       snapshot > 0 && `索引 ${snapshot} 的快照`,
       saved && entries(saved),
     ];
-    return `fsync 完成：${parts.filter(Boolean).join('、')}。`;
+    return ['已落盘', `${self} 完成 fsync，已落盘：${parts.filter(Boolean).join('、')}。`];
   },
-  voteTerm: (use) => `${compareTerms(use)}${use.term < use.currentTerm ? '：不投票' : ''}。`,
-  voteOnce: ({ term, votedFor, candidate, outcome }, name) =>
-    `任期 ${term} 中${votedFor === 0 ? '尚未投票' : `已投给 ${name(votedFor)}`}${outcome === 'decided' ? `：拒绝 ${name(candidate)}` : votedFor === 0 ? '' : '，正是这个 Candidate'}。`,
-  voteUpToDate: (use, name) => {
+  voteTerm: (use, names) => termCheck(use, names, `没有投票给 ${names.name(use.from)}`),
+  voteOnce: ({ term, votedFor, candidate, outcome }, names) => {
+    const { member, self, name } = names;
+    if (outcome === 'passed')
+      return votedFor === 0
+        ? ['尚未投票', `${self} 在任期 ${term} 还没投过票。`]
+        : ['同一个 Candidate', `${self} 在任期 ${term} 投的正是 ${name(candidate)}。`];
+    const choice = votedFor === member ? '自己' : ` ${name(votedFor)}`;
+    return ['拒绝：已投过票', `${rejected(candidate, names)}：它在任期 ${term} 只有一票，已投给${choice}。`];
+  },
+  voteUpToDate: (use, names) => {
     const { candidateLast: theirs, ownLast: own } = use;
+    const other = names.name(use.candidate);
+    const decisive = theirs.term === own.term ? '任期相同时，日志长的算新' : '最后任期大的算新';
     const compared =
-      theirs.term === own.term
-        ? `最后任期都是 ${own.term}，${name(use.candidate)} 的最后索引 ${theirs.index} ${relation(theirs.index, own.index)} 自己的 ${own.index}`
-        : `${name(use.candidate)} 的最后任期 ${theirs.term} ${relation(theirs.term, own.term)} 自己的 ${own.term}（最后索引分别为 ${theirs.index} 和 ${own.index}）`;
-    return `${compared}：${verdict(use.isGranted, !isOlder(use), '同意')}${use.isPreVote ? ' PreVote' : '投票'}。`;
+      theirs.term === own.term && theirs.index === own.index
+        ? `双方的最后一个条目都是${position(own)}`
+        : `${other} 的最后一个条目是${position(theirs)}，自己的是${position(own)}；${decisive}`;
+    if (!use.isGranted) return ['拒绝：日志过旧', `${rejected(use.candidate, names)}：${compared}。`];
+    const granted = `把${voteNoun(use.isPreVote)}投给了 ${other}：${compared}。`;
+    return isOlder(use) ? ['日志过旧，仍然同意', `${names.self} 仍然${granted}`] : ['同意：日志够新', `${names.self} ${granted}`];
   },
-  appendTerm: (use) =>
-    `${compareTerms(use)}${use.term < use.currentTerm ? (use.isAnswered ? '：拒绝' : '：不接受。未启用 PreVote 和 CheckQuorum 时，etcd 不作响应') : ''}。`,
-  appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }) => {
-    if (ownTerm === undefined) return `日志只到索引 ${lastIndex}，没有 prevLogIndex ${prev.index}：拒绝。`;
-    if (prev.index === 0) return 'prevLogIndex 为 0，任何日志都匹配。';
-    const isMatch = ownTerm === prev.term;
-    return `条目 ${prev.index} 的任期 ${ownTerm} ${isMatch ? '=' : '≠'} prevLogTerm ${prev.term}：${verdict(isAccepted, isMatch, '接受')}。`;
+  appendTerm: (use, names) =>
+    termCheck(
+      use,
+      names,
+      use.isAnswered
+        ? `拒绝了 ${names.name(use.from)} 的请求`
+        : `忽略了 ${names.name(use.from)} 的请求（未启用 PreVote 和 CheckQuorum 时，etcd 不作响应）`,
+    ),
+  appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }, { self }) => {
+    const did = `${isAccepted ? '接受' : '拒绝'}了 AppendEntries`;
+    if (ownTerm === undefined)
+      return ['拒绝：日志太短', `${self} ${did}：它的日志只到索引 ${lastIndex}，没有 prevLogIndex ${prev.index}。`];
+    if (prev.index === 0) return ['日志匹配', `${self} ${did}：prevLogIndex 为 0，任何日志都匹配。`];
+    const own = `它的条目 ${prev.index} 的任期是 ${ownTerm}`;
+    if (ownTerm === prev.term) return ['日志匹配', `${self} ${did}：${own}，与 prevLogTerm 一致。`];
+    const mismatch = `${did}：${own}，而 prevLogTerm 是 ${prev.term}。`;
+    return isAccepted ? ['日志不匹配，仍然接受', `${self} 仍然${mismatch}`] : ['拒绝：日志不匹配', `${self} ${mismatch}`];
   },
-  appendConflict: ({ conflict, removed }) =>
-    (conflict ? `条目 ${conflict.index} 的任期是 ${conflict.ownTerm}，Leader 的是 ${conflict.term}` : '没有冲突') +
-    (removed ? `：${conflict ? '' : '仍然'}删除${entries(removed)}。` : '：不删除条目。'),
-  appendNew: ({ sent, appended, lastIndex }) =>
-    `${appended ? `追加${entries(appended)}` : `已有${entries(sent)}`}，最后索引为 ${lastIndex}。`,
-  appendCommit: ({ leaderCommit, lastNew, before, after }) =>
-    `leaderCommit 为 ${leaderCommit}${lastNew === undefined ? '' : `，最后一个新条目的索引为 ${lastNew}`}：commitIndex ${after > before ? `${before} → ${after}` : `仍为 ${before}`}。`,
-  snapshotSend: ({ to, firstIndex }, name) => `日志从索引 ${firstIndex} 开始，${name(to)} 接不上：发送快照。`,
-  snapshotTerm: (use) => `${compareTerms(use)}${use.term < use.currentTerm ? '：忽略' : ''}。`,
-  snapshotRetain: ({ snapshot, commit, reason }) => {
-    if (reason === 'committed') return `快照的最后索引 ${snapshot.index} ≤ commitIndex ${commit}：保留日志。`;
-    return reason === 'inLog' ? `日志已有${position(snapshot)}：保留日志。` : `日志没有${position(snapshot)}。`;
+  appendConflict: ({ conflict, removed }, { self }) => {
+    const why = conflict
+      ? `它的条目 ${conflict.index} 的任期是 ${conflict.ownTerm}，Leader 的是 ${conflict.term}`
+      : '没有与 Leader 冲突的条目';
+    if (removed === undefined) return ['不删除条目', `${self} 没有删除条目：${why}。`];
+    return [`删除 ${formatRange(removed)}`, `${self} ${conflict ? '' : '仍然'}删除了${entries(removed)}：${why}。`];
   },
-  snapshotReplace: ({ snapshot, lastIndex }) => `用截至${position(snapshot)}的快照，替换截至索引 ${lastIndex} 的日志。`,
-  apply: ({ index, commit }) => `commitIndex 为 ${commit}：lastApplied 变为 ${index}。`,
-  higherTerm: (use) =>
-    use.term > use.currentTerm
-      ? `${compareTerms(use)}：${ROLES[use.role]} 进入任期 ${use.term}${use.role === 'StateFollower' ? '' : '，转为 Follower'}，新任期里尚未投票。`
-      : `${compareTerms(use)}。`,
+  appendNew: ({ sent, appended, lastIndex }, { self }) => [
+    appended ? `追加 ${formatRange(appended)}` : '没有新条目',
+    `${self} ${appended ? `追加了 Leader 的${entries(appended)}` : `已有${entries(sent)}`}，最后索引为 ${lastIndex}。`,
+  ],
+  appendCommit: ({ leaderCommit, lastNew, before, after }, { self }) => [
+    after > before ? `提交到 ${after}` : `commit 仍为 ${before}`,
+    `${self} ${after > before ? `把 commitIndex 从 ${before} 推进到 ${after}` : `的 commitIndex 仍为 ${before}`}：leaderCommit 为 ${leaderCommit}${lastNew === undefined ? '' : `，最后一个新条目的索引为 ${lastNew}`}。`,
+  ],
+  snapshotSend: ({ to, firstIndex }, { self, name }) => [
+    '发送快照',
+    `${name(to)} 接下来需要的条目已被压缩，所以 ${self} 发送了快照：它的日志从索引 ${firstIndex} 开始。`,
+  ],
+  snapshotTerm: (use, names) => termCheck(use, names, `忽略了 ${names.name(use.from)} 的快照`),
+  snapshotRetain: ({ snapshot, commit, reason }, { self }) => {
+    if (reason === undefined) return ['日志接不上快照', `${self} 的日志没有快照的最后一个条目：${position(snapshot)}。`];
+    const why = reason === 'committed' ? `它的 commitIndex 已是 ${commit}` : '它已有这个条目';
+    return ['保留日志', `${self} 保留了日志：快照截至${position(snapshot)}，而${why}。`];
+  },
+  snapshotReplace: ({ snapshot, lastIndex }, { self }) => [
+    '安装快照',
+    `${self} 用 Leader 截至${position(snapshot)}的快照，替换了自己的存储和截至索引 ${lastIndex} 的日志。`,
+  ],
+  apply: ({ index, commit }, { self }) => [`应用到 ${index}`, `${self} 把日志应用到条目 ${index}：它的 commitIndex 为 ${commit}。`],
+  higherTerm: ({ from, term, currentTerm, role }, { self, name }) => {
+    const why = `${name(from)} 的消息带着这个更高的任期`;
+    if (role === 'StateFollower') return [`进入任期 ${term}`, `${self} 的任期从 ${currentTerm} 变为 ${term}：${why}。`];
+    return [
+      `退为 Follower：任期 ${term}`,
+      `${self} 从任期 ${currentTerm} 的 ${ROLE_NAMES[role]} 退为任期 ${term} 的 Follower：${why}。`,
+    ];
+  },
   followerTimeout: timeout,
-  startElection: ({ term, last }) => `在任期 ${term} 发起选举，lastLogIndex 为 ${last.index}，lastLogTerm 为 ${last.term}。`,
-  winElection: (use, name) => `${count(use, name)}：${use.isWon ? `成为任期 ${use.term} 的 Leader` : '未当选'}。`,
-  leaderFound: ({ leader, term }, name) => `${name(leader)} 是任期 ${term} 的 Leader：转为 Follower。`,
+  startElection: ({ term, last }, { self }) => [
+    `在任期 ${term} 竞选`,
+    `${self} 成为任期 ${term} 的 Candidate 并投票给自己，lastLogIndex 为 ${last.index}，lastLogTerm 为 ${last.term}。`,
+  ],
+  winElection: (use, { self, name }) => [
+    use.isWon ? '当选' : '未达多数',
+    `${self} ${use.isWon ? '赢得' : '没有赢得'}任期 ${use.term} 的选举：${count(use, false, name)}。`,
+  ],
+  leaderFound: ({ leader, term }, { self, name }) => [
+    `跟随 ${name(leader)}`,
+    `${self} 停止竞选，转为 Follower：它收到了任期 ${term} 的 Leader ${name(leader)} 的消息。`,
+  ],
   candidateTimeout: timeout,
-  heartbeat: ({ term, to }, name) => `任期 ${term} 的心跳，接收方：${members(to, name)}。`,
-  clientCommand: ({ entries: appended, term }) => `在任期 ${term} 追加${entries(appended)}。`,
-  replicate: ({ sent }, name) =>
-    `${[...new Set(sent.map((each) => entries(each.entries)))]
-      .map(
-        (range) => `向 ${sent.flatMap((each) => (entries(each.entries) === range ? name(each.to) : [])).join('、')} 发送${range}`,
-      )
+  heartbeat: ({ term, to }, { self, name }) => [
+    '发送心跳',
+    `${self} 向 ${members(to, name)} 发送任期 ${term} 的心跳，以重置对方的选举计时器。`,
+  ],
+  clientCommand: ({ entries: appended, term }, { self }) => [
+    `追加 ${formatRange(appended)}`,
+    `任期 ${term} 的 Leader ${self} 把提案追加为${entries(appended)}。`,
+  ],
+  replicate: (use, { self, name }) => [
+    '发送日志',
+    `${self} 从 nextIndex 开始发送日志：${groupByEntries(use)
+      .map((each) => `向 ${members(each.to, name)} 发送${entries(each.entries)}`)
       .join('；')}。`,
-  appendSucceeded: ({ follower, before, matchIndex, nextIndex }, name) =>
-    `${name(follower)}：matchIndex ${matchIndex > before ? `${before} → ` : '仍为 '}${matchIndex}，nextIndex 为 ${nextIndex}${nextIndex > matchIndex + 1 ? '（etcd 在发送时就推进它）' : ''}。`,
-  appendFailed: ({ follower, rejectedIndex, nextIndex }, name) =>
-    `${name(follower)} 拒绝了 prevLogIndex ${rejectedIndex}：它的 nextIndex 变为 ${nextIndex}。`,
-  leaderCommit: ({ matchIndexes, config, quorumAt, currentTerm, before, after }, name) => {
-    const matches = matchIndexes.map(({ member, matchIndex }) => `${name(member)}:${matchIndex}`).join(' ');
-    const term =
-      quorumAt.index > before
-        ? `，其任期 ${quorumAt.term} ${quorumAt.term === currentTerm ? '=' : '≠'} currentTerm ${currentTerm}`
-        : '';
-    return `matchIndex ${matches}。${quorumOf(config)}，N = ${quorumAt.index}${term}：commitIndex ${after > before ? `${before} → ${after}` : `仍为 ${before}`}。`;
+  ],
+  appendSucceeded: ({ follower, before, matchIndex, nextIndex }, { self, name }) => [
+    `${name(follower)} 已有 ${matchIndex}`,
+    `${self} ${matchIndex > before ? `把 ${name(follower)} 的 matchIndex 从 ${before} 推进到` : `确认 ${name(follower)} 的 matchIndex 仍为`} ${matchIndex}，nextIndex 为 ${nextIndex}${nextIndex > matchIndex + 1 ? '（etcd 在发送时就推进它）' : ''}。`,
+  ],
+  appendFailed: ({ follower, rejectedIndex, nextIndex }, { self, name }) => [
+    `从 ${nextIndex} 重试`,
+    `${self} 把 ${name(follower)} 的 nextIndex 回退到 ${nextIndex}：双方日志在 prevLogIndex ${rejectedIndex} 处不匹配。`,
+  ],
+  leaderCommit: (use, { self, name }) => {
+    const { config, quorumAt, currentTerm, before, after } = use;
+    const numbers = `（matchIndex ${formatMatchIndexes(use, name)}；${quorum(config)}）`;
+    const kept = `${self} 的 commitIndex 仍为 ${before}`;
+    if (quorumAt.index <= before) return [`commit 仍为 ${before}`, `${kept}：之后的条目还没得到多数派确认${numbers}。`];
+    const isOwn = quorumAt.term === currentTerm;
+    const term = isOwn ? '且属于' : `但属于任期 ${quorumAt.term}，而不是`;
+    const why = `条目 ${quorumAt.index} 已复制到多数派${numbers}，${term} currentTerm ${currentTerm}`;
+    if (after === before) return ['不提交：旧任期的条目', `${kept}：${why}。`];
+    return [`提交到 ${after}`, `${self} ${isOwn ? '' : '仍然'}提交到条目 ${after}：${why}。`];
   },
 
-  persistedCommit: ({ commit }) => `重启后 commitIndex 为 ${commit}。`,
-  ignoredOldVote: (use, name) => `${compareTerms(use)}：不响应 ${name(use.candidate)}。`,
-  leaderKnown: ({ leader, term, candidate }, name) => `${name(leader)} 是任期 ${term} 的 Leader：拒绝 ${name(candidate)}。`,
-  belowCommit: ({ prevIndex, commit }) => `prevLogIndex ${prevIndex} < commitIndex ${commit}：日志不变。`,
-  wholeSnapshot: ({ snapshot }) => `截至${position(snapshot)}的快照通过一条消息送达。`,
-  configAtApply: (use, name) => {
-    if (use.step === 'applied') return `条目 ${use.index} 已应用：多数派现在${quorumOf(use.config)}。`;
-    if (use.step === 'unknownSender') return `${name(use.sender)} 不在已应用的配置中：忽略。`;
-    if (use.step === 'notMember') return '本节点不在快照的配置中：忽略。';
-    return '不发起选举：本节点没有投票权，或者要先应用快照或配置变更。';
+  persistedCommit: ({ commit }, { self }) => [`恢复 commit ${commit}`, `${self} 重启时从磁盘恢复了 commitIndex ${commit}。`],
+  ignoredOldVote: ({ from, term }, { self, name }) => [
+    '忽略：任期过旧',
+    `${self} 不响应 ${name(from)} 旧任期 ${term} 的 RequestVote。`,
+  ],
+  leaderKnown: ({ leader, candidate }, names) => [
+    '拒绝：已有 Leader',
+    `${rejected(candidate, names)}：它已经知道该任期的 Leader 是 ${names.name(leader)}。`,
+  ],
+  belowCommit: ({ prevIndex, commit }, { self }) => [
+    '早已提交',
+    `${self} 没有追加条目，只确认到自己的 commitIndex ${commit}：prevLogIndex ${prevIndex} 比它小。`,
+  ],
+  wholeSnapshot: ({ snapshot }, { self }) => ['收到快照', `${self} 通过一条消息收到了截至${position(snapshot)}的快照。`],
+  configAtApply: (use, { self, name }) => {
+    if (use.step === 'applied')
+      return [
+        '新配置生效',
+        `${self} 应用了条目 ${use.index}，其中的配置随之生效：投票节点为 ${members(use.config.voters, name)}，${quorum(use.config)}。`,
+      ];
+    if (use.step === 'unknownSender') return ['忽略：未知的发送方', `${self} 忽略了这条消息：${name(use.sender)} 不在它的配置中。`];
+    if (use.step === 'notMember') return ['忽略：不在配置中', `${self} 忽略了快照：它不在快照的配置中。`];
+    return ['不能竞选', `${self} 没有发起选举：它没有投票权，或者要先应用快照或配置变更。`];
   },
-  staleMessage: (use, name) => {
-    if (use.step === 'olderTerm') return `${compareTerms(use)}：忽略。`;
-    if (use.step === 'wrongRole') return `${ROLES[use.role]} 忽略这条消息。`;
-    return `${name(use.follower)} 关于索引 ${use.index} 的响应不带来变化：它的 matchIndex 为 ${use.matchIndex}。`;
+  staleMessage: (use, { self, name }) => {
+    if (use.step === 'olderTerm') return ['忽略：任期过旧', `${self} 忽略了 ${name(use.from)} 的消息：${older(use)}。`];
+    if (use.step === 'wrongRole') return ['忽略：与角色不符', `${self} 忽略了这条消息：${ROLE_NAMES[use.role]} 用不到它。`];
+    return [
+      '忽略：已过时',
+      `${name(use.follower)} 关于索引 ${use.index} 的响应没给 ${self} 带来新信息：它的 matchIndex 为 ${use.matchIndex}。`,
+    ];
   },
-  preVote: (use, name) => {
-    if (use.step === 'started') return `为任期 ${use.term} 发起 PreVote。`;
-    if (use.step === 'counted') return `${count(use, name)}：${use.isWon ? `可以在任期 ${use.term} 发起选举` : '暂不发起选举'}。`;
-    return `${use.isGranted ? '同意' : '拒绝'} ${name(use.candidate)} 任期 ${use.term} 的 PreVote；currentTerm 和 votedFor 不变。`;
+  preVote: (use, { self, name }) => {
+    if (use.step === 'started')
+      return [
+        '发起 PreVote',
+        `${self} 成为 PreCandidate：多数派愿意在任期 ${use.term} 投票给它之前，它的任期保持为 ${use.term - 1}。`,
+      ];
+    if (use.step === 'counted')
+      return [
+        use.isWon ? 'PreVote 通过' : '未达多数',
+        `${self} ${use.isWon ? '发起了' : '不能发起'}任期 ${use.term} 的选举：${count(use, true, name)}。`,
+      ];
+    const verdict = use.isGranted ? '同意' : '拒绝';
+    return [
+      `${verdict} PreVote`,
+      `${self} 的 currentTerm 和 votedFor 不变：它只是${verdict}了 ${name(use.candidate)} 任期 ${use.term} 的 PreVote。`,
+    ];
   },
-  transfer: (use, name) => {
-    if (use.step === 'requested') return `${use.isAccepted ? '开始' : '未发起'}向 ${name(use.transferee)} 的转移。`;
-    if (use.step === 'handedOver') return `${name(use.transferee)} 已有完整日志，通知它发起选举。`;
-    return use.step === 'timeoutNow' ? `${name(use.leader)} 通知本节点立即发起选举。` : '转移期间，提案被丢弃。';
+  transfer: (use, { self, name }) => {
+    if (use.step === 'requested')
+      return [
+        use.isAccepted ? '开始转移' : '不转移',
+        `${self} ${use.isAccepted ? '开始' : '没有开始'}把 Leader 转移给 ${name(use.transferee)}。`,
+      ];
+    if (use.step === 'handedOver')
+      return [`转移给 ${name(use.transferee)}`, `${name(use.transferee)} 的日志已经追平，${self} 通知它立即发起选举。`];
+    if (use.step === 'proposalDropped') return ['丢弃：正在转移', `${self} 丢弃了提案：它正在转移 Leader。`];
+    return ['立即竞选', `${self} 不等选举超时，也跳过 PreVote，直接发起选举：${name(use.leader)} 把 Leader 转移给它。`];
   },
-  noOp: ({ entry }) => `在${position(entry)}追加空条目。`,
-  campaignLost: (use, name) => `${count(use, name)}：转为 Follower。`,
-  separateHeartbeats: (use, name) => {
-    if (use.step === 'received') return `收到 ${name(use.leader)} 的心跳，commit index 为 ${use.leaderCommit}。`;
+  noOp: ({ entry }, { self }) => ['追加空条目', `${self} 在${position(entry)}追加了空条目，它提交时，之前的条目一并提交。`],
+  campaignLost: (use, { self, name }) => [
+    '竞选失败',
+    `${self} 已不可能赢得${use.isPreVote ? ' PreVote' : '选举'}，退回 Follower：${count(use, use.isPreVote, name)}。`,
+  ],
+  separateHeartbeats: (use, { self, name }) => {
+    if (use.step === 'received')
+      return [
+        '重置计时器',
+        `${self} 收到 Leader ${name(use.leader)} 的心跳，重置了选举计时器；心跳的 commit index 为 ${use.leaderCommit}，不比较日志。`,
+      ];
     if (use.step === 'acknowledged')
-      return `${name(use.follower)} 已响应。它的 matchIndex 为 ${use.matchIndex}，Leader 的最后索引为 ${use.lastIndex}。`;
-    return `commitIndex 为 ${use.commit}；发出的值：${use.commits.map(({ to, commit }) => `${name(to)}:${commit}`).join(' ')}。`;
+      return [
+        `${name(use.follower)} 活跃`,
+        `${self} 记下 ${name(use.follower)} 仍然活跃，其 matchIndex 为 ${use.matchIndex}；自己的最后索引为 ${use.lastIndex}。`,
+      ];
+    const commits = use.commits.map(({ to, commit }) => `${name(to)}:${commit}`).join(' ');
+    return [`同步 commit ${use.commit}`, `${self} 的 commitIndex 为 ${use.commit}，心跳中发出的值是 ${commits}。`];
   },
-  checkQuorum: (use, name) => {
+  checkQuorum: (use, { member, self, name }) => {
     if (use.step === 'checked')
-      return `活跃节点：${members(use.active, name)}。${quorumOf(use.config)}：${use.hasQuorum ? '继续担任 Leader' : '退位'}。`;
-    const heard =
-      use.heardAgo === 0 ? `${name(use.leader)} 是 Leader` : `${milliseconds(use.heardAgo)} 前收到过 ${name(use.leader)} 的消息`;
-    return `${heard}：忽略 ${name(use.candidate)} 的请求。`;
+      return [
+        use.hasQuorum ? '仍有多数派' : '退位：失去多数派',
+        `${self} ${use.hasQuorum ? '继续担任 Leader' : '主动退为 Follower'}：CheckQuorum 发现上一个选举超时内活跃的节点是 ${members(use.active, name)}，${quorum(use.config)}。`,
+      ];
+    const { leader, heardAgo, minTimeout } = use;
+    const limit =
+      minTimeout === undefined
+        ? ''
+        : `，${heardAgo > minTimeout ? '但被暂停或阻塞在 fsync 上时不会 tick，所以' : ''}还没到最小选举超时（${duration(minTimeout)}）`;
+    const why = leader === member ? '它自己就是 Leader' : `它 ${duration(heardAgo)} 前收到过 Leader ${name(leader)} 的消息${limit}`;
+    return ['忽略：已有 Leader', `${self} 忽略了 ${name(use.candidate)} 的投票请求：${why}。`];
   },
-  forwarding: (use, name) =>
+  forwarding: (use, { self, name }) =>
     use.step === 'forwarded'
-      ? `转发给 ${name(use.leader)}。`
-      : `丢弃：${{ noLeader: '不知道谁是 Leader', removed: '本节点已被移除', tooLarge: '未提交的数据过多' }[use.reason]}。`,
-  readIndex: (use) => {
-    if (use.step === 'accepted') return `read index 为 ${use.index}，${use.needsQuorum ? '等待多数派确认' : '不经心跳确认'}。`;
-    if (use.step === 'postponed') return `任期 ${use.term} 还没有已提交的条目：读请求等待。`;
-    if (use.step === 'confirmed') return `多数派已确认 ${use.count} 个读请求。`;
-    return `read index 为 ${use.index}，lastApplied 为 ${use.applied}。`;
+      ? [`转发给 ${name(use.leader)}`, `${self} 不是 Leader，所以把请求转发给 ${name(use.leader)}。`]
+      : ['丢弃', `${self} 丢弃了请求：${DROPPED[use.reason]}。`],
+  readIndex: (use, { self }) => {
+    if (use.step === 'accepted')
+      return [
+        `read index ${use.index}`,
+        `${self} 把自己的 commitIndex ${use.index} 记为 read index，${use.needsQuorum ? '还要由多数派确认' : '不再确认'}自己仍是 Leader。`,
+      ];
+    if (use.step === 'postponed') return ['读请求等待', `${self} 推迟了读请求：它还没提交过自己任期 ${use.term} 的条目。`];
+    if (use.step === 'confirmed') return ['读请求已确认', `多数派已为 ${use.count} 个读请求确认 ${self} 仍是 Leader。`];
+    return [`read index ${use.index}`, `${self} 应用到 read index ${use.index} 后即可响应读请求；lastApplied 为 ${use.applied}。`];
   },
-  sendBeforeFsync: ({ sent, durable }) => `已发送到索引 ${sent}，自己只落盘到 ${durable}。`,
-  rejectionHints: ({ step, rejectedIndex, hint }) =>
-    `${step === 'sent' ? '拒绝' : 'Follower 拒绝了'} prevLogIndex ${rejectedIndex}，提示为${position(hint)}。`,
+  sendBeforeFsync: ({ sent, durable }, { self }) => ['先发送后落盘', `${self} 已发送到索引 ${sent}，自己只落盘到 ${durable}。`],
+  rejectionHints: ({ step, rejectedIndex, hint }, { self }) => {
+    const at = hint.term === 0 ? `索引 ${hint.index}` : position(hint);
+    return step === 'sent'
+      ? [`提示：${hint.index}`, `${self} 拒绝 prevLogIndex ${rejectedIndex} 时附上了提示：${at}，之后的日志不可能匹配。`]
+      : [`按提示回退：${hint.index}`, `${self} 的回退依据是提示：${at}，一次可以跳过多条；图 2 则是递减 nextIndex。`];
+  },
 };

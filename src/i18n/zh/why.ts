@@ -21,12 +21,6 @@ export const why: typeof english = {
   asOf: (time, text) => `${time} 时，${text}`,
   whyNot: (winner, term) => `任期 ${term} 为什么是 ${winner} 当选，而不是`,
   question,
-  rule(rule) {
-    if (rule.source === 'etcd') return { label: 'etcd', title: '这是 etcd 自己的规则，不属于 Raft' };
-    return rule.source === 'paper'
-      ? { label: `Raft 论文 §${rule.section}`, title: 'In Search of an Understandable Consensus Algorithm (Extended Version)' }
-      : { label: `博士论文 §${rule.section}`, title: 'Diego Ongaro, Consensus: Bridging Theory and Practice' };
-  },
   reasons: { ...whyEvents, ...whyStates },
 };
 

@@ -1,9 +1,31 @@
 /** The Chinese sentences for each kind of event: what happened, then why. */
-import { unreachable } from '../../base/index.ts';
 import type { EventReason, ReasonOf } from '../../view/index.ts';
-import { duration, type Sentences, type SentenceTable, type Wording } from '../en/whyWording.ts';
-import { messageName, received, sent } from './whyMessageSentences.ts';
-import { counted, entries, names, position, quorum, ROLE_NAMES } from './whyWording.ts';
+import { duration, type Sentences, type SentenceTable } from '../en/whyWording.ts';
+import { entries, names, ROLE_NAMES } from './whyWording.ts';
+
+type MessageType = ReasonOf<'received'>['message'];
+
+const MESSAGE_NAMES: Readonly<Partial<Record<MessageType, string>>> = {
+  MsgApp: ' AppendEntries 请求',
+  MsgAppResp: ' AppendEntries 响应',
+  MsgHeartbeat: '心跳',
+  MsgHeartbeatResp: '心跳响应',
+  MsgVote: '投票请求',
+  MsgVoteResp: '投票响应',
+  MsgPreVote: ' PreVote 请求',
+  MsgPreVoteResp: ' PreVote 响应',
+  MsgSnap: '快照',
+  MsgProp: '转发提案',
+  MsgReadIndex: ' ReadIndex 请求',
+  MsgReadIndexResp: ' ReadIndex 响应',
+  MsgTransferLeader: ' Leader 转移请求',
+  MsgTimeoutNow: ' TimeoutNow 消息',
+};
+
+/** A name that begins with a Latin letter includes the space before it. */
+function messageName(type: MessageType | undefined): string {
+  return type === undefined ? '消息' : (MESSAGE_NAMES[type] ?? ` ${type} 消息`);
+}
 
 const ERROR_CAUSES: Readonly<Partial<Record<ReasonOf<'errorResponse'>['code'], string>>> = {
   noLeader: '请求要求有 Leader，而它当时不知道谁是 Leader。',
@@ -19,7 +41,6 @@ const ERROR_CAUSES: Readonly<Partial<Record<ReasonOf<'errorResponse'>['code'], s
 
 const NOTICES = { unreachable: '不可达', snapshotLost: '没有确认收到快照', connected: '已连接', disconnected: '已断开' };
 const ENDINGS = { ok: '成功', error: '失败', timeout: '超时', canceled: '已取消' };
-const VOTE_OUTCOMES = { granted: '同意', rejected: '拒绝', ignored: '忽略' };
 
 export const whyEvents: SentenceTable<EventReason> = {
   start: () => ['集群启动。'],
@@ -48,24 +69,24 @@ export const whyEvents: SentenceTable<EventReason> = {
     return sentences[how];
   },
 
-  electionTimer({ member, timeout, isForced, leader, silence }, { name }) {
-    if (isForced) return [`${name(member)} 的选举计时器被用户提前触发。`];
-    const why = leader === 0 ? '它当时不知道谁是 Leader。' : `它已有 ${duration(silence)} 没收到 Leader ${name(leader)} 的消息。`;
-    return [`${name(member)} 的选举计时器（${duration(timeout)}）超时。`, why];
-  },
+  decided: ({ member, use }, w) => [w.decision(member, use)],
+
+  electionTimer: ({ member }, { name }) => [`${name(member)} 的选举计时器超时。`],
   heartbeatTimer: ({ member }, { name }) => [`${name(member)} 的心跳计时器触发。`, 'Leader 定期发送心跳，防止 Follower 发起选举。'],
   tick: ({ member }, { name }) => [`${name(member)} 执行了一项定时任务。`],
-  quorumCheck: ({ member, interval, active }, w) => [
-    `${w.name(member)} 的 CheckQuorum 计时器触发。`,
-    `过去 ${duration(interval)} 内有 ${counted(active, '个投票节点活跃', w)}，${quorum(active)}。`,
-  ],
   requestTimer: ({ member, waited }, { name }) => [`${name(member)} 等待 ${duration(waited)} 后放弃了这个请求。`],
   deadline: ({ waited }) => [`客户端等了 ${duration(waited)} 仍没收到响应，于是放弃。`],
   workloadRequest: ({ text }) => [`后台负载发出“${text}”。`],
   backoff: () => ['客户端重试前的等待结束。'],
 
-  sent,
-  received,
+  sent: ({ from, to, message, use }, w) => [
+    `${w.name(from)} 向 ${w.name(to)} 发送${messageName(message)}。`,
+    w.decision(from, use),
+  ],
+  received: ({ from, to, message, use }, w) => [
+    `${w.name(to)} 收到 ${w.name(from)} 的${messageName(message)}。`,
+    w.decision(to, use),
+  ],
   peerSent: ({ from, to }, { name }) => [`${name(from)} 向 ${name(to)} 发送了一条非 Raft 消息。`],
   peerReceived: ({ from, to }, { name }) => [`${name(to)} 收到 ${name(from)} 的非 Raft 消息。`],
   lost({ from, to, message, how, since }, { name, clock }) {
@@ -93,48 +114,12 @@ export const whyEvents: SentenceTable<EventReason> = {
   },
   notice: ({ member, peer, notice }, { name }) => [`${name(member)} 发现 ${name(peer)} ${NOTICES[notice]}。`],
 
-  preCandidate: ({ member, term, timeout }, { name }) => [
-    `${name(member)} ${timer(timeout)}，成为 PreCandidate。`,
-    `拿到多数派的 PreVote 票之前，它的任期保持为 ${term}。`,
-  ],
-  candidateByTimeout: ({ member, term, timeout }, { name }) => [
-    `${name(member)} ${timer(timeout)}，成为 Candidate。`,
-    `它把任期加到 ${term}，并投票给自己。`,
-  ],
-  candidateByPreVote: ({ member, term, granted }, w) => [
-    `${w.name(member)} 把任期加到 ${term}，成为 Candidate。`,
-    `它得到 ${counted(granted, '张 PreVote 票', w)}，${quorum(granted)}。`,
-  ],
-  candidateByTransfer: ({ member, term, from }, { name }) => [
-    `${name(from)} 把 Leader 转移给 ${name(member)}。`,
-    `${name(member)} 不等选举超时，也跳过 PreVote，直接发起任期 ${term} 的选举。`,
-  ],
-  elected: ({ member, term, granted }, w) => [
-    `${w.name(member)} 赢得任期 ${term} 的选举。`,
-    `它得到 ${counted(granted, '票', w)}，${quorum(granted)}。`,
-  ],
-  campaignLost: ({ member, isPreVote, rejected }, w) => [
-    `${w.name(member)} ${isPreVote ? 'PreVote ' : '竞选'}失败，退回 Follower。`,
-    `它被 ${counted(rejected, '个节点', w)}拒绝，而${quorum(rejected)}，已不可能凑齐。`,
-  ],
-  higherTerm: ({ member, term, previous, was, from, message }, { name }) => [
-    was === 'StateFollower'
-      ? `${name(member)} 的任期从 ${previous} 变为 ${term}。`
-      : `${name(member)} 从任期 ${previous} 的 ${ROLE_NAMES[was]} 退为任期 ${term} 的 Follower。`,
-    `${name(from)} 的${messageName(message)}带着这个任期，而节点见到更高的任期就会跟进。`,
-  ],
-  follows: ({ member, term, leader, was }, { name }) => [
-    `${name(member)} ${was === 'StateFollower' ? '' : '停止竞选，'}承认 ${name(leader)} 是任期 ${term} 的 Leader。`,
+  roleChanged: ({ member, term, role }, { name }) => [`${name(member)} 在任期 ${term} 成为 ${ROLE_NAMES[role]}。`],
+  follows: ({ member, term, leader }, { name }) => [
+    `${name(member)} 承认 ${name(leader)} 是任期 ${term} 的 Leader。`,
     `它收到了 ${name(leader)} 的日志或心跳，而这些消息只有该任期的 Leader 才会发。`,
   ],
-  voteRecorded: ({ member, term, candidate }, { name }) => [
-    `${name(member)} 记下任期 ${term} 的票投给了 ${name(candidate)}。`,
-    '每个节点在一个任期内最多投一票。',
-  ],
-  quorumLost: ({ member, term, interval, active }, w) => [
-    `任期 ${term} 的 Leader ${w.name(member)} 主动退为 Follower。`,
-    `CheckQuorum 发现过去 ${duration(interval)} 内只有 ${counted(active, '个投票节点活跃', w)}，而${quorum(active)}。`,
-  ],
+  voteRecorded: ({ member, term, candidate }, { name }) => [`${name(member)} 记下任期 ${term} 的票投给了 ${name(candidate)}。`],
   leaderRemoved: ({ member, term }, { name }) => [
     `任期 ${term} 的 Leader ${name(member)} 主动退为 Follower。`,
     '在刚应用的配置里，它已不是投票节点。',
@@ -143,50 +128,18 @@ export const whyEvents: SentenceTable<EventReason> = {
     `${name(member)} 以 Follower 身份启动，任期为 ${term}。`,
     '无论之前是什么角色，节点启动时都是 Follower。',
   ],
-  vote: (reason, w) => [
-    `${w.name(reason.member)} ${VOTE_OUTCOMES[reason.outcome]}了 ${w.name(reason.candidate)} 任期 ${reason.term} 的${reason.isPreVote ? '预' : ''}投票请求。`,
-    voteCheck(reason, w),
-  ],
 
-  appended({ member, term, index, last, origin }, { name }) {
-    const why = {
-      proposal: 'Leader 先把提案追加到自己的日志。',
-      noOp: '新 Leader 会追加一个空条目，它提交时，之前的条目一并提交。',
-      leader: '前一个条目匹配，Follower 就追加 Leader 发来的日志。',
-      boot: '节点启动时从磁盘恢复日志，首次启动则写入初始配置。',
-    };
-    return [`${name(member)} 追加${entries(index, last)}（任期 ${term}）。`, why[origin]];
-  },
-  overwritten: ({ member, index, last, term, leader, by }, { name }) => [
-    `${name(member)} 删除了未提交的${entries(index, last)}。`,
-    by.index === index
-      ? `索引 ${index} 处，它的任期是 ${term}，Leader ${name(leader)} 的是 ${by.term}；发生冲突时，Follower 要删掉这个条目及其后的所有条目。`
-      : `Leader ${name(leader)} 截至${position(by)}的快照取代了它的日志。`,
+  appended: ({ member, term, index, last, isAtBoot }, { name }) => [
+    `${name(member)} 追加${entries(index, last)}（任期 ${term}）。`,
+    isAtBoot ? '节点启动时从磁盘恢复日志，首次启动则写入初始配置。' : '',
   ],
-  fsync: ({ member, took, last, hasBallot }, { name }) => [
-    `${name(member)} 把${last > 0 ? `索引 ${last} 为止的日志` : hasBallot ? '任期和投票' : '状态'}落盘。`,
-    `fsync 用时 ${duration(took)}；在此之前宕机，这些数据就会丢失。`,
-  ],
-  committed: ({ member, index, term, stored }, w) => [
-    `${w.name(member)} 提交了条目 ${index}。`,
-    `这个条目属于它自己的任期 ${term}，且已在 ${counted(stored, '个节点', w)}落盘，${quorum(stored)}。`,
-  ],
-  commitLearned: ({ member, index, from }, { name }) =>
-    from === 0
-      ? [`${name(member)} 启动时的 commit index 是 ${index}。`]
-      : [`${name(member)} 把 commit index 推进到 ${index}。`, `commit index 随 Leader ${name(from)} 的消息同步给 Follower。`],
-  applied: ({ member, index, revision }, { name }) => [
-    `${name(member)} 应用了条目 ${index}${revision > 0 ? `，生成 revision ${revision}` : ''}。`,
-    '每个节点都按顺序应用已提交的条目。',
-  ],
-  snapshot: ({ member, index, isFromLeader }, { name }) =>
-    isFromLeader
-      ? [`${name(member)} 安装了 Leader 的快照（索引 ${index}）。`, '快照取代了它的日志和存储。']
-      : [`${name(member)} 保存了快照（索引 ${index}）。`, '有了快照，之前的条目就可以丢弃。'],
+  fsync: ({ member }, { name }) => [`${name(member)} 完成了一次 fsync。`],
+  commitRaised: ({ member, index }, { name }) => [`${name(member)} 的 commit index 变为 ${index}。`],
+  applied: ({ member, index }, { name }) => [`${name(member)} 的存储已更新到索引 ${index}。`],
+  snapshot: ({ member, index }, { name }) => [`${name(member)} 保存了快照（索引 ${index}）。`, '有了快照，之前的条目就可以丢弃。'],
   compacted: ({ member, index }, { name }) => [`${name(member)} 把日志压缩到索引 ${index}。`, '这些日志已包含在快照里。'],
   config: ({ member, voters, isJoint }, w) => [
     `${w.name(member)} 切换到${isJoint ? '联合配置，新的' : '新配置，'}投票节点为 ${names(voters, w)}。`,
-    '在 etcd 中，配置要等对应的条目被应用才生效。',
   ],
   leaseExpired({ member, lease, ttl, startedAt, expiredAt, isExtended, keys }, { name, clock }) {
     const since = isExtended
@@ -204,11 +157,10 @@ export const whyEvents: SentenceTable<EventReason> = {
   requestLost: ({ member }, { name }) => [`${name(member)} 的进程没在运行，请求未能送达。`],
   arrival: ({ member }, { name }) => [`请求到达 ${name(member)}。`],
   cancelArrived: ({ member }, { name }) => [`${name(member)} 得知客户端已取消请求。`],
-  proposal({ member, leader, isDropped, isInternal }, { name }) {
-    const what = `${name(member)} 为${isInternal ? '一次内部写入' : '这次写入'}发起提案`;
-    if (isDropped) return [`${what}，但被 Raft 丢弃。`];
-    return [`${what}。`, leader === member ? '它是 Leader，直接追加到日志。' : `它不是 Leader，所以转发给 ${name(leader)}。`];
-  },
+  proposal: ({ member, isInternal, use }, w) => [
+    `${w.name(member)} 为${isInternal ? '一次内部写入' : '这次写入'}发起提案。`,
+    w.decision(member, use),
+  ],
   readIndex: ({ member, isRetry }, { name }) => [
     `${name(member)} ${isRetry ? '再次' : ''}请求 read index。`,
     '线性一致读必须看到它开始之前提交的所有日志。',
@@ -232,39 +184,3 @@ export const whyEvents: SentenceTable<EventReason> = {
   ],
   callEnded: ({ outcome }) => [`请求${ENDINGS[outcome]}。`],
 };
-
-function timer(timeout: number): string {
-  return timeout === 0 ? '被用户触发选举超时' : `的选举计时器（${duration(timeout)}）超时`;
-}
-
-function voteCheck({ member, candidate, isPreVote, outcome, check, votedAt }: ReasonOf<'vote'>, { name, clock }: Wording): string {
-  const other = name(candidate);
-  switch (check.type) {
-    case 'voteGranted': {
-      const { candidateLast: theirs, ownLast: own } = check;
-      const ends =
-        theirs.term === own.term && theirs.index === own.index
-          ? `双方的最后一条都是${position(own)}`
-          : `${other} 的最后一条是${position(theirs)}，自己的是${position(own)}`;
-      return `${isPreVote ? '' : '它还没投给别的节点，且 '}${other} 的日志不比自己旧：${ends}。`;
-    }
-    case 'logBehind': {
-      const decides =
-        check.ownLast.term === check.candidateLast.term ? '任期相同时，日志长的算新' : '先比任期，任期大的算新，与长度无关';
-      return `自己的最后一个条目是${position(check.ownLast)}，${other} 的是${position(check.candidateLast)}；${decides}。`;
-    }
-    case 'alreadyVoted':
-      return `它在任期 ${check.term} 只有一票，已${votedAt === undefined ? '' : `在 ${clock(votedAt)} `}投给${check.vote === member ? '自己' : ` ${name(check.vote)}`}。`;
-    case 'leaderAlive':
-      if (check.lead === member) return '当时它自己就是 Leader。';
-      if (outcome === 'ignored' && check.heardAgo > check.minTimeout)
-        return `它上次收到 Leader ${name(check.lead)} 的消息是在 ${duration(check.heardAgo)} 前，但累计的 tick 数还没达到最小选举超时（${duration(check.minTimeout)}）。节点阻塞在 fsync 上或被暂停时不会 tick。`;
-      return outcome === 'ignored'
-        ? `它 ${duration(check.heardAgo)} 前刚收到 Leader ${name(check.lead)} 的消息，此后的最小选举超时（${duration(check.minTimeout)}）内不理会投票请求。`
-        : `它已经知道该任期的 Leader 是 ${name(check.lead)}。`;
-    case 'staleTerm':
-      return `它已经在任期 ${check.currentTerm}。`;
-    default:
-      return unreachable(check);
-  }
-}

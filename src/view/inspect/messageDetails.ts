@@ -1,6 +1,8 @@
 /** Reduces a message and its fate to what the inspector shows at a given time. Later events are not revealed. */
 import type { MemberId, MessageType } from '../../engine/raft/index.ts';
-import type { Check, EventOf, Flight, RaftState, SimTime } from '../../sim/index.ts';
+import type { EventOf, Flight, RaftState, SimTime } from '../../sim/index.ts';
+import type { RuleUse } from '../rules/decision.ts';
+import { decisionOf } from '../rules/decisionOf.ts';
 import { isTermNotice, type MessageField, messageFields, unusedFields } from './messageFields.ts';
 
 /** Enough to name a message and to select it. */
@@ -15,6 +17,14 @@ export interface MessageName {
   readonly isRejection: boolean | undefined;
 }
 
+interface Handling {
+  /** The rules that decided, and the checks whose numbers matter even if they only passed. */
+  readonly uses: readonly RuleUse[];
+  readonly hasThrown: boolean;
+  readonly before: RaftState;
+  readonly after: RaftState;
+}
+
 export type MessageFate =
   | { readonly type: 'unsent' }
   /** It may also have arrived at a paused member, which has not read it. */
@@ -25,7 +35,7 @@ export type MessageFate =
       readonly type: 'received';
       readonly at: SimTime;
       /** Undefined for a peer call. */
-      readonly handling: { readonly check: Check; readonly before: RaftState; readonly after: RaftState } | undefined;
+      readonly handling: Handling | undefined;
       /** Includes those that are sent after the given time: they were decided on arrival, and only wait for an fsync. */
       readonly replies: readonly MessageName[];
       /** Replies that Raft has produced, but that the run has not sent so far. */
@@ -68,10 +78,16 @@ function fateOf({ message, receive, loss, faults, replies }: Flight, time: SimTi
   return {
     type: 'received',
     at: receive.at,
-    handling: isRaft ? { check: receive.check, before: receive.before, after: receive.after } : undefined,
+    handling: isRaft ? handlingOf(receive) : undefined,
     replies: replies.map(nameOf),
     unsentReplies: isRaft ? Math.max(0, receive.replies.length - replies.length) : 0,
   };
+}
+
+function handlingOf(receive: EventOf<'receive'>): Handling {
+  const isShown = ({ rule, outcome }: RuleUse) => outcome === 'decided' || rule === 'appendPrev' || rule === 'leaderCommit';
+  const { check, before, after } = receive;
+  return { uses: decisionOf(receive)?.uses.filter(isShown) ?? [], hasThrown: check.type === 'threw', before, after };
 }
 
 function nameOf({ flight, at, from, to, message }: Flight['message']): MessageName {

@@ -37,8 +37,18 @@ export interface MatchIndex {
 
 /** It decides if `term` < `currentTerm`. `currentTerm` is the one after `higherTerm`. */
 interface TermCheck {
+  from: number;
   term: number;
   currentTerm: number;
+}
+
+/** `isForced`: the user made the timer expire. `term` is the one before the campaign. `leader` (0 = none) was last heard `silence` ago. */
+interface Timeout {
+  timeout: SimTime;
+  isForced: boolean;
+  term: number;
+  leader: number;
+  silence: SimTime;
 }
 
 interface VoteCount {
@@ -79,10 +89,9 @@ interface ValuesByRule {
   /** lastApplied became `index`. */
   apply: { index: number; commit: number };
   /** `currentTerm` and `role` are the earlier ones. */
-  higherTerm: { term: number; currentTerm: number; role: RaftRole };
+  higherTerm: TermCheck & { role: RaftRole };
 
-  /** `isForced`: the user made the timer expire. `term` is the one before the campaign. */
-  followerTimeout: { timeout: SimTime; isForced: boolean; term: number };
+  followerTimeout: Timeout;
 
   /** `term` is the new one. */
   startElection: { term: number; last: LogPosition };
@@ -91,7 +100,7 @@ interface ValuesByRule {
   /** A candidate or pre-candidate heard from the leader of its own term. */
   leaderFound: { leader: number; term: number };
   /** Also of a pre-candidate. */
-  candidateTimeout: { timeout: SimTime; isForced: boolean; term: number };
+  candidateTimeout: Timeout;
 
   heartbeat: { term: number; to: readonly number[] };
   /** Any proposal: a client's, or the server's own. */
@@ -118,9 +127,9 @@ interface ValuesByRule {
   /** A member restarted with this commit index instead of 0. */
   persistedCommit: { commit: number };
   /** A vote request of an older term gets no response. */
-  ignoredOldVote: TermCheck & { candidate: number };
+  ignoredOldVote: TermCheck;
   /** A member that has not voted in this term still rejects, because it knows the term's leader. */
-  leaderKnown: { leader: number; term: number; candidate: number };
+  leaderKnown: { leader: number; candidate: number };
   /** prevLogIndex is below the commit index: the follower checks and appends nothing, and acknowledges `commit`. */
   belowCommit: { prevIndex: number; commit: number };
   /** A snapshot arrived as one message, not in chunks. */
@@ -161,8 +170,8 @@ interface ValuesByRule {
     | { step: 'acknowledged'; follower: number; matchIndex: number; lastIndex: number };
   checkQuorum: /** `active` includes the leader. Without a quorum it steps down. */
     | { step: 'checked'; active: readonly number[]; config: Configuration; hasQuorum: boolean }
-    /** A vote or pre-vote request was ignored. `heardAgo` is 0 on the leader itself. */
-    | { step: 'voteIgnored'; candidate: number; leader: number; heardAgo: SimTime; minTimeout: SimTime };
+    /** A vote or pre-vote request was ignored. `heardAgo` is 0 on the leader itself. A trace row lacks `minTimeout`. */
+    | { step: 'voteIgnored'; candidate: number; leader: number; heardAgo: SimTime; minTimeout?: SimTime };
   /** A follower forwards a request to the leader instead of redirecting the client. */
   forwarding: { step: 'forwarded'; leader: number } | { step: 'dropped'; reason: 'noLeader' | 'removed' | 'tooLarge' };
   readIndex: /** The leader noted its commit index. */

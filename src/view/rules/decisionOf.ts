@@ -10,11 +10,17 @@ import { decided, leaderCommitUse } from './uses.ts';
  * @param log may be omitted for a receipt
  */
 export function decisionOf(event: CausalEvent, log?: EventLog): Decision | undefined {
-  const steps = [...(event.kind === 'receive' ? [event] : []), ...(log?.localStepsOf(event) ?? [])];
-  const member = steps[0]?.to ?? ('member' in event ? event.member : 0);
-  const uses = lastOfEachRule([...eventUses(event, steps[0], log), ...steps.flatMap((step) => [...stepUses(step)])]);
+  const { member, uses: all } = usesAt(event, log);
+  const uses = lastOfEachRule(all);
   const { id, at } = event;
   return uses.some(({ outcome }) => outcome === 'decided') ? { member, at, ref: { id, at }, uses } : undefined;
+}
+
+/** Every use of a rule at an event, in order; a rule may occur several times. */
+export function usesAt(event: CausalEvent, log: EventLog | undefined): Pick<Decision, 'member' | 'uses'> {
+  const steps = [...(event.kind === 'receive' ? [event] : []), ...(log?.localStepsOf(event) ?? [])];
+  const member = steps[0]?.to ?? ('member' in event ? event.member : 0);
+  return { member, uses: [...eventUses(event, steps[0], log), ...steps.flatMap((step) => [...stepUses(step)])] };
 }
 
 /** One fsync may bring a leader several of its own acknowledgements. A use that decided is preferred to a later one that passed. */
@@ -63,8 +69,9 @@ function* timeoutUses(
   { before, after, replies }: RaftStep,
 ): Generator<RuleUse> {
   if (before.role === 'StateLeader') return;
-  const { timeout, isForced, term } = timer;
-  yield decided({ rule: before.role === 'StateFollower' ? 'followerTimeout' : 'candidateTimeout', timeout, isForced, term });
+  const { timeout, isForced, term, lead: leader } = timer;
+  const rule = before.role === 'StateFollower' ? 'followerTimeout' : 'candidateTimeout';
+  yield decided({ rule, timeout, isForced, term, leader, silence: timer.at - timer.leaderHeardAt });
   if (after.term > term) return;
   const isPreVote = after.role === 'StatePreCandidate' && (before.role !== after.role || replies.length > 0);
   yield decided(

@@ -74,9 +74,13 @@ export function decisionOfFlight(log: EventLog, flight: number, sentAt: SimTime,
   const hasArrived = receive !== undefined && receive.at < time;
   const received = hasArrived ? decisionOf(receive, log) : undefined;
   if (received !== undefined) return received;
-  const sender = decisionBehind(log, log.get(message.origin));
   const isLost = loss !== undefined && loss.at < time;
-  return sender && { ...sender, sent: { rule: sendingRule(message), isInFlight: !hasArrived && !isLost } };
+  return sendingDecision(log, message, !hasArrived && !isLost);
+}
+
+export function sendingDecision(log: EventLog, message: EventOf<'message'>, isInFlight: boolean): Decision | undefined {
+  const sender = decisionBehind(log, log.get(message.origin));
+  return sender && { ...sender, sent: { rule: sendingRule(message), isInFlight } };
 }
 
 const SENDING_RULES: Readonly<Partial<Record<EventOf<'message'>['message']['type'], AnyRule>>> = {

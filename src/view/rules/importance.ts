@@ -63,11 +63,17 @@ export function importanceOf({ uses }: Decision): number {
   return Math.max(...uses.filter(({ outcome }) => outcome === 'decided').map(importanceOfUse));
 }
 
-/** The rules that decided, the main one first: the one that sent the selected message, or else the last of the most important. */
-export function decidingRules(decision: Decision | undefined): readonly RuleUse['rule'][] {
-  if (decision === undefined) return [];
+/** The use that explains a decision: the one that sent the selected message, or else the last of the most important. */
+export function mainUse(decision: Decision | undefined): RuleUse | undefined {
+  if (decision === undefined) return undefined;
   const uses = decision.uses.filter(({ outcome }) => outcome === 'decided');
   const highest = importanceOf(decision);
-  const main = uses.find(({ rule }) => rule === decision.sent?.rule) ?? uses.findLast((use) => importanceOfUse(use) === highest);
+  return uses.find(({ rule }) => rule === decision.sent?.rule) ?? uses.findLast((use) => importanceOfUse(use) === highest);
+}
+
+/** The rules that decided, the main one first. */
+export function decidingRules(decision: Decision | undefined): readonly RuleUse['rule'][] {
+  const main = mainUse(decision);
+  const uses = decision?.uses.filter(({ outcome }) => outcome === 'decided') ?? [];
   return uses.toSorted((a, b) => Number(b === main) - Number(a === main)).map(({ rule }) => rule);
 }

@@ -12,14 +12,18 @@ export type {
 export { decisionOf } from './decisionOf.ts';
 export { figure2StateOf, storedStateOf } from './figure2State.ts';
 export { decisionOfEvent, decisionOfFlight, decisionsOfStep, findUse } from './findDecisions.ts';
-export { decidingRules } from './importance.ts';
+export { decidingRules, mainUse } from './importance.ts';
 export {
   type AnyRule,
+  CITATIONS,
+  type Citation,
   DEPARTURE_IDS,
   DEPARTURES,
+  paperSectionsOf,
   REMOVED_BY,
   RULE_IDS,
   RULE_SECTIONS,
   type RuleId,
   type RuleSection,
 } from './ruleTable.ts';
+export { refusalUse } from './uses.ts';

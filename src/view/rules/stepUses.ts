@@ -10,9 +10,9 @@ type FollowerCheck = CheckOf<
 >;
 
 export function* stepUses(step: RaftStep): Generator<RuleUse> {
-  const { message, before, after, check } = step;
+  const { from, message, before, after, check } = step;
   if (message.term > before.term && after.term >= message.term && message.type !== 'MsgPreVote' && check?.type !== 'voteCounted')
-    yield decided({ rule: 'higherTerm', term: message.term, currentTerm: before.term, role: before.role });
+    yield decided({ rule: 'higherTerm', from, term: message.term, currentTerm: before.term, role: before.role });
   if (check !== undefined) yield* checkUses(step, check);
   else if (after.lastIndex > before.lastIndex)
     // The leader proposes to itself to leave a joint configuration.
@@ -123,11 +123,11 @@ function proposalUse({ before, after }: RaftStep): RuleUse {
 }
 
 function* staleTermUses({ from, to, message: { type, term }, before, replies }: RaftStep): Generator<RuleUse> {
-  const terms = { term, currentTerm: before.term };
+  const terms = { from, term, currentTerm: before.term };
   if (type === 'MsgVote' || type === 'MsgPreVote') {
     yield decided({ rule: 'voteTerm', ...terms });
     yield type === 'MsgVote'
-      ? decided({ rule: 'ignoredOldVote', ...terms, candidate: from })
+      ? decided({ rule: 'ignoredOldVote', ...terms })
       : decided({ rule: 'preVote', step: 'answered', term, candidate: from, isGranted: false });
   } else if (type === 'MsgApp' || type === 'MsgHeartbeat')
     yield decided({ rule: 'appendTerm', ...terms, isAnswered: replies.length > 0 });
@@ -144,12 +144,12 @@ function* voteUses(step: RaftStep, check: Exclude<VoteCheck, { type: 'staleTerm'
     const { lead: leader, heardAgo, minTimeout } = check;
     return yield decided({ rule: 'checkQuorum', step: 'voteIgnored', candidate, leader, heardAgo, minTimeout });
   }
-  yield decidedIf(false, { rule: 'voteTerm', term, currentTerm: after.term });
+  yield decidedIf(false, { rule: 'voteTerm', from: candidate, term, currentTerm: after.term });
   // No vote has been cast in the future term of a pre-vote.
   if (term === after.term) {
     const votedFor = term > before.term ? 0 : before.vote;
     yield decidedIf(votedFor !== 0 && votedFor !== candidate, { rule: 'voteOnce', term, votedFor, candidate });
-    if (check.type === 'leaderAlive' && votedFor === 0) yield decided({ rule: 'leaderKnown', leader: check.lead, term, candidate });
+    if (check.type === 'leaderAlive' && votedFor === 0) yield decided({ rule: 'leaderKnown', leader: check.lead, candidate });
   }
   if (check.type === 'voteGranted' || check.type === 'logBehind') {
     const { candidateLast, ownLast } = check;
@@ -170,7 +170,7 @@ function* tallyUses({ before, after }: RaftStep, { tally, config, result }: Chec
 
 function* followerUses(step: RaftStep, check: FollowerCheck): Generator<RuleUse> {
   const { from: leader, message, before, after } = step;
-  const terms = { term: message.term, currentTerm: after.term };
+  const terms = { from: leader, term: message.term, currentTerm: after.term };
   if (before.role !== 'StateFollower' && message.term === before.term)
     yield decided({ rule: 'leaderFound', leader, term: after.term });
   if (check.type === 'snapshotInstalled' || check.type === 'snapshotIgnored') {

@@ -1,5 +1,6 @@
 /** Constructors of rule uses and their values. */
 import type { Configuration, LogPosition, PeerProgress } from '../../sim/index.ts';
+import type { Refusal } from '../frame/frame.ts';
 import type { IndexRange, RuleUse, RuleValues } from './decision.ts';
 
 export function decided(values: RuleValues): RuleUse {
@@ -23,4 +24,24 @@ export function leaderCommitUse(
     .filter(({ member }) => config.voters.includes(member) || config.votersOutgoing.includes(member))
     .map(({ member, matchIndex }) => ({ member, matchIndex }));
   return decidedIf(values.quorumAt.index > values.before, { rule: 'leaderCommit', matchIndexes, config, ...values });
+}
+
+/** The use behind a refusal that was read from the trace, without the event log. */
+export function refusalUse(refusal: Refusal, candidate: number): RuleUse {
+  switch (refusal.type) {
+    case 'newerLog': {
+      const { term, index, candidateTerm, candidateIndex } = refusal;
+      const logs = { ownLast: { term, index }, candidateLast: { term: candidateTerm, index: candidateIndex } };
+      // The sentences of a rejection do not tell a pre-vote from a vote.
+      return decided({ rule: 'voteUpToDate', candidate, ...logs, isGranted: false, isPreVote: false });
+    }
+    case 'voted':
+      return decided({ rule: 'voteOnce', term: refusal.term, votedFor: refusal.vote, candidate });
+    case 'hearsLeader':
+      return refusal.isAnswered
+        ? decided({ rule: 'leaderKnown', leader: refusal.leader, candidate })
+        : decided({ rule: 'checkQuorum', step: 'voteIgnored', candidate, leader: refusal.leader, heardAgo: refusal.ago });
+    case 'laterTerm':
+      return decided({ rule: 'voteTerm', from: candidate, term: refusal.asked, currentTerm: refusal.term });
+  }
 }

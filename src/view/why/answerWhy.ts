@@ -8,7 +8,7 @@ import type { WhyContext, WhySource } from './clusterState.ts';
 import { electionOf, explainElection, explainFirstTimer, explainRole, explainTerm } from './election.ts';
 import { explainEntry } from './entry.ts';
 import { causeOf, earlierVote, reasonOf, responseReason } from './eventReasons.ts';
-import { ruleOf } from './rules.ts';
+import { citationOf } from './rules.ts';
 import type { Finding, WhyAnswer, WhyQuestion, WhySubject } from './subject.ts';
 
 /** Allows for a proposal that a deposed leader has forwarded. */
@@ -27,7 +27,7 @@ export function answerWhy(source: WhySource, time: number, subject: WhySubject, 
   const { question, reasons, cause, election } = finding;
   return {
     question,
-    statements: reasons.map(({ asOf, ...reason }) => ({ reason, rule: ruleOf(reason), asOf })),
+    statements: reasons.map(({ asOf, ...reason }) => ({ reason, rule: citationOf(reason), asOf })),
     ...(cause === null ? { chain: [], hasMoreCauses: false } : chainFrom(context, cause, wholeChain)),
     election,
   };
@@ -89,8 +89,8 @@ function explainEvent(context: WhyContext, event: CausalEvent | undefined): Find
   };
   return {
     question:
-      reason.type === 'vote'
-        ? { type: 'vote', outcome: reason.outcome, isPreVote: reason.isPreVote }
+      explained.kind === 'vote'
+        ? { type: 'vote', outcome: explained.outcome, isPreVote: explained.isPreVote }
         : (questions[reason.type] ?? { type: 'event' }),
     reasons: [reason],
     cause: (explained.kind === 'vote' ? earlierVote(log, explained) : undefined) ?? directCause(context, event),

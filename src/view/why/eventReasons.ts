@@ -1,11 +1,13 @@
-/** Derives the reason of any causal event from the event and its direct cause. */
-import { formatHex, readableKey, unreachable, utf8Decode } from '../../base/index.ts';
-import type { Message } from '../../engine/raft/index.ts';
+/** Derives the reason of any causal event: the use of a rule that it results from, or else its own facts. */
+import { assert, formatHex, readableKey, unreachable, utf8Decode } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/index.ts';
-import { type CausalEvent, type Check, callLabel, type EventLog, type EventOf, type VoteCheck } from '../../sim/index.ts';
+import { type CausalEvent, callLabel, type EventLog, type EventOf } from '../../sim/index.ts';
 import { describeAction } from '../fold/faults/table.ts';
-import { countQuorum } from './clusterState.ts';
-import type { EventReason, MessageNote, UndatedEventReason } from './reasons.ts';
+import { decisionOf } from '../rules/decisionOf.ts';
+import { sendingDecision } from '../rules/findDecisions.ts';
+import { mainUse } from '../rules/importance.ts';
+import { ruleBehind } from '../rules/ruleBehind.ts';
+import type { EventReason, UndatedEventReason } from './reasons.ts';
 
 export function causeOf(log: EventLog, { cause }: CausalEvent): CausalEvent | undefined {
   return cause === null ? undefined : log.get(cause);
@@ -16,6 +18,9 @@ export function reasonOf(log: EventLog, event: CausalEvent): EventReason {
 }
 
 function undatedReasonOf(log: EventLog, event: CausalEvent): UndatedEventReason {
+  const use = ruleBehind(log, event);
+  if (use !== undefined && 'member' in event) return { type: 'decided', member: event.member, use };
+  assert(event.kind !== 'vote' && event.kind !== 'truncate', 'a vote or a truncation results from a rule', { id: event.id });
   const cause = causeOf(log, event);
   switch (event.kind) {
     case 'start':
@@ -44,13 +49,23 @@ function undatedReasonOf(log: EventLog, event: CausalEvent): UndatedEventReason 
         const { from, to, message } = event;
         return { type: 'messageFault', from, to, message: message.type, effect: 'duplicated', since: cause?.at ?? event.at };
       }
-      return { type: 'sent', from: event.from, to: event.to, message: noteOf(event.message) };
+      return {
+        type: 'sent',
+        from: event.from,
+        to: event.to,
+        message: event.message.type,
+        use: mainUse(sendingDecision(log, event, false)),
+      };
     case 'peerMessage':
       return { type: 'peerSent', from: event.from, to: event.to };
-    case 'receive': {
-      const { from, to, message, check } = event;
-      return { type: 'received', from, to, message: message.type, check: isVoteCheck(check) ? undefined : check };
-    }
+    case 'receive':
+      return {
+        type: 'received',
+        from: event.from,
+        to: event.to,
+        message: event.message.type,
+        use: mainUse(decisionOf(event, log)),
+      };
     case 'peerReceive':
       return { type: 'peerReceived', from: event.from, to: event.to };
     case 'loss': {
@@ -63,35 +78,19 @@ function undatedReasonOf(log: EventLog, event: CausalEvent): UndatedEventReason 
     case 'notice':
       return { type: 'notice', member: event.member, peer: event.peer, notice: event.notice };
     case 'role':
-      return roleReason(event, cause?.kind === 'vote' ? causeOf(log, cause) : cause);
-    case 'vote': {
-      const { member, candidate, term, isPreVote, outcome, check } = event;
-      return { type: 'vote', member, candidate, term, isPreVote, outcome, check, votedAt: earlierVote(log, event)?.at };
-    }
+      return roleReason(event);
     case 'append': {
       const { member, term, index, last } = event;
-      const own = cause?.kind === 'role' ? 'noOp' : 'proposal';
-      const origin = cause?.kind === 'boot' ? 'boot' : event.isLeader ? own : 'leader';
-      return { type: 'appended', member, term, index, last, origin };
+      return { type: 'appended', member, term, index, last, isAtBoot: cause?.kind === 'boot' };
     }
-    case 'truncate': {
-      const { member, index, removed, leader, by } = event;
-      return { type: 'overwritten', member, index, last: index + removed.length - 1, term: removed[0]?.term ?? 0, leader, by };
-    }
-    case 'fsync': {
-      const last = event.entries.at(-1)?.last ?? event.snapshot;
-      return { type: 'fsync', member: event.member, took: event.at - event.startedAt, last, hasBallot: event.ballot !== undefined };
-    }
-    case 'commit': {
-      const { member, index, term, progress, config } = event;
-      if (!event.isLeader) return { type: 'commitLearned', member, index, from: cause?.kind === 'receive' ? cause.from : 0 };
-      const holders = progress.filter((peer) => peer.matchIndex >= index).map((peer) => peer.member);
-      return { type: 'committed', member, index, term, stored: countQuorum(config, holders) };
-    }
+    case 'fsync':
+      return { type: 'fsync', member: event.member };
+    case 'commit':
+      return { type: 'commitRaised', member: event.member, index: event.index };
     case 'apply':
-      return { type: 'applied', member: event.member, index: event.index, revision: event.changes.length > 0 ? event.revision : 0 };
+      return { type: 'applied', member: event.member, index: event.index };
     case 'snapshot':
-      return { type: 'snapshot', member: event.member, index: event.index, isFromLeader: event.isFromLeader };
+      return { type: 'snapshot', member: event.member, index: event.index };
     case 'compact':
       return { type: 'compacted', member: event.member, index: event.index };
     case 'config':
@@ -121,13 +120,7 @@ function undatedReasonOf(log: EventLog, event: CausalEvent): UndatedEventReason 
     case 'cancel':
       return { type: 'cancelArrived', member: event.member };
     case 'proposal':
-      return {
-        type: 'proposal',
-        member: event.member,
-        leader: event.lead,
-        isDropped: event.isDropped,
-        isInternal: event.call === 0,
-      };
+      return { type: 'proposal', member: event.member, isInternal: event.call === 0, use: mainUse(decisionOf(event, log)) };
     case 'readIndex':
       return { type: 'readIndex', member: event.member, isRetry: event.isRetry };
     case 'readConfirmed':
@@ -148,21 +141,13 @@ function undatedReasonOf(log: EventLog, event: CausalEvent): UndatedEventReason 
 function timerReason(event: EventOf<'timer'>, cause: CausalEvent | undefined): UndatedEventReason {
   const waited = event.at - (cause?.at ?? event.at);
   switch (event.timer) {
-    case 'election': {
-      const { member, timeout, isForced, lead } = event;
-      return { type: 'electionTimer', member, timeout, isForced, leader: lead, silence: event.at - event.leaderHeardAt };
-    }
+    case 'election':
+      return { type: 'electionTimer', member: event.member };
     case 'heartbeat':
       return { type: 'heartbeatTimer', member: event.member };
     case 'tick':
-      return { type: 'tick', member: event.member };
     case 'checkQuorum':
-      return {
-        type: 'quorumCheck',
-        member: event.member,
-        interval: event.interval,
-        active: countQuorum(event.config, event.active),
-      };
+      return { type: 'tick', member: event.member };
     case 'request':
       return { type: 'requestTimer', member: event.member, waited };
     case 'deadline':
@@ -176,48 +161,12 @@ function timerReason(event: EventOf<'timer'>, cause: CausalEvent | undefined): U
   }
 }
 
-/** @param trigger the timer or the message that the member was handling */
-function roleReason(event: EventOf<'role'>, trigger: CausalEvent | undefined): UndatedEventReason {
-  const { member, before, after, tally, config } = event;
-  const { term } = after;
-  const timer = trigger?.kind === 'timer' ? trigger : undefined;
-  const receipt = trigger?.kind === 'receive' ? trigger : undefined;
-  const from = receipt?.from ?? 0;
-  switch (event.reason) {
-    case 'boot':
-      return { type: 'startsAsFollower', member, term };
-    case 'timeout': {
-      const timeout = timer?.timer === 'election' && !timer.isForced ? timer.timeout : 0;
-      return { type: after.role === 'StatePreCandidate' ? 'preCandidate' : 'candidateByTimeout', member, term, timeout };
-    }
-    case 'preVoteWon':
-      return { type: 'candidateByPreVote', member, term, granted: countQuorum(config, tally.granted) };
-    case 'transfer':
-      return { type: 'candidateByTransfer', member, term, from };
-    case 'elected':
-      return { type: 'elected', member, term, granted: countQuorum(config, tally.granted) };
-    case 'campaignLost':
-      return {
-        type: 'campaignLost',
-        member,
-        isPreVote: before.role === 'StatePreCandidate',
-        rejected: countQuorum(config, tally.rejected),
-      };
-    case 'higherTerm':
-      return { type: 'higherTerm', member, term, previous: before.term, was: before.role, from, message: receipt?.message.type };
-    case 'leaderHeard':
-      return { type: 'follows', member, term, leader: after.lead || from, was: before.role };
-    case 'voted':
-      return { type: 'voteRecorded', member, term, candidate: after.vote };
-    case 'quorumLost': {
-      const check = timer?.timer === 'checkQuorum' ? timer : undefined;
-      return { type: 'quorumLost', member, term, interval: check?.interval ?? 0, active: countQuorum(config, check?.active ?? []) };
-    }
-    case 'removed':
-      return { type: 'leaderRemoved', member, term };
-    default:
-      return unreachable(event.reason);
-  }
+function roleReason({ member, reason, after: { role, term, vote, lead } }: EventOf<'role'>): UndatedEventReason {
+  if (reason === 'boot') return { type: 'startsAsFollower', member, term };
+  if (reason === 'voted') return { type: 'voteRecorded', member, term, candidate: vote };
+  if (reason === 'removed') return { type: 'leaderRemoved', member, term };
+  if (reason === 'leaderHeard' && lead !== 0) return { type: 'follows', member, term, leader: lead };
+  return { type: 'roleChanged', member, term, role };
 }
 
 /** Of several watch events in the response, describes the first from `revision` on, or the first of those for the key `wantedKey`. */
@@ -258,22 +207,4 @@ export function earlierVote(log: EventLog, { member, at, check }: EventOf<'vote'
 
 function errorFacts(error: ApiError): Pick<ApiError, 'code'> & { readonly text: string } {
   return { code: error.code, text: utf8Decode(describeApiError(error).text) };
-}
-
-function noteOf({ type, term, index, logTerm, commit, entries, reject, context, snapshot }: Message): MessageNote {
-  return {
-    type,
-    term,
-    index: snapshot?.index ?? index,
-    logTerm,
-    commit,
-    entries: entries.length,
-    reject,
-    hasContext: Boolean(context),
-  };
-}
-
-/** A vote request's check belongs to the vote event. A stale term is checked for every type of message. */
-function isVoteCheck(check: Check): check is Exclude<VoteCheck, { type: 'staleTerm' }> {
-  return ['voteGranted', 'logBehind', 'alreadyVoted', 'leaderAlive'].includes(check.type);
 }

@@ -2,10 +2,11 @@
 
 import type { MessageType, RaftRole } from '../../engine/raft/index.ts';
 import type { ApiErrorCode } from '../../engine/server/index.ts';
-import type { Check, EventOf, LogPosition, StopReason, VoteCheck } from '../../sim/index.ts';
+import type { EventOf, LogPosition, StopReason } from '../../sim/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { CompareReport } from '../requests/types.ts';
+import type { RuleUse } from '../rules/decision.ts';
 
 /** Some voters, and the majority that they are compared with. */
 export interface QuorumCount {
@@ -17,22 +18,7 @@ export interface QuorumCount {
   readonly isMet: boolean;
 }
 
-/** The fields of a Raft message that its sentence cites. */
-export interface MessageNote {
-  readonly type: MessageType;
-  readonly term: number;
-  readonly index: number;
-  readonly logTerm: number;
-  readonly commit: number;
-  readonly entries: number;
-  readonly reject: boolean;
-  readonly hasContext: boolean;
-}
-
-/** The checks of a received message, except those that a vote's reason reports. */
-export type MessageCheck = Exclude<Check, Exclude<VoteCheck, { type: 'staleTerm' }>>;
-
-/** The fields of each type of reason that describes an event. */
+/** The fields of each type of reason that describes an event. `use` is the main rule of the member's decision at it. */
 interface EventFacts {
   start: unknown;
   action: { action: ActionDescription };
@@ -40,19 +26,20 @@ interface EventFacts {
   boot: { member: number; term: number; lastIndex: number; isRestart: boolean };
   stop: { member: number; how: StopReason };
 
-  /** `silence`: the time since it last heard from `leader`. */
-  electionTimer: { member: number; timeout: number; isForced: boolean; leader: number; silence: number };
+  /** The event is the result of a rule. Otherwise it has one of the types below. */
+  decided: { member: number; use: RuleUse };
+
+  electionTimer: { member: number };
   heartbeatTimer: { member: number };
   tick: { member: number };
-  quorumCheck: { member: number; interval: number; active: QuorumCount };
   requestTimer: { member: number; waited: number };
   deadline: { waited: number };
   backoff: unknown;
   workloadRequest: { text: string };
 
-  sent: { from: number; to: number; message: MessageNote };
+  sent: { from: number; to: number; message: MessageType; use: RuleUse | undefined };
   peerSent: { from: number; to: number };
-  received: { from: number; to: number; message: MessageType; check: MessageCheck | undefined };
+  received: { from: number; to: number; message: MessageType; use: RuleUse | undefined };
   peerReceived: { from: number; to: number };
   /** `since`: when the link was cut or the receiver stopped, or the time of the action that dropped it. */
   lost: {
@@ -72,39 +59,17 @@ interface EventFacts {
   };
   notice: { member: number; peer: number; notice: 'unreachable' | 'snapshotLost' | 'connected' | 'disconnected' };
 
-  /** `term` is its current term, which a pre-vote does not change. `timeout` is 0 if a user made the timer expire. */
-  preCandidate: { member: number; term: number; timeout: number };
-  candidateByTimeout: { member: number; term: number; timeout: number };
-  candidateByPreVote: { member: number; term: number; granted: QuorumCount };
-  candidateByTransfer: { member: number; term: number; from: number };
-  elected: { member: number; term: number; granted: QuorumCount };
-  campaignLost: { member: number; isPreVote: boolean; rejected: QuorumCount };
-  higherTerm: { member: number; term: number; previous: number; was: RaftRole; from: number; message: MessageType | undefined };
-  follows: { member: number; term: number; leader: number; was: RaftRole };
+  roleChanged: { member: number; term: number; role: RaftRole };
+  follows: { member: number; term: number; leader: number };
   voteRecorded: { member: number; term: number; candidate: number };
-  quorumLost: { member: number; term: number; interval: number; active: QuorumCount };
   leaderRemoved: { member: number; term: number };
   startsAsFollower: { member: number; term: number };
-  /** `votedAt`: when the voter cast its vote of that term, if that decided. */
-  vote: {
-    member: number;
-    candidate: number;
-    term: number;
-    isPreVote: boolean;
-    outcome: 'granted' | 'rejected' | 'ignored';
-    check: VoteCheck;
-    votedAt: number | undefined;
-  };
 
-  appended: { member: number; term: number; index: number; last: number; origin: 'proposal' | 'noOp' | 'leader' | 'boot' };
-  overwritten: { member: number; index: number; last: number; term: number; leader: number; by: LogPosition };
-  /** `last`: the last entry that it made durable; 0 = none. */
-  fsync: { member: number; took: number; last: number; hasBallot: boolean };
-  committed: { member: number; index: number; term: number; stored: QuorumCount };
-  commitLearned: { member: number; index: number; from: number };
-  /** `revision` is 0 if the entry changed no key. */
-  applied: { member: number; index: number; revision: number };
-  snapshot: { member: number; index: number; isFromLeader: boolean };
+  appended: { member: number; term: number; index: number; last: number; isAtBoot: boolean };
+  fsync: { member: number };
+  commitRaised: { member: number; index: number };
+  applied: { member: number; index: number };
+  snapshot: { member: number; index: number };
   compacted: { member: number; index: number };
   config: { member: number; voters: readonly number[]; isJoint: boolean };
   /** `ttl` is in seconds. `startedAt`: when the leader last restarted the lease's timer. */
@@ -122,7 +87,7 @@ interface EventFacts {
   requestLost: { member: number };
   arrival: { member: number };
   cancelArrived: { member: number };
-  proposal: { member: number; leader: number; isDropped: boolean; isInternal: boolean };
+  proposal: { member: number; isInternal: boolean; use: RuleUse | undefined };
   readIndex: { member: number; isRetry: boolean };
   readConfirmed: { member: number; index: number };
   /** `index`: the entry that was applied, or the read index; 0 for a response from local state. */

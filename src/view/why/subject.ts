@@ -1,6 +1,7 @@
 /** The questions that can be asked about a run, and the form of their answers. Each is answered as of the playhead. */
 import type { RaftRole } from '../../engine/raft/index.ts';
 import type { EventRef } from '../../sim/index.ts';
+import type { Citation } from '../rules/ruleTable.ts';
 import type { Reason } from './reasons.ts';
 
 /** Members are ordinals, and times are virtual µs. */
@@ -52,13 +53,10 @@ export type WhyQuestion =
 
 export type MemberRoleOrHealth = RaftRole | 'learner' | 'paused' | 'down';
 
-/** Where a rule is stated: in the Raft paper, in Ongaro's dissertation, or only in etcd. */
-export type Rule = { readonly source: 'paper' | 'thesis'; readonly section: string } | { readonly source: 'etcd' };
-
 export interface WhyStatement {
   readonly reason: Reason;
   /** Undefined where no rule is involved, as for a user's action. */
-  readonly rule: Rule | undefined;
+  readonly rule: Citation | undefined;
   /** Set if the reason describes the state just before this earlier time. */
   readonly asOf: number | undefined;
 }

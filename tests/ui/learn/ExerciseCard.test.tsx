@@ -2,10 +2,10 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import {
-  describeMissedRule,
+  describeMistakes,
   describeOptions,
   ENGLISH,
-  formatRuleUse,
+  explainUse,
   lessonMessages,
   type Messages,
   ruleName,
@@ -17,7 +17,7 @@ import {
   type Exercise,
   generateExercise,
   isRightAnswer,
-  missedRules,
+  mistakesOf,
 } from '../../../src/practice/index.ts';
 import { MessagesProvider } from '../../../src/ui/core/appContext.tsx';
 import { ExerciseCard } from '../../../src/ui/learn/practice/ExerciseCard.tsx';
@@ -48,27 +48,38 @@ test('every choice gets its verdict, and a wrong one the missed rules with the n
     for (const position of exercise.options.keys()) {
       const choice = exercise.kind === 'electable' ? [position] : position;
       const [, verdict] = /data-result.*?>(.*?)<\/div>/.exec(render(messages, exercise, choice)) ?? [];
-      const missed = missedRules(exercise, choice);
-      // The next test covers a vote that does not count.
-      const compared = missed.filter((rule) => rule !== 'winElection');
-      const uses =
-        'decision' in exercise ? exercise.decision.uses.filter(({ rule }) => compared.some((each) => each === rule)) : [];
+      const missed = mistakesOf(exercise, choice).rules;
+      const { member, uses: all } = 'decision' in exercise ? exercise.decision : { member: 0, uses: [] };
+      const uses = all.filter(({ rule }) => missed.some((each) => each === rule));
       const expected = [
         lessonMessages(messages)[isRightAnswer(exercise, choice) ? 'right' : 'wrong'],
         ...missed.map((rule) => ruleName(messages, rule)),
-        ...uses.map((use) => formatRuleUse(messages, use, (member) => `n${member}`)),
+        ...uses.map((use) => explainUse(messages, member, use, (each) => `n${each}`).full),
       ];
       for (const text of expected) expect(verdict).toContain(renderToStaticMarkup(text));
     }
 });
 
-test('a missed rule that the member did not use says why not', () => {
+test.each([
+  [
+    'candidate',
+    'role',
+    { type: 'requestVote', term: 4 },
+    /^You stay a candidate\. .*This RequestVote from n5, of term 4, is neither/,
+  ],
+  [
+    'leader',
+    'role',
+    { type: 'requestVote', term: 4 },
+    /^You stay the leader\. .*above its own 4\. This RequestVote from n5 has term 4/,
+  ],
+  ['candidate', 'votes', { type: 'requestVoteReply', term: 3 }, /2 of the 3 .*term 3 does not count in term 4/],
+  ['candidate', 'votes', { type: 'requestVoteReply', term: 4 }, /2 of the 3 .*n5’s vote counts only once/],
+  ['candidate', 'term', { type: 'appendEntries', term: 3 }, /^Your term stays 4\. .*3, is not higher/],
+] as const)('a %s is told why its %s stays after %j', (role, what, message, expected) => {
   const exercise = {
-    decision: { uses: [] },
-    question: { state: { currentTerm: 4, memberCount: 5, votes: [3, 5] }, message: { type: 'requestVoteReply', term: 3 } },
+    question: { state: { role, currentTerm: 4, memberCount: 5, votes: [3, 5] }, message: { ...message, from: 5 } },
   } as unknown as Exercise; // only these fields are read
-  expect(describeMissedRule(ENGLISH, exercise, 'winElection').values).toMatch(/term 3 does not count in term 4.* 2 of the 3/);
-  const repeated = { ...exercise, question: { ...exercise.question, message: { type: 'requestVoteReply', term: 4, from: 5 } } };
-  expect(describeMissedRule(ENGLISH, repeated as Exercise, 'winElection').values).toMatch(/n5’s vote counts only once/);
-  expect(describeMissedRule(ENGLISH, exercise, 'higherTerm').values).toMatch(/term 3 is not above currentTerm 4/);
+  const [wording] = describeMistakes(ENGLISH, exercise, { rules: [], unchanged: [what] });
+  expect(`${wording?.title} ${wording?.text}`).toMatch(expected);
 });

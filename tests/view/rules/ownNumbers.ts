@@ -75,7 +75,7 @@ function fitsStep(use: RuleUse, { from, message, before, after, sent }: Observed
     case 'appendTerm':
     case 'snapshotTerm':
       return (
-        has({ term, currentTerm: after.term }) &&
+        has({ from, term, currentTerm: after.term }) &&
         decidesIf(term < before.term) &&
         (use.rule !== 'appendTerm' || has({ isAnswered: reply !== undefined }))
       );
@@ -123,7 +123,7 @@ function fitsStep(use: RuleUse, { from, message, before, after, sent }: Observed
       return has({ snapshot });
     case 'higherTerm':
       return (
-        has({ term, currentTerm: before.term, role: before.role }) &&
+        has({ from, term, currentTerm: before.term, role: before.role }) &&
         term > before.term &&
         (after.role === 'StateFollower' || type === 'MsgTimeoutNow')
       );
@@ -131,7 +131,7 @@ function fitsStep(use: RuleUse, { from, message, before, after, sent }: Observed
     case 'candidateTimeout':
       return (
         type === 'MsgHup' &&
-        has({ term: before.term }) &&
+        has({ term: before.term, leader: before.lead }) &&
         (before.role === 'StateFollower') === (use.rule === 'followerTimeout') &&
         use.timeout >= before.timeoutTicks
       );
@@ -166,9 +166,9 @@ function fitsStep(use: RuleUse, { from, message, before, after, sent }: Observed
     case 'leaderCommit':
       return has({ before: before.commit }) && isQuorumOf(after, use);
     case 'ignoredOldVote':
-      return type === 'MsgVote' && has({ term, currentTerm: before.term, candidate: from }) && reply === undefined;
+      return type === 'MsgVote' && has({ from, term, currentTerm: before.term }) && reply === undefined;
     case 'leaderKnown':
-      return has({ leader: before.lead, term: before.term, candidate: from }) && before.vote === 0 && !isAccepted;
+      return has({ leader: before.lead, candidate: from }) && term === before.term && before.vote === 0 && !isAccepted;
     case 'belowCommit':
       return has({ prevIndex: index, commit: before.commit }) && same(before.terms, after.terms) && reply?.index === use.commit;
     case 'noOp':

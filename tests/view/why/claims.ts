@@ -2,7 +2,7 @@
 import { deepEqual, formatHex, readableKey } from '../../../src/base/index.ts';
 import { getKey } from '../../../src/engine/kv/index.ts';
 import { type InlineRun, type LogPosition, SECOND, TICK } from '../../../src/sim/index.ts';
-import type { QuorumCount, Reason, ReasonOf } from '../../../src/view/index.ts';
+import type { QuorumCount, Reason, ReasonOf, RuleUse } from '../../../src/view/index.ts';
 import { isCut, isRunning, type MemberState, reachOf, stateOf, statesOf } from './memberStates.ts';
 
 /** The instant that a reason describes. */
@@ -38,145 +38,128 @@ function matchesCount(count: QuorumCount, { voters, outgoing }: MemberState, mem
 }
 
 /** The response that ends a campaign also clears the tally, so the count is the earlier tally and that one response. */
-function completesQuorum(count: QuorumCount, state: MemberState, earlier: readonly number[]): boolean {
-  const last = count.members.filter((member) => !earlier.includes(member));
-  return last.length <= 1 && matchesCount(count, state, [...earlier, ...last]);
+function isTally(counted: readonly number[], earlier: readonly number[]): boolean {
+  return earlier.every((member) => counted.includes(member)) && counted.length - earlier.length <= 1;
 }
 
-function voteClaims(reason: ReasonOf<'vote'>, { time, before, after, runAt }: Instant): Claims {
-  const { member, candidate, term, check, votedAt } = reason;
-  const voter = before(member);
-  switch (check.type) {
-    case 'voteGranted':
+function isQuorum({ voters, outgoing }: MemberState, members: readonly number[]): boolean {
+  return [voters, outgoing].every(
+    (half) => half.length === 0 || half.filter((voter) => members.includes(voter)).length >= majority(half),
+  );
+}
+
+/** That the use is this member's, in this instant. `tests/view/rules/oracle.test.ts` checks every number of every rule. */
+function decisionClaims(member: number, use: RuleUse | undefined, { time, run, before, after }: Instant): Claims {
+  // A member that boots has no earlier state.
+  if (use === undefined || use.rule === 'apply') return use === undefined ? [] : [after(member).applied >= use.index];
+  const state = before(member);
+  switch (use.rule) {
+    case 'voteUpToDate':
       return [
-        deepEqual(check.ownLast, voter.last),
-        !isNewer(voter.last, check.candidateLast),
-        reason.isPreVote || (after(member).vote === candidate && after(member).term === term),
+        deepEqual(use.ownLast, state.last),
+        isNewer(state.last, use.candidateLast) !== use.isGranted,
+        !use.isGranted || use.isPreVote || after(member).vote === use.candidate,
       ];
-    case 'logBehind':
-      return [deepEqual(check.ownLast, voter.last), isNewer(voter.last, check.candidateLast)];
-    case 'alreadyVoted': {
-      const hasVoted = (state: MemberState | undefined) => state?.term === check.term && state.vote === check.vote;
-      const hasCorrectTime =
-        votedAt === undefined || (!hasVoted(stateOf(runAt(votedAt), member)) && hasVoted(stateOf(runAt(votedAt + 1), member)));
-      return [hasVoted(voter), check.vote !== candidate, hasCorrectTime];
-    }
-    case 'leaderAlive':
-      return [voter.lead === check.lead, check.lead === member || check.heardAgo === time - voter.host.leaderHeardAt];
-    case 'staleTerm':
-      return [voter.term === check.currentTerm, term < voter.term];
-  }
-}
-
-function receiptClaims({ from, to, check }: ReasonOf<'received'>, { before, after }: Instant): Claims {
-  const state = before(to);
-  switch (check?.type) {
-    case 'staleTerm':
+    case 'voteOnce':
+      return [state.term === use.term && state.vote === use.votedFor, use.votedFor !== use.candidate];
+    case 'leaderKnown':
+      return [state.lead === use.leader];
+    case 'voteTerm':
+    case 'appendTerm':
+      return [state.term === use.currentTerm, use.term < state.term];
     case 'higherTerm':
-      return [state.term === check.currentTerm, check.term < state.term === (check.type === 'staleTerm')];
-    case 'appendAccepted':
-      return [state.termAt(check.prev.index) === check.prev.term];
-    case 'prevMissing':
-      return [state.last.index === check.lastIndex, check.prev.index > check.lastIndex];
-    case 'prevMismatch':
-      return [state.termAt(check.prev.index) === check.ownTerm, check.ownTerm !== check.prev.term];
-    case 'belowCommit':
-      return [state.commit === check.commit, check.prev.index < check.commit];
-    case 'ackCounted':
-      return [(after(to).progressOf(from)?.matchIndex ?? check.after.matchIndex) === check.after.matchIndex];
-    case 'staleAck':
-      return [state.progressOf(from)?.matchIndex === check.matchIndex];
-    case 'backedOff':
+      return [state.term === use.currentTerm && state.role === use.role, after(member).term === use.term && use.term > state.term];
+    case 'followerTimeout':
+    case 'candidateTimeout':
       return [
-        state.progressOf(from)?.nextIndex === check.before.nextIndex,
-        after(to).progressOf(from)?.nextIndex === check.after.nextIndex,
+        use.isForced || state.timeout === use.timeout,
+        state.lead === use.leader,
+        use.leader === 0 || use.silence === time - state.host.leaderHeardAt,
       ];
-    case 'proposalAppended':
-      return [state.role === 'StateLeader', state.last.index + 1 === check.index];
-    case 'readAccepted':
-      return [state.commit === check.index];
-    case 'wrongRole':
-      return [state.role === check.role || after(to).role === check.role];
+    case 'preVote':
+      if (use.step !== 'counted') return [use.step === 'answered' || state.term === use.term - 1];
+      return [
+        isTally(use.tally.granted, state.role === 'StatePreCandidate' ? state.granted : []),
+        !use.isWon || (after(member).term === use.term && isQuorum(state, use.tally.granted)),
+      ];
+    case 'startElection':
+      return [state.term === use.term - 1];
+    case 'winElection':
+      return [
+        (after(member).role === 'StateLeader') === use.isWon && after(member).term === use.term,
+        isTally(use.tally.granted, state.granted) && isQuorum(state, use.tally.granted) === use.isWon,
+        statesOf(run).every((voter) => !use.tally.granted.includes(voter.member) || voter.term > use.term || voter.vote === member),
+      ];
+    case 'campaignLost':
+      return [after(member).role === 'StateFollower', isTally(use.tally.rejected, state.rejected)];
+    case 'leaderFound':
+      return [after(member).term === use.term, after(member).lead === use.leader];
+    case 'checkQuorum':
+      if (use.step === 'voteIgnored')
+        return [state.lead === use.leader, use.leader === member || use.heardAgo === time - state.host.leaderHeardAt];
+      return [
+        deepEqual(use.active, state.active) && isQuorum(state, use.active) === use.hasQuorum,
+        use.hasQuorum || after(member).role === 'StateFollower',
+      ];
+    case 'appendPrev':
+      return [state.last.index === use.lastIndex, use.ownTerm === undefined || state.termAt(use.prev.index) === use.ownTerm];
+    case 'appendConflict':
+      return use.conflict === undefined
+        ? [false]
+        : [
+            state.termAt(use.conflict.index) === use.conflict.ownTerm && state.commit < use.conflict.index,
+            state.last.index === use.removed?.last,
+            after(member).termAt(use.conflict.index) === use.conflict.term,
+          ];
+    case 'appendNew':
+      return [after(member).last.index === use.lastIndex];
+    case 'clientCommand':
+      return [after(member).last.index >= use.entries.last, [use.term, 0].includes(after(member).termAt(use.entries.last))];
+    case 'belowCommit':
+      return [state.commit === use.commit, use.prevIndex < use.commit];
+    case 'appendCommit':
+      return [after(member).commit === use.after];
+    case 'appendSucceeded':
+      return [(after(member).progressOf(use.follower)?.matchIndex ?? use.matchIndex) === use.matchIndex];
+    case 'leaderCommit': {
+      const { index, term } = use.quorumAt;
+      const holders = use.matchIndexes.filter(({ matchIndex }) => matchIndex >= index).map((holder) => holder.member);
+      return [
+        state.commit < index && state.term === use.currentTerm && state.termAt(index) === term,
+        statesOf(run).every((holder) => !holders.includes(holder.member) || holder.last.index >= index),
+        // A commit also follows from a configuration change, which alters the quorum in the same instant.
+        holders.length >= use.config.quorum,
+      ];
+    }
+    case 'persist':
+      return [(state.host.sync?.doneAt ?? Number.NaN) <= time, state.last.index >= (use.entries?.last ?? 0)];
+    case 'forwarding':
+      return use.step === 'forwarded' ? [state.lead === use.leader || after(member).lead === use.leader] : [];
     default:
       return [];
   }
 }
 
-const timesOut = ({ member, timeout }: { member: number; timeout: number }, { before }: Instant) =>
-  timeout === 0 || before(member).timeout === timeout;
-
 export const CLAIMS: ClaimTable = {
   boot: ({ member, term, lastIndex }, { after }) => [after(member).term === term, after(member).last.index === lastIndex],
   stop: ({ member }, { time, run, runAt }) => [run.hosts.has(member), !runAt(time + 1).hosts.has(member)],
-  electionTimer: ({ member, timeout, isForced, leader, silence }, { time, before }) => [
-    isForced || before(member).timeout === timeout,
-    before(member).lead === leader,
-    leader === 0 || silence === time - before(member).host.leaderHeardAt,
-  ],
+  decided: ({ member, use }, instant) => decisionClaims(member, use, instant),
   heartbeatTimer: ({ member }, { before }) => [before(member).role === 'StateLeader'],
-  quorumCheck: ({ member, active }, { before }) => [matchesCount(active, before(member), before(member).active)],
-  received: receiptClaims,
+  received: ({ to, use }, instant) => decisionClaims(to, use, instant),
   lost({ from, to, how, since }, { time, runAt }) {
     if (how === 'absent') return [];
     if (how === 'stopped') return [runAt(since).hosts.has(to), !runAt(since + 1).hosts.has(to)];
     return [how === 'cut' || !isCut(runAt(since), from, to), isCut(runAt(since + 1), from, to), isCut(runAt(time + 1), from, to)];
   },
-  preCandidate: (reason, instant) => [timesOut(reason, instant), instant.before(reason.member).term === reason.term],
-  candidateByTimeout: (reason, instant) => [timesOut(reason, instant), instant.before(reason.member).term === reason.term - 1],
-  candidateByPreVote: ({ member, term, granted }, { before, after }) => [
-    after(member).term === term,
-    completesQuorum(granted, before(member), before(member).role === 'StatePreCandidate' ? before(member).granted : []),
-    granted.isMet,
-  ],
-  candidateByTransfer: ({ member, term }, { before }) => [before(member).term === term - 1],
-  elected: ({ member, term, granted }, { run, before, after }) => [
-    after(member).role === 'StateLeader' && after(member).term === term,
-    completesQuorum(granted, before(member), before(member).granted) && granted.isMet,
-    statesOf(run).every((voter) => !granted.members.includes(voter.member) || voter.term > term || voter.vote === member),
-  ],
-  campaignLost: ({ member, rejected }, { before, after }) => [
-    after(member).role === 'StateFollower',
-    completesQuorum(rejected, before(member), before(member).rejected),
-  ],
-  higherTerm: ({ member, term, previous, was }, { before, after }) => [
-    before(member).term === previous && before(member).role === was,
-    after(member).term === term && term > previous,
-  ],
   follows: ({ member, term, leader }, { after }) => [after(member).term === term, after(member).lead === leader],
   voteRecorded: ({ member, term, candidate }, { after }) => [after(member).term === term, after(member).vote === candidate],
-  quorumLost: ({ member, term, active }, { before, after }) => [
-    before(member).term === term && after(member).role === 'StateFollower',
-    matchesCount(active, before(member), before(member).active, false),
-  ],
   startsAsFollower: ({ member, term }, { after }) => [after(member).term === term],
-  vote: voteClaims,
   appended: ({ member, term, last }, { after }) => [
     [term, 0].includes(after(member).termAt(last)),
     after(member).last.index >= last,
   ],
-  overwritten: ({ member, index, last, term, by }, { before, after }) => [
-    before(member).termAt(index) === term && before(member).commit < index,
-    before(member).last.index === last,
-    after(member).termAt(by.index) === by.term,
-  ],
-  fsync: ({ member, last }, { time, before }) => [
-    (before(member).host.sync?.doneAt ?? Number.NaN) <= time,
-    before(member).last.index >= last,
-  ],
-  committed: ({ member, index, term, stored }, { run, before }) => [
-    before(member).commit < index && before(member).term === term && before(member).termAt(index) === term,
-    // A commit also follows from a configuration change, which alters the quorum in the same instant.
-    stored.isMet && stored.members.length >= stored.needed,
-    statesOf(run).every((holder) => !stored.members.includes(holder.member) || holder.last.index >= index),
-    before(member)
-      .holders(index)
-      .filter((holder) => !stored.members.includes(holder) && before(member).voters.includes(holder)).length <= 1,
-  ],
-  commitLearned: ({ member, index }, { after }) => [after(member).commit === index],
-  applied: ({ member, index, revision }, { after }) => [
-    after(member).applied >= index,
-    after(member).server.kv.revision >= revision,
-  ],
+  commitRaised: ({ member, index }, { after }) => [after(member).commit === index],
+  applied: ({ member, index }, { after }) => [after(member).applied >= index],
   leaseExpired({ member, lease, ttl, startedAt, expiredAt, isExtended, keys }, { time, before, runAt }) {
     const { leases, lessor } = before(member).server;
     const found = [...leases.byId.values()].find(({ id }) => formatHex(id) === lease);
@@ -189,7 +172,7 @@ export const CLAIMS: ClaimTable = {
       expiredAt - startedAt === (isExtended ? ttl + 1 : ttl) * SECOND,
     ];
   },
-  proposal: ({ member, leader }, { before, after }) => [before(member).lead === leader || after(member).lead === leader],
+  proposal: ({ member, use }, instant) => decisionClaims(member, use, instant),
   response: ({ member, index }, { after }) => [after(member).applied >= index],
   watchEvent({ member, key, isDelete, revision, index }, { before, after }) {
     const { kv } = after(member).server;

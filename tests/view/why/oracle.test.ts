@@ -18,16 +18,20 @@ import { simulate, stateOf } from './memberStates.ts';
 import { TEXTS } from './texts.ts';
 
 const DURATION = 14 * SECOND;
-const ROOTS: readonly Reason['type'][] = [
+const ROOTS: readonly string[] = [
   'start',
   'action',
   'cancelAction',
   'electionTimer',
+  'followerTimeout',
+  'candidateTimeout',
   'repeatedTimeouts',
   'heartbeatTimer',
   'tick',
-  'quorumCheck',
+  'checkQuorum',
 ];
+
+const kindOf = (reason: Reason): string => (reason.type === 'decided' ? reason.use.rule : reason.type);
 
 type Question = readonly [time: number, subject: WhySubject];
 
@@ -147,14 +151,14 @@ function problemsOf(seed: number, checked: Set<string>): string[] {
     const label = `seed ${seed}, ${JSON.stringify(subject.type === 'event' ? subject.ref.id : subject)} at ${time}`;
     if (answer === undefined || answer.statements.length === 0) return [`${label}: no answer`];
     const problems = wordingProblems(answer);
-    const root = (answer.chain.at(-1) ?? answer.statements[0])?.reason.type;
-    if (root === undefined || !ROOTS.includes(root)) problems.push(`the chain ends at ${root}`);
+    const root = (answer.chain.at(-1) ?? answer.statements[0])?.reason;
+    if (root === undefined || !ROOTS.includes(kindOf(root))) problems.push(`the chain ends at ${root && kindOf(root)}`);
     const cited = [...answer.statements, ...answer.chain.slice(0, 3).map(({ reason }) => ({ reason, asOf: undefined }))];
     for (const { reason, asOf = time } of cited) {
       const key = JSON.stringify([reason, 'occurredAt' in reason || asOf]);
       if (seen.has(key) || !(reason.type in CLAIMS) || !isObservable(reason, crowded)) continue;
       seen.add(key);
-      checked.add(reason.type);
+      checked.add(kindOf(reason));
       const problem = refute(reason, asOf, runAt);
       if (problem !== undefined) problems.push(problem);
     }
@@ -166,5 +170,7 @@ it('answers every question in both languages, and cites only what is true', { ti
   const checked = new Set<string>();
   const problems = Array.from({ length: scaled(2) }, (_, i) => problemsOf(i + 1, checked)).flat();
   expect(problems).toEqual([]);
-  expect([...checked]).toEqual(expect.arrayContaining(['elected', 'vote', 'lost', 'committed', 'awaitsAcks', 'noQuorum']));
+  expect([...checked]).toEqual(
+    expect.arrayContaining(['winElection', 'voteUpToDate', 'lost', 'leaderCommit', 'awaitsAcks', 'noQuorum']),
+  );
 });

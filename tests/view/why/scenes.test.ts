@@ -50,12 +50,12 @@ it('an election after the leader has crashed', () => {
     [
       [
         "Why is n3 the leader?",
-        "n3 won the election for term 2. It had 3 votes (n2, n3 and n5), and a quorum is 3 of 5. [Raft §5.2]",
+        "n3 won the election for term 2: it had received 3 votes (n2, n3 and n5), and a quorum is 3 of 5. [Raft §5.2]",
         "← User action: n1 crashed.",
       ],
       [
         "Why is n2 in term 2?",
-        "n2 moved from term 1 to term 2. The RequestVote from n3 carried that term, and a member adopts any higher term. [Raft §5.1]",
+        "n2 moved from term 1 to term 2: n3’s message carried that higher term. [Raft §5.1]",
         "← User action: n1 crashed.",
       ],
       [
@@ -88,8 +88,8 @@ it('two candidates in one term', () => {
     [
       [
         "Why is n2 a follower?",
-        "n2 lost its election and became a follower again. After 3 rejections (n3, n4 and n5) it could no longer win: a quorum is 3 of 5. [etcd]",
-        "n5 rejected n2’s vote request for term 2. It has one vote in term 2, and had given it to itself at 00:04.019. [Raft §5.2]",
+        "n2 could no longer win its election, and became a follower again: it had received 1 vote (n2) and 3 rejections (n3, n4 and n5), and a quorum is 3 of 5. [etcd]",
+        "n5 rejected n2’s request for a vote: it had given its one vote of term 2 to itself. [Raft §5.2]",
         "← User action: 4 members timed out together.",
       ],
       [
@@ -115,31 +115,31 @@ it('a put in the minority waits, times out and is overwritten', () => {
     [
       [
         "Why is this request waiting?",
-        "Entry 2 is not committed yet: leader n1 has 2 acks (n1 and n2) for it, and a quorum is 3 of 5. [Raft §5.3]",
+        "Entry 2 is not committed yet: leader n1 has 2 acks (n1 and n2) for it, and a quorum is 3 of 5. [Raft §5.3, §5.4.2]",
         "n1 reaches only 2 voters (n1 and n2), but a quorum is 3 of 5. [Raft §2]",
         "← User action: Cut links.",
       ],
       [
         "这个请求在等什么？",
-        "条目 2 还没提交：Leader n1 目前只有 2 个节点的落盘确认（n1、n2），多数派需要 5 个中的 3 个。 [Raft 论文 §5.3]",
+        "条目 2 还没提交：Leader n1 目前只有 2 个节点的落盘确认（n1、n2），多数派需要 5 个中的 3 个。 [Raft 论文 §5.3, §5.4.2]",
         "n1 只能连通 2 个投票节点（n1、n2），而多数派需要 5 个中的 3 个。 [Raft 论文 §2]",
         "← 用户操作：已切断链路。",
       ],
       [
         "Why did this request time out?",
         "The client had no response after 5 s and gave up. [etcd]",
-        "The write is lost: its entry 2 of term 1 will never be committed, because an entry of term 2 is committed at that index. etcd does not tell the client this. [Raft §5.4.3]",
+        "The write is lost: its entry 2 of term 1 will never be committed, because an entry of term 2 is committed at that index. etcd does not tell the client this. [Raft §5.4]",
         "← User action: Cut links.",
       ],
       [
         "Why is n1 a pre-candidate?",
-        "n1 became a pre-candidate when its election timer of 1 s expired. It stays in term 1 until a quorum says that it would vote for it. [Dissertation §9.6]",
+        "n1 became a pre-candidate: it stays in term 1 until a quorum would vote for it in term 2. [Dissertation §9.6]",
         "n1 reaches only 2 voters (n1 and n2), but a quorum is 3 of 5. [Raft §2]",
         "← User action: Cut links.",
       ],
       [
         "Why was this entry overwritten?",
-        "n2 removed its uncommitted entry 2. At index 2 it had term 1 and leader n3 had term 2; a follower deletes a conflicting entry and all that follow it. [Raft §5.3]",
+        "n2 deleted entry 2: at index 2 it had term 1, which conflicts with the leader’s term 2 there. [Raft §5.3]",
         "← User action: Cut links.",
       ],
     ]
@@ -167,7 +167,7 @@ it('Figure 7: a longer log does not win', () => {
       ],
       [
         "Why was this entry overwritten?",
-        "n7 removed its uncommitted entries 4–11. At index 4 it had term 2 and leader n1 had term 4; a follower deletes a conflicting entry and all that follow it. [Raft §5.3]",
+        "n7 deleted entries 4–11: at index 4 it had term 2, which conflicts with the leader’s term 4 there. [Raft §5.3]",
         "← The cluster started.",
       ],
     ]
@@ -187,20 +187,20 @@ it('Figure 8: an entry on a majority is not committed', () => {
     [
       [
         "Why is this entry not committed?",
-        "Entry 2 is of term 2, and n1 leads term 4. A leader never commits an older term’s entry by counting replicas, even on a majority; it commits with the leader’s own entry 3. [Raft §5.4.2]",
-        "Entry 3 is not committed yet: leader n1 has 2 acks (n1 and n2) for it, and a quorum is 3 of 5. [Raft §5.3]",
+        "Entry 2 is of term 2, and n1 leads term 4. A leader never commits an older term’s entry by counting replicas, even on a majority; it commits with the leader’s own entry 3. [Raft §5.3, §5.4.2]",
+        "Entry 3 is not committed yet: leader n1 has 2 acks (n1 and n2) for it, and a quorum is 3 of 5. [Raft §5.3, §5.4.2]",
         "← The cluster started.",
       ],
       [
         "这个条目为什么没有提交？",
-        "条目 2 属于任期 2，而 n1 是任期 4 的 Leader。旧任期的条目即使已复制到多数派，也不能靠数副本提交，只能随 Leader 本任期的条目 3 一起提交。 [Raft 论文 §5.4.2]",
-        "条目 3 还没提交：Leader n1 目前只有 2 个节点的落盘确认（n1、n2），多数派需要 5 个中的 3 个。 [Raft 论文 §5.3]",
+        "条目 2 属于任期 2，而 n1 是任期 4 的 Leader。旧任期的条目即使已复制到多数派，也不能靠数副本提交，只能随 Leader 本任期的条目 3 一起提交。 [Raft 论文 §5.3, §5.4.2]",
+        "条目 3 还没提交：Leader n1 目前只有 2 个节点的落盘确认（n1、n2），多数派需要 5 个中的 3 个。 [Raft 论文 §5.3, §5.4.2]",
         "← 集群启动。",
       ],
       [
         "Why is this entry committed?",
-        "n1 committed entry 3. The entry is of its own term, 4, and on the disks of 3 voters (n1, n2 and n3); a quorum is 3 of 5. [Raft §5.3]",
-        "Committing entry 3 commits every entry before it, including entry 2. An entry of the older term 2 can be committed only in this way. [Raft §5.4.2]",
+        "n1 committed up to entry 3: entry 3 is on a quorum (matchIndex n1:3 n2:3 n3:3 n4:0 n5:0; a quorum is 3 of 5), and is of currentTerm 4. [Raft §5.3, §5.4.2]",
+        "Committing entry 3 commits every entry before it, including entry 2. An entry of the older term 2 can be committed only in this way. [Raft §5.3, §5.4.2]",
         "← The cluster started.",
       ],
     ]

@@ -41,7 +41,7 @@ export interface Panels {
   readonly member: number;
   /** The server log highlights its last line that contains this text. */
   readonly highlightedLine: string | undefined;
-  /** The Rules panel lists all of etcd's departures from the paper. */
+  /** The Rules panel lists all of etcd's departures from Figure 2. */
   readonly showsDepartures: boolean;
   /** The panel that has just been opened and takes the focus. */
   readonly focusTarget: PanelId | undefined;

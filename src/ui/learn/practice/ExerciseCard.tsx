@@ -4,12 +4,12 @@ import { indexesOf } from '../../../assignments/index.ts';
 import {
   assignmentMessages,
   describeExercise,
-  describeMissedRule,
+  describeMistakes,
   describeOptions,
   lessonMessages,
   practiceMessages,
 } from '../../../i18n/index.ts';
-import { type Choice, type Exercise, isRightAnswer, missedRules } from '../../../practice/index.ts';
+import { type Choice, type Exercise, isRightAnswer, mistakesOf } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import answers from '../../regions/annotations/AnswerButtons.module.css';
@@ -151,14 +151,11 @@ function Verdict({ exercise, choice }: { readonly exercise: Exercise; readonly c
         <b>{isRight ? right : wrong}</b> {!isRight && texts.rightAnswer(textsOf(exercise.answer))}{' '}
         {!isRight && exercise.kind === 'electable' && texts.yourAnswer(textsOf(choice))}
       </p>
-      {missedRules(exercise, choice).map((rule) => {
-        const { title, text, values } = describeMissedRule(messages, exercise, rule);
-        return (
-          <p key={rule}>
-            <b>{title}</b> {text} <span className={styles.values}>{values}</span>
-          </p>
-        );
-      })}
+      {describeMistakes(messages, exercise, mistakesOf(exercise, choice)).map(({ title, text, values }) => (
+        <p key={title}>
+          <b>{title}</b> {text} <span className={styles.values}>{values}</span>
+        </p>
+      ))}
     </>
   );
 }

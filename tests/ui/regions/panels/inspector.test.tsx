@@ -67,7 +67,7 @@ it('shows a message by both sets of names, and its handling only once the playhe
   await shows('AppendEntries (MsgApp)');
   expect(cells('[data-field="index"]')).toEqual(['prevLogIndex', 'index', `${highestCommitIndex} the entry before the new ones`]);
   await click('Go to its arrival');
-  await shows(`n2 accepts it: its entry ${highestCommitIndex} has term 2`);
+  await shows(`n2 accepted the AppendEntries: its entry ${highestCommitIndex} has term 2`);
   expect(text()).toContain(`Last index${highestCommitIndex} → ${highestCommitIndex + 1}`);
   await run.advanceTo(time + 100_000);
   await click('AppendEntries response to n1');
@@ -76,7 +76,7 @@ it('shows a message by both sets of names, and its handling only once the playhe
   await shows('AppendEntries (MsgApp)');
   run.seek(time);
   await shows('· in flight');
-  expect(text()).not.toContain('accepts');
+  expect(text()).not.toContain('accepted');
 });
 
 it('shows a stale leader’s progress, and the action behind a cut link and a partition', async () => {

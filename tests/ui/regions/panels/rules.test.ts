@@ -1,6 +1,6 @@
 /** Tests which rules the Rules panel lists and marks, and that its sentences state the compared numbers. */
 import { describe, expect, it } from 'vitest';
-import { ENGLISH, formatRuleUse } from '../../../../src/i18n/index.ts';
+import { ENGLISH, explainUse } from '../../../../src/i18n/index.ts';
 import { zh } from '../../../../src/i18n/zh/index.ts';
 import { ruleRows } from '../../../../src/ui/regions/panels/rules/ruleRows.ts';
 import { type Decision, decidingRules, type RuleUse } from '../../../../src/view/index.ts';
@@ -39,13 +39,13 @@ describe('the rows', () => {
   });
 
   it('name the main rule before those that accompany it', () => {
-    const higher: RuleUse = { rule: 'higherTerm', outcome: 'decided', term: 2, currentTerm: 1, role: 'StateFollower' };
+    const higher: RuleUse = { rule: 'higherTerm', outcome: 'decided', from: 2, term: 2, currentTerm: 1, role: 'StateFollower' };
     expect(decidingRules(decisionOf(higher, won, noOp))).toEqual(['winElection', 'higherTerm', 'noOp']);
   });
 });
 
 describe('a sentence', () => {
-  const sentences = (use: RuleUse) => [ENGLISH, zh].map((messages) => formatRuleUse(messages, use, (member) => `n${member}`));
+  const sentences = (use: RuleUse) => [ENGLISH, zh].map((messages) => explainUse(messages, 1, use, (member) => `n${member}`).full);
 
   it('compares last terms before lengths, and reports a vote that broke the rule', () => {
     const vote = {
@@ -57,11 +57,13 @@ describe('a sentence', () => {
       isPreVote: false,
     } as const;
     expect(sentences({ ...vote, isGranted: false })).toEqual([
-      'n2’s last term 2 < own 3 (last indexes 9 and 5): vote rejected.',
-      'n2 的最后任期 2 < 自己的 3（最后索引分别为 9 和 5）：拒绝投票。',
+      'n1 rejected n2’s request for a vote: n2’s log ends at index 9 (term 2) and its own at index 5 (term 3); the later last term wins.',
+      'n1 拒绝了 n2 的投票请求：n2 的最后一个条目是索引 9（任期 2），自己的是索引 5（任期 3）；最后任期大的算新。',
     ]);
     expect(sentences({ ...vote, isGranted: true })).toEqual([expect.stringContaining('anyway'), expect.stringContaining('仍然')]);
-    expect(sentences({ ...vote, candidateLast: { term: 3, index: 5 }, isGranted: true })[0]).toMatch(/5 = own 5: vote granted\.$/);
+    expect(sentences({ ...vote, candidateLast: { term: 3, index: 5 }, isGranted: true })[0]).toBe(
+      'n1 granted n2 its vote: both logs end at index 5 (term 3).',
+    );
   });
 
   it('names both quorums of a joint configuration, and the term that prevents a commit', () => {
@@ -75,6 +77,8 @@ describe('a sentence', () => {
       before: 5,
       after: 5,
     });
-    expect(english).toContain('2 of 3 new and 2 of 3 old voters, N = 6, of term 2 ≠ currentTerm 4: commitIndex stays 5');
+    expect(english).toMatch(
+      /^n1 kept its commitIndex at 5: entry 6 .* 2 of 3 new and 2 of 3 old voters.* but is of term 2, not of currentTerm 4/,
+    );
   });
 });

@@ -1,12 +1,13 @@
 /** Figure 2 as boxes of rules, with a decision marked in them. It reads no run, so practice shows a decision's rules too. */
 import type { ComponentProps, KeyboardEvent, ReactNode } from 'react';
-import { formatRuleUse, rulesMessages } from '../../../../i18n/index.ts';
-import { type AnyRule, DEPARTURES, type Decision, type RuleSection } from '../../../../view/index.ts';
+import { rulesMessages } from '../../../../i18n/index.ts';
+import { type AnyRule, DEPARTURES, type Decision, paperSectionsOf, type RuleSection } from '../../../../view/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useRovingFocus } from '../../stage/menus/useRovingFocus.ts';
 import styles from './RuleList.module.css';
 import { type RuleRow, ruleRows, type Switches } from './ruleRows.ts';
+import { UseSentence } from './UseSentence.tsx';
 
 /** The sections in the figures' order, grouped into the columns of a wide list. */
 const COLUMNS: readonly (readonly RuleSection[])[] = [
@@ -15,17 +16,6 @@ const COLUMNS: readonly (readonly RuleSection[])[] = [
   ['allServers', 'followers', 'candidates'],
   ['leaders'],
 ];
-
-/** Where the Raft paper explains a section's rules. */
-const PAPER_SECTIONS: Readonly<Partial<Record<RuleSection, string>>> = {
-  requestVote: '§5.2, §5.4.1',
-  appendEntries: '§5.3',
-  installSnapshot: '§7',
-  allServers: '§5.1, §5.3',
-  followers: '§5.2',
-  candidates: '§5.2',
-  leaders: '§5.2–5.4',
-};
 
 /** ← and → are left to playback. */
 const MOVE_KEYS = ['ArrowUp', 'ArrowDown', 'Home', 'End'];
@@ -37,7 +27,7 @@ interface RuleListProps {
   readonly unsafe: Switches;
   readonly nameOf: (member: number) => string;
   /** A member's variables, which go above the rule of the State box. */
-  readonly state: { readonly member: number; readonly content: ReactNode };
+  readonly state: ReactNode;
   /** The rules are buttons, with one tab stop. */
   readonly onChoose: (rule: AnyRule) => void;
 }
@@ -53,8 +43,6 @@ export function RuleList({ decision, showsDepartures, unsafe, nameOf, state, onC
       .flatMap(({ rows }) => rows.map((row) => row.rule))
       .join(' '),
   );
-  // Below one member's variables, a sentence about another member names it.
-  const subject = decision && state.member !== decision.member ? `${nameOf(decision.member)} · ` : '';
   const buttonProps = (rule: AnyRule) => ({
     ref: focus.refFor(rule),
     tabIndex: focus.tabbable === rule ? 0 : -1,
@@ -73,18 +61,17 @@ export function RuleList({ decision, showsDepartures, unsafe, nameOf, state, onC
           {column.map(({ section, rows }) => (
             <div key={section} className={styles.box} data-section={section}>
               <h3>
-                {texts.sections[section]} <small>{PAPER_SECTIONS[section]}</small>
+                {texts.sections[section]}{' '}
+                <small>
+                  {paperSectionsOf(section)
+                    .map((each) => `§${each}`)
+                    .join(', ')}
+                </small>
               </h3>
-              {section === 'state' && state.content}
+              {section === 'state' && state}
               <ul>
                 {rows.map((row) => (
-                  <Rule
-                    key={row.rule}
-                    row={row}
-                    nameOf={nameOf}
-                    subject={section === 'state' ? subject : ''}
-                    button={buttonProps(row.rule)}
-                  />
+                  <Rule key={row.rule} row={row} nameOf={nameOf} member={decision?.member ?? 0} button={buttonProps(row.rule)} />
                 ))}
               </ul>
             </div>
@@ -104,7 +91,7 @@ export function DecisionSteps({ decision }: { readonly decision: Decision }) {
         <ol>
           {decision.uses.map((use) => {
             const row = { rule: use.rule, isDeparture: use.rule in DEPARTURES, use, outcome: use.outcome, removedBy: [] };
-            return <Rule key={use.rule} row={row} nameOf={(member) => `n${member}`} subject="" button={undefined} />;
+            return <Rule key={use.rule} row={row} nameOf={(member) => `n${member}`} member={decision.member} button={undefined} />;
           })}
         </ol>
       </div>
@@ -115,14 +102,13 @@ export function DecisionSteps({ decision }: { readonly decision: Decision }) {
 interface RuleProps {
   readonly row: RuleRow;
   readonly nameOf: (member: number) => string;
-  /** Precedes the sentence with the values. */
-  readonly subject: string;
+  /** The member that has used the rule. */
+  readonly member: number;
   readonly button: ComponentProps<'button'> | undefined;
 }
 
-function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, subject, button }: RuleProps) {
-  const messages = useMessages();
-  const texts = rulesMessages(messages);
+function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, member, button }: RuleProps) {
+  const texts = rulesMessages(useMessages());
   const [name, text] = texts.table[rule];
   const Text = removedBy.length > 0 ? 's' : 'span';
   const content = (
@@ -134,7 +120,12 @@ function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, sub
         {text}
       </Text>
       {removedBy.length > 0 && <span className={styles.removed}> {texts.removedBy(removedBy.join(', '))}</span>}
-      {use && <span className={styles.values}> {subject + formatRuleUse(messages, use, nameOf)}</span>}
+      {use && (
+        <span className={styles.values}>
+          {' '}
+          <UseSentence member={member} use={use} nameOf={nameOf} />
+        </span>
+      )}
     </>
   );
   return (

@@ -1,6 +1,6 @@
 /** The Rules panel: Figure 2 of the Raft paper, with the rule that has just decided and a member's state. */
 import { useEffect, useRef } from 'react';
-import { formatRuleUse, ruleName, rulesMessages } from '../../../../i18n/index.ts';
+import { explainUse, ruleName, rulesMessages } from '../../../../i18n/index.ts';
 import { decidingRules } from '../../../../view/index.ts';
 import { switchesOf } from '../../../../workers/index.ts';
 import { IconButton } from '../../../components/Button.tsx';
@@ -75,7 +75,8 @@ export function RulesPanel() {
           </fieldset>
         )}
         <p role="status" title={status}>
-          {status} {use && <span className="visually-hidden">{formatRuleUse(messages, use, nameOf)}</span>}
+          {status}{' '}
+          {decision && use && <span className="visually-hidden">{explainUse(messages, decision.member, use, nameOf).full}</span>}
         </p>
         {current !== undefined &&
           (['previous', 'next'] as const).map((direction) => {
@@ -97,7 +98,7 @@ export function RulesPanel() {
           showsDepartures={showsDepartures}
           unsafe={unsafe}
           nameOf={nameOf}
-          state={{ member, content: <MemberState member={member} /> }}
+          state={<MemberState member={member} />}
           onChoose={(rule) => goToUse(rule, 'any')}
         />
       </div>

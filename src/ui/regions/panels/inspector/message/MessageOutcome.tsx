@@ -1,16 +1,16 @@
-/** A message's status at the playhead: unsent, in flight, or handled, with the deciding check and the replies. `Why` explains a loss. */
+/** A message's status at the playhead: unsent, in flight, or handled, with the deciding rules and the replies. `Why` explains a loss. */
 
 import type { inspectorMessages } from '../../../../../i18n/index.ts';
-import { type Check, isPaused, type MessageDetails, type MessageFate, type MessageName } from '../../../../../view/index.ts';
+import { isPaused, type MessageDetails, type MessageFate, type MessageName } from '../../../../../view/index.ts';
 import { useApp } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useActivity, useFrame, useRun } from '../../../../core/hooks.ts';
 import { isReadOnly } from '../../../../core/stores/activity.ts';
+import { UseSentence } from '../../rules/UseSentence.tsx';
 import { InspectLink, LinkButton, Note, Section } from '../parts/parts.tsx';
 import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import styles from '../parts/views.module.css';
 import { useFollowCause } from '../why/useFollowCause.ts';
-import { useWhyTexts } from '../why/useWhyTexts.ts';
 
 type MessageTexts = ReturnType<typeof inspectorMessages>['message'];
 
@@ -18,27 +18,6 @@ interface OutcomeProps {
   readonly message: MessageDetails;
   readonly playhead: number;
 }
-
-/** The section of the Raft paper that has each check's rule. */
-const RULES: Partial<Record<Check['type'], string>> = {
-  voteGranted: '5.2, §5.4.1',
-  logBehind: '5.4.1',
-  alreadyVoted: '5.2',
-  voteCounted: '5.2',
-  leaderAlive: '6',
-  staleTerm: '5.1',
-  higherTerm: '5.1',
-  appendAccepted: '5.3',
-  prevMissing: '5.3',
-  prevMismatch: '5.3',
-  backedOff: '5.3',
-  ackCounted: '5.3, §5.4.2',
-  heartbeatAccepted: '5.2',
-  snapshotInstalled: '7',
-  snapshotIgnored: '7',
-  readAccepted: '8',
-  readPostponed: '8',
-};
 
 export function MessageOutcome({ message, playhead }: OutcomeProps) {
   const texts = useInspectorTexts().message;
@@ -92,23 +71,14 @@ function Handling({
   const texts = useInspectorTexts().message;
   const nameOf = useMemberName();
   const { handling, replies, unsentReplies } = fate;
-  const { rule } = useWhyTexts();
-  const section = handling && RULES[handling.check.type];
-  const names = { self: nameOf(message.to), peer: nameOf(message.from), nameOf, isPreVote: message.type.startsWith('MsgPreVote') };
-  // A won pre-vote also raises the term, but not because of the message's own.
-  const hasNewTerm =
-    handling !== undefined && handling.after.term > handling.before.term && handling.after.role === 'StateFollower';
   return (
     <>
-      {handling !== undefined && (
-        <p data-check={handling.check.type}>
-          {hasNewTerm &&
-            handling.check.type !== 'higherTerm' &&
-            `${texts.newTerm(names.self, handling.before.term, handling.after.term)} `}
-          {describeCheck(texts, handling.check.type, handling.check, names)}{' '}
-          {section !== undefined && <cite className={styles.rule}>{rule({ source: 'paper', section }).label}</cite>}
+      {handling?.uses.map((use) => (
+        <p key={use.rule} data-rule={use.rule}>
+          <UseSentence member={message.to} use={use} nameOf={nameOf} />
         </p>
-      )}
+      ))}
+      {handling?.hasThrown && <p>{texts.threw(nameOf(message.to))}</p>}
       {replies.length > 0 && (
         <ul aria-label={texts.replies}>
           {replies.map((reply) => (
@@ -149,16 +119,6 @@ function Reply({
       <span className={styles.secondary}>{notes.filter(Boolean).join(' · ')}</span>
     </li>
   );
-}
-
-/** Generic in the type, so that the check is known to fit its sentence. */
-function describeCheck<Type extends Check['type']>(
-  { checks }: MessageTexts,
-  type: Type,
-  check: Check & { readonly type: Type },
-  names: Parameters<MessageTexts['checks']['threw']>[1],
-): string {
-  return checks[type](check, names);
 }
 
 /** The paper's name of a message type. */

@@ -31,7 +31,7 @@ function Explanation({ subject, isNested = false }: { readonly subject: WhySubje
       {answer.statements.map((statement) => (
         <Statement
           key={
-            ['faultInEffect', 'notRunning'].includes(statement.reason.type)
+            ['faultInEffect', 'notRunning', 'decided'].includes(statement.reason.type)
               ? JSON.stringify(statement.reason)
               : statement.reason.type
           }

@@ -1,8 +1,8 @@
-/** Names the rules of Figure 2 that a wrong answer overlooks. */
+/** Finds what is wrong with an answer: the rules of Figure 2 that it misses, and what it changes without a rule. */
 import type { BrokenRule } from '../figures/index.ts';
 import type { RuleId } from '../view/index.ts';
-import { type Choice, type Exercise, type ExerciseContent, isRightAnswer, type RaftKind } from './exercise.ts';
-import type { RaftKindDefinition } from './raftKind.ts';
+import { type Choice, type Exercise, type ExerciseContent, type FigureExercise, isRightAnswer, type RaftKind } from './exercise.ts';
+import type { Mistakes, RaftKindDefinition } from './raftKind.ts';
 import { RAFT_KINDS } from './raftKindTable.ts';
 
 /** The rules that keep logs from breaking each property. */
@@ -15,9 +15,14 @@ const PREVENTED_BY: Readonly<Record<BrokenRule['type'], readonly RuleId[]>> = {
   noHistory: ['voteUpToDate', 'winElection'],
 };
 
-/** Empty if and only if the choice is right. */
-export function missedRules(exercise: Exercise, choice: Choice): readonly RuleId[] {
-  if (isRightAnswer(exercise, choice)) return [];
+/** Both lists are empty if and only if the choice is right. */
+export function mistakesOf(exercise: Exercise, choice: Choice): Mistakes {
+  if (isRightAnswer(exercise, choice)) return { rules: [], unchanged: [] };
+  if ('verdict' in exercise) return { rules: figureRules(exercise, choice), unchanged: [] };
+  return raftMistakes(exercise.kind, exercise, Number(choice));
+}
+
+function figureRules(exercise: FigureExercise, choice: Choice): readonly RuleId[] {
   switch (exercise.kind) {
     case 'possible':
       // Logs that can occur look impossible if one forgets who may win, and that only a conflict removes entries.
@@ -27,15 +32,13 @@ export function missedRules(exercise: Exercise, choice: Choice): readonly RuleId
     case 'safe':
       // Too high: a member without the entry can win, and overwrite it. Too low: no such member can win.
       return Number(choice) > exercise.answer ? ['voteUpToDate', 'appendConflict'] : ['voteUpToDate'];
-    default:
-      return missedRaftRules(exercise.kind, exercise, Number(choice));
   }
 }
 
-function missedRaftRules<Kind extends RaftKind>(kind: Kind, exercise: ExerciseContent<Kind>, choice: number): readonly RuleId[] {
+function raftMistakes<Kind extends RaftKind>(kind: Kind, exercise: ExerciseContent<Kind>, choice: number): Mistakes {
   const definition: RaftKindDefinition<Kind> = RAFT_KINDS[kind];
   const { question, options, answer } = exercise;
   const [chosen, right] = [options[choice], options[answer]];
-  const specific = chosen && right && definition.rulesMissedBy?.(chosen, right, question);
-  return specific ?? definition.cases[definition.caseOf(question) ?? '']?.rules ?? [];
+  const specific = chosen && right && definition.mistakesOf?.(chosen, right, question);
+  return specific ?? { rules: definition.cases[definition.caseOf(question) ?? '']?.rules ?? [], unchanged: [] };
 }
