@@ -116,9 +116,9 @@ export const whyStates: SentenceTable<StateReason> = {
   ],
 
   knowsNoLeader: ({ member }, { name }) => [`${name(member)} knows no leader, so the request waits there.`],
-  held: ({ member }, { name }) => [
+  held: ({ member, awaitsLogin }, { name }) => [
     `${name(member)} is not ready for this request yet.`,
-    'It must first publish its own attributes through the log, and apply the login of the request’s token, if there is one.',
+    `It must first ${awaitsLogin ? 'apply the login that issued the request’s token' : 'publish its own attributes through the log'}.`,
   ],
   forwarding: ({ member, leader }, { name }) => [
     `${name(member)} is not the leader, and has forwarded the write to ${name(leader)}.`,

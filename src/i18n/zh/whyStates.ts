@@ -107,9 +107,9 @@ export const whyStates: SentenceTable<StateReason> = {
   ],
 
   knowsNoLeader: ({ member }, { name }) => [`${name(member)} 不知道谁是 Leader，请求只能先等着。`],
-  held: ({ member }, { name }) => [
+  held: ({ member, awaitsLogin }, { name }) => [
     `${name(member)} 还不能处理这个请求。`,
-    '它要先通过日志发布自己的节点信息；请求带 token 时，还要先应用对应的登录。',
+    awaitsLogin ? '它要先应用签发这个 token 的那次登录。' : '它要先通过日志发布自己的节点信息。',
   ],
   forwarding: ({ member, leader }, { name }) => [`${name(member)} 不是 Leader，已把写入转发给 ${name(leader)}。`],
   notResent: ({ member }, { name }) => [`${name(member)} 不会重发提案，请求只能等到超时。`],

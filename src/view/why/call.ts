@@ -114,7 +114,8 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
     cause: obstacle?.cause ?? cause,
   });
   const isOwn = (pending: { readonly call: number }) => pending.call === call;
-  if (server.calls.held.some(isOwn)) return orObstacle({ type: 'held', member }, missingQuorum(cluster, state));
+  const awaitsLogin = server.changes.publication === undefined;
+  if (server.calls.held.some(isOwn)) return orObstacle({ type: 'held', member, awaitsLogin }, missingQuorum(cluster, state));
   const confirmed = server.reads.confirmed.find(({ reads }) => reads.some(isOwn));
   const lagging = (index: number, cause: CausalEvent | undefined): Status =>
     state.commit < index

@@ -143,7 +143,7 @@ interface StateFacts {
   noLeaderForEntry: { index: number; term: number };
 
   knowsNoLeader: { member: number };
-  held: { member: number };
+  held: { member: number; awaitsLogin: boolean };
   forwarding: { member: number; leader: number };
   notResent: { member: number };
   awaitsCommitIndex: { member: number; index: number; commit: number };

@@ -194,3 +194,8 @@ it('asks nothing when the user has crashed every member', () => {
   const { text, answers } = headlineOf(play(3, {}, crash(1), crash(2), crash(3), 1));
   expect([text, answers]).toEqual([expect.stringContaining('no voter is running'), []]);
 });
+
+it('mentions no login for a request that waits for its member to start', () => {
+  const cluster = play(3, { boot: 'etcd' }, crash(1), crash(2), crash(3), 0.5, { type: 'restart', member: 1 }, 0.3, get('a'), 1);
+  expectAnswer(cluster, /A read is waiting/, /It must first publish its own attributes through the log\./, /发布自己的节点信息。/);
+});

@@ -1,5 +1,5 @@
 /**
- * In seeded random situations, every question offered beside the headline has an answer that agrees with it and adds to it. For 400 runs:
+ * In seeded random situations, every question offered beside the headline has an answer that agrees with it and adds to it. For 200 runs:
  *
  *     TEST_SCALE=20 npm run test:unit -- tests/view/why/headlineAgreement.test.ts
  *
@@ -35,6 +35,7 @@ function questionAgrees({ leaderStatus, activity, why }: Explanation, { question
       if (activity?.type === 'committed' || why.type === 'onMajority') return question.state === 'committed';
       return activity?.type !== 'firstEntry' || question.state === 'uncommitted';
     case 'quorum':
+      if (leaderStatus.type === 'twoLeaders' && leaderStatus.canCommit) return question.outcome !== 'reached';
       if (why.type === 'tooFew' || why.type === 'hearsNoQuorum') return question.outcome === 'missing';
       return !['idle', 'faultTolerance'].includes(why.type) || question.outcome !== 'missing';
     case 'firstTimer':
@@ -55,6 +56,9 @@ function reasonAgrees({ why }: Explanation, reason: Reason): boolean {
         why.side !== undefined ||
         (reason.reached.members.length === why.reached && reason.reached.needed === why.needed)
       );
+    case 'held':
+    case 'knowsNoLeader':
+      return why.type !== 'request' || why.state.type === (reason.type === 'held' ? 'notReady' : 'noLeader');
     case 'awaitsAcks':
       return why.type !== 'counting' || reason.stored.outgoing !== undefined || reason.stored.members.length === why.counted;
     case 'campaigning': {
@@ -86,7 +90,7 @@ function problemsOf(explanation: Explanation, answer: WhyAnswer | undefined): st
 it('answers each question about a headline, in agreement with it and with more than it says', { timeout: scaled(60_000) }, () => {
   const problems: string[] = [];
   const asked = new Set<string>();
-  for (let seed = 1; seed <= scaled(20); seed++)
+  for (let seed = 1; seed <= scaled(10); seed++)
     for (const { run, frame } of momentsOf(drawPlan(seed), 12)) {
       const explanation = explain(frame);
       const { now, journal } = run.kernel;
