@@ -35,7 +35,10 @@ const candidates: Topic = ({ frame, mentioned }) =>
   mentioned.filter((member) => isActive(frame, member) && member.votes.length + member.refusals.length > 0).map(roleOf);
 
 /** A timeout that the user has triggered while paused is in the headline, but not yet in the run. */
-const timer: Topic = ({ frame, mentioned }) => mentioned.some((member) => member === firstTimer(frame)) && { type: 'firstTimer' };
+const timer: Topic = ({ frame, why }) => {
+  const named = why.type === 'firstTimer' ? why.member : why.type === 'splitVotes' ? why.next : 'first' in why && why.first;
+  return named !== undefined && named === firstTimer(frame)?.name && { type: 'firstTimer' };
+};
 
 /** Of the leader that the line below the headline names first; without a leader, of the voter whose count it gives. */
 const quorum: Topic = ({ frame, mentioned, leader, why }) => {

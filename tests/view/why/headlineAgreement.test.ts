@@ -1,5 +1,5 @@
 /**
- * In seeded random situations, every question offered beside the headline has an answer that agrees with it and adds to it. For 200 runs:
+ * In seeded random situations, every question offered beside the headline has an answer that agrees with it and adds to it. For 180 runs:
  *
  *     TEST_SCALE=20 npm run test:unit -- tests/view/why/headlineAgreement.test.ts
  *
@@ -90,7 +90,8 @@ function problemsOf(explanation: Explanation, answer: WhyAnswer | undefined): st
 it('answers each question about a headline, in agreement with it and with more than it says', { timeout: scaled(60_000) }, () => {
   const problems: string[] = [];
   const asked = new Set<string>();
-  for (let seed = 1; seed <= scaled(10); seed++)
+  // Seed 23 has a split vote that names no timer.
+  for (const seed of new Set([23, ...Array.from({ length: scaled(9) }, (_, i) => i + 1)]))
     for (const { run, frame } of momentsOf(drawPlan(seed), 12)) {
       const explanation = explain(frame);
       const { now, journal } = run.kernel;
