@@ -1,5 +1,5 @@
 /** Formats the diagnosis of a request without a response: where it is, the obstacle or the active faults, and the advice. */
-import type { ActionDescription, Advice, Diagnosis } from '../view/index.ts';
+import type { ActionDescription, Advice, Diagnosis, Remedy } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import { formatAction } from './formatAction.ts';
 
@@ -32,28 +32,28 @@ function formatAdvice(messages: Messages, member: string, advice: readonly Advic
   const { diagnoses } = messages;
   const [first] = advice;
   if (first === undefined) return undefined;
-  if (first.repairs.length === 0 && first.retryAt === undefined) return diagnoses.retry(member, first.isAtOnce, isPast);
-  const options = advice.flatMap((option) => {
-    // Members of which any one may be started, or resumed, are listed after one verb.
-    const sameVerb = advice.filter(
-      (other) => other === option || (verbOf(option) !== undefined && verbOf(other) === verbOf(option)),
-    );
-    if (sameVerb[0] !== option) return [];
-    const steps = option.repairs.map((fault, i) => {
-      const names = sameVerb.flatMap(({ repairs }) => repairs[i]?.members.map(nameOf) ?? []);
-      return diagnoses.repair(fault.is, names, describeFault(messages, fault));
-    });
-    return diagnoses.allSteps([...new Set(steps)], option.retryAt);
-  });
-  return diagnoses.advice(options, isPast);
+  if (first.remedy === undefined && first.retryAt === undefined) return diagnoses.retry(member, first.isAtOnce, isPast);
+  return diagnoses.advice(
+    advice.map(({ remedy, retryAt }) => describeSteps(messages, remedy, retryAt)),
+    isPast,
+  );
+}
+
+/** The sentence that advises any one of these remedies; '' if there is none. */
+export function formatRemedies(messages: Messages, remedies: readonly Remedy[]): string {
+  const options = remedies.map((remedy) => describeSteps(messages, remedy, undefined));
+  return options.length === 0 ? '' : messages.diagnoses.advice(options, false);
+}
+
+function describeSteps(messages: Messages, remedy: Remedy | undefined, retryAt: string | undefined): string {
+  const { diagnoses } = messages;
+  const { starts = [], faults = [], isMinimal = true } = remedy ?? {};
+  const repairs = faults.map((fault) => diagnoses.repair(fault.is, fault.members.map(nameOf), describeFault(messages, fault)));
+  return diagnoses.allSteps([...starts.map(diagnoses.starts), ...new Set(repairs)], isMinimal, retryAt);
 }
 
 function describeFault(messages: Messages, fault: ActionDescription): string {
   return formatAction(messages, fault, nameOf).active;
-}
-
-function verbOf({ repairs: [only, another] }: Advice): ActionDescription['is'] | undefined {
-  return another === undefined && (only?.is === 'stop' || only?.is === 'pause') ? only.is : undefined;
 }
 
 function nameOf(ordinal: number): string {

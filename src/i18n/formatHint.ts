@@ -137,7 +137,7 @@ function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { 
   // The write was committed despite the timeout, so the cause does not matter.
   if (outcome === 'committed') return hints.outcome.committed;
   const seconds = (timeout ?? 0) / 1_000_000;
-  const retry = diagnosis?.advice.find(({ repairs, retryAt }) => repairs.length === 0 && retryAt === undefined);
+  const retry = diagnosis?.advice.find(({ remedy, retryAt }) => remedy === undefined && retryAt === undefined);
   const isShort = diagnosis !== undefined && retry?.isAtOnce === true && timeout !== undefined && seconds < SHORT_TIMEOUT_SECONDS;
   const cause = isShort ? hints.timeoutTooShort(diagnosis.member, String(seconds)) : formatCause(messages, hints, hint);
   const hasFact = isShort || hint.unreached !== undefined || (diagnosis?.request ?? diagnosis?.obstacle) !== undefined;

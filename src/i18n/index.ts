@@ -50,7 +50,7 @@ export { violationMessages } from './en/violations.ts';
 export { workloadMessages } from './en/workload.ts';
 export * from './figureQuestions.ts';
 export { formatAction } from './formatAction.ts';
-export { formatDiagnosis } from './formatDiagnosis.ts';
+export { formatDiagnosis, formatRemedies } from './formatDiagnosis.ts';
 export { formatEvent, mermaidLabels } from './formatEvent.ts';
 export { describeExercise, describeMistakes, describeOptions } from './formatExercise.ts';
 export * from './formatFigure.ts';

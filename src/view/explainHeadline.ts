@@ -5,6 +5,7 @@
 
 import {
   absenceOf,
+  absentMembers,
   activeLeaders,
   bestReach,
   canAnyCommit,
@@ -26,7 +27,7 @@ import {
 import { explainClientRequest, explainFirstEntry, explainRecentWrite, waitingActivity } from './explain/clientRequests.ts';
 import { explainElection, explainUnelectable } from './explain/election.ts';
 import type { Explanation, Finding, LeaderStatus, Rationale } from './explain/explanation.ts';
-import { explainCommitDelay, explainObstacle } from './explain/faults.ts';
+import { explainCommitDelay, explainObstacle, explainSyncingVoters } from './explain/faults.ts';
 import { explainTolerance } from './explain/faultTolerance.ts';
 import { explainBlocked, explainMachineFault } from './explain/machines.ts';
 import {
@@ -126,7 +127,9 @@ function explainNoLeader(frame: Frame): Explanation {
 
 /** Why a quorum is missing, if the stage shows neither a stopped member nor a cut for it. */
 function explainHiddenAbsence(frame: Frame): Rationale | undefined {
-  return explainBlocked(frame)?.why ?? explainObstacle(frame, (model) => canAnyCommit(model) !== 'no');
+  return (
+    explainSyncingVoters(frame, absentMembers(frame, 'blocked')) ?? explainObstacle(frame, (model) => canAnyCommit(model) !== 'no')
+  );
 }
 
 function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame, leaders: readonly MemberFrame[]): Explanation {
@@ -172,7 +175,7 @@ function explainCutOff(frame: Frame, leader: MemberFrame): Explanation {
   const sinceQuorumContact = timeSinceQuorumContact(frame, leader);
   const { have: reached, needed, side } = countReached(frame, leader);
   const isHeard = isHeardByQuorum(frame, leader);
-  const obstacle = explainBlocked(frame)?.why ?? explainCommitDelay(frame, leader);
+  const obstacle = explainSyncingVoters(frame, absentMembers(frame, 'blocked')) ?? explainCommitDelay(frame, leader);
   const why: Rationale = obstacle ?? { type: 'hearsNoQuorum', leader: name, isHeard, reached, needed, side, sinceQuorumContact };
   return { leaderStatus, activity: waitingActivity(frame), why };
 }

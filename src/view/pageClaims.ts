@@ -12,9 +12,9 @@ export function claimsOf(frame: Frame): readonly Claim[] {
   const card = quorumStatusOf(frame);
   const labels = frame.islands.length < 2 ? [] : frame.islands.map((island) => groupLabelOf(frame, island));
   const hints = frame.members.flatMap((member) => (['write', 'read'] as const).map((kind) => diagnoseRequest(frame, member, kind)));
-  const remedy = card.type === 'noQuorum' ? card.remedy : undefined;
+  const remedies = 'remedies' in card ? card.remedies : [];
   const entries = card.type === 'logConflict' ? card.entries : [];
-  const parts = [leaderStatus, activity, why, card, remedy, ...entries, ...labels, ...hints];
+  const parts = [leaderStatus, activity, why, card, ...remedies, ...entries, ...labels, ...hints];
   return parts.filter(isClaiming).flatMap(({ claims }) => claims);
 }
 

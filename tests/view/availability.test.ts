@@ -134,7 +134,7 @@ it.each([[['stop 1', 'pause 2']], [['isolate 1', 'isolate 2']], [['stop 1', 'sto
       expect(answers).not.toContain('uncertain');
       expect(now.islands.map((island) => islandAbility(now, island))).not.toContain('uncertain');
       expect(toleranceOf(modelOf(now)) !== undefined).toBe(answers.includes('yes'));
-      expect(quorumStatusOf(now)).not.toMatchObject({ type: 'noQuorum', remedy: undefined });
+      expect(quorumStatusOf(now)).not.toMatchObject({ type: 'noQuorum', remedies: [] });
       wait(0.07);
     }
   },
@@ -216,7 +216,7 @@ it('does not say that the leader is confirming a read whose response is dropped'
   fault('drop MsgReadIndexResp 3>1');
   actInline(run, askAt(1, 1, rangeRequest('a', '')));
   wait(0.3);
-  expect(page()).toContain('n1 has no response from n3');
+  expect(page()).toContain('A read waits for ReadIndex. Blocked by a fault: dropping every MsgReadIndexResp');
   expect(page()).not.toContain('confirms with a majority');
 });
 

@@ -65,7 +65,7 @@ describe('the next commit', () => {
       { flights: [flight('ack', 2, 1, 4, 900), flight('ack', 4, 1, 4, 700)] },
     );
     const fact = quorumStatusOf(frame);
-    expect(fact).toMatchObject({ type: 'commit', needed: 3, have: 2, possible: true, entry: { index: 4, term: 2 } });
+    expect(fact).toMatchObject({ type: 'commit', needed: 3, have: 2, faults: [], entry: { index: 4, term: 2 } });
     if (fact.type !== 'commit') throw new Error('unreachable');
     expect(fact.voters.map((voter) => `${voter.name} ${voter.state}`)).toEqual([
       'n1 ownDisk',
@@ -119,7 +119,7 @@ describe('votes', () => {
     const frame = frameOf(split({}), { flights: [flight('voteGranted', 3, 2, 0, 800), flight('vote', 2, 5, 0, 900)] });
     const fact = quorumStatusOf(frame);
     if (fact.type !== 'votes') throw new Error(`votes are needed, not ${fact.type}`);
-    expect([fact.candidate, fact.term, fact.isPreVote, fact.have, fact.needed, fact.possible]).toEqual([
+    expect([fact.candidate, fact.term, fact.isPreVote, fact.have, fact.needed, fact.completes !== 'no']).toEqual([
       'n2',
       2,
       false,
@@ -160,9 +160,9 @@ describe('votes', () => {
     const stopped = split({}).map((member) => (member.ordinal === 5 ? { ...member, health: 'stopped' as const } : member));
     expect(quorumStatusOf(frameOf(split({}), { faults: { ...NO_FAULTS, ...slowDisk } }))).toMatchObject({
       type: 'votes',
-      possible: true,
+      completes: 'uncertain',
     });
-    expect(quorumStatusOf(frameOf(stopped))).toMatchObject({ type: 'votes', possible: false });
+    expect(quorumStatusOf(frameOf(stopped))).toMatchObject({ type: 'votes', completes: 'no' });
   });
 
   it('of a PreVote name the next term', () => {
@@ -177,7 +177,7 @@ describe('votes', () => {
       type: 'noQuorum',
       have: 2,
       needed: 3,
-      remedy: { members: ['n1', 'n4', 'n5'], count: 1, verb: 'start', heals: false },
+      remedies: [{ starts: [{ members: ['n1', 'n4', 'n5'], count: 1, verb: 'start' }], faults: [] }],
       split: false,
       call: { key: 'color' },
       endpoint: 'n2',

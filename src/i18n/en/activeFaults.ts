@@ -6,8 +6,16 @@ import { nameFaults } from './actionTexts.ts';
 /** '' if there is none. `isBlocking`: they stop what the preceding sentence describes. */
 export function describeFaults(faults: readonly ActionDescription[], isBlocking = false): string {
   if (faults.length === 0) return '';
+  if (isBlocking) return `Blocked by ${faults.length === 1 ? 'a fault' : 'faults'}: ${faultClause(faults)}.`;
+  return `${faults.length === 1 ? 'Active fault' : 'Active faults'}: ${listFaults(faults)}.`;
+}
+
+/** The faults, for the middle of a sentence. */
+export function faultClause(faults: readonly ActionDescription[]): string {
+  return listFaults(faults).replace(/^./, (first) => first.toLowerCase());
+}
+
+function listFaults(faults: readonly ActionDescription[]): string {
   const { named, more } = nameFaults(actions, faults);
-  const text = `${named.join('; ')}${more === 0 ? '' : `, and ${more} more`}`;
-  if (isBlocking) return `Blocked by a fault: ${text.charAt(0).toLowerCase()}${text.slice(1)}.`;
-  return `${faults.length === 1 ? 'Active fault' : 'Active faults'}: ${text}.`;
+  return `${named.join('; ')}${more === 0 ? '' : `, and ${more} more`}`;
 }

@@ -1,6 +1,6 @@
 /** Messages that explain why a request gets no response, and say what helps. `isPast`: for the scrollback. */
-import type { ActionDescription, Obstacle } from '../../view/index.ts';
-import { listWithVerb } from './lists.ts';
+import type { ActionDescription, Obstacle, Starts } from '../../view/index.ts';
+import { list, listWithVerb } from './lists.ts';
 import { describeRequest } from './requestStates.ts';
 
 function obstacle(member: string, fact: Obstacle, isPast: boolean): string {
@@ -33,13 +33,15 @@ function obstacle(member: string, fact: Obstacle, isPast: boolean): string {
   }
 }
 
+function starts({ verb, members, count }: Starts): string {
+  const any = `any ${['one', 'two', 'three', 'four'][count - 1] ?? count} of ${list(members)}`;
+  const targets = count === members.length ? list(members) : members.length === 2 ? list(members, 'or') : any;
+  return `${verb === 'either' ? 'start or resume' : verb} ${targets}`;
+}
+
 /** @param active the fault's text in the list of active faults */
 function repair(fault: ActionDescription['is'], names: readonly string[], active: string): string {
   switch (fault) {
-    case 'stop':
-      return `start ${names.join(' or ')}`;
-    case 'pause':
-      return `resume ${names.join(' or ')}`;
     case 'diskSlow':
     case 'diskStall':
       return `repair ${names[0]}’s disk`;
@@ -62,8 +64,10 @@ export const diagnoses = {
   faults: (descriptions: readonly string[], more: number, isPast: boolean) =>
     `Active faults${isPast ? ' at that point' : ''}: ${descriptions.join('; ')}${more > 0 ? `; and ${more} more` : ''}.`,
   repair,
-  allSteps: (repairs: readonly string[], ask: string | undefined) =>
-    [...repairs, ...(ask === undefined ? [] : [`connect to ${ask}`])].join(' and '),
+  starts,
+  /** Without `isMinimal`, the repairs are enough, but not all of them may be needed. */
+  allSteps: (repairs: readonly string[], isMinimal: boolean, ask: string | undefined) =>
+    `${[...repairs, ...(ask === undefined ? [] : [`connect to ${ask}`])].join(' and ')}${isMinimal ? '' : ' (fewer repairs may be enough)'}`,
   advice: (options: readonly string[], isPast: boolean) => {
     const text = options.join(', or ');
     return isPast ? `To recover from this, ${text}.` : `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;

@@ -17,6 +17,8 @@ import { describeRequest } from './requestStates.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
+const REPLICATION = { yes: 'is being replicated', uncertain: 'is not committed yet', no: 'is blocked' };
+
 export const headline = {
   statement: ({ leaderStatus: status, activity }: Explanation) =>
     activity === undefined ? describeLeader(status) : `${describeLeader(status)} ${describeActivity(activity)}`,
@@ -71,11 +73,11 @@ function describeActivity(activity: ClusterActivity): string {
     case 'awaitingTimeout':
       return 'Election timers are running.';
     case 'firstEntry':
-      return 'Its no-op entry is being replicated.';
+      return `Its no-op entry ${REPLICATION[activity.completes]}.`;
     case 'asked':
       return `A ${activity.operation} is in flight.`;
     case 'replicating':
-      return `A ${activity.operation} is being replicated.`;
+      return `A ${activity.operation} ${REPLICATION[activity.completes]}.`;
     case 'confirmingRead':
       return 'A read waits for ReadIndex.';
     case 'committed':
@@ -283,11 +285,11 @@ function connected(reached: number): string {
   return reached === 1 ? 'no voter reaches another' : `at most ${reached} are connected`;
 }
 
-function onMajority({ index, endpoint, follows, cannotHearLeader, isPropagating }: Reason<'onMajority'>): string {
+function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>): string {
   const mayRespond = `, so ${endpoint} can respond${follows ? ' once it has applied it' : ''}`;
   const then =
     endpoint === undefined ? '' : cannotHearLeader ? `, but ${endpoint} is cut off and does not know it yet` : mayRespond;
-  return `A majority has persisted entry ${index}${then}.${isPropagating ? ' The commit index reaches the followers next.' : ''}`;
+  return `A majority has persisted entry ${index}${then}.${claims.length > 0 ? ' The commit index reaches the followers next.' : ''}`;
 }
 
 function refused(reason: VoteRejection): string {

@@ -1,6 +1,7 @@
 /** The headline's second line for disk and clock faults. */
 import { durationText } from '../../base/index.ts';
 import type { Rationale } from '../../view/explainHeadline.ts';
+import { faultClause } from './activeFaults.ts';
 import { listWithVerb } from './lists.ts';
 
 export function machineReason(
@@ -12,10 +13,12 @@ export function machineReason(
       return `${reason.leader} sends no heartbeats and applies nothing until its write is on disk.${then}`;
     }
     case 'waitsForSync': {
-      const { members, syncTime } = reason;
+      const { members, syncTime, others } = reason;
       const kind =
         syncTime === undefined ? 'fsync' : Number.isFinite(syncTime) ? `an fsync of ${durationText(syncTime)}` : 'a stalled fsync';
-      return `${listWithVerb(members, 'waits', 'wait')} for ${kind}. Until it returns, etcd sends no Raft messages and applies nothing.`;
+      const waits = `${listWithVerb(members, 'waits', 'wait')} for ${kind}`;
+      if (others.length > 0) return `${waits}; ${faultClause(others)}.`;
+      return `${waits}. Until it returns, etcd sends no Raft messages and applies nothing.`;
     }
     case 'disk':
       if (Number.isFinite(reason.syncTime))

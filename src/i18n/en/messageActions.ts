@@ -3,6 +3,7 @@ import type { MessageActionName } from '../../view/index.ts';
 import type { ActionSubject, ActionTexts } from './actionTexts.ts';
 
 function describeLinks({ names, name, link, variant }: ActionSubject): string {
+  if (variant === 'all') return 'on all links';
   if (variant === 'oneWay' || variant === 'absent') return `on ${names.join(' → ')}`;
   if (variant === 'inbound' || variant === 'outbound') return `on links ${variant === 'inbound' ? 'to' : 'from'} ${name}`;
   return link !== '' ? `on ${link}` : name === '' ? 'on several links' : `on links of ${name}`;

@@ -1,5 +1,5 @@
 /** Messages of the quorum card. A card's title is complete by itself, because the card folds to that line where height is short. */
-import type { Remedy, VoterCount } from '../../view/index.ts';
+import type { VoterCount } from '../../view/index.ts';
 import { describeFaults } from './activeFaults.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 
@@ -79,11 +79,14 @@ export const quorum = {
     `${name} needs ${needed === undefined ? 'both majorities' : plural(needed, 'vote')} in term ${term}`,
   preVote: (name: string, needed: number | undefined) =>
     `PreVote: ${name} needs ${needed === undefined ? 'both majorities' : plural(needed, 'pre-vote')}`,
-  moreVotes: (more: number, name: string) =>
-    more <= 0 ? `${name} has a majority.` : `With ${plural(more, 'more vote')}, ${name} becomes leader.`,
+  /** For a candidate that certainly wins. */
+  moreVotes: (more: number, name: string, isPreVote: boolean) =>
+    `With ${plural(more, isPreVote ? 'more pre-vote' : 'more vote')}, ${name} becomes ${isPreVote ? 'a candidate' : 'leader'}.`,
+  missingVotes: (more: number, name: string, isPreVote: boolean) =>
+    more <= 0 ? `${name} has a majority.` : `${name} needs ${plural(more, isPreVote ? 'more pre-vote' : 'more vote')}.`,
+  newerLogs: (names: readonly string[], candidate: string) =>
+    `${listWithVerb(names, 'has a more up-to-date log', 'have more up-to-date logs')} than ${candidate}.`,
   votesWhy: 'A member votes once per term, and only for a candidate whose log is at least as up to date as its own.',
-  morePreVotes: (more: number, name: string) =>
-    more <= 0 ? `${name} has a majority.` : `With ${plural(more, 'more pre-vote')}, ${name} becomes a candidate.`,
   preVoteWhy: (term: number) => `It asks who would vote for it in term ${term}, without raising its term.`,
   cannotWin: (name: string, term: number) => `${name} cannot win term ${term}.`,
   tooFewPreVotes: (name: string) => `${name} cannot get enough pre-votes.`,
@@ -124,19 +127,12 @@ export const quorum = {
     election: 'etcd writes to disk in the loop that also sends heartbeats, so none go out meanwhile.',
     tolerated: 'etcd sends no Raft messages until its write is on disk, so a blocked member does not count.',
   },
-  repairDisks: (count: number): string => (count === 1 ? 'Repair the disk.' : 'Repair the disks.'),
 
   noQuorum: 'No quorum',
   nothingCommits: 'Nothing new can be committed.',
   shortage: (needed: number, have: number, isSplit: boolean, side: VoterCount['side']) => {
     const quorum = side === undefined ? `A quorum is ${needed}` : `Joint consensus needs ${needed} of the ${side} voters`;
     return `${quorum}, with ${isSplit ? `at most ${have} connected` : `${have} running`}.`;
-  },
-  remedy: ({ members, count, verb, heals }: Remedy) => {
-    if (count === 0) return heals ? 'Heal the cut links.' : '';
-    const targets =
-      count === 1 ? list(members, 'or') : count === members.length ? list(members) : `any ${count} of ${list(members)}`;
-    return `${{ start: 'Start', resume: 'Resume', either: 'Start or resume' }[verb]} ${targets}${heals ? ', and heal the cut links' : ''}.`;
   },
   faults: describeFaults,
   callWaits: (call: string, responder: string, hasTimeout: boolean) =>

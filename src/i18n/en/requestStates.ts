@@ -11,7 +11,7 @@ export function describeRequest(state: RequestState, isPast = false): string {
     case 'notRunning':
       return `${state.member} ${is} ${state.isPaused ? 'paused' : 'not running'}${tense(', so it cannot respond', '')}.`;
     case 'notReady':
-      return `${state.member} ${is} not ready: it ${tense('has', 'had')} yet to apply its own start-up entry or the client’s login.`;
+      return `${state.member} ${is} not ready: it ${tense('has', 'had')} yet to apply ${state.awaitsLogin ? 'the client’s login' : 'its own start-up entry'}.`;
     case 'noLeader':
       return `${state.member} ${tense('knows', 'knew')} no leader, so the request ${tense('waits', 'waited')} there.`;
     case 'proposed':

@@ -4,7 +4,10 @@ import { nameFaults } from '../en/actionTexts.ts';
 import { actions } from './actions.ts';
 
 export function describeFaults(faults: readonly ActionDescription[], isBlocking = false): string {
-  if (faults.length === 0) return '';
+  return faults.length === 0 ? '' : `${isBlocking ? '因故障无法推进' : '当前故障'}：${faultClause(faults)}。`;
+}
+
+export function faultClause(faults: readonly ActionDescription[]): string {
   const { named, more } = nameFaults(actions, faults);
-  return `${isBlocking ? '因故障无法推进' : '当前故障'}：${named.join('；')}${more === 0 ? '' : `，另有 ${more} 个`}。`;
+  return `${named.join('；')}${more === 0 ? '' : `，另有 ${more} 个`}`;
 }

@@ -1,5 +1,5 @@
 /** Chinese messages that explain why a request gets no response. */
-import type { ActionDescription, Obstacle } from '../../view/index.ts';
+import type { ActionDescription, Obstacle, Starts } from '../../view/index.ts';
 import type { diagnoses as english } from '../en/diagnoses.ts';
 import { describeRequest } from './requestStates.ts';
 
@@ -26,12 +26,15 @@ function obstacle(member: string, fact: Obstacle): string {
   }
 }
 
+function starts({ verb, members, count }: Starts): string {
+  const any = members.length === 2 ? members.join(' 或 ') : `${members.join('、')} 中的任意${'一两三四五'[count - 1] ?? count}个`;
+  const targets = count === members.length ? members.join('、') : any;
+  if (verb === 'resume') return `让 ${targets}${targets.endsWith('个') ? '' : ' '}恢复运行`;
+  return `${verb === 'start' ? '启动' : '启动或恢复'} ${targets}`;
+}
+
 function repair(fault: ActionDescription['is'], names: readonly string[], active: string): string {
   switch (fault) {
-    case 'stop':
-      return `启动 ${names.join(' 或 ')}`;
-    case 'pause':
-      return `让 ${names.join(' 或 ')} 恢复运行`;
     case 'diskSlow':
     case 'diskStall':
       return `恢复 ${names[0]} 的磁盘`;
@@ -52,7 +55,9 @@ export const diagnoses: typeof english = {
   obstacle: (member, fact, isPast) => `${isPast ? '当时 ' : ''}${obstacle(member, fact)}。`,
   faults: (named, more, isPast) => `${isPast ? '当时' : '当前'}的故障：${named.join('；')}${more > 0 ? `；另有 ${more} 项` : ''}。`,
   repair,
-  allSteps: (repairs, ask) => [...repairs, ...(ask === undefined ? [] : [`改连 ${ask}`])].join('，并'),
+  starts,
+  allSteps: (repairs, isMinimal, ask) =>
+    `${[...repairs, ...(ask === undefined ? [] : [`改连 ${ask}`])].join('，并')}${isMinimal ? '' : '（不一定每项都需要）'}`,
   advice: (ways, isPast) => `${isPast ? '可以' : '请'}${ways.join('，或')}。`,
   retry: (member, isAtOnce, isPast) => {
     if (!isPast) return isAtOnce ? '请重新发送。' : '请重新发送，可能要试几次。';

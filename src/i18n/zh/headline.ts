@@ -75,10 +75,12 @@ function describeActivity(activity: ClusterActivity): string {
     case 'awaitingTimeout':
       return '等待选举超时';
     case 'firstEntry':
-      return '正在复制 no-op 日志';
+      return { yes: '正在复制 no-op 日志', uncertain: 'no-op 日志尚未提交', no: 'no-op 日志无法提交' }[activity.completes];
     case 'asked':
       return `${OPERATIONS[activity.operation]}请求发送中`;
     case 'replicating':
+      if (activity.completes !== 'yes')
+        return `${OPERATIONS[activity.operation]}${activity.completes === 'no' ? '无法' : '尚未'}提交`;
       return `正在复制一条${OPERATIONS[activity.operation]}${activity.operation === 'compaction' ? '请求' : ''}`;
     case 'confirmingRead':
       return '读请求在等 ReadIndex';
@@ -278,10 +280,10 @@ function connected(reached: number): string {
   return reached === 1 ? '最多只能凑到 1 个' : `最多只有 ${reached} 个连通`;
 }
 
-function onMajority({ index, endpoint, follows, cannotHearLeader, isPropagating }: Reason<'onMajority'>): string {
+function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>): string {
   const mayRespond = `，${endpoint} ${follows ? '应用后即可' : '可以'}响应客户端`;
   const then = endpoint === undefined ? '' : cannotHearLeader ? `，但 ${endpoint} 收不到 Leader 的消息，还不知道` : mayRespond;
-  return `条目 ${index} 已在多数派落盘${then}。${isPropagating ? 'commit index 随后同步给 Follower。' : ''}`;
+  return `条目 ${index} 已在多数派落盘${then}。${claims.length > 0 ? 'commit index 随后同步给 Follower。' : ''}`;
 }
 
 function refused(reason: VoteRejection): string {

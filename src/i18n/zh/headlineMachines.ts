@@ -1,14 +1,16 @@
 /** The headline's second line for disk and clock faults, in Chinese. */
 import { durationText } from '../../base/index.ts';
 import type { machineReason as english } from '../en/headlineMachines.ts';
+import { faultClause } from './activeFaults.ts';
 
 export const machineReason: typeof english = (reason) => {
   switch (reason.type) {
     case 'noHeartbeats':
       return `落盘完成之前，${reason.leader} 发不出心跳，也不应用日志。${reason.first === undefined ? '' : `${reason.first} 将最先超时。`}`;
     case 'waitsForSync': {
-      const { members, syncTime } = reason;
+      const { members, syncTime, others } = reason;
       const kind = syncTime === undefined ? '' : Number.isFinite(syncTime) ? `耗时 ${durationText(syncTime)} 的` : '卡住的';
+      if (others.length > 0) return `${members.join('、')} 在等${kind} fsync；${faultClause(others)}。`;
       return `${members.join('、')} 在等${kind} fsync。返回之前，etcd 既不发送 Raft 消息，也不应用日志。`;
     }
     case 'disk':

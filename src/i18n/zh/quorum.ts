@@ -67,9 +67,11 @@ export const quorum: typeof english = {
 
   election: (name, needed, term) => `${name} 竞选任期 ${term}，需要${needed === undefined ? '两个多数派' : ` ${needed} 票`}`,
   preVote: (name, needed) => `PreVote：${name} 需要${needed === undefined ? '两个多数派' : ` ${needed} 张 PreVote 票`}`,
-  moreVotes: (more, name) => (more <= 0 ? `${name} 已获得多数票。` : `${name} 再得 ${more} 票即可当选。`),
+  moreVotes: (more, name, isPreVote) => `${name} 再得 ${more} ${isPreVote ? '张 PreVote 票就正式竞选' : '票即可当选'}。`,
+  missingVotes: (more, name, isPreVote) =>
+    more <= 0 ? `${name} 已获得多数票。` : `${name} 还差 ${more} ${isPreVote ? '张 PreVote 票' : '票'}。`,
+  newerLogs: (names, candidate) => `${list(names)} 的日志比 ${candidate} 的新。`,
   votesWhy: '每个节点每个任期只投一票，而且只投给日志不比自己旧的 Candidate。',
-  morePreVotes: (more, name) => (more <= 0 ? `${name} 已获得多数票。` : `${name} 再得 ${more} 张 PreVote 票就正式竞选。`),
   preVoteWhy: (term) => `它先试探各节点是否愿意在任期 ${term} 投票给它，自己的任期暂不增加。`,
   cannotWin: (name, term) => `${name} 在任期 ${term} 已无法当选。`,
   tooFewPreVotes: (name) => `${name} 凑不够 PreVote 票。`,
@@ -107,19 +109,12 @@ export const quorum: typeof english = {
     election: 'etcd 写盘和发心跳在同一个循环里，写盘不返回，心跳就发不出去。',
     tolerated: '落盘完成之前 etcd 不发送 Raft 消息，所以阻塞的节点不计入多数派。',
   },
-  repairDisks: () => '请恢复磁盘。',
 
   noQuorum: '凑不齐多数派',
   nothingCommits: '新的写入无法提交。',
   shortage: (needed, have, isSplit, side) => {
     const quorum = side === undefined ? '多数派需要' : `联合共识需要${side === 'old' ? '旧' : '新'}配置中的`;
     return `${quorum} ${needed} 个节点，目前${isSplit ? `最多 ${have} 个连通` : ` ${have} 个在运行`}。`;
-  },
-  remedy: ({ members, count, verb, heals }) => {
-    if (count === 0) return heals ? '请恢复断开的链路。' : '';
-    const whom =
-      count === 1 ? members.join(' 或 ') : count === members.length ? list(members) : `${list(members)} 中的任意 ${count} 个`;
-    return `请${{ start: '启动', resume: '恢复运行', either: '启动或恢复运行' }[verb]} ${whom}${heals ? '，并恢复断开的链路' : ''}。`;
   },
   faults: describeFaults,
   callWaits: (call, asked, ends) => `${call} 要等 ${asked} 连上多数派${ends ? '，否则会超时' : ''}。`,

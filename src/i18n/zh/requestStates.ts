@@ -9,7 +9,7 @@ export function describeRequest(state: RequestState, isPast = false): string {
     case 'notRunning':
       return `${then}${state.member} ${state.isPaused ? '已暂停' : '未运行'}${isPast ? '' : '，无法响应'}。`;
     case 'notReady':
-      return `${then}${state.member} 尚未就绪：还没应用自己的节点信息日志或客户端的登录。`;
+      return `${then}${state.member} 尚未就绪：还没应用${state.awaitsLogin ? '客户端的登录' : '自己的节点信息日志'}。`;
     case 'noLeader':
       return `${then}${state.member} 不知道谁是 Leader，请求只能先等着。`;
     case 'proposed':

@@ -7,7 +7,8 @@ import type { MemberFrame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import type { Group } from './groups.ts';
 import { canAnyCommit, canBeElected, catchesUp, isLeader, overwrites, stepsDown } from './leadership.ts';
-import { type Model, modelAfter } from './model.ts';
+import { type Answer, LONG_HORIZON, type Model, modelAfter } from './model.ts';
+import { campaignTerm, commitsEntry, winsCampaign } from './progress.ts';
 import { canServe, isAvailable, type RequestKind, servesImmediately, type Tolerance } from './service.ts';
 
 /**
@@ -23,9 +24,26 @@ export type Claim =
       readonly member: number | undefined;
       readonly repairs: readonly Fault[];
       readonly isAtOnce: boolean;
+      /** In election timeouts, if it is not `HORIZON`. */
+      readonly horizon?: number;
     }
-  /** No attempt at `member` returns OK. */
-  | { readonly type: 'fails'; readonly request: RequestKind; readonly member: number }
+  /** Even after `repairs`, no attempt at `member` returns OK; undefined: at any member. */
+  | {
+      readonly type: 'fails';
+      readonly request: RequestKind;
+      readonly member: number | undefined;
+      readonly repairs: readonly Fault[];
+    }
+  /** `member`, as the leader of `term`, commits the entry that it has at `index`; or it does not. */
+  | { readonly type: 'commitsEntry' | 'entryBlocked'; readonly member: number; readonly term: number; readonly index: number }
+  /** Before the time `until`, `member` becomes the leader of `term`, or with `isPreVote` a candidate in it; or it does not. */
+  | {
+      readonly type: 'wins' | 'loses';
+      readonly member: number;
+      readonly term: number;
+      readonly isPreVote: boolean;
+      readonly until: number;
+    }
   /** After any `count` of `members` have crashed, a put is served at some member. */
   | { readonly type: 'tolerates'; readonly count: number; readonly members: readonly number[] }
   /** After any one of `members` has crashed, no new entry is committed. */
@@ -64,13 +82,53 @@ export function claimSuccess(
   repairs: readonly Fault[] = [],
 ): readonly Claim[] {
   const repaired = modelAfter(model, repairs);
-  const answer = member === undefined ? isAvailable(repaired) : canServe(repaired, member, request);
+  const serves = (each: Model) => (member === undefined ? isAvailable(each) : canServe(each, member, request)) === 'yes';
   const isAtOnce = member !== undefined && repairs.length === 0 && servesImmediately(model, member, request);
-  return claimIf(answer === 'yes', { type: 'succeeds', request, member: member?.ordinal, repairs, isAtOnce });
+  const claim = { type: 'succeeds', request, member: member?.ordinal, repairs, isAtOnce } as const;
+  if (serves(repaired)) return [claim];
+  return claimIf(!model.frame.timing.preVote && serves({ ...repaired, hasLongHorizon: true }), { ...claim, horizon: LONG_HORIZON });
 }
 
-export function claimFailure(model: Model, member: MemberFrame, request: RequestKind): readonly Claim[] {
-  return claimIf(canServe(model, member, request) === 'no', { type: 'fails', request, member: member.ordinal });
+/** @param member undefined: no member serves the request */
+export function claimFailure(
+  model: Model,
+  member: MemberFrame | undefined,
+  request: RequestKind,
+  repairs: readonly Fault[] = [],
+): readonly Claim[] {
+  const repaired = modelAfter(model, repairs);
+  const isCertain = (member === undefined ? model.frame.members : [member]).every(
+    (each) => canServe(repaired, each, request) === 'no',
+  );
+  return claimIf(isCertain, { type: 'fails', request, member: member?.ordinal, repairs });
+}
+
+/** That the leader confirms its leadership with a quorum, and so serves a read without an election. Thesis §6.4. */
+export function claimConfirmation(model: Model, leader: MemberFrame): readonly Claim[] {
+  return servesImmediately(model, leader, 'read') ? claimSuccess(model, leader, 'read') : [];
+}
+
+/** Whether something that is under way completes, with the claim for a `yes` or a `no`. */
+export interface Prospect extends WithClaims {
+  readonly completes: Answer;
+}
+
+export function prospectOfEntry(model: Model, leader: MemberFrame, index: number): Prospect {
+  const completes = commitsEntry(model, leader, index);
+  const type = completes === 'yes' ? 'commitsEntry' : 'entryBlocked';
+  return { completes, claims: claimIf(completes !== 'uncertain', { type, member: leader.ordinal, term: leader.term, index }) };
+}
+
+export function prospectOfCampaign(model: Model, candidate: MemberFrame): Prospect {
+  const completes = winsCampaign(model, candidate);
+  const claim: Claim = {
+    type: completes === 'yes' ? 'wins' : 'loses',
+    member: candidate.ordinal,
+    term: campaignTerm(candidate),
+    isPreVote: candidate.role === 'preCandidate',
+    until: candidate.timerAt,
+  };
+  return { completes, claims: claimIf(completes !== 'uncertain', claim) };
 }
 
 export function claimTolerance({ voters, tolerated, critical }: Tolerance): readonly Claim[] {

@@ -13,18 +13,17 @@ export {
   sourceOfNewerTerm,
   stepsDown,
 } from './leadership.ts';
-export { canPersist, canRun, canStart, configOf, statusOf } from './members.ts';
+export { canPersist, canRun, canStart, configOf, hasCut, statusOf } from './members.ts';
 export { blockingRule, carries, delivers, exchanges, isOpen, type RaftRequest } from './messages.ts';
-export { type Answer, HORIZON, type Model, modelAfter, modelOf } from './model.ts';
+export { type Answer, HORIZON, LONG_HORIZON, type Model, modelAfter, modelOf } from './model.ts';
 export { memberFaultsOf, obstaclesTo } from './obstacles.ts';
+export { campaignTerm, commitsEntry, newerVoters, winsCampaign } from './progress.ts';
 export * from './reach.ts';
-export { type Remedy, remedyOf } from './remedy.ts';
+export { type Remedy, remediesOf, type Starts } from './remedy.ts';
 export {
   canServe,
   isAvailable,
   type RequestKind,
   servesImmediately,
-  startableVoters,
-  sufficientRepairs,
   toleranceOf,
 } from './service.ts';

@@ -2,7 +2,7 @@
  * Questions about leadership. A `no` follows from counting every message that may arrive. A `yes` needs one of two arguments: the
  * leader cannot be deposed (`isStable`), or the group's links either work or are dead, so that Raft elects one (`electableMembers`).
  */
-import type { FlightKind, MemberFrame } from '../frame/frame.ts';
+import type { Flight, FlightKind, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
 import {
   type Group,
@@ -139,21 +139,24 @@ export function electableMembers(model: Model, group: Group): Group {
   const isComplete = members.every((one) => members.every((other) => connects(model, one.ordinal, other.ordinal) === 'yes'));
   if (!withLatestConfig.some(canWin) || (!isComplete && !(timing.preVote && timing.checkQuorum))) return [];
   // Without PreVote, a candidate that cannot win still resets the timers of those that can.
-  if (!timing.preVote && !voters.every(canWin)) return [];
+  if (!timing.preVote && model.hasLongHorizon !== true && !voters.every(canWin)) return [];
   const connected = voters.filter((member) => isQuorum(config, peersOf(member)));
   const mayLogsChange =
     members.some(({ role }) => role === 'leader') || flights.some(({ kind, lostAt }) => kind === 'append' && lostAt === undefined);
   return mayLogsChange && connected.length < voters.length ? [] : connected;
 }
 
-export function isInFlight({ frame }: Model, kind: FlightKind, from: MemberFrame, to: MemberFrame): boolean {
+/** Whether such a message is on its way, and is neither lost nor held. */
+export function isInFlight(
+  { frame }: Model,
+  kind: FlightKind,
+  from: MemberFrame,
+  to: MemberFrame,
+  matches: (flight: Flight) => boolean = () => true,
+): boolean {
+  const isArriving = (flight: Flight) => flight.lostAt === undefined && Number.isFinite(flight.arrivesAt) && matches(flight);
   return frame.flights.some(
-    (flight) =>
-      flight.kind === kind &&
-      flight.from === from.ordinal &&
-      flight.to === to.ordinal &&
-      flight.lostAt === undefined &&
-      Number.isFinite(flight.arrivesAt),
+    (flight) => flight.kind === kind && flight.from === from.ordinal && flight.to === to.ordinal && isArriving(flight),
   );
 }
 

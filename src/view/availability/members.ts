@@ -15,8 +15,8 @@ export function conditionsOf({ members }: Model, { ordinal }: MemberFrame): Memb
 }
 
 /** The latest status of the member's process in the frame; undefined if it is stopped there. */
-export function statusOf({ frame }: Model, { ordinal, health }: MemberFrame): StatusNote | undefined {
-  return health === 'up' ? frame.statuses.findLast(({ member, time }) => member === ordinal && time <= frame.time) : undefined;
+export function statusOf({ frame }: Model, { ordinal, health }: MemberFrame, at = frame.time): StatusNote | undefined {
+  return health === 'up' ? frame.statuses.findLast(({ member, time }) => member === ordinal && time <= at) : undefined;
 }
 
 /** The configuration that this member has applied. One that has applied none yet will learn the latest. */
@@ -62,6 +62,11 @@ export function canPersist(model: Model, member: MemberFrame): Answer {
   return isStalled && guarantees(model, 'durability') ? 'no' : canRun(model, member);
 }
 
+/** Whether their link is cut in either direction, which ends their connection. A message rule does not. */
+export function hasCut({ cuts }: Model, one: MemberFrame, other: MemberFrame): boolean {
+  return cuts.has(`${one.ordinal}>${other.ordinal}`) || cuts.has(`${other.ordinal}>${one.ordinal}`);
+}
+
 /** Whether a plain start gives a stopped member a process that keeps running. */
 export function canStart(model: Model, member: MemberFrame): Answer {
   if (member.isDestroyed) return 'no';
@@ -73,8 +78,7 @@ export function canStart(model: Model, member: MemberFrame): Answer {
     conditionsOf(model, peer).process === 'running' &&
     peer.wasWiped !== true &&
     peer.appliedIndex > 0 &&
-    !model.cuts.has(`${peer.ordinal}>${member.ordinal}`) &&
-    !model.cuts.has(`${member.ordinal}>${peer.ordinal}`);
+    !hasCut(model, member, peer);
   return model.frame.members.some(responds) ? 'no' : 'uncertain';
 }
 

@@ -1,4 +1,5 @@
 /** Finds the active faults that are in the way of something. */
+import type { Fault } from '../../sim/index.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import type { ActionDescription, ActiveFault } from '../frame/faultTypes.ts';
 import { type Answer, type Model, modelAfter } from './model.ts';
@@ -20,7 +21,6 @@ export function memberFaultsOf(model: Model, question: (model: Model) => Answer)
 
 /** Some of these faults whose end makes `holds` true, none of which can be left out. Empty if not even all are enough. */
 function faultsToEnd(model: Model, faults: readonly ActiveFault[], holds: (model: Model) => boolean): readonly ActiveFault[] {
-  const repairsOf = (some: readonly ActiveFault[]) => some.flatMap(({ undo }) => undo);
   return minimalSubset(faults, (some) => holds(modelAfter(model, repairsOf(some)))) ?? [];
 }
 
@@ -33,11 +33,22 @@ export function minimalSubset<T>(items: readonly T[], isEnough: (some: readonly 
   }, items);
 }
 
-/** The message and disk faults that have to end before `isPossible` holds. Empty if it holds now, or if they are not the only cause. */
+/**
+ * The message and disk faults that have to end before `isPossible` holds, followed by any others without which they would do no harm.
+ * Empty if it holds now, or if their end is not enough.
+ */
 export function obstaclesTo(model: Model, isPossible: (model: Model) => boolean): readonly ActionDescription[] {
   if ((model.rules.length === 0 && model.frame.faults.machines === undefined) || isPossible(model)) return [];
-  const suspects = activeFaultsOf(model.frame).filter(({ undo }) =>
-    undo.some(({ type }) => ['disk', 'release', 'loss'].includes(type)),
-  );
-  return faultsToEnd(model, suspects, isPossible).map(({ description }) => description);
+  const faults = activeFaultsOf(model.frame);
+  const suspects = faults.filter(({ undo }) => undo.some(({ type }) => ['disk', 'release', 'loss'].includes(type)));
+  const blocking = faultsToEnd(model, suspects, isPossible);
+  if (blocking.length === 0) return [];
+  const others = faults.filter((fault) => !blocking.includes(fault));
+  const repairsExcept = (kept: readonly ActiveFault[]) => repairsOf(others.filter((fault) => !kept.includes(fault)));
+  const contributing = minimalSubset(others, (kept) => !isPossible(modelAfter(model, repairsExcept(kept)))) ?? [];
+  return [...blocking, ...contributing].map(({ description }) => description);
+}
+
+export function repairsOf(faults: readonly ActiveFault[]): readonly Fault[] {
+  return faults.flatMap(({ undo }) => undo);
 }

@@ -1,7 +1,6 @@
-/** Questions about service: whether a member serves a request, how many members may fail, and which repairs are enough. */
+/** Questions about service: whether a member serves a request, and how many members may fail. */
 
-import { type Fault, SECOND, type StatusNote } from '../../sim/index.ts';
-import { activeFaultsOf } from '../fold/faults/table.ts';
+import { SECOND, type StatusNote } from '../../sim/index.ts';
 import { alarmAt } from '../frame/alarms.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 import { type Group, groupOf, groupsOf, haveSameVoters, isQuorum, latestConfig } from './groups.ts';
@@ -17,10 +16,9 @@ import {
   mayHaveQuorum,
   replicates,
 } from './leadership.ts';
-import { canRun, canStart, conditionsOf, configOf, horizonOf, statusOf } from './members.ts';
+import { canRun, conditionsOf, configOf, horizonOf, statusOf } from './members.ts';
 import { allOf, connects, delivers, exchanges } from './messages.ts';
 import { type Answer, type Model, modelAfter } from './model.ts';
-import { minimalSubset } from './obstacles.ts';
 import { guarantees } from './switches.ts';
 
 /** A put, or a linearizable get. */
@@ -175,21 +173,4 @@ function isUniform(model: Model, group: Group): boolean {
 export function subsets<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
   if (size === 0) return [[]];
   return items.flatMap((first, i) => subsets(items.slice(i + 1), size - 1).map((rest) => [first, ...rest]));
-}
-
-/** The stopped voters that can certainly be started. */
-export function startableVoters(model: Model): readonly MemberFrame[] {
-  const isStopped = (member: MemberFrame) => conditionsOf(model, member).process === 'stopped';
-  return model.frame.members.filter((member) => member.isVoter && isStopped(member) && canStart(model, member) === 'yes');
-}
-
-/**
- * Repairs after which the answer is `yes`, none of which can be left out; undefined if not even all of them are enough.
- *
- * @param question for example `(model) => canServe(model, member, 'write')`
- */
-export function sufficientRepairs(model: Model, question: (repaired: Model) => Answer): readonly Fault[] | undefined {
-  const starts = startableVoters(model).map(({ ordinal }): readonly Fault[] => [{ type: 'restart', member: ordinal }]);
-  const others = activeFaultsOf(model.frame).map(({ undo }) => undo.filter(({ type }) => type !== 'restart'));
-  return minimalSubset([...starts, ...others], (repairs) => question(modelAfter(model, repairs.flat())) === 'yes')?.flat();
 }

@@ -7,6 +7,8 @@ type Guarantee =
   | 'safety'
   /** A leader needs the votes of a quorum. */
   | 'voteQuorum'
+  /** A voter rejects a candidate whose log is less up to date. */
+  | 'upToDateCheck'
   /** A quorum is a majority. Otherwise a leader may be a quorum alone, yet it confirms a read only when a follower responds. */
   | 'majority'
   /** A follower that receives the leader's messages comes to have the leader's log. */
@@ -20,7 +22,7 @@ type Guarantee =
 
 const REMOVED_GUARANTEES: Readonly<Record<UnsafeSwitch, readonly Guarantee[]>> = {
   'count-only-own-vote': ['safety', 'voteQuorum'],
-  'skip-up-to-date-check': ['safety'],
+  'skip-up-to-date-check': ['safety', 'upToDateCheck'],
   'commit-old-term-entries': ['safety'],
   'forget-vote': ['safety'],
   'no-fsync': ['safety', 'durability'],

@@ -22,15 +22,15 @@ export function diagnoseRequest(
   const model = modelOf(frame);
   const state = call?.member === member.ordinal ? requestStateOf(frame, call) : undefined;
   const options = adviceFor(model, member, kind, tried);
-  const isServing = options.some(({ advice }) => advice.repairs.length === 0 && (advice.retryAt ?? member.name) === member.name);
+  const isServing = options.some(({ remedy, retryAt }) => remedy === undefined && (retryAt ?? member.name) === member.name);
   const obstacle = isServing ? undefined : obstacleOf(model, member, state);
   const isExplained = isServing || (obstacle !== undefined && options.length > 0);
   return {
     member: member.name,
     request: state?.type === 'notRunning' ? undefined : state,
     obstacle,
-    advice: options.map(({ advice }) => advice),
+    advice: options,
     faults: isExplained ? [] : memberFaultsOf(model, (repaired) => canServe(repaired, member, kind)),
-    claims: options.map(({ claim }) => claim),
+    claims: options.flatMap(({ claims }) => claims),
   };
 }

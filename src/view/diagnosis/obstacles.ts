@@ -3,15 +3,16 @@ import {
   canCommit,
   configOf,
   countVoters,
+  hasCut,
   hears,
   isHeardByQuorum,
   type Model,
+  modelOf,
   reaches,
   reachesQuorum,
   reachesUnlessBlocked,
 } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { isLinked } from '../frame/links.ts';
 import { isBlocked } from '../frame/machineSelectors.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
 import type { RequestState } from '../selectors/requestState.ts';
@@ -48,10 +49,10 @@ function missingQuorum(model: Model, member: MemberFrame): Obstacle | undefined 
 }
 
 /** Its sentence says that a link is cut, so message rules do not count. */
-export function unreachableVoters(frame: Frame, { ordinal }: MemberFrame): UnreachableVoters {
-  const others = frame.members.filter((other) => other.isVoter && other.ordinal !== ordinal);
+export function unreachableVoters(frame: Frame, member: MemberFrame): UnreachableVoters {
+  const others = frame.members.filter((other) => other.isVoter && other !== member);
   return {
     stopped: others.filter(({ health }) => health !== 'up').map(({ name }) => name),
-    cut: others.filter((other) => other.health === 'up' && !isLinked(frame, ordinal, other.ordinal)).map(({ name }) => name),
+    cut: others.filter((other) => other.health === 'up' && hasCut(modelOf(frame), member, other)).map(({ name }) => name),
   };
 }

@@ -1,5 +1,5 @@
 /** The diagnosis of a request that gets no response, for the quorum card and the console's hints. Members are identified by name. */
-import type { WithClaims } from '../availability/claim.ts';
+import type { Remedy, WithClaims } from '../availability/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { RequestState } from '../selectors/requestState.ts';
 
@@ -9,7 +9,7 @@ export interface Diagnosis extends WithClaims {
   /** Where the request is, as recorded; undefined if that is unknown, or says no more than `obstacle`. */
   readonly request: RequestState | undefined;
   readonly obstacle: Obstacle | undefined;
-  /** Alternatives, each with its claim in `claims`. Empty if the model is certain of none. */
+  /** Alternatives. Empty if the model is certain of none. */
   readonly advice: readonly Advice[];
   /** The active faults; empty if the obstacle and the advice explain enough, or if the member serves requests in spite of them. */
   readonly faults: readonly ActionDescription[];
@@ -35,9 +35,9 @@ export type Obstacle =
       readonly isHeard: boolean;
     };
 
-/** End all of these faults, then send the request again: to `retryAt`, or else to the same member. */
-export interface Advice {
-  readonly repairs: readonly ActionDescription[];
+/** Apply the remedy if there is one, then send the request again: to `retryAt`, or else to the same member. */
+export interface Advice extends WithClaims {
+  readonly remedy?: Remedy;
   readonly retryAt: string | undefined;
   /** The first attempt succeeds, because no election has to come first. */
   readonly isAtOnce: boolean;

@@ -1,9 +1,22 @@
 /** Explains the progress of the latest client request, and of a new leader's no-op entry. */
 
 import { chunkAt } from '../../base/index.ts';
-import { delivers, exchanges, hears, isActive, type Model, modelOf, ownConfig, reaches } from '../availability/index.ts';
+import {
+  canServe,
+  claimCatchUp,
+  claimConfirmation,
+  countVoters,
+  delivers,
+  exchanges,
+  hears,
+  isActive,
+  type Model,
+  modelOf,
+  ownConfig,
+  prospectOfEntry,
+  reaches,
+} from '../availability/index.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
-import { quorumHalves } from '../frame/membership.ts';
 import { callFateOf } from '../selectors/entryFate.ts';
 import { requestStateOf } from '../selectors/requestState.ts';
 import type { ClientOperation, ClusterActivity, Finding, Rationale } from './explanation.ts';
@@ -36,8 +49,8 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
     // An entry of an earlier term commits with the leader's no-op, not by counting its own replicas. Raft §5.4.2.
     if (call.term < leader.term) return explainFirstEntry(frame, leader);
     return {
-      activity: { type: 'replicating', operation },
-      why: explainCommitDelay(frame, leader) ?? { type: 'counting', ...acksOf(frame, leader, call.index) },
+      activity: { type: 'replicating', operation, ...prospectOfEntry(modelOf(frame), leader, call.index) },
+      why: explainCommitDelay(frame, leader, call.index) ?? { type: 'counting', ...acksOf(frame, leader, call.index) },
     };
   }
   const state = requestStateOf(frame, call);
@@ -49,14 +62,13 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
   if (state.type === 'forwarded' && state.status === 'inFlight' && state.to === leader.name)
     return { activity: { type: 'asked', operation }, why: { type: 'forwarded', member: state.member, leader: leader.name } };
   if (state.type !== 'readIndex') return { activity: waits, why: { type: 'request', state } };
-  const isConfirming =
-    state.leader === leader.name &&
-    endpoint !== undefined &&
-    reaches(frame, endpoint, leader) &&
-    exchanges(modelOf(frame), 'MsgReadIndex', endpoint, leader) === 'yes';
+  const isAsked =
+    state.leader === leader.name && endpoint !== undefined && exchanges(modelOf(frame), 'MsgReadIndex', endpoint, leader) === 'yes';
+  const claims = isAsked ? claimConfirmation(modelOf(frame), leader) : [];
+  const obstacle = endpoint && explainObstacle(frame, (model) => canServe(model, endpoint, 'read') !== 'no');
   return {
     activity: { type: 'confirmingRead' },
-    why: isConfirming ? { type: 'readChecks', leader: leader.name } : { type: 'request', state },
+    why: claims.length > 0 ? { type: 'readChecks', leader: leader.name, claims } : (obstacle ?? { type: 'request', state }),
   };
 }
 
@@ -79,10 +91,18 @@ function answeredActivity({ answer }: CallFrame, operation: ClientOperation): Cl
 
 function explainCommitted(frame: Frame, leader: MemberFrame, { index, member: ordinal }: CallFrame): Rationale {
   const endpoint = frame.members[ordinal - 1];
-  const isPropagating = frame.members.some((member) => member.commitIndex < index && reaches(frame, leader, member));
+  const unaware = frame.members.filter((member) => member.commitIndex < index && reaches(frame, leader, member));
+  const claims = unaware.flatMap((member) => claimCatchUp(modelOf(frame), leader, member));
   const name = endpoint !== undefined && isActive(frame, endpoint) ? endpoint.name : undefined;
   const cannotHearLeader = endpoint !== undefined && endpoint.commitIndex < index && !hears(frame, endpoint, leader);
-  return { type: 'onMajority', endpoint: name, follows: endpoint !== leader, cannotHearLeader, index, isPropagating };
+  return {
+    type: 'onMajority',
+    endpoint: name,
+    follows: endpoint !== leader,
+    cannotHearLeader,
+    index,
+    claims: claims.length === unaware.length ? claims : [],
+  };
 }
 
 /** A leader commits no entry of an older term until one of its own term is committed. Raft §5.4.2. */
@@ -92,8 +112,8 @@ export function explainFirstEntry(frame: Frame, leader: MemberFrame): Finding | 
   let noOp = last;
   while (chunkAt(leader.log, noOp - 1) === leader.term) noOp--;
   return {
-    activity: { type: 'firstEntry' },
-    why: explainCommitDelay(frame, leader) ?? { type: 'firstEntry', ...acksOf(frame, leader, noOp) },
+    activity: { type: 'firstEntry', ...prospectOfEntry(modelOf(frame), leader, noOp) },
+    why: explainCommitDelay(frame, leader, noOp) ?? { type: 'firstEntry', ...acksOf(frame, leader, noOp) },
   };
 }
 
@@ -148,9 +168,8 @@ function isInProgress(call: CallFrame, time: number): boolean {
  * consensus, in the half that is further from its majority. Raft §5.3, §6.
  */
 function acksOf(frame: Frame, leader: MemberFrame, index: number): { leader: string; counted: number; needed: number } {
-  const isCounted = (voter: number) =>
-    (voter === leader.ordinal ? leader.durableIndex : (leader.progress[voter - 1]?.match ?? 0)) >= index;
-  return quorumHalves({ config: ownConfig(frame, leader) })
-    .map(({ voters, needed }) => ({ leader: leader.name, counted: voters.filter(isCounted).length, needed }))
-    .reduce((limiting, half) => (half.needed - half.counted >= limiting.needed - limiting.counted ? half : limiting));
+  const isCounted = (voter: MemberFrame) =>
+    (voter === leader ? leader.durableIndex : (leader.progress[voter.ordinal - 1]?.match ?? 0)) >= index;
+  const { have, needed } = countVoters(frame, ownConfig(frame, leader), isCounted);
+  return { leader: leader.name, counted: have, needed };
 }

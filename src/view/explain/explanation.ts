@@ -4,7 +4,7 @@
  */
 
 import type { UnsafeSwitch } from '../../sim/index.ts';
-import type { Claim, VoterCount } from '../availability/index.ts';
+import type { Claim, Prospect, VoterCount } from '../availability/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { RequestState } from '../selectors/requestState.ts';
@@ -88,10 +88,10 @@ export type ClusterActivity =
   /** The candidate was rejected. */
   | { readonly type: 'notElected'; readonly candidate: string }
   | { readonly type: 'awaitingTimeout' }
-  /** A new leader's no-op entry is being replicated. */
-  | { readonly type: 'firstEntry' }
+  /** A new leader's no-op entry is not committed yet. */
+  | ({ readonly type: 'firstEntry' } & Prospect)
   | { readonly type: 'asked'; readonly operation: ClientOperation }
-  | { readonly type: 'replicating'; readonly operation: ClientOperation }
+  | ({ readonly type: 'replicating'; readonly operation: ClientOperation } & Prospect)
   | { readonly type: 'confirmingRead' }
   | { readonly type: 'committed'; readonly operation: ClientOperation }
   | { readonly type: 'answered'; readonly operation: ClientOperation; readonly result: 'ok' | 'error' | 'compareFailed' }
@@ -145,8 +145,13 @@ export type Rationale =
   | { readonly type: 'singleMember' }
   /** The leader is blocked in fsync. `first`: the follower whose election timer expires first. */
   | { readonly type: 'noHeartbeats'; readonly leader: string; readonly first: string | undefined }
-  /** `syncTime`: Infinity for a stall; undefined if their disks differ. */
-  | { readonly type: 'waitsForSync'; readonly members: readonly string[]; readonly syncTime: number | undefined }
+  /** `syncTime`: Infinity for a stall; undefined if their disks differ. `others`: the faults with which they block a quorum. */
+  | {
+      readonly type: 'waitsForSync';
+      readonly members: readonly string[];
+      readonly syncTime: number | undefined;
+      readonly others: readonly ActionDescription[];
+    }
   /** `isIdle`: its whole log is on disk. */
   | { readonly type: 'disk'; readonly member: string; readonly syncTime: number; readonly isIdle: boolean }
   /** The member's timers, in virtual time. */
@@ -206,9 +211,9 @@ export type Rationale =
   /** Where a request waits. */
   | { readonly type: 'request'; readonly state: RequestState }
   | { readonly type: 'counting'; readonly leader: string; readonly counted: number; readonly needed: number }
-  | { readonly type: 'readChecks'; readonly leader: string }
+  | { readonly type: 'readChecks'; readonly leader: string; readonly claims: readonly Claim[] }
   /**
-   * The entry is committed. `isPropagating`: some reachable member does not know yet. `asked`: the member that will respond; undefined if
+   * The entry is committed. `claims`: the reachable members that do not know yet learn of it. `asked`: the member that will respond; undefined if
    * it has stopped. `follows`: it is a follower, and must apply the entry first. `cannotHearLeader`: it has not learned of the commit and
    * cannot hear the leader.
    */
@@ -218,7 +223,7 @@ export type Rationale =
       readonly follows: boolean;
       readonly cannotHearLeader: boolean;
       readonly index: number;
-      readonly isPropagating: boolean;
+      readonly claims: readonly Claim[];
     }
   | {
       readonly type: 'stepsDown';

@@ -1,5 +1,17 @@
 /** The reasons that name faults: those in the way of what the headline describes, or all of them where the outcome is uncertain. */
-import { type Answer, canCommit, isAvailable, type Model, memberFaultsOf, modelOf, obstaclesTo } from '../availability/index.ts';
+import {
+  type Answer,
+  canAnyCommit,
+  canCommit,
+  commitsEntry,
+  isActive,
+  isAvailable,
+  type Model,
+  memberFaultsOf,
+  modelOf,
+  obstaclesTo,
+} from '../availability/index.ts';
+import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { canDecide } from '../frame/membership.ts';
@@ -22,12 +34,23 @@ export function explainObstacle(frame: Frame, isPossible: (model: Model) => bool
   return syncing.length === faults.length ? waitsForSync(frame, syncing) : { type: 'faults', faults, isBlocking: true };
 }
 
-/** The fault that keeps a leader from committing; undefined if it only waits for messages. */
-export function explainCommitDelay(frame: Frame, leader: MemberFrame): Rationale | undefined {
+/** These members are missing from a quorum. If the rest would be one, other faults share the blame. Undefined if there are none. */
+export function explainSyncingVoters(frame: Frame, syncing: readonly MemberFrame[]): Rationale | undefined {
+  if (syncing.length === 0) return undefined;
+  const rest = frame.members.filter((member) => member.hasStarted && !syncing.includes(member)).map(({ ordinal }) => ordinal);
+  const isOther = ({ is, members: [member = 0] }: ActionDescription) => !is.startsWith('disk') || rest.includes(member);
+  return waitsForSync(frame, syncing, canDecide(frame, rest) ? memberFaultsOf(modelOf(frame), canAnyCommit).filter(isOther) : []);
+}
+
+/** The fault that keeps a leader from committing the entry at `index`, or else a new one; undefined if it only waits for messages. */
+export function explainCommitDelay(frame: Frame, leader: MemberFrame, index?: number): Rationale | undefined {
   const syncing = frame.members.filter((member) => isInFaultySync(frame, member));
   const others = frame.members
-    .filter((member) => member.health === 'up' && !syncing.includes(member))
+    .filter((member) => isActive(frame, member) && !syncing.includes(member))
     .map(({ ordinal }) => ordinal);
-  if (syncing.length > 0 && !canDecide(frame, others)) return waitsForSync(frame, syncing);
-  return explainObstacle(frame, (model) => canCommit(model, leader) !== 'no');
+  if (syncing.length > 0 && !canDecide(frame, others)) return explainSyncingVoters(frame, syncing);
+  return explainObstacle(
+    frame,
+    (model) => (index === undefined ? canCommit(model, leader) : commitsEntry(model, leader, index)) !== 'no',
+  );
 }

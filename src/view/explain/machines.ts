@@ -1,6 +1,7 @@
 /** Explains disk and clock faults: as the reason for what the headline reports, or by themselves in an idle cluster. */
 
 import { absentMembers, isActive } from '../availability/index.ts';
+import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from '../frame/machineSelectors.ts';
 import { votersOf } from '../frame/membership.ts';
@@ -24,8 +25,8 @@ function diskReason({ name, durableIndex, log }: MemberFrame, syncTime: number):
   return { type: 'disk', member: name, syncTime, isIdle: durableIndex >= log.end - 1 };
 }
 
-export function waitsForSync(frame: Frame, members: readonly MemberFrame[]): Rationale {
-  return { type: 'waitsForSync', members: members.map(({ name }) => name), syncTime: commonSyncTime(frame, members) };
+export function waitsForSync(frame: Frame, members: readonly MemberFrame[], others: readonly ActionDescription[] = []): Rationale {
+  return { type: 'waitsForSync', members: members.map(({ name }) => name), syncTime: commonSyncTime(frame, members), others };
 }
 
 /** Undefined if their disks differ. */

@@ -52,8 +52,9 @@ export interface ActionDescription {
   /** The command line of a call, or a fault's argument if its texts show it; otherwise ''. */
   readonly text: string;
   /** `oneWay`: from the first member to the second. `absent`: the message that it names was not in flight.
-   * `inbound`, `outbound`: only to, or only from, its member. `split`: a heal that removes a wall. `reset`: the usual latency. */
-  readonly variant?: 'oneWay' | 'inbound' | 'outbound' | 'absent' | 'split' | 'reset';
+   * `inbound`, `outbound`: only to, or only from, its member. `split`: a heal that removes a wall. `reset`: the usual latency.
+   * `all`: an active rule on every link. */
+  readonly variant?: 'oneWay' | 'inbound' | 'outbound' | 'absent' | 'split' | 'reset' | 'all';
 }
 
 /** An entry in the list of active faults. */

@@ -1,5 +1,5 @@
 /** Describes the message rules that are in effect. */
-import { hasLink, type Links, type MessageFault, type MessageRule } from '../../sim/index.ts';
+import { hasLink, type Links, linksAmong, type MessageFault, type MessageRule } from '../../sim/index.ts';
 import type { ActionDescription } from './faultTypes.ts';
 
 /** `members` are the ends of a single link, or the one member that all links share; otherwise empty. */
@@ -9,6 +9,12 @@ export function describeMessageFault(fault: MessageFault): ActionDescription {
   if ('percent' in fault) return { is: fault.type, ...scope, text: fault.percent === 0 ? '' : `${fault.percent}%` };
   if (fault.type === 'reorder') return { is: 'reorder', ...scope, text: fault.delay === 0 ? '' : `${fault.delay / 1_000}\u00a0ms` };
   return { is: fault.type, ...scope, text: fault.message ?? '' };
+}
+
+/** Describes a rule that is in effect among these members. */
+export function describeActiveRule(rule: MessageRule, present: readonly number[]): ActionDescription {
+  const isEverywhere = present.length > 2 && linksAmong(present).every((link) => hasLink(rule.links, ...link));
+  return { ...describeMessageFault(rule), ...(isEverywhere && { variant: 'all' }) };
 }
 
 function scopeOf(links: Links): Pick<ActionDescription, 'members' | 'variant'> {

@@ -15,7 +15,7 @@ import {
   leaderWithQuorum,
   memberFaultsOf,
   modelOf,
-  remedyOf,
+  remediesOf,
 } from '../availability/index.ts';
 import { diagnoseRequest } from '../diagnosis/index.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
@@ -33,14 +33,14 @@ export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
   const running = countVoters(frame, frame.config, (voter) => isActive(frame, voter));
   const split = running.have >= running.needed;
   const { have, needed, side } = split ? bestReach(frame, frame.members) : running;
-  const remedy = remedyOf(model);
+  const remedies = remediesOf(model);
   return {
     type: 'noQuorum',
     needed,
     have,
     side,
-    remedy,
-    faults: remedy === undefined ? memberFaultsOf(model, isAvailable) : [],
+    remedies,
+    faults: remedies.length === 0 ? memberFaultsOf(model, isAvailable) : [],
     claims: claimNoCommit(model, frame.members),
     split,
     call: call === undefined ? undefined : stuckCall(call),

@@ -1,10 +1,20 @@
 /** Quorum status during an election: which votes a candidate is waiting for, or a split vote. */
 
-import { absenceOf, canLead, leaderWithQuorum } from '../availability/index.ts';
+import {
+  absenceOf,
+  campaignTerm,
+  canLead,
+  leaderWithQuorum,
+  modelOf,
+  newerVoters,
+  obstaclesTo,
+  prospectOfCampaign,
+  winsCampaign,
+} from '../availability/index.ts';
 import { mainVoteRejection } from '../explain/voteRejections.ts';
 import type { Frame } from '../frame/frame.ts';
 import { votersOf } from '../frame/membership.ts';
-import { type BallotState, ballotState, canSucceed, frontRunner, isCampaigning, splitVote } from '../selectors/election.ts';
+import { type BallotState, ballotState, frontRunner, isCampaigning, splitVote } from '../selectors/election.ts';
 import { limitingHalf } from './nextCommit.ts';
 import type { QuorumStatusData } from './types.ts';
 import { halvesOf } from './voterLists.ts';
@@ -43,18 +53,22 @@ export function electionStatus(frame: Frame): QuorumStatusData | undefined {
     BALLOT_ORDER,
   );
   const { needed, have, voters } = limitingHalf(halves);
-  const possible = canSucceed(frame, candidate);
+  const model = modelOf(frame);
+  const prospect = prospectOfCampaign(model, candidate);
+  const isLost = prospect.completes === 'no';
   return {
     type: 'votes',
     candidate: candidate.name,
-    term: isPreVote ? candidate.term + 1 : candidate.term,
+    term: campaignTerm(candidate),
     isPreVote,
     needed,
     have,
     voters,
     joint: halves.length > 1 ? halves : [],
-    possible,
-    refused: possible ? undefined : mainVoteRejection(frame, candidate),
+    ...prospect,
+    newer: isLost ? newerVoters(model, candidate).map(({ name }) => name) : [],
+    faults: obstaclesTo(model, (repaired) => winsCampaign(repaired, candidate) !== 'no'),
+    refused: isLost ? mainVoteRejection(frame, candidate) : undefined,
     otherCandidates: campaigning
       .filter((member) => member !== candidate && member.role === candidate.role && member.term === candidate.term)
       .map((member) => member.name),
@@ -78,5 +92,8 @@ export function splitVoteStatus(frame: Frame): QuorumStatusData | undefined {
       return { member: voter.ordinal, name: voter.name, state, vote: vote?.name ?? '' };
     }),
     next: split.next?.name ?? '',
+    claims: candidates.flatMap(({ member }) =>
+      isOver && isCampaigning(frame, member) ? prospectOfCampaign(modelOf(frame), member).claims : [],
+    ),
   };
 }

@@ -1,15 +1,14 @@
 /** Quorum status while members are blocked in fsync. */
-import type { Fault } from '../../sim/index.ts';
 import {
   absentMembers,
   canLead,
   claimCommit,
-  claimSuccess,
   isQuorum,
   leaderWithQuorum,
   modelOf,
   ownConfig,
   reachesUnlessBlocked,
+  remediesOf,
 } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { syncTimeOf } from '../frame/machineSelectors.ts';
@@ -21,12 +20,12 @@ export function blockingSyncStatus(frame: Frame): QuorumStatusData | undefined {
   if (blocked.length === 0 || leaderWithQuorum(frame) !== undefined) return undefined;
   const model = modelOf(frame);
   if (!frame.members.some((member) => canLead(frame, member))) {
-    const repairs = blocked.map(({ ordinal }): Fault => ({ type: 'disk', member: ordinal }));
     return {
       type: 'fsync',
       members: namesOf(blocked),
       effect: hasQuorumAfterSync(frame) ? 'slow' : 'noQuorum',
-      claims: claimSuccess(model, undefined, 'write', repairs),
+      remedies: remediesOf(model),
+      claims: [],
     };
   }
   const leaders = blocked.filter(({ role, term }) => role === 'leader' && term === frame.lastLedTerm);
@@ -35,14 +34,20 @@ export function blockingSyncStatus(frame: Frame): QuorumStatusData | undefined {
     model,
     frame.members.filter((member) => !leaders.includes(member)),
   );
-  return { type: 'fsync', members: namesOf(leaders), effect: claims.length > 0 ? 'election' : 'noHeartbeats', claims };
+  return {
+    type: 'fsync',
+    members: namesOf(leaders),
+    effect: claims.length > 0 ? 'election' : 'noHeartbeats',
+    remedies: [],
+    claims,
+  };
 }
 
 /** The others have a leader and a quorum. */
 export function toleratedSyncStatus(frame: Frame): QuorumStatusData | undefined {
   const blocked = absentMembers(frame, 'blocked');
   const claims = blocked.length === 0 ? [] : claimCommit(modelOf(frame), frame.members);
-  return claims.length === 0 ? undefined : { type: 'fsync', members: namesOf(blocked), effect: 'tolerated', claims };
+  return claims.length === 0 ? undefined : { type: 'fsync', members: namesOf(blocked), effect: 'tolerated', remedies: [], claims };
 }
 
 /** Whether a member reaches a quorum once the fsyncs that are only slow have returned. */

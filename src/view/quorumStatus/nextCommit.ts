@@ -1,10 +1,18 @@
 /** Quorum status of the next commit: which voters have persisted and acknowledged the entry. */
 
-import { absenceOf, blockingRule, isActive, modelOf, ownConfig, reaches } from '../availability/index.ts';
+import {
+  absenceOf,
+  blockingRule,
+  commitsEntry,
+  isActive,
+  modelOf,
+  obstaclesTo,
+  prospectOfEntry,
+  reaches,
+} from '../availability/index.ts';
 import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { votersOf } from '../frame/membership.ts';
-import { hasQuorum } from '../frame/quorum.ts';
 import { isRoutineTraffic } from '../frame/workload.ts';
 import type { DiskState, Half, QuorumStatusData } from './types.ts';
 import { halvesOf, nameEntry } from './voterLists.ts';
@@ -29,9 +37,6 @@ const DISK_ORDER: readonly DiskState[] = [
   'joining',
 ];
 
-/** States from which no acknowledgement can come. */
-const OUT_OF_REACH: readonly DiskState[] = ['unreachable', 'blocked', 'paused', 'stopped', 'joining'];
-
 export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const end = logEnd(leader.log);
   if (end <= leader.commitIndex || isRoutineTraffic(frame, leader, leader.commitIndex + 1, end)) return undefined;
@@ -51,7 +56,7 @@ export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatu
   const stateOf = (member: MemberFrame) => states[member.ordinal - 1] as DiskState; // one state per member
   const halves = halvesOf(frame, leader, stateOf, countsForQuorum, DISK_ORDER);
   const { needed, have, voters } = limitingHalf(halves);
-  const reachable = frame.members.filter((member) => !OUT_OF_REACH.includes(stateOf(member)));
+  const model = modelOf(frame);
   return {
     type: 'commit',
     leader: leader.name,
@@ -67,10 +72,8 @@ export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatu
     behind: end - index,
     olderEntries: index - leader.commitIndex - 1,
     endpoint: respondingMember(frame, logTerm(leader.log, index), index),
-    possible: hasQuorum(
-      ownConfig(frame, leader),
-      reachable.map((member) => member.ordinal),
-    ),
+    ...prospectOfEntry(model, leader, index),
+    faults: obstaclesTo(model, (repaired) => commitsEntry(repaired, leader, index) !== 'no'),
   };
 }
 

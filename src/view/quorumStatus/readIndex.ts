@@ -1,4 +1,5 @@
 /** Quorum status of a linearizable read (ReadIndex) that waits for the leader to confirm its leadership. */
+import { claimConfirmation, modelOf } from '../availability/index.ts';
 import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import { stuckCall } from './blocked.ts';
 import type { QuorumStatusData } from './types.ts';
@@ -25,5 +26,6 @@ export function readIndexStatus(frame: Frame, leader: MemberFrame): QuorumStatus
         : undefined;
   if (phase === undefined) return undefined;
   const member = frame.members[call.member - 1]?.name ?? '';
-  return { type: 'read', call: stuckCall(call), leader: leader.name, member, phase, others: frame.quorum - 1 };
+  const claims = claimConfirmation(modelOf(frame), leader);
+  return { type: 'read', call: stuckCall(call), leader: leader.name, member, phase, others: frame.quorum - 1, claims };
 }

@@ -1,6 +1,6 @@
 /** The data types of the quorum status: the one thing that the cluster is waiting for in a frame. */
 
-import type { Claim, Remedy, VoterCount } from '../availability/index.ts';
+import type { Answer, Claim, Remedy, VoterCount } from '../availability/index.ts';
 import type { Diagnosis } from '../diagnosis/index.ts';
 import type { VoteRejection } from '../explain/explanation.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
@@ -110,8 +110,11 @@ export type QuorumStatusData =
       readonly olderEntries: number;
       /** The member that will respond to the client after applying it; '' = no client is waiting, or the member has stopped. */
       readonly endpoint: string;
-      /** A quorum can still be reached by this leader. */
-      readonly possible: boolean;
+      /** Whether this leader commits it. */
+      readonly completes: Answer;
+      readonly claims: readonly Claim[];
+      /** The faults that block it. */
+      readonly faults: readonly ActionDescription[];
     }
   | {
       readonly type: 'votes';
@@ -124,7 +127,12 @@ export type QuorumStatusData =
       readonly voters: readonly Voter<BallotState>[];
       /** Both halves of a joint configuration; empty otherwise. */
       readonly joint: readonly Half<BallotState>[];
-      readonly possible: boolean;
+      /** Whether it wins this campaign. */
+      readonly completes: Answer;
+      readonly claims: readonly Claim[];
+      /** If it cannot win: the voters with a more up-to-date log, and the faults that block it. */
+      readonly newer: readonly string[];
+      readonly faults: readonly ActionDescription[];
       /** The main reason for refusals, if the candidate cannot win. */
       readonly refused: VoteRejection | undefined;
       /** Names of the other current candidates. */
@@ -143,6 +151,7 @@ export type QuorumStatusData =
         readonly vote: string;
       })[];
       readonly next: string;
+      readonly claims: readonly Claim[];
     }
   /** No leader and no candidate yet; `first` will time out first. `stale`: a leader without a quorum; '' = none. */
   | { readonly type: 'noLeader'; readonly first: string; readonly needed: number; readonly stale: string }
@@ -156,8 +165,8 @@ export type QuorumStatusData =
       readonly have: number;
       /** During joint consensus, the numbers are those of this half. */
       readonly side: VoterCount['side'];
-      /** Undefined if none is certain to be enough. */
-      readonly remedy: Remedy | undefined;
+      /** Empty if none is certain to be enough. */
+      readonly remedies: readonly Remedy[];
       readonly faults: readonly ActionDescription[];
       readonly claims: readonly Claim[];
       /** True if enough voters are running, so that links are the cause. */
@@ -196,15 +205,18 @@ export type QuorumStatusData =
       readonly phase: 'asks' | 'confirms' | 'answers';
       /** Members that must confirm the leader, itself not counted. */
       readonly others: number;
+      /** Empty unless they certainly do. */
+      readonly claims: readonly Claim[];
     }
   /**
-   * These members are blocked in fsync. `effect`: the others have no quorum (with `claims`: until the disks are repaired), have one only
+   * These members are blocked in fsync. `effect`: the others have no quorum, have one only
    * after a slow fsync, will elect a new leader, get no heartbeats with an uncertain outcome, or carry on.
    */
   | {
       readonly type: 'fsync';
       readonly members: readonly string[];
       readonly effect: 'noQuorum' | 'slow' | 'election' | 'noHeartbeats' | 'tolerated';
+      readonly remedies: readonly Remedy[];
       readonly claims: readonly Claim[];
     }
   /** An open call's entry has been overwritten by a committed one, so the call will get no response. Raft §5.3. */

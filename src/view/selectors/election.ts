@@ -1,6 +1,15 @@
 /** Selectors for an election in progress: each voter's ballot state, the front runner, and split votes. Raft §5.2. */
 
-import { absenceOf, countVoters, firstTimer, isActive, leaderWithQuorum, ownConfig, reaches } from '../availability/index.ts';
+import {
+  absenceOf,
+  campaignTerm,
+  firstTimer,
+  isActive,
+  leaderWithQuorum,
+  modelOf,
+  reaches,
+  winsCampaign,
+} from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { votersOf } from '../frame/membership.ts';
 
@@ -29,8 +38,6 @@ export type BallotState =
   /** It has never run. */
   | 'joining';
 
-/** States from which no vote can come unless a fault is repaired. A slow fsync (`blocked`) ends by itself. */
-const CLOSED: readonly BallotState[] = ['refusalSent', 'refused', 'ignored', 'unreachable', 'paused', 'stopped', 'joining'];
 /** The voter received the request and did not grant it. */
 const REFUSED: readonly BallotState[] = ['refusalSent', 'refused', 'ignored'];
 /** Votes that the candidate has, or will have unless a message is lost. */
@@ -62,12 +69,7 @@ export function ballotState(frame: Frame, candidate: MemberFrame, member: Member
 
 /** Whether the candidate can still reach a majority of votes or pre-votes. */
 export function canSucceed(frame: Frame, candidate: MemberFrame): boolean {
-  const { have, needed } = countVoters(
-    frame,
-    ownConfig(frame, candidate),
-    (voter) => !CLOSED.includes(ballotState(frame, candidate, voter)),
-  );
-  return have >= needed;
+  return winsCampaign(modelOf(frame), candidate) !== 'no';
 }
 
 /** Votes received plus votes in flight. */
@@ -86,11 +88,6 @@ export function isResponseObsolete(frame: Frame, voter: MemberFrame, candidate: 
     const state = ballotState(frame, other, voter);
     return GRANTED.includes(state) || (campaignTerm(other) > campaignTerm(candidate) && REFUSED.includes(state));
   });
-}
-
-/** The term that it campaigns for, or otherwise its current term. */
-function campaignTerm({ role, term }: MemberFrame): number {
-  return role === 'preCandidate' ? term + 1 : term;
 }
 
 /** The candidate to describe: ranked by whether it can still win, candidate before pre-candidate, term, and votes. */
@@ -140,7 +137,7 @@ export function splitVote(frame: Frame): SplitVote | undefined {
   const candidates = ofTerm
     .filter((member) => member.vote === member.ordinal)
     .map((member) => ({ member, votes: votesCastFor(frame, member).length }));
-  if (candidates.length < 2) return undefined;
+  if (candidates.length < 2 || candidates.some(({ votes }) => votes >= frame.quorum)) return undefined;
   const isOver = !running.some((member) => member.role === 'candidate' && canSucceed(frame, member));
   const next = running.some((member) => isCampaigning(frame, member)) ? undefined : firstTimer(frame);
   return isOver || candidates.every(({ votes }) => votes === 1) ? { term, candidates, isOver, next } : undefined;

@@ -1,5 +1,6 @@
 /** Where a request without a response is, and what has become of a write. Both are read from its recorded phase. */
 import { unreachable } from '../../base/index.ts';
+import { modelOf, statusOf } from '../availability/index.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
@@ -10,8 +11,10 @@ export type RequestState =
   /** No member has it. `isCutOff`: its client is isolated. */
   | { readonly type: 'notConnected'; readonly isCutOff: boolean }
   | { readonly type: 'notRunning'; readonly member: string; readonly isPaused: boolean }
-  /** The member has not finished starting; knows no leader; or forwards it after the fsync in progress. */
-  | { readonly type: 'notReady' | 'noLeader' | 'proposed'; readonly member: string }
+  /** The member has yet to apply its own attributes, or with `awaitsLogin` the login that issued the client's token. */
+  | { readonly type: 'notReady'; readonly member: string; readonly awaitsLogin: boolean }
+  /** The member knows no leader; or forwards it after the fsync in progress. */
+  | { readonly type: 'noLeader' | 'proposed'; readonly member: string }
   /** The member of a read is blocked in fsync, so its ReadIndex request may not have left. */
   | { readonly type: 'readBlocked'; readonly member: string }
   /** `member` sent the latest message that carried it. 'paused' and 'unread': it has arrived, and `to` has not acted on it. */
@@ -44,8 +47,14 @@ export function requestStateOf(frame: Frame, call: CallFrame): RequestState | un
       return { type: 'notConnected', isCutOff };
     case 'sent':
       return undefined;
-    case 'ready':
-      return { type: 'notReady', member };
+    case 'ready': {
+      const status = statusOf(modelOf(frame), endpoint, call.arrivesAt - 1);
+      return {
+        type: 'notReady',
+        member,
+        awaitsLogin: status !== undefined && status.time >= endpoint.since && status.publication === undefined,
+      };
+    }
     case 'leader':
       return { type: 'noLeader', member };
     case 'proposed':

@@ -1,77 +1,15 @@
 /** What the hint, the headline and the quorum card say about a request that gets no response, in real runs. */
 import { beforeAll, expect, it } from 'vitest';
-import { controlContextOf } from '../../../src/cli/serve/controlContext.ts';
-import { diagnoseHint, type Hint } from '../../../src/console/index.ts';
 import { rangeRequest } from '../../../src/console/program/defaultRequests.ts';
-import { ENGLISH, formatHint, loadMessages, type Messages } from '../../../src/i18n/index.ts';
-import { readFaultCommand } from '../../../src/runs/index.ts';
-import {
-  type Action,
-  actInline,
-  createInlineRun,
-  freshScenario,
-  leaderInline,
-  type Scenario,
-  SECOND,
-} from '../../../src/sim/index.ts';
+import { loadMessages, type Messages } from '../../../src/i18n/index.ts';
+import { leaderInline } from '../../../src/sim/index.ts';
 import { claimsOf } from '../../../src/view/index.ts';
-import { askAt, observe, putAt } from '../observedRun.ts';
-import { pageSentences } from '../pageSentences.tsx';
+import { cluster } from './cluster.ts';
 
 let chinese: Messages;
 beforeAll(async () => {
   chinese = await loadMessages('zh');
 });
-
-/** A cluster at 3 s. Of three members, n3 leads. */
-function cluster(members = 3, more: Partial<Scenario> = {}) {
-  const run = createInlineRun({ ...freshScenario(members, 1), boot: 'etcd', ...more });
-  const advance = observe(run);
-  let { frame } = advance(3 * SECOND);
-  let calls = 0;
-  const wait = (seconds: number) => {
-    ({ frame } = advance(run.kernel.now + Math.round(seconds * SECOND)));
-  };
-  const act = (action: Action) => {
-    actInline(run, action);
-    wait(0.001);
-  };
-  const hintOf = (hint: Hint, messages = ENGLISH) => formatHint(messages, diagnoseHint(frame, hint, 'n2:2379', 1));
-  const deadline = (member: number, request = 'put', more = {}): Hint => ({
-    code: 'deadline',
-    request,
-    endpoints: [`n${member}:2379`],
-    timeout: 5 * SECOND,
-    ...more,
-  });
-  const put = (member: number) => act(putAt(member, ++calls, 'a', `${calls}`));
-  return {
-    run,
-    wait,
-    put,
-    hintOf,
-    deadline,
-    frame: () => frame,
-    ask: (member: number, request: Parameters<typeof askAt>[2]) => act(askAt(member, ++calls, request)),
-    page: () =>
-      pageSentences(frame, ['statement', 'needed'])
-        .map(([, sentence]) => sentence)
-        .join(' '),
-    fault(...lines: string[]) {
-      for (const line of lines) {
-        const { faults, output } = readFaultCommand(line, { ...controlContextOf(run), freeWall: 1 }, 'en');
-        expect(faults, output).not.toEqual([]);
-        faults.forEach(act);
-      }
-    },
-    /** The hint of a put that times out. */
-    failedPut(member: number) {
-      put(member);
-      wait(5);
-      return hintOf(deadline(member));
-    },
-  };
-}
 
 it('a put at the old leader of a partition was appended there, and had no quorum', () => {
   const { fault, failedPut, hintOf, deadline, frame } = cluster();
@@ -178,7 +116,7 @@ it('advises starting only members that can start, and all that are needed', () =
   expect(failedPut(3)).toContain('To recover from this, start n1.');
   fault('stop 3');
   expect(hintOf(deadline(3))).toMatch(
-    /^The write is lost and will never commit\. n3 was not running\. To recover from this, start n1 and start n3\./,
+    /^The write is lost and will never commit\. n3 was not running\. To recover from this, start n1 and n3\./,
   );
 });
 

@@ -89,7 +89,7 @@ function candidatesOf(frame: Frame, run: InlineRun): readonly Candidate[] {
   });
 }
 
-/** Takes one claim of each kind in turn, so that the rare kinds are tested whenever they occur. Advice counts as a kind. */
+/** Takes one claim of each kind in turn, so that the rare kinds are tested whenever they occur. Advice, and advice with a repair left out, count as kinds. */
 function sample(prng: Prng, candidates: readonly Candidate[]): readonly Candidate[] {
   const kindOf = ({ claim }: Candidate) => `${claim.type} ${'repairs' in claim && claim.repairs.length > 0}`;
   const chosen = new Set<Candidate>();

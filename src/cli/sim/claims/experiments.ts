@@ -39,14 +39,30 @@ function experimentOf(
   const all = ordinalsUpTo(Math.max(...kernel.places.values()));
   const horizon = HORIZON * electionTimeoutOf(kernel.scenario);
   const puts = (members: readonly number[], timeout = ETCDCTL_TIMEOUT) => ({ request: REQUESTS.write, members, timeout });
+  const endpoints = (member: number | undefined) => (member === undefined ? all : [member]);
   switch (claim.type) {
     case 'succeeds': {
-      const members = claim.member === undefined ? all : [claim.member];
-      const attempts = { ...puts(members), request: REQUESTS[claim.request], rounds: claim.isAtOnce ? 1 : HORIZON };
-      return always({ faults: claim.repairs, attempts, event: 'ok' });
+      const attempts = { ...puts(endpoints(claim.member)), request: REQUESTS[claim.request], ...(claim.isAtOnce && { rounds: 1 }) };
+      return always({ faults: claim.repairs, attempts, event: 'ok', horizon: claim.horizon });
     }
-    case 'fails':
-      return never({ attempts: { request: REQUESTS[claim.request], members: [claim.member], timeout: horizon }, event: 'ok' });
+    case 'fails': {
+      const attempts = { ...puts(endpoints(claim.member), horizon), request: REQUESTS[claim.request] };
+      return never({ faults: claim.repairs, attempts, event: 'ok' });
+    }
+    case 'commitsEntry':
+    case 'entryBlocked':
+      return (claim.type === 'commitsEntry' ? always : never)({
+        event: (member, ordinal) =>
+          ordinal === claim.member && leaderTerm(member) === claim.term && member.raft.log.committed >= claim.index,
+      });
+    case 'wins':
+    case 'loses': {
+      const roles = claim.isPreVote ? ['StateCandidate', 'StateLeader'] : ['StateLeader'];
+      return (claim.type === 'wins' ? always : never)({
+        until: claim.until,
+        event: ({ raft }, ordinal) => ordinal === claim.member && raft.term === claim.term && roles.includes(raft.role),
+      });
+    }
     case 'tolerates':
       return always(
         ...drawCrashes(prng, claim.members, claim.count).map((faults): Trial => ({ faults, attempts: puts(all), event: 'ok' })),

@@ -24,6 +24,10 @@ const STEPS_PER_TIMEOUT = 5;
 export interface Trial {
   /** Applied first. */
   readonly faults?: readonly Fault[];
+  /** In election timeouts. Omitted: `HORIZON`. */
+  readonly horizon?: number | undefined;
+  /** The fork ends at this time, if that is earlier. */
+  readonly until?: SimTime;
   /** The request is sent to each of the members at the start of each of the first `rounds` election timeouts; omitted: of all. */
   readonly attempts?: {
     readonly request: UnaryRequest;
@@ -35,8 +39,11 @@ export interface Trial {
   readonly event: 'ok' | ((member: Member, ordinal: number) => boolean);
 }
 
-/** Whether the event happens in a fork within `HORIZON` election timeouts; undefined if the row budget ends the fork before that. */
-export function runTrial(original: InlineRun, { faults = [], attempts, event }: Trial): boolean | undefined {
+/** Whether the event happens in a fork within its horizon; undefined if the row budget ends the fork before that. */
+export function runTrial(
+  original: InlineRun,
+  { faults = [], attempts, event, horizon = HORIZON, until = Number.POSITIVE_INFINITY }: Trial,
+): boolean | undefined {
   const run = cloneInlineRun(original);
   const { kernel } = run;
   renewRowBudget(kernel, MAX_ROWS);
@@ -51,11 +58,11 @@ export function runTrial(original: InlineRun, { faults = [], attempts, event }: 
   for (const fault of faults) actInline(run, fault);
   const start = kernel.now;
   const interval = electionTimeoutOf(kernel.scenario) / STEPS_PER_TIMEOUT;
-  for (let step = 0; step < HORIZON * STEPS_PER_TIMEOUT && !hasHappened; step++) {
+  for (let step = 0; step < horizon * STEPS_PER_TIMEOUT && kernel.now < until && !hasHappened; step++) {
     if (isAtRowBudget(kernel)) return undefined;
-    if (attempts !== undefined && step % STEPS_PER_TIMEOUT === 0 && step / STEPS_PER_TIMEOUT < (attempts.rounds ?? HORIZON))
+    if (attempts !== undefined && step % STEPS_PER_TIMEOUT === 0 && step / STEPS_PER_TIMEOUT < (attempts.rounds ?? horizon))
       for (const member of attempts.members) actInline(run, callAt(run, member, attempts.request, attempts.timeout, CLIENT));
-    const { notifications } = advanceInline(run, start + Math.round((step + 1) * interval));
+    const { notifications } = advanceInline(run, Math.min(until, start + Math.round((step + 1) * interval)));
     if (event === 'ok')
       hasHappened = notifications.some((each) => each.type === 'end' && each.client === CLIENT && each.outcome.type === 'ok');
   }

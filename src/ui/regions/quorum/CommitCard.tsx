@@ -49,7 +49,11 @@ export function describeCommit(fact: Fact<'commit'>, messages: QuorumMessages): 
     voters.filter((voter) => states.includes(voter.state)).map((voter) => voter.name);
   const olderEntriesNote =
     fact.olderEntries === 0 ? '' : ` ${messages.commitsOlderEntries(index - fact.olderEntries, index - 1, fact.term)}`;
-  if (!fact.possible) return { bold: messages.tooFew, why: messages.tooFewWhy(leader, needed) + olderEntriesNote };
+  if (fact.completes === 'no')
+    return {
+      bold: messages.stuckBold(leader),
+      why: (messages.faults(fact.faults, true) || messages.tooFewWhy(leader, needed)) + olderEntriesNote,
+    };
   const [nextToSync] = withState('ackNext');
   const onDisk = withState('ownDisk', 'counted', 'ackNext', 'ackSent', 'onDisk', 'ackHeld', 'ackLost').length;
   // During joint consensus the next ack may complete only one of the two majorities.

@@ -7,30 +7,20 @@ import { CardText, QuorumCard } from './QuorumCard.tsx';
 import { VotersBar } from './VotersBar.tsx';
 
 export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
-  const { candidate, term, isPreVote, needed, have, possible, otherCandidates } = fact;
+  const { candidate, term, isPreVote, needed, have, completes, otherCandidates } = fact;
   const quorumSize = fact.joint.length > 0 ? undefined : needed;
   const missing = needed - have;
-  const bold = !possible
-    ? isPreVote
-      ? messages.tooFewPreVotes(candidate)
-      : messages.cannotWin(candidate, term)
-    : quorumSize === undefined
-      ? messages.jointBold
-      : isPreVote
-        ? messages.morePreVotes(missing, candidate)
-        : messages.moreVotes(missing, candidate);
-  const { headline: all, diagnoses } = useMessages();
-  const { sentenceSeparator: gap } = diagnoses;
-  const why =
-    fact.refused !== undefined
-      ? [all.refused(fact.refused), ...(isPreVote ? [messages.asksAgain] : [])].join(gap)
-      : !possible
-        ? isPreVote
-          ? messages.asksAgain
-          : messages.cannotWinWhy
-        : isPreVote
-          ? messages.preVoteWhy(term)
-          : messages.votesWhy;
+  const { headline, diagnoses } = useMessages();
+  let bold = (completes === 'yes' && missing > 0 ? messages.moreVotes : messages.missingVotes)(missing, candidate, isPreVote);
+  let why = isPreVote ? messages.preVoteWhy(term) : messages.votesWhy;
+  if (completes === 'no') {
+    bold = isPreVote ? messages.tooFewPreVotes(candidate) : messages.cannotWin(candidate, term);
+    const cause =
+      (fact.refused !== undefined && headline.refused(fact.refused)) ||
+      messages.faults(fact.faults, true) ||
+      (fact.newer.length > 0 && messages.newerLogs(fact.newer, candidate));
+    why = [cause, isPreVote && messages.asksAgain].filter(Boolean).join(diagnoses.sentenceSeparator) || messages.cannotWinWhy;
+  } else if (quorumSize === undefined) bold = messages.jointBold;
   return (
     <QuorumCard
       title={isPreVote ? messages.preVote(candidate, quorumSize) : messages.election(candidate, quorumSize, term)}

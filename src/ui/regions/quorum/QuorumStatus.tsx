@@ -1,7 +1,7 @@
 /** The quorum region: picks the card that explains what the next commit, election or read is waiting for, as `view` computes it. */
 
 import { deepEqual } from '../../../base/index.ts';
-import { formatDiagnosis } from '../../../i18n/index.ts';
+import { formatDiagnosis, formatRemedies } from '../../../i18n/index.ts';
 import { type QuorumStatusData, quorumStatusOf, type StuckCall, withTimersDue } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRunState } from '../../core/hooks.ts';
@@ -109,9 +109,9 @@ function OneWayLeaderCard({ fact, messages }: FactProps<'hearsNoQuorum'>) {
   );
 }
 
-function FsyncCard({ fact: { members, effect, claims }, messages }: FactProps<'fsync'>) {
+function FsyncCard({ fact: { members, effect, remedies }, messages }: FactProps<'fsync'>) {
   const lacksQuorum = effect === 'noQuorum' || effect === 'slow';
-  const advice = lacksQuorum && claims.length > 0 && messages.repairDisks(members.length);
+  const advice = formatRemedies(useMessages(), remedies);
   const why = useSentences(messages.fsyncWhy[lacksQuorum ? 'noQuorum' : effect === 'noHeartbeats' ? 'election' : effect], advice);
   return (
     <QuorumCard title={messages.fsync(members)}>
@@ -193,10 +193,11 @@ function CatchUpCard({ fact, messages }: FactProps<'catchUp'>) {
 }
 
 function ReadIndexCard({ fact, messages }: FactProps<'read'>) {
-  const { leader, member, others, phase } = fact;
+  const { leader, member, others, phase, claims } = fact;
+  const unconfirmed = useMessages().diagnoses.request({ type: 'readIndex', member: leader, leader });
   const texts = {
     asks: [messages.readAsks(member, leader), messages.readAsksWhy],
-    confirms: [messages.readConfirms(leader), messages.readConfirmsWhy(others)],
+    confirms: [claims.length > 0 ? messages.readConfirms(leader) : unconfirmed, messages.readConfirmsWhy(others)],
     answers: [messages.readAnswers(member, leader), messages.readAnswersWhy],
   } as const;
   const [bold, why] = texts[phase];
@@ -208,10 +209,10 @@ function ReadIndexCard({ fact, messages }: FactProps<'read'>) {
 }
 
 function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
-  const { needed, have, split, side, remedy, faults, call, endpoint } = fact;
+  const { needed, have, split, side, remedies, faults, call, endpoint } = fact;
   const why = useSentences(
     messages.shortage(needed, have, split, side),
-    remedy === undefined ? messages.faults(faults) : messages.remedy(remedy),
+    formatRemedies(useMessages(), remedies) || messages.faults(faults),
     call !== undefined && messages.callWaits(describeCall(call, messages), endpoint, call.deadline > 0),
   );
   return (

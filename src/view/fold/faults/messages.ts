@@ -10,7 +10,8 @@ import {
   rulesAfter,
   type SingleMessageFault,
 } from '../../../sim/index.ts';
-import { describeMessageFault } from '../../frame/messageRules.ts';
+import { presentOrdinals } from '../../frame/membership.ts';
+import { describeActiveRule, describeMessageFault } from '../../frame/messageRules.ts';
 import { noEffect } from './conditions.ts';
 import type { FaultView, FaultViews } from './faultView.ts';
 
@@ -53,7 +54,8 @@ export const MESSAGE_VIEWS: FaultViews<MessageFault['type']> = {
   reorder: RULE_VIEW,
   healMessages: {
     ...RULE_VIEW,
-    active: ({ faults }) => faults.rules.map((rule) => ({ description: describeMessageFault(rule), undo: [repairOf(rule)] })),
+    active: (frame) =>
+      frame.faults.rules.map((rule) => ({ description: describeActiveRule(rule, presentOrdinals(frame)), undo: [repairOf(rule)] })),
   },
 };
 

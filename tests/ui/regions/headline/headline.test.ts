@@ -13,7 +13,7 @@ describe('explain', () => {
   it('names the leader and what a put still needs', () => {
     const { leaderStatus, activity, why } = explain(createSceneRun('open').frame());
     expect(leaderStatus).toEqual({ type: 'leads', leader: 'n1', term: 2 });
-    expect(activity).toEqual({ type: 'replicating', operation: 'put' });
+    expect(activity).toMatchObject({ type: 'replicating', operation: 'put', completes: 'yes' });
     expect(why).toEqual({ type: 'counting', leader: 'n1', counted: 1, needed: 3 });
   });
 

@@ -18,7 +18,9 @@ function cardText(have: number, states: readonly DiskState[], more: Partial<Extr
     behind: 0,
     olderEntries: 0,
     endpoint: 'n1',
-    possible: true,
+    completes: 'yes',
+    claims: [],
+    faults: [],
     ...more,
   };
   const { bold, why } = describeCommit(fact, ENGLISH.quorum);
@@ -39,8 +41,8 @@ it('names the deciding step, and never counts a copy whose acknowledgement has n
   expect(cardText(1, ['ownDisk', 'inMemory', 'inMemory', 'appendSent', 'waiting'])).toBe(
     '2 more members must persist it. n2 and n3 are writing it to disk: an acked entry must survive a crash.',
   );
-  expect(cardText(1, ['ownDisk', 'waiting', 'unreachable', 'unreachable', 'stopped'], { possible: false })).toMatch(
-    /^Too few members are reachable\./,
+  expect(cardText(1, ['ownDisk', 'waiting', 'unreachable', 'unreachable', 'stopped'], { completes: 'no' })).toMatch(
+    /^n1 cannot commit it\. n1 needs 3 acks/,
   );
 });
 

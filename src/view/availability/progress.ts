@@ -1,0 +1,116 @@
+/** Questions about what is under way: whether an entry in the leader's log is committed, and whether a campaign is won. */
+import type { Flight, MemberFrame } from '../frame/frame.ts';
+import { hasNewerLog, matchingIndex } from '../frame/lookup.ts';
+import { isInFaultySync } from '../frame/machineSelectors.ts';
+import { groupOf, hasPendingChange, isQuorum } from './groups.ts';
+import { isInFlight, isStable, mayHaveQuorum } from './leadership.ts';
+import { canPersist, canRun, configOf, isVoterIn } from './members.ts';
+import { connects, delivers } from './messages.ts';
+import type { Answer, Model } from './model.ts';
+import { guarantees } from './switches.ts';
+
+/** Messages queue up during a slow fsync, and the frame does not show them. */
+function mayHaveUnread(model: Model, member: MemberFrame): boolean {
+  return isInFaultySync(model.frame, member) && canRun(model, member) !== 'no';
+}
+
+/** Whether the leader commits the entry at `index` in its present term. */
+export function commitsEntry(model: Model, leader: MemberFrame, index: number): Answer {
+  if (isStable(model, leader)) return 'yes';
+  if (canRun(model, leader) === 'no') return 'no';
+  const mayReceive = (member: MemberFrame, matched: number) => {
+    const continuesLog = (flight: Flight) => flight.index > matched && flight.index - flight.count <= matched;
+    const needsSnapshot = matched + 1 < leader.firstIndex && guarantees(model, 'replication');
+    return (
+      delivers(model, needsSnapshot ? 'MsgSnap' : 'MsgApp', leader, member) !== 'no' ||
+      isInFlight(model, 'append', leader, member, continuesLog) ||
+      isInFlight(model, 'snapshot', leader, member) ||
+      mayHaveUnread(model, member)
+    );
+  };
+  const mayCount = (member: MemberFrame) => {
+    const matched = member === leader ? index : matchingIndex(model.frame, member, leader);
+    const mayPersist = canPersist(model, member) !== 'no' && (matched >= index || mayReceive(member, matched));
+    const mayHave = mayPersist || Math.min(matched, member.durableIndex) >= index;
+    return (
+      (leader.progress[member.ordinal - 1]?.match ?? 0) >= index ||
+      isInFlight(model, 'ack', member, leader, (ack) => ack.index >= index) ||
+      (member !== leader && mayHaveUnread(model, leader) && Math.min(matched, member.durableIndex) >= index) ||
+      (mayHave && delivers(model, 'MsgAppResp', member, leader) !== 'no')
+    );
+  };
+  return mayHaveQuorum(model, leader, mayCount) ? 'uncertain' : 'no';
+}
+
+/** The term that it campaigns for, or otherwise its current term. */
+export function campaignTerm({ role, term }: MemberFrame): number {
+  return role === 'preCandidate' ? term + 1 : term;
+}
+
+/** The running voters that reject the candidate because of its log. Raft §5.4.1. */
+export function newerVoters(model: Model, candidate: MemberFrame): readonly MemberFrame[] {
+  const voters = groupOf(model, candidate).filter((member) => isVoterIn(configOf(model, candidate), member));
+  return guarantees(model, 'upToDateCheck') ? voters.filter((voter) => hasNewerLog(voter, candidate)) : [];
+}
+
+/** Whether a candidate gets the votes of a quorum, or a pre-candidate its pre-votes, before its election timer expires. */
+export function winsCampaign(model: Model, candidate: MemberFrame): Answer {
+  if (!guarantees(model, 'voteQuorum') || mayHaveUnread(model, candidate)) return 'uncertain';
+  const isPreVote = candidate.role === 'preCandidate';
+  const term = campaignTerm(candidate);
+  const [request, grant, refusal] = isPreVote
+    ? (['preVote', 'preVoteGranted', 'preVoteRefused'] as const)
+    : (['vote', 'voteGranted', 'voteRefused'] as const);
+  const isOfTerm = (flight: Flight) => flight.term === term;
+  const newer = newerVoters(model, candidate);
+  const isUnsent = candidate.votes[candidate.ordinal - 1] !== 'granted';
+  const grants = (voter: MemberFrame): Answer => {
+    const received = candidate.votes[voter.ordinal - 1];
+    if (received === 'granted' || isInFlight(model, grant, voter, candidate, isOfTerm)) return 'yes';
+    const isAsked = isInFlight(model, request, candidate, voter, isOfTerm);
+    const hasRefused =
+      isInFlight(model, refusal, voter, candidate) || candidate.refusals.some((each) => each.voter === voter.ordinal);
+    const responds = delivers(model, isPreVote ? 'MsgPreVoteResp' : 'MsgVoteResp', voter, candidate);
+    if (received === 'refused' || responds === 'no' || (hasRefused && !isAsked)) return 'no';
+    if (voter.term === term && voter.vote === candidate.ordinal) return isPreVote ? 'uncertain' : 'yes';
+    if (voter === candidate) return 'yes';
+    const hasVoted = voter.term === term && voter.vote !== 0 && guarantees(model, 'safety');
+    const isLost = !isAsked && delivers(model, isPreVote ? 'MsgPreVote' : 'MsgVote', candidate, voter) === 'no';
+    if (mayHaveUnread(model, voter)) return 'uncertain';
+    if (isLost || hasVoted || voter.term > term || newer.includes(voter)) return 'no';
+    return (isAsked || (isUnsent && !isPreVote)) && !hasRefused && voter.term < term && !mayHearLeader(model, voter)
+      ? 'yes'
+      : 'uncertain';
+  };
+  if (!mayHaveQuorum(model, candidate, (voter) => grants(voter) !== 'no')) return 'no';
+  const granting = groupOf(model, candidate).filter((voter) => grants(voter) === 'yes');
+  return isQuorum(configOf(model, candidate), granting) && isUndisturbed(model, candidate) ? 'yes' : 'uncertain';
+}
+
+/** With CheckQuorum, a member ignores candidates for an election timeout after it has heard its leader. Thesis §4.2.3. */
+function mayHearLeader({ frame: { timing, time } }: Model, { leader, timerFrom }: MemberFrame): boolean {
+  return timing.checkQuorum && leader !== 0 && time - timerFrom < timing.electionTimeout + timing.heartbeat;
+}
+
+/** Whether no leader, rival, timer or fault can interfere before the responses to the candidate have arrived. */
+function isUndisturbed(model: Model, candidate: MemberFrame): boolean {
+  const { environment, faults, flights, time } = model.frame;
+  const group = groupOf(model, candidate);
+  const latency = Math.max(environment.latency, ...Object.values(environment.uneven), ...model.latencies.values());
+  const decidedAt = time + 2 * (latency + environment.jitter) + 4 * environment.diskSync;
+  const isCalm = (member: MemberFrame) =>
+    (member === candidate || member.role === 'follower') &&
+    member.term <= candidate.term &&
+    (member.timerAt > decidedAt || !isVoterIn(configOf(model, member), member)) &&
+    canPersist(model, member) === 'yes' &&
+    connects(model, candidate.ordinal, member.ordinal) === 'yes';
+  const isHarmless = ({ from, to, term, lostAt, arrivesAt }: Flight) =>
+    lostAt !== undefined ||
+    !group.some(({ ordinal }) => ordinal === to) ||
+    (term === campaignTerm(candidate) &&
+      arrivesAt < decidedAt &&
+      [from, to].includes(candidate.ordinal) &&
+      group.some(({ ordinal }) => ordinal === from));
+  const hasFaults = model.rules.length > 0 || faults.machines !== undefined || !guarantees(model, 'safety');
+  return !hasFaults && group.every(isCalm) && flights.every(isHarmless) && !hasPendingChange(model, group);
+}
