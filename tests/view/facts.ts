@@ -105,7 +105,8 @@ const QUORUM_STATUS: Checks<QuorumStatusData> = {
     voters.every(
       ({ name, state, vote }) => state !== 'other' || has(name, (raft) => raft.term > term || raft.vote === slotOf(vote)?.id),
     ),
-  noQuorum: ({ remedies }, { isDown, isPaused }) => remedies.flatMap(({ starts }) => starts).every(({ members }) => members.every((name) => isDown(name) || isPaused(name))),
+  noQuorum: ({ remedies }, { isDown, isPaused }) =>
+    remedies.flatMap(({ starts }) => starts).every(({ members }) => members.every((name) => isDown(name) || isPaused(name))),
   catchUp: ({ leader, target, compacted }, { has }) =>
     has(leader, (raft) => raft.log.committed === target && raftFirstIndex(raft) === compacted + 1),
   logConflict: ({ index, entries }, { has, isDown }) =>

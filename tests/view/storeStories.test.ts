@@ -59,7 +59,7 @@ it('follows an expiry from its proposal to the deleted keys, but not a client’
     [4_700, askAt(1, 9, { type: 'leaseRevoke', id: other })],
   ]);
   expect(texts.filter((headline) => headline.includes('lease'))).toEqual([
-    'A lease expired. Entry 22 will revoke lease abc. Its keys stay until that entry is applied.',
+    'A lease expired. Entry 22 revokes lease abc if it is committed. Its keys stay until the entry is applied.',
     'A lease expired. Entry 22 revoked lease abc. Entry 22: It deleted key x and 2 more.',
   ]);
   expect(expiredLeases(frame)).toMatchObject([{ id: 'abc', index: 22, keys: ['x', 'y', 'z'] }]);

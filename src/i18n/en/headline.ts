@@ -187,7 +187,7 @@ function why(reason: Rationale): string {
       return `No compare in entry ${reason.index} was false, so the success branch ran. ${describeChanges(reason.changes)}`;
     case 'revoked':
       return reason.changes === undefined
-        ? `Entry ${reason.index} will revoke lease ${reason.lease}. Its keys stay until that entry is applied.`
+        ? `Entry ${reason.index} revokes lease ${reason.lease} if it is committed. Its keys stay until the entry is applied.`
         : `Entry ${reason.index} revoked lease ${reason.lease}. ${describeChanges(reason.changes)}`;
     case 'compacted':
       return `Revisions before ${reason.revision} can no longer be read or watched. Current values are unaffected.`;

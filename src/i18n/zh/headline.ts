@@ -191,7 +191,7 @@ function why(reason: Rationale): string {
       return `条目 ${reason.index} 的 compare 全部成立，执行 success 分支，${describeChanges(reason.changes)}。`;
     case 'revoked':
       return reason.changes === undefined
-        ? `条目 ${reason.index} 将撤销租约 ${reason.lease}。这个条目应用之前，绑定的 key 仍然存在。`
+        ? `条目 ${reason.index} 提交后才会撤销租约 ${reason.lease}。这个条目应用之前，绑定的 key 仍然存在。`
         : `条目 ${reason.index} 撤销了租约 ${reason.lease}，${describeChanges(reason.changes)}。`;
     case 'compacted':
       return `revision ${reason.revision} 之前的历史已无法读取或 watch，各 key 的当前值不受影响。`;

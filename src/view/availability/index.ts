@@ -17,7 +17,7 @@ export { canPersist, canRun, canStart, configOf, hasCut, statusOf } from './memb
 export { blockingRule, carries, delivers, exchanges, isOpen, type RaftRequest } from './messages.ts';
 export { type Answer, HORIZON, LONG_HORIZON, type Model, modelAfter, modelOf } from './model.ts';
 export { memberFaultsOf, obstaclesTo } from './obstacles.ts';
-export { campaignTerm, commitsEntry, newerVoters, winsCampaign } from './progress.ts';
+export { campaignTerm, commitsEntry, isCounted, newerVoters, winsCampaign } from './progress.ts';
 export * from './reach.ts';
 export { type Remedy, remediesOf, type Starts } from './remedy.ts';
 export {

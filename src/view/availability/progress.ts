@@ -14,6 +14,11 @@ function mayHaveUnread(model: Model, member: MemberFrame): boolean {
   return isInFaultySync(model.frame, member) && canRun(model, member) !== 'no';
 }
 
+/** Whether the leader counts the voter for `index`: itself once synced, and another once its acknowledgement has arrived. Raft §5.3. */
+export function isCounted(leader: MemberFrame, voter: MemberFrame, index: number): boolean {
+  return (voter === leader ? leader.durableIndex : (leader.progress[voter.ordinal - 1]?.match ?? 0)) >= index;
+}
+
 /** Whether the leader commits the entry at `index` in its present term. */
 export function commitsEntry(model: Model, leader: MemberFrame, index: number): Answer {
   if (isStable(model, leader)) return 'yes';
@@ -33,7 +38,7 @@ export function commitsEntry(model: Model, leader: MemberFrame, index: number): 
     const mayPersist = canPersist(model, member) !== 'no' && (matched >= index || mayReceive(member, matched));
     const mayHave = mayPersist || Math.min(matched, member.durableIndex) >= index;
     return (
-      (leader.progress[member.ordinal - 1]?.match ?? 0) >= index ||
+      isCounted(leader, member, index) ||
       isInFlight(model, 'ack', member, leader, (ack) => ack.index >= index) ||
       (member !== leader && mayHaveUnread(model, leader) && Math.min(matched, member.durableIndex) >= index) ||
       (mayHave && delivers(model, 'MsgAppResp', member, leader) !== 'no')

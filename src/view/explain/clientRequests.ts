@@ -10,6 +10,7 @@ import {
   exchanges,
   hears,
   isActive,
+  isCounted,
   type Model,
   modelOf,
   ownConfig,
@@ -163,13 +164,8 @@ function isInProgress(call: CallFrame, time: number): boolean {
   return call.state === 'open' || (call.answer !== undefined && time <= call.answer.arrivesAt);
 }
 
-/**
- * The voters that the leader counts for `index`: itself once synced, and those whose acknowledgement has arrived. During joint
- * consensus, in the half that is further from its majority. Raft §5.3, §6.
- */
+/** During joint consensus, in the half that is further from its majority. Raft §6. */
 function acksOf(frame: Frame, leader: MemberFrame, index: number): { leader: string; counted: number; needed: number } {
-  const isCounted = (voter: MemberFrame) =>
-    (voter === leader ? leader.durableIndex : (leader.progress[voter.ordinal - 1]?.match ?? 0)) >= index;
-  const { have, needed } = countVoters(frame, ownConfig(frame, leader), isCounted);
+  const { have, needed } = countVoters(frame, ownConfig(frame, leader), (voter) => isCounted(leader, voter, index));
   return { leader: leader.name, counted: have, needed };
 }

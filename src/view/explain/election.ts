@@ -1,6 +1,6 @@
 /** Explains an election in progress: PreVote, vote requests, split votes and rejections. */
 
-import { canBeElected, hears, ownConfig } from '../availability/index.ts';
+import { canBeElected, hears, isInFlight, modelOf, ownConfig } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumOf } from '../frame/quorum.ts';
 import { canSucceed, frontRunner, isCampaigning, splitVote } from '../selectors/election.ts';
@@ -45,20 +45,15 @@ function explainCampaign(frame: Frame, candidate: MemberFrame, rivals: readonly 
       : { type: 'campaigns', candidate: candidate.name, term };
   const refused = canSucceed(frame, candidate) ? undefined : mainVoteRejection(frame, candidate);
   if (refused !== undefined) return { activity, why: { type: 'refused', refused } };
-  const votesInFlight = frame.flights.filter(
-    (flight) =>
-      flight.kind === 'voteGranted' && flight.to === candidate.ordinal && flight.term === term && flight.lostAt === undefined,
-  );
+  const isVoteInFlight = (voter: MemberFrame) =>
+    isInFlight(modelOf(frame), 'voteGranted', voter, candidate, (vote) => vote.term === term);
   const unaware = frame.members.filter((member) => member.isVoter && member.term < term && hears(frame, member, candidate));
   const why: Rationale = {
     type: 'votes',
     candidate: candidate.name,
     granted: grantedTo(candidate),
     needed: quorumOf(ownConfig(frame, candidate)),
-    votesInFlight: nameAll(
-      frame,
-      votesInFlight.map((flight) => flight.from),
-    ),
+    votesInFlight: frame.members.filter(isVoteInFlight).map(({ name }) => name),
     unaware: unaware.map((member) => member.name),
   };
   return { activity, why: explainUnelectable(frame, [candidate]) ?? why };
@@ -86,9 +81,4 @@ export function explainUnelectable(frame: Frame, members: readonly MemberFrame[]
 
 function grantedTo(member: MemberFrame): number {
   return member.votes.filter((vote) => vote === 'granted').length;
-}
-
-function nameAll(frame: Frame, ordinals: readonly number[]): readonly string[] {
-  const sorted = [...new Set(ordinals)].sort((a, b) => a - b);
-  return sorted.map((ordinal) => frame.members[ordinal - 1]?.name ?? '');
 }

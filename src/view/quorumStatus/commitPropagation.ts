@@ -18,17 +18,6 @@ import { isRoutineTraffic } from '../frame/workload.ts';
 import type { PropagationState, QuorumStatusData } from './types.ts';
 import { nameEntry, sortVoters } from './voterLists.ts';
 
-const PROPAGATION_ORDER: readonly PropagationState[] = [
-  'applied',
-  'committed',
-  'behind',
-  'unreachable',
-  'blocked',
-  'paused',
-  'stopped',
-  'joining',
-];
-
 export function propagationStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const index = leader.commitIndex;
   if (index === 0) return undefined;
@@ -45,7 +34,7 @@ export function propagationStatus(frame: Frame, leader: MemberFrame): QuorumStat
     leader: leader.name,
     term: leader.term,
     entry: nameEntry(frame, logTerm(leader.log, index), index),
-    voters: sortVoters(voters, PROPAGATION_ORDER),
+    voters: sortVoters(voters, ['applied', 'committed', 'behind']),
     needed: frame.quorum,
   };
 }

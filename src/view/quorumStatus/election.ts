@@ -30,11 +30,6 @@ const BALLOT_ORDER: readonly BallotState[] = [
   'refusalSent',
   'refused',
   'ignored',
-  'unreachable',
-  'blocked',
-  'paused',
-  'stopped',
-  'joining',
 ];
 
 export function electionStatus(frame: Frame): QuorumStatusData | undefined {

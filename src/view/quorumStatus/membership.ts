@@ -40,11 +40,9 @@ export function transferStatus(frame: Frame): QuorumStatusData | undefined {
     : { type: 'transfer', leader: leader.name, to: to.name, term: leader.term };
 }
 
-const REACH_ORDER: readonly ReachState[] = ['reached', 'unreachable', 'blocked', 'paused', 'stopped', 'joining'];
-
 export function jointStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const reach = (member: MemberFrame): ReachState =>
     absenceOf(frame, member) ?? (reaches(frame, leader, member) ? 'reached' : 'unreachable');
-  const halves = halvesOf(frame, leader, reach, (state) => state === 'reached', REACH_ORDER);
+  const halves = halvesOf<ReachState>(frame, leader, reach, (state) => state === 'reached', ['reached']);
   return halves.length < 2 ? undefined : { type: 'joint', term: leader.term, joint: halves };
 }

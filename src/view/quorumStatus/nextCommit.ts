@@ -5,6 +5,7 @@ import {
   blockingRule,
   commitsEntry,
   isActive,
+  isCounted,
   modelOf,
   obstaclesTo,
   prospectOfEntry,
@@ -30,11 +31,6 @@ const DISK_ORDER: readonly DiskState[] = [
   'waiting',
   'appendHeld',
   'appendDropped',
-  'unreachable',
-  'blocked',
-  'paused',
-  'stopped',
-  'joining',
 ];
 
 export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
@@ -44,14 +40,7 @@ export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatu
   let index = leader.commitIndex + 1;
   while (index < end && logTerm(leader.log, index) < leader.term) index++;
   const states = frame.members.map((member) => diskState(frame, leader, member, index));
-  const nextAck = firstAck(
-    frame,
-    leader,
-    index,
-    states
-      .map((state, at) => (state === 'ackSent' && frame.members[at]?.isVoter === true ? at + 1 : 0))
-      .filter((member) => member > 0),
-  );
+  const nextAck = firstAck(frame, leader, index, (member) => states[member - 1] === 'ackSent');
   if (nextAck !== 0) states[nextAck - 1] = 'ackNext';
   const stateOf = (member: MemberFrame) => states[member.ordinal - 1] as DiskState; // one state per member
   const halves = halvesOf(frame, leader, stateOf, countsForQuorum, DISK_ORDER);
@@ -133,15 +122,14 @@ export function carriesEntry(flight: Flight, leader: MemberFrame, member: Member
   );
 }
 
-/** Of these members, the one whose acknowledgement arrives first; 0 = none is in flight. */
-function firstAck(frame: Frame, leader: MemberFrame, index: number, members: readonly number[]): number {
-  let first: Flight | undefined;
-  for (const flight of frame.flights) {
-    if (flight.kind !== 'ack' || flight.to !== leader.ordinal || flight.index < index || flight.lostAt !== undefined) continue;
-    if (!members.includes(flight.from) || flight.fault === 'held') continue;
-    if (first === undefined || flight.arrivesAt < first.arrivesAt) first = flight;
-  }
-  return first?.from ?? 0;
+/** Of the voters that pass the test, the one whose acknowledgement arrives first; 0 = none is in flight. */
+function firstAck(frame: Frame, leader: MemberFrame, index: number, test: (member: number) => boolean): number {
+  const acks = frame.flights
+    .filter((flight) => flight.kind === 'ack' && flight.to === leader.ordinal && flight.index >= index)
+    .filter(
+      ({ from, lostAt, fault }) => lostAt === undefined && fault !== 'held' && frame.members[from - 1]?.isVoter && test(from),
+    );
+  return acks.sort((a, b) => a.arrivesAt - b.arrivesAt)[0]?.from ?? 0;
 }
 
 /**
@@ -152,7 +140,5 @@ export function countedDisks(frame: Frame, term: number, index: number): number 
   const holders = frame.members.filter((member) => member.health === 'up' && logTerm(member.log, index) === term);
   const leaders = holders.filter((member) => member.role === 'leader');
   if (leaders.length === 0) return holders.filter((member) => member.isVoter && member.durableIndex >= index).length;
-  const isCounted = (leader: MemberFrame, voter: MemberFrame) =>
-    voter === leader ? leader.durableIndex >= index : (leader.progress[voter.ordinal - 1]?.match ?? 0) >= index;
-  return Math.max(...leaders.map((leader) => votersOf(frame).filter((voter) => isCounted(leader, voter)).length));
+  return Math.max(...leaders.map((leader) => votersOf(frame).filter((voter) => isCounted(leader, voter, index)).length));
 }

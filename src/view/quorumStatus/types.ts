@@ -1,6 +1,6 @@
 /** The data types of the quorum status: the one thing that the cluster is waiting for in a frame. */
 
-import type { Answer, Claim, Remedy, VoterCount } from '../availability/index.ts';
+import type { Absence, Answer, Claim, Remedy, VoterCount } from '../availability/index.ts';
 import type { Diagnosis } from '../diagnosis/index.ts';
 import type { VoteRejection } from '../explain/explanation.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
@@ -33,18 +33,13 @@ export type DiskState =
   | 'appendDropped'
   | 'waiting'
   | 'unreachable'
-  /** It waits for an fsync that outlasts an election timeout. */
-  | 'blocked'
-  | 'paused'
-  | 'stopped'
-  /** It has never run. */
-  | 'joining';
+  | Absence;
 
 /** How far a commit has propagated to one member. */
-export type PropagationState = 'applied' | 'committed' | 'behind' | 'unreachable' | 'blocked' | 'paused' | 'stopped' | 'joining';
+export type PropagationState = 'applied' | 'committed' | 'behind' | 'unreachable' | Absence;
 
 /** Whether a leader reaches a voter. */
-export type ReachState = 'reached' | 'unreachable' | 'blocked' | 'paused' | 'stopped' | 'joining';
+export type ReachState = 'reached' | 'unreachable' | Absence;
 
 export interface Voter<State> {
   readonly member: number;
@@ -147,9 +142,7 @@ export type QuorumStatusData =
       /** The highest vote count of any candidate. */
       readonly best: number;
       /** `vote`: the candidate that each voted for; '' = none. */
-      readonly voters: readonly (Voter<'itself' | 'other' | 'none' | 'blocked' | 'paused' | 'stopped' | 'joining'> & {
-        readonly vote: string;
-      })[];
+      readonly voters: readonly (Voter<'itself' | 'other' | 'none' | Absence> & { readonly vote: string })[];
       readonly next: string;
       readonly claims: readonly Claim[];
     }

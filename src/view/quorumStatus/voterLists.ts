@@ -27,7 +27,10 @@ export function halvesOf<State>(
   });
 }
 
-/** Sorts by state, then by ordinal. */
+const UNAVAILABLE = ['unreachable', 'blocked', 'paused', 'stopped', 'joining'];
+
+/** Sorts by state, then by ordinal. The states that `order` lacks, those of voters that cannot take part, come last. */
 export function sortVoters<State>(voters: readonly Voter<State>[], order: readonly State[]): readonly Voter<State>[] {
-  return [...voters].sort((a, b) => order.indexOf(a.state) - order.indexOf(b.state) || a.member - b.member);
+  const states: readonly unknown[] = [...order, ...UNAVAILABLE];
+  return [...voters].sort((a, b) => states.indexOf(a.state) - states.indexOf(b.state) || a.member - b.member);
 }

@@ -1,6 +1,7 @@
 /** Selectors for an election in progress: each voter's ballot state, the front runner, and split votes. Raft §5.2. */
 
 import {
+  type Absence,
   absenceOf,
   campaignTerm,
   firstTimer,
@@ -32,11 +33,7 @@ export type BallotState =
   /** The voter hears a leader and ignores the request. Thesis §4.2.3. */
   | 'ignored'
   | 'unreachable'
-  | 'blocked'
-  | 'paused'
-  | 'stopped'
-  /** It has never run. */
-  | 'joining';
+  | Absence;
 
 /** The voter received the request and did not grant it. */
 const REFUSED: readonly BallotState[] = ['refusalSent', 'refused', 'ignored'];

@@ -57,4 +57,3 @@ export function cluster(members = 3, more: Partial<Scenario> = {}) {
     },
   };
 }
-

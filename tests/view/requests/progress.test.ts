@@ -100,7 +100,9 @@ describe('an entry', () => {
     scene.fault('stop 1');
     scene.put(2);
     scene.wait(1);
-    expect(scene.page()).toMatch(/A put is blocked\. Blocked by faults: dropping every MsgSnap on n2 → n3; n1 is down\..*n2 cannot commit it\./);
+    expect(scene.page()).toMatch(
+      /A put is blocked\. Blocked by faults: dropping every MsgSnap on n2 → n3; n1 is down\..*n2 cannot commit it\./,
+    );
     expect(scene.page(chinese)).toContain('写入无法提交');
     expectTrueClaim(scene, 'entryBlocked');
   });

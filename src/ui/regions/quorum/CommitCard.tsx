@@ -4,7 +4,7 @@ import { QuorumDots } from '../log/icons.tsx';
 import type { Fact, FactProps, QuorumMessages } from './cardProps.ts';
 import { JointBars, type VoterAppearance } from './JointBars.tsx';
 import { CardText, QuorumCard } from './QuorumCard.tsx';
-import { VotersBar } from './VotersBar.tsx';
+import { OFFLINE_STYLES, VotersBar } from './VotersBar.tsx';
 
 export function CommitCard({ fact, messages }: FactProps<'commit'>) {
   const { index } = fact.entry;
@@ -100,11 +100,7 @@ const DISK_STYLES = {
   appendHeld: 'open',
   appendDropped: 'off',
   waiting: 'open',
-  unreachable: 'off',
-  blocked: 'off',
-  paused: 'off',
-  stopped: 'off',
-  joining: 'off',
+  ...OFFLINE_STYLES,
 } as const;
 
 function diskAppearance(state: DiskState, messages: QuorumMessages): VoterAppearance {

@@ -4,7 +4,7 @@ import { QuorumDots } from '../log/icons.tsx';
 import type { FactProps, QuorumMessages } from './cardProps.ts';
 import { JointBars, type VoterAppearance } from './JointBars.tsx';
 import { CardText, QuorumCard } from './QuorumCard.tsx';
-import { VotersBar } from './VotersBar.tsx';
+import { OFFLINE_STYLES, VotersBar } from './VotersBar.tsx';
 
 export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
   const { candidate, term, isPreVote, needed, have, completes, otherCandidates } = fact;
@@ -79,15 +79,7 @@ export function SplitVoteCard({ fact, messages }: FactProps<'splitVote'>) {
   );
 }
 
-const SPLIT_VOTE_STYLES = {
-  itself: 'full',
-  other: 'tint',
-  none: 'open',
-  blocked: 'off',
-  paused: 'off',
-  stopped: 'off',
-  joining: 'off',
-} as const;
+const SPLIT_VOTE_STYLES = { itself: 'full', other: 'tint', none: 'open', ...OFFLINE_STYLES } as const;
 
 const BALLOT_STYLES = {
   itself: 'full',
@@ -100,11 +92,7 @@ const BALLOT_STYLES = {
   waiting: 'open',
   refused: 'crossed',
   ignored: 'crossed',
-  unreachable: 'off',
-  blocked: 'off',
-  paused: 'off',
-  stopped: 'off',
-  joining: 'off',
+  ...OFFLINE_STYLES,
 } as const;
 
 function ballotAppearance(state: keyof typeof BALLOT_STYLES, messages: QuorumMessages): VoterAppearance {

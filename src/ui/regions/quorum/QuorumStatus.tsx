@@ -14,7 +14,7 @@ import { JointBars, type VoterAppearance } from './JointBars.tsx';
 import { CardText, QuorumCard } from './QuorumCard.tsx';
 import styles from './QuorumStatus.module.css';
 import { quorumMessagesFor } from './unsafeMessages.ts';
-import { VotersBar } from './VotersBar.tsx';
+import { OFFLINE_STYLES, VotersBar } from './VotersBar.tsx';
 
 export function QuorumStatus() {
   const waiting = useRunState((state) => state.waiting);
@@ -120,24 +120,12 @@ function FsyncCard({ fact: { members, effect, remedies }, messages }: FactProps<
   );
 }
 
-function reachAppearance(
-  state: 'reached' | 'unreachable' | 'blocked' | 'paused' | 'stopped' | 'joining',
-  messages: QuorumMessages,
-): VoterAppearance {
+function reachAppearance(state: 'reached' | keyof typeof OFFLINE_STYLES, messages: QuorumMessages): VoterAppearance {
   if (state === 'reached') return { label: '', appearance: 'full' };
   return { label: messages.disk[state], appearance: 'off' };
 }
 
-const PROPAGATION_STYLES = {
-  applied: 'dotted',
-  committed: 'full',
-  behind: 'tint',
-  unreachable: 'off',
-  blocked: 'off',
-  paused: 'off',
-  stopped: 'off',
-  joining: 'off',
-} as const;
+const PROPAGATION_STYLES = { applied: 'dotted', committed: 'full', behind: 'tint', ...OFFLINE_STYLES } as const;
 
 function CommitPropagationCard({ fact, messages }: FactProps<'commitPropagation'>) {
   return (

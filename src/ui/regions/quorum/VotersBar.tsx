@@ -13,6 +13,8 @@ export interface BarVoter {
   readonly appearance: 'full' | 'dotted' | 'tint' | 'dashed' | 'open' | 'crossed' | 'off';
 }
 
+export const OFFLINE_STYLES = { unreachable: 'off', blocked: 'off', paused: 'off', stopped: 'off', joining: 'off' } as const;
+
 interface VotersBarProps {
   readonly voters: readonly BarVoter[];
   /** Drawn dotted after the voters; they do not count towards the quorum. */
