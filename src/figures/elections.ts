@@ -19,6 +19,11 @@ export function commonLength(a: Terms, b: Terms): number {
   return differing < 0 ? a.length : differing;
 }
 
+/** The length of the longest prefix that `count` of the logs share. */
+export function longestPrefixOn(logs: readonly Terms[], count: number): number {
+  return Math.max(...logs.map((log) => logs.map((other) => commonLength(log, other)).sort((a, b) => b - a)[count - 1] ?? 0));
+}
+
 export function startsWith(log: Terms, prefix: Terms): boolean {
   return commonLength(prefix, log) === prefix.length;
 }

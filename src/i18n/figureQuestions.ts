@@ -1,6 +1,6 @@
 /** Words a figure of logs for exams and homework: its text alternative, its solution, and the questions with their right answers. */
 import type { QuestionFigure, QuestionItem } from '../assignments/index.ts';
-import type { Figure, Step, Verdict } from '../figures/index.ts';
+import { type Figure, longestPrefixOn, majorityOf, type Step, type Verdict } from '../figures/index.ts';
 import { type Answer, MAX_ANSWERS } from '../runs/index.ts';
 import { examMessages } from './en/exams.ts';
 import type { Messages } from './en/messages.ts';
@@ -139,15 +139,29 @@ function winOptions(figure: Figure, { candidacies }: Possible): readonly Option[
 
 function safeOptions(figure: Figure, verdict: Possible): readonly Option[] {
   const safeIndex = verdict.safety.prefix.length;
-  const indexCount = 1 + Math.max(1, ...figure.logs.map(({ length }) => length));
-  // Long logs have more indexes than a question has answers. Fixed blocks keep the right one's position from giving it away.
-  const count = Math.min(indexCount, MAX_ANSWERS);
-  const first = Math.min(safeIndex - (safeIndex % MAX_ANSWERS), indexCount - count);
   const why: Wording = (messages) =>
     describeLosses(messages, figure, verdict).join('\n') || (safeIndex > 0 ? examMessages(messages).allSafe : '');
-  return Array.from({ length: count }, (_, i) => first + i).map((index) => ({
+  return offeredIndexes(figure, safeIndex).map((index) => ({
     text: (messages) => (index === 0 ? examMessages(messages).noSafeEntry : String(index)),
     isRight: index === safeIndex,
     why: index === safeIndex ? why : undefined,
   }));
+}
+
+/**
+ * All indexes of the logs, or if a question cannot hold so many, those that a mistake leads to. The neighbours of each fill the rest,
+ * so that a run of consecutive indexes does not give the right one away.
+ */
+function offeredIndexes({ logs }: Figure, safeIndex: number): readonly number[] {
+  const lengths = logs.map(({ length }) => length);
+  const last = Math.max(1, ...lengths);
+  const onMajority = longestPrefixOn(logs, majorityOf(logs.length));
+  const onAll = longestPrefixOn(logs, logs.length);
+  const termEnds = logs.flatMap((log) => log.flatMap((term, i) => (term === log[i + 1] ? [] : i + 1)));
+  const tempting = [safeIndex, onMajority, onAll, last, 0, safeIndex - 1, safeIndex + 1, ...lengths, ...termEnds];
+  const neighbours = Array.from({ length: MAX_ANSWERS }, (_, i) => tempting.flatMap((index) => [index - i, index + i])).flat();
+  return [...new Set(neighbours)]
+    .filter((index) => index >= 0 && index <= last)
+    .slice(0, MAX_ANSWERS)
+    .sort((a, b) => a - b);
 }

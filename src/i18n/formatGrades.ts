@@ -118,7 +118,7 @@ export function formatItemResult(messages: Messages, result: ItemResult): string
   return kind === undefined ? texts.outcomes[outcome] : texts.forbidden(challengeMessages(messages).kinds[kind]);
 }
 
-/** The letters that the student saw, such as `B` or `AC`. */
+/** A letter for each chosen position, such as `B` or `AC`. */
 function formatChoice(choice: Choice | undefined): string {
   return String.fromCharCode(...indexesOf(choice).map((index) => 65 + index)) || '?';
 }

@@ -37,6 +37,7 @@ export { liveMessages } from './en/live.ts';
 export { logEditorMessages } from './en/logEditor.ts';
 export { practiceMessages } from './en/practice.ts';
 export { progressMessages } from './en/progress.ts';
+export { questionMessages } from './en/questions.ts';
 export { recoveryMessages } from './en/recovery.ts';
 export { requestInspectorMessages } from './en/requestInspector.ts';
 export { rulesMessages } from './en/rules.ts';

@@ -3,10 +3,10 @@ import { below, between, type Prng, pick } from '../base/index.ts';
 import {
   analyzeFigure,
   candidaciesOf,
-  commonLength,
   type Figure,
   findBrokenRule,
   lastTerm,
+  longestPrefixOn,
   majorityOf,
   safetyOf,
   type Terms,
@@ -70,11 +70,6 @@ function exerciseOf(kind: FigureKind, seed: number, question: Figure): FigureExe
   }
   const indexes = [0, ...ordinalsUpTo(Math.max(...question.logs.map((log) => log.length)))];
   return { kind, ...common, options: indexes.map((index) => ({ index })), answer: verdict.safety.prefix.length };
-}
-
-/** The length of the longest prefix that `count` of the logs share. */
-function longestPrefixOn(logs: Logs, count: number): number {
-  return Math.max(...logs.map((log) => logs.map((other) => commonLength(log, other)).sort((a, b) => b - a)[count - 1] ?? 0));
 }
 
 /** Changes one log so that its terms still ascend, which would be too easy to see. */

@@ -11,7 +11,7 @@ import {
   writeDocumentFile,
 } from '../../src/assignments/index.ts';
 import { ok } from '../../src/base/index.ts';
-import { analyzeFigure, type Figure, type Verdict } from '../../src/figures/index.ts';
+import { analyzeFigure, FIGURE_7, FIGURE_8, type Figure, type Verdict } from '../../src/figures/index.ts';
 import { csvRows, ENGLISH, FIGURE_TOPICS, figureQuestions, loadMessages } from '../../src/i18n/index.ts';
 import { drawFigure } from '../../src/ui/components/figure/drawFigure.ts';
 import { toSvg } from '../../src/ui/components/image/svg.ts';
@@ -105,6 +105,30 @@ describe('the questions about a figure', () => {
     const items = questionsAbout(figure);
     expect(items.map(rightAnswers)).toEqual(expected);
     expect(writeDocumentFile({ title: '', items }).ok).toBe(true);
+  });
+
+  const offered = (figure: Figure) =>
+    questionsAbout(figure)[2]?.answers.map(({ text }) => Number.parseInt(typeof text === 'string' ? text : text.en, 10));
+
+  it.each<[string, Figure, number[]]>([
+    ['Figure 7: on all members, each end of a log', FIGURE_7, [3, 4, 7, 8, 9, 10, 11, 12]],
+    ['Figure 8: every index', FIGURE_8, [0, 1, 2, 3]],
+    [
+      'on a majority, but not safe',
+      { logs: FIGURE_8.logs.map((log) => [...ones(15), ...log.flatMap((term) => [term, term])]) },
+      [16, 17, 19, 21],
+    ],
+  ])('offer the indexes that mistakes lead to (%s)', (_, figure, tempting) => {
+    expect(offered(figure)).toEqual(expect.arrayContaining(tempting));
+  });
+
+  it('offer indexes on both sides of the safe one, wherever it is', () => {
+    for (let safe = 1; safe < 30; safe++) {
+      const indexes = offered({ logs: [ones(30), ones(safe), []] });
+      expect(indexes).toEqual(expect.arrayContaining([0, safe - 1, safe, safe + 1, 30]));
+      expect(indexes).toEqual([...new Set(indexes)].sort((a, b) => a - b));
+      expect(indexes).toHaveLength(10);
+    }
   });
 
   it('need every member that can win', () => {

@@ -49,8 +49,8 @@ test('a question is added by keyboard, shared in a link, and answered in another
   await page.getByRole('button', { name: 'A n1' }).click();
   await expect(page.getByText('Its log is behind.')).toBeVisible();
   await expect(needed).toBeHidden();
-  await page.getByRole('button', { name: 'B n2' }).click();
-  await expect(page.getByText('Correct', { exact: true })).toBeVisible();
+  await page.keyboard.press('b');
+  await expect(page.getByText('Correct.', { exact: true })).toBeVisible();
   await expect(needed).toBeVisible();
 });
 

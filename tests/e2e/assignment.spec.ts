@@ -62,7 +62,8 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await button(page, 'Open · Lesson: The leader crashes').click();
     await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
     await button(page, 'Back').click();
-    await expect(answers.getByRole('button', { disabled: false })).toHaveText(/one missed heartbeat/);
+    await expect(answers.getByRole('button', { pressed: true })).toHaveText(/one missed heartbeat/);
+    await expect(answers.getByRole('button', { disabled: false })).toHaveCount(0);
 
     await button(page, 'Tasks').click();
     await button(page, 'Start · Challenge: The leader crashes').click();
@@ -72,8 +73,9 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await advanceBy(page, SECOND);
     await button(page, 'Back to the tasks').click();
 
-    await expect(page.getByRole('img', { name: /S1: 1, 1. S2: 1. S3: empty/ })).toBeVisible();
-    for (const name of ['B. S2', 'A. S1']) await page.getByRole('checkbox', { name }).check();
+    await expect(page.getByRole('row', { name: 'S1 1 1' })).toBeVisible();
+    await button(page, 'B S2').click();
+    await page.keyboard.press('a');
     await button(page, 'Hand in…').click();
     await expect(page.getByText('Selected but not submitted.')).toBeVisible();
     await page.getByRole('dialog').getByRole('button', { name: 'Back to the tasks' }).click();
@@ -84,7 +86,7 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
       new RegExp(QUESTION.slice(0, -1)),
     ]);
     await page.getByRole('dialog').getByRole('button', { name: 'Back to the tasks' }).click();
-    await page.getByRole('radio', { name: 'B. No' }).check();
+    await button(page, 'B No').click();
     await button(page, 'Submit answer').click();
     await button(page, 'Hand in…').click();
     await page.getByRole('textbox', { name: 'Your name' }).fill(NAME);

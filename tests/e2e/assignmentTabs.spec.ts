@@ -42,7 +42,7 @@ async function showHandIn(page: Page): Promise<void> {
 async function answer(page: Page, question: number, choice: number): Promise<void> {
   await showTasks(page);
   const group = page.getByRole('group', { name: `Q${question}` });
-  await group.getByRole('radio').nth(choice).check();
+  await group.getByRole('button').nth(choice).click();
   await group.getByRole('button', { name: 'Submit answer' }).click();
 }
 

@@ -34,7 +34,6 @@ export const assignments = {
   addQuestion: 'Add a question',
   checkRight: 'Check the box of the right answer.',
   checkAllRight: 'Check the box of every right answer. Students must choose exactly these.',
-  chooseAll: 'Choose all that apply',
   figureQuestions: 'Questions about logs',
   howToAddFigure: 'Enter logs in the log editor, in the Cluster menu, and press Add to assignment. The right answers are computed.',
   openLogEditor: 'Open the log editor',
@@ -84,10 +83,7 @@ export const assignments = {
   resume: 'Continue',
   tryAgain: 'Try again',
   reopen: 'Open',
-  commit: 'Submit answer',
   notCommitted: 'Selected but not submitted. Go back and press Submit answer.',
-  committed: 'Answer recorded',
-  rightAnswer: 'The right answer.',
   applies: (applies: boolean, isChosen: boolean): string =>
     applies
       ? isChosen

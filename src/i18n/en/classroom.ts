@@ -25,7 +25,7 @@ export const classroom = {
   leftLesson: 'You left the lesson: the projector shows a separate cluster.',
   backToLesson: 'Back to the lesson',
   noNote: 'No note at this point.',
-  right: 'correct',
+  rightAnswer: 'The right answer.',
   shown: 'The answer is shown on the projector.',
   hidden: 'The answer is not shown on the projector yet.',
   voteLabels: ['Votes', 'Votes after discussion'],

@@ -37,6 +37,7 @@ export const help = {
     backFromCause: 'in the inspector: return from a cause',
     toggleTimeline: 'show or hide the timeline’s lanes',
     maximize: 'maximize the region with the focus or the pointer; Esc restores the layout',
+    chooseAnswer: 'choose the answer with that letter',
     leave: 'cancel the current action, or go back to live',
     help: 'open this help',
   },

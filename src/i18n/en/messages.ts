@@ -36,6 +36,7 @@ import type { live } from './live.ts';
 import type { logEditor } from './logEditor.ts';
 import type { practice } from './practice.ts';
 import type { progress } from './progress.ts';
+import type { questions } from './questions.ts';
 import type { recovery } from './recovery.ts';
 import type { requestInspector } from './requestInspector.ts';
 import type { rules } from './rules.ts';
@@ -65,6 +66,7 @@ export interface LazyMessages {
   readonly faultList: typeof faultList;
   readonly logEditor: typeof logEditor;
   readonly practice: typeof practice;
+  readonly questions: typeof questions;
   readonly goCode: typeof goCode;
   readonly grading: typeof grading;
   readonly help: typeof help;

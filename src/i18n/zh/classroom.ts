@@ -23,7 +23,7 @@ export const classroom: typeof english = {
   leftLesson: '已离开课程，投影上是可自由操作的集群。',
   backToLesson: '回到课程',
   noNote: '此处没有备注。',
-  right: '正确',
+  rightAnswer: '正确答案。',
   shown: '答案已在投影上显示。',
   hidden: '答案尚未在投影上显示。',
   voteLabels: ['举手人数', '讨论后的举手人数'],

@@ -35,6 +35,7 @@ export const help: typeof english = {
     backFromCause: '在检查器中：从跳转到的原因返回',
     toggleTimeline: '显示或隐藏时间线',
     maximize: '最大化焦点或鼠标所在的区域，按 Esc 还原',
+    chooseAnswer: '选择对应字母的选项',
     leave: '取消当前操作，或回到最新',
     help: '打开帮助',
   },

@@ -44,6 +44,7 @@ import { panels } from './panels.ts';
 import { persistence } from './persistence.ts';
 import { practice } from './practice.ts';
 import { progress } from './progress.ts';
+import { questions } from './questions.ts';
 import { quorum } from './quorum.ts';
 import { recovery } from './recovery.ts';
 import { requestInspector } from './requestInspector.ts';
@@ -80,6 +81,7 @@ export const zh: Messages = {
   log,
   logEditor,
   practice,
+  questions,
   progress,
   console,
   etcdctlHelp,

@@ -35,6 +35,8 @@ export interface Shortcut {
 }
 
 const ESCAPE = /^Escape$/;
+const LETTER = /^[a-z]$/;
+const FIELDS = 'input, textarea, select, [contenteditable="true"]';
 
 /** By priority: a key goes to the first row that matches and does not return false. */
 export const SHORTCUTS: readonly Shortcut[] = [
@@ -54,6 +56,8 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: /^PageDown$/, when: isOutsideDialogs, capture: () => true, run: 'classNext' },
   { key: /^PageUp$/, when: isOutsideDialogs, capture: () => true, run: 'classBack' },
   { key: /^Page(Up|Down)$/, help: ['PgUp PgDn', 'goToAnnotation'], run: goToAdjacentStep },
+  // A letter that is also a shortcut of the page chooses an answer only while the question has the focus.
+  { key: LETTER, when: (press) => isIn(press, '[data-question]'), run: 'chooseAnswer' },
   { key: /^m$/, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
   { help: ['← ↑ ↓ →', 'moveWall'] },
   { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: focusConsole },
@@ -61,11 +65,11 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: /^\d$/, help: ['1 – 6', 'togglePanel'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
   { key: /^l$/, help: ['L', 'backToLive'], run: (app) => app.runs.getState().run.backToLive() },
   { key: /^z$/, ctrl: true, when: isUndoFree, help: ['Ctrl Z', 'undo'], run: (app) => app.actions.undo() },
-  { key: /^[a-z]$/, when: (press) => !isTyping(press), run: 'chooseAnswer' },
   { key: /^i$/, help: ['I', 'toggleInspector'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
   { key: /^Backspace$/, help: ['Backspace', 'backFromCause'], run: 'backFromCause' },
   { key: /^t$/, help: ['T', 'toggleTimeline'], run: (app) => app.workbench.getState().toggleDockTab('timeline') },
   { key: /^f$/, help: ['F', 'maximize'], run: toggleMaximized },
+  { key: LETTER, when: (press) => !isIn(press, `${FIELDS}, [role="menu"]`), help: ['A B C', 'chooseAnswer'], run: 'chooseAnswer' },
 
   // Esc leaves one thing at a time. Tooltips, menus and dialogs close by themselves, before these rows.
   // The help was requested, but its chunk has not loaded yet.
@@ -94,7 +98,7 @@ function isOutsideDialogs(press: KeyPress): boolean {
 }
 
 function isTyping(press: KeyPress): boolean {
-  return isIn(press, 'input, textarea, select, [contenteditable="true"], dialog');
+  return isIn(press, `${FIELDS}, dialog`);
 }
 
 /** The focus is not in a field, a dialog or a menu. */

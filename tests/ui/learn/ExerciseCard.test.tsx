@@ -6,8 +6,8 @@ import {
   describeOptions,
   ENGLISH,
   explainUse,
-  lessonMessages,
   type Messages,
+  questionMessages,
   ruleName,
 } from '../../../src/i18n/index.ts';
 import { zh } from '../../../src/i18n/zh/index.ts';
@@ -52,7 +52,7 @@ test('every choice gets its verdict, and a wrong one the missed rules with the n
       const { member, uses: all } = 'decision' in exercise ? exercise.decision : { member: 0, uses: [] };
       const uses = all.filter(({ rule }) => missed.some((each) => each === rule));
       const expected = [
-        lessonMessages(messages)[isRightAnswer(exercise, choice) ? 'right' : 'wrong'],
+        questionMessages(messages).verdict(isRightAnswer(exercise, choice)),
         ...missed.map((rule) => ruleName(messages, rule)),
         ...uses.map((use) => explainUse(messages, member, use, (each) => `n${each}`).full),
       ];

@@ -17,10 +17,6 @@ const MIN_SOLUTION_WIDTH = 600;
 /** The width of a text in px. */
 type Measure = (text: string) => number;
 
-export interface FigureImage extends DisplayList {
-  readonly parts: readonly (ShapeItem | TextItem)[];
-}
-
 export function createMeasure(): Measure {
   const context = document.createElement('canvas').getContext('2d');
   if (context === null) return (text) => text.length * FONT.size;
@@ -29,7 +25,7 @@ export function createMeasure(): Measure {
 }
 
 /** @param verdict adds the solution */
-export function drawFigure(messages: Messages, measure: Measure, figure: QuestionFigure, verdict?: Verdict): FigureImage {
+export function drawFigure(messages: Messages, measure: Measure, figure: QuestionFigure, verdict?: Verdict): DisplayList {
   const texts = examMessages(messages);
   const { logs, term } = figure;
   const names = namesOf(figure);

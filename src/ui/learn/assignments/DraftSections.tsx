@@ -1,15 +1,22 @@
 /** The sections of the assignment form: built-in lessons and drills, the teacher's own challenges and questions, questions about figures, and exercises. */
 import { type ReactNode, useMemo, useState } from 'react';
-import { annotationMessages, assignmentMessages, formatItemTitle, lessonMessages, practiceMessages } from '../../../i18n/index.ts';
+import {
+  annotationMessages,
+  assignmentMessages,
+  formatItemTitle,
+  lessonMessages,
+  practiceMessages,
+  questionMessages,
+} from '../../../i18n/index.ts';
 import { challengeOf, DRILLS, LESSONS } from '../../../lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../practice/index.ts';
 import { MAX_ANSWERS } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
-import { FigurePicture } from '../../components/figure/FigurePicture.tsx';
 import { draftOf, isBilingual, withAnswer } from '../../core/annotationDraft.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage, useRun, useRunState, useRuns } from '../../core/hooks.ts';
+import { FigureTable } from '../../features/logEditor/FigureTable.tsx';
 import type { AssignmentDraft, DraftQuestion, PickType } from '../../persistence/storedDraft.ts';
 import { AnswerFields } from '../../regions/annotations/AnnotationEditor.tsx';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
@@ -151,7 +158,7 @@ export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
                   checked={question.chooseAll === true}
                   onChange={(event) => change({ chooseAll: event.currentTarget.checked })}
                 />
-                {texts.chooseAll}
+                {questionMessages(messages).chooseAll}
               </label>
               <span className={styles.note}>{question.chooseAll ? texts.checkAllRight : texts.checkRight}</span>
             </p>
@@ -192,7 +199,7 @@ export function FigureQuestions({ draft: { figureQuestions }, onChange }: Sectio
         <div key={file} className={styles.task}>
           <div className={styles.text}>
             <p className={styles.lines}>{localize(language, item.text)}</p>
-            {item.figure && <FigurePicture figure={item.figure} />}
+            {item.figure && <FigureTable figure={item.figure} />}
             <p className={styles.note}>
               {texts.rightAnswers(item.answers.filter(({ isRight }) => isRight).map(({ text }) => localize(language, text)))}
             </p>

@@ -1,13 +1,13 @@
 /** A teacher's question in the task list. The right answer and the explanations are rendered only after the student has committed. */
 import { useId } from 'react';
 import { type Choice, indexesOf, isRightChoice, type QuestionItem } from '../../../assignments/index.ts';
-import { assignmentMessages, lessonMessages } from '../../../i18n/index.ts';
-import { Button } from '../../components/Button.tsx';
-import { FigurePicture } from '../../components/figure/FigurePicture.tsx';
+import { assignmentMessages, questionMessages } from '../../../i18n/index.ts';
+import { AnswerList } from '../../components/question/AnswerList.tsx';
+import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
-import { VerdictIcon } from '../../regions/annotations/AnswerButtons.tsx';
-import { answerLetter, localize } from '../../regions/annotations/annotationHelpers.ts';
+import { FigureTable } from '../../features/logEditor/FigureTable.tsx';
+import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { answersToExplain } from '../lessons/lessonState.ts';
 import styles from './Assignments.module.css';
 
@@ -22,67 +22,41 @@ interface QuestionTaskProps {
 export function QuestionTask({ question, selected, committed, onSelect, onCommit }: QuestionTaskProps) {
   const { text, answers, figure, chooseAll = false } = question;
   const messages = useMessages();
-  const texts = assignmentMessages(messages);
-  const { right, wrong } = lessonMessages(messages);
   const language = useLanguage();
-  const group = useId();
+  const id = useId();
   const isCommitted = committed !== undefined;
-  const checked = indexesOf(committed ?? selected);
-  const verdict = isRightChoice(question, committed) ? right : wrong;
-  const explained = !isCommitted ? [] : chooseAll ? [...answers.keys()] : answersToExplain(answers, checked[0]);
+  const chosen = indexesOf(committed ?? selected);
+  const explained = !isCommitted ? [] : chooseAll ? [...answers.keys()] : answersToExplain(answers, chosen[0]);
   const wording = localize(language, text);
   const [heading, ...assumptions] = figure ? wording.split('\n') : [wording];
-
-  function toggle(index: number): void {
-    const indexes = [...answers.keys()].filter((i) => checked.includes(i) !== (i === index));
-    onSelect(indexes.length === 0 ? undefined : indexes);
-  }
-
-  function labelOf(index: number, isRight: boolean): string {
-    if (chooseAll) return texts.applies(isRight, checked.includes(index));
-    return checked.includes(index) ? verdict : texts.rightAnswer;
-  }
-
+  const options = answers.map(({ text, isRight }, i) => ({
+    text: localize(language, text),
+    ...(explained.includes(i) && (isRight || chosen.includes(i)) && { isRight }),
+  }));
+  const explanations = explained.map((i) => {
+    const { text = '', why = '', isRight = false } = answers[i] ?? {};
+    const applies = chooseAll ? `${assignmentMessages(messages).applies(isRight, chosen.includes(i))} ` : '';
+    return { text: localize(language, text), isRight, why: applies + localize(language, why) };
+  });
   return (
-    <fieldset className={styles.question}>
-      <legend className={styles.name}>
-        {heading}
-        {assumptions.length > 0 && <span className={styles.assumptions}>{assumptions.join('\n')}</span>}
-      </legend>
-      {figure && <FigurePicture figure={figure} />}
-      {chooseAll && <p className={styles.note}>{texts.chooseAll}</p>}
-      {answers.map((answer, i) => (
-        <label key={answerLetter(i)} className={styles.choice}>
-          <input
-            type={chooseAll ? 'checkbox' : 'radio'}
-            name={group}
-            checked={checked.includes(i)}
-            disabled={isCommitted}
-            onChange={() => (chooseAll ? toggle(i) : onSelect(i))}
-          />
-          <span>
-            {answerLetter(i)}. {localize(language, answer.text)}
-            {explained.includes(i) && (
-              <span className={styles.why}>
-                <VerdictIcon isRight={chooseAll ? answer.isRight === checked.includes(i) : answer.isRight} />{' '}
-                <b>{labelOf(i, answer.isRight)}</b> {localize(language, answer.why)}
-              </span>
-            )}
-          </span>
-        </label>
-      ))}
-      {chooseAll && isCommitted && <p className={styles.name}>{verdict}</p>}
-      {/* The button stays after the commit, so that it keeps the keyboard focus. */}
-      <Button
-        kind={isCommitted ? 'quiet' : undefined}
-        aria-disabled={isCommitted || selected === undefined}
-        onClick={() => selected !== undefined && onCommit(selected)}
+    <div className={styles.text}>
+      <MultipleChoice
+        labelledBy={id}
+        options={options}
+        chosen={chosen}
+        chooseAll={chooseAll}
+        isFinal={isCommitted}
+        status={isCommitted && <b>{questionMessages(messages).verdict(isRightChoice(question, committed))}</b>}
+        onChoose={(i, toggled) => onSelect(!chooseAll ? i : toggled.length > 0 ? toggled : undefined)}
+        onSubmit={() => selected !== undefined && onCommit(selected)}
       >
-        {isCommitted ? texts.committed : texts.commit}
-      </Button>
-      <span className="visually-hidden" role="status">
-        {isCommitted && selected !== undefined && verdict}
-      </span>
-    </fieldset>
+        <p id={id} className={styles.lines}>
+          <span className={styles.name}>{heading}</span>
+          {assumptions.map((line) => `\n${line}`)}
+        </p>
+        {figure && <FigureTable figure={figure} />}
+      </MultipleChoice>
+      {isCommitted && <AnswerList answers={explanations.filter(({ why }) => why)} />}
+    </div>
   );
 }

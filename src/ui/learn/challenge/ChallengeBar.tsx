@@ -5,11 +5,11 @@ import { challengeMessages } from '../../../i18n/index.ts';
 import { type Challenge, isPassed } from '../../../lessons/index.ts';
 import { ACTION_KINDS } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
+import { Icon } from '../../components/Icon.tsx';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { PHONE, useFrameValue, useLanguage, useMedia, useRunState } from '../../core/hooks.ts';
 import { reveal, useIsUnrevealed } from '../../core/operatorView.ts';
-import { VerdictIcon } from '../../regions/annotations/AnswerButtons.tsx';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { openView } from '../../regions/annotations/showSubject.ts';
 import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
@@ -155,7 +155,7 @@ function Result({ challenge, verdict, miss }: ChallengeState & { readonly challe
   const explanations: Readonly<Partial<Record<typeof outcome, string | undefined>>> = details;
   return (
     <>
-      <VerdictIcon isRight={hasPassed} /> <b>{texts.outcomes[outcome]}</b>{' '}
+      <Icon name={hasPassed ? 'check' : 'close'} /> <b>{texts.outcomes[outcome]}</b>{' '}
       <InlineMarkup>{(hasPassed ? challenge.why?.[language] : (explanations[outcome] ?? feedback)) ?? ''}</InlineMarkup>
     </>
   );

@@ -1,14 +1,15 @@
 /** The presenter notes: the correct answer and its explanation, the next annotation, the time left, and the class controls. */
 
 import { useEffect } from 'react';
-import { classroomMessages, ENGLISH } from '../../../i18n/index.ts';
+import { classroomMessages, ENGLISH, type Language } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
+import { AnswerList } from '../../components/question/AnswerList.tsx';
+import { lettersOf } from '../../components/question/answerLetters.ts';
 import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { useLoadedMessages } from '../../core/lazy/useLoadedMessages.ts';
-import { answerLetter } from '../../regions/annotations/annotationHelpers.ts';
 import type { PresenterCommand, ProjectorState } from './channelProtocol.ts';
 import styles from './PresenterNotes.module.css';
 import { plainText } from './presentationPosition.ts';
@@ -17,6 +18,7 @@ import { type ProjectorConnection, useProjector } from './useProjector.ts';
 import { VoteBars } from './VoteBars.tsx';
 import { VoteCountField } from './VoteCountField.tsx';
 
+type QuestionMark = Extract<Mark, { type: 'question' }>;
 type SendCommand = (command: PresenterCommand) => void;
 
 export function PresenterNotes({ name }: { readonly name: string }) {
@@ -84,28 +86,13 @@ function CurrentAnnotations({ projectorState, press }: PartProps) {
   ));
 }
 
-function Question({ question, projectorState, press }: PartProps & { readonly question: Extract<Mark, { type: 'question' }> }) {
+function Question({ question, projectorState, press }: PartProps & { readonly question: QuestionMark }) {
   const messages = classroomMessages(useMessages());
   const { language, rounds, isAnswered } = projectorState;
   const { answers } = question;
   return (
     <>
-      <ol className={styles.answers}>
-        {answers.map((answer, i) => {
-          const letter = answerLetter(i);
-          return (
-            <li key={letter} data-right={answer.isRight}>
-              <b>{letter}</b>
-              <div>
-                <p className={styles.answer}>
-                  {plainText(language, answer.text)} {answer.isRight && <em>{messages.right}</em>}
-                </p>
-                <p className={styles.why}>{plainText(language, answer.why)}</p>
-              </div>
-            </li>
-          );
-        })}
-      </ol>
+      <AnswerList answers={listed(question, language, messages.rightAnswer)} />
       <p className={styles.state}>{isAnswered ? messages.shown : messages.hidden}</p>
       <div className={styles.votes}>
         {/* The second round appears once the first has been entered. */}
@@ -126,6 +113,16 @@ function Question({ question, projectorState, press }: PartProps & { readonly qu
   );
 }
 
+/** @param rightAnswer the words that mark a right answer. Undefined: no verdicts or explanations. */
+function listed({ answers }: QuestionMark, language: Language, rightAnswer?: string) {
+  const letters = lettersOf(answers.map(({ text }) => plainText(language, text)));
+  return answers.map(({ text, isRight, why }, i) => ({
+    letter: letters[i],
+    text: plainText(language, text),
+    ...(rightAnswer && { isRight, why: (isRight ? `${rightAnswer} ` : '') + plainText(language, why) }),
+  }));
+}
+
 function Next({ projectorState }: Omit<PartProps, 'press'>) {
   const messages = classroomMessages(useMessages());
   const { next, language, nextLesson, isAway } = projectorState;
@@ -136,15 +133,7 @@ function Next({ projectorState }: Omit<PartProps, 'press'>) {
     <>
       <p className={styles.at}>{formatClock(next.at)}</p>
       <p>{plainText(language, next.text)}</p>
-      {next.type === 'question' && (
-        <ol className={styles.upcoming}>
-          {next.answers.map(({ text }, i) => (
-            <li key={answerLetter(i)}>
-              <b>{answerLetter(i)}</b> {plainText(language, text)}
-            </li>
-          ))}
-        </ol>
-      )}
+      {next.type === 'question' && <AnswerList answers={listed(next, language)} />}
     </>
   );
 }

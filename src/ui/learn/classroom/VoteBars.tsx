@@ -1,7 +1,9 @@
 /** A bar chart of the votes, with one bar per answer and round, which shows how a discussion changed them. */
-import { classroomMessages } from '../../../i18n/index.ts';
+import { classroomMessages, questionMessages } from '../../../i18n/index.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { AnswerBadge } from '../../components/question/AnswerList.tsx';
+import { answerLetter, lettersOf } from '../../components/question/answerLetters.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { answerLetter } from '../../regions/annotations/annotationHelpers.ts';
 import styles from './VoteBars.module.css';
 import { shareOf, type VoteCounts } from './voteCounts.ts';
 
@@ -14,22 +16,27 @@ interface BarsProps {
 
 export function VoteBars({ answers, correctAnswer, rounds }: BarsProps) {
   const messages = classroomMessages(useMessages());
+  const { optionVerdict } = questionMessages(useMessages());
   return (
     <figure className={styles.bars} aria-label={messages.votes}>
       <ul>
         {answers.map((answer, i) => {
-          const letter = answerLetter(i);
+          const letter = lettersOf(answers)[i];
+          const isRight = i === correctAnswer || undefined;
           const counts = rounds.map((votes) => votes[i] ?? 0);
           return (
             <li
-              key={letter}
+              key={answerLetter(i)}
               className={styles.answer}
-              data-right={i === correctAnswer || undefined}
-              aria-label={messages.vote(letter, counts)}
+              data-right={isRight}
+              aria-label={messages.vote((letter ?? answer) + (isRight ? optionVerdict(true) : ''), counts)}
             >
-              <b className={styles.letter}>{letter}</b>
+              <AnswerBadge letter={letter} isRight={isRight} />
               <div>
-                <span className={styles.text}>{answer}</span>
+                <span className={styles.text}>
+                  {isRight && letter && <Icon name="check" />}
+                  {answer}
+                </span>
                 {rounds.map((votes, round) => (
                   // biome-ignore lint/suspicious/noArrayIndexKey: rounds have a fixed order
                   <span key={round} className={styles.row} data-round={round + 1}>

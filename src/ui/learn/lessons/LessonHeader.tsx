@@ -19,13 +19,14 @@ export function LessonHeader() {
 }
 
 function HeaderContent({ current }: { readonly current: LessonState }) {
-  const messages = lessonMessages(useMessages());
+  const allMessages = useMessages();
+  const messages = lessonMessages(allMessages);
   const language = useLanguage();
   const player = useLessonPlayer();
   const { lesson, where } = current;
   const number = current.assigned?.number ?? lessonNumber(lesson.id);
   const title = localize(language, lesson.title);
-  const stepText = where === 'step' ? stripMarkup(stepPlainText(current, messages, language)) : '';
+  const stepText = where === 'step' ? stripMarkup(stepPlainText(current, allMessages, language)) : '';
   useAutoplay(current, stepText);
   const container = useRef<HTMLElement>(null);
   useFocus(container);

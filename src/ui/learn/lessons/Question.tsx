@@ -3,16 +3,16 @@
 import { useRef } from 'react';
 import { lessonMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
+import { AnswerList } from '../../components/question/AnswerList.tsx';
+import { lettersOf } from '../../components/question/answerLetters.ts';
+import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
-import { useShortcut } from '../../core/keyboardShortcuts.ts';
-import answers from '../../regions/annotations/AnswerButtons.module.css';
-import { VerdictIcon } from '../../regions/annotations/AnswerButtons.tsx';
-import { answerLetter, localize } from '../../regions/annotations/annotationHelpers.ts';
+import styles from '../../regions/annotations/Annotations.module.css';
+import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
 import { answerAt, answersToExplain, type LessonState } from './lessonState.ts';
-import styles from './StepContent.module.css';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
 interface QuestionProps {
@@ -26,69 +26,29 @@ export function AnswerChoices({ current, question }: QuestionProps) {
   const player = useLessonPlayer();
   const container = useRef<HTMLDivElement>(null);
   useHideExplanation(container, 'lesson');
-  useLetterKeys(question.answers.length, player.choose);
-  const final = current.assigned && answerAt(current);
-  const note =
-    current.assigned === undefined
-      ? messages.choose
-      : final === undefined
-        ? messages.firstCounts
-        : messages.recorded(answerLetter(final));
+  const texts = question.answers.map(({ text }) => stripMarkup(localize(language, text)));
+  const chosen = answerAt(current);
+  const isFinal = current.assigned !== undefined && chosen !== undefined;
+  const prompt = current.assigned ? messages.firstCounts : messages.choose;
   return (
-    <div ref={container} className={answers.question}>
-      <fieldset className={answers.answers} aria-label={messages.answers}>
-        {question.answers.map((answer, i) => {
-          const letter = answerLetter(i);
-          return (
-            <button
-              key={letter}
-              type="button"
-              className={answers.answer}
-              data-answer={letter}
-              aria-pressed={i === answerAt(current)}
-              disabled={final !== undefined && i !== final}
-              onClick={() => player.choose(i)}
-            >
-              <b className={answers.letter}>{letter}</b>
-              <span>{stripMarkup(localize(language, answer.text))}</span>
-            </button>
-          );
-        })}
-      </fieldset>
-      <p className={answers.why}>{note}</p>
+    <div ref={container} className={styles.answers}>
+      <MultipleChoice
+        options={texts.map((text) => ({ text }))}
+        chosen={chosen === undefined ? [] : [chosen]}
+        isFinal={isFinal}
+        status={isFinal ? messages.recorded(lettersOf(texts)[chosen] ?? texts[chosen] ?? '') : prompt}
+        onChoose={player.choose}
+      />
     </div>
   );
 }
 
 /** Explains only the chosen answer and the correct one. */
 export function AnswerExplanation({ current, question }: QuestionProps) {
-  const messages = lessonMessages(useMessages());
   const language = useLanguage();
-  const chosen = answerAt(current);
-  return (
-    <ul className={styles.reasons}>
-      {answersToExplain(question.answers, chosen).map((i) => {
-        const { text = '', why = '', isRight = false } = question.answers[i] ?? {};
-        return (
-          <li key={i} data-verdict={isRight ? 'right' : 'wrong'}>
-            <b className={answers.letter}>
-              <VerdictIcon isRight={isRight} />
-            </b>
-            <p>
-              {i === chosen && <span className="visually-hidden">{isRight ? messages.right : messages.wrong} </span>}
-              <b>{messages.answer(stripMarkup(localize(language, text)))}</b> <InlineMarkup>{localize(language, why)}</InlineMarkup>
-            </p>
-          </li>
-        );
-      })}
-    </ul>
-  );
-}
-
-/** The keys A, B, … choose an answer. */
-function useLetterKeys(count: number, choose: (answer: number) => void): void {
-  useShortcut('chooseAnswer', ({ key }) => {
-    const answer = key.toUpperCase().charCodeAt(0) - 'A'.charCodeAt(0);
-    return answer < count && choose(answer);
+  const answers = answersToExplain(question.answers, answerAt(current)).map((i) => {
+    const { text = '', why = '', isRight } = question.answers[i] ?? {};
+    return { text: stripMarkup(localize(language, text)), isRight, why: <InlineMarkup>{localize(language, why)}</InlineMarkup> };
   });
+  return <AnswerList answers={answers} />;
 }

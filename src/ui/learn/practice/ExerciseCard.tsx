@@ -1,20 +1,10 @@
 /** One exercise: what is given, the options, and after the first answer the verdict with its explanation. */
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { indexesOf } from '../../../assignments/index.ts';
-import {
-  assignmentMessages,
-  describeExercise,
-  describeMistakes,
-  describeOptions,
-  lessonMessages,
-  practiceMessages,
-} from '../../../i18n/index.ts';
+import { describeExercise, describeMistakes, describeOptions, practiceMessages, questionMessages } from '../../../i18n/index.ts';
 import { type Choice, type Exercise, isRightAnswer, mistakesOf } from '../../../practice/index.ts';
-import { Button } from '../../components/Button.tsx';
+import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import answers from '../../regions/annotations/AnswerButtons.module.css';
-import { VerdictIcon } from '../../regions/annotations/AnswerButtons.tsx';
-import { answerLetter } from '../../regions/annotations/annotationHelpers.ts';
 import styles from './ExerciseCard.module.css';
 import { Explanation } from './Explanation.tsx';
 import { Given, InlineLog } from './Given.tsx';
@@ -83,72 +73,45 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
 }
 
 function Options({ exercise, choice, onAnswer, labelledBy }: ExerciseCardProps & { readonly labelledBy: string }) {
-  const messages = useMessages();
-  const texts = practiceMessages(messages);
-  const { chooseAll, commit } = assignmentMessages(messages);
   const [selected, setSelected] = useState<readonly number[]>([]);
-  const options = describeOptions(messages, exercise);
-  const isMultiple = exercise.kind === 'electable';
+  const chooseAll = exercise.kind === 'electable';
   const isAnswered = choice !== undefined;
   const chosen = indexesOf(choice ?? selected);
-  const right = isAnswered ? indexesOf(exercise.answer) : [];
-
-  function press(position: number): void {
-    if (isMultiple) setSelected([...options.keys()].filter((i) => selected.includes(i) !== (i === position)));
-    else onAnswer(position);
-  }
-
+  const options = describeOptions(useMessages(), exercise).map(({ text, label, log }, i) => {
+    const isRight = isAnswered && indexesOf(exercise.answer).includes(i);
+    return {
+      text,
+      picture: log && (
+        <>
+          {label} <InlineLog log={log} />
+        </>
+      ),
+      isRight: isRight || (isAnswered && chosen.includes(i) ? false : undefined),
+    };
+  });
   return (
-    <>
-      {isMultiple && <p className={styles.note}>{chooseAll}</p>}
-      <fieldset className={`${answers.answers} ${styles.options}`} aria-labelledby={labelledBy} data-kind={exercise.kind}>
-        {options.map(({ text, label = text, log }, i) => {
-          const verdict = right.includes(i) ? 'right' : isAnswered && chosen.includes(i) ? 'wrong' : undefined;
-          return (
-            <button
-              key={text}
-              type="button"
-              className={answers.answer}
-              data-answer={answerLetter(i)}
-              data-verdict={verdict}
-              aria-pressed={isMultiple || isAnswered ? chosen.includes(i) : undefined}
-              disabled={isAnswered && verdict === undefined}
-              aria-disabled={isAnswered}
-              onClick={() => isAnswered || press(i)}
-            >
-              <b className={answers.letter}>{verdict ? <VerdictIcon isRight={verdict === 'right'} /> : answerLetter(i)}</b>
-              <span aria-hidden="true">{label}</span>
-              {log && <InlineLog log={log} />}
-              <span className="visually-hidden">{verdict === 'right' ? texts.rightAnswer([text]) : text}</span>
-            </button>
-          );
-        })}
-      </fieldset>
-      {isMultiple && !isAnswered && (
-        <Button
-          kind={selected.length > 0 ? 'primary' : undefined}
-          className={styles.submit}
-          aria-disabled={selected.length === 0}
-          onClick={() => selected.length > 0 && onAnswer(selected)}
-        >
-          {commit}
-        </Button>
-      )}
-    </>
+    <MultipleChoice
+      labelledBy={labelledBy}
+      options={options}
+      chosen={chosen}
+      chooseAll={chooseAll}
+      isFinal={isAnswered}
+      onChoose={(i, toggled) => (chooseAll ? setSelected(toggled) : onAnswer(i))}
+      onSubmit={chooseAll && !isAnswered ? () => onAnswer(selected) : undefined}
+    />
   );
 }
 
 function Verdict({ exercise, choice }: { readonly exercise: Exercise; readonly choice: Choice }) {
   const messages = useMessages();
   const texts = practiceMessages(messages);
-  const { right, wrong } = lessonMessages(messages);
   const isRight = isRightAnswer(exercise, choice);
   const options = describeOptions(messages, exercise);
   const textsOf = (each: Choice) => indexesOf(each).map((i) => options[i]?.text ?? '');
   return (
     <>
       <p>
-        <b>{isRight ? right : wrong}</b> {!isRight && texts.rightAnswer(textsOf(exercise.answer))}{' '}
+        <b>{questionMessages(messages).verdict(isRight)}</b> {!isRight && texts.rightAnswer(textsOf(exercise.answer))}{' '}
         {!isRight && exercise.kind === 'electable' && texts.yourAnswer(textsOf(choice))}
       </p>
       {describeMistakes(messages, exercise, mistakesOf(exercise, choice)).map(({ title, text, values }) => (

@@ -1,10 +1,11 @@
 /** Renders an exercise's data: a member's state and a message, with the names of Figure 2, or a figure of logs. */
 import type { ReactNode } from 'react';
 import { unreachable } from '../../../base/index.ts';
-import { cellVerdictOf, type Terms } from '../../../figures/index.ts';
-import { examMessages, logEditorMessages, namesOf, practiceMessages } from '../../../i18n/index.ts';
+import type { Terms } from '../../../figures/index.ts';
+import { practiceMessages } from '../../../i18n/index.ts';
 import type { Exercise, FigureExercise, MemberState, Rpc } from '../../../practice/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { FigureTable } from '../../features/logEditor/FigureTable.tsx';
 import { Entry, LogTable, MarkLegend } from '../../features/logEditor/LogTable.tsx';
 import styles from './ExerciseCard.module.css';
 
@@ -39,7 +40,7 @@ export function Given({ exercise, isAnswered }: { readonly exercise: Exercise; r
 /** A log inside an option, which also has it as text. */
 export function InlineLog({ log }: { readonly log: Terms }) {
   return (
-    <span className={styles.inlineLog} aria-hidden="true">
+    <span className={styles.inlineLog}>
       {[...log.entries()].map(([position, term]) => (
         <Entry key={position} term={term}>
           {term}
@@ -134,31 +135,11 @@ function LogRow({ name, first, terms, columns }: LogRowProps) {
 
 /** After the answer, it marks the entries that the explanation speaks of. */
 function GivenFigure({ exercise, isAnswered }: { readonly exercise: FigureExercise; readonly isAnswered: boolean }) {
-  const messages = useMessages();
-  const texts = examMessages(messages);
-  const { marks } = logEditorMessages(messages);
   const { kind, question: figure, verdict } = exercise;
   const isMarked = isAnswered && (kind === 'safe' || verdict.possible === false);
   return (
     <div className={styles.box}>
-      {figure.term !== undefined && <h4>{texts.currentTerm(figure.term)}</h4>}
-      <LogTable
-        aria-label={texts.alternative}
-        names={namesOf(figure)}
-        columns={Math.max(1, ...figure.logs.map((log) => log.length))}
-        renderCell={(cell) => {
-          const term = figure.logs[cell.member - 1]?.[cell.index - 1];
-          const mark = isMarked ? cellVerdictOf(figure, verdict, cell) : undefined;
-          return (
-            term && (
-              <Entry term={term} mark={mark}>
-                {term}
-                {mark && <span className="visually-hidden">, {marks[mark]}</span>}
-              </Entry>
-            )
-          );
-        }}
-      />
+      <FigureTable figure={figure} verdict={isMarked ? verdict : undefined} />
       {isMarked && verdict.possible === false && verdict.rule.cells.length > 0 && <MarkLegend marks={['broken']} />}
     </div>
   );

@@ -3,6 +3,7 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { annotationMessages } from '../../../i18n/index.ts';
 import { MAX_ANSWERS, type Mark } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
+import { answerLetter } from '../../components/question/answerLetters.ts';
 import {
   annotationFromDraft,
   type Draft,
@@ -16,7 +17,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrameValue, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
 import styles from './AnnotationEditor.module.css';
-import { answerLetter, withAnnotation } from './annotationHelpers.ts';
+import { withAnnotation } from './annotationHelpers.ts';
 import { BilingualField } from './BilingualField.tsx';
 
 export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {

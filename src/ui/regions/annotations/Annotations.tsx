@@ -10,8 +10,8 @@ import { useActivity, useLanguage, usePageState, useRun, useRunState, useRuns } 
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { subjectOf } from '../../core/stores/subject.ts';
 import { AnnotationEditor } from './AnnotationEditor.tsx';
+import { AnnotationQuestion } from './AnnotationQuestion.tsx';
 import styles from './Annotations.module.css';
-import { AnswerButtons } from './AnswerButtons.tsx';
 import { localize } from './annotationHelpers.ts';
 import { showSubject } from './showSubject.ts';
 
@@ -57,7 +57,7 @@ export function Annotations({ marks, defaultHeadline, actionBar }: AnnotationsPr
         {hasPanels && question === undefined && <ContinueButton after={marks[0]?.at ?? 0} />}
         <EditButton />
       </div>
-      {question === undefined ? actionBar : <AnswerButtons question={question} />}
+      {question === undefined ? actionBar : <AnnotationQuestion question={question} />}
     </div>
   );
 }

@@ -1,14 +1,9 @@
-/** Helpers for annotations: localized text, answer letters, and ordered insertion. */
+/** Helpers for annotations: localized text and ordered insertion. */
 import type { Language } from '../../../i18n/index.ts';
 import type { Mark, MarkText } from '../../../workers/index.ts';
 
 export function localize(language: Language, text: MarkText): string {
   return typeof text === 'string' ? text : text[language];
-}
-
-/** The label of the answer at this index: A, B, … */
-export function answerLetter(answer: number): string {
-  return String.fromCharCode(65 + answer);
 }
 
 /** Inserts `mark` in time order, after any others at the same time. Replaces `before`, if given. */

@@ -1,6 +1,6 @@
 // Estimates how long lessons take in class: reading aloud, a vote on each question, and playback between steps.
 import { expect, it } from 'vitest';
-import { LANGUAGES, type Language, lessonMessages, loadMessages } from '../../../../src/i18n/index.ts';
+import { LANGUAGES, type Language, loadMessages } from '../../../../src/i18n/index.ts';
 import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
 import { readingTime } from '../../../../src/ui/learn/lessons/readingTime.ts';
 import { MAX_STEP_WAIT_MS } from '../../../../src/ui/learn/lessons/speedUp.ts';
@@ -13,7 +13,7 @@ const MINUTE = 60_000;
 
 async function timeFor(id: string, language: Language): Promise<number> {
   const lesson = await loadLesson(id);
-  const messages = lessonMessages(await loadMessages(language));
+  const messages = await loadMessages(language);
   const steps = stepsOf(lesson);
   // Assume a wrong answer, which takes longest to explain.
   const chosen = new Map(

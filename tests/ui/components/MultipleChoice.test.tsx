@@ -1,0 +1,144 @@
+// @vitest-environment happy-dom
+/** A multiple-choice question: its letter keys, its labels, and what a screen reader gets, also for Figure 7 as homework. */
+import { act, type ComponentProps, type ReactNode, useState } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, it, onTestFinished } from 'vitest';
+import { createStore } from 'zustand/vanilla';
+import type { Choice } from '../../../src/assignments/index.ts';
+import { analyzeFigure, FIGURE_7 } from '../../../src/figures/index.ts';
+import { ENGLISH, type FigureTopic, figureQuestions } from '../../../src/i18n/index.ts';
+import { keysOf, lettersOf } from '../../../src/ui/components/question/answerLetters.ts';
+import { MultipleChoice } from '../../../src/ui/components/question/MultipleChoice.tsx';
+import { AppProvider, type AppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
+import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
+import { QuestionTask } from '../../../src/ui/learn/assignments/QuestionTask.tsx';
+import { VoteBars } from '../../../src/ui/learn/classroom/VoteBars.tsx';
+
+const APP = { settings: createStore(() => ({ language: 'en' })) } as unknown as AppServices; // a question reads only the language
+
+function render(children: ReactNode) {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  const page = document.body.appendChild(document.createElement('div'));
+  const root = createRoot(page);
+  onTestFinished(() => {
+    act(() => root.unmount());
+    page.remove();
+  });
+  act(() =>
+    root.render(
+      <AppProvider app={APP}>
+        <MessagesProvider messages={ENGLISH}>{children}</MessagesProvider>
+      </AppProvider>,
+    ),
+  );
+}
+
+const textsOf = (selector: string) => [...document.querySelectorAll(selector)].map(({ textContent }) => textContent.trim());
+const pressed = () => textsOf('[aria-pressed="true"]');
+
+function press(key: string, selector = 'body'): void {
+  act(() => void document.querySelector(selector)?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true })));
+}
+
+function Ask({ texts, ...props }: { readonly texts: string } & Partial<ComponentProps<typeof MultipleChoice>>) {
+  const [chosen, setChosen] = useState<readonly number[]>([]);
+  const options = texts.split(' ').map((text) => ({ text }));
+  return <MultipleChoice options={options} chosen={chosen} onChoose={(_, toggled) => setChosen(toggled)} {...props} />;
+}
+
+it('takes a letter key, except in a field or a menu, and past its last option', () => {
+  render(
+    <>
+      <Ask texts="n1 n2" />
+      <input />
+      <div role="menu" />
+    </>,
+  );
+  for (const selector of ['input', '[role="menu"]']) press('a', selector);
+  press('c');
+  expect(pressed()).toEqual([]);
+  press('B');
+  expect(pressed()).toEqual(['B n2']);
+});
+
+it('gives a key to the question in the open dialog, and among several to the one with the focus', () => {
+  render(
+    <>
+      <Ask texts="n1 n2" />
+      <dialog open>
+        <Ask texts="n3 n4" />
+      </dialog>
+      <dialog id="tasks">
+        <Ask texts="n5 n6" />
+        <Ask texts="n7 n8" labelledBy="last" />
+      </dialog>
+    </>,
+  );
+  press('a');
+  press('a', '#tasks');
+  press('b', '[aria-labelledby="last"] button');
+  expect(pressed()).toEqual(['A n3', 'B n8']);
+});
+
+it('leaves the page its own letters unless it has the focus', () => {
+  render(<Ask texts="1 2 3 4 5 6 7 8 9" />);
+  const toggled: string[] = [];
+  const panels = { getState: () => ({ toggleByKey: (key: string) => toggled.push(key) }) };
+  const overlay = { getState: () => ({ opened: {} }) };
+  const app = { overlay, panels, scheduler: { wake: () => undefined } } as unknown as AppServices; // the key I needs only these
+  const event = { key: 'i', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false };
+  act(() => void handleShortcut(app, { ...event, target: document.body }));
+  expect([toggled, pressed()]).toEqual([['i'], []]);
+  act(() => void handleShortcut(app, { ...event, target: document.querySelector('button') }));
+  expect([toggled, pressed()]).toEqual([['i'], ['I 9']]);
+});
+
+it.each<[string[], string[], (string | undefined)[]]>([
+  [
+    ['S1', '2'],
+    ['A', 'B'],
+    ['a', 'b'],
+  ],
+  [['C', 'B', 'A'], [], ['c', 'b', 'a']],
+  [['leader', '(a)', 'b)'], [], [undefined, 'a', 'b']],
+  [['a', 'A', 'b'], [], [undefined, undefined, 'b']],
+])('labels %j with %j, and has the keys %j', (texts, letters, keys) => {
+  expect([lettersOf(texts), keysOf(texts)]).toEqual([letters, keys]);
+});
+
+it('says in words which answer of a vote is right', () => {
+  render(<VoteBars answers={['Yes', 'No']} correctAnswer={1} rounds={[[5, 12]]} />);
+  expect([...document.querySelectorAll('li')].map((li) => li.getAttribute('aria-label'))).toEqual(['A: 5', 'B (right answer): 12']);
+});
+
+function Homework({ topic }: { readonly topic: FigureTopic }) {
+  const [question] = useState(() => figureQuestions(FIGURE_7, analyzeFigure(FIGURE_7), [topic], { en: ENGLISH, zh: ENGLISH })[0]);
+  const [selected, onSelect] = useState<Choice>();
+  const [committed, onCommit] = useState<Choice>();
+  return question && <QuestionTask {...{ question, selected, committed, onSelect, onCommit }} />;
+}
+
+const submit = () => act(() => document.querySelector<HTMLElement>('fieldset > button')?.click());
+
+it('shows Figure 7 as a table, and its members without a second letter', () => {
+  render(<Homework topic="win" />);
+  expect(textsOf('th[scope="row"]')).toEqual(FIGURE_7.names);
+  expect(textsOf('tbody tr:nth-child(3) td').join('')).toBe('1114');
+  expect(textsOf('[data-answer]')).toEqual(FIGURE_7.names);
+  for (const key of ['a', 'b', 'l', 'e', 'e']) press(key);
+  expect(pressed()).toEqual(['L', 'a', 'b']);
+  expect(document.body.innerHTML).not.toMatch(/data-verdict|data-right|would vote/);
+  submit();
+  expect(pressed()).toEqual(['L (right answer)', 'a (right answer)', 'b (wrong answer)']);
+  expect(textsOf('li')[3]).toMatch(/^c: \(right answer\) Applies, but you did not choose it/);
+});
+
+it('gives the verdict of a wrong safe index in words, and keeps the first answer', () => {
+  render(<Homework topic="safe" />);
+  submit();
+  press('h');
+  submit();
+  press('a');
+  expect(textsOf('[data-answer][data-verdict]')).toEqual(['9 (right answer)', '10 (wrong answer)']);
+  expect(textsOf('[aria-live]')).toEqual(['Incorrect.']);
+});
