@@ -1,8 +1,8 @@
 /**
  * Enforces the architecture (scripts/checks/layers.ts, ARCHITECTURE.md): imports point down and go through a layer's index, files and
- * folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, long files give a reason, cited
- * paths exist, trace columns are read through accessors, only `ui/persistence` accesses browser storage, and only `ui/session`
- * replaces the run. Prints each violation as `file:line reason`, then a count.
+ * folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, exported types have distinct names,
+ * long files give a reason, cited paths exist, trace columns are read through accessors, only `ui/persistence` accesses browser
+ * storage, and only `ui/session` replaces the run. Prints each violation as `file:line reason`, then a count.
  *
  *     npm run tidy
  */
@@ -14,6 +14,7 @@ import { checkCitations } from './citedPaths.ts';
 import { findCycles } from './cycles.ts';
 import { LAYERS, type Layer } from './layers.ts';
 import { isNode, type Node, parse, type Reference, referenceOf, textOf, walk } from './syntaxTree.ts';
+import { findSharedTypeNames } from './typeNames.ts';
 import { crowdedUiFolders, uiImportError } from './uiFolders.ts';
 
 /** One broken rule. `file` is relative to the root of the tree, with forward slashes; `line` counts from 1. */
@@ -30,6 +31,7 @@ export function checkTree(root: string): { readonly files: number; readonly viol
     ...missingReadmes(root),
     ...sources.flatMap((source) => checkSource(root, source)),
     ...findCycles(sources),
+    ...findSharedTypeNames(sources),
     ...crowdedUiFolders(root),
     ...checkCitations(root),
   ];
@@ -48,6 +50,7 @@ export interface Source {
   /** Relative to the root, with forward slashes. */
   readonly file: string;
   readonly imports: readonly Import[];
+  readonly exportedTypes: readonly { readonly name: string; readonly line: number }[];
   readonly misuses: readonly Violation[];
 }
 
@@ -130,7 +133,8 @@ function readSource(root: string, path: string): Source {
     if (why !== undefined) misuses.push({ file, line: lineAt(node.start), why });
   });
   if (isTooLong(text)) misuses.push({ file, line: MAX_LINES + 1, why: 'is over 400 lines long, and its header does not say why' });
-  return { file, imports, misuses };
+  const exportedTypes = [...text.matchAll(/^export (?:type|interface) (\w+)/gm)].map(({ 1: name = '', index }) => ({ name, line: lineAt(index) }));
+  return { file, imports, exportedTypes, misuses };
 }
 
 function isTooLong(text: string): boolean {

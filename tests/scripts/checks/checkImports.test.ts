@@ -35,6 +35,16 @@ function violations(): string[] {
   return checkTree(root).violations.map(({ file, line, why }) => `${file}:${line} ${why}`);
 }
 
+describe('type names', () => {
+  it('reports an exported type whose name another file exports, but not a local type or a re-export', () => {
+    write('src/base/inner.ts', 'export interface Step {}\n');
+    write('src/base/index.ts', "export type { Step } from './inner.ts';\n");
+    write('src/sim/inner.ts', 'type Step = 1;\nexport const step: Step = 1;\n');
+    write('src/view/inner.ts', '\nexport type Step = 1;\n');
+    expect(violations()).toEqual(['src/view/inner.ts:2 exports the type Step, as src/base/inner.ts does: give it a distinct name']);
+  });
+});
+
 describe('layers', () => {
   it('finds nothing in a clean tree, and counts every file', () => {
     expect(checkTree(root)).toEqual({ files: LAYERS.length * 2 + 4, violations: [] });
