@@ -133,7 +133,10 @@ function readSource(root: string, path: string): Source {
     if (why !== undefined) misuses.push({ file, line: lineAt(node.start), why });
   });
   if (isTooLong(text)) misuses.push({ file, line: MAX_LINES + 1, why: 'is over 400 lines long, and its header does not say why' });
-  const exportedTypes = [...text.matchAll(/^export (?:type|interface) (\w+)/gm)].map(({ 1: name = '', index }) => ({ name, line: lineAt(index) }));
+  const exportedTypes = [...text.matchAll(/^export (?:type|interface) (\w+)/gm)].map(({ 1: name = '', index }) => ({
+    name,
+    line: lineAt(index),
+  }));
   return { file, imports, exportedTypes, misuses };
 }
 

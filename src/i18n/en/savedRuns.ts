@@ -30,7 +30,7 @@ export const savedRuns = {
   recent: 'Recent runs',
   recentLimit: (limit: number) =>
     `Runs that you changed are saved automatically: the latest ${limit} of your own, ${limit} scenes, and ${limit} from lessons and the tutorial.`,
-  exercise: 'Lesson exercise',
+  guided: 'Run of a lesson',
   exportRecent: (name: string) => `Export as a file: ${name}`,
   /** @param done the message that this extends, or '' */
   dropped: (done: string, limit: number) => `${done === '' ? '' : `${done}. `}Oldest recent run deleted (limit: ${limit})`,

@@ -1,6 +1,6 @@
 /** Continues the stored activity after a reload. */
 import type { AppServices } from '../core/appContext.tsx';
-import { type Activity, EXERCISE } from '../core/stores/activity.ts';
+import { type Activity, GUIDED_RUN } from '../core/stores/activity.ts';
 import { whenStarted } from '../core/stores/runs.ts';
 import { showDecision } from '../learn/practice/showDecision.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
@@ -9,7 +9,7 @@ import { WEB_STORAGE } from '../persistence/storage.ts';
 export async function resumeActivity(app: AppServices, activity: Activity): Promise<void> {
   const { run, setActivity } = app.runs.getState();
   // Opening a link in the tab, or another page with `?seed=`, has closed the lesson.
-  setActivity(activity.type === 'lesson' && WEB_STORAGE.lessonPosition.read() === undefined ? EXERCISE : activity);
+  setActivity(activity.type === 'lesson' && WEB_STORAGE.lessonPosition.read() === undefined ? GUIDED_RUN : activity);
   const [tutorial] = await Promise.all([
     activity.type === 'tutorial' ? import('../learn/tutorial/openRow.ts') : undefined,
     whenStarted(run),

@@ -1,5 +1,5 @@
 /** Reads the activity of a stored run. */
-import { type Activity, EXERCISE, FREE } from '../core/stores/activity.ts';
+import { type Activity, FREE, GUIDED_RUN } from '../core/stores/activity.ts';
 import { WEB_STORAGE } from './storage.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -13,7 +13,7 @@ const VALIDATORS: Readonly<Record<Activity['type'], (activity: Fields) => boolea
   lesson: ({ where, tutorialRow }) =>
     ['step', 'between', 'branch', 'challenge'].some((each) => each === where) && isInteger(tutorialRow ?? 1),
   tutorial: ({ row }) => isInteger(row),
-  exercise: () => true,
+  guided: () => true,
   practice: ({ member, event }) => isInteger(member) && typeof fieldsOf(event).id === 'string' && isInteger(fieldsOf(event).at),
   grading: ({ submission, item }) => typeof submission === 'string' && isInteger(item),
 };
@@ -34,11 +34,11 @@ export interface ActivityFlags {
 /** @param tabRunId the run's id, if it is this tab's run, whose lesson and tutorial row were in sessionStorage */
 export function migrateActivity({ isGuided, isScene, sceneTask }: ActivityFlags, tabRunId?: string): Activity {
   if (!isGuided) return isScene ? { type: 'scene', task: sceneTask } : FREE;
-  if (tabRunId === undefined) return EXERCISE;
+  if (tabRunId === undefined) return GUIDED_RUN;
   const { run, row } = fieldsOf(WEB_STORAGE.legacyTutorialRow.read());
   const { step, isAway } = fieldsOf(WEB_STORAGE.lessonPosition.read());
   const tutorialRow = run === tabRunId ? row : undefined;
   const where = isAway ? 'branch' : step === 'challenge' ? 'challenge' : 'between';
   const activity = step === undefined ? { type: 'tutorial', row: tutorialRow } : { type: 'lesson', where, tutorialRow };
-  return isActivity(activity) ? activity : EXERCISE;
+  return isActivity(activity) ? activity : GUIDED_RUN;
 }

@@ -4,7 +4,7 @@
  */
 import { DEFAULT_RUN, type Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
-import { type Activity, EXERCISE, FREE, originOf, SCENE, tutorialRowOf } from '../core/stores/activity.ts';
+import { type Activity, FREE, GUIDED_RUN, originOf, SCENE, tutorialRowOf } from '../core/stores/activity.ts';
 import type { Sessions } from '../core/stores/consoles.ts';
 import type { RunInfo } from '../core/stores/recentRuns.ts';
 import type { LocalizedText } from '../core/stores/toasts.ts';
@@ -87,18 +87,18 @@ export function swapRuns(app: AppServices): void {
 }
 
 /** Closes a lesson or the tutorial while its run stays. */
-export function closeExercise({ runs }: AppServices): void {
+export function closeGuidedRun({ runs }: AppServices): void {
   const { activity, setActivity } = runs.getState();
-  if (originOf(activity) === 'exercise') setActivity(EXERCISE);
+  if (originOf(activity) === 'guided') setActivity(GUIDED_RUN);
 }
 
-/** Returns to the run that the first of a series of exercises replaced. */
-export async function leaveExercises({ recent }: AppServices): Promise<void> {
-  await (await recent.getState().loadManager())?.returnFromExercises();
+/** Returns to the run that the first of a series of guided runs replaced. */
+export async function leaveGuidedRuns({ recent }: AppServices): Promise<void> {
+  await (await recent.getState().loadManager())?.returnFromGuidedRuns();
 }
 
 export function undoReplacement(app: AppServices): boolean {
-  if (originOf(app.runs.getState().activity) === 'exercise') void leaveExercises(app);
+  if (originOf(app.runs.getState().activity) === 'guided') void leaveGuidedRuns(app);
   else swapRuns(app);
   return true;
 }

@@ -23,10 +23,10 @@ test.each([
   [{ isGuided: false, isScene: false }, { lesson: POSITION, 'tutorial.row': ROW }, { type: 'free' }],
   [{ isGuided: false, isScene: true }, {}, { type: 'scene' }],
   [{ isGuided: false, isScene: true, sceneTask: 'x' }, {}, { type: 'scene', task: 'x' }],
-  [GUIDED, {}, { type: 'exercise' }],
+  [GUIDED, {}, { type: 'guided' }],
   [GUIDED, { 'tutorial.row': ROW }, { type: 'tutorial', row: 7 }],
-  [GUIDED, { 'tutorial.row': { ...ROW, run: 'another' } }, { type: 'exercise' }],
-  [GUIDED, { 'tutorial.row': { ...ROW, row: '7' }, lesson: null }, { type: 'exercise' }],
+  [GUIDED, { 'tutorial.row': { ...ROW, run: 'another' } }, { type: 'guided' }],
+  [GUIDED, { 'tutorial.row': { ...ROW, row: '7' }, lesson: null }, { type: 'guided' }],
   [GUIDED, { lesson: POSITION }, { type: 'lesson', where: 'between' }],
   [GUIDED, { lesson: { ...POSITION, isAway: true } }, { type: 'lesson', where: 'branch' }],
   [
@@ -42,7 +42,7 @@ test.each([
 test('the session keys apply neither to a stored activity nor to the run of another tab', () => {
   setSession({ lesson: POSITION, 'tutorial.row': ROW });
   expect(activityOf({}, { type: 'tutorial', row: 2 })).toEqual({ type: 'tutorial', row: 2 });
-  expect(activityOf(GUIDED, undefined, false)).toEqual({ type: 'exercise' });
+  expect(activityOf(GUIDED, undefined, false)).toEqual({ type: 'guided' });
 });
 
 test.each([
@@ -65,5 +65,5 @@ test('a recent scene reopens with its activity, or with the task that an earlier
   const practice = { type: 'practice', member: 2, event: { id: 'x', at: 5 } };
   expect(reopen({ kind: 'scene', activity: practice })).toEqual(practice);
   expect(reopen({ kind: 'scene', sceneTask: 'x' })).toEqual({ type: 'scene', task: 'x' });
-  expect(reopen({ kind: 'exercise', activity: { type: 'lesson', where: 'branch' } })).toEqual({ type: 'free' });
+  expect(reopen({ kind: 'guided', activity: { type: 'lesson', where: 'branch' } })).toEqual({ type: 'free' });
 });

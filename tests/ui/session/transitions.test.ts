@@ -53,7 +53,7 @@ const ACTIVITIES: Readonly<Record<string, readonly [(app: AppServices) => unknow
   lesson: [(app) => openContent(app, { kind: 'lesson', id: 'L01' }), { type: 'lesson', tutorialRow: undefined }],
   row: [(app) => openRow(app, rowOf('page'), ''), { type: 'tutorial', row: rowOf('page') }],
   'row with a lesson': [(app) => openRow(app, rowOf('lesson'), ''), { type: 'lesson', tutorialRow: rowOf('lesson') }],
-  'assigned challenge': [(app) => openTask(app, CHALLENGE), { type: 'exercise' }],
+  'assigned challenge': [(app) => openTask(app, CHALLENGE), { type: 'guided' }],
   practice: [(app) => 'run' in EXERCISE && showInRun(app, EXERCISE, ''), { type: 'practice' }],
   attempt: [(app) => openAttempt(app, ASSIGNMENT, GRADED, CHALLENGE), { type: 'grading', item: CHALLENGE }],
 };
@@ -166,8 +166,8 @@ describe('a reload', () => {
     WEB_STORAGE.lessonPosition.write({ ...loadLessonPosition(), id: 'unknown' });
     const app = await reload(old);
     await resumeLesson(app, false);
-    expect(app.runs.getState().activity).toEqual({ type: 'exercise' });
-    expect((await reload(old)).runs.getState().activity).toEqual({ type: 'exercise' });
+    expect(app.runs.getState().activity).toEqual({ type: 'guided' });
+    expect((await reload(old)).runs.getState().activity).toEqual({ type: 'guided' });
   });
 
   it('does not bring a lesson back without its text, if a link has replaced it first', async () => {
@@ -177,7 +177,7 @@ describe('a reload', () => {
     resetCluster(app, 1);
     await resumeLesson(app, true);
     swapRuns(app);
-    expect(app.runs.getState().activity).toEqual({ type: 'exercise' });
+    expect(app.runs.getState().activity).toEqual({ type: 'guided' });
   });
 });
 

@@ -10,7 +10,7 @@ export type Activity =
   /** `row` counts from 1. */
   | { readonly type: 'tutorial'; readonly row: number }
   /** A challenge of the open assignment, or the run of a lesson that has been closed. */
-  | { readonly type: 'exercise' }
+  | { readonly type: 'guided' }
   | PracticeActivity
   /** A student's attempt at the assignment's item of index `item`. `submission` is a hash, so that the answers are not stored. */
   | { readonly type: 'grading'; readonly submission: string; readonly item: number };
@@ -35,17 +35,17 @@ export interface LessonActivity {
 
 export const FREE: Activity = { type: 'free' };
 export const SCENE: Activity = { type: 'scene' };
-export const EXERCISE: Activity = { type: 'exercise' };
+export const GUIDED_RUN: Activity = { type: 'guided' };
 
 /** Decides how a replaced run is kept (session/recentRuns/retentionPolicy.ts). The values are stored. */
-export type RunOrigin = 'own' | 'scene' | 'exercise';
+export type RunOrigin = 'own' | 'scene' | 'guided';
 
 const ORIGINS: Readonly<Record<Activity['type'], RunOrigin>> = {
   free: 'own',
   scene: 'scene',
-  lesson: 'exercise',
-  tutorial: 'exercise',
-  exercise: 'exercise',
+  lesson: 'guided',
+  tutorial: 'guided',
+  guided: 'guided',
   practice: 'scene',
   grading: 'scene',
 };

@@ -15,7 +15,7 @@ export interface RunInfo {
 }
 
 /**
- * 'exercise': an edited run of a lesson or the tutorial. 'scene': an edited scene. 'own': any other edited run. 'untouched': not edited, and
+ * 'guided': an edited run of a lesson or the tutorial. 'scene': an edited scene. 'own': any other edited run. 'untouched': not edited, and
  * kept only so that leaving a lesson can return to it.
  */
 export type RecentKind = RunOrigin | 'untouched';
@@ -46,7 +46,7 @@ export interface RecentActions {
   /** Puts a recent run on the page, with its branches and consoles. */
   open(key: string): Promise<void>;
   /** Returns to the run that a lesson or the tutorial replaced. An edited run of the user's own stays on the page. */
-  returnFromExercises(): Promise<void>;
+  returnFromGuidedRuns(): Promise<void>;
 }
 
 export interface Recent {

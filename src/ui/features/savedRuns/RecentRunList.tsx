@@ -23,7 +23,7 @@ export function RecentRunList({ library }: { readonly library: SavedRuns }) {
       {!hasUnsavedWork && <p>{messages.recentLimit(RECENT_LIMIT)}</p>}
       <ul className={styles.list} aria-labelledby="recent-runs">
         {library.recent.map((run) => {
-          const name = run.title || (run.kind === 'exercise' ? messages.exercise : all.chrome.scene(run.members));
+          const name = run.title || (run.kind === 'guided' ? messages.guided : all.chrome.scene(run.members));
           return (
             <li key={run.key} className={styles.run}>
               <button type="button" className={styles.open} onClick={() => void library.openRecent(run)}>

@@ -6,10 +6,10 @@ import { assignmentMessages } from '../../../i18n/index.ts';
 import type { Challenge, Outcome } from '../../../lessons/index.ts';
 import type { JournalEntry, Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { EXERCISE } from '../../core/stores/activity.ts';
+import { GUIDED_RUN } from '../../core/stores/activity.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { storeAssignment } from '../../persistence/storedAssignments.ts';
-import { closeExercise } from '../../session/replaceRun.ts';
+import { closeGuidedRun } from '../../session/replaceRun.ts';
 import { type Continuation, challengeSessionOf } from '../challenge/challengeSession.ts';
 import { openChallenge } from '../challenge/openChallenge.ts';
 import type { AssignedLesson } from '../lessons/assignedLesson.ts';
@@ -176,7 +176,7 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
       const { step = 0, hasEnded } = progress.sync().items[index] ?? {};
       if (player.store.getState().current?.lesson.id !== lesson.id) await player.open(lesson.id, { step: hasEnded ? 0 : step });
     } else if (challenge !== undefined) {
-      openChallenge(app, challenge, { activity: EXERCISE });
+      openChallenge(app, challenge, { activity: GUIDED_RUN });
       store.setState({ challengeAt: index });
       followChallenge();
     }
@@ -224,7 +224,7 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
       unsubscribeProgress();
       progress.close();
       detachChallenge();
-      if (isInLesson()) closeExercise(app);
+      if (isInLesson()) closeGuidedRun(app);
       player.setAssigned([]);
       runs.getState().setInAssignment(false);
       WEB_STORAGE.openAssignment.write(undefined);

@@ -4,7 +4,7 @@ import { useSyncExternalStore } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { type Assignment, digestOf } from '../../../assignments/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { leaveExercises } from '../../session/replaceRun.ts';
+import { leaveGuidedRuns } from '../../session/replaceRun.ts';
 import { loadLessonPlayer } from '../lessons/openLesson.ts';
 import { type AssignmentSession, type AssignmentState, createAssignmentSession } from './assignmentSession.ts';
 
@@ -30,7 +30,7 @@ export async function leaveAssignment(app: AppServices): Promise<void> {
   const hadTask = current.getState().session?.close();
   app.overlay.getState().close('assignmentTasks');
   current.setState({ session: undefined });
-  if (hadTask) await leaveExercises(app);
+  if (hadTask) await leaveGuidedRuns(app);
 }
 
 export function useAssignmentSession(): AssignmentSession | undefined {

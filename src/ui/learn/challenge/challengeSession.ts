@@ -176,7 +176,7 @@ function createChallengeSession(app: AppServices): ChallengeSession {
       // Retries are not the user's own runs, so they never push those out of the recent runs.
       replaceRun(app, {
         run,
-        activity: originOf(activity) === 'exercise' ? activity : SCENE,
+        activity: originOf(activity) === 'guided' ? activity : SCENE,
         sessions: importSessions(saved.consoles),
       });
     },

@@ -15,7 +15,7 @@ import type { PanelId } from '../../core/stores/panels.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
-import { closeExercise, leaveExercises, replaceRun } from '../../session/replaceRun.ts';
+import { closeGuidedRun, leaveGuidedRuns, replaceRun } from '../../session/replaceRun.ts';
 import { challengeSessionOf } from '../challenge/challengeSession.ts';
 import { type AssignedLesson, commitAnswer, committedAnswers, type PlayedLesson, withoutTexts } from './assignedLesson.ts';
 import { followFirstKey } from './followFirstKey.ts';
@@ -124,7 +124,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
       return enter(current?.lesson.id === returning.lesson.id ? { ...returning, chosen: current.chosen } : returning);
     }
     // A run that was replaced after a reload, before its lesson had resumed, returns without it.
-    if (current === undefined && isSwap) return closeExercise(app);
+    if (current === undefined && isSwap) return closeGuidedRun(app);
     const scene = current && sceneOf(current);
     if (run === before.run || current === undefined || scene === undefined) return;
     subscribeToRun();
@@ -385,8 +385,8 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     returnToLesson,
     startChallenge,
     leave() {
-      closeExercise(app);
-      return leaveExercises(app);
+      closeGuidedRun(app);
+      return leaveGuidedRuns(app);
     },
   };
 }

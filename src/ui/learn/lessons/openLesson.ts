@@ -1,7 +1,7 @@
 /** Lazy-loads the lesson player with its components, and opens lessons. */
 import type { AppServices } from '../../core/appContext.tsx';
 import { lazyService } from '../../core/lazy/lazyService.ts';
-import { closeExercise } from '../../session/replaceRun.ts';
+import { closeGuidedRun } from '../../session/replaceRun.ts';
 import type { LessonStart } from './lessonState.ts';
 
 let chunk: typeof import('./lessonChunk.ts') | undefined;
@@ -20,7 +20,7 @@ export function loadedLessonViews(): typeof chunk {
 export async function resumeLesson(app: AppServices, hasLink: boolean, assignmentsOpened?: Promise<void>): Promise<void> {
   const [player] = await Promise.all([loadLessonPlayer(app), assignmentsOpened]);
   await player?.resume(hasLink);
-  if (app.runs.getState().activity.type === 'lesson' && player?.store.getState().current === undefined) closeExercise(app);
+  if (app.runs.getState().activity.type === 'lesson' && player?.store.getState().current === undefined) closeGuidedRun(app);
 }
 
 /** Resolves when the lesson is on screen. @param id e.g. L05; omitted: the first lesson */

@@ -9,21 +9,21 @@ import { enteredCount, offerCommand, runCommand } from './rowCommands.ts';
 import type { Exercise } from './rows/row.ts';
 import styles from './TutorialBar.module.css';
 
-export function RunButton({ exercise, onRestart }: { readonly exercise: Exercise; readonly onRestart: () => void }) {
+export function RunButton({ rowActions, onRestart }: { readonly rowActions: Exercise; readonly onRestart: () => void }) {
   const messages = tutorialMessages(useMessages());
   const app = useApp();
   const isPhone = useMedia(PHONE);
   const { store, consoles } = useConsoles();
-  const { commands = [] } = exercise;
+  const { commands = [] } = rowActions;
   const count = enteredCount(consoles, commands);
   const next = commands[count];
   useEffect(() => {
     if (next === undefined || isPhone) return;
-    offerCommand(app, store, exercise, next);
+    offerCommand(app, store, rowActions, next);
     // The console renders in the next frame.
     const request = requestAnimationFrame(() => app.pageState.getState().prompt?.focus());
     return () => cancelAnimationFrame(request);
-  }, [app, store, exercise, next, isPhone]);
+  }, [app, store, rowActions, next, isPhone]);
   const label = commands.length === 1 ? messages.runCommand : messages.runStep(count + 1, commands.length);
   return (
     <span className={styles.action}>
@@ -32,7 +32,7 @@ export function RunButton({ exercise, onRestart }: { readonly exercise: Exercise
         kind={next && 'primary'}
         data-action="runCommand"
         title={next?.line}
-        onClick={() => (next !== undefined && runCommand(app, store, exercise, next)) || onRestart()}
+        onClick={() => (next !== undefined && runCommand(app, store, rowActions, next)) || onRestart()}
       >
         {next === undefined ? messages.restart : label}
       </Button>

@@ -26,8 +26,8 @@ export function TutorialBar({ isInExhibit = false }: { readonly isInExhibit?: bo
   const row = ROWS[number - 1];
   const isInLesson = useActivity(({ type }) => type === 'lesson');
   if (row === undefined) return undefined;
-  const exercise = exerciseOf(row.opens);
-  const { commands, exhibit } = exercise;
+  const rowActions = exerciseOf(row.opens);
+  const { commands, exhibit } = rowActions;
   const related = LESSONS.find(({ id }) => id === row.related);
   // The related lesson has replaced the run that the task refers to.
   const isInRelatedLesson = isInLesson && !isOpening && row.opens.type !== 'lesson';
@@ -69,7 +69,7 @@ export function TutorialBar({ isInExhibit = false }: { readonly isInExhibit?: bo
         )}
       </p>
       {isOpening && <span className={styles.action}>{messages.opening}</span>}
-      {commands !== undefined && !isOpening && !isInRelatedLesson && <RunButton exercise={exercise} onRestart={restart} />}
+      {commands !== undefined && !isOpening && !isInRelatedLesson && <RunButton rowActions={rowActions} onRestart={restart} />}
       {!isOpening && !isInExhibit && (isInRelatedLesson || exhibit !== undefined) && (
         <span className={styles.action}>
           <Button

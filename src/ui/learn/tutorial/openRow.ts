@@ -9,7 +9,7 @@ import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { showSubject } from '../../regions/annotations/showSubject.ts';
-import { closeExercise, replaceRun } from '../../session/replaceRun.ts';
+import { closeGuidedRun, replaceRun } from '../../session/replaceRun.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { stepsOf } from '../lessons/steps.ts';
 import { preparedRun } from './preparedRun.ts';
@@ -106,7 +106,7 @@ async function openTarget(
     const { activity } = app.runs.getState();
     clearPage(app, 'name');
     // A step's dock tab would otherwise remember an earlier row's console, and reopen it when the step ends.
-    if (originOf(activity) === 'exercise') app.workbench.setState({ isConsoleOpen: false });
+    if (originOf(activity) === 'guided') app.workbench.setState({ isConsoleOpen: false });
     await openLesson(app, target.id, { step, tutorialRow: row });
     // The bar may have been closed while the lesson started.
     if (app.pageState.getState().openingRow === undefined) endTutorial(app);
@@ -135,7 +135,7 @@ async function loadRun(target: SceneTarget | PageTarget, title: string): Promise
 function clearPage(app: AppServices, followedKey: string): void {
   const { overlay, pageState, panels, toasts, workbench } = app;
   hideView(stateOf(app));
-  closeExercise(app);
+  closeGuidedRun(app);
   overlay.getState().close('exhibit');
   panels.setState({ open: [], focusTarget: undefined });
   workbench.setState({ dockView: undefined, maximized: undefined });

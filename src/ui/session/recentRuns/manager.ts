@@ -13,9 +13,9 @@ import { hasReplayed, reopenRun } from '../../persistence/reopenRun.ts';
 import { ownTabName, tabsInUse } from '../../persistence/tabName.ts';
 import { reportWrite } from '../../persistence/writeStatus.ts';
 import { singleBranchTree } from '../branches/branchTree.ts';
-import { closeExercise, replaceRun, returnToPreviousRun, undoReplacement } from '../replaceRun.ts';
+import { closeGuidedRun, replaceRun, returnToPreviousRun, undoReplacement } from '../replaceRun.ts';
 import { activityOfRecent, deleteRecent, historyOf, listRecent, recentKey, writeRecent } from './records.ts';
-import { kindOf, othersOf, overLimit, previousRun, RECENT_LIMIT, runBeforeExercises } from './retentionPolicy.ts';
+import { kindOf, othersOf, overLimit, previousRun, RECENT_LIMIT, runBeforeGuidedRuns } from './retentionPolicy.ts';
 
 export interface RecentManager extends RecentActions {
   /** Persists `replaced` if it holds work. */
@@ -50,7 +50,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     newestAt = Math.max(newestAt, ...all.map(({ leftAt }) => leftAt));
     const dropped = overLimit(all, current());
     for (const { key } of dropped) deleteRecent(key);
-    // Each row of the tutorial leaves an exercise behind. The list of recent runs states their limit.
+    // Each row of the tutorial leaves a guided run behind. The list of recent runs states their limit.
     if (dropped.some(({ kind }) => kind === 'own' || kind === 'scene')) reportDropped();
     recent.setState(({ keys }) => ({ keys: keys.filter((key) => !dropped.some((each) => each.key === key)) }));
     recent.setState({ previous: previousRun(ofTab(all), current()) });
@@ -103,7 +103,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     const openTabs = summary === undefined || isOwn ? [] : [...(await tabsInUse())];
     if (request !== requestCount || summary === undefined || serialized === undefined || stored === undefined) return false;
     const { id, key, kind } = summary;
-    closeExercise(app);
+    closeGuidedRun(app);
     const info = { id: isOwn ? id : randomId(), isEdited: kind !== 'untouched' };
     const activity = activityOfRecent(summary);
     if (!isOwn) {
@@ -145,6 +145,6 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
         scheduleRefresh();
       }
     },
-    returnFromExercises: async () => void (await restore((all) => runBeforeExercises(ofTab(all), current()))),
+    returnFromGuidedRuns: async () => void (await restore((all) => runBeforeGuidedRuns(ofTab(all), current()))),
   };
 }

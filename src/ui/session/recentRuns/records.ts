@@ -90,5 +90,6 @@ export async function listRecent(): Promise<readonly RecentRun[]> {
     );
     writeTree(legacy, undefined);
   }
-  return readSummaries();
+  // Release 0.3.0 and earlier stored the kind 'guided' as 'exercise'.
+  return (await readSummaries()).map((summary) => (String(summary.kind) === 'exercise' ? { ...summary, kind: 'guided' } : summary));
 }

@@ -2,7 +2,7 @@
 import type { RunOrigin } from '../../core/stores/activity.ts';
 import type { RecentKind, RecentRun, RunInfo } from '../../core/stores/recentRuns.ts';
 
-/** Applies to each kind separately, so that scenes and exercises never push out the user's own runs. */
+/** Applies to each kind separately, so that scenes and guided runs never push out the user's own runs. */
 export const RECENT_LIMIT = 20;
 
 export interface RunStatus extends RunInfo {
@@ -12,7 +12,7 @@ export interface RunStatus extends RunInfo {
 /** Undefined: the replaced run need not be kept. @param next the origin of the run that replaced it */
 export function kindOf({ isEdited, origin }: RunStatus, next?: RunOrigin): RecentKind | undefined {
   if (isEdited) return origin;
-  return next === 'exercise' && origin !== 'exercise' ? 'untouched' : undefined;
+  return next === 'guided' && origin !== 'guided' ? 'untouched' : undefined;
 }
 
 /** All except the run on the page, newest first. */
@@ -22,7 +22,7 @@ export function othersOf(all: readonly RecentRun[], current: RunInfo): readonly 
 
 /** The runs beyond the limit of their kind. */
 export function overLimit(all: readonly RecentRun[], current: RunInfo): readonly RecentRun[] {
-  const counts = { own: 0, scene: 0, exercise: 0, untouched: 0 };
+  const counts = { own: 0, scene: 0, guided: 0, untouched: 0 };
   return othersOf(all, current).filter(({ kind }) => ++counts[kind] > RECENT_LIMIT);
 }
 
@@ -31,12 +31,12 @@ export function previousRun(ofTab: readonly RecentRun[], current: RunStatus): Re
   const others = othersOf(ofTab, current);
   return (
     others.find(({ kind }) => kind === 'own') ??
-    others.find(({ kind }) => kind === 'scene' || (kind === 'exercise' && current.origin !== 'exercise'))
+    others.find(({ kind }) => kind === 'scene' || (kind === 'guided' && current.origin !== 'guided'))
   );
 }
 
 /** The run to return to from a lesson or the tutorial. Undefined: the run on the page stays. */
-export function runBeforeExercises(ofTab: readonly RecentRun[], current: RunStatus): RecentRun | undefined {
-  if (current.isEdited && current.origin !== 'exercise') return undefined;
-  return othersOf(ofTab, current).find(({ kind }) => kind !== 'exercise');
+export function runBeforeGuidedRuns(ofTab: readonly RecentRun[], current: RunStatus): RecentRun | undefined {
+  if (current.isEdited && current.origin !== 'guided') return undefined;
+  return othersOf(ofTab, current).find(({ kind }) => kind !== 'guided');
 }

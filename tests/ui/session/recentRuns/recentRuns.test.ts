@@ -4,10 +4,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import { type Activity, EXERCISE, FREE, SCENE } from '../../../../src/ui/core/stores/activity.ts';
+import { type Activity, FREE, GUIDED_RUN, SCENE } from '../../../../src/ui/core/stores/activity.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { endTutorial } from '../../../../src/ui/learn/tutorial/openRow.ts';
-import { readTree, writeTree } from '../../../../src/ui/persistence/branchDb.ts';
+import { readTree, writeSummary, writeTree } from '../../../../src/ui/persistence/branchDb.ts';
 import { parseWrites, serializeWrites } from '../../../../src/ui/persistence/branchRecords.ts';
 import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
 import { createBranchManager } from '../../../../src/ui/session/branches/branchManager.ts';
@@ -96,14 +96,14 @@ describe('a replaced run', { tags: 'long' }, () => {
   });
 
   it.each([
-    ['exercises', EXERCISE],
+    ['guided runs', GUIDED_RUN],
     ['edited scenes', SCENE],
   ])('stays the way back through any number of %s', async (_, origin) => {
     const { app, work, replace } = await openPage();
     work('mine');
     for (let i = 0; i < RECENT_LIMIT + 3; i++) {
       await replace(origin);
-      work('exercise');
+      work('guided');
     }
     expect(previousTitle(app)).toBe('mine');
     expect(await titles()).toHaveLength(RECENT_LIMIT + 1);
@@ -111,12 +111,12 @@ describe('a replaced run', { tags: 'long' }, () => {
 
   it('comes back on leaving a lesson even if untouched, unless the user has begun another run', async () => {
     const { app, run, work, replace } = await openPage();
-    const leave = async () => (await loadRecentManager(app))?.returnFromExercises();
+    const leave = async () => (await loadRecentManager(app))?.returnFromGuidedRuns();
     const first = run();
-    await replace(EXERCISE);
+    await replace(GUIDED_RUN);
     await leave();
     expect(run()).toBe(first);
-    await replace(EXERCISE);
+    await replace(GUIDED_RUN);
     await replace();
     work('new');
     await leave();
@@ -135,9 +135,9 @@ describe('work in a scene or a tutorial row', { tags: 'long' }, () => {
     await replace(origin);
     if (closesBar) endTutorial(app);
     work('homework');
-    await replace(EXERCISE);
+    await replace(GUIDED_RUN);
     expect(previousTitle(app)).toBe(backLabel);
-    await (await loadRecentManager(app))?.returnFromExercises();
+    await (await loadRecentManager(app))?.returnFromGuidedRuns();
     expect(run().state().annotations.title).toBe('homework');
   });
 
@@ -145,9 +145,17 @@ describe('work in a scene or a tutorial row', { tags: 'long' }, () => {
     const { app, work, replace } = await openPage();
     await replace(SCENE);
     work('scene');
-    await replace(EXERCISE);
+    await replace(GUIDED_RUN);
     expect(previousTitle(app)).toBe('scene');
   });
+});
+
+it('a run of a lesson that release 0.3.0 has stored is listed as a guided run', async () => {
+  const { work, replace } = await openPage();
+  work('lesson');
+  await replace(SCENE);
+  for (const summary of await listRecent()) writeSummary(summary.key, { ...summary, kind: 'exercise' as never }); // no longer a kind
+  expect(await listRecent()).toMatchObject([{ kind: 'guided', title: 'lesson' }]);
 });
 
 describe('records of release 7237d82', { tags: 'long' }, () => {

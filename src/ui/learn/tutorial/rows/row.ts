@@ -96,8 +96,8 @@ export function lesson(id: string, step: string): LessonTarget {
   return { type: 'lesson', id, step };
 }
 
-export function scene(id: string, exercise: Exercise): SceneTarget {
-  return { type: 'scene', id, ...exercise };
+export function scene(id: string, rowActions: Exercise): SceneTarget {
+  return { type: 'scene', id, ...rowActions };
 }
 
 export function page(prepared: Omit<PageTarget, 'type'>): PageTarget {

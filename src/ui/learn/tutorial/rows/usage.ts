@@ -105,7 +105,7 @@ export const USAGE: readonly Section[] = [
         '标出的日志行警告：正在 0.0.0.0 上不加密地提供服务。执行命令可以看到，认证也没有启用。',
       ),
       correction: bilingual(
-        'Then anyone who can reach the machine can write. Outside an exercise, listen only on the interfaces that your clients need.',
+        'Then anyone who can reach the machine can write. Outside a test setup, listen only on the interfaces that your clients need.',
         '这样任何能访问这台机器的人都能写入。实际部署时，只监听客户端需要的地址。',
       ),
       opens: page({
