@@ -10,7 +10,7 @@ import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
 import { build } from 'vite';
-import type { Figure } from '../../src/cli/bench/figure.ts';
+import type { BenchFigure } from '../../src/cli/bench/figure.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
@@ -41,7 +41,7 @@ async function main(folder: string): Promise<void> {
   if (process.env.ETCDSCOPE_BUILT !== '1') await build({ logLevel: 'error' });
   const [own, other] = [await serve({ root: 'dist' }), await serve({ root: folder })];
   const peers = [raftscope(other.url), etcdscope(own.url)];
-  const figures: Figure[] = [];
+  const figures: BenchFigure[] = [];
   try {
     for (const each of CASES) {
       const found = new Map<string, FrameStats[]>(peers.map(({ name }) => [name, []]));

@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { Agent, get } from 'node:http';
 import type { Browser, Page } from 'playwright';
-import type { Figure } from '../../src/cli/bench/figure.ts';
+import type { BenchFigure } from '../../src/cli/bench/figure.ts';
 import { median } from './median.ts';
 import { PLAIN_HTTP_HEADERS, startThrottlingProxy, type Transfer } from './throttlingProxy.ts';
 
@@ -30,14 +30,14 @@ const GOALS: Readonly<Record<string, Goal>> = {
 /** Makes the server's process answer each message with its CPU time. */
 const CPU_REPORTER = 'data:text/javascript,process.on("message", () => process.send(process.cpuUsage()))';
 
-export async function measurePageLoad(browser: Browser, log: (line: string) => void): Promise<Figure[]> {
+export async function measurePageLoad(browser: Browser, log: (line: string) => void): Promise<BenchFigure[]> {
   const server = fork('src/cli/etcdscope.ts', ['--port', '0', '--no-open'], {
     execArgv: ['--import', 'tsx', '--import', CPU_REPORTER],
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
   });
   try {
     const url = String(await once(server.stdout ?? server, 'data')).trim();
-    const figures: Figure[] = [];
+    const figures: BenchFigure[] = [];
     const paths = new Set<string>();
     for (const [name, goal] of Object.entries(GOALS)) {
       const loads: Load[] = [];
@@ -100,7 +100,7 @@ async function answer(page: Page, line: string, output: string): Promise<void> {
 }
 
 /** Every student requests the files of all goals at once, unthrottled. Rejects unless each arrives whole. */
-async function loadAsClass(server: ChildProcess, url: string, paths: readonly string[]): Promise<Figure[]> {
+async function loadAsClass(server: ChildProcess, url: string, paths: readonly string[]): Promise<BenchFigure[]> {
   const cpuMs = async () => {
     server.send('');
     const [{ user, system }] = await once(server, 'message');

@@ -1,5 +1,5 @@
 /** The cases and figures of the comparison with RaftScope. Their ids are released (tests/released/figures.test.ts). */
-import type { Figure } from '../../src/cli/bench/figure.ts';
+import type { BenchFigure } from '../../src/cli/bench/figure.ts';
 import { median } from './median.ts';
 
 /** A load case that both pages are measured under. */
@@ -35,7 +35,7 @@ export interface FrameStats {
 const FRAME_PREFIXES = ['ui/beside', 'ui/features/compare'];
 
 /** @param rounds the measurements of one page in one case */
-export function frameFigures({ name }: Case, page: string, rounds: readonly FrameStats[]): readonly Figure[] {
+export function frameFigures({ name }: Case, page: string, rounds: readonly FrameStats[]): readonly BenchFigure[] {
   return FRAME_PREFIXES.flatMap((prefix) => [
     { id: `${prefix}/${name}/${page}/frames`, value: median(rounds.map(({ frames }) => frames)), unit: '/s' },
     { id: `${prefix}/${name}/${page}/interval-p99`, value: median(rounds.map(({ p99 }) => p99)), unit: 'ms' },
@@ -43,7 +43,7 @@ export function frameFigures({ name }: Case, page: string, rounds: readonly Fram
   ]);
 }
 
-export function startupFigures(page: string, times: { readonly content: number; readonly alive: number }): readonly Figure[] {
+export function startupFigures(page: string, times: { readonly content: number; readonly alive: number }): readonly BenchFigure[] {
   return [
     { id: `ui/beside/first-content/${page}`, value: times.content, unit: 'ms' },
     { id: `ui/beside/alive/${page}`, value: times.alive, unit: 'ms' },

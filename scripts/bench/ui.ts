@@ -9,7 +9,7 @@
 import { loadavg } from 'node:os';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
 import { build } from 'vite';
-import type { Figure } from '../../src/cli/bench/figure.ts';
+import type { BenchFigure } from '../../src/cli/bench/figure.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
 import { BUDGETS, measureVisit, sum } from '../checks/checkSize.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
@@ -61,7 +61,7 @@ const load = () =>
     .map((value) => value.toFixed(1))
     .join(' ');
 
-const PARTS: Readonly<Record<string, (browser: Browser, url: string) => Figure[] | Promise<Figure[]>>> = {
+const PARTS: Readonly<Record<string, (browser: Browser, url: string) => BenchFigure[] | Promise<BenchFigure[]>>> = {
   size: firstView,
   load: (browser) => measurePageLoad(browser, log),
   start: measureStartTimes,
@@ -82,7 +82,7 @@ async function main(names: readonly string[]): Promise<void> {
   const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
   log(`${browser.version()}, load ${load()}`);
   try {
-    const figures: Figure[] = [];
+    const figures: BenchFigure[] = [];
     for (const measure of parts) figures.push(...(await measure(browser, server.url)));
     log(`load ${load()}`);
     process.stdout.write(`${JSON.stringify({ figures })}\n`);
@@ -93,13 +93,13 @@ async function main(names: readonly string[]): Promise<void> {
 }
 
 /** Everything that is transferred without an action of the user, workers and fonts included; gzip. */
-function firstView(): Figure[] {
+function firstView(): BenchFigure[] {
   const bytes = sum(measureVisit('dist', BUDGETS['the first view with fonts']));
   return [{ id: 'ui/first-view', value: bytes / 1_000, unit: 'kB' }];
 }
 
 /** Startup times with a cold cache. */
-async function measureStartTimes(): Promise<Figure[]> {
+async function measureStartTimes(): Promise<BenchFigure[]> {
   const starts = await measureStartup([ETCDSCOPE]);
   return [...starts.values()].flatMap(({ content, alive }) => [
     { id: 'ui/members=5/first-content', value: content, unit: 'ms' },
@@ -107,7 +107,7 @@ async function measureStartTimes(): Promise<Figure[]> {
   ]);
 }
 
-async function answers(browser: Browser, url: string): Promise<Figure[]> {
+async function answers(browser: Browser, url: string): Promise<BenchFigure[]> {
   return [...(await measureInputLatency(browser, url))].map(([name, value]) => ({ id: `ui/answer/${name}`, value, unit: 'ms' }));
 }
 
@@ -117,8 +117,8 @@ async function answers(browser: Browser, url: string): Promise<Figure[]> {
  * messages, React, painters, style, layout, paint, and the tracing itself). Wall time would also count waiting for a core: of two
  * cores, one draws and one runs six workers.
  */
-async function frames(browser: Browser, url: string): Promise<Figure[]> {
-  const figures: Figure[] = [];
+async function frames(browser: Browser, url: string): Promise<BenchFigure[]> {
+  const figures: BenchFigure[] = [];
   const worst = { interval99: 0, work50: 0 };
   const pausedPaints: number[] = [];
   const pausedFrames: number[] = [];
@@ -212,7 +212,7 @@ async function whilePaused(page: Page): Promise<{ readonly paints: number; reado
  * Seek time and memory after ten virtual minutes at 20 puts a second. Seeks go to random times and are measured from the call to
  * the end of the frame that shows the result. Heaps are measured after garbage collection, and include array buffers.
  */
-async function tenMinutes(browser: Browser, url: string): Promise<Figure[]> {
+async function tenMinutes(browser: Browser, url: string): Promise<BenchFigure[]> {
   const page = await open(browser, url);
   const end = 600 * SECOND;
   await openPlannedRun(page, {}, workload(2 * SECOND, end, 20), 2 * SECOND);
@@ -268,7 +268,7 @@ async function tenMinutes(browser: Browser, url: string): Promise<Figure[]> {
 }
 
 /** The sequence diagram and the inspector after ten virtual minutes at 5 puts a second, which send about 100,000 messages. */
-async function inspection(browser: Browser, url: string): Promise<Figure[]> {
+async function inspection(browser: Browser, url: string): Promise<BenchFigure[]> {
   const page = await open(browser, url);
   const end = 600 * SECOND;
   await openPlannedRun(page, {}, workload(2 * SECOND, end, 5), end);

@@ -2,9 +2,9 @@
 import { type Bytes, utf8Encode } from '../base/index.ts';
 import { printable } from './printable.ts';
 
-export type Cell = string | number;
+export type CsvCell = string | number;
 
-export function writeCsv(rows: readonly (readonly Cell[])[]): Bytes {
+export function writeCsv(rows: readonly (readonly CsvCell[])[]): Bytes {
   return utf8Encode(`\ufeff${rows.map((row) => `${row.map(fieldOf).join(',')}\r\n`).join('')}`);
 }
 
@@ -13,7 +13,7 @@ const FORMULA = /(?<=^|;)(?=[\s"]*[=+\-@＝＋－＠])/g;
 /** Digits that a spreadsheet would change, as in a student number: it drops leading zeros and keeps 15 digits. */
 const LOSSY_NUMBER = /^(?:0\d+|\d{16,})$/;
 
-function fieldOf(cell: Cell): string {
+function fieldOf(cell: CsvCell): string {
   if (typeof cell === 'number') return String(cell);
   const text = printable(cell).replace(FORMULA, "'");
   return `"${LOSSY_NUMBER.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;

@@ -35,12 +35,12 @@ import {
 } from '../runs/index.ts';
 import {
   type Assignment,
-  type Attempt,
   type ChallengeItem,
   type Choice,
   type Document,
   type DocumentError,
   type Item,
+  type ItemWork,
   type LessonItem,
   MAX_EXERCISES,
   MAX_ITEMS,
@@ -49,7 +49,7 @@ import {
   type QuestionFigure,
   type QuestionItem,
   type Submission,
-  type Work,
+  type SubmittedAttempt,
 } from './model.ts';
 
 /** Version 2 added `chooseAll`, `figure`, `practice` items and lists of chosen answers. */
@@ -140,8 +140,8 @@ const NAME: Shape<string> = {
 };
 
 /** A submission has the actions of version 2 of a run. */
-const ATTEMPT = record<Attempt>({ journal: withDefault(journalShape(2), []), end: required(MOMENT) }, 'ignored');
-const WORK = record<Work>(
+const ATTEMPT = record<SubmittedAttempt>({ journal: withDefault(journalShape(2), []), end: required(MOMENT) }, 'ignored');
+const WORK = record<ItemWork>(
   { answers: withDefault(list(FIRST_ANSWER, { most: MAX_SCENES * MAX_MARKS }), []), attempt: optional(ATTEMPT) },
   'ignored',
 );

@@ -1,11 +1,15 @@
 /** Reduces an assignment to one language, which nearly halves its link. */
-import type { Answer, BilingualText, Mark, MarkText, SavedRun } from '../runs/index.ts';
+import type { BilingualText, Mark, MarkText, QuestionOption, SavedRun } from '../runs/index.ts';
 import type { Assignment, Item } from './model.ts';
 
 export function inLanguage({ title, items }: Assignment, language: keyof BilingualText): Assignment {
   const pickText = (text: MarkText): string => (typeof text === 'string' ? text : text[language]);
   const pickForBothLanguages = (text: BilingualText): BilingualText => ({ en: text[language], zh: text[language] });
-  const answer = ({ text, isRight, why }: Answer): Answer => ({ text: pickText(text), isRight, why: pickText(why) });
+  const answer = ({ text, isRight, why }: QuestionOption): QuestionOption => ({
+    text: pickText(text),
+    isRight,
+    why: pickText(why),
+  });
   const mark = (each: Mark): Mark => ({
     ...each,
     text: pickText(each.text),

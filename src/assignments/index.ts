@@ -1,6 +1,6 @@
 /** Assignments and submissions: their files and links, and grading. */
 export * from './collect.ts';
-export { type Cell, writeCsv } from './csv.ts';
+export { type CsvCell, writeCsv } from './csv.ts';
 export {
   encodeDocumentLink,
   MAX_DOCUMENT_LINK_CHARACTERS,

@@ -1,10 +1,10 @@
 /** Makes the items of an assignment and the work on them, keeping only what playing and grading need. */
 import { type Challenge, runWithChallenge } from '../lessons/challenges/challenge.ts';
-import type { Verdict } from '../lessons/challenges/verdict.ts';
+import type { ChallengeVerdict } from '../lessons/challenges/verdict.ts';
 import { assignedExercises, type ExerciseId } from '../practice/index.ts';
 import { commonPrefixLength, type SavedRun } from '../runs/index.ts';
 import type { JournalEntry, SimTime } from '../sim/index.ts';
-import type { Attempt, ChallengeItem, Choice, Item, LessonItem, PracticeItem, QuestionItem, Work } from './model.ts';
+import type { ChallengeItem, Choice, Item, ItemWork, LessonItem, PracticeItem, QuestionItem, SubmittedAttempt } from './model.ts';
 
 export function lessonItem({ id, title, look, scenes }: Omit<LessonItem, 'type'>): LessonItem {
   return { type: 'lesson', id, title, look, scenes: scenes.map(withLastDigest) };
@@ -39,7 +39,7 @@ export function answerCountOf(item: Item): number {
 }
 
 /** One answer for each question or exercise of the item; undefined where none is given. */
-export function answersTo(item: Item, given: Work['answers'] = []): Work['answers'] {
+export function answersTo(item: Item, given: ItemWork['answers'] = []): ItemWork['answers'] {
   return Array.from({ length: answerCountOf(item) }, (_, q) => given[q]);
 }
 
@@ -61,18 +61,18 @@ export function isValidChoice(choice: Choice, optionCount: number, chooseAll = f
 }
 
 /** @param journal the whole journal of the student's run */
-export function attemptOf(challenge: Challenge, journal: readonly JournalEntry[], end: SimTime): Attempt {
+export function attemptOf(challenge: Challenge, journal: readonly JournalEntry[], end: SimTime): SubmittedAttempt {
   const own = journal.slice(commonPrefixLength(challenge.run.journal, journal)).filter(({ at }) => at <= end);
   return { journal: own.map((entry, order) => ({ ...entry, order })), end };
 }
 
 /** The challenge's own start, followed by the attempt. */
-export function journalOf(challenge: Challenge, attempt: Attempt): readonly JournalEntry[] {
+export function journalOf(challenge: Challenge, attempt: SubmittedAttempt): readonly JournalEntry[] {
   return [...challenge.run.journal, ...attempt.journal].map((entry, order) => ({ ...entry, order }));
 }
 
 /** The attempt as a run that holds its challenge and ends at its verdict. Actions that cannot be replayed are left out. */
-export function runOfAttempt(challenge: Challenge, attempt: Attempt, { outcome, at }: Verdict): SavedRun {
+export function runOfAttempt(challenge: Challenge, attempt: SubmittedAttempt, { outcome, at }: ChallengeVerdict): SavedRun {
   const start = challenge.run.end;
   const isReplayable = (entry: JournalEntry) =>
     outcome !== 'changedStart' && (outcome === 'invalid' ? entry.at < at : entry.at <= at);

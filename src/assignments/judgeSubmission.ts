@@ -1,13 +1,13 @@
 /** Grades a submission. Challenges are replayed from the assignment's own start, and exercises are generated again. Answers can only be taken as reported. */
 import type { Challenge } from '../lessons/challenges/challenge.ts';
 import { judgeChallenge, replayChallenge } from '../lessons/challenges/judgeChallenge.ts';
-import type { Verdict } from '../lessons/challenges/verdict.ts';
+import type { ChallengeVerdict } from '../lessons/challenges/verdict.ts';
 import { type Exercise, type ExerciseId, generateExercise } from '../practice/index.ts';
 import { exercisesOf, journalOf } from './items.ts';
-import type { Assignment, Attempt, Submission } from './model.ts';
+import type { Assignment, Submission, SubmittedAttempt } from './model.ts';
 
 /** One for each item: the verdict of a challenge with an attempt, the solutions of exercises, or else undefined. */
-export type Verdicts = readonly (Verdict | Solutions | undefined)[];
+export type Verdicts = readonly (ChallengeVerdict | Solutions | undefined)[];
 
 export interface Solutions {
   readonly solutions: readonly Solution[];
@@ -25,7 +25,7 @@ export interface GradingTask {
 
 export interface AttemptTask {
   readonly challenge: Challenge;
-  readonly attempt: Attempt;
+  readonly attempt: SubmittedAttempt;
 }
 
 export interface ExercisesTask {
@@ -39,7 +39,7 @@ export function judgeSubmission(task: GradingTask, replay = judgeAttempt): Verdi
   return itemTasksOf(task).map((each) => each && ('exercises' in each ? solveExercises(each) : replay(each)));
 }
 
-function judgeAttempt({ challenge, attempt }: AttemptTask): Verdict {
+function judgeAttempt({ challenge, attempt }: AttemptTask): ChallengeVerdict {
   return judgeChallenge(challenge, journalOf(challenge, attempt), attempt.end);
 }
 
@@ -72,7 +72,7 @@ const TIME_PER_ROW_MS = 0.25;
  * Replays an attempt in slices. Before each, it yields the real time in ms that the replay as a whole may have taken by the slice's
  * end. The caller keeps the time, and interrupts a slice that takes longer: the verdict is then {@link tooSlowVerdict}.
  */
-export function* replayAttempt({ challenge, attempt }: AttemptTask): Generator<number, Verdict> {
+export function* replayAttempt({ challenge, attempt }: AttemptTask): Generator<number, ChallengeVerdict> {
   const replay = replayChallenge(challenge, journalOf(challenge, attempt), attempt.end);
   for (let rows = 0; ; ) {
     yield BASE_TIME_MS + rows * TIME_PER_ROW_MS;
@@ -82,6 +82,6 @@ export function* replayAttempt({ challenge, attempt }: AttemptTask): Generator<n
   }
 }
 
-export function tooSlowVerdict({ challenge: { run, limit }, attempt }: AttemptTask): Verdict {
+export function tooSlowVerdict({ challenge: { run, limit }, attempt }: AttemptTask): ChallengeVerdict {
   return { outcome: 'tooSlow', at: Math.min(attempt.end, run.end + limit) };
 }

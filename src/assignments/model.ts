@@ -3,7 +3,7 @@ import type { Result } from '../base/index.ts';
 import type { Figure } from '../figures/index.ts';
 import type { Challenge } from '../lessons/challenges/challenge.ts';
 import type { Choice, ExerciseKind } from '../practice/index.ts';
-import type { Answer, BilingualText, MarkText, RunReadError, SavedRun } from '../runs/index.ts';
+import type { BilingualText, MarkText, QuestionOption, RunReadError, SavedRun } from '../runs/index.ts';
 import type { JournalEntry, SimTime } from '../sim/index.ts';
 
 export const MAX_ITEMS = 100;
@@ -44,7 +44,7 @@ export interface ChallengeItem {
 export interface QuestionItem {
   readonly type: 'question';
   readonly text: MarkText;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly QuestionOption[];
   /** "Choose all that apply": the student must choose exactly the right answers. Otherwise any one of them counts. */
   readonly chooseAll?: boolean | undefined;
   readonly figure?: QuestionFigure | undefined;
@@ -72,16 +72,16 @@ export interface Submission {
   readonly title: string;
   readonly name: string;
   /** One for each item of the assignment. */
-  readonly items: readonly Work[];
+  readonly items: readonly ItemWork[];
 }
 
-export interface Work {
+export interface ItemWork {
   /** The first answer to each of the item's questions or exercises; undefined if there is none. */
   readonly answers: readonly (Choice | undefined)[];
-  readonly attempt?: Attempt | undefined;
+  readonly attempt?: SubmittedAttempt | undefined;
 }
 
-export interface Attempt {
+export interface SubmittedAttempt {
   /** The student's actions, without those of the challenge's start. */
   readonly journal: readonly JournalEntry[];
   /** How far it was played. */

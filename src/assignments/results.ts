@@ -1,5 +1,5 @@
 /** The results of a class: for each submission, what it achieved in each item. */
-import { isPassed, type Verdict } from '../lessons/challenges/verdict.ts';
+import { type ChallengeVerdict, isPassed } from '../lessons/challenges/verdict.ts';
 import { isRightAnswer } from '../practice/index.ts';
 import { SECOND } from '../sim/index.ts';
 import type { Accepted, Rejected, RejectionCause } from './collect.ts';
@@ -18,7 +18,7 @@ export type ItemResult = ChallengeResult | QuestionsResult;
 interface ChallengeResult {
   readonly type: 'challenge';
   readonly isPassed: boolean;
-  readonly verdict?: Verdict;
+  readonly verdict?: ChallengeVerdict;
   /** Virtual time from the start to the verdict. */
   readonly seconds?: number;
 }

@@ -1,3 +1,10 @@
 export * from './multiplexer.ts';
 export { openRemoteTarget, type RemoteTarget, serveTarget } from './remoteConsoleTarget.ts';
-export { EXTERNAL_CLIENT, type MemberState, TAB, type TabGreeting, type TabPorts, type TabUpdate } from './tabClusterMessages.ts';
+export {
+  EXTERNAL_CLIENT,
+  TAB,
+  type TabGreeting,
+  type TabMemberState,
+  type TabPorts,
+  type TabUpdate,
+} from './tabClusterMessages.ts';

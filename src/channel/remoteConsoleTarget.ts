@@ -2,7 +2,7 @@
  * Proxies a `ConsoleTarget` over a subchannel: programs run at one end, and their calls execute at the other. Real clients reach
  * the cluster in a tab this way, and the live page reaches a real etcd.
  */
-import type { ConsoleTarget, FailedAttempt, StreamEvent, TargetCall, TargetHandle, TargetStream } from '../console/index.ts';
+import type { ConsoleTarget, RetryWarning, StreamEvent, TargetCall, TargetHandle, TargetStream } from '../console/index.ts';
 import type { Channel, Subchannel, SubchannelHandler } from './multiplexer.ts';
 
 type Outcome = Parameters<Parameters<ConsoleTarget['request']>[1]>[0];
@@ -15,7 +15,7 @@ type RequestBody =
 type ResponseBody =
   | { readonly is: 'reply'; readonly outcome: Outcome }
   | { readonly is: 'event'; readonly event: StreamEvent }
-  | { readonly is: 'failed'; readonly failed: FailedAttempt }
+  | { readonly is: 'failed'; readonly failed: RetryWarning }
   | { readonly is: 'woken' };
 
 /** Responses carry the id of their request. */

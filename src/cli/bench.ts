@@ -1,7 +1,7 @@
 /** `etcdscope bench`: runs the benchmark suites and prints their figures. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Figure } from './bench/figure.ts';
+import type { BenchFigure } from './bench/figure.ts';
 import { measureServe } from './bench/serveSuite.ts';
 import { runScript } from './bench/subprocess.ts';
 import { SUITES, type Suite } from './bench/suites.ts';
@@ -47,7 +47,7 @@ async function main(argv: readonly string[]): Promise<number> {
     process.stderr.write(`bench: ${error.message}\nTry: ${invocationOf('bench', true)} --help\n`);
     return 2;
   }
-  const figures: Figure[] = [];
+  const figures: BenchFigure[] = [];
   let failed = 0;
   for (const suite of suites) {
     try {
@@ -82,6 +82,6 @@ function suiteOf(name: string): Suite {
   throw new UsageError(`unknown name ${name}: there is ${SUITES.map((candidate) => candidate.name).join(', ')}`);
 }
 
-function formatFigure({ id, value, unit }: Figure): string {
+function formatFigure({ id, value, unit }: BenchFigure): string {
   return `${id.padEnd(56)} ${value.toFixed(value < 10 ? 2 : value < 1_000 ? 1 : 0).padStart(10)} ${unit}`;
 }

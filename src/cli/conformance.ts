@@ -1,7 +1,7 @@
 /** `etcdscope conformance`: runs the data-driven test files of etcd-io/raft against our Raft engine. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { FormatError } from './conformance/dataDrivenFormat.ts';
-import { checkDataFile, type Difference, listDataFiles, MemberPanic, rewriteDataFile } from './conformance/runTestFiles.ts';
+import { checkDataFile, listDataFiles, MemberPanic, type OutputDifference, rewriteDataFile } from './conformance/runTestFiles.ts';
 import { invocationOf } from './shared/installation.ts';
 import { UsageError } from './shared/parseArguments.ts';
 
@@ -70,7 +70,7 @@ function rewriteFile(file: string): undefined {
 }
 
 /** Formats the command and the first line of its output that differs. */
-function describe({ directive, actual }: Difference): string {
+function describe({ directive, actual }: OutputDifference): string {
   const want = directive.expected.split('\n');
   const got = actual.split('\n');
   const at = want.findIndex((line, i) => line !== got[i]);

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { type Channel, TAB } from '../channel/index.ts';
 import { isWildcard } from './page/networkAddresses.ts';
 import { openBrowser } from './page/openBrowser.ts';
-import { LOOPBACK, type Server, serve, serveWithFallbackPort } from './page/staticServer.ts';
+import { LOOPBACK, type StaticServer, serve, serveWithFallbackPort } from './page/staticServer.ts';
 import { invocationOf, PROGRAM, packageRoot } from './shared/installation.ts';
 import { integerOption, type ParsedArgs, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
 
@@ -96,7 +96,7 @@ async function offer(page: Channel): Promise<void> {
   page.offer(TAB, tabPorts(page, FIRST_PORT));
 }
 
-function announce({ url, port, networkUrls }: Server, host: string, base: string, shouldOpen: boolean): void {
+function announce({ url, port, networkUrls }: StaticServer, host: string, base: string, shouldOpen: boolean): void {
   const own = isWildcard(host) ? `http://localhost:${port}${base}` : url;
   process.stdout.write(`${[own, ...networkUrls()].join('\n')}\n`);
   if (shouldOpen) openBrowser(own);

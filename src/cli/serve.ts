@@ -6,7 +6,7 @@ import { ETCD_OPTIONS, translateEtcdFlags } from './serve/etcdFlags.ts';
 import { clusterSettingsOf, FLAGS, memberOptionsOf, withSettings } from './serve/memberFlags.ts';
 import { checkWritable, FileError, isSameFile } from './serve/outputFiles.ts';
 import { report, runUntilExit } from './serve/processLifecycle.ts';
-import { type ServerOptions, startServer } from './serve/server.ts';
+import { type ClusterServerOptions, startServer } from './serve/server.ts';
 import { invocationOf } from './shared/installation.ts';
 import { integerOption, MAX_SEED, type ParsedArgs, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
 
@@ -61,7 +61,7 @@ function main(typed: ParsedArgs): number {
   if (args.values.has('run') && flag !== undefined)
     throw new UsageError(`--run cannot be combined with --${flag}: the run file sets it`);
   const settings = clusterSettingsOf(args);
-  const options: ServerOptions = {
+  const options: ClusterServerOptions = {
     members: withSettings(freshScenario(3, 1), settings).members,
     port: integerOption(args, 'port', 2379, 0, 65_535),
     seed: integerOption(args, 'seed', 1, 0, MAX_SEED),

@@ -2,7 +2,7 @@
 import { type Bytes, utf8Decode } from '../base/index.ts';
 import type { ApiRequest } from '../engine/server/api/index.ts';
 import { type AnnotatedField, annotateFields } from '../engine/server/codec/annotate.ts';
-import type { Message } from '../engine/server/codec/descriptor.ts';
+import type { ProtoMessage } from '../engine/server/codec/descriptor.ts';
 import { REQUESTS, RESPONSES, type RpcResponse, WatchRequest } from '../engine/server/codec/messages.ts';
 import { encodeProtoJson } from './gateway/protoJson.ts';
 import { UNARY_METHODS } from './gateway/requestRoutes.ts';
@@ -64,7 +64,7 @@ export function responseForms(response: RpcResponse): { readonly json: string; r
   return { json: utf8Decode(encodeResponse(response)), grpc: frameMessage(RESPONSES[response.type], encodeGrpcResponse(response)) };
 }
 
-function frameMessage(descriptor: Message, message: Bytes): GrpcMessage {
+function frameMessage(descriptor: ProtoMessage, message: Bytes): GrpcMessage {
   const size = message.length;
   return {
     framed: String.fromCharCode(0, size >>> 24, (size >>> 16) & 0xff, (size >>> 8) & 0xff, size & 0xff) + message,
@@ -72,7 +72,7 @@ function frameMessage(descriptor: Message, message: Bytes): GrpcMessage {
   };
 }
 
-function wireMessageOf(request: ApiRequest): { readonly descriptor: Message; readonly value: unknown } | undefined {
+function wireMessageOf(request: ApiRequest): { readonly descriptor: ProtoMessage; readonly value: unknown } | undefined {
   switch (request.type) {
     case 'watch':
       return { descriptor: WatchRequest, value: { create: request } };

@@ -1,9 +1,9 @@
 /** Answers the three questions about a figure: can its logs occur, who can win an election, and which entries are safe. */
 import { findBrokenRule, firstCellsOf } from './brokenRules.ts';
 import { candidaciesOf, lastTerm } from './elections.ts';
-import { type SearchOptions, searchHistory } from './historySearch.ts';
+import { type HistorySearchOptions, searchHistory } from './historySearch.ts';
 import { safetyOf } from './safety.ts';
-import type { BrokenRule, Figure, Step, Verdict } from './types.ts';
+import type { BrokenRule, Figure, FigureVerdict, TermStep } from './types.ts';
 
 /** About two seconds. Steps are counted, not timed, so that every machine gives the same verdict. */
 const MAX_STEPS = 5_000_000;
@@ -12,11 +12,11 @@ const MAX_STEPS = 5_000_000;
 const FEW_LEADERS = 2;
 
 interface Decision {
-  readonly history?: readonly Step[];
+  readonly history?: readonly TermStep[];
   readonly rule?: BrokenRule;
 }
 
-export function analyzeFigure(figure: Figure): Verdict {
+export function analyzeFigure(figure: Figure): FigureVerdict {
   const { logs } = figure;
   const broken = findBrokenRule(figure);
   if (broken !== undefined) return { possible: false, rule: broken };
@@ -41,7 +41,7 @@ export function analyzeFigure(figure: Figure): Verdict {
 
 /** Searches for a history that ends by a term, with as few leaders as it can. Takes its steps from the budget. */
 function decide(figure: Figure, term: number, budget: { steps: number }): Decision {
-  const search = (lostEntries: SearchOptions['lostEntries'], extraLeaders: number, share: number) => {
+  const search = (lostEntries: HistorySearchOptions['lostEntries'], extraLeaders: number, share: number) => {
     const result = searchHistory(figure.logs, { lastTerm: term, lostEntries, extraLeaders, maxSteps: budget.steps * share });
     budget.steps -= result.steps;
     return result;

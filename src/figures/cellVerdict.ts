@@ -1,10 +1,10 @@
 /** The verdict on a single entry, for marking it in the editor and in an exported solution. */
-import type { Cell, Figure, Verdict } from './types.ts';
+import type { Cell, Figure, FigureVerdict } from './types.ts';
 
 /** Whether the entry breaks a rule or is safe; undefined if neither, or if the cell is empty. */
 export function cellVerdictOf(
   { logs }: Figure,
-  verdict: Verdict | undefined,
+  verdict: FigureVerdict | undefined,
   { member, index }: Cell,
 ): 'broken' | 'safe' | undefined {
   if (verdict?.possible === false)

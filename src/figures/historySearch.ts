@@ -5,9 +5,9 @@
 import { lastTerm, majorityOf } from './elections.ts';
 import { type Log, type LogSet, LogTree } from './logTree.ts';
 import { type Election, matchMembers, stepsOf } from './reconstructHistory.ts';
-import type { Step, Terms } from './types.ts';
+import type { TermStep, Terms } from './types.ts';
 
-export interface SearchOptions {
+export interface HistorySearchOptions {
   /** The last term of a history; may be infinite. */
   readonly lastTerm: number;
   /**
@@ -21,7 +21,7 @@ export interface SearchOptions {
 }
 
 export type SearchResult = { readonly steps: number } & (
-  | { readonly type: 'found'; readonly history: () => readonly Step[] }
+  | { readonly type: 'found'; readonly history: () => readonly TermStep[] }
   /** `unelected` is the first term of the figure whose election never succeeded. */
   | { readonly type: 'exhausted'; readonly unelected: number | undefined; readonly neededMoreLeaders: boolean }
   | { readonly type: 'outOfSteps' }
@@ -47,12 +47,12 @@ interface State {
 const MAX_COUNTED_TERMS = 3;
 
 /** The logs must break none of the rules of `findBrokenRule`. */
-export function searchHistory(logs: readonly Terms[], options: SearchOptions): SearchResult {
+export function searchHistory(logs: readonly Terms[], options: HistorySearchOptions): SearchResult {
   return new Search(logs, options).run();
 }
 
 class Search {
-  private readonly options: SearchOptions;
+  private readonly options: HistorySearchOptions;
   private readonly tree: LogTree;
   private readonly goal: readonly Log[];
   private readonly known: readonly KnownTerm[];
@@ -62,7 +62,7 @@ class Search {
   private electedCount = 0;
   private neededMoreLeaders = false;
 
-  constructor(logs: readonly Terms[], options: SearchOptions) {
+  constructor(logs: readonly Terms[], options: HistorySearchOptions) {
     this.options = options;
     this.tree = new LogTree(options.lostEntries === 'any');
     this.goal = logs.map((log) => this.tree.logOf(log));

@@ -1,7 +1,7 @@
 /** Turns the elections that the search found into a history, by choosing each member's log from the last term back to the first. */
 import { assert } from '../base/index.ts';
 import type { Log, LogSet } from './logTree.ts';
-import type { Step } from './types.ts';
+import type { TermStep } from './types.ts';
 
 /** One term of the search. Members are positions in the search's state. */
 export interface Election {
@@ -33,8 +33,8 @@ export function matchMembers(logs: readonly Log[], sets: readonly LogSet[]): rea
 }
 
 /** @param rows for each member of the search, its position in `goal` */
-export function stepsOf(last: Election | undefined, rows: readonly number[], goal: readonly Log[]): Step[] {
-  const steps: Step[] = [];
+export function stepsOf(last: Election | undefined, rows: readonly number[], goal: readonly Log[]): TermStep[] {
+  const steps: TermStep[] = [];
   const numberOf = (member: number) => (rows[member] ?? 0) + 1;
   let logs = goal;
   for (let election = last; election !== undefined; election = election.previous) {

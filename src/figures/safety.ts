@@ -4,7 +4,7 @@
  */
 import { assert } from '../base/index.ts';
 import { commonLength, compareLogs, majorityOf, startsWith } from './elections.ts';
-import type { Safety, Step, Terms } from './types.ts';
+import type { Safety, TermStep, Terms } from './types.ts';
 
 /** Two electable members whose logs diverge. `prefix` ends with the first entry that `holder` has and `rival` lacks. */
 interface Fork {
@@ -30,7 +30,7 @@ export function safetyOf(logs: readonly Terms[], term: number): Safety {
 
 /** Builds a future term by term. Members are positions in `logs`. */
 class Future {
-  private readonly steps: Step[] = [];
+  private readonly steps: TermStep[] = [];
   private readonly members: readonly number[];
   private logs: readonly Terms[];
   private term: number;
@@ -42,7 +42,7 @@ class Future {
   }
 
   /** A future after which no log has the last entry of `entry`; undefined if there is none. */
-  lose(entry: Terms): readonly Step[] | undefined {
+  lose(entry: Terms): readonly TermStep[] | undefined {
     const lacksEntry = (member: number) => !startsWith(this.log(member), entry);
     for (;;) {
       const electable = this.members.filter((member) => this.canWin(member));

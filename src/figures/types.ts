@@ -34,7 +34,7 @@ export type BrokenRule = { readonly cells: readonly Cell[] } & (
 );
 
 /** One term, like a panel of Figure 8: its election, what the leader appends and replicates, and the logs afterwards. */
-export interface Step {
+export interface TermStep {
   readonly term: number;
   readonly leader: number;
   /** Ascending, with the leader. */
@@ -62,13 +62,13 @@ export interface Safety {
   /** The safe entries; their number is the highest safe index. */
   readonly prefix: Terms;
   /** For the first unsafe entry of each branch; later entries are lost with it. */
-  readonly losses: readonly { readonly index: number; readonly term: number; readonly future: readonly Step[] }[];
+  readonly losses: readonly { readonly index: number; readonly term: number; readonly future: readonly TermStep[] }[];
 }
 
-export type Verdict =
+export type FigureVerdict =
   | {
       readonly possible: true;
-      readonly history: readonly Step[];
+      readonly history: readonly TermStep[];
       /** It is proven that no history ends by the highest term in the logs. Only for a figure without a current term. */
       readonly needsLaterTerm: boolean;
       readonly candidacies: readonly Candidacy[];

@@ -1,7 +1,7 @@
 /** Words a figure of logs for exams and homework: its text alternative, its solution, and the questions with their right answers. */
 import type { QuestionFigure, QuestionItem } from '../assignments/index.ts';
-import { type Figure, longestPrefixOn, majorityOf, type Step, type Verdict } from '../figures/index.ts';
-import { type Answer, MAX_ANSWERS } from '../runs/index.ts';
+import { type Figure, type FigureVerdict, longestPrefixOn, majorityOf, type TermStep } from '../figures/index.ts';
+import { MAX_ANSWERS, type QuestionOption } from '../runs/index.ts';
 import { examMessages } from './en/exams.ts';
 import type { Messages } from './en/messages.ts';
 import { describeStep, describeVerdict } from './formatFigure.ts';
@@ -9,7 +9,7 @@ import { describeStep, describeVerdict } from './formatFigure.ts';
 export const FIGURE_TOPICS = ['occur', 'win', 'safe'] as const;
 export type FigureTopic = (typeof FIGURE_TOPICS)[number];
 
-type Possible = Extract<Verdict, { possible: true }>;
+type Possible = Extract<FigureVerdict, { possible: true }>;
 type Wording = (messages: Messages) => string;
 
 export function namesOf({ logs, names }: QuestionFigure): readonly string[] {
@@ -23,7 +23,7 @@ export function describeLogs(messages: Messages, figure: QuestionFigure): string
 }
 
 /** The paragraphs below an exported figure. */
-export function describeSolution(messages: Messages, figure: Figure, verdict: Verdict): readonly string[] {
+export function describeSolution(messages: Messages, figure: Figure, verdict: FigureVerdict): readonly string[] {
   const texts = examMessages(messages);
   const occurrence = describeOccurrence(messages, figure, verdict);
   if (!verdict.possible)
@@ -42,7 +42,7 @@ export function describeSolution(messages: Messages, figure: Figure, verdict: Ve
 }
 
 /** The questions that have a right answer. */
-export function topicsOf(verdict: Verdict): readonly FigureTopic[] {
+export function topicsOf(verdict: FigureVerdict): readonly FigureTopic[] {
   if (verdict.possible === undefined) return [];
   return verdict.possible ? FIGURE_TOPICS : ['occur'];
 }
@@ -50,7 +50,7 @@ export function topicsOf(verdict: Verdict): readonly FigureTopic[] {
 /** One question for each of {@link topicsOf} that is in `topics`. */
 export function figureQuestions(
   figure: Figure,
-  verdict: Verdict,
+  verdict: FigureVerdict,
   topics: readonly FigureTopic[],
   languages: { readonly en: Messages; readonly zh: Messages },
 ): readonly QuestionItem[] {
@@ -71,7 +71,9 @@ export function figureQuestions(
         text: inBoth((messages) => questionLines(messages, topic, figure).join('\n')),
         figure: { logs, term, names },
         chooseAll: topic === 'win',
-        answers: options.map(({ text, isRight, why }): Answer => ({ text: inBoth(text), isRight, why: why ? inBoth(why) : '' })),
+        answers: options.map(
+          ({ text, isRight, why }): QuestionOption => ({ text: inBoth(text), isRight, why: why ? inBoth(why) : '' }),
+        ),
       };
     });
 }
@@ -93,12 +95,12 @@ export function questionLines(messages: Messages, topic: FigureTopic, { term }: 
   return [texts[topic], ...assumptions[topic], texts.boxes];
 }
 
-function describeSteps(messages: Messages, figure: Figure, steps: readonly Step[]): readonly string[] {
+function describeSteps(messages: Messages, figure: Figure, steps: readonly TermStep[]): readonly string[] {
   const names = namesOf(figure);
   return steps.map((step) => describeStep(messages, step, (member) => names[member - 1] ?? ''));
 }
 
-function describeOccurrence(messages: Messages, figure: Figure, verdict: Verdict): readonly string[] {
+function describeOccurrence(messages: Messages, figure: Figure, verdict: FigureVerdict): readonly string[] {
   const history = verdict.possible ? verdict.history : [];
   return [describeVerdict(messages, verdict), ...describeSteps(messages, figure, history)];
 }
@@ -116,7 +118,7 @@ function describeLosses(messages: Messages, figure: Figure, { safety }: Possible
   ]);
 }
 
-function occurOptions(figure: Figure, verdict: Verdict): readonly Option[] {
+function occurOptions(figure: Figure, verdict: FigureVerdict): readonly Option[] {
   return [true, false].map((possible) => ({
     text: (messages) => examMessages(messages)[possible ? 'yes' : 'no'],
     isRight: possible === verdict.possible,

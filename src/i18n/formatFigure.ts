@@ -1,6 +1,6 @@
 /** Formats the verdicts about a figure of logs, and the errors in its text. */
 import { truncate, unreachable } from '../base/index.ts';
-import type { Ballot, BrokenRule, FigureError, Step, Verdict } from '../figures/index.ts';
+import type { Ballot, BrokenRule, FigureError, FigureVerdict, TermStep } from '../figures/index.ts';
 import { figureMessages } from './en/figures.ts';
 import type { Messages } from './en/messages.ts';
 
@@ -10,7 +10,7 @@ type NameOf = (member: number) => string;
 const MAX_QUOTED_LENGTH = 40;
 
 /** Whether the logs can occur, and if not, why. */
-export function describeVerdict(messages: Messages, verdict: Verdict): string {
+export function describeVerdict(messages: Messages, verdict: FigureVerdict): string {
   const texts = figureMessages(messages);
   if (verdict.possible === undefined) return texts.undecided;
   if (!verdict.possible) return texts.impossible(describeBrokenRule(messages, verdict.rule));
@@ -34,7 +34,7 @@ export function describeBrokenRule(messages: Messages, rule: BrokenRule): string
   }
 }
 
-export function describeStep(messages: Messages, step: Step, nameOf: NameOf): string {
+export function describeStep(messages: Messages, step: TermStep, nameOf: NameOf): string {
   const texts = figureMessages(messages);
   const indexes = [...new Set(step.replicated.map(({ upTo }) => upTo))].sort((a, b) => b - a);
   const receiversOf = (index: number) => step.replicated.filter(({ upTo }) => upTo === index).map(({ member }) => nameOf(member));

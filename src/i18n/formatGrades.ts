@@ -2,8 +2,8 @@
 import {
   type Assignment,
   answerCountOf,
-  type Cell,
   type Choice,
+  type CsvCell,
   type Graded,
   type Item,
   type ItemResult,
@@ -129,7 +129,7 @@ export function csvRows(
   language: Language,
   assignment: Assignment,
   graded: readonly Graded[],
-): readonly Cell[][] {
+): readonly CsvCell[][] {
   const texts = gradingMessages(messages);
   const { columns } = texts;
   const { items } = assignment;
@@ -152,7 +152,7 @@ export function csvRows(
     texts.file,
     texts.note,
   ];
-  function cellsOf(result: ItemResult): Cell[] {
+  function cellsOf(result: ItemResult): CsvCell[] {
     if (result.type === 'challenge') return [Number(result.isPassed), formatItemResult(messages, result), result.seconds ?? ''];
     const { right, answers, exercises } = result;
     const lists = exercises

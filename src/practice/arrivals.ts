@@ -17,14 +17,14 @@ import {
   receiveRef,
   type SimTime,
 } from '../sim/index.ts';
-import type { MemberState, RaftQuestion, Role, Rpc } from './exercise.ts';
+import type { ExerciseMember, PaperRole, RaftQuestion, Rpc } from './exercise.ts';
 
 export interface Arrival<Question extends RaftQuestion> {
   readonly question: Question;
   readonly at: SimTime;
   /** The message's id. */
   readonly flight: number;
-  readonly after: MemberState;
+  readonly after: ExerciseMember;
 }
 
 export interface ArrivalFilter<Question extends RaftQuestion> {
@@ -37,7 +37,7 @@ export interface ArrivalFilter<Question extends RaftQuestion> {
 const STEP: SimTime = 10 * MILLISECOND;
 
 /** The runs have no PreVote, and so no pre-candidates. */
-const ROLES: Readonly<Record<RaftRole, Role>> = {
+const ROLES: Readonly<Record<RaftRole, PaperRole>> = {
   StateFollower: 'follower',
   StatePreCandidate: 'follower',
   StateCandidate: 'candidate',
@@ -105,7 +105,7 @@ function followsFigure2(host: Host, { state, message }: RaftQuestion): boolean {
   }
 }
 
-function stateOf(host: Host): MemberState {
+function stateOf(host: Host): ExerciseMember {
   const { member, role, term, vote, commit, lastIndex, config, tally, progress } = memberRaftStateOf(host, false);
   return {
     member,

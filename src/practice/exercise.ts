@@ -1,5 +1,5 @@
 /** An exercise: what the student sees, the options, and the answer. Members are ordinals, and variables have the names of Figure 2. */
-import type { Figure, Terms, Verdict } from '../figures/index.ts';
+import type { Figure, FigureVerdict, Terms } from '../figures/index.ts';
 import type { JournalEntry, Scenario, SimTime } from '../sim/index.ts';
 import type { Decision } from '../view/index.ts';
 
@@ -19,13 +19,13 @@ export interface ExerciseId {
 /** The index of an option. For `electable` and any other "choose all that apply", at least one index, ascending. */
 export type Choice = number | readonly number[];
 
-export type Role = 'follower' | 'candidate' | 'leader';
+export type PaperRole = 'follower' | 'candidate' | 'leader';
 
-export interface MemberState {
+export interface ExerciseMember {
   readonly member: number;
   /** The size of the cluster. All members vote. */
   readonly memberCount: number;
-  readonly role: Role;
+  readonly role: PaperRole;
   readonly currentTerm: number;
   /** 0 = none. */
   readonly votedFor: number;
@@ -56,7 +56,7 @@ export type RpcOf<Type extends Rpc['type']> = Extract<Rpc, { readonly type: Type
 
 /** A message arrives at a member in this state. */
 export interface RaftQuestion<Message extends Rpc = Rpc> {
-  readonly state: MemberState;
+  readonly state: ExerciseMember;
   readonly message: Message;
 }
 
@@ -69,7 +69,7 @@ interface Kinds {
   /** Asks for the leader's commitIndex after the reply. */
   commit: { question: RaftQuestion<RpcOf<'appendEntriesReply'>>; option: { readonly commitIndex: number } };
   /** Asks for the member's term and role after the message. */
-  termAndRole: { question: RaftQuestion; option: { readonly term: number; readonly role: Role } };
+  termAndRole: { question: RaftQuestion; option: { readonly term: number; readonly role: PaperRole } };
   /** Can these logs occur? */
   possible: { question: Figure; option: { readonly isPossible: boolean } };
   /** Which members can win the next election? The answer has at least one. */
@@ -106,7 +106,7 @@ export interface RaftSource {
 
 export interface FigureSource {
   /** Never undecided. */
-  readonly verdict: Verdict;
+  readonly verdict: FigureVerdict;
 }
 
 export type ExerciseOf<Kind extends ExerciseKind> = { readonly kind: Kind; readonly seed: number } & ExerciseContent<

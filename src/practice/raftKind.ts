@@ -1,10 +1,10 @@
 /** The interface of an exercise kind about a Raft message: its cases, options and outcome. */
 import type { EventOf } from '../sim/index.ts';
 import type { RuleId } from '../view/index.ts';
-import type { MemberState, OptionOf, QuestionOf, RaftKind } from './exercise.ts';
-import type { RunPlan } from './randomRun.ts';
+import type { ExerciseMember, OptionOf, QuestionOf, RaftKind } from './exercise.ts';
+import type { RandomRunPlan } from './randomRun.ts';
 
-export interface RaftCase extends RunPlan {
+export interface RaftCase extends RandomRunPlan {
   /** The rules that decide it. */
   readonly rules: readonly RuleId[];
 }
@@ -27,7 +27,7 @@ export interface RaftKindDefinition<Kind extends RaftKind, Case extends string =
   caseOf(question: QuestionOf<Kind>): Case | undefined;
   optionsOf(question: QuestionOf<Kind>): readonly OptionOf<Kind>[];
   /** The option that matches the engine's step. */
-  outcomeOf(after: MemberState, event: EventOf<'receive'>): OptionOf<Kind>;
+  outcomeOf(after: ExerciseMember, event: EventOf<'receive'>): OptionOf<Kind>;
   /** Those of a wrong option, if it does not just miss the rules of the case. */
   mistakesOf?(chosen: OptionOf<Kind>, right: OptionOf<Kind>, question: QuestionOf<Kind>): Mistakes | undefined;
 }

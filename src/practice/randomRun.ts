@@ -15,7 +15,7 @@ import {
 import { electableOf, randomLogs } from './randomLogs.ts';
 
 /** Makes a case likely. */
-export interface RunPlan {
+export interface RandomRunPlan {
   /**
    * `elections`: several members campaign. In the others, a member that can win does. `rivals`: so does another, in the same term.
    * `takeover`: others campaign later. `replication`: it takes puts. `burst`: it takes them at once, and many replies are lost.
@@ -36,7 +36,7 @@ export interface RandomRun {
   readonly end: SimTime;
 }
 
-const DURATION_MS: Readonly<Record<RunPlan['type'], number>> = {
+const DURATION_MS: Readonly<Record<RandomRunPlan['type'], number>> = {
   elections: 60,
   rivals: 70,
   takeover: 110,
@@ -47,7 +47,7 @@ const DURATION_MS: Readonly<Record<RunPlan['type'], number>> = {
 const MAX_PRESET_LENGTH = 6;
 const MAX_LOG_DRAWS = 100;
 
-export function randomRun(prng: Prng, plan: RunPlan): RandomRun {
+export function randomRun(prng: Prng, plan: RandomRunPlan): RandomRun {
   const { type, memberCount = pick(prng, [3, 3, 5]), oneEntry = chance(prng, 1, 2) } = plan;
   const members = ordinalsUpTo(memberCount);
   const { disks, candidate } = drawStart(prng, plan, memberCount);
@@ -108,7 +108,11 @@ export function randomRun(prng: Prng, plan: RunPlan): RandomRun {
 }
 
 /** Draws logs until they suit the plan, or for at most {@link MAX_LOG_DRAWS} times, and the member that campaigns first. */
-function drawStart(prng: Prng, { type, logs }: RunPlan, memberCount: number): { disks: readonly PresetLog[]; candidate: number } {
+function drawStart(
+  prng: Prng,
+  { type, logs }: RandomRunPlan,
+  memberCount: number,
+): { disks: readonly PresetLog[]; candidate: number } {
   for (let draw = 1; ; draw++) {
     const drawn = randomLogs(prng, memberCount, MAX_PRESET_LENGTH);
     const first = pick(prng, type === 'elections' ? drawn : electableOf(drawn));

@@ -1,6 +1,6 @@
 /** "What are your term and role now?" */
 import { majorityOf } from '../figures/index.ts';
-import type { Role } from './exercise.ts';
+import type { PaperRole } from './exercise.ts';
 import type { RaftCase, RaftKindDefinition, Unchanged } from './raftKind.ts';
 
 const CASES = {
@@ -15,7 +15,7 @@ const CASES = {
   staleRequest: { type: 'takeover', rules: [] },
 } as const satisfies Record<string, RaftCase>;
 
-const ROLES: readonly Role[] = ['follower', 'candidate', 'leader'];
+const ROLES: readonly PaperRole[] = ['follower', 'candidate', 'leader'];
 
 export const TERM_AND_ROLE: RaftKindDefinition<'termAndRole', keyof typeof CASES> = {
   cases: CASES,

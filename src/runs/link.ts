@@ -16,7 +16,7 @@ import {
   utf8Encode,
 } from '../base/index.ts';
 import { compress, decompress } from './compression/arithmeticCoder.ts';
-import type { Model } from './compression/model.ts';
+import type { CompressionModel } from './compression/model.ts';
 import type { RunReadError } from './model/errors.ts';
 
 /** A kind of link. */
@@ -26,7 +26,7 @@ export interface LinkFormat {
   /** Decompressed size; decoding stops there. */
   readonly maxJsonBytes: number;
   /** Returns a fresh copy of the primed model. */
-  readonly model: () => Model;
+  readonly model: () => CompressionModel;
 }
 
 export type TooLong = Extract<RunReadError, { code: 'long' }>;

@@ -20,7 +20,7 @@ import { SHELL, STREAMS_VARIABLE, TRACED } from './rewrite/trackRedirections.ts'
 import { rewriteErrorHandling } from './session/errorHandling.ts';
 import type { Job } from './session/jobs.ts';
 import { showResult } from './session/routeOutput.ts';
-import { type Context, type Host, isInternalVariable, never, variablesIn } from './session/scriptHostInterface.ts';
+import { type Context, isInternalVariable, never, type ShellHost, variablesIn } from './session/scriptHostInterface.ts';
 import type { SessionState } from './session/sessionState.ts';
 import { toBytes } from './system/binaryText.ts';
 import { largestHeadSize } from './system/parseSize.ts';
@@ -37,7 +37,7 @@ interface JobScript {
 const PART = '__part';
 
 /** A running script. */
-export class ScriptRun implements RunningProgram, Host {
+export class ScriptRun implements RunningProgram, ShellHost {
   readonly session: SessionState;
   readonly script: Script;
   readonly target: ConsoleTarget;

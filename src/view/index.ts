@@ -3,7 +3,6 @@
 export type {
   Baseline,
   CheckedInvariant,
-  Detail,
   EntrySummary,
   EventRef,
   ExcusedDamage,
@@ -13,7 +12,8 @@ export type {
   Invariant,
   InvariantReport,
   InvariantStatus,
-  Loss,
+  LostEntries,
+  ResponseDetail,
   StoreSummary,
   UnsafeSwitch,
   Violation,
@@ -95,8 +95,8 @@ export * from './keysPanelData.ts';
 export { type ExpiredLease, expiredLeases, leaseClock, type PastLease, type PastLeases, type PastLock } from './leasesPanelData.ts';
 export {
   entriesAt,
+  type FocusRange,
   followedRange,
-  type IndexRange,
   importantIndexes,
   latestRepair,
   markedLeader,

@@ -8,7 +8,7 @@ import { committedTerm } from './selectors/entryFate.ts';
 import { fillAt, logWindow, newestIndex } from './selectors/logGrid.ts';
 
 /** Log indexes, both inclusive. */
-export interface IndexRange {
+export interface FocusRange {
   readonly first: number;
   readonly last: number;
 }
@@ -25,14 +25,14 @@ const CLIENT_KINDS: readonly EntryKind[] = ['put', 'delete', 'txn', 'lease', 'co
  * @param exampleCalls the number of initial calls that the page made itself, whose entries do not count
  * @param marked the leader whose progress markers the range also covers
  */
-export function relevantRange(frame: Frame, exampleCalls = 0, marked?: MemberFrame): IndexRange {
+export function relevantRange(frame: Frame, exampleCalls = 0, marked?: MemberFrame): FocusRange {
   const { first, last } = unsettledRange(frame, exampleCalls);
   // The index after the leader's last entry is where every nextIndex ends up, so the cells keep their size during a repair.
   const indexes = marked === undefined ? [] : [...markedIndexes(marked), logEnd(marked.log) + 1];
   return { first: Math.min(first, ...indexes), last: Math.max(last, ...indexes) };
 }
 
-function unsettledRange(frame: Frame, exampleCalls: number): IndexRange {
+function unsettledRange(frame: Frame, exampleCalls: number): FocusRange {
   const last = Math.max(1, newestIndex(frame), frame.highestCommitIndex);
   const unsettled = Math.min(last, frame.highestCommitIndex + 1, agreedUpTo(frame) + 1);
   for (let index = Math.max(1, frame.highestCommitIndex - LOOKBACK); index < unsettled; index++) {
@@ -48,7 +48,7 @@ function unsettledRange(frame: Frame, exampleCalls: number): IndexRange {
  *
  * @param marked the leader whose progress markers take precedence: all of them if they fit, or else those of the latest repair
  */
-export function followedRange(frame: Frame, columns: number, marked?: MemberFrame): IndexRange {
+export function followedRange(frame: Frame, columns: number, marked?: MemberFrame): FocusRange {
   const range = headlineRange(frame, columns);
   const indexes = markedIndexes(marked);
   if (marked === undefined || indexes.length === 0) return range;
@@ -115,7 +115,7 @@ function markedIndexes(leader: MemberFrame | undefined): readonly number[] {
   return (leader?.progress ?? []).flatMap((peer) => (peer === undefined ? [] : [peer.match || peer.next, peer.next]));
 }
 
-function headlineRange(frame: Frame, columns: number): IndexRange {
+function headlineRange(frame: Frame, columns: number): FocusRange {
   const range = logWindow(frame, { columns, last: undefined });
   const newest = newestIndex(frame);
   if (range.first === 1 && range.last >= newest) return range;

@@ -2,7 +2,7 @@
 
 /** In ascending severity. A filter level shows that level and all higher ones. */
 export const LINE_LEVELS = ['debug', 'info', 'warn', 'error'] as const;
-export type LineLevel = (typeof LINE_LEVELS)[number];
+export type PanelLineLevel = (typeof LINE_LEVELS)[number];
 
 export interface PastLine {
   /** Line number within its process; it identifies the line. */
@@ -12,7 +12,7 @@ export interface PastLine {
   /** What the member's wall clock showed, in µs since the scenario's epoch. */
   readonly wallTime: number;
   /** `panic` and `fatal` end the process, and pass every filter. */
-  readonly level: LineLevel | 'panic' | 'fatal';
+  readonly level: PanelLineLevel | 'panic' | 'fatal';
   /** `raft`, or ''. */
   readonly logger: string;
   readonly message: string;
@@ -20,7 +20,7 @@ export interface PastLine {
 }
 
 export interface LineFilter {
-  readonly level: LineLevel;
+  readonly level: PanelLineLevel;
   /** Searched in the message and fields, ignoring case; '' matches all. */
   readonly text: string;
 }

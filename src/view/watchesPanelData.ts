@@ -18,7 +18,7 @@ export interface PastWatch {
 }
 
 /** A watch that a member holds open. */
-export interface OpenWatch extends PastWatch {
+export interface MemberWatch extends PastWatch {
   /** Ordinal. */
   readonly member: number;
   /** The current revision of that member's store. */
@@ -47,7 +47,7 @@ export interface PastEndedWatch extends PastWatch {
 
 export interface PastWatches {
   /** By member, then in the order of their calls. */
-  readonly open: readonly OpenWatch[];
+  readonly open: readonly MemberWatch[];
   readonly away: readonly DetachedWatch[];
   /** The newest last. */
   readonly ended: readonly PastEndedWatch[];
@@ -82,7 +82,7 @@ export type WatchPosition =
   /** Its stream is full, so the changes after `at` are delayed. */
   | { readonly type: 'heldUp'; readonly at: number; readonly revision: number; readonly missed: number };
 
-export function watchPosition({ state, revision, minRevision, startRevision, missed }: OpenWatch): WatchPosition {
+export function watchPosition({ state, revision, minRevision, startRevision, missed }: MemberWatch): WatchPosition {
   const at = Math.max(0, minRevision - 1);
   if (state !== 'synced') return { type: state === 'victim' ? 'heldUp' : 'catchingUp', at, revision, missed };
   if (startRevision > revision) return { type: 'ahead', start: startRevision, revision };

@@ -5,13 +5,13 @@ export type {
   ActionKind,
   ChallengeRules,
   ConsoleLine as KeptLine,
-  ConsoleTab as KeptTab,
   FaultContext,
   Mark,
   MarkText,
   ReadRun,
   RunChallenge,
   RunReadError,
+  SavedConsoleTab,
   SavedRun,
   ShownView,
 } from '../runs/index.ts';
@@ -55,7 +55,7 @@ export type {
   UnsafeSwitch,
   Violation,
   WallLine,
-  WriteOutcome,
+  WriteDurability,
 } from '../sim/index.ts';
 export {
   areLogsPossible,

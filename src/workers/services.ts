@@ -1,7 +1,7 @@
 /** The request-and-reply workers. Each exposes one synchronous function through comlink, and keeps no state between requests. */
 import { expose, wrap } from 'comlink';
 import type { ItemTask, Verdicts } from '../assignments/index.ts';
-import type { Figure, Verdict } from '../figures/index.ts';
+import type { Figure, FigureVerdict } from '../figures/index.ts';
 import type { Exercise, ExerciseId } from '../practice/index.ts';
 import type { SearchReport, SearchTask } from '../sim/index.ts';
 import type { ExhibitResults, ExhibitTask } from './exhibits/exhibitWorker.ts';
@@ -12,7 +12,7 @@ export interface Services {
   readonly exhibit: { input: ExhibitTask; output: ExhibitResults[ExhibitTask['type']]; progress: never };
   /** The progress of a replay is its time limit in ms, counted from the first report. */
   readonly grader: { input: ItemTask; output: Verdicts[number]; progress: number };
-  readonly figure: { input: Figure; output: Verdict; progress: never };
+  readonly figure: { input: Figure; output: FigureVerdict; progress: never };
   readonly exercise: { input: ExerciseId; output: Exercise; progress: never };
 }
 

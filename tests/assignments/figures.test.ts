@@ -11,7 +11,7 @@ import {
   writeDocumentFile,
 } from '../../src/assignments/index.ts';
 import { ok } from '../../src/base/index.ts';
-import { analyzeFigure, FIGURE_7, FIGURE_8, type Figure, type Verdict } from '../../src/figures/index.ts';
+import { analyzeFigure, FIGURE_7, FIGURE_8, type Figure, type FigureVerdict } from '../../src/figures/index.ts';
 import { csvRows, ENGLISH, FIGURE_TOPICS, figureQuestions, loadMessages } from '../../src/i18n/index.ts';
 import { drawFigure } from '../../src/ui/components/figure/drawFigure.ts';
 import { toSvg } from '../../src/ui/components/image/svg.ts';
@@ -89,7 +89,7 @@ describe('grading', () => {
 });
 
 describe('the questions about a figure', () => {
-  const questionsAbout = (figure: Figure, verdict: Verdict = analyzeFigure(figure)) =>
+  const questionsAbout = (figure: Figure, verdict: FigureVerdict = analyzeFigure(figure)) =>
     figureQuestions(figure, verdict, FIGURE_TOPICS, LANGUAGES);
   const rightAnswers = ({ answers }: QuestionItem) =>
     answers.filter(({ isRight }) => isRight).map(({ text }) => (typeof text === 'string' ? text : text.en));
@@ -143,7 +143,7 @@ describe('the questions about a figure', () => {
 
 describe('an exported figure', () => {
   const figure: Figure = { logs: [[1, 1], [1], []], names: ['<b>', 'b', 'c'], commands: [['x=3', 'y=4'], ['x=3'], []] };
-  const svgOf = (verdict?: Verdict) =>
+  const svgOf = (verdict?: FigureVerdict) =>
     toSvg(
       drawFigure(ENGLISH, (text) => 8 * text.length, figure, verdict),
       [],

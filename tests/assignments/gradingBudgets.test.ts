@@ -4,7 +4,7 @@
  * @module-tag long
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { type Attempt, type GradingTask, gradedOf, judgeSubmission } from '../../src/assignments/index.ts';
+import { type GradingTask, gradedOf, judgeSubmission, type SubmittedAttempt } from '../../src/assignments/index.ts';
 import { ok } from '../../src/base/index.ts';
 import { judgeInTime } from '../../src/cli/grade/judgeInProcesses.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../src/engine/kv/index.ts';
@@ -43,7 +43,7 @@ const journalOf = (actions: readonly Action[], start = START): JournalEntry[] =>
 const SOLUTION = journalOf([{ type: 'crash', member: 1 }]);
 
 function taskOf(...journals: (readonly JournalEntry[])[]): GradingTask {
-  const attempts = journals.map((journal): Attempt => ({ journal, end: 60 * SECOND }));
+  const attempts = journals.map((journal): SubmittedAttempt => ({ journal, end: 60 * SECOND }));
   return {
     assignment: { title: '', items: attempts.map(() => ({ type: 'challenge', title: TEXT, challenge: CHALLENGE })) },
     submission: { assignment: '', title: '', name: 'Ann', items: attempts.map((attempt) => ({ answers: [], attempt })) },

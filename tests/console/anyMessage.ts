@@ -1,10 +1,10 @@
 /** Generates arbitrary etcd messages from their descriptors in `src/engine/server/codec/messages.ts`. */
 import fc from 'fast-check';
 import { toId64, utf8Encode } from '../../src/base/index.ts';
-import { type Message, messageOf, type ResolvedField } from '../../src/engine/server/codec/descriptor.ts';
+import { messageOf, type ProtoMessage, type ResolvedField } from '../../src/engine/server/codec/descriptor.ts';
 
 /** @param depth the nesting depth of messages */
-export function anyMessage<T>(type: Message<T>, depth: number): fc.Arbitrary<T> {
+export function anyMessage<T>(type: ProtoMessage<T>, depth: number): fc.Arbitrary<T> {
   const fields = type.fields.filter(({ kind }) => depth > 0 || kind !== 'message');
   const drawn = fc.record(Object.fromEntries(fields.map((field) => [field.property, fc.option(anyField(field, depth))])));
   return drawn.map((record) => {

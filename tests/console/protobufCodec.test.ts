@@ -4,13 +4,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hexEncode, toId64, ZERO_ID } from '../../src/base/index.ts';
 import { decode } from '../../src/engine/server/codec/decode.ts';
-import type { Message } from '../../src/engine/server/codec/descriptor.ts';
+import type { ProtoMessage } from '../../src/engine/server/codec/descriptor.ts';
 import { encode, sizeOf } from '../../src/engine/server/codec/encode.ts';
 import type { RpcResponse } from '../../src/engine/server/codec/messages.ts';
 import { REQUESTS, RESPONSES, WatchRequest } from '../../src/engine/server/codec/messages.ts';
 import { anyMessage } from './anyMessage.ts';
 
-const TYPES: Readonly<Record<string, Message<RpcResponse>>> = {
+const TYPES: Readonly<Record<string, ProtoMessage<RpcResponse>>> = {
   put: RESPONSES.put,
   get: RESPONSES.range,
   del: RESPONSES.deleteRange,
@@ -32,7 +32,7 @@ test('bytes printed by etcdctl round-trip', () => {
 });
 
 test('every message round-trips and has the computed size', { tags: 'long' }, () => {
-  const types: Message[] = [WatchRequest, ...Object.values(REQUESTS), ...Object.values(RESPONSES)];
+  const types: ProtoMessage[] = [WatchRequest, ...Object.values(REQUESTS), ...Object.values(RESPONSES)];
   fc.assert(
     fc.property(
       fc.constantFrom(...types).chain((type) => anyMessage(type, 3).map((value) => ({ type, value }))),
@@ -79,7 +79,7 @@ test('truncated or invalid input is rejected without throwing', () => {
   fc.assert(
     fc.property(
       fc.uint8Array({ maxLength: 40 }),
-      fc.constantFrom<Message[]>(REQUESTS.txn, WatchRequest, RESPONSES.txn),
+      fc.constantFrom<ProtoMessage[]>(REQUESTS.txn, WatchRequest, RESPONSES.txn),
       (bytes, type) => {
         const read = decode(type, Buffer.from(bytes).toString('latin1'));
         // What was read can be written and read again.

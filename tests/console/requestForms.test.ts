@@ -6,7 +6,7 @@ import { decodeProtoJson } from '../../src/console/gateway/protoJson.ts';
 import { UNARY_METHODS } from '../../src/console/gateway/requestRoutes.ts';
 import { requestForms, tokenize, type UnaryRequest } from '../../src/console/index.ts';
 import { decode } from '../../src/engine/server/codec/decode.ts';
-import type { Message } from '../../src/engine/server/codec/descriptor.ts';
+import type { ProtoMessage } from '../../src/engine/server/codec/descriptor.ts';
 import { REQUESTS } from '../../src/engine/server/codec/messages.ts';
 import { scaled } from '../scale.ts';
 import { put } from '../sim/support.ts';
@@ -96,7 +96,7 @@ it('decodes the gRPC bytes and the JSON of any request to that request', { tags:
       const { json, grpc, hidesPassword } = requestForms(request, ['http://n2:2379']);
       const type = UNARY_METHODS.get(json?.path.slice('/v3'.length) ?? '');
       if (json === undefined || grpc === undefined || type === undefined) throw new Error(`no forms of ${request.type}`);
-      const descriptor: Message = REQUESTS[type];
+      const descriptor: ProtoMessage = REQUESTS[type];
       const expected = { ok: true, value: hidesPassword ? { ...request, password: 'PASSWORD' } : request };
       const message = grpc.framed.slice(5);
       expect(Buffer.from(grpc.framed, 'latin1').readUIntBE(0, 5)).toBe(message.length);

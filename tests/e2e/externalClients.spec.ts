@@ -2,7 +2,7 @@
 // tests' gRPC client uses the addresses that the page shows.
 import { expect, type Page } from '@playwright/test';
 import { TAB } from '../../src/channel/index.ts';
-import { type Server, serve } from '../../src/cli/page/staticServer.ts';
+import { type StaticServer, serve } from '../../src/cli/page/staticServer.ts';
 import { tabPorts } from '../../src/cli/serve/tabClusterPorts.ts';
 import { dial, type GrpcClient } from '../cli/serve/grpcClient.ts';
 import { test } from './fixtures.ts';
@@ -12,7 +12,7 @@ import { connectRealClients, playButton } from './navigation.ts';
 const PUT = '/etcdserverpb.KV/Put';
 const RANGE = '/etcdserverpb.KV/Range';
 
-let server: Server;
+let server: StaticServer;
 const clients: GrpcClient[] = [];
 
 test.beforeAll(async () => {

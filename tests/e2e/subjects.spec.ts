@@ -7,8 +7,8 @@ import { expect, type Page } from '@playwright/test';
 import { readLesson } from '../../src/lessons/load.ts';
 import type { Catalog, Lesson } from '../../src/lessons/types.ts';
 import { type Subject, subjectOf } from '../../src/ui/core/stores/subject.ts';
-import { type Step, stepsOf, subjectAt } from '../../src/ui/learn/lessons/steps.ts';
-import { exerciseOf, subjectOfRow } from '../../src/ui/learn/tutorial/rows/row.ts';
+import { type PlayerStep, stepsOf, subjectAt } from '../../src/ui/learn/lessons/steps.ts';
+import { rowActionsOf, subjectOfRow } from '../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS } from '../../src/ui/learn/tutorial/rows/table.ts';
 import { scaled } from '../scale.ts';
 import { test, whileVisible } from './fixtures.ts';
@@ -44,7 +44,7 @@ function chosen<T extends Case>(cases: readonly T[]): readonly T[] {
   return cases.filter((each) => [...longest.values()].includes(each));
 }
 
-function textOf(step: Step): unknown {
+function textOf(step: PlayerStep): unknown {
   if (step.type === 'end') return '';
   return step.type === 'caption'
     ? step.mark.text
@@ -153,7 +153,7 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
         text: [claim, task, correction],
       }));
       const cases = rows.map(({ opens, ...row }) => {
-        const kind = `${opens.type} ${exerciseOf(opens).commands !== undefined}`;
+        const kind = `${opens.type} ${rowActionsOf(opens).commands !== undefined}`;
         if (opens.type !== 'lesson') return { ...row, kind, subject: subjectOfRow(opens) };
         const step = casesOf(loadLesson(opens.id)).find(({ text }) => JSON.stringify([text].flat()[0]).includes(opens.step));
         return { ...row, kind: `${kind} ${step?.kind}`, subject: step?.subject ?? subjectOf({ of: 'stage' }) };

@@ -1,11 +1,19 @@
 /** The verdicts against a brute-force model. Every history and every future is replayed by a separate checker. */
 import { describe, expect, it } from 'vitest';
 import { below, createPrng, pick } from '../../src/base/index.ts';
-import { analyzeFigure, FIGURE_7, FIGURE_8, type Figure, parseFigure, type Terms, type Verdict } from '../../src/figures/index.ts';
+import {
+  analyzeFigure,
+  FIGURE_7,
+  FIGURE_8,
+  type Figure,
+  type FigureVerdict,
+  parseFigure,
+  type Terms,
+} from '../../src/figures/index.ts';
 import { scaled } from '../scale.ts';
 import { checkVerdict, electableIn, explore, keyOf, safeIndexOf } from './paperModel.ts';
 
-function analyze(input: Figure | string): Verdict {
+function analyze(input: Figure | string): FigureVerdict {
   const parsed = typeof input === 'string' ? parseFigure(input) : ({ ok: true, value: input } as const);
   if (!parsed.ok) throw new Error(parsed.error.code);
   const verdict = analyzeFigure(parsed.value);

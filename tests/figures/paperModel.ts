@@ -1,6 +1,6 @@
 /** A brute-force model of the paper's rules, and a checker of histories. Neither shares code with src/figures. */
 import assert from 'node:assert/strict';
-import type { Figure, Step, Terms, Verdict } from '../../src/figures/index.ts';
+import type { Figure, FigureVerdict, TermStep, Terms } from '../../src/figures/index.ts';
 
 type Logs = readonly Terms[];
 
@@ -70,7 +70,7 @@ export function safeIndexOf(logs: Logs, terms: number): number {
 }
 
 /** Replays steps and throws at the first that breaks a rule. Returns the last logs. */
-function replay(start: Logs, startTerm: number, steps: readonly Step[]): Logs {
+function replay(start: Logs, startTerm: number, steps: readonly TermStep[]): Logs {
   const logs = [...start];
   let term = startTerm;
   for (const step of steps) {
@@ -92,7 +92,7 @@ function replay(start: Logs, startTerm: number, steps: readonly Step[]): Logs {
 }
 
 /** Throws unless the history leads to the figure, and each entry is either safe or lost by a future. */
-export function checkVerdict({ logs, term }: Figure, verdict: Verdict): void {
+export function checkVerdict({ logs, term }: Figure, verdict: FigureVerdict): void {
   if (!verdict.possible) return;
   const { history, safety, candidacies } = verdict;
   assert.deepEqual(

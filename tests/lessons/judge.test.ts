@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { below, createPrng, ZERO_ID } from '../../src/base/index.ts';
 import {
   type Challenge,
+  type ChallengeVerdict,
   CLUSTER_FUNCTIONS,
   challengeOf,
   environmentOf,
@@ -14,7 +15,6 @@ import {
   judgeChallenge,
   runWithChallenge,
   type Value,
-  type Verdict,
 } from '../../src/lessons/index.ts';
 import {
   ACTION_KINDS,
@@ -76,7 +76,7 @@ const GET = { type: 'leaseLeases' } as const;
 const PUT = (put(2, 1, 'x', '2') as CallAction).request as Extract<CallAction['request'], { type: 'put' }>; // as above
 const ALL_DOWN: Script = [1, 2, 3].map((member) => [2.25, crash(member)]);
 
-const CASES: readonly (readonly [string, Partial<Challenge>, Script, Partial<Verdict>])[] = [
+const CASES: readonly (readonly [string, Partial<Challenge>, Script, Partial<ChallengeVerdict>])[] = [
   ['the goal', {}, [[2.1, crash(1)]], { outcome: 'solved' }],
   ['nothing', { limit: 1_234_567 }, [], { outcome: 'timeout', at: START + 1_234_567 }],
   ['the goal, too late', {}, [[4.9, crash(1)]], { outcome: 'timeout' }],

@@ -1,9 +1,9 @@
 /** Figure 2 of the Raft paper, rule by rule. It shares no code with the engine or the generator, and sees only the question. */
-import type { RaftQuestion, Role } from '../../src/practice/index.ts';
+import type { PaperRole, RaftQuestion } from '../../src/practice/index.ts';
 
 export interface ModelResult {
   readonly currentTerm: number;
-  readonly role: Role;
+  readonly role: PaperRole;
   readonly log: readonly number[];
   readonly commitIndex: number;
   /** voteGranted or success; undefined if the message is a reply. */

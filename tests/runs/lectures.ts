@@ -1,7 +1,7 @@
 /** Seeded generators of typical classroom runs, for measuring link sizes. Actions fall on arbitrary microseconds. */
 import { below, createPrng, type Prng, utf8Encode, ZERO_ID } from '../../src/base/index.ts';
 import type { ApiRequest } from '../../src/engine/server/index.ts';
-import type { ConsoleTab, SavedRun } from '../../src/runs/index.ts';
+import type { SavedConsoleTab, SavedRun } from '../../src/runs/index.ts';
 import { type Action, callText, freshScenario, type JournalEntry, SECOND } from '../../src/sim/index.ts';
 
 /** A state prepared for a lecture: three puts, a partition and a crashed member. */
@@ -79,7 +79,7 @@ function createLecture(seed: number): Lecture {
       ask(tab + 2, tab + 1, request);
     },
     save(title) {
-      const tabs = history.map((lines, i): ConsoleTab => ({ client: i + 2, member: i + 1, history: lines, lines: [] }));
+      const tabs = history.map((lines, i): SavedConsoleTab => ({ client: i + 2, member: i + 1, history: lines, lines: [] }));
       return {
         title,
         scenario: { ...freshScenario(5, 1 + below(prng, 1_000)), boot: 'etcd', quotaBytes: 0 },

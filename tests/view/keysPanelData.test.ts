@@ -11,8 +11,8 @@ import {
   keyRibbon,
   keyRows,
   leaseClock,
+  type MemberWatch,
   nameMembers,
-  type OpenWatch,
   oldestReadable,
   type PastKey,
   type PastLine,
@@ -89,7 +89,7 @@ describe('keys', () => {
 });
 
 describe('watches', () => {
-  const watch = (change: Partial<OpenWatch>): OpenWatch => ({
+  const watch = (change: Partial<MemberWatch>): MemberWatch => ({
     call: 1,
     client: 1,
     text: '',
@@ -117,7 +117,7 @@ describe('watches', () => {
   });
 
   it('covers the keys of its range', () => {
-    const coveredKeys = (change: Partial<OpenWatch>) =>
+    const coveredKeys = (change: Partial<MemberWatch>) =>
       ['/', '/a', '/a/b', '/b'].filter((key) => watchCoversKey(watch(change), key));
     expect(coveredKeys({})).toEqual(['/a']);
     expect(coveredKeys({ range: 'prefix' })).toEqual(['/a', '/a/b']);

@@ -1,5 +1,5 @@
 /** One measured value. */
-export interface Figure {
+export interface BenchFigure {
   /** Stable: the documentation and users' scripts refer to it. */
   readonly id: string;
   readonly value: number;

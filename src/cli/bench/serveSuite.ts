@@ -6,7 +6,7 @@ import { bytesField } from '../../base/index.ts';
 import { encodeFrame } from '../serve/grpcFraming.ts';
 import { UsageError } from '../shared/parseArguments.ts';
 import { startEtcd, startServed } from './clusterProcesses.ts';
-import type { Figure } from './figure.ts';
+import type { BenchFigure } from './figure.ts';
 
 /** Concurrent callers, and their total number of requests. */
 const LOADS = [
@@ -23,11 +23,11 @@ const MEMORY_AFTER = [90_000, 900_000] as const;
 const COMPACTION = ['--auto-compaction-mode', 'periodic', '--auto-compaction-retention', '10s'];
 
 /** @param etcd path of an etcd binary to compare with, if any */
-export function measureServe(etcd: string | undefined): (log: (line: string) => void) => Promise<readonly Figure[]> {
+export function measureServe(etcd: string | undefined): (log: (line: string) => void) => Promise<readonly BenchFigure[]> {
   return async (log) => {
     if (etcd !== undefined && !existsSync(etcd)) throw new UsageError(`--etcd: ${etcd} does not exist`);
     const peers = [await startServed(), ...(etcd === undefined ? [] : [await startEtcd(etcd)])];
-    const figures: Figure[] = [];
+    const figures: BenchFigure[] = [];
     try {
       for (const { callers, requests } of LOADS) {
         for (const method of ['puts', 'gets'] as const) {
@@ -55,10 +55,10 @@ export function measureServe(etcd: string | undefined): (log: (line: string) => 
 }
 
 /** Resident memory of a served cluster after each of {@link MEMORY_AFTER} puts, to show whether it levels off. */
-export async function measureServeMemory(log: (line: string) => void): Promise<readonly Figure[]> {
+export async function measureServeMemory(log: (line: string) => void): Promise<readonly BenchFigure[]> {
   const peer = await startServed(COMPACTION);
   const sessions = peer.endpoints.map((endpoint) => connect(`http://${endpoint}`));
-  const figures: Figure[] = [];
+  const figures: BenchFigure[] = [];
   try {
     let done = 0;
     for (const requests of MEMORY_AFTER) {

@@ -1,6 +1,6 @@
 /** The table of benchmark suites. */
 import { isInstalled } from '../shared/installation.ts';
-import type { Figure } from './figure.ts';
+import type { BenchFigure } from './figure.ts';
 import { measureBuilt } from './runBundled.ts';
 import { measureServe, measureServeMemory } from './serveSuite.ts';
 import { measurePage } from './uiSuite.ts';
@@ -10,7 +10,7 @@ export interface Suite {
   /** One line for `--help`. */
   readonly description: string;
   /** @param log receives progress lines */
-  readonly run: (log: (line: string) => void) => Promise<readonly Figure[]>;
+  readonly run: (log: (line: string) => void) => Promise<readonly BenchFigure[]>;
 }
 
 /** In running order. `ui` needs the scripts of a checkout. */

@@ -10,14 +10,14 @@ import {
   enterJoint,
   etcdRules,
   leaveJoint,
-  type Membership,
+  type TrackedConfig,
 } from '../../engine/raft/index.ts';
 import { CommandArguments, type Directive } from './dataDrivenFormat.ts';
 import { parseOperations } from './parseConfChange.ts';
 
 /** Creates the state for one file. @returns a function that runs each command and returns its output */
 export function createConfChangePlayer(): (directive: Directive) => string {
-  let membership: Membership = { config: EMPTY_CONFIG, progress: [] };
+  let membership: TrackedConfig = { config: EMPTY_CONFIG, progress: [] };
   let lastIndex = 0;
   return (directive) => {
     const context = { rules: etcdRules, lastIndex, maxInflight: 10, maxInflightBytes: 0 };
@@ -31,7 +31,7 @@ export function createConfChangePlayer(): (directive: Directive) => string {
   };
 }
 
-function change(context: ChangeContext, from: Membership, directive: Directive): Result<Membership, string> | string {
+function change(context: ChangeContext, from: TrackedConfig, directive: Directive): Result<TrackedConfig, string> | string {
   const operations = parseOperations(directive.input);
   if (!operations.ok) return operations.error;
   const args = new CommandArguments(directive);

@@ -30,7 +30,7 @@ import {
   addNodes,
   createEnvironment,
   deliver,
-  type Environment,
+  type InteractionEnvironment,
   type Node,
   processAppendThread,
   processApplyThread,
@@ -49,7 +49,7 @@ export function createInteractionPlayer(): (directive: Directive) => string {
 }
 
 /** Runs one command. @returns its output and the members' log lines, followed by any error; `ok` if there is none */
-function runInteractionCommand(environment: Environment, directive: Directive): string {
+function runInteractionCommand(environment: InteractionEnvironment, directive: Directive): string {
   const { output } = environment;
   output.text = '';
   const error = handle(environment, directive.command, new CommandArguments(directive));
@@ -60,7 +60,7 @@ function runInteractionCommand(environment: Environment, directive: Directive): 
   return output.text === '' ? 'ok' : output.text;
 }
 
-type Handler = (environment: Environment, args: CommandArguments) => string | undefined;
+type Handler = (environment: InteractionEnvironment, args: CommandArguments) => string | undefined;
 
 const HANDLERS: Readonly<Record<string, Handler>> = {
   _breakpoint: () => undefined,
@@ -90,12 +90,12 @@ const HANDLERS: Readonly<Record<string, Handler>> = {
   'report-unreachable': handleReportUnreachable,
 };
 
-function handle(environment: Environment, command: string, args: CommandArguments): string | undefined {
+function handle(environment: InteractionEnvironment, command: string, args: CommandArguments): string | undefined {
   const handler = Object.hasOwn(HANDLERS, command) ? HANDLERS[command] : undefined;
   return handler === undefined ? 'unknown command' : handler(environment, args);
 }
 
-function handleAddNodes(environment: Environment, args: CommandArguments): string | undefined {
+function handleAddNodes(environment: InteractionEnvironment, args: CommandArguments): string | undefined {
   const count = args.bareNumber(0);
   const readOnly = args.text('read-only');
   if (readOnly !== undefined && readOnly !== 'safe' && readOnly !== 'lease-based') {
@@ -125,13 +125,13 @@ function handleAddNodes(environment: Environment, args: CommandArguments): strin
   return undefined;
 }
 
-function handleCompact(environment: Environment, args: CommandArguments): string | undefined {
+function handleCompact(environment: InteractionEnvironment, args: CommandArguments): string | undefined {
   const node = nodeAt(environment, args, 0);
   const result = compactStorage(node.storage, args.bareNumber(1));
   return result.ok ? printLog(environment, node) : RAFT_ERROR_TEXT[result.error];
 }
 
-function handleDeliver(environment: Environment, args: CommandArguments): string | undefined {
+function handleDeliver(environment: InteractionEnvironment, args: CommandArguments): string | undefined {
   const recipients: Recipient[] = [];
   let type: string | undefined;
   for (const { key, values } of args.directive.args) {
@@ -151,7 +151,7 @@ function handleDeliver(environment: Environment, args: CommandArguments): string
   return undefined;
 }
 
-function handleStabilize(environment: Environment, args: CommandArguments): string | undefined {
+function handleStabilize(environment: InteractionEnvironment, args: CommandArguments): string | undefined {
   const { output } = environment;
   const before = output.level;
   const level = args.text('log-level');
@@ -165,7 +165,7 @@ function handleStabilize(environment: Environment, args: CommandArguments): stri
   return error;
 }
 
-function printLog(environment: Environment, node: Node): string | undefined {
+function printLog(environment: InteractionEnvironment, node: Node): string | undefined {
   const first = storageFirstIndex(node.storage);
   const last = storageLastIndex(node.storage);
   if (last < first) {
@@ -178,7 +178,7 @@ function printLog(environment: Environment, node: Node): string | undefined {
   return undefined;
 }
 
-function printStates(environment: Environment): undefined {
+function printStates(environment: InteractionEnvironment): undefined {
   for (const { number, id, raft } of environment.nodes) {
     const { voters, votersOutgoing } = raft.tracker.config;
     const voter = voters.includes(id) || votersOutgoing.includes(id) ? '(Voter)' : '(Non-Voter)';
@@ -186,29 +186,29 @@ function printStates(environment: Environment): undefined {
   }
 }
 
-function handleStatus(environment: Environment, args: CommandArguments): undefined {
+function handleStatus(environment: InteractionEnvironment, args: CommandArguments): undefined {
   const { raft } = nodeAt(environment, args, 0);
   if (raft.role !== 'StateLeader') return;
   for (const peer of raft.tracker.progress) write(environment.output, `${formatDecimal(peer.id)}: ${describeProgress(peer)}\n`);
 }
 
-function handleSetTimeout(environment: Environment, args: CommandArguments): undefined {
+function handleSetTimeout(environment: InteractionEnvironment, args: CommandArguments): undefined {
   const timeout = args.number('timeout') ?? 0;
   if (timeout === 0) args.fail('timeout is missing');
   nodeAt(environment, args, 0).raft.randomizedElectionTimeout = timeout;
 }
 
-function tickNode(environment: Environment, node: Node, interval: 'electionTicks' | 'heartbeatTicks'): undefined {
+function tickNode(environment: InteractionEnvironment, node: Node, interval: 'electionTicks' | 'heartbeatTicks'): undefined {
   for (let i = 0; i < node.raft.config[interval]; i++) withNode(environment, node, tick);
 }
 
-function handleTransfer(environment: Environment, args: CommandArguments): undefined {
+function handleTransfer(environment: InteractionEnvironment, args: CommandArguments): undefined {
   const from = args.number('from') ?? args.fail('from is missing');
   const to = args.number('to') ?? args.fail('to is missing');
   withNode(environment, findNode(environment, args, from), (raft) => transferLeader(raft, toId64(to)));
 }
 
-function handleSendSnapshot(environment: Environment, args: CommandArguments): undefined {
+function handleSendSnapshot(environment: InteractionEnvironment, args: CommandArguments): undefined {
   const from = nodeAt(environment, args, 0);
   const to: Id64 = nodeAt(environment, args, 1).id;
   const message = createMessage('MsgSnap', to, from.id);
@@ -218,7 +218,7 @@ function handleSendSnapshot(environment: Environment, args: CommandArguments): u
   write(environment.output, describeMessage(message));
 }
 
-function handlePropose(environment: Environment, args: CommandArguments): string | undefined {
+function handlePropose(environment: InteractionEnvironment, args: CommandArguments): string | undefined {
   const data = args.directive.args[1];
   if (args.directive.args.length !== 2 || data === undefined || data.values.length > 0) args.fail('takes a node and one word');
   return onNode(environment, args, (raft) => propose(raft, utf8Encode(data.key)));
@@ -230,7 +230,7 @@ const TRANSITIONS: ReadonlyMap<string, ConfChangeTransition> = new Map([
   ['explicit', 'ConfChangeTransitionJointExplicit'],
 ]);
 
-function handleProposeConfChange(environment: Environment, args: CommandArguments): string | undefined {
+function handleProposeConfChange(environment: InteractionEnvironment, args: CommandArguments): string | undefined {
   const isV1 = args.boolean('v1') ?? false;
   for (const { key, values } of args.directive.args) {
     if (values.length > 0 && key !== 'v1' && key !== 'transition') return `unknown command ${key}`;
@@ -251,7 +251,7 @@ function handleProposeConfChange(environment: Environment, args: CommandArgument
   return onNode(environment, args, (raft) => proposeConfChange(raft, change));
 }
 
-function handleReportUnreachable(environment: Environment, args: CommandArguments): string | undefined {
+function handleReportUnreachable(environment: InteractionEnvironment, args: CommandArguments): string | undefined {
   const [node, peer, ...more] = namedNodes(environment, args);
   if (node === undefined || peer === undefined || more.length > 0) {
     return 'must specify exactly two node indexes: node on which to report, and reported node';
@@ -260,17 +260,21 @@ function handleReportUnreachable(environment: Environment, args: CommandArgument
   return undefined;
 }
 
-function onNode(environment: Environment, args: CommandArguments, call: (raft: Raft) => StepError | undefined): string | undefined {
+function onNode(
+  environment: InteractionEnvironment,
+  args: CommandArguments,
+  call: (raft: Raft) => StepError | undefined,
+): string | undefined {
   const error = withNode(environment, nodeAt(environment, args, 0), call);
   return error === undefined ? undefined : RAFT_ERROR_TEXT[error];
 }
 
 /** Runs `call` on each named node; with several nodes, the output of each is indented under a heading. */
 function onEach(
-  environment: Environment,
+  environment: InteractionEnvironment,
   args: CommandArguments,
   heading: string,
-  call: (environment: Environment, node: Node) => string | undefined,
+  call: (environment: InteractionEnvironment, node: Node) => string | undefined,
 ): string | undefined {
   const nodes = namedNodes(environment, args);
   const [only] = nodes;
@@ -283,14 +287,14 @@ function onEach(
   return undefined;
 }
 
-function namedNodes(environment: Environment, args: CommandArguments): readonly Node[] {
+function namedNodes(environment: InteractionEnvironment, args: CommandArguments): readonly Node[] {
   return args.bareKeys().map((key) => findNode(environment, args, args.toNumber(key)));
 }
 
-function nodeAt(environment: Environment, args: CommandArguments, position: number): Node {
+function nodeAt(environment: InteractionEnvironment, args: CommandArguments, position: number): Node {
   return findNode(environment, args, args.bareNumber(position));
 }
 
-function findNode(environment: Environment, args: CommandArguments, number: number): Node {
+function findNode(environment: InteractionEnvironment, args: CommandArguments, number: number): Node {
   return environment.nodes[number - 1] ?? args.fail(`there is no node ${number}`);
 }

@@ -49,7 +49,7 @@ export interface Node {
   readonly applyWork: Message[];
 }
 
-export interface Environment {
+export interface InteractionEnvironment {
   readonly output: Output;
   readonly nodes: Node[];
   /** In-flight messages of all nodes, in send order. */
@@ -64,13 +64,13 @@ export interface Recipient {
   readonly node: Node | undefined;
 }
 
-export function createEnvironment(): Environment {
+export function createEnvironment(): InteractionEnvironment {
   return { output: createOutput(), nodes: [], messages: [], options: {} };
 }
 
 /** @param options overrides of the environment's defaults */
 export function addNodes(
-  environment: Environment,
+  environment: InteractionEnvironment,
   count: number,
   snapshot: Snapshot | undefined,
   options: Partial<RaftConfig>,
@@ -102,7 +102,7 @@ export function addNodes(
 }
 
 /** Calls into a member's engine and prints what it logged, also if it throws. */
-export function withNode<T>(environment: Environment, node: Node, call: (raft: Raft) => T): T {
+export function withNode<T>(environment: InteractionEnvironment, node: Node, call: (raft: Raft) => T): T {
   try {
     return call(node.raft);
   } finally {
@@ -110,7 +110,7 @@ export function withNode<T>(environment: Environment, node: Node, call: (raft: R
   }
 }
 
-export function processReady(environment: Environment, node: Node): string | undefined {
+export function processReady(environment: InteractionEnvironment, node: Node): string | undefined {
   const { output } = environment;
   const rd = withNode(environment, node, ready);
   write(output, describeReady(rd));
@@ -129,14 +129,14 @@ export function processReady(environment: Environment, node: Node): string | und
   return undefined;
 }
 
-export function processAppendThread(environment: Environment, node: Node): string | undefined {
+export function processAppendThread(environment: InteractionEnvironment, node: Node): string | undefined {
   return processThread(environment, node.appendWork, 'no append work to perform', (message) => {
     const hardState = { term: message.term, vote: message.vote, commit: message.commit };
     return persist(node, hardState, message.entries, message.snapshot);
   });
 }
 
-export function processApplyThread(environment: Environment, node: Node): string | undefined {
+export function processApplyThread(environment: InteractionEnvironment, node: Node): string | undefined {
   return processThread(environment, node.applyWork, 'no apply work to perform', (message) => {
     applyEntries(environment, node, message.entries);
     return undefined;
@@ -149,7 +149,7 @@ export function processApplyThread(environment: Environment, node: Node): string
  * @param type undefined: messages of every type
  * @returns how many messages were handled
  */
-export function deliver(environment: Environment, recipients: readonly Recipient[], type: string | undefined): number {
+export function deliver(environment: InteractionEnvironment, recipients: readonly Recipient[], type: string | undefined): number {
   let count = 0;
   for (const { id, node } of recipients) {
     const chosen: Message[] = [];
@@ -176,7 +176,7 @@ export function deliver(environment: Environment, recipients: readonly Recipient
 const MAX_ROUNDS = 10_000;
 
 /** Processes Readys and delivers messages until the nodes are idle. Messages to other nodes stay in flight. */
-export function stabilize(environment: Environment, nodes: readonly Node[]): string | undefined {
+export function stabilize(environment: InteractionEnvironment, nodes: readonly Node[]): string | undefined {
   const { output } = environment;
   for (let round = 0; round < MAX_ROUNDS; round++) {
     let isDone = true;
@@ -216,12 +216,12 @@ export function stabilize(environment: Environment, nodes: readonly Node[]): str
   return `not stable after ${MAX_ROUNDS} rounds`;
 }
 
-function flushLog(environment: Environment, node: Node): void {
+function flushLog(environment: InteractionEnvironment, node: Node): void {
   for (const line of takeLogLines(node.raft)) writeLog(environment.output, line.level, formatLogLine(line, 'v3.7'));
 }
 
 function processThread(
-  environment: Environment,
+  environment: InteractionEnvironment,
   work: Message[],
   idleText: string,
   perform: (message: Message) => string | undefined,
@@ -260,7 +260,7 @@ function persist(
 }
 
 /** The state machine is the concatenation of everything applied. */
-function applyEntries(environment: Environment, node: Node, entries: readonly Entry[]): void {
+function applyEntries(environment: InteractionEnvironment, node: Node, entries: readonly Entry[]): void {
   for (const entry of entries) {
     const last = node.history[node.history.length - 1] ?? EMPTY_SNAPSHOT;
     let update: Bytes = entry.data ?? '';

@@ -9,7 +9,7 @@ import { createInteractionPlayer } from './interactionCommands.ts';
 import { answerQuorumCommand } from './quorumFiles.ts';
 
 /** The first command whose output differs from the expected one. */
-export interface Difference {
+export interface OutputDifference {
   readonly directive: Directive;
   readonly actual: string;
 }
@@ -37,7 +37,7 @@ export function listDataFiles(path: string): readonly string[] {
 }
 
 /** Runs a file up to the first difference; a panic counts as one. @throws FormatError, UsageError */
-export function checkDataFile(path: string): Difference | undefined {
+export function checkDataFile(path: string): OutputDifference | undefined {
   const play = playerFor(path);
   for (const directive of readDataFile(path).directives) {
     const actual = answerOrPanic(play, directive);

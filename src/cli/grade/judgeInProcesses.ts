@@ -13,7 +13,7 @@ import {
   tooSlowVerdict,
   type Verdicts,
 } from '../../assignments/index.ts';
-import type { Verdict } from '../../lessons/index.ts';
+import type { ChallengeVerdict } from '../../lessons/index.ts';
 import { forkChildren, sendToParent, showProgress } from '../shared/childProcesses.ts';
 
 export async function judgeInProcesses(
@@ -46,7 +46,7 @@ export function judgeInTime(task: GradingTask, timeScale = 1): Verdicts {
 const CALL_NEXT = new Script('next()');
 const context = createContext();
 
-function replayInTime(attempt: AttemptTask, timeScale: number): Verdict {
+function replayInTime(attempt: AttemptTask, timeScale: number): ChallengeVerdict {
   const replay = replayAttempt(attempt);
   context.next = () => replay.next();
   const startMs = performance.now();

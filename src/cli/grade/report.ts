@@ -13,7 +13,7 @@ import {
 } from '../../i18n/index.ts';
 import { alignColumns } from './alignColumns.ts';
 
-export interface Report {
+export interface GradeReport {
   readonly messages: Messages;
   readonly language: Language;
   readonly assignment: Assignment;
@@ -23,7 +23,7 @@ export interface Report {
 }
 
 /** The items are listed above the table, whose columns have their numbers. */
-export function tableLines({ messages, language, assignment, graded, rejected }: Report): readonly string[] {
+export function tableLines({ messages, language, assignment, graded, rejected }: GradeReport): readonly string[] {
   const texts = gradingMessages(messages);
   const { title, items } = assignment;
   const numbers = items.map(({ type }, i) => `${i + 1}${type === 'challenge' ? '' : '*'}`);
@@ -46,7 +46,7 @@ export function tableLines({ messages, language, assignment, graded, rejected }:
   ];
 }
 
-export function jsonReport({ messages, language, assignment, graded, rejected, skipped }: Report): string {
+export function jsonReport({ messages, language, assignment, graded, rejected, skipped }: GradeReport): string {
   const named = ({ source, cause }: Rejected) => ({ source, cause: cause.code, message: formatDocumentError(messages, cause) });
   const json = JSON.stringify({
     title: assignment.title,

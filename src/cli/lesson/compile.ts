@@ -2,13 +2,13 @@
 import { assert, unreachable } from '../../base/index.ts';
 import { snapshotStatus } from '../../engine/server/index.ts';
 import { ENGLISH } from '../../i18n/index.ts';
-import { type BilingualText, type Challenge, isPassed, judgeChallenge, type Verdict } from '../../lessons/index.ts';
+import { type BilingualText, type Challenge, type ChallengeVerdict, isPassed, judgeChallenge } from '../../lessons/index.ts';
 import { hashResponses, type Mark, type ResponseHashes, resultDigest, type SavedRun } from '../../runs/index.ts';
 import { advanceInline, createInlineRun, MILLISECOND, SECOND, type SimTime, traceDigest } from '../../sim/index.ts';
 import { BACKUP_FILE, explain } from '../../view/index.ts';
 import { describeViolation } from '../sim/describeViolation.ts';
 import { type ChallengeSource, type LessonSource, runTitle, type SceneSource } from './readLessonFile.ts';
-import type { Condition, Step } from './readSteps.ts';
+import type { Condition, SourceStep } from './readSteps.ts';
 import type { ReportEntry } from './report.ts';
 import { ScenePlayer } from './scenePlayer.ts';
 import { resolveShow } from './showKey.ts';
@@ -60,7 +60,7 @@ export async function compileChallenge(title: BilingualText, source: ChallengeSo
   await player.drainCommands();
   if (goal === undefined) return challenge;
 
-  const attempt = async (steps: readonly Step[]): Promise<Verdict> => {
+  const attempt = async (steps: readonly SourceStep[]): Promise<ChallengeVerdict> => {
     const attemptPlayer = (await playScene(opening, [])).player;
     attemptPlayer.abandonCommands();
     await playSteps(attemptPlayer, steps, report);
@@ -94,7 +94,7 @@ export async function withBackup({ backup, opening }: ChallengeSource, report: R
 }
 
 /** Empty for an attempt that has only run out of steps. */
-function describeFailure({ outcome, at, kind }: Verdict): string {
+function describeFailure({ outcome, at, kind }: ChallengeVerdict): string {
   return outcome === 'unfinished' ? '' : ` (${kind === undefined ? outcome : `${kind} is not allowed`}, at ${at / SECOND} s)`;
 }
 
@@ -135,7 +135,7 @@ function toRun(player: ScenePlayer, title: BilingualText, opensAt: SimTime, mark
 }
 
 /** @returns the captions and questions, each at its moment */
-async function playSteps(player: ScenePlayer, steps: readonly Step[], report: ReportEntry[]): Promise<readonly Mark[]> {
+async function playSteps(player: ScenePlayer, steps: readonly SourceStep[], report: ReportEntry[]): Promise<readonly Mark[]> {
   const marks: Mark[] = [];
   for (const step of steps) {
     const log = (text: string, isFailure = false) => {

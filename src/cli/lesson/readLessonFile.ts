@@ -18,8 +18,8 @@ import {
   checkMember,
   readCondition,
   readNarration,
+  type SourceStep,
   STEP_KEYS,
-  type Step,
   StepReader,
   stepFields,
 } from './readSteps.ts';
@@ -41,7 +41,7 @@ export interface LessonSource {
 export interface SceneSource {
   readonly node: YamlNode;
   readonly scenario: Scenario;
-  readonly steps: readonly Step[];
+  readonly steps: readonly SourceStep[];
 }
 
 /** A prepared cluster with a task for the user: a lesson's challenge, or a scene of the menu. */
@@ -60,9 +60,9 @@ export interface ChallengeSource {
   readonly limit: SimTime;
   readonly hints: readonly BilingualText[];
   /** Steps that must pass. */
-  readonly solution: readonly Step[];
+  readonly solution: readonly SourceStep[];
   /** Plausible steps that must not pass. */
-  readonly wrongSolution: readonly Step[];
+  readonly wrongSolution: readonly SourceStep[];
   /** Feedback for attempts that miss the goal. */
   readonly missed: readonly { readonly when: Condition; readonly text: BilingualText }[];
 }
@@ -186,7 +186,7 @@ function readChallenge(
   const { scenario } = readRunPart(node, { scenario: mergeScenario(base, fields.scenario) }, 1);
   const openingReader = new StepReader(scenario.members);
   const members = new Set<number>();
-  const readSteps = (list: YamlNode | undefined, reader: StepReader): readonly Step[] => {
+  const readSteps = (list: YamlNode | undefined, reader: StepReader): readonly SourceStep[] => {
     const steps = (list?.items() ?? []).map((step) => {
       const { say, ask, scene } = stepFields(step);
       (say ?? ask ?? scene)?.fail('has no effect in a challenge');

@@ -14,7 +14,7 @@ export interface Condition {
   readonly expression: Expression;
 }
 
-export type Step = { readonly node: YamlNode } & (
+export type SourceStep = { readonly node: YamlNode } & (
   | { readonly type: 'until'; readonly condition: Condition; readonly within: SimTime }
   | { readonly type: 'do'; readonly lines: readonly ActionLine[] }
   | { readonly type: 'expect'; readonly conditions: readonly Condition[] }
@@ -70,7 +70,7 @@ export class StepReader {
     return fork;
   }
 
-  read(node: YamlNode): Step {
+  read(node: YamlNode): SourceStep {
     const { until, within, expect, say, ask, of, show, answers, do: actions } = stepFields(node);
     if (until !== undefined) {
       const limit = within === undefined ? DEFAULT_WITHIN : readDuration(within);

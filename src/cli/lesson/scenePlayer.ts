@@ -4,7 +4,7 @@
  */
 import { formatHex, ZERO_ID } from '../../base/index.ts';
 import { describeApiError, memberAt } from '../../console/index.ts';
-import { describeActual, type Environment, environmentOf, holds, type RunPoint } from '../../lessons/index.ts';
+import { type ConditionEnvironment, describeActual, environmentOf, holds, type RunPoint } from '../../lessons/index.ts';
 import {
   type Action,
   actInline,
@@ -192,7 +192,7 @@ export class ScenePlayer {
     return [...this.run.kernel.places.values()].includes(ordinal);
   }
 
-  #vocabulary(): Environment {
+  #vocabulary(): ConditionEnvironment {
     const facts = environmentOf(this.currentMoment());
     return { ...facts, call: (name, args) => this.commands.call(name, String(args[0]), this.at) ?? facts.call(name, args) };
   }

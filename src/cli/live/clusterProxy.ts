@@ -2,7 +2,7 @@
  * Proxies a page's calls to a real cluster: pools connections, adds and renews the auth token, and allows only member endpoints.
  */
 import type { Bytes } from '../../base/index.ts';
-import type { ConsoleTarget, FailedAttempt, StreamEvent, TargetHandle } from '../../console/index.ts';
+import type { ConsoleTarget, RetryWarning, StreamEvent, TargetHandle } from '../../console/index.ts';
 import type { CallOutcome } from '../../engine/server/index.ts';
 import { SECOND } from '../../sim/index.ts';
 import type { ConnectionConfig } from './connectionConfig.ts';
@@ -55,9 +55,7 @@ export function openCluster({ endpoints, security, login }: ConnectionConfig): R
   }
 
   /** Hides attempts that failed for a stale token: a separate etcdctl process would have started with a fresh one. */
-  function ignoreStaleToken(
-    listener: ((failed: FailedAttempt) => void) | undefined,
-  ): ((failed: FailedAttempt) => void) | undefined {
+  function ignoreStaleToken(listener: ((failed: RetryWarning) => void) | undefined): ((failed: RetryWarning) => void) | undefined {
     return (failed) => {
       if (failed.of === undefined && !STALE_TOKEN_CODES.includes(failed.error.code)) listener?.(failed);
     };

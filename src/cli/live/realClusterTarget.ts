@@ -8,9 +8,9 @@ import {
   decodeGrpcResponse,
   encodeGrpcRequest,
   errorOfStatus,
-  type FailedAttempt,
   type GrpcRequest,
   PROGRESS_REQUEST,
+  type RetryWarning,
   type TargetHandle,
 } from '../../console/index.ts';
 import type { ApiError, ApiRequest, StreamResponse, UnaryResponse } from '../../engine/server/index.ts';
@@ -60,7 +60,7 @@ export function createRealTarget(connectionTo: (endpoint: string) => GrpcConnect
     spec: { readonly endpoints: readonly string[] } & Pick<CallSpec, 'token' | 'login' | 'once'>,
     callOptions: Pick<CallSpec, 'request' | 'timeout' | 'requireLeader'>,
     onUpdate: (update: Exclude<CallUpdate, { readonly type: 'failed' }>) => void,
-    onFailed: ((failed: FailedAttempt) => void) | undefined,
+    onFailed: ((failed: RetryWarning) => void) | undefined,
   ): TargetHandle {
     const call = nextCall++;
     const { token, login, once } = spec;

@@ -1,8 +1,8 @@
 /** The output of `logs`, as text and as JSON. */
-import type { Figure, Step, Verdict } from '../../figures/index.ts';
+import type { Figure, FigureVerdict, TermStep } from '../../figures/index.ts';
 import { describeBallot, describeStep, describeVerdict, ENGLISH, plural } from '../../i18n/index.ts';
 
-export function jsonReport({ logs }: Figure, verdict: Verdict): object {
+export function jsonReport({ logs }: Figure, verdict: FigureVerdict): object {
   const head = { possible: verdict.possible ?? null, reason: describeVerdict(ENGLISH, verdict), logs };
   if (verdict.possible === undefined) return head;
   if (!verdict.possible) return { ...head, rule: verdict.rule };
@@ -11,9 +11,9 @@ export function jsonReport({ logs }: Figure, verdict: Verdict): object {
   return { ...head, electable, safe: safety.prefix.length, needsLaterTerm, history, losses: safety.losses };
 }
 
-export function textReport(figure: Figure, verdict: Verdict): string {
+export function textReport(figure: Figure, verdict: FigureVerdict): string {
   const nameOf = (member: number) => figure.names?.[member - 1] || `n${member}`;
-  const describeSteps = (steps: readonly Step[]) =>
+  const describeSteps = (steps: readonly TermStep[]) =>
     steps.flatMap((step) => [
       `  ${describeStep(ENGLISH, step, nameOf)}`,
       `    ${step.logs.map((log) => log.join(' ') || '-').join(' / ')}`,

@@ -19,7 +19,7 @@ export interface ServeOptions {
   readonly onPage?: OnPage;
 }
 
-export interface Server {
+export interface StaticServer {
   /** The page's URL, with a trailing slash. */
   readonly url: string;
   readonly port: number;
@@ -46,7 +46,7 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** Starts a server. Rejects if it cannot listen on the port. */
-export function serve({ root, port = 0, host = LOOPBACK, base = '/', onPage }: ServeOptions): Promise<Server> {
+export function serve({ root, port = 0, host = LOOPBACK, base = '/', onPage }: ServeOptions): Promise<StaticServer> {
   const serveStatic = staticHandler(resolve(root), base);
   let channels: Channels | undefined;
   let bound = port;
@@ -78,7 +78,7 @@ export function serve({ root, port = 0, host = LOOPBACK, base = '/', onPage }: S
 }
 
 /** Like {@link serve}, but falls back to a free port if this one is unavailable. */
-export async function serveWithFallbackPort(port: number, options: Omit<ServeOptions, 'port'>): Promise<Server> {
+export async function serveWithFallbackPort(port: number, options: Omit<ServeOptions, 'port'>): Promise<StaticServer> {
   try {
     return await serve({ ...options, port });
   } catch (error) {

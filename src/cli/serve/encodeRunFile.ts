@@ -4,7 +4,7 @@ import { compact, compactStep, restoreKv, snapshotKv } from '../../engine/kv/ind
 import { encodeSnapshotFile, type StateSnapshot } from '../../engine/server/index.ts';
 import { ENGLISH, formatRunReadError } from '../../i18n/index.ts';
 import { MAX_FILE_BYTES, toRunFile } from '../../runs/index.ts';
-import type { Recorder, Recording } from './runRecorder.ts';
+import type { Recorder, ServedRecording } from './runRecorder.ts';
 
 const TITLE = 'etcdscope serve';
 /** A larger store is saved without its history: encoding takes seconds, and a supervisor kills a process that is slow to exit. */
@@ -34,7 +34,7 @@ export function encodeRun(recorder: Recorder, warn: (message: string) => void): 
   return file;
 }
 
-function encodeRecording({ state, scenario, journal, end }: Recording): Buffer | string {
+function encodeRecording({ state, scenario, journal, end }: ServedRecording): Buffer | string {
   // An estimate from below saves the seconds that it takes to encode a file that is then refused.
   const remaining =
     MAX_FILE_BYTES - stringsSize(journal.map(({ action }) => (action.type === 'call' ? action.request : undefined)));

@@ -3,7 +3,7 @@ import { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 import { type HttpSink, maxBodySize, proxiedRequest } from '../../console/index.ts';
-import type { Connection } from './guardConnection.ts';
+import type { GuardedConnection } from './guardConnection.ts';
 import { requestOf, runGateway } from './jsonGatewayServer.ts';
 
 /**
@@ -29,7 +29,7 @@ export function serveWebSocket(
   socket: Duplex,
   head: Buffer,
   endpoint: string,
-  connection: Connection,
+  connection: GuardedConnection,
 ): void {
   const proxied = proxiedRequest(requestOf(request, ''));
   if (proxied === undefined) {

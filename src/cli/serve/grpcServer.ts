@@ -3,7 +3,7 @@ import { constants, type IncomingHttpHeaders, type OutgoingHttpHeaders, type Ser
 import type { Bytes } from '../../base/index.ts';
 import { beginGrpc, type GrpcStatus } from '../../console/index.ts';
 import { encodeFrame, readFrames } from './grpcFraming.ts';
-import type { Connection } from './guardConnection.ts';
+import type { GuardedConnection } from './guardConnection.ts';
 
 /** Buffered bytes at which a slow client gets backpressure: one and a half times the largest message. */
 const MAX_BUFFERED_BYTES = 3 * 1024 * 1024;
@@ -24,7 +24,12 @@ const OK: GrpcStatus = { code: 0, message: '' };
 const HEAD: OutgoingHttpHeaders = { ':status': 200, 'content-type': 'application/grpc' };
 
 /** Serves one call. */
-export function serveGrpc(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, endpoint: string, connection: Connection): void {
+export function serveGrpc(
+  stream: ServerHttp2Stream,
+  headers: IncomingHttpHeaders,
+  endpoint: string,
+  connection: GuardedConnection,
+): void {
   const { target, maxMessage, guard } = connection;
   stream.on('error', () => undefined); // a client that leaves is no error
   const error = headerError(headers);

@@ -4,14 +4,14 @@ import { maxMessageBytes } from '../../engine/server/index.ts';
 import type { ClientSession } from './memberSource.ts';
 
 /** A client session whose target calls back through {@link guard}. */
-export interface Connection extends ClientSession {
+export interface GuardedConnection extends ClientSession {
   readonly maxMessage: number;
   /** Wraps a callback that handles this connection's input. */
   guard<A extends unknown[]>(callback: (...args: A) => void): (...args: A) => void;
 }
 
-export function guardConnection(session: ClientSession, onError: (error: unknown) => void): Connection {
-  const guard: Connection['guard'] =
+export function guardConnection(session: ClientSession, onError: (error: unknown) => void): GuardedConnection {
+  const guard: GuardedConnection['guard'] =
     (callback) =>
     (...args) => {
       try {

@@ -14,10 +14,15 @@ import {
   runProgram,
   serveHttp,
 } from '../../console/index.ts';
-import type { Connection } from './guardConnection.ts';
+import type { GuardedConnection } from './guardConnection.ts';
 
 /** Serves one request. */
-export function serveJson(request: IncomingMessage, response: ServerResponse, endpoint: string, connection: Connection): void {
+export function serveJson(
+  request: IncomingMessage,
+  response: ServerResponse,
+  endpoint: string,
+  connection: GuardedConnection,
+): void {
   const { maxMessage, guard } = connection;
   const maxSize = maxBodySize(maxMessage);
   const parts: Buffer[] = [];
@@ -59,7 +64,7 @@ export function runGateway(
   request: HttpRequest,
   sink: HttpSink,
   endpoint: string,
-  { target, maxMessage }: Connection,
+  { target, maxMessage }: GuardedConnection,
   onEnd: (end: HttpEnd) => void,
 ): RunningProgram {
   let end: HttpEnd = 'interrupted';

@@ -6,7 +6,7 @@ import { createServer as createHttp2, type Http2Session } from 'node:http2';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { GatewayRequest, serveWebSocket } from './gatewayWebSocket.ts';
 import { serveGrpc } from './grpcServer.ts';
-import { type Connection, guardConnection } from './guardConnection.ts';
+import { type GuardedConnection, guardConnection } from './guardConnection.ts';
 import { serveJson } from './jsonGatewayServer.ts';
 import type { ClientSession } from './memberSource.ts';
 
@@ -43,10 +43,10 @@ export function openPort(
   endpointOf: (port: number) => string,
   connect: () => ClientSession | undefined,
 ): Promise<MemberPort> {
-  const sockets = new Map<Socket, Connection>();
-  const sessions = new WeakMap<Http2Session, Connection>();
+  const sockets = new Map<Socket, GuardedConnection>();
+  const sessions = new WeakMap<Http2Session, GuardedConnection>();
   /** The connection being passed to the HTTP/2 server, which emits `session` synchronously. */
-  let accepting: Connection | undefined;
+  let accepting: GuardedConnection | undefined;
   let isHeld = false;
   let endpoint = '';
   const grpc = createHttp2({

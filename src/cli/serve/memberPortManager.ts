@@ -1,5 +1,5 @@
 /** Opens, pauses and closes the ports of all members to follow their process states. */
-import type { MemberState } from '../../channel/index.ts';
+import type { TabMemberState } from '../../channel/index.ts';
 import { type MemberPort, openPort } from './memberPort.ts';
 import type { MemberSource } from './memberSource.ts';
 
@@ -55,7 +55,7 @@ export async function openPorts(
   for (let next = Math.max(...numbers) + 1; numbers.length < slots; next = (next % MAX_PORT) + 1)
     numbers.push(wanted[numbers.length] ?? next);
 
-  async function settle(i: number, state: MemberState): Promise<void> {
+  async function settle(i: number, state: TabMemberState): Promise<void> {
     if (state === 'down') {
       const port = open[i];
       open[i] = undefined;
@@ -75,7 +75,7 @@ export async function openPorts(
     serve(members) {
       source = members;
       for (const port of open) port?.drop();
-      const set = (i: number, state: MemberState) => {
+      const set = (i: number, state: TabMemberState) => {
         pending[i] = (pending[i] ?? Promise.resolve()).then(() => (source === members ? settle(i, state) : undefined));
       };
       const reported = new Set<number>();

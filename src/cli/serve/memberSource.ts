@@ -1,5 +1,5 @@
 /** The interface between the member ports and a cluster, which runs in this process or in a tab. */
-import type { MemberState } from '../../channel/index.ts';
+import type { TabMemberState } from '../../channel/index.ts';
 import type { ConsoleTarget } from '../../console/index.ts';
 
 /** The cluster's client for one external connection. */
@@ -22,5 +22,5 @@ export interface ClientSession {
 export interface MemberSource {
   connect(): ClientSession;
   /** Subscribes to member state changes; first reports the current states. */
-  onMember(listener: (ordinal: number, state: MemberState) => void): void;
+  onMember(listener: (ordinal: number, state: TabMemberState) => void): void;
 }

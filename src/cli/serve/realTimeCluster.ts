@@ -1,6 +1,6 @@
 /** Drives an in-process cluster so that its virtual time follows the wall clock, and connects real clients to it. */
 import { ZERO_ID } from '../../base/index.ts';
-import type { MemberState } from '../../channel/index.ts';
+import type { TabMemberState } from '../../channel/index.ts';
 import { isLeaderless, type MemberInfo, maxMessageBytes } from '../../engine/server/index.ts';
 import {
   type Action,
@@ -26,7 +26,7 @@ const LEAD_MS = 2;
 /** Virtual time of one step while running ahead. */
 const STRIDE: SimTime = 50;
 
-export interface LiveCluster extends MemberSource {
+export interface RealTimeCluster extends MemberSource {
   readonly run: InlineRun;
   /** Carries out the actions now, synchronously. */
   act(actions: readonly Action[]): void;
@@ -48,7 +48,10 @@ export interface LiveOptions {
 }
 
 /** @param run continues from its current time */
-export function startCluster(run: InlineRun, { ordinalOf, ordinalOfMember, onReleased, firstCall = 1 }: LiveOptions): LiveCluster {
+export function startCluster(
+  run: InlineRun,
+  { ordinalOf, ordinalOfMember, onReleased, firstCall = 1 }: LiveOptions,
+): RealTimeCluster {
   const { kernel } = run;
   let pace = 1;
   /** The reference point that maps wall time to virtual time. */
@@ -56,8 +59,8 @@ export function startCluster(run: InlineRun, { ordinalOf, ordinalOfMember, onRel
   let timer: NodeJS.Timeout | undefined;
   let immediate: NodeJS.Immediate | undefined;
   let isStopped = false;
-  const states: MemberState[] = [];
-  const listeners: ((ordinal: number, state: MemberState) => void)[] = [];
+  const states: TabMemberState[] = [];
+  const listeners: ((ordinal: number, state: TabMemberState) => void)[] = [];
   const free: number[] = [];
   let clients = 0;
   let shared = 0;

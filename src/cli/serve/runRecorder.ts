@@ -32,7 +32,7 @@ interface Segment {
 }
 
 /** The run from some moment until now. */
-export interface Recording {
+export interface ServedRecording {
   readonly scenario: Scenario;
   /** The store to start from, in place of the scenario's. */
   readonly state: StateSnapshot | undefined;
@@ -46,9 +46,9 @@ export interface Recorder {
   /** The time from which the run can be replayed; 0: from its start. */
   startTime(): SimTime;
   /** The run from {@link startTime} on. */
-  recording(): Recording;
+  recording(): ServedRecording;
   /** The current store and faults, without requests; undefined if no member has ever run. */
-  current(): Recording | undefined;
+  current(): ServedRecording | undefined;
 }
 
 /** @param initialState the store that the run started from, if it is too large to be in the scenario */
@@ -67,7 +67,7 @@ export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Re
     return newest && { from: kernel.now, state: captureState(newest), faults: faultsOf(run), actions: [] };
   }
 
-  function recordingOf({ from, state, faults }: Segment, actions: readonly JournalEntry[]): Recording {
+  function recordingOf({ from, state, faults }: Segment, actions: readonly JournalEntry[]): ServedRecording {
     const shift = state === undefined ? 0 : HEAD_START - from;
     const all = [...faults.map((action) => ({ at: from, action })), ...actions];
     const journal = all.map(({ at, action }, order) => ({ at: at + shift, order, action }));

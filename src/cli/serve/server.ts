@@ -13,10 +13,10 @@ import { readKeepFile } from './keepReader.ts';
 import { createKeepWriter, type KeepWriter, newestMember } from './keepWriter.ts';
 import { endpointAt, openPorts, portsFrom } from './memberPortManager.ts';
 import { checkWritable, FileError, followLinks, isRegularOrMissing, messageOf } from './outputFiles.ts';
-import { type LiveCluster, startCluster } from './realTimeCluster.ts';
+import { type RealTimeCluster, startCluster } from './realTimeCluster.ts';
 import { createRecorder, type Recorder } from './runRecorder.ts';
 
-export interface ServerOptions {
+export interface ClusterServerOptions {
   readonly members: number;
   /** Of the first member; 0: any. */
   readonly port: number;
@@ -50,13 +50,13 @@ export interface Server {
 
 /** The cluster between two resets. */
 interface Instance {
-  readonly cluster: LiveCluster;
+  readonly cluster: RealTimeCluster;
   readonly recorder: Recorder;
   readonly keepWriter: KeepWriter | undefined;
 }
 
 /** Throws {@link UsageError} if a file is invalid, cannot be written, or is locked by another process. */
-export async function startServer(options: ServerOptions): Promise<Server> {
+export async function startServer(options: ClusterServerOptions): Promise<Server> {
   const release = options.keep === undefined ? () => undefined : lockKeepFile(options.keep);
   try {
     const server = await openServer(options);
@@ -79,7 +79,7 @@ function lockKeepFile(path: string): () => void {
   return acquireFileLock(followLinks(path));
 }
 
-async function openServer(options: ServerOptions): Promise<Server> {
+async function openServer(options: ClusterServerOptions): Promise<Server> {
   const { members: requestedMembers, port, seed: firstSeed, options: memberOptions = {}, keep, run: path } = options;
   const print = (message: string) => void process.stderr.write(`${message}\n`);
   const restoredState = keep === undefined ? undefined : readKeepFile(keep, options.warn ?? print);

@@ -5,10 +5,10 @@
 import {
   type Channel,
   EXTERNAL_CLIENT,
-  type MemberState,
   openRemoteTarget,
   type Service,
   type TabGreeting,
+  type TabMemberState,
   type TabPorts,
   type TabUpdate,
 } from '../../channel/index.ts';
@@ -47,23 +47,23 @@ export function tabPorts(page: Channel, first: number): Service {
   };
 }
 
-const STATES: readonly MemberState[] = ['up', 'paused', 'down'];
+const STATES: readonly TabMemberState[] = ['up', 'paused', 'down'];
 
 function isMember(ordinal: number): boolean {
   return Number.isInteger(ordinal) && ordinal >= 1 && ordinal <= MAX_MEMBERS;
 }
 
-function isCluster(states: readonly MemberState[]): boolean {
+function isCluster(states: readonly TabMemberState[]): boolean {
   return Array.isArray(states) && states.length <= MAX_MEMBERS && states.every((state) => STATES.includes(state));
 }
 
 interface TabSource extends MemberSource {
-  setState(member: number, state: MemberState): void;
+  setState(member: number, state: TabMemberState): void;
 }
 
-function openSource(page: Channel, cluster: readonly MemberState[]): TabSource {
+function openSource(page: Channel, cluster: readonly TabMemberState[]): TabSource {
   const states = [...cluster];
-  let listener: ((ordinal: number, state: MemberState) => void) | undefined;
+  let listener: ((ordinal: number, state: TabMemberState) => void) | undefined;
   return {
     connect() {
       const { target, end } = openRemoteTarget(page, EXTERNAL_CLIENT, undefined);

@@ -22,7 +22,7 @@ interface CommandFields {
   readonly note: string | undefined;
 }
 
-export type Step =
+export type TranscriptStep =
   | (CommandFields & {
       readonly type: 'run';
       readonly timed: boolean;
@@ -72,7 +72,7 @@ export interface Session {
   readonly quota: number | undefined;
   /** etcd's --auth-token, with the key inline (`ServerOptions.authToken`); undefined for the default. */
   readonly authToken: string | undefined;
-  readonly steps: readonly Step[];
+  readonly steps: readonly TranscriptStep[];
   /** One line for each field or step that has no effect. */
   readonly warnings: readonly string[];
 }
@@ -111,7 +111,7 @@ export function readSession(file: string): Session {
   return { ...session, file, steps, warnings };
 }
 
-function readStep(step: Reader, members: number): Step {
+function readStep(step: Reader, members: number): TranscriptStep {
   const has = (name: string) => step.at(name).json !== undefined;
   const memberIndex = integer(0, members - 1);
   const waitMs = orDefault(duration, 300);
@@ -147,7 +147,7 @@ function readStep(step: Reader, members: number): Step {
   return step.reject(`is none of ${STEP_KEYS.join(', ')}`);
 }
 
-function readCommand(step: Reader, members: number): Step {
+function readCommand(step: Reader, members: number): TranscriptStep {
   const common = {
     args: required(list(string, { most: Number.POSITIVE_INFINITY })),
     stdin: orDefault(string, ''),
@@ -192,7 +192,7 @@ function compileCapture(step: Reader, patterns: Readonly<Record<string, string>>
   return Object.fromEntries(Object.entries(patterns).map(([name, pattern]) => [name, compile(name, pattern)]));
 }
 
-function readHttp(http: Reader, capture: Capture): Step {
+function readHttp(http: Reader, capture: Capture): TranscriptStep {
   const { body, raw, ...request } = http.read({
     method: orDefault(string, 'POST'),
     path: required(string),

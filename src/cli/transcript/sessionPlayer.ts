@@ -24,7 +24,7 @@ import {
 } from '../../sim/index.ts';
 import { UsageError } from '../shared/parseArguments.ts';
 import { createInlineDriver, type InlineDriver } from './inlineDriver.ts';
-import type { Capture, EndpointChoice, FaultVerb, Session, Step } from './readSessionFile.ts';
+import type { Capture, EndpointChoice, FaultVerb, Session, TranscriptStep } from './readSessionFile.ts';
 
 /** The result of one step. */
 export interface StepRecord {
@@ -85,7 +85,7 @@ function startCluster({ members, quota, authToken }: Session): InlineRun {
   throw new Error(`the first of ${members} members leads with none of ${MAX_SEEDS} seeds`);
 }
 
-type CommandStep = Extract<Step, { type: 'run' | 'start' }>;
+type CommandStep = Extract<TranscriptStep, { type: 'run' | 'start' }>;
 
 interface Background {
   readonly collected: CollectedRun;
@@ -117,7 +117,7 @@ class Player {
   }
 
   /** @param at index of the step, for error messages */
-  play(step: Step, at: number): void {
+  play(step: TranscriptStep, at: number): void {
     switch (step.type) {
       case 'run':
         this.#runToEnd(step);
@@ -155,7 +155,7 @@ class Player {
     this.#background.clear();
   }
 
-  #runToEnd(step: Extract<Step, { type: 'run' }>): void {
+  #runToEnd(step: Extract<TranscriptStep, { type: 'run' }>): void {
     const startedAt = this.#run.kernel.now;
     for (let attempt = 0; ; attempt++) {
       const until = this.#run.kernel.now + step.timeoutMs * MILLISECOND;
@@ -173,7 +173,7 @@ class Player {
     }
   }
 
-  #start(step: Extract<Step, { type: 'start' }>, at: number): void {
+  #start(step: Extract<TranscriptStep, { type: 'start' }>, at: number): void {
     if (this.#background.has(step.name)) {
       throw new UsageError(`${this.#session.file}: steps[${at}].name "${step.name}" is still running`);
     }
@@ -194,7 +194,7 @@ class Player {
   }
 
   /** Sends an HTTP request to the first member. */
-  #sendHttp(step: Extract<Step, { type: 'http' }>): void {
+  #sendHttp(step: Extract<TranscriptStep, { type: 'http' }>): void {
     const http = {
       method: step.method,
       path: this.#substitute(step.path),
@@ -233,7 +233,7 @@ class Player {
     });
   }
 
-  #finish(step: Extract<Step, { type: 'stop' | 'await' }>): void {
+  #finish(step: Extract<TranscriptStep, { type: 'stop' | 'await' }>): void {
     const background = this.#background.get(step.name);
     if (background === undefined) return;
     const { collected, args } = background;

@@ -11,10 +11,10 @@ import { type ExitCode, emitHint, now, type Program, print, printError, type Ste
 import { curl } from './curl.ts';
 
 /** Environment variables by name. */
-export type Environment = Readonly<Record<string, string>>;
+export type EnvironmentVariables = Readonly<Record<string, string>>;
 
 /** Runs etcdctl with these arguments. */
-export type RunEtcdctl = (args: readonly string[], env: Environment) => Program;
+export type RunEtcdctl = (args: readonly string[], env: EnvironmentVariables) => Program;
 
 /** How a program ended. */
 export interface ExecResult {
@@ -25,7 +25,7 @@ export interface ExecResult {
 }
 
 /** Runs a built-in program to completion. Any other name fails as not found, with a hint. */
-export function* execute(words: readonly Bytes[], env: Environment, etcdctl: RunEtcdctl): Steps<ExecResult> {
+export function* execute(words: readonly Bytes[], env: EnvironmentVariables, etcdctl: RunEtcdctl): Steps<ExecResult> {
   const [name = '', ...args] = words;
   switch (name.replace(/^(?:\/usr)?\/bin\//, '')) {
     case 'echo':
@@ -63,12 +63,12 @@ export function isProgram(name: string): boolean {
 }
 
 /** Resolves `$NAME` from the environment, and `$?` to the previous command's exit code. */
-export function variablesOf(env: Environment, status: ExitCode): Variables {
+export function variablesOf(env: EnvironmentVariables, status: ExitCode): Variables {
   return (name) => (name === '?' ? String(status) : Object.hasOwn(env, name) ? env[name] : undefined);
 }
 
 /** Like {@link execute}, as a shell would run it: adds `exit N`, and uses sh's message for an unknown program. */
-export function* runInShell(words: readonly Bytes[], env: Environment, etcdctl: RunEtcdctl): Steps<ExitCode> {
+export function* runInShell(words: readonly Bytes[], env: EnvironmentVariables, etcdctl: RunEtcdctl): Steps<ExitCode> {
   const [name = '', argument = '0'] = words;
   if (name === 'exit') {
     const code = parseGoInt(argument, 10);
@@ -102,7 +102,7 @@ export function* reportTokenizeError(error: TokenizeError, errorPrefix = 'Error'
   return 2;
 }
 
-function* shell(args: readonly Bytes[], env: Environment, etcdctl: RunEtcdctl): Steps<ExitCode> {
+function* shell(args: readonly Bytes[], env: EnvironmentVariables, etcdctl: RunEtcdctl): Steps<ExitCode> {
   const [option, script] = args;
   if (option !== '-c') {
     yield* printError('sh: only sh -c COMMAND is supported in this console\n');

@@ -22,7 +22,7 @@ import {
 } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
 import {
-  type Client,
+  type ClientConfig,
   type CommandContext,
   callOrExit,
   EXIT,
@@ -168,7 +168,7 @@ function* openWithEmptyPrefix(
   context: CommandContext,
   prefix: Bytes,
   quote: (text: Bytes) => Bytes,
-): Steps<{ readonly client: Client } | { readonly exit: ExitCode }> {
+): Steps<{ readonly client: ClientConfig } | { readonly exit: ExitCode }> {
   const opened = yield* openClient(context);
   if (!opened.ok) return { exit: opened.error };
   const range = keyRange(prefix, true, false, '');
@@ -186,7 +186,11 @@ function* openWithEmptyPrefix(
  *
  * @param revision the revision of the cleanup delete; undefined if that failed
  */
-function* compactAndDefrag({ flags }: CommandContext, client: Client, revision: number | undefined): Steps<ExitCode | undefined> {
+function* compactAndDefrag(
+  { flags }: CommandContext,
+  client: ClientConfig,
+  revision: number | undefined,
+): Steps<ExitCode | undefined> {
   if (boolFlag(flags, CHECK.autoCompact) && revision !== undefined) {
     yield* print(`Compacting with revision ${revision}\n`);
     const compacted = yield* callThroughInterrupt(client, { type: 'compaction', revision, physical: true }, undefined);
@@ -206,7 +210,7 @@ function* compactAndDefrag({ flags }: CommandContext, client: Client, revision: 
 }
 
 /** Returns the bytes in use in the first endpoint's store. On failure, prints etcdctl's message and returns undefined. */
-function* storeSize(client: Client, when: 'before' | 'after'): Steps<number | undefined> {
+function* storeSize(client: ClientConfig, when: 'before' | 'after'): Steps<number | undefined> {
   const status = yield* callThroughInterrupt(
     { ...client, endpoints: client.endpoints.slice(0, 1) },
     { type: 'status' },
@@ -230,7 +234,7 @@ function* callThroughInterrupt<R extends UnaryRequest>(
 }
 
 /** Runs a workload with at most `clients` puts in flight, and shows its progress. The first interrupt stops it. */
-function* runLoad(client: Client, load: Load): Steps<Report> {
+function* runLoad(client: ClientConfig, load: Load): Steps<Report> {
   yield { type: 'catchInterrupt' };
   const startedAt = yield* now();
   const started = new Map<number, number>();

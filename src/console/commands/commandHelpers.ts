@@ -81,7 +81,7 @@ export interface CommandContext {
 }
 
 /** A client, as a command line configures it. */
-export interface Client extends Connection {
+export interface ClientConfig extends Connection {
   readonly writer: Writer;
   readonly isHex: boolean;
   /** The command line's flags, merged with those set by environment variables. */
@@ -118,7 +118,7 @@ export function commandTimeout(context: Pick<CommandContext, 'flags'>): number {
  * that conflicts with a flag (1), DNS discovery (1), an unknown writer (4), TLS files (128), and no endpoint or a wrong password
  * (2).
  */
-export function* openClient(context: CommandContext): Steps<Result<Client, ExitCode>> {
+export function* openClient(context: CommandContext): Steps<Result<ClientConfig, ExitCode>> {
   const configured = yield* configureClient(context);
   if (!configured.ok) return configured;
   const { client, login, dialTimeout } = configured.value;
@@ -153,7 +153,7 @@ export function* logIn(
 export function* configureClient(
   context: CommandContext,
 ): Steps<
-  Result<{ readonly client: Client; readonly login: Login | undefined; readonly dialTimeout: number | undefined }, ExitCode>
+  Result<{ readonly client: ClientConfig; readonly login: Login | undefined; readonly dialTimeout: number | undefined }, ExitCode>
 > {
   const resolvedFlags = yield* applyEnvironment(context);
   if (!resolvedFlags.ok) return resolvedFlags;
@@ -183,7 +183,7 @@ export function* configureClient(
     const text = `gRPC message recv limit (${maxReceived} bytes) must be greater than send limit (${maxSent} bytes)`;
     return fail(yield* exitWithError(EXIT.badConnection, text));
   }
-  const client: Client = {
+  const client: ClientConfig = {
     endpoints,
     writer,
     isHex: boolFlag(flags, GLOBAL.hex),
@@ -290,7 +290,7 @@ export function* askPassword({ options }: CommandContext, prompt: Bytes): Steps<
  * @param revision the requested revision, for the hint
  */
 export function* callOrExit<R extends UnaryRequest>(
-  client: Client,
+  client: ClientConfig,
   request: R,
   timeout: number | undefined,
   revision?: number,

@@ -2,7 +2,7 @@
 import { type Bytes, utf8Decode } from '../../base/index.ts';
 import { headerOf } from '../gateway/httpTypes.ts';
 import { type ExitCode, emitHint, now, type Program, print, printError, readInput, type Steps } from '../program/effects.ts';
-import { exchange, type Transfer } from './curl/exchange.ts';
+import { type CurlTransfer, exchange } from './curl/exchange.ts';
 import { type CurlOptions, help, parseCurlOptions } from './curl/options.ts';
 import { writeOut } from './curl/output.ts';
 import { type CurlError, parseCurlUrl } from './curl/url.ts';
@@ -71,7 +71,7 @@ function* fetchOne(options: CurlOptions, text: Bytes, body: Bytes | undefined): 
   const startedAt = yield* now();
   let { target } = url.value;
   for (let redirects = 0; ; redirects++) {
-    const transfer: Transfer = { head: undefined, received: 0, bodyParts: [] };
+    const transfer: CurlTransfer = { head: undefined, received: 0, bodyParts: [] };
     const error = yield* exchange(options, { ...url.value, target }, body, startedAt, transfer);
     if (error === 'interrupted') return EXIT_INTERRUPTED;
     const status = transfer.head?.status ?? 0;

@@ -9,7 +9,7 @@ import type { EndpointHealth, EndpointResponse } from '../print/printable.ts';
 import { rangeRequest } from '../program/defaultRequests.ts';
 import { callWithin, type ExitCode, now, print, printError, runConcurrently, type Steps } from '../program/effects.ts';
 import {
-  type Client,
+  type ClientConfig,
   type CommandContext,
   commandTimeout,
   configureClient,
@@ -71,7 +71,7 @@ export function* endpointHashKv(context: CommandContext): Steps<ExitCode> {
 export function* endpointsOf(
   context: CommandContext,
   cluster: FlagSpec,
-  client: Client,
+  client: ClientConfig,
 ): Steps<Result<readonly string[], ExitCode>> {
   // Unlike elsewhere, the endpoints are not trimmed, so one with surrounding spaces is unreachable.
   if (!boolFlag(client.flags, cluster)) return ok(client.flags.lists.get(GLOBAL.endpoints.name) ?? client.endpoints);
@@ -86,7 +86,7 @@ export function* endpointsOf(
   return fail(exit);
 }
 
-function* checkHealth(client: Client, endpoint: Bytes, timeout: number): Steps<EndpointHealth> {
+function* checkHealth(client: ClientConfig, endpoint: Bytes, timeout: number): Steps<EndpointHealth> {
   const startedAt = yield* now();
   const read = yield* callWithin(client, rangeRequest('health', ''), timeout);
   const took = (yield* now()) - startedAt;
@@ -107,7 +107,7 @@ function* callEachEndpoint<R extends StatusRequest | HashKvRequest>(
 ): Steps<
   Result<
     {
-      readonly client: Client;
+      readonly client: ClientConfig;
       readonly answers: readonly EndpointResponse<R extends StatusRequest ? StatusResponse : HashKvResponse>[];
       /** The last error, if any. */
       readonly error: ApiError | undefined;

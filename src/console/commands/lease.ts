@@ -8,7 +8,7 @@ import { goQuote, parseGoInt, signedHex } from '../parse/goText.ts';
 import { callWithin, type ExitCode, now, print, type Steps } from '../program/effects.ts';
 import { createLeaseKeeper, nextKeeperEvent } from '../program/leaseKeepAlive.ts';
 import {
-  type Client,
+  type ClientConfig,
   type CommandContext,
   commandTimeout,
   display,
@@ -109,7 +109,7 @@ export function* leaseKeepAlive(context: CommandContext): Steps<ExitCode> {
 }
 
 /** Errors of `timetolive`, `list` and `keep-alive` exit with 2 instead of 1. */
-function exitForLeaseError(client: Client, request: UnaryRequest['type'], error: ApiError): Steps<ExitCode> {
+function exitForLeaseError(client: ClientConfig, request: UnaryRequest['type'], error: ApiError): Steps<ExitCode> {
   return exitForError(client, request, error, undefined, { code: EXIT.badConnection });
 }
 

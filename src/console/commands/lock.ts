@@ -32,7 +32,7 @@ import {
 } from '../program/leaseKeepAlive.ts';
 import { execute } from './builtInPrograms.ts';
 import {
-  type Client,
+  type ClientConfig,
   type CommandContext,
   display,
   EXIT,
@@ -110,7 +110,7 @@ function* logInvalidTtl(context: CommandContext): Steps<void> {
 function* openSession(
   context: CommandContext,
   ttl: number,
-): Steps<Result<{ readonly client: Client; readonly keeper: LeaseKeeper }, ExitCode>> {
+): Steps<Result<{ readonly client: ClientConfig; readonly keeper: LeaseKeeper }, ExitCode>> {
   const client = yield* openClient(context);
   if (!client.ok) return client;
   if (ttl <= 0) yield* logInvalidTtl(context);
@@ -231,7 +231,12 @@ function* runHolding(context: CommandContext, keeper: LeaseKeeper, held: Candida
 }
 
 /** Prints the candidate's key. Returns an exit code only on failure. */
-function* showKey(client: Client, keeper: LeaseKeeper, key: Bytes, lostMessage: string | undefined): Steps<ExitCode | undefined> {
+function* showKey(
+  client: ClientConfig,
+  keeper: LeaseKeeper,
+  key: Bytes,
+  lostMessage: string | undefined,
+): Steps<ExitCode | undefined> {
   const readResult = yield* callWithKeepAlive(keeper, readKey(key));
   if (readResult === INTERRUPTED) return yield* exitForFailure(client, INTERRUPTED);
   if (!readResult.ok) return yield* exitForFailure(client, readResult.error);
@@ -251,7 +256,7 @@ function* hold(keeper: LeaseKeeper): Steps<boolean> {
 }
 
 /** Deletes the candidate's key. @param revision if given, deletes the key only if this is its create revision */
-function* release(client: Client, keeper: LeaseKeeper, key: Bytes, revision?: number): Steps<ExitCode> {
+function* release(client: ClientConfig, keeper: LeaseKeeper, key: Bytes, revision?: number): Steps<ExitCode> {
   const waitFailure = defaultDelete(key);
   const outcome =
     revision === undefined
@@ -267,7 +272,7 @@ function* release(client: Client, keeper: LeaseKeeper, key: Bytes, revision?: nu
 }
 
 /** Prints each leader and each of its proclamations until interrupted. */
-function* observe(client: Client, keeper: LeaseKeeper, prefix: Bytes): Steps<ExitCode> {
+function* observe(client: ClientConfig, keeper: LeaseKeeper, prefix: Bytes): Steps<ExitCode> {
   const lostMessage = () => exitWithError(EXIT.error, 'elect: observer lost');
   for (;;) {
     const found = yield* callWithKeepAlive(keeper, rangeOf(prefix, { sortTarget: 'create', sortOrder: 'ascend', limit: 1 }));
@@ -328,7 +333,7 @@ function endOf(
   return event.type === 'end' ? (event.error ?? { code: 'watchCanceled' }) : undefined;
 }
 
-function* exitForFailure(client: Client, reason: AcquireFailure): Steps<ExitCode> {
+function* exitForFailure(client: ClientConfig, reason: AcquireFailure): Steps<ExitCode> {
   if (reason === INTERRUPTED) return yield* exitWithError(EXIT.error, 'context canceled');
   if (reason === 'sessionExpired') return yield* exitWithError(EXIT.error, 'mutex: session is expired');
   if (reason.code === 'watchCanceled') return yield* exitWithError(EXIT.error, describeApiError(reason).text);

@@ -22,7 +22,7 @@ import {
 } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
 import {
-  type Client,
+  type ClientConfig,
   type CommandContext,
   dialTimeoutOf,
   EXIT,
@@ -42,7 +42,7 @@ const REPORT_EVERY = 30_000_000;
 
 /** The configuration and mutable progress of a running mirror. */
 interface Mirror {
-  readonly source: Client;
+  readonly source: ClientConfig;
   readonly destination: Connection;
   readonly prefix: Bytes;
   /** Replaces the prefix in copied keys. */

@@ -19,7 +19,7 @@ import { keyRange } from '../program/keyRange.ts';
 import { createIdleKeeper, type LeaseKeeper, nextKeeperEvent, runChildProgram } from '../program/leaseKeepAlive.ts';
 import { execute } from './builtInPrograms.ts';
 import {
-  type Client,
+  type ClientConfig,
   type CommandContext,
   display,
   EXIT,
@@ -135,14 +135,14 @@ function* watchInteractively(context: CommandContext, variables: KeyVariables): 
   }
 }
 
-function* openWatch(client: Client, stream: StreamNumber, request: WatchRequest): Steps<void> {
+function* openWatch(client: ClientConfig, stream: StreamNumber, request: WatchRequest): Steps<void> {
   yield { type: 'open', stream, connection: client, requireLeader: true, request };
 }
 
 /** Prints a watch response and runs the program for each event. Returns an exit code if the command must exit. */
 function* handleEvent(
   context: CommandContext,
-  client: Client,
+  client: ClientConfig,
   keeper: LeaseKeeper,
   open: OpenWatch,
   event: StreamEvent,
@@ -171,7 +171,7 @@ function* handleEvent(
 }
 
 /** Prints events separately with the `simple` writer, so each is tagged with its revision. Other writers use the last revision. */
-function* showEvents(response: WatchResponse, client: Client): Steps<ExitCode> {
+function* showEvents(response: WatchResponse, client: ClientConfig): Steps<ExitCode> {
   const parts = client.writer === 'simple' ? response.events.map((event) => ({ ...response, events: [event] })) : [response];
   for (const part of parts) {
     const exit = yield* display(part, client, undefined, part.events.at(-1)?.kv.modRevision);
@@ -261,7 +261,7 @@ function watchRequest({ args, flags }: WatchArgs): Result<WatchRequest, Bytes> {
   });
 }
 
-function* hintAtEnd(client: Client, { startRevision }: WatchRequest, event: StreamEvent): Steps<void> {
+function* hintAtEnd(client: ClientConfig, { startRevision }: WatchRequest, event: StreamEvent): Steps<void> {
   const error: ApiError | undefined = event.type === 'end' ? event.error : undefined;
   if (error !== undefined) yield* emitErrorHint(client, 'watch', error, undefined, { revision: startRevision });
   else if (toResponse(event).compactRevision > 0 || startRevision < 0)

@@ -15,7 +15,7 @@ import type {
   UnaryRequest,
   WatchResponse,
 } from '../../engine/server/api/index.ts';
-import type { Message } from '../../engine/server/codec/descriptor.ts';
+import type { ProtoMessage } from '../../engine/server/codec/descriptor.ts';
 import { defaultDelete, defaultPut, defaultWatch, rangeRequest } from '../program/defaultRequests.ts';
 import { type Connection, callOrInterrupt, INTERRUPTED, type ResponseTo, type Steps } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
@@ -39,17 +39,20 @@ import { STREAM_DONE, type StreamEnd } from './streams.ts';
 
 /** The result of a call. These services return client library errors, which gRPC reports with the code Unknown. */
 export type ConcurrencyResult =
-  | { readonly type: 'ok'; readonly message: Message; readonly value: unknown }
+  | { readonly type: 'ok'; readonly message: ProtoMessage; readonly value: unknown }
   | { readonly type: 'error'; readonly status: GrpcStatus }
   | { readonly type: 'end'; readonly end: HttpEnd };
 type Failure = Exclude<ConcurrencyResult, { readonly type: 'ok' }>;
 
 export interface ConcurrencyMethod {
-  readonly message: Message;
+  readonly message: ProtoMessage;
   readonly handle: (connection: Connection, args: unknown) => Steps<ConcurrencyResult>;
 }
 
-function method<T>(message: Message<T>, answer: (connection: Connection, args: T) => Steps<ConcurrencyResult>): ConcurrencyMethod {
+function method<T>(
+  message: ProtoMessage<T>,
+  answer: (connection: Connection, args: T) => Steps<ConcurrencyResult>,
+): ConcurrencyMethod {
   return { message, handle: (connection, args) => answer(connection, args as T) }; // decoded with this message type
 }
 
@@ -151,7 +154,7 @@ function* resign(connection: Connection, { leader: leaderKey }: LeaderArgument):
 
 /** Receives the messages of a stream, independent of their encoding. */
 export interface MessageSink {
-  show<T>(message: Message<T>, value: NoInfer<T>): Steps<void>;
+  show<T>(message: ProtoMessage<T>, value: NoInfer<T>): Steps<void>;
 }
 
 /** Streams each leader and each of its proclamations. */
@@ -288,7 +291,7 @@ function unknownError(message: Bytes): Failure & { readonly type: 'error' } {
   return { type: 'error', status: { code: UNKNOWN, message } };
 }
 
-function okResult<T>(message: Message<T>, value: NoInfer<T>): ConcurrencyResult {
+function okResult<T>(message: ProtoMessage<T>, value: NoInfer<T>): ConcurrencyResult {
   return { type: 'ok', message, value };
 }
 

@@ -18,9 +18,9 @@ import {
   clampToSafeInteger,
   enumValueName,
   formatScalar,
-  type Kind,
-  type Message,
   messageOf,
+  type ProtoKind,
+  type ProtoMessage,
   type ResolvedField,
   setDecodedField,
 } from '../../engine/server/codec/descriptor.ts';
@@ -30,7 +30,7 @@ import { messageJson } from '../print/messageJson.ts';
 /** The maximum message nesting. protojson allows 10,000, which could overflow the JavaScript stack. */
 const MAX_DEPTH = 1_000;
 
-export function encodeProtoJson<T>(message: Message<T>, value: NoInfer<T>): Bytes {
+export function encodeProtoJson<T>(message: ProtoMessage<T>, value: NoInfer<T>): Bytes {
   return messageJson(message, value, encodeValue);
 }
 
@@ -72,7 +72,7 @@ function protoJsonString(text: Bytes): Bytes {
  *
  * @param text one JSON value that `scanJson` has validated
  */
-export function decodeProtoJson<T>(type: Message<T>, text: Bytes): Result<T, Bytes> {
+export function decodeProtoJson<T>(type: ProtoMessage<T>, text: Bytes): Result<T, Bytes> {
   try {
     return ok(new Reader(text).message(type, 0) as T); // the reader follows the descriptor of T
   } catch (error) {
@@ -106,7 +106,7 @@ class Reader {
     this.#text = text;
   }
 
-  message(type: Message, depth: number): unknown {
+  message(type: ProtoMessage, depth: number): unknown {
     if (depth >= MAX_DEPTH) throw new DecodeError('exceeded max recursion depth');
     const open = this.#read();
     if (open.kind !== '{') throw this.#unexpected(open);
@@ -259,7 +259,7 @@ function jsonName(field: string): string {
 }
 
 /** The proto type names of kinds that have a different representation here. */
-const PROTO_TYPES: { readonly [K in Kind]?: string } = { text: 'string', lease: 'int64', id: 'uint64' };
+const PROTO_TYPES: { readonly [K in ProtoKind]?: string } = { text: 'string', lease: 'int64', id: 'uint64' };
 
 function scalar({ kind, enumNames }: ResolvedField, token: Token): unknown {
   switch (kind) {
@@ -285,7 +285,7 @@ function scalar({ kind, enumNames }: ResolvedField, token: Token): unknown {
 }
 
 /** Converts an integer to its internal representation. */
-function toInternalValue(kind: Kind, value: bigint | undefined): unknown {
+function toInternalValue(kind: ProtoKind, value: bigint | undefined): unknown {
   if (value === undefined) return undefined;
   return kind === 'lease' || kind === 'id' ? toId64(BigInt.asUintN(64, value)) : clampToSafeInteger(Number(value));
 }

@@ -1,6 +1,6 @@
 /** Reads a request body as a sequence of JSON values. The body of a WebSocket request keeps growing while it is read. */
 import { type Bytes, ok, type Result } from '../../base/index.ts';
-import type { Message } from '../../engine/server/codec/descriptor.ts';
+import type { ProtoMessage } from '../../engine/server/codec/descriptor.ts';
 import type { Steps } from '../program/effects.ts';
 import { scanJson, UNEXPECTED_EOF } from './goJson.ts';
 import { decodeProtoJson } from './protoJson.ts';
@@ -30,7 +30,7 @@ export class JsonBody {
   }
 
   /** Takes the next value without waiting. @returns undefined where no complete value is buffered; fails with Go's error text */
-  take<T>(type: Message<T>): Result<T | undefined, Bytes> {
+  take<T>(type: ProtoMessage<T>): Result<T | undefined, Bytes> {
     const text = this.#unread;
     const span = scanJson(text, 0);
     if (!span.ok) {
@@ -46,7 +46,7 @@ export class JsonBody {
   }
 
   /** Waits for the next value; the program must have no stream open. @returns undefined at the end of the body */
-  *read<T>(type: Message<T>): Steps<Result<T | undefined, Bytes>> {
+  *read<T>(type: ProtoMessage<T>): Steps<Result<T | undefined, Bytes>> {
     for (;;) {
       const value = this.take(type);
       if (!value.ok || value.value !== undefined || !this.#isOpen) return value;

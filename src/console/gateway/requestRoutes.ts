@@ -1,7 +1,7 @@
 /** Maps gateway paths to request types, and validates decoded requests that the API types cannot represent. */
 import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
 import type { RangeRequest, TxnRequest, UnaryRequest } from '../../engine/server/api/index.ts';
-import type { Message } from '../../engine/server/codec/descriptor.ts';
+import type { ProtoMessage } from '../../engine/server/codec/descriptor.ts';
 import { sizeOf } from '../../engine/server/codec/encode.ts';
 import type { RpcRequest } from '../../engine/server/codec/messages.ts';
 
@@ -91,7 +91,7 @@ function validateTxn({ success, failure }: TxnRequest): ApiErrorCode | undefined
 }
 
 /** Returns an error if a message's protobuf size exceeds the member's gRPC limit, whatever encoding it arrived in. */
-export function checkMessageSize<T>(message: Message<T>, value: NoInfer<T>, limit: number): ApiError | undefined {
+export function checkMessageSize<T>(message: ProtoMessage<T>, value: NoInfer<T>, limit: number): ApiError | undefined {
   const size = sizeOf(message, value);
   return size > limit ? { code: 'receivedTooLarge', size, limit } : undefined;
 }

@@ -3,7 +3,7 @@
  * so they run against any console target. etcd-io/etcd:server/embed/serve.go
  */
 import { type Bytes, ok, type Result } from '../../base/index.ts';
-import type { Message } from '../../engine/server/codec/descriptor.ts';
+import type { ProtoMessage } from '../../engine/server/codec/descriptor.ts';
 import { MAX_MESSAGE_SIZE } from '../../engine/server/codec/messageSize.ts';
 import { REQUESTS, type RpcResponse } from '../../engine/server/codec/messages.ts';
 import { call, callWithin, type Steps } from '../program/effects.ts';
@@ -29,7 +29,7 @@ import { JsonBody } from './readJsonBody.ts';
 import { checkMessageSize, toApiRequest, UNARY_METHODS, type UnaryWireRequest } from './requestRoutes.ts';
 import { encodeResponse, encodeStatus, type GrpcStatus, grpcStatusOf, httpStatusOf, INVALID_ARGUMENT } from './responses.ts';
 import { STATUS_ENDPOINTS } from './statusEndpoints.ts';
-import { beginStream, type Exchange, endOfStream, keepAlive, takeSnapshot, withTimeout } from './streams.ts';
+import { beginStream, endOfStream, type HttpExchange, keepAlive, takeSnapshot, withTimeout } from './streams.ts';
 import { serveWatch } from './watch.ts';
 import { isUpgrade, rejectInvalidUpgrade, serveWebSocket, textFrame } from './webSocket.ts';
 
@@ -48,7 +48,7 @@ export function* serveHttp(request: HttpRequest, endpoint: string, sink: HttpSin
     maxSent: Number.POSITIVE_INFINITY,
   };
   const body = new JsonBody(request.body, request.isBodyOpen === true, maxBodySize(maxMessage));
-  const exchange: Exchange = { connection, sink, method: request.method, body, maxMessage, timeout: undefined };
+  const exchange: HttpExchange = { connection, sink, method: request.method, body, maxMessage, timeout: undefined };
   if (request.method === 'OPTIONS') return yield* sendStatic(exchange, { status: 200, headers: [], body: '' });
   const [path = '', query = ''] = splitOnce(request.target, '?');
   const decoded = decodePath(path);
@@ -67,7 +67,7 @@ export function* serveHttp(request: HttpRequest, endpoint: string, sink: HttpSin
   return yield* serveWebSocket(exchange, request, isMethod(method) ? undefined : textFrame(encodeStatus(UNKNOWN_METHOD)));
 }
 
-type StreamMethod = (exchange: Exchange) => Steps<HttpEnd>;
+type StreamMethod = (exchange: HttpExchange) => Steps<HttpEnd>;
 
 /** Streaming methods, keyed by the path after `/v3`. */
 const STREAM_METHODS: ReadonlyMap<string, StreamMethod> = new Map<string, StreamMethod>([
@@ -90,7 +90,7 @@ function isMethod(path: string): boolean {
 const TIMEOUT_UNITS: Readonly<Record<string, number>> = { H: 3_600_000_000, M: 60_000_000, S: 1_000_000, m: 1_000, u: 1, n: 0.001 };
 
 /** @param timeoutHeader the value of the `Grpc-Timeout` header */
-function* serveGateway(exchange: Exchange, path: string, timeoutHeader: Bytes): Steps<HttpEnd> {
+function* serveGateway(exchange: HttpExchange, path: string, timeoutHeader: Bytes): Steps<HttpEnd> {
   const unary = UNARY_METHODS.get(path);
   const stream = STREAM_METHODS.get(path);
   const concurrency = CONCURRENCY_METHODS.get(path);
@@ -101,7 +101,7 @@ function* serveGateway(exchange: Exchange, path: string, timeoutHeader: Bytes): 
   const timeout = Number(amount) === 0 ? undefined : Math.round(Number(amount) * (TIMEOUT_UNITS[unit] ?? 0));
   if (timeoutHeader !== '' && amount === '')
     return yield* sendStatic(exchange, errorResponse({ code: 3, message: `invalid grpc-timeout: ${timeoutHeader}` }));
-  const timed: Exchange = { ...exchange, timeout };
+  const timed: HttpExchange = { ...exchange, timeout };
   if (stream !== undefined && timeout !== undefined && timeout <= 0)
     return yield* sendStatic(exchange, errorResponse(grpcStatusOf({ code: 'deadlineExceeded' })));
   if (stream !== undefined) return yield* stream(timed);
@@ -111,7 +111,7 @@ function* serveGateway(exchange: Exchange, path: string, timeoutHeader: Bytes): 
   return yield* withMessage(timed, concurrency.message, (decodedRequest) => serveConcurrency(timed, concurrency, decodedRequest));
 }
 
-function* serveUnary(exchange: Exchange, decodedRequest: UnaryWireRequest): Steps<HttpEnd> {
+function* serveUnary(exchange: HttpExchange, decodedRequest: UnaryWireRequest): Steps<HttpEnd> {
   const request = toApiRequest(decodedRequest);
   if (typeof request === 'string') return yield* sendStatic(exchange, errorResponse(grpcStatusOf({ code: request })));
   const outcome = yield* callWithin(exchange.connection, request, exchange.timeout);
@@ -122,7 +122,7 @@ function* serveUnary(exchange: Exchange, decodedRequest: UnaryWireRequest): Step
   return yield* sendResponse(exchange.sink, exchange.method, errorResponse(grpcStatusOf(outcome.error)));
 }
 
-function* serveConcurrency(exchange: Exchange, method: ConcurrencyMethod, decodedRequest: unknown): Steps<HttpEnd> {
+function* serveConcurrency(exchange: HttpExchange, method: ConcurrencyMethod, decodedRequest: unknown): Steps<HttpEnd> {
   const timeoutResult: ConcurrencyResult = { type: 'error', status: grpcStatusOf({ code: 'deadlineExceeded' }) };
   const result = yield* withTimeout(exchange.timeout, method.handle(exchange.connection, decodedRequest), timeoutResult);
   if (result.type === 'end') return result.end;
@@ -130,7 +130,7 @@ function* serveConcurrency(exchange: Exchange, method: ConcurrencyMethod, decode
   return yield* sendResponse(exchange.sink, exchange.method, page);
 }
 
-function* serveObserve(exchange: Exchange, decodedRequest: { readonly name: Bytes }): Steps<HttpEnd> {
+function* serveObserve(exchange: HttpExchange, decodedRequest: { readonly name: Bytes }): Steps<HttpEnd> {
   const rejection = checkMessageSize(LeaderRequest, decodedRequest, exchange.maxMessage);
   return yield* beginStream(exchange, function* (sink) {
     return rejection === undefined
@@ -140,7 +140,11 @@ function* serveObserve(exchange: Exchange, decodedRequest: { readonly name: Byte
 }
 
 /** Like {@link withBody}, but rejects a message that exceeds the member's size limit. */
-function* withMessage<T>(exchange: Exchange, type: Message<T>, handle: (decodedRequest: T) => Steps<HttpEnd>): Steps<HttpEnd> {
+function* withMessage<T>(
+  exchange: HttpExchange,
+  type: ProtoMessage<T>,
+  handle: (decodedRequest: T) => Steps<HttpEnd>,
+): Steps<HttpEnd> {
   return yield* withBody(exchange, type, function* (decodedRequest) {
     const rejection = checkMessageSize(type, decodedRequest, exchange.maxMessage);
     return rejection === undefined
@@ -149,7 +153,11 @@ function* withMessage<T>(exchange: Exchange, type: Message<T>, handle: (decodedR
   });
 }
 
-function* withBody<T>(exchange: Exchange, type: Message<T>, handle: (decodedRequest: T) => Steps<HttpEnd>): Steps<HttpEnd> {
+function* withBody<T>(
+  exchange: HttpExchange,
+  type: ProtoMessage<T>,
+  handle: (decodedRequest: T) => Steps<HttpEnd>,
+): Steps<HttpEnd> {
   const decodedRequest = yield* readFirst(type, exchange.body);
   if (!decodedRequest.ok)
     return yield* sendStatic(exchange, errorResponse({ code: INVALID_ARGUMENT, message: decodedRequest.error }));
@@ -157,14 +165,14 @@ function* withBody<T>(exchange: Exchange, type: Message<T>, handle: (decodedRequ
 }
 
 /** Decodes the first value of a body and ignores the rest. An empty body is an empty message. */
-function* readFirst<T>(type: Message<T>, body: JsonBody): Steps<Result<T, Bytes>> {
+function* readFirst<T>(type: ProtoMessage<T>, body: JsonBody): Steps<Result<T, Bytes>> {
   const first = yield* body.read(type);
   if (!first.ok) return first;
   return first.value === undefined ? decodeProtoJson(type, '{}') : ok(first.value);
 }
 
 /** Sends a fixed response after checking that the member is reachable. */
-function* sendStatic(exchange: Exchange, page: HttpResponse): Steps<HttpEnd> {
+function* sendStatic(exchange: HttpExchange, page: HttpResponse): Steps<HttpEnd> {
   const outcome = yield* call({ ...exchange.connection, token: undefined }, { type: 'inspect' }, undefined);
   const end = outcome.ok ? undefined : connectionEnd(outcome.error.code);
   return end ?? (yield* sendResponse(exchange.sink, exchange.method, page));

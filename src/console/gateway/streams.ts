@@ -1,7 +1,7 @@
 /** Streaming gateway responses, as newline-delimited JSON: lease keep-alives, snapshots, and the shared sink and timeout. */
 import { type Bytes, ZERO_ID } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
-import type { Message } from '../../engine/server/codec/descriptor.ts';
+import type { ProtoMessage } from '../../engine/server/codec/descriptor.ts';
 import { REQUESTS } from '../../engine/server/codec/messages.ts';
 import { type Connection, call, now, type Reply, type Steps, type StreamNumber } from '../program/effects.ts';
 import { CORS, connectionEnd, type HttpEnd, type HttpHeader, type HttpSink, JSON_TYPE } from './httpTypes.ts';
@@ -10,7 +10,7 @@ import type { JsonBody } from './readJsonBody.ts';
 import { encodeStreamError, encodeStreamed, type GrpcStatus, grpcStatusOf, httpStatusOf } from './responses.ts';
 
 /** The state of one HTTP request to a member. */
-export interface Exchange {
+export interface HttpExchange {
   readonly connection: Connection;
   readonly sink: HttpSink;
   readonly method: string;
@@ -44,7 +44,7 @@ export class StreamSink {
     yield* this.#sink.body(part);
   }
 
-  *show<T>(message: Message<T>, value: NoInfer<T>): Steps<void> {
+  *show<T>(message: ProtoMessage<T>, value: NoInfer<T>): Steps<void> {
     yield* this.send(`{"result":${encodeProtoJson(message, value)}}\n`);
   }
 
@@ -69,7 +69,7 @@ export function endOfStream(error: ApiError): StreamEnd {
 export const STREAM_DONE: StreamEnd = { type: 'end', end: 'done' };
 
 /** Runs a streaming handler under the request's timeout. @param parts sends each chunk, and returns how the stream ended */
-export function* beginStream(exchange: Exchange, parts: (send: StreamSink) => Steps<StreamEnd>): Steps<HttpEnd> {
+export function* beginStream(exchange: HttpExchange, parts: (send: StreamSink) => Steps<StreamEnd>): Steps<HttpEnd> {
   const stream = new StreamSink(exchange.sink);
   return yield* stream.finish(yield* withTimeout(exchange.timeout, parts(stream), endOfStream({ code: 'deadlineExceeded' })));
 }
@@ -110,7 +110,7 @@ export function* withTimeout<T>(timeout: number | undefined, steps: Steps<T>, ti
 }
 
 /** Serves lease keep-alives, one response per request. An unknown lease gets a TTL of 0. */
-export function* keepAlive(exchange: Exchange): Steps<HttpEnd> {
+export function* keepAlive(exchange: HttpExchange): Steps<HttpEnd> {
   return yield* beginStream(exchange, function* (stream) {
     for (let isFirst = true; ; isFirst = false) {
       const request = yield* exchange.body.read(REQUESTS.leaseKeepAlive);
@@ -130,7 +130,7 @@ export function* probeMember(connection: Connection): Steps<StreamEnd> {
 
 export const NO_HEADER = { clusterId: ZERO_ID, memberId: ZERO_ID, revision: 0, raftTerm: 0 } as const;
 
-export function* takeSnapshot(exchange: Exchange): Steps<HttpEnd> {
+export function* takeSnapshot(exchange: HttpExchange): Steps<HttpEnd> {
   return yield* beginStream(exchange, function* (stream) {
     yield { type: 'open', stream: 1, connection: exchange.connection, request: { type: 'snapshot' }, requireLeader: false };
     for (;;) {

@@ -11,13 +11,13 @@ import { now, type Reply, type Steps, type StreamNumber } from '../program/effec
 import type { HttpEnd } from './httpTypes.ts';
 import { checkMessageSize } from './requestRoutes.ts';
 import { encodeStreamed } from './responses.ts';
-import { beginStream, type Exchange, endOfStream, probeMember, type StreamEnd, type StreamSink } from './streams.ts';
+import { beginStream, endOfStream, type HttpExchange, probeMember, type StreamEnd, type StreamSink } from './streams.ts';
 
 /** Watch ID -1, used for a rejected watch and for responses that apply to all watches. */
 export const NO_WATCH: Id64 = toId64(2n ** 64n - 1n);
 
 interface WatchStream {
-  readonly exchange: Exchange;
+  readonly exchange: HttpExchange;
   readonly sink: StreamSink;
   /** Watch IDs by stream number. */
   readonly ids: Map<StreamNumber, Id64>;
@@ -33,7 +33,7 @@ interface WatchStream {
  * If the body is empty or malformed, the stream stays open without a response, because the gateway sends its headers only with the
  * member's first message.
  */
-export function* serveWatch(exchange: Exchange): Steps<HttpEnd> {
+export function* serveWatch(exchange: HttpExchange): Steps<HttpEnd> {
   return yield* beginStream(exchange, function* (sink) {
     const probe = yield* probeMember(exchange.connection);
     if (probe.type === 'error' || probe.end !== 'done') return probe;

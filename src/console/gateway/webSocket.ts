@@ -8,7 +8,7 @@
 import { base64Encode, sha1 } from '../../base/index.ts';
 import type { Steps } from '../program/effects.ts';
 import { type HttpEnd, type HttpHeader, type HttpRequest, type HttpResponse, headerOf, reasonOf, TEXT_TYPE } from './httpTypes.ts';
-import { type Exchange, probeMember } from './streams.ts';
+import { type HttpExchange, probeMember } from './streams.ts';
 
 /** RFC 6455 4.2.2. */
 const KEY_SUFFIX = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
@@ -44,7 +44,7 @@ export function rejectInvalidUpgrade({ method, headers }: HttpRequest): HttpResp
  *
  * @param frame a frame to send at once; if undefined, waits for the client
  */
-export function* serveWebSocket(exchange: Exchange, { headers, body }: HttpRequest, frame: string | undefined): Steps<HttpEnd> {
+export function* serveWebSocket(exchange: HttpExchange, { headers, body }: HttpRequest, frame: string | undefined): Steps<HttpEnd> {
   const probe = yield* probeMember(exchange.connection);
   if (probe.type === 'end' && probe.end !== 'done') return probe.end;
   // A client that sends data before the handshake completes is disconnected.

@@ -5,7 +5,7 @@
 import type { Bytes } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
 import { decode } from '../../engine/server/codec/decode.ts';
-import type { Message } from '../../engine/server/codec/descriptor.ts';
+import type { ProtoMessage } from '../../engine/server/codec/descriptor.ts';
 import { encode } from '../../engine/server/codec/encode.ts';
 import { RESPONSES, type RpcResponse } from '../../engine/server/codec/messages.ts';
 import { connectionEnd } from '../gateway/httpTypes.ts';
@@ -54,7 +54,7 @@ export function failCall(call: GrpcCall, error: ApiError): undefined {
 }
 
 /** Decodes a message. If it is malformed, ends the call and returns undefined. */
-export function readMessage<T>(call: GrpcCall, type: Message<T>, bytes: Bytes, isUnary = false): T | undefined {
+export function readMessage<T>(call: GrpcCall, type: ProtoMessage<T>, bytes: Bytes, isUnary = false): T | undefined {
   const read = decode(type, bytes);
   if (read.ok) return read.value;
   const errorPrefix = isUnary ? 'error unmarshalling request' : 'failed to unmarshal the received message';

@@ -1,7 +1,7 @@
 /** Dispatches gRPC calls to their handlers by method path. etcd-io/etcd:server/etcdserver/api/v3rpc */
 import { type Bytes, messageField } from '../../base/index.ts';
 import type { UnaryRequest } from '../../engine/server/api/index.ts';
-import { type Message, message, string } from '../../engine/server/codec/descriptor.ts';
+import { message, type ProtoMessage, string } from '../../engine/server/codec/descriptor.ts';
 import { encode } from '../../engine/server/codec/encode.ts';
 import { REQUESTS, type RpcResponse } from '../../engine/server/codec/messages.ts';
 import { type ConcurrencyResult, type MessageSink, observeElection } from '../gateway/lockAndElectionServices.ts';
@@ -81,7 +81,7 @@ function health(call: GrpcCall, answer: (service: Bytes) => void): GrpcHandler {
 /** Handles a call with a single request message. @param start returns a handle to cancel, if it started anything */
 function singleRequest<T>(
   call: GrpcCall,
-  type: Message<T>,
+  type: ProtoMessage<T>,
   start: (args: T) => Pick<TargetHandle, 'cancel'> | undefined,
 ): GrpcHandler {
   let active: Pick<TargetHandle, 'cancel'> | undefined;

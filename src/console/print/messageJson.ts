@@ -1,10 +1,10 @@
 /** Serializes a message as a JSON object keyed by its .proto field names. Shared by the encoding/json and protojson formats. */
 import type { Bytes } from '../../base/index.ts';
-import { type Message, propertiesOf, type ResolvedField } from '../../engine/server/codec/descriptor.ts';
+import { type ProtoMessage, propertiesOf, type ResolvedField } from '../../engine/server/codec/descriptor.ts';
 
 /** Omits fields with zero values. @param write serializes one value of a field */
 export function messageJson<T>(
-  message: Message<T>,
+  message: ProtoMessage<T>,
   value: NoInfer<T>,
   write: (field: ResolvedField, value: unknown) => Bytes,
 ): Bytes {

@@ -7,7 +7,7 @@ import type {
   StatusResponse,
   WatchResponse,
 } from '../../engine/server/api/index.ts';
-import { formatScalar, type Message, type ResolvedField } from '../../engine/server/codec/descriptor.ts';
+import { formatScalar, type ProtoMessage, type ResolvedField } from '../../engine/server/codec/descriptor.ts';
 import { Event, ResponseHeader as Header, RESPONSES, type RpcResponse } from '../../engine/server/codec/messages.ts';
 import { messageJson } from './messageJson.ts';
 import { type EndpointHealth, type EndpointResponse, formatTook, type PrintedResponse } from './printable.ts';
@@ -68,7 +68,7 @@ function jsonRows(rows: readonly Bytes[]): Bytes {
 }
 
 /** Encodes a message as encoding/json encodes its protoc-generated struct. */
-function goJson<T>(message: Message<T>, value: NoInfer<T>): Bytes {
+function goJson<T>(message: ProtoMessage<T>, value: NoInfer<T>): Bytes {
   return messageJson(message, value, jsonValue);
 }
 

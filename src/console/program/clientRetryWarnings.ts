@@ -7,7 +7,7 @@ import { type ApiRequest, GRPC_METHODS } from '../../engine/server/api/index.ts'
 export type Logger = 'etcd-client' | 'client';
 
 /** One failed attempt of a unary call. The call itself may still succeed on a retry. */
-export interface FailedAttempt {
+export interface RetryWarning {
   /** Counts from 0. */
   readonly attempt: number;
   /** The endpoint that the client is or was connected to; undefined if it never connected. */
@@ -41,7 +41,7 @@ const RENEWAL_TRACE = ['stacktrace', 'go.etcd.io/etcd/client/v3.(*Client).stream
  *
  * @param ts RFC 3339 with microseconds
  */
-export function formatAttemptLog(call: LoggedCall, failed: FailedAttempt, ts: string): Bytes {
+export function formatAttemptLog(call: LoggedCall, failed: RetryWarning, ts: string): Bytes {
   const isStream = call.request === 'watch' || call.request === 'snapshot';
   const method = methodOf(failed.of === undefined ? call.request : 'authenticate');
   if (method === undefined) return '';

@@ -4,7 +4,7 @@
  */
 import type { Bytes } from '../../base/index.ts';
 import type { CallOutcome, StreamRequest, UnaryRequest } from '../../engine/server/api/index.ts';
-import type { FailedAttempt } from './clientRetryWarnings.ts';
+import type { RetryWarning } from './clientRetryWarnings.ts';
 import type { Login, StreamEvent } from './effects.ts';
 
 /** A unary call. The target's client owns deadline, retries and the order in which endpoints are tried. */
@@ -51,9 +51,9 @@ export interface ConsoleTarget {
   /** Virtual time, µs. */
   now(): number;
   /** Calls `onReply` exactly once, unless cancelled. Before that, `onFailed` reports each failed attempt as it fails. */
-  request(call: TargetCall, onReply: (outcome: CallOutcome) => void, onFailed?: (failed: FailedAttempt) => void): TargetHandle;
+  request(call: TargetCall, onReply: (outcome: CallOutcome) => void, onFailed?: (failed: RetryWarning) => void): TargetHandle;
   /** Delivers messages in order, then at most one final `end`. `onFailed` reports each failed authentication. */
-  openStream(stream: TargetStream, onEvent: (event: StreamEvent) => void, onFailed?: (failed: FailedAttempt) => void): TargetHandle;
+  openStream(stream: TargetStream, onEvent: (event: StreamEvent) => void, onFailed?: (failed: RetryWarning) => void): TargetHandle;
   /** Calls back once after `duration` µs of virtual time, unless cancelled. */
   sleep(duration: number, onDone: () => void): TargetHandle;
   /** Reports whether a fault has paused this client: now, and at each change. Omitted if none can. */

@@ -1,7 +1,7 @@
 /** Interprets a program's effects against a target: calls, streams, timers, standard input, files and interrupts. */
 import { assert, type Bytes, unreachable } from '../../base/index.ts';
 import type { ApiRequest, CallOutcome } from '../../engine/server/api/index.ts';
-import { type FailedAttempt, formatAttemptLog, NO_TIME } from './clientRetryWarnings.ts';
+import { formatAttemptLog, NO_TIME, type RetryWarning } from './clientRetryWarnings.ts';
 import type { ConsoleTarget, TargetHandle } from './consoleTarget.ts';
 import type { CallNumber, Connection, Effect, ExitCode, Program, Reply, StreamNumber } from './effects.ts';
 import { dialEndpoints } from './endpointAddress.ts';
@@ -284,7 +284,7 @@ class Runner implements RunningProgram {
     );
   }
 
-  #log(connection: Connection, request: ApiRequest['type'], failed: FailedAttempt): void {
+  #log(connection: Connection, request: ApiRequest['type'], failed: RetryWarning): void {
     if (this.#ended) return;
     const { logger = 'etcd-client' } = connection;
     const ts = this.#io.timestampOf?.(this.#target.now()) ?? NO_TIME;

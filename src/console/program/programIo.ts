@@ -25,7 +25,7 @@ export type Waiting =
   | { readonly for: 'input'; readonly since: number; readonly secret: boolean };
 
 /** The session's file system. Paths are as the user typed them. */
-export interface Disk {
+export interface SessionFileSystem {
   hasFolder(path: string): boolean;
   /** Creates a file and its parent folders. */
   save(path: string, data: Bytes): void;
@@ -42,7 +42,7 @@ export interface ProgramIo {
   /** Delivers a file to the user; if omitted, files are discarded. `path` is as typed, and `name` is its last segment. */
   save?(name: string, data: Bytes, path: string): void;
   /** If omitted, the existence of folders is unknown. */
-  readonly disk?: Disk;
+  readonly disk?: SessionFileSystem;
   /** Reads a file that a command or the shell created; undefined if it does not exist. If omitted, there are no files. */
   load?(path: string): Promise<Bytes | undefined>;
   /** Parses a snapshot file; undefined if the file is not a snapshot. */

@@ -6,10 +6,10 @@ import type { Bytes } from '../../base/index.ts';
 import type { CommandOptions } from '../commands/commandHelpers.ts';
 import type { ConsoleTarget } from '../program/consoleTarget.ts';
 import type { ExitCode } from '../program/effects.ts';
-import type { Disk, ProgramIo, RunningProgram } from '../program/programIo.ts';
+import type { ProgramIo, RunningProgram, SessionFileSystem } from '../program/programIo.ts';
 import type { SyntaxVerdict } from './splitInput.ts';
 
-export interface Scripts extends Disk {
+export interface Scripts extends SessionFileSystem {
   /** @param now returns the wall-clock time (µs since 1970) that corresponds to the virtual time */
   startClock(now: () => number): void;
   /** Whether a first word belongs to the shell: a keyword, a program, or a function defined earlier. */

@@ -14,8 +14,8 @@ import { createSession, type SessionAction, type SessionCommand, type SessionSta
 import {
   countCommands,
   createSyntaxChecker,
-  type Entry,
   nonEtcdctlCommandIn,
+  type QueuedInput,
   type RejectedInput,
   readEntries,
   type SyntaxChecker,
@@ -149,7 +149,7 @@ export function createShell(
     waiting: () => {},
   };
 
-  const start = (command: number, entry: Entry): void => {
+  const start = (command: number, entry: QueuedInput): void => {
     // Ignore late output from a command that a `cut` removed; another command may be running by now.
     const isCurrent = () => state.running?.command === command;
     const report = (action: SessionAction): void => {

@@ -6,7 +6,7 @@ import { type Bytes, unreachable, utf8Decode, utf8Encode } from '../../base/inde
 import { isCommandLine } from '../parse/classifyLine.ts';
 import type { Hint } from '../program/hints.ts';
 import type { ProgramExit, Waiting } from '../program/programIo.ts';
-import { type Entry, splitLines } from './splitInput.ts';
+import { type QueuedInput, splitLines } from './splitInput.ts';
 
 /** The oldest scrollback lines beyond this limit are dropped. */
 const MAX_LINES = 5000;
@@ -75,7 +75,7 @@ export interface SessionState {
   /** Newest last, bounded like the scrollback. */
   readonly finished: readonly FinishedCommand[];
   /** Entries that wait for the running command. */
-  readonly queue: readonly Entry[];
+  readonly queue: readonly QueuedInput[];
   /** Variables that lines have set. */
   readonly env: Readonly<Record<string, string>>;
   /** The default endpoints, used unless a flag or variable overrides them. */
@@ -86,9 +86,9 @@ export type SessionAction =
   /** The prompt's text changed. */
   | { readonly type: 'edit'; readonly input: string }
   /** Enter, or a paste. If the running command is reading, it receives `text`; otherwise the entries run in order. */
-  | { readonly type: 'submit'; readonly text: string; readonly entries: readonly Entry[]; readonly at: number }
+  | { readonly type: 'submit'; readonly text: string; readonly entries: readonly QueuedInput[]; readonly at: number }
   /** From the driver: replaces the running script with these entries, as if each had been entered separately. */
-  | { readonly type: 'expandScript'; readonly entries: readonly Entry[]; readonly at: number }
+  | { readonly type: 'expandScript'; readonly entries: readonly QueuedInput[]; readonly at: number }
   | { readonly type: 'historyUp' }
   | { readonly type: 'historyDown' }
   /** Ctrl-L. */
@@ -121,7 +121,7 @@ export type SessionAction =
 
 /** A side effect for the driver to perform after an action, in order. */
 export type SessionCommand =
-  | { readonly type: 'run'; readonly command: number; readonly entry: Entry }
+  | { readonly type: 'run'; readonly command: number; readonly entry: QueuedInput }
   | { readonly type: 'interrupt' }
   /** Text for the running command's standard input. */
   | { readonly type: 'input'; readonly data: Bytes }
@@ -212,7 +212,7 @@ export function requeueRunningCommand(state: SessionState): SessionState {
   const lines = state.lines.filter((line) => line.command !== running.command);
   // The rerun produces the same lines, so reuse their numbers.
   const nextLine = state.lines.find((line) => line.command === running.command)?.number ?? state.nextLine;
-  const queue: readonly Entry[] = [{ is: 'command', text: running.line, isUnread: true }, ...state.queue];
+  const queue: readonly QueuedInput[] = [{ is: 'command', text: running.line, isUnread: true }, ...state.queue];
   return { ...state, running: undefined, nextCommand: running.command, lines, nextLine, queue };
 }
 
@@ -251,14 +251,14 @@ function submit(state: SessionState, { text, entries, at }: Extract<SessionActio
 }
 
 /** Adds entries to the history, except input lines. A script with several commands is stored as those commands. */
-function addToHistory(history: readonly string[], entries: readonly Entry[]): readonly string[] {
+function addToHistory(history: readonly string[], entries: readonly QueuedInput[]): readonly string[] {
   const updated = [...history];
   for (const entry of entries)
     if (entry.is !== 'input' && entry.text.trim() !== '' && updated.at(-1) !== entry.text) updated.push(entry.text);
   return updated.slice(-MAX_HISTORY);
 }
 
-function expandScript(state: SessionState, entries: readonly Entry[], at: number): SessionStep {
+function expandScript(state: SessionState, entries: readonly QueuedInput[], at: number): SessionStep {
   const { running } = state;
   if (running === undefined) return withoutCommands(state);
   const lines = state.lines.filter((line) => line.command !== running.command);

@@ -23,7 +23,7 @@ import {
 import type { Hint } from '../program/hints.ts';
 
 /** One item in the session's queue. */
-export type Entry =
+export type QueuedInput =
   /** `isUnread`: the previous command must not consume this entry as input, even if it is still reading. */
   | { readonly is: 'command'; readonly text: string; readonly isUnread: boolean }
   /** A line pasted as input for the command above it. If left unread, it runs only if it calls etcdctl. */
@@ -69,10 +69,10 @@ export type SyntaxChecker = (text: string) => SyntaxVerdict;
 /**
  * Splits a text into entries. If any part needs the shell, the whole text is one script; if any part is invalid, all is rejected.
  */
-export function readEntries(text: string, check: SyntaxChecker): readonly Entry[] {
+export function readEntries(text: string, check: SyntaxChecker): readonly QueuedInput[] {
   const lines = withoutFences(splitLines(text));
   const screen = parsePastedSession(lines);
-  const entries: Entry[] = [];
+  const entries: QueuedInput[] = [];
   if (screen === undefined) {
     let isUnread = false;
     let isWindows = false;
@@ -96,7 +96,7 @@ export function readEntries(text: string, check: SyntaxChecker): readonly Entry[
 }
 
 interface ParsedCommand {
-  readonly entries: readonly Entry[];
+  readonly entries: readonly QueuedInput[];
   /** Index of the first line after the command and its input. */
   readonly next: number;
   /** The command expects more input than was pasted, but the next line is a command. */
@@ -141,11 +141,11 @@ function takeCommand(
   }
   if (verdict.is !== 'complete') return { verdict, next };
   const { lines: read, count, isSecret, isDistinguishable, isShort = false } = pastedInputOf(text, () => lines.slice(next));
-  const command: Entry = { is: 'command', text, isUnread: isCopied };
+  const command: QueuedInput = { is: 'command', text, isUnread: isCopied };
   if (isCopied && !isDistinguishable) return { entries: [command], next, isShort };
   next += count;
   return {
-    entries: [command, ...read.map((line): Entry => ({ is: 'input', text: line, isSecret }))],
+    entries: [command, ...read.map((line): QueuedInput => ({ is: 'input', text: line, isSecret }))],
     next: next + (isCopied ? 0 : countOutputLines(text, lines.slice(next))),
     isShort,
   };
@@ -167,7 +167,7 @@ function windowsSyntaxError(line: string, isWindows: boolean, hasMore: boolean):
   return syntaxError(message, { code: 'powerShell', found });
 }
 
-function rejectPaste(text: string, { verdict }: ParseFailure, line: number, isPart: boolean): Entry {
+function rejectPaste(text: string, { verdict }: ParseFailure, line: number, isPart: boolean): QueuedInput {
   if (verdict.is === 'shell') return { is: 'script', text };
   const { fault } = verdict;
   const isOpen = verdict.is === 'open';
@@ -226,7 +226,7 @@ export function nonEtcdctlCommandIn(line: string): string | undefined {
 }
 
 /** Counts the queued commands, excluding comments and input lines. */
-export function countCommands(entries: readonly Entry[]): number {
+export function countCommands(entries: readonly QueuedInput[]): number {
   return entries.filter(({ is, text }) => is !== 'input' && /^\s*[^\s#]/.test(text)).length;
 }
 

@@ -6,8 +6,8 @@ import {
   enterJoint,
   isEquivalent,
   leaveJoint,
-  type Membership,
   restoreMembership,
+  type TrackedConfig,
 } from './confChange.ts';
 import { isLeaveJoint, toConfChangeV2 } from './confCodec.ts';
 import { describeConfState } from './describe.ts';
@@ -56,7 +56,7 @@ export function restoreConfiguration(raft: Raft, confState: ConfState): void {
   }
 }
 
-function changedMembership(raft: Raft, change: ConfChange): Result<Membership, string> {
+function changedMembership(raft: Raft, change: ConfChange): Result<TrackedConfig, string> {
   const general = toConfChangeV2(change);
   const { tracker, rules } = raft;
   const context = changeContext(rules, tracker, lastIndex(raft.log));
@@ -68,7 +68,7 @@ function changedMembership(raft: Raft, change: ConfChange): Result<Membership, s
   return applySimpleChange(context, now, general.changes);
 }
 
-function switchTo(raft: Raft, membership: Membership): ConfState {
+function switchTo(raft: Raft, membership: TrackedConfig): ConfState {
   installConfig(raft.tracker, membership.config, [...membership.progress]);
   const { config } = raft.tracker;
   writeLine(raft.lines, INFO, 'switchedConfiguration', [raft.id, config]);

@@ -6,7 +6,7 @@ import { EMPTY_CONFIG, type Tracker } from './tracker.ts';
 import type { ConfChangeOperation, ConfState, LogIndex, MemberId, TrackerConfig } from './types.ts';
 
 /** A configuration with the progress of each member: the input and the result of a change. */
-export interface Membership {
+export interface TrackedConfig {
   readonly config: TrackerConfig;
   /** Sorted by id. */
   readonly progress: readonly Progress[];
@@ -28,9 +28,9 @@ export function changeContext(rules: RaftRules, tracker: Tracker, lastIndex: Log
 /** Applies a change without joint consensus, which may add or remove at most one voter. Errors use etcd's text. */
 export function applySimpleChange(
   context: ChangeContext,
-  from: Membership,
+  from: TrackedConfig,
   operations: readonly ConfChangeOperation[],
-): Result<Membership, string> {
+): Result<TrackedConfig, string> {
   const draft = createDraft(from);
   const violation = invariantError(from);
   if (violation !== undefined) return fail(violation);
@@ -62,10 +62,10 @@ export function applySimpleChange(
  */
 export function enterJoint(
   context: ChangeContext,
-  from: Membership,
+  from: TrackedConfig,
   autoLeave: boolean,
   operations: readonly ConfChangeOperation[],
-): Result<Membership, string> {
+): Result<TrackedConfig, string> {
   const draft = createDraft(from);
   const violation = invariantError(from);
   if (violation !== undefined) return fail(violation);
@@ -80,7 +80,7 @@ export function enterJoint(
 }
 
 /** Leaves a joint configuration, retaining the incoming half. Errors use etcd's text. */
-export function leaveJoint(from: Membership): Result<Membership, string> {
+export function leaveJoint(from: TrackedConfig): Result<TrackedConfig, string> {
   const draft = createDraft(from);
   const violation = invariantError(from);
   if (violation !== undefined) return fail(violation);
@@ -103,7 +103,7 @@ export function leaveJoint(from: Membership): Result<Membership, string> {
  * Rebuilds the membership of a ConfState by applying ordinary changes to an empty one, so that the same invariants hold
  * (etcd-io/raft:confchange/restore.go).
  */
-export function restoreMembership(context: ChangeContext, confState: ConfState): Result<Membership, string> {
+export function restoreMembership(context: ChangeContext, confState: ConfState): Result<TrackedConfig, string> {
   const add = (nodeId: MemberId): ConfChangeOperation => ({ type: 'ConfChangeAddNode', nodeId });
   const learn = (nodeId: MemberId): ConfChangeOperation => ({ type: 'ConfChangeAddLearnerNode', nodeId });
   const incoming: ConfChangeOperation[] = [
@@ -113,7 +113,7 @@ export function restoreMembership(context: ChangeContext, confState: ConfState):
     ...confState.learnersNext.map(learn),
   ];
   const isJoint = confState.votersOutgoing.length > 0;
-  let membership: Membership = { config: EMPTY_CONFIG, progress: [] };
+  let membership: TrackedConfig = { config: EMPTY_CONFIG, progress: [] };
   for (const operation of isJoint ? confState.votersOutgoing.map(add) : incoming) {
     const next = applySimpleChange(context, membership, [operation]);
     if (!next.ok) return next;
@@ -135,7 +135,7 @@ export function isEquivalent(one: ConfState, other: ConfState): boolean {
 }
 
 /** Returns etcd's text for the first violated invariant, or undefined (etcd-io/raft:confchange/confchange.go). */
-export function invariantError(membership: Membership): string | undefined {
+export function invariantError(membership: TrackedConfig): string | undefined {
   const { config, progress } = membership;
   const find = (id: MemberId) => progress.find((peer) => peer.id === id);
   for (const list of [config.voters, config.votersOutgoing, config.learners, config.learnersNext]) {
@@ -167,7 +167,7 @@ interface Draft {
   progress: Progress[];
 }
 
-function createDraft(from: Membership): Draft {
+function createDraft(from: TrackedConfig): Draft {
   return {
     voters: from.config.voters.slice(),
     outgoing: from.config.votersOutgoing.slice(),
@@ -179,7 +179,7 @@ function createDraft(from: Membership): Draft {
   };
 }
 
-function finish(draft: Draft): Result<Membership, string> {
+function finish(draft: Draft): Result<TrackedConfig, string> {
   const config: TrackerConfig = {
     voters: draft.voters,
     votersOutgoing: draft.outgoing,

@@ -7,8 +7,8 @@ export {
   enterJoint,
   invariantError,
   leaveJoint,
-  type Membership,
   restoreMembership,
+  type TrackedConfig,
 } from './confChange.ts';
 export { decodeConfChange, encodeConfChange, toConfChangeV2 } from './confCodec.ts';
 export { configError, type RaftConfig, raftConfig } from './config.ts';

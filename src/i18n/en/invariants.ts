@@ -1,5 +1,5 @@
 /** Messages of the invariants panel, and of the comparison with the rules restored. The invariants' names are in `panels.ts`. */
-import type { Baseline, ExcusedDamage, Invariant, Loss } from '../../view/index.ts';
+import type { Baseline, ExcusedDamage, Invariant, LostEntries } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
 import { duration, entries } from './whyWording.ts';
 
@@ -73,7 +73,7 @@ export const invariants = {
           ? `This run starts from a snapshot, at revision ${revision}. It has no record of later writes, so it cannot list the lost ones.`
           : `The cluster was restored from a snapshot, and starts again at revision ${revision}.`,
     })[cause],
-  loss: ({ fromIndex, entryCount, writeCount }: Loss) =>
+  loss: ({ fromIndex, entryCount, writeCount }: LostEntries) =>
     `Lost: committed ${entries(fromIndex, fromIndex + entryCount - 1)}${writeCount === 0 ? '' : `, with ${formatCount(writeCount, 'acknowledged write')}`}.`,
   noLoss: 'No committed entry was lost at this point.',
   more: (count: number) => `and ${count} more`,

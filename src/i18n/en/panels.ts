@@ -1,5 +1,5 @@
 /** Messages of the side panels: keys, watches, leases and server log. */
-import type { OpenWatch } from '../../view/index.ts';
+import type { MemberWatch } from '../../view/index.ts';
 
 export const panels = {
   rail: 'Panels',
@@ -122,7 +122,7 @@ export const panels = {
     endedWhy: 'by the client',
     eventInFlight: 'event in flight',
     tab: (client: number) => `client ${client}`,
-    range: (watch: Pick<OpenWatch, 'key' | 'range' | 'rangeEnd'>) => {
+    range: (watch: Pick<MemberWatch, 'key' | 'range' | 'rangeEnd'>) => {
       switch (watch.range) {
         case 'key':
           return watch.key;

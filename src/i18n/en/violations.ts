@@ -1,6 +1,6 @@
 /** The sentences of an invariant violation, for the page and the command line: what happened, its two facts, and why it is bad. */
 import { type Bytes, utf8Decode } from '../../base/index.ts';
-import type { CheckedInvariant, Detail, EntrySummary, Fact, FactOf, Invariant, StoreSummary } from '../../view/index.ts';
+import type { CheckedInvariant, EntrySummary, Fact, FactOf, Invariant, ResponseDetail, StoreSummary } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
 import { list } from './lists.ts';
 
@@ -93,7 +93,7 @@ function store({ revision, changes, compactRevision, leaseCount }: StoreSummary,
   ]);
 }
 
-function detail({ field, key, value }: Detail, wording: FactWording): string {
+function detail({ field, key, value }: ResponseDetail, wording: FactWording): string {
   const text = (bytes: Bytes | undefined) => wording.text(bytes === undefined ? '' : utf8Decode(bytes));
   if (field === 'error') return value === undefined ? 'no error' : `the error “${value}”`;
   if (key === '') return `${field} = ${text(value)}`;

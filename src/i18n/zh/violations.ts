@@ -1,6 +1,6 @@
 /** Chinese sentences of an invariant violation: what happened, its two facts, and why it is bad. */
 import { type Bytes, utf8Decode } from '../../base/index.ts';
-import type { Detail, EntrySummary, StoreSummary } from '../../view/index.ts';
+import type { EntrySummary, ResponseDetail, StoreSummary } from '../../view/index.ts';
 import type { violations as english, FactSentences, FactWording } from '../en/violations.ts';
 
 function content({ kind, key, value }: EntrySummary, { text }: FactWording): string | undefined {
@@ -24,7 +24,7 @@ function store({ revision, changes, compactRevision, leaseCount }: StoreSummary,
   ].join('，');
 }
 
-function detail({ field, key, value }: Detail, wording: FactWording): string {
+function detail({ field, key, value }: ResponseDetail, wording: FactWording): string {
   const text = (bytes: Bytes | undefined) => wording.text(bytes === undefined ? '' : utf8Decode(bytes));
   if (field === 'error') return value === undefined ? '没有报错' : `报错“${value}”`;
   if (key === '') return `${field} = ${text(value)}`;

@@ -3,7 +3,7 @@ import { checkAction, commonPrefixLength } from '../../runs/index.ts';
 import { type Action, isWorkloadCall, type JournalEntry, WORKLOAD_CLIENT } from '../../sim/index.ts';
 import { forbiddenKind, kindOf } from './actionKinds.ts';
 import type { Challenge } from './challenge.ts';
-import type { Verdict } from './verdict.ts';
+import type { ChallengeVerdict } from './verdict.ts';
 
 /** Bounds the cost of a verdict. The limit also applies on the page, where a loop at the prompt can reach it. */
 const MAX_ATTEMPT_ACTIONS = 2_000;
@@ -12,7 +12,7 @@ export interface JournalCheck {
   /** The number of leading entries that are in order. */
   readonly accepted: number;
   /** The verdict for the entry after those. It applies unless the attempt ends earlier. */
-  readonly rejection?: Verdict;
+  readonly rejection?: ChallengeVerdict;
 }
 
 export function checkJournal({ run, allowed }: Challenge, journal: readonly JournalEntry[]): JournalCheck {

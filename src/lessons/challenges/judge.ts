@@ -10,7 +10,7 @@ import { type Expression, holds } from '../conditions/evaluate.ts';
 import { compileGoal } from '../conditions/goal.ts';
 import type { Challenge } from './challenge.ts';
 import { checkJournal, type JournalCheck } from './checkJournal.ts';
-import type { Outcome, Verdict } from './verdict.ts';
+import type { ChallengeVerdict, Outcome } from './verdict.ts';
 
 /** Conditions on elapsed time can become true while nothing happens. */
 const SAMPLE_INTERVAL = 100 * MILLISECOND;
@@ -31,7 +31,7 @@ export class Judge {
   judgedUntil: SimTime;
   /** Index into `missed` of the latest feedback. */
   miss: number | undefined;
-  verdict: Verdict | undefined;
+  verdict: ChallengeVerdict | undefined;
 
   /** @param recording the attempt's trace from time 0, which may grow between calls of {@link advance} */
   constructor(challenge: Challenge, recording: Recording) {
@@ -52,7 +52,7 @@ export class Judge {
    *
    * @param journal at least the actions before `until`; it may only grow between calls
    */
-  advance(journal: readonly JournalEntry[], until: SimTime): Verdict | undefined {
+  advance(journal: readonly JournalEntry[], until: SimTime): ChallengeVerdict | undefined {
     if (this.verdict !== undefined) return this.verdict;
     if (this.#check?.length !== journal.length) this.#check = { ...checkJournal(this.#challenge, journal), length: journal.length };
     const { rejection } = this.#check;
@@ -107,7 +107,7 @@ export class Judge {
   }
 
   /** Ends the attempt with the latest feedback. */
-  fail(outcome: Outcome, at: SimTime): Verdict {
+  fail(outcome: Outcome, at: SimTime): ChallengeVerdict {
     this.verdict = { outcome, at, ...(this.miss !== undefined && { miss: this.miss }) };
     return this.verdict;
   }

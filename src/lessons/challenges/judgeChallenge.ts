@@ -15,7 +15,7 @@ import { createRecording, record } from '../../view/index.ts';
 import type { Challenge } from './challenge.ts';
 import { checkJournal } from './checkJournal.ts';
 import { Judge } from './judge.ts';
-import type { Verdict } from './verdict.ts';
+import type { ChallengeVerdict } from './verdict.ts';
 
 /** How far the replay runs ahead of the judge, in time and in rows. Messages that multiply can reach any number of rows within a second. */
 const MAX_STEP = SECOND;
@@ -31,7 +31,7 @@ export function judgeChallenge(
   challenge: Challenge,
   journal: readonly JournalEntry[],
   end: SimTime = Number.POSITIVE_INFINITY,
-): Verdict {
+): ChallengeVerdict {
   const replay = replayChallenge(challenge, journal, end);
   let step = replay.next();
   while (step.done !== true) step = replay.next();
@@ -39,7 +39,11 @@ export function judgeChallenge(
 }
 
 /** {@link judgeChallenge} in slices: yields the number of rows so far, each time it has grown by some thousands. */
-export function* replayChallenge(challenge: Challenge, journal: readonly JournalEntry[], end: SimTime): Generator<number, Verdict> {
+export function* replayChallenge(
+  challenge: Challenge,
+  journal: readonly JournalEntry[],
+  end: SimTime,
+): Generator<number, ChallengeVerdict> {
   const { scenario, journal: setup, end: start } = challenge.run;
   const { accepted, rejection } = checkJournal(challenge, journal);
   if (rejection?.outcome === 'changedStart') return rejection;

@@ -26,7 +26,7 @@ export type Outcome =
   /** One of the challenge's own conditions has an error. */
   | 'unreadable';
 
-export interface Verdict {
+export interface ChallengeVerdict {
   readonly outcome: Outcome;
   /** The moment that decided it. */
   readonly at: SimTime;
@@ -36,6 +36,6 @@ export interface Verdict {
   readonly miss?: number;
 }
 
-export function isPassed({ outcome }: Pick<Verdict, 'outcome'>): boolean {
+export function isPassed({ outcome }: Pick<ChallengeVerdict, 'outcome'>): boolean {
   return outcome === 'solved' || outcome === 'impossible';
 }

@@ -13,7 +13,7 @@ import {
   logTerm,
   type MemberFrame,
 } from '../../view/index.ts';
-import type { Environment, Value } from './evaluate.ts';
+import type { ConditionEnvironment, Value } from './evaluate.ts';
 import { leaseCount, removalCount, restoreBump, timeSinceAlarm } from './operations.ts';
 import { compactedRevision, keyRevisions, revisionAfter } from './revisions.ts';
 import type { Signature } from './typeCheck.ts';
@@ -172,7 +172,7 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
 };
 
 /** Binds the cluster functions to one moment of a run. */
-export function environmentOf(point: RunPoint): Environment {
+export function environmentOf(point: RunPoint): ConditionEnvironment {
   const functions: Readonly<Record<string, (point: RunPoint, ...args: readonly Value[]) => Value>> = FUNCTIONS;
   return {
     call(name, args) {

@@ -31,7 +31,7 @@ interface Binary {
   readonly isTime?: boolean;
 }
 
-export interface Environment {
+export interface ConditionEnvironment {
   call(name: string, args: readonly Value[]): Value | NoValue;
   /** Ordinals of the running members, over which `all`, `any` and `count` range. */
   readonly running: readonly number[];
@@ -39,12 +39,12 @@ export interface Environment {
 
 type Bindings = ReadonlyMap<string, Value>;
 
-export function holds(expression: Expression, environment: Environment): boolean {
+export function holds(expression: Expression, environment: ConditionEnvironment): boolean {
   return toBoolean(evaluate(expression, environment, new Map())) === true;
 }
 
 /** The computed side of the first comparison that fails, for "expected …, and found …". */
-export function describeActual(expression: Expression, environment: Environment): string {
+export function describeActual(expression: Expression, environment: ConditionEnvironment): string {
   const binary = expression.type === 'binary' ? expression : undefined;
   if (binary?.operator === '&&') return describeActual(holds(binary.left, environment) ? binary.right : binary.left, environment);
   const whole = evaluate(expression, environment, new Map());
@@ -69,7 +69,7 @@ function combine(values: readonly (boolean | NoValue)[], decisive: boolean): boo
   return values.includes(decisive) ? decisive : (values.find(isNoValue) ?? !decisive);
 }
 
-function evaluate(expression: Expression, environment: Environment, bindings: Bindings): Value | NoValue {
+function evaluate(expression: Expression, environment: ConditionEnvironment, bindings: Bindings): Value | NoValue {
   switch (expression.type) {
     case 'constant':
       return expression.value;

@@ -1,16 +1,16 @@
 /**
- * Arithmetic coder for links, driven by a primed model ({@link Model}). DEFLATE's output is more than twice as long for a short run, and
+ * Arithmetic coder for links, driven by a primed model ({@link CompressionModel}). DEFLATE's output is more than twice as long for a short run, and
  * the browser's implementation is asynchronous, which is too late for a click that copies a link.
  */
 import type { Bytes } from '../../base/index.ts';
-import { learn, type Model, predict } from './model.ts';
+import { type CompressionModel, learn, predict } from './model.ts';
 
 /** Terminates the text, which contains no other zero byte. */
 const END = 0;
 const MAX_UINT32 = 0xffff_ffff;
 
 /** @param text must not contain a zero byte @param model the model, which is updated in place */
-export function compress(text: Bytes, model: Model): Bytes {
+export function compress(text: Bytes, model: CompressionModel): Bytes {
   const out: number[] = [];
   let [low, high] = [0, MAX_UINT32];
   for (let at = 0; at <= text.length; at++) {
@@ -36,7 +36,7 @@ export function compress(text: Bytes, model: Model): Bytes {
 }
 
 /** @param model in the same state as for {@link compress} @returns undefined as soon as the text exceeds `maxBytes` bytes */
-export function decompress(bytes: Bytes, model: Model, maxBytes: number): Bytes | undefined {
+export function decompress(bytes: Bytes, model: CompressionModel, maxBytes: number): Bytes | undefined {
   const out: string[] = [];
   let [low, high, value] = [0, MAX_UINT32, 0];
   let at = 0;

@@ -7,7 +7,7 @@
 import type { Bytes } from '../../base/index.ts';
 
 /** The model's state. */
-export interface Model {
+export interface CompressionModel {
   /** Per context and partial byte: the probability of a 1 (in 65,536ths) times 256, plus a hit count. */
   readonly cells: Uint32Array;
   /** Mixer weights: one set for each longest matching context. */
@@ -53,7 +53,7 @@ const LOGIT = inverse();
 const QUOTE = 0x22;
 
 /** A model trained on a text. */
-export function trainModel(text: Bytes): Model {
+export function trainModel(text: Bytes): CompressionModel {
   const model = createModel();
   for (let at = 0; at < text.length; at++) {
     for (let shift = 7; shift >= 0; shift--) {
@@ -65,7 +65,7 @@ export function trainModel(text: Bytes): Model {
 }
 
 /** An independent copy. */
-export function cloneModel(model: Model): Model {
+export function cloneModel(model: CompressionModel): CompressionModel {
   const { cells, weights, predictions, contexts, blocks } = model;
   return {
     ...model,
@@ -78,7 +78,7 @@ export function cloneModel(model: Model): Model {
 }
 
 /** Probability that the next bit is 1, from 1 to 65,535 out of 65,536. */
-export function predict(model: Model): number {
+export function predict(model: CompressionModel): number {
   const { cells, weights, predictions, blocks, node } = model;
   let longestContext = 0;
   for (let i = 0; i < CONTEXTS; i++) {
@@ -96,7 +96,7 @@ export function predict(model: Model): number {
 }
 
 /** Updates the model with the actual bit. Call it after {@link predict}. */
-export function learn(model: Model, bit: 0 | 1): void {
+export function learn(model: CompressionModel, bit: 0 | 1): void {
   const { cells, weights, predictions, blocks, node, longestContext } = model;
   const scaledError = (bit - model.probability) * LEARNING_RATE;
   for (let i = 0; i < CONTEXTS; i++) {
@@ -115,8 +115,8 @@ export function learn(model: Model, bit: 0 | 1): void {
   if (model.node >= 16) beginNibble(model);
 }
 
-function createModel(): Model {
-  const model: Model = {
+function createModel(): CompressionModel {
+  const model: CompressionModel = {
     cells: new Uint32Array(CONTEXTS * CELLS).fill(INITIAL_CELL),
     weights: new Float64Array(CONTEXTS * CONTEXTS).fill(INITIAL_WEIGHT),
     predictions: new Float64Array(CONTEXTS),
@@ -139,7 +139,7 @@ function createModel(): Model {
 }
 
 /** Updates the contexts after a complete byte. */
-function finishByte(model: Model, byte: number): void {
+function finishByte(model: CompressionModel, byte: number): void {
   const { contexts } = model;
   model.olderBytes = ((model.olderBytes << 8) | (model.recent >>> 24)) & 0xffff;
   model.recent = (model.recent << 8) | byte;
@@ -163,7 +163,7 @@ function finishByte(model: Model, byte: number): void {
 }
 
 /** The 15 cells of a nibble are adjacent, for cache locality. */
-function beginNibble(model: Model): void {
+function beginNibble(model: CompressionModel): void {
   const { contexts, blocks } = model;
   model.node = 1;
   for (let i = 0; i < CONTEXTS; i++) {

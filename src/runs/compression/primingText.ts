@@ -3,19 +3,19 @@
  * can be decoded only with exactly these bytes.
  */
 import { utf8Encode } from '../../base/index.ts';
-import { cloneModel, type Model, trainModel } from './model.ts';
+import { type CompressionModel, cloneModel, trainModel } from './model.ts';
 
-let trainedModel: Model | undefined;
+let trainedModel: CompressionModel | undefined;
 
 /** A fresh copy of the primed model. */
-export function primedModel(): Model {
+export function primedModel(): CompressionModel {
   trainedModel ??= trainModel(SAMPLE);
   return cloneModel(trainedModel);
 }
 
 /** Like {@link primedModel}, for a format that embeds runs and has a text of its own. */
-export function primedModelWith(text: string): () => Model {
-  let model: Model | undefined;
+export function primedModelWith(text: string): () => CompressionModel {
+  let model: CompressionModel | undefined;
   return () => {
     model ??= trainModel(SAMPLE + utf8Encode(text));
     return cloneModel(model);

@@ -2,7 +2,7 @@
 
 import type { SimTime } from '../../sim/index.ts';
 import { MAX_ANSWERS, MAX_MARKS, MAX_TEXT_LENGTH } from '../model/limits.ts';
-import { type Answer, type FormatVersion, type Mark, type MarkText, TOPICS, type Topic } from '../model/savedRun.ts';
+import { type FormatVersion, type Mark, type MarkText, type QuestionOption, TOPICS, type Topic } from '../model/savedRun.ts';
 import { type ShownView, VIEW_NAMES } from '../model/shownView.ts';
 import { CALL, MEMBER, MOMENT } from '../notation/sharedShapes.ts';
 import { list, optional, record, required, withDefault } from '../validation/containers.ts';
@@ -22,7 +22,7 @@ export const LOCALIZED_TEXT: Shape<MarkText> = {
   schema: { anyOf: [MARK_TEXT.schema, BILINGUAL.schema] },
 };
 
-const ANSWER = record<Answer>(
+const ANSWER = record<QuestionOption>(
   {
     text: required(LOCALIZED_TEXT),
     isRight: withDefault(flag, false),
@@ -31,7 +31,7 @@ const ANSWER = record<Answer>(
   'ignored',
 );
 const ANSWER_LIST = list(ANSWER, { least: 2, most: MAX_ANSWERS });
-export const ANSWERS: Shape<readonly Answer[]> = {
+export const ANSWERS: Shape<readonly QuestionOption[]> = {
   ...ANSWER_LIST,
   check: (json, context) =>
     ANSWER_LIST.check(json, context) ??
@@ -65,7 +65,7 @@ function markShape(version: FormatVersion): Shape<Mark> {
     { at: required(MOMENT), say: required(LOCALIZED_TEXT, 'A caption'), of: TOPIC_FIELD, ...added },
     'ignored',
   );
-  const question = record<MarkFields & { readonly ask: MarkText; readonly answers: readonly Answer[] }>(
+  const question = record<MarkFields & { readonly ask: MarkText; readonly answers: readonly QuestionOption[] }>(
     {
       at: required(MOMENT),
       ask: required(LOCALIZED_TEXT, 'A question; playback pauses at it'),

@@ -3,13 +3,13 @@ import { fail, ok, type Result } from '../../base/index.ts';
 import type { SimTime } from '../../sim/index.ts';
 import { MAX_CONSOLE_LINES, MAX_MARKS, MAX_TABS, MAX_TITLE_LENGTH } from '../model/limits.ts';
 import {
-  type Consoles,
-  type ConsoleTab,
   type FormatVersion,
   LATEST_FORMAT_VERSION,
   type MomentDigest,
-  type RunningCommand,
+  type SavedConsoles,
+  type SavedConsoleTab,
   type SavedRun,
+  type SavedRunningCommand,
 } from '../model/savedRun.ts';
 import { CALL, CLIENT, MEMBER, MOMENT, TEXT } from '../notation/sharedShapes.ts';
 import { type Fields, list, optional, record, required, withDefault } from '../validation/containers.ts';
@@ -34,11 +34,11 @@ import { scenarioShape, scenarioVersionOf } from './scenario.ts';
 const formatName = (version: FormatVersion) => `etcdscope run ${version}`;
 const FORMAT = /^etcdscope run ([1-9][0-9]{0,8})$/;
 
-const RUNNING = record<RunningCommand>(
+const RUNNING = record<SavedRunningCommand>(
   { line: required(TEXT), calls: withDefault(list(CALL, { most: MAX_CALLS }), []) },
   'ignored',
 );
-const TAB = record<ConsoleTab>(
+const TAB = record<SavedConsoleTab>(
   {
     client: required(CLIENT, 'Its number in the journal'),
     member: withDefault(MEMBER, 1, 'The member that it connects to'),
@@ -48,7 +48,7 @@ const TAB = record<ConsoleTab>(
   },
   'ignored',
 );
-const CONSOLES = record<Consoles>(
+const CONSOLES = record<SavedConsoles>(
   {
     tabs: withDefault(list(TAB, { most: MAX_TABS }), []),
     front: withDefault(integer(0, MAX_TABS - 1), 0, 'Index of the active tab'),

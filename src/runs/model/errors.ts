@@ -25,7 +25,7 @@ export type Problem =
   /** An unknown field that cannot be ignored. `suggestion` is the field that it is probably a misspelling of. */
   | { readonly code: 'unknown'; readonly suggestion?: string }
   /** The value has the wrong type. */
-  | { readonly code: 'kind'; readonly expected: Kind }
+  | { readonly code: 'kind'; readonly expected: ValueKind }
   | { readonly code: 'range'; readonly least: number; readonly most: number }
   /** A string or list longer than `most`. */
   | { readonly code: 'long'; readonly most: number }
@@ -50,4 +50,4 @@ export type Problem =
   /** A question has no correct answer. */
   | { readonly code: 'answer' };
 
-export type Kind = 'number' | 'integer' | 'text' | 'flag' | 'list' | 'object' | 'bytes' | 'id' | 'links' | 'cause' | 'saying';
+export type ValueKind = 'number' | 'integer' | 'text' | 'flag' | 'list' | 'object' | 'bytes' | 'id' | 'links' | 'cause' | 'saying';

@@ -17,7 +17,7 @@ export interface SavedRun {
   readonly end: SimTime;
   /** The playback position. The name is stored. */
   readonly place: Place;
-  readonly consoles: Consoles;
+  readonly consoles: SavedConsoles;
   /** The annotations, in time order; those at the same time are in display order. */
   readonly marks: readonly Mark[];
   /** Result digests at the marks and at the end, in time order, to detect a replay that differs. */
@@ -31,15 +31,15 @@ export interface Place {
   readonly isPlaying: boolean;
 }
 
-export interface Consoles {
-  readonly tabs: readonly ConsoleTab[];
+export interface SavedConsoles {
+  readonly tabs: readonly SavedConsoleTab[];
   /** Index of the active tab; 0 if there are no tabs. */
   readonly front: number;
   /** Whether the console panel was expanded. */
   readonly isOpen?: boolean | undefined;
 }
 
-export interface ConsoleTab {
+export interface SavedConsoleTab {
   /** The client's number in the journal. */
   readonly client: number;
   /** Ordinal of the member that it connects to. */
@@ -48,7 +48,7 @@ export interface ConsoleTab {
   readonly history: readonly string[];
   /** Scrollback, oldest first. Excludes the output of the `running` command, which is reproduced by replay. */
   readonly lines: readonly ConsoleLine[];
-  readonly running?: RunningCommand;
+  readonly running?: SavedRunningCommand;
 }
 
 /** Stored as rendered text, so that later changes of wording do not affect it. */
@@ -95,7 +95,7 @@ export interface HintLine {
 }
 
 /** A command that has not exited, such as a watch. */
-export interface RunningCommand {
+export interface SavedRunningCommand {
   /** As typed. */
   readonly line: string;
   /** Journal numbers of the calls that it is waiting for. */
@@ -131,10 +131,10 @@ export interface Question {
   readonly of?: Topic;
   readonly show?: ShownView;
   /** Two or more; at least one is correct. */
-  readonly answers: readonly Answer[];
+  readonly answers: readonly QuestionOption[];
 }
 
-export interface Answer {
+export interface QuestionOption {
   readonly text: MarkText;
   readonly isRight: boolean;
   /** Explains why the answer is right or wrong. */

@@ -1,6 +1,6 @@
 /** Shapes of scalar values. */
 import { type Bytes, base64Decode, base64Encode, type Id64, utf8Decode, utf8Encode } from '../../base/index.ts';
-import type { Kind, Problem } from '../model/errors.ts';
+import type { Problem, ValueKind } from '../model/errors.ts';
 import { errorAt, isObject, type Json, type JsonObject, type Shape } from './shape.ts';
 
 export function integer(least: number, most: number): Shape<number> {
@@ -47,7 +47,7 @@ export function word<const W extends string>(...words: readonly W[]): Shape<W> {
 }
 
 /** A string that matches `regex`; `expected` names it in errors. */
-export function pattern<T extends string>(expected: Kind, regex: RegExp): Shape<T> {
+export function pattern<T extends string>(expected: ValueKind, regex: RegExp): Shape<T> {
   return plain({ type: 'string', pattern: regex.source }, (json) =>
     typeof json === 'string' && regex.test(json) ? undefined : kind(expected),
   );
@@ -105,7 +105,7 @@ function checkRange(json: Json, least: number, most: number): Problem | undefine
   return json >= least && json <= most ? undefined : { code: 'range', least, most };
 }
 
-function kind(expected: Kind): Problem {
+function kind(expected: ValueKind): Problem {
   return { code: 'kind', expected };
 }
 

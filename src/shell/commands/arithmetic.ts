@@ -3,10 +3,15 @@ import type { ExecResult } from 'just-bash/browser';
 import { ARITHMETIC_FAILED, COMPARISONS } from '../rewrite/arithmetic.ts';
 import type { Context } from '../session/scriptHostInterface.ts';
 import { exitWith, failed } from '../system/commandResult.ts';
-import { ArithmeticError, evaluateArithmetic, type Scope } from '../utilities/evaluateArithmetic.ts';
+import { ArithmeticError, type ArithmeticScope, evaluateArithmetic } from '../utilities/evaluateArithmetic.ts';
 
 /** Runs `work` on the shell's variables, then stores what it assigned. An invalid expression exits with `failure`. */
-async function withScope(context: Context, failure: number, text: string, work: (scope: Scope) => ExecResult): Promise<ExecResult> {
+async function withScope(
+  context: Context,
+  failure: number,
+  text: string,
+  work: (scope: ArithmeticScope) => ExecResult,
+): Promise<ExecResult> {
   const assigned = new Map<string, string>();
   try {
     const result = work({

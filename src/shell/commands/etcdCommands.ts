@@ -10,7 +10,7 @@ import {
   runProgram,
 } from '../../console/index.ts';
 import { hasPipedInput, stdinBytes } from '../rewrite/trackRedirections.ts';
-import { type Context, type Host, variablesIn } from '../session/scriptHostInterface.ts';
+import { type Context, type ShellHost, variablesIn } from '../session/scriptHostInterface.ts';
 import { toBytes, toText } from '../system/binaryText.ts';
 import { failed } from '../system/commandResult.ts';
 import { readBytes, saveBytes } from '../system/fileSystem.ts';
@@ -26,7 +26,7 @@ interface StartedProgram {
 
 /** Starts a program. Its output goes to `print`, and to the terminal if `print` returns false. */
 export function startConsoleProgram(
-  host: Host,
+  host: ShellHost,
   words: readonly string[],
   context: Context,
   print: (to: 'stdout' | 'stderr', data: Bytes) => boolean,
@@ -82,7 +82,7 @@ export function startConsoleProgram(
 }
 
 /** Runs a program to its end. */
-export async function runConsoleProgram(host: Host, words: readonly string[], context: Context): Promise<ExecResult> {
+export async function runConsoleProgram(host: ShellHost, words: readonly string[], context: Context): Promise<ExecResult> {
   const streams = host.streamsOf(context);
   if (words.some((each) => toBytes(each).length > MAX_ARGUMENT_LENGTH))
     return host.show(failed('bash: /usr/local/bin/etcdctl: Argument list too long', 126), streams, { code: 'longArgument' });

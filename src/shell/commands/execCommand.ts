@@ -4,12 +4,16 @@ import { type Bytes, utf8Decode } from '../../base/index.ts';
 import { type ProgramExit, quoteWord } from '../../console/index.ts';
 import type { ExecCommand } from '../rewrite/execCommand.ts';
 import { stdinBytes } from '../rewrite/trackRedirections.ts';
-import { eventsIn, PRINT_EVENT_ARGS, type Variables } from '../rewrite/watchEventVariables.ts';
-import type { Context, Host } from '../session/scriptHostInterface.ts';
+import { eventsIn, PRINT_EVENT_ARGS, type WatchEventVariables } from '../rewrite/watchEventVariables.ts';
+import type { Context, ShellHost } from '../session/scriptHostInterface.ts';
 import { exitWith, failed } from '../system/commandResult.ts';
 import { startConsoleProgram } from './etcdCommands.ts';
 
-export async function runWithExecCommand(host: Host, { kind, words, command }: ExecCommand, context: Context): Promise<ExecResult> {
+export async function runWithExecCommand(
+  host: ShellHost,
+  { kind, words, command }: ExecCommand,
+  context: Context,
+): Promise<ExecResult> {
   const streams = host.streamsOf(context);
   const queue: Bytes[] = [];
   let exit: ProgramExit | undefined;
@@ -70,7 +74,7 @@ export async function runWithExecCommand(host: Host, { kind, words, command }: E
 }
 
 /** `watch k -- CMD | grep x`: runs CMD for each event that arrives on stdin. */
-export async function runForEvents(host: Host, command: readonly string[], context: Context): Promise<ExecResult> {
+export async function runForEvents(host: ShellHost, command: readonly string[], context: Context): Promise<ExecResult> {
   const streams = host.streamsOf(context);
   const printed = { ...exitWith(0), stdoutKind: 'text' as const };
   for (const event of eventsIn(stdinBytes(context.stdin, streams))) {
@@ -83,9 +87,9 @@ export async function runForEvents(host: Host, command: readonly string[], conte
 }
 
 async function runFor(
-  host: Host,
+  host: ShellHost,
   [name = '', ...args]: readonly string[],
-  variables: Variables,
+  variables: WatchEventVariables,
   context: Context,
 ): Promise<ExecResult> {
   const { cwd, env, exec } = context;

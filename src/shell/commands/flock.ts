@@ -1,7 +1,7 @@
 /** `flock FILE COMMAND` and `flock 200`: mutual exclusion between jobs. */
 import type { ExecResult } from 'just-bash/browser';
 import { quoteWord, type Waiting } from '../../console/index.ts';
-import type { Context, Host } from '../session/scriptHostInterface.ts';
+import type { Context, ShellHost } from '../session/scriptHostInterface.ts';
 import { exitWith, failed } from '../system/commandResult.ts';
 
 interface FlockOptions {
@@ -14,7 +14,7 @@ interface FlockOptions {
   readonly words: readonly string[];
 }
 
-export async function runLocked(host: Host, args: readonly string[], context: Context): Promise<ExecResult> {
+export async function runLocked(host: ShellHost, args: readonly string[], context: Context): Promise<ExecResult> {
   const { locks, fs } = host.session;
   const { shell } = host;
   const streams = host.streamsOf(context);
@@ -61,7 +61,7 @@ function readOptions(args: readonly string[]): FlockOptions {
 
 /** True if newly acquired, false if the descriptor already held it, undefined if not acquired. */
 async function takeLock(
-  host: Host,
+  host: ShellHost,
   descriptor: string | undefined,
   path: string,
   { isBlocking, timeout }: FlockOptions,

@@ -1,7 +1,7 @@
 /** The job control builtins: `wait`, `fg`, `bg` and `kill`. */
 import type { ExecResult } from 'just-bash/browser';
 import { type Job, SIGNALS } from '../session/jobs.ts';
-import type { Host } from '../session/scriptHostInterface.ts';
+import type { ShellHost } from '../session/scriptHostInterface.ts';
 import { exitWith, failed } from '../system/commandResult.ts';
 import { parseOptions, unsupported } from '../utilities/options.ts';
 
@@ -17,7 +17,7 @@ const SIGNAL_NAMES: Readonly<Record<string, string>> = {
 };
 
 /** `wait`, `wait %1`, `wait $!`, `wait -n`. */
-export async function waitForJobs(host: Host, args: readonly string[], shell: string): Promise<ExecResult> {
+export async function waitForJobs(host: ShellHost, args: readonly string[], shell: string): Promise<ExecResult> {
   const { jobs } = host.session;
   const parsed = parseOptions('bash: wait', 'n f', args);
   if (!parsed.ok) return parsed.error;
@@ -43,7 +43,7 @@ export async function waitForJobs(host: Host, args: readonly string[], shell: st
 }
 
 /** `fg %1`: resumes the job and gives it Ctrl-C. */
-export async function resumeInForeground(host: Host, [name = '%%']: readonly string[]): Promise<ExecResult> {
+export async function resumeInForeground(host: ShellHost, [name = '%%']: readonly string[]): Promise<ExecResult> {
   const job = host.session.jobs.find(name);
   if (job === undefined) return noSuchJob('fg', name);
   host.io.stdout(`${job.text}\n`, undefined);
@@ -55,7 +55,7 @@ export async function resumeInForeground(host: Host, [name = '%%']: readonly str
 }
 
 /** `bg %1`: resumes a stopped job. */
-export function resumeInBackground(host: Host, names: readonly string[]): ExecResult {
+export function resumeInBackground(host: ShellHost, names: readonly string[]): ExecResult {
   for (const name of names.length === 0 ? ['%%'] : names) {
     const job = host.session.jobs.find(name);
     if (job === undefined) return noSuchJob('bg', name);
@@ -69,7 +69,7 @@ function noSuchJob(builtin: string, name: string): ExecResult {
 }
 
 /** `kill %1`, `kill -9 $!`, `kill -s STOP $!`. Signals every job that exists. @returns undefined if an operand names no job */
-export async function killJobs(host: Host, args: readonly string[]): Promise<ExecResult | undefined> {
+export async function killJobs(host: ShellHost, args: readonly string[]): Promise<ExecResult | undefined> {
   const { jobs } = host.session;
   const [first = '', second = ''] = args;
   const [given, length] = /^-[sn]$/.test(first) ? [second, 2] : /^-[^-]/.test(first) ? [first.slice(1), 1] : ['TERM', 0];

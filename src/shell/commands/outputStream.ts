@@ -2,7 +2,7 @@
 import type { ExecResult } from 'just-bash/browser';
 import type { ProgramExit, RunningProgram } from '../../console/index.ts';
 import { stdinBytes } from '../rewrite/trackRedirections.ts';
-import { type Context, type Host, never } from '../session/scriptHostInterface.ts';
+import { type Context, never, type ShellHost } from '../session/scriptHostInterface.ts';
 import { toText } from '../system/binaryText.ts';
 import { exitWith } from '../system/commandResult.ts';
 import { startConsoleProgram } from './etcdCommands.ts';
@@ -18,7 +18,7 @@ export class OutputStream {
   /** The number of lines that a downstream `head` has passed. */
   headCount = 0;
 
-  constructor(host: Host, words: readonly string[], context: Context) {
+  constructor(host: ShellHost, words: readonly string[], context: Context) {
     const { program, exit } = startConsoleProgram(host, words, context, (to, data) => {
       if (to === 'stderr') return false;
       this.#lines += data;
@@ -34,7 +34,7 @@ export class OutputStream {
   }
 
   /** Waits for a complete line. Fails once the stream has ended. */
-  async waitForOutput(host: Host, isLoop: boolean): Promise<ExecResult> {
+  async waitForOutput(host: ShellHost, isLoop: boolean): Promise<ExecResult> {
     if (isLoop && !this.isDrained) this.end();
     while (!this.#lines.includes('\n') && this.#exit === undefined) {
       const detach = host.attachForeground(this.#program);

@@ -21,7 +21,7 @@ import { findExecCommand } from '../rewrite/execCommand.ts';
 import { INTERNAL_COMMANDS, LAST_JOB } from '../rewrite/rewrite.ts';
 import { sourcesIn } from '../rewrite/syntaxTree.ts';
 import { SHELL, STREAMS_VARIABLE, stdinBytes, TRACED } from '../rewrite/trackRedirections.ts';
-import { type Context, type Host, never } from '../session/scriptHostInterface.ts';
+import { type Context, never, type ShellHost } from '../session/scriptHostInterface.ts';
 import { setTrap } from '../session/traps.ts';
 import { toBytes, toText } from '../system/binaryText.ts';
 import { isShellName } from '../system/commandNames.ts';
@@ -59,8 +59,8 @@ type Run = (args: string[], context: Context) => Promise<ExecResult>;
 
 /** @param beforeCommand called before each command; returns false if the script has been stopped */
 export function commandsOf(
-  host: Host,
-  jobs: Parameters<Host['startJob']>[0][],
+  host: ShellHost,
+  jobs: Parameters<ShellHost['startJob']>[0][],
   beforeCommand: (context: Context) => boolean,
 ): CustomCommand[] {
   const define = (name: string, run: Run): CustomCommand =>

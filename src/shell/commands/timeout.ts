@@ -1,6 +1,6 @@
 /** `timeout 5 etcdctl watch k`, in virtual time. */
 import type { ExecResult } from 'just-bash/browser';
-import type { Context, Host } from '../session/scriptHostInterface.ts';
+import type { Context, ShellHost } from '../session/scriptHostInterface.ts';
 import { exitWith, failed } from '../system/commandResult.ts';
 import { parseOptions, unsupported } from '../utilities/options.ts';
 
@@ -10,7 +10,7 @@ const USAGE_ERROR = 125;
 const KILLED = 137;
 const ABORTED = 'bash: execution aborted\n';
 
-export async function runWithTimeout(host: Host, args: readonly string[], context: Context): Promise<ExecResult> {
+export async function runWithTimeout(host: ShellHost, args: readonly string[], context: Context): Promise<ExecResult> {
   const streams = host.streamsOf(context);
   const parsed = parseOptions('timeout', '+ s,signal= k,kill-after= foreground', args);
   if (!parsed.ok) return host.show(parsed.error, streams);

@@ -2,13 +2,18 @@
 import type { ExecResult } from 'just-bash/browser';
 import { quoteWord } from '../../console/index.ts';
 import { SIGNALS } from '../session/jobs.ts';
-import type { Context, Host } from '../session/scriptHostInterface.ts';
+import type { Context, ShellHost } from '../session/scriptHostInterface.ts';
 import { exitWith, failed } from '../system/commandResult.ts';
 import { parseOptions, unsupported } from '../utilities/options.ts';
 
 const MIN_INTERVAL_SECONDS = 0.1;
 
-export async function repeatCommand(host: Host, args: readonly string[], { exec, cwd, env, signal }: Context, streams: string) {
+export async function repeatCommand(
+  host: ShellHost,
+  args: readonly string[],
+  { exec, cwd, env, signal }: Context,
+  streams: string,
+) {
   const parsed = parseOptions('watch', '+ n,interval= t,no-title x,exec', args);
   if (!parsed.ok) return parsed.error;
   const options = new Map(parsed.value.options);

@@ -3,11 +3,11 @@
  * run them without the script's variables.
  */
 import type { ScriptNode, WordNode } from 'just-bash';
-import type { Assignment } from './syntaxTree.ts';
+import type { VariableAssignment } from './syntaxTree.ts';
 
 /** Replaces each substitution with a variable. @returns the assignments of those variables */
-export function hoistSubstitutions(part: unknown, parse: (text: string) => ScriptNode | undefined): Assignment[] {
-  const hoisted: Assignment[] = [];
+export function hoistSubstitutions(part: unknown, parse: (text: string) => ScriptNode | undefined): VariableAssignment[] {
+  const hoisted: VariableAssignment[] = [];
   const visit = (value: unknown): void => {
     if (Array.isArray(value)) value.forEach(visit);
     else if (typeof value === 'object' && value !== null) {

@@ -7,7 +7,7 @@ import type { CommandNode, PipelineNode, ScriptNode, SimpleCommandNode, Statemen
 import { COMMAND_NAMES, formatMissingProgram, type Hint, hintForProgram } from '../../console/index.ts';
 import { type AnalysisContext, CONTAINER_TOOLS, collectFunctions, isMissing, type ScriptError } from './analysisContext.ts';
 import { normalizeInvocation } from './normalizeInvocation.ts';
-import { type Assignment, isNode, lineOf, literalOf, type Redirection, type TreeNode, wordsOf } from './syntaxTree.ts';
+import { isNode, lineOf, literalOf, type Redirection, type TreeNode, type VariableAssignment, wordsOf } from './syntaxTree.ts';
 
 /** Why a value is empty. */
 interface Cause {
@@ -166,7 +166,7 @@ export function findMissingValue(
       output({ text: OPENSSL_UNSUPPORTED, via: undefined, hint: undefined, printsContainerNames: false });
   };
 
-  const visitAssignment = ({ name, value, array, append }: Assignment): void => {
+  const visitAssignment = ({ name, value, array, append }: VariableAssignment): void => {
     const causes: Cause[] = [];
     visit([value, array], (cause) => causes.push(cause));
     const [cause] = causes;

@@ -1,7 +1,7 @@
 /** Normalizes how a program is invoked: strips paths, `sudo`, container commands and wrappers such as `nohup`. */
 import type { SimpleCommandNode, WordNode } from 'just-bash';
 import { canonicalProgramName, locateCommand } from '../../console/index.ts';
-import { type Assignment, literalOf, word, wordsOf } from './syntaxTree.ts';
+import { literalOf, type VariableAssignment, word, wordsOf } from './syntaxTree.ts';
 
 /** Rewrites `sudo … /usr/local/bin/etcdctl`, `nohup etcdctl` and `--endpoints=… get` to a plain `etcdctl` call. */
 export function normalizeInvocation(command: SimpleCommandNode): void {
@@ -63,7 +63,7 @@ function literalPrefixOf({ parts: [first] }: WordNode): string {
 }
 
 /** Converts the word `NAME=value` to an assignment node. */
-function toAssignment({ parts }: WordNode): Assignment {
+function toAssignment({ parts }: WordNode): VariableAssignment {
   const [first, ...others] = parts;
   const [, name = '', value = ''] = /^([A-Za-z_]\w*)=([\s\S]*)$/.exec(first?.type === 'Literal' ? first.value : '') ?? [];
   return {

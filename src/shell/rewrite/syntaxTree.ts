@@ -2,7 +2,7 @@
 import type { CommandNode, PipelineNode, ScriptNode, SimpleCommandNode, StatementNode, WordNode } from 'just-bash';
 
 export type Redirection = SimpleCommandNode['redirections'][number];
-export type Assignment = SimpleCommandNode['assignments'][number];
+export type VariableAssignment = SimpleCommandNode['assignments'][number];
 
 /** The node types that the rewriting passes distinguish. */
 export type TreeNode =
@@ -14,7 +14,7 @@ export type TreeNode =
   | { readonly type: 'ParameterExpansion'; parameter: string; readonly operation: object | null }
   | { readonly type: 'ArithVariable'; readonly name: string }
   | { readonly type: 'ArithmeticExpression'; originalText?: string }
-  | Assignment
+  | VariableAssignment
   | { readonly type: 'BraceExpansion'; items: BraceItem[] };
 
 export type BraceItem = Extract<WordNode['parts'][number], { readonly type: 'BraceExpansion' }>['items'][number];
@@ -50,7 +50,7 @@ export function command(name: string, ...args: readonly string[]): SimpleCommand
 }
 
 /** A command that only sets variables. */
-export function assign(assignments: Assignment[]): SimpleCommandNode {
+export function assign(assignments: VariableAssignment[]): SimpleCommandNode {
   return { ...command(''), name: null, assignments };
 }
 

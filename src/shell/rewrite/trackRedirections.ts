@@ -6,7 +6,7 @@
 import type { CommandNode, SimpleCommandNode, WordNode } from 'just-bash';
 import type { Bytes } from '../../base/index.ts';
 import { unescapeBytes } from '../system/binaryText.ts';
-import { type Assignment, literalOf, type Redirection } from './syntaxTree.ts';
+import { literalOf, type Redirection, type VariableAssignment } from './syntaxTree.ts';
 
 /**
  * The variable has a letter for each redirected stream: `i` (stdin from a pipe), `f` (from a file), `o` (stdout), `e` (stderr). `s`
@@ -80,7 +80,7 @@ export function markStreams(command: SimpleCommandNode, streams: Streams, head: 
 }
 
 /** The assignment `NAME=${NAME-}TEXT`. */
-export function appendAssignment(name: string, text: string): Assignment {
+export function appendAssignment(name: string, text: string): VariableAssignment {
   const parts: WordNode['parts'] = [
     {
       type: 'ParameterExpansion',

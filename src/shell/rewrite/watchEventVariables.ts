@@ -10,12 +10,12 @@ export const PRINT_EVENT_ARGS = ['--', 'sh', '-c', `/bin/echo "${NAMES.map((name
 const EVENT = new RegExp(`${MARK}${`([^${MARK}]*)${MARK}`.repeat(NAMES.length)}\\n`);
 
 /** Environment variables by name. */
-export type Variables = Readonly<Record<string, string>>;
+export type WatchEventVariables = Readonly<Record<string, string>>;
 
 /** Splits a watch's output into text and the variables of each event. */
-export function eventsIn(printed: Bytes): (string | Variables)[] {
+export function eventsIn(printed: Bytes): (string | WatchEventVariables)[] {
   const parts = toText(printed).split(EVENT);
-  const events: (string | Variables)[] = [];
+  const events: (string | WatchEventVariables)[] = [];
   for (let at = 0; at < parts.length; at += NAMES.length + 1) {
     if (parts[at] !== '') events.push(parts[at] ?? '');
     if (at + 1 < parts.length) events.push(Object.fromEntries(NAMES.map((name, place) => [name, parts[at + 1 + place] ?? ''])));

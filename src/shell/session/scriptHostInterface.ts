@@ -8,7 +8,7 @@ import type { SessionState } from './sessionState.ts';
 
 export type Context = Parameters<Parameters<typeof defineCommand>[1]>[1];
 
-export interface Host {
+export interface ShellHost {
   readonly session: SessionState;
   readonly script: Script;
   readonly target: ConsoleTarget;

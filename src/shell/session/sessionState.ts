@@ -4,7 +4,7 @@
 import type { ScriptNode, SimpleCommandNode } from 'just-bash';
 import { Bash, getCommandNames } from 'just-bash/browser';
 import type { Bytes } from '../../base/index.ts';
-import { COMMAND_NAMES, type Disk, type PasteChecker, type SyntaxVerdict } from '../../console/index.ts';
+import { COMMAND_NAMES, type PasteChecker, type SessionFileSystem, type SyntaxVerdict } from '../../console/index.ts';
 import { readAliases } from '../rewrite/aliases.ts';
 import { type AnalysisContext, collectFunctions, type ScriptError } from '../rewrite/analysisContext.ts';
 import { findMissingValue, type MissingValues } from '../rewrite/missingPrograms.ts';
@@ -75,7 +75,7 @@ export class SessionState {
   }
 
   /** The file system, with paths relative to `folder`. */
-  diskAt(folder: string): Disk {
+  diskAt(folder: string): SessionFileSystem {
     return {
       hasFolder: (path) => this.fs.hasFolder(this.fs.resolvePath(folder, path)),
       save: (path, data) => this.save(this.fs.resolvePath(folder, path), data),

@@ -2,7 +2,7 @@
 
 export class ArithmeticError extends Error {}
 
-export interface Scope {
+export interface ArithmeticScope {
   get(name: string): string | undefined;
   set(name: string, value: string): void;
   /** Sees every operand and result. @param isBitwise it belongs to a shift or a bitwise operator */
@@ -37,7 +37,7 @@ const DIGITS = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_
 const MAX_DEPTH = 100;
 
 /** @param text after the shell's expansions; `[VALUE]` stands for an array element, and assignments to it are dropped */
-export function evaluateArithmetic(text: string, scope: Scope, depth = 0): bigint {
+export function evaluateArithmetic(text: string, scope: ArithmeticScope, depth = 0): bigint {
   if (depth > MAX_DEPTH) throw new ArithmeticError('expression recursion level exceeded');
   const tokens: string[] = text.match(TOKEN) ?? [];
   const accept = (...wanted: string[]) => (wanted.includes(tokens[0] ?? '') ? tokens.shift() : undefined);

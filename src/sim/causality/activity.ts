@@ -3,18 +3,18 @@ import { ZERO_ID } from '../../base/index.ts';
 import { type MemberId, type Message, raftFirstIndex, raftLastIndex, raftTermAt } from '../../engine/raft/index.ts';
 import type { Member } from '../../engine/server/index.ts';
 import { roleVersionOf, unsentMessages } from './memberTrace.ts';
-import { changeFilter, type RunState, type SpanFilter } from './recording.ts';
+import { changeFilter, type RunBetweenAdvances, type SpanFilter } from './recording.ts';
 
 /**
  * `election`: a boot, a campaign, or a message of another term. `snapshot`: a MsgSnap. `truncation`: a follower removes entries.
  * `replication`: anything but heartbeats and quorum checks.
  */
-export type Activity = 'election' | 'snapshot' | 'truncation' | 'replication' | 'checkQuorum' | 'any';
+export type ActivityKind = 'election' | 'snapshot' | 'truncation' | 'replication' | 'checkQuorum' | 'any';
 
 const mayElect: SpanFilter = (before, after) =>
   hasActed(before, after) || hasRoleChanged(before, after) || !isStable(before) || !isStable(after);
 
-export const ACTIVITY_FILTERS: Readonly<Record<Activity, SpanFilter>> = {
+export const ACTIVITY_FILTERS: Readonly<Record<ActivityKind, SpanFilter>> = {
   election: mayElect,
   snapshot: (before, after) => mayElect(before, after) || mayNeedSnapshot(before, after),
   truncation: (before, after) => mayElect(before, after) || mayTruncate(before),
@@ -34,7 +34,7 @@ const hasLogOrCallChanged = changeFilter((run) =>
 );
 
 /** All members are in one term and know its leader, and no message of an election or another term is pending. */
-function isStable(run: RunState): boolean {
+function isStable(run: RunBetweenAdvances): boolean {
   const members = membersOf(run);
   const term = members[0]?.raft.term;
   return (
@@ -44,7 +44,7 @@ function isStable(run: RunState): boolean {
 }
 
 /** Whether a MsgSnap is pending, or the leader compacts entries that a follower had not acknowledged before. */
-function mayNeedSnapshot(before: RunState, after: RunState): boolean {
+function mayNeedSnapshot(before: RunBetweenAdvances, after: RunBetweenAdvances): boolean {
   const firstIndex = Math.max(...membersOf(after).map(({ raft }) => raftFirstIndex(raft)));
   const peers = membersOf(before).flatMap(({ raft }) => (raft.role === 'StateLeader' ? raft.tracker.progress : []));
   return (
@@ -53,7 +53,7 @@ function mayNeedSnapshot(before: RunState, after: RunState): boolean {
 }
 
 /** A log that ends in the current term is a prefix of the leader's, unless an unsafe switch is on. */
-function mayTruncate(run: RunState): boolean {
+function mayTruncate(run: RunBetweenAdvances): boolean {
   return (
     run.kernel.scenario.unsafe !== undefined ||
     membersOf(run).some(({ raft }) => raftTermAt(raft, raftLastIndex(raft)) !== raft.term)
@@ -61,7 +61,7 @@ function mayTruncate(run: RunState): boolean {
 }
 
 /** No write, read or catch-up is in progress, and only heartbeats are pending. */
-function isIdle(run: RunState): boolean {
+function isIdle(run: RunBetweenAdvances): boolean {
   const members = membersOf(run);
   const isRunning = (id: MemberId) => members.some(({ raft }) => raft.id === id);
   const isCaughtUp = ({ raft }: Member) =>
@@ -78,12 +78,12 @@ function isIdle(run: RunState): boolean {
   );
 }
 
-function membersOf({ hosts }: RunState): Member[] {
+function membersOf({ hosts }: RunBetweenAdvances): Member[] {
   return [...hosts.values()].map(({ member }) => member);
 }
 
 /** The Raft messages that are unsent, in flight or held. */
-function pendingMessages(run: RunState): Message[] {
+function pendingMessages(run: RunBetweenAdvances): Message[] {
   const { members, messageFaults } = run.kernel;
   const queued = [...members.flatMap(({ inbox }) => inbox), ...[...messageFaults.held.values()].flat()];
   return [

@@ -8,7 +8,7 @@ import type { LogPosition } from './checks.ts';
 import { entryMatcher } from './entryEvents.ts';
 import { callRef } from './eventRef.ts';
 import type { CausalEvent } from './events.ts';
-import type { RunState, SpanFilter } from './recording.ts';
+import type { RunBetweenAdvances, SpanFilter } from './recording.ts';
 import { resolvePlaceholders, type Window, type Windows, windowAt, windowsWhere } from './windows.ts';
 
 /** Of a long call, only this much of the time in which it was active is searched at its start and at its end. */
@@ -20,7 +20,7 @@ export function eventsOfCall(windows: Windows, call: number, until: SimTime): Ca
   const begin = beginOfCall(windows, call);
   if (begin?.action.type !== 'call') return [];
   const { client, request } = begin.action;
-  const openIn = ({ kernel }: RunState) => kernel.clients.get(client)?.client.calls.get(call);
+  const openIn = ({ kernel }: RunBetweenAdvances) => kernel.clients.get(client)?.client.calls.get(call);
   const isActive: SpanFilter = (before, after) => {
     if (before.kernel.now <= begin.at) return true;
     const [earlier, later] = [openIn(before), openIn(after)];

@@ -1,7 +1,7 @@
 /** The check that decided what a member did with a message, with the values that it compared. Members are ordinals. */
 import type { ProgressState, RaftRole } from '../../engine/raft/index.ts';
 import type { SimTime } from '../run/scenario.ts';
-import type { Configuration, PeerProgress, Tally } from './raftState.ts';
+import type { Configuration, RecordedProgress, Tally } from './raftState.ts';
 
 export interface LogPosition {
   readonly term: number;
@@ -78,7 +78,7 @@ type LeaderCheck =
       readonly type: 'ackCounted';
       readonly before: ProgressMark;
       readonly after: ProgressMark;
-      readonly progress: readonly PeerProgress[];
+      readonly progress: readonly RecordedProgress[];
       readonly config: Configuration;
       readonly quorumAt: LogPosition;
       readonly commit: number;

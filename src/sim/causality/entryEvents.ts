@@ -5,7 +5,7 @@ import type { LogPosition } from './checks.ts';
 import type { EventRef } from './eventRef.ts';
 import type { CausalEvent } from './events.ts';
 import { eventsWithGeneration, forcedBoots, originOf } from './generations.ts';
-import type { RunState, SpanFilter } from './recording.ts';
+import type { RunBetweenAdvances, SpanFilter } from './recording.ts';
 import { resolvePlaceholders, type Windows, windowsWhere } from './windows.ts';
 
 /** Returns a predicate for an entry's events. It must be given all events in order, because it tracks who holds the entry. */
@@ -56,7 +56,7 @@ export function eventsOfEntry(windows: Windows, entry: LogPosition, until: SimTi
 /** For a forward search. Unless indexes are reused, a member is ignored once it has applied the index, so its restarts cost nothing. */
 function entryFilter({ term, index }: LogPosition, isReused: boolean): SpanFilter {
   const finished = new Set<number>();
-  const memberState = ({ kernel, hosts }: RunState, ordinal: number) => {
+  const memberState = ({ kernel, hosts }: RunBetweenAdvances, ordinal: number) => {
     const host = hosts.get(ordinal);
     const incarnation = kernel.members[ordinal - 1]?.incarnation;
     if (host === undefined) return `down ${incarnation}`;
@@ -64,7 +64,7 @@ function entryFilter({ term, index }: LogPosition, isReused: boolean): SpanFilte
     const reached = [host.emitted.durable, raft.log.committed, appliedIndex].map((position) => position >= index);
     return `${incarnation} ${raft.term} ${raftTermAt(raft, index)} ${reached}`;
   };
-  const isPending = ({ hosts }: RunState) => {
+  const isPending = ({ hosts }: RunBetweenAdvances) => {
     const rafts = [...hosts.values()].map(({ member }) => member.raft);
     // The entry's leader has not appended it, or the latest leader is of an earlier term.
     const leader = rafts.find((raft) => raft.role === 'StateLeader' && rafts.every((other) => other.term <= raft.term));

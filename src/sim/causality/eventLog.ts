@@ -9,7 +9,7 @@ import type { EventRef } from './eventRef.ts';
 import type { CausalEvent } from './events.ts';
 import { flightOf } from './flights.ts';
 import { memberRaftStateOf } from './raftState.ts';
-import type { RunState } from './recording.ts';
+import type { RunBetweenAdvances } from './recording.ts';
 import { eventsOfTerm, lastRoleChange } from './termEvents.ts';
 import {
   createWindows,
@@ -28,7 +28,10 @@ const LOOKAHEAD = 2.5;
 const MAX_CHAIN = 1_000;
 
 /** @param windowLength affects only the cost of queries */
-export function createEventLog<Run extends RunState>(source: ReplaySource<Run>, windowLength: SimTime = SECOND): EventLog {
+export function createEventLog<Run extends RunBetweenAdvances>(
+  source: ReplaySource<Run>,
+  windowLength: SimTime = SECOND,
+): EventLog {
   const windows = createWindows(source, windowLength);
 
   function get(ref: EventRef): CausalEvent | undefined {

@@ -1,8 +1,8 @@
 /** The queries of the causal event log. They cover the history up to its current end; lists are in order of occurrence. */
 import type { SimTime } from '../run/scenario.ts';
-import type { Activity } from './activity.ts';
+import type { ActivityKind } from './activity.ts';
 import type { EventRef } from './eventRef.ts';
-import type { CausalEvent, EventOf, Flight, RaftStep } from './events.ts';
+import type { CausalEvent, EventOf, MessageTransit, RaftStep } from './events.ts';
 import type { MemberRaftState } from './raftState.ts';
 
 export interface EventLog {
@@ -15,7 +15,7 @@ export interface EventLog {
    * @param matches must not read references to events of earlier instants, which are not resolved yet
    */
   find(
-    activity: Activity,
+    activity: ActivityKind,
     time: SimTime,
     direction: 'forward' | 'backward',
     matches: (event: CausalEvent) => boolean,
@@ -27,7 +27,7 @@ export interface EventLog {
   /** The events before `until` that this one caused directly. By default it looks 2.5 s ahead, which covers an election timeout. */
   effectsOf(ref: EventRef, until?: SimTime): CausalEvent[];
   /** A message by its id (`ref` of its send row). @param sentAt saves a search if the caller knows it */
-  flightOf(flight: number, sentAt?: SimTime): Flight | undefined;
+  flightOf(flight: number, sentAt?: SimTime): MessageTransit | undefined;
   /**
    * The events of a call before `until`, from its action to its end. For a write they include the messages that carry its entry,
    * and the entry's events up to the call's end. Of a stream, the first events and the latest are returned.

@@ -13,7 +13,7 @@ import type { SimTime } from '../run/scenario.ts';
 import type { LossEffect, StopReason } from '../run/trace.ts';
 import type { Check, LogPosition, VoteCheck } from './checks.ts';
 import type { EventRef } from './eventRef.ts';
-import type { Configuration, PeerProgress, RaftState, Tally } from './raftState.ts';
+import type { Configuration, RaftState, RecordedProgress, Tally } from './raftState.ts';
 
 export type CausalEvent = EventRef & {
   /** An earlier event. Null for the start, a user's action, a periodic timer, and an election timer that restarted itself. */
@@ -242,7 +242,7 @@ type LogEvent =
       readonly index: number;
       readonly term: number;
       readonly isLeader: boolean;
-      readonly progress: readonly PeerProgress[];
+      readonly progress: readonly RecordedProgress[];
       readonly config: Configuration;
     })
   /** Cause: the commit that covered it. `entry` is undefined for a snapshot's state, and for entries replayed during a boot. */
@@ -326,7 +326,7 @@ type CallEvent =
   | (CallFields & { readonly kind: 'end'; readonly outcome: CallEnd });
 
 /** A message and its fate. With neither `receive` nor `loss`, it is still in flight, is held, or waits at a paused member. */
-export interface Flight {
+export interface MessageTransit {
   readonly message: EventOf<'message' | 'peerMessage'>;
   readonly receive: EventOf<'receive' | 'peerReceive'> | undefined;
   readonly loss: EventOf<'loss'> | undefined;

@@ -6,7 +6,7 @@ import { type Action, isStart } from '../run/action.ts';
 import { hasLink } from '../run/messageFaults.ts';
 import { isWorkloadCall, workloadCallStart } from '../run/workload.ts';
 import { actionRef, callRef, type EventRef, START_REF } from './eventRef.ts';
-import { changeFilter, markedOrPlaceholder, type Recording } from './recording.ts';
+import { changeFilter, type EventRecording, markedOrPlaceholder } from './recording.ts';
 
 /** The last executed action that matches; the start if there is none. */
 export function lastAction({ journal, done }: Kernel, matches: (action: Action) => boolean): EventRef {
@@ -61,7 +61,7 @@ export function stopKey(member: number): string {
 }
 
 /** The last end of a process in this slot. */
-export function lastStop(recording: Recording, member: number): EventRef {
+export function lastStop(recording: EventRecording, member: number): EventRef {
   const stops = changeFilter(({ kernel }) => {
     const slot = kernel.members[member - 1];
     return slot === undefined ? 0 : slot.incarnation - (slot.isUp ? 1 : 0);

@@ -3,12 +3,12 @@ import { linkIndex } from '../environment/linkTable.ts';
 import type { QueuedDelivery } from '../kernel/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { type EventRef, lossRef, messageRef, receiveRef } from './eventRef.ts';
-import type { CausalEvent, Flight } from './events.ts';
+import type { CausalEvent, MessageTransit } from './events.ts';
 import { unsentMessages } from './memberTrace.ts';
-import { changeFilter, type RunState, sendFilter } from './recording.ts';
+import { changeFilter, type RunBetweenAdvances, sendFilter } from './recording.ts';
 import { endOf, resolvePlaceholders, stateBefore, type Window, type Windows, windowAt, windowsWhere } from './windows.ts';
 
-export function flightOf(windows: Windows, flight: number, sentAt: SimTime | undefined): Flight | undefined {
+export function flightOf(windows: Windows, flight: number, sentAt: SimTime | undefined): MessageTransit | undefined {
   const end = endOf(windows);
   const find = (window: Window | undefined, { id }: EventRef) => {
     const event = window?.recording.byId.get(id);
@@ -22,7 +22,7 @@ export function flightOf(windows: Windows, flight: number, sentAt: SimTime | und
 
   const arrivalOrLossIn = (within: Window | undefined) => find(within, receiveRef(flight, 0)) ?? find(within, lossRef(flight, 0));
   /** Infinity while it is held; undefined once it has left the link and the receiver's inbox. */
-  const arrivalIn = ({ kernel }: RunState) => {
+  const arrivalIn = ({ kernel }: RunBetweenAdvances) => {
     const isSame = ({ from, ref }: QueuedDelivery) => from > 0 && ref === flight;
     if (kernel.messageFaults.held.get(linkIndex(message.from, message.to))?.some(isSame)) return Number.POSITIVE_INFINITY;
     return kernel.members[message.to - 1]?.inbox.find(isSame)?.time;
@@ -46,9 +46,9 @@ export function flightOf(windows: Windows, flight: number, sentAt: SimTime | und
 }
 
 /** The messages that came out of the receipt's step, or of the events of that step. */
-function repliesTo(windows: Windows, first: Window, receive: NonNullable<Flight['receive']>): Flight['replies'] {
+function repliesTo(windows: Windows, first: Window, receive: NonNullable<MessageTransit['receive']>): MessageTransit['replies'] {
   const origins = new Set([receive.id]);
-  const replies: Flight['replies'][number][] = [];
+  const replies: MessageTransit['replies'][number][] = [];
   const collect = (window: Window) => {
     for (const event of window.events) {
       if (event.at === receive.at && isPartOfStep(event) && origins.has(event.cause?.id ?? '')) origins.add(event.id);
@@ -59,7 +59,7 @@ function repliesTo(windows: Windows, first: Window, receive: NonNullable<Flight[
   };
   collect(first);
   // A reply that waits for the disk is sent in a later window.
-  const memberIn = ({ hosts }: RunState) => hosts.get(receive.to)?.member;
+  const memberIn = ({ hosts }: RunBetweenAdvances) => hosts.get(receive.to)?.member;
   const isWaiting = (time: SimTime) => {
     const member = memberIn(stateBefore(windows, time));
     return member !== undefined && unsentMessages(member).length > 0;

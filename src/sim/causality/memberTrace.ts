@@ -8,7 +8,7 @@ import type { Kernel } from '../kernel/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { type EventRef, memberRef } from './eventRef.ts';
 import type { TxnOutcome } from './events.ts';
-import { changeFilter, type EventBody, markedOrPlaceholder, type Recording, record, type SpanFilter } from './recording.ts';
+import { changeFilter, type EventBody, type EventRecording, markedOrPlaceholder, record, type SpanFilter } from './recording.ts';
 
 /** A member's output, recorded when it is produced. It becomes an event when the kernel sends it. */
 export interface Attribution {
@@ -38,7 +38,7 @@ export interface InputContext {
 }
 
 export interface MemberTrace {
-  readonly recording: Recording;
+  readonly recording: EventRecording;
   readonly kernel: Kernel;
   readonly host: Host;
   readonly ordinal: number;
@@ -63,7 +63,7 @@ export interface MemberTrace {
   };
 }
 
-export function createMemberTrace(recording: Recording, kernel: Kernel, host: Host, handling: InputContext): MemberTrace {
+export function createMemberTrace(recording: EventRecording, kernel: Kernel, host: Host, handling: InputContext): MemberTrace {
   const { config, member } = host;
   const { raft } = member;
   return {

@@ -31,7 +31,7 @@ export interface RaftState {
   readonly electionTimeout: number;
 }
 
-export interface PeerProgress extends Omit<ProgressView, 'id'> {
+export interface RecordedProgress extends Omit<ProgressView, 'id'> {
   readonly member: number;
 }
 
@@ -73,7 +73,7 @@ export interface MemberRaftState extends RaftState {
   readonly transferee: number;
   readonly tally: Tally;
   /** On a leader: every member of the configuration, itself included, by ordinal. Otherwise empty. */
-  readonly progress: readonly PeerProgress[];
+  readonly progress: readonly RecordedProgress[];
 }
 
 export function raftStateOf(host: Host): RaftState {
@@ -119,7 +119,7 @@ export function memberRaftStateOf(host: Host, isPaused: boolean): MemberRaftStat
   };
 }
 
-export function progressOf(host: Host): PeerProgress[] {
+export function progressOf(host: Host): RecordedProgress[] {
   const { raft } = host.member;
   if (raft.role !== 'StateLeader') return [];
   return progressViews(raft)

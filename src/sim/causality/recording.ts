@@ -9,13 +9,13 @@ import { type EventRef, START_REF } from './eventRef.ts';
 import type { CausalEvent, EventKind, EventOf, RaftStep } from './events.ts';
 
 /** The state of a run between two advances. */
-export interface RunState {
+export interface RunBetweenAdvances {
   readonly kernel: Kernel;
   readonly hosts: ReadonlyMap<number, Host>;
 }
 
 /** Whether something may have happened between two states of a run. It lets a search skip the time between them. */
-export type SpanFilter = (before: RunState, after: RunState) => boolean;
+export type SpanFilter = (before: RunBetweenAdvances, after: RunBetweenAdvances) => boolean;
 
 /** How to find a placeholder's event: in the latest earlier window that has a mark for one of the keys. */
 export interface Lookup {
@@ -24,7 +24,7 @@ export interface Lookup {
   readonly filter: SpanFilter;
 }
 
-export interface Recording {
+export interface EventRecording {
   /** By the id of the event that they belong to. */
   readonly localSteps: Map<string, readonly RaftStep[]>;
   /** Events of one instant are ordered by the kernel's source number, and then by `order`. */
@@ -41,7 +41,7 @@ export interface Recording {
 type BodyOf<Event> = Event extends unknown ? Omit<Event, 'id' | 'at' | 'cause'> : never;
 export type EventBody = BodyOf<CausalEvent>;
 
-export function createRecording(): Recording {
+export function createRecording(): EventRecording {
   return {
     localSteps: new Map(),
     records: [],
@@ -55,7 +55,7 @@ export function createRecording(): Recording {
 
 /** Adds an event. Returns its reference, which has a suffix if the id was taken. */
 export function record(
-  recording: Recording,
+  recording: EventRecording,
   source: number,
   wanted: EventRef,
   cause: EventRef | null,
@@ -71,17 +71,17 @@ export function record(
 }
 
 /** Sets the fields of an event that are known only after its effects. */
-export function amend<Kind extends EventKind>(recording: Recording, { id }: EventRef, fields: Partial<EventOf<Kind>>): void {
+export function amend<Kind extends EventKind>(recording: EventRecording, { id }: EventRef, fields: Partial<EventOf<Kind>>): void {
   Object.assign(recording.byId.get(id) ?? {}, fields);
 }
 
-export function markOf({ marks }: Recording, keys: readonly string[]): EventRef | undefined {
+export function markOf({ marks }: EventRecording, keys: readonly string[]): EventRef | undefined {
   for (const key of keys) if (marks.has(key)) return marks.get(key);
   return undefined;
 }
 
 /** The event that was last marked with one of the keys, or a placeholder for it. If there is none, it becomes the start. */
-export function markedOrPlaceholder(recording: Recording, keys: readonly [string, ...string[]], filter: SpanFilter): EventRef {
+export function markedOrPlaceholder(recording: EventRecording, keys: readonly [string, ...string[]], filter: SpanFilter): EventRef {
   const known = markOf(recording, keys) ?? recording.placeholders.get(keys[0]);
   if (known !== undefined) return known;
   const placeholder = { ...START_REF };
@@ -91,7 +91,7 @@ export function markedOrPlaceholder(recording: Recording, keys: readonly [string
 }
 
 /** A filter for the spans over which a value differs. */
-export function changeFilter(read: (run: RunState) => unknown): SpanFilter {
+export function changeFilter(read: (run: RunBetweenAdvances) => unknown): SpanFilter {
   return (before, after) => read(before) !== read(after);
 }
 

@@ -4,13 +4,13 @@ import type { SimTime } from '../run/scenario.ts';
 import type { CausalEvent, EventOf } from './events.ts';
 import { eventsWithGeneration, hasGenerations } from './generations.ts';
 import { roleVersionOf } from './memberTrace.ts';
-import { changeFilter, type RunState, type SpanFilter } from './recording.ts';
+import { changeFilter, type RunBetweenAdvances, type SpanFilter } from './recording.ts';
 import { resolvePlaceholders, searchUnit, stateBefore, type Windows, windowsBetween, windowsWhere } from './windows.ts';
 
 /** A repeated PreVote round changes no state, so it is found only this many `searchUnit`s before a change. It covers an election timeout. */
 const LOOKBACK = 2;
 
-function versionOf({ kernel, hosts }: RunState, member: number): string {
+function versionOf({ kernel, hosts }: RunBetweenAdvances, member: number): string {
   const host = hosts.get(member);
   return `${kernel.members[member - 1]?.incarnation ?? 0} ${host && roleVersionOf(host.member)}`;
 }
@@ -26,7 +26,7 @@ export function lastRoleChange(
     const { reason, before, after } = event;
     return field === 'any' || reason === 'boot' || after.term !== before.term || (field === 'role' && after.role !== before.role);
   };
-  const read = (run: RunState) => {
+  const read = (run: RunBetweenAdvances) => {
     const host = run.hosts.get(member);
     return field === 'term' && host !== undefined ? `${host.config.incarnation} ${host.member.raft.term}` : versionOf(run, member);
   };
@@ -80,7 +80,7 @@ function termFilter(term: number, isReused: boolean): SpanFilter {
 }
 
 /** A member's term; if it is down, the term on its disk. */
-function termOf({ kernel, hosts }: RunState, member: number): number {
+function termOf({ kernel, hosts }: RunBetweenAdvances, member: number): number {
   const running = hosts.get(member)?.member.raft.term;
   const disk = kernel.members[member - 1]?.disk;
   if (running !== undefined || disk === undefined) return running ?? 0;

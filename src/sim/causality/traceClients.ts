@@ -5,7 +5,7 @@ import { ADDRESS_SOURCE, CLIENT_SOURCE, type Kernel, type QueuedEvent, type RunO
 import type { SimTime } from '../run/scenario.ts';
 import { callRef, type EventRef, memberRef } from './eventRef.ts';
 import { callAction, lastAction, lastStop } from './faultCauses.ts';
-import { markedOrPlaceholder, type Recording, record } from './recording.ts';
+import { type EventRecording, markedOrPlaceholder, record } from './recording.ts';
 import { refusalRef, requestKey } from './traceInputs.ts';
 
 /** The key of a response, by the time and the sequence number of its row. */
@@ -13,7 +13,10 @@ export function responseKey(member: number, time: SimTime, sequence: number): st
   return `response ${member} ${time} ${sequence}`;
 }
 
-export function createClientObserver(recording: Recording, kernel: Kernel): Pick<RunObserver, 'onClientEvent' | 'onClientEffects'> {
+export function createClientObserver(
+  recording: EventRecording,
+  kernel: Kernel,
+): Pick<RunObserver, 'onClientEvent' | 'onClientEffects'> {
   /** The cause of the next effects, and the member that sent it; undefined if they are those of an action. */
   let pending: { readonly cause: EventRef; readonly member: number } | undefined;
   return {
@@ -53,7 +56,7 @@ export function createClientObserver(recording: Recording, kernel: Kernel): Pick
 
 /** Returns the cause of the event's effects; undefined if it has none. */
 function traceClientEvent(
-  recording: Recording,
+  recording: EventRecording,
   kernel: Kernel,
   { ordinal: client, calls, isIsolated }: Client,
   queued: QueuedEvent,

@@ -10,7 +10,7 @@ import type { EventOf } from './events.ts';
 import { callAction, connectionAction, lastAction, lastStop, shutdownAction, snapshotLossAction } from './faultCauses.ts';
 import { emit, type InputContext, lastMarkedEvent, type MemberTrace, mark } from './memberTrace.ts';
 import { raftStateOf } from './raftState.ts';
-import { changeFilter, markedOrPlaceholder, type Recording, record, sendFilter } from './recording.ts';
+import { changeFilter, type EventRecording, markedOrPlaceholder, record, sendFilter } from './recording.ts';
 import { entriesOf, markApply, termRuns, traceCommit, traceConfig, traceCopiedEntries } from './traceChanges.ts';
 import { roleStateOf, traceRole } from './traceSteps.ts';
 
@@ -45,7 +45,7 @@ export function sentKey(flight: number): string {
   return `message ${flight}`;
 }
 
-export function sentRef(recording: Recording, flight: number): EventRef {
+export function sentRef(recording: EventRecording, flight: number): EventRef {
   return markedOrPlaceholder(recording, [sentKey(flight)], sendFilter(flight));
 }
 
@@ -54,7 +54,7 @@ export function requestKey(call: number, member: number): string {
 }
 
 /** The last request of a call to a member. */
-export function requestRef(recording: Recording, client: number, call: number, member: number): EventRef {
+export function requestRef(recording: EventRecording, client: number, call: number, member: number): EventRef {
   return markedOrPlaceholder(
     recording,
     [requestKey(call, member)],
@@ -68,7 +68,7 @@ export function refusalKey(member: number, sequence: number): string {
 }
 
 /** The lost message or request that a notification reports. The kernel queues the notification right after the loss's row. */
-export function refusalRef(recording: Recording, { source, sequence }: Pick<Delivery, 'source' | 'sequence'>): EventRef {
+export function refusalRef(recording: EventRecording, { source, sequence }: Pick<Delivery, 'source' | 'sequence'>): EventRef {
   const member = source - ADDRESS_SOURCE;
   const filter = changeFilter(({ kernel }) => (kernel.members[member - 1]?.addressSequence ?? 0) >= sequence);
   return markedOrPlaceholder(recording, [refusalKey(member, sequence - 1)], filter);

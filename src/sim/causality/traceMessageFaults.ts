@@ -4,10 +4,10 @@ import type { Kernel } from '../kernel/index.ts';
 import { MessageFaultRow } from '../run/rowFields.ts';
 import { isLossEffect, type Row } from '../run/trace.ts';
 import { actionRef, lossRef, messageFaultRef, messageRef, START_REF } from './eventRef.ts';
-import { amend, type Recording, record } from './recording.ts';
+import { amend, type EventRecording, record } from './recording.ts';
 import { sentKey, sentRef } from './traceInputs.ts';
 
-export function traceMessageFault(kernel: Kernel, recording: Recording, row: Row, source: number): void {
+export function traceMessageFault(kernel: Kernel, recording: EventRecording, row: Row, source: number): void {
   const { time, a: from, b: to, ref: flight } = row;
   const effect = MessageFaultRow.effect(row);
   const entry = kernel.journal[MessageFaultRow.order(row)];

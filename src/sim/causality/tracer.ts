@@ -19,7 +19,7 @@ import {
   unsentMessages,
 } from './memberTrace.ts';
 import { raftStateOf } from './raftState.ts';
-import { createRecording, type Recording, type RunState, record } from './recording.ts';
+import { createRecording, type EventRecording, type RunBetweenAdvances, record } from './recording.ts';
 import { traceServer } from './traceChanges.ts';
 import { createClientObserver, responseKey } from './traceClients.ts';
 import { refusalKey, requestRef, sentKey, sentRef, traceBoot, traceInput } from './traceInputs.ts';
@@ -27,8 +27,8 @@ import { traceMessageFault } from './traceMessageFaults.ts';
 import { traceServerStep } from './traceServerSteps.ts';
 import { createStepObserver } from './traceSteps.ts';
 
-interface Tracer extends RunState {
-  readonly recording: Recording;
+interface Tracer extends RunBetweenAdvances {
+  readonly recording: EventRecording;
   /** The running processes that have had an input in this window, by ordinal. */
   readonly members: Map<number, MemberTrace>;
   /** The outputs of each member's last result, by sequence number. */
@@ -38,7 +38,7 @@ interface Tracer extends RunState {
 }
 
 /** Records the events of a run while `advance` simulates it. The run is left without observers. */
-export function traceRun({ kernel, hosts }: RunState, advance: () => void): Recording {
+export function traceRun({ kernel, hosts }: RunBetweenAdvances, advance: () => void): EventRecording {
   const recording = createRecording();
   const tracer: Tracer = { kernel, hosts, recording, members: new Map(), outputs: new Map(), cuts: new Map() };
   if (!kernel.hasStarted) record(recording, 0, START_REF, null, { kind: 'start' });

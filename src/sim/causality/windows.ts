@@ -7,7 +7,7 @@ import { loadJournal } from '../kernel/index.ts';
 import { SECOND, type SimTime } from '../run/scenario.ts';
 import type { EventRef } from './eventRef.ts';
 import type { CausalEvent } from './events.ts';
-import { markOf, type Recording, type RunState, type SpanFilter } from './recording.ts';
+import { type EventRecording, markOf, type RunBetweenAdvances, type SpanFilter } from './recording.ts';
 import { traceRun } from './tracer.ts';
 
 /** Limit on the cached events. The least recently used windows are dropped first. */
@@ -16,7 +16,7 @@ const MAX_EVENTS = 60_000;
 const MAX_STATES = 96;
 
 /** A growing run with its checkpoints, and the driver that replays it. */
-export interface ReplaySource<Run extends RunState = RunState> {
+export interface ReplaySource<Run extends RunBetweenAdvances = RunBetweenAdvances> {
   readonly run: Run;
   /** In ascending time. */
   readonly checkpoints: readonly Run[];
@@ -29,7 +29,7 @@ export interface Window {
   readonly end: SimTime;
   /** In order. Their references may be placeholders; see {@link resolvePlaceholders}. */
   readonly events: readonly CausalEvent[];
-  readonly recording: Recording;
+  readonly recording: EventRecording;
 }
 
 export interface Windows {
@@ -40,7 +40,7 @@ export interface Windows {
   /** By number, least recently used first. */
   readonly traced: Map<number, Window>;
   /** The run at the start of a window, likewise. */
-  readonly states: Map<number, RunState>;
+  readonly states: Map<number, RunBetweenAdvances>;
 }
 
 /** The run's election timeout, but at least a second. Searches that must cover a timer scale with it. */
@@ -98,7 +98,7 @@ function windowOf(windows: Windows, number: number): Window {
 }
 
 /** The run at the start of a window, for reading only. */
-function stateOf(windows: Windows, number: number): RunState {
+function stateOf(windows: Windows, number: number): RunBetweenAdvances {
   const { source, states, length } = windows;
   const time = Math.max(number * length, beginOf(windows));
   if (time >= endOf(windows)) return source.run;
@@ -117,14 +117,14 @@ function stateOf(windows: Windows, number: number): RunState {
   return state;
 }
 
-function keepState({ states }: Windows, number: number, state: RunState): RunState {
+function keepState({ states }: Windows, number: number, state: RunBetweenAdvances): RunBetweenAdvances {
   states.delete(number);
   states.set(number, state);
   for (const oldest of states.keys()) if (states.size > MAX_STATES) states.delete(oldest);
   return state;
 }
 
-function advanceTo({ source }: Windows, run: RunState, until: SimTime): void {
+function advanceTo({ source }: Windows, run: RunBetweenAdvances, until: SimTime): void {
   const { journal } = source.run.kernel;
   const from = run.kernel.journal.length;
   let to = from;
@@ -134,7 +134,7 @@ function advanceTo({ source }: Windows, run: RunState, until: SimTime): void {
 }
 
 /** The run just before a time, for reading only. */
-export function stateBefore(windows: Windows, time: SimTime): RunState {
+export function stateBefore(windows: Windows, time: SimTime): RunBetweenAdvances {
   const state = time >= endOf(windows) ? windows.source.run : stateOf(windows, Math.floor(time / windows.length));
   if (state.kernel.now >= time || state === windows.source.run) return state;
   const copy = windows.source.clone(state);

@@ -5,7 +5,7 @@ import { eventRefOfRow, START_REF } from '../causality/eventRef.ts';
 import { ApplyRow, BootRow } from '../run/rowFields.ts';
 import type { Row } from '../run/trace.ts';
 import type { ClusterModel, MemberModel } from './clusterModel.ts';
-import type { Baseline, Excuse, Loss } from './facts.ts';
+import type { Baseline, Excuse, LostEntries } from './facts.ts';
 import { addExcused, MAX_LISTED_WRITES } from './findings.ts';
 import { recordWipe } from './wipes.ts';
 
@@ -103,7 +103,7 @@ function firstIndexAfter({ applied }: ClusterModel, revision: number): number {
 }
 
 /** Removes the entries from `fromIndex` on from the model. */
-function takeLoss(model: ClusterModel, fromIndex: number): Loss | undefined {
+function takeLoss(model: ClusterModel, fromIndex: number): LostEntries | undefined {
   const entryCount = model.committed.end - fromIndex;
   const writes = [...model.acknowledged.values()].filter(({ entry }) => entry.index >= fromIndex);
   for (const { entry } of writes) model.acknowledged.delete(entry.index);
@@ -116,7 +116,7 @@ function takeLoss(model: ClusterModel, fromIndex: number): Loss | undefined {
   return { fromIndex, entryCount, writeCount: writes.length, writes: writes.slice(0, MAX_LISTED_WRITES) };
 }
 
-function addBaseline(model: ClusterModel, origin: Origin, row: Row, loss: Loss | undefined): void {
+function addBaseline(model: ClusterModel, origin: Origin, row: Row, loss: LostEntries | undefined): void {
   const { cause, member } = origin;
   if (loss !== undefined) {
     const { writes, writeCount, entryCount } = loss;

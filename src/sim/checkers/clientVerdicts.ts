@@ -1,7 +1,7 @@
 /** Adds the verdicts of the client checkers (`clients/`) to the monitor's findings, and excuses those that a wipe or a clock can have caused. */
 import { utf8Decode } from '../../base/index.ts';
 import { callRef, memberRef, START_REF } from '../causality/eventRef.ts';
-import type { ClientFact, Contradiction, VerdictListener } from './clients/findings.ts';
+import type { ClientContradiction, ClientFact, VerdictListener } from './clients/findings.ts';
 import type { ClusterModel } from './clusterModel.ts';
 import type { Excuse, Fact } from './facts.ts';
 import { addExcused, addViolation, count } from './findings.ts';
@@ -25,7 +25,11 @@ export function createVerdictListener(cluster: ClusterModel): VerdictListener {
 }
 
 /** A client sees a wipe only through a member with another history, or through a leader that should have been rejected. */
-function excuseOf(cluster: ClusterModel, { rule, facts, fastClock }: Contradiction, terms: readonly number[]): Excuse | undefined {
+function excuseOf(
+  cluster: ClusterModel,
+  { rule, facts, fastClock }: ClientContradiction,
+  terms: readonly number[],
+): Excuse | undefined {
   if (fastClock !== undefined) return { cause: 'clock', member: fastClock };
   if (rule === 'monotonicReads') return undefined;
   const current = facts.map(({ member }) => cluster.members[member - 1]?.term ?? 0);
@@ -33,7 +37,7 @@ function excuseOf(cluster: ClusterModel, { rule, facts, fastClock }: Contradicti
 }
 
 /** The later fact becomes the second. */
-function violationOf({ rule, facts }: Contradiction): Violation {
+function violationOf({ rule, facts }: ClientContradiction): Violation {
   const [first, second] = facts[0].time > facts[1].time ? [facts[1], facts[0]] : facts;
   const members = [...new Set([first.member, second.member])].filter((member) => member > 0);
   const key = utf8Decode(second.detail?.key ?? '');

@@ -30,7 +30,7 @@ export interface CommittedEntry {
   readonly row: Row;
 }
 
-export interface AppliedEntry {
+export interface FirstApplication {
   readonly slot: LogSlot | undefined;
   readonly row: Row;
   readonly revision: number;
@@ -109,7 +109,7 @@ export interface ClusterModel {
   readonly leaders: Map<number, Row>;
   /** By index: the entry that was committed first, and the one that was applied first. */
   committed: Chunks<CommittedEntry>;
-  applied: Chunks<AppliedEntry>;
+  applied: Chunks<FirstApplication>;
   /** By call: the entries that leaders have appended for it. */
   readonly proposals: Map<number, EntryRecord[]>;
   /** By call: writes that were acknowledged before any leader had appended them. */

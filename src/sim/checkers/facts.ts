@@ -67,7 +67,7 @@ export interface Excuse {
 }
 
 /** The committed entries that a cluster no longer has. */
-export interface Loss {
+export interface LostEntries {
   readonly fromIndex: number;
   readonly entryCount: number;
   /** The acknowledged writes among the latest `RETAINED_ENTRIES` of them, and the first few of those. */
@@ -86,7 +86,7 @@ export interface Baseline {
   readonly member: number;
   readonly event: EventRef;
   /** Undefined if nothing committed was lost, and for a run that starts restored, which does not know what came after its snapshot. */
-  readonly loss: Loss | undefined;
+  readonly loss: LostEntries | undefined;
   /** For a restore: the revision at which the store starts. */
   readonly revision?: number;
 }

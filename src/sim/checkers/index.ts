@@ -2,10 +2,10 @@
 
 export type { Availability, WaitingRequest } from './availability.ts';
 export { type ClientCall, type ClientHistory, createClientHistory, recordClientCalls } from './clientHistory.ts';
-export type { ClientFact, ClientRule, ClientViolation, Detail } from './clients/findings.ts';
+export type { ClientFact, ClientRule, ClientViolation, ResponseDetail } from './clients/findings.ts';
 export { clientHistoryAt, countUndecidedKeys, writesAfterSnapshot } from './clients/historyQuery.ts';
 export type { HistoryOperation, HistoryPage, HistoryWindow, LaterWrites } from './clients/operation.ts';
-export type { AcknowledgedWrite, Baseline, EntrySummary, Excuse, Fact, FactOf, Loss, StoreSummary } from './facts.ts';
+export type { AcknowledgedWrite, Baseline, EntrySummary, Excuse, Fact, FactOf, LostEntries, StoreSummary } from './facts.ts';
 export { checkAgreement } from './finalAgreement.ts';
 export type { ExcusedDamage, FirstExceptions } from './findings.ts';
 export { firstExceptions } from './findings.ts';

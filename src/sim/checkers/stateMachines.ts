@@ -8,9 +8,9 @@ import type { KeyValue } from '../../engine/kv/index.ts';
 import { ApplyRow } from '../run/rowFields.ts';
 import type { Row } from '../run/trace.ts';
 import {
-  type AppliedEntry,
   type ClusterModel,
   dropOldEntries,
+  type FirstApplication,
   factAt,
   isSameEntry,
   type MemberModel,
@@ -34,7 +34,7 @@ export function apply(model: ClusterModel, member: MemberModel, row: Row): void 
   const from = member.maySkip ? Math.max(unchanged, member.applied + 1) : member.applied + 1;
   for (let index = from; index <= row.index; index++) {
     const isSkipped = member.maySkip && index === unchanged;
-    const entry: AppliedEntry = {
+    const entry: FirstApplication = {
       slot: chunkAt(member.log, index),
       row,
       revision: ApplyRow.revision(row) - row.index + Math.max(index, unchanged),
@@ -52,7 +52,7 @@ export function apply(model: ClusterModel, member: MemberModel, row: Row): void 
   member.maySkip = false;
 }
 
-function record(model: ClusterModel, index: number, entry: AppliedEntry): void {
+function record(model: ClusterModel, index: number, entry: FirstApplication): void {
   if (index > model.applied.end) model.applied = createChunks(index);
   chunkPush(model.applied, entry);
   dropOldEntries(model.applied, index);
@@ -68,10 +68,11 @@ function reportUncommitted(model: ClusterModel, { commitRow, commit, log }: Memb
   reportContradiction(model, { rule: 'applyCommitted', row, term: 0, index, facts });
 }
 
-function compare(model: ClusterModel, member: MemberModel, index: number, known: AppliedEntry, entry: AppliedEntry): void {
+function compare(model: ClusterModel, member: MemberModel, index: number, known: FirstApplication, entry: FirstApplication): void {
   const { row, slot } = entry;
   if (known.slot !== undefined && slot !== undefined && !isSameEntry(known.slot, slot)) {
-    const factOf = (each: AppliedEntry) => factAt({ ...each.row, index }, { type: 'applied', entry: summaryOf(index, each.slot) });
+    const factOf = (each: FirstApplication) =>
+      factAt({ ...each.row, index }, { type: 'applied', entry: summaryOf(index, each.slot) });
     const facts = () => [factOf(known), factOf(entry)] as const;
     const direct = excuseOfEntry(model, index, Math.min(known.slot.term, slot.term));
     const excuse = reportContradiction(model, { rule: 'stateMachineSafety', row, term: slot.term, index, excuse: direct, facts });
@@ -81,7 +82,7 @@ function compare(model: ClusterModel, member: MemberModel, index: number, known:
   const areLeasesSame = !known.totals || !entry.totals || known.totals.leaseCount === entry.totals.leaseCount;
   if (known.revision === entry.revision && isCompactionSame && areLeasesSame && areSameChanges(known.changes, entry.changes))
     return;
-  const factOf = ({ row: at, revision, changes = [], totals }: AppliedEntry) => {
+  const factOf = ({ row: at, revision, changes = [], totals }: FirstApplication) => {
     const store: StoreSummary = {
       revision,
       changes: changes.slice(0, MAX_LISTED_CHANGES).map(({ key, version, value }) => ({

@@ -6,7 +6,7 @@ import { assert, type Bytes, between } from '../../base/index.ts';
 import type { ApiError, ApiRequest, StreamResponse, WatchProgressRequest, WatchResponse } from '../../engine/server/index.ts';
 import { MILLISECOND, SECOND } from '../run/scenario.ts';
 import { isResumable, isSafeRetry, isUnary, shouldRefreshToken } from './client/retryPolicy.ts';
-import type { CallEnd, CallSpec, Client, ClientEffect, ClientEvent, FailedAttempt, OpenCall } from './client/state.ts';
+import type { CallEnd, CallSpec, Client, ClientEffect, ClientEvent, FailedAttempt, OpenClientCall } from './client/state.ts';
 
 /** Wait after each full round over the endpoints, ± 10 %. */
 const RETRY_WAIT = 25 * MILLISECOND;
@@ -26,7 +26,7 @@ export function beginCall(client: Client, spec: CallSpec): ClientEffect[] {
   assert(!client.calls.has(spec.call), 'call numbers are unique', { call: spec.call });
   const { request, login, token } = spec;
   const logsIn = request.type === 'leaseKeepAlive' && login !== undefined && client.stale.has(tokenKey(login, token));
-  const call: OpenCall = {
+  const call: OpenClientCall = {
     spec,
     attempt: 0,
     at: 0,
@@ -91,13 +91,13 @@ export function handleClientEvent(client: Client, event: ClientEvent): ClientEff
   }
 }
 
-function send(client: Client, before: OpenCall): ClientEffect[] {
+function send(client: Client, before: OpenClientCall): ClientEffect[] {
   const { spec } = before;
   if (spec.request.type === 'watchProgress') return sendOnStream(client, before, spec.request);
   const member = client.isIsolated ? 0 : (spec.endpoints[before.at] ?? 0);
   const { at, reached, reconnectWait, failures, peer, isLoggingIn, nextRevision } = before;
   // A literal, because a spread of objects with several shapes is ten times slower.
-  const call: OpenCall = {
+  const call: OpenClientCall = {
     spec,
     attempt: before.attempt + 1,
     at,
@@ -124,7 +124,7 @@ function send(client: Client, before: OpenCall): ClientEffect[] {
 }
 
 /** Sends a progress request to the member that holds its watches. While none does, it waits for them to be reopened. */
-function sendOnStream(client: Client, before: OpenCall, request: WatchProgressRequest): ClientEffect[] {
+function sendOnStream(client: Client, before: OpenClientCall, request: WatchProgressRequest): ClientEffect[] {
   const { call, requireLeader, token } = before.spec;
   const stream = openStreamOf(client, request);
   if (stream === undefined) return end(client, before, { type: 'error', error: { code: 'connectionLost' } });
@@ -136,7 +136,7 @@ function sendOnStream(client: Client, before: OpenCall, request: WatchProgressRe
 }
 
 /** Fails the progress requests that were sent on a stream whose connection has timed out. */
-function failProgressRequests(client: Client, stream: OpenCall): ClientEffect[] {
+function failProgressRequests(client: Client, stream: OpenClientCall): ClientEffect[] {
   const requests = [...client.calls.values()].filter(
     ({ spec: { request }, member }) =>
       request.type === 'watchProgress' && request.watches.includes(stream.spec.call) && member === stream.member,
@@ -148,7 +148,7 @@ function failProgressRequests(client: Client, stream: OpenCall): ClientEffect[] 
 }
 
 /** The first of the request's watch streams that is still open. */
-function openStreamOf(client: Client, { watches }: WatchProgressRequest): OpenCall | undefined {
+function openStreamOf(client: Client, { watches }: WatchProgressRequest): OpenClientCall | undefined {
   return watches.map((watch) => client.calls.get(watch)).find((call) => call !== undefined);
 }
 
@@ -165,7 +165,7 @@ function sendWaitingProgressRequests(client: Client, stream: CallSpec): ClientEf
 }
 
 /** A reopened watch resumes from its next revision. */
-function requestOf({ spec, nextRevision }: OpenCall): ApiRequest {
+function requestOf({ spec, nextRevision }: OpenClientCall): ApiRequest {
   return spec.request.type === 'watch' && nextRevision > 0 ? { ...spec.request, startRevision: nextRevision } : spec.request;
 }
 
@@ -181,12 +181,12 @@ function tokenKey(login: NonNullable<CallSpec['login']>, token: Bytes | undefine
 }
 
 /** A reopened stream first requests a new token, because its old one may have expired. etcd: streamClientInterceptor. */
-function needsNewToken({ spec, isLoggingIn }: OpenCall): boolean {
+function needsNewToken({ spec, isLoggingIn }: OpenClientCall): boolean {
   return isLoggingIn || (spec.request.type === 'watch' && spec.login !== undefined);
 }
 
 /** Retries a call with a new token. For a keep-alive the stream ends instead, and the next one starts by logging in. */
-function renew(client: Client, call: OpenCall, error: ApiError): ClientEffect[] {
+function renew(client: Client, call: OpenClientCall, error: ApiError): ClientEffect[] {
   const { request, login, token } = call.spec;
   if (request.type !== 'leaseKeepAlive' || login === undefined) return handleFailure(client, call, error, true, true);
   client.stale.add(tokenKey(login, token));
@@ -194,7 +194,7 @@ function renew(client: Client, call: OpenCall, error: ApiError): ClientEffect[] 
 }
 
 /** Sends the call itself, after getting a new token or learning that authentication is disabled. */
-function handleLoginSuccess(client: Client, call: OpenCall, token: Bytes | undefined): ClientEffect[] {
+function handleLoginSuccess(client: Client, call: OpenClientCall, token: Bytes | undefined): ClientEffect[] {
   const { login, token: first } = call.spec;
   assert(login !== undefined, 'a call that authenticates has credentials', { call: call.spec.call });
   client.renewed.set(tokenKey(login, first), token);
@@ -203,7 +203,7 @@ function handleLoginSuccess(client: Client, call: OpenCall, token: Bytes | undef
 }
 
 /** Any login error except `authNotEnabled` ends the call, even a watch, because it is not a connection error. */
-function handleLoginFailure(client: Client, call: OpenCall, error: ApiError): ClientEffect[] {
+function handleLoginFailure(client: Client, call: OpenClientCall, error: ApiError): ClientEffect[] {
   const { spec, member: peer } = call;
   const reported = reportAttempt(call, { attempt: 0, peer, error });
   if (error.code === 'authNotEnabled') return [...reported, ...handleLoginSuccess(client, call, undefined)];
@@ -216,7 +216,7 @@ function handleLoginFailure(client: Client, call: OpenCall, error: ApiError): Cl
  *
  * @param logsIn the next attempt starts by requesting a new token
  */
-function handleFailure(client: Client, before: OpenCall, error: ApiError, mayRetry: boolean, logsIn = false): ClientEffect[] {
+function handleFailure(client: Client, before: OpenClientCall, error: ApiError, mayRetry: boolean, logsIn = false): ClientEffect[] {
   const peer = before.member;
   const reported = reportAttempt(before, { attempt: before.failures, peer, error });
   const call = { ...before, isLoggingIn: logsIn };
@@ -230,20 +230,20 @@ function handleFailure(client: Client, before: OpenCall, error: ApiError, mayRet
 }
 
 /** Reports the attempt that the deadline interrupted, if any. */
-function failAtDeadline(call: OpenCall): ClientEffect[] {
+function failAtDeadline(call: OpenClientCall): ClientEffect[] {
   if (call.isPausing) return [];
   const { failures: attempt, member } = call;
   const code = member === 0 ? 'connectionRefused' : call.isPending ? 'connectionPending' : 'deadlineExceeded';
   return reportAttempt(call, { attempt, peer: code === 'deadlineExceeded' ? member : call.peer, error: { code } });
 }
 
-function reportAttempt({ spec, isLoggingIn }: OpenCall, attempt: FailedAttempt): ClientEffect[] {
+function reportAttempt({ spec, isLoggingIn }: OpenClientCall, attempt: FailedAttempt): ClientEffect[] {
   if (isLoggingIn) return [{ type: 'failed', call: spec.call, ...attempt, of: 'logIn' }];
   return spec.once !== true && isUnary(spec.request) ? [{ type: 'failed', call: spec.call, ...attempt }] : [];
 }
 
 /** Tries the next endpoint immediately; after the last one, backs off and starts again from the first. */
-function tryNext(client: Client, call: OpenCall): ClientEffect[] {
+function tryNext(client: Client, call: OpenClientCall): ClientEffect[] {
   const at = call.at + 1;
   if (at < call.spec.endpoints.length) return send(client, { ...call, at });
   if (call.spec.once === true) return end(client, call, { type: 'error', error: { code: 'connectionRefused' } });
@@ -264,7 +264,7 @@ function tryNext(client: Client, call: OpenCall): ClientEffect[] {
   return [{ type: 'wait', delay, event: { type: 'retry', call: call.spec.call, attempt: call.attempt } }];
 }
 
-function handleStreamMessage(client: Client, call: OpenCall, response: StreamResponse): ClientEffect[] {
+function handleStreamMessage(client: Client, call: OpenClientCall, response: StreamResponse): ClientEffect[] {
   if (response.type === 'snapshot') {
     client.calls.set(call.spec.call, { ...call, isSettled: true });
     const deliver: ClientEffect = { type: 'deliver', call: call.spec.call, response };
@@ -282,7 +282,7 @@ function handleStreamMessage(client: Client, call: OpenCall, response: StreamRes
 }
 
 /** The revision from which a watch resumes after a lost connection: after its last event, or where it was created. */
-function resumeRevision(call: OpenCall, response: WatchResponse): number {
+function resumeRevision(call: OpenClientCall, response: WatchResponse): number {
   const last = response.events.at(-1);
   if (last !== undefined) return last.kv.modRevision + 1;
   if (!response.created) return response.header.revision + 1;
@@ -290,11 +290,11 @@ function resumeRevision(call: OpenCall, response: WatchResponse): number {
   return requested > 0 ? requested : response.header.revision;
 }
 
-function end(client: Client, call: OpenCall, outcome: CallEnd): ClientEffect[] {
+function end(client: Client, call: OpenClientCall, outcome: CallEnd): ClientEffect[] {
   client.calls.delete(call.spec.call);
   return [{ type: 'end', call: call.spec.call, outcome }, ...sendWaitingProgressRequests(client, call.spec)];
 }
 
-function cancelAtMember(call: OpenCall): ClientEffect[] {
+function cancelAtMember(call: OpenClientCall): ClientEffect[] {
   return call.member === 0 ? [] : [{ type: 'cancel', call: call.spec.call, member: call.member }];
 }

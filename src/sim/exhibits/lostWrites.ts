@@ -14,7 +14,7 @@ import { WRITE_PLAN } from './writePlan.ts';
 
 export type StoreKind = 'single' | 'async' | 'etcd';
 
-export type WriteOutcome =
+export type WriteDurability =
   /** Acknowledged, and readable after the crash. */
   | 'kept'
   /** Acknowledged, and gone. */
@@ -31,7 +31,7 @@ export interface CrashOutcome {
   readonly members: number;
   readonly unsafe: readonly UnsafeSwitch[];
   /** Of each write, in order. */
-  readonly fates: readonly WriteOutcome[];
+  readonly fates: readonly WriteDurability[];
   /** The mean time from request to OK, µs. Undefined: no write was acknowledged. */
   readonly meanLatency: number | undefined;
 }
@@ -73,7 +73,7 @@ function simulate(kind: StoreKind, scenario: Scenario, crashAt: SimTime): CrashO
   const survivingKeys = new Set(read.response.kvs.map(({ key }) => key));
   const acknowledged = notifications.filter((each) => each.type === 'end').filter(({ outcome }) => outcome.type === 'ok');
   const latencies: number[] = [];
-  const fates = writes.map((write): WriteOutcome => {
+  const fates = writes.map((write): WriteDurability => {
     if (write === undefined) return 'notSent';
     const ok = acknowledged.find(({ call }) => call === write.call);
     if (ok === undefined) return survivingKeys.has(write.key) ? 'unansweredKept' : 'unansweredGone';

@@ -3,7 +3,7 @@ import type { PeerChange } from '../host/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 
 /** The transport connection between two members, which are notified when it is established or lost. */
-export interface Connection {
+export interface TransportConnection {
   readonly isUp: boolean;
   /** Incremented on every change, which invalidates a pending timeout notification. */
   readonly version: number;

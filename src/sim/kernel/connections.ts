@@ -4,7 +4,7 @@ import type { PeerCondition } from '../../engine/server/index.ts';
 import { linkIndex, PEER_TIMEOUT } from '../environment/linkTable.ts';
 import { isLinkCut, linkOf } from '../environment/network.ts';
 import type { SimTime } from '../run/scenario.ts';
-import type { Connection } from './connectionState.ts';
+import type { TransportConnection } from './connectionState.ts';
 import { ADDRESS_SOURCE, type Kernel, type KernelMember, notifyMember } from './state.ts';
 
 /** Recomputes every connection after a process or a link has changed, and queues the notifications. */
@@ -13,7 +13,7 @@ export function settleConnections(kernel: Kernel, time: SimTime): void {
   for (const low of kernel.members) {
     for (const high of kernel.members.slice(low.ordinal)) {
       const index = linkIndex(low.ordinal, high.ordinal);
-      const connection = kernel.connections[index] as Connection; // the table has an entry for every pair
+      const connection = kernel.connections[index] as TransportConnection; // the table has an entry for every pair
       const outbound = linkOf(kernel.network, low.ordinal, high.ordinal);
       const inbound = linkOf(kernel.network, high.ordinal, low.ordinal);
       const isLinked = !isLinkCut(outbound) && !isLinkCut(inbound);

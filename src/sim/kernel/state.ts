@@ -33,7 +33,7 @@ import { MAX_MEMBERS, type Scenario, type SimTime } from '../run/scenario.ts';
 import { createTraceHash, type Row, type TraceHash } from '../run/trace.ts';
 import type { RunningWorkload } from '../run/workload.ts';
 import { type KernelRules, rulesOf } from '../unsafe/brokenRules.ts';
-import type { Connection, SentPeerChange } from './connectionState.ts';
+import type { SentPeerChange, TransportConnection } from './connectionState.ts';
 import { compareOrder, createEventQueue, type EventQueue } from './eventQueue.ts';
 
 /** Display summary of an appended entry, with the call that proposed it. */
@@ -182,7 +182,7 @@ export interface Kernel {
   /** The slot of every member that has ever been in the roster, by id; 0 = it has none. */
   readonly places: Map<MemberId, number>;
   /** Connections between members, as a link table. Each is stored at the link from the lower ordinal to the higher. */
-  readonly connections: Connection[];
+  readonly connections: TransportConnection[];
   /** A link table: at the link from a peer to the member that observes it. */
   readonly peerChanges: (SentPeerChange | undefined)[];
   readonly network: Network;

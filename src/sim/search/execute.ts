@@ -11,7 +11,7 @@ import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../run/scenari
 import { MESSAGE_CODE, ROW_KIND, type Row, type StopAt } from '../run/trace.ts';
 import { switchesOf } from '../run/unsafeSwitches.ts';
 import { OPERATIONS } from './operations.ts';
-import type { Schedule, Step, Target, Trigger } from './schedule.ts';
+import type { Schedule, ScheduleStep, Target, Trigger } from './schedule.ts';
 
 export interface Execution {
   readonly scenario: Scenario;
@@ -114,7 +114,7 @@ function advanceTo(monitored: MonitoredRun, until: SimTime): void {
   while (kernel.now < until && !hasEnded(monitored)) advanceOnce(monitored, Math.min(until, kernel.now + SECOND));
 }
 
-function waitFor(monitored: MonitoredRun, wait: Step['wait'], roles: Roles): void {
+function waitFor(monitored: MonitoredRun, wait: ScheduleStep['wait'], roles: Roles): void {
   const { kernel } = monitored.run;
   if (typeof wait === 'number') {
     // At least a microsecond, so that the previous step has been executed.
@@ -129,7 +129,7 @@ function waitFor(monitored: MonitoredRun, wait: Step['wait'], roles: Roles): voi
   }
 }
 
-function actionsOf(run: InlineRun, { operation, target, seed }: Step, roles: Roles): Action[] {
+function actionsOf(run: InlineRun, { operation, target, seed }: ScheduleStep, roles: Roles): Action[] {
   const leader = leaderInline(run);
   if (leader !== 0 && leader !== roles.leader) [roles.formerLeader, roles.leader] = [roles.leader, leader];
   const prng = createPrng(seed, 'step');

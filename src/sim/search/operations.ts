@@ -11,7 +11,7 @@ import { callText } from '../run/callText.ts';
 import { type LinkMessageType, type Links, linksAmong } from '../run/messageFaults.ts';
 import { plainPut } from '../run/plainPut.ts';
 import { addressOf, MILLISECOND, SECOND } from '../run/scenario.ts';
-import type { Operation } from './schedule.ts';
+import type { ScheduleOperation } from './schedule.ts';
 
 export interface OperationContext {
   readonly run: InlineRun;
@@ -29,7 +29,7 @@ const LEASE_TTL = 3;
 const CALL_TIMEOUT = 5 * SECOND;
 const MESSAGES: readonly LinkMessageType[] = ['MsgApp', 'MsgApp', 'MsgAppResp', 'MsgHeartbeat', 'MsgVote', 'MsgVoteResp'];
 
-export const OPERATIONS: Readonly<Record<Operation, (context: OperationContext) => Action[]>> = {
+export const OPERATIONS: Readonly<Record<ScheduleOperation, (context: OperationContext) => Action[]>> = {
   put: (context) => call(context, context.member, plainPut(KEY, `${nextCall(context)}`)),
   get: (context) =>
     call(context, context.member, { type: 'range', key: KEY, rangeEnd: '', serializable: false, ...DEFAULT_RANGE_OPTIONS }),

@@ -36,12 +36,12 @@ const FAULTS = [
 /** Operations that only set the scene for the faults. Half of the schedules begin with one. */
 const SETUPS = ['lease', 'replace', 'reorder', 'duplicate', 'clock'] as const;
 
-export type Operation = (typeof FAULTS)[number] | (typeof SETUPS)[number] | 'put' | 'get';
+export type ScheduleOperation = (typeof FAULTS)[number] | (typeof SETUPS)[number] | 'put' | 'get';
 
-export interface Step {
+export interface ScheduleStep {
   /** A duration in µs, or an event. */
   readonly wait: SimTime | Trigger;
-  readonly operation: Operation;
+  readonly operation: ScheduleOperation;
   readonly target: Target;
   /** Decides the remaining details, such as which follower. */
   readonly seed: number;
@@ -49,7 +49,7 @@ export interface Step {
 
 export interface Schedule {
   readonly scenario: Scenario;
-  readonly steps: readonly Step[];
+  readonly steps: readonly ScheduleStep[];
 }
 
 /** A wait that is not for an event: a range in ms. */
@@ -69,8 +69,8 @@ const HEALTH_DELAY = 5_200 * MILLISECOND;
 /** The choices that one schedule draws from. Repeated items are more likely. */
 interface Mix {
   readonly setup: (typeof SETUPS)[number] | undefined;
-  readonly requests: readonly Operation[];
-  readonly faults: readonly Operation[];
+  readonly requests: readonly ScheduleOperation[];
+  readonly faults: readonly ScheduleOperation[];
   readonly targets: readonly Target[];
   readonly delays: readonly Delay[];
   /** Out of 4: how many waits are delays, and how many operations are requests. */
@@ -90,10 +90,10 @@ export function drawSchedule(seed: number, tryNumber: number, unsafe: readonly U
 
 function drawMix(prng: Prng): Mix {
   // Most violations need a change of leader, so most mixes have one of the usual ways to lose it.
-  const usual = subset<Operation>(prng, ['isolate', 'isolate', 'partition'], chance(prng, 2, 3) ? 1 : 0, 1);
+  const usual = subset<ScheduleOperation>(prng, ['isolate', 'isolate', 'partition'], chance(prng, 2, 3) ? 1 : 0, 1);
   return {
     setup: chance(prng, 1, 2) ? pick(prng, SETUPS) : undefined,
-    requests: pick<readonly Operation[]>(prng, [['put'], ['put', 'get']]),
+    requests: pick<readonly ScheduleOperation[]>(prng, [['put'], ['put', 'get']]),
     faults: [...usual, ...subset(prng, FAULTS, 1 - usual.length, 2)],
     targets: subset<Target>(prng, [...TARGETS, 'leader', 'trigger'], 1, 4),
     delays: subset(prng, DELAYS, 1, 2),
@@ -103,16 +103,16 @@ function drawMix(prng: Prng): Mix {
 }
 
 /** Rounds of one wait and up to three operations. */
-function drawSteps(prng: Prng, mix: Mix): Step[] {
-  const steps: Step[] = [];
-  const addRound = (wait: Step['wait'], operations: readonly Operation[], targets: readonly Target[]) => {
+function drawSteps(prng: Prng, mix: Mix): ScheduleStep[] {
+  const steps: ScheduleStep[] = [];
+  const addRound = (wait: ScheduleStep['wait'], operations: readonly ScheduleOperation[], targets: readonly Target[]) => {
     // The holder of a lease keeps renewing it.
     const isRenewed = mix.setup === 'lease' && steps.length > 0;
     if (isRenewed) steps.push({ wait, operation: 'lease', target: 'leader', seed: 0 });
     for (const [i, operation] of operations.entries())
       steps.push({ wait: i === 0 && !isRenewed ? wait : 0, operation, target: pick(prng, targets), seed: next(prng) });
   };
-  let wait = pick<Step['wait']>(prng, [0, 'elected', 'elected', 'committed']);
+  let wait = pick<ScheduleStep['wait']>(prng, [0, 'elected', 'elected', 'committed']);
   if (mix.setup !== undefined) {
     addRound(mix.setup === 'replace' ? HEALTH_DELAY : 'committed', [mix.setup], ['leader']);
     wait = mix.setup === 'replace' ? 'reconfigured' : 100 * MILLISECOND;

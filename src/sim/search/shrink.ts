@@ -8,7 +8,7 @@ import { MILLISECOND, SECOND, type SimTime } from '../run/scenario.ts';
 import { type Counterexample, counterexampleOf } from './counterexample.ts';
 import { executeJournal, executeSchedule } from './execute.ts';
 import { commandOf } from './operations.ts';
-import type { Operation, Schedule } from './schedule.ts';
+import type { Schedule, ScheduleOperation } from './schedule.ts';
 
 /** The smallest cluster that tolerates a failure. */
 const MIN_MEMBERS = 3;
@@ -22,7 +22,7 @@ type Entries = readonly Omit<JournalEntry, 'order'>[];
 /** Other seeds of the scenario to try with a smaller cluster, whose members draw other election timeouts. */
 const SEEDS = [1, 2, 3, 4];
 /** Operations with an easier one that often has the same effect. */
-const SIMPLER: Partial<Readonly<Record<Operation, Operation>>> = {
+const SIMPLER: Partial<Readonly<Record<ScheduleOperation, ScheduleOperation>>> = {
   partition: 'isolate',
   pause: 'isolate',
   stall: 'isolate',

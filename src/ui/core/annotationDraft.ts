@@ -2,18 +2,18 @@
 import type { Language } from '../../i18n/index.ts';
 import type { Mark, MarkText } from '../../workers/index.ts';
 
-export type BilingualText = Readonly<Record<Language, string>>;
+export type DraftText = Readonly<Record<Language, string>>;
 
 export interface DraftAnswer {
   /** Unique in its draft. */
   readonly id: number;
-  readonly text: BilingualText;
+  readonly text: DraftText;
   readonly isRight: boolean;
-  readonly why: BilingualText;
+  readonly why: DraftText;
 }
 
-export interface Draft {
-  readonly text: BilingualText;
+export interface AnnotationDraft {
+  readonly text: DraftText;
   /** Empty for a caption. */
   readonly answers: readonly DraftAnswer[];
 }
@@ -21,12 +21,12 @@ export interface Draft {
 /** The part of a draft that fails validation. */
 export type DraftError = 'text' | 'answers';
 
-const EMPTY: BilingualText = { en: '', zh: '' };
+const EMPTY: DraftText = { en: '', zh: '' };
 
 /** @param language the field that receives a text that exists in one language only */
-export function draftOf(mark: Mark | 'new', language: Language): Draft {
+export function draftOf(mark: Mark | 'new', language: Language): AnnotationDraft {
   if (mark === 'new') return { text: EMPTY, answers: [] };
-  const toBilingual = (stored: MarkText): BilingualText => {
+  const toBilingual = (stored: MarkText): DraftText => {
     if (typeof stored !== 'string' && stored.en !== '' && stored.zh !== '') return stored;
     return { ...EMPTY, [language]: typeof stored === 'string' ? stored : stored.en || stored.zh };
   };
@@ -38,19 +38,19 @@ export function draftOf(mark: Mark | 'new', language: Language): Draft {
 }
 
 /** Whether any text of the draft is filled in for both languages. */
-export function isBilingual({ text, answers }: Draft): boolean {
+export function isBilingual({ text, answers }: AnnotationDraft): boolean {
   return [text, ...answers.flatMap((answer) => [answer.text, answer.why])].some(
     ({ en, zh }) => en.trim() !== '' && zh.trim() !== '',
   );
 }
 
-export function withAnswer({ text, answers }: Draft): Draft {
+export function withAnswer({ text, answers }: AnnotationDraft): AnnotationDraft {
   const id = 1 + answers.reduce((last, answer) => Math.max(last, answer.id), -1);
   return { text, answers: [...answers, { id, text: EMPTY, isRight: false, why: EMPTY }] };
 }
 
 /** Validates the draft and builds the annotation. Blank answers are dropped. */
-export function annotationFromDraft(draft: Draft, at: number): Mark | DraftError {
+export function annotationFromDraft(draft: AnnotationDraft, at: number): Mark | DraftError {
   const text = toStoredText(draft.text);
   if (text === '') return 'text';
   if (draft.answers.length === 0) return { type: 'caption', at, text };
@@ -62,7 +62,7 @@ export function annotationFromDraft(draft: Draft, at: number): Mark | DraftError
 }
 
 /** A text filled in for one language only becomes a plain string, which is shown in both. */
-function toStoredText({ en, zh }: BilingualText): MarkText {
+function toStoredText({ en, zh }: DraftText): MarkText {
   const [english, chinese] = [en.trim(), zh.trim()];
   if (english === '' || chinese === '' || english === chinese) return english || chinese;
   return { en: english, zh: chinese };

@@ -10,7 +10,7 @@ import { type BufferedWrites, parseWrites, type StoredRecord, type StoredTree, s
 import { openDatabase } from './openDatabase.ts';
 import { WEB_STORAGE } from './storage.ts';
 import { createUnloadBuffer } from './unloadBuffer.ts';
-import { type Batch, createWriteQueue, type WriteQueue } from './writeQueue.ts';
+import { createWriteQueue, type WriteBatch, type WriteQueue } from './writeQueue.ts';
 
 interface Schema extends DBSchema {
   readonly trees: { key: string; value: StoredRecord; indexes: { savedAt: number } };
@@ -31,7 +31,7 @@ async function withDatabase<T>(work: (db: IDBPDatabase<Schema>) => Promise<T>): 
   return work(db).finally(() => db.close());
 }
 
-function commit(batch: Batch<StoredRecord>): Promise<void> {
+function commit(batch: WriteBatch<StoredRecord>): Promise<void> {
   return withDatabase(async (db) => {
     const transaction = db.transaction('trees', 'readwrite');
     await commitAll(transaction, (add) => {

@@ -2,7 +2,7 @@
 import type { SerializedTree } from '../core/stores/branches.ts';
 import type { RecentRun } from '../core/stores/recentRuns.ts';
 import type { SerializedRun } from '../core/stores/serializedRun.ts';
-import type { Batch } from './writeQueue.ts';
+import type { WriteBatch } from './writeQueue.ts';
 
 /** Only temporary trees have `savedAt`, ms since 1970. */
 export type StoredTree = SerializedTree & { readonly savedAt?: number };
@@ -15,12 +15,12 @@ type LegacyTail = JsonTree & { readonly tab: string };
 export type BufferedWrites = readonly JsonWrite[] | LegacyTail;
 
 /** Undefined: there are none. */
-export function serializeWrites(pending: Batch<StoredRecord>): BufferedWrites | undefined {
+export function serializeWrites(pending: WriteBatch<StoredRecord>): BufferedWrites | undefined {
   const writes = [...pending].map(([key, value]): JsonWrite => [key, value === undefined ? null : toJson(value)]);
   return writes.length > 0 ? writes : undefined;
 }
 
-export function parseWrites(buffered: BufferedWrites = []): Batch<StoredRecord> {
+export function parseWrites(buffered: BufferedWrites = []): WriteBatch<StoredRecord> {
   const writes: readonly JsonWrite[] =
     'tab' in buffered ? [[buffered.tab, { tree: buffered.tree, left: buffered.left, savedAt: Date.now() }]] : buffered;
   return new Map(writes.map(([key, value]) => [key, value === null ? undefined : fromJson(value)]));

@@ -1,7 +1,7 @@
 /** Persists the progress in lessons and drills in localStorage. It never leaves the browser. */
 import { WEB_STORAGE } from './storage.ts';
 
-export interface Progress {
+export interface LessonProgress {
   /** The step seen last, from 0. */
   readonly step: number;
   readonly isDone: boolean;
@@ -10,24 +10,28 @@ export interface Progress {
 }
 
 /** By the id of the lesson or drill. */
-type ProgressByLesson = Readonly<Record<string, Progress>>;
+type ProgressByLesson = Readonly<Record<string, LessonProgress>>;
 
 /** Invalid records are ignored. */
 export function readProgress(): ProgressByLesson {
   const value = WEB_STORAGE.lessonProgress.read();
   if (typeof value !== 'object' || value === null) return {};
-  return Object.fromEntries(Object.entries(value).filter((entry): entry is [string, Progress] => isProgress(entry[1])));
+  return Object.fromEntries(Object.entries(value).filter((entry): entry is [string, LessonProgress] => isProgress(entry[1])));
 }
 
 /** `isDone` and `isMet` never go back to false. */
-export function saveProgress(id: string, now: Partial<Progress>): void {
+export function saveProgress(id: string, now: Partial<LessonProgress>): void {
   const all = readProgress();
   const { step = 0, isDone = false, isMet = false } = all[id] ?? {};
-  const next: Progress = { step: now.step ?? step, isDone: isDone || now.isDone === true, isMet: isMet || now.isMet === true };
+  const next: LessonProgress = {
+    step: now.step ?? step,
+    isDone: isDone || now.isDone === true,
+    isMet: isMet || now.isMet === true,
+  };
   WEB_STORAGE.lessonProgress.write({ ...all, [id]: next });
 }
 
-function isProgress(value: unknown): value is Progress {
+function isProgress(value: unknown): value is LessonProgress {
   if (typeof value !== 'object' || value === null) return false;
   const { step, isDone, isMet } = value as Record<string, unknown>; // checked above to be an object
   return Number.isSafeInteger(step) && (step as number) >= 0 && typeof isDone === 'boolean' && typeof isMet === 'boolean';

@@ -1,5 +1,5 @@
 /** Turns a serialized run back into a running one. */
-import { type KeptTab, openSavedRun, type Run } from '../../workers/index.ts';
+import { openSavedRun, type Run, type SavedConsoleTab } from '../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../core/stores/consoles.ts';
 import type { SerializedRun } from '../core/stores/serializedRun.ts';
 
@@ -42,7 +42,7 @@ export function sourceOf(run: Run): SerializedRun | undefined {
   return sources.get(run);
 }
 
-function resumableTab({ client, member, session }: ConsoleTab): KeptTab {
+function resumableTab({ client, member, session }: ConsoleTab): SavedConsoleTab {
   const { history, running } = session;
   return { client, member, history, lines: [], ...(running === undefined ? {} : { running }) };
 }

@@ -3,7 +3,7 @@ import { deepEqual } from '../../base/index.ts';
 import type { Language } from '../../i18n/index.ts';
 import type { Challenge } from '../../lessons/index.ts';
 import type { ExerciseKind } from '../../practice/index.ts';
-import type { Draft } from '../core/annotationDraft.ts';
+import type { AnnotationDraft } from '../core/annotationDraft.ts';
 import { WEB_STORAGE } from './storage.ts';
 
 export type PickType = 'lesson' | 'challenge' | 'drill';
@@ -24,7 +24,7 @@ export interface AssignmentDraft {
   readonly language: Language | 'both';
 }
 
-export interface DraftQuestion extends Draft {
+export interface DraftQuestion extends AnnotationDraft {
   readonly chooseAll?: boolean;
 }
 

@@ -6,18 +6,18 @@ export function retryDelayMs(failureCount: number): number {
 }
 
 /** Records by key. An undefined value deletes the record. */
-export type Batch<T> = ReadonlyMap<string, T | undefined>;
+export type WriteBatch<T> = ReadonlyMap<string, T | undefined>;
 
 export interface WriteQueue<T> {
   /** Records that are not committed yet. Readers must prefer them to the stored ones. */
-  readonly pending: Batch<T>;
+  readonly pending: WriteBatch<T>;
   /** Writes made in the same task are committed together. */
   write(key: string, value: T | undefined): void;
 }
 
 /** @param commit writes all of a batch or nothing @param onSettled gets the number of consecutive failures after each attempt */
 export function createWriteQueue<T>(
-  commit: (batch: Batch<T>) => Promise<void>,
+  commit: (batch: WriteBatch<T>) => Promise<void>,
   onSettled: (failureCount: number) => void,
 ): WriteQueue<T> {
   const pending = new Map<string, T | undefined>();

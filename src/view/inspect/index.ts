@@ -1,5 +1,5 @@
 /** The inspector's data for messages, members and events. */
-export type { CausalEvent, MemberRaftState, PeerProgress as ReplicationProgress, RaftState } from '../../sim/index.ts';
+export type { CausalEvent, MemberRaftState, RaftState, RecordedProgress as ReplicationProgress } from '../../sim/index.ts';
 export { type EventFieldName, eventFields } from './eventFields.ts';
 export { entriesValue, type FieldValue, membersValue, numberValue, ROLE_OF, termValue } from './fieldValue.ts';
 export { type LinkFault, linkFaultsAt } from './linkFaults.ts';

@@ -1,6 +1,6 @@
 /** Reduces a message and its fate to what the inspector shows at a given time. Later events are not revealed. */
 import type { MemberId, MessageType } from '../../engine/raft/index.ts';
-import type { EventOf, Flight, RaftState, SimTime } from '../../sim/index.ts';
+import type { EventOf, MessageTransit, RaftState, SimTime } from '../../sim/index.ts';
 import type { RuleUse } from '../rules/decision.ts';
 import { decisionOf } from '../rules/decisionOf.ts';
 import { isTermNotice, type MessageField, messageFields, unusedFields } from './messageFields.ts';
@@ -53,7 +53,7 @@ export interface MessageDetails extends MessageName {
 }
 
 /** The message as it is known just before `time`. */
-export function messageDetails(flight: Flight, time: SimTime, ordinalOf: (id: MemberId) => number): MessageDetails {
+export function messageDetails(flight: MessageTransit, time: SimTime, ordinalOf: (id: MemberId) => number): MessageDetails {
   const sent = flight.message;
   const fields = sent.kind === 'message' ? messageFields(sent.message, ordinalOf) : [];
   const hasFault = (sent.kind === 'message' && sent.isCopy === true) || flight.faults.some(({ at }) => at < time);
@@ -67,7 +67,7 @@ export function messageDetails(flight: Flight, time: SimTime, ordinalOf: (id: Me
   };
 }
 
-function fateOf({ message, receive, loss, faults, replies }: Flight, time: SimTime): MessageFate {
+function fateOf({ message, receive, loss, faults, replies }: MessageTransit, time: SimTime): MessageFate {
   if (time <= message.at) return { type: 'unsent' };
   if (loss !== undefined && loss.at < time) return { type: 'lost' };
   if (receive === undefined || time <= receive.at) {
@@ -90,7 +90,7 @@ function handlingOf(receive: EventOf<'receive'>): Handling {
   return { uses: decisionOf(receive)?.uses.filter(isShown) ?? [], hasThrown: check.type === 'threw', before, after };
 }
 
-function nameOf({ flight, at, from, to, message }: Flight['message']): MessageName {
+function nameOf({ flight, at, from, to, message }: MessageTransit['message']): MessageName {
   const isVerdict = 'reject' in message && /^Msg(App|Vote|PreVote)Resp$/.test(message.type) && !isTermNotice(message);
   const isRejection = isVerdict ? message.reject : undefined;
   return { flight, sentAt: at, from, to, type: message.type, isRejection };

@@ -1,6 +1,6 @@
 /** Finds decisions in a run's event log: of a step, for a selected event or message, and by rule. */
 import {
-  type Activity,
+  type ActivityKind,
   type CausalEvent,
   type EventLog,
   type EventOf,
@@ -105,7 +105,7 @@ function decisionBehind(log: EventLog, event: CausalEvent | undefined): Decision
 }
 
 /** The activity without which a rule cannot decide. The others need `replication`. */
-const ACTIVITIES: readonly (readonly [Activity, readonly AnyRule[]])[] = [
+const ACTIVITIES: readonly (readonly [ActivityKind, readonly AnyRule[]])[] = [
   ['any', ['heartbeat', 'separateHeartbeats']],
   ['checkQuorum', ['checkQuorum']],
   ['truncation', ['appendConflict']],

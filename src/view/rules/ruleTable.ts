@@ -52,13 +52,21 @@ export interface Citation {
 }
 
 /** What explanations cite besides rules. */
-export type Topic = 'majority' | 'crashes' | 'leaderCompleteness' | 'membership' | 'learners' | 'compaction' | 'retries' | 'etcd';
+export type CitedTopic =
+  | 'majority'
+  | 'crashes'
+  | 'leaderCompleteness'
+  | 'membership'
+  | 'learners'
+  | 'compaction'
+  | 'retries'
+  | 'etcd';
 
 const paper = (...sections: string[]): Citation => ({ source: 'paper', sections });
 const thesis = (...sections: string[]): Citation => ({ source: 'thesis', sections });
 const etcd: Citation = { source: 'etcd', sections: [] };
 
-export const CITATIONS: Readonly<Record<AnyRule | Topic, Citation>> = {
+export const CITATIONS: Readonly<Record<AnyRule | CitedTopic, Citation>> = {
   persist: thesis('3.8'),
   voteTerm: paper('5.1'),
   voteOnce: paper('5.2'),

@@ -1,5 +1,5 @@
 /** Constructors of rule uses and their values. */
-import type { Configuration, LogPosition, PeerProgress } from '../../sim/index.ts';
+import type { Configuration, LogPosition, RecordedProgress } from '../../sim/index.ts';
 import type { Refusal } from '../frame/frame.ts';
 import type { IndexRange, RuleUse, RuleValues } from './decision.ts';
 
@@ -17,7 +17,7 @@ export function rangeOf(first: number, last: number): IndexRange | undefined {
 }
 
 export function leaderCommitUse(
-  { progress, config }: { readonly progress: readonly PeerProgress[]; readonly config: Configuration },
+  { progress, config }: { readonly progress: readonly RecordedProgress[]; readonly config: Configuration },
   values: { quorumAt: LogPosition; currentTerm: number; before: number; after: number },
 ): RuleUse {
   const matchIndexes = progress

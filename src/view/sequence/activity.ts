@@ -3,7 +3,7 @@ import { SEQUENCE_KINDS, type SequenceFilter, type SequenceKind, type TimeRange 
 import { adjacentSequenceId, firstIdAfter } from './readEvents.ts';
 import type { SequenceIndex } from './sequenceIndex.ts';
 
-export interface Activity extends TimeRange {
+export interface TrafficSpan extends TimeRange {
   /** It goes on beyond this range, as under a steady load. */
   readonly isTruncated: boolean;
   /** It has no message: it is only a fault, or a change of role such as a leader stepping down. */
@@ -17,7 +17,7 @@ const MAX_PAUSE = 15_000;
 const MAX_EVENTS = 200;
 
 /** The burst that contains `time`, or else the latest one before it. Undefined if there is none. */
-export function activityAt(index: SequenceIndex, time: number, filter: SequenceFilter): Activity | undefined {
+export function activityAt(index: SequenceIndex, time: number, filter: SequenceFilter): TrafficSpan | undefined {
   const active = { hidden: SEQUENCE_KINDS.filter((kind) => !ACTIVE_KINDS.includes(kind) || filter.hidden.includes(kind)) };
   const { at, end } = index.columns;
   /** A held message has no end, and counts only with its sending. */
@@ -49,7 +49,7 @@ export function activityAt(index: SequenceIndex, time: number, filter: SequenceF
  * Like {@link activityAt}, for a diagram that can show only a few messages well: the latest burst with messages since an action,
  * without what came before that action.
  */
-export function messagesSince(index: SequenceIndex, since: number, time: number, filter: SequenceFilter): Activity | undefined {
+export function messagesSince(index: SequenceIndex, since: number, time: number, filter: SequenceFilter): TrafficSpan | undefined {
   const latest = activityAt(index, time, filter);
   let burst = latest;
   while (burst?.isSilent && burst.from > since) burst = activityAt(index, burst.from - 1, filter);

@@ -39,7 +39,7 @@ export interface Loss {
   readonly cause: 'cut' | 'stopped' | LossEffect;
 }
 
-export interface RoleState {
+export interface RoleAndTerm {
   readonly role: Role;
   readonly term: number;
   /** Ordinals; 0 = none. */
@@ -89,7 +89,7 @@ export type SequenceEventBody =
   /** The client stopped waiting for a call. */
   | (CallFields & { readonly type: 'abort'; readonly outcome: 'timeout' | 'canceled' })
   /** The role, term, vote or known leader changed. `previous` is undefined for the first state of a process. */
-  | (RoleState & { readonly type: 'role'; readonly member: number; readonly previous: RoleState | undefined })
+  | (RoleAndTerm & { readonly type: 'role'; readonly member: number; readonly previous: RoleAndTerm | undefined })
   | { readonly type: 'refusal'; readonly member: number; readonly candidate: number; readonly refusal: Refusal }
   | { readonly type: 'boot'; readonly member: number }
   | { readonly type: 'stop'; readonly member: number; readonly reason: StopReason }

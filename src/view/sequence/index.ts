@@ -1,7 +1,7 @@
 /** The sequence model: trace rows as messages, marks and faults on lanes. The diagram, the event list and Mermaid text read it. */
 
 export { eventRefOfRow } from '../../sim/index.ts';
-export { type Activity, activityAt, messagesSince } from './activity.ts';
+export { activityAt, messagesSince, type TrafficSpan } from './activity.ts';
 export { type CausalCone, causalCone, coneOfEvent } from './causalCone.ts';
 export * from './events.ts';
 export { findAppend, findEventAt, findEventOfRef, findRequest, pointOfRef } from './findEvents.ts';

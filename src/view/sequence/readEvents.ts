@@ -26,7 +26,7 @@ import { recordedRow } from '../fold/rowStore.ts';
 import {
   type FaultBand,
   type Loss,
-  type RoleState,
+  type RoleAndTerm,
   SEQUENCE_KINDS,
   type SequenceEvent,
   type SequenceEventBody,
@@ -189,7 +189,7 @@ function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
   }
 }
 
-function roleOf(row: Row): RoleState {
+function roleOf(row: Row): RoleAndTerm {
   return { role: ROLES[RoleRow.code(row)] ?? 'follower', term: row.term, vote: RoleRow.vote(row), leader: RoleRow.leader(row) };
 }
 

@@ -1,6 +1,6 @@
 /** Answers a `WhySubject` from a history's causal event log: the reasons, their rules, and the chain of causes. */
 import { unreachable } from '../../base/index.ts';
-import { type CausalEvent, type EventLog, eventLogOf, type Flight } from '../../sim/index.ts';
+import { type CausalEvent, type EventLog, eventLogOf, type MessageTransit } from '../../sim/index.ts';
 import { explainCall, explainResponse } from './call.ts';
 import { chainFrom, directCause } from './causes.ts';
 import { explainAlarm, explainFaults, explainLag, explainQuorum } from './cluster.ts';
@@ -9,7 +9,7 @@ import { electionOf, explainElection, explainFirstTimer, explainRole, explainTer
 import { explainEntry } from './entry.ts';
 import { causeOf, earlierVote, reasonOf, responseReason } from './eventReasons.ts';
 import { citationOf } from './rules.ts';
-import type { Finding, WhyAnswer, WhyQuestion, WhySubject } from './subject.ts';
+import type { PartialAnswer, WhyAnswer, WhyQuestion, WhySubject } from './subject.ts';
 
 /** Allows for a proposal that a deposed leader has forwarded. */
 const MAX_STEPS_TO_EXPIRY = 8;
@@ -33,7 +33,7 @@ export function answerWhy(source: WhySource, time: number, subject: WhySubject, 
   };
 }
 
-function find(context: WhyContext, subject: WhySubject): Finding | undefined {
+function find(context: WhyContext, subject: WhySubject): PartialAnswer | undefined {
   const { log } = context;
   switch (subject.type) {
     case 'role':
@@ -74,7 +74,7 @@ function find(context: WhyContext, subject: WhySubject): Finding | undefined {
   }
 }
 
-function explainEvent(context: WhyContext, event: CausalEvent | undefined): Finding | undefined {
+function explainEvent(context: WhyContext, event: CausalEvent | undefined): PartialAnswer | undefined {
   const { log } = context;
   if (event === undefined) return undefined;
   // The receipt of a vote request is explained by the vote, and a stream message by the response that it delivers.
@@ -104,7 +104,7 @@ function voteOn(log: EventLog, event: CausalEvent): CausalEvent | undefined {
   return isVoteRequest ? log.effectsOf(event, event.at + 1).find(({ kind }) => kind === 'vote') : undefined;
 }
 
-function explainFlight(context: WhyContext, id: number, sentAt: number): Finding | undefined {
+function explainFlight(context: WhyContext, id: number, sentAt: number): PartialAnswer | undefined {
   const { log, time } = context;
   const flight = log.flightOf(id, sentAt);
   if (flight === undefined) return undefined;
@@ -120,7 +120,7 @@ function explainFlight(context: WhyContext, id: number, sentAt: number): Finding
   return explainDelivered(context, flight);
 }
 
-function explainDelivered(context: WhyContext, { message, receive }: Flight): Finding | undefined {
+function explainDelivered(context: WhyContext, { message, receive }: MessageTransit): PartialAnswer | undefined {
   const { log, time } = context;
   if (receive !== undefined && receive.at < time && voteOn(log, receive) !== undefined) return explainEvent(context, receive);
   // A response to a vote request is explained by the voter's decision.
@@ -135,7 +135,7 @@ function explainWatchEvent(
   call: number,
   revision: number,
   key?: string,
-): Finding | undefined {
+): PartialAnswer | undefined {
   const received = history.watchEvents.get(call)?.find(({ event }) => event.kv.modRevision === revision);
   if (received === undefined || received.time >= time) return undefined;
   const sentAt = received.time - history.run.kernel.scenario.clientLatency;

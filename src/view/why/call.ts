@@ -3,15 +3,15 @@
 import type { CausalEvent, EventLog, EventOf, MemberRaftState } from '../../sim/index.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { compareReport } from '../requests/txnReport.ts';
-import { type ClusterState, clusterStateAt, type Status, termAt, type WhyContext } from './clusterState.ts';
+import { type ClusterState, clusterStateAt, type StatusReasons, termAt, type WhyContext } from './clusterState.ts';
 import { firstCommit, superseded, uncommittedStatus } from './entry.ts';
 import { causeOf, reasonOf } from './eventReasons.ts';
 import { inactivity, missingQuorum, requestFaults, unreachableLeader, withSlowDisk } from './obstacles.ts';
 import type { Reason } from './reasons.ts';
-import type { Finding } from './subject.ts';
+import type { PartialAnswer } from './subject.ts';
 
 /** Undefined if the call has not begun yet. */
-export function explainCall(context: WhyContext, call: number): Finding | undefined {
+export function explainCall(context: WhyContext, call: number): PartialAnswer | undefined {
   const { source, log, time } = context;
   const events = log.eventsOfCall(call, time);
   const [begin] = events;
@@ -23,7 +23,7 @@ export function explainCall(context: WhyContext, call: number): Finding | undefi
   }
   const question = { type: 'call', state: end.outcome.type } as const;
   const decisive = decisiveEvent(log, end);
-  const reasons: Finding['reasons'][number][] = [reasonOf(log, decisive)];
+  const reasons: PartialAnswer['reasons'][number][] = [reasonOf(log, decisive)];
   if (end.outcome.type === 'ok') return explainResponse(log, decisive) ?? { question, reasons, cause: decisive.cause };
   const trigger = decisive.kind === 'response' ? causeOf(log, decisive) : decisive;
   let cause = decisive.cause ?? begin;
@@ -39,7 +39,7 @@ export function explainCall(context: WhyContext, call: number): Finding | undefi
 }
 
 /** A txn with compares is explained by them. Undefined unless the event is a response. */
-export function explainResponse(log: EventLog, event: CausalEvent | undefined): Finding | undefined {
+export function explainResponse(log: EventLog, event: CausalEvent | undefined): PartialAnswer | undefined {
   if (event?.kind !== 'response') return undefined;
   const { cause, error } = event;
   const trigger = causeOf(log, event);
@@ -79,14 +79,14 @@ function entryOf(events: readonly CausalEvent[]): EventOf<'append'> | undefined 
 }
 
 /** @param events those of the call, before the cluster's time */
-function waitingStatus(log: EventLog, cluster: ClusterState, call: number, events: readonly CausalEvent[]): Status {
+function waitingStatus(log: EventLog, cluster: ClusterState, call: number, events: readonly CausalEvent[]): StatusReasons {
   const status = pendingStep(log, cluster, call, events);
   const last = events.findLast(({ kind }) => ['request', 'arrival', 'response', 'failure'].includes(kind));
   if (last?.kind !== 'arrival' || status.reasons.some(({ type }) => type === 'watching' || type === 'paused')) return status;
   return withSlowDisk(cluster, [last.member, cluster.members.get(last.member)?.lead ?? 0], status);
 }
 
-function pendingStep(log: EventLog, cluster: ClusterState, call: number, events: readonly CausalEvent[]): Status {
+function pendingStep(log: EventLog, cluster: ClusterState, call: number, events: readonly CausalEvent[]): StatusReasons {
   const attempt = events.slice(
     Math.max(
       0,
@@ -109,7 +109,7 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
   if (server.calls.watches.has(call)) return { reasons: [{ type: 'watching', member }], cause: arrival ?? request };
   if (arrival === undefined) return { reasons: [reasonOf(log, request)], cause: request.cause };
 
-  const orObstacle = (reason: Reason, obstacle: Status | undefined, cause: CausalEvent = arrival): Status => ({
+  const orObstacle = (reason: Reason, obstacle: StatusReasons | undefined, cause: CausalEvent = arrival): StatusReasons => ({
     reasons: [reason, ...(obstacle?.reasons ?? [])],
     cause: obstacle?.cause ?? cause,
   });
@@ -117,7 +117,7 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
   const awaitsLogin = server.changes.publication === undefined;
   if (server.calls.held.some(isOwn)) return orObstacle({ type: 'held', member, awaitsLogin }, missingQuorum(cluster, state));
   const confirmed = server.reads.confirmed.find(({ reads }) => reads.some(isOwn));
-  const lagging = (index: number, cause: CausalEvent | undefined): Status =>
+  const lagging = (index: number, cause: CausalEvent | undefined): StatusReasons =>
     state.commit < index
       ? orObstacle(
           { type: 'awaitsCommitIndex', member, index, commit: state.commit },
@@ -163,7 +163,11 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
 }
 
 /** Why the member's leader cannot serve it; undefined if it can. */
-function leaderObstacle(cluster: ClusterState, state: MemberRaftState, request?: 'MsgApp' | 'MsgHeartbeat'): Status | undefined {
+function leaderObstacle(
+  cluster: ClusterState,
+  state: MemberRaftState,
+  request?: 'MsgApp' | 'MsgHeartbeat',
+): StatusReasons | undefined {
   if (state.lead === 0) return missingQuorum(cluster, state);
   const leader = cluster.members.get(state.lead);
   return unreachableLeader(cluster, state.member, state.lead) ?? (leader && missingQuorum(cluster, leader, request));
@@ -175,7 +179,7 @@ function forwardStatus(
   cluster: ClusterState,
   proposal: EventOf<'proposal'>,
   events: readonly CausalEvent[],
-): Status {
+): StatusReasons {
   const { member } = proposal;
   const forward = events.filter((event) => event.kind === 'message').findLast(({ message }) => message.type === 'MsgProp');
   if (forward === undefined) return { reasons: [reasonOf(log, proposal)], cause: proposal.cause };

@@ -6,9 +6,9 @@ import { clusterStateAt, type WhyContext } from './clusterState.ts';
 import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
 import { countAmong, missingQuorum, peersOf, requestFaults, withSlowDisk } from './obstacles.ts';
 import type { Reason } from './reasons.ts';
-import type { Finding } from './subject.ts';
+import type { PartialAnswer } from './subject.ts';
 
-export function explainQuorum({ source, time }: WhyContext, member: number): Finding | undefined {
+export function explainQuorum({ source, time }: WhyContext, member: number): PartialAnswer | undefined {
   const cluster = clusterStateAt(source, time);
   const state = cluster.members.get(member);
   if (state === undefined) return undefined;
@@ -26,7 +26,7 @@ export function explainQuorum({ source, time }: WhyContext, member: number): Fin
 }
 
 /** Undefined unless the leader lacks the member's acknowledgement of its last entry. */
-export function explainLag({ source, log, time }: WhyContext, leader: number, member: number): Finding | undefined {
+export function explainLag({ source, log, time }: WhyContext, leader: number, member: number): PartialAnswer | undefined {
   const cluster = clusterStateAt(source, time);
   const state = cluster.members.get(leader);
   const match = state?.progress.find((peer) => peer.member === member)?.matchIndex;
@@ -49,7 +49,7 @@ export function explainLag({ source, log, time }: WhyContext, leader: number, me
 }
 
 /** Undefined unless the member has applied an alarm. */
-export function explainAlarm({ source, log, time }: WhyContext, member: number): Finding | undefined {
+export function explainAlarm({ source, log, time }: WhyContext, member: number): PartialAnswer | undefined {
   const notes = clusterStateAt(source, time).model.frame.stores.filter((note) => note.member === member);
   const raised = notes[notes.findLastIndex(({ alarm }) => alarm === undefined) + 1];
   if (raised?.alarm === undefined) return undefined;
@@ -60,7 +60,7 @@ export function explainAlarm({ source, log, time }: WhyContext, member: number):
 }
 
 /** Undefined if there are none. */
-export function explainFaults({ source, time }: WhyContext): Finding | undefined {
+export function explainFaults({ source, time }: WhyContext): PartialAnswer | undefined {
   const cluster = clusterStateAt(source, time);
   const status = faultStatus(faultsInEffect(cluster));
   return status && { question: { type: 'faults' }, ...withSlowDisk(cluster, [...cluster.members.keys()], status) };

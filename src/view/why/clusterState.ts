@@ -36,7 +36,7 @@ export interface ClusterState {
 }
 
 /** Reasons, and the event that brought them about. */
-export interface Status {
+export interface StatusReasons {
   readonly reasons: readonly Reason[];
   readonly cause: EventRef | null;
 }

@@ -9,10 +9,10 @@ import { type ClusterState, clusterStateAt, countQuorum, type WhyContext } from 
 import { reasonOf } from './eventReasons.ts';
 import { countAmong, inactivity, missingQuorum, peersOf, requestFaults, withSlowDisk } from './obstacles.ts';
 import type { Reason } from './reasons.ts';
-import type { Finding, MemberRoleOrHealth } from './subject.ts';
+import type { MemberRoleOrHealth, PartialAnswer } from './subject.ts';
 
 type ElectionTimer = Extract<EventOf<'timer'>, { timer: 'election' }>;
-type Outcome = Pick<Finding, 'reasons' | 'cause'>;
+type Outcome = Pick<PartialAnswer, 'reasons' | 'cause'>;
 
 /** Most informative first, as in the headline. */
 const REFUSALS: readonly VoteCheck['type'][] = ['logBehind', 'alreadyVoted', 'staleTerm', 'leaderAlive'];
@@ -20,12 +20,12 @@ const REFUSALS: readonly VoteCheck['type'][] = ['logBehind', 'alreadyVoted', 'st
 /** From the end of a campaign, by way of the response and the voter's fsync. */
 const MAX_STEPS_TO_VOTE = 6;
 
-export function explainRole(context: WhyContext, member: number): Finding | undefined {
+export function explainRole(context: WhyContext, member: number): PartialAnswer | undefined {
   const { source, log, time } = context;
   const cluster = clusterStateAt(source, time);
   const state = cluster.members.get(member);
   const election = latestElection(context, cluster, state);
-  const finding = (role: MemberRoleOrHealth, outcome: Outcome): Finding => ({
+  const finding = (role: MemberRoleOrHealth, outcome: Outcome): PartialAnswer => ({
     question: { type: 'role', member, role },
     ...outcome,
     election,
@@ -61,7 +61,7 @@ export function explainRole(context: WhyContext, member: number): Finding | unde
 }
 
 /** Undefined if every voter gets heartbeats. */
-export function explainFirstTimer({ source, time }: WhyContext): Finding | undefined {
+export function explainFirstTimer({ source, time }: WhyContext): PartialAnswer | undefined {
   const cluster = clusterStateAt(source, time);
   const [first, second] = expiringTimers(cluster.model.frame);
   if (first === undefined) return undefined;
@@ -72,7 +72,7 @@ export function explainFirstTimer({ source, time }: WhyContext): Finding | undef
   return { question: { type: 'firstTimer', member }, reasons, cause: faults?.cause ?? null };
 }
 
-export function explainTerm({ log, time }: WhyContext, member: number): Finding | undefined {
+export function explainTerm({ log, time }: WhyContext, member: number): PartialAnswer | undefined {
   const change = log.lastRoleChange(member, time, 'term');
   if (change === undefined) return undefined;
   const { term } = change.after;
@@ -81,7 +81,11 @@ export function explainTerm({ log, time }: WhyContext, member: number): Finding 
 }
 
 /** The election that a leader won; for any other member, the latest one whose winner is known to a running member. */
-function latestElection({ log, time }: WhyContext, cluster: ClusterState, own: MemberRaftState | undefined): Finding['election'] {
+function latestElection(
+  { log, time }: WhyContext,
+  cluster: ClusterState,
+  own: MemberRaftState | undefined,
+): PartialAnswer['election'] {
   const withLeader = [...cluster.members.values()].filter(({ lead }) => lead !== 0);
   const known = own?.role === 'StateLeader' ? own : withLeader.sort((a, b) => b.term - a.term)[0];
   const winEvent = known && log.eventsOfTerm(known.term, time, known.member).find((event) => isWin(event, known.term));
@@ -92,14 +96,14 @@ function isWin(event: CausalEvent, term: number): event is EventOf<'role'> {
   return event.kind === 'role' && event.reason === 'elected' && event.after.term === term;
 }
 
-export function electionOf({ member: winner, after: { term }, config }: EventOf<'role'>): Finding['election'] {
+export function electionOf({ member: winner, after: { term }, config }: EventOf<'role'>): PartialAnswer['election'] {
   const members = new Set([...config.voters, ...config.votersOutgoing, ...config.learners]);
   const others = [...members].filter((member) => member !== winner && member !== 0).sort((a, b) => a - b);
   return others.length === 0 ? undefined : { term, winner, others };
 }
 
 /** Undefined if the term has no leader yet, or if `other` is that leader. */
-export function explainElection(context: WhyContext, term: number, other: number): Finding | undefined {
+export function explainElection(context: WhyContext, term: number, other: number): PartialAnswer | undefined {
   const { source, log, time } = context;
   const events = log.eventsOfTerm(term, time);
   const winEvent = events.find((event) => isWin(event, term));
@@ -223,6 +227,6 @@ function logBehind(cluster: ClusterState, state: MemberRaftState, winner: number
   return [{ type: 'logBehind', other: own.ordinal, last: lastOf(own), voter: voter.ordinal, voterLast: lastOf(voter), supporters }];
 }
 
-function asOf({ time }: ClusterState, reasons: readonly Reason[]): Finding['reasons'] {
+function asOf({ time }: ClusterState, reasons: readonly Reason[]): PartialAnswer['reasons'] {
   return reasons.map((reason) => ({ ...reason, asOf: time }));
 }

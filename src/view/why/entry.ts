@@ -1,14 +1,14 @@
 /** Explains why an entry is committed, is not committed yet, or was overwritten. Raft §5.3, §5.4.2. */
 
 import type { CausalEvent, EventLog, EventOf, LogPosition, MemberRaftState } from '../../sim/index.ts';
-import { type ClusterState, clusterStateAt, countQuorum, type Status, termAt, type WhyContext } from './clusterState.ts';
+import { type ClusterState, clusterStateAt, countQuorum, type StatusReasons, termAt, type WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
 import { inactivity, missingQuorum, withSlowDisk } from './obstacles.ts';
 import type { Reason, ReasonOf } from './reasons.ts';
-import type { Finding } from './subject.ts';
+import type { PartialAnswer } from './subject.ts';
 
 /** Undefined if no member has appended the entry yet. */
-export function explainEntry({ source, log, time }: WhyContext, entry: LogPosition): Finding | undefined {
+export function explainEntry({ source, log, time }: WhyContext, entry: LogPosition): PartialAnswer | undefined {
   const events = log.eventsOfEntry(entry.term, entry.index, time);
   if (events.length === 0) return undefined;
   const commit = firstCommit(events);
@@ -31,7 +31,7 @@ export function uncommittedStatus(
   cluster: ClusterState,
   { term, index }: LogPosition,
   events: readonly CausalEvent[],
-): Status & { readonly isOverwritten: boolean } {
+): StatusReasons & { readonly isOverwritten: boolean } {
   const appended = events[0] ?? null;
   const members = [...cluster.members.values()];
   const leaders = members.filter((member) => member.role === 'StateLeader' && member.term >= term).sort((a, b) => b.term - a.term);
@@ -60,7 +60,7 @@ export function uncommittedStatus(
 }
 
 /** The cause of the former leader's missing quorum, or else its latest role change after the append. */
-function lostLeadership(log: EventLog, cluster: ClusterState, appended: CausalEvent | null): Status['cause'] | undefined {
+function lostLeadership(log: EventLog, cluster: ClusterState, appended: CausalEvent | null): StatusReasons['cause'] | undefined {
   if (appended?.kind !== 'append') return undefined;
   const state = cluster.members.get(appended.member);
   const obstacle = state === undefined ? inactivity(cluster, appended.member) : missingQuorum(cluster, state, 'MsgApp');

@@ -4,7 +4,7 @@ import { actionRef, type EventRef, type Fault, hasLink, isFault, memberRef } fro
 import { type Answer, type Model, modelAfter } from '../availability/index.ts';
 import { activeFaultsOf, describeFault, isHarmful } from '../fold/faults/table.ts';
 import type { ActiveFault } from '../frame/faultTypes.ts';
-import type { ClusterState, Status } from './clusterState.ts';
+import type { ClusterState, StatusReasons } from './clusterState.ts';
 import type { Reason } from './reasons.ts';
 
 export interface FaultInEffect extends ActiveFault {
@@ -75,7 +75,7 @@ export function faultsAffecting(cluster: ClusterState, evaluate: (conditions: Mo
 }
 
 /** Names the faults, without saying what follows from them. The last is the cause. */
-export function faultStatus(faults: readonly FaultInEffect[]): Status | undefined {
+export function faultStatus(faults: readonly FaultInEffect[]): StatusReasons | undefined {
   const last = faults.at(-1);
   const reasons = faults.map(
     ({ description, action, exitedMember }): Reason =>

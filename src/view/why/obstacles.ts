@@ -15,7 +15,7 @@ import {
 } from '../availability/index.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 import { isBlocked, syncTimeOf } from '../frame/machineSelectors.ts';
-import { type ClusterState, countQuorum, type Status } from './clusterState.ts';
+import { type ClusterState, countQuorum, type StatusReasons } from './clusterState.ts';
 import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
 import type { QuorumCount, Reason } from './reasons.ts';
 
@@ -70,7 +70,7 @@ function removalOf(cluster: ClusterState, members: readonly number[]): EventRef 
 }
 
 /** Why a member does nothing; undefined if it is running. */
-export function inactivity(cluster: ClusterState, member: number): Status | undefined {
+export function inactivity(cluster: ClusterState, member: number): StatusReasons | undefined {
   if (isActive(cluster, member)) return undefined;
   const reason: Reason = cluster.members.has(member)
     ? { type: 'paused', member }
@@ -86,12 +86,16 @@ export function requestFaults(
   request: RaftRequest,
   member: number,
   others: readonly number[],
-): Status | undefined {
+): StatusReasons | undefined {
   return faultStatus(faultsAffecting(cluster, (model) => others.map((other) => responds(model, request, member, other))));
 }
 
 /** Why a quorum does not or may not respond to a member; undefined if it certainly does, or if no fault is why it may not. */
-export function missingQuorum(cluster: ClusterState, state: MemberRaftState, requestOverride?: RaftRequest): Status | undefined {
+export function missingQuorum(
+  cluster: ClusterState,
+  state: MemberRaftState,
+  requestOverride?: RaftRequest,
+): StatusReasons | undefined {
   const { member, config } = state;
   const { frame } = cluster.model;
   const own = frame.members[member - 1];
@@ -107,7 +111,7 @@ export function missingQuorum(cluster: ClusterState, state: MemberRaftState, req
   if (!reached.isMet) {
     const isOneWay = frame.members.some((voter) => missing.includes(voter.ordinal) && hears(frame, voter, own));
     const blocked = frame.members.filter((voter) => missing.includes(voter.ordinal) && isBlocked(frame, voter));
-    const status: Status = { reasons: [{ type: 'noQuorum', member, reached, isOneWay }], cause: causeOfMissing() };
+    const status: StatusReasons = { reasons: [{ type: 'noQuorum', member, reached, isOneWay }], cause: causeOfMissing() };
     return withSlowDisk(cluster, countAmong(state, blocked).members, status);
   }
   const accepting = countAmong(
@@ -123,7 +127,7 @@ export function missingQuorum(cluster: ClusterState, state: MemberRaftState, req
 }
 
 /** Why a member cannot exchange messages with its leader; undefined if it may. */
-export function unreachableLeader(cluster: ClusterState, member: number, leader: number): Status | undefined {
+export function unreachableLeader(cluster: ClusterState, member: number, leader: number): StatusReasons | undefined {
   if (peersOf(cluster, member, reachesUnlessBlocked).some(({ ordinal }) => ordinal === leader)) return undefined;
   const reason: Reason = { type: 'leaderUnreachable', member, leader, isRunning: isActive(cluster, leader) };
   return {
@@ -133,7 +137,7 @@ export function unreachableLeader(cluster: ClusterState, member: number, leader:
 }
 
 /** Adds the first of `members` that waits for an fsync on a slow or stalled disk. Its disk's fault becomes the cause. */
-export function withSlowDisk<S extends Status>(cluster: ClusterState, members: readonly number[], status: S): S {
+export function withSlowDisk<S extends StatusReasons>(cluster: ClusterState, members: readonly number[], status: S): S {
   const { frame } = cluster.model;
   const syncOf = (member: number) => frame.faults.syncs?.[member];
   const member = members.find(

@@ -1,9 +1,9 @@
 /** The rule or topic behind each reason. The rule table has their citations. */
-import { type AnyRule, CITATIONS, type Citation, type Topic } from '../rules/ruleTable.ts';
+import { type AnyRule, CITATIONS, type Citation, type CitedTopic } from '../rules/ruleTable.ts';
 import type { Reason } from './reasons.ts';
 
 /** The reasons that are absent, such as a user's action, involve no rule. */
-const RULES: Readonly<Partial<Record<Reason['type'], AnyRule | Topic>>> = {
+const RULES: Readonly<Partial<Record<Reason['type'], AnyRule | CitedTopic>>> = {
   boot: 'persist',
   heartbeatTimer: 'heartbeat',
   tick: 'etcd',
@@ -66,7 +66,7 @@ export function citationOf(reason: Reason): Citation | undefined {
   return rule && CITATIONS[rule];
 }
 
-function ruleOf(reason: Reason): AnyRule | Topic | undefined {
+function ruleOf(reason: Reason): AnyRule | CitedTopic | undefined {
   if ('use' in reason) return reason.use?.rule;
   switch (reason.type) {
     case 'lost':

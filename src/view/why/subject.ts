@@ -78,7 +78,7 @@ export interface WhyAnswer {
 }
 
 /** An answer before its rules and its chain have been looked up. */
-export interface Finding {
+export interface PartialAnswer {
   readonly question: WhyQuestion;
   readonly reasons: readonly (Reason & { readonly asOf?: number })[];
   readonly cause: EventRef | null;

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { CHANNEL_PATH, createChannel, openRemoteTarget, serveTarget } from '../../../src/channel/index.ts';
 import { openCluster, type RealCluster } from '../../../src/cli/live/clusterProxy.ts';
-import { type Server, serve } from '../../../src/cli/page/staticServer.ts';
+import { type StaticServer, serve } from '../../../src/cli/page/staticServer.ts';
 import { type ConsoleTarget, rangeRequest, type StreamEvent, type UnaryRequest } from '../../../src/console/index.ts';
 import { frame, message } from '../serve/grpcClient.ts';
 
@@ -47,7 +47,7 @@ function* snapshot(): Generator<Buffer> {
 
 let endpoint: string;
 let cluster: RealCluster;
-let server: Server;
+let server: StaticServer;
 
 beforeAll(async () => {
   await new Promise<void>((fulfil) => member.listen(0, '127.0.0.1', fulfil));

@@ -14,7 +14,7 @@ import { preflight } from '../../../src/cli/live/preflight.ts';
 import { createServedRun } from '../../../src/cli/serve/initialRun.ts';
 import { openPort } from '../../../src/cli/serve/memberPort.ts';
 import { endpointAt } from '../../../src/cli/serve/memberPortManager.ts';
-import { type LiveCluster, startCluster } from '../../../src/cli/serve/realTimeCluster.ts';
+import { type RealTimeCluster, startCluster } from '../../../src/cli/serve/realTimeCluster.ts';
 import { type Server, startServer } from '../../../src/cli/serve/server.ts';
 import { type ConsoleTarget, collectRun, compileLine, etcdctl } from '../../../src/console/index.ts';
 import type { StreamResponse } from '../../../src/engine/server/index.ts';
@@ -23,7 +23,7 @@ const PEM = readFileSync(new URL('member.pem', import.meta.url));
 const VERIFIED_TLS: TlsConfig = { ca: PEM, skipVerify: false };
 
 let server: Server;
-let simulatedCluster: LiveCluster;
+let simulatedCluster: RealTimeCluster;
 const cleanups: (() => void)[] = [];
 
 beforeAll(async () => {

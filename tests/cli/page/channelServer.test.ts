@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { CHANNEL_PATH, type Channel, createChannel, LOST, type Service, TAB, UNKNOWN } from '../../../src/channel/index.ts';
 import { isOwnPage } from '../../../src/cli/page/originCheck.ts';
-import { type Server, serve } from '../../../src/cli/page/staticServer.ts';
+import { type StaticServer, serve } from '../../../src/cli/page/staticServer.ts';
 import { tabPorts } from '../../../src/cli/serve/tabClusterPorts.ts';
 
 /** Echoes every message, and ends the subchannel on request. */
@@ -27,7 +27,7 @@ function onPage(page: Channel): void {
   page.offer(TAB, tabPorts(page, 0));
 }
 
-let server: Server;
+let server: StaticServer;
 beforeAll(async () => {
   server = await serve({ root: 'public', base: '/some/where/', onPage });
 });

@@ -7,11 +7,11 @@ import { join } from 'node:path';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type Server, serve, serveWithFallbackPort } from '../../../src/cli/page/staticServer.ts';
+import { type StaticServer, serve, serveWithFallbackPort } from '../../../src/cli/page/staticServer.ts';
 
 let folder: string;
-let server: Server;
-let subPathServer: Server;
+let server: StaticServer;
+let subPathServer: StaticServer;
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'etcdscope-serve-'));
@@ -41,7 +41,7 @@ interface Reply {
   readonly body: string;
 }
 
-function send(to: Server, path: string, method = 'GET', headers = {}): Promise<Reply> {
+function send(to: StaticServer, path: string, method = 'GET', headers = {}): Promise<Reply> {
   return new Promise((fulfil, reject) => {
     const sent = request({ host: '127.0.0.1', port: new URL(to.url).port, path, method, headers }, (response) => {
       let body = '';

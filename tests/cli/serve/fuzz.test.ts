@@ -12,7 +12,7 @@ import { type Server, startServer } from '../../../src/cli/serve/server.ts';
 import { UNARY_METHODS } from '../../../src/console/gateway/requestRoutes.ts';
 import { GRPC_UNARY } from '../../../src/console/grpc/methods.ts';
 import { decode } from '../../../src/engine/server/codec/decode.ts';
-import { isDelimited, type Message } from '../../../src/engine/server/codec/descriptor.ts';
+import { isDelimited, type ProtoMessage } from '../../../src/engine/server/codec/descriptor.ts';
 import { REQUESTS, RESPONSES, WatchRequest } from '../../../src/engine/server/codec/messages.ts';
 import { dial, type GrpcClient } from './grpcClient.ts';
 
@@ -28,7 +28,7 @@ const anyVarint = fc.constantFrom(
 );
 
 /** Well-formed protobuf of this type, with values that no client library would send. */
-function anyEncoding(type: Message, depth: number): fc.Arbitrary<string> {
+function anyEncoding(type: ProtoMessage, depth: number): fc.Arbitrary<string> {
   const fields = type.fields.map(({ kind, number, message }) => {
     if (!isDelimited(kind)) return anyVarint.map((value) => varint(number * 8) + value);
     const text = fc.oneof(fc.constantFrom('a', 'b', '\0', 'root'), anyBytes);
@@ -89,7 +89,7 @@ test('gRPC frames give the same messages or error however they are chunked', asy
 });
 
 test('damaged protobuf is decoded or refused with a reason', () => {
-  const types: Message[] = [...Object.values(REQUESTS), ...Object.values(RESPONSES), WatchRequest];
+  const types: ProtoMessage[] = [...Object.values(REQUESTS), ...Object.values(RESPONSES), WatchRequest];
   const cases = fc.oneof(...types.map((type) => fc.tuple(fc.constant(type), anyEncoding(type, 2))));
   const property = fc.property(cases, fc.nat(60), fc.nat(3), anyBytes, ([type, bytes], at, cut, junk) => {
     expect(decode(type, bytes).ok).toBe(true);

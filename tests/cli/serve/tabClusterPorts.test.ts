@@ -4,15 +4,15 @@ import { afterEach, expect, it } from 'vitest';
 import {
   type Channel,
   EXTERNAL_CLIENT,
-  type MemberState,
   type Subchannel,
   serveTarget,
   TAB,
   type TabGreeting,
+  type TabMemberState,
   type TabPorts,
   type TabUpdate,
 } from '../../../src/channel/index.ts';
-import { type LiveCluster, startCluster } from '../../../src/cli/serve/realTimeCluster.ts';
+import { type RealTimeCluster, startCluster } from '../../../src/cli/serve/realTimeCluster.ts';
 import { tabPorts } from '../../../src/cli/serve/tabClusterPorts.ts';
 import { createInlineRun, freshScenario } from '../../../src/sim/index.ts';
 import { connectEnds } from '../../channel/pair.ts';
@@ -26,7 +26,7 @@ interface Tab {
   readonly endpoints: readonly string[];
 }
 
-const clusters: LiveCluster[] = [];
+const clusters: RealTimeCluster[] = [];
 const pages: Channel[] = [];
 afterEach(() => {
   for (const page of pages.splice(0)) page.close();
@@ -106,7 +106,7 @@ it('has the same ports again after a reload', async () => {
 
 it('closes the port of a member that is stopped, and opens it again', async () => {
   const { subchannel, endpoints } = await openTab();
-  const sendState = (member: number, state: MemberState) => subchannel.send({ member, state } satisfies TabUpdate);
+  const sendState = (member: number, state: TabMemberState) => subchannel.send({ member, state } satisfies TabUpdate);
   sendState(2, 'down');
   await expect.poll(() => answerAt(endpoints[1])).toBe('ECONNREFUSED');
   expect(await answerAt(endpoints[0])).toBe('answered');

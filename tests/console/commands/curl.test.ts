@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { utf8Decode } from '../../../src/base/index.ts';
 import * as lockMessages from '../../../src/console/gateway/lockMessages.ts';
 import { UNARY_METHODS } from '../../../src/console/gateway/requestRoutes.ts';
-import type { Message } from '../../../src/engine/server/codec/descriptor.ts';
+import type { ProtoMessage } from '../../../src/engine/server/codec/descriptor.ts';
 import { REQUESTS, WatchRequest } from '../../../src/engine/server/codec/messages.ts';
 import { actInline, MILLISECOND, SECOND } from '../../../src/sim/index.ts';
 import { openTerminal } from '../terminal.ts';
@@ -176,7 +176,7 @@ describe('failures', () => {
 test('every method responds to any body', () => {
   const { type } = openTerminal(1);
   const paths = [...UNARY_METHODS.keys(), '/watch', '/lease/keepalive', '/lock/lock', '/lock/unlock', '/election/proclaim'];
-  const fieldsOf = (type: Message, depth: number): string[] =>
+  const fieldsOf = (type: ProtoMessage, depth: number): string[] =>
     type.fields.flatMap(({ name, kind, message }) => [
       name,
       ...(kind === 'message' && depth > 0 ? fieldsOf(message(), depth - 1) : []),

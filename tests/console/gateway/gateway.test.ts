@@ -14,7 +14,7 @@ import { playSession } from '../../../src/cli/transcript/sessionPlayer.ts';
 import { scanJson } from '../../../src/console/gateway/goJson.ts';
 import * as lockMessages from '../../../src/console/gateway/lockMessages.ts';
 import { decodeProtoJson, encodeProtoJson, readBase64 } from '../../../src/console/gateway/protoJson.ts';
-import type { Message } from '../../../src/engine/server/codec/descriptor.ts';
+import type { ProtoMessage } from '../../../src/engine/server/codec/descriptor.ts';
 import { REQUESTS, RESPONSES, WatchRequest } from '../../../src/engine/server/codec/messages.ts';
 import { anyMessage } from '../anyMessage.ts';
 
@@ -63,7 +63,7 @@ describe('recorded from a real etcd', async () => {
 });
 
 /** Every message that the gateway reads or writes. */
-const MESSAGES: [string, Message][] = Object.entries({
+const MESSAGES: [string, ProtoMessage][] = Object.entries({
   WatchRequest,
   ...lockMessages,
   ...REQUESTS,

@@ -20,9 +20,9 @@ import {
   jointVoteResult,
   leaveJoint,
   type MemberId,
-  type Membership,
   quorumIndex,
   restoreMembership,
+  type TrackedConfig,
   voteResult,
 } from '../../../src/engine/raft/index.ts';
 import { createProgress } from '../../../src/engine/raft/progress.ts';
@@ -36,7 +36,7 @@ import {
 import { id, ids, upTo } from './harness.ts';
 
 const context: ChangeContext = { rules: etcdRules, lastIndex: 10, maxInflight: 10, maxInflightBytes: 0 };
-const emptyMembership: Membership = { config: EMPTY_CONFIG, progress: [] };
+const emptyMembership: TrackedConfig = { config: EMPTY_CONFIG, progress: [] };
 
 const voterSet = fc.uniqueArray(fc.integer({ min: 1, max: 12 }), { maxLength: 9 }).map(ids);
 const ballots = fc
@@ -221,7 +221,7 @@ describe('configuration changes', () => {
   test('each violated invariant has its error text', () => {
     const from = applyOneByOne(emptyMembership, [add(1), add(2)]);
     const { config, progress } = from;
-    const errorWith = (changes: Partial<Membership['config']>, peers = progress) =>
+    const errorWith = (changes: Partial<TrackedConfig['config']>, peers = progress) =>
       invariantError({ config: { ...config, ...changes }, progress: peers });
     const learner = progress.map((peer) => ({ ...peer, isLearner: peer.id === id(2) }));
     expect(errorWith({ voters: ids([1, 2, 0x10]) })).toBe('no progress for 16');
@@ -255,7 +255,7 @@ function add(number: number): ConfChangeOperation {
 }
 
 /** One change at a time. */
-function applyOneByOne(from: Membership, operations: readonly ConfChangeOperation[]): Membership {
+function applyOneByOne(from: TrackedConfig, operations: readonly ConfChangeOperation[]): TrackedConfig {
   return operations.reduce((membership, one) => must(applySimpleChange(context, membership, [one])), from);
 }
 
@@ -266,7 +266,7 @@ function must<T>(result: { readonly ok: true; readonly value: T } | { readonly o
 }
 
 /** The fields in which two memberships must agree. A retained progress and a re-created one may differ in the others. */
-function shape({ config, progress }: Membership) {
+function shape({ config, progress }: TrackedConfig) {
   return { config, progress: progress.map((peer) => [peer.id, peer.isLearner]) };
 }
 

@@ -12,12 +12,12 @@ import { readRunFile, runOfCounterexample, writeRunFile } from '../../../src/run
 import { type Action, freshScenario, isSupportingRule, runSearchTask, SECOND, withSwitches } from '../../../src/sim/index.ts';
 import { counterexampleOf } from '../../../src/sim/search/counterexample.ts';
 import { executeJournal, executeSchedule } from '../../../src/sim/search/execute.ts';
-import { drawSchedule, type Schedule, type Step } from '../../../src/sim/search/schedule.ts';
+import { drawSchedule, type Schedule, type ScheduleStep } from '../../../src/sim/search/schedule.ts';
 import { shrink } from '../../../src/sim/search/shrink.ts';
 import { multiplyingMessages, STORM_SCENARIO } from '../../multiplyingMessages.ts';
 import { scaled } from '../../scale.ts';
 
-const step = (wait: Step['wait'], operation: Step['operation'], target: Step['target']): Step => ({
+const step = (wait: ScheduleStep['wait'], operation: ScheduleStep['operation'], target: ScheduleStep['target']): ScheduleStep => ({
   wait,
   operation,
   target,

@@ -2,7 +2,13 @@
 import { expect, it } from 'vitest';
 import { readRunFile, writeRunFile } from '../../../src/runs/index.ts';
 import { freshScenario } from '../../../src/sim/index.ts';
-import { annotationFromDraft, type Draft, draftOf, isBilingual, withAnswer } from '../../../src/ui/core/annotationDraft.ts';
+import {
+  type AnnotationDraft,
+  annotationFromDraft,
+  draftOf,
+  isBilingual,
+  withAnswer,
+} from '../../../src/ui/core/annotationDraft.ts';
 import { withAnnotation } from '../../../src/ui/regions/annotations/annotationHelpers.ts';
 import type { Mark } from '../../../src/workers/index.ts';
 
@@ -10,7 +16,7 @@ const caption = (at: number, text: string): Mark => ({ type: 'caption', at, text
 const englishOnly = (en: string) => ({ en, zh: '' });
 
 /** A draft with these answers, of which the first is correct. */
-function questionDraft(text: string, ...answers: readonly string[]): Draft {
+function questionDraft(text: string, ...answers: readonly string[]): AnnotationDraft {
   const empty = answers.reduce(withAnswer, { text: englishOnly(text), answers: [] });
   return {
     ...empty,

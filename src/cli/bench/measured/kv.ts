@@ -22,7 +22,7 @@ import {
   writeDelete,
   writePut,
 } from '../../../engine/kv/index.ts';
-import type { Figure } from '../figure.ts';
+import type { BenchFigure } from '../figure.ts';
 import { heapUsed, load, logProgress, measureInterleaved, median, printFigures, timed } from './timing.ts';
 
 const SIZES = [1_000, 10_000, 100_000, 1_000_000] as const;
@@ -32,13 +32,13 @@ const VALUE = flat('v'.repeat(100));
 
 function main(): void {
   logProgress(`load ${load()}`);
-  const figures: Figure[] = [];
+  const figures: BenchFigure[] = [];
   for (const size of SIZES) figures.push(...measureAtSize(size));
   figures.push(...measureGrowth(figures), ...measureWatches(), ...measureCompaction(), ...measureSnapshots());
   printFigures(figures);
 }
 
-function measureAtSize(size: number): Figure[] {
+function measureAtSize(size: number): BenchFigure[] {
   const keys = shuffled(Array.from({ length: size }, (_, i) => keyOf(i)));
   const { figures, kv } = measureInserts(keys);
   figures.push(...measureSearchCost(kv, keys));
@@ -127,7 +127,7 @@ function measureAtSize(size: number): Figure[] {
 }
 
 /** Machine-independent figures: the average cost of a key search. */
-function measureSearchCost(kv: Kv, keys: readonly Bytes[]): Figure[] {
+function measureSearchCost(kv: Kv, keys: readonly Bytes[]): BenchFigure[] {
   const costs = keys.slice(0, 1_000).map((key) => keySearchCost(kv, key));
   return (['nodes', 'comparisons', 'keys'] as const).map((field) => {
     const value = costs.reduce((sum, cost) => sum + cost[field], 0) / costs.length;
@@ -136,7 +136,7 @@ function measureSearchCost(kv: Kv, keys: readonly Bytes[]): Figure[] {
 }
 
 /** Cost per operation at the largest size, relative to the smallest. O(log n) gives 2. */
-function measureGrowth(figures: readonly Figure[]): Figure[] {
+function measureGrowth(figures: readonly BenchFigure[]): BenchFigure[] {
   const [smallest, largest] = [SIZES[0], SIZES[SIZES.length - 1]];
   const rates = new Map(figures.filter(({ unit }) => unit === '1/s').map(({ id, value }) => [id, value]));
   return [...rates].flatMap(([id, rate]) => {
@@ -149,7 +149,7 @@ function measureGrowth(figures: readonly Figure[]): Figure[] {
 }
 
 /** Insert rate, for new keys in random order, and memory per key. Small sizes fill several stores. */
-function measureInserts(keys: readonly Bytes[]): { readonly figures: Figure[]; readonly kv: Kv } {
+function measureInserts(keys: readonly Bytes[]): { readonly figures: BenchFigure[]; readonly kv: Kv } {
   const size = keys.length;
   const rates: number[] = [];
   let kv = createKv();
@@ -176,7 +176,7 @@ function measureInserts(keys: readonly Bytes[]): { readonly figures: Figure[]; r
 }
 
 /** 10,000 single-key watchers over 1,000 keys. One operation is a put and the delivery of its ten events. */
-function measureWatches(): Figure[] {
+function measureWatches(): BenchFigure[] {
   const kv = createKv();
   const keys = shuffled(Array.from({ length: 1_000 }, (_, i) => keyOf(i)));
   for (const key of keys) put(kv, key);
@@ -210,7 +210,7 @@ function measureWatches(): Figure[] {
 }
 
 /** Compacts a million revisions of 10,000 keys in steps, as a member does. */
-function measureCompaction(): Figure[] {
+function measureCompaction(): BenchFigure[] {
   const times: number[] = [];
   const pauses: number[] = [];
   for (let run = 0; run < 3; run++) {
@@ -240,7 +240,7 @@ function measureCompaction(): Figure[] {
 }
 
 /** Saves and restores 100 MB of keys and values as the JSON of a snapshot file. */
-function measureSnapshots(): Figure[] {
+function measureSnapshots(): BenchFigure[] {
   const kv = createKv();
   const value = flat('v'.repeat(1_000 - keyOf(0).length));
   for (let i = 0; i < 100_000; i++) put(kv, keyOf(i), value);

@@ -1,7 +1,7 @@
 /** Single-threaded benchmarks of the Raft engine, with assertions on (`npm run bench -- raft`). */
 import { toId64 } from '../../../base/index.ts';
 import { etcdRules, quorumIndex, takeLogLines, tick } from '../../../engine/raft/index.ts';
-import type { Figure } from '../figure.ts';
+import type { BenchFigure } from '../figure.ts';
 import { compactLogs, createCluster, leaderOf, proposeAndApply, settle } from './raftCluster.ts';
 import { createPeerCluster, findPeer, type MeasuredCluster } from './raftPeer.ts';
 import { type Contender, load, logProgress, measureInterleaved, median, printFigures, timed } from './timing.ts';
@@ -16,7 +16,7 @@ const INDEXES_PER_SLICE = 60_000_000;
 function main(): void {
   const peer = findPeer();
   logProgress(`load ${load()}; the npm port ${peer === undefined ? 'is not installed' : 'is measured too'}`);
-  const figures: Figure[] = [];
+  const figures: BenchFigure[] = [];
   // One cluster size at a time: code optimized for a single size, as in a real process, is a quarter faster.
   for (const count of [3, 5]) {
     const own = ownCluster(count);
@@ -63,7 +63,7 @@ function contender(id: string, cluster: MeasuredCluster, batch: number): Contend
 }
 
 /** Computing the quorum index from unsorted match indexes. */
-function quorums(): Figure[] {
+function quorums(): BenchFigure[] {
   const sizes = [5, 1_000];
   return measureInterleaved(
     sizes.map((voters) => {
@@ -93,7 +93,7 @@ function quorums(): Figure[] {
 }
 
 /** Time from the first heartbeat that reaches a follower {@link CATCH_UP} entries behind until it has applied the last one. */
-function catchUp(): Figure {
+function catchUp(): BenchFigure {
   const times: number[] = [];
   for (let run = 0; run < 5; run++) {
     const cluster = createCluster(3);

@@ -1,6 +1,6 @@
 /** Timing helpers that tolerate other load on the machine. */
 import { loadavg } from 'node:os';
-import type { Figure } from '../figure.ts';
+import type { BenchFigure } from '../figure.ts';
 
 /** Prints a progress line on standard error. */
 export function logProgress(line: string): void {
@@ -12,7 +12,7 @@ export function load(): string {
   return (loadavg()[0] ?? Number.NaN).toFixed(1);
 }
 
-export function printFigures(figures: readonly Figure[]): void {
+export function printFigures(figures: readonly BenchFigure[]): void {
   process.stdout.write(`${JSON.stringify({ figures })}\n`);
 }
 
@@ -27,7 +27,7 @@ export interface Contender {
  * Runs the contenders' slices round-robin and returns each one's median rate. A slice's duration is the lesser of wall time and
  * process CPU time: CPU time overstates on an idle machine (the garbage collector has its own threads), wall time on a busy one.
  */
-export function measureInterleaved(contenders: readonly Contender[], rounds: number): Figure[] {
+export function measureInterleaved(contenders: readonly Contender[], rounds: number): BenchFigure[] {
   const rates = contenders.map((): number[] => []);
   const wallRates = contenders.map((): number[] => []);
   for (let round = 0; round <= rounds; round++) {

@@ -15,7 +15,7 @@ import {
   quorumStatusOf,
 } from '../../../view/index.ts';
 import { testClaim } from './experiments.ts';
-import { drawPlan, momentsOf, type Plan } from './moments.ts';
+import { type ClaimsPlan, drawPlan, momentsOf } from './moments.ts';
 
 const MOMENTS_PER_SEED = 12;
 const CLAIMS_PER_SEED = 20;
@@ -49,7 +49,7 @@ interface Candidate extends Omit<FalseClaim, 'tried' | 'journal'> {
   readonly run: InlineRun;
 }
 
-export function checkSeed(seed: number, plan: Plan = drawPlan(seed)): SeedResult {
+export function checkSeed(seed: number, plan: ClaimsPlan = drawPlan(seed)): SeedResult {
   const candidates: Candidate[] = [];
   const counts = { moments: 0, uncertainCluster: 0, uncertainMember: 0, undecided: 0 };
   for (const { run, frame } of momentsOf(plan, MOMENTS_PER_SEED)) {

@@ -25,14 +25,14 @@ import { drawRequest, healAll } from '../randomPlan.ts';
 import { callAt } from './fork.ts';
 
 /** Its actions are chosen when it is due, because they depend on the leader, the membership or the messages in flight. */
-export interface Step {
+export interface PlanStep {
   /** For an election timeout of one second; the run scales it. */
   readonly at: SimTime;
   actions(run: InlineRun): readonly Action[];
 }
 
 /** The actions of a disturbance in stages, with random delays between them. */
-type Stages = readonly Step['actions'][];
+type Stages = readonly PlanStep['actions'][];
 
 const OTHER_FAULTS = {
   isolate(prng, member) {
@@ -94,12 +94,12 @@ export function drawDisturbances(seed: number): readonly string[] {
 }
 
 /** In time order. */
-export function drawSteps(seed: number, size: number, disturbances: readonly string[]): Step[] {
+export function drawSteps(seed: number, size: number, disturbances: readonly string[]): PlanStep[] {
   const prng = createPrng(seed, 'steps');
   const members = ordinalsUpTo(size);
   const kinds = CHAOS_KINDS.filter((kind) => disturbances.includes(kind));
   const chaos = drawChaos({ seed, members, clients: [1, 2], kinds, start: START, end: END }).actions;
-  const steps: Step[] = chaos.map(({ at, action }) => ({
+  const steps: PlanStep[] = chaos.map(({ at, action }) => ({
     at,
     actions: () => [chance(prng, 1, 3) ? withExtremeValues(prng, action) : action],
   }));
@@ -153,7 +153,7 @@ function change(
   prng: Prng,
   toRequest: (member: MemberInfo, peerUrls: string[]) => UnaryRequest,
   wantsLearner = false,
-): Step['actions'] {
+): PlanStep['actions'] {
   return (run) => {
     const { membership, places } = run.kernel;
     const slot = Math.min(MAX_MEMBERS, Math.max(...places.values()) + 1);
@@ -162,7 +162,7 @@ function change(
   };
 }
 
-function replace(prng: Prng): Step['actions'] {
+function replace(prng: Prng): PlanStep['actions'] {
   return change(prng, ({ id }, peerUrls) => ({ type: 'memberReplace', id, peerUrls }));
 }
 

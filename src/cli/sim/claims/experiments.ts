@@ -8,7 +8,7 @@ import { readOf } from '../randomPlan.ts';
 import { electionTimeoutOf, runTrial, type Trial } from './fork.ts';
 
 /** `faults`: those of the fork that contradicted the claim. `undecided`: a fork reached its row budget. */
-export type Verdict = { readonly type: 'true' | 'undecided' } | { readonly type: 'false'; readonly faults: readonly Fault[] };
+export type ClaimVerdict = { readonly type: 'true' | 'undecided' } | { readonly type: 'false'; readonly faults: readonly Fault[] };
 
 /** The most sets of crashed members that are tried for one claim. */
 const MAX_SUBSETS = 5;
@@ -16,8 +16,8 @@ const REQUESTS = { write: plainPut('probe', '1'), read: readOf('probe', 0, false
 /** A request that is claimed to succeed has etcdctl's timeout. One that is claimed to fail may take all of the horizon. */
 const ETCDCTL_TIMEOUT = 5 * SECOND;
 
-export function testClaim(run: InlineRun, claim: Claim, prng: Prng): Verdict {
-  let verdict: Verdict = { type: 'true' };
+export function testClaim(run: InlineRun, claim: Claim, prng: Prng): ClaimVerdict {
+  let verdict: ClaimVerdict = { type: 'true' };
   const { trials, isExpected } = experimentOf(run, claim, prng);
   for (const trial of trials) {
     const result = runTrial(run, trial);

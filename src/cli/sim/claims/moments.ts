@@ -25,18 +25,18 @@ export interface Moment {
   readonly frame: Frame;
 }
 
-export interface Plan {
+export interface ClaimsPlan {
   readonly scenario: Scenario;
   readonly disturbances: readonly string[];
 }
 
-export function drawPlan(seed: number): Plan {
+export function drawPlan(seed: number): ClaimsPlan {
   const disturbances = drawDisturbances(seed);
   return { scenario: drawScenario(seed, disturbances.includes('restore')), disturbances };
 }
 
 /** Half of the moments are spread evenly. The others follow a step closely, while its messages are in flight. */
-export function* momentsOf({ scenario, disturbances }: Plan, count: number): Generator<Moment> {
+export function* momentsOf({ scenario, disturbances }: ClaimsPlan, count: number): Generator<Moment> {
   const prng = createPrng(scenario.seed, 'moments');
   const steps = drawSteps(scenario.seed, scenario.members, disturbances);
   const scale = (pick(prng, [1, 2, 2, 3]) * electionTimeoutOf(scenario)) / SECOND;

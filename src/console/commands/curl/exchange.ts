@@ -8,7 +8,7 @@ import { printHead } from './output.ts';
 import type { CurlError, Url } from './url.ts';
 
 /** The progress of a transfer, updated in place. */
-export interface Transfer {
+export interface CurlTransfer {
   head: HttpHead | undefined;
   received: number;
   readonly bodyParts: Bytes[];
@@ -25,7 +25,7 @@ export function* exchange(
   url: Url,
   body: Bytes | undefined,
   startedAt: number,
-  transfer: Transfer,
+  transfer: CurlTransfer,
 ): Steps<CurlError | 'interrupted' | undefined> {
   const { host, port } = url;
   if (!host.startsWith('[') && !isKnownHost(host))

@@ -1,6 +1,6 @@
 /** Lists the fields of an encoded protobuf message with their names, values and bytes, for display. */
 import { type Bytes, formatHex, type ProtobufField, readableBytes, readFields, varint, varint64 } from '../../../base/index.ts';
-import { enumValueName, isDelimited, type Message, type ResolvedField } from './descriptor.ts';
+import { enumValueName, isDelimited, type ProtoMessage, type ResolvedField } from './descriptor.ts';
 
 /** One field on the wire. The fields of a nested message follow it, one level deeper. */
 export interface AnnotatedField {
@@ -17,7 +17,7 @@ export interface AnnotatedField {
 }
 
 /** The prefixes and payloads of the result add up to `bytes`. @param bytes the output of this project's encoder */
-export function annotateFields(message: Message, bytes: Bytes, depth = 0): AnnotatedField[] {
+export function annotateFields(message: ProtoMessage, bytes: Bytes, depth = 0): AnnotatedField[] {
   return readFields(bytes).flatMap((read): AnnotatedField[] => {
     const field = message.byNumber.get(read.field);
     if (field === undefined) return [];

@@ -3,9 +3,9 @@
  * `. Zero fields are omitted, and every other field is followed by a space.
  */
 import { type Bytes, utf8Encode } from '../../../base/index.ts';
-import { enumValueName, formatScalar, type Message, propertiesOf, type ResolvedField } from './descriptor.ts';
+import { enumValueName, formatScalar, type ProtoMessage, propertiesOf, type ResolvedField } from './descriptor.ts';
 
-export function compactText<T>(message: Message<T>, value: NoInfer<T>): string {
+export function compactText<T>(message: ProtoMessage<T>, value: NoInfer<T>): string {
   const properties = propertiesOf(message, value);
   let out = '';
   for (const field of message.fields) {

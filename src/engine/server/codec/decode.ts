@@ -1,12 +1,19 @@
 /** Decodes protobuf messages from untrusted bytes (protobuf.dev, "Encoding"). */
 import { type Bytes, fail, hex8, type Id64, ok, type Result, toId64, utf8Decode } from '../../../base/index.ts';
-import { clampToSafeInteger, isDelimited, type Message, messageOf, type ResolvedField, setDecodedField } from './descriptor.ts';
+import {
+  clampToSafeInteger,
+  isDelimited,
+  messageOf,
+  type ProtoMessage,
+  type ResolvedField,
+  setDecodedField,
+} from './descriptor.ts';
 
 /** Nesting limit. It is lower than protobuf-go's, which would overflow the JavaScript stack. */
 const MAX_DEPTH = 1_000;
 
 /** Skips unknown fields. @returns the message, or protobuf-go's error text */
-export function decode<T>(message: Message<T>, bytes: Bytes): Result<T, string> {
+export function decode<T>(message: ProtoMessage<T>, bytes: Bytes): Result<T, string> {
   try {
     return ok(new Reader(bytes).message(message, bytes.length, 0) as T); // the reader follows the descriptor of T
   } catch (error) {
@@ -43,7 +50,7 @@ class Reader {
     this.#bytes = bytes;
   }
 
-  message(type: Message, to: number, depth: number): unknown {
+  message(type: ProtoMessage, to: number, depth: number): unknown {
     if (depth >= MAX_DEPTH) throw new DecodeError('exceeded max recursion depth');
     const properties: Record<string, unknown> = { ...type.defaults };
     while (this.#at < to) {

@@ -5,7 +5,7 @@
 import { type Bytes, formatDecimal, formatSigned, type Id64, varint, ZERO_ID } from '../../../base/index.ts';
 
 /** @template T the TypeScript representation of the message */
-export interface Message<T = unknown> {
+export interface ProtoMessage<T = unknown> {
   readonly fields: readonly ResolvedField[];
   readonly byNumber: ReadonlyMap<number, ResolvedField>;
   /** The properties of a message with no fields set. */
@@ -22,12 +22,12 @@ export interface Message<T = unknown> {
  * A field's protobuf type and its representation here: numbers are safe integers, `text` is a string sent as UTF-8, `lease` and
  * `id` are an int64 and a uint64 held as opaque ids, and an enum value is its name.
  */
-export type Kind = 'bytes' | 'string' | 'text' | 'bool' | 'int64' | 'uint64' | 'uint32' | 'lease' | 'id' | 'enum' | 'message';
+export type ProtoKind = 'bytes' | 'string' | 'text' | 'bool' | 'int64' | 'uint64' | 'uint32' | 'lease' | 'id' | 'enum' | 'message';
 
-export interface Field<T> {
+export interface ProtoField<T> {
   /** The field name in the .proto file. */
   readonly name: string;
-  readonly kind: Kind;
+  readonly kind: ProtoKind;
   /** The property's value when the field is absent. */
   readonly zero: T;
   /** Default: the field's position, counted from 1. */
@@ -37,12 +37,12 @@ export interface Field<T> {
   readonly oneof?: string;
   /** Enum value names, indexed by number. An unknown number is kept as a number. */
   readonly enumNames?: readonly string[];
-  readonly message?: () => Message;
+  readonly message?: () => ProtoMessage;
   /** Omit this message field when it is empty. */
   readonly isSparse?: boolean;
 }
 
-export interface ResolvedField extends Required<Field<unknown>> {
+export interface ResolvedField extends Required<ProtoField<unknown>> {
   /** The TypeScript property name. */
   readonly property: string;
   /** The encoded tag that precedes the value on the wire. */
@@ -50,13 +50,13 @@ export interface ResolvedField extends Required<Field<unknown>> {
 }
 
 /** One field per property. The `type` discriminant of a union may be given as a constant instead. */
-type FieldsOf<T> = { readonly [P in keyof T]-?: P extends 'type' ? T[P] | Field<T[P]> : Field<T[P]> };
+type FieldsOf<T> = { readonly [P in keyof T]-?: P extends 'type' ? T[P] | ProtoField<T[P]> : ProtoField<T[P]> };
 
 /** Builds a descriptor. T is given explicitly or inferred from the expected return type. */
-export function message<T extends object>(properties: FieldsOf<NoInfer<T>>): Message<T> {
+export function message<T extends object>(properties: FieldsOf<NoInfer<T>>): ProtoMessage<T> {
   const fields: ResolvedField[] = [];
   const blank: Record<string, unknown> = {};
-  for (const [property, field] of Object.entries<string | Field<unknown>>(properties as never)) {
+  for (const [property, field] of Object.entries<string | ProtoField<unknown>>(properties as never)) {
     const initial = typeof field === 'string' ? field : field.zero;
     if (initial !== undefined) blank[property] = initial;
     if (typeof field === 'string') continue;
@@ -70,31 +70,31 @@ export function message<T extends object>(properties: FieldsOf<NoInfer<T>>): Mes
   return { fields, byNumber, defaults: blank, toFields: undefined, fromFields: undefined, measure: undefined };
 }
 
-function noMessage(): Message {
+function noMessage(): ProtoMessage {
   throw new Error('a field of another kind has no message');
 }
 
 /** Adapts a descriptor to a TypeScript type whose shape differs from etcd's message. */
 export function reshaped<T, Fields extends object>(
-  base: Message<Fields>,
+  base: ProtoMessage<Fields>,
   toFields: (value: T) => Fields,
   fromFields: (fields: Fields) => T | undefined,
-): Message<T> {
+): ProtoMessage<T> {
   return { ...base, toFields, fromFields };
 }
 
 /** One optional property per variant of a union, keyed by its `type`. */
-export type Choice<T extends { readonly type: string }> = {
+export type OneofVariants<T extends { readonly type: string }> = {
   readonly [P in T['type']]?: Extract<T, { readonly type: P }> | undefined;
 };
 
 /** A message that consists of one oneof. @param oneof its full name @param none the value when no field is set */
 export function choice<T extends { readonly type: string }, None = never>(
   oneof: string,
-  types: FieldsOf<Choice<T>>,
+  types: FieldsOf<OneofVariants<T>>,
   none?: None,
-): Message<T | None> {
-  const fields = Object.entries<Field<unknown>>(types as never).map(([type, field]) => [type, oneOf(oneof, field)]);
+): ProtoMessage<T | None> {
+  const fields = Object.entries<ProtoField<unknown>>(types as never).map(([type, field]) => [type, oneOf(oneof, field)]);
   return reshaped<T, object>(
     message(Object.fromEntries(fields)),
     (value) => ({ [value.type]: value }),
@@ -102,22 +102,22 @@ export function choice<T extends { readonly type: string }, None = never>(
   );
 }
 
-export const bytes = (name: string): Field<Bytes> => ({ name, kind: 'bytes', zero: '' });
-export const string = (name: string): Field<Bytes> => ({ name, kind: 'string', zero: '' });
-export const text = (name: string): Field<string> => ({ name, kind: 'text', zero: '' });
-export const bool = (name: string): Field<boolean> => ({ name, kind: 'bool', zero: false });
-export const int64 = (name: string): Field<number> => ({ name, kind: 'int64', zero: 0 });
-export const uint64 = (name: string): Field<number> => ({ name, kind: 'uint64', zero: 0 });
-export const uint32 = (name: string): Field<number> => ({ name, kind: 'uint32', zero: 0 });
-export const lease = (name: string): Field<Id64> => ({ name, kind: 'lease', zero: ZERO_ID });
-export const id = (name: string): Field<Id64> => ({ name, kind: 'id', zero: ZERO_ID });
+export const bytes = (name: string): ProtoField<Bytes> => ({ name, kind: 'bytes', zero: '' });
+export const string = (name: string): ProtoField<Bytes> => ({ name, kind: 'string', zero: '' });
+export const text = (name: string): ProtoField<string> => ({ name, kind: 'text', zero: '' });
+export const bool = (name: string): ProtoField<boolean> => ({ name, kind: 'bool', zero: false });
+export const int64 = (name: string): ProtoField<number> => ({ name, kind: 'int64', zero: 0 });
+export const uint64 = (name: string): ProtoField<number> => ({ name, kind: 'uint64', zero: 0 });
+export const uint32 = (name: string): ProtoField<number> => ({ name, kind: 'uint32', zero: 0 });
+export const lease = (name: string): ProtoField<Id64> => ({ name, kind: 'lease', zero: ZERO_ID });
+export const id = (name: string): ProtoField<Id64> => ({ name, kind: 'id', zero: ZERO_ID });
 
-export function enumField<const Word extends string>(name: string, ...enumNames: readonly [Word, ...Word[]]): Field<Word> {
+export function enumField<const Word extends string>(name: string, ...enumNames: readonly [Word, ...Word[]]): ProtoField<Word> {
   return { name, kind: 'enum', enumNames, zero: enumNames[0] };
 }
 
 /** A required message field. If it is missing on decoding it gets a default, which is omitted again on encoding. */
-export function one<T>(name: string, descriptor: Message<T>): Field<T> {
+export function one<T>(name: string, descriptor: ProtoMessage<T>): ProtoField<T> {
   const zero = (
     descriptor.fromFields === undefined ? descriptor.defaults : descriptor.fromFields(descriptor.defaults as never)
   ) as T; // the empty message as a T
@@ -125,37 +125,37 @@ export function one<T>(name: string, descriptor: Message<T>): Field<T> {
 }
 
 /** Like {@link one}, but omitted when the message is empty. */
-export function sparse<T>(name: string, descriptor: Message<T>): Field<T> {
+export function sparse<T>(name: string, descriptor: ProtoMessage<T>): ProtoField<T> {
   return { ...one(name, descriptor), isSparse: true };
 }
 
 /** An optional message field. @param descriptor a descriptor, or a function that returns one for forward references */
-export function maybe<T>(name: string, descriptor: Message<T> | (() => Message<T>)): Field<T | undefined> {
+export function maybe<T>(name: string, descriptor: ProtoMessage<T> | (() => ProtoMessage<T>)): ProtoField<T | undefined> {
   return { name, kind: 'message', message: typeof descriptor === 'function' ? descriptor : () => descriptor, zero: undefined };
 }
 
 const EMPTY_LIST: readonly never[] = [];
 
-export function list<T>(field: Field<T>): Field<readonly Exclude<T, undefined>[]> {
+export function list<T>(field: ProtoField<T>): ProtoField<readonly Exclude<T, undefined>[]> {
   return { ...field, isList: true, zero: EMPTY_LIST };
 }
 
 /** Marks a field as part of a oneof. @param oneof its full name */
-export function oneOf<T>(oneof: string, field: Field<T>): Field<T | undefined> {
+export function oneOf<T>(oneof: string, field: ProtoField<T>): ProtoField<T | undefined> {
   return { ...field, oneof, zero: undefined };
 }
 
-export function at<T>(number: number, field: Field<T>): Field<T> {
+export function at<T>(number: number, field: ProtoField<T>): ProtoField<T> {
   return { ...field, number };
 }
 
 /** Whether the kind is length-delimited on the wire. */
-export function isDelimited(kind: Kind): boolean {
+export function isDelimited(kind: ProtoKind): boolean {
   return kind === 'bytes' || kind === 'string' || kind === 'text' || kind === 'message';
 }
 
 /** Returns a value's field properties. */
-export function propertiesOf<T>(message: Message<T>, value: T): Readonly<Record<string, unknown>> {
+export function propertiesOf<T>(message: ProtoMessage<T>, value: T): Readonly<Record<string, unknown>> {
   // Messages are records.
   return (message.toFields === undefined ? value : message.toFields(value as never)) as Readonly<Record<string, unknown>>;
 }
@@ -166,7 +166,7 @@ export function enumValueName(word: string): string {
 }
 
 /** Formats a number or a boolean. Lease and member ids are printed in decimal. */
-export function formatScalar(kind: Kind, value: unknown): string {
+export function formatScalar(kind: ProtoKind, value: unknown): string {
   if (kind === 'lease') return formatSigned(value as Id64); // `kind` determines the type
   return kind === 'id' ? formatDecimal(value as Id64) : String(value);
 }
@@ -185,7 +185,7 @@ export function setDecodedField(
 }
 
 /** Converts decoded field properties to the message's TypeScript representation. */
-export function messageOf(message: Message, properties: object): unknown {
+export function messageOf(message: ProtoMessage, properties: object): unknown {
   return message.fromFields === undefined ? properties : message.fromFields(properties as never);
 }
 

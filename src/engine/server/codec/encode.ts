@@ -1,8 +1,8 @@
 /** Encodes protobuf messages and computes their sizes (protobuf.dev, "Encoding"). Zero values are omitted, as in proto3. */
 import { type Bytes, type Id64, toId64, utf8Encode, varint, varint64, varint64Size, varintSize } from '../../../base/index.ts';
-import { type Message, propertiesOf, type ResolvedField } from './descriptor.ts';
+import { type ProtoMessage, propertiesOf, type ResolvedField } from './descriptor.ts';
 
-export function encode<T>(message: Message<T>, value: NoInfer<T>): Bytes {
+export function encode<T>(message: ProtoMessage<T>, value: NoInfer<T>): Bytes {
   const properties = propertiesOf(message, value);
   let out = '';
   for (const field of message.fields) {
@@ -40,7 +40,7 @@ function signed(value: number): Bytes {
 }
 
 /** How many bytes {@link encode} would write. */
-export function sizeOf<T>(message: Message<T>, value: NoInfer<T>): number {
+export function sizeOf<T>(message: ProtoMessage<T>, value: NoInfer<T>): number {
   if (message.measure !== undefined) return message.measure(value as never);
   const properties = propertiesOf(message, value);
   let size = 0;

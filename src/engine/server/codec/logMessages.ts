@@ -6,16 +6,16 @@ import { type Bytes, base64Decode, base64Encode, type Id64 } from '../../../base
 import {
   at,
   bool,
-  type Choice,
-  type Field,
   id,
   int64,
   lease,
   list,
-  type Message,
   maybe,
   message,
+  type OneofVariants,
   one,
+  type ProtoField,
+  type ProtoMessage,
   reshaped,
   string,
   text,
@@ -74,7 +74,7 @@ const MemberAttributes = reshaped<Logged<'memberAttributes'>, { id: Id64; attrib
   ({ id, attributes }) => ({ type: 'memberAttributes', id, ...attributes }),
 );
 
-export const InternalRaftRequest = message<Choice<LoggedRequest | ClusterChange> & { readonly header: RequestHeader }>({
+export const InternalRaftRequest = message<OneofVariants<LoggedRequest | ClusterChange> & { readonly header: RequestHeader }>({
   header,
   put: entry(4, 'put', REQUESTS.put),
   deleteRange: entry(5, 'delete_range', REQUESTS.deleteRange),
@@ -106,6 +106,6 @@ export const InternalRaftRequest = message<Choice<LoggedRequest | ClusterChange>
   downgradeInfo: entry(1302, 'downgrade_info_set', DowngradeInfo),
 });
 
-function entry<T>(number: number, name: string, descriptor: Message<T>): Field<T | undefined> {
+function entry<T>(number: number, name: string, descriptor: ProtoMessage<T>): ProtoField<T | undefined> {
   return at(number, maybe(name, descriptor));
 }

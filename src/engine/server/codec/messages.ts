@@ -16,11 +16,11 @@ import {
   int64,
   lease,
   list,
-  type Message,
   maybe,
   message,
   one,
   oneOf,
+  type ProtoMessage,
   reshaped,
   sparse,
   string,
@@ -29,7 +29,7 @@ import {
   uint64,
 } from './descriptor.ts';
 
-export const KeyValue: Message<api.KeyValue> = {
+export const KeyValue: ProtoMessage<api.KeyValue> = {
   ...message<api.KeyValue>({
     key: bytes('key'),
     createRevision: int64('create_revision'),
@@ -162,7 +162,7 @@ function compareOf(fields: Comparison): api.Compare {
   }
 }
 
-export const RequestOp: Message<api.TxnOperation> = choice<Exclude<api.TxnOperation, api.EmptyOperation>, api.EmptyOperation>(
+export const RequestOp: ProtoMessage<api.TxnOperation> = choice<Exclude<api.TxnOperation, api.EmptyOperation>, api.EmptyOperation>(
   'etcdserverpb.RequestOp.request',
   {
     range: maybe('request_range', Range),
@@ -172,7 +172,7 @@ export const RequestOp: Message<api.TxnOperation> = choice<Exclude<api.TxnOperat
   },
   { type: 'empty' },
 );
-const Txn: Message<api.TxnRequest> = message<api.TxnRequest>({
+const Txn: ProtoMessage<api.TxnRequest> = message<api.TxnRequest>({
   type: 'txn',
   compare: list(one('compare', Compare)),
   success: list(one('success', RequestOp)),
@@ -226,7 +226,7 @@ export type RpcRequest = Exclude<
   api.ApiRequest,
   { readonly type: 'watch' | 'watchProgress' | 'memberReplace' | 'inspect' | 'health' }
 >;
-type ByType<T extends { readonly type: string }> = { readonly [P in T['type']]: Message<Extract<T, { readonly type: P }>> };
+type ByType<T extends { readonly type: string }> = { readonly [P in T['type']]: ProtoMessage<Extract<T, { readonly type: P }>> };
 
 /** A new user. Clients send the password; the log stores its hash in Base64. */
 export interface NewUser {
@@ -345,7 +345,7 @@ const DeleteRangeResponse = message<api.DeleteRangeResponse>({
   deleted: int64('deleted'),
   prevKvs: list(one('prev_kvs', KeyValue)),
 });
-const ResponseOp: Message<api.TxnOperationResponse> = choice<api.TxnOperationResponse>('etcdserverpb.ResponseOp.response', {
+const ResponseOp: ProtoMessage<api.TxnOperationResponse> = choice<api.TxnOperationResponse>('etcdserverpb.ResponseOp.response', {
   range: maybe('response_range', RangeResponse),
   put: maybe('response_put', PutResponse),
   deleteRange: maybe('response_delete_range', DeleteRangeResponse),
@@ -354,7 +354,7 @@ const ResponseOp: Message<api.TxnOperationResponse> = choice<api.TxnOperationRes
 const responses = list(one('responses', ResponseOp));
 const succeeded = bool('succeeded');
 /** A nested transaction's response always includes its header, even though that is empty. */
-const InnerTxnResponse: Message<api.TxnResponse> = message({
+const InnerTxnResponse: ProtoMessage<api.TxnResponse> = message({
   type: 'txn',
   header: one('header', ResponseHeader),
   succeeded,

@@ -5,7 +5,7 @@
 import { utf8Decode } from '../../../base/index.ts';
 import type { Compare, DeleteRangeRequest, PutRequest, RangeRequest, TxnOperation, TxnRequest } from '../api/index.ts';
 import { compactText, fieldText } from './compactText.ts';
-import type { Message } from './descriptor.ts';
+import type { ProtoMessage } from './descriptor.ts';
 import { Compare as Comparison, REQUESTS, RequestOp } from './messages.ts';
 import { type ClusterCommand, type Command, entryField } from './requestCodec.ts';
 
@@ -74,7 +74,7 @@ function redactedCompareText(compare: Compare): string {
 }
 
 /** Derives a descriptor with `value_size` in place of `value`. etcd: loggablePutRequest, loggableValueCompare. */
-function withSize({ fields, ...rest }: Message): Message<object> {
+function withSize({ fields, ...rest }: ProtoMessage): ProtoMessage<object> {
   const size = { name: 'value_size', kind: 'int64', zero: 0 } as const;
   return {
     ...rest,

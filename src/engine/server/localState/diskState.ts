@@ -3,7 +3,7 @@ import type { LogIndex, MemberId, Message, Ready } from '../../raft/index.ts';
 import { createDatabaseFile, type DatabaseFile } from '../stateMachine/databaseSize.ts';
 import type { StateSnapshot } from '../stateMachine/stateSnapshot.ts';
 
-export interface Disk {
+export interface DiskProgress {
   /** Records written so far, by this process and those before it. */
   position: number;
   /** Pending writes in order; at most one with synchronous storage. */
@@ -45,7 +45,7 @@ export interface SentSnapshot {
 }
 
 /** @param position the position after the last record on disk @param snapshotIndex the index of the snapshot on disk */
-export function createDisk(position: number, snapshotIndex: LogIndex): Disk {
+export function createDisk(position: number, snapshotIndex: LogIndex): DiskProgress {
   return {
     position,
     writing: [],

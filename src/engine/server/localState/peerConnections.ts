@@ -2,9 +2,9 @@
 import type { MemberId } from '../../raft/index.ts';
 import type { PeerCondition } from '../process/inputsAndOutputs.ts';
 
-export interface Links {
+export interface PeerLinks {
   /** Connected peers. */
-  readonly peers: Map<MemberId, Connection>;
+  readonly peers: Map<MemberId, PeerConnection>;
   /** Each peer's state in the server log and the metrics. No response to a request depends on it. */
   readonly states: Map<MemberId, PeerState>;
   /** The peers that the leader has yet to ask for their version, and when the last request began or the last round ended. */
@@ -20,7 +20,7 @@ export interface Links {
 }
 
 /** All in virtual µs. */
-export interface Connection {
+export interface PeerConnection {
   readonly since: number;
   readonly roundTrip: number;
 }
@@ -49,7 +49,7 @@ export interface Probe {
   readonly hasConnection: boolean;
 }
 
-export function createLinks(now: number): Links {
+export function createLinks(now: number): PeerLinks {
   return {
     peers: new Map(),
     states: new Map(),

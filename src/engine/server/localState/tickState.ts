@@ -2,7 +2,7 @@
 import { ZERO_ID } from '../../../base/index.ts';
 import type { MemberId } from '../../raft/index.ts';
 
-export interface Clock {
+export interface TickClock {
   ticks: number;
   /** A tick arrived during a disk write and has not been passed to Raft yet. */
   hasPendingTick: boolean;
@@ -20,7 +20,7 @@ export interface Clock {
   wallOffset: number | undefined;
 }
 
-export function createClock(now: number, mayAdvanceTicks: boolean, wallOffset: number): Clock {
+export function createClock(now: number, mayAdvanceTicks: boolean, wallOffset: number): TickClock {
   return {
     ticks: 0,
     hasPendingTick: false,

@@ -14,7 +14,7 @@ export interface User {
   readonly roles: readonly Bytes[];
 }
 
-export interface Role {
+export interface AuthRole {
   readonly name: Bytes;
   /** Sorted by key. Permissions with the same key stay in the order of their grants. */
   readonly permissions: readonly Permission[];
@@ -27,7 +27,7 @@ export interface AuthState {
   /** Sorted by name. */
   readonly users: readonly User[];
   /** Sorted by name. */
-  readonly roles: readonly Role[];
+  readonly roles: readonly AuthRole[];
 }
 
 /** The initial state: auth is disabled and there are no users or roles. */
@@ -37,7 +37,7 @@ export function findUser(auth: AuthState, name: Bytes): User | undefined {
   return auth.users.find((user) => user.name === name);
 }
 
-export function findRole(auth: AuthState, name: Bytes): Role | undefined {
+export function findRole(auth: AuthState, name: Bytes): AuthRole | undefined {
   return auth.roles.find((role) => role.name === name);
 }
 
@@ -200,7 +200,7 @@ function withUser(auth: AuthState, user: User): AuthState {
   return withNextRevision(auth, { users: [...others, user].sort((a, b) => byText(a.name, b.name)) });
 }
 
-function withRole(auth: AuthState, role: Role): AuthState {
+function withRole(auth: AuthState, role: AuthRole): AuthState {
   const others = auth.roles.filter(({ name }) => name !== role.name);
   return withNextRevision(auth, { roles: [...others, role].sort((a, b) => byText(a.name, b.name)) });
 }

@@ -5,13 +5,13 @@ import type { EntryRecord } from '../../kernel/index.ts';
 import { presetPut } from '../../run/initialCluster.ts';
 import { checkAttachment, checkRevocation } from './leases.ts';
 import { checkAppliedWrite } from './linearizability.ts';
-import { deleteKeys, type Execution, execute, type Result, type StateError } from './modelRequests.ts';
+import { deleteKeys, execute, type ModelResponse, type RequestContext, type StateError } from './modelRequests.ts';
 import { type AppliedEntry, revisionOf } from './modelStore.ts';
 import type { ClientChecker, Operation, Proposal } from './state.ts';
 
 /** Seconds. etcd: MaxLeaseTTL. */
 const MAX_TTL = 9_000_000_000;
-const DONE: Result = { type: 'other' };
+const DONE: ModelResponse = { type: 'other' };
 
 export function isRevocation({ kind, value }: EntryRecord): boolean {
   return kind === 'lease' && value === 'leaseRevoke';
@@ -31,7 +31,9 @@ export function executeEntry(checker: ClientChecker, entry: AppliedEntry, propos
   }
   const { store, leases, compactRevision } = model;
   const revision = revisionOf(store);
-  const execution: Execution = model.isExact ? { store, revision, entry, leases, compactRevision } : { store, revision, entry };
+  const execution: RequestContext = model.isExact
+    ? { store, revision, entry, leases, compactRevision }
+    : { store, revision, entry };
   const result = resultOf(checker, execution, entry, proposal, operation);
   if (result === undefined) return false;
   if (operation === undefined) return true;
@@ -45,11 +47,11 @@ export function executeEntry(checker: ClientChecker, entry: AppliedEntry, propos
 
 function resultOf(
   checker: ClientChecker,
-  execution: Execution,
+  execution: RequestContext,
   entry: AppliedEntry,
   proposal: Proposal,
   operation: Operation | undefined,
-): Result | StateError | undefined {
+): ModelResponse | StateError | undefined {
   const { model } = checker;
   const { record } = proposal;
   if (record.kind === 'compact') {

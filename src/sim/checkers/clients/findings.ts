@@ -29,7 +29,7 @@ export type ClientRule =
   | 'leaseAllOrNothing';
 
 /** The part of a response in which two facts differ. */
-export interface Detail {
+export interface ResponseDetail {
   /** The name in etcd's API, such as `value`, `mod_revision`, `count` or `succeeded`; `error` for the outcome itself. */
   readonly field: string;
   /** The key that it belongs to; '' if it belongs to the whole response. */
@@ -47,7 +47,7 @@ interface FactBase {
   readonly client: number;
   readonly text: string;
   readonly revision: number;
-  readonly detail: Detail | undefined;
+  readonly detail: ResponseDetail | undefined;
 }
 
 export type ClientFact = FactBase &
@@ -70,7 +70,7 @@ export type ClientFact = FactBase &
       }
   );
 
-export interface Contradiction {
+export interface ClientContradiction {
   readonly rule: ClientRule;
   /** The earlier fact, and the one that contradicts it. */
   readonly facts: readonly [ClientFact, ClientFact];
@@ -78,14 +78,14 @@ export interface Contradiction {
   readonly fastClock?: number;
 }
 
-export interface ClientViolation extends Contradiction {
+export interface ClientViolation extends ClientContradiction {
   /** The event that made it certain. */
   readonly time: SimTime;
   /** The calls of the smallest set of operations that has no valid order. */
   readonly calls: readonly number[];
 }
 
-export type Verdict = Contradiction | 'holds' | 'undecided';
+export type HistoryVerdict = ClientContradiction | 'holds' | 'undecided';
 
 /** Receives the verdicts, and knows what wipes have done to Raft up to the current row. */
 export interface VerdictListener {
@@ -96,7 +96,7 @@ export interface VerdictListener {
   onVerdict(
     guarantee: 'linearizability' | 'watches' | 'leases',
     time: SimTime,
-    verdict: Verdict,
+    verdict: HistoryVerdict,
     terms?: readonly number[],
   ): boolean;
   /** Whether a wipe can have let a leader replace the committed entry of this index and term. */

@@ -1,17 +1,17 @@
 /** Finds the first field in which a response differs from the model's result. */
 import type { Bytes } from '../../../base/index.ts';
 import type { KeyValue } from '../../../engine/server/index.ts';
-import type { Detail } from './findings.ts';
-import type { Result } from './modelRequests.ts';
+import type { ResponseDetail } from './findings.ts';
+import type { ModelResponse } from './modelRequests.ts';
 
 export interface Difference {
-  readonly expected: Detail;
-  readonly observed: Detail;
+  readonly expected: ResponseDetail;
+  readonly observed: ResponseDetail;
 }
 
 type FieldValue = string | number | boolean | undefined;
 
-export function resultDifference(expected: Result, observed: Result): Difference | undefined {
+export function resultDifference(expected: ModelResponse, observed: ModelResponse): Difference | undefined {
   if (expected.type === 'range' && observed.type === 'range') {
     return (
       listDifference(expected.kvs, observed.kvs) ??
@@ -67,6 +67,6 @@ export function fieldDifference(
 }
 
 /** A key's value at this version, as a detail of a fact. */
-export function valueDetail({ key, version, value }: KeyValue): Detail {
+export function valueDetail({ key, version, value }: KeyValue): ResponseDetail {
   return { field: 'value', key, value: version === 0 ? undefined : value };
 }

@@ -5,8 +5,8 @@ import type { SimTime } from '../../run/scenario.ts';
 import { callFields } from './facts.ts';
 import { accessOf } from './linearizability.ts';
 import { rangesOf } from './modelRequests.ts';
-import { contains, type KeyRange } from './modelStore.ts';
-import type { HistoryOperation, HistoryPage, HistoryWindow, LaterWrites, Outcome } from './operation.ts';
+import { contains, type ModelKeyRange } from './modelStore.ts';
+import type { HistoryOperation, HistoryPage, HistoryWindow, LaterWrites, OperationOutcome } from './operation.ts';
 import type { ClientChecker, Operation } from './state.ts';
 
 const MAX_LISTED_WRITES = 3;
@@ -61,7 +61,7 @@ function touches({ action: { request } }: Operation, prefix: Bytes): boolean {
   return (request.type === 'range' || request.type === 'deleteRange') && overlaps(request, prefix);
 }
 
-function overlaps(range: KeyRange, prefix: Bytes): boolean {
+function overlaps(range: ModelKeyRange, prefix: Bytes): boolean {
   return range.key.startsWith(prefix) || contains(range, prefix);
 }
 
@@ -86,7 +86,7 @@ function operationAt(operation: Operation, time: SimTime): HistoryOperation {
   };
 }
 
-function statusOf({ action, point }: Operation, outcome: Outcome | undefined): HistoryOperation['status'] {
+function statusOf({ action, point }: Operation, outcome: OperationOutcome | undefined): HistoryOperation['status'] {
   if (outcome === undefined) return 'open';
   if (outcome.type === 'ok') return 'ok';
   const access = accessOf(action.request);

@@ -4,9 +4,9 @@ import type { UnaryResponse } from '../../../engine/server/index.ts';
 import { machineOf, monotonicTime } from '../../environment/machine.ts';
 import { SECOND, type SimTime } from '../../run/scenario.ts';
 import { callFields, entryFact, responseFact, storeFact } from './facts.ts';
-import type { ClientFact, Verdict } from './findings.ts';
+import type { ClientFact, HistoryVerdict } from './findings.ts';
 import { type AppliedEntry, pairAt, revisionOf } from './modelStore.ts';
-import type { ClientChecker, Lease, Operation, Proposal } from './state.ts';
+import type { ClientChecker, ModelLease, Operation, Proposal } from './state.ts';
 
 /** Records an acknowledged grant or keep-alive. */
 export function recordRenewal({ model }: ClientChecker, operation: Operation, response: UnaryResponse): void {
@@ -47,7 +47,13 @@ export function checkAttachment(checker: ClientChecker, entry: AppliedEntry): vo
   });
 }
 
-function checkExpiry(checker: ClientChecker, entry: AppliedEntry, { appended }: Proposal, id: Id64, lease: Lease): Verdict {
+function checkExpiry(
+  checker: ClientChecker,
+  entry: AppliedEntry,
+  { appended }: Proposal,
+  id: Id64,
+  lease: ModelLease,
+): HistoryVerdict {
   const { renewal } = lease;
   if (renewal === undefined) return 'holds';
   if (appended === undefined) return 'undecided';
@@ -79,7 +85,7 @@ function leaderWithFastClock({ slots, machines }: ClientChecker, renewal: Operat
   });
 }
 
-function checkDeletedKeys(checker: ClientChecker, entry: AppliedEntry, proposal: Proposal, keys: readonly Bytes[]): Verdict {
+function checkDeletedKeys(checker: ClientChecker, entry: AppliedEntry, proposal: Proposal, keys: readonly Bytes[]): HistoryVerdict {
   const { store, isExact } = checker.model;
   const revision = revisionOf(store);
   const isWrite = entry.revision > revision;

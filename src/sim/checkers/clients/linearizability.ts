@@ -6,11 +6,11 @@ import { chunkAt } from '../../../base/index.ts';
 import type { ApiRequest, TxnOperation, UnaryResponse } from '../../../engine/server/index.ts';
 import type { SimTime } from '../../run/scenario.ts';
 import { entryFact, responseFact, storeFact } from './facts.ts';
-import type { Contradiction, Verdict } from './findings.ts';
+import type { ClientContradiction, HistoryVerdict } from './findings.ts';
 import { type Difference, fieldDifference, resultDifference } from './firstDifference.ts';
-import { execute, type Result, rangesOf, STATE_ERRORS, type StateError } from './modelRequests.ts';
+import { execute, type ModelResponse, rangesOf, STATE_ERRORS, type StateError } from './modelRequests.ts';
 import { changesIn, revisionOf } from './modelStore.ts';
-import type { Outcome } from './operation.ts';
+import type { OperationOutcome } from './operation.ts';
 import { acknowledge, checkAgainstWrites, checkRevision, missedWrite } from './realTimeOrder.ts';
 import type { ClientChecker, Operation, Prediction } from './state.ts';
 
@@ -38,7 +38,7 @@ export function accessOf(request: ApiRequest): Access | undefined {
 }
 
 /** Checks an operation that has returned. Errors that say nothing about the store are not checked. */
-export function checkResponse(checker: ClientChecker, operation: Operation, outcome: Outcome): void {
+export function checkResponse(checker: ClientChecker, operation: Operation, outcome: OperationOutcome): void {
   const access = accessOf(operation.action.request);
   const observed = observedIn(outcome);
   if (access === undefined || observed === undefined) return;
@@ -60,7 +60,7 @@ export function checkAppliedWrite(checker: ClientChecker, operation: Operation, 
   }
 }
 
-function record(checker: ClientChecker, operation: Operation, time: SimTime, verdict: Verdict): void {
+function record(checker: ClientChecker, operation: Operation, time: SimTime, verdict: HistoryVerdict): void {
   operation.isUndecided = verdict === 'undecided';
   if (typeof verdict === 'string') {
     checker.onVerdict('linearizability', time, verdict);
@@ -72,17 +72,22 @@ function record(checker: ClientChecker, operation: Operation, time: SimTime, ver
   if (checker.onVerdict('linearizability', time, verdict, terms)) checker.conflict ??= { ...verdict, time, calls, operations };
 }
 
-function observedIn(outcome: Outcome): Result | StateError | undefined {
+function observedIn(outcome: OperationOutcome): ModelResponse | StateError | undefined {
   if (outcome.type === 'ok') return resultIn(outcome.response);
   return outcome.type === 'error' ? STATE_ERRORS.find((code) => code === outcome.error.code) : undefined;
 }
 
-function resultIn(response: UnaryResponse): Result {
+function resultIn(response: UnaryResponse): ModelResponse {
   const isKv = response.type === 'range' || response.type === 'put' || response.type === 'deleteRange' || response.type === 'txn';
   return isKv ? response : { type: 'other' };
 }
 
-function verdictOf(checker: ClientChecker, operation: Operation, access: Access, observed: Result | StateError): Verdict {
+function verdictOf(
+  checker: ClientChecker,
+  operation: Operation,
+  access: Access,
+  observed: ModelResponse | StateError,
+): HistoryVerdict {
   // The result of an operation that returned under an earlier baseline may be gone.
   if (operation.after?.server?.baseline !== checker.baseline) operation.after = undefined;
   if (operation.afterCompaction?.server?.baseline !== checker.baseline) operation.afterCompaction = undefined;
@@ -98,11 +103,11 @@ function verdictOf(checker: ClientChecker, operation: Operation, access: Access,
   return verdict;
 }
 
-function checkWrite(checker: ClientChecker, operation: Operation, observed: Result | StateError): Verdict {
+function checkWrite(checker: ClientChecker, operation: Operation, observed: ModelResponse | StateError): HistoryVerdict {
   const { status, isExact } = checker.model;
   const { predictions = [], isRetried } = operation;
   if (status === 'diverged') return 'undecided';
-  let verdict: Verdict = 'undecided';
+  let verdict: HistoryVerdict = 'undecided';
   for (const prediction of predictions) {
     const contradiction = compareWrite(checker, operation, prediction, observed);
     if (contradiction === undefined) {
@@ -119,8 +124,8 @@ function compareWrite(
   checker: ClientChecker,
   operation: Operation,
   { entry, revision, result }: Prediction,
-  observed: Result | StateError,
-): Contradiction | undefined {
+  observed: ModelResponse | StateError,
+): ClientContradiction | undefined {
   const difference = differenceOf(result, observed);
   if (difference !== undefined) {
     const before = (chunkAt(checker.model.entries, entry.index - 1) ?? entry).revision;
@@ -131,13 +136,13 @@ function compareWrite(
   return { rule: 'revisionOrder', facts: [{ ...entryFact(checker, entry), revision }, responseFact(operation)] };
 }
 
-function differenceOf(expected: Result | StateError, observed: Result | StateError): Difference | undefined {
+function differenceOf(expected: ModelResponse | StateError, observed: ModelResponse | StateError): Difference | undefined {
   if (typeof expected !== 'string' && typeof observed !== 'string') return resultDifference(expected, observed);
-  const errorOf = (result: Result | StateError) => (typeof result === 'string' ? result : undefined);
+  const errorOf = (result: ModelResponse | StateError) => (typeof result === 'string' ? result : undefined);
   return fieldDifference('error', errorOf(expected), errorOf(observed));
 }
 
-function checkRead(checker: ClientChecker, operation: Operation, observed: Result): Verdict {
+function checkRead(checker: ClientChecker, operation: Operation, observed: ModelResponse): HistoryVerdict {
   const { store, status } = checker.model;
   const { revision } = operation;
   const request = operation.action.request as TxnOperation; // a read is a range or a transaction
@@ -158,7 +163,7 @@ function checkRead(checker: ClientChecker, operation: Operation, observed: Resul
 }
 
 /** An error has no revision, so it is checked against bounds: the revision at the call, and the highest compaction so far. */
-function checkReadError(checker: ClientChecker, operation: Operation, access: Access, error: StateError): Verdict {
+function checkReadError(checker: ClientChecker, operation: Operation, access: Access, error: StateError): HistoryVerdict {
   const { model } = checker;
   const { action, after } = operation;
   if (action.request.type !== 'range') return 'undecided';
@@ -175,7 +180,7 @@ function checkReadError(checker: ClientChecker, operation: Operation, access: Ac
 }
 
 /** Measures how stale the read is, which is allowed, and checks that its process has not gone back. */
-function checkSerializableRead(checker: ClientChecker, read: Operation): Contradiction | undefined {
+function checkSerializableRead(checker: ClientChecker, read: Operation): ClientContradiction | undefined {
   const { revision, after, server } = read;
   read.staleness = { revision, newest: after?.revision ?? revision, missed: missedCall(checker, read) };
   if (server === undefined) return undefined;

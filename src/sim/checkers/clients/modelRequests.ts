@@ -1,14 +1,14 @@
 /** The sequential specification of etcd's KV service: executes ranges, puts, deletes and transactions on the model store. */
 import { type Bytes, chunkPush, type Id64, ZERO_ID } from '../../../base/index.ts';
 import type { Compare, KeyValue, RangeRequest, TxnOperation, TxnRequest } from '../../../engine/server/index.ts';
-import { type AppliedEntry, addVersion, type KeyRange, type ModelStore, pairAt, pairsAt, revisionOf } from './modelStore.ts';
+import { type AppliedEntry, addVersion, type ModelKeyRange, type ModelStore, pairAt, pairsAt, revisionOf } from './modelStore.ts';
 
 /** A response without its header. */
-export type Result =
+export type ModelResponse =
   | { readonly type: 'range'; readonly kvs: readonly KeyValue[]; readonly more: boolean; readonly count: number }
   | { readonly type: 'put'; readonly prevKv: KeyValue | undefined }
   | { readonly type: 'deleteRange'; readonly deleted: number; readonly prevKvs: readonly KeyValue[] }
-  | { readonly type: 'txn'; readonly succeeded: boolean; readonly responses: readonly Result[] }
+  | { readonly type: 'txn'; readonly succeeded: boolean; readonly responses: readonly ModelResponse[] }
   /** Only its revision is checked. */
   | { readonly type: 'other' };
 
@@ -17,7 +17,7 @@ export const STATE_ERRORS = ['keyNotFound', 'leaseNotFound', 'leaseExists', 'com
 export type StateError = (typeof STATE_ERRORS)[number];
 
 /** The state that a request runs against. */
-export interface Execution {
+export interface RequestContext {
   readonly store: ModelStore;
   /** The revision before the request. */
   readonly revision: number;
@@ -29,7 +29,7 @@ export interface Execution {
 }
 
 /** Executes a request, unless it fails. Undefined if it reads a revision that the model no longer has. */
-export function execute(execution: Execution, request: TxnOperation): Result | StateError | undefined {
+export function execute(execution: RequestContext, request: TxnOperation): ModelResponse | StateError | undefined {
   const steps = stepsOf(execution, request);
   for (const step of steps) {
     const error = errorOf(execution, step, step === request);
@@ -41,18 +41,18 @@ export function execute(execution: Execution, request: TxnOperation): Result | S
 }
 
 /** Deletes keys in the execution's revision. */
-export function deleteKeys(execution: Execution, keys: readonly Bytes[]): void {
+export function deleteKeys(execution: RequestContext, keys: readonly Bytes[]): void {
   const modRevision = execution.revision + 1;
   for (const key of keys) write(execution, { key, createRevision: 0, modRevision, version: 0, value: '', lease: ZERO_ID });
 }
 
 /** The operations on the branches that will be taken. */
-function stepsOf(execution: Execution, request: TxnOperation): readonly TxnOperation[] {
+function stepsOf(execution: RequestContext, request: TxnOperation): readonly TxnOperation[] {
   if (request.type !== 'txn') return [request];
   return (succeeds(execution, request) ? request.success : request.failure).flatMap((step) => stepsOf(execution, step));
 }
 
-function errorOf(execution: Execution, step: TxnOperation, isStandalone: boolean): StateError | undefined {
+function errorOf(execution: RequestContext, step: TxnOperation, isStandalone: boolean): StateError | undefined {
   const { store, revision, compactRevision, leases } = execution;
   if (step.type === 'range') {
     if (step.revision > revision) return 'futureRevision';
@@ -67,7 +67,7 @@ function errorOf(execution: Execution, step: TxnOperation, isStandalone: boolean
   return lacksKey ? 'keyNotFound' : undefined;
 }
 
-function resultOf(execution: Execution, request: TxnOperation): Result {
+function resultOf(execution: RequestContext, request: TxnOperation): ModelResponse {
   const { store, revision, entry } = execution;
   // A write sees its own changes.
   const current = entry === undefined ? revision : revisionOf(store);
@@ -105,7 +105,7 @@ function resultOf(execution: Execution, request: TxnOperation): Result {
   }
 }
 
-function write({ store, revision, entry }: Execution, version: KeyValue): void {
+function write({ store, revision, entry }: RequestContext, version: KeyValue): void {
   if (entry !== undefined && revisionOf(store) === revision) chunkPush(store.revisions, { entry, changes: [] });
   addVersion(store, version);
 }
@@ -113,7 +113,7 @@ function write({ store, revision, entry }: Execution, version: KeyValue): void {
 const SORT_FIELDS = { key: 'key', version: 'version', create: 'createRevision', mod: 'modRevision', value: 'value' } as const;
 
 /** Applies a range's filters, order and limit. */
-function select(request: RangeRequest, pairs: readonly KeyValue[]): Result {
+function select(request: RangeRequest, pairs: readonly KeyValue[]): ModelResponse {
   const count = pairs.length;
   if (request.countOnly) return { type: 'range', kvs: [], more: false, count };
   const matching = pairs.filter(
@@ -135,7 +135,7 @@ function isWithin(value: number, min: number, max: number): boolean {
 }
 
 /** All conditions, even those of nested transactions, see the state before the request. */
-function succeeds({ store, revision }: Execution, { compare }: TxnRequest): boolean {
+function succeeds({ store, revision }: RequestContext, { compare }: TxnRequest): boolean {
   return compare.every((condition) => {
     const pairs = pairsAt(store, condition, revision);
     if (pairs.length === 0) return condition.target !== 'value' && holds(condition, ABSENT);
@@ -174,7 +174,7 @@ function order<T extends number | bigint | Bytes>(a: T, b: T): number {
 }
 
 /** The key ranges that a request compares, reads or writes, on any branch. */
-export function rangesOf(request: TxnOperation): readonly KeyRange[] {
+export function rangesOf(request: TxnOperation): readonly ModelKeyRange[] {
   if (request.type === 'empty') return [];
   if (request.type === 'txn') return [...request.compare, ...[...request.success, ...request.failure].flatMap(rangesOf)];
   return [request.type === 'put' ? { key: request.key, rangeEnd: '' } : request];

@@ -43,7 +43,7 @@ export interface ModelStore {
   readonly keysByLease: Map<Id64, Set<Bytes>>;
 }
 
-export interface KeyRange {
+export interface ModelKeyRange {
   readonly key: Bytes;
   /** '' = exactly `key`; '\0' = every key from `key` on. */
   readonly rangeEnd: Bytes;
@@ -112,7 +112,7 @@ export function pairAt(store: ModelStore, key: Bytes, revision: number): KeyValu
 }
 
 /** The pairs of a range at a revision, in key order. */
-export function pairsAt(store: ModelStore, range: KeyRange, revision: number): KeyValue[] {
+export function pairsAt(store: ModelStore, range: ModelKeyRange, revision: number): KeyValue[] {
   const pairs: KeyValue[] = [];
   for (const key of range.rangeEnd === '' ? [range.key] : keysSince(store, range, revision)) {
     const pair = pairAt(store, key, revision);
@@ -122,7 +122,7 @@ export function pairsAt(store: ModelStore, range: KeyRange, revision: number): K
 }
 
 /** The changes of a range in the revisions `from` to `to`, in execution order. */
-export function changesIn(store: ModelStore, range: KeyRange, from: number, to: number): KeyValue[] {
+export function changesIn(store: ModelStore, range: ModelKeyRange, from: number, to: number): KeyValue[] {
   if (range.rangeEnd === '') {
     const versions = store.versions.get(range.key) ?? [];
     return versions.slice(countUpTo(versions, from - 1), countUpTo(versions, to));
@@ -134,12 +134,12 @@ export function changesIn(store: ModelStore, range: KeyRange, from: number, to: 
   return changes;
 }
 
-export function contains({ key, rangeEnd }: KeyRange, point: Bytes): boolean {
+export function contains({ key, rangeEnd }: ModelKeyRange, point: Bytes): boolean {
   return rangeEnd === '' ? point === key : point >= key && (rangeEnd === '\0' || point < rangeEnd);
 }
 
 /** The keys of a range that exist now or were deleted after `revision`, in byte order. */
-function keysSince(store: ModelStore, range: KeyRange, revision: number): Bytes[] {
+function keysSince(store: ModelStore, range: ModelKeyRange, revision: number): Bytes[] {
   const { keys } = store;
   const existing = keys.slice(positionOf(keys, range.key), range.rangeEnd === '\0' ? undefined : positionOf(keys, range.rangeEnd));
   const deleted = changesIn(store, range, revision + 1, revisionOf(store)).filter(({ version }) => version === 0);

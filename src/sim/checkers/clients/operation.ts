@@ -5,7 +5,7 @@ import type { CallAction } from '../../run/action.ts';
 import type { SimTime } from '../../run/scenario.ts';
 import type { ClientViolation } from './findings.ts';
 
-export type Outcome = Extract<ClientNotification, { type: 'end' }>['outcome'];
+export type OperationOutcome = Extract<ClientNotification, { type: 'end' }>['outcome'];
 
 /** The instant at which an operation took effect, and the store's revision after it. */
 export interface LinearizationPoint {
@@ -33,7 +33,7 @@ export interface HistoryOperation {
   readonly called: SimTime;
   /** Undefined while it is open. */
   readonly returned: SimTime | undefined;
-  readonly outcome: Outcome | undefined;
+  readonly outcome: OperationOutcome | undefined;
   /** `failed`: it had no effect. `unknown`: the client cannot tell whether it had. */
   readonly status: 'open' | 'ok' | 'failed' | 'unknown';
   /** The ordinal of the member that responded; 0 = none. */

@@ -5,9 +5,9 @@
 import { ZERO_ID } from '../../../base/index.ts';
 import type { ApiRequest } from '../../../engine/server/index.ts';
 import { responseFact } from './facts.ts';
-import type { Contradiction, Detail } from './findings.ts';
+import type { ClientContradiction, ResponseDetail } from './findings.ts';
 import { valueDetail } from './firstDifference.ts';
-import type { Result } from './modelRequests.ts';
+import type { ModelResponse } from './modelRequests.ts';
 import type { AcknowledgedOperations, ClientChecker, Operation } from './state.ts';
 
 /** The operation with the highest revision among those that returned before `time`. */
@@ -22,13 +22,17 @@ export function mayDelete(request: ApiRequest): boolean {
 }
 
 /** Whether the response shows that the request created a revision. */
-export function changesStore(result: Result): boolean {
+export function changesStore(result: ModelResponse): boolean {
   if (result.type === 'txn') return result.responses.some(changesStore);
   return result.type === 'put' || (result.type === 'deleteRange' && result.deleted > 0);
 }
 
 /** Checks the revision of a linearizable operation against those that returned earlier. */
-export function checkRevision({ acknowledged }: ClientChecker, operation: Operation, result: Result): Contradiction | undefined {
+export function checkRevision(
+  { acknowledged }: ClientChecker,
+  operation: Operation,
+  result: ModelResponse,
+): ClientContradiction | undefined {
   const { after, afterCompaction, revision, action } = operation;
   const isWrite = changesStore(result);
   const owner = isWrite ? acknowledged.writes.get(revision) : undefined;
@@ -43,7 +47,7 @@ export function checkRevision({ acknowledged }: ClientChecker, operation: Operat
   const { request } = action;
   if (afterCompaction === undefined || compaction?.type !== 'compaction' || request.type !== 'range') return undefined;
   if (request.revision <= 0 || request.revision >= compaction.revision) return undefined;
-  const detail: Detail = { field: 'error', key: '', value: undefined };
+  const detail: ResponseDetail = { field: 'error', key: '', value: undefined };
   return { rule: 'linearizability', facts: [responseFact(afterCompaction), responseFact(operation, detail)] };
 }
 
@@ -55,7 +59,11 @@ export function missedWrite({ writeOfKey }: AcknowledgedOperations, read: Operat
 }
 
 /** Checks a plain read of one key against the last acknowledged write of that key. */
-export function checkAgainstWrites(checker: ClientChecker, read: Operation, result: Result): Contradiction | undefined {
+export function checkAgainstWrites(
+  checker: ClientChecker,
+  read: Operation,
+  result: ModelResponse,
+): ClientContradiction | undefined {
   const { request } = read.action;
   if (request.type !== 'range' || request.rangeEnd !== '' || request.revision > 0 || result.type !== 'range') return undefined;
   const write = checker.acknowledged.writeOfKey.get(request.key);
@@ -71,12 +79,12 @@ export function checkAgainstWrites(checker: ClientChecker, read: Operation, resu
 }
 
 /** The value that a write stored and the value that a read of its key returned, as far as request and response show it. */
-function keyFacts(write: Operation, read: Operation, result: Result): Contradiction['facts'] {
+function keyFacts(write: Operation, read: Operation, result: ModelResponse): ClientContradiction['facts'] {
   const [writeRequest, readRequest] = [write.action.request, read.action.request];
   const isPlain =
     readRequest.type === 'range' && !readRequest.keysOnly && result.type === 'range' && result.count === result.kvs.length;
   if (!isPlain || (writeRequest.type === 'put' && writeRequest.ignoreValue)) return [responseFact(write), responseFact(read)];
-  const absent: Detail = { field: 'value', key: readRequest.key, value: undefined };
+  const absent: ResponseDetail = { field: 'value', key: readRequest.key, value: undefined };
   const [found] = result.kvs;
   return [
     responseFact(write, writeRequest.type === 'put' ? { ...absent, value: writeRequest.value } : absent),
@@ -85,7 +93,7 @@ function keyFacts(write: Operation, read: Operation, result: Result): Contradict
 }
 
 /** Records the response of a linearizable operation. */
-export function acknowledge(acknowledged: AcknowledgedOperations, operation: Operation, result: Result): void {
+export function acknowledge(acknowledged: AcknowledgedOperations, operation: Operation, result: ModelResponse): void {
   const { newest, compaction, writes, writeOfKey } = acknowledged;
   const { request } = operation.action;
   const isWrite = changesStore(result);

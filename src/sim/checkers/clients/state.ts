@@ -7,16 +7,16 @@ import type { CallAction, FaultOf } from '../../run/action.ts';
 import { restoredStateOf } from '../../run/initialCluster.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../../run/scenario.ts';
 import type { ClientFact, ClientViolation, VerdictListener } from './findings.ts';
-import type { Result, StateError } from './modelRequests.ts';
+import type { ModelResponse, StateError } from './modelRequests.ts';
 import { type AppliedEntry, createModelStore, type ModelStore } from './modelStore.ts';
-import type { LinearizationPoint, Outcome, Staleness } from './operation.ts';
+import type { LinearizationPoint, OperationOutcome, Staleness } from './operation.ts';
 
 export interface Operation {
   readonly action: CallAction;
   readonly called: SimTime;
   /** Infinity while it is open. */
   returned: SimTime;
-  outcome: Outcome | undefined;
+  outcome: OperationOutcome | undefined;
   /** The revision of its response; 0 = none. */
   revision: number;
   /** The process that responded, and when. */
@@ -40,7 +40,7 @@ export interface Prediction {
   readonly entry: AppliedEntry;
   /** The revision after it. */
   readonly revision: number;
-  readonly result: Result | StateError;
+  readonly result: ModelResponse | StateError;
 }
 
 /** One lifetime of a member's process. */
@@ -73,7 +73,7 @@ export interface Proposal {
   deleted?: string[];
 }
 
-export interface Lease {
+export interface ModelLease {
   readonly grant: AppliedEntry;
   /** The latest acknowledged grant or keep-alive. */
   renewal: Renewal | undefined;
@@ -105,11 +105,11 @@ export interface Watch {
 }
 
 /** The store that results from the entries in the order in which they were first applied. */
-export interface Model {
+export interface ClientModel {
   readonly store: ModelStore;
   /** By index. The first stands for the initial store. */
   readonly entries: Chunks<AppliedEntry>;
-  readonly leases: Map<Id64, Lease>;
+  readonly leases: Map<Id64, ModelLease>;
   compactRevision: number;
   /**
    * `leases` and `compactRevision` are exact. Alarms and permissions are not modelled, and may refuse a grant, a revocation or a
@@ -163,7 +163,7 @@ export interface ClientChecker extends VerdictListener {
   readonly scenario: Scenario;
   /** The latest one. */
   restore: FaultOf<'restore'> | undefined;
-  model: Model;
+  model: ClientModel;
   acknowledged: AcknowledgedOperations;
 }
 
@@ -195,7 +195,7 @@ export function createClientChecker(scenario: Scenario, listener: VerdictListene
   };
 }
 
-export function createModel(restored?: ReturnType<typeof restoredStateOf>): Model {
+export function createModel(restored?: ReturnType<typeof restoredStateOf>): ClientModel {
   const { kv, leases = [], alarms = [], auth } = restored?.state ?? {};
   const { term = 0, index = 0 } = restored?.snapshot ?? {};
   const entry: AppliedEntry = { time: 0, member: 0, term, index, revision: kv?.revision ?? 1, call: 0 };

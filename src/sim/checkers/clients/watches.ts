@@ -4,10 +4,10 @@ import type { KeyValue, WatchEvent, WatchRequest, WatchResponse } from '../../..
 import type { CallAction } from '../../run/action.ts';
 import type { SimTime } from '../../run/scenario.ts';
 import { callFields, storeFact } from './facts.ts';
-import type { ClientFact, Contradiction, Detail } from './findings.ts';
+import type { ClientContradiction, ClientFact, ResponseDetail } from './findings.ts';
 import { pairDifference, valueDetail } from './firstDifference.ts';
 import { changesIn, type ModelStore, pairAt, revisionOf } from './modelStore.ts';
-import type { ClientChecker, Model, Watch } from './state.ts';
+import type { ClientChecker, ClientModel, Watch } from './state.ts';
 
 /** A message with its fragments joined. */
 interface Message {
@@ -70,14 +70,14 @@ export function checkWatchMessage(checker: ClientChecker, watch: Watch, response
 }
 
 /** Whether the model knows all changes in these revisions. Without `to`: whether it knows all compactions. */
-function covers({ store, status }: Model, from: number, to: number | undefined): boolean {
+function covers({ store, status }: ClientModel, from: number, to: number | undefined): boolean {
   if (to === undefined) return status === 'current';
   const isComplete = status === 'current' || (status === 'stalled' && to <= revisionOf(store));
   return isComplete && from >= store.revisions.start;
 }
 
 /** Compares the events with each other and with earlier messages. */
-function checkOrder(message: Message): Contradiction | undefined {
+function checkOrder(message: Message): ClientContradiction | undefined {
   const { watch, events } = message;
   const { lastEvent, lastProgress, lastEvents } = watch;
   for (const [i, { kv }] of events.entries()) {
@@ -98,7 +98,7 @@ function checkOrder(message: Message): Contradiction | undefined {
 }
 
 /** Compares the events with the model's changes up to a revision. A progress notification has none. */
-function checkEvents(checker: ClientChecker, message: Message, upTo: number): Contradiction | undefined {
+function checkEvents(checker: ClientChecker, message: Message, upTo: number): ClientContradiction | undefined {
   const { store, compactRevision } = checker.model;
   const { watch, events } = message;
   const { request } = watch;
@@ -128,7 +128,7 @@ function isOverwritten(store: ModelStore, change: KeyValue): boolean {
   return chunkAt(store.revisions, change.modRevision)?.changes.findLast(({ key }) => key === change.key) !== change;
 }
 
-function previousPairDifference({ store, compactRevision }: Model, request: WatchRequest, { kv, prevKv }: WatchEvent) {
+function previousPairDifference({ store, compactRevision }: ClientModel, request: WatchRequest, { kv, prevKv }: WatchEvent) {
   // The previous pair is omitted once its revision is compacted.
   if (prevKv === undefined && kv.modRevision <= compactRevision) return undefined;
   const hasPrevious = request.prevKv && kv.createRevision !== kv.modRevision;
@@ -136,7 +136,13 @@ function previousPairDifference({ store, compactRevision }: Model, request: Watc
 }
 
 /** The message has another event, or none, where `change` is due. */
-function gapBefore(checker: ClientChecker, message: Message, position: number, change: KeyValue, upTo: number): Contradiction {
+function gapBefore(
+  checker: ClientChecker,
+  message: Message,
+  position: number,
+  change: KeyValue,
+  upTo: number,
+): ClientContradiction {
   const { watch, events } = message;
   const [previous, found] = [events[position - 1]?.kv, events[position]?.kv];
   if (found !== undefined && found.modRevision < change.modRevision) return unexpectedEvent(checker, message, position);
@@ -150,7 +156,7 @@ function gapBefore(checker: ClientChecker, message: Message, position: number, c
   return { rule, facts: [state, eventFact(message, nearest)] };
 }
 
-function unexpectedEvent(checker: ClientChecker, message: Message, position: number): Contradiction {
+function unexpectedEvent(checker: ClientChecker, message: Message, position: number): ClientContradiction {
   const { kv } = message.events[position] as WatchEvent; // the caller has found it
   const event = eventFact(message, kv);
   if (isRepeat(message.events[position - 1]?.kv, kv)) return { rule: 'watchUnique', facts: [event, event] };
@@ -164,7 +170,7 @@ function isRepeat(previous: KeyValue | undefined, next: KeyValue | undefined): b
 }
 
 /** A watch may be canceled only if a compaction has removed the revision that it needs next. */
-function checkCancellation(checker: ClientChecker, message: Message, revision: number): Contradiction | undefined {
+function checkCancellation(checker: ClientChecker, message: Message, revision: number): ClientContradiction | undefined {
   const { store, compactRevision } = checker.model;
   const { resumeAt, lastEvent } = message.watch;
   if (resumeAt < revision && revision <= compactRevision) return undefined;
@@ -177,7 +183,12 @@ function eventFact(message: Message, kv: KeyValue): ClientFact {
   return messageFact(message, 'event', kv.modRevision, valueDetail(kv));
 }
 
-function messageFact({ watch, time }: Message, message: 'event' | 'progress' | 'compacted', revision: number, detail?: Detail) {
+function messageFact(
+  { watch, time }: Message,
+  message: 'event' | 'progress' | 'compacted',
+  revision: number,
+  detail?: ResponseDetail,
+) {
   const { call, client, text } = callFields(watch.action);
   return { type: 'watchMessage', message, call, client, text, time, member: watch.server?.member ?? 0, revision, detail } as const;
 }

@@ -65,7 +65,7 @@ export type CallEnd =
 /** A call's request and options. */
 export type CallSpec = Omit<CallAction, 'type' | 'client' | 'text'>;
 
-export interface OpenCall {
+export interface OpenClientCall {
   readonly spec: CallSpec;
   /** Counts from 1; a response to an earlier attempt is stale. */
   readonly attempt: number;
@@ -96,7 +96,7 @@ export interface OpenCall {
 export interface Client {
   readonly ordinal: number;
   readonly prng: Prng;
-  readonly calls: Map<number, OpenCall>;
+  readonly calls: Map<number, OpenClientCall>;
   /** The latest tokens, keyed by user name and original token; undefined = no token is needed. */
   readonly renewed: Map<string, Bytes | undefined>;
   /** Tokens with which a keep-alive was rejected, keyed like `renewed`. */

@@ -5,9 +5,9 @@ import { labelOf, press } from '../../regions/headline/ActionBar.tsx';
 import { actionBarItems } from '../../regions/headline/actionBarItems.ts';
 import type { StageMenuItem } from '../../regions/stage/menus/MenuPopover.tsx';
 import { linkMenuItems, type MemberMenuContext, memberMenuItems } from '../../regions/stage/menus/menuItems.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { PageCommand, PageCommandContext } from './command.ts';
 
-export function quickActionCommands({ app, messages }: CommandContext): readonly Command[] {
+export function quickActionCommands({ app, messages }: PageCommandContext): readonly PageCommand[] {
   const items = actionBarItems(app.runs.getState().run.frame());
   // Starting a member is one of that member's commands.
   return items
@@ -26,7 +26,7 @@ export function quickActionCommands({ app, messages }: CommandContext): readonly
 }
 
 /** @param only the id of one item of the member menu; omitted: all items that concern the member itself */
-export function memberCommands(context: CommandContext, only?: string): readonly Command[] {
+export function memberCommands(context: PageCommandContext, only?: string): readonly PageCommand[] {
   const menu = menuContextOf(context);
   const isIncluded = ({ id }: StageMenuItem) => (only === undefined ? id !== 'addLearner' && id !== 'addMember' : id === only);
   return membersOf(menu).flatMap((member) =>
@@ -37,7 +37,7 @@ export function memberCommands(context: CommandContext, only?: string): readonly
   );
 }
 
-export function linkCommands(context: CommandContext): readonly Command[] {
+export function linkCommands(context: PageCommandContext): readonly PageCommand[] {
   const menu = menuContextOf(context);
   const members = membersOf(menu);
   const pairs = members.flatMap((a, i) => members.slice(i + 1).map((b) => [a, b] as const));
@@ -48,7 +48,7 @@ export function linkCommands(context: CommandContext): readonly Command[] {
   );
 }
 
-function menuContextOf({ app, messages }: CommandContext): MemberMenuContext {
+function menuContextOf({ app, messages }: PageCommandContext): MemberMenuContext {
   const { run } = app.runs.getState();
   const { prompt, followedKey } = app.pageState.getState();
   const { actions, inspect } = app;
@@ -60,7 +60,7 @@ function membersOf({ frame }: MemberMenuContext): readonly MemberFrame[] {
 }
 
 /** Names the member or link where the menu item does not. An item that asks for members applies to all that it offers. */
-function commandOf({ messages }: CommandContext, item: StageMenuItem, members: readonly MemberFrame[]): Command {
+function commandOf({ messages }: PageCommandContext, item: StageMenuItem, members: readonly MemberFrame[]): PageCommand {
   const names = members.map(({ name }) => name);
   const offered = item.choice?.members ?? [];
   const offer = item.choice?.actionFor(offered.map(({ ordinal }) => ordinal));

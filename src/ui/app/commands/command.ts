@@ -3,7 +3,7 @@ import type { Language, Messages } from '../../../i18n/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 
 /** A row of the table: one menu item and one result of the palette. */
-export interface Command {
+export interface PageCommand {
   /** Unique in its group, and the same in every language. A menu item has it as `data-choice`. */
   readonly id: string;
   readonly text: string;
@@ -17,12 +17,12 @@ export interface Command {
   readonly chosen?: boolean;
   readonly isToggle?: boolean;
   /** Opens in a menu. The palette lists these rows in place of their parent. */
-  readonly submenu?: readonly Command[];
+  readonly submenu?: readonly PageCommand[];
   /** Omitted for a submenu's parent, and for a glossary term, whose note is its definition. */
   readonly run?: () => unknown;
 }
 
-export interface CommandContext {
+export interface PageCommandContext {
   readonly app: AppServices;
   /** The language of the rows, which need not be the page's. */
   readonly language: Language;
@@ -30,14 +30,14 @@ export interface CommandContext {
 }
 
 /** Returns a group's rows for the app's current state. `false` stands for a row that does not apply now. */
-export type CommandGroup = (context: CommandContext) => readonly (Command | false)[];
+export type CommandGroup = (context: PageCommandContext) => readonly (PageCommand | false)[];
 
-export function commandsOf(group: CommandGroup, context: CommandContext): readonly Command[] {
+export function commandsOf(group: CommandGroup, context: PageCommandContext): readonly PageCommand[] {
   return group(context).filter((row) => row !== false);
 }
 
 /** Also reports a command's lazy chunk that fails to load, and redraws a paused page. */
-export function runCommand({ actions, scheduler }: AppServices, { run }: Command): void {
+export function runCommand({ actions, scheduler }: AppServices, { run }: PageCommand): void {
   Promise.resolve(run?.()).catch(actions.reportChunkError);
   scheduler.wake();
 }

@@ -28,7 +28,7 @@ import { distinctNames } from '../../session/branches/branchNames.ts';
 import { resetCluster, swapRuns } from '../../session/replaceRun.ts';
 import { openUserFiles } from '../files/openUserFiles.ts';
 import { memberCommands } from './clusterCommands.ts';
-import type { Command, CommandContext, CommandGroup } from './command.ts';
+import type { CommandGroup, PageCommand, PageCommandContext } from './command.ts';
 
 const THEMES = ['light', 'dark', 'black', 'system'] as const;
 const SPEEDS = ['auto', 1 / 1000, 1 / 200, 1 / 50, 1 / 10, 1, 10] as const;
@@ -284,18 +284,18 @@ function openFile(app: AppServices): void {
   chooseFile((file) => void openUserFiles(app, [file]));
 }
 
-function chaos({ app, messages }: CommandContext): Command {
+function chaos({ app, messages }: PageCommandContext): PageCommand {
   const { command, commandNote } = chaosMessages(messages);
   return { id: 'chaos', text: command, note: commandNote, run: () => app.overlay.getState().open('chaos') };
 }
 
-function workload({ app, messages }: CommandContext): Command {
+function workload({ app, messages }: PageCommandContext): PageCommand {
   const { command, commandNote } = workloadMessages(messages);
   return { id: 'workload', text: command, note: commandNote, run: () => app.overlay.getState().open('workload') };
 }
 
 /** A hosted page has no local server to open ports, so there the item explains what is needed. */
-function realClients({ app, messages }: CommandContext): Command {
+function realClients({ app, messages }: PageCommandContext): PageCommand {
   const { open, openNote } = externalClientsMessages(messages);
   const { needsLocalServer } = commandMessages(messages);
   const { portBridge } = app.pageState.getState();

@@ -1,12 +1,12 @@
 /** Turns a group of the command table into the items of a menu. */
 
 import type { MenuItem } from '../../components/popups/Menu.tsx';
-import { type Command, type CommandContext, runCommand } from './command.ts';
+import { type PageCommand, type PageCommandContext, runCommand } from './command.ts';
 import { MENUS } from './commandTable.ts';
 import { offeredCommands } from './operatorCommands.ts';
 
-export function menuItemsOf(menu: keyof typeof MENUS, context: CommandContext): readonly MenuItem[] {
-  const itemsOf = (commands: readonly Command[]): readonly MenuItem[] =>
+export function menuItemsOf(menu: keyof typeof MENUS, context: PageCommandContext): readonly MenuItem[] {
+  const itemsOf = (commands: readonly PageCommand[]): readonly MenuItem[] =>
     commands.map((command, i) => {
       const { id, text, note, chosen, isToggle = false, keys, section, submenu } = command;
       return {

@@ -1,6 +1,6 @@
 /** The commands of the operator view. Any other row could show or name the cause of a drill, so a new row is hidden by default. */
 import { isOperatorView } from '../../core/operatorView.ts';
-import { type Command, type CommandContext, type CommandGroup, commandsOf } from './command.ts';
+import { type CommandGroup, commandsOf, type PageCommand, type PageCommandContext } from './command.ts';
 
 const VIEW = /^(presentationMode|light|dark|black|system|en|zh|search|send|help)$/;
 
@@ -16,7 +16,7 @@ const OFFERED: Readonly<Record<string, RegExp>> = {
 };
 
 /** The rows of a group that the current layout offers. */
-export function offeredCommands(groupId: string, group: CommandGroup, context: CommandContext): readonly Command[] {
+export function offeredCommands(groupId: string, group: CommandGroup, context: PageCommandContext): readonly PageCommand[] {
   const commands = commandsOf(group, context);
   return isOperatorView(context.app) ? commands.filter(({ id }) => OFFERED[groupId]?.test(id)) : commands;
 }

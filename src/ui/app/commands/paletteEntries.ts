@@ -7,11 +7,11 @@ import { EXHIBITS } from '../../core/stores/overlay.ts';
 import { PANEL_KEYS, PANELS } from '../../core/stores/panels.ts';
 import { openLesson } from '../../learn/lessons/openLesson.ts';
 import { openRow } from '../../learn/tutorial/openRow.ts';
-import { exerciseOf } from '../../learn/tutorial/rows/row.ts';
+import { rowActionsOf } from '../../learn/tutorial/rows/row.ts';
 import { ROWS } from '../../learn/tutorial/rows/table.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { linkCommands, memberCommands, quickActionCommands } from './clusterCommands.ts';
-import type { Command, CommandContext, CommandGroup } from './command.ts';
+import type { CommandGroup, PageCommand, PageCommandContext } from './command.ts';
 import { MENUS } from './commandTable.ts';
 import { offeredCommands } from './operatorCommands.ts';
 import type { SearchTexts } from './search.ts';
@@ -20,7 +20,7 @@ export interface PaletteEntry extends SearchTexts {
   /** Unique among all entries. */
   readonly key: string;
   /** In the page's language. */
-  readonly command: Command;
+  readonly command: PageCommand;
   /** The name of its menu or group. */
   readonly group: string;
 }
@@ -60,7 +60,7 @@ const tutorial: CommandGroup = ({ app, language, messages }) =>
   ROWS.map(({ claim, task, opens }, i) => ({
     id: String(i + 1),
     text: `${i + 1}. ${localize(language, claim)}`,
-    note: exerciseOf(opens).commands?.[0]?.line ?? localize(language, task),
+    note: rowActionsOf(opens).commands?.[0]?.line ?? localize(language, task),
     run: () => openRow(app, i + 1, tutorialMessages(messages).run(i + 1)),
   }));
 
@@ -101,7 +101,7 @@ function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: s
 }
 
 /** @param page the context in the page's language @param others the same in the other languages */
-export function paletteEntries(page: CommandContext, others: readonly CommandContext[]): readonly PaletteEntry[] {
+export function paletteEntries(page: PageCommandContext, others: readonly PageCommandContext[]): readonly PaletteEntry[] {
   const shown = rowsOf(page);
   const translations = [shown, ...others.map(rowsOf)];
   return [...shown].map(([key, { command, group }]) => {
@@ -117,7 +117,7 @@ export function paletteEntries(page: CommandContext, others: readonly CommandCon
   });
 }
 
-function rowsOf(context: CommandContext): ReadonlyMap<string, Pick<PaletteEntry, 'command' | 'group'>> {
+function rowsOf(context: PageCommandContext): ReadonlyMap<string, Pick<PaletteEntry, 'command' | 'group'>> {
   const rows = Object.entries(groupsOf(context.messages)).flatMap(([groupId, [group, definition]]) =>
     offeredCommands(groupId, definition, context)
       .flatMap((command) => command.submenu ?? [command])

@@ -1,6 +1,6 @@
 /** Draws a figure of logs as in the Raft paper: terms only, black on white. */
 import type { QuestionFigure } from '../../../assignments/index.ts';
-import { cellVerdictOf, type Verdict } from '../../../figures/index.ts';
+import { cellVerdictOf, type FigureVerdict } from '../../../figures/index.ts';
 import { describeLogs, describeSolution, examMessages, type Messages, namesOf } from '../../../i18n/index.ts';
 import { boxPath, type DisplayList, type Font, IDENTITY, type ShapeItem, type TextItem } from '../image/displayList.ts';
 
@@ -25,7 +25,7 @@ export function createMeasure(): Measure {
 }
 
 /** @param verdict adds the solution */
-export function drawFigure(messages: Messages, measure: Measure, figure: QuestionFigure, verdict?: Verdict): DisplayList {
+export function drawFigure(messages: Messages, measure: Measure, figure: QuestionFigure, verdict?: FigureVerdict): DisplayList {
   const texts = examMessages(messages);
   const { logs, term } = figure;
   const names = namesOf(figure);

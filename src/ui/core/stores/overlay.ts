@@ -72,7 +72,7 @@ interface UnreadableFile {
   readonly message: string;
 }
 
-export type SnapshotFileError = SnapshotReadError | UnreadableFile;
+export type SnapshotOpenError = SnapshotReadError | UnreadableFile;
 
 export interface SnapshotFile {
   readonly name: string;
@@ -82,7 +82,7 @@ export interface SnapshotFile {
   readonly bump: string;
   /** Its `--initial-cluster`, if it had one. */
   readonly initialCluster?: string | undefined;
-  readonly outcome: Result<SnapshotSummary, SnapshotFileError>;
+  readonly outcome: Result<SnapshotSummary, SnapshotOpenError>;
 }
 
 export interface OverlayState {

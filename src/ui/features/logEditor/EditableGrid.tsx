@@ -7,7 +7,7 @@ import { useMessages } from '../../core/appContext.tsx';
 import { parseWholeNumber } from '../../core/format/parseWholeNumber.ts';
 import { withCommand, withoutMember, withTerm } from './edits.ts';
 import { FieldInput } from './FieldInput.tsx';
-import { Entry, LogTable, type Mark } from './LogTable.tsx';
+import { type CellMark, Entry, LogTable } from './LogTable.tsx';
 
 export interface FigureEditor {
   /** Applies a keystroke's result, or shows why it cannot. @param figure undefined: the input is not a term @returns whether it was applied */
@@ -23,7 +23,7 @@ interface EditableGridProps {
   readonly figure: Figure;
   readonly names: readonly string[];
   readonly showsCommands: boolean;
-  readonly markOf: (cell: Cell) => Mark | undefined;
+  readonly markOf: (cell: Cell) => CellMark | undefined;
   readonly editor: FigureEditor;
 }
 

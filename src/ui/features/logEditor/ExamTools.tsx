@@ -1,7 +1,7 @@
 /** Exports the editor's figure as an image, and adds questions about it to the teacher's draft without leaving the editor. */
 import { type ReactNode, useId, useState } from 'react';
 import { writeDocumentFile } from '../../../assignments/index.ts';
-import type { Figure, Verdict } from '../../../figures/index.ts';
+import type { Figure, FigureVerdict } from '../../../figures/index.ts';
 import {
   assignmentMessages,
   ENGLISH,
@@ -25,7 +25,7 @@ interface ExamToolsProps {
   /** Undefined while the text is invalid. */
   readonly figure: Figure | undefined;
   /** Undefined while the figure is being checked. */
-  readonly verdict: Verdict | undefined;
+  readonly verdict: FigureVerdict | undefined;
 }
 
 /** The file's px for each px of the layout. The PNG has about 300 dpi in print. */
@@ -53,7 +53,7 @@ function AddToAssignment({ figure, verdict }: ExamToolsProps) {
   const isReady = figure !== undefined && verdict !== undefined && offered.length > 0;
 
   /** @returns what to tell the user */
-  async function add(figure: Figure, verdict: Verdict): Promise<ReactNode> {
+  async function add(figure: Figure, verdict: FigureVerdict): Promise<ReactNode> {
     if (topics.length === 0) return texts.chooseTopic;
     const questions = figureQuestions(figure, verdict, topics, { en: ENGLISH, zh: await loadMessages('zh') });
     const files = questions

@@ -1,12 +1,18 @@
 /** The figure of a question: its logs as a table of terms, and its current term. */
 import type { QuestionFigure } from '../../../assignments/index.ts';
-import { cellVerdictOf, type Verdict } from '../../../figures/index.ts';
+import { cellVerdictOf, type FigureVerdict } from '../../../figures/index.ts';
 import { examMessages, logEditorMessages, namesOf } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { Entry, LogTable } from './LogTable.tsx';
 
 /** @param verdict marks the entries that are safe or break a rule */
-export function FigureTable({ figure, verdict }: { readonly figure: QuestionFigure; readonly verdict?: Verdict | undefined }) {
+export function FigureTable({
+  figure,
+  verdict,
+}: {
+  readonly figure: QuestionFigure;
+  readonly verdict?: FigureVerdict | undefined;
+}) {
   const messages = useMessages();
   const texts = examMessages(messages);
   return (

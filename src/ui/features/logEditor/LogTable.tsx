@@ -6,9 +6,9 @@ import { useMessages } from '../../core/appContext.tsx';
 import { termHue } from '../../core/theme/termHue.ts';
 import styles from './LogTable.module.css';
 
-export type Mark = 'broken' | 'safe' | 'changed' | 'watched';
+export type CellMark = 'broken' | 'safe' | 'changed' | 'watched';
 
-const SIGNS: Readonly<Record<Mark, string>> = { broken: '!', safe: '✓', changed: '+', watched: '?' };
+const SIGNS: Readonly<Record<CellMark, string>> = { broken: '!', safe: '✓', changed: '+', watched: '?' };
 
 interface LogTableProps extends ComponentProps<'table'> {
   readonly names: readonly string[];
@@ -58,7 +58,7 @@ export function LogTable({ names, columns, renderCell, renderMember, ...table }:
 interface EntryProps {
   /** Undefined: the place for the next entry. */
   readonly term: number | undefined;
-  readonly mark?: Mark | undefined;
+  readonly mark?: CellMark | undefined;
   readonly children: ReactNode;
 }
 
@@ -72,11 +72,11 @@ export function Entry({ term, mark, children }: EntryProps) {
   );
 }
 
-function Sign({ mark }: { readonly mark: Mark }) {
+function Sign({ mark }: { readonly mark: CellMark }) {
   return <span className={styles.sign} data-mark={mark} data-sign={SIGNS[mark]} aria-hidden="true" />;
 }
 
-export function MarkLegend({ marks }: { readonly marks: readonly Mark[] }) {
+export function MarkLegend({ marks }: { readonly marks: readonly CellMark[] }) {
   const texts = logEditorMessages(useMessages());
   return (
     <p className={styles.legend} aria-hidden="true">

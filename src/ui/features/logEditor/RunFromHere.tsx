@@ -1,5 +1,5 @@
 /** The button that starts the engine with a figure's logs, beside what to know before pressing it. */
-import type { Figure, Verdict } from '../../../figures/index.ts';
+import type { Figure, FigureVerdict } from '../../../figures/index.ts';
 import { describeBrokenRule, logEditorMessages } from '../../../i18n/index.ts';
 import { MAX_PRESET_TERM, openSavedRun } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
@@ -12,7 +12,7 @@ import { scenarioOfFigure, unstartedRun } from './runs.ts';
 export function RunFromHere({
   analysis,
 }: {
-  readonly analysis: { readonly figure: Figure; readonly verdict: Verdict } | undefined;
+  readonly analysis: { readonly figure: Figure; readonly verdict: FigureVerdict } | undefined;
 }) {
   const app = useApp();
   const messages = useMessages();

@@ -1,10 +1,10 @@
 /** Steps through a history or a future, one term at a time, like the panels of the Raft paper's Figure 8. */
 import { useEffect, useRef, useState } from 'react';
-import type { Cell, Step, Terms } from '../../../figures/index.ts';
+import type { Cell, TermStep, Terms } from '../../../figures/index.ts';
 import { describeStep, logEditorMessages } from '../../../i18n/index.ts';
 import { IconButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { Entry, LogTable, type Mark, MarkLegend } from './LogTable.tsx';
+import { type CellMark, Entry, LogTable, MarkLegend } from './LogTable.tsx';
 import styles from './Verdicts.module.css';
 
 interface StepperProps {
@@ -12,7 +12,7 @@ interface StepperProps {
   readonly names: readonly string[];
   /** The state before the first step. */
   readonly start: { readonly logs: readonly Terms[]; readonly caption: string };
-  readonly steps: readonly Step[];
+  readonly steps: readonly TermStep[];
   /** The entry that the steps lose. */
   readonly watched?: { readonly index: number; readonly term: number };
 }
@@ -43,7 +43,7 @@ function Panel({ title, names, start, steps, watched }: StepperProps) {
     const term = logs[member - 1]?.[index - 1];
     if (term === undefined) return undefined;
     const isWatched = watched?.index === index && watched.term === term;
-    const mark: Mark | undefined = isWatched ? 'watched' : before[member - 1]?.[index - 1] === term ? undefined : 'changed';
+    const mark: CellMark | undefined = isWatched ? 'watched' : before[member - 1]?.[index - 1] === term ? undefined : 'changed';
     return (
       <Entry term={term} mark={mark}>
         {term}

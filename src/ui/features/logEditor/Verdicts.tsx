@@ -1,5 +1,5 @@
 /** The answers to the three questions about a figure, each with its evidence. */
-import type { Candidacy, Figure, Safety, Verdict } from '../../../figures/index.ts';
+import type { Candidacy, Figure, FigureVerdict, Safety } from '../../../figures/index.ts';
 import { describeBallot, describeVerdict, logEditorMessages } from '../../../i18n/index.ts';
 import type { FigureKind } from '../../../practice/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
@@ -11,7 +11,7 @@ interface FigureProps {
   readonly names: readonly string[];
 }
 
-type Analysis = FigureProps & { readonly verdict: Verdict };
+type Analysis = FigureProps & { readonly verdict: FigureVerdict };
 
 interface VerdictsProps {
   readonly analysis: Analysis | undefined;

@@ -17,7 +17,7 @@ interface Texts {
   readonly later: readonly string[];
 }
 
-export interface Draft extends Texts {
+export interface LogEditorDraft extends Texts {
   /** False if the last change could not be stored. */
   readonly isStored: boolean;
   /** A keystroke, which is not an undo step. */
@@ -28,10 +28,10 @@ export interface Draft extends Texts {
   redo(): void;
 }
 
-export function createDraft(storage: Pick<StorageItem, 'read' | 'write'>): StoreApi<Draft> {
+export function createDraft(storage: Pick<StorageItem, 'read' | 'write'>): StoreApi<LogEditorDraft> {
   /** The record as this tab last read or wrote it. */
   let known = parseTexts(storage.read());
-  return createStore<Draft>()((set, get) => {
+  return createStore<LogEditorDraft>()((set, get) => {
     /** Texts that another tab has stored in the meantime become undo steps, since this write replaces its record. */
     function save(texts: Texts): void {
       const own = new Set([...allOf(known), ...allOf(texts), EXAMPLE]);

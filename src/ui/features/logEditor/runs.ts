@@ -1,6 +1,6 @@
 /** Converts between figures and runs: the logs of a frame as a figure, and a figure as the start of a run. */
 import { fail, ok, type Result } from '../../../base/index.ts';
-import { type Figure, MAX_INDEX, type Verdict } from '../../../figures/index.ts';
+import { type Figure, type FigureVerdict, MAX_INDEX } from '../../../figures/index.ts';
 import { type Frame, highestTerm, logEnd, logTerm } from '../../../view/index.ts';
 import { areLogsPossible, defaultScenario, MAX_PRESET_TERM, type SavedRun, type Scenario } from '../../../workers/index.ts';
 
@@ -25,7 +25,11 @@ export function figureOfFrame(frame: Pick<Frame, 'members'>): Result<Figure, Unf
 }
 
 /** Every member starts in the current term. Without one, that is the last term of the history, which may be later than any entry's. */
-export function scenarioOfFigure(figure: Figure, verdict: Verdict, seed: number): Result<Scenario, 'brokenRule' | 'termTooHigh'> {
+export function scenarioOfFigure(
+  figure: Figure,
+  verdict: FigureVerdict,
+  seed: number,
+): Result<Scenario, 'brokenRule' | 'termTooHigh'> {
   const historyTerm = verdict.possible === true ? (verdict.history.at(-1)?.term ?? 0) : 0;
   const term = figure.term ?? Math.max(historyTerm, ...figure.logs.flat());
   if (term > MAX_PRESET_TERM) return fail('termTooHigh');

@@ -20,7 +20,7 @@ import { useIsOperatorView } from '../../core/operatorView.ts';
 import { backupOf } from '../../core/run/backup.ts';
 import { isDrill } from '../../core/run/drill.ts';
 import { useSlots } from '../../core/slots.ts';
-import type { OverlayProps, SnapshotFile, SnapshotFileError } from '../../core/stores/overlay.ts';
+import type { OverlayProps, SnapshotFile, SnapshotOpenError } from '../../core/stores/overlay.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 import styles from './RestoreDialog.module.css';
@@ -203,7 +203,7 @@ function Fact({ name, children }: { readonly name: string; readonly children: Re
 
 interface InvalidFileProps {
   readonly snapshotFile: SnapshotFile;
-  readonly fileError: SnapshotFileError;
+  readonly fileError: SnapshotOpenError;
   readonly onClose: () => void;
 }
 
@@ -238,7 +238,7 @@ function InvalidFile({ snapshotFile, fileError, onClose }: InvalidFileProps) {
 /** The cause of the error, and details of where in the file it is. */
 export function formatSnapshotError(
   { snapshotRestore: texts }: Messages,
-  fileError: SnapshotFileError,
+  fileError: SnapshotOpenError,
 ): { readonly why: string; readonly where: string } {
   switch (fileError.code) {
     case 'foreign': {

@@ -15,12 +15,12 @@ import { openChallenge } from '../challenge/openChallenge.ts';
 import type { AssignedLesson } from '../lessons/assignedLesson.ts';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
 import { type ItemProgress, withAnswer, withAttempt, withExerciseAnswer, withFixedName, withName, withStep } from './progress.ts';
-import { openProgress, type ProgressState } from './progressStore.ts';
+import { openProgress, type ProgressStoreState } from './progressStore.ts';
 
 /** The journal is polled, as in autosave. */
 const POLL_INTERVAL_MS = 400;
 
-export interface AssignmentState extends ProgressState {
+export interface AssignmentState extends ProgressStoreState {
   /** Index of the challenge that the current run holds. */
   readonly challengeAt: number | undefined;
   /** Answers that are selected but not submitted, by item index. They outlive the task list, but not a reload. */

@@ -4,17 +4,17 @@
  */
 import {
   type Assignment,
-  type Attempt,
   answersTo,
   type Choice,
   type Item,
+  type ItemWork,
   type Submission,
-  type Work,
+  type SubmittedAttempt,
 } from '../../../assignments/index.ts';
 import { deepEqual } from '../../../base/index.ts';
 import { isPassed, type Outcome } from '../../../lessons/index.ts';
 
-export interface ItemProgress extends Work {
+export interface ItemProgress extends ItemWork {
   /** Of `attempt`, as the page judged it. It is not handed in: grading replays the attempt. */
   readonly outcome?: Outcome | undefined;
   /** The lesson step seen last, from 0. */
@@ -29,7 +29,7 @@ export interface ItemProgress extends Work {
   readonly drawnFor?: string | undefined;
 }
 
-export interface Progress {
+export interface AssignmentProgress {
   readonly name: string;
   readonly namedAt?: number | undefined;
   /** Exercises have been drawn from the name, so it no longer changes. */
@@ -40,7 +40,7 @@ export interface Progress {
 
 type ItemStatus = 'open' | 'begun' | 'done';
 
-export function emptyProgress({ items }: Assignment): Progress {
+export function emptyProgress({ items }: Assignment): AssignmentProgress {
   return { name: '', items: items.map((item) => ({ answers: answersTo(item) })) };
 }
 
@@ -49,24 +49,24 @@ function nextTimestamp(replacedAt: number | undefined, now: number): number {
   return Math.max(now, (replacedAt ?? 0) + 1);
 }
 
-export function withName(progress: Progress, name: string, now: number): Progress {
+export function withName(progress: AssignmentProgress, name: string, now: number): AssignmentProgress {
   return progress.isNameFixed ? progress : { ...progress, name, namedAt: nextTimestamp(progress.namedAt, now) };
 }
 
 /** Has no effect if the name is blank, or one is fixed already. */
-export function withFixedName(progress: Progress, name: string, now: number): Progress {
+export function withFixedName(progress: AssignmentProgress, name: string, now: number): AssignmentProgress {
   return name.trim() === '' ? progress : { ...withName(progress, name.trim(), now), isNameFixed: true };
 }
 
 /** @param name the name that the exercise was drawn from. Has no effect if another tab had fixed a different one before. */
 export function withExerciseAnswer(
-  progress: Progress,
+  progress: AssignmentProgress,
   name: string,
   index: number,
   exercise: number,
   answer: Choice,
   now: number,
-): Progress {
+): AssignmentProgress {
   const item = progress.items[index];
   if (item === undefined || name !== progress.name) return progress;
   return { ...progress, items: progress.items.with(index, { ...withAnswer(item, exercise, answer, now), drawnFor: name }) };
@@ -87,7 +87,12 @@ export function withAnswer(progress: ItemProgress, question: number, answer: Cho
 }
 
 /** @param attemptedAt when the student last acted in it */
-export function withAttempt(progress: ItemProgress, attempt: Attempt, outcome: Outcome, attemptedAt: number): ItemProgress {
+export function withAttempt(
+  progress: ItemProgress,
+  attempt: SubmittedAttempt,
+  outcome: Outcome,
+  attemptedAt: number,
+): ItemProgress {
   const next = { ...progress, attempt, outcome, attemptedAt };
   return isBetterAttempt(next, progress) ? next : progress;
 }
@@ -110,7 +115,7 @@ function isBetterAttempt(a: ItemProgress, b: ItemProgress): boolean {
 }
 
 /** Combines two copies. Where their times are equal, `a` counts. */
-export function merge(a: Progress, b: Progress): Progress {
+export function merge(a: AssignmentProgress, b: AssignmentProgress): AssignmentProgress {
   const { name, namedAt, isNameFixed } = replacesName(b, a) ? b : a;
   // Two tabs may each fix a name before they hear of each other. Answers for the name that loses belong to other exercises.
   const valid = (item: ItemProgress): ItemProgress =>
@@ -119,7 +124,7 @@ export function merge(a: Progress, b: Progress): Progress {
 }
 
 /** The first fixed name counts, or else the latest name. */
-function replacesName(b: Progress, a: Progress): boolean {
+function replacesName(b: AssignmentProgress, a: AssignmentProgress): boolean {
   const timeDifference = (b.namedAt ?? 0) - (a.namedAt ?? 0);
   if (a.isNameFixed && b.isNameFixed) return timeDifference === 0 ? b.name < a.name : timeDifference < 0;
   if (a.isNameFixed || b.isNameFixed) return b.isNameFixed === true;
@@ -127,7 +132,7 @@ function replacesName(b: Progress, a: Progress): boolean {
 }
 
 /** Whether `b` adds nothing to `a`. */
-export function includes(a: Progress, b: Progress): boolean {
+export function includes(a: AssignmentProgress, b: AssignmentProgress): boolean {
   return deepEqual(merge(a, b), merge(a, a));
 }
 
@@ -162,11 +167,11 @@ export function statusOf(item: Item, progress: ItemProgress): ItemStatus {
   return count > 0 || step > 0 ? 'begun' : 'open';
 }
 
-export function submissionOf(digest: string, title: string, { name, items }: Progress): Submission {
+export function submissionOf(digest: string, title: string, { name, items }: AssignmentProgress): Submission {
   return { assignment: digest, title, name: name.trim(), items: items.map(({ answers, attempt }) => ({ answers, attempt })) };
 }
 
 /** Indexes of the items that are not done. */
-export function unfinishedItems({ items }: Assignment, progress: Progress): readonly number[] {
+export function unfinishedItems({ items }: Assignment, progress: AssignmentProgress): readonly number[] {
   return items.flatMap((item, i) => (statusOf(item, progress.items[i] ?? { answers: [] }) === 'done' ? [] : [i]));
 }

@@ -7,29 +7,33 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Assignment } from '../../../assignments/index.ts';
 import { deepEqual } from '../../../base/index.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
-import { emptyProgress, includes, merge, type Progress } from './progress.ts';
+import { type AssignmentProgress, emptyProgress, includes, merge } from './progress.ts';
 import { loadProgress, saveProgress } from './storedProgress.ts';
 
-export interface ProgressState {
-  readonly progress: Progress;
+export interface ProgressStoreState {
+  readonly progress: AssignmentProgress;
   /** False while storage is full or unavailable: the work then lasts only as long as the page. */
   readonly isStored: boolean;
 }
 
 export interface ProgressStore {
-  readonly store: StoreApi<ProgressState>;
+  readonly store: StoreApi<ProgressStoreState>;
   /** Merges with what is stored, and stores the result. */
-  sync(): Progress;
-  change(update: (progress: Progress) => Progress): void;
+  sync(): AssignmentProgress;
+  change(update: (progress: AssignmentProgress) => AssignmentProgress): void;
   /** Handles what another tab has sent. */
-  receive(progress: Progress): void;
+  receive(progress: AssignmentProgress): void;
 }
 
 /** @param send posts to the other tabs */
-export function createProgressStore(digest: string, assignment: Assignment, send: (progress: Progress) => void): ProgressStore {
-  const store = createStore<ProgressState>(() => ({ progress: emptyProgress(assignment), isStored: true }));
+export function createProgressStore(
+  digest: string,
+  assignment: Assignment,
+  send: (progress: AssignmentProgress) => void,
+): ProgressStore {
+  const store = createStore<ProgressStoreState>(() => ({ progress: emptyProgress(assignment), isStored: true }));
 
-  function sync(update = (progress: Progress) => progress): Progress {
+  function sync(update = (progress: AssignmentProgress) => progress): AssignmentProgress {
     const before = store.getState().progress;
     const stored = loadProgress(digest, assignment);
     const next = update(merge(stored ?? before, before));
@@ -38,7 +42,7 @@ export function createProgressStore(digest: string, assignment: Assignment, send
     return progress;
   }
 
-  function change(update: (progress: Progress) => Progress): void {
+  function change(update: (progress: AssignmentProgress) => AssignmentProgress): void {
     const progress = sync(update);
     if (!store.getState().isStored) send(progress);
   }
@@ -69,7 +73,7 @@ export function openProgress(digest: string, assignment: Assignment): OpenProgre
   if (known !== undefined) return known;
   const channel = openChannel(`etcdscope.assignments.progress.1/${digest}`);
   const created = createProgressStore(digest, assignment, (progress) => channel?.postMessage(progress));
-  channel?.addEventListener('message', ({ data }: MessageEvent<Progress>) => created.receive(data));
+  channel?.addEventListener('message', ({ data }: MessageEvent<AssignmentProgress>) => created.receive(data));
   const unsubscribe = WEB_STORAGE.assignmentProgress.subscribe(created.sync);
   const confirmUnload = (event: Event) => {
     created.sync();

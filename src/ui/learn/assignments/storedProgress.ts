@@ -1,7 +1,7 @@
 /** Persists the progress in each assignment in localStorage. Answers and attempts are stored as a submission file, which has a version. */
 import { type Assignment, readDocuments, writeDocumentFile } from '../../../assignments/index.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
-import { emptyProgress, type ItemProgress, type Progress, submissionOf } from './progress.ts';
+import { type AssignmentProgress, emptyProgress, type ItemProgress, submissionOf } from './progress.ts';
 
 interface StoredProgress {
   /** May be empty, unlike the name in a submission. */
@@ -18,7 +18,7 @@ function readAll(): Readonly<Record<string, Partial<StoredProgress> | null>> {
 }
 
 /** Undefined: there is no valid record. */
-export function loadProgress(digest: string, assignment: Assignment): Progress | undefined {
+export function loadProgress(digest: string, assignment: Assignment): AssignmentProgress | undefined {
   const { name, namedAt, isNameFixed, file, items } = readAll()[digest] ?? {};
   const [read] = typeof file === 'string' ? readDocuments(file) : [];
   if (read?.ok !== true || read.value.type !== 'submission' || typeof name !== 'string' || !Array.isArray(items)) return undefined;
@@ -36,7 +36,7 @@ export function loadProgress(digest: string, assignment: Assignment): Progress |
 }
 
 /** @returns false if storage is full or unavailable */
-export function saveProgress(digest: string, progress: Progress): boolean {
+export function saveProgress(digest: string, progress: AssignmentProgress): boolean {
   const file = writeDocumentFile(submissionOf(digest, '', { ...progress, name: '-' }));
   if (!file.ok) return false;
   const items = progress.items.map(({ answers: _answers, attempt: _attempt, ...rest }) => rest);

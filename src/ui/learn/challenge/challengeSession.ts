@@ -9,12 +9,12 @@ import { deepEqual } from '../../../base/index.ts';
 import { challengeMessages, type Language, type Messages } from '../../../i18n/index.ts';
 import {
   type Challenge,
+  type ChallengeVerdict,
   challengeOf,
   forbiddenKind,
   isPassed,
   Judge,
   playingChallenge,
-  type Verdict,
 } from '../../../lessons/index.ts';
 import { type Action, type JournalEntry, openSavedRun, type Run, type RunChallenge } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -28,7 +28,7 @@ import { saveCoursePass } from './saveCoursePass.ts';
 
 /** `judgeChallenge(challenge, journal, end)` gives the same verdict. */
 export interface Attempt {
-  readonly verdict: Verdict;
+  readonly verdict: ChallengeVerdict;
   /** From time 0 up to the verdict. */
   readonly journal: readonly JournalEntry[];
   readonly end: number;
@@ -54,7 +54,7 @@ export interface ChallengeState {
   /** Undefined: the current run has none. */
   readonly challenge?: Challenge | undefined;
   readonly owner?: ChallengeOwner | undefined;
-  readonly verdict?: Verdict | undefined;
+  readonly verdict?: ChallengeVerdict | undefined;
   /** Index into `missed` of the latest feedback. */
   readonly miss?: number | undefined;
   /** Index of the hint that is shown; -1 if none is. It stays across attempts. */
@@ -120,7 +120,7 @@ function createChallengeSession(app: AppServices): ChallengeSession {
     if (judge.verdict !== undefined || phase !== 'ready' || missing !== undefined) return;
     const stopAt = performance.now() + FRAME_BUDGET_MS;
     let until = judge.judgedUntil;
-    let verdict: Verdict | undefined;
+    let verdict: ChallengeVerdict | undefined;
     do {
       until = Math.min(run.live(), until + SLICE);
       verdict = judge.advance(run.journal(), until);

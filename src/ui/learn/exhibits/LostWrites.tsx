@@ -1,14 +1,14 @@
 /** A single server, asynchronous replication and etcd after the same crash, whose moment the user chooses. */
 import { useMemo, useState } from 'react';
 import { exhibitMessages } from '../../../i18n/index.ts';
-import { type CrashOutcome, WRITE_PLAN, type WriteOutcome } from '../../../workers/index.ts';
+import { type CrashOutcome, WRITE_PLAN, type WriteDurability } from '../../../workers/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import shared from './Exhibit.module.css';
 import styles from './LostWrites.module.css';
 import { useSimulation } from './useSimulation.ts';
 
-const MARKS: Readonly<Record<WriteOutcome, string>> = {
+const MARKS: Readonly<Record<WriteDurability, string>> = {
   kept: '✓',
   lost: '✗',
   unansweredKept: '?',
@@ -16,7 +16,7 @@ const MARKS: Readonly<Record<WriteOutcome, string>> = {
   notSent: '',
 };
 // The table's type allows no other keys.
-const FATES = Object.keys(MARKS) as WriteOutcome[];
+const FATES = Object.keys(MARKS) as WriteDurability[];
 const US_PER_MS = 1_000;
 
 export function LostWrites() {
@@ -56,7 +56,7 @@ export function LostWrites() {
 
 function Store({ outcome: { kind, members, unsafe, fates, meanLatency } }: { readonly outcome: CrashOutcome }) {
   const texts = exhibitMessages(useMessages()).lostWrites;
-  const count = (wanted: WriteOutcome) => fates.filter((fate) => fate === wanted).length;
+  const count = (wanted: WriteDurability) => fates.filter((fate) => fate === wanted).length;
   return (
     <section className={styles.store} data-store={kind} aria-label={texts.stores[kind].name}>
       <h3>{texts.stores[kind].name}</h3>

@@ -3,7 +3,7 @@
 import type { Challenge, Lesson } from '../../../lessons/index.ts';
 import type { SavedRun } from '../../../workers/index.ts';
 import type { Continuation } from '../challenge/challengeSession.ts';
-import type { Step } from './steps.ts';
+import type { PlayerStep } from './steps.ts';
 
 /** The fields of a lesson that the player needs. An assigned one has no challenge: that is a task of its own. */
 export interface PlayedLesson extends Pick<Lesson, 'id' | 'title' | 'scenes'> {
@@ -27,12 +27,12 @@ export interface AssignedLesson {
 }
 
 /** The indexes of the steps that ask a question. */
-function questionSteps(steps: readonly Step[]): readonly number[] {
+function questionSteps(steps: readonly PlayerStep[]): readonly number[] {
   return steps.flatMap((step, at) => (step.type === 'ask' ? [at] : []));
 }
 
 /** The first answers, in the form of `LessonState.chosen`. */
-export function committedAnswers(assigned: AssignedLesson, steps: readonly Step[]): ReadonlyMap<number, number> {
+export function committedAnswers(assigned: AssignedLesson, steps: readonly PlayerStep[]): ReadonlyMap<number, number> {
   const answers = assigned.answers();
   return new Map(
     questionSteps(steps).flatMap((at, question) => {
@@ -42,14 +42,14 @@ export function committedAnswers(assigned: AssignedLesson, steps: readonly Step[
   );
 }
 
-export function commitAnswer(assigned: AssignedLesson, steps: readonly Step[], step: number, answer: number): void {
+export function commitAnswer(assigned: AssignedLesson, steps: readonly PlayerStep[], step: number, answer: number): void {
   const question = questionSteps(steps).indexOf(step);
   const questionStep = steps[step];
   if (questionStep?.type === 'ask' && questionStep.mark.answers[answer] !== undefined) assigned.commit(question, answer);
 }
 
 /** The last step that may be shown: the first unanswered question, or the end. */
-export function lastAllowedStep(steps: readonly Step[], chosen: ReadonlyMap<number, number>): number {
+export function lastAllowedStep(steps: readonly PlayerStep[], chosen: ReadonlyMap<number, number>): number {
   const open = steps.findIndex((step, at) => step.type === 'ask' && !chosen.has(at));
   return open === -1 ? steps.length - 1 : open;
 }

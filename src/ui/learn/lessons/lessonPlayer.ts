@@ -21,7 +21,7 @@ import { type AssignedLesson, commitAnswer, committedAnswers, type PlayedLesson,
 import { followFirstKey } from './followFirstKey.ts';
 import { followStepViews } from './followStepViews.ts';
 import { createLessonStore, type LessonStart, type LessonState, type LessonStore, lastStepOf, stateAt } from './lessonState.ts';
-import { isUnmodifiedScene, type Question, questionIn, sceneUpTo } from './sceneRun.ts';
+import { isUnmodifiedScene, type QuestionMark, questionIn, sceneUpTo } from './sceneRun.ts';
 import { speedUpLongWaits } from './speedUp.ts';
 import { stepAfter, stepAt, stepBefore } from './steps.ts';
 import { nextLessonAfter } from './storedPath.ts';
@@ -324,7 +324,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   }
 
   /** The current question, as the current run's own object. */
-  function currentQuestion(): Question | undefined {
+  function currentQuestion(): QuestionMark | undefined {
     const current = lessonState();
     const step = current?.steps[current.at];
     return current?.where === 'step' && step?.type === 'ask' ? questionIn(currentRun(), step.mark) : undefined;

@@ -5,7 +5,7 @@ import type { Mark } from '../../../workers/index.ts';
 import type { LessonActivity } from '../../core/stores/activity.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
 import { committedAnswers, lastAllowedStep } from './assignedLesson.ts';
-import type { Step } from './steps.ts';
+import type { PlayerStep } from './steps.ts';
 import { stepsOf, withShuffledAnswers } from './steps.ts';
 
 export interface LessonStart {
@@ -19,7 +19,7 @@ export interface LessonState {
   readonly lesson: PlayedLesson;
   /** Defined if the lesson is a task of an assignment. */
   readonly assigned?: AssignedLesson | undefined;
-  readonly steps: readonly Step[];
+  readonly steps: readonly PlayerStep[];
   /** Index of the step that is shown, or was shown last. */
   readonly at: number;
   readonly where: LessonActivity['where'];

@@ -46,9 +46,9 @@ function withoutOrder({ at, action }: JournalEntry): Pick<JournalEntry, 'at' | '
   return { at, action };
 }
 
-export type Question = Extract<Mark, { readonly type: 'question' }>;
+export type QuestionMark = Extract<Mark, { readonly type: 'question' }>;
 
 /** Finds the run's own copy of a question, which is a different object after a reload, and may be from an earlier release. */
-export function questionIn(run: Pick<Run, 'state'>, question: Question): Question | undefined {
-  return run.state().annotations.marks.find((mark): mark is Question => mark.type === 'question' && mark.at === question.at);
+export function questionIn(run: Pick<Run, 'state'>, question: QuestionMark): QuestionMark | undefined {
+  return run.state().annotations.marks.find((mark): mark is QuestionMark => mark.type === 'question' && mark.at === question.at);
 }

@@ -6,7 +6,7 @@ import { type Subject, subjectOf } from '../../core/stores/subject.ts';
 
 type Question = Extract<Mark, { readonly type: 'question' }>;
 
-export type Step =
+export type PlayerStep =
   | { readonly type: 'caption'; readonly scene: number; readonly at: number; readonly mark: Mark }
   | { readonly type: 'ask'; readonly scene: number; readonly at: number; readonly mark: Question }
   /** Explains the question in `mark` after its result has been played. */
@@ -15,9 +15,9 @@ export type Step =
   | { readonly type: 'end'; readonly scene: number; readonly at: number };
 
 /** A question's explanation is at the time of the next annotation, so that its result plays first. */
-export function stepsOf({ scenes }: Pick<Lesson, 'scenes'>): readonly Step[] {
+export function stepsOf({ scenes }: Pick<Lesson, 'scenes'>): readonly PlayerStep[] {
   const steps = scenes.flatMap(({ marks }, scene) =>
-    marks.flatMap((mark, i): readonly Step[] => {
+    marks.flatMap((mark, i): readonly PlayerStep[] => {
       const { at } = mark;
       if (mark.type === 'caption') return [{ type: 'caption', scene, at, mark }];
       return [
@@ -31,7 +31,7 @@ export function stepsOf({ scenes }: Pick<Lesson, 'scenes'>): readonly Step[] {
 }
 
 /** Undefined for the ending, and for an annotation with neither `of` nor `show`. */
-export function subjectAt(steps: readonly Step[], at: number): Subject | undefined {
+export function subjectAt(steps: readonly PlayerStep[], at: number): Subject | undefined {
   const [step, next] = [steps[at], steps[at + 1]];
   if (step === undefined || step.type === 'end') return undefined;
   const { of, show } = step.mark;
@@ -43,7 +43,7 @@ export function subjectAt(steps: readonly Step[], at: number): Subject | undefin
 }
 
 /** The panel of keys, watches or leases that the steps show last. */
-export function lastDataPanel(steps: readonly Step[]): 'keys' | 'watches' | 'leases' | undefined {
+export function lastDataPanel(steps: readonly PlayerStep[]): 'keys' | 'watches' | 'leases' | undefined {
   return steps
     .map((_, at) => subjectAt(steps, at)?.region)
     .findLast((region) => region === 'keys' || region === 'watches' || region === 'leases');
@@ -68,7 +68,7 @@ function shuffled<T>(items: readonly T[], seed: number, stream: string): readonl
 }
 
 /** The step at the playhead in the current scene, if there is one. @param before the current step */
-export function stepAt(steps: readonly Step[], before: number, playhead: number): number | undefined {
+export function stepAt(steps: readonly PlayerStep[], before: number, playhead: number): number | undefined {
   const { scene, at } = steps[before] ?? {};
   // If several steps share this time, stay on the current one.
   if (at === playhead) return before;
@@ -77,7 +77,7 @@ export function stepAt(steps: readonly Step[], before: number, playhead: number)
 }
 
 /** The next step from any playhead position in the scene. */
-export function stepAfter(steps: readonly Step[], before: number, playhead: number): number {
+export function stepAfter(steps: readonly PlayerStep[], before: number, playhead: number): number {
   const { scene, at } = steps[before] ?? {};
   if (at === playhead) return Math.min(before + 1, steps.length - 1);
   const found = steps.findIndex((step) => step.scene === scene && step.at > playhead);
@@ -86,7 +86,7 @@ export function stepAfter(steps: readonly Step[], before: number, playhead: numb
 }
 
 /** The previous step. Between two steps, the earlier one. */
-export function stepBefore(steps: readonly Step[], before: number, playhead: number): number {
+export function stepBefore(steps: readonly PlayerStep[], before: number, playhead: number): number {
   const { scene, at } = steps[before] ?? {};
   if (at === playhead) return Math.max(0, before - 1);
   const found = steps.findLastIndex((step) => step.scene === scene && step.at < playhead);

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { unreachable } from '../../../base/index.ts';
 import type { Terms } from '../../../figures/index.ts';
 import { practiceMessages } from '../../../i18n/index.ts';
-import type { Exercise, FigureExercise, MemberState, Rpc } from '../../../practice/index.ts';
+import type { Exercise, ExerciseMember, FigureExercise, Rpc } from '../../../practice/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { FigureTable } from '../../features/logEditor/FigureTable.tsx';
 import { Entry, LogTable, MarkLegend } from '../../features/logEditor/LogTable.tsx';
@@ -54,7 +54,7 @@ function nameOf(member: number): string {
   return `n${member}`;
 }
 
-function stateVariables(state: MemberState, texts: ReturnType<typeof practiceMessages>): Variables {
+function stateVariables(state: ExerciseMember, texts: ReturnType<typeof practiceMessages>): Variables {
   const { currentTerm, votedFor, commitIndex, log, votes, matchIndex } = state;
   return {
     currentTerm,

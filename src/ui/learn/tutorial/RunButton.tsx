@@ -6,10 +6,10 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../core/hooks.ts';
 import { useConsoles } from '../../regions/console/useConsoles.ts';
 import { enteredCount, offerCommand, runCommand } from './rowCommands.ts';
-import type { Exercise } from './rows/row.ts';
+import type { RowActions } from './rows/row.ts';
 import styles from './TutorialBar.module.css';
 
-export function RunButton({ rowActions, onRestart }: { readonly rowActions: Exercise; readonly onRestart: () => void }) {
+export function RunButton({ rowActions, onRestart }: { readonly rowActions: RowActions; readonly onRestart: () => void }) {
   const messages = tutorialMessages(useMessages());
   const app = useApp();
   const isPhone = useMedia(PHONE);

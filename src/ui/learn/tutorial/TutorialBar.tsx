@@ -9,7 +9,7 @@ import { tutorialRowOf } from '../../core/stores/activity.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { endTutorial, openRow } from './openRow.ts';
 import { RunButton } from './RunButton.tsx';
-import { exerciseOf, lesson } from './rows/row.ts';
+import { lesson, rowActionsOf } from './rows/row.ts';
 import { ROWS } from './rows/table.ts';
 import styles from './TutorialBar.module.css';
 
@@ -26,7 +26,7 @@ export function TutorialBar({ isInExhibit = false }: { readonly isInExhibit?: bo
   const row = ROWS[number - 1];
   const isInLesson = useActivity(({ type }) => type === 'lesson');
   if (row === undefined) return undefined;
-  const rowActions = exerciseOf(row.opens);
+  const rowActions = rowActionsOf(row.opens);
   const { commands, exhibit } = rowActions;
   const related = LESSONS.find(({ id }) => id === row.related);
   // The related lesson has replaced the run that the task refers to.

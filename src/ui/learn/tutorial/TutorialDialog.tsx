@@ -11,7 +11,7 @@ import { useLanguage } from '../../core/hooks.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { matchesSearch, numberOf } from './filterRowsByQuery.ts';
 import { openRow } from './openRow.ts';
-import type { Row, RowTarget } from './rows/row.ts';
+import type { RowTarget, TutorialRow } from './rows/row.ts';
 import { ROWS, SECTIONS } from './rows/table.ts';
 import { readProgress } from './storedProgress.ts';
 import styles from './TutorialDialog.module.css';
@@ -94,7 +94,7 @@ export function TutorialDialog() {
 }
 
 interface RowButtonProps {
-  readonly row: Row;
+  readonly row: TutorialRow;
   readonly isVisited: boolean;
   readonly onOpen: (number: number) => void;
 }
@@ -123,7 +123,8 @@ function RowButton({ row, isVisited, onOpen }: RowButtonProps) {
 
   function targetName(target: RowTarget): string {
     if (target.type === 'page') return messages.page;
-    const summaries: readonly { readonly id: string; readonly title: Row['claim'] }[] = target.type === 'lesson' ? LESSONS : SCENES;
+    const summaries: readonly { readonly id: string; readonly title: TutorialRow['claim'] }[] =
+      target.type === 'lesson' ? LESSONS : SCENES;
     const title = summaries.find(({ id }) => id === target.id)?.title ?? target.id;
     return messages[target.type](localize(language, title));
   }

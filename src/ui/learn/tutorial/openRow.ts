@@ -13,7 +13,7 @@ import { closeGuidedRun, replaceRun } from '../../session/replaceRun.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { stepsOf } from '../lessons/steps.ts';
 import { preparedRun } from './preparedRun.ts';
-import { exerciseOf, type LessonTarget, type PageTarget, type RowTarget, type SceneTarget, subjectOfRow } from './rows/row.ts';
+import { type LessonTarget, type PageTarget, type RowTarget, rowActionsOf, type SceneTarget, subjectOfRow } from './rows/row.ts';
 import { ROWS } from './rows/table.ts';
 import { saveVisit } from './storedProgress.ts';
 
@@ -46,7 +46,7 @@ export function openRow(app: AppServices, number: number, title: string, target 
       return app.actions.reportChunkError();
     }
     if (!isCurrentRequest()) return;
-    const { exhibit } = exerciseOf(target);
+    const { exhibit } = rowActionsOf(target);
     showRow(app, target);
     app.pageState.setState({ openingRow: undefined });
     if (exhibit !== undefined) open('exhibit', { exhibit });
@@ -90,7 +90,7 @@ function hideView(state: TutorialState): void {
 function showRow(app: AppServices, target: RowTarget): void {
   const subject = subjectOfRow(target);
   stateOf(app).hideView = subject && showSubject(app, subject);
-  if (exerciseOf(target).isRealTime === true) app.runs.getState().run.setSpeed(1);
+  if (rowActionsOf(target).isRealTime === true) app.runs.getState().run.setSpeed(1);
 }
 
 async function openTarget(

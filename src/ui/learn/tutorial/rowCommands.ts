@@ -3,10 +3,10 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { isBlocked } from '../../core/stores/consolePanes.ts';
 import type { ConsoleStore, Consoles } from '../../core/stores/consoles.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
-import type { Command, Exercise } from './rows/row.ts';
+import type { RowActions, RowCommand } from './rows/row.ts';
 
 /** How many of the commands have been entered, in their order. Other commands may come between them. */
-export function enteredCount({ tabs }: Pick<Consoles, 'tabs'>, commands: readonly Command[]): number {
+export function enteredCount({ tabs }: Pick<Consoles, 'tabs'>, commands: readonly RowCommand[]): number {
   const searchFrom = new Map<number, number>();
   for (const [count, { client, line }] of commands.entries()) {
     const history = tabs.find((tab) => tab.client === client)?.session.history ?? [];
@@ -18,7 +18,7 @@ export function enteredCount({ tabs }: Pick<Consoles, 'tabs'>, commands: readonl
 }
 
 /** Types a command into its session's empty prompt. On a phone it stays in the bar, because the console would cover the cluster. */
-export function offerCommand({ media }: AppServices, store: ConsoleStore, { commands = [] }: Exercise, next: Command): void {
+export function offerCommand({ media }: AppServices, store: ConsoleStore, { commands = [] }: RowActions, next: RowCommand): void {
   const shell = store.getState().shell(next.client);
   if (media(PHONE).matches || shell === undefined) return;
   const { tabs, panes } = store.getState();
@@ -30,7 +30,12 @@ export function offerCommand({ media }: AppServices, store: ConsoleStore, { comm
 }
 
 /** @returns false if the user has closed the command's session */
-export function runCommand(app: AppServices, store: ConsoleStore, { readsOutput }: Exercise, { client, line }: Command): boolean {
+export function runCommand(
+  app: AppServices,
+  store: ConsoleStore,
+  { readsOutput }: RowActions,
+  { client, line }: RowCommand,
+): boolean {
   const { activate, setOpen, shell, submit } = store.getState();
   if (shell(client) === undefined) return false;
   activate(client);

@@ -7,7 +7,7 @@ import { liveMessages } from '../../../i18n/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { formatValue } from './formatValue.ts';
-import { fetchKeyHistory, type KeyHistory } from './keyHistory.ts';
+import { fetchKeyHistory, type LiveKeyHistory } from './keyHistory.ts';
 import styles from './LivePage.module.css';
 import type { LiveClusterProps } from './liveCluster.ts';
 import { formatApiError, sendRequest } from './sendRequest.ts';
@@ -123,7 +123,7 @@ interface HistoryProps extends KeysProps {
 
 function History({ live: { connection, target }, keyBytes, onWatch, onClose }: HistoryProps) {
   const messages = liveMessages(useMessages()).keys;
-  const [history, setHistory] = useState<KeyHistory | undefined>(undefined);
+  const [history, setHistory] = useState<LiveKeyHistory | undefined>(undefined);
   const key = formatValue(keyBytes);
   const read = (before: readonly KeyValue[]) =>
     fetchKeyHistory(target, connection.getState().info?.endpoints ?? [], keyBytes, before, VERSIONS_PER_PAGE).then(setHistory);

@@ -3,7 +3,7 @@ import type { Bytes } from '../../../base/index.ts';
 import { type ConsoleTarget, type KeyValue, rangeRequest } from '../../../console/index.ts';
 import { formatApiError, sendRequest } from './sendRequest.ts';
 
-export interface KeyHistory {
+export interface LiveKeyHistory {
   /** Newest first. */
   readonly versions: readonly KeyValue[];
   /** Why the list ends: older versions remain, the key's creation was reached, older ones are compacted, or a request failed. */
@@ -17,7 +17,7 @@ export async function fetchKeyHistory(
   key: Bytes,
   before: readonly KeyValue[],
   count: number,
-): Promise<KeyHistory> {
+): Promise<LiveKeyHistory> {
   const versions = [...before];
   while (versions.length < before.length + count) {
     const last = versions.at(-1);

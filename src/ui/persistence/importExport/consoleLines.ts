@@ -1,7 +1,7 @@
 /** Converts console scrollback to and from the format of run files and links. */
 import { utf8Encode } from '../../../base/index.ts';
 import type { FinishedCommand, Hint, SessionLine, SessionState } from '../../../console/index.ts';
-import type { KeptLine, KeptTab } from '../../../workers/index.ts';
+import type { KeptLine, SavedConsoleTab } from '../../../workers/index.ts';
 import { type ConsoleTab, linesReadByCommands, memberAtLine } from '../../core/stores/consoles.ts';
 
 /** Limits for the lines of all consoles together. */
@@ -102,7 +102,7 @@ function revisionOf({ revision }: { readonly revision?: number | undefined }) {
 }
 
 /** Keeps the newest lines of all consoles that fit the budget, and truncates overlong lines. */
-export function newestLines(tabs: readonly KeptTab[], budget: LineBudget): readonly KeptTab[] {
+export function newestLines(tabs: readonly SavedConsoleTab[], budget: LineBudget): readonly SavedConsoleTab[] {
   // Reversed, so that among lines with the same time the later one counts as newer.
   const all = tabs.flatMap(({ lines }) => lines).reverse();
   const storedLines = new Map<KeptLine, KeptLine>();

@@ -8,7 +8,7 @@ import {
   withSettledIndex,
 } from '../../../console/index.ts';
 import { ENGLISH, formatHint, type Messages } from '../../../i18n/index.ts';
-import type { KeptTab, Run, SavedRun } from '../../../workers/index.ts';
+import type { Run, SavedConsoleTab, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import { exportLines, MAX_COMMAND_CALLS, newestLines } from './consoleLines.ts';
@@ -125,7 +125,7 @@ interface TabExportOptions {
   readonly formatHintText: (hint: Hint) => string;
 }
 
-function exportTab(tab: ConsoleTab, { end, until, calls: known, formatHintText }: TabExportOptions): KeptTab {
+function exportTab(tab: ConsoleTab, { end, until, calls: known, formatHintText }: TabExportOptions): SavedConsoleTab {
   const { client, member, session } = tab;
   const inProgress = commandAt(session, end);
   const calls = inProgress?.calls.filter((call) => known.has(call)) ?? [];

@@ -1,6 +1,6 @@
 /** Rebuilds console sessions from a run file or link. */
 import { createSession } from '../../../console/index.ts';
-import type { KeptTab, SavedRun } from '../../../workers/index.ts';
+import type { SavedConsoleTab, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
 import { importLines } from './consoleLines.ts';
 
@@ -10,7 +10,7 @@ export function importSessions({ tabs, front, isOpen = false }: SavedRun['consol
   return active === undefined ? undefined : { tabs: tabs.map(tabOf), active, open: isOpen };
 }
 
-function tabOf({ client, member, history, lines, running }: KeptTab): ConsoleTab {
+function tabOf({ client, member, history, lines, running }: SavedConsoleTab): ConsoleTab {
   const { asked, ...scrollback } = importLines(lines, member);
   const session = { ...createSession([]), ...scrollback };
   return {

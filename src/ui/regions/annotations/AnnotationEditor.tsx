@@ -5,8 +5,8 @@ import { MAX_ANSWERS, type Mark } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { answerLetter } from '../../components/question/answerLetters.ts';
 import {
+  type AnnotationDraft,
   annotationFromDraft,
-  type Draft,
   type DraftAnswer,
   type DraftError,
   draftOf,
@@ -36,7 +36,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const first = useRef<HTMLTextAreaElement>(null);
   useEffect(() => first.current?.focus(), []);
 
-  const change = (next: Draft) => {
+  const change = (next: AnnotationDraft) => {
     setDraft(next);
     setError(undefined);
   };
@@ -113,9 +113,9 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
 }
 
 interface AnswerFieldsProps {
-  readonly draft: Draft;
+  readonly draft: AnnotationDraft;
   readonly showsBothLanguages: boolean;
-  readonly onChange: (draft: Draft) => void;
+  readonly onChange: (draft: AnnotationDraft) => void;
 }
 
 export function AnswerFields({ draft, showsBothLanguages, onChange }: AnswerFieldsProps) {

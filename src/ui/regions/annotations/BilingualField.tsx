@@ -1,15 +1,15 @@
 /** A text input of the annotation editor: one field in the current language, or one per language. */
 import type { Ref } from 'react';
 import { LANGUAGES } from '../../../i18n/index.ts';
-import type { BilingualText } from '../../core/annotationDraft.ts';
+import type { DraftText } from '../../core/annotationDraft.ts';
 import { useLanguage } from '../../core/hooks.ts';
 import styles from './AnnotationEditor.module.css';
 
 interface BilingualFieldProps {
   readonly label: string;
-  readonly value: BilingualText;
+  readonly value: DraftText;
   readonly showsBothLanguages: boolean;
-  readonly onChange: (value: BilingualText) => void;
+  readonly onChange: (value: DraftText) => void;
   /** The fields are textareas. */
   readonly isMultiline?: boolean;
   /** Points to the first textarea. */

@@ -2,7 +2,7 @@
 import { type HistoryBar, type HistoryChart, historyLanes, RETURN_OFFSET, type VisiblePart } from '../../../view/index.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { type AxisContext, layoutAxisTicks, layoutPlayhead, type Tick } from '../sequence/layout/axis.ts';
-import type { Box, DiagramInput, DiagramScene, Point, Primitive } from '../sequence/layout/primitives.ts';
+import type { DiagramBox, DiagramInput, DiagramPoint, DiagramScene, Primitive } from '../sequence/layout/primitives.ts';
 import type { HistoryTexts } from './historyTexts.ts';
 
 export interface HistoryInput
@@ -21,7 +21,7 @@ export interface HistoryInput
 
 interface PlacedBar {
   readonly bar: HistoryBar;
-  readonly box: Box;
+  readonly box: DiagramBox;
 }
 
 export interface HistoryScene extends DiagramScene {
@@ -38,7 +38,7 @@ const MIN_LABELLED_ZOOM = 0.2;
 const NARROW = 600;
 
 /** The area between the clients' names and the axis. */
-export function historyPlot({ chart, width, height, fontSize, measure, texts }: Omit<HistoryInput, 'part'>): Box {
+export function historyPlot({ chart, width, height, fontSize, measure, texts }: Omit<HistoryInput, 'part'>): DiagramBox {
   const clients = new Set(chart.bars.map(({ operation }) => operation.client));
   const x = Math.round(16 + Math.max(0, ...[...clients].map((client) => measure(laneName(texts, client, width), 'bold'))));
   return { x, y: fontSize + 8, width: Math.max(1, width - x - 4), height: Math.max(1, height - fontSize - 8) };
@@ -72,7 +72,7 @@ export function layoutHistory(input: HistoryInput): HistoryScene {
   frame.push({ type: 'ticks', xs: gaps.flatMap((x) => [x - 2, x + 2]), y: plot.y - 4, height: 8, slant: 4, colour: palette.muted });
 
   /** Undefined if the bar's row is not shown. */
-  function boxOf({ operation, row, from, to }: HistoryBar): Box | undefined {
+  function boxOf({ operation, row, from, to }: HistoryBar): DiagramBox | undefined {
     const band = lanes.find(({ client }) => client === operation.client)?.rows.get(row);
     if (band === undefined) return undefined;
     const height = Math.min(2 * fontSize, 0.8 * band.height * pitch);
@@ -140,7 +140,7 @@ function barShapes(
 }
 
 /** The longest label that fits, in the visible part of the bar. */
-function barLabel({ texts, measure, fontSize, palette }: HistoryInput, plot: Box, { bar, box }: PlacedBar): Primitive[] {
+function barLabel({ texts, measure, fontSize, palette }: HistoryInput, plot: DiagramBox, { bar, box }: PlacedBar): Primitive[] {
   if (box.height < fontSize) return [];
   const padding = LABEL_PADDING * fontSize;
   const x = Math.max(box.x, plot.x) + padding;
@@ -152,10 +152,10 @@ function barLabel({ texts, measure, fontSize, palette }: HistoryInput, plot: Box
 
 function linearizationShapes(
   { pointColour: colour, fontSize }: HistoryInput,
-  plot: Box,
-  points: readonly (Point & { readonly size: number })[],
+  plot: DiagramBox,
+  points: readonly (DiagramPoint & { readonly size: number })[],
 ): Primitive[] {
-  const isNear = (from: Point, to: Point) => to.x >= plot.x - fontSize && from.x <= plot.x + plot.width + fontSize;
+  const isNear = (from: DiagramPoint, to: DiagramPoint) => to.x >= plot.x - fontSize && from.x <= plot.x + plot.width + fontSize;
   const lines = points.flatMap((to, i): Primitive[] => {
     const from = points[i - 1];
     return from !== undefined && isNear(from, to) ? [{ type: 'line', from, to, width: fontSize / 9, colour, alpha: 0.6 }] : [];
@@ -181,7 +181,7 @@ function realTimeArrows({ conflicting, palette, fontSize }: HistoryInput, placed
 /** Says that the history continues beyond the loaded operations. */
 function edgeNotes(
   { hasEarlier, hasLater, chart, texts, measure, palette, fontSize }: HistoryInput,
-  plot: Box,
+  plot: DiagramBox,
   xAt: (position: number) => number,
 ): Primitive[] {
   const note = { type: 'text', y: plot.y + fontSize, font: 'plain', colour: palette.muted } as const;
@@ -195,7 +195,7 @@ function edgeNotes(
 }
 
 interface AxisParts {
-  readonly plot: Box;
+  readonly plot: DiagramBox;
   readonly frame: Primitive[];
   readonly labels: Primitive[];
   xAt(position: number): number;
@@ -227,7 +227,7 @@ function layoutHistoryAxis(input: HistoryInput, { plot, frame, labels, xAt }: Ax
 }
 
 /** The nearest bar within `reach` px. */
-export function barAtPoint({ placed }: HistoryScene, { x, y }: Point, reach: number): HistoryBar | undefined {
+export function barAtPoint({ placed }: HistoryScene, { x, y }: DiagramPoint, reach: number): HistoryBar | undefined {
   const distanceTo = ({ box }: PlacedBar) =>
     Math.hypot(Math.max(0, box.x - x, x - box.x - box.width), Math.max(0, box.y - y, y - box.y - box.height));
   return placed.filter((each) => distanceTo(each) <= reach).sort((a, b) => distanceTo(a) - distanceTo(b))[0]?.bar;

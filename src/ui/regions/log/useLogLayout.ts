@@ -2,9 +2,9 @@
 import { type RefObject, useCallback, useLayoutEffect, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import {
+  type FocusRange,
   type Frame,
   followedRange,
-  type IndexRange,
   type LogGrid,
   logGrid,
   logWindow,
@@ -24,7 +24,7 @@ export interface LogScroll {
 interface LogOptions {
   readonly phone: boolean;
   /** Shows exactly these indexes. */
-  readonly range: IndexRange | undefined;
+  readonly range: FocusRange | undefined;
   /** Undefined follows the log. */
   readonly scroll: LogScroll | undefined;
   /** Every entry shows its text. */

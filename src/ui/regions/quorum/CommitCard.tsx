@@ -1,7 +1,7 @@
 /** The quorum card for the next commit: which voters have persisted and acknowledged the entry, and how many more are needed. */
 import type { DiskState } from '../../../view/index.ts';
 import { QuorumDots } from '../log/icons.tsx';
-import type { Fact, FactProps, QuorumMessages } from './cardProps.ts';
+import type { FactProps, QuorumMessages, QuorumStatusOf } from './cardProps.ts';
 import { JointBars, type VoterAppearance } from './JointBars.tsx';
 import { CardText, QuorumCard } from './QuorumCard.tsx';
 import { OFFLINE_STYLES, VotersBar } from './VotersBar.tsx';
@@ -41,7 +41,10 @@ export function CommitCard({ fact, messages }: FactProps<'commit'>) {
 }
 
 /** The conclusion and explanation for the state of the next commit. Exported for tests. */
-export function describeCommit(fact: Fact<'commit'>, messages: QuorumMessages): { readonly bold: string; readonly why: string } {
+export function describeCommit(
+  fact: QuorumStatusOf<'commit'>,
+  messages: QuorumMessages,
+): { readonly bold: string; readonly why: string } {
   const { leader, needed, have, voters } = fact;
   const { index } = fact.entry;
   const missing = needed - have;

@@ -2,10 +2,10 @@
 import type { Messages } from '../../../i18n/index.ts';
 import type { QuorumStatusData } from '../../../view/index.ts';
 
-export type Fact<T extends QuorumStatusData['type']> = Extract<QuorumStatusData, { readonly type: T }>;
+export type QuorumStatusOf<T extends QuorumStatusData['type']> = Extract<QuorumStatusData, { readonly type: T }>;
 export type QuorumMessages = Messages['quorum'];
 
 export interface FactProps<T extends QuorumStatusData['type']> {
-  readonly fact: Fact<T>;
+  readonly fact: QuorumStatusOf<T>;
   readonly messages: QuorumMessages;
 }

@@ -17,7 +17,7 @@ import type { FollowMode } from '../../core/stores/sequence.ts';
 import { createDiagramCanvas, fontSizeOf, type Size } from './diagramCanvas.ts';
 import type { GestureTarget } from './gestures.ts';
 import { eventAtPoint, layoutDiagram } from './layout/layoutDiagram.ts';
-import type { Diagram, DiagramInput, DiagramLabels, Highlight } from './layout/primitives.ts';
+import type { Diagram, DiagramHighlight, DiagramInput, DiagramLabels } from './layout/primitives.ts';
 import { highlightOf, idOfSelectable, selectableOf } from './selection.ts';
 import { contains, fitActivity, followPlayhead, panRange, revealTime, spanOf, wholeRun, zoomRange } from './viewport.ts';
 
@@ -35,7 +35,7 @@ interface Resolved {
   readonly index: SequenceIndex;
   readonly count: number;
   readonly id: number | undefined;
-  readonly highlight: Highlight | undefined;
+  readonly highlight: DiagramHighlight | undefined;
 }
 
 /** A burst gets at least this many link latencies of width, which is enough for a forwarded write. */

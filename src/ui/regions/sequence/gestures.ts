@@ -1,12 +1,12 @@
 /** Pointer and keyboard input of a diagram with lanes and a time axis: click, drag, pinch, wheel and keys. */
-import type { Box, Point } from './layout/primitives.ts';
+import type { DiagramBox, DiagramPoint } from './layout/primitives.ts';
 
 /** The controller of a diagram whose selectable items are `Item`s. */
 export interface GestureTarget<Item> {
   /** The area of the lanes in the latest paint. */
-  plot(): Box | undefined;
+  plot(): DiagramBox | undefined;
   timeAt(x: number): number;
-  itemAt(point: Point, reach: number): Item | undefined;
+  itemAt(point: DiagramPoint, reach: number): Item | undefined;
   /** When the selected item happened or began. */
   selectedTime(): number | undefined;
   select(item: Item | undefined): void;
@@ -44,12 +44,12 @@ export function attachGestures<Item>(
   controller: GestureTarget<Item>,
   listeners: GestureListeners<Item>,
 ): () => void {
-  const pointers = new Map<number, Point>();
+  const pointers = new Map<number, DiagramPoint>();
   /** A press becomes a pan once the pointer has moved. A press on the axis scrubs. */
   let gesture: 'press' | 'pan' | 'scrub' | undefined;
   const plot = () => controller.plot() ?? { x: 0, y: 0, width: 1, height: 1 };
   const reachOf = ({ pointerType }: PointerEvent) => (pointerType === 'touch' ? TOUCH_REACH : MOUSE_REACH);
-  const pointOf = ({ clientX, clientY }: MouseEvent): Point => {
+  const pointOf = ({ clientX, clientY }: MouseEvent): DiagramPoint => {
     const { left, top } = element.getBoundingClientRect();
     return { x: clientX - left, y: clientY - top };
   };
@@ -82,7 +82,7 @@ export function attachGestures<Item>(
     controller.pan((before.x - point.x) / pointers.size / plot().width);
     const other = [...pointers].find(([id]) => id !== event.pointerId)?.[1];
     if (other === undefined) return;
-    const distanceOf = ({ x, y }: Point) => Math.max(TOUCH_REACH, Math.hypot(x - other.x, y - other.y));
+    const distanceOf = ({ x, y }: DiagramPoint) => Math.max(TOUCH_REACH, Math.hypot(x - other.x, y - other.y));
     controller.zoom(distanceOf(before) / distanceOf(point), (point.x + other.x) / 2);
   }
 

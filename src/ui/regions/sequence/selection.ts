@@ -13,7 +13,7 @@ import {
   sequenceEventAt,
 } from '../../../view/index.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
-import type { Highlight } from './layout/primitives.ts';
+import type { DiagramHighlight } from './layout/primitives.ts';
 
 export function selectableOf(event: SequenceEvent): Selectable | undefined {
   if (event.type === 'message') return { type: 'flight', flight: event.flight, sentAt: event.at };
@@ -39,7 +39,7 @@ export function idOfSelectable(index: SequenceIndex, item: Selectable): number |
 }
 
 /** @param id the event that stands for the item, if there is one */
-export function highlightOf(index: SequenceIndex, item: Selectable, id: number | undefined): Highlight | undefined {
+export function highlightOf(index: SequenceIndex, item: Selectable, id: number | undefined): DiagramHighlight | undefined {
   if (item.type === 'member') return { isSelected: () => false, cone: undefined, lane: item.member };
   if (id === undefined) {
     const point = item.type === 'event' ? pointOfRef(index, item.ref) : undefined;

@@ -1,5 +1,5 @@
 /** Computes the diagram's time range: zooming, panning, and following the activity or the playhead. Times are virtual µs. */
-import type { Activity, TimeRange } from '../../../view/index.ts';
+import type { TimeRange, TrafficSpan } from '../../../view/index.ts';
 
 const MIN_SPAN = 1;
 const HOUR = 3_600_000_000;
@@ -51,7 +51,7 @@ export function followPlayhead(range: TimeRange, playhead: number): TimeRange {
  * @param minSpan leaves room for a burst that has only begun
  */
 export function fitActivity(
-  activity: Activity | undefined,
+  activity: TrafficSpan | undefined,
   time: number,
   current: TimeRange | undefined,
   minSpan: number,

@@ -116,7 +116,7 @@ export function tickText(time: number, step: number): string {
 }
 
 /** A label to be placed in the row above the lanes. */
-export interface LabelRequest {
+export interface TimelineLabelRequest {
   readonly x: number;
   /** Alternative texts, from longest to shortest. */
   readonly texts: readonly string[];
@@ -145,7 +145,7 @@ const LABEL_GAP = 8;
  * covers a marker of equal or higher rank. `taken` lists intervals that are already occupied.
  */
 export function placeLabels(
-  labels: readonly LabelRequest[],
+  labels: readonly TimelineLabelRequest[],
   measure: (text: string, label: number) => number,
   left: number,
   right: number,
@@ -164,7 +164,7 @@ export function placeLabels(
   }
   return placed;
 
-  function place(label: LabelRequest, i: number): PlacedLabel | undefined {
+  function place(label: TimelineLabelRequest, i: number): PlacedLabel | undefined {
     const sides = label.side === 'right' ? (['right', 'left'] as const) : (['left', 'right'] as const);
     for (const text of label.texts) {
       const width = measure(text, i);

@@ -1,12 +1,12 @@
 /** Paints the timeline's label row: the markers of terms and user actions, and the playhead with its time. */
 import { bandLeaderAt } from '../../../view/index.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
-import { type LabelRequest, type MarkerTarget, PIN_WIDTH, type PlacedLabel, placeLabels, xOf } from './geometry.ts';
+import { type MarkerTarget, PIN_WIDTH, type PlacedLabel, placeLabels, type TimelineLabelRequest, xOf } from './geometry.ts';
 import type { Context2D, Lanes, TimelineView } from './timelineView.ts';
 
 interface Marker {
   readonly time: number;
-  readonly label: LabelRequest;
+  readonly label: TimelineLabelRequest;
   readonly colour: string;
   readonly bold: boolean;
   readonly fault: boolean;
@@ -82,7 +82,7 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
   }
   for (const { time, labels: texts } of view.violations) {
     if (!isVisible(time)) continue;
-    const label: LabelRequest = { x: xOf(plot, time), texts, rank: 4, side: 'left', gap: 12 };
+    const label: TimelineLabelRequest = { x: xOf(plot, time), texts, rank: 4, side: 'left', gap: 12 };
     const colour = tokens.text('--fault');
     markers.push({
       time,

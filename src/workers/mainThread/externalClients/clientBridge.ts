@@ -5,10 +5,10 @@
 import {
   type Channel,
   EXTERNAL_CLIENT,
-  type MemberState,
   serveTarget,
   TAB,
   type TabGreeting,
+  type TabMemberState,
   type TabPorts,
   type TabUpdate,
 } from '../../../channel/index.ts';
@@ -197,7 +197,7 @@ export function openClientBridge(
 }
 
 /** While the run is still opening, members count as up and respond later. */
-function memberStatesOf(run: Run): readonly MemberState[] {
+function memberStatesOf(run: Run): readonly TabMemberState[] {
   const isReady = run.state().phase === 'ready';
   const frame = run.frame();
   return frame.members.map(({ health, ordinal }) => {

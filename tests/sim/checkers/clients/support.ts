@@ -2,7 +2,7 @@
 import { ZERO_ID } from '../../../../src/base/index.ts';
 import type { ApiRequest, PutRequest, RangeRequest } from '../../../../src/engine/server/index.ts';
 import { checkClients } from '../../../../src/sim/checkers/clients/checkClients.ts';
-import type { Contradiction } from '../../../../src/sim/checkers/clients/findings.ts';
+import type { ClientContradiction } from '../../../../src/sim/checkers/clients/findings.ts';
 import { type ClientChecker, createClientChecker } from '../../../../src/sim/checkers/clients/state.ts';
 import { createVerdictListener } from '../../../../src/sim/checkers/clientVerdicts.ts';
 import { createClusterModel } from '../../../../src/sim/checkers/clusterModel.ts';
@@ -13,7 +13,7 @@ import { ask, type Cluster, get, pass, put } from '../../support.ts';
 
 export interface CheckResult {
   readonly checker: ClientChecker;
-  readonly violations: readonly (Contradiction & { readonly time: number })[];
+  readonly violations: readonly (ClientContradiction & { readonly time: number })[];
   readonly rules: readonly string[];
   readonly undecided: number;
 }

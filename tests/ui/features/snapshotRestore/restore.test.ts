@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { ZERO_ID } from '../../../../src/base/index.ts';
 import { encodeSnapshotFile, type StateSnapshot } from '../../../../src/engine/server/index.ts';
 import { ENGLISH, loadMessages } from '../../../../src/i18n/index.ts';
-import { createOverlayStore, type SnapshotFileError } from '../../../../src/ui/core/stores/overlay.ts';
+import { createOverlayStore, type SnapshotOpenError } from '../../../../src/ui/core/stores/overlay.ts';
 import { formatSnapshotError } from '../../../../src/ui/features/snapshotRestore/RestoreDialog.tsx';
 import { offerRestore } from '../../../../src/ui/persistence/importExport/snapshotFile.ts';
 
@@ -159,7 +159,7 @@ it('the etcdutl command is labelled as not for this file, which a real etcd cann
 });
 
 describe('an error message', () => {
-  const refusalOf = async (bytes: string): Promise<SnapshotFileError> => {
+  const refusalOf = async (bytes: string): Promise<SnapshotOpenError> => {
     const { outcome } = await offerFile(bytes);
     if (outcome.ok) throw new Error('it was taken');
     return outcome.error;

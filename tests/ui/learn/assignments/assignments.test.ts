@@ -1,6 +1,6 @@
 /** The draft, the stored assignments, and the rules of a student's progress. */
 import { expect, test, vi } from 'vitest';
-import { type Assignment, type Attempt, digestOf, lessonItem } from '../../../../src/assignments/index.ts';
+import { type Assignment, digestOf, lessonItem, type SubmittedAttempt } from '../../../../src/assignments/index.ts';
 import { LESSONS, loadLesson, type Outcome } from '../../../../src/lessons/index.ts';
 import { draftOf } from '../../../../src/ui/core/annotationDraft.ts';
 import { buildAssignment, ownChallengeOf, sizeOf } from '../../../../src/ui/learn/assignments/assignmentDraft.ts';
@@ -29,7 +29,10 @@ const answers = [
 ];
 const QUIZ: Assignment = { title: '第 3 周', items: [{ type: 'question', text: 'Two of four?', answers }] };
 
-const attemptUntil = (end: number): Attempt => ({ journal: [{ at: 1, order: 0, action: { type: 'crash', member: 1 } }], end });
+const attemptUntil = (end: number): SubmittedAttempt => ({
+  journal: [{ at: 1, order: 0, action: { type: 'crash', member: 1 } }],
+  end,
+});
 
 test('an assignment stores the answers of a lesson in the order in which the page shows them', async () => {
   const { items } = await buildAssignment({ ...EMPTY_DRAFT, picks: { lesson: ['L20'], challenge: [], drill: [] } });

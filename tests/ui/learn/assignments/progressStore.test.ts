@@ -1,13 +1,13 @@
 /** Several tabs work on one assignment, in seeded orders, with storage that fills up and writes that overwrite each other. */
 import { describe, expect, test, vi } from 'vitest';
-import { type Assignment, type Attempt, digestOf } from '../../../../src/assignments/index.ts';
+import { type Assignment, digestOf, type SubmittedAttempt } from '../../../../src/assignments/index.ts';
 import { below, createPrng } from '../../../../src/base/index.ts';
 import type { Outcome } from '../../../../src/lessons/index.ts';
 import {
+  type AssignmentProgress,
   emptyProgress,
   type ItemProgress,
   merge,
-  type Progress,
   withAnswer,
   withAttempt,
   withExerciseAnswer,
@@ -24,12 +24,15 @@ const QUIZ: Assignment = { title: 'Quiz', items: ['1', '2', '3'].map((text) => (
 const DIGEST = digestOf(QUIZ);
 const OUTCOMES: readonly Outcome[] = ['unfinished', 'unfinished', 'timeout', 'forbidden', 'solved'];
 
-const attemptUntil = (end: number): Attempt => ({ journal: [{ at: 0, order: 0, action: { type: 'crash', member: 1 } }], end });
-const inItem = (index: number, update: (item: ItemProgress) => ItemProgress) => (progress: Progress) => ({
+const attemptUntil = (end: number): SubmittedAttempt => ({
+  journal: [{ at: 0, order: 0, action: { type: 'crash', member: 1 } }],
+  end,
+});
+const inItem = (index: number, update: (item: ItemProgress) => ItemProgress) => (progress: AssignmentProgress) => ({
   ...progress,
   items: progress.items.map((item, i) => (i === index ? update(item) : item)),
 });
-const summaryOf = ({ name, items }: Progress) => ({
+const summaryOf = ({ name, items }: AssignmentProgress) => ({
   name,
   answers: items.map((item) => item.answers[0]),
   end: items[0]?.attempt?.end,
@@ -44,7 +47,7 @@ test('every tab ends with the last name, the first answers and the best attempt'
       if (isFull) throw new Error('full');
       items.set(key, value);
     });
-    const messages: { readonly to: number; readonly progress: Progress }[] = [];
+    const messages: { readonly to: number; readonly progress: AssignmentProgress }[] = [];
     const open = (from: number) =>
       createProgressStore(DIGEST, QUIZ, (progress) =>
         messages.push(...[0, 1, 2].flatMap((to) => (to === from ? [] : { to, progress }))),
@@ -140,7 +143,7 @@ test('a record of version 0.2, which has no times, opens unchanged, and its answ
 describe('the name that exercises are drawn from', () => {
   const PRACTICE: Assignment = { title: '', items: [{ type: 'practice', kinds: ['vote'], count: 2, generator: 1 }, ...QUIZ.items] };
   const open = () => createProgressStore(digestOf(PRACTICE), PRACTICE, () => {});
-  const workOf = ({ name, items }: Progress) => [name, items[0]?.answers, items[1]?.answers];
+  const workOf = ({ name, items }: AssignmentProgress) => [name, items[0]?.answers, items[1]?.answers];
 
   test('is fixed in every tab and after a reload, as are the first answers', () => {
     stubWebStorage('localStorage');

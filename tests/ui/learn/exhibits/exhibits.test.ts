@@ -8,13 +8,13 @@ import { hexEncode, utf8Encode } from '../../../../src/base/index.ts';
 import { exampleGoProgram } from '../../../../src/console/index.ts';
 import { exhibitMessages, loadMessages } from '../../../../src/i18n/index.ts';
 import { scenarioOf, sendAndWait, startRun } from '../../../../src/sim/exhibits/shortRun.ts';
-import { MILLISECOND, simulateLostWrites, simulatePutAndGet, WRITE_PLAN, type WriteOutcome } from '../../../../src/sim/index.ts';
+import { MILLISECOND, simulateLostWrites, simulatePutAndGet, WRITE_PLAN, type WriteDurability } from '../../../../src/sim/index.ts';
 import { groupOverlap, majorityOf, oppositeGroups } from '../../../../src/ui/learn/exhibits/groupOverlap.ts';
 import { bookingOf, FREE_SEAT } from '../../../../src/ui/learn/exhibits/seatBooking.ts';
 import { wireForms } from '../../../../src/ui/learn/exhibits/wireForms.ts';
 
 describe('lost writes', () => {
-  const countsAt = (crashAt: number, wanted: WriteOutcome) =>
+  const countsAt = (crashAt: number, wanted: WriteDurability) =>
     simulateLostWrites(crashAt).map(({ fates }) => fates.filter((fate) => fate === wanted).length);
 
   test('in mid-stream a single server loses everything, asynchronous replication the last writes, and etcd none', () => {

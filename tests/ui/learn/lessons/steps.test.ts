@@ -2,7 +2,14 @@
 import { expect, test } from 'vitest';
 import type { SavedRun } from '../../../../src/runs/index.ts';
 import { freshScenario } from '../../../../src/sim/index.ts';
-import { type Step, stepAfter, stepAt, stepBefore, stepsOf, withShuffledAnswers } from '../../../../src/ui/learn/lessons/steps.ts';
+import {
+  type PlayerStep,
+  stepAfter,
+  stepAt,
+  stepBefore,
+  stepsOf,
+  withShuffledAnswers,
+} from '../../../../src/ui/learn/lessons/steps.ts';
 
 const caption = (at: number) => ({ type: 'caption' as const, at, text: `said at ${at}` });
 const question = (at: number, answers: number) => ({
@@ -26,7 +33,7 @@ function scene(seed: number, marks: SavedRun['marks']): SavedRun {
 }
 
 const STEPS = stepsOf({ scenes: [scene(1, [caption(10), question(10, 3), caption(30), caption(30)]), scene(2, [question(5, 2)])] });
-const summary = (step: Step | undefined) => step && `${step.type} ${step.scene} ${step.at}`;
+const summary = (step: PlayerStep | undefined) => step && `${step.type} ${step.scene} ${step.at}`;
 
 test('a question is explained after its result has played', () => {
   expect(STEPS.map(summary)).toEqual([

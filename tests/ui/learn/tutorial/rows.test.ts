@@ -15,7 +15,7 @@ import { tutorialRowOf } from '../../../../src/ui/core/stores/activity.ts';
 import { inlineViewOf, isTallView } from '../../../../src/ui/core/stores/subject.ts';
 import { endTutorial, openRow } from '../../../../src/ui/learn/tutorial/openRow.ts';
 import { enteredCount, offerCommand, runCommand } from '../../../../src/ui/learn/tutorial/rowCommands.ts';
-import { exerciseOf } from '../../../../src/ui/learn/tutorial/rows/row.ts';
+import { rowActionsOf } from '../../../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS } from '../../../../src/ui/learn/tutorial/rows/table.ts';
 import { exportWholeRun } from '../../../../src/ui/persistence/importExport/exportRun.ts';
 import { isActivity } from '../../../../src/ui/persistence/storedActivity.ts';
@@ -97,7 +97,7 @@ test('on a laptop, every row opens what it says, and its commands do what it say
       const { lines } = await run.query('logLines', run.playhead() + 1, member || 1, { level: 'info', text });
       expect.soft(lines.map((each) => jsonLine(each, '')).at(-1), row).toMatch(line);
     }
-    const exercise = exerciseOf(opens);
+    const exercise = rowActionsOf(opens);
     const { commands = [] } = exercise;
     expect(commands.length === 0 || (ends ?? prints) !== undefined, `${row} has an expected result`).toBe(true);
     for (const [count, command] of commands.entries()) {

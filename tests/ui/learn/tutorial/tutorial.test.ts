@@ -3,7 +3,7 @@ import { expect, it, test } from 'vitest';
 import { LESSONS } from '../../../../src/lessons/index.ts';
 import { matchesSearch, numberOf } from '../../../../src/ui/learn/tutorial/filterRowsByQuery.ts';
 import { matchingSteps } from '../../../../src/ui/learn/tutorial/openRow.ts';
-import type { Row } from '../../../../src/ui/learn/tutorial/rows/row.ts';
+import type { TutorialRow } from '../../../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS, SECTIONS } from '../../../../src/ui/learn/tutorial/rows/table.ts';
 import { readProgress, saveVisit } from '../../../../src/ui/learn/tutorial/storedProgress.ts';
 import { stubWebStorage } from '../../persistence/stubWebStorage.ts';
@@ -25,7 +25,7 @@ it('names each lesson step by words that only this step has', async () => {
 });
 
 test('a search finds rows by words of both languages, by commands and by numbers', () => {
-  const found = (search: string) => ROWS.filter((row: Row) => matchesSearch(row, search)).map(numberOf);
+  const found = (search: string) => ROWS.filter((row: TutorialRow) => matchesSearch(row, search)).map(numberOf);
   expect(found('')).toHaveLength(56);
   expect(found('Kubernetes')).toEqual([5]);
   expect(found('抽屉')).toEqual([8]);

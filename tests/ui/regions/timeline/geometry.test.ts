@@ -6,10 +6,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatClock, formatSpeed } from '../../../../src/ui/core/format/formatTime.ts';
 import {
-  type LabelRequest,
   type Plot,
   placeLabels,
   spanFor,
+  type TimelineLabelRequest,
   ticksOf,
   tickText,
   timeOf,
@@ -50,7 +50,7 @@ describe('label placement', () => {
           requests.forEach((other, i) => {
             if (i === labelIndex || other.x < x || other.x > x + measure(text)) return;
             expect(covers).toContain(i);
-            expect(other.rank).toBeLessThan((requests[labelIndex] as LabelRequest).rank); // every placed label has a request
+            expect(other.rank).toBeLessThan((requests[labelIndex] as TimelineLabelRequest).rank); // every placed label has a request
           });
         }
       }),
@@ -58,7 +58,7 @@ describe('label placement', () => {
   });
 
   it('tries shorter texts and the other side before omitting a label', () => {
-    const crowded: LabelRequest[] = [
+    const crowded: TimelineLabelRequest[] = [
       { x: 100, texts: ['fourteen chars', 'seven!!'], rank: 1, side: 'right', gap: 8 },
       { x: 180, texts: ['one'], rank: 1, side: 'right', gap: 8 },
     ];

@@ -5,7 +5,7 @@ import { MAX_CONDITION_LENGTH, MAX_HINTS } from '../../../../workers/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useLanguage } from '../../../core/hooks.ts';
 import styles from './GoalDialog.module.css';
-import { MAX_SECONDS, type Problem } from './goalDraft.ts';
+import { type GoalProblem, MAX_SECONDS } from './goalDraft.ts';
 
 /** Characters of a condition that are quoted after the position of its error. */
 const EXCERPT_LENGTH = 20;
@@ -14,7 +14,7 @@ interface GoalFieldProps {
   readonly label: string;
   readonly kind: 'condition' | 'prose' | 'number';
   readonly value: string;
-  readonly problem?: Problem | undefined;
+  readonly problem?: GoalProblem | undefined;
   readonly placeholder?: string;
   readonly onChange: (value: string) => void;
 }
@@ -25,7 +25,7 @@ export function GoalField({ label, kind, value, problem, placeholder, onChange }
   const id = useId();
   const shared = { id, value, placeholder, 'aria-invalid': problem !== undefined, 'aria-describedby': `${id}-problem` };
 
-  function describe(found: Problem): string {
+  function describe(found: GoalProblem): string {
     if (found === 'badLimit') return texts.badLimit(MAX_SECONDS);
     if (found === 'tooManyHints') return texts.tooManyHints(MAX_HINTS);
     if (typeof found === 'string') return texts[found];

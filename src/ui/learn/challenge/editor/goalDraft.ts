@@ -89,11 +89,11 @@ export function withTemplate(draft: GoalDraft, { frame }: RunPoint, id: Template
   };
 }
 
-export type Problem = ConditionError | 'missing' | 'holdsAtStart' | 'failsAtStart' | 'badLimit' | 'tooManyHints';
-export type Problems = Readonly<Record<'goal' | 'text' | 'always' | 'seconds' | 'hints', Problem | undefined>>;
+export type GoalProblem = ConditionError | 'missing' | 'holdsAtStart' | 'failsAtStart' | 'badLimit' | 'tooManyHints';
+export type Problems = Readonly<Record<'goal' | 'text' | 'always' | 'seconds' | 'hints', GoalProblem | undefined>>;
 
 export function problemsOf(draft: GoalDraft, start: RunPoint): Problems {
-  const check = (text: string, expected: boolean, problem: Problem) => {
+  const check = (text: string, expected: boolean, problem: GoalProblem) => {
     const compiled = compileGoal(text);
     if (!compiled.ok) return compiled.error;
     return holds(compiled.value, environmentOf(start)) === expected ? undefined : problem;

@@ -6,10 +6,10 @@ import { type Subject, subjectOf } from '../../../core/stores/subject.ts';
 export interface Section {
   /** The original heading, and its translation. */
   readonly title: MarkText;
-  readonly rows: readonly Row[];
+  readonly rows: readonly TutorialRow[];
 }
 
-export interface Row {
+export interface TutorialRow {
   /** The original tutorial's statement. It is the row's title. */
   readonly claim: MarkText;
   /** The instruction shown to the user: an action and the result to observe. It must hold on a phone too. */
@@ -30,16 +30,16 @@ export interface LessonTarget {
   readonly step: string;
 }
 
-export interface Command {
+export interface RowCommand {
   readonly line: string;
   /** The console session that runs it. */
   readonly client: 1 | 2;
 }
 
 /** The user's actions in a run, and where their result appears. */
-export interface Exercise {
+export interface RowActions {
   /** The bar offers them one after the other. */
-  readonly commands?: readonly Command[];
+  readonly commands?: readonly RowCommand[];
   /** The result is what the commands print, so a phone opens its console. */
   readonly readsOutput?: boolean;
   readonly show?: ShownView;
@@ -52,13 +52,13 @@ export interface Exercise {
 }
 
 /** A built-in scene. It opens paused. */
-export interface SceneTarget extends Exercise {
+export interface SceneTarget extends RowActions {
   readonly type: 'scene';
   readonly id: string;
 }
 
 /** A prepared cluster, led by n1. */
-export interface PageTarget extends Exercise {
+export interface PageTarget extends RowActions {
   readonly type: 'page';
   /** Fields of a run file's scenario (docs/run-format.md). Default: three members. */
   readonly scenario?: { readonly members?: number } & Readonly<Record<string, unknown>>;
@@ -74,7 +74,7 @@ export interface PageTarget extends Exercise {
   readonly follows?: string;
 }
 
-export function exerciseOf(target: RowTarget): Exercise {
+export function rowActionsOf(target: RowTarget): RowActions {
   return target.type === 'lesson' ? {} : target;
 }
 
@@ -84,7 +84,7 @@ export function subjectOfRow(target: RowTarget): Subject | undefined {
   return subjectOf({ of: target.showsLog ? 'log' : target.readsOutput ? 'console' : 'stage', show: target.show });
 }
 
-export function section(english: string, chinese: string, rows: readonly Row[]): Section {
+export function section(english: string, chinese: string, rows: readonly TutorialRow[]): Section {
   return { title: bilingual(english, chinese), rows };
 }
 
@@ -96,7 +96,7 @@ export function lesson(id: string, step: string): LessonTarget {
   return { type: 'lesson', id, step };
 }
 
-export function scene(id: string, rowActions: Exercise): SceneTarget {
+export function scene(id: string, rowActions: RowActions): SceneTarget {
   return { type: 'scene', id, ...rowActions };
 }
 
@@ -105,12 +105,12 @@ export function page(prepared: Omit<PageTarget, 'type'>): PageTarget {
 }
 
 /** Commands for the first session, which is connected to n1. */
-export function inFirstSession(...lines: readonly string[]): readonly Command[] {
+export function inFirstSession(...lines: readonly string[]): readonly RowCommand[] {
   return lines.map((line) => ({ line, client: 1 }));
 }
 
 /** Commands for the second session, which is connected to n2. */
-export function inSecondSession(...lines: readonly string[]): readonly Command[] {
+export function inSecondSession(...lines: readonly string[]): readonly RowCommand[] {
   return lines.map((line) => ({ line, client: 2 }));
 }
 

@@ -2,10 +2,10 @@
 import { DATA_MODEL } from './dataModel.ts';
 import { INTRODUCTION } from './introduction.ts';
 import { RAFT } from './raft.ts';
-import type { Row, Section } from './row.ts';
+import type { Section, TutorialRow } from './row.ts';
 import { USAGE } from './usage.ts';
 
 export const SECTIONS: readonly Section[] = [...INTRODUCTION, ...RAFT, ...DATA_MODEL, ...USAGE];
 
 /** A row's number is its position, counted from 1. Stored progress refers to it. */
-export const ROWS: readonly Row[] = SECTIONS.flatMap(({ rows }) => rows);
+export const ROWS: readonly TutorialRow[] = SECTIONS.flatMap(({ rows }) => rows);

@@ -4,9 +4,9 @@ import { Fragment, useDeferredValue, useLayoutEffect, useRef, useState } from 'r
 import {
   jsonLine,
   LINE_LEVELS,
-  type LineLevel,
   type MemberNames,
   nameMembers,
+  type PanelLineLevel,
   type PastLine,
   type PastLines,
   passesFilter,
@@ -34,7 +34,7 @@ const FOLLOW_THRESHOLD_PX = 24;
 export function ServerLogPanel() {
   const messages = useMessages().panels;
   const member = usePanelMember();
-  const [level, setLevel] = useState<LineLevel>('info');
+  const [level, setLevel] = useState<PanelLineLevel>('info');
   const [text, setText] = useState('');
   const [isJson, setJson] = useState(false);
   const deferredText = useDeferredValue(text);

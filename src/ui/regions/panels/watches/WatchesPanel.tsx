@@ -6,7 +6,7 @@ import type { Messages } from '../../../../i18n/index.ts';
 import {
   type DetachedWatch,
   entryOfRevision,
-  type OpenWatch,
+  type MemberWatch,
   type PastEndedWatch,
   type PastWatch,
   watchCoversKey,
@@ -111,7 +111,7 @@ interface WatchItemProps<Watch extends PastWatch> {
   readonly events: ReactNode;
 }
 
-interface OpenWatchItemProps extends WatchItemProps<OpenWatch> {
+interface OpenWatchItemProps extends WatchItemProps<MemberWatch> {
   readonly name: string;
   readonly isReceiving: boolean;
 }

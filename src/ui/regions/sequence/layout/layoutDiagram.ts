@@ -6,7 +6,7 @@ import { layoutAxis } from './axis.ts';
 import { layoutLanes, layoutTicks } from './lanes.ts';
 import { layoutFaults, layoutMarks } from './marks.ts';
 import { isTransfer, layoutMessages } from './messages.ts';
-import type { Diagram, DiagramInput, Point } from './primitives.ts';
+import type { Diagram, DiagramInput, DiagramPoint } from './primitives.ts';
 import { createLayoutContext, placeLabels } from './sheet.ts';
 
 /** Events are drawn one by one while each has this much of the width, px. A narrow diagram still has room for an election. */
@@ -33,7 +33,7 @@ export function layoutDiagram(input: DiagramInput): Diagram {
 const POINT_BONUS = 6;
 
 /** The id of the nearest event within `reach` px. */
-export function eventAtPoint({ targets }: Diagram, point: Point, reach: number): number | undefined {
+export function eventAtPoint({ targets }: Diagram, point: DiagramPoint, reach: number): number | undefined {
   let nearest: number | undefined;
   let minDistance = reach;
   for (const target of targets) {

@@ -1,8 +1,8 @@
 /** Lays out the events that happen on one lane, such as an fsync or a commit, and the faults. */
 import { faultBandsIn, firstIdAfter, type Lane, type LaneSegment, type SequenceEvent } from '../../../../view/index.ts';
-import type { Transfer } from './messages.ts';
+import type { ArrowEvent } from './messages.ts';
 import { boxAround } from './occupancy.ts';
-import type { MarkShape, Point } from './primitives.ts';
+import type { DiagramPoint, MarkShape } from './primitives.ts';
 import {
   anchorsOnLane,
   clampedX,
@@ -15,7 +15,7 @@ import {
   sidesOf,
 } from './sheet.ts';
 
-type LaneEvent = Exclude<SequenceEvent, Transfer>;
+type LaneEvent = Exclude<SequenceEvent, ArrowEvent>;
 
 const SHAPES: Readonly<Record<Exclude<LaneEvent['type'], 'fault'>, MarkShape>> = {
   append: 'append',
@@ -51,7 +51,7 @@ function isOnlyNewLeader(event: LaneEvent): boolean {
   return leader !== 0 && role === previous?.role && term === previous.term && vote === previous.vote;
 }
 
-interface Mark extends Point {
+interface Mark extends DiagramPoint {
   readonly event: LaneEvent;
   readonly emphasis: Emphasis;
   readonly isAtLeader: boolean;

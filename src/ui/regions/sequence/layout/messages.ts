@@ -2,22 +2,22 @@
 import type { SequenceEvent } from '../../../../view/index.ts';
 import type { GlyphKind } from '../../stage/canvas/messageGlyphs.ts';
 import { boxAround } from './occupancy.ts';
-import type { Point } from './primitives.ts';
+import type { DiagramPoint } from './primitives.ts';
 import { type Emphasis, emphasisOf, FADED, type LayoutContext, RANK } from './sheet.ts';
 
-export type Transfer = Extract<SequenceEvent, { readonly type: 'message' | 'request' | 'response' }>;
+export type ArrowEvent = Extract<SequenceEvent, { readonly type: 'message' | 'request' | 'response' }>;
 
-export function isTransfer(event: SequenceEvent): event is Transfer {
+export function isTransfer(event: SequenceEvent): event is ArrowEvent {
   return event.type === 'message' || event.type === 'request' || event.type === 'response';
 }
 
 interface Arrow {
-  readonly event: Transfer;
+  readonly event: ArrowEvent;
   readonly emphasis: Emphasis;
   readonly colour: string;
   /** The visible part. */
-  readonly from: Point;
-  readonly to: Point;
+  readonly from: DiagramPoint;
+  readonly to: DiagramPoint;
   /** `open`: it leaves the plot, or is still in flight at live time. */
   readonly ending: 'arrived' | 'lost' | 'open';
   /** The px between its sending and its arrival. */
@@ -28,7 +28,7 @@ interface Arrow {
 const MIN_RUN_FOR_GLYPH = 7;
 const RESPONSES: readonly GlyphKind[] = ['ack', 'heartbeatAck', 'preVoteGranted', 'voteGranted', 'readIndexAnswer', 'commit'];
 
-export function layoutMessages(sheet: LayoutContext, events: readonly Transfer[]): void {
+export function layoutMessages(sheet: LayoutContext, events: readonly ArrowEvent[]): void {
   const drawn = new Set<string>();
   const arrows = events.flatMap((event) => {
     const arrow = arrowOf(sheet, event);
@@ -45,7 +45,7 @@ export function layoutMessages(sheet: LayoutContext, events: readonly Transfer[]
   for (const arrow of arrows.sort((a, b) => priority(b) - priority(a))) addGlyph(sheet, arrow, deliveredGroups);
 }
 
-function arrowOf(sheet: LayoutContext, event: Transfer): Arrow | undefined {
+function arrowOf(sheet: LayoutContext, event: ArrowEvent): Arrow | undefined {
   const { index, plot, pitch, palette, live } = sheet;
   const [fromY, toY] = [sheet.yOf(index.columns.from[event.id] ?? 0), sheet.yOf(index.columns.to[event.id] ?? 0)];
   if (fromY === undefined || toY === undefined) return undefined;
@@ -156,13 +156,13 @@ function addGlyph(sheet: LayoutContext, arrow: Arrow, deliveredGroups: ReadonlyS
 }
 
 /** The messages of a broadcast share a label, and so do equal acknowledgements and votes. */
-function groupOf({ message, from, to, at, term, index, count, effect }: Extract<Transfer, { readonly type: 'message' }>): string {
+function groupOf({ message, from, to, at, term, index, count, effect }: Extract<ArrowEvent, { readonly type: 'message' }>): string {
   const isReply = message === 'ack' || message === 'voteGranted' || message === 'preVoteGranted';
   return `${message} ${effect} ${index} ${count} ${isReply ? `${to} ${term}` : `${from} ${at}`}`;
 }
 
 /** The points of an arrow midway between two lanes, the nearest to the receiver first, and then some others. */
-function glyphSpots({ rows, pitch }: LayoutContext, { from, to }: Arrow): Point[] {
+function glyphSpots({ rows, pitch }: LayoutContext, { from, to }: Arrow): DiagramPoint[] {
   const at = (fraction: number) => ({ x: from.x + fraction * (to.x - from.x), y: from.y + fraction * (to.y - from.y) });
   const fractionsAt = (offset: number) =>
     rows
@@ -173,7 +173,7 @@ function glyphSpots({ rows, pitch }: LayoutContext, { from, to }: Arrow): Point[
   return (fractions.length > 0 ? fractions : [0.5]).map(at);
 }
 
-function glyphOf(event: Transfer): GlyphKind {
+function glyphOf(event: ArrowEvent): GlyphKind {
   if (event.type === 'request') return 'request';
   if (event.type === 'response') return event.outcome === 'stream' ? 'watch' : event.outcome === 'error' ? 'error' : 'answer';
   return event.message === 'heartbeat' && event.carriesRead ? 'readHeartbeat' : event.message;

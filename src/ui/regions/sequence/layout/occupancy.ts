@@ -1,13 +1,13 @@
 /** A coarse bitmap of what has been drawn, so that glyphs and labels can be placed without overlaps in constant time. */
-import type { Box, Point } from './primitives.ts';
+import type { DiagramBox, DiagramPoint } from './primitives.ts';
 
 export interface Occupancy {
   /** Reserves the box of a glyph, a mark or a label. */
-  addBox(box: Box): void;
-  addLine(from: Point, to: Point): void;
+  addBox(box: DiagramBox): void;
+  addLine(from: DiagramPoint, to: DiagramPoint): void;
   addLane(y: number): void;
   /** The share of a box that lines and lanes cross; Infinity if it overlaps a reserved box or leaves the bounds. */
-  costOf(box: Box, ignoresLanes?: boolean): number;
+  costOf(box: DiagramBox, ignoresLanes?: boolean): number;
 }
 
 const CELL = 3;
@@ -15,7 +15,7 @@ const LINE = 1;
 const LANE = 2;
 const RESERVED = 3;
 
-export function createOccupancy(bounds: Box): Occupancy {
+export function createOccupancy(bounds: DiagramBox): Occupancy {
   const columns = Math.max(0, Math.ceil(bounds.width / CELL));
   const rows = Math.max(0, Math.ceil(bounds.height / CELL));
   const cells = new Uint8Array(columns * rows);
@@ -56,6 +56,6 @@ export function createOccupancy(bounds: Box): Occupancy {
   };
 }
 
-export function boxAround({ x, y }: Point, width: number, height = width): Box {
+export function boxAround({ x, y }: DiagramPoint, width: number, height = width): DiagramBox {
   return { x: x - width / 2, y: y - height / 2, width, height };
 }

@@ -36,7 +36,7 @@ export interface DiagramLabels {
   readonly causalFuture: string;
 }
 
-export interface Highlight {
+export interface DiagramHighlight {
   /** The selected events. */
   isSelected(event: SequenceEvent): boolean;
   /** Everything outside it is faded. */
@@ -57,7 +57,7 @@ export interface DiagramInput {
   readonly live: number;
   /** Undefined in an export. */
   readonly playhead: number | undefined;
-  readonly highlight: Highlight | undefined;
+  readonly highlight: DiagramHighlight | undefined;
   readonly width: number;
   readonly height: number;
   readonly fontSize: number;
@@ -72,22 +72,22 @@ export type FontStyle = 'plain' | 'bold' | 'mono';
 /** The first four are filled like an entry in the log: in memory, on disk, committed, applied. */
 export type MarkShape = 'append' | 'fsync' | 'commit' | 'apply' | 'truncate' | 'snapshot' | 'refusal' | 'cross' | 'dot' | 'ring';
 
-export interface Point {
+export interface DiagramPoint {
   readonly x: number;
   readonly y: number;
 }
 
-export interface Box extends Point {
+export interface DiagramBox extends DiagramPoint {
   readonly width: number;
   readonly height: number;
 }
 
 export type Primitive = { readonly colour: string; readonly alpha?: number } & (
-  | (Box & { readonly type: 'box' })
+  | (DiagramBox & { readonly type: 'box' })
   | {
       readonly type: 'line';
-      readonly from: Point;
-      readonly to: Point;
+      readonly from: DiagramPoint;
+      readonly to: DiagramPoint;
       readonly width: number;
       readonly dash?: readonly number[] | undefined;
       /** The length of an arrowhead at `to`. */
@@ -95,24 +95,24 @@ export type Primitive = { readonly colour: string; readonly alpha?: number } & (
     }
   /** Short strokes that hang from `y`, and lean by `slant` px. */
   | { readonly type: 'ticks'; readonly xs: readonly number[]; readonly y: number; readonly height: number; readonly slant: number }
-  | (Point & { readonly type: 'glyph'; readonly kind: GlyphKind; readonly size: number; readonly count: number })
-  | (Point & { readonly type: 'slash'; readonly size: number })
-  | (Point & { readonly type: 'mark'; readonly shape: MarkShape; readonly size: number })
+  | (DiagramPoint & { readonly type: 'glyph'; readonly kind: GlyphKind; readonly size: number; readonly count: number })
+  | (DiagramPoint & { readonly type: 'slash'; readonly size: number })
+  | (DiagramPoint & { readonly type: 'mark'; readonly shape: MarkShape; readonly size: number })
   /** `x` is its left end and `y` its middle. A halo in the paper's colour separates it from lines. */
-  | (Point & { readonly type: 'text'; readonly text: string; readonly font: FontStyle; readonly hasHalo?: boolean })
+  | (DiagramPoint & { readonly type: 'text'; readonly text: string; readonly font: FontStyle; readonly hasHalo?: boolean })
 );
 
 /** The clickable extent of an event: a line, or a point if both ends are equal. */
-export interface Target {
+export interface HitTarget {
   readonly id: number;
-  readonly from: Point;
-  readonly to: Point;
+  readonly from: DiagramPoint;
+  readonly to: DiagramPoint;
 }
 
 /** The content of one painted canvas. */
 export interface DiagramScene {
   /** The area of the lanes, between the names and below the axis. */
-  readonly plot: Box;
+  readonly plot: DiagramBox;
   /** Back to front, clipped to the plot. */
   readonly clipped: readonly Primitive[];
   /** The names, the axis and the playhead. */
@@ -120,7 +120,7 @@ export interface DiagramScene {
 }
 
 export interface Diagram extends DiagramScene {
-  readonly targets: readonly Target[];
+  readonly targets: readonly HitTarget[];
   /** Some shown kinds have too many events, and are drawn as ticks. */
   readonly isFolded: boolean;
 }

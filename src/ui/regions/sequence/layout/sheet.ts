@@ -1,7 +1,7 @@
 /** The state of one layout pass: the lanes' positions, the time scale, and the primitives and labels collected so far. */
 import { type Lane, type SequenceEvent, sampleEvents, sequenceClients } from '../../../../view/index.ts';
 import { createOccupancy, type Occupancy } from './occupancy.ts';
-import type { Box, DiagramInput, FontStyle, Point, Primitive, Target } from './primitives.ts';
+import type { DiagramBox, DiagramInput, DiagramPoint, FontStyle, HitTarget, Primitive } from './primitives.ts';
 
 /** A row of the diagram. It has several lanes only if there is no room for a row per client. */
 export interface LaneRow {
@@ -11,7 +11,7 @@ export interface LaneRow {
 }
 
 /** A text's left end, or its right end, and its middle. */
-export interface LabelAnchor extends Point {
+export interface LabelAnchor extends DiagramPoint {
   readonly side: 'left' | 'right';
   /** The text stands in a gap of its lane's line, and ends before this x. */
   readonly onLaneUntil?: number;
@@ -38,7 +38,7 @@ const MAX_COSTS = [0, 0.04, 0.22, 0.3, 0.5, 1, 1];
 const ANCHOR_COST = 0.004;
 
 export interface LayoutContext extends DiagramInput {
-  readonly plot: Box;
+  readonly plot: DiagramBox;
   readonly rows: readonly LaneRow[];
   /** The distance between two rows. */
   readonly pitch: number;
@@ -50,7 +50,7 @@ export interface LayoutContext extends DiagramInput {
   readonly layers: Readonly<Record<'lanes' | 'bands' | 'arrows' | 'marks' | 'labels', Primitive[]>>;
   readonly frame: Primitive[];
   readonly labelRequests: LabelRequest[];
-  readonly targets: Target[];
+  readonly targets: HitTarget[];
   xOf(time: number): number;
   yOf(lane: Lane): number | undefined;
 }

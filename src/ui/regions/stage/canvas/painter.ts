@@ -5,7 +5,7 @@ import { applyCanvasDelta, type CanvasDelta, type CanvasState, type PaintOptions
 import { createGlyphCache } from './glyphCache.ts';
 import { paintStage, type StagePalette, type StagePen } from './paint.ts';
 
-export interface Painter {
+export interface StagePainter {
   setOptions(options: PaintOptions): void;
   /** Applies a change to the canvas state. */
   update(delta: CanvasDelta): void;
@@ -19,7 +19,7 @@ export interface Paintable {
   getContext(type: '2d'): StagePen | null;
 }
 
-export function createPainter(canvas: Paintable): Painter {
+export function createPainter(canvas: Paintable): StagePainter {
   const glyphs = createGlyphCache();
   const pen = canvas.getContext('2d');
   let options: PaintOptions | undefined;

@@ -3,7 +3,7 @@
  */
 import { loadFontFaces, type WebFont } from '../../../core/fonts/loadFontFaces.ts';
 import type { CanvasDelta, PaintOptions } from './canvasState.ts';
-import { createPainter, type Paintable, type Painter } from './painter.ts';
+import { createPainter, type Paintable, type StagePainter } from './painter.ts';
 import { createPlayheadInterpolator } from './playheadInterpolator.ts';
 
 /** A message from the main thread. The first one transfers the canvas. */
@@ -30,7 +30,7 @@ interface PainterScope {
 
 const scope = self as unknown as PainterScope; // the DOM library types `self` as a window
 const interpolator = createPlayheadInterpolator();
-let painter: Painter | undefined;
+let painter: StagePainter | undefined;
 let isScheduled = false;
 /** The virtual time last painted; undefined after an update that needs a repaint. */
 let paintedTime: number | undefined;
