@@ -112,19 +112,17 @@ function explainFlight(context: WhyContext, id: number, sentAt: number): Partial
   if (loss !== undefined && loss.at < time) return explainEvent(context, loss);
   const fault = flight.faults.findLast(({ at }) => at < time);
   if (fault !== undefined) {
-    // The decision on a vote request, or the reason for sending, follows the fault.
-    const rest = explainDelivered(context, flight);
+    // The reason for sending follows the fault.
+    const rest = explainSending(context, flight);
     const finding = explainEvent(context, fault);
     return finding && { ...finding, reasons: [...finding.reasons, ...(rest?.reasons ?? [])] };
   }
-  return explainDelivered(context, flight);
+  return explainSending(context, flight);
 }
 
-function explainDelivered(context: WhyContext, { message, receive }: MessageTransit): PartialAnswer | undefined {
-  const { log, time } = context;
-  if (receive !== undefined && receive.at < time && voteOn(log, receive) !== undefined) return explainEvent(context, receive);
+function explainSending(context: WhyContext, { message }: MessageTransit): PartialAnswer | undefined {
   // A response to a vote request is explained by the voter's decision.
-  const origin = log.get(message.origin);
+  const origin = context.log.get(message.origin);
   const isVoteResponse =
     message.kind === 'message' && !message.isCopy && ['MsgVoteResp', 'MsgPreVoteResp'].includes(message.message.type);
   return explainEvent(context, isVoteResponse && origin !== undefined ? origin : message);

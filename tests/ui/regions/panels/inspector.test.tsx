@@ -105,6 +105,18 @@ it('opens a vote on the quorum card as its request, and the headline as the cand
   await shows('lastLogIndex');
 });
 
+it('gives the decision on a received vote request once, and says why the request was sent', async () => {
+  const { run, select, shows, click, text } = await open('election');
+  select(await voteSubject(run, run.frame(), 2));
+  await run.advanceTo(run.live() + 100_000);
+  await shows('n2 granted n4 its vote');
+  await shows('n4 became a candidate');
+  expect(text()?.match(/n2 granted n4 its vote/g)).toHaveLength(1);
+  await click('RequestVote response to n4');
+  await shows('(MsgVoteResp)');
+  await shows('n2 granted n4 its vote');
+});
+
 it('announces each new selection, and names the command in a forwarded proposal', async () => {
   const { run, select, announces, cells } = await open('open');
   select({ type: 'member', member: 2 });
