@@ -5,7 +5,9 @@
  */
 import { expect, it } from 'vitest';
 import { createPrng, pick } from '../../src/base/index.ts';
-import { ENGLISH, formatEvent } from '../../src/i18n/index.ts';
+import { ENGLISH, formatAction, formatEvent } from '../../src/i18n/index.ts';
+import { zh } from '../../src/i18n/zh/index.ts';
+import { linksIn } from '../../src/runs/notation/links.ts';
 import {
   advanceInline,
   cloneInlineRun,
@@ -23,7 +25,7 @@ import {
   SECOND,
   traceDigest,
 } from '../../src/sim/index.ts';
-import { undoFault } from '../../src/view/fold/faults/table.ts';
+import { describeFault, undoFault } from '../../src/view/fold/faults/table.ts';
 import {
   activityAt,
   createFrameBuilder,
@@ -80,6 +82,17 @@ it.each<[string, Fault[], string]>([
   const { frame } = viewOf(cluster);
   expect(frame.islands.map((island) => islandAbility(frame, island))).toEqual([ability, 'none']);
   expect(frame.highestCommitIndex > before).toBe(ability === 'commit');
+});
+
+it.each([
+  ['1,2,3', 'on all links among n1, n2 and n3', ' n1、n2、n3 之间的全部链路上'],
+  ['all', 'on all links', '全部链路上'],
+  ['1-2,3 2>3', 'on several links', '多条链路上'],
+  ['1-2', 'on n1–n2', ' n1–n2 上'],
+])('a rule on the links "%s" is said to be %s', (links, english, chinese) => {
+  const description = describeFault({ type: 'hold', message: 'MsgApp', links: linksIn(links) ?? [] });
+  const said = [ENGLISH, zh].map((messages) => formatAction(messages, description, (member) => `n${member}`).done);
+  expect(said).toEqual([`Holding every MsgApp ${english}`, `扣留${chinese}的所有 MsgApp`]);
 });
 
 it('a dropped AppendEntries is repaired after a rejection, and a second drop finds nothing', () => {

@@ -1,9 +1,10 @@
 /** The texts of the actions that drop, delay, duplicate, hold or release messages. `text` is empty if an action ends a fault. */
 import type { MessageActionName } from '../../view/index.ts';
 import type { ActionSubject, ActionTexts } from './actionTexts.ts';
+import { list } from './lists.ts';
 
 function describeLinks({ names, name, link, variant }: ActionSubject): string {
-  if (variant === 'all') return 'on all links';
+  if (variant === 'all') return names.length === 0 ? 'on all links' : `on all links among ${list(names)}`;
   if (variant === 'oneWay' || variant === 'absent') return `on ${names.join(' → ')}`;
   if (variant === 'inbound' || variant === 'outbound') return `on links ${variant === 'inbound' ? 'to' : 'from'} ${name}`;
   return link !== '' ? `on ${link}` : name === '' ? 'on several links' : `on links of ${name}`;

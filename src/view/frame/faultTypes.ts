@@ -53,7 +53,7 @@ export interface ActionDescription {
   readonly text: string;
   /** `oneWay`: from the first member to the second. `absent`: the message that it names was not in flight.
    * `inbound`, `outbound`: only to, or only from, its member. `split`: a heal that removes a wall. `reset`: the usual latency.
-   * `all`: an active rule on every link. */
+   * `all`: every link, or every link among its members. */
   readonly variant?: 'oneWay' | 'inbound' | 'outbound' | 'absent' | 'split' | 'reset' | 'all';
 }
 

@@ -1,8 +1,8 @@
 /** Describes the message rules that are in effect. */
-import { hasLink, type Links, linksAmong, type MessageFault, type MessageRule } from '../../sim/index.ts';
+import { hasLink, type Links, linksAmong, MAX_MEMBERS, type MessageFault, type MessageRule } from '../../sim/index.ts';
 import type { ActionDescription } from './faultTypes.ts';
 
-/** `members` are the ends of a single link, or the one member that all links share; otherwise empty. */
+/** `members` are the ends of a single link, the one member that all links share, or a group with all its links; otherwise empty. */
 export function describeMessageFault(fault: MessageFault): ActionDescription {
   const scope = scopeOf(fault.links);
   if (fault.type === 'healMessages') return { is: 'heal', members: scope.members.length === 2 ? scope.members : [], text: '' };
@@ -13,15 +13,18 @@ export function describeMessageFault(fault: MessageFault): ActionDescription {
 
 /** Describes a rule that is in effect among these members. */
 export function describeActiveRule(rule: MessageRule, present: readonly number[]): ActionDescription {
-  const isEverywhere = present.length > 2 && linksAmong(present).every((link) => hasLink(rule.links, ...link));
-  return { ...describeMessageFault(rule), ...(isEverywhere && { variant: 'all' }) };
+  return { ...describeMessageFault(rule), ...(covers(rule.links, present) && { members: [], variant: 'all' }) };
 }
+
+const covers = (links: Links, group: readonly number[]) =>
+  group.length > 2 && linksAmong(group).every((link) => hasLink(links, ...link));
 
 function scopeOf(links: Links): Pick<ActionDescription, 'members' | 'variant'> {
   const [first, second] = links;
   if (first === undefined) return { members: [] };
   if (second === undefined) return { members: first, variant: 'oneWay' };
-  const [from, to] = first;
+  const [[from, to], group] = [first, [...new Set(links.flat())].sort()];
+  if (covers(links, group)) return { members: group.length === MAX_MEMBERS ? [] : group, variant: 'all' };
   if (links.every((link) => link[0] === from)) return { members: [from], variant: 'outbound' };
   if (links.every((link) => link[1] === to)) return { members: [to], variant: 'inbound' };
   return { members: first.filter((end) => links.every((link) => link.includes(end))).sort() };
