@@ -80,13 +80,13 @@ export function explainTerm({ log, time }: WhyContext, member: number): PartialA
   return { question: { type: 'term', member, term }, reasons: [reason], cause: change.cause };
 }
 
-/** The election that a leader won; for any other member, the latest one whose winner is known to a running member. */
+/** The election that a leader won; for any other member, the latest one from its term on whose winner a running member knows. */
 function latestElection(
   { log, time }: WhyContext,
   cluster: ClusterState,
   own: MemberRaftState | undefined,
 ): PartialAnswer['election'] {
-  const withLeader = [...cluster.members.values()].filter(({ lead }) => lead !== 0);
+  const withLeader = [...cluster.members.values()].filter(({ lead, term }) => lead !== 0 && term >= (own?.term ?? 0));
   const known = own?.role === 'StateLeader' ? own : withLeader.sort((a, b) => b.term - a.term)[0];
   const winEvent = known && log.eventsOfTerm(known.term, time, known.member).find((event) => isWin(event, known.term));
   return winEvent && electionOf(winEvent);

@@ -14,6 +14,8 @@ interface Headline extends Explanation {
   /** The members that the line below the headline names, then those of the headline's activity. */
   readonly mentioned: readonly MemberFrame[];
   readonly leader: MemberFrame | undefined;
+  /** The first leader that is mentioned; otherwise `leader`. */
+  readonly namedLeader: MemberFrame | undefined;
 }
 
 type Topic = (headline: Headline) => WhySubject | readonly WhySubject[] | false | undefined;
@@ -24,9 +26,12 @@ const entryOf = ({ log }: MemberFrame, index: number): WhySubject => ({ type: 'e
 const faults: Topic = ({ frame }) => activeFaultsOf(frame).length > 0 && { type: 'faults' };
 
 /** How the leaders were elected, or why the previous one no longer leads, unless the user crashed or paused it. */
-const leadership: Topic = ({ frame, leader }) => {
+const leadership: Topic = ({ frame, leader, why, namedLeader }) => {
   const former = frame.members[frame.lastLeader - 1];
-  if (leader !== undefined || former === undefined) return activeLeaders(frame).map(roleOf);
+  // The role of a leader without a quorum would repeat the answer about its quorum.
+  const explained = ['tooFew', 'hearsNoQuorum', 'stepsDown'].includes(why.type) && namedLeader;
+  if (leader !== undefined || former === undefined)
+    return activeLeaders(frame).flatMap((each) => (each === explained ? [] : roleOf(each)));
   return (isActive(frame, former) || (former.health !== 'up' && (former.ending ?? 'crash') !== 'crash')) && roleOf(former);
 };
 
@@ -41,10 +46,10 @@ const timer: Topic = ({ frame, why }) => {
 };
 
 /** Of the leader that the line below the headline names first; without a leader, of the voter whose count it gives. */
-const quorum: Topic = ({ frame, mentioned, leader, why }) => {
+const quorum: Topic = ({ frame, namedLeader, why }) => {
   const isCounted = (member: MemberFrame) =>
     member.isVoter && isActive(frame, member) && 'reached' in why && countReached(frame, member).have === why.reached;
-  const member = mentioned.find((each) => activeLeaders(frame).includes(each)) ?? leader ?? frame.members.find(isCounted);
+  const member = namedLeader ?? frame.members.find(isCounted);
   return member && { type: 'quorum', member: member.ordinal };
 };
 
@@ -132,7 +137,9 @@ export function headlineQuestions(frame: Frame, explanation: Explanation, journa
   const mentioned = [...new Set(stringsIn([why, activity]))].flatMap(
     (name) => frame.members.find((each) => each.name === name) ?? [],
   );
-  const headline = { ...explanation, frame, journal, mentioned, leader: activeLeaders(frame)[0] };
+  const leaders = activeLeaders(frame);
+  const namedLeader = mentioned.find((each) => leaders.includes(each)) ?? leaders[0];
+  const headline = { ...explanation, frame, journal, mentioned, leader: leaders[0], namedLeader };
   const subjects = [request, lag, ...(TOPICS[why.type] ?? []), leadership].flatMap((topic) => topic(headline) || []);
   return [...new Map(subjects.map((subject) => [JSON.stringify(subject), subject])).values()];
 }

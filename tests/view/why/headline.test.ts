@@ -146,6 +146,24 @@ it('says that the neighbours of a stale leader ignore it', () => {
 });
 
 it.each([
+  [5, [crash(3), crash(4), crash(5), 5], /n2 reaches only 2 voters/g],
+  [3, [cut([2, 3]), 8.3], /n2 leads term \d, but n1 is in a later term/g],
+])('says only once why a leader has no quorum, among %i', (members, steps, sentence) => {
+  expect(
+    headlineOf(play(members, PAPER, ...steps))
+      .answers.join()
+      .match(sentence),
+  ).toHaveLength(1);
+});
+
+it('offers the election of an earlier term with its leader, and not again with a candidate', () => {
+  const cluster = play(3, PAPER, cut([3, 1], [3, 2]), 5);
+  const electionOf = (member: number) =>
+    answerWhy(sourceOf(cluster), cluster.run.kernel.now, { type: 'role', member }, false)?.election;
+  expect([1, 2, 3].map((member) => electionOf(member)?.winner)).toEqual([2, 2, undefined]);
+});
+
+it.each([
   [4, [crash(2)], [1, 3]],
   [6, [crash(2), crash(6)], [1, 3]],
 ])('tells the votes cast from those received, among %i', (members, faults, candidates) => {
