@@ -1,6 +1,6 @@
 /** Answers a `WhySubject` from a history's causal event log: the reasons, their rules, and the chain of causes. */
 import { unreachable } from '../../base/index.ts';
-import { type CausalEvent, type EventLog, eventLogOf, type MessageTransit } from '../../sim/index.ts';
+import { type CausalEvent, type EventLog, eventLogOf } from '../../sim/index.ts';
 import { explainCall, explainResponse } from './call.ts';
 import { chainFrom, directCause } from './causes.ts';
 import { explainAlarm, explainFaults, explainLag, explainQuorum } from './cluster.ts';
@@ -108,24 +108,16 @@ function explainFlight(context: WhyContext, id: number, sentAt: number): Partial
   const { log, time } = context;
   const flight = log.flightOf(id, sentAt);
   if (flight === undefined) return undefined;
-  const { loss } = flight;
+  const { loss, message } = flight;
   if (loss !== undefined && loss.at < time) return explainEvent(context, loss);
-  const fault = flight.faults.findLast(({ at }) => at < time);
-  if (fault !== undefined) {
-    // The reason for sending follows the fault.
-    const rest = explainSending(context, flight);
-    const finding = explainEvent(context, fault);
-    return finding && { ...finding, reasons: [...finding.reasons, ...(rest?.reasons ?? [])] };
-  }
-  return explainSending(context, flight);
-}
-
-function explainSending(context: WhyContext, { message }: MessageTransit): PartialAnswer | undefined {
   // A response to a vote request is explained by the voter's decision.
-  const origin = context.log.get(message.origin);
+  const origin = log.get(message.origin);
   const isVoteResponse =
     message.kind === 'message' && !message.isCopy && ['MsgVoteResp', 'MsgPreVoteResp'].includes(message.message.type);
-  return explainEvent(context, isVoteResponse && origin !== undefined ? origin : message);
+  const sending = explainEvent(context, isVoteResponse && origin !== undefined ? origin : message);
+  const fault = flight.faults.findLast(({ at }) => at < time);
+  const finding = explainEvent(context, fault);
+  return finding === undefined ? sending : { ...finding, reasons: [...finding.reasons, ...(sending?.reasons ?? [])] };
 }
 
 function explainWatchEvent(

@@ -29,9 +29,8 @@ const faults: Topic = ({ frame }) => activeFaultsOf(frame).length > 0 && { type:
 const leadership: Topic = ({ frame, leader, why, namedLeader }) => {
   const former = frame.members[frame.lastLeader - 1];
   // The role of a leader without a quorum would repeat the answer about its quorum.
-  const explained = ['tooFew', 'hearsNoQuorum', 'stepsDown'].includes(why.type) && namedLeader;
-  if (leader !== undefined || former === undefined)
-    return activeLeaders(frame).flatMap((each) => (each === explained ? [] : roleOf(each)));
+  const isAsked = (each: MemberFrame) => each !== namedLeader || !['tooFew', 'hearsNoQuorum', 'stepsDown'].includes(why.type);
+  if (leader !== undefined || former === undefined) return activeLeaders(frame).filter(isAsked).map(roleOf);
   return (isActive(frame, former) || (former.health !== 'up' && (former.ending ?? 'crash') !== 'crash')) && roleOf(former);
 };
 
@@ -137,9 +136,8 @@ export function headlineQuestions(frame: Frame, explanation: Explanation, journa
   const mentioned = [...new Set(stringsIn([why, activity]))].flatMap(
     (name) => frame.members.find((each) => each.name === name) ?? [],
   );
-  const leaders = activeLeaders(frame);
-  const namedLeader = mentioned.find((each) => leaders.includes(each)) ?? leaders[0];
-  const headline = { ...explanation, frame, journal, mentioned, leader: leaders[0], namedLeader };
+  const namedLeader = mentioned.find((each) => activeLeaders(frame).includes(each)) ?? activeLeaders(frame)[0];
+  const headline = { ...explanation, frame, journal, mentioned, leader: activeLeaders(frame)[0], namedLeader };
   const subjects = [request, lag, ...(TOPICS[why.type] ?? []), leadership].flatMap((topic) => topic(headline) || []);
   return [...new Map(subjects.map((subject) => [JSON.stringify(subject), subject])).values()];
 }
