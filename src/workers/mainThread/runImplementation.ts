@@ -313,10 +313,14 @@ export function openPageRun(
     },
     seek(time) {
       pause();
+      trace.publisher.markJump();
       seekTo(Math.round(time));
     },
     setAnnotations: (annotations) => update({ annotations }),
-    backToLive: () => seekTo(recording.live),
+    backToLive() {
+      trace.publisher.markJump();
+      seekTo(recording.live);
+    },
     setSpeed(speed) {
       clock.speed = speed;
       setTyping(clock, false);
@@ -361,6 +365,7 @@ export function openPageRun(
         }
         // The frame may show a violation, so the monitor's findings are published with it.
         if (scenario.unsafe !== undefined) await settled(historian.sync());
+        trace.publisher.markJump();
       });
     },
     digests: bus.digests,

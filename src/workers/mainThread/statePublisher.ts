@@ -24,6 +24,8 @@ export interface StatePublisher {
   /** Withholds the frame until `work` has settled, so that a fast-forward does not render each of its steps. */
   withhold(work: () => Promise<void>): Promise<void>;
   isWithholding(): boolean;
+  /** Sets `hasJumped` with the next frame that is published. */
+  markJump(): void;
   /** Sets `playing` to false and publishes the current frame. */
   pause(): void;
   /** Forces a tick in the next animation frame, because the user is waiting for the result of an action. */
@@ -48,6 +50,7 @@ export function createStatePublisher(
   let intervalMs = 0;
   let isFirstFrameAfterTick = false;
   let withholdCount = 0;
+  let isJumpMarked = false;
 
   function update(changes: Partial<RunState>): void {
     const keys = Object.keys(changes) as (keyof RunState)[];
@@ -63,8 +66,10 @@ export function createStatePublisher(
   function publishNow(changes: Partial<RunState>): void {
     const { frame, revision } = current();
     const [before, hasMoved] = [state, frame.time !== published.time];
+    const isJump = isJumpMarked || frame.time < published.time || state.phase !== 'ready';
+    isJumpMarked = false;
     published = frame;
-    update({ ...changes, revision });
+    update({ ...changes, revision, hasJumped: hasMoved ? isJump : state.hasJumped });
     // The revision ignores time and heartbeats, but an idle page must still redraw its clock.
     if (hasMoved && state === before) notify();
   }
@@ -89,6 +94,9 @@ export function createStatePublisher(
       }
     },
     isWithholding: () => withholdCount > 0,
+    markJump() {
+      isJumpMarked = true;
+    },
     pause: () => publishNow({ playing: false }),
     forceTick() {
       lastTickMs = Number.NEGATIVE_INFINITY;

@@ -59,6 +59,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       isPartMissing: false,
       playing: setup.place?.isPlaying ?? true,
       atLive: true,
+      hasJumped: true,
       speed: 'auto',
       factor: displayFactor(clock),
       waiting: [],

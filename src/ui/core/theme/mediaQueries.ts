@@ -8,3 +8,5 @@ export const PORTRAIT = '(max-width: 719px) and (min-height: 560px)';
 
 /** Followed by the theme `system`. */
 export const DARK = '(prefers-color-scheme: dark)';
+
+export const REDUCED_MOTION = '(prefers-reduced-motion: reduce)';

@@ -21,6 +21,8 @@ export interface RunState {
   readonly playing: boolean;
   /** The playhead is at the latest instant. Actions are only possible then. */
   readonly atLive: boolean;
+  /** The published frame was reached by opening, seeking or going back, rather than by playing or stepping forward. */
+  readonly hasJumped: boolean;
   readonly speed: Speed;
   /** Virtual seconds per real second right now. */
   readonly factor: number;

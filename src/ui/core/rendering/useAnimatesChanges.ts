@@ -1,0 +1,33 @@
+/** Decides whether a change of the frame is animated, or shown in its end state at once. */
+import type { Frame } from '../../../view/index.ts';
+import type { RunState } from '../../../workers/index.ts';
+import { useFrame, useMedia, useRunState } from '../hooks.ts';
+import { REDUCED_MOTION } from '../theme/mediaQueries.ts';
+
+/** The highest fixed speed at which changes are far enough apart to animate. The automatic speed slows down for each. */
+const MAX_SPEED = 1 / 4;
+/** With more requests open, one animation would not end before the next begins. */
+const MAX_OPEN_CALLS = 4;
+
+/** The framer-motion transition of a change. */
+export const CHANGE_TRANSITION = { duration: 0.25, ease: 'easeOut' } as const;
+
+/**
+ * True if the playhead reached the published frame by a step forward or by slow playback, in a cluster that is not busy. It changes in
+ * the same render as the values of `useFrame`. It stays true afterwards, so animate when a value changes, not when this does.
+ */
+export function useAnimatesChanges(): boolean {
+  const isReduced = useMedia(REDUCED_MOTION);
+  const isSlow = useRunState(isMovingSlowly);
+  const isBusy = useFrame(hasBusyClients);
+  return isSlow && !isBusy && !isReduced;
+}
+
+function isMovingSlowly({ hasJumped, playing, speed }: RunState): boolean {
+  return !hasJumped && (!playing || speed === 'auto' || speed <= MAX_SPEED);
+}
+
+function hasBusyClients({ faults, calls }: Frame): boolean {
+  if (faults.workload !== undefined) return true;
+  return calls.filter(({ state, kind }) => state === 'open' && kind !== 'watch').length > MAX_OPEN_CALLS;
+}
