@@ -8,6 +8,8 @@ export interface Tokens {
   px(name: `--${string}`): number;
   /** Colour of a term's markers and lines. */
   termColour(term: number): string;
+  /** Colour of a term's filled areas. Text on it is `--on-fill`. */
+  termFill(term: number): string;
   /** `share` (0 … 1) of colour `a` over colour `b`; both as #rrggbb or #rgb. */
   mix(a: string, b: string, share: number): string;
   /** Width of `--font-ui` relative to Inter: 1, or more for a wider font. */
@@ -42,6 +44,7 @@ export function createTokens(root: HTMLElement): Tokens {
     text,
     px: (name) => Number.parseFloat(text(name)) || 0,
     termColour: (term) => (termHue(term) === 0 ? text('--text-2') : text(`--term-${termHue(term)}`)),
+    termFill: (term) => text(`--term-fill-${termHue(term)}`),
     mix: mixColours,
     fontWidthFactor() {
       widthFactor ??= measureWidthFactor(text('--font-ui'));
