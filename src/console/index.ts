@@ -55,5 +55,5 @@ export { type MultilineShell, withMultilineInput } from './session/multilineInpu
 export type { PasteChecker, Script, ScriptShell, Scripts } from './session/scriptRunnerInterface.ts';
 export { createShell, type Shell, type ShellOptions } from './session/sessionDriver.ts';
 export * from './session/sessionReducer.ts';
-export { countCommands, type QueuedInput, type SyntaxVerdict } from './session/splitInput.ts';
+export { countCommands, type SyntaxVerdict } from './session/splitInput.ts';
 export * from './session/tabCompletion.ts';

@@ -6,39 +6,15 @@ export { drawLinks, drawPartition, shuffled } from './chaos/targets.ts';
 export * from './checkers/index.ts';
 export { type Caller, type Callers, createCallers } from './consoleClients.ts';
 export * from './driver/inlineDriver.ts';
-export {
-  type CallSpec,
-  type Client,
-  type ClientEffect,
-  type ClientEvent,
-  createClient,
-  type FailedAttempt,
-} from './environment/client/state.ts';
+export { type CallSpec, type ClientEffect, type ClientEvent, createClient } from './environment/client/state.ts';
 export { beginCall, cancelCall, handleClientEvent } from './environment/client.ts';
 export { connectedComponents, isCut, isLinked, linkIndex, linkTable, PEER_TIMEOUT, pairIndex } from './environment/linkTable.ts';
 export { faultsOfMachine, type Machines, machineOf, wallClockError, withMachineFault } from './environment/machine.ts';
-export { isLinkCut, linkOf } from './environment/network.ts';
+export { linkOf } from './environment/network.ts';
 export * from './exhibits/index.ts';
 export { eventLogOf } from './historyEventLog.ts';
 export * from './historyQueries.ts';
-export {
-  bootHost,
-  type ChangeNote,
-  cloneHost,
-  type Delivery,
-  type EntryNote,
-  type Host,
-  type HostConfig,
-  type HostLine,
-  type HostResult,
-  hostDigest,
-  hostLines,
-  noteOf,
-  ordinalOf,
-  runHost,
-  type StatusNote,
-  type StoreNote,
-} from './host/index.ts';
+export { bootHost, type ChangeNote, type Delivery, type EntryNote, type Host, type HostConfig, type HostLine, type HostResult, hostDigest, hostLines, noteOf, ordinalOf, runHost, type StatusNote, type StoreNote } from './host/index.ts';
 export {
   act,
   advance,

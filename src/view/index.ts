@@ -43,7 +43,7 @@ export * from './clientHistory/index.ts';
 export * from './diagnosis/index.ts';
 export * from './electionTimers.ts';
 export { mainVoteRejection, toVoteRejection } from './explain/voteRejections.ts';
-export type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from './explainHeadline.ts';
+export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './explainHeadline.ts';
 export { explain } from './explainHeadline.ts';
 export { repairOf } from './fold/faults/messages.ts';
 export { activeFaultsOf, describeAction, describeFault, undoFault } from './fold/faults/table.ts';
@@ -59,7 +59,7 @@ export {
   rowsUpTo,
 } from './fold/traceRecording.ts';
 export { formatCallFrame } from './formatCall.ts';
-export { type Alarm, alarmAt, nextSpaceRecoveryStep, type SpaceRecoveryStep } from './frame/alarms.ts';
+export { alarmAt, nextSpaceRecoveryStep } from './frame/alarms.ts';
 export type { CallPhase } from './frame/callPhase.ts';
 export { entryText } from './frame/entryTexts.ts';
 export { isPaused, linkDelayOf } from './frame/faultSelectors.ts';
@@ -67,10 +67,9 @@ export type { MessageActionName } from './frame/faultTypes.ts';
 export { type ActionDescription, type ActiveFault, NO_FAULTS } from './frame/faultTypes.ts';
 export { progressOf } from './frame/flightProgress.ts';
 export type * from './frame/frame.ts';
-export { islandOf } from './frame/islands.ts';
 export { type CutState, cutPairs, cutState, isCut, isLinked, isWalled } from './frame/links.ts';
 export { highestTerm, highestTermLeader, logEnd, logTerm } from './frame/lookup.ts';
-export { clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from './frame/machineSelectors.ts';
+export { clockRateOf, syncTimeOf, timingOf, wallClockErrorOf } from './frame/machineSelectors.ts';
 export {
   freeSlot,
   idleState,
@@ -83,7 +82,7 @@ export {
   votersOf,
 } from './frame/membership.ts';
 export { describeMessageFault, rulesBetween } from './frame/messageRules.ts';
-export { hasQuorum, initialConfig } from './frame/quorum.ts';
+export { initialConfig } from './frame/quorum.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
 export * from './frame/timeline.ts';
 export { meanLatency, workloadSamples } from './frame/workload.ts';
@@ -112,18 +111,10 @@ export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from
 export * from './rules/index.ts';
 export { catchUp } from './selectors/catchUp.ts';
 export { betterEndpoint, type RequestRequirement, reconfigAllowedAt } from './selectors/chooseEndpoint.ts';
-export { cannotBeCommitted, committedTerm, fateOf, finalFateOf } from './selectors/entryFate.ts';
+export { cannotBeCommitted, committedTerm, finalFateOf } from './selectors/entryFate.ts';
 export type { LeaderMarkStyle, LogCell, LogGrid, LogRow } from './selectors/logGrid.ts';
-export {
-  fillAt,
-  isCompacted,
-  leaderMarkOf,
-  logGrid,
-  logWindow,
-  newestIndex,
-  termRuns,
-} from './selectors/logGrid.ts';
-export { type RequestState, requestStateOf, type WriteOutcome, writeOutcomeOf } from './selectors/requestState.ts';
+export { fillAt, leaderMarkOf, logGrid, logWindow, newestIndex, termRuns } from './selectors/logGrid.ts';
+export { type WriteOutcome, writeOutcomeOf } from './selectors/requestState.ts';
 export * from './sequence/index.ts';
 export * from './serverLogPanelData.ts';
 export * from './stageSelectors.ts';

@@ -37,44 +37,15 @@ export {
   settingsOf,
   zoneOf,
 } from '../runs/index.ts';
-export type {
-  Action,
-  Baseline,
-  CrashOutcome,
-  CutCause,
-  Exchange,
-  Fact,
-  Fault,
-  Invariant,
-  InvariantReport,
-  JournalEntry,
-  Links,
-  MemberPanic,
-  Scenario,
-  SearchState,
-  UnsafeSwitch,
-  Violation,
-  WallLine,
-  WriteDurability,
-} from '../sim/index.ts';
-export {
-  areLogsPossible,
-  INVARIANTS,
-  invariantOf,
-  isSupportingRule,
-  isUnsafeSwitch,
-  switchesOf,
-  UNSAFE_SWITCHES,
-  WRITE_PLAN,
-  withSwitches,
-} from '../sim/index.ts';
+export type { Action, CrashOutcome, Exchange, Fault, JournalEntry, Links, Scenario, SearchState, UnsafeSwitch, WallLine, WriteDurability } from '../sim/index.ts';
+export { areLogsPossible, isUnsafeSwitch, switchesOf, UNSAFE_SWITCHES, WRITE_PLAN, withSwitches } from '../sim/index.ts';
 export { type ExhibitClient, startExhibitClient } from './exhibitClient.ts';
 export type { ExhibitResults, ExhibitTask } from './exhibits/exhibitWorker.ts';
 export { keepMembersInline } from './mainThread/busClient.ts';
 export type { ClientBridgeState } from './mainThread/externalClients/clientBridge.ts';
 export { prestartBus } from './mainThread/prestartBus.ts';
 export type { SnapshotReadError, SnapshotSummary } from './mainThread/readSnapshot.ts';
-export type { Run, RunHistory, RunPlayback, RunState, Speed } from './mainThread/runInterface.ts';
+export type { Run, RunHistory, RunPlayback, RunState } from './mainThread/runInterface.ts';
 export { openExampleRun, openPlannedRun, openRestoredRun, openRun, openSavedRun, type RunPlan } from './openRun.ts';
 export { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
 export { createRequestClient, type RequestOutcome } from './requestClient.ts';

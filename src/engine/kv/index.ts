@@ -8,7 +8,7 @@ export { hashKv } from './hashKv.ts';
 export { type KeyHistory, keyHistories, missedChanges, newestChanges } from './keyHistory.ts';
 export { checkRevision, DEFAULT_RANGE_OPTIONS, range } from './range.ts';
 export { installSnapshot, type KvSnapshot, restoreKv, snapshotKv } from './snapshot.ts';
-export type { Kv, Watcher, WatcherState } from './state.ts';
+export type { Kv, WatcherState } from './state.ts';
 export {
   cloneKv,
   compactRevision,

@@ -10,10 +10,10 @@ export {
   restoreMembership,
   type TrackedConfig,
 } from './confChange.ts';
-export { decodeConfChange, encodeConfChange, toConfChangeV2 } from './confCodec.ts';
+export { decodeConfChange, encodeConfChange } from './confCodec.ts';
 export { configError, type RaftConfig, raftConfig } from './config.ts';
 export * from './describe.ts';
-export { encodedSize, makeEntry, payloadSize } from './entry.ts';
+export { makeEntry, payloadSize } from './entry.ts';
 export { assertRaftInvariants } from './invariants.ts';
 export { describeConfig, formatLogLine, LOG_LEVELS, type LogLevel, type LogLine } from './logLines.ts';
 export { createMessage, isLocalMessage, isLocalTarget, isResponseMessage } from './message.ts';

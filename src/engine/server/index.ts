@@ -8,15 +8,7 @@ export { isLeaderless } from './calls/watches.ts';
 export { checkBootstrap } from './cluster/bootstrapCheck.ts';
 export { annotateFields } from './codec/annotate.ts';
 export { InternalRaftRequest } from './codec/logMessages.ts';
-export {
-  type ClusterCommand,
-  type Command,
-  decodeClusterCommand,
-  decodeCommand,
-  decodeRequestId,
-  encodeCommand,
-  type LoggedRequest,
-} from './codec/requestCodec.ts';
+export { type ClusterCommand, decodeClusterCommand, decodeCommand, decodeRequestId, encodeCommand, type LoggedRequest } from './codec/requestCodec.ts';
 export { handleInput, observePeer, takeOutputs } from './memberLoop.ts';
 export type { DiskRecord, MemberInput, MemberOutput, PeerCondition, PeerMessage } from './process/inputsAndOutputs.ts';
 export type { MemberConfig } from './process/memberConfig.ts';
@@ -30,7 +22,7 @@ export {
   type ServerOptions,
   tickIntervalOf,
 } from './process/serverFlags.ts';
-export type { LineLevel, ServerLine } from './process/serverLogLine.ts';
+export type { ServerLine } from './process/serverLogLine.ts';
 export { restoredRecords } from './restore/restore.ts';
 export { type RestoreOptions, readRestoreOptions } from './restore/restoreOptions.ts';
 export { decodeSnapshotFile, encodeSnapshotFile, type SnapshotFileError, snapshotFileId } from './restore/snapshotFile.ts';
@@ -39,5 +31,5 @@ export { findInvalidPath } from './restore/validateSnapshot.ts';
 export { cloneMember, type Member, memberDigest, type ServerStep } from './state/memberState.ts';
 export { type PutHeadroom, putHeadroom } from './state/quota.ts';
 export { type ClusterIdentity, identifyCluster, type MemberAddress } from './stateMachine/memberAndClusterIds.ts';
-export { decodeMemberContext, type Membership } from './stateMachine/membership.ts';
+export { decodeMemberContext } from './stateMachine/membership.ts';
 export { captureState, type StateSnapshot } from './stateMachine/stateSnapshot.ts';

@@ -1,22 +1,13 @@
 /** Public API of the invariant checkers. */
 
-export type { Availability, WaitingRequest } from './availability.ts';
 export { type ClientCall, type ClientHistory, createClientHistory, recordClientCalls } from './clientHistory.ts';
-export type { ClientFact, ClientRule, ClientViolation, ResponseDetail } from './clients/findings.ts';
+export type { ResponseDetail } from './clients/findings.ts';
 export { clientHistoryAt, countUndecidedKeys, writesAfterSnapshot } from './clients/historyQuery.ts';
 export type { HistoryOperation, HistoryPage, HistoryWindow, LaterWrites } from './clients/operation.ts';
-export type { AcknowledgedWrite, Baseline, EntrySummary, Excuse, Fact, FactOf, LostEntries, StoreSummary } from './facts.ts';
+export type { Baseline, EntrySummary, Fact, FactOf, LostEntries, StoreSummary } from './facts.ts';
 export { checkAgreement } from './finalAgreement.ts';
 export type { ExcusedDamage, FirstExceptions } from './findings.ts';
 export { firstExceptions } from './findings.ts';
 export { checkReleased, createMonitor, type MemberPanic, type Monitor, watchRun } from './monitor.ts';
 export { type InvariantReport, type InvariantStatus, invariantReport } from './report.ts';
-export {
-  type CheckedInvariant,
-  INVARIANTS,
-  type Invariant,
-  invariantOf,
-  isSupportingRule,
-  makeViolation,
-  type Violation,
-} from './violation.ts';
+export { type CheckedInvariant, type Invariant, invariantOf, isSupportingRule, makeViolation, type Violation } from './violation.ts';

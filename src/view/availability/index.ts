@@ -1,21 +1,10 @@
 /** Public API of the availability model. */
 export * from './claim.ts';
 export { groupOf, isQuorum } from './groups.ts';
-export {
-  canAnyCommit,
-  canBeElected,
-  canCommit,
-  catchesUp,
-  isInFlight,
-  isStable,
-  mayCommitInTerm,
-  replicates,
-  sourceOfNewerTerm,
-  stepsDown,
-} from './leadership.ts';
-export { canPersist, canRun, canStart, configOf, hasCut, statusOf } from './members.ts';
-export { blockingRule, carries, delivers, exchanges, isOpen, type RaftRequest } from './messages.ts';
-export { type Answer, HORIZON, LONG_HORIZON, type Model, modelAfter, modelOf } from './model.ts';
+export { canAnyCommit, canBeElected, canCommit, catchesUp, isInFlight, mayCommitInTerm, replicates, sourceOfNewerTerm, stepsDown } from './leadership.ts';
+export { canPersist, canRun, configOf, hasCut, statusOf } from './members.ts';
+export { blockingRule, carries, delivers, exchanges, type RaftRequest } from './messages.ts';
+export { type Answer, HORIZON, type Model, modelAfter, modelOf } from './model.ts';
 export { memberFaultsOf, obstaclesTo } from './obstacles.ts';
 export { campaignTerm, commitsEntry, isCounted, newerVoters, winsCampaign } from './progress.ts';
 export * from './reach.ts';

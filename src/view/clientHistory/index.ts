@@ -1,5 +1,4 @@
 /** The client history's chart: bars on a compressed time scale, their lanes, and the visible part. */
-export type { HistoryOperation } from '../../sim/index.ts';
 export { chartHistory, type HistoryBar, type HistoryChart, RETURN_OFFSET } from './historyChart.ts';
 export { historyLanes } from './historyLanes.ts';
 export * from './historyViewport.ts';

@@ -1,5 +1,4 @@
 /** Public API of the quorum status. */
-export type { BallotState } from '../selectors/election.ts';
 export { replacedBy } from './blocked.ts';
 export { countedDisks } from './nextCommit.ts';
 export { quorumStatusOf } from './selectStatus.ts';
