@@ -9,7 +9,17 @@ export {
 } from './documents.ts';
 export { digestOf } from './format.ts';
 export { inLanguage } from './inLanguage.ts';
-export { answerCountOf, answersTo, attemptOf, challengeItem, exercisesOf, indexesOf, isRightChoice, lessonItem, runOfAttempt } from './items.ts';
+export {
+  answerCountOf,
+  answersTo,
+  attemptOf,
+  challengeItem,
+  exercisesOf,
+  indexesOf,
+  isRightChoice,
+  lessonItem,
+  runOfAttempt,
+} from './items.ts';
 export * from './judgeSubmission.ts';
 export * from './model.ts';
 export { type Grader, judgeAll } from './pool.ts';

@@ -14,7 +14,23 @@ export { linkOf } from './environment/network.ts';
 export * from './exhibits/index.ts';
 export { eventLogOf } from './historyEventLog.ts';
 export * from './historyQueries.ts';
-export { bootHost, type ChangeNote, type Delivery, type EntryNote, type Host, type HostConfig, type HostLine, type HostResult, hostDigest, hostLines, noteOf, ordinalOf, runHost, type StatusNote, type StoreNote } from './host/index.ts';
+export {
+  bootHost,
+  type ChangeNote,
+  type Delivery,
+  type EntryNote,
+  type Host,
+  type HostConfig,
+  type HostLine,
+  type HostResult,
+  hostDigest,
+  hostLines,
+  noteOf,
+  ordinalOf,
+  runHost,
+  type StatusNote,
+  type StoreNote,
+} from './host/index.ts';
 export {
   act,
   advance,

@@ -4,14 +4,12 @@ import { entryText, entryTextOn } from './frame/entryTexts.ts';
 import type { EntryKind, EntryText, Frame, MemberFrame } from './frame/frame.ts';
 import { highestTermLeader, logEnd, logTerm, matchingIndex } from './frame/lookup.ts';
 import { isPresent } from './frame/membership.ts';
+import type { IndexRange } from './rules/decision.ts';
 import { committedTerm } from './selectors/entryFate.ts';
 import { fillAt, logWindow, newestIndex } from './selectors/logGrid.ts';
 
 /** Log indexes, both inclusive. */
-export interface FocusRange {
-  readonly first: number;
-  readonly last: number;
-}
+export type FocusRange = IndexRange;
 
 /** Client entries are searched for among this many committed entries, which is more than any screen shows. */
 const LOOKBACK = 64;

@@ -37,7 +37,19 @@ export {
   settingsOf,
   zoneOf,
 } from '../runs/index.ts';
-export type { Action, CrashOutcome, Exchange, Fault, JournalEntry, Links, Scenario, SearchState, UnsafeSwitch, WallLine, WriteDurability } from '../sim/index.ts';
+export type {
+  Action,
+  CrashOutcome,
+  Exchange,
+  Fault,
+  JournalEntry,
+  Links,
+  Scenario,
+  SearchState,
+  UnsafeSwitch,
+  WallLine,
+  WriteDurability,
+} from '../sim/index.ts';
 export { areLogsPossible, isUnsafeSwitch, switchesOf, UNSAFE_SWITCHES, WRITE_PLAN, withSwitches } from '../sim/index.ts';
 export { type ExhibitClient, startExhibitClient } from './exhibitClient.ts';
 export type { ExhibitResults, ExhibitTask } from './exhibits/exhibitWorker.ts';

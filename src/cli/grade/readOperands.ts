@@ -1,10 +1,11 @@
 /** Turns the operands of `etcdscope grade` into inputs: files, folders, links and standard input. */
-import { existsSync, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type Assignment, printable, type Received } from '../../assignments/index.ts';
 import { type Input, inputOfText, readInputs } from '../../assignments/inputs/index.ts';
 import { ENGLISH, formatDocumentError } from '../../i18n/index.ts';
 import { UsageError } from '../shared/parseArguments.ts';
+import { statsOf } from '../shared/statsOf.ts';
 
 /** Rejects with {@link UsageError} unless the operand holds exactly one assignment. */
 export async function readAssignment(operand: string): Promise<Assignment> {
@@ -63,15 +64,6 @@ function fileAt(path: string): Input {
     }
   }
   return { name: path, size: statsOf(path)?.size, read };
-}
-
-/** Undefined on any error, which reading then reports. */
-function statsOf(path: string): Stats | undefined {
-  try {
-    return statSync(path);
-  } catch {
-    return undefined;
-  }
 }
 
 function isLink(operand: string): boolean {

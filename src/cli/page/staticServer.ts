@@ -1,7 +1,8 @@
 /** The HTTP server for the built page: static files, and a channel to each page opened on this machine. */
-import { type Stats, statSync } from 'node:fs';
+import type { Stats } from 'node:fs';
 import { createServer, type RequestListener, type ServerResponse } from 'node:http';
 import { extname, join, resolve, sep } from 'node:path';
+import { statsOf } from '../shared/statsOf.ts';
 import { type Channels, type OnPage, openChannels } from './channelServer.ts';
 import { isWildcard, networkAddresses } from './networkAddresses.ts';
 import { createRepresentationCache, type Representation } from './representations.ts';
@@ -144,15 +145,6 @@ function fileAt(folder: string, encoded: string): Found | undefined {
   const found = statsOf(file)?.isDirectory() ? join(file, 'index.html') : file;
   const stats = statsOf(found);
   return stats?.isFile() ? { file: found, stats } : undefined;
-}
-
-/** Any failure means "no such file": the client chooses the path, and can provoke ENOTDIR, ENAMETOOLONG, ELOOP or EACCES. */
-function statsOf(path: string): Stats | undefined {
-  try {
-    return statSync(path);
-  } catch {
-    return undefined;
-  }
 }
 
 function sendText(response: ServerResponse, status: number, text: string, headers: Readonly<Record<string, string>> = {}): void {

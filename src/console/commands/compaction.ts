@@ -2,7 +2,7 @@
 
 import { COMPACTION } from '../parse/commandTable.ts';
 import { boolFlag } from '../parse/flags.ts';
-import { goQuote, parseGoInt } from '../parse/goText.ts';
+import { goQuote, parseGoInt, toSafeInteger } from '../parse/goText.ts';
 import { type ExitCode, print, type Steps } from '../program/effects.ts';
 import { type CommandContext, callOrExit, commandTimeout, EXIT, exitWithUsage, openClient } from './commandHelpers.ts';
 
@@ -18,15 +18,9 @@ export function* compaction(context: CommandContext): Steps<ExitCode> {
   const client = yield* openClient(context);
   if (!client.ok) return client.error;
   const physical = boolFlag(flags, COMPACTION.physical);
-  const number = toRevision(revision.value);
+  const number = toSafeInteger(revision.value);
   const response = yield* callOrExit(client.value, { type: 'compaction', revision: number, physical }, timeout, number);
   if (!response.ok) return response.error;
   yield* print(`compacted revision ${revision.value}\n`);
   return EXIT.success;
-}
-
-/** Clamps to the safe integer range. No revision exceeds it, so the result of the request is the same. */
-function toRevision(value: bigint): number {
-  const limit = BigInt(Number.MAX_SAFE_INTEGER);
-  return Number(value > limit ? limit : value < -limit ? -limit : value);
 }

@@ -1,7 +1,7 @@
 /** Parses the comparisons and operation lines of `txn`. etcd-io/etcd:etcdctl/ctlv3/command/txn_command.go */
 import { type Bytes, fail, ok, type Result } from '../../base/index.ts';
 import type { Compare, CompareResult } from '../../engine/server/api/index.ts';
-import { goQuote, parseGoInt, readGoQuoted } from '../parse/goText.ts';
+import { goQuote, parseGoInt, readGoQuoted, toSafeInteger } from '../parse/goText.ts';
 
 /** An invalid comparison. etcdctl prints `text` as an error, or as a panic message if `isPanic` is set. */
 export interface CompareError {
@@ -42,7 +42,7 @@ export function parseCompare(line: Bytes): Result<Compare, CompareError> {
     case 'mod': {
       if (!number.ok) return invalid(`invalid txn compare request: ${line}`);
       if (result === undefined) return panic('Unknown result op');
-      const operand = toSafe(number.value);
+      const operand = toSafeInteger(number.value);
       if (target.startsWith('v')) return ok({ ...common, target: 'version', version: operand });
       if (target.startsWith('c')) return ok({ ...common, target: 'create', createRevision: operand });
       return ok({ ...common, target: 'mod', modRevision: operand });
@@ -68,12 +68,6 @@ function scanCompare(text: Bytes): { readonly key: Bytes; readonly operator: Byt
   const rest = first.rest.slice(middle[0].length);
   const second = LEADING_BLANKS.test(rest) ? readGoQuoted(rest.replace(LEADING_BLANKS, '')) : undefined;
   return { key, operator, value: second?.value };
-}
-
-/** Clamps to the safe integer range. No revision or version exceeds it, so comparisons give the same result. */
-function toSafe(value: bigint): number {
-  const limit = BigInt(Number.MAX_SAFE_INTEGER);
-  return Number(value > limit ? limit : value < -limit ? -limit : value);
 }
 
 /**

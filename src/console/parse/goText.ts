@@ -157,3 +157,9 @@ export function signedHex(id: Id64): Bytes {
   const value = BigInt.asIntN(64, BigInt(`0x${id}`));
   return value < 0n ? `-${(-value).toString(16).padStart(15, '0')}` : id;
 }
+
+/** Clamps to the safe integer range. No revision or version exceeds it, so a request or comparison has the same result. */
+export function toSafeInteger(value: bigint): number {
+  const limit = BigInt(Number.MAX_SAFE_INTEGER);
+  return Number(value > limit ? limit : value < -limit ? -limit : value);
+}

@@ -1,13 +1,13 @@
 /** Formats responses with etcdctl's output writers (`--write-out`). etcd-io/etcd:etcdctl/ctlv3/command/printer*.go */
-import { type Bytes, formatDecimal, formatHex, goSize, prefixEnd, unreachable, utf8Encode, ZERO_ID } from '../../base/index.ts';
-import type {
-  AlarmResponse,
-  HashKvResponse,
-  KeyValue,
-  MemberInfo,
-  Permission,
-  StatusResponse,
-  WatchEvent,
+import { type Bytes, formatHex, goSize, prefixEnd, unreachable, utf8Encode } from '../../base/index.ts';
+import {
+  describeAlarm,
+  type HashKvResponse,
+  type KeyValue,
+  type MemberInfo,
+  type Permission,
+  type StatusResponse,
+  type WatchEvent,
 } from '../../engine/server/api/index.ts';
 import { hexBytes, signedHex } from '../parse/goText.ts';
 import { type EndpointHealth, type EndpointResponse, formatTook, type PrintedResponse } from './printable.ts';
@@ -165,12 +165,6 @@ function printSimple(response: PrintedResponse, options: PrintOptions): Bytes {
     default:
       return '';
   }
-}
-
-/** Formats an alarm in protobuf text format, including the trailing space. */
-export function describeAlarm({ memberId, alarm }: AlarmResponse['alarms'][number]): Bytes {
-  const memberField = memberId === ZERO_ID ? '' : `memberID:${formatDecimal(memberId)} `;
-  return memberField + (alarm === 'none' ? '' : `alarm:${String(alarm).toUpperCase()} `);
 }
 
 /** `role get` and each role of `user get --detail`. */

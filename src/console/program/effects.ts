@@ -8,6 +8,7 @@ import type {
   ApiRequest,
   CallOutcome,
   MemberInfo,
+  SnapshotStatus,
   StreamRequest,
   StreamResponse,
   UnaryRequest,
@@ -145,20 +146,8 @@ export interface FaultResult {
   readonly isPending?: () => boolean;
 }
 
-/** Metadata of a file written by `snapshot save`. */
-export interface SavedSnapshot {
-  readonly hash: number;
-  readonly revision: number;
-  /** Number of keys at that revision. */
-  readonly keyCount: number;
-  /** Bytes. */
-  readonly size: number;
-  /** The storage format version. */
-  readonly version: string;
-}
-
 /** Snapshot metadata together with the file's contents. */
-export interface OpenedSnapshot extends SavedSnapshot {
+export interface OpenedSnapshot extends SnapshotStatus {
   readonly data: Bytes;
 }
 

@@ -1,7 +1,7 @@
 /** The interface between a running program and its caller: output callbacks, wait states, standard input and exit status. */
 import type { Bytes } from '../../base/index.ts';
-import type { UnaryRequest } from '../../engine/server/api/index.ts';
-import type { ExitCode, FaultResult, MemberUrls, RestoreFlags, SavedSnapshot } from './effects.ts';
+import type { SnapshotStatus, UnaryRequest } from '../../engine/server/api/index.ts';
+import type { ExitCode, FaultResult, MemberUrls, RestoreFlags } from './effects.ts';
 import type { Hint } from './hints.ts';
 
 /** How a program ended. */
@@ -46,7 +46,7 @@ export interface ProgramIo {
   /** Reads a file that a command or the shell created; undefined if it does not exist. If omitted, there are no files. */
   load?(path: string): Promise<Bytes | undefined>;
   /** Parses a snapshot file; undefined if the file is not a snapshot. */
-  readSnapshot?(file: Bytes): Promise<SavedSnapshot | undefined>;
+  readSnapshot?(file: Bytes): Promise<SnapshotStatus | undefined>;
   /** Offers the user a new cluster restored from a snapshot file. @param name the last segment of its path */
   offerRestore?(name: string, file: Bytes, flags: RestoreFlags): void;
   /** Replaces the cluster with a single new member. If omitted, there is no `etcd` command. */

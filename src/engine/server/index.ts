@@ -8,7 +8,14 @@ export { isLeaderless } from './calls/watches.ts';
 export { checkBootstrap } from './cluster/bootstrapCheck.ts';
 export { annotateFields } from './codec/annotate.ts';
 export { InternalRaftRequest } from './codec/logMessages.ts';
-export { type ClusterCommand, decodeClusterCommand, decodeCommand, decodeRequestId, encodeCommand, type LoggedRequest } from './codec/requestCodec.ts';
+export {
+  type ClusterCommand,
+  decodeClusterCommand,
+  decodeCommand,
+  decodeRequestId,
+  encodeCommand,
+  type LoggedRequest,
+} from './codec/requestCodec.ts';
 export { handleInput, observePeer, takeOutputs } from './memberLoop.ts';
 export type { DiskRecord, MemberInput, MemberOutput, PeerCondition, PeerMessage } from './process/inputsAndOutputs.ts';
 export type { MemberConfig } from './process/memberConfig.ts';

@@ -13,7 +13,6 @@ export const log = {
   committedTo: (index: number) => `committed to ${index}`,
   nothingCommitted: 'nothing committed',
   index: (index: number) => `Index ${index}`,
-  wall: (a: string, b: string) => `Partition between ${a} and ${b}`,
   scroll: 'Scroll through the log',
   scrollValue: (from: number, to: number, newest: number) => `entries ${from} to ${to} of ${newest}`,
   shownRange: (from: number, to: number, newest: number) => `${from}–${to} of ${newest}`,

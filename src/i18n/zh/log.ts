@@ -14,7 +14,6 @@ export const log: typeof english = {
   committedTo: (index) => `已提交到 ${index}`,
   nothingCommitted: '尚无提交',
   index: (index) => `索引 ${index}`,
-  wall: (a, b) => `${a} 与 ${b} 之间的分区`,
   scroll: '滚动日志',
   scrollValue: (from, to, newest) => `第 ${from} 到 ${to} 条，共 ${newest} 条`,
   shownRange: (from, to, newest) => `${from}–${to}，共 ${newest} 条`,

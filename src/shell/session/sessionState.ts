@@ -3,7 +3,7 @@
  */
 import type { ScriptNode, SimpleCommandNode } from 'just-bash';
 import { Bash, getCommandNames } from 'just-bash/browser';
-import type { Bytes } from '../../base/index.ts';
+import { type Bytes, octetsOf } from '../../base/index.ts';
 import { COMMAND_NAMES, type PasteChecker, type SessionFileSystem, type SyntaxVerdict } from '../../console/index.ts';
 import { readAliases } from '../rewrite/aliases.ts';
 import { type AnalysisContext, collectFunctions, type ScriptError } from '../rewrite/analysisContext.ts';
@@ -14,7 +14,7 @@ import { rewrite } from '../rewrite/rewrite.ts';
 import { literalOf, nameOf } from '../rewrite/syntaxTree.ts';
 import type { Clock } from '../system/clock.ts';
 import { SHELL_BUILTINS, SHELL_PROGRAMS } from '../system/commandNames.ts';
-import { Files, toBuffer } from '../system/fileSystem.ts';
+import { Files } from '../system/fileSystem.ts';
 import { largestHeadSize } from '../system/parseSize.ts';
 import { HOME } from '../system/paths.ts';
 import { TOOLS } from '../utilities/utilityTable.ts';
@@ -87,7 +87,7 @@ export class SessionState {
     const fullPath = this.fs.resolvePath(this.folder, path);
     try {
       this.fs.mkdirSync(fullPath.slice(0, fullPath.lastIndexOf('/')) || '/', { recursive: true });
-      this.fs.writeFileSync(fullPath, toBuffer(data), undefined, { mtime });
+      this.fs.writeFileSync(fullPath, octetsOf(data), undefined, { mtime });
     } catch {
       // The file system is full; the user still gets the file as a download.
     }

@@ -1,6 +1,6 @@
 /** A session's in-memory file system, with the devices used to generate values, and `dd`. */
 import { type ExecResult, type IFileSystem, InMemoryFs } from 'just-bash/browser';
-import { type Bytes, next, type Prng } from '../../base/index.ts';
+import { type Bytes, next, octetsOf, type Prng } from '../../base/index.ts';
 import { join, toBytes, toText } from './binaryText.ts';
 import type { Clock } from './clock.ts';
 import { failed } from './commandResult.ts';
@@ -104,7 +104,7 @@ export class Files extends InMemoryFs {
 
 /** Unescapes the non-UTF-8 bytes in text that is written. */
 function asBytes(content: string | Uint8Array, options: Options): [content: string | Uint8Array, options: Options] {
-  return typeof content === 'string' && isText(options) ? [toBuffer(toBytes(content)), undefined] : [content, options];
+  return typeof content === 'string' && isText(options) ? [octetsOf(toBytes(content)), undefined] : [content, options];
 }
 
 function isText(options: Options | Parameters<InMemoryFs['readFile']>[1]): boolean {
@@ -139,7 +139,7 @@ export async function runDd(
   }
   const copied = data.slice(0, size);
   const to = options.get('of');
-  if (to !== undefined) await files.writeFile(files.resolvePath(folder, to), toBuffer(copied));
+  if (to !== undefined) await files.writeFile(files.resolvePath(folder, to), octetsOf(copied));
   const blocks = `${Math.floor(copied.length / block)}+${copied.length % block === 0 ? 0 : 1}`;
   const message = `${blocks} records in\n${blocks} records out\n${copied.length} bytes copied\n`;
   const stderr = options.get('status') === 'none' ? '' : message;
@@ -170,13 +170,7 @@ export async function copyText(
 }
 
 export async function saveBytes(files: IFileSystem, folder: string, path: string, data: Bytes): Promise<void> {
-  await files.writeFile(files.resolvePath(folder, path), toBuffer(data));
-}
-
-export function toBuffer(data: Bytes): Uint8Array {
-  const buffer = new Uint8Array(data.length);
-  for (let at = 0; at < data.length; at++) buffer[at] = data.charCodeAt(at);
-  return buffer;
+  await files.writeFile(files.resolvePath(folder, path), octetsOf(data));
 }
 
 let temporaryFiles = 0;

@@ -1,5 +1,5 @@
 /** The check that decided what a member did with a message, with the values that it compared. Members are ordinals. */
-import type { ProgressState, RaftRole } from '../../engine/raft/index.ts';
+import type { ProgressState } from '../../engine/raft/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { Configuration, RecordedProgress, Tally } from './raftState.ts';
 
@@ -21,14 +21,8 @@ export type VoteCheck =
    * for `minTimeout` µs after that, counted in ticks; one for the current term is rejected. Thesis §4.2.3.
    */
   | { readonly type: 'leaderAlive'; readonly lead: number; readonly heardAgo: SimTime; readonly minTimeout: SimTime }
-  | StaleTerm;
-
-/** The message's term is lower than the receiver's. Raft §5.1. */
-interface StaleTerm {
-  readonly type: 'staleTerm';
-  readonly term: number;
-  readonly currentTerm: number;
-}
+  /** The message's term is lower than the receiver's. Raft §5.1. */
+  | { readonly type: 'staleTerm' };
 
 /** Checks of a MsgApp, MsgHeartbeat or MsgSnap. Raft §5.3, §7. */
 type FollowerCheck =
@@ -51,15 +45,10 @@ type FollowerCheck =
   | { readonly type: 'prevMismatch'; readonly prev: LogPosition; readonly ownTerm: number; readonly hint: LogPosition }
   /** prevLogIndex is below the commit index, so the receiver only reports its commit index. */
   | { readonly type: 'belowCommit'; readonly prev: LogPosition; readonly commit: number }
-  | { readonly type: 'heartbeatAccepted'; readonly leaderCommit: number }
+  | { readonly type: 'heartbeatAccepted' }
   | { readonly type: 'snapshotInstalled'; readonly snapshot: LogPosition }
   /** `committed`: its index is committed already. `inLog`: the log has its entry, so only the commit index advances. */
-  | {
-      readonly type: 'snapshotIgnored';
-      readonly snapshot: LogPosition;
-      readonly commit: number;
-      readonly reason: 'committed' | 'inLog' | 'notMember';
-    };
+  | { readonly type: 'snapshotIgnored'; readonly snapshot: LogPosition; readonly reason: 'committed' | 'inLog' | 'notMember' };
 
 /** A leader's progress for the sender. */
 export interface ProgressMark {
@@ -84,7 +73,7 @@ type LeaderCheck =
       readonly commit: number;
     }
   /** It acknowledges no more than the leader knew. */
-  | { readonly type: 'staleAck'; readonly index: number; readonly matchIndex: number }
+  | { readonly type: 'staleAck'; readonly matchIndex: number }
   /** The leader lowered nextIndex: by the hint while probing, to matchIndex + 1 while replicating. Raft §5.3. */
   | {
       readonly type: 'backedOff';
@@ -94,7 +83,7 @@ type LeaderCheck =
       readonly after: ProgressMark;
     }
   /** It rejects an append that the leader has already moved past. */
-  | { readonly type: 'staleRejection'; readonly rejectedIndex: number; readonly progress: ProgressMark }
+  | { readonly type: 'staleRejection'; readonly progress: ProgressMark }
   /** The sender counts as active. `confirmedReads` reads got their quorum with this response. Thesis §6.2, §6.4. */
   | {
       readonly type: 'heartbeatAcked';
@@ -105,7 +94,7 @@ type LeaderCheck =
 
 /** Checks of a MsgProp, MsgReadIndex, MsgReadIndexResp, MsgTransferLeader or MsgTimeoutNow. */
 type RequestCheck =
-  | { readonly type: 'proposalAppended'; readonly index: number; readonly count: number }
+  | { readonly type: 'proposalAppended' }
   | { readonly type: 'forwarded'; readonly lead: number }
   /** `transfer`: a leadership transfer is pending. `removed`: the leader has applied its own removal. */
   | { readonly type: 'dropped'; readonly reason: 'noLeader' | 'transfer' | 'removed' | 'tooLarge' }
@@ -134,10 +123,10 @@ export type Check =
       readonly result: 'won' | 'lost' | 'pending';
     }
   /** A response with a higher term made the receiver a follower in that term. Raft §5.1. */
-  | { readonly type: 'higherTerm'; readonly term: number; readonly currentTerm: number }
+  | { readonly type: 'higherTerm' }
   /** The receiver's role does not handle this type, such as a vote that arrives after the election is decided. */
-  | { readonly type: 'wrongRole'; readonly role: RaftRole }
-  /** The sender is not in the receiver's configuration; `isRemoved`: the receiver has applied its removal. */
-  | { readonly type: 'unknownSender'; readonly isRemoved: boolean }
+  | { readonly type: 'wrongRole' }
+  /** The sender is not in the receiver's configuration. */
+  | { readonly type: 'unknownSender' }
   /** The process threw an exception while it handled the message. */
   | { readonly type: 'threw' };

@@ -220,7 +220,6 @@ type LogEvent =
       readonly removed: readonly Entry[];
       readonly by: LogPosition;
       readonly leader: number;
-      readonly leaderTerm: number;
     })
   /** An fsync ended. Cause: the last append, snapshot, vote or term that it made durable. `entries` lists each run of one term. */
   | (MemberFields & {

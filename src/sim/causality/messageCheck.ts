@@ -91,7 +91,7 @@ export function voteCheckOf(host: Host, message: Message, { state }: StepStart):
         minTimeout: raft.config.electionTicks * tickLengthOf(host),
       };
     case 'laterTerm':
-      return { type: 'staleTerm', term: refusal.requestTerm, currentTerm: refusal.term };
+      return { type: 'staleTerm' };
   }
 }
 
@@ -99,8 +99,8 @@ export function checkOf(host: Host, message: Message, start: StepStart, result: 
   const { state: before } = start;
   const { type, term } = message;
   if (type === 'MsgVote' || type === 'MsgPreVote') return voteCheckOf(host, message, start);
-  if (term !== 0 && term < before.term) return { type: 'staleTerm', term, currentTerm: before.term };
-  const wrongRole: Check = { type: 'wrongRole', role: before.role };
+  if (term !== 0 && term < before.term) return { type: 'staleTerm' };
+  const wrongRole: Check = { type: 'wrongRole' };
   const isNewTerm = term > before.term && !(type === 'MsgPreVoteResp' && !message.reject);
   switch (type) {
     case 'MsgApp':
@@ -123,17 +123,17 @@ export function checkOf(host: Host, message: Message, start: StepStart, result: 
     default:
       return requestCheck(host, message, start, result) ?? wrongRole;
   }
-  return { type: 'higherTerm', term, currentTerm: before.term };
+  return { type: 'higherTerm' };
 }
 
 function followerCheck(host: Host, message: Message, { state, termAtIndex }: StepStart, result: StepResult): Check {
   const { commit, lastIndex } = state;
-  if (message.type === 'MsgHeartbeat') return { type: 'heartbeatAccepted', leaderCommit: message.commit };
+  if (message.type === 'MsgHeartbeat') return { type: 'heartbeatAccepted' };
   if (message.snapshot !== undefined) {
     const snapshot = { term: message.snapshot.term, index: message.snapshot.index };
     if (result.after.firstIndex > state.firstIndex) return { type: 'snapshotInstalled', snapshot };
     const reason = snapshot.index <= commit ? 'committed' : host.member.raft.log.committed > commit ? 'inLog' : 'notMember';
-    return { type: 'snapshotIgnored', snapshot, commit, reason };
+    return { type: 'snapshotIgnored', snapshot, reason };
   }
   const prev: LogPosition = { term: message.logTerm, index: message.index };
   const [reply] = result.replies;
@@ -160,11 +160,11 @@ function leaderCheck(host: Host, message: Message, start: StepStart, before: Pro
   if (message.reject) {
     // A leader that backs off moves nextIndex or changes the state, or at least sends the probe again.
     const isUnchanged = after.nextIndex === before.nextIndex && after.state === before.state && result.replies.length === 0;
-    if (isUnchanged) return { type: 'staleRejection', rejectedIndex: index, progress: before };
+    if (isUnchanged) return { type: 'staleRejection', progress: before };
     return { type: 'backedOff', rejectedIndex: index, hint: { term: message.logTerm, index: message.rejectHint }, before, after };
   }
   if (after.matchIndex === before.matchIndex && after.state === before.state)
-    return { type: 'staleAck', index, matchIndex: before.matchIndex };
+    return { type: 'staleAck', matchIndex: before.matchIndex };
   const quorumIndex = trackerQuorumIndex(raft.rules, raft.tracker);
   const quorumAt = { term: raftTermAt(raft, quorumIndex) ?? 0, index: quorumIndex };
   const quorum = { progress: progressOf(host), config: configurationOf(host), quorumAt };
@@ -187,18 +187,15 @@ function requestCheck(host: Host, message: Message, start: StepStart, { after, r
     return replies.length > 0 ? { type: 'forwarded', lead: after.lead } : { type: 'dropped', reason: 'noLeader' };
   switch (message.type) {
     case 'MsgProp': {
-      if (error === undefined)
-        return { type: 'proposalAppended', index: state.lastIndex + 1, count: after.lastIndex - state.lastIndex };
+      if (error === undefined) return { type: 'proposalAppended' };
       if (progressMarkOf(host, raft.id) === undefined) return { type: 'dropped', reason: 'removed' };
       return { type: 'dropped', reason: raft.leadTransferee === ZERO_ID ? 'tooLarge' : 'transfer' };
     }
     case 'MsgReadIndex':
-      if (raft.postponedReads.length > start.postponedReads)
-        return {
-          type: 'readPostponed',
-          term: state.term,
-          committed: { term: raftTermAt(raft, state.commit) ?? 0, index: state.commit },
-        };
+      if (raft.postponedReads.length > start.postponedReads) {
+        const committed = { term: raftTermAt(raft, state.commit) ?? 0, index: state.commit };
+        return { type: 'readPostponed', term: state.term, committed };
+      }
       return { type: 'readAccepted', index: state.commit, needsQuorum: raft.reads.unconfirmed.length > start.unconfirmedReads };
     case 'MsgTransferLeader':
       return { type: 'transfer', transferee: ordinalOf(host, message.from), isAccepted: raft.leadTransferee === message.from };

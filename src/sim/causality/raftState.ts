@@ -25,8 +25,6 @@ export interface RaftState {
   readonly lastTerm: number;
   /** The last index that is on disk. */
   readonly durable: number;
-  /** Ticks since the election timer was reset; on a leader, since its last quorum check. */
-  readonly electionElapsed: number;
   /** The randomized election timeout, in ticks. */
   readonly electionTimeout: number;
 }
@@ -91,7 +89,6 @@ export function raftStateOf(host: Host): RaftState {
     lastTerm: raftTermAt(raft, lastIndex) ?? 0,
     // Within an fsync's input, the emitted value is still the earlier one. A leader's stored log has no stale tail.
     durable: raft.role === 'StateLeader' ? storageLastIndex(raft.storage) : host.emitted.durable,
-    electionElapsed: raft.electionElapsed,
     electionTimeout: raft.randomizedElectionTimeout,
   };
 }

@@ -97,7 +97,7 @@ export function traceInput(trace: MemberTrace, input: MemberInput, delivery: Del
       const { message } = input;
       const before = raftStateOf(host);
       // This check stands unless the message reaches Raft.
-      const check = { type: 'unknownSender', isRemoved: host.member.membership.removed.includes(message.from) } as const;
+      const check = { type: 'unknownSender' } as const;
       const step = { message, before, after: before, check, replies: [], recipients: [] };
       const body = { kind: 'receive', flight, from, to: member, ...step } as const;
       return record(recording, member, receiveRef(flight, time), sentRef(recording, flight), body);

@@ -260,7 +260,7 @@ function traceReplication(
   const newTerm = first && raftTermAt(host.member.raft, first.index);
   const truncatedFrom = first !== undefined && newTerm !== first.term ? first.index : 0;
   if (truncatedFrom > 0) {
-    const by = { by: { term: newTerm ?? 0, index: truncatedFrom }, leader: after.lead, leaderTerm: after.term };
+    const by = { by: { term: newTerm ?? 0, index: truncatedFrom }, leader: after.lead };
     emit(trace, cause, { kind: 'truncate', member, index: truncatedFrom, removed: conflicting, ...by }, truncatedFrom);
   }
   if (snapshot !== undefined) {

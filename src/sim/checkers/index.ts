@@ -10,4 +10,11 @@ export type { ExcusedDamage, FirstExceptions } from './findings.ts';
 export { firstExceptions } from './findings.ts';
 export { checkReleased, createMonitor, type MemberPanic, type Monitor, watchRun } from './monitor.ts';
 export { type InvariantReport, type InvariantStatus, invariantReport } from './report.ts';
-export { type CheckedInvariant, type Invariant, invariantOf, isSupportingRule, makeViolation, type Violation } from './violation.ts';
+export {
+  type CheckedInvariant,
+  type Invariant,
+  invariantOf,
+  isSupportingRule,
+  makeViolation,
+  type Violation,
+} from './violation.ts';

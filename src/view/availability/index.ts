@@ -1,7 +1,17 @@
 /** Public API of the availability model. */
 export * from './claim.ts';
 export { groupOf, isQuorum } from './groups.ts';
-export { canAnyCommit, canBeElected, canCommit, catchesUp, isInFlight, mayCommitInTerm, replicates, sourceOfNewerTerm, stepsDown } from './leadership.ts';
+export {
+  canAnyCommit,
+  canBeElected,
+  canCommit,
+  catchesUp,
+  isInFlight,
+  mayCommitInTerm,
+  replicates,
+  sourceOfNewerTerm,
+  stepsDown,
+} from './leadership.ts';
 export { canPersist, canRun, configOf, hasCut, statusOf } from './members.ts';
 export { blockingRule, carries, delivers, exchanges, type RaftRequest } from './messages.ts';
 export { type Answer, HORIZON, type Model, modelAfter, modelOf } from './model.ts';

@@ -104,14 +104,14 @@ export function replacedBy(frame: Frame, call: CallEntry): number {
   return isInSomeLog ? 0 : committedTerm(frame, call.index);
 }
 
-export function stuckCall({ id, kind, key, value, deadline }: CallFrame): StuckCall {
-  return { id, kind, key, value, deadline };
+export function stuckCall({ kind, key, value, deadline }: CallFrame): StuckCall {
+  return { kind, key, value, deadline };
 }
 
 export function leaderlessStatus(frame: Frame): QuorumStatusData | undefined {
   const first = firstTimer(frame);
   if (first === undefined || leaderWithQuorum(frame) !== undefined) return undefined;
-  return { type: 'noLeader', first: first.name, needed: frame.quorum, stale: activeLeaders(frame)[0]?.name ?? '' };
+  return { type: 'noLeader', first: first.name, stale: activeLeaders(frame)[0]?.name ?? '' };
 }
 
 /** The followers hear the leader and wait, but it does not hear a quorum of them. */

@@ -35,9 +35,7 @@ export function transferStatus(frame: Frame): QuorumStatusData | undefined {
   const pending = transferOf(frame);
   const leader = pending === undefined ? undefined : frame.members[pending.from - 1];
   const to = pending === undefined ? undefined : frame.members[pending.to - 1];
-  return leader === undefined || to === undefined
-    ? undefined
-    : { type: 'transfer', leader: leader.name, to: to.name, term: leader.term };
+  return leader === undefined || to === undefined ? undefined : { type: 'transfer', leader: leader.name, to: to.name };
 }
 
 export function jointStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {

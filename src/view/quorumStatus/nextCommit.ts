@@ -58,7 +58,6 @@ export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatu
       .filter((member) => member.isLearner)
       .map((member) => ({ member: member.ordinal, name: member.name, state: stateOf(member) })),
     joint: halves.length > 1 ? halves : [],
-    behind: end - index,
     olderEntries: index - leader.commitIndex - 1,
     endpoint: respondingMember(frame, logTerm(leader.log, index), index),
     ...prospectOfEntry(model, leader, index),

@@ -63,8 +63,6 @@ export interface EntryName {
   readonly kind: EntryKind;
   readonly key: string;
   readonly value: string;
-  /** The call that proposed it; 0 = none, or not known (yet). */
-  readonly call: number;
 }
 
 /** One of several conflicting entries at the same index. */
@@ -99,8 +97,6 @@ export type QuorumStatusData =
       readonly learners: readonly Voter<DiskState>[];
       /** Both halves of a joint configuration; empty otherwise. */
       readonly joint: readonly Half<DiskState>[];
-      /** Number of entries after it in the leader's log. */
-      readonly behind: number;
       /** Number of older-term entries that can only commit together with this one. Raft §5.4.2. */
       readonly olderEntries: number;
       /** The member that will respond to the client after applying it; '' = no client is waiting, or the member has stopped. */
@@ -147,7 +143,7 @@ export type QuorumStatusData =
       readonly claims: readonly Claim[];
     }
   /** No leader and no candidate yet; `first` will time out first. `stale`: a leader without a quorum; '' = none. */
-  | { readonly type: 'noLeader'; readonly first: string; readonly needed: number; readonly stale: string }
+  | { readonly type: 'noLeader'; readonly first: string; readonly stale: string }
   /** The followers hear this leader, so their timers do not expire, but it does not hear a quorum. Thesis §6.2. */
   | { readonly type: 'hearsNoQuorum'; readonly leader: string; readonly checkQuorum: boolean; readonly claims: readonly Claim[] }
   /** No set of members can commit anything. */
@@ -239,7 +235,7 @@ export type QuorumStatusData =
       readonly faults: readonly ActionDescription[];
     }
   /** A leadership transfer whose MsgTimeoutNow is in flight. Thesis §3.10. */
-  | { readonly type: 'transfer'; readonly leader: string; readonly to: string; readonly term: number }
+  | { readonly type: 'transfer'; readonly leader: string; readonly to: string }
   /** Joint consensus: both majorities must agree. Raft §6. */
   | { readonly type: 'joint'; readonly term: number; readonly joint: readonly Half<ReachState>[] }
   | {
@@ -275,7 +271,6 @@ export type QuorumStatusData =
   | { readonly type: 'starting' };
 
 export interface StuckCall {
-  readonly id: number;
   readonly kind: CallFrame['kind'];
   readonly key: string;
   readonly value: string;

@@ -8,7 +8,7 @@ import type { EntryName, Half, Voter } from './types.ts';
 
 export function nameEntry(frame: Frame, term: number, index: number): EntryName {
   const text = entryText(frame.texts, term, index);
-  return { index, term, kind: text?.kind ?? 'other', key: text?.key ?? '', value: text?.value ?? '', call: text?.call ?? 0 };
+  return { index, term, kind: text?.kind ?? 'other', key: text?.key ?? '', value: text?.value ?? '' };
 }
 
 /** The majorities that a decision of `decider` needs, with each voter's state. */

@@ -72,8 +72,6 @@ export interface LogGrid {
   /** Indexes of the first and last of the consecutive columns. */
   readonly first: number;
   readonly last: number;
-  /** Highest index of any member. */
-  readonly newest: number;
   /** The highest commit index that any member has known. */
   readonly highestCommitIndex: number;
   /** Number of entries after the last column. */
@@ -152,7 +150,6 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
   return {
     first,
     last,
-    newest,
     highestCommitIndex: frame.highestCommitIndex,
     entriesAfter: Math.max(0, newest - last),
     groups: groupMembers(frame).map((group) => ({ ...group, rows: group.members.map(row) })),
@@ -211,9 +208,7 @@ export function isCompacted(member: MemberFrame, index: number): boolean {
   return index >= 1 && index < member.firstIndex;
 }
 
-interface MemberGroup {
-  readonly label: string;
-  readonly hasQuorum: boolean;
+interface MemberGroup extends Omit<LogGroup, 'rows'> {
   readonly members: readonly MemberFrame[];
 }
 

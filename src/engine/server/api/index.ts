@@ -19,7 +19,7 @@ export type * from './header.ts';
 export * from './http.ts';
 export type * from './kv.ts';
 export type * from './lease.ts';
-export type * from './maintenance.ts';
+export * from './maintenance.ts';
 export type * from './watch.ts';
 
 /** Requests with a single response. */

@@ -1,5 +1,5 @@
 /** Request and response types of etcd's Maintenance service: status, hashes, alarms, defragmentation, snapshots and downgrades. */
-import type { Bytes, Id64 } from '../../../base/index.ts';
+import { type Bytes, formatDecimal, type Id64, ZERO_ID } from '../../../base/index.ts';
 import type { HeaderOnlyResponse, ResponseHeader } from './header.ts';
 
 /** etcd: StatusRequest. */
@@ -140,3 +140,22 @@ export type MaintenanceResponse =
   | AlarmResponse
   | DowngradeResponse
   | HeaderOnlyResponse<'defragment' | 'moveLeader'>;
+
+/** Metadata of a file written by `snapshot save`. */
+export interface SnapshotStatus {
+  /** The last 32 bits of the file's checksum. */
+  readonly hash: number;
+  readonly revision: number;
+  /** Number of live keys at that revision. */
+  readonly keyCount: number;
+  /** Bytes. */
+  readonly size: number;
+  /** The storage version. */
+  readonly version: string;
+}
+
+/** Formats an alarm as Go prints a protobuf message, with a trailing space. */
+export function describeAlarm({ memberId, alarm }: AlarmMember): string {
+  const memberField = memberId === ZERO_ID ? '' : `memberID:${formatDecimal(memberId)} `;
+  return memberField + (alarm === 'none' ? '' : `alarm:${String(alarm).toUpperCase()} `);
+}

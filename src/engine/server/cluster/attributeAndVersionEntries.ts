@@ -1,6 +1,6 @@
 /** Proposes and applies the entries that members write themselves: member attributes (publishing) and the cluster version. */
 import { formatHex, goDuration } from '../../../base/index.ts';
-import { CLUSTER_VERSION, OLD_STORAGE_VERSION, STORAGE_VERSION } from '../codec/clusterVersions.ts';
+import { CLUSTER_VERSION, OLD_STORAGE_VERSION, STORAGE_VERSION, shortVersion } from '../codec/clusterVersions.ts';
 import { type ClusterCommand, encodeClusterCommand } from '../codec/requestCodec.ts';
 import { idField, memberIdFields, writeServerLine } from '../logging/logger.ts';
 import { logReadyToServe } from '../logging/startupLog.ts';
@@ -119,9 +119,4 @@ function raiseStorageVersion(member: Member): void {
     ['storage-version', OLD_STORAGE_VERSION],
   ]);
   writeServerLine(member, 'info', 'updated storage version', [['new-storage-version', STORAGE_VERSION]]);
-}
-
-/** Returns `major.minor`. */
-function shortVersion(version: string): string {
-  return version.split('.').slice(0, 2).join('.');
 }

@@ -5,6 +5,7 @@
  */
 import { goDuration } from '../../../base/index.ts';
 import { currentRevision } from '../../kv/index.ts';
+import { shortVersion } from '../codec/clusterVersions.ts';
 import type { MemberConfig } from '../process/memberConfig.ts';
 import { type AutoCompaction, electionTicks, isFeatureEnabled, maxRequestBytes, tickIntervalOf } from '../process/serverFlags.ts';
 import type { LineField } from '../process/serverLogLine.ts';
@@ -248,10 +249,6 @@ function logQuota(member: Member): void {
   const sizes = sizeFields('quota-size', configured === 0 ? DEFAULT_QUOTA : configured);
   const message = configured === 0 ? 'enabled backend quota with default value' : 'enabled backend quota';
   writeServerLine(member, 'info', message, [name, ...sizes]);
-}
-
-function shortVersion(version: string): string {
-  return version.split('.').slice(0, 2).join('.');
 }
 
 function serverFields(config: MemberConfig, isFirst: boolean): LineField[] {

@@ -1,19 +1,8 @@
 /** Computes the summary that `etcdutl snapshot status` prints for a snapshot file. */
 import type { Bytes } from '../../../base/index.ts';
 import type { KvSnapshot } from '../../kv/index.ts';
+import type { SnapshotStatus } from '../api/maintenance.ts';
 import { decodeSnapshotFile, snapshotFileId } from './snapshotFile.ts';
-
-export interface SnapshotStatus {
-  /** The last 32 bits of the file's checksum. */
-  readonly hash: number;
-  readonly revision: number;
-  /** Number of live keys at that revision. */
-  readonly keyCount: number;
-  /** Bytes. */
-  readonly size: number;
-  /** The storage version. */
-  readonly version: string;
-}
 
 /** @returns undefined if the file is damaged or not a snapshot */
 export function snapshotStatus(file: Bytes): SnapshotStatus | undefined {

@@ -5,6 +5,7 @@
 import { ZERO_ID } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import { HEALTH_CHECKS, type HealthRequest } from '../api/index.ts';
+import { describeAlarm } from '../api/maintenance.ts';
 import { addCount, setCount } from '../localState/labelledMetrics.ts';
 import { countRange } from '../localState/metricCounters.ts';
 import { isDebugEnabled, writeServerLine } from '../logging/logger.ts';
@@ -12,7 +13,6 @@ import type { CallId } from '../process/inputsAndOutputs.ts';
 import type { Member } from '../state/memberState.ts';
 import { headerOf } from '../state/responseHeader.ts';
 import { internalErrorText } from '../stateMachine/internalErrorText.ts';
-import { describeAlarm } from './maintenance.ts';
 
 type CheckedPage = keyof typeof HEALTH_CHECKS;
 type Check = (typeof HEALTH_CHECKS)[CheckedPage][number];

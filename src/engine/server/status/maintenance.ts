@@ -2,9 +2,10 @@
  * Maintenance requests that one member serves locally: status, hashes, defragmentation and snapshot downloads
  * (etcd-io/etcd:server/etcdserver/api/v3rpc/maintenance.go).
  */
-import { digestOf, formatDecimal, goSize, ZERO_ID } from '../../../base/index.ts';
+import { digestOf, goSize, ZERO_ID } from '../../../base/index.ts';
 import { hashKv, kvState } from '../../kv/index.ts';
-import type { AlarmMember, SnapshotRequest, StatusResponse } from '../api/index.ts';
+import type { SnapshotRequest, StatusResponse } from '../api/index.ts';
+import { describeAlarm } from '../api/maintenance.ts';
 import { OLD_STORAGE_VERSION, STORAGE_VERSION } from '../codec/clusterVersions.ts';
 import { observe } from '../localState/labelledMetrics.ts';
 import { sizeFields, writeServerLine } from '../logging/logger.ts';
@@ -42,12 +43,6 @@ export function statusOf(member: Member): StatusResponse {
     dbSizeQuota: Math.min(quotaOf(member), Number.MAX_SAFE_INTEGER),
     downgradeInfo: { enabled: member.downgrade !== '', targetVersion: member.downgrade },
   };
-}
-
-/** Formats an alarm as Go prints a protobuf message, with a trailing space. */
-export function describeAlarm({ memberId, alarm }: AlarmMember): string {
-  const memberField = memberId === ZERO_ID ? '' : `memberID:${formatDecimal(memberId)} `;
-  return memberField + (alarm === 'none' ? '' : `alarm:${String(alarm).toUpperCase()} `);
 }
 
 /** Responds with the key-value hash that is used to compare members. */

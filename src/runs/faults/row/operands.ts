@@ -1,13 +1,11 @@
 /** The operands of fault lines (`1,2`, `1-3`, `1,2|3`, `200ms`), and the type of a line's form. */
 import { type Fault, type Links, type MessageRule, MILLISECOND, SECOND, type SimTime } from '../../../sim/index.ts';
+import type { BilingualText } from '../../model/challenge.ts';
 import { linksIn } from '../../notation/links.ts';
 import { MAX_DURATION } from '../../notation/sharedShapes.ts';
 
 /** Help or a refusal, without a capital or a full stop. The command line shows `en`; the page shows its own language. */
-export interface FaultText {
-  readonly en: string;
-  readonly zh: string;
-}
+export type FaultText = BilingualText;
 
 /** The cluster that a line applies to. */
 export interface FaultContext {

@@ -11,6 +11,7 @@ import { Headline } from '../../regions/headline/Headline.tsx';
 import { Legend } from '../../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
 import { QuorumStatus } from '../../regions/quorum/QuorumStatus.tsx';
+import type { Box } from '../../regions/stage/geometry/primitives.ts';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
 import { AnnotationLabel } from './AnnotationLabel.tsx';
@@ -21,16 +22,11 @@ import { timelineExcerpt } from './timelineExcerpt.ts';
 export const IMAGE_LAYOUTS = ['whole', 'stage', 'log', 'timeline'] as const;
 export type ImageLayout = (typeof IMAGE_LAYOUTS)[number];
 
-interface ViewportSize {
-  readonly width: number;
-  readonly height: number;
-}
-
 /**
  * The viewport for each layout, in px: a slide's size, or the most legible width for regions without a fixed height. A smaller
  * viewport gives larger text on the slide, but below 720×560 the phone layout applies. A long annotation makes the image taller.
  */
-const VIEWPORT_SIZES: Readonly<Record<ImageLayout, ViewportSize>> = {
+const VIEWPORT_SIZES: Readonly<Record<ImageLayout, Box>> = {
   whole: { width: 1152, height: 648 },
   stage: { width: 1024, height: 576 },
   log: { width: 720, height: 640 },
@@ -38,7 +34,7 @@ const VIEWPORT_SIZES: Readonly<Record<ImageLayout, ViewportSize>> = {
 };
 
 /** The viewport of a layout, widened if the log's range needs it. */
-export function viewportSize(frame: Frame, messages: Messages, layout: ImageLayout, range: FocusRange): ViewportSize {
+export function viewportSize(frame: Frame, messages: Messages, layout: ImageLayout, range: FocusRange): Box {
   const { width, height } = VIEWPORT_SIZES[layout];
   const extra = layout === 'whole' || layout === 'log' ? logWidth(frame, messages, layout, range) - LOG_WIDTHS[layout].min : 0;
   return { width: width + extra, height };

@@ -1,12 +1,6 @@
 /** Converts the CSS backgrounds and borders of an element, and of its `::before` and `::after`, to display list shapes. */
 import { boxPath, type DisplayItem, formatPx, IDENTITY, parseColour, type ShapeItem } from '../../components/image/displayList.ts';
-
-interface Rect {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
+import type { Rect } from '../../regions/stage/geometry/primitives.ts';
 
 export function captureBoxes(element: Element, style: CSSStyleDeclaration, opacity: number): readonly DisplayItem[] {
   const box = element.getBoundingClientRect();

@@ -1,13 +1,10 @@
 /**
  * Timeline geometry: the visible span, time-to-pixel mapping, axis ticks, hit testing and label placement. Times are virtual µs.
  */
-import type { TimelineEvent } from '../../../view/index.ts';
+import type { TimelineEvent, TimeRange } from '../../../view/index.ts';
 
 /** The visible interval of the run. */
-export interface Span {
-  readonly from: number;
-  readonly to: number;
-}
+export type Span = TimeRange;
 
 export interface Plot extends Span {
   /** Left and right end of the lanes. */
