@@ -2,7 +2,8 @@
  * Enforces the architecture (scripts/checks/layers.ts, ARCHITECTURE.md): imports point down and go through a layer's index, files and
  * folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, exported types have distinct names,
  * long files give a reason, cited paths exist, trace columns are read through accessors, only `ui/persistence` accesses browser
- * storage, and only `ui/session` replaces the run. Prints each violation as `file:line reason`, then a count.
+ * storage, only `ui/session` replaces the run, and no style sheet uses `:has()`. Prints each violation as `file:line reason`, then a
+ * count.
  *
  *     npm run tidy
  */
@@ -26,7 +27,7 @@ export interface Violation {
 
 /** Checks `<root>/src`. Returns the number of files and their violations, sorted by file and line. */
 export function checkTree(root: string): { readonly files: number; readonly violations: readonly Violation[] } {
-  const sources = listSources(join(root, 'src')).map((path) => readSource(root, path));
+  const sources = listFiles(join(root, 'src'), /\.tsx?$/).map((path) => readSource(root, path));
   const violations = [
     ...missingReadmes(root),
     ...sources.flatMap((source) => checkSource(root, source)),
@@ -34,6 +35,7 @@ export function checkTree(root: string): { readonly files: number; readonly viol
     ...findSharedTypeNames(sources),
     ...crowdedUiFolders(root),
     ...checkCitations(root),
+    ...listFiles(join(root, 'src'), /\.css$/).flatMap((path) => findHasSelectors(root, path)),
   ];
   violations.sort((a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1));
   return { files: sources.length, violations };
@@ -105,12 +107,12 @@ const OWNERS = new Map([
   ['openDB', 'src/ui/persistence/openDatabase.ts'],
 ]);
 
-function listSources(folder: string): string[] {
+function listFiles(folder: string, name: RegExp): string[] {
   const found: string[] = [];
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) found.push(...listSources(path));
-    else if (/\.tsx?$/.test(entry.name)) found.push(path);
+    if (entry.isDirectory()) found.push(...listFiles(path, name));
+    else if (name.test(entry.name)) found.push(path);
   }
   return found.sort();
 }
@@ -138,6 +140,15 @@ function readSource(root: string, path: string): Source {
     line: lineAt(index),
   }));
   return { file, imports, exportedTypes, misuses };
+}
+
+/** With `:has()`, the browser restyles large parts of the page after every change of the DOM. */
+function findHasSelectors(root: string, path: string): Violation[] {
+  const file = relative(root, path).split(sep).join('/');
+  const why = 'uses :has(): set an attribute from the state, or use src/ui/core/usePageFlag.ts';
+  return readFileSync(path, 'utf8')
+    .split('\n')
+    .flatMap((text, i) => (text.includes(':has(') ? [{ file, line: i + 1, why }] : []));
 }
 
 function isTooLong(text: string): boolean {

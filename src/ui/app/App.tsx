@@ -33,6 +33,7 @@ import { visibleDockView } from '../core/stores/workbench.ts';
 import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK } from '../core/theme/mediaQueries.ts';
 import { useDoubleClickGuard } from '../core/useDoubleClickGuard.ts';
+import { usePageFlag } from '../core/usePageFlag.ts';
 import { UnsafeBanner } from '../learn/lab/UnsafeBanner.tsx';
 import { WelcomeBar } from '../learn/welcome/WelcomeBar.tsx';
 import { Dock } from '../regions/dock/Dock.tsx';
@@ -42,7 +43,7 @@ import { Legend } from '../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../regions/panels/LazyPanel.tsx';
 import { InspectTab } from '../regions/panels/PhoneTabs.tsx';
-import { PanelRail } from '../regions/panels/sidebar/PanelRail.tsx';
+import { PanelRail, useHasRail } from '../regions/panels/sidebar/PanelRail.tsx';
 import { Sidebar } from '../regions/panels/sidebar/Sidebar.tsx';
 import { PhoneTabBar, PhoneTransport } from '../regions/phone/PhoneBars.tsx';
 import { QuorumStatus } from '../regions/quorum/QuorumStatus.tsx';
@@ -126,6 +127,7 @@ function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
 function Desktop() {
   const starting = useStarting();
   const maximized = useWorkbench((state) => state.maximized);
+  const hasRail = useHasRail();
   const isColumnTall = useTallColumn() && maximized === undefined;
   const hasServerLog = usePanels((panels) => shownPanels(panels).includes('memberLog')) && maximized === undefined;
   return (
@@ -133,6 +135,7 @@ function Desktop() {
       <div
         className={styles.desktop}
         data-starting={starting}
+        data-has-rail={hasRail || undefined}
         data-maximized={maximized}
         data-tall-column={isColumnTall || undefined}
       >
@@ -145,7 +148,7 @@ function Desktop() {
               <MaximizeButton region="stage" />
             </div>
             <Sidebar />
-            <PanelRail />
+            {hasRail && <PanelRail />}
           </div>
         </main>
         <Toasts isAtTop={hasServerLog} />
@@ -180,7 +183,7 @@ function Phone() {
   const tab = usePageState((page) => page.tab);
   const starting = useStarting();
   return (
-    <div className={styles.phone} data-starting={starting}>
+    <div className={styles.phone} data-starting={starting} data-has-stage={tab === 'stage' || undefined}>
       <TopBar />
       <main className={styles.container}>
         <div className={styles.tab} data-tab={tab} role="tabpanel" id="tab-panel" aria-labelledby={`tab-${tab}`}>
@@ -208,6 +211,7 @@ function Phone() {
 function PhoneStageTab() {
   const starting = useStarting();
   const view = usePageState((page) => inlineViewOf(page.subject));
+  usePageFlag('inline-view', view !== undefined);
   return (
     <section className={styles.stage}>
       <Headline />
@@ -216,7 +220,7 @@ function PhoneStageTab() {
       </div>
       {view !== 'console' && (
         <div className={styles.prompt} data-sheet-slot>
-          <ConsolePane />
+          <ConsolePane isSheet />
         </div>
       )}
     </section>

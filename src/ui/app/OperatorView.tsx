@@ -4,6 +4,7 @@ import { challengeMessages } from '../../i18n/index.ts';
 import { Toasts } from '../components/Toasts.tsx';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { hasVisibleFrame, PHONE, useMedia, useRun, useRunState } from '../core/hooks.ts';
+import { usePageFlag } from '../core/usePageFlag.ts';
 import { useEmbedBehaviour } from '../pages/embed/useEmbedBehaviour.ts';
 import { ConsolePane } from '../regions/console/ConsolePane.tsx';
 import { useConsoles } from '../regions/console/useConsoles.ts';
@@ -27,10 +28,16 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
     if (panels.getState().member === 0) panels.getState().showMember(1);
   }, [panels]);
   useConsoleHandover();
+  usePageFlag('inline-view', phone);
   const embedProps = useEmbedBehaviour(isEmbedded);
   const serverLog = !isStarting && <LazyPanel panel="memberLog" />;
   return (
-    <div className={phone ? layout.phone : layout.desktop} data-starting={isStarting} data-region="operator">
+    <div
+      className={phone ? layout.phone : layout.desktop}
+      data-starting={isStarting}
+      data-has-stage={phone || undefined}
+      data-region="operator"
+    >
       {isEmbedded ? <div /> : <TopBar />}
       {phone ? (
         <main className={layout.tab} {...embedProps}>
@@ -40,7 +47,7 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
               {serverLog}
             </div>
             <div className={layout.prompt} data-sheet-slot>
-              <ConsolePane />
+              <ConsolePane isSheet />
             </div>
           </section>
         </main>

@@ -36,6 +36,7 @@ export function mount(
   app.branches.setState({ loadManager: () => loadBranchManager(app) });
   // The build dispatches this for every dynamic import that rejects, so a chunk is reported even if its importer can do without it.
   window.addEventListener('vite:preloadError', app.actions.reportChunkError);
+  element.classList.add('page-column');
   const root = createRoot(element);
   // Apply language, theme and sizes before the first render, so that nothing flashes.
   const initialSettings = settings.getState();

@@ -24,6 +24,8 @@ import { createTokens, type Tokens } from './theme/cssTokens.ts';
 import { PHONE } from './theme/mediaQueries.ts';
 
 export interface AppServices {
+  /** The root element of the document that the app is rendered in. */
+  readonly root: HTMLElement;
   readonly settings: SettingsStore;
   readonly selection: SelectionStore;
   readonly toasts: ToastStore;
@@ -117,6 +119,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     if (!hasRules || (type !== 'flight' && type !== 'event')) inspect();
   };
   return {
+    root,
     settings,
     selection,
     toasts,

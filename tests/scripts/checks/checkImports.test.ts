@@ -295,3 +295,8 @@ it('lets one file replace the run', () => {
   for (const file of ['session/replaceRun', 'learn/planted']) write(`src/ui/${file}.ts`, 'runs.setRuns({});\n');
   expect(violations()).toEqual(['src/ui/learn/planted.ts:1 uses setRuns: go through src/ui/session/replaceRun.ts']);
 });
+
+it('keeps :has() out of the style sheets', () => {
+  write('src/ui/core/a.module.css', '.a[data-has-b] {\n}\n.a:not(:has(.b)) {\n}\n');
+  expect(violations()).toEqual([expect.stringMatching(/^src\/ui\/core\/a.module.css:3 uses :has\(\)/)]);
+});

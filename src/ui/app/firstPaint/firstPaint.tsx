@@ -110,14 +110,14 @@ function DesktopSkeleton({
   children,
 }: SkeletonProps & { readonly view: DockView | undefined; readonly hasRail: boolean }) {
   return (
-    <div className={app.desktop}>
+    <div className={app.desktop} data-has-rail={hasRail || undefined}>
       <header className={topbar.bar} />
       <div className={app.main}>
         {header}
         <div className={app.regions}>
           {children}
           <div className={side.column} />
-          {hasRail && <div className={rail.rail} data-region="rail" />}
+          {hasRail && <div className={rail.rail} />}
         </div>
       </div>
       <div className={dock.dock} data-view={view} />

@@ -62,7 +62,11 @@ export function MultipleChoice(props: MultipleChoiceProps) {
     >
       {children}
       {chooseAll && <p className={styles.note}>{messages.chooseAll}</p>}
-      <div className={styles.options} data-short={texts.filter(({ length }) => length > MAX_SHORT_LENGTH).length <= 1 || undefined}>
+      <div
+        className={styles.options}
+        data-pictures={options.some(({ picture }) => picture) || undefined}
+        data-short={texts.filter(({ length }) => length > MAX_SHORT_LENGTH).length <= 1 || undefined}
+      >
         {options.map(({ text, picture, isRight }, i) => (
           <button
             key={answerLetter(i)}

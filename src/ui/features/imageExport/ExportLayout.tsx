@@ -45,9 +45,10 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
   const messages = useMessages();
   const excerpt = useMemo(() => timelineExcerpt(run.timeline()), [run]);
   const hasAnnotation = useCurrentAnnotations().length > 0;
+  const switches = switchesOf(run.scenario);
   return (
-    <div className={styles.scene} data-part={layout}>
-      <UnsafeLabel names={switchesOf(run.scenario)} isExplained />
+    <div className={styles.scene} data-part={layout} data-has-label={switches.length > 0 || undefined}>
+      <UnsafeLabel names={switches} isExplained />
       {layout === 'whole' && (
         <>
           <div className={styles.left}>

@@ -70,7 +70,7 @@ function AddToAssignment({ figure, verdict }: ExamToolsProps) {
     <div className={styles.row} role="group" aria-labelledby={heading}>
       <b id={heading}>{texts.questions}</b>
       {FIGURE_TOPICS.map((topic) => (
-        <label key={topic}>
+        <label key={topic} data-disabled={!offered.includes(topic) || undefined}>
           <input
             type="checkbox"
             checked={topics.includes(topic)}

@@ -10,6 +10,7 @@ import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx
 import { formatClock } from '../../core/format/formatTime.ts';
 import { PHONE, useFrameValue, useLanguage, useMedia, useRunState } from '../../core/hooks.ts';
 import { reveal, useIsUnrevealed } from '../../core/operatorView.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { openView } from '../../regions/annotations/showSubject.ts';
 import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
@@ -42,6 +43,7 @@ export function ChallengeBar() {
   const view = isPhone ? undefined : challenge?.show;
   useEffect(() => view && openView(app, view), [app, view]);
   const isWaiting = useRunState((run) => run.playing && run.isWaitingToStart === true);
+  usePageFlag('challenge', challenge !== undefined);
   if (challenge === undefined) return undefined;
   const { hints } = challenge;
   const hasPassed = verdict !== undefined && isPassed(verdict);

@@ -8,6 +8,7 @@ import type { Mark } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
 import { type ClassroomController, createClassroomController } from './classroomController.ts';
 import { openNotes } from './notesWindow.ts';
 import styles from './ProjectorView.module.css';
@@ -96,6 +97,7 @@ function VoteEntry({ controller, question }: { readonly controller: ClassroomCon
 /** Overlays a region that is unused in class: the quorum card while votes are shown, or the console. */
 function RegionOverlay({ region, children }: { readonly region: 'needed' | 'prompt'; readonly children: React.ReactNode }) {
   const [rect, setRect] = useState<DOMRect>();
+  usePageFlag('quorum-overlay', region === 'needed');
   useEffect(() => {
     const find = () => document.querySelector(`[data-region="${region}"]`);
     const measure = () => setRect(find()?.getBoundingClientRect());

@@ -5,6 +5,7 @@ import { lessonNumber } from '../../../lessons/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import styles from './LessonHeader.module.css';
@@ -30,6 +31,8 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
   useAutoplay(current, stepText);
   const container = useRef<HTMLElement>(null);
   useFocus(container);
+  usePageFlag('lesson');
+  usePageFlag('lesson-step', where === 'step');
   return (
     <section
       ref={container}

@@ -8,6 +8,7 @@ import { lettersOf } from '../../components/question/answerLetters.ts';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
 import styles from '../../regions/annotations/Annotations.module.css';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
@@ -26,6 +27,7 @@ export function AnswerChoices({ current, question }: QuestionProps) {
   const player = useLessonPlayer();
   const container = useRef<HTMLDivElement>(null);
   useHideExplanation(container, 'lesson');
+  usePageFlag('lesson-answers');
   const texts = question.answers.map(({ text }) => stripMarkup(localize(language, text)));
   const chosen = answerAt(current);
   const isFinal = current.assigned !== undefined && chosen !== undefined;

@@ -6,6 +6,7 @@ import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useLanguage, useOverlay, usePageState } from '../../core/hooks.ts';
 import { tutorialRowOf } from '../../core/stores/activity.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { endTutorial, openRow } from './openRow.ts';
 import { RunButton } from './RunButton.tsx';
@@ -25,6 +26,7 @@ export function TutorialBar({ isInExhibit = false }: { readonly isInExhibit?: bo
   const app = useApp();
   const row = ROWS[number - 1];
   const isInLesson = useActivity(({ type }) => type === 'lesson');
+  usePageFlag('tutorial', row !== undefined && !isCovered && !isInExhibit);
   if (row === undefined) return undefined;
   const rowActions = rowActionsOf(row.opens);
   const { commands, exhibit } = rowActions;

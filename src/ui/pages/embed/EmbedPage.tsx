@@ -38,7 +38,12 @@ export function EmbedPage({ embed }: { readonly embed: EmbedOptions }) {
   const embedProps = useEmbedBehaviour(true);
   return (
     <div className={styles.page} data-starting={starting}>
-      <main className={styles.content} {...embedProps}>
+      <main
+        className={styles.content}
+        data-has-stage={parts.includes('stage') || undefined}
+        data-has-column={parts.includes('log') || parts.includes('needed') || undefined}
+        {...embedProps}
+      >
         {parts.map((part) => {
           const Part = PARTS[part];
           return (

@@ -87,8 +87,16 @@ export function LiveConsole({ live }: LiveClusterProps) {
     event.preventDefault();
     shell.interrupt();
   };
+  const [isTyping, setTyping] = useState(false);
   return (
-    <section className={styles.console} aria-label={liveMessages(allMessages).parts.console} onKeyDown={onKeyDown}>
+    <section
+      className={styles.console}
+      aria-label={liveMessages(allMessages).parts.console}
+      data-typing={isTyping || undefined}
+      onFocus={({ target }) => setTyping(target instanceof HTMLInputElement)}
+      onBlur={() => setTyping(false)}
+      onKeyDown={onKeyDown}
+    >
       <div
         ref={log}
         className={lines.lines}

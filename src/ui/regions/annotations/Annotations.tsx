@@ -9,6 +9,7 @@ import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 import { useActivity, useLanguage, usePageState, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { subjectOf } from '../../core/stores/subject.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
 import { AnnotationEditor } from './AnnotationEditor.tsx';
 import { AnnotationQuestion } from './AnnotationQuestion.tsx';
 import styles from './Annotations.module.css';
@@ -38,12 +39,15 @@ export function Annotations({ marks, defaultHeadline, actionBar }: AnnotationsPr
     const subject = hasPanels ? subjectOf({ show: view }) : undefined;
     return subject && showSubject(app, subject);
   }, [app, hasPanels, view]);
-  if (edited !== undefined) return <AnnotationEditor mark={edited} />;
   const question = marks.find((mark) => mark.type === 'question');
+  const canContinue = useCanContinue(marks[0]?.at ?? 0) && hasPanels && question === undefined;
+  usePageFlag('annotation-editor', edited !== undefined);
+  usePageFlag('annotation-question', edited === undefined && question !== undefined);
+  if (edited !== undefined) return <AnnotationEditor mark={edited} />;
   const captions = marks.filter((mark) => mark.type === 'caption');
   return (
     <div className={styles.current} data-marked={question === undefined ? 'caption' : 'question'}>
-      <div className={styles.content}>
+      <div className={styles.content} data-can-continue={canContinue || undefined}>
         <div className={styles.texts} aria-live="polite">
           <div className={styles.annotationText}>
             {captions.map((mark, i) => (
@@ -54,7 +58,7 @@ export function Annotations({ marks, defaultHeadline, actionBar }: AnnotationsPr
           </div>
           {question === undefined && <p className={styles.page}>{defaultHeadline}</p>}
         </div>
-        {hasPanels && question === undefined && <ContinueButton after={marks[0]?.at ?? 0} />}
+        {canContinue && <ContinueButton />}
         <EditButton />
       </div>
       {question === undefined ? actionBar : <AnnotationQuestion question={question} />}
@@ -73,14 +77,18 @@ function AnnotationText({ mark }: { readonly mark: Mark }) {
   );
 }
 
-/** Plays on to the next caption of a run from the lab, which has no lesson controls. */
-function ContinueButton({ after }: { readonly after: number }) {
-  const messages = annotationMessages(useMessages());
-  const { scheduler } = useApp();
+/** Whether a later caption follows in a run from the lab, which has no lesson controls. */
+function useCanContinue(after: number): boolean {
   const run = useRun();
   const hasNext = useRunState(({ annotations }) => annotations.marks.some(({ at }) => at > after));
   const isInLesson = useActivity(({ type }) => type === 'lesson');
-  if (!hasNext || isInLesson || switchesOf(run.scenario).length === 0) return undefined;
+  return hasNext && !isInLesson && switchesOf(run.scenario).length > 0;
+}
+
+function ContinueButton() {
+  const messages = annotationMessages(useMessages());
+  const { scheduler } = useApp();
+  const run = useRun();
   return (
     <Button
       className={styles.resume}

@@ -1,5 +1,5 @@
 /** The etcdctl console: one pane of sessions, or two side by side. Collapsed or on a phone, it shows only the active pane. */
-import { type KeyboardEvent, useCallback, useEffect, useLayoutEffect, useRef } from 'react';
+import { type KeyboardEvent, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
@@ -7,6 +7,7 @@ import { useIsOperatorView } from '../../core/operatorView.ts';
 import { opposingSides } from '../../core/run/partitionSides.ts';
 import { isBlocked, singlePane } from '../../core/stores/consolePanes.ts';
 import { hasSideConsoles } from '../../core/stores/sideConsoles.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
 import styles from './ConsolePane.module.css';
 import { ConsoleToolbar } from './ConsoleToolbar.tsx';
 import { SessionPane } from './SessionPane.tsx';
@@ -14,8 +15,14 @@ import { useConsoles } from './useConsoles.ts';
 import { usePromptHandle } from './usePromptHandle.ts';
 import { useSheetHeight } from './useSheetHeight.ts';
 
+interface ConsolePaneProps {
+  readonly isAlwaysOpen?: boolean;
+  /** It is in the phone layout's slot, and opens as a sheet. */
+  readonly isSheet?: boolean;
+}
+
 /** @param isAlwaysOpen it has a place of its own, and cannot be collapsed */
-export function ConsolePane({ isAlwaysOpen = false }: { readonly isAlwaysOpen?: boolean }) {
+export function ConsolePane({ isAlwaysOpen = false, isSheet = false }: ConsolePaneProps) {
   const messages = useMessages().console;
   const { store, consoles } = useConsoles();
   const { tabs, active, open } = consoles;
@@ -27,6 +34,9 @@ export function ConsolePane({ isAlwaysOpen = false }: { readonly isAlwaysOpen?: 
   const focusInput = useCallback(() => activeInput()?.focus(), [activeInput]);
   usePromptHandle(store, focusInput);
   useSheetHeight(root, phone && open);
+  usePageFlag('open-console', open);
+  usePageFlag('console-sheet', isSheet && open);
+  const [isTyping, setTyping] = useState(false);
 
   // If another session becomes active while the user is typing, the focus follows it.
   const wasTyping = useRef(false);
@@ -95,6 +105,10 @@ export function ConsolePane({ isAlwaysOpen = false }: { readonly isAlwaysOpen?: 
       data-split={isSplit || undefined}
       data-busy={(atLive && current?.session.running !== undefined) || undefined}
       data-past={!atLive || undefined}
+      data-typing={isTyping || undefined}
+      data-has-sides={offersSides || (phone && open && atLive && hasSides) || undefined}
+      onFocus={({ target }) => setTyping(target instanceof HTMLInputElement)}
+      onBlur={() => setTyping(false)}
       onKeyDown={onKeyDown}
     >
       {panes.map(({ clients }, at) => {

@@ -7,6 +7,7 @@ import { cannotBeCommitted, countedDisks, type Frame, formatCallFrame, replacedB
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePainter } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import { InspectButton } from './InspectButton.tsx';
 import styles from './PendingRequest.module.css';
@@ -45,6 +46,7 @@ export function PendingRequest({ client, ownOnly = false }: PendingRequestProps)
   usePainter((run) => {
     if (wait !== undefined) writeText(clock.current, formatWait(messages, run.playhead(), wait));
   });
+  usePageFlag('pending-request', wait !== undefined);
   if (wait === undefined) return undefined;
   return (
     <span

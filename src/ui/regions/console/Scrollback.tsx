@@ -224,7 +224,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
 function endOffset(log: HTMLElement): number {
   const end = log.scrollHeight - log.clientHeight;
   const error = log.lastElementChild?.previousElementSibling;
-  if (!error?.matches('[data-kind="stderr"]:has(+ [data-kind="hint"])')) return end;
+  if (!error || !log.lastElementChild?.matches('[data-kind="stderr"] + [data-kind="hint"]')) return end;
   return Math.min(end, offsetIn(log, error) - (log.querySelector('[data-pinned]')?.clientHeight ?? 0));
 }
 

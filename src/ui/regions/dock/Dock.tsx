@@ -1,5 +1,5 @@
 /** The bottom dock: a tab for the console and for each view. While the console is closed, its prompt stands beside the tabs. */
-import { type ComponentType, createElement, useLayoutEffect } from 'react';
+import { type ComponentType, createElement, useLayoutEffect, useState } from 'react';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../components/ResizeHandle.tsx';
@@ -32,6 +32,7 @@ export function Dock({ isNarrow = false }: { readonly isNarrow?: boolean }) {
   const hasBranches = useBranches(({ tree }) => tree !== undefined);
   const hasTabs = useIsUsed('views', view !== undefined || hasBranches);
   const showViews = useShowControls('views');
+  const [isResizing, setResizing] = useState(false);
   const isOpen = isConsoleOpen || view !== undefined;
   return (
     <section
@@ -40,8 +41,13 @@ export function Dock({ isNarrow = false }: { readonly isNarrow?: boolean }) {
       data-maximizable="dock"
       data-console={isConsoleOpen || undefined}
       data-view={view}
-      // A maximized region hides the dock, but the prompt can still be given the focus.
-      onFocus={() => workbench.getState().maximized !== 'dock' && workbench.getState().restore()}
+      data-resizing={isResizing || undefined}
+      onFocus={({ target }) => {
+        setResizing(target.matches('[data-edge]'));
+        // A maximized region hides the dock, but the prompt can still be given the focus.
+        if (workbench.getState().maximized !== 'dock') workbench.getState().restore();
+      }}
+      onBlur={() => setResizing(false)}
     >
       {isOpen && <ResizeHandle region="console" side="top" />}
       <div className={styles.tabs} data-dock-tabs>

@@ -9,6 +9,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, usePageState, useRunState, useStageTool } from '../../core/hooks.ts';
 import { isOffered } from '../../core/offeredActions.ts';
 import type { StageToolState } from '../../core/stores/stageTool.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
 import { type ActionBarItem, actionBarItems, slotOf, undoesFault } from './actionBarItems.ts';
 import { FaultsButton } from './FaultsButton.tsx';
 import styles from './Headline.module.css';
@@ -65,6 +66,7 @@ export function ActionBar() {
 function BranchButton() {
   const messages = useMessages().persistence;
   const { branches } = useApp();
+  usePageFlag('branch-button');
   return (
     <button
       type="button"
@@ -90,6 +92,7 @@ function PendingActions() {
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const { chrome } = messages;
   const [first] = waiting;
+  usePageFlag('pending-action', first !== undefined);
   if (first === undefined) return undefined;
   const name = (member: number) => names[member - 1] ?? `n${member}`;
   const description = describeAction(first);

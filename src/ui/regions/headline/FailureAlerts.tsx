@@ -7,6 +7,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun, useRunState, useRuns } from '../../core/hooks.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
 import { resetCluster, swapRuns } from '../../session/replaceRun.ts';
 import styles from './Headline.module.css';
 
@@ -17,7 +18,9 @@ export function FailureAlerts() {
   const differs = useRunState((state) => state.replayCheck === 'differs');
   const limit = useRunState((state) => (state.atLive ? state.limit : undefined));
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
-  if (memberErrors.length === 0 && failure === '' && !differs && limit === undefined) return undefined;
+  const isShown = memberErrors.length > 0 || failure !== '' || differs || limit !== undefined;
+  usePageFlag('failure', isShown);
+  if (!isShown) return undefined;
   return (
     <div className={styles.failures} role="alert">
       {failure !== '' && <RunFailure failure={failure} />}

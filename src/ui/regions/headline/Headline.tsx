@@ -74,7 +74,7 @@ export function Headline() {
   useFitText(reason, showsDefault ? why : '', 0.89);
   if (phase === 'starting' && !isDrawn) {
     return (
-      <header className={styles.headline} data-region="statement" data-headline="starting">
+      <header className={styles.headline} data-region="statement" data-headline="starting" data-summary-first>
         <div className={styles.summary} data-summary>
           <div className={styles.text}>
             <h2 className={styles.statement}>{run.isReopened ? messages.chrome.restoring : messages.chrome.starting}</h2>
@@ -136,6 +136,7 @@ export function Headline() {
       data-headline={leaderStatus.type}
       data-activity={activity?.type}
       data-why={explanation.why.type}
+      data-summary-first={(showsDefault && lessonAt === undefined && !hasChallenge) || undefined}
     >
       <ActivityHeader />
       {showsDefault ? (

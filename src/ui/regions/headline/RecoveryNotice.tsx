@@ -9,6 +9,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useFrameValue } from '../../core/hooks.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
 import styles from './RecoveryNotice.module.css';
 
 export function RecoveryNotice() {
@@ -16,7 +17,9 @@ export function RecoveryNotice() {
   const recovery = useFrame(recoveryOf, deepEqual);
   const [dismissed, dismiss] = useState('');
   const key = `${recovery?.member} ${recovery?.problem} ${recovery?.since}`;
-  if (recovery === undefined || key === dismissed) return undefined;
+  const isShown = recovery !== undefined && key !== dismissed;
+  usePageFlag('recovery', isShown);
+  if (!isShown) return undefined;
   const { problem, step } = recovery;
   return (
     <section className={styles.notice} aria-label={texts.title} data-recovery={problem}>

@@ -19,7 +19,7 @@ export function Legend() {
           <b className={styles.red}>{legend.red}</b> {legend.redIs}
         </span>
       </p>
-      <p className={styles.line}>
+      <p className={styles.line} data-fills>
         <b>{legend.fill}</b>
         {FILLS.map((fill) => (
           <span key={fill} className={styles.fill}>

@@ -11,7 +11,7 @@ export function ConflictCard({ fact, messages }: FactProps<'logConflict'>) {
   const overwritten = fact.entries.filter((version) => version.fate === 'replaced');
   return (
     <QuorumCard title={messages.conflict(fact.index)}>
-      <ul className={styles.claims}>
+      <ul className={styles.claims} data-count={fact.entries.length}>
         {fact.entries.map((version) => (
           <ConflictRow
             key={version.entry.term}

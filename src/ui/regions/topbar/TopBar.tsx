@@ -19,6 +19,7 @@ import {
   useRunState,
   useSettings,
 } from '../../core/hooks.ts';
+import { usePageFlag } from '../../core/usePageFlag.ts';
 import { CommandMenu } from './CommandMenu.tsx';
 import { Clock, LiveIndicator, PlaybackButtons, SpeedMenu } from './PlaybackControls.tsx';
 import styles from './TopBar.module.css';
@@ -90,6 +91,7 @@ function BackToMyRun() {
   const run = useRun();
   const isFree = useActivity(({ type }) => type === 'free');
   const isInOwnRun = useRunState(() => isFree && infoOf(run).isEdited);
+  usePageFlag('back-button', target !== undefined);
   if (target === undefined) return undefined;
   const { long, short } = isInOwnRun ? messages.persistence.toPreviousRun : messages.persistence.backToMyRun;
   const name = [long, target.title || messages.chrome.scene(target.members), target.lastCommand].filter(Boolean).join(' · ');

@@ -59,7 +59,7 @@ export function ChaosControls({ close }: { readonly close: () => void }) {
   }
 
   return (
-    <form ref={form} className={styles.form} onSubmit={submit}>
+    <form ref={form} className={styles.form} data-invalid={invalid !== undefined || undefined} onSubmit={submit}>
       <p id={id}>
         {invalid === undefined
           ? messages.description

@@ -76,7 +76,11 @@ export function VersionChart({ store, leases, oldest, revision, followed, onRevi
     </>
   );
   return (
-    <div className={styles.ribbons} data-rows={phone ? 'touch' : short ? 'short' : undefined}>
+    <div
+      className={styles.ribbons}
+      data-many={ribbons.length >= 3 || undefined}
+      data-rows={phone ? 'touch' : short ? 'short' : undefined}
+    >
       <p className={styles.above}>
         {isCompacted && (
           <b className={styles.compactedText} data-compacted={store.compactRevision} style={textBeside(compactedAt, size.width)}>

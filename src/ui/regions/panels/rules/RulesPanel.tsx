@@ -64,7 +64,11 @@ export function RulesPanel() {
   );
   return (
     <Panel panel="rules" tools={departures}>
-      <div className={styles.status} data-has-decision={decision !== undefined || undefined}>
+      <div
+        className={styles.status}
+        data-has-members={members.length > 1 || undefined}
+        data-has-decision={decision !== undefined || undefined}
+      >
         {members.length > 1 && (
           <fieldset className={styles.members} aria-label={texts.decidingMembers}>
             {members.map((each) => (

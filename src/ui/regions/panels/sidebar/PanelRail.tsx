@@ -15,6 +15,12 @@ import styles from './PanelRail.module.css';
 
 const PANELS_ICON = 'M3 4h14v12h-14z M12 4v12';
 
+/** Presentation mode has the rail only for a report of the invariants. */
+export function useHasRail(): boolean {
+  const isPresentationMode = useSettings((current) => current.isPresentationMode);
+  return useHasInvariantReport() || !isPresentationMode;
+}
+
 export function PanelRail() {
   const messages = useMessages().panels;
   const { panels } = useApp();
@@ -23,7 +29,6 @@ export function PanelRail() {
   const isExpanded = useIsUsed('panels', shown.length > 0) && !isPresentationMode;
   const showPanels = useShowControls('panels');
   const hasReport = useHasInvariantReport();
-  if (isPresentationMode && !hasReport) return undefined;
 
   return (
     <nav className={styles.rail} aria-label={messages.rail} data-region="rail">

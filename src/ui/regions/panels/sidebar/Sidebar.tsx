@@ -39,7 +39,13 @@ export function Sidebar() {
   const style = { '--rows': rows } as CSSProperties; // the type omits custom properties
   return (
     <>
-      <aside className={styles.column} data-panels={place} data-has-subject={isPanelSubject || undefined} style={style}>
+      <aside
+        className={styles.column}
+        data-panels={place}
+        data-has-subject={isPanelSubject || undefined}
+        data-has-subject-view={tallView !== undefined || undefined}
+        style={style}
+      >
         <ResizeHandle region={place === 'below' ? 'panels' : 'column'} side="left" />
         {tallView !== undefined && <SubjectView view={tallView} />}
         {isAfterFirstPaint && tallView === undefined && (

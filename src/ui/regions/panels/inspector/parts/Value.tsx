@@ -109,7 +109,7 @@ function EntryLink({
   const text = useFrame((frame) => entryText(frame.texts, term, index));
   const command = text && describeEntry(messages, text);
   return (
-    <li title={command}>
+    <li className={styles.entryLink} title={command}>
       <InspectLink item={{ type: 'entry', term, index }}>
         <span className="visually-hidden">{texts.entry(index, term)} </span>
         <span className={styles.entry} data-hue={termHue(term)} aria-hidden="true">
