@@ -270,6 +270,7 @@ function memberFrame(member: FoldedMember, ordinal: number, name: string, fold: 
     ending: member.ending,
     isWiped: member.isWiped,
     wasWiped: member.wasWiped,
+    termAgeAtStop: member.termAgeAtStop,
     ...(member.isDestroyed && { isDestroyed: true }),
     former: isFormer(fold, member) ? tablesOf(recording, member.generation) : undefined,
   };

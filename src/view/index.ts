@@ -48,7 +48,7 @@ export { explain } from './explainHeadline.ts';
 export { repairOf } from './fold/faults/messages.ts';
 export { activeFaultsOf, describeAction, describeFault, undoFault } from './fold/faults/table.ts';
 export { STOP_WORKLOAD } from './fold/faults/workload.ts';
-export type { ReadResult } from './fold/readResults.ts';
+export { type ReadResult, type WatchResult, watchResultAt } from './fold/readResults.ts';
 export { recordedRow } from './fold/rowStore.ts';
 export {
   countRowsWithoutPhases,

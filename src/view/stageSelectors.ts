@@ -8,6 +8,7 @@ import { reaches } from './availability/index.ts';
 import { entryText, entryTextOn } from './frame/entryTexts.ts';
 import type { CallFrame, Fill, Frame, MemberFrame } from './frame/frame.ts';
 import { highestTermLeader, logEnd, logTerm } from './frame/lookup.ts';
+import { syncTimeOf } from './frame/machineSelectors.ts';
 import { freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
 import { refusalsOf } from './frame/recentVoteRefusals.ts';
 import { catchUp } from './selectors/catchUp.ts';
@@ -72,6 +73,16 @@ export function stopLabelOf({
   if (ending === 'panic') return { type: 'panicked' };
   if (ending === 'removed') return { type: 'exited' };
   return ending === 'shutdown' ? { type: 'shutDown' } : undefined;
+}
+
+/**
+ * Whether the term of a member that is down is certainly the one on its disk. The trace does not say when a term is synced, but that
+ * takes at most the fsync that is running and the next.
+ */
+export function hasPersistedTerm(frame: Frame, { ordinal, term, termAgeAtStop }: MemberFrame): boolean {
+  const slowSync = syncTimeOf(frame, ordinal) ?? 0;
+  const syncTime = Math.max(frame.environment.diskSync, Number.isFinite(slowSync) ? slowSync : 0);
+  return term > 0 && (termAgeAtStop === undefined || termAgeAtStop > 2 * syncTime);
 }
 
 /** The candidate that this member did not vote for, and whether it rejected or ignored the request. */

@@ -233,7 +233,7 @@ test('a wide table scrolls, and roles and terms stay readable beside it', BUNDLE
   const { leader, term } = await leaderOf(page);
   await typeLine(page, 'member add n6 --peer-urls=http://n6:2380 --learner');
   await advanceUntil(page, (run) => (run.frame().members[5]?.term ?? 0) > 0);
-  await expect(page.locator('[data-stage-member]').getByText(new RegExp(`^(term )?${term}$`))).toHaveCount(6);
+  await expect(page.locator('[data-stage-member]').filter({ hasText: `term ${term}` })).toHaveCount(6);
   await expect(page.locator(`[data-stage-member="${leader}"]`)).toContainText(/leader/i);
   await expect(page.locator('[data-stage-member="6"]')).toContainText(/learner/i);
   await expectLayoutAt(page, 'a learner', [DESKTOP]);
@@ -321,8 +321,12 @@ test('each region is maximized and restored, and a new branch shows its track', 
     expect(box?.width).toBeGreaterThan(DESKTOP.width - 70);
     await expect(timeline(page)).toBeVisible();
   };
+  const miniCells = page.locator('[data-stage-member] g[data-index]');
+  await expect(miniCells).toHaveCount(0);
   await maximizeButton(page, 'stage').click();
   await expectMaximized('stage', 'log');
+  await miniCells.first().hover();
+  await expect(miniCells.and(page.locator('[data-related]'))).toHaveCount(5);
   await page.keyboard.press('/');
   await expect(prompt(page)).toBeFocused();
   await expect(region(page, 'log')).toBeVisible();

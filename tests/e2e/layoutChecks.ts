@@ -33,7 +33,6 @@ interface Measurements {
   /** Entries of the small logs beside the members. */
   readonly cells: readonly Box[];
   /** The vote dots of candidates. */
-  readonly tallies: readonly Box[];
   /** Members with the rings around them. */
   readonly discs: readonly Disc[];
   /** Texts that an ancestor or the window clips. */
@@ -100,8 +99,6 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
           .filter(isVisible)
           .map((element, i) => boxOf(`${label} ${i}`, element.getBoundingClientRect()));
       const cells = marks('entry', 'g[data-fill]');
-      // They are drawn on the outermost ring.
-      const tallies = marks('votes', 'g[data-tally]');
       // The first circle keeps links away from the outermost ring, by six units.
       const discs = [...root.querySelectorAll('[data-stage-member]')].filter(isVisible).flatMap((element) => {
         const circle = element.querySelector('circle')?.getBoundingClientRect();
@@ -172,7 +169,7 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
       const scrolls: string[] = [];
       if (scrollWidth > innerWidth) scrolls.push(`${scrollWidth} px wide`);
       if (scrollHeight > innerHeight) scrolls.push(`${scrollHeight} px high`);
-      return { regions, targets, texts, cells, tallies, discs, clipped, small, scrolls };
+      return { regions, targets, texts, cells, discs, clipped, small, scrolls };
     },
     { smallest: minFontSize },
   );
@@ -224,7 +221,7 @@ function violationsOf(
     'regions are inside the window': outside(measured.regions, size),
     'regions do not overlap': overlaps(measured.regions, 1),
     'controls do not overlap': overlaps(measured.targets, 1),
-    'texts and entries do not overlap': overlaps([...measured.texts, ...measured.cells, ...measured.tallies], TOLERANCE),
+    'texts and entries do not overlap': overlaps([...measured.texts, ...measured.cells], TOLERANCE),
     'labels do not overlap members': onDiscs(measured.discs, [...measured.texts, ...measured.cells], RING_TOLERANCE),
     'no text is clipped': measured.clipped,
     'no text is too small': measured.small,

@@ -72,14 +72,12 @@ test('a command, its log entry, its revision and its watch event are highlighted
   const event = lines.and(page.locator(`[data-revision="${apple}"]`)).first();
   const command = lines.filter({ hasText: 'put fruit apple' });
   const cell = page.locator(`td[data-member="1"][data-index="${index}"]`);
-  const mini = page.locator(`[data-stage-member="2"] g[data-index="${index}"]`);
   const watchItem = panel(page, 'watches').locator('li[data-call]');
   const asRow = panel(page, 'keys').locator(`tr[data-key="fruit"]`);
   const showTab = (client: number) => page.locator(`[role="tab"][data-client="${client}"]`).click();
 
   const expectHighlighted = async (client: 1 | 2) => {
     await expect(cell).toHaveAttribute('data-related', 'true');
-    await expect(page.locator(`[data-stage-member] g[data-index="${index}"][data-related]`)).toHaveCount(5);
     await expect(bar(page, 'fruit', apple)).toHaveAttribute('data-related', /selected|related/);
     await expect(bar(page, 'fruit', pear)).not.toHaveAttribute('data-related', /./);
     await expect(watchItem).toHaveAttribute('data-related', 'true');
@@ -96,9 +94,6 @@ test('a command, its log entry, its revision and its watch event are highlighted
     await expectHighlighted(2);
     await moveAway();
     await cell.hover();
-    await expectHighlighted(2);
-    await moveAway();
-    await mini.hover();
     await expectHighlighted(2);
     await moveAway();
     await bar(page, 'fruit', apple).hover();

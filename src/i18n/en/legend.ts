@@ -18,12 +18,15 @@ export const legend = {
     leader: row('Leader', 'A filled disc with a crown.'),
     staleLeader: row('Stale leader', 'A hollow crown: it has not learned that a higher term has a leader.'),
     follower: row('Follower', 'A ring.'),
-    preCandidate: row('Pre-candidate', 'One arc per voter; a hollow arc is a granted pre-vote.'),
-    candidate: row('Candidate', 'One arc per voter: thick granted, thin pending, cross rejected, dotted unreachable.'),
+    preCandidate: row('Pre-candidate', 'Like a candidate, but a granted pre-vote is a hollow arc.'),
+    candidate: row(
+      'Candidate',
+      'A tinted disc with one arc per voter: thick granted, thin pending, cross rejected, dashed unreachable.',
+    ),
     learner: row('Learner', 'A dotted ring. It receives the log but does not vote.'),
     crashed: row(
       'Crashed or not started',
-      'A dashed outline. Only what is on its disk survives a crash. A label names any other cause: shut down, wiped, exited, panicked, failed to start.',
+      'A dashed outline, with the term on its disk. Its label says why it is down: crashed, shut down, wiped, exited, panicked, failed to start.',
     ),
     removed: row('Removed', 'A dashed outline labelled “removed”, until its process exits.'),
     threw: row('Internal error', 'A red cross: an exception stopped this member. That is a bug in etcdscope.'),
@@ -38,7 +41,7 @@ export const legend = {
     tally: row('Quorum dots', 'As many dots as a quorum needs. The filled ones have been counted.'),
     client: row(
       'Client',
-      'Beside its member: the request, and below it the result. It waits, has succeeded or has failed. +1 is another client.',
+      'Beside its member: the request, and below it the result or a watch’s latest event. +1 is another client.',
     ),
     oldValue: row(
       'Old value',
@@ -48,7 +51,7 @@ export const legend = {
       'Uncommitted value',
       'With a question mark: a put in the member’s log that it does not know to be committed.',
     ),
-    miniLog: row('Mini log', 'The member’s entries at the latest indexes, filled as in the Raft log.'),
+    miniLog: row('Mini log', 'Where the Raft log is not on screen: the member’s latest entries, filled as there.'),
   },
   glyphs: {
     append: row('AppendEntries (MsgApp)', 'The number is how many entries it carries.'),

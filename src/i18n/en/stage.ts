@@ -24,7 +24,6 @@ export const stage = {
   ignored: (name: string) => `ignored ${name}`,
   stopped: 'crashed',
   threw: 'internal error',
-  down: 'down',
   shuttingDown: 'shutting down',
   shutDown: 'shut down',
   wiped: 'wiped',
@@ -65,6 +64,12 @@ export const stage = {
   willPause: 'will pause on play',
   willResume: 'will resume on play',
   votes: (have: number, need: number) => `${have} of ${need} votes needed`,
+  /** Beside a candidate. A joint configuration has two quorums, so only the granted votes are counted. */
+  tally: {
+    full: (have: number, need: number, isPreVote: boolean) => `${have} of ${plural(need, isPreVote ? 'pre-vote' : 'vote')}`,
+    short: (have: number, need: number) => `${have} of ${need}`,
+    joint: (have: number, isPreVote: boolean) => plural(have, isPreVote ? 'pre-vote' : 'vote'),
+  },
 
   /** Separator between the parts of a line. */
   comma: ', ',

@@ -16,7 +16,6 @@ export const stage: typeof english = {
   voted: (name) => `已投给 ${name}`,
   stopped: '已宕机',
   threw: '内部错误',
-  down: '未运行',
   shuttingDown: '正在关闭',
   shutDown: '已关闭',
   wiped: '数据已删除',
@@ -56,6 +55,11 @@ export const stage: typeof english = {
   removed: '已移除',
   catchingUp: '追赶中',
   votes: (have, need) => `需要 ${need} 票，已有 ${have} 票`,
+  tally: {
+    full: (have, need, isPreVote) => `${isPreVote ? 'PreVote' : '已得'} ${have}/${need} 票`,
+    short: (have, need) => `${have}/${need} 票`,
+    joint: (have, isPreVote) => `${isPreVote ? 'PreVote' : '已得'} ${have} 票`,
+  },
 
   comma: '，',
   memberState: (name, state, term, last, commit) => `${name}，${state}，任期 ${term}，最后日志索引 ${last}，commit index ${commit}`,

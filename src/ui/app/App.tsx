@@ -144,7 +144,7 @@ function Desktop() {
           <Headline />
           <div className={styles.regions}>
             <div className={styles.area} data-maximizable="stage" inert={starting}>
-              <Stage />
+              <Stage hasMiniLogs={maximized === 'stage'} />
               <MaximizeButton region="stage" />
             </div>
             <Sidebar />
@@ -216,7 +216,7 @@ function PhoneStageTab() {
     <section className={styles.stage}>
       <Headline />
       <div className={styles.cluster} data-inline-view={view} inert={starting}>
-        {view === undefined ? <Stage /> : <InlineView key={view} view={view} cluster={<Stage />} />}
+        {view === undefined ? <Stage hasMiniLogs /> : <InlineView key={view} view={view} cluster={<Stage hasMiniLogs />} />}
       </div>
       {view !== 'console' && (
         <div className={styles.prompt} data-sheet-slot>

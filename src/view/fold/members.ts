@@ -42,6 +42,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
       member.health = 'up';
       member.role = 'follower';
       member.refusals = [];
+      member.termIncreasedAt = undefined;
       member.log = emptyLog();
       member.commitIndex = BootRow.commitIndex(row);
       if (isCurrent) fold.highestCommitIndex = Math.max(fold.highestCommitIndex, member.commitIndex);
@@ -59,6 +60,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
       break;
     case ROW_KIND.stop:
       member.ending = StopRow.reason(row);
+      member.termAgeAtStop = termAgeAtStop(fold, member, row);
       if (row.index > 0) member.durableIndex = Math.min(member.durableIndex, row.index - 1);
       stopMember(fold, member, row.time, member.ending === 'threw' ? 'threw' : 'stopped');
       if (isFailedStart(member.ending)) {
@@ -135,6 +137,12 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
   }
 }
 
+function termAgeAtStop({ faults }: Fold, { termIncreasedAt, since }: FoldedMember, row: Row): number | undefined {
+  const sync = faults.syncs?.[row.a];
+  const until = sync !== undefined && sync.since >= since ? sync.since : row.time;
+  return termIncreasedAt === undefined ? undefined : until - termIncreasedAt;
+}
+
 function wipeMember(member: FoldedMember): void {
   Object.assign(member, { isWiped: true, wasWiped: true, log: emptyLog(), term: 0, vote: 0, durableIndex: 0, firstIndex: 1 });
 }
@@ -187,6 +195,7 @@ function foldRole(fold: Fold, member: FoldedMember, row: Row): void {
   if (role === 'follower' && row.term > member.term)
     member.refusals = member.refusals.filter((refusal) => refusal.type === 'laterTerm');
   if (isNew || leader !== member.leader) member.changedAt = row.time;
+  if (row.term > member.term && row.time > member.since) member.termIncreasedAt = row.time;
   member.role = role;
   member.term = row.term;
   member.vote = RoleRow.vote(row);

@@ -50,6 +50,9 @@ export interface FoldedMember {
   ending: MemberFrame['ending'];
   isWiped: boolean;
   wasWiped: boolean;
+  /** When its running process last increased the term. */
+  termIncreasedAt?: number | undefined;
+  termAgeAtStop?: number | undefined;
   isDestroyed?: boolean;
   /** As in its boot row. */
   generation: number;

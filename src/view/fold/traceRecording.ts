@@ -15,7 +15,7 @@ import type {
 import { freshScenario, ROW_KIND, rowAt } from '../../sim/index.ts';
 import type { EntryText, Environment, RaftTiming } from '../frame/frame.ts';
 import { addToTables, createLogTables, type Generations } from './logTables.ts';
-import { addReadResults, type ReadResult } from './readResults.ts';
+import { addReadResults, addWatchResults, type ReadResult, type WatchResult } from './readResults.ts';
 import { appendRows, createRowStore, type RowStore, recordedTime } from './rowStore.ts';
 
 /** The output of one advance. */
@@ -42,6 +42,8 @@ export interface Recording extends Generations, RowStore {
   readonly entryOfCall: Map<number, EntryText>;
   /** By call. Absent for the workload's gets, and for those before a checkpoint. */
   readonly reads: Map<number, ReadResult>;
+  /** By call, in time order. Absent for the events before a checkpoint. */
+  readonly watches: Map<number, WatchResult[]>;
 }
 
 /** @param scenario gives the timing; omitted: the defaults */
@@ -70,6 +72,7 @@ export function createRecording(members: number, scenario: Scenario = freshScena
     statuses: [],
     entryOfCall: new Map(),
     reads: new Map(),
+    watches: new Map(),
   };
 }
 
@@ -84,6 +87,7 @@ export function record(
   addToTables(recording, increment.entries, increment.changes, rows);
   for (const entry of increment.entries) if (entry.call > 0) recording.entryOfCall.set(entry.call, entry);
   addReadResults(recording.reads, increment.notifications ?? []);
+  addWatchResults(recording.watches, increment.notifications ?? []);
   recording.stores.push(...increment.stores);
   recording.statuses.push(...increment.statuses);
   appendRows(recording, increment.rows);

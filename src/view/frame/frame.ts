@@ -143,6 +143,8 @@ export interface MemberFrame {
   readonly isWiped?: boolean | undefined;
   /** It has been wiped at some time. */
   readonly wasWiped?: boolean | undefined;
+  /** How long its last process had had its term when it ended, or began an fsync that never returned, µs. Undefined: since its boot. */
+  readonly termAgeAtStop?: number | undefined;
   /** Its machine is gone, and never starts again. */
   readonly isDestroyed?: boolean | undefined;
   /** Present if its data is that of a cluster which another has replaced: the lookup tables for its own log. */

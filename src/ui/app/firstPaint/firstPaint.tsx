@@ -88,7 +88,7 @@ function draw(root: HTMLElement, members: readonly MemberView[]): void {
   document.body.append(placeholder);
   const box = { width: Math.floor(container.clientWidth), height: Math.floor(container.clientHeight) };
   const ordinals = members.map(({ ordinal }) => ordinal);
-  const layout = fitRing(ordinals, box, tokens.px('--member-radius') || 56); // positions do not depend on the font
+  const layout = fitRing(ordinals, box, tokens.px('--member-radius') || 56, isPhone); // positions do not depend on the font
   container.append(element(<Cluster members={members} layout={layout} />));
 }
 
@@ -192,7 +192,7 @@ function Cluster({ members, layout }: { readonly members: readonly MemberView[];
               data-leader-mark={view.leaderMark}
             >
               <circle className={member.clear} r={layout.gap} />
-              {isLeader(view.ordinal) && <LeaderMark view={view} layout={layout} />}
+              {isLeader(view.ordinal) && <LeaderMark layout={layout} />}
               <MemberShape view={view} layout={layout} />
               <Name view={view} layout={layout} />
             </g>

@@ -56,7 +56,7 @@ function PaneContent({ name }: { readonly name: string }) {
         <p>{sentence}</p>
       </header>
       <div className={styles.stage} inert>
-        <Stage />
+        <Stage hasMiniLogs />
       </div>
       {!phone && <TimelineBar />}
     </section>

@@ -5,6 +5,7 @@ import type { CutState } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
 import { termHue } from '../../core/theme/termHue.ts';
+import { QuorumDots } from '../../regions/log/icons.tsx';
 import type { Pen } from '../../regions/stage/canvas/glyphShapes.ts';
 import {
   drawCountPill,
@@ -24,7 +25,6 @@ import { CatchUpBadge, MachineBadge, PausedBadge } from '../../regions/stage/mem
 import { ClientMark } from '../../regions/stage/members/ClientLabel.tsx';
 import { LeaderMark, Name } from '../../regions/stage/members/LeaderMarkAndName.tsx';
 import labelStyles from '../../regions/stage/members/MemberLabel.module.css';
-import { VoteTally } from '../../regions/stage/members/MemberLabel.tsx';
 import memberStyles from '../../regions/stage/members/MemberNode.module.css';
 import { MemberShape, type ShapeView } from '../../regions/stage/members/MemberShape.tsx';
 import { MiniLog } from '../../regions/stage/members/MiniLog.tsx';
@@ -64,11 +64,9 @@ function MemberSample({ leaderMark, children, ...shape }: MemberSampleProps) {
         data-membership={view.membership}
         data-leader-mark={leaderMark}
       >
-        {leaderMark !== undefined && <LeaderMark view={{ leaderMark }} layout={LAYOUT} />}
+        {leaderMark !== undefined && <LeaderMark layout={LAYOUT} />}
         <MemberShape view={view} layout={LAYOUT} />
-        <g transform="translate(0 6)">
-          <Name view={view} layout={LAYOUT} />
-        </g>
+        <Name view={view} layout={LAYOUT} />
         {children}
       </g>
     </Drawing>
@@ -161,13 +159,7 @@ export const MEMBER_SAMPLES = {
   ),
   timer: <ArcsSample isLeader={false} />,
   contact: <ArcsSample isLeader />,
-  tally: (
-    <Drawing>
-      <g className={memberStyles.member} transform="translate(0 30)">
-        <VoteTally view={{ ...PRE_CANDIDATE, needed: 3 }} radius={56} />
-      </g>
-    </Drawing>
-  ),
+  tally: <QuorumDots have={2} needed={3} term={TERM} label="" />,
   client: (
     <Drawing>
       {(['open', 'ok', 'error'] as const).map((state, i) => (

@@ -68,7 +68,7 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
         <div className={styles.left}>
           {hasAnnotation && <Headline />}
           <div className={styles.stage}>
-            <Stage />
+            <Stage hasMiniLogs />
           </div>
         </div>
       )}

@@ -22,9 +22,9 @@ import styles from './EmbedPage.module.css';
 import { type EmbedOptions, type EmbedPart, withDrillParts } from './embedParams.ts';
 import { useEmbedBehaviour } from './useEmbedBehaviour.ts';
 
-const PARTS: Readonly<Record<EmbedPart, () => ReactNode>> = {
+const PARTS: Readonly<Record<EmbedPart, (props: { readonly parts: readonly EmbedPart[] }) => ReactNode>> = {
   statement: Headline,
-  stage: Stage,
+  stage: ({ parts }) => <Stage hasMiniLogs={!parts.includes('log')} />,
   log: () => <ReplicatedLog />,
   needed: QuorumStatus,
   timeline: () => <TimelineBar />,
@@ -48,7 +48,7 @@ export function EmbedPage({ embed }: { readonly embed: EmbedOptions }) {
           const Part = PARTS[part];
           return (
             <div key={part} className={styles.part} data-part={part}>
-              <Part />
+              <Part parts={parts} />
             </div>
           );
         })}

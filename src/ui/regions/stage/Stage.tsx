@@ -27,13 +27,18 @@ import { DraftWall, IslandLabels, IslandShading, WallGrips, Walls } from './wall
 const NoMenus = () => undefined;
 const StageMenus = lazyComponent(() => import('./menus/StageMenus.tsx').then((module) => module.StageMenus), NoMenus);
 
+interface StageProps {
+  /** The Raft log is not on screen, so members show their latest entries where there is room. */
+  readonly hasMiniLogs?: boolean;
+}
+
 /** Fills its container. Draws nothing until the container has been measured. */
-export function Stage() {
+export function Stage({ hasMiniLogs = false }: StageProps) {
   const element = useRef<HTMLElement>(null);
   const box = useBox(element);
   return (
     <section ref={element} className={styles.stage} data-region="stage" aria-label={useMessages().stage.title}>
-      {box !== undefined && box.width > 40 && box.height > 40 && <Cluster box={box} />}
+      {box !== undefined && box.width > 40 && box.height > 40 && <Cluster box={box} hasMiniLogs={hasMiniLogs} />}
     </section>
   );
 }
@@ -42,14 +47,14 @@ export function Stage() {
  * Subscribes only to state that rarely changes: membership, walls and menus. Each layer subscribes to per-message state itself, so
  * that ten updates a second do not re-render the whole stage.
  */
-function Cluster({ box }: { readonly box: Box }) {
+function Cluster({ box, hasMiniLogs }: Required<StageProps> & { readonly box: Box }) {
   const { actions } = useApp();
   const messages = useMessages().stage;
   const atLive = useRunState((state) => state.atLive);
   const isReady = useRunState((state) => state.phase !== 'starting');
   const mode = useStageTool((state) => state.mode);
   const selected = useSelection((state) => state.selected);
-  const layout = useLayout(box);
+  const layout = useLayout(box, hasMiniLogs);
   const partitions = usePartitionViews(layout);
   const { followedKey, shownKey } = useFollowedKey();
   const menus = useMenus(layout);

@@ -1,4 +1,4 @@
-/** Makes room for the labels of walls, islands and faults at the expense of mini logs and roles. */
+/** Makes room for the labels of walls, islands and faults at the expense of the members' labels. */
 import type { Messages } from '../../../i18n/index.ts';
 import type { Frame } from '../../../view/index.ts';
 import type { StageLayout } from './geometry/layout.ts';

@@ -36,14 +36,21 @@ function firstPaintBox(): Box | undefined {
   return placeholder === null ? undefined : { width: placeholder.width.baseVal.value, height: placeholder.height.baseVal.value };
 }
 
-export function useLayout(box: Box): StageLayout {
+export function useLayout(box: Box, hasMiniLogs: boolean): StageLayout {
   const { tokens } = useApp();
   const ordinalsKey = useFrame((frame) => presentOrdinals(frame).join(' '));
   const tokenVersion = tokens.version();
   // biome-ignore lint/correctness/useExhaustiveDependencies: `tokenVersion` changes when the token values do
   const ring = useMemo(
-    () => layoutStage(ordinalsKey.split(' ').map(Number), box, tokens.px('--member-radius') || 56, tokens.fontWidthFactor()),
-    [ordinalsKey, box, tokens, tokenVersion],
+    () =>
+      layoutStage(
+        ordinalsKey.split(' ').map(Number),
+        box,
+        tokens.px('--member-radius') || 56,
+        tokens.fontWidthFactor(),
+        hasMiniLogs,
+      ),
+    [ordinalsKey, box, hasMiniLogs, tokens, tokenVersion],
   );
   const frame = useFrame(
     (current) => current,

@@ -57,7 +57,9 @@ function problemsOf(prng: Prng, ring: StageLayout): readonly string[] {
   const all = [...members.flatMap(labelRects), ...partition.captions, ...onLinks];
   const checks = {
     'a member has moved': members.some(({ x, y }, i) => x !== ring.members[i]?.x || y !== ring.members[i]?.y),
-    'no room for a client': members.some(({ label }) => label === undefined || labelRows(layout, label).client === undefined),
+    'no room for a client': members.some(
+      ({ label }) => label === undefined || labelRows(layout, label, 'client').client === undefined,
+    ),
     clipped: all.some(({ x, y, width, height }) => x < 8 || y < 0 || x + width > box.width - 8 || y + height > box.height),
     'on a label': all.some((rect, i) => all.slice(0, i).some((other) => rectsOverlap(rect, other))),
     'on a member': all.some((rect) =>

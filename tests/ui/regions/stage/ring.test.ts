@@ -51,7 +51,7 @@ const PARTITION_STAGES: readonly Stage[] = [
   [390, 450, 42],
 ];
 
-const layoutOn = (count: number, [width, height, base]: Stage) => layoutStage(count, { width, height }, base);
+const layoutOn = (count: number, [width, height, base]: Stage) => layoutStage(count, { width, height }, base, 1, true);
 
 function isInBox({ box }: StageLayout, { x, y, width, height }: Rect): boolean {
   return x >= 0 && y >= 0 && x + width <= box.width && y + height <= box.height;

@@ -19,9 +19,16 @@ export interface StageLayout extends RingLayout {
  * @param membership 1 … 9 ordinals, ascending; a number n means 1 … n
  * @param base member radius in a cluster of three to five: the token `--member-radius`, 56 px on a desktop, 42 on a phone, 84 in
  * presentation mode
+ * @param hasMiniLogs whether labels get a mini log if there is room
  */
-export function layoutStage(membership: number | readonly number[], box: Box, base = 56, charWidth = 1): StageLayout {
-  const ring = fitRing(ordinalsOf(membership), box, base);
+export function layoutStage(
+  membership: number | readonly number[],
+  box: Box,
+  base = 56,
+  charWidth = 1,
+  hasMiniLogs = false,
+): StageLayout {
+  const ring = fitRing(ordinalsOf(membership), box, base, hasMiniLogs);
   return { ...ring, charWidth, scissors: placeScissors(ring) };
 }
 

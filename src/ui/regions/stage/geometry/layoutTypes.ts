@@ -11,10 +11,11 @@ export interface MemberPosition {
 }
 
 /**
- * The detail levels of member labels. `full`: a value, a client, a role and a mini log. `role` has no mini log, `narrow` is also
- * narrower, and `client` has no role either. `value` and `none` are for boxes smaller than a phone's.
+ * The detail levels of member labels. `full`: a role, a value, a client and a mini log. `role` has no mini log, and `narrow` is also
+ * narrower. In `client`, a client takes the place of the value. The other levels are for boxes smaller than a phone's: `value` has no
+ * client, and `term` only the row of the role and term.
  */
-const LABEL_DETAILS = ['full', 'role', 'narrow', 'client', 'value', 'none'] as const;
+const LABEL_DETAILS = ['full', 'role', 'narrow', 'client', 'value', 'term', 'none'] as const;
 export type LabelDetail = (typeof LABEL_DETAILS)[number];
 
 /** The levels below one that still have a value and a client, in descending order. */
@@ -30,7 +31,7 @@ export interface MemberSizes {
   readonly outer: number;
   /** Distance from a member's centre to the start of its links, which is also the radius of its click target. */
   readonly gap: number;
-  /** A member has no timer ring, and its term does not fit inside it. */
+  /** A member has no timer ring. */
   readonly small: boolean;
   readonly detail: LabelDetail;
   /** Of all labels. */

@@ -5,9 +5,8 @@ import { type Box, corners, distanceTo, type Point, polar, type Rect, rectsOverl
 /** Six cells of 16 with gaps of 3. */
 export const MINI_LOG = { cells: 6, width: 16, height: 12, gap: 3, total: 6 * 16 + 5 * 3 } as const;
 
-/** Radii at scale 1 below which a member shows its term as a bare number, has no mini log, and is `small`. */
-export const MIN_TERM_TEXT_RADIUS = 32;
-export const MIN_MINI_LOG_RADIUS = 26;
+/** Radii at scale 1 below which a member has its term in its label instead of inside it, and is `small`. */
+const MIN_TERM_RADIUS = 23;
 const MIN_TIMER_RADIUS = 20;
 
 export function memberSizes(radius: number, scale: number, detail: LabelDetail): MemberSizes {
@@ -18,14 +17,20 @@ export function memberSizes(radius: number, scale: number, detail: LabelDetail):
   return { radius, outer, gap: outer + (small ? 3 : 6), small, detail, fontSize, scale, glyph };
 }
 
-type LabelRow = 'value' | 'log' | 'role' | 'client';
+export function hasTermInside({ radius, scale }: MemberSizes): boolean {
+  return radius >= MIN_TERM_RADIUS * scale;
+}
 
+type LabelRow = 'value' | 'log' | 'role' | 'votes' | 'client';
+
+/** From the member outwards. */
 const ROWS: Readonly<Record<LabelDetail, readonly LabelRow[]>> = {
   full: ['value', 'log', 'role', 'client'],
   role: ['value', 'role', 'client'],
   narrow: ['value', 'role', 'client'],
-  client: ['value', 'client'],
-  value: ['value'],
+  client: ['role', 'client'],
+  value: ['value', 'role'],
+  term: ['role'],
   none: [],
 };
 
@@ -33,8 +38,10 @@ export function lineHeight({ fontSize }: MemberSizes): number {
   return Math.ceil(fontSize * 1.22);
 }
 
-function rowHeight(sizes: MemberSizes, row: LabelRow): number {
-  return row === 'log' ? (MINI_LOG.height + 6) * sizes.scale : row === 'client' ? 2 * lineHeight(sizes) + 2 : lineHeight(sizes);
+function heightOf(sizes: MemberSizes, rows: readonly LabelRow[]): number {
+  const line = lineHeight(sizes);
+  const heights: Partial<Record<LabelRow, number>> = { log: (MINI_LOG.height + 6) * sizes.scale, client: 2 * line + 2 };
+  return rows.reduce((sum, row) => sum + (heights[row] ?? line), 0);
 }
 
 /** Wide enough for a put with a key and a value of six characters each, which a narrow label condenses. */
@@ -42,22 +49,32 @@ export function labelSize(sizes: MemberSizes): Box {
   const { detail, fontSize } = sizes;
   return {
     width: Math.round(fontSize * (detail === 'full' || detail === 'role' ? 9.4 : 7.8)),
-    height: ROWS[detail].reduce((sum, row) => sum + rowHeight(sizes, row), 0),
+    height: heightOf(sizes, ROWS[detail]),
   };
 }
 
 /**
- * The top of each row within a label, ordered so that the value is nearest to the member. `align` is the share of a row's unused
- * width that lies to its left, which keeps it near the member too.
+ * The top of each row within a label. `align` is the share of a row's unused width that lies to its left, which keeps it near the
+ * member.
  *
  * @param label relative to the member's centre
+ * @param content without a client, its two lines are free for a candidate's votes, and for a value that has no row of its own
  */
-export function labelRows(sizes: MemberSizes, label: Rect): Partial<Record<LabelRow, number>> & { readonly align: number } {
-  const rows = ROWS[sizes.detail];
+export function labelRows(
+  sizes: MemberSizes,
+  label: Rect,
+  content: 'client' | 'votes' | 'plain',
+): Partial<Record<LabelRow, number>> & { readonly align: number } {
+  const reserved = ROWS[sizes.detail];
+  const isFree = content !== 'client' && reserved.includes('client');
+  const rows = isFree ? [...new Set<LabelRow>(['value', ...reserved])].filter((row) => row !== 'client') : reserved;
   const share = -label.y / label.height;
   const beside = (['role', 'value', 'log', 'client'] as const).filter((row) => rows.includes(row));
-  const order = share > 0.6 ? rows.toReversed() : share > 0.2 ? beside : rows;
-  const tops = order.map((row, i) => [row, order.slice(0, i).reduce((sum, above) => sum + rowHeight(sizes, above), 0)]);
+  const order = (share > 0.6 ? rows.toReversed() : share > 0.2 ? beside : rows).flatMap((row): readonly LabelRow[] =>
+    row === 'role' && isFree && content === 'votes' ? [row, 'votes'] : [row],
+  );
+  const first = share > 0.6 ? label.height - heightOf(sizes, order) : 0;
+  const tops = order.map((row, i) => [row, first + heightOf(sizes, order.slice(0, i))]);
   const across = -label.x / label.width;
   return { ...Object.fromEntries(tops), align: across < 0.25 ? 0 : across > 0.75 ? 1 : 0.5 };
 }

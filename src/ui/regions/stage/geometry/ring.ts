@@ -4,7 +4,7 @@
  */
 import { EDGE } from './labelPlacer.ts';
 import type { LabelDetail, MemberPosition, MemberSizes, RingLayout } from './layoutTypes.ts';
-import { labelSize, leaderMarkRect, MIN_MINI_LOG_RADIUS, memberSizes, reachOf } from './memberBounds.ts';
+import { labelSize, leaderMarkRect, memberSizes, reachOf } from './memberBounds.ts';
 import { memberLabeller } from './memberLabels.ts';
 import { type Box, distanceToSegment, type Point, polar } from './primitives.ts';
 
@@ -17,14 +17,14 @@ const MAX_RING_RADIUS = 5.5;
 const MIN_LINK_LENGTH = 1.3;
 /** For each detail of labels, the largest and the smallest member radius at scale 1, px. */
 const RADII: readonly (readonly [LabelDetail, number, number])[] = [
-  ['full', Number.POSITIVE_INFINITY, MIN_MINI_LOG_RADIUS + 6],
+  ['full', Number.POSITIVE_INFINITY, 32],
   ['role', 34, 20],
   ['narrow', 30, 13],
   ['client', 20, 10],
   ['value', 20, 10],
+  ['term', 20, 10],
 ];
-/** Presentation mode has no mini logs, which cannot be read from a distance. */
-const PRESENTATION_RADII: typeof RADII = RADII.map(([detail, ...radii]) => [detail === 'full' ? 'role' : detail, ...radii]);
+const RADII_WITHOUT_MINI_LOGS: typeof RADII = RADII.map(([detail, ...radii]) => [detail === 'full' ? 'role' : detail, ...radii]);
 const MIN_RADIUS = 9;
 
 /** The corners of a regular polygon on the unit circle, clockwise from the top. One member is centred, and two are side by side. */
@@ -36,11 +36,11 @@ export function ringPoints(count: number): readonly Point[] {
   });
 }
 
-/** @param base see `layoutStage` */
-export function fitRing(ordinals: readonly number[], box: Box, base: number): RingLayout {
+/** See `layoutStage`. Presentation mode has no mini logs, which cannot be read from a distance. */
+export function fitRing(ordinals: readonly number[], box: Box, base: number, hasMiniLogs: boolean): RingLayout {
   const scale = base > 64 ? base / 56 : 1;
   const preferred = preferredRadius(ordinals.length, box, base);
-  for (const [detail, largest, smallest] of scale > 1 ? PRESENTATION_RADII : RADII) {
+  for (const [detail, largest, smallest] of hasMiniLogs && scale === 1 ? RADII : RADII_WITHOUT_MINI_LOGS) {
     const from = Math.min(preferred, largest * scale);
     for (const radius of descending(from, Math.min(from, smallest * scale), 3 * scale)) {
       const ring = placeWithLabels({ ordinals, box, base, sizes: memberSizes(radius, scale, detail) });

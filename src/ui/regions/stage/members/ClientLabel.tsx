@@ -1,6 +1,6 @@
 /**
- * A client in its member's label: the request, and below it a speech bubble with the member's name and the result.
- * The request opens the inspector.
+ * A client in its member's label: the request, and below it a speech bubble with the member's name and the result, or
+ * with a watch's latest event. The request opens the inspector.
  */
 
 import { shallow } from 'zustand/vanilla/shallow';
@@ -12,7 +12,10 @@ import {
   formatCallFrame,
   isWorkloadCall,
   type ReadResult,
+  type WatchResult,
+  watchResultAt,
 } from '../../../../view/index.ts';
+import type { Run } from '../../../../workers/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useRun } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
@@ -20,36 +23,88 @@ import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { labelRects, labelRows, lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { shorten, textWidth } from '../geometry/textWidth.ts';
+import { AnimatedChange } from './AnimatedChange.tsx';
 import { FittedText } from './FittedText.tsx';
 import styles from './MemberLabel.module.css';
 
 /** Between the text and the sides of the label, px. The card extends 2 px further. */
 const PADDING = 4;
 
-export function ClientLabel({ position, layout }: { readonly position: MemberPosition; readonly layout: StageLayout }) {
-  const { stage: messages, console: labels } = useMessages();
+interface ClientLabelProps {
+  readonly position: MemberPosition;
+  readonly layout: StageLayout;
+}
+
+interface ClientView {
+  /** Of the call; 0 for a workload. */
+  readonly id: number;
+  readonly state: CallFrame['state'] | 'event';
+  readonly request: string;
+  readonly result: string;
+  /** When the watch event was received, if the result is one. */
+  readonly eventAt?: number;
+  /** The number of the member's other clients. */
+  readonly others: number;
+}
+
+export function ClientLabel({ position, layout }: ClientLabelProps) {
+  const messages = useMessages().stage;
+  const run = useRun();
+  const view = useFrame((frame) => clientView(frame, position.ordinal, run, messages), shallow);
+  const name = useFrame((frame) => frame.members[position.ordinal - 1]?.name ?? '');
+  return (
+    <AnimatedChange value={view?.eventAt} keyframes={{ scale: [0.6, 1.12, 1], opacity: [0, 1, 1] }}>
+      {view !== undefined && <ClientCard view={view} name={name} position={position} layout={layout} />}
+    </AnimatedChange>
+  );
+}
+
+/** The call that a member's label shows. A watch event replaces an ended request that began before it. Exported for tests. */
+export function clientView(frame: Frame, ordinal: number, run: Run, messages: Messages['stage']): ClientView | undefined {
+  const calls = clientCalls(frame, ordinal, run.exampleCalls);
+  const [call] = calls;
+  if (call === undefined) return undefined;
+  const { reads, watches } = run.recording();
+  const others = calls.length - 1;
+  // A workload's requests change too fast to read.
+  if (isWorkloadCall(call.id)) return { id: 0, state: 'open', request: messages.workload, result: '', others };
+  const [latest] = calls
+    .flatMap((watch) => {
+      const event = watch.state === 'open' ? watchResultAt(watches.get(watch.id) ?? [], frame.time) : undefined;
+      return event === undefined || frame.faults.pausedClients.includes(watch.client) ? [] : [{ watch, event }];
+    })
+    .sort((a, b) => b.event.time - a.event.time);
+  const isWaiting = call.state === 'open' && call.kind !== 'watch';
+  if (latest !== undefined && !isWaiting && latest.event.time >= call.begunAt) {
+    const { watch, event } = latest;
+    const result = describeWatchEvent(event, watch.key);
+    return { id: watch.id, state: 'event', request: formatCallFrame(watch), result, eventAt: event.time, others };
+  }
+  const isExample = call.id <= run.exampleCalls && call.state === 'open';
+  const result = isExample ? messages.example : describeCallState(frame, call, messages, reads.get(call.id));
+  return { id: call.id, state: call.state, request: formatCallFrame(call), result, others };
+}
+
+/** With etcdctl's names of the types. The part of the key that the request already shows is left out. */
+function describeWatchEvent({ type, key, value }: WatchResult, watched: string): string {
+  const rest = key === watched ? '' : watched !== '' && key.startsWith(watched) ? `…${key.slice(watched.length)}` : key;
+  if (type === 'delete') return `DELETE ${rest}`.trimEnd();
+  return `PUT ${rest === '' ? '' : `${rest}=`}${value || '""'}`;
+}
+
+function ClientCard({ view, name, position, layout }: ClientLabelProps & { readonly view: ClientView; readonly name: string }) {
+  const labels = useMessages().console;
   const { inspect } = useApp();
   const hasInspector = useHasInspector();
-  const run = useRun();
-  const view = useFrame((frame) => {
-    const [call, ...others] = clientCalls(frame, position.ordinal, run.exampleCalls);
-    if (call === undefined) return undefined;
-    const more = others.length > 0 ? ` +${others.length}` : '';
-    const name = frame.members[position.ordinal - 1]?.name ?? '';
-    // A workload's requests change too fast to read.
-    if (isWorkloadCall(call.id)) return { id: 0, state: 'open', request: messages.workload, result: '', name, more } as const;
-    const isExample = call.id <= run.exampleCalls && call.state === 'open';
-    const result = isExample ? messages.example : describeCallState(frame, call, messages, run.recording().reads.get(call.id));
-    return { id: call.id, state: call.state, request: formatCallFrame(call), result, name, more };
-  }, shallow);
   const [rect] = labelRects(position);
-  const rows = position.label && labelRows(layout, position.label);
-  if (view === undefined || rect === undefined || rows?.client === undefined) return undefined;
+  const rows = position.label && labelRows(layout, position.label, 'client');
+  if (rect === undefined || rows?.client === undefined) return undefined;
   const [line, size] = [lineHeight(layout), layout.fontSize];
   const indent = size * 1.35;
   const request = shorten([view.request], rect.width, layout);
-  const named = view.result === '' ? view.name : `${view.name}: ${view.result}`;
-  const result = shorten([named, view.result], rect.width - indent - textWidth(view.more, layout), layout) + view.more;
+  const named = view.state === 'event' ? view.result : view.result === '' ? name : `${name}: ${view.result}`;
+  const more = view.others > 0 ? ` +${view.others}` : '';
+  const result = shorten([named, view.result], rect.width - indent - textWidth(more, layout), layout) + more;
   const width = Math.min(rect.width - 2 * PADDING, Math.max(textWidth(request, layout), indent + textWidth(result, layout)));
   const open = () => inspect({ type: 'call', call: view.id });
   const button = {
@@ -74,7 +129,7 @@ export function ClientLabel({ position, layout }: { readonly position: MemberPos
       <rect className={styles.card} x={-2 - PADDING} width={round(width + 4 + 2 * PADDING)} height={round(2 * line)} rx={4} />
       <FittedText className={styles.request} y={round(size * 0.92)} text={request} maxWidth={width} layout={layout} />
       <g transform={`translate(1 ${round(line + size * 0.1)}) scale(${round(size / 16)})`}>
-        <ClientMark state={view.state} />
+        <ClientMark state={view.state === 'event' ? 'ok' : view.state} />
       </g>
       <FittedText
         className={styles.result}

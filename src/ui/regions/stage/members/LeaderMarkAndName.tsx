@@ -1,36 +1,36 @@
 /** A member's crown and name. They use no hooks, so that the first-paint placeholder can draw them before React loads. */
 import type { RingLayout } from '../geometry/layoutTypes.ts';
-import { leaderMarkWidth } from '../geometry/memberBounds.ts';
+import { hasTermInside, leaderMarkWidth } from '../geometry/memberBounds.ts';
 import { leaderMarkPath, round } from '../geometry/svgPaths.ts';
 import styles from './MemberNode.module.css';
 import type { MemberView } from './memberView.ts';
 
-export function LeaderMark({ view, layout }: { readonly view: Pick<MemberView, 'leaderMark'>; readonly layout: RingLayout }) {
+export function LeaderMark({ layout }: { readonly layout: RingLayout }) {
   const { radius } = layout;
   return (
     <path
       className={styles.leaderMark}
       d={leaderMarkPath(leaderMarkWidth(layout))}
       transform={`translate(0 ${round(-radius * 0.95)})`}
-      strokeWidth={view.leaderMark === 'stale' ? Math.max(1.6, radius * 0.05) : Math.max(2, radius * 0.09)}
+      strokeWidth={round(Math.max(1.6, radius * 0.05))}
     />
   );
 }
 
-/** The baseline of a member's name above its term, relative to the centre, px. */
-export function nameBaseline({ radius, scale }: RingLayout): number {
-  return round(radius * 0.14 - 4 * scale);
+/** The line of the term inside a member, px. Its baseline is relative to the centre, and its width that of the disc there. */
+export function termLine({ radius, scale }: RingLayout): Readonly<Record<'fontSize' | 'baseline' | 'width', number>> {
+  // Text is at least 16 px in presentation mode.
+  const fontSize = round(Math.max(scale === 1 ? 12 : 13 * scale, radius * 0.32));
+  const baseline = round(fontSize * 0.55 + radius * 0.2);
+  return { fontSize, baseline, width: 2 * Math.sqrt((radius * 0.93) ** 2 - baseline ** 2) };
 }
 
 export function Name({ view, layout }: { readonly view: Pick<MemberView, 'name'>; readonly layout: RingLayout }) {
-  const { radius, small, scale } = layout;
-  const smallName = Math.max(scale === 1 ? 12 : 16, radius * 0.7);
+  const { radius, scale } = layout;
+  const hasTerm = hasTermInside(layout);
+  const fontSize = hasTerm ? Math.max(14 * scale, radius * 0.5) : Math.max(scale === 1 ? 12 : 16, radius * 0.7);
   return (
-    <text
-      className={styles.name}
-      y={small ? round(smallName * 0.36) : nameBaseline(layout)}
-      fontSize={small ? smallName : Math.max(14 * scale, radius * 0.5)}
-    >
+    <text className={styles.name} y={round(hasTerm ? -3.5 * scale : fontSize * 0.36)} fontSize={fontSize}>
       {view.name}
     </text>
   );

@@ -1,11 +1,10 @@
-/** A member's label (its role, mini log and value of the followed key) and a candidate's vote tally. */
+/** A member's label: its role, a candidate's votes, its mini log and its value of the followed key. */
 
-import { useRef } from 'react';
+import { clientCalls } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { usePainter } from '../../../core/hooks.ts';
-import { writeAttribute } from '../../../core/rendering/domWrites.ts';
+import { useFrame, useRun } from '../../../core/hooks.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import { labelRows, MINI_LOG } from '../geometry/memberBounds.ts';
+import { hasTermInside, labelRows, MINI_LOG } from '../geometry/memberBounds.ts';
 import type { Rect } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { fits, shorten } from '../geometry/textWidth.ts';
@@ -13,23 +12,26 @@ import type { StageMessages } from '../menus/menuItems.ts';
 import { FittedText } from './FittedText.tsx';
 import styles from './MemberLabel.module.css';
 import { MiniLog } from './MiniLog.tsx';
-import type { MemberView } from './memberView.ts';
-
-/** Virtual time for which a changed value stays underlined, µs. */
-const UNDERLINE_DURATION = 20_000;
+import { describeVotes, type MemberView } from './memberView.ts';
 
 interface MemberLabelProps {
   readonly view: MemberView;
   readonly layout: StageLayout;
   /** Relative to the member's centre. */
   readonly rect: Rect;
-  /** The role name; '' = none. */
-  readonly roleText: string;
 }
 
-export function MemberLabel({ view, layout, rect, roleText }: MemberLabelProps) {
+export function MemberLabel({ view, layout, rect }: MemberLabelProps) {
   const { scale, fontSize } = layout;
-  const rows = labelRows(layout, rect);
+  const messages = useMessages().stage;
+  const run = useRun();
+  const votes = describeVotes(view, messages);
+  const needsClientRows = votes.length > 0 || layout.detail === 'client';
+  const hasClient = useFrame((frame) => needsClientRows && clientCalls(frame, view.ordinal, run.exampleCalls).length > 0);
+  const rows = labelRows(layout, rect, hasClient ? 'client' : votes.length > 0 ? 'votes' : 'plain');
+  const role = roleLine(view, rows.votes === undefined ? votes : [], messages, rect.width, layout);
+  // A member that is down has no value, so its state takes that row, which is nearer.
+  const roleTop = view.health === 'up' ? rows.role : (rows.value ?? rows.role);
   const row = (top: number) =>
     ({
       x: round(rows.align * rect.width),
@@ -38,28 +40,14 @@ export function MemberLabel({ view, layout, rect, roleText }: MemberLabelProps) 
       maxWidth: rect.width,
       layout,
     }) as const;
-  const parts = valueParts(view, useMessages().stage, rect.width, layout);
-  const value = useRef<SVGTextElement>(null);
-  const seen = useRef({ index: view.valueIndex, at: Number.NEGATIVE_INFINITY, time: 0 });
-  usePainter((run) => {
-    const time = run.playhead();
-    const last = seen.current;
-    // Underlines only values applied during playback, not after a seek.
-    if (last.index !== view.valueIndex) {
-      const isContinuous = time >= last.time && time - last.time < 200_000;
-      seen.current = {
-        index: view.valueIndex,
-        at: isContinuous && view.valueIndex > last.index ? time : Number.NEGATIVE_INFINITY,
-        time,
-      };
-    } else last.time = time;
-    const since = time - seen.current.at;
-    writeAttribute(value.current, 'data-fresh', String(since >= 0 && since < UNDERLINE_DURATION));
-  });
+  const parts = valueParts(view, messages, rect.width, layout);
   return (
     <g className={styles.label} transform={`translate(${round(rect.x)} ${round(rect.y)})`} data-member-label>
-      {roleText !== '' && rows.role !== undefined && (
-        <FittedText className={styles.role} text={shorten([roleText], rect.width, layout)} {...row(rows.role)} />
+      {role !== '' && roleTop !== undefined && (
+        <FittedText className={styles.role} text={role} data-quiet={view.role === 'follower'} {...row(roleTop)} />
+      )}
+      {rows.votes !== undefined && (
+        <FittedText className={styles.role} text={shorten(votes, rect.width, layout)} {...row(rows.votes)} />
       )}
       {rows.log !== undefined && (
         <g
@@ -70,7 +58,6 @@ export function MemberLabel({ view, layout, rect, roleText }: MemberLabelProps) 
       )}
       {view.followedKey !== '' && view.health === 'up' && rows.value !== undefined && (
         <FittedText
-          ref={value}
           className={styles.value}
           text={parts.join('')}
           data-member-value
@@ -84,6 +71,19 @@ export function MemberLabel({ view, layout, rect, roleText }: MemberLabelProps) 
       )}
     </g>
   );
+}
+
+/**
+ * The role, followed by the term if that does not fit inside the member, or else by the votes that have no row of their own. The
+ * term and the role of a leader or a candidate are condensed rather than cut.
+ */
+function roleLine(view: MemberView, votes: readonly string[], messages: StageMessages, width: number, layout: StageLayout): string {
+  const downText = view.membership === 'joining' ? messages.joining : messages.stopped;
+  const role = view.roleText || (view.health === 'up' ? '' : downText);
+  const withRole = (text: string) => role + messages.comma + text;
+  if (!view.showsTerm || hasTermInside(layout)) return shorten([...votes.map(withRole), role], width, layout);
+  const term = messages.term(view.term);
+  return role === '' ? term : shorten([role], width * 0.75, layout) + messages.comma + term;
 }
 
 /**
@@ -111,31 +111,4 @@ function valueParts(
       .map((each) => each + (newest === '' ? ' ' : '='))
       .find((each) => fits(each + before + newest + note, width, layout)) ?? '';
   return [key + before, newest, note];
-}
-
-/** A candidate's votes, inside its ring above its name: one dot per vote needed, filled if granted. */
-export function VoteTally({
-  view: { votes, needed },
-  radius,
-}: {
-  readonly view: Pick<MemberView, 'votes' | 'needed'>;
-  readonly radius: number;
-}) {
-  const granted = votes.filter((vote) => vote === 'granted').length;
-  const r = radius * (needed > 3 ? 0.08 : 0.095);
-  return (
-    <g transform={`translate(0 ${round(-radius * 0.54)})`} data-tally>
-      {Array.from({ length: needed }, (_, i) => (
-        <circle
-          // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity other than their position
-          key={i}
-          className={styles.dot}
-          data-filled={i < granted}
-          cx={round((i - (needed - 1) / 2) * r * 2.7)}
-          r={round(r * 0.82)}
-          strokeWidth={round(r * 0.4)}
-        />
-      ))}
-    </g>
-  );
 }

@@ -1,19 +1,19 @@
 /** One interactive member on the stage, with its label. Shape shows the role and hue shows the term. */
 
-import { AnimatePresence, m } from 'framer-motion';
 import { type KeyboardEvent, memo, type Ref } from 'react';
-import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
-import { MIN_MINI_LOG_RADIUS, MIN_TERM_TEXT_RADIUS } from '../geometry/memberBounds.ts';
+import { hasTermInside } from '../geometry/memberBounds.ts';
 import type { Rect } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
-import { LeaderMark, Name, nameBaseline } from './LeaderMarkAndName.tsx';
-import { MemberLabel, VoteTally } from './MemberLabel.tsx';
+import { AnimatedChange } from './AnimatedChange.tsx';
+import { LeaderMark, Name } from './LeaderMarkAndName.tsx';
+import { MemberLabel } from './MemberLabel.tsx';
 import styles from './MemberNode.module.css';
 import { MemberShape } from './MemberShape.tsx';
 import { type MemberView, sameView } from './memberView.ts';
 import { SubjectCorners } from './SubjectCorners.tsx';
+import { TermText } from './TermText.tsx';
 
 interface MemberNodeProps {
   readonly view: MemberView;
@@ -31,18 +31,8 @@ interface MemberNodeProps {
 
 export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
   const { view, position: place, layout, selected, hovered, tabbable, label, buttonRef, onSelect, onHover, onMove } = props;
-  const messages = useMessages().stage;
-  const { radius, gap, small, scale } = layout;
-  const isUp = view.health === 'up';
-  const leads = view.role === 'leader' && isUp;
-  // Text is at least 16 px in presentation mode.
-  const termSize = Math.max(scale === 1 ? 12 : 13 * scale, radius * 0.25);
-  const hasTermText = radius >= MIN_TERM_TEXT_RADIUS * scale;
-  // The label names any cause other than a crash.
-  const down = view.roleText === '' ? messages.stopped : messages.down;
-  const term = isUp ? messages.term(view.term) : view.membership === 'joining' ? messages.joining : down;
-  // That a member is down is written inside it, or in its label if it does not fit there.
-  const roleText = view.roleText === '' && !isUp && !hasTermText ? term : view.roleText;
+  const { radius, gap, small } = layout;
+  const leads = view.role === 'leader' && view.health === 'up';
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
@@ -86,23 +76,14 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       <circle className={styles.halo} r={gap} />
       <SubjectCorners member={view.ordinal} radius={gap - 2} />
       <circle className={styles.focus} r={gap + 2} />
-      <AnimatedLeaderMark leads={leads} leaderMark={view.leaderMark} layout={layout} />
+      <AnimatedChange value={leads} keyframes={{ y: [-radius * 0.6, 0], opacity: [0, 1] }}>
+        {leads && <LeaderMark layout={layout} />}
+      </AnimatedChange>
       <MemberShape view={view} layout={layout} />
       <Name view={view} layout={layout} />
-      {!small && (hasTermText || isUp) && (
-        <text
-          className={styles.term}
-          y={round(nameBaseline(layout) + (hasTermText ? Math.max(termSize * 1.28, termSize + radius / 8) : termSize * 1.1))}
-          fontSize={termSize}
-        >
-          {hasTermText ? term : view.term}
-        </text>
-      )}
-      {view.votes.length > 1 && radius >= MIN_MINI_LOG_RADIUS * scale && <VoteTally view={view} radius={radius} />}
+      {view.showsTerm && hasTermInside(layout) && <TermText term={view.term} layout={layout} />}
       {place.label !== undefined && <CentredBounds label={place.label} />}
-      {place.label !== undefined && (
-        <MemberLabel view={view} layout={layout} rect={place.label} roleText={roleText || (small && isUp ? term : '')} />
-      )}
+      {place.label !== undefined && <MemberLabel view={view} layout={layout} rect={place.label} />}
     </g>
   );
 }, sameProps);
@@ -128,29 +109,3 @@ function sameProps(a: MemberNodeProps, b: MemberNodeProps): boolean {
     a.onMove === b.onMove
   );
 }
-
-interface AnimatedLeaderMarkProps extends Pick<MemberView, 'leaderMark'> {
-  readonly leads: boolean;
-  readonly layout: StageLayout;
-}
-
-/** Memoized separately: the crown's animation is the costliest part of a member, which re-renders on every log change. */
-const AnimatedLeaderMark = memo(function AnimatedLeaderMark({ leads, leaderMark, layout }: AnimatedLeaderMarkProps) {
-  const { tokens } = useApp();
-  const hiddenStyle = { y: -layout.radius * 0.35, opacity: 0 };
-  return (
-    <AnimatePresence initial={false}>
-      {leads && (
-        <m.g
-          key="leaderMark"
-          initial={hiddenStyle}
-          animate={{ y: 0, opacity: 1 }}
-          exit={hiddenStyle}
-          transition={{ duration: tokens.px('--dur-cut') / 1000 }}
-        >
-          <LeaderMark view={{ leaderMark }} layout={layout} />
-        </m.g>
-      )}
-    </AnimatePresence>
-  );
-});

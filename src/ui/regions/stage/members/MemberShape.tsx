@@ -1,5 +1,5 @@
 /**
- * Draws a member's role as a shape: a disc (leader), a ring (follower), a split ring (candidate), dots (learner) or dashes (down).
+ * Draws a member's role as a shape: a disc (leader), a ring (follower), a tinted disc in a split ring (candidate), dots (learner) or dashes (down).
  */
 import type { RingLayout } from '../geometry/layoutTypes.ts';
 import { polar } from '../geometry/primitives.ts';
@@ -12,7 +12,8 @@ export type ShapeView = Pick<MemberView, 'name' | 'health' | 'membership' | 'rol
 
 export function MemberShape({ view, layout }: { readonly view: ShapeView; readonly layout: RingLayout }) {
   const { radius, small } = layout;
-  const ring = small ? 3 : Math.max(3, radius * 0.107);
+  const ring = round(Math.max(2, radius * 0.06));
+  const middle = round(radius - ring / 2);
   if (view.health !== 'up') {
     return (
       <>
@@ -23,36 +24,26 @@ export function MemberShape({ view, layout }: { readonly view: ShapeView; readon
   }
   if (view.membership === 'removed')
     return <circle className={styles.stopped} r={radius - 1} strokeWidth={Math.max(1.25, radius / 28)} />;
-  if (view.role === 'leader') return <circle className={styles.disc} r={radius} />;
-  if (view.votes.length > 1) return <SplitRing view={view} radius={radius} ring={ring} small={small} />;
-  const middle = round(radius - ring / 2);
+  if (view.role === 'leader') return <circle className={styles.disc} r={middle} strokeWidth={ring} />;
+  if (view.votes.length > 1) return <SplitRing view={view} layout={layout} />;
   if (view.membership !== 'learner') return <circle className={styles.ring} r={middle} strokeWidth={ring} />;
   // A learner's ring is dotted: it receives the log but does not vote.
   const step = round((2 * Math.PI * middle) / (small ? 16 : 30));
-  return <circle className={styles.dotted} r={middle} strokeWidth={small ? 2.6 : ring} strokeDasharray={`0 ${step}`} />;
+  return <circle className={styles.dotted} r={middle} strokeWidth={ring * 1.5} strokeDasharray={`0 ${step}`} />;
 }
 
 /** A candidate's ring: one arc per voter, clockwise by name. */
-function SplitRing({
-  view,
-  radius,
-  ring,
-  small,
-}: {
-  readonly view: ShapeView;
-  readonly radius: number;
-  readonly ring: number;
-  readonly small: boolean;
-}) {
+function SplitRing({ view, layout }: { readonly view: ShapeView; readonly layout: RingLayout }) {
+  const { radius, small } = layout;
   const count = view.votes.length;
-  const gap = small ? 16 : 10;
+  const gap = small ? 12 : 7;
   const span = 360 / count - gap;
   const thick = small ? 5 : Math.max(5, radius * 0.2);
-  const thin = small ? 1.5 : Math.max(1.5, radius * 0.045);
-  const middle = radius - ring / 2;
+  const thin = Math.max(2.5, radius * 0.08);
+  const middle = radius - thin / 2;
   return (
     <>
-      <circle className={styles.inside} r={round(radius - thick / 2)} />
+      <circle className={styles.candidate} r={round(middle)} />
       {view.votes.map((vote, i) => {
         const from = (i * 360) / count + gap / 2 - 180 / count;
         const path = arcPath(middle, from, from + span);

@@ -1,4 +1,4 @@
-/** The mini log in a member's label: six entries, each shown as missing, in memory, on disk, committed, applied or compacted. */
+/** The mini log in a member's label: six entries, each shown as missing, in memory, on disk, committed or compacted. */
 import type { MiniCell } from '../../../../view/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { isSameSelectable } from '../../../core/stores/selection.ts';
@@ -60,7 +60,6 @@ function Cell({ cell, x, highlighted }: CellProps) {
     >
       {highlighted && <rect className={styles.lit} x={-1.4} y={-1.4} width={18.8} height={14.8} rx={4.5} />}
       <rect x={0.8} y={0.8} width={14.4} height={10.4} rx={2.5} />
-      {cell.fill === 'applied' && <circle cx={8} cy={6} r={1.9} />}
       {cell.fill === 'compacted' && <path d="M3 11L9 1M8 11L14 1" />}
     </g>
   );

@@ -6,6 +6,7 @@ import {
   clockRateOf,
   type Frame,
   type Health,
+  hasPersistedTerm,
   isOutdated,
   isPaused,
   leaderMarkOf,
@@ -38,16 +39,17 @@ export interface MemberView {
   readonly isClockWrong?: boolean;
   readonly role: Role;
   readonly term: number;
+  /** False if it is down and has no term on its disk, or may have crashed before its term was synced. */
+  readonly showsTerm: boolean;
   readonly leaderMark: 'none' | 'current' | 'stale';
   /** The translated role name; '' = none. */
   readonly roleText: string;
   readonly votes: readonly VoteMark[];
-  readonly needed: number;
+  /** Undefined in a joint configuration, where no single number of votes wins. */
+  readonly needed: number | undefined;
   readonly cells: readonly MiniCell[];
   readonly followedKey: string;
   readonly value: string | undefined;
-  /** Index of the entry that last changed the value. */
-  readonly valueIndex: number;
   /** A later write of the key has been committed. */
   readonly isValueOld: boolean;
   /** The value of a put in its log that it does not know to be committed. */
@@ -67,7 +69,6 @@ interface MemberViewOptions {
 }
 
 export function memberView(frame: Frame, member: MemberFrame, options: MemberViewOptions): MemberView {
-  const stored = appliedValue(frame, member, options.key);
   return {
     ordinal: member.ordinal,
     name: member.name,
@@ -77,16 +78,16 @@ export function memberView(frame: Frame, member: MemberFrame, options: MemberVie
     isClockWrong: clockTextOf(frame, member.ordinal) !== undefined,
     role: member.role,
     term: member.term,
+    showsTerm: member.health === 'up' || hasPersistedTerm(frame, member),
     leaderMark: leaderMarkOf(frame, member),
     roleText: options.roleText(roleLabelOf(frame, member)),
     votes: member.health === 'up' ? voteMarks(frame, member) : [],
-    needed: frame.quorum,
+    needed: frame.config.votersOutgoing.length === 0 ? frame.quorum : undefined,
     membership: membershipStatusOf(member),
     catchingUp: catchUp(frame, member),
     cells: miniCells(member, options.window),
     followedKey: options.key,
-    value: stored.value,
-    valueIndex: stored.index,
+    value: appliedValue(frame, member, options.key).value,
     isValueOld: isOutdated(frame, member, options.key),
     pendingValue: uncommittedPut(frame, member, options.key),
     shaded: options.shaded,
@@ -133,6 +134,15 @@ export function describeState(view: MemberView, messages: StageMessages): string
   if (view.membership !== 'voter') return messages[view.membership];
   if (view.health === 'stopped' && view.roleText !== '') return view.roleText;
   return view.health === 'up' ? messages.role[view.role] : messages[view.health];
+}
+
+/** A candidate's votes in words: in full, and shorter. Empty for any other member. */
+export function describeVotes({ votes, needed, role }: MemberView, { tally }: StageMessages): readonly string[] {
+  if (votes.length < 2) return [];
+  const granted = votes.filter((vote) => vote === 'granted').length;
+  const isPreVote = role === 'preCandidate';
+  if (needed === undefined) return [tally.joint(granted, isPreVote)];
+  return [tally.full(granted, needed, isPreVote), tally.short(granted, needed)];
 }
 
 /** Describes the action queued for a member while playback is paused; undefined if there is none. */

@@ -1,0 +1,23 @@
+/** Animates a part of the stage into place when its value changes. */
+import { m, type TargetAndTransition } from 'framer-motion';
+import { type ReactNode, useState } from 'react';
+import { CHANGE_TRANSITION, useAnimatesChanges } from '../../../core/rendering/useAnimatesChanges.ts';
+
+interface AnimatedChangeProps {
+  readonly value: string | number | boolean | undefined;
+  /** Keyframes that end at rest. Without an `initial` state, the children are visible even if the animation features never load. */
+  readonly keyframes: TargetAndTransition;
+  readonly children: ReactNode;
+}
+
+export function AnimatedChange({ value, keyframes, children }: AnimatedChangeProps) {
+  const animates = useAnimatesChanges();
+  const [last, setLast] = useState({ value, isAnimated: false });
+  if (last.value !== value) setLast({ value, isAnimated: animates && Boolean(value) });
+  if (!last.isAnimated) return children;
+  return (
+    <m.g key={String(value)} animate={keyframes} transition={CHANGE_TRANSITION}>
+      {children}
+    </m.g>
+  );
+}

@@ -1,0 +1,134 @@
+// @vitest-environment happy-dom
+/** What a member and its client say on the stage, at every size. */
+import { act } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, it, onTestFinished } from 'vitest';
+import { prefixEnd } from '../../../../src/base/index.ts';
+import type { ApiRequest } from '../../../../src/engine/server/index.ts';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
+import { type Action, freshScenario, MILLISECOND, SECOND } from '../../../../src/sim/index.ts';
+import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { layoutStage, type StageLayout } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { clientView } from '../../../../src/ui/regions/stage/members/ClientLabel.tsx';
+import { MemberLayer } from '../../../../src/ui/regions/stage/members/MemberLayer.tsx';
+import { describeVotes, memberView } from '../../../../src/ui/regions/stage/members/memberView.ts';
+import { useMenus } from '../../../../src/ui/regions/stage/menus/useMenus.ts';
+import { hasPersistedTerm } from '../../../../src/view/index.ts';
+import type { Run } from '../../../../src/workers/index.ts';
+import { openInlineRun, put } from '../../inlineRun.ts';
+
+type Steps = readonly (readonly [number, Action])[];
+
+/** n1 wins the first election, and n2 times out next. Times are ms. */
+function open(count: number, steps: Steps, until: number): Run {
+  const electionTimeouts = Object.fromEntries(Array.from({ length: count }, (_, i) => [i + 1, [[10, 12][i] ?? 19]]));
+  const journal = steps.map(([at, action], order) => ({ at: at * MILLISECOND, order, action }));
+  const run = openInlineRun({ ...freshScenario(count, 1), jitter: 0, electionTimeouts }, journal, until * MILLISECOND);
+  onTestFinished(run.dispose);
+  return run;
+}
+
+const CRASH: Steps = [[2_000, { type: 'crash', member: 1 }]];
+
+/** When n2 becomes a candidate after `CRASH`, ms. */
+function campaignTime(count: number): number {
+  const changedAt = open(count, CRASH, 4_000).frame().members[2]?.changedAt ?? 0;
+  // Its RequestVote, the votes and its first AppendEntries take 10 ms each, and each of the first two an fsync of 2 ms.
+  return changedAt / MILLISECOND - 34;
+}
+
+function Members({ layout }: { readonly layout: StageLayout }) {
+  return <MemberLayer className={undefined} layout={layout} menus={useMenus(layout)} followedKey="k" shaded={new Set()} />;
+}
+
+function draw(run: Run, layout: StageLayout): readonly Element[] {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  const page = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+  const root = createRoot(page);
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
+  act(() =>
+    root.render(
+      <AppProvider app={app}>
+        <Members layout={layout} />
+      </AppProvider>,
+    ),
+  );
+  const members = [...page.querySelectorAll('[data-stage-member]')];
+  act(() => root.unmount());
+  return members;
+}
+
+it.each([
+  [5, 740, 410, 70],
+  [5, 740, 300, 70],
+  [5, 360, 330, 42],
+  [9, 390, 450, 42],
+  [9, 740, 410, 70],
+])('names terms, roles and votes for %i members in %i × %i', (count, width, height, base) => {
+  const layout = layoutStage(count, { width, height }, base);
+  const textsAt = (time: number) => draw(open(count, CRASH, time), layout).map((member) => member.textContent);
+  const at = campaignTime(count);
+  const [crashed, candidate, ...followers] = textsAt(at + 5);
+  for (const text of ['crashed', 'term 1']) expect(crashed).toContain(text);
+  for (const text of ['candidate', 'term 2', `1 of ${(count + 1) / 2} votes`]) expect(candidate).toContain(text);
+  for (const follower of followers) expect(follower).toContain('term 1');
+  for (const text of ['pre-candidate', 'term 1', 'pre-votes']) expect(textsAt(at - 5)[1]).toContain(text);
+  for (const text of ['leader', 'term 2']) expect(textsAt(4_000)[1]).toContain(text);
+});
+
+it('draws mini logs only on request', () => {
+  const run = open(3, [], 2_000);
+  const cells = (hasMiniLogs: boolean) =>
+    draw(run, layoutStage(3, { width: 900, height: 600 }, 56, 1, hasMiniLogs))[0]?.querySelectorAll('[data-fill]').length;
+  expect([cells(false), cells(true)]).toEqual([0, 6]);
+});
+
+it('names no number of votes needed in a joint configuration', () => {
+  const frame = open(5, CRASH, campaignTime(5) + 5).frame();
+  const joint = { ...frame, config: { ...frame.config, votersOutgoing: [1, 2, 3] } };
+  const options = { key: '', window: [], shaded: false, roleText: () => '' };
+  expect(frame.members.flatMap((member) => describeVotes(memberView(joint, member, options), ENGLISH.stage))).toEqual(['1 vote']);
+});
+
+it.each([
+  ['before its fsync', undefined, 1, false],
+  ['after its fsync', undefined, 5, true],
+  ['in a slow fsync', 50 * MILLISECOND, 30, false],
+  ['in a stalled fsync', 'stall', 500, false],
+] as const)('claims the term of a candidate that crashes %s only if it restarts with it', (_, syncTime, delay, isPersisted) => {
+  const at = campaignTime(5);
+  const disk: Steps = syncTime === undefined ? [] : [[at - 5, { type: 'disk', member: 2, syncTime }]];
+  const steps: Steps = [
+    ...CRASH,
+    ...disk,
+    [at + delay, { type: 'crash', member: 2 }],
+    [at + delay + 2, { type: 'restart', member: 2 }],
+  ];
+  const down = open(5, steps, at + delay + 1).frame();
+  expect(down.members.slice(1, 2).map((member) => [member.term, hasPersistedTerm(down, member)])).toEqual([[2, isPersisted]]);
+  expect(open(5, steps, at + delay + 2.5).frame().members[1]?.term).toBe(isPersisted ? 2 : 1);
+});
+
+function call(id: number, client: number, request: ApiRequest): Action {
+  return { ...put(id, 1, '', ''), client, request, timeout: undefined } as Action; // `put` returns a call
+}
+
+it.each([
+  ['/a', '', ['watching', 'PUT gold', 'DELETE']],
+  ['/', prefixEnd('/'), ['watching', 'PUT …a=gold', 'DELETE …a']],
+])('shows the latest event of a watch on %s, until a later request', (key, rangeEnd, results) => {
+  const flags = { startRevision: 0, prevKv: false, progressNotify: false, noPut: false, noDelete: false };
+  const steps: Steps = [
+    [2_000, call(1, 2, { type: 'watch', key, rangeEnd, ...flags })],
+    [3_000, put(2, 1, '/a', 'gold')],
+    [4_000, call(3, 1, { type: 'deleteRange', key: '/a', rangeEnd: '', prevKv: false })],
+    [5_000, put(4, 1, 'other', 'x')],
+  ];
+  const run = open(3, steps, 6_000);
+  const resultAt = (seconds: number) => {
+    run.seek(seconds * SECOND);
+    return clientView(run.frame(), 1, run, ENGLISH.stage)?.result;
+  };
+  expect([2.5, 3.5, 4.5, 5.005, 5.5].map(resultAt)).toEqual([...results, 'waiting', 'OK']);
+});
