@@ -22,6 +22,7 @@ export { exhibitMessages } from './en/exhibits.ts';
 export { externalClientsMessages } from './en/externalClients.ts';
 export { externalClientsBarMessages } from './en/externalClientsBar.ts';
 export { faultListMessages } from './en/faultList.ts';
+export { flightLabelMessages } from './en/flightLabels.ts';
 export { goalEditorMessages } from './en/goalEditor.ts';
 export { goCodeMessages } from './en/goCode.ts';
 export { gradingMessages } from './en/grading.ts';

@@ -19,7 +19,7 @@ import { dropReceived, foldPhase, foldRefusedConnection, loseForwarded } from '.
 import { beginCall, callState, settleCalls, updateCall } from './fold/calls.ts';
 import { foldFaultySync } from './fold/faults/machine.ts';
 import { foldFault } from './fold/faults/table.ts';
-import { flightOf, foldMessageFault, foldSend, settleFlights } from './fold/flights.ts';
+import { completeSent, flightOf, foldMessageFault, foldSend, settleFlights } from './fold/flights.ts';
 import { foldRejection } from './fold/logRepair.ts';
 import { foldMember, foldRefusal, resetVote } from './fold/members.ts';
 import type { Fold, FoldContext } from './fold/state.ts';
@@ -59,6 +59,7 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       break;
     case ROW_KIND.refusal:
       foldRefusal(fold, row);
+      completeSent(fold, row);
       break;
     case ROW_KIND.call:
       updateCall(fold, row.ref, {
@@ -92,6 +93,7 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       if (member === undefined) return;
       foldMember(fold, member, row, context);
       member.version++;
+      if (row.kind === ROW_KIND.commit) completeSent(fold, row);
       if (row.kind === ROW_KIND.stop) dropReceived(fold, row);
       if (row.kind === ROW_KIND.timer) return;
   }

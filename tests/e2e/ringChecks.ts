@@ -16,6 +16,8 @@ interface RingReport {
   readonly values: readonly string[];
   /** The request and result beside each member, by ordinal. */
   readonly clients: Readonly<Record<string, string>>;
+  /** The messages that have a label. */
+  readonly messages: readonly string[];
   readonly problems: readonly string[];
 }
 
@@ -94,6 +96,12 @@ export function inspectRing(page: Page): Promise<RingReport> {
       const name = `"${element.textContent || element.tagName}"`;
       return { element, name, owner, left, right, top: top + spacing, bottom: bottom - spacing };
     });
+    // The labels of messages are on the canvas, and their text version has their bounds.
+    for (const element of all('[data-flight-label]')) {
+      const [x = 0, y = 0, width = 0, height = 0] = (element.getAttribute('data-flight-label') ?? '').split(',').map(Number);
+      const [left, top] = [box.x + x, box.y + y];
+      labels.push({ element, name: `"${element.textContent}"`, owner: null, left, top, right: left + width, bottom: top + height });
+    }
     const distanceFrom = ({ left, right, top, bottom }: (typeof labels)[number], { x, y }: Point) =>
       Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
     const pointsOf = (line: ReturnType<typeof endsOf>) => Array.from({ length: 201 }, (_, i) => along(line, i / 200));
@@ -105,8 +113,8 @@ export function inspectRing(page: Page): Promise<RingReport> {
           problems.push(`${name} overlaps ${other.name}`);
       for (const member of members)
         if (distanceFrom(label, member) < member.r - 6) problems.push(`${name} lies on n${member.name}`);
-      // A wall's button lies on its wall. It and the labels of faults have a background, which hides the links.
-      if (element.closest('[data-wall]') !== null) continue;
+      // A wall's button lies on its wall. It and the labels of faults and messages have a background, which hides the links.
+      if (element.closest('[data-wall], [data-flight-label]') !== null) continue;
       const lines = element.matches('[data-fault-label]') ? walls : [...walls, ...links];
       if (lines.some((line) => pointsOf(line).some((at) => distanceFrom(label, at) === 0)))
         problems.push(`a line runs through ${name}`);
@@ -141,6 +149,7 @@ export function inspectRing(page: Page): Promise<RingReport> {
       clients: Object.fromEntries(
         all('[data-client-at]').map((client) => [client.getAttribute('data-client-at'), client.textContent]),
       ),
+      messages: all('[data-flight-label]').map((label) => label.textContent),
       problems,
     };
   });

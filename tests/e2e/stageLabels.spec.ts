@@ -4,6 +4,7 @@ import { between, createPrng, type Prng, pick, utf8Encode, ZERO_ID } from '../..
 import type { Action } from '../../src/workers/index.ts';
 import { test } from './fixtures.ts';
 import { inPage, openPage, ready, SECOND } from './helpers.ts';
+import { chooseMenuItem } from './navigation.ts';
 import { inspectRing } from './ringChecks.ts';
 
 const WINDOWS = [
@@ -105,15 +106,21 @@ for (const [index, { presentation, sizes }] of WINDOWS.entries())
     test(`labels are readable in ${language}${presentation ? ', in presentation mode' : ''}`, async ({ page }) => {
       await openPage(page, { language, presentation });
       const prng = createPrng(index, language);
+      const withMessages = new Set<number>();
       for (const [turn, members] of (language === 'en' ? [3, 5, 7, 9] : [4, 6, 7, 8]).entries()) {
         const { plan, clients } = drawSituation(prng, members, turn + (language === 'en' ? 0 : 4));
         await page.evaluate((each) => window.etcdscope?.open(each).pause(), plan);
         await ready(page);
+        await inPage(page, async (run) => {
+          const isMoving = () => run.frame().flights.some(({ arrivesAt, lostAt }) => (lostAt ?? arrivesAt) > run.live());
+          for (const end = run.live() + 2e6; !isMoving() && run.live() < end; ) await run.advanceTo(run.live() + 4_000);
+        });
         const running = await inPage(page, (run) => run.frame().members.filter(({ health }) => health === 'up').length);
         for (const [width, height] of sizes) {
           await page.setViewportSize({ width, height });
           const report = await inspectRing(page);
           const state = `${members} members at ${width}×${height}`;
+          if (report.messages.length > 0) withMessages.add(width);
           expect.soft(report.problems, state).toEqual([]);
           expect.soft(report.smallestFont, state).toBeGreaterThanOrEqual(presentation ? 16 : 12);
           expect
@@ -123,7 +130,27 @@ for (const [index, { presentation, sizes }] of WINDOWS.entries())
           expect.soft(report.clients, state).toEqual(Object.fromEntries(expected));
         }
       }
+      expect(withMessages.size, 'every window has shown labels of messages').toBe(sizes.length);
     });
+
+test('messages are listed for screen readers, until View turns their labels off for good', async ({ page }) => {
+  await openPage(page);
+  const plan = {
+    scenario: { members: 3, seed: 7 },
+    journal: [{ at: 3 * SECOND, order: 0, action: call(1, 1, 1, 'x') }],
+    nextCall: 2,
+  };
+  await page.evaluate((each) => window.etcdscope?.open(each).pause(), { ...plan, openAt: 3 * SECOND });
+  await ready(page);
+  await inPage(page, async (run) => {
+    while (!run.frame().flights.some(({ kind }) => kind === 'append')) await run.advanceTo(run.live() + 2_000);
+  });
+  const list = page.getByRole('list', { name: 'Messages in flight' });
+  await expect(list).toContainText(/n\d to n\d, n\d: AppendEntries \d+ abcdef=x/);
+  await chooseMenuItem(page, 'view', 'messageLabels');
+  await expect(list).toHaveCount(0);
+  expect(await page.evaluate(() => localStorage.getItem('etcdscope.settings'))).toContain('"messageLabels":false');
+});
 
 test('a link among nine members on a phone is cut and healed from the menu of a member', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

@@ -36,6 +36,7 @@ export const commands = {
   compareBranch: (name: string) => `With the branch “${name}”`,
   goBack: 'Go back',
   previousCluster: 'Back to the previous cluster',
+  messageLabels: 'Message labels',
   layout: 'Layout',
   maximize: 'Maximize',
   rulesPanel: 'Rules (Figure 2)',

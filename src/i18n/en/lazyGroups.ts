@@ -20,6 +20,7 @@ export { externalClients } from './externalClients.ts';
 export { externalClientsBar } from './externalClientsBar.ts';
 export { faultList } from './faultList.ts';
 export { figures } from './figures.ts';
+export { flightLabels } from './flightLabels.ts';
 export { goalEditor } from './goalEditor.ts';
 export { goCode } from './goCode.ts';
 export { grading } from './grading.ts';

@@ -2,21 +2,49 @@
 import { isLossEffect, MESSAGE_CODE, MessageFaultRow, type Row, rulesAfterDropNext, SendRow } from '../../sim/index.ts';
 import { progressOf } from '../frame/flightProgress.ts';
 import type { Flight, FlightKind } from '../frame/frame.ts';
+import { logTerm } from '../frame/lookup.ts';
 import { loseForwarded } from './callPhases.ts';
 import type { Fold, FoldContext } from './state.ts';
 
-/** How long a lost message stays visible, virtual µs. */
+/** How long a lost message may stay visible, virtual µs. */
 const LOSS_FADE_TIME = 150_000;
 
 export function foldSend(fold: Fold, row: Row): void {
-  const flight = flightOf(row);
+  const flight = withContents(fold, flightOf(row));
   const from = fold.members[row.a - 1];
   if (flight.kind === 'forward' && from !== undefined) {
     from.lastForwarded = { id: flight.id, to: flight.to, sentAt: flight.sentAt, arrivesAt: flight.arrivesAt };
     from.version++;
   }
+  if (flight.kind === 'commit' || isVoteRefusal(flight))
+    fold.justSent = [...(fold.justSent ?? []).filter(({ sentAt }) => sentAt === row.time), flight];
   fold.flights.set(flight.id, flight);
   if (!HEARTBEAT_KINDS.has(flight.kind) || flight.carriesRead) fold.revision++;
+}
+
+/** Adds what the row does not carry, from the state of the members. */
+function withContents({ members }: Fold, flight: Flight): Flight {
+  const { kind, from, to, index } = flight;
+  const sender = members[from - 1];
+  if (sender === undefined) return flight;
+  // A leader's row for its new entries follows the rows that send them.
+  if (kind === 'append') return { ...flight, entryTerm: logTerm(sender.log, index) || flight.term };
+  if (kind === 'reject') return { ...flight, entryTerm: logTerm(sender.log, index) };
+  if (kind === 'commit') return { ...flight, commitIndex: sender.commitIndex };
+  if (!isVoteRefusal(flight)) return flight;
+  return { ...flight, refusal: members[to - 1]?.refusals.find(({ voter }) => voter === from) };
+}
+
+function isVoteRefusal({ kind }: Flight): boolean {
+  return kind === 'voteRefused' || kind === 'preVoteRefused';
+}
+
+/** Call it after a commit or refusal row, which follows the rows of the messages that were sent in the same step. */
+export function completeSent(fold: Fold, { a: sender, time }: Row): void {
+  for (const { id, from, sentAt } of fold.justSent ?? []) {
+    const flight = from === sender && sentAt === time ? fold.flights.get(id) : undefined;
+    if (flight !== undefined) fold.flights.set(id, withContents(fold, flight));
+  }
 }
 
 /** Where a held message waits, as a fraction of its link: short of the middle, so that the two directions are apart. */

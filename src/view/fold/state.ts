@@ -87,6 +87,8 @@ export interface Fold {
   lastPutKey?: string;
   /** The latest term that had a leader, and that leader (`lastLedTerm` and `lastLeader` in `Frame`). */
   led: { readonly term: number; readonly member: number };
+  /** The messages that a later row of the same instant may complete; see `completeSent`. */
+  justSent?: readonly Flight[];
   /** Counts visible changes, except heartbeats and timers. */
   revision: number;
   /** Counts changes of reachability. */

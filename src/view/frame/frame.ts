@@ -15,6 +15,7 @@ import type {
 } from '../../sim/index.ts';
 import type { CallPhase } from './callPhase.ts';
 import type { ActiveFaults } from './faultTypes.ts';
+import type { FlightCourse } from './flightProgress.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
@@ -203,18 +204,16 @@ export interface Flight {
   readonly lostAt: number | undefined;
   /** True for ReadIndex heartbeats and their responses. */
   readonly carriesRead: boolean;
+  /** Appends and their rejections: the term of the sender's entry at `index` when it was sent; 0 = it had none. */
+  readonly entryTerm?: number;
+  /** Appends without entries: the sender's commit index, which the last of the appends that it sent together carries. */
+  readonly commitIndex?: number;
+  /** Rejected votes and pre-votes: the reason. */
+  readonly refusal?: Refusal | undefined;
   /** The last thing that a user's fault did to it. */
   readonly fault?: MessageFaultEffect;
   /** Set once its arrival has changed. Read it with `progressOf`. */
   readonly course?: FlightCourse;
-}
-
-/** From `since` on, a message moves from `start` to `end`, which it reaches at `until`. Both are fractions of its link. */
-export interface FlightCourse {
-  readonly since: number;
-  readonly start: number;
-  readonly until: number;
-  readonly end: number;
 }
 
 /** One call of a client, to the member and back. */

@@ -177,6 +177,7 @@ const view: CommandGroup = (context) => {
   const { app, messages } = context;
   const { chrome } = messages;
   const { theme, isPresentationMode, language, setTheme, setPresentationMode, setLanguage } = app.settings.getState();
+  const { showsMessageLabels, setShowsMessageLabels } = app.settings.getState();
   const { showsProgress, setShowsProgress } = app.workbench.getState();
   return [
     !isPhone(app) && {
@@ -185,6 +186,13 @@ const view: CommandGroup = (context) => {
       chosen: isPresentationMode,
       isToggle: true,
       run: () => setPresentationMode(!isPresentationMode),
+    },
+    {
+      id: 'messageLabels',
+      text: commandMessages(messages).messageLabels,
+      chosen: showsMessageLabels,
+      isToggle: true,
+      run: () => setShowsMessageLabels(!showsMessageLabels),
     },
     {
       id: 'progress',

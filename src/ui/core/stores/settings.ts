@@ -25,6 +25,7 @@ export interface Settings {
   readonly theme: ThemeChoice;
   /** Presentation mode: everything is large enough to read from the back row. */
   readonly isPresentationMode: boolean;
+  readonly showsMessageLabels: boolean;
   readonly language: Language;
   /** This visit's number, counting from 1. */
   readonly visits: number;
@@ -38,6 +39,7 @@ export interface Settings {
   markUsed(group: ControlGroup): void;
   setTheme(theme: ThemeChoice): void;
   setPresentationMode(isPresentationMode: boolean): void;
+  setShowsMessageLabels(showsMessageLabels: boolean): void;
   setLanguage(language: Language): void;
   /** Hides a hint permanently. */
   completeHint(hint: FirstRunHintId): void;
@@ -64,6 +66,8 @@ interface StoredSettings {
   readonly chipsDone: readonly FirstRunHintId[];
   readonly sizes: RegionSizes;
   readonly dockView?: DockView;
+  /** Omitted while they are shown. */
+  readonly messageLabels?: boolean;
   /** Omitted once all are used, and by releases that showed all from the start. */
   readonly unusedControls?: readonly ControlGroup[];
 }
@@ -82,6 +86,7 @@ export function createSettings(
   const store = createStore<Settings>()((set, get) => ({
     theme: stored.theme ?? 'system',
     isPresentationMode: stored.hall ?? false,
+    showsMessageLabels: stored.messageLabels ?? true,
     language: stored.language,
     visits: (stored.visits ?? 0) + 1,
     completedHints: stored.chipsDone ?? [],
@@ -95,6 +100,7 @@ export function createSettings(
     setDockView: (dockView) => set({ dockView }),
     setTheme: (theme) => set({ theme }),
     setPresentationMode: (isPresentationMode) => set({ isPresentationMode }),
+    setShowsMessageLabels: (showsMessageLabels) => set({ showsMessageLabels }),
     setLanguage: (language) => set({ language }),
     completeHint: (hint) => {
       if (!get().completedHints.includes(hint)) set({ completedHints: [...get().completedHints, hint] });
@@ -104,7 +110,17 @@ export function createSettings(
       set({ sizes: size === undefined ? others : { ...others, [region]: size } });
     },
   }));
-  const save = ({ theme, isPresentationMode, language, visits, completedHints, sizes, dockView, unusedControls }: Settings) =>
+  const save = ({
+    theme,
+    isPresentationMode,
+    language,
+    visits,
+    completedHints,
+    sizes,
+    dockView,
+    unusedControls,
+    showsMessageLabels,
+  }: Settings) =>
     storage?.write({
       theme,
       hall: isPresentationMode,
@@ -113,6 +129,7 @@ export function createSettings(
       chipsDone: completedHints,
       sizes,
       ...(dockView && { dockView }),
+      ...(!showsMessageLabels && { messageLabels: false }),
       ...(unusedControls.length > 0 && { unusedControls }),
     });
   save(store.getState());
@@ -123,10 +140,14 @@ export function createSettings(
 /** The stored settings, without invalid fields. */
 export function parseSettings(value: unknown): Partial<StoredSettings> {
   if (typeof value !== 'object' || value === null) return {};
-  const { theme, hall, language, visits, chipsDone, sizes, dockView, unusedControls } = value as Record<string, unknown>; // checked above to be an object
+  const { theme, hall, language, visits, chipsDone, sizes, dockView, unusedControls, messageLabels } = value as Record<
+    string,
+    unknown
+  >; // checked above to be an object
   return {
     ...(theme === 'light' || theme === 'dark' || theme === 'black' || theme === 'system' ? { theme } : {}),
     ...(typeof hall === 'boolean' ? { hall } : {}),
+    ...(typeof messageLabels === 'boolean' ? { messageLabels } : {}),
     ...(language === 'en' || language === 'zh' ? { language } : {}),
     ...(typeof visits === 'number' && Number.isSafeInteger(visits) && visits >= 0 ? { visits } : {}),
     ...(Array.isArray(chipsDone) ? { chipsDone: chipsDone.filter(isHintId) } : {}),

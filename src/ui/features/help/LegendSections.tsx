@@ -3,11 +3,12 @@ import { type ReactNode, useState } from 'react';
 import { legendMessages } from '../../../i18n/index.ts';
 import type { EntryKind, Fill } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import type { GlyphKind } from '../../regions/stage/canvas/messageGlyphs.ts';
+import type { GlyphKind } from '../../regions/sequence/layout/primitives.ts';
+import type { MarkKind } from '../../regions/stage/canvas/messageMarks.ts';
 import styles from './LegendSections.module.css';
 import { BothSizesSample, EntrySample, LOG_MARK_SAMPLES } from './logSamples.tsx';
 import { SEQUENCE_SAMPLES } from './sequenceSamples.tsx';
-import { DELIVERY_SAMPLES, GlyphSample, MEMBER_SAMPLES, NETWORK_SAMPLES } from './stageSamples.tsx';
+import { DELIVERY_SAMPLES, GlyphSample, MarkSample, MEMBER_SAMPLES, NETWORK_SAMPLES } from './stageSamples.tsx';
 
 export function LegendSections() {
   const legend = legendMessages(useMessages());
@@ -17,7 +18,7 @@ export function LegendSections() {
         <Rows<keyof typeof MEMBER_SAMPLES> group="member" texts={legend.members} sample={(id) => MEMBER_SAMPLES[id]} />
       </Section>
       <Section name="messages" title={legend.sections.messages}>
-        <Rows<GlyphKind> group="glyph" texts={legend.glyphs} sample={(kind) => <GlyphSample kind={kind} />} />
+        <Rows<MarkKind> group="message" texts={legend.marks} sample={(mark) => <MarkSample mark={mark} />} />
         <Rows<keyof typeof DELIVERY_SAMPLES> group="delivery" texts={legend.delivery} sample={(id) => DELIVERY_SAMPLES[id]} />
       </Section>
       <Section name="network" title={legend.sections.network}>
@@ -30,6 +31,7 @@ export function LegendSections() {
       </Section>
       <Section name="sequence" title={legend.sections.sequence}>
         <Rows<keyof typeof SEQUENCE_SAMPLES> group="sequence" texts={legend.sequence} sample={(id) => SEQUENCE_SAMPLES[id]} />
+        <Rows<GlyphKind> group="glyph" texts={legend.glyphs} sample={(kind) => <GlyphSample kind={kind} />} />
       </Section>
     </>
   );

@@ -6,17 +6,19 @@ import { useMessages } from '../../core/appContext.tsx';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import { QuorumDots } from '../../regions/log/icons.tsx';
+import type { GlyphKind } from '../../regions/sequence/layout/primitives.ts';
+import { drawGlyph } from '../../regions/sequence/messageGlyphs.ts';
 import type { Pen } from '../../regions/stage/canvas/glyphShapes.ts';
 import {
   drawCountPill,
   drawFaultBadge,
-  drawGlyph,
   drawHalo,
+  drawMark,
   drawSlash,
   type FaultBadge,
-  type GlyphKind,
-  type GlyphStyle,
-} from '../../regions/stage/canvas/messageGlyphs.ts';
+  type MarkKind,
+  markSize,
+} from '../../regions/stage/canvas/messageMarks.ts';
 import { paintRings } from '../../regions/stage/canvas/timerRings.ts';
 import { layoutStage, positionOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
 import { LinkLine } from '../../regions/stage/links/LinkLine.tsx';
@@ -182,34 +184,44 @@ export const MEMBER_SAMPLES = {
 
 const CLIENT_GLYPHS: readonly GlyphKind[] = ['request', 'answer', 'error', 'watch'];
 
-function glyphStyleOf(kind: GlyphKind, tokens: Tokens): GlyphStyle {
-  const isClient = CLIENT_GLYPHS.includes(kind);
+/** A glyph of the sequence diagram. */
+export function GlyphSample({ kind }: { readonly kind: GlyphKind }) {
+  const draw = (pen: Pen, tokens: Tokens) => {
+    const colour = CLIENT_GLYPHS.includes(kind) ? tokens.text('--text') : tokens.termColour(TERM);
+    drawGlyph(pen, kind, GLYPH, 2, { colour, onColour: tokens.text('--page'), background: tokens.text('--stage') });
+  };
+  return <CanvasSample draw={draw} />;
+}
+
+const RIGHT = { dx: 1, dy: 0 } as const;
+
+function markStyleOf(tokens: Tokens) {
   return {
-    colour: isClient ? tokens.text('--text') : tokens.termColour(TERM),
-    onColour: tokens.text(isClient ? '--page' : '--on-term'),
+    colour: tokens.termColour(TERM),
+    fill: tokens.termFill(TERM),
     background: tokens.text('--stage'),
     text: tokens.text('--text'),
     mono: tokens.text('--font-mono'),
   };
 }
 
-export function GlyphSample({ kind, fate }: { readonly kind: GlyphKind; readonly fate?: 'doomed' | 'lost' | FaultBadge }) {
+export function MarkSample({ mark, fate }: { readonly mark: MarkKind; readonly fate?: 'doomed' | 'lost' | FaultBadge }) {
   const draw = (pen: Pen, tokens: Tokens) => {
-    drawGlyph(pen, kind, GLYPH, kind === 'snapshot' ? 8 : 2, glyphStyleOf(kind, tokens));
-    if (fate === 'doomed') drawHalo(pen, kind, GLYPH, tokens.text('--fault'));
-    else if (fate === 'lost') drawSlash(pen, kind, GLYPH, tokens.text('--fault'), tokens.text('--stage'));
+    drawMark(pen, mark, markSize(mark, GLYPH), RIGHT, markStyleOf(tokens));
+    if (fate === 'doomed') drawHalo(pen, GLYPH, tokens.text('--fault'));
+    else if (fate === 'lost') drawSlash(pen, GLYPH, tokens.text('--fault'), tokens.text('--stage'));
     else if (fate !== undefined) drawFaultBadge(pen, fate, GLYPH, tokens.text('--fault'), tokens.text('--stage'));
   };
   return <CanvasSample draw={draw} />;
 }
 
 export const DELIVERY_SAMPLES = {
-  doomed: <GlyphSample kind="append" fate="doomed" />,
-  lost: <GlyphSample kind="append" fate="lost" />,
-  held: <GlyphSample kind="append" fate="held" />,
-  delayed: <GlyphSample kind="append" fate="delayed" />,
-  duplicated: <GlyphSample kind="append" fate="duplicated" />,
-  many: <CanvasSample draw={(pen, tokens) => drawCountPill(pen, 'append', 9, 1, glyphStyleOf('append', tokens))} />,
+  doomed: <MarkSample mark="entry" fate="doomed" />,
+  lost: <MarkSample mark="entry" fate="lost" />,
+  held: <MarkSample mark="entry" fate="held" />,
+  delayed: <MarkSample mark="entry" fate="delayed" />,
+  duplicated: <MarkSample mark="entry" fate="duplicated" />,
+  many: <CanvasSample draw={(pen, tokens) => drawCountPill(pen, 'entry', 9, 1, RIGHT, markStyleOf(tokens))} />,
 };
 
 interface LinkSampleProps {

@@ -74,7 +74,8 @@ export function OffscreenFrame({ run, layout, range, theme, language, onCaptured
     if (view == null) return;
     const root = view.document.documentElement;
     await copyStyles(view);
-    const settings = createSettings(undefined, { theme, language, visits: 9, chipsDone: ['cut', 'split'] });
+    const messageLabels = page.settings.getState().showsMessageLabels;
+    const settings = createSettings(undefined, { theme, language, messageLabels, visits: 9, chipsDone: ['cut', 'split'] });
     const app = createAppServices(root, settings, run, () => run);
     copyProgressMarkers(page, app, run);
     applyLanguage(root, language);

@@ -1,8 +1,9 @@
 /** Paints a diagram's primitives on a canvas, or on the recorder that the exports use. */
 import { mixColours, type Tokens } from '../../core/theme/cssTokens.ts';
 import { circle, hexagon, line, type Pen } from '../stage/canvas/glyphShapes.ts';
-import { drawGlyph, drawSlash } from '../stage/canvas/messageGlyphs.ts';
+import { drawSlash } from '../stage/canvas/messageMarks.ts';
 import type { DiagramScene, FontStyle, MarkShape, Palette, Primitive } from './layout/primitives.ts';
+import { drawGlyph } from './messageGlyphs.ts';
 
 export type Fonts = Readonly<Record<FontStyle, string>>;
 
@@ -64,11 +65,7 @@ export function paintDiagram(
   frame.forEach(paint);
 }
 
-export function paintShape(
-  pen: Pen,
-  shape: Exclude<Primitive, { readonly type: 'text' }>,
-  { background, foreground }: Palette,
-): void {
+export function paintShape(pen: Pen, shape: Exclude<Primitive, { readonly type: 'text' }>, { background }: Palette): void {
   pen.globalAlpha = shape.alpha ?? 1;
   pen.fillStyle = pen.strokeStyle = shape.colour;
   if (shape.type === 'box') {
@@ -87,7 +84,7 @@ export function paintShape(
     pen.save();
     pen.translate(shape.x, shape.y);
     if (shape.type === 'mark') paintMark(pen, shape.shape, shape.size, shape.colour, background);
-    else if (shape.type === 'slash') drawSlash(pen, 'append', shape.size, shape.colour, background);
+    else if (shape.type === 'slash') drawSlash(pen, shape.size, shape.colour, background);
     else {
       // A tick or a cross has no fill, and would merge with its arrow.
       if (shape.kind === 'ack' || shape.kind === 'reject') fillDisc(pen, 0.42 * shape.size, background);
@@ -95,8 +92,6 @@ export function paintShape(
         colour: shape.colour,
         onColour: background,
         background,
-        text: foreground,
-        mono: '',
       });
     }
     pen.restore();

@@ -2,7 +2,16 @@
 import { memo, type ReactNode, useEffect, useRef } from 'react';
 import { cutState, type Frame, followedKey as followedKeyOf } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame, usePageState, useRun, useRunState, useScreenReaderFrame, useSelection, useStageTool } from '../../core/hooks.ts';
+import {
+  useFrame,
+  usePageState,
+  useRun,
+  useRunState,
+  useScreenReaderFrame,
+  useSelection,
+  useSettings,
+  useStageTool,
+} from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';
@@ -24,8 +33,9 @@ import { usePartitionViews } from './walls/usePartitionViews.ts';
 import { useWallDrag } from './walls/useWallDrag.ts';
 import { DraftWall, IslandLabels, IslandShading, WallGrips, Walls } from './walls/Walls.tsx';
 
-const NoMenus = () => undefined;
-const StageMenus = lazyComponent(() => import('./menus/StageMenus.tsx').then((module) => module.StageMenus), NoMenus);
+const Nothing = () => undefined;
+const StageMenus = lazyComponent(() => import('./menus/StageMenus.tsx').then((module) => module.StageMenus), Nothing);
+const FlightLabels = lazyComponent(() => import('./flightLabels/FlightLabels.tsx').then((module) => module.FlightLabels), Nothing);
 
 interface StageProps {
   /** The Raft log is not on screen, so members show their latest entries where there is room. */
@@ -54,6 +64,7 @@ function Cluster({ box, hasMiniLogs }: Required<StageProps> & { readonly box: Bo
   const isReady = useRunState((state) => state.phase !== 'starting');
   const mode = useStageTool((state) => state.mode);
   const selected = useSelection((state) => state.selected);
+  const showsLabels = useSettings((settings) => settings.showsMessageLabels);
   const layout = useLayout(box, hasMiniLogs);
   const partitions = usePartitionViews(layout);
   const { followedKey, shownKey } = useFollowedKey();
@@ -128,7 +139,13 @@ function Cluster({ box, hasMiniLogs }: Required<StageProps> & { readonly box: Bo
           </g>
         </LinkLayer>
       </svg>
-      <StageCanvas className={styles.canvas} layout={layout} shaded={partitions.shaded} highlighted={highlighted} />
+      <StageCanvas className={styles.canvas} layout={layout} shaded={partitions.shaded} highlighted={highlighted}>
+        {(onLabels) =>
+          showsLabels && (
+            <FlightLabels layout={layout} walls={partitions.walls} occupied={partitions.captions} onChange={onLabels} />
+          )
+        }
+      </StageCanvas>
       <svg className={styles.badges} width={box.width} height={box.height} aria-hidden="true">
         {layout.members.map((position) => (
           <MemberBadges

@@ -99,7 +99,7 @@ describe('the command table', { tags: 'long' }, () => {
     const view = () => menuItemsOf('view', english(app));
     const runIds = () => menuItemsOf('runs', english(app)).map(({ id }) => id);
     for (const { id, choose } of view()) if (id === 'black' || id === 'timeline') choose();
-    expect(view().flatMap(({ id, chosen }) => (chosen === true ? id : []))).toEqual(['timeline', 'black', 'en']);
+    expect(view().flatMap(({ id, chosen }) => (chosen === true ? id : []))).toEqual(['messageLabels', 'timeline', 'black', 'en']);
     expect(view().flatMap(({ id, heading }) => (heading === undefined ? [] : id))).toEqual(['console', 'light', 'en']);
     expect(runIds()).not.toContain('goBack');
     resetCluster(app, 1);

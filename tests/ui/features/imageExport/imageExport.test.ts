@@ -42,10 +42,11 @@ describe('the recording canvas', () => {
   const layout = layoutStage(5, { width: 1000, height: 700 });
   const colours = {
     hues: Array.from({ length: 9 }, (_, hue) => `#00000${hue}`),
+    fills: Array.from({ length: 9 }, (_, hue) => `#ffff0${hue}`),
     ...{
       foreground: '#111111',
       foreground2: '#222222',
-      onTerm: '#ffffff',
+      onFill: '#ffffff',
       background: '#fafafa',
       stage: '#fbfbfb',
       shaded: '#eeeeee',
@@ -59,20 +60,22 @@ describe('the recording canvas', () => {
     painter.setOptions({ layout, colours, shaded: [], highlighted: 0, paused: [], scale: 2 });
     const flights = kinds.map((kind, id) => flightOf({ id: id + 1, kind, term: 3, count: 7, lostAt }));
     painter.update({ flights: { changed: flights, removed: [] }, members: quietFrame(5, 1).members });
+    const stop = { time: 0, x: 400, y: 300 };
+    const parts = [{ text: 'AppendEntries 4', x: 0, y: 0, width: 120 }];
+    painter.setLabels([{ flight: 1, parts, entryTerm: 3, start: stop, end: stop, width: 120, height: 20 }]);
     painter.paint(1_000);
     painter.paint(6_000);
     return recorder.parts();
   };
 
-  it('records each message at its position, in the colour of its term, with its number as text', () => {
+  it('records each message at its position, in the colour of its term, with its label as text', () => {
     const parts = drawn(['append']);
     const { from, to } = linkSegment(layout, 1, 3);
     const textItems = parts.filter((part) => part.type === 'text');
-    expect(textItems.map(({ text, fill }) => [text, fill?.hex])).toEqual([['7', '#ffffff']]);
-    const [, , , , x, y] = textItems[0]?.matrix ?? IDENTITY;
+    expect(textItems.map(({ text, fill }) => [text, fill?.hex])).toEqual([['AppendEntries 4', '#111111']]);
+    const [, , , , x, y] = parts.find((part) => part.type === 'shape' && part.fill?.hex === '#ffff03')?.matrix ?? IDENTITY;
     expect(x / 2).toBeCloseTo((from.x + to.x) / 2);
     expect(y / 2).toBeCloseTo((from.y + to.y) / 2);
-    expect(parts.some((part) => part.type === 'shape' && part.fill?.hex === '#000003')).toBe(true);
   });
 
   it('records a shape for every kind of message', () => {

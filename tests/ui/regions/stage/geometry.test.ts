@@ -1,6 +1,6 @@
 /** Stage geometry: walls cut exactly the links between two sides, and message positions follow their times. */
 import { describe, expect, test } from 'vitest';
-import { FADE, flightPosition } from '../../../../src/ui/regions/stage/geometry/flightPosition.ts';
+import { flightPosition } from '../../../../src/ui/regions/stage/geometry/flightPosition.ts';
 import {
   interpolateLayout,
   isPlaced,
@@ -128,15 +128,15 @@ describe('a message', () => {
     expect(flightPosition(flight, 11_001, layout, [], false)).toBeUndefined();
   });
 
-  test('stops where it was lost and fades over 150 virtual ms', () => {
+  test('stops where it was lost and fades for as long as its flight would have taken', () => {
     const flight = flightOf({ lostAt: 7_000 });
     expect(flightPosition(flight, 5_000, layout, [], false)?.fate).toBe('doomed');
     expect(flightPosition(flight, 5_000, layout, [], true)?.fate).toBe('inFlight');
-    const dead = flightPosition(flight, 7_000 + FADE / 2, layout, [], false);
+    const dead = flightPosition(flight, 12_000, layout, [], false);
     expect(dead?.fate).toBe('dead');
     expect(dead?.x).toBeCloseTo(from.x + (to.x - from.x) * 0.6);
     expect(dead?.opacity).toBeCloseTo(0.5);
-    expect(flightPosition(flight, 7_000 + FADE, layout, [], false)).toBeUndefined();
+    expect(flightPosition(flight, 17_000, layout, [], false)).toBeUndefined();
   });
 
   test('sent on a cut link is lost at the wall or the cut bars', () => {

@@ -1,7 +1,6 @@
 /** Paints the stage's canvas into a recording context and checks glyphs, positions, bundling and lost messages. */
 import { describe, expect, test } from 'vitest';
-import type { GlyphCache } from '../../../../src/ui/regions/stage/canvas/glyphCache.ts';
-import { drawGlyph } from '../../../../src/ui/regions/stage/canvas/messageGlyphs.ts';
+import { drawGlyph } from '../../../../src/ui/regions/sequence/messageGlyphs.ts';
 import {
   MAX_GLYPHS,
   MAX_GLYPHS_PER_LANE,
@@ -48,23 +47,13 @@ function recordingContext() {
   return { pen: context as unknown as StagePen, calls };
 }
 
-function sceneOf({ frame, ...change }: Partial<StageScene> & Pick<StageScene, 'time'> & { readonly frame: Frame }): {
-  readonly scene: StageScene;
-  readonly drawnGlyphs: string[];
-} {
-  const drawnGlyphs: string[] = [];
-  const glyphs: GlyphCache = {
-    bitmap: (kind, _size, count, color) => {
-      drawnGlyphs.push(`${kind} ${count} ${color.colour}`);
-      return undefined;
-    },
-    clear: () => undefined,
-  };
+function sceneOf({ frame, ...change }: Partial<StageScene> & Pick<StageScene, 'time'> & { readonly frame: Frame }): StageScene {
   const palette = {
     hue: (term: number) => `hue${term}`,
     foreground: 'ink',
     foreground2: 'ink2',
-    onTerm: 'on',
+    fill: (term: number) => `fill${term}`,
+    onFill: 'on',
     background: 'paper',
     stage: 'stage',
     fault: 'fault',
@@ -73,31 +62,21 @@ function sceneOf({ frame, ...change }: Partial<StageScene> & Pick<StageScene, 't
     ui: 'ui',
     mono: 'mono',
   };
-  return {
-    scene: {
-      state: { ...frame, rings: [] },
-      layout,
-      palette,
-      glyphs,
-      scale: 1,
-      highlighted: 0,
-      backgroundAt: () => 'stage',
-      ...change,
-    },
-    drawnGlyphs,
-  };
+  return { state: { ...frame, rings: [] }, layout, palette, labels: [], highlighted: 0, backgroundAt: () => 'stage', ...change };
 }
 
 describe('messages', () => {
-  test('are drawn with the glyph of their kind, the hue of their term and the position of their time', () => {
+  test('point where they go, in the hue of their entry, at the position of their time', () => {
     const { pen, calls } = recordingContext();
-    const { scene, drawnGlyphs } = sceneOf({
-      frame: quietFrame(5, 1, { flights: [flightOf({ term: 3, count: 2 })] }),
+    const scene = sceneOf({
+      frame: quietFrame(5, 1, { flights: [flightOf({ term: 3, entryTerm: 2 })] }),
       time: 6_000,
     });
     paintStage(pen, scene);
-    expect(drawnGlyphs).toEqual(['append 2 hue3']);
+    expect(calls.filter((call) => call.name === 'stroke').map((call) => call.stroke)).toEqual(['hue2']);
     const { from, to } = linkSegment(layout, 1, 3);
+    const [x = 0, y = 0] = (calls.find((call) => call.name === 'moveTo')?.args ?? []).map(Number);
+    expect(Math.atan2(y, x)).toBeCloseTo(Math.atan2(to.y - from.y, to.x - from.x));
     const moved = calls.find((call) => call.name === 'translate');
     expect(moved?.x).toBeCloseTo((from.x + to.x) / 2);
     expect(moved?.y).toBeCloseTo((from.y + to.y) / 2);
@@ -108,7 +87,7 @@ describe('messages', () => {
     const flight = flightOf({ lostAt: 9_000 });
     const lost = (cut: readonly boolean[]) => {
       const { pen, calls } = recordingContext();
-      paintStage(pen, sceneOf({ frame: quietFrame(5, 1, { flights: [flight], cut }), time: 6_000 }).scene);
+      paintStage(pen, sceneOf({ frame: quietFrame(5, 1, { flights: [flight], cut }), time: 6_000 }));
       return calls.some((call) => call.name === 'stroke' && call.stroke === 'fault');
     };
     expect(lost(cutLinks())).toBe(true);
@@ -119,11 +98,11 @@ describe('messages', () => {
     const flights = [flightOf({ lostAt: 6_000 })];
     const painted = (time: number) => {
       const { pen, calls } = recordingContext();
-      paintStage(pen, sceneOf({ frame: quietFrame(5, 1, { flights }), time }).scene);
+      paintStage(pen, sceneOf({ frame: quietFrame(5, 1, { flights }), time }));
       return calls.filter((call) => call.name === 'stroke' && call.stroke === 'fault').length;
     };
-    expect(painted(60_000)).toBe(1);
-    expect(painted(160_000)).toBe(0);
+    expect(painted(12_000)).toBe(1);
+    expect(painted(17_000)).toBe(0);
   });
 
   test('more than six in a lane become dots with one pill that counts them', () => {
@@ -131,25 +110,28 @@ describe('messages', () => {
       Array.from({ length: count }, (_, i) => flightOf({ id: i, sentAt: i * 100, arrivesAt: 10_000 + i * 100 }));
     const painted = (count: number) => {
       const { pen, calls } = recordingContext();
-      const { scene, drawnGlyphs } = sceneOf({ frame: quietFrame(5, 1, { flights: many(count) }), time: 5_000 });
+      const scene = sceneOf({ frame: quietFrame(5, 1, { flights: many(count) }), time: 5_000 });
       paintStage(pen, scene);
-      return { stamped: drawnGlyphs.length, texts: calls.filter((call) => call.name === 'fillText').map((call) => call.args[0]) };
+      return {
+        stamped: calls.filter((call) => call.name === 'fill' && call.x !== 0).length,
+        texts: calls.filter((call) => call.name === 'fillText').map((call) => call.args[0]),
+      };
     };
     expect(painted(MAX_GLYPHS_PER_LANE).stamped).toBe(MAX_GLYPHS_PER_LANE);
-    expect(painted(MAX_GLYPHS_PER_LANE + 3)).toEqual({ stamped: 0, texts: [`×${MAX_GLYPHS_PER_LANE + 3}`] });
+    expect(painted(MAX_GLYPHS_PER_LANE + 3)).toEqual({ stamped: 2, texts: [`×${MAX_GLYPHS_PER_LANE + 3}`] });
   });
 
   test('more than three hundred in all are dots only', () => {
     const flights = Array.from({ length: MAX_GLYPHS + 1 }, (_, i) => flightOf({ id: i, to: 2 + (i % 4) }));
     const { pen, calls } = recordingContext();
-    const { scene, drawnGlyphs } = sceneOf({ frame: quietFrame(5, 1, { flights }), time: 6_000 });
+    const scene = sceneOf({ frame: quietFrame(5, 1, { flights }), time: 6_000 });
     paintStage(pen, scene);
-    expect(drawnGlyphs).toEqual([]);
+    expect(calls.filter((call) => call.name === 'stroke')).toEqual([]);
     expect(calls.filter((call) => call.name === 'arc')).toHaveLength(MAX_GLYPHS + 1);
   });
 });
 
-test('no two kinds of message are drawn alike', () => {
+test('no two kinds of message are drawn alike in the sequence diagram', () => {
   const kinds: readonly FlightKind[] = [
     'append',
     'commit',
@@ -172,7 +154,7 @@ test('no two kinds of message are drawn alike', () => {
   ];
   const drawings = [...kinds, 'readHeartbeat', 'request', 'answer', 'error', 'watch'].map((kind) => {
     const { pen, calls } = recordingContext();
-    drawGlyph(pen, kind as FlightKind, 32, 1, { colour: 'c', onColour: 'o', background: 'g', text: 't', mono: 'm' });
+    drawGlyph(pen, kind as FlightKind, 32, 1, { colour: 'c', onColour: 'o', background: 'g' });
     return JSON.stringify(calls);
   });
   expect(new Set(drawings).size).toBe(drawings.length);

@@ -1,8 +1,7 @@
-/** Lays out messages, requests and responses: an arrow from lane to lane with the stage's glyph, or a slash where it was lost. */
+/** Lays out messages, requests and responses: an arrow from lane to lane with a glyph, or a slash where it was lost. */
 import type { SequenceEvent } from '../../../../view/index.ts';
-import type { GlyphKind } from '../../stage/canvas/messageGlyphs.ts';
 import { boxAround } from './occupancy.ts';
-import type { DiagramPoint } from './primitives.ts';
+import type { DiagramPoint, GlyphKind } from './primitives.ts';
 import { type Emphasis, emphasisOf, FADED, type LayoutContext, RANK } from './sheet.ts';
 
 export type ArrowEvent = Extract<SequenceEvent, { readonly type: 'message' | 'request' | 'response' }>;
@@ -104,7 +103,6 @@ function addLine(
 function addGlyph(sheet: LayoutContext, arrow: Arrow, deliveredGroups: ReadonlySet<string>): void {
   const { event, emphasis, colour, ending, to, run } = arrow;
   const { layers, occupancy, palette, pitch, scale, fontSize } = sheet;
-  // Under 24 px, where the stage's glyphs have no text.
   const size = Math.min(23, Math.max(11, Math.min(0.56 * pitch, (sheet.isNarrow ? 15 : 19) * scale)));
   const isFaded = emphasis === 'faded';
   const isClient = event.type !== 'message';

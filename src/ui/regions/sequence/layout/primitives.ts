@@ -2,6 +2,7 @@
 import type {
   ActionDescription,
   CausalCone,
+  FlightKind,
   Lane,
   LaneSegment,
   SequenceEvent,
@@ -9,7 +10,8 @@ import type {
   SequenceIndex,
   TimeRange,
 } from '../../../../view/index.ts';
-import type { GlyphKind } from '../../stage/canvas/messageGlyphs.ts';
+
+export type GlyphKind = FlightKind | 'readHeartbeat' | 'request' | 'answer' | 'error' | 'watch';
 
 export interface Palette {
   readonly background: string;

@@ -1,6 +1,6 @@
 /** Pointer handling and tooltip for in-flight messages. The tooltip gives kind, sender, receiver and term; a click inspects. */
 import { type PointerEvent, useRef, useState } from 'react';
-import { type Flight, type Frame, refusalsOf, toVoteRejection } from '../../../../view/index.ts';
+import { type Flight, type Frame, toVoteRejection } from '../../../../view/index.ts';
 import { usePopups } from '../../../components/popups/usePopups.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useRun, useSelection } from '../../../core/hooks.ts';
@@ -10,7 +10,7 @@ import { type FlightHit, hitTestFlights } from '../geometry/flightHitTest.ts';
 import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import { type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
-import { faultBadgeOf } from './messageGlyphs.ts';
+import { faultBadgeOf } from './messageMarks.ts';
 
 interface FlightTooltipState {
   /** Id of the hovered message. Updated on pointer moves only, since messages move in every frame. */
@@ -131,11 +131,9 @@ export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
 }
 
 /** The reason for the rejection, if this message rejects a vote or pre-vote. */
-function refusalOn(frame: Frame, { kind, from, to }: Flight): ReturnType<typeof toVoteRejection> | undefined {
+function refusalOn(frame: Frame, { refusal, to }: Flight): ReturnType<typeof toVoteRejection> | undefined {
   const candidate = frame.members[to - 1];
-  if (candidate === undefined || (kind !== 'voteRefused' && kind !== 'preVoteRefused')) return undefined;
-  const refusal = refusalsOf(frame, candidate).find(({ voter }) => voter === from);
-  return refusal === undefined ? undefined : toVoteRejection(frame, candidate, refusal);
+  return candidate && refusal && toVoteRejection(frame, candidate, refusal);
 }
 
 export function describeFlight(

@@ -1,7 +1,7 @@
 /**
  * The canvas over the stage, for in-flight messages and timer rings. Sends updates to the painter; `StageA11y` is its text version.
  */
-import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type ReactNode, type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Frame } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
@@ -13,6 +13,7 @@ import type { StageLayout } from '../geometry/layout.ts';
 import type { Point } from '../geometry/primitives.ts';
 import { canvasDelta, type PaintOptions, type StageColours } from './canvasState.ts';
 import { mainThreadPainter, type PainterClient, workerPainter } from './painterClient.ts';
+import type { FlightLabel } from './paintLabels.ts';
 
 interface StageCanvasProps {
   readonly className: string | undefined;
@@ -21,6 +22,8 @@ interface StageCanvasProps {
   readonly shaded: readonly (readonly Point[])[];
   /** Id of the highlighted message; 0 = none. */
   readonly highlighted: number;
+  /** Renders the component that supplies the labels of messages. */
+  readonly children: (onLabels: (labels: readonly FlightLabel[]) => void) => ReactNode;
 }
 
 /** The painter, and the state last sent to it. */
@@ -31,19 +34,25 @@ interface SentState {
   frame?: Frame;
 }
 
-export function StageCanvas({ className, layout, shaded, highlighted }: StageCanvasProps) {
+export function StageCanvas({ className, layout, shaded, highlighted, children }: StageCanvasProps) {
   const { tokens, scheduler } = useApp();
   const canvas = useRef<HTMLCanvasElement>(null);
   const sent = useRef<SentState | undefined>(undefined);
   const worker = usePaintingWorker(canvas);
   const shown = useRun();
   const paused = useFrame((frame) => frame.faults.paused, shallow);
+  const labels = useRef<readonly FlightLabel[]>([]);
+  const sendLabels = useCallback((next: readonly FlightLabel[]) => {
+    labels.current = next;
+    sent.current?.client.send({ labels: next });
+  }, []);
   useLayoutEffect(() => {
     const element = canvas.current;
     if (element === null) return;
     sent.current = { client: worker === undefined ? mainThreadPainter(element) : workerPainter(worker, element) };
+    sendLabels(labels.current);
     scheduler.invalidate();
-  }, [worker, scheduler]);
+  }, [worker, scheduler, sendLabels]);
 
   function sendUpdate(run: Run): void {
     const { current } = sent;
@@ -74,14 +83,17 @@ export function StageCanvas({ className, layout, shaded, highlighted }: StageCan
   const { width, height } = layout.box;
   // transferControlToOffscreen cannot be undone, so `key` replaces the element when the painter changes.
   return (
-    // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing on it takes focus
-    <canvas
-      key={worker === undefined ? 'near' : 'far'}
-      ref={canvas}
-      className={className}
-      style={{ width, height }}
-      aria-hidden="true"
-    />
+    <>
+      {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing on it takes focus */}
+      <canvas
+        key={worker === undefined ? 'near' : 'far'}
+        ref={canvas}
+        className={className}
+        style={{ width, height }}
+        aria-hidden="true"
+      />
+      {children(sendLabels)}
+    </>
   );
 }
 
@@ -117,9 +129,10 @@ const HUES = 8;
 function readColours(tokens: Tokens): StageColours {
   return {
     hues: Array.from({ length: HUES + 1 }, (_, hue) => tokens.termColour(hue)),
+    fills: Array.from({ length: HUES + 1 }, (_, hue) => tokens.termFill(hue)),
     foreground: tokens.text('--text'),
     foreground2: tokens.text('--text-2'),
-    onTerm: tokens.text('--on-term'),
+    onFill: tokens.text('--on-fill'),
     background: tokens.text('--page'),
     stage: tokens.text('--stage'),
     shaded: tokens.text('--shaded'),

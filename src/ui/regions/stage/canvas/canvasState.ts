@@ -46,9 +46,10 @@ export interface PaintOptions {
 export interface StageColours {
   /** Indexed by a term's hue (src/ui/core/theme/termHue.ts). */
   readonly hues: readonly string[];
+  readonly fills: readonly string[];
   readonly foreground: string;
   readonly foreground2: string;
-  readonly onTerm: string;
+  readonly onFill: string;
   readonly background: string;
   readonly stage: string;
   readonly shaded: string;

@@ -44,7 +44,7 @@ export function circle(pen: Pen, radius: number): void {
   pen.arc(0, 0, radius, 0, 2 * Math.PI);
 }
 
-function shape(pen: Pen, vertices: readonly Vertex[]): void {
+export function shape(pen: Pen, vertices: readonly Vertex[]): void {
   pen.beginPath();
   const [first, ...rest] = vertices;
   if (first !== undefined) pen.moveTo(first[0], first[1]);

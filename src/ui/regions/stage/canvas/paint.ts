@@ -6,30 +6,28 @@ import { type FlightPosition, flightPosition, placeWalls } from '../geometry/fli
 import { linkSegment, type StageLayout } from '../geometry/layout.ts';
 import { along, type Point } from '../geometry/primitives.ts';
 import type { CanvasState, StageColours } from './canvasState.ts';
-import { drawGlyphWithBackdrop, type GlyphCache, glyphSide } from './glyphCache.ts';
 import type { Pen } from './glyphShapes.ts';
 import {
   drawCountPill,
   drawFaultBadge,
-  drawGlyph,
   drawHalo,
+  drawMark,
   drawSlash,
   faultBadgeOf,
-  type GlyphKind,
-  type GlyphStyle,
-  glyphExtent,
-  glyphKind,
-} from './messageGlyphs.ts';
+  type MarkStyle,
+  markOf,
+  markSize,
+} from './messageMarks.ts';
+import { type FlightLabel, labelRectAt, paintLabel, paintLeaderLine } from './paintLabels.ts';
 import { paintRings } from './timerRings.ts';
 
-/** The 2D context of the stage's canvas. `drawImage` is optional because a context that records vector shapes has none. */
-export type StagePen = Pen &
-  Pick<CanvasRenderingContext2D, 'strokeText' | 'setTransform' | 'clearRect'> &
-  Partial<Pick<CanvasRenderingContext2D, 'drawImage'>>;
+/** The 2D context of the stage's canvas. */
+export type StagePen = Pen & Pick<CanvasRenderingContext2D, 'setTransform' | 'clearRect'>;
 
-export interface StagePalette extends Omit<StageColours, 'hues' | 'shaded'> {
-  /** Colour of a term. */
+export interface StagePalette extends Omit<StageColours, 'hues' | 'fills' | 'shaded'> {
+  /** Stroke and fill colours of a term. */
   hue(term: number): string;
+  fill(term: number): string;
 }
 
 export interface StageScene {
@@ -37,9 +35,7 @@ export interface StageScene {
   readonly time: number;
   readonly layout: StageLayout;
   readonly palette: StagePalette;
-  readonly glyphs: GlyphCache;
-  /** Device pixels per px. */
-  readonly scale: number;
+  readonly labels: readonly FlightLabel[];
   /** Id of the highlighted message; 0 = none. */
   readonly highlighted: number;
   /** Background colour at a point: the stage's, or the shading of an island without a quorum. */
@@ -50,12 +46,18 @@ export interface StageScene {
 export const MAX_GLYPHS_PER_LANE = 6;
 /** Above this many messages in total, all are drawn as dots. */
 export const MAX_GLYPHS = 300;
-/** Length of a trail, px. */
-const TRAIL = 28;
 
 export function paintStage(pen: StagePen, scene: StageScene): void {
-  paintRings(pen, scene.state.rings, scene.time, scene.layout, scene.palette);
+  const { state, time, layout, palette } = scene;
+  paintRings(pen, state.rings, time, layout, palette);
+  const labels = scene.labels.flatMap((label) => {
+    const flight = state.flights.find(({ id }) => id === label.flight);
+    const mark = flight && flightPosition(flight, time, layout, placeWalls(state.walls, layout), true);
+    return flight === undefined || mark === undefined ? [] : { label, mark, term: flight.term, rect: labelRectAt(label, time) };
+  });
+  for (const { rect, mark, term } of labels) paintLeaderLine(pen, rect, mark, palette.hue(term));
   paintFlights(pen, scene);
+  for (const { label, rect, term } of labels) paintLabel(pen, label, rect, term, layout, palette);
 }
 
 /** Paints the messages between members. */
@@ -70,7 +72,7 @@ function paintFlights(pen: StagePen, scene: StageScene): void {
     if (at === undefined) continue;
     if (faultBadgeOf(flight) === 'held' && scene.time >= (flight.course?.until ?? 0)) {
       const point = `${flight.from}>${flight.to} ${flight.course?.end}`;
-      const queue = queues.get(point) ?? { flight, at: { ...at, travelled: 0 }, count: 0 };
+      const queue = queues.get(point) ?? { flight, at, count: 0 };
       queue.count++;
       queues.set(point, queue);
     } else placed.push({ flight, at });
@@ -97,7 +99,7 @@ function paintFlights(pen: StagePen, scene: StageScene): void {
     if (shown.has(lane)) continue;
     shown.add(lane);
     const link = flight.from < flight.to ? `${flight.from}-${flight.to}` : `${flight.to}-${flight.from}`;
-    pills.set(link, [...(pills.get(link) ?? []), { flight, count, lane }]);
+    pills.set(link, [...(pills.get(link) ?? []), { flight, heading: at, count, lane }]);
   }
   for (const list of pills.values()) {
     // Pills are sorted by lane, so that a pill does not move when another message is sent.
@@ -115,6 +117,7 @@ function paintFlights(pen: StagePen, scene: StageScene): void {
 
 interface Pill {
   readonly flight: Flight;
+  readonly heading: FlightPosition;
   readonly count: number;
   readonly lane: string;
 }
@@ -135,28 +138,22 @@ function isLossExplained(state: CanvasState, flight: Flight): boolean {
   return isCut(state, flight.from, flight.to) || state.members[flight.to - 1]?.health !== 'up';
 }
 
-function glyphStyleAt(scene: StageScene, colour: string, at: Point): GlyphStyle {
-  return {
-    colour,
-    onColour: scene.palette.onTerm,
-    background: scene.backgroundAt(at),
-    text: scene.palette.foreground,
-    mono: scene.palette.mono,
-  };
+function markStyleAt({ palette, backgroundAt }: StageScene, flight: Flight, at: Point): MarkStyle {
+  // An entry has the colour of its cell, which may be from an earlier term.
+  const term = (flight.kind === 'append' && flight.entryTerm) || flight.term;
+  return { colour: palette.hue(term), fill: palette.fill(term), background: backgroundAt(at) };
 }
 
 function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPosition): void {
-  const kind = glyphKind(flight);
-  const style = glyphStyleAt(scene, scene.palette.hue(flight.term), at);
+  const mark = markOf(flight);
+  const size = markSize(mark, scene.layout.glyph);
+  const style = markStyleAt(scene, flight, at);
   pen.save();
   pen.translate(at.x, at.y);
   pen.globalAlpha = at.opacity;
-  const k = scene.layout.glyph / 24;
-  if (at.fate !== 'dead') paintTrail(pen, at, (glyphExtent(kind) + 2) * k, style.colour, k);
-  if (kind === 'snapshot') drawGlyph(pen, kind, scene.layout.glyph * 1.25, flight.index, style);
-  else paintGlyph(pen, scene, kind, scene.layout.glyph, flight.count, style);
-  if (at.fate === 'doomed') drawHalo(pen, kind, scene.layout.glyph, scene.palette.fault);
-  if (at.fate === 'dead') drawSlash(pen, kind, scene.layout.glyph, scene.palette.fault, style.background);
+  drawMark(pen, mark, size, at, style);
+  if (at.fate === 'doomed') drawHalo(pen, size, scene.palette.fault);
+  if (at.fate === 'dead') drawSlash(pen, size, scene.palette.fault, style.background);
   const badge = faultBadgeOf(flight);
   if (badge !== undefined) drawFaultBadge(pen, badge, scene.layout.glyph, scene.palette.fault, style.background);
   if (scene.highlighted === flight.id) {
@@ -167,28 +164,6 @@ function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: Fligh
     pen.stroke();
   }
   pen.restore();
-}
-
-/** The trail is limited to the distance travelled, so that it never reaches into the sender's ring. */
-function paintTrail(pen: StagePen, at: FlightPosition, start: number, colour: string, k: number): void {
-  const end = Math.min(start + TRAIL, at.travelled);
-  if (end <= start + 1) return;
-  pen.beginPath();
-  pen.moveTo(-at.dx * start, -at.dy * start);
-  pen.lineTo(-at.dx * end, -at.dy * end);
-  pen.strokeStyle = colour;
-  pen.lineWidth = Math.max(2.5, 2.6 * k);
-  pen.lineCap = 'round';
-  pen.stroke();
-}
-
-function paintGlyph(pen: StagePen, scene: StageScene, kind: GlyphKind, size: number, count: number, style: GlyphStyle): void {
-  const bitmap = pen.drawImage && scene.glyphs.bitmap(kind, size, count, style, scene.scale);
-  if (bitmap === undefined) drawGlyphWithBackdrop(pen, kind, size, count, style);
-  else {
-    const side = glyphSide(size);
-    pen.drawImage?.(bitmap, -side / 2, -side / 2, side, side);
-  }
 }
 
 /** @param sideOffset offset to the right of the direction of travel, px, which separates the two directions */
@@ -202,12 +177,13 @@ function paintDot(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPo
 }
 
 /** Paints a lane's count at a fixed point of its link, `fraction` of the way from the member with the lower ordinal. */
-function paintPill(pen: StagePen, scene: StageScene, { flight, count }: Pill, fraction: number): void {
+function paintPill(pen: StagePen, scene: StageScene, { flight, heading, count }: Pill, fraction: number): void {
   const { from, to } = flight;
   const at = along(linkSegment(scene.layout, Math.min(from, to), Math.max(from, to)), fraction);
   pen.save();
   pen.translate(at.x, at.y);
-  drawCountPill(pen, glyphKind(flight), count, scene.layout.scale, glyphStyleAt(scene, scene.palette.hue(flight.term), at));
+  const style = { ...markStyleAt(scene, flight, at), text: scene.palette.foreground, mono: scene.palette.mono };
+  drawCountPill(pen, markOf(flight), count, scene.layout.scale, heading, style);
   pen.restore();
 }
 

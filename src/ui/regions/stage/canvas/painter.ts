@@ -2,13 +2,14 @@
 import { termHue } from '../../../core/theme/termHue.ts';
 import { inside } from '../geometry/primitives.ts';
 import { applyCanvasDelta, type CanvasDelta, type CanvasState, type PaintOptions, type StageColours } from './canvasState.ts';
-import { createGlyphCache } from './glyphCache.ts';
 import { paintStage, type StagePalette, type StagePen } from './paint.ts';
+import type { FlightLabel } from './paintLabels.ts';
 
 export interface StagePainter {
   setOptions(options: PaintOptions): void;
   /** Applies a change to the canvas state. */
   update(delta: CanvasDelta): void;
+  setLabels(labels: readonly FlightLabel[]): void;
   paint(time: number): void;
 }
 
@@ -20,21 +21,21 @@ export interface Paintable {
 }
 
 export function createPainter(canvas: Paintable): StagePainter {
-  const glyphs = createGlyphCache();
   const pen = canvas.getContext('2d');
   let options: PaintOptions | undefined;
   let palette: StagePalette | undefined;
   let state: CanvasState = { flights: [], walls: [], cut: [], members: [], rings: [] };
+  let labels: readonly FlightLabel[] = [];
   return {
     setOptions(next) {
-      if (options?.colours !== next.colours || options.scale !== next.scale) {
-        glyphs.clear();
-        palette = paletteOf(next.colours);
-      }
+      palette = paletteOf(next.colours);
       options = next;
     },
     update(delta) {
       state = applyCanvasDelta(state, delta);
+    },
+    setLabels(next) {
+      labels = next;
     },
     paint(time) {
       if (options === undefined || palette === undefined || pen === null) return;
@@ -51,8 +52,7 @@ export function createPainter(canvas: Paintable): StagePainter {
         time,
         layout,
         palette,
-        glyphs,
-        scale,
+        labels,
         highlighted,
         backgroundAt: (point) => (shaded.some((polygon) => inside(polygon, point)) ? colours.shaded : colours.stage),
       });
@@ -61,5 +61,9 @@ export function createPainter(canvas: Paintable): StagePainter {
 }
 
 function paletteOf(colours: StageColours): StagePalette {
-  return { ...colours, hue: (term) => colours.hues[termHue(term)] ?? colours.foreground2 };
+  return {
+    ...colours,
+    hue: (term) => colours.hues[termHue(term)] ?? colours.foreground2,
+    fill: (term) => colours.fills[termHue(term)] ?? colours.stage,
+  };
 }

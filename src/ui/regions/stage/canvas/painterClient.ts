@@ -11,11 +11,14 @@ export interface PainterClient {
 /** Paints synchronously on the main thread. */
 export function mainThreadPainter(canvas: HTMLCanvasElement): PainterClient {
   const painter = createPainter(canvas as Paintable);
+  let lastTime = 0;
   return {
-    send({ options, delta, time }) {
+    send({ options, delta, labels, time = lastTime }) {
       if (options !== undefined) painter.setOptions(options);
       if (delta !== undefined) painter.update(delta);
-      if (time !== undefined) painter.paint(time);
+      if (labels !== undefined) painter.setLabels(labels);
+      lastTime = time;
+      painter.paint(time);
     },
   };
 }

@@ -4,6 +4,7 @@
 import { loadFontFaces, type WebFont } from '../../../core/fonts/loadFontFaces.ts';
 import type { CanvasDelta, PaintOptions } from './canvasState.ts';
 import { createPainter, type Paintable, type StagePainter } from './painter.ts';
+import type { FlightLabel } from './paintLabels.ts';
 import { createPlayheadInterpolator } from './playheadInterpolator.ts';
 
 /** A message from the main thread. The first one transfers the canvas. */
@@ -11,6 +12,7 @@ export interface PainterUpdate {
   readonly canvas?: OffscreenCanvas;
   readonly options?: PaintOptions;
   readonly delta?: CanvasDelta;
+  readonly labels?: readonly FlightLabel[];
   readonly time?: number;
   /** Whether playback is running. */
   readonly isPlaying?: boolean;
@@ -31,6 +33,7 @@ interface PainterScope {
 const scope = self as unknown as PainterScope; // the DOM library types `self` as a window
 const interpolator = createPlayheadInterpolator();
 let painter: StagePainter | undefined;
+let fontsLoaded: Promise<void> | undefined;
 let isScheduled = false;
 /** The virtual time last painted; undefined after an update that needs a repaint. */
 let paintedTime: number | undefined;
@@ -45,7 +48,8 @@ scope.addEventListener('message', ({ data }) => {
     optionsReceived++;
   }
   if (data.delta !== undefined) painter?.update(data.delta);
-  if (data.fonts !== undefined) void loadWorkerFonts(data.fonts);
+  if (data.fonts !== undefined) fontsLoaded = loadWorkerFonts(data.fonts);
+  if (data.labels !== undefined) void showLabels(data.labels);
   if (data.time !== undefined) interpolator.update(data.time, performance.now(), data.isPlaying ?? false);
   if (data.options !== undefined || data.delta !== undefined) paintedTime = undefined;
   scheduleDraw();
@@ -72,6 +76,14 @@ function draw(): void {
     requestAnimationFrame(() => scope.postMessage(painted));
   }
   if (interpolator.isMoving(now)) scheduleDraw();
+}
+
+/** Waits for the fonts, so that a label is never painted in a fallback font first. */
+async function showLabels(labels: readonly FlightLabel[]): Promise<void> {
+  await fontsLoaded;
+  painter?.setLabels(labels);
+  paintedTime = undefined;
+  scheduleDraw();
 }
 
 async function loadWorkerFonts(fonts: readonly WebFont[]): Promise<void> {

@@ -13,7 +13,7 @@ export interface FlightPosition {
   /** Distance travelled, px. */
   readonly travelled: number;
   readonly fate: 'inFlight' | 'doomed' | 'dead';
-  /** Opacity: fades from 1 to 0 in the 150 ms after the message is lost. */
+  /** Opacity: fades from 1 to 0 after the message is lost. */
   readonly opacity: number;
 }
 
@@ -40,8 +40,8 @@ export function placeWalls(walls: readonly WallFrame[], layout: StageLayout): re
   return placed;
 }
 
-/** Virtual time for which a lost message stays visible, µs. */
-export const FADE = 150_000;
+/** A lost message fades for as long as its flight would have taken, so that it is gone when the next round ends, and at most this; µs. */
+const MAX_FADE = 150_000;
 
 /**
  * Position of a message at `time`. It travels from ring to ring in a straight line at constant speed, and stops where it is lost. A
@@ -74,7 +74,7 @@ export function flightPosition(
     const droppedAt = isSteady ? flight.sentAt + end * duration : flight.lostAt;
     if (isSteady ? progress >= end : time >= droppedAt) {
       fate = 'dead';
-      opacity = 1 - (time - droppedAt) / FADE;
+      opacity = 1 - (time - droppedAt) / Math.min(MAX_FADE, duration);
       if (opacity <= 0) return undefined;
       progress = end;
     } else if (!isLossExplained) fate = 'doomed';

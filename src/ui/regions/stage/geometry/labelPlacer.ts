@@ -29,14 +29,11 @@ export const WALL_CLEARANCE = 5;
 /** Returns a function that places a label, which is an obstacle from then on. It returns undefined if the label must be dropped. */
 export function createPlacer({ ring, links, walls, labels }: Obstacles) {
   const placed = [...labels];
-  const { box, members, glyph, scale } = ring;
+  const { glyph, scale } = ring;
   const isFree = (rect: Rect, { owner, isOpaque = false }: Label<Rect>) => {
-    if (Math.min(rect.x, box.width - rect.x - rect.width) < EDGE.x) return false;
-    if (Math.min(rect.y, box.height - rect.y - rect.height) < EDGE.y) return false;
-    const [spaced, withMessages] = [grow(rect, SPACING), grow(rect, glyph * 0.4)];
+    const withMessages = grow(rect, glyph * 0.4);
     return (
-      !placed.some((other) => rectsOverlap(spaced, other)) &&
-      !members.some((member) => coversMember(ring, member, rect)) &&
+      isClear(ring, placed, rect) &&
       !walls.some((wall) => isObstructed(rect, owner, wall, WALL_CLEARANCE * scale)) &&
       (isOpaque || !links.some((link) => rectCrossesSegment(withMessages, link)))
     );
@@ -49,6 +46,15 @@ export function createPlacer({ ring, links, walls, labels }: Obstacles) {
     }
     return undefined;
   };
+}
+
+/** Whether a label lies within the box, and clear of the members and of other labels. */
+export function isClear(ring: RingLayout, labels: readonly Rect[], rect: Rect): boolean {
+  const { box, members } = ring;
+  if (Math.min(rect.x, box.width - rect.x - rect.width) < EDGE.x) return false;
+  if (Math.min(rect.y, box.height - rect.y - rect.height) < EDGE.y) return false;
+  const spaced = grow(rect, SPACING);
+  return !labels.some((other) => rectsOverlap(spaced, other)) && !members.some((member) => coversMember(ring, member, rect));
 }
 
 /** Whether a wall comes within `clearance` px of a label, or runs between it and its owner. */

@@ -8,16 +8,16 @@ import styles from './PeerLink.module.css';
 import { placeFaultLabels } from './placeFaultLabels.ts';
 import { useFaultLabels } from './useFaultLabels.ts';
 
-interface FaultLabelsProps {
+export interface FaultLabelsProps {
   readonly layout: StageLayout;
   readonly walls: readonly { readonly segment: Segment }[];
   /** The labels of walls and islands. */
   readonly occupied: readonly Rect[];
 }
 
-export function FaultLabels({ layout, walls, occupied }: FaultLabelsProps) {
+export function usePlacedFaultLabels({ layout, walls, occupied }: FaultLabelsProps): ReturnType<typeof placeFaultLabels> {
   const labels = useFaultLabels();
-  const placed = useMemo(
+  return useMemo(
     () =>
       placeFaultLabels(
         labels,
@@ -27,7 +27,11 @@ export function FaultLabels({ layout, walls, occupied }: FaultLabelsProps) {
       ),
     [labels, layout, walls, occupied],
   );
-  return placed.map(({ x, y, width, height, text }) => (
+}
+
+export function FaultLabels(props: FaultLabelsProps) {
+  const { layout } = props;
+  return usePlacedFaultLabels(props).map(({ x, y, width, height, text }) => (
     <g key={`${x} ${y}`} className={styles.faultLabel} transform={`translate(${round(x)} ${round(y)})`} data-fault-label>
       <rect width={round(width)} height={round(height)} rx={4} />
       {text.split('\n').map((line, i) => (

@@ -1,0 +1,26 @@
+/** The labels of messages on the stage. The reasons for refusals are in ruleUses.ts. */
+import { lazyGroup } from './lazyGroup.ts';
+
+export const flightLabels = {
+  term: (term: number) => `term ${term}`,
+  commit: (index: number) => `commit ${index}`,
+  noEntries: 'no entries',
+  has: (index: number) => `has ${index}`,
+  reply: 'reply',
+  rejected: 'rejected',
+  heartbeat: 'heartbeat',
+  heartbeatAck: 'heartbeat reply',
+  forRead: 'for a read',
+  preVoteGranted: 'pre-vote granted',
+  voteGranted: 'vote granted',
+  upTo: (index: number) => `up to ${index}`,
+  forward: 'forwarded',
+  request: 'request',
+  other: 'message',
+  lost: (name: string) => `lost: ${name}`,
+  /** For screen readers. */
+  title: 'Messages in flight',
+  route: (from: string, to: string, label: string) => `${from} to ${to}: ${label}`,
+};
+
+export const flightLabelMessages = lazyGroup('flightLabels', flightLabels);

@@ -1,0 +1,53 @@
+/** Computes the labels of messages for the canvas, and lists them for screen readers. Lazy-loaded with the rules' explanations. */
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { flightLabelMessages } from '../../../../i18n/index.ts';
+import { useMessages } from '../../../core/appContext.tsx';
+import { usePainter, useRun } from '../../../core/hooks.ts';
+import type { FlightLabel } from '../canvas/paintLabels.ts';
+import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';
+import { createLabeller, type LabelledGroup } from './labeller.ts';
+
+interface FlightLabelsProps extends FaultLabelsProps {
+  readonly onChange: (labels: readonly FlightLabel[]) => void;
+}
+
+export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
+  const messages = useMessages();
+  const run = useRun();
+  const { layout, occupied } = stage;
+  const faults = usePlacedFaultLabels(stage);
+  // By content, since the partition's views are rebuilt whenever a member changes.
+  const obstacles = JSON.stringify([occupied, faults]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: see `obstacles`; another run has other messages with the same ids
+  const labeller = useMemo(() => createLabeller(layout, [...occupied, ...faults], messages), [layout, obstacles, messages, run]);
+  const [groups, setGroups] = useState<readonly LabelledGroup[]>([]);
+  const sent = useRef(groups);
+  usePainter((shown) => {
+    const { playing, factor } = shown.state();
+    const next = labeller(shown.frame(), shown.playhead(), playing ? factor : 0);
+    if (next === sent.current) return;
+    sent.current = next;
+    onChange(next.flatMap(({ label }) => label ?? []));
+    setGroups(next);
+  }, 'second');
+  useEffect(() => () => onChange([]), [onChange]);
+
+  const texts = flightLabelMessages(messages);
+  const { members } = run.frame();
+  const names = (ordinals: readonly number[]) =>
+    members.flatMap(({ ordinal, name }) => (ordinals.includes(ordinal) ? name : [])).join(messages.stage.comma);
+  return (
+    groups.length > 0 && (
+      <ul className="visually-hidden" aria-label={texts.title}>
+        {groups.map(({ key, text, flights, label }) => (
+          <li
+            key={key}
+            data-flight-label={label && [label.start.x, label.start.y, label.width, label.height].map(Math.round).join()}
+          >
+            {texts.route(names(flights.map(({ from }) => from)), names(flights.map(({ to }) => to)), text.join(' '))}
+          </li>
+        ))}
+      </ul>
+    )
+  );
+}

@@ -1,0 +1,56 @@
+/** Chooses the messages that get a label, and groups those that share one. */
+import { flightLabelMessages, type Messages } from '../../../../i18n/index.ts';
+import { type Flight, type Frame, summarizeFlights, topicOf } from '../../../../view/index.ts';
+import { isReply } from '../canvas/messageMarks.ts';
+import type { FlightPosition } from '../geometry/flightPosition.ts';
+import { type FlightText, flightText } from './labelText.ts';
+
+/** Requests of one sender, or replies to one receiver, that say the same. */
+export interface FlightGroup {
+  readonly key: string;
+  readonly text: FlightText;
+  readonly flights: readonly Flight[];
+}
+
+/** Real time for which a moving message must be visible to get a label, µs. */
+const MIN_READING_TIME = 280_000;
+/** With more messages than this, moving labels could not be followed. */
+const MAX_MOVING_FLIGHTS = 80;
+
+/** @param speed virtual seconds per real second; 0 while paused */
+export function readableFlights({ flights, faults }: Frame, speed: number): readonly Flight[] {
+  if (speed === 0) return flights;
+  if (flights.length > MAX_MOVING_FLIGHTS) return [];
+  return flights.filter(
+    (flight) =>
+      (faults.workload === undefined ? topicOf(flight) !== 'idle' : topicOf(flight) === 'election') &&
+      flight.arrivesAt - flight.sentAt >= MIN_READING_TIME * speed,
+  );
+}
+
+/** In order of priority. A lost message has its own label only if no other copy is still on its way. */
+export function groupFlights(
+  frame: Frame,
+  flights: readonly Flight[],
+  fateOf: (flight: Flight) => FlightPosition['fate'] | undefined,
+  messages: Messages,
+): readonly FlightGroup[] {
+  const groups = new Map<string, FlightGroup & { readonly flights: Flight[] }>();
+  const visible = flights.filter((flight) => fateOf(flight) !== undefined);
+  for (const summary of summarizeFlights(frame, visible)) {
+    const { flight } = summary;
+    const text = flightText(summary, messages);
+    const key = [isReply(flight.kind) ? flight.to : flight.from, flight.kind, ...text].join('|');
+    const group = groups.get(key) ?? { key, text, flights: [] };
+    group.flights.push(flight);
+    groups.set(key, group);
+  }
+  const moving: FlightGroup[] = [];
+  const lost: FlightGroup[] = [];
+  for (const group of groups.values()) {
+    const alive = group.flights.filter((flight) => fateOf(flight) !== 'dead');
+    if (alive.length > 0) moving.push({ ...group, flights: alive });
+    else lost.push({ ...group, key: `${group.key}|lost`, text: [flightLabelMessages(messages).lost(group.text[0])] });
+  }
+  return [...moving, ...lost];
+}

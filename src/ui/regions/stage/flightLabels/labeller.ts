@@ -1,0 +1,73 @@
+/** Keeps the labels of messages up to date. While playing, a label stays as it was placed until its message has arrived. */
+import type { Messages } from '../../../../i18n/index.ts';
+import type { Flight, Frame } from '../../../../view/index.ts';
+import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
+import type { StageLayout } from '../geometry/layout.ts';
+import type { Rect } from '../geometry/primitives.ts';
+import { type FlightGroup, groupFlights, readableFlights } from './groupFlights.ts';
+import { type PlacedFlightLabel, placeFlightLabel } from './placeFlightLabel.ts';
+
+export interface LabelledGroup extends FlightGroup {
+  /** Undefined if it has no room, or its message has arrived before the other copies. */
+  readonly label: PlacedFlightLabel | undefined;
+}
+
+export const MAX_LABELS = 4;
+/** Groups beyond this many are neither placed nor read out. */
+const MAX_GROUPS = 8;
+
+/**
+ * @param speed virtual seconds per real second; 0 while paused
+ * @returns the same list until it changes
+ */
+type Labeller = (frame: Frame, time: number, speed: number) => readonly LabelledGroup[];
+
+/** @param occupied the labels of walls, islands and faults */
+export function createLabeller(layout: StageLayout, occupied: readonly Rect[], messages: Messages): Labeller {
+  let groups: readonly LabelledGroup[] = [];
+  let last: { readonly flights: readonly Flight[]; readonly time: number; readonly isPlaying: boolean } | undefined;
+  return (frame, time, speed) => {
+    const isPlaying = speed > 0;
+    if (!isPlaying && last?.isPlaying === false && last.time === time && last.flights === frame.flights) return groups;
+    const isContinued = isPlaying && last?.isPlaying === true && time >= last.time;
+    last = { flights: frame.flights, time, isPlaying };
+    const walls = placeWalls(frame.walls, layout);
+    const positionAt = (flight: Flight, at: number) => flightPosition(flight, at, layout, walls, true);
+    const fateOf = (flight: Flight) => {
+      const fate = positionAt(flight, time)?.fate;
+      // While playing, a lost message fades before a new label could be read.
+      return isPlaying && fate === 'dead' ? undefined : fate;
+    };
+    const wanted = groupFlights(frame, readableFlights(frame, speed), fateOf, messages).slice(0, MAX_GROUPS);
+    const before = new Map(groups.map((group) => [group.key, group]));
+    const kept = wanted.map((group) => (isContinued ? keep(before.get(group.key), group) : undefined));
+    const placed = kept.flatMap((group) => group?.label ?? []);
+    const scene = {
+      layout,
+      occupied,
+      walls: walls.map(({ segment }) => segment),
+      flights: frame.flights,
+      time,
+      isPlaying,
+      positionAt,
+    };
+    const next = wanted.map((group, i): LabelledGroup => {
+      const known = kept[i];
+      if (known !== undefined) return known;
+      const label = placed.length < MAX_LABELS ? placeFlightLabel(group, scene, placed, before.get(group.key)?.label) : undefined;
+      if (label !== undefined) placed.push(label);
+      return { ...group, label };
+    });
+    if (next.length !== groups.length || next.some((group, i) => group !== groups[i])) groups = next;
+    return groups;
+  };
+}
+
+/** The group as it was. Undefined if it must be placed, because it is new, or a copy is new or on a new course. */
+function keep(known: LabelledGroup | undefined, { flights }: FlightGroup): LabelledGroup | undefined {
+  if (known === undefined) return undefined;
+  const wasOn = (flight: Flight) => known.flights.some(({ id, course }) => id === flight.id && course === flight.course);
+  if (flights.some((flight) => flight.id === known.label?.flight && wasOn(flight))) return known;
+  if (!flights.every(wasOn)) return undefined;
+  return known.label === undefined ? known : { ...known, label: undefined };
+}

@@ -1,0 +1,161 @@
+/**
+ * Places the label of a group of messages for the rest of their flight. It keeps one offset from one copy, and waits where that would
+ * take it onto a member or another label. Candidates are compared at a few sample times.
+ */
+import type { Flight } from '../../../../view/index.ts';
+import { type FlightLabel, labelRectAt, labelRowHeight } from '../canvas/paintLabels.ts';
+import { isClear } from '../geometry/labelPlacer.ts';
+import type { StageLayout } from '../geometry/layout.ts';
+import {
+  type Box,
+  centreOf,
+  crossing,
+  distanceTo,
+  grow,
+  meanOf,
+  type Point,
+  polar,
+  type Rect,
+  rectAround,
+  rectCrossesSegment,
+  rectsOverlap,
+  type Segment,
+} from '../geometry/primitives.ts';
+import { textWidth } from '../geometry/textWidth.ts';
+import type { FlightGroup } from './groupFlights.ts';
+
+export interface FlightLabelScene {
+  readonly layout: StageLayout;
+  readonly walls: readonly Segment[];
+  /** The labels of walls, islands and faults. */
+  readonly occupied: readonly Rect[];
+  /** All messages, whose marks a label should not hide. */
+  readonly flights: readonly Flight[];
+  readonly time: number;
+  readonly isPlaying: boolean;
+  positionAt(flight: Flight, time: number): Point | undefined;
+}
+
+export interface PlacedFlightLabel extends FlightLabel {
+  /** Identifies its message, form and offset, which it keeps if it can when it is placed again. */
+  readonly choice: string;
+}
+
+const SAMPLES = 8;
+const MIN_WRAPPED_CHARS = 13;
+const MAX_COPIES = 4;
+const DIRECTIONS = [0, 180, 90, 270, 45, 135, 225, 315, 20, 160, 200, 340].map((degrees) => polar(1, degrees));
+/** From the centre of a mark to its label, in marks. */
+const DISTANCES = { playing: [0.55, 1.1], paused: [0.55, 1.1, 1.8, 2.8, 4.2] } as const;
+/** What each flaw costs, as a distance from the mark, in marks. */
+const COST = { twoRows: 0.3, nameOnly: 9, hiddenMark: 4, onWall: 2, behindWall: 3, lostCopy: 2, change: 1 } as const;
+/** Clearance from other labels. While playing it also allows for the movement between two samples; px. */
+const MARGIN = { playing: 6, paused: 2 } as const;
+
+/** Undefined if there is no room. */
+export function placeFlightLabel(
+  group: FlightGroup,
+  scene: FlightLabelScene,
+  others: readonly FlightLabel[],
+  previous: PlacedFlightLabel | undefined,
+): PlacedFlightLabel | undefined {
+  const { layout, walls, occupied } = scene;
+  const mode = scene.isPlaying ? 'playing' : 'paused';
+  const forms = formsOf(group, layout);
+  const middle = meanOf(layout.members);
+  let best: PlacedFlightLabel | undefined;
+  let bestCost = Number.POSITIVE_INFINITY;
+  for (const flight of copiesOf(group, previous)) {
+    const samples = samplesOf(flight, scene, others);
+    const entryTerm = flight.kind === 'append' ? flight.entryTerm : undefined;
+    const halfway = samples[Math.floor(samples.length / 2)]?.mark ?? middle;
+    for (const [formIndex, { cost: formCost, ...form }] of forms.entries()) {
+      const near = DISTANCES[mode].flatMap((distance) => DIRECTIONS.map((each) => offsetOf(form, each, distance * layout.glyph)));
+      // The middle of the ring is the last resort on a small stage.
+      for (const [offsetIndex, offset] of [...near, { x: middle.x - halfway.x, y: middle.y - halfway.y }].entries()) {
+        const choice = `${flight.id} ${formIndex} ${offsetIndex}`;
+        let cost = formCost + (flight.lostAt === undefined ? 0 : COST.lostCopy) + (choice === previous?.choice ? 0 : COST.change);
+        if (cost + distanceTo(rectAround(offset, form), { x: 0, y: 0 }) / layout.glyph >= bestCost) continue;
+        const stops = samples.map(({ time, mark, labels }) => {
+          const rect = rectAround({ x: mark.x + offset.x, y: mark.y + offset.y }, form);
+          const spaced = grow(rect, MARGIN[mode]);
+          const isFree = isClear(layout, occupied, scene.isPlaying ? grow(rect, 2) : rect);
+          return isFree && !labels.some((other) => rectsOverlap(spaced, other)) ? { time, x: rect.x, y: rect.y } : undefined;
+        });
+        const [start, end] = longestRun(stops);
+        if (start === undefined || end === undefined) continue;
+        const label = { ...form, flight: flight.id, entryTerm, start, end, choice };
+        for (const { time, mark, marks, labels } of samples) {
+          const rect = labelRectAt(label, time);
+          const flaws =
+            (labels.some((other) => rectsOverlap(grow(rect, MARGIN[mode]), other)) ? Number.POSITIVE_INFINITY : 0) +
+            COST.hiddenMark * marks.filter((each) => distanceTo(rect, each) < layout.glyph * 0.4).length +
+            (walls.some((wall) => rectCrossesSegment(rect, wall)) ? COST.onWall : 0) +
+            (walls.some((wall) => crossing({ from: mark, to: centreOf(rect) }, wall) !== undefined) ? COST.behindWall : 0);
+          cost += (distanceTo(rect, mark) / layout.glyph + flaws) / samples.length;
+        }
+        if (cost < bestCost) [best, bestCost] = [label, cost];
+      }
+    }
+  }
+  return best;
+}
+
+/** The copies that may carry the label, starting with the one that has it. */
+function copiesOf({ flights }: FlightGroup, previous: FlightLabel | undefined): readonly Flight[] {
+  const rank = (flight: Flight) => (flight.id === previous?.flight ? 0 : flight.lostAt === undefined ? 1 : 2);
+  return flights.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_COPIES);
+}
+
+/** On one row, on two, and without the detail. An entry is a part of its own, because it is drawn as a cell. */
+function formsOf({ text: [name, detail], flights }: FlightGroup, layout: StageLayout) {
+  const height = labelRowHeight(layout);
+  const widthOf = (text: string) => Math.ceil(textWidth(text, layout) + 0.5 * layout.fontSize);
+  const inRow = (cost: number, ...texts: readonly string[]) => {
+    const parts = texts.map((text, i) => ({ text, x: i * widthOf(name), y: 0, width: widthOf(text) }));
+    return { cost, parts, width: parts.reduce((sum, part) => sum + part.width, 0), height };
+  };
+  const stacked = (...texts: readonly string[]) => {
+    const width = Math.max(...texts.map(widthOf));
+    return { cost: COST.twoRows, parts: texts.map((text, i) => ({ text, x: 0, y: i * height, width })), width, height: 2 * height };
+  };
+  const isEntry = flights[0]?.kind === 'append';
+  if (detail !== undefined)
+    return [isEntry ? inRow(0, name, detail) : inRow(0, `${name} ${detail}`), stacked(name, detail), inRow(COST.nameOnly, name)];
+  const space = isEntry || name.length < MIN_WRAPPED_CHARS ? -1 : name.indexOf(' ', name.length / 3);
+  return space < 0 ? [inRow(0, name)] : [inRow(0, name), stacked(name.slice(0, space), name.slice(space + 1))];
+}
+
+/** From a mark to the centre of a label whose edge is `distance` px away. */
+function offsetOf({ width, height }: Box, [dx, dy]: readonly [number, number], distance: number): Point {
+  const toEdge = (share: number) => Math.max(-1, Math.min(1, 1.5 * share)) / 2;
+  return { x: dx * distance + toEdge(dx) * width, y: dy * distance + toEdge(dy) * height };
+}
+
+/** Where a message, all marks and the other labels are, from now until it stops or arrives. */
+function samplesOf(
+  flight: Flight,
+  { flights, time: now, isPlaying, positionAt }: FlightLabelScene,
+  others: readonly FlightLabel[],
+) {
+  const remaining = Math.min(flight.course?.until ?? flight.arrivesAt, flight.lostAt ?? flight.arrivesAt) - now;
+  const count = isPlaying && remaining > 0 ? SAMPLES : 1;
+  return Array.from({ length: count }, (_, i) => (i === 0 ? now : now + Math.floor((remaining * i) / (SAMPLES - 1)))).flatMap(
+    (time) => {
+      const mark = positionAt(flight, time);
+      if (mark === undefined) return [];
+      const marks = flights.flatMap((each) => positionAt(each, time) ?? []);
+      return { time, mark, marks, labels: others.map((other) => labelRectAt(other, time)) };
+    },
+  );
+}
+
+/** The first and last item of the longest run without a gap. */
+function longestRun<Item>(items: readonly (Item | undefined)[]): readonly [Item | undefined, Item | undefined] {
+  let [first, length, run] = [0, 0, 0];
+  for (const [i, item] of items.entries()) {
+    run = item === undefined ? 0 : run + 1;
+    if (run > length) [first, length] = [i - run + 1, run];
+  }
+  return [items[first], items[first + length - 1]];
+}

@@ -1,0 +1,122 @@
+/** The labels of messages in real runs: their words, when they show, and where they are while their messages move. */
+import { describe, expect, test } from 'vitest';
+import { ENGLISH, type Messages } from '../../../../src/i18n/index.ts';
+import { zh } from '../../../../src/i18n/zh/index.ts';
+import { labelRectAt } from '../../../../src/ui/regions/stage/canvas/paintLabels.ts';
+import { groupFlights, readableFlights } from '../../../../src/ui/regions/stage/flightLabels/groupFlights.ts';
+import { createLabeller, MAX_LABELS } from '../../../../src/ui/regions/stage/flightLabels/labeller.ts';
+import { layoutStage } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { coversMember } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
+import { rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import type { Flight, Frame } from '../../../../src/view/index.ts';
+import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
+import { createSceneRun } from '../../inlineRun.ts';
+
+const SLOW = 1 / 50;
+
+function framesOf(spans: readonly (readonly [from: number, to: number])[]): readonly Frame[] {
+  const run = createSceneRun('healed');
+  const frames = spans.flatMap(([from, to]) =>
+    Array.from({ length: (to - from) * 2 }, (_, i) => {
+      run.seek(from * 1000 + i * 500);
+      return run.frame();
+    }),
+  );
+  run.dispose();
+  return frames;
+}
+
+/** In ms: a put; and an election behind a partition, a put there and the repair of the old leader's log. */
+const FRAMES = framesOf([
+  [1500, 1560],
+  [3200, 3700],
+]);
+
+const textsOf = (frame: Frame, messages: Messages = ENGLISH) =>
+  groupFlights(frame, frame.flights, () => 'inFlight', messages).map(({ text }) => text.join(' '));
+const frameWith = (...flights: readonly Partial<Flight>[]) =>
+  quietFrame(5, 1, { flights: flights.map((flight, id) => flightOf({ id: id + 1, ...flight })) });
+
+describe('the words', () => {
+  test('name a put and an election as the paper does', () => {
+    const texts = [...new Set(FRAMES.flatMap((frame) => textsOf(frame)))];
+    const index = /^AppendEntries (\d+) name=etcd$/m.exec(texts.join('\n'))?.[1];
+    expect(texts).toEqual(
+      expect.arrayContaining([
+        `has ${index}`,
+        `commit ${index}`,
+        'PreVote term 3',
+        'pre-vote granted',
+        'RequestVote term 3',
+        'vote granted',
+        `AppendEntries ${Number(index) + 1} no-op`,
+        'heartbeat reply',
+      ]),
+    );
+  });
+
+  test('give the reason for a refusal', () => {
+    const refusal = {
+      type: 'newerLog',
+      voter: 1,
+      at: 0,
+      isAnswered: true,
+      term: 2,
+      index: 9,
+      candidateTerm: 1,
+      candidateIndex: 9,
+    } as const;
+    expect(textsOf(frameWith({ kind: 'voteRefused', refusal }))).toEqual(['no: log too old']);
+    expect(textsOf(frameWith({ kind: 'reject', entryTerm: 0 }))).toEqual(['no: log too short']);
+    expect(textsOf(frameWith({ kind: 'reject', entryTerm: 7 }))).toEqual(['no: logs differ']);
+    expect(textsOf(frameWith({ kind: 'ack', index: 0, term: 9 }))).toEqual(['no: term too old']);
+  });
+
+  test('are shared by the copies of one sender, with heartbeats last', () => {
+    const frame = frameWith({ kind: 'heartbeat' }, { kind: 'vote', to: 2 }, { kind: 'vote', to: 4 }, { kind: 'vote', from: 5 });
+    expect(textsOf(frame)).toEqual(['RequestVote term 1', 'RequestVote term 1', 'heartbeat']);
+  });
+});
+
+test('while playing, heartbeats, fast messages and a workload have no labels', () => {
+  const frame = frameWith({ kind: 'heartbeat' }, { kind: 'append' }, { kind: 'vote' });
+  const kindsAt = (speed: number, shown = frame) => readableFlights(shown, speed).map(({ kind }) => kind);
+  expect(kindsAt(0)).toEqual(['heartbeat', 'append', 'vote']);
+  expect(kindsAt(SLOW)).toEqual(['append', 'vote']);
+  expect(kindsAt(1 / 10)).toEqual([]);
+  const workload = {} as NonNullable<Frame['faults']['workload']>; // only its presence is read
+  expect(kindsAt(SLOW, { ...frame, faults: { ...frame.faults, workload } })).toEqual(['vote']);
+});
+
+describe.for([
+  ['a laptop', layoutStage(5, { width: 800, height: 360 }), ENGLISH],
+  ['a projector', layoutStage(5, { width: 742, height: 418 }, 84), ENGLISH],
+  ['a phone', layoutStage(5, { width: 390, height: 330 }, 42), ENGLISH],
+  ['a phone in Chinese', layoutStage(5, { width: 390, height: 330 }, 42), zh],
+] as const)('on %s', ([, layout, messages]) => {
+  test.for([0, SLOW])('labels at speed %d cover no member and no other label', (speed) => {
+    const labeller = createLabeller(layout, [], messages);
+    const problems: string[] = [];
+    const placements = new Map<string, unknown>();
+    let shown = 0;
+    for (const frame of FRAMES.filter((_, i) => speed > 0 || i % 5 === 0)) {
+      const groups = labeller(frame, frame.time, speed);
+      const rects = groups.flatMap(({ label }) => (label === undefined ? [] : labelRectAt(label, frame.time)));
+      const report = (problem: string) => problems.push(`${frame.time}: ${problem}`);
+      shown += rects.length;
+      if (rects.length > MAX_LABELS) report('too many');
+      if (speed === 0 && groups.length > 0 && groups[0]?.label === undefined) report(`no room for ${groups[0]?.text}`);
+      for (const [i, rect] of rects.entries()) {
+        if (layout.members.some((member) => coversMember(layout, member, rect))) report('on a member');
+        if (rects.slice(0, i).some((other) => rectsOverlap(rect, other))) report('on a label');
+      }
+      for (const { key, label } of groups) {
+        if (speed === 0 || label === undefined) continue;
+        if ((placements.get(`${key} ${label.flight}`) ?? label) !== label) report('jumped');
+        placements.set(`${key} ${label.flight}`, label);
+      }
+    }
+    expect(problems).toEqual([]);
+    expect(shown).toBeGreaterThan(30);
+  });
+});
