@@ -21,6 +21,11 @@ export function sideOf({ islands }: Frame, member: number): Island | undefined {
   return islands.length < 2 ? undefined : islands.find(({ members }) => members.includes(member));
 }
 
+/** False unless the cluster is partitioned. */
+export function isOnSameSide(frame: Frame, a: number, b: number): boolean {
+  return sideOf(frame, a)?.members.includes(b) === true;
+}
+
 /** A group without a quorum, preferably a leader's, and another one, preferably with a quorum. Undefined: there is no partition. */
 export function opposingSides({ islands }: Frame): readonly [Island, Island] | undefined {
   const minorities = islands.filter(({ hasQuorum }) => !hasQuorum);

@@ -23,7 +23,7 @@ import { BACKUP_FILE, canServe, modelOf } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { formatTimestamp } from '../format/formatTimestamp.ts';
 import { backupOf } from '../run/backup.ts';
-import { endpointOn, opposingSides } from '../run/partitionSides.ts';
+import { endpointOn, isOnSameSide, opposingSides } from '../run/partitionSides.ts';
 import {
   initialPanes,
   isBlocked,
@@ -106,12 +106,16 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       return tab;
     };
 
-    /** Chooses the session for a new pane: a running watch to go beside an idle session, otherwise one on another member. */
+    /**
+     * Chooses the session for a new pane: a running watch to go beside an idle session, otherwise one on another member. During a
+     * partition, its member is on another side.
+     */
     const secondSession = (first: ConsoleTab): ConsoleTab => {
       const others = get().tabs.filter((tab) => tab !== first);
-      const blocked = isBlocked(first) ? undefined : others.find(isBlocked);
+      const isApart = ({ member }: ConsoleTab) => !isOnSameSide(run.frame(), member, first.member);
+      const blocked = isBlocked(first) ? undefined : others.filter(isApart).find(isBlocked);
       const idle = others.filter(isIdle);
-      const chosen = blocked ?? idle.find((tab) => isCustomized(tab) && tab.member !== first.member);
+      const chosen = blocked ?? idle.filter(isApart).find((tab) => isCustomized(tab) && tab.member !== first.member);
       if (chosen !== undefined) return chosen;
       const spare = idle.find((tab) => !isCustomized(tab));
       const member = otherMember(run, first.member, spare?.member);
@@ -319,11 +323,11 @@ function isCustomized(tab: ConsoleTab): boolean {
   return isUsed(tab) || tab.asked.length > 1;
 }
 
-/** A member other than `taken`: one that can commit if there is one, otherwise one that is running. `preferred` wins a tie. */
+/** A member other than `taken`, and not on its side: one that can commit if there is one, otherwise one that is running. `preferred` wins a tie. */
 function otherMember(run: Run, taken: number, preferred: number | undefined): number {
   const frame = run.frame();
   const others = frame.members
-    .filter(({ ordinal, health }) => ordinal !== taken && health === 'up')
+    .filter(({ ordinal, health }) => ordinal !== taken && health === 'up' && !isOnSameSide(frame, ordinal, taken))
     .sort((a, b) => Number(b.ordinal === preferred) - Number(a.ordinal === preferred));
   return (others.find((member) => canServe(modelOf(frame), member, 'write') === 'yes') ?? others[0])?.ordinal ?? taken;
 }

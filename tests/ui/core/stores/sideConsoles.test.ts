@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { freshScenario, MILLISECOND, SECOND } from '../../../../src/sim/index.ts';
 import { bothWays } from '../../../../src/ui/core/run/linkLists.ts';
-import { minorityOf } from '../../../../src/ui/core/run/partitionSides.ts';
+import { minorityOf, sideOf } from '../../../../src/ui/core/run/partitionSides.ts';
 import { createConsoles } from '../../../../src/ui/core/stores/consoles.ts';
 import { type Frame, highestTermLeader, logEnd, logTerm } from '../../../../src/view/index.ts';
 import { openInlineRun } from '../../inlineRun.ts';
@@ -122,4 +122,18 @@ test.each([1, 2, 3])('with a write on each side, waits are short and the overwri
   expect(timeout).toBeLessThan(9);
   expect(overwrite).toBeGreaterThan(1.2);
   expect(overwrite).toBeLessThan(4);
+});
+
+test.each([false, true])('splitting the console puts the panes on different sides (both sessions on one side: %s)', (isChosen) => {
+  for (const member of [1, 2, 3, 4, 5]) {
+    const { run, play, store, active } = partitioned(5, 1);
+    play(40);
+    const side = sideOf(run.frame(), member)?.members ?? [];
+    expect(side).toContain(member);
+    store.getState().setMember(1, member);
+    if (isChosen) store.getState().setMember(2, side.find((other) => other !== member) ?? member);
+    store.getState().activateOtherPane();
+    expect(store.getState().panes).toHaveLength(2);
+    expect(side).not.toContain(active()?.member);
+  }
 });
