@@ -1,6 +1,7 @@
 /** The term colours of tokens.css are legible and distinguishable in every theme, also with a colour vision deficiency. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { mixColours } from '../../../src/ui/core/theme/cssTokens.ts';
 import { ciede2000, contrast, difference, VISIONS } from './colourMath.ts';
 
 const CSS = readFileSync(new URL('../../../src/ui/components/styles/tokens.css', import.meta.url), 'utf8');
@@ -56,9 +57,15 @@ describe.each(Object.entries(THEMES))('the %s theme', (_, selectors) => {
     expect(pairs.filter(([text, background]) => !(contrast(token(text), token(background)) >= WCAG_AA))).toEqual([]);
   });
 
+  it.each(TERMS)('has AA contrast for text on the tint of term %i', (term) => {
+    const tint = mixColours(token(`term-fill-${term}`), token('panel'), Number.parseFloat(token('fill-share')) / 100);
+    for (const text of ['text', 'text-2', `term-${term}`])
+      expect(contrast(token(text), tint), text).toBeGreaterThanOrEqual(WCAG_AA);
+  });
+
   describe.each([
     { prefix: 'term', neighbours: 19, anyTwo: 7 },
-    // A fill always has a border in its term's line colour.
+    // A fill always has its term's number on it, or a border in its line colour.
     { prefix: 'term-fill', neighbours: 14, anyTwo: 3.5 },
   ])('--$prefix-N', ({ prefix, neighbours, anyTwo }) => {
     const colour = (term: number) => token(`${prefix}-${term}`);

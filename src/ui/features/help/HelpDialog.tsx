@@ -142,7 +142,17 @@ function TermColoursIcon() {
   return (
     <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24">
       {[1, 2, 3, 4].map((hue, i) => (
-        <rect key={hue} data-hue={hue} x={i * 9} y={5} width={7} height={14} rx={2} fill="var(--term-color)" />
+        <rect
+          key={hue}
+          data-hue={hue}
+          x={i * 9 + 1}
+          y={5}
+          width={7}
+          height={14}
+          rx={2}
+          fill="var(--term-fill)"
+          stroke="var(--term-color)"
+        />
       ))}
     </svg>
   );

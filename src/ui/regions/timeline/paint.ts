@@ -69,7 +69,7 @@ function drawRun(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: Token
     if (band.to < plot.from || band.from > plot.to) continue;
     const x = Math.max(plot.left, xOf(plot, band.from));
     const isStrip = view.form === 'scrubber';
-    ctx.fillStyle = isStrip ? tokens.termColour(band.term) : tokens.mix(tokens.termColour(band.term), panel, opacity);
+    ctx.fillStyle = isStrip ? tokens.termColour(band.term) : tokens.mix(tokens.termFill(band.term), panel, opacity);
     const fillUntil = (time: number, inset: number) => {
       const width = Math.max(1, Math.min(plot.right, xOf(plot, time)) - x);
       ctx.fillRect(x, lanes.top + inset, width, lanes.bottom - lanes.top - 2 * inset);
@@ -93,9 +93,12 @@ function drawSegment(ctx: Context2D, { plot }: TimelineView, lanes: Lanes, segme
   ctx.setLineDash([]);
   switch (segment.role) {
     case 'leader':
+      ctx.fillStyle = tokens.termFill(segment.term);
+      ctx.lineWidth = 2;
       ctx.beginPath();
-      ctx.roundRect(from, y - thick / 2, Math.max(2, to - from - 1), thick, 1.5);
+      ctx.roundRect(from + 1, y - thick / 2, Math.max(1, to - from - 3), thick, 1.5);
       ctx.fill();
+      ctx.stroke();
       return;
     case 'follower': {
       // Before the first term there is no leader to follow, so the line is thin and grey.

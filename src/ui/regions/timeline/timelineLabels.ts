@@ -9,7 +9,7 @@ export function timelineLabels(messages: Messages, names: readonly string[]): Ti
   const name = (ordinal: number) => names[ordinal - 1] ?? '';
   return {
     missing: persistence.restoringHistory,
-    band: (term, leader) => [chrome.band(term, name(leader)), chrome.bandShort(term), String(term)],
+    band: (term, leader) => [chrome.band(term, name(leader)), chrome.bandShort(term)],
     event({ kind, action, text, members: [member = 0] }) {
       if (kind === 'call') return shortened(text);
       return action === undefined
