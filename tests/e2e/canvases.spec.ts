@@ -1,29 +1,15 @@
 /** The canvases are painted, in the colours of each theme. The checks look for the colour of the leader's term in screenshots. */
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { PNG } from 'pngjs';
 import { termHue } from '../../src/ui/core/theme/termHue.ts';
 import { test, whileVisible } from './fixtures.ts';
-import { advanceBy, advanceUntil, inPage, leaderOf, openPage, SECOND, stageMember } from './helpers.ts';
+import { advanceBy, advanceUntil, type Box, boxOf, inPage, leaderOf, openPage, SECOND, stageMember } from './helpers.ts';
 import { dockTab, openTimeline, timeline } from './navigation.ts';
-
-interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
 
 /** The largest difference in a colour channel at which a pixel still matches. Thin lines are antialiased. */
 const TOLERANCE = 24;
 /** The side of the square in which a message is expected, px. */
 const MESSAGE_SIDE = 40;
-
-async function boxOf(locator: Locator): Promise<Box> {
-  await expect(locator).toBeVisible();
-  const box = await locator.boundingBox();
-  if (box === null) throw new Error('the element has no box');
-  return box;
-}
 
 /** Counts the pixels of a colour (`#rrggbb`) in a part of the screen, and the rows and columns that have any. */
 async function sample(page: Page, clip: Box, colour: string): Promise<Record<'pixels' | 'rows' | 'columns', number>> {

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { EXERCISE_KINDS, generateExercise, nextExercise } from '../../src/practice/index.ts';
 import { expectAccessible } from './axe.ts';
 import { test } from './fixtures.ts';
-import { inPage, openUnseeded } from './helpers.ts';
+import { boxOf, inPage, openUnseeded } from './helpers.ts';
 import { whenAutosaving } from './navigation.ts';
 
 test('practice explains a wrong answer, shows its run, and continues where it was', async ({ page }) => {
@@ -19,9 +19,17 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
     await expect(dialog.getByRole('heading', { level: 3 })).toBeFocused();
     await expect(options.last()).toBeInViewport({ ratio: 1 });
     await expectAccessible(page, { within: 'dialog' });
+    const [frame, card, option] = await Promise.all([
+      boxOf(dialog),
+      boxOf(dialog.locator('[data-exercise]')),
+      boxOf(options.first()),
+    ]);
+    expect(frame.y + frame.height - card.y - card.height, 'the space below the exercise').toBeLessThan(30);
     await options.nth(exercise.answer === 0 ? 1 : 0).press('Enter');
     await page.keyboard.press('Enter');
     await expect(verdict).toBeFocused();
+    const scrolled = await dialog.evaluate(({ scrollTop }) => scrollTop);
+    expect((await boxOf(options.first())).y + scrolled, 'the options keep their place').toBeCloseTo(option.y, -1);
     await expect(verdict).toContainText(/Incorrect.*(Missed rule|Your log stays)/);
     await expectAccessible(page, { within: 'dialog' });
   });

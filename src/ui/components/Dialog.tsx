@@ -7,13 +7,15 @@ interface DialogProps {
   readonly labelledBy: string;
   /** 'content': as wide as its content. */
   readonly size: 'text' | 'page' | 'content';
+  /** Keeps its top edge in place, for content that grows while it is used. */
+  readonly isTopAligned?: boolean;
   /** Stays usable at the top of the window, above the dialog. */
   readonly banner?: ReactNode;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-export function Dialog({ labelledBy, size, banner, onClose, children }: DialogProps) {
+export function Dialog({ labelledBy, size, isTopAligned, banner, onClose, children }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (
@@ -23,6 +25,7 @@ export function Dialog({ labelledBy, size, banner, onClose, children }: DialogPr
       ref={dialog}
       className={styles.dialog}
       data-size={size}
+      data-top-aligned={isTopAligned || undefined}
       data-has-banner={Boolean(banner) || undefined}
       aria-labelledby={labelledBy}
       onClose={onClose}

@@ -30,7 +30,7 @@ export function PracticeDialog() {
     return () => markInUrl(false);
   }, []);
   return (
-    <Dialog labelledBy="practice-title" size="content" onClose={close}>
+    <Dialog labelledBy="practice-title" size="content" isTopAligned onClose={close}>
       <div className={styles.practice}>
         <DialogHeader id="practice-title" title={texts.title} close={texts.close} onClose={close} />
         {badSeed !== undefined && (
