@@ -52,3 +52,17 @@ test('a watch on an isolated member stays beside its writer, catches up after he
   await expect(page.getByRole('log')).toHaveCount(1);
   await expect(page.getByRole('log')).toContainText('watch color');
 });
+
+test('with two consoles, a failed command shows its whole hint', async ({ page }) => {
+  await openUnseeded(page);
+  await advanceUntilAnswered(page);
+  await actionButton(page, 'split').click();
+  await advanceBy(page, SECOND / 5);
+  await page.locator('[data-action="side-consoles"]').click();
+  await typeLine(page, 'put color blue');
+  await advanceBy(page, 6 * SECOND);
+  const log = page.locator('[data-pane="left"]').getByRole('log');
+  const hint = log.locator('[data-kind="hint"]');
+  await expect(hint).toBeInViewport({ ratio: 1 });
+  await expect(log.locator('[data-kind="stderr"]').last()).toBeInViewport({ ratio: 0.9 });
+});

@@ -11,6 +11,7 @@ type PageFlag =
   | 'back-button'
   | 'branch-button'
   | 'challenge'
+  | 'console-hint'
   | 'console-sheet'
   | 'failure'
   | 'inline-view'
