@@ -43,18 +43,22 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
       data-where={where}
     >
       <div className={styles.row}>
-        <p className={styles.title}>
-          <b>{number}</b> <span>{title}</span>
-        </p>
-        <Progress current={current} />
-        <p className={styles.expected}>{where === 'between' && <Prediction current={current} />}</p>
-        {where === 'branch' || where === 'challenge' ? (
-          <Button data-action="comeBack" onClick={player.returnToLesson}>
-            {messages.backToLesson}
-          </Button>
-        ) : (
-          <NavigationButtons current={current} />
-        )}
+        <div className={styles.position}>
+          <p className={styles.title}>
+            <b>{number}</b> <span>{title}</span>
+          </p>
+          <Progress current={current} />
+        </div>
+        <div className={styles.navigation}>
+          <p className={styles.expected}>{where === 'between' && <Prediction current={current} />}</p>
+          {where === 'branch' || where === 'challenge' ? (
+            <Button data-action="comeBack" onClick={player.returnToLesson}>
+              {messages.backToLesson}
+            </Button>
+          ) : (
+            <NavigationButtons current={current} />
+          )}
+        </div>
         <CloseButton data-action="leaveLesson" label={messages.leave} title={messages.leave} onClick={() => void player.leave()} />
       </div>
       {where === 'branch' && <p className={styles.note}>{messages.experimenting}</p>}
