@@ -1,10 +1,11 @@
 // Nothing overlaps, is clipped or is too small to read, and the ring keeps its room, at common window sizes and whatever is open.
 // Tests resize one page rather than load another. The project `fallback font` repeats those that are not tagged @bundled-fonts.
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,
+  boxOf,
   closeToast,
   inPage,
   leaderOf,
@@ -355,4 +356,42 @@ test('each region is maximized and restored, and a new branch shows its track', 
   await page.locator('[data-action="goOn"]').click();
   await expect(branchList(page).getByRole('listitem')).toHaveCount(2);
   await expect(dockTab(page, 'timeline')).toContainText('2 branches');
+});
+
+test('a toast covers no text of the conflict card, and not the clock of a phone', BUNDLED_FONTS, async ({ page }) => {
+  await openPage(page);
+  await partitionAndElect(page);
+  const toast = page.locator('[role="status"] > [data-tone]');
+  async function expectClear(size: Size, ...others: Locator[]): Promise<void> {
+    await resize(page, size);
+    await expect(toast).toBeInViewport({ ratio: 1 });
+    const a = await boxOf(toast);
+    for (const other of others) {
+      const b = await boxOf(other);
+      const overlap = Math.min(a.x + a.width - b.x, b.x + b.width - a.x, a.y + a.height - b.y, b.y + b.height - a.y);
+      expect(overlap, `${other}, ${size.width}×${size.height}`).toBeLessThanOrEqual(1);
+    }
+  }
+  const sides = page.locator('[data-action="side-consoles"]');
+  const phones = [PHONE, { width: 844, height: 390 }];
+  for (const size of [LAPTOP, DESKTOP]) await expectClear(size, page.getByRole('main'), region(page, 'prompt'));
+  for (const size of phones) await expectClear(size, region(page, 'transport'), sides, page.getByRole('tablist').last());
+  await sides.click();
+  for (const size of phones) await expectClear(size, region(page, 'transport'), page.getByRole('main'));
+});
+
+test('a lesson’s Next button follows the text and keeps its place', BUNDLED_FONTS, async ({ page }) => {
+  await openPage(page);
+  await openLesson(page, /Why 2N/);
+  const next = page.locator('[data-action="nextInLesson"]');
+  const text = page.locator('[data-marked] h2');
+  await expect(text).toHaveCSS('font-weight', '400');
+  const first = await boxOf(next);
+  await expect(async () => {
+    await next.dispatchEvent('click');
+    await expect(page.locator('[data-answer]').first()).toBeVisible({ timeout: 200 });
+  }).toPass({ intervals: [0] });
+  expect(await boxOf(next)).toEqual(first);
+  const answer = await boxOf(page.locator('[data-answer]').last());
+  expect(first.y).toBeGreaterThan(answer.y + answer.height);
 });

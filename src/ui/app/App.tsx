@@ -129,7 +129,6 @@ function Desktop() {
   const maximized = useWorkbench((state) => state.maximized);
   const hasRail = useHasRail();
   const isColumnTall = useTallColumn() && maximized === undefined;
-  const hasServerLog = usePanels((panels) => shownPanels(panels).includes('memberLog')) && maximized === undefined;
   return (
     <SharedTimelineScale>
       <div
@@ -151,7 +150,7 @@ function Desktop() {
             {hasRail && <PanelRail />}
           </div>
         </main>
-        <Toasts isAtTop={hasServerLog} />
+        <Toasts />
         <Dock isNarrow={isColumnTall} />
         <Scrubber />
       </div>

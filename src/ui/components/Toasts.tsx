@@ -1,4 +1,4 @@
-/** Shows the current toast with its Undo button: at the right end of the dock, or beside a phone's playback buttons. */
+/** Shows the current toast with its Undo button: over the scrubber, or over a phone's closed console. */
 import { m } from 'framer-motion';
 import { useEffect, useState } from 'react';
 import { useApp, useMessages } from '../core/appContext.tsx';
@@ -7,7 +7,7 @@ import { DISMISS_AFTER_MS } from '../core/stores/toasts.ts';
 import { Icon } from './Icon.tsx';
 import styles from './Toasts.module.css';
 
-/** @param isAtTop moves it to the top of the right column, off the newest lines of the server log */
+/** @param isAtTop for a layout without a scrubber */
 export function Toasts({ isAtTop = false }: { readonly isAtTop?: boolean }) {
   const messages = useMessages();
   const { toasts } = useApp();
