@@ -13,9 +13,9 @@ import { build } from 'vite';
 import type { BenchFigure } from '../../src/cli/bench/figure.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
-import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
+import { type DrawTimesScope, type Recorder, recordDrawTimes, recordMainThreadFrames } from './drawTimes.ts';
 import { startPutWorkload } from './putWorkload.ts';
-import { CASES, type Case, type FrameStats, frameFigures, startupFigures } from './raftscopeFigures.ts';
+import { CASES, type Case, type FrameStats, frameFigures, mainThreadFigures, startupFigures } from './raftscopeFigures.ts';
 import { ETCDSCOPE, measureStartup } from './startupTime.ts';
 
 const SECONDS = 8;
@@ -31,8 +31,13 @@ interface Peer {
   /** Resolves once there is a leader and the playback speed is set. */
   begin(page: Page, members: number): Promise<void>;
   load(page: Page, perSecond: number): Promise<void>;
-  /** Starts recording draw times in `globalThis.drawn`. Returns the page or worker that holds the list. */
-  startRecording(page: Page): Promise<Pick<Page, 'evaluate'>>;
+  /** Starts recording the frames of the worker that draws the stage. Undefined: the main thread draws it. */
+  readonly recordPainter?: (page: Page) => Promise<Recorder>;
+}
+
+interface Measurement {
+  readonly stage: FrameStats;
+  readonly mainThread: FrameStats;
 }
 
 const log = (line: string) => process.stderr.write(`${line}\n`);
@@ -44,7 +49,7 @@ async function main(folder: string): Promise<void> {
   const figures: BenchFigure[] = [];
   try {
     for (const each of CASES) {
-      const found = new Map<string, FrameStats[]>(peers.map(({ name }) => [name, []]));
+      const found = new Map<string, Measurement[]>(peers.map(({ name }) => [name, []]));
       for (let round = 0; round < ROUNDS; round++) {
         await inBrowser(each.oneCore === true, async (browser) => {
           for (const peer of peers) {
@@ -55,7 +60,11 @@ async function main(folder: string): Promise<void> {
           }
         });
       }
-      for (const [name, stats] of found) if (stats.length > 0) figures.push(...frameFigures(each, name, stats));
+      for (const [name, rounds] of found) {
+        if (rounds.length === 0) continue;
+        const [stage, mainThread] = [rounds.map((round) => round.stage), rounds.map((round) => round.mainThread)];
+        figures.push(...frameFigures(each, name, stage), ...mainThreadFigures(each, name, mainThread));
+      }
     }
     for (const [name, times] of await measureStartup([
       ETCDSCOPE,
@@ -70,7 +79,7 @@ async function main(folder: string): Promise<void> {
   }
 }
 
-async function measure(browser: Browser, peer: Peer, { requestsPerSecond, slower, members }: Case): Promise<FrameStats> {
+async function measure(browser: Browser, peer: Peer, { requestsPerSecond, slower, members }: Case): Promise<Measurement> {
   const page = await openPage(browser);
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
@@ -80,7 +89,14 @@ async function measure(browser: Browser, peer: Peer, { requestsPerSecond, slower
   if (requestsPerSecond > 0) await peer.load(page, requestsPerSecond);
   // Lets the number of requests in flight reach its steady state.
   await page.waitForTimeout(requestsPerSecond > 0 ? 10_000 : 1_500);
-  const scope = await peer.startRecording(page);
+  // One after the other, because asking the main thread for every frame adds to its work.
+  const painter = peer.recordPainter && (await sample(page, session, await peer.recordPainter(page)));
+  const mainThread = await sample(page, session, await recordMainThreadFrames(page));
+  await page.context().close();
+  return { stage: painter ?? mainThread, mainThread };
+}
+
+async function sample(page: Page, session: CDPSession, scope: Recorder): Promise<FrameStats> {
   await scope.evaluate(() => {
     (globalThis as unknown as DrawTimesScope).drawn.length = 0;
   });
@@ -88,7 +104,6 @@ async function measure(browser: Browser, peer: Peer, { requestsPerSecond, slower
   await page.waitForTimeout(SECONDS * 1_000);
   const stamps = await scope.evaluate(() => (globalThis as unknown as DrawTimesScope).drawn);
   const work = (await taskTime(session)) - before;
-  await page.context().close();
   const elapsed = (stamps.at(-1) ?? 0) - (stamps[0] ?? 0);
   const intervals = stamps.slice(1).map((stamp, i) => stamp - (stamps[i] ?? stamp));
   return {
@@ -148,17 +163,6 @@ function raftscope(url: string): Peer {
         document.body.dispatchEvent(key);
       }, ${1_000 / perSecond})`);
     },
-    async startRecording(page) {
-      await page.evaluate(() => {
-        const drawn: number[] = [];
-        (globalThis as unknown as DrawTimesScope).drawn = drawn;
-        requestAnimationFrame(function look(stamp) {
-          drawn.push(stamp);
-          requestAnimationFrame(look);
-        });
-      });
-      return page;
-    },
   };
 }
 
@@ -176,7 +180,7 @@ function etcdscope(url: string): Peer {
       await page.evaluate(`window.etcdscope.run().setPace(${PACE})`);
     },
     load: startPutWorkload,
-    startRecording: recordDrawTimes,
+    recordPainter: recordDrawTimes,
   };
 }
 

@@ -1,4 +1,4 @@
-/** Records when the stage is redrawn, by intercepting the `clearRect` with which the painter worker starts each drawing. */
+/** Records the frame times of the painter worker and of the main thread. */
 import type { Page, Worker } from 'playwright';
 
 export interface DrawTimesScope {
@@ -6,8 +6,23 @@ export interface DrawTimesScope {
   drawn: number[];
 }
 
-/** Starts recording into the worker's `globalThis.drawn`, and returns the worker. */
-export async function recordDrawTimes(page: Page): Promise<Pick<Page, 'evaluate'>> {
+/** The page or worker whose `globalThis.drawn` holds the times. */
+export type Recorder = Pick<Page, 'evaluate'>;
+
+/** Requests every animation frame of the main thread, and records those that it gets. */
+export async function recordMainThreadFrames(page: Page): Promise<Recorder> {
+  await page.evaluate(`(() => {
+    globalThis.drawn = [];
+    requestAnimationFrame(function record(stamp) {
+      drawn.push(stamp);
+      requestAnimationFrame(record);
+    });
+  })()`);
+  return page;
+}
+
+/** Records when the stage is redrawn, by intercepting the `clearRect` with which the painter worker starts each drawing. */
+export async function recordDrawTimes(page: Page): Promise<Recorder> {
   const isPainter = (worker: Worker) => worker.url().includes('painterWorker');
   const painter = page.workers().find(isPainter) ?? (await page.waitForEvent('worker', isPainter));
   await painter.evaluate(`(() => {
@@ -27,5 +42,5 @@ export async function recordDrawTimes(page: Page): Promise<Pick<Page, 'evaluate'
       clearRect.apply(this, box);
     };
   })()`);
-  return painter as unknown as Pick<Page, 'evaluate'>; // a worker's `evaluate` works like a page's
+  return painter as unknown as Recorder; // a worker's `evaluate` works like a page's
 }

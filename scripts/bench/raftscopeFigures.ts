@@ -23,11 +23,11 @@ export const CASES: readonly Case[] = [
 ];
 
 export interface FrameStats {
-  /** Stage redraws per second. */
+  /** Frames per second. */
   readonly frames: number;
-  /** 99th percentile of the interval between redraws, ms. */
+  /** 99th percentile of the interval between frames, ms. */
   readonly p99: number;
-  /** Main-thread CPU time per redraw, ms. */
+  /** Main-thread CPU time per frame, ms. */
   readonly work: number;
 }
 
@@ -41,6 +41,16 @@ export function frameFigures({ name }: Case, page: string, rounds: readonly Fram
     { id: `${prefix}/${name}/${page}/interval-p99`, value: median(rounds.map(({ p99 }) => p99)), unit: 'ms' },
     { id: `${prefix}/${name}/${page}/work`, value: median(rounds.map(({ work }) => work)), unit: 'ms' },
   ]);
+}
+
+/** @param rounds the main thread's own animation frames, whichever thread draws the stage */
+export function mainThreadFigures({ name }: Case, page: string, rounds: readonly FrameStats[]): readonly BenchFigure[] {
+  const id = `ui/beside/${name}/${page}/main-thread`;
+  return [
+    { id: `${id}/frames`, value: median(rounds.map(({ frames }) => frames)), unit: '/s' },
+    { id: `${id}/interval-p99`, value: median(rounds.map(({ p99 }) => p99)), unit: 'ms' },
+    { id: `${id}/work`, value: median(rounds.map(({ work }) => work)), unit: 'ms' },
+  ];
 }
 
 export function startupFigures(page: string, times: { readonly content: number; readonly alive: number }): readonly BenchFigure[] {
