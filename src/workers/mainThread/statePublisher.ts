@@ -1,14 +1,20 @@
-/** Publishes run state to subscribers, throttled to 10 Hz during playback. */
+/** Publishes run state to subscribers, throttled to 10 Hz during playback, and to 4 Hz while the run changes constantly. */
 import type { Frame } from '../../view/index.ts';
 import type { RunState } from './runInterface.ts';
 
-/**
- * Interval between publish ticks during playback, ms. Animation still runs every frame. A layout costs the same for one changed
- * word as for twenty, and text cannot be read faster.
- */
-const MIN_INTERVAL_MS = 100;
-/** The interval is at least this multiple of the last tick's render time, which keeps animation smooth on a slow machine. */
-const RENDER_TIME_MULTIPLE = 4;
+/** Limits the publish ticks during playback. Animation still runs every frame. */
+interface Throttle {
+  readonly minIntervalMs: number;
+  /** The interval is at least this multiple of the last tick's render time, which keeps animation smooth on a slow machine. */
+  readonly renderTimeMultiple: number;
+}
+
+/** A layout costs the same for one changed word as for twenty, and text cannot be read faster. */
+const NORMAL_THROTTLE: Throttle = { minIntervalMs: 100, renderTimeMultiple: 4 };
+/** Once every tick brings a change, no single change can be followed, so the frames matter more. */
+const BUSY_THROTTLE: Throttle = { minIntervalMs: 250, renderTimeMultiple: 12 };
+/** The run is busy after this many consecutive ticks with a change. */
+const BUSY_TICK_COUNT = 12;
 const MAX_INTERVAL_MS = 600;
 
 export interface StatePublisher {
@@ -49,6 +55,8 @@ export function createStatePublisher(
   let ticks = 0;
   let intervalMs = 0;
   let isFirstFrameAfterTick = false;
+  /** Consecutive ticks with a change. */
+  let changedTickCount = 0;
   let withholdCount = 0;
   let isJumpMarked = false;
 
@@ -104,14 +112,18 @@ export function createStatePublisher(
     },
     onAnimationFrame(nowMs) {
       // The first animation frame after a tick starts when the page has finished rendering that tick.
-      if (isFirstFrameAfterTick)
-        intervalMs = Math.max(MIN_INTERVAL_MS, Math.min(MAX_INTERVAL_MS, RENDER_TIME_MULTIPLE * (nowMs - lastTickMs)));
+      if (isFirstFrameAfterTick) {
+        const { minIntervalMs, renderTimeMultiple } = changedTickCount >= BUSY_TICK_COUNT ? BUSY_THROTTLE : NORMAL_THROTTLE;
+        intervalMs = Math.max(minIntervalMs, Math.min(MAX_INTERVAL_MS, renderTimeMultiple * (nowMs - lastTickMs)));
+      }
       isFirstFrameAfterTick = false;
       if (state.playing && nowMs - lastTickMs < intervalMs) return;
       lastTickMs = nowMs;
       ticks++;
       isFirstFrameAfterTick = true;
-      if (current().revision !== state.revision) publishNow({});
+      const hasChanged = current().revision !== state.revision;
+      changedTickCount = hasChanged ? changedTickCount + 1 : 0;
+      if (hasChanged) publishNow({});
     },
     tickCount: () => ticks,
   };

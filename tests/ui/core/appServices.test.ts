@@ -97,7 +97,7 @@ describe('scheduler', () => {
 });
 
 describe('paint rates', () => {
-  it('let the loop sleep every second frame, unless a painter needs every frame or something was invalidated', {
+  it('let the loop sleep every second frame, unless a frame was published, a painter needs every frame or something was invalidated', {
     tags: 'long',
   }, () => {
     const frames = manualFrames();
@@ -107,10 +107,17 @@ describe('paint rates', () => {
     const paint = vi.fn();
     scheduler.register(paint, 'second');
     run.play();
-    frames.run(2);
-    const before = { rests: frames.sleeps(), painted: paint.mock.calls.length };
-    frames.run(60);
-    expect(frames.sleeps() - before.rests).toBe(30);
+    while (frames.sleeps() === 0) frames.run(1);
+    const before = { sleeps: frames.sleeps(), painted: paint.mock.calls.length };
+    let publishCount = 0;
+    for (let i = 0; i < 30; i++) {
+      const { revision } = run.state();
+      frames.run(1);
+      if (run.state().revision === revision) frames.run(1);
+      else publishCount++;
+    }
+    expect(publishCount).toBeGreaterThan(0);
+    expect(frames.sleeps() - before.sleeps).toBe(30 - publishCount);
     expect(paint.mock.calls.length - before.painted).toBe(30);
     const sleepCount = frames.sleeps();
     scheduler.invalidate();

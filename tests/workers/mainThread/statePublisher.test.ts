@@ -59,6 +59,27 @@ describe('during playback', () => {
     expect(notifiedAt.length).toBeGreaterThanOrEqual(7);
     expect(notifiedAt.length).toBeLessThanOrEqual(10);
   });
+
+  test.each([
+    [17, 255],
+    [34, 408],
+    [100, 610],
+  ])('constant change that takes %i ms to render is published every %i ms', (busy, interval) => {
+    const { notifiedAt, run } = fakeRun(true, busy);
+    run(10_000);
+    const [before = 0, last = 0] = notifiedAt.slice(-2);
+    expect(last - before).toBe(interval);
+  });
+
+  test('one tick without a change restores the full rate', () => {
+    const { notifiedAt, run, publisher, change } = fakeRun(true);
+    run(3_000);
+    for (const now of [4_000, 5_000, 5_017]) publisher.onAnimationFrame(now);
+    change();
+    const before = notifiedAt.length;
+    publisher.onAnimationFrame(5_102);
+    expect(notifiedAt.length).toBe(before + 1);
+  });
 });
 
 test('while paused everything is published immediately', () => {

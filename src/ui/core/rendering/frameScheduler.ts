@@ -88,6 +88,8 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
     const moved = run.animate(nowMs);
     isTicking = false;
     if (moved) awakeSince = nowMs;
+    // The publisher takes the time until the next frame for React's render time, so the loop must not sleep in between.
+    const hasPublished = dirty && run.publishTicks() !== lastTick;
     if (moved || dirty || lastTick !== paintedTick) {
       const all = invalid || !run.state().playing;
       dirty = false;
@@ -98,7 +100,8 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
       lastTick = run.publishTicks();
       for (const [paint, rate] of painters) if (all || isDue[rate]) paint(run, nowMs);
     }
-    if (!dirty && run.state().playing && maySleep()) sleepFor(run.state().factor < SLOW_SPEED ? LONG_SLEEP_MS : SLEEP_MS);
+    if (!dirty && !hasPublished && run.state().playing && maySleep())
+      sleepFor(run.state().factor < SLOW_SPEED ? LONG_SLEEP_MS : SLEEP_MS);
     else if (dirty || run.state().playing || nowMs - awakeSince < LINGER_MS) requestTick();
   }
 

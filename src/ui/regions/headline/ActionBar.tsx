@@ -1,5 +1,6 @@
 /** The toolbar of common actions on the cluster (heal, start, crash, cut, split, put), for touch, keyboard and mouse alike. */
 
+import { memo } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { formatAction, type Messages } from '../../../i18n/index.ts';
 import { describeAction } from '../../../view/index.ts';
@@ -14,7 +15,8 @@ import { type ActionBarItem, actionBarItems, slotOf, undoesFault } from './actio
 import { FaultsButton } from './FaultsButton.tsx';
 import styles from './Headline.module.css';
 
-export function ActionBar() {
+/** Memoized, because the headline around it renders with every change of its sentence. */
+export const ActionBar = memo(function ActionBar() {
   const messages = useMessages();
   const app = useApp();
   const brief = useMedia(PHONE);
@@ -60,7 +62,7 @@ export function ActionBar() {
       {atLive ? <PendingActions /> : <BranchButton />}
     </div>
   );
-}
+});
 
 /** Shown while the playhead is in the past: starts a new branch there, without an action. */
 function BranchButton() {
