@@ -77,6 +77,16 @@ it.each([
   for (const text of ['leader', 'term 2']) expect(textsAt(4_000)[1]).toContain(text);
 });
 
+it('keeps the value and the term of a member whose client takes the row of its role', () => {
+  const layout = layoutStage(9, { width: 390, height: 450 }, 42);
+  const steps: Steps = [
+    [2_000, put(1, 1, 'k', 'v')],
+    [2_500, { ...put(2, 2, 'k', 'w'), client: 2 } as Action],
+  ]; // `put` returns a call
+  const values = draw(open(9, steps, 3_000), layout).map((member) => member.querySelector('[data-member-value]')?.textContent);
+  expect(values.slice(0, 3)).toEqual(['k=w, leader, term 1', 'k=w, term 1', 'k=w']);
+});
+
 it('draws mini logs only on request', () => {
   const run = open(3, [], 2_000);
   const cells = (hasMiniLogs: boolean) =>

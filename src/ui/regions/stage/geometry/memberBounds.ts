@@ -28,7 +28,7 @@ const ROWS: Readonly<Record<LabelDetail, readonly LabelRow[]>> = {
   full: ['value', 'log', 'role', 'client'],
   role: ['value', 'role', 'client'],
   narrow: ['value', 'role', 'client'],
-  client: ['role', 'client'],
+  client: ['value', 'client'],
   value: ['value', 'role'],
   term: ['role'],
   none: [],
@@ -58,7 +58,7 @@ export function labelSize(sizes: MemberSizes): Box {
  * member.
  *
  * @param label relative to the member's centre
- * @param content without a client, its two lines are free for a candidate's votes, and for a value that has no row of its own
+ * @param content without a client, its two lines are free for a candidate's votes, and for a role that has no row of its own
  */
 export function labelRows(
   sizes: MemberSizes,
@@ -67,7 +67,7 @@ export function labelRows(
 ): Partial<Record<LabelRow, number>> & { readonly align: number } {
   const reserved = ROWS[sizes.detail];
   const isFree = content !== 'client' && reserved.includes('client');
-  const rows = isFree ? [...new Set<LabelRow>(['value', ...reserved])].filter((row) => row !== 'client') : reserved;
+  const rows = isFree ? [...new Set<LabelRow>([...reserved, 'role'])].filter((row) => row !== 'client') : reserved;
   const share = -label.y / label.height;
   const beside = (['role', 'value', 'log', 'client'] as const).filter((row) => rows.includes(row));
   const order = (share > 0.6 ? rows.toReversed() : share > 0.2 ? beside : rows).flatMap((row): readonly LabelRow[] =>

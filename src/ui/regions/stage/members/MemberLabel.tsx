@@ -29,7 +29,7 @@ export function MemberLabel({ view, layout, rect }: MemberLabelProps) {
   const needsClientRows = votes.length > 0 || layout.detail === 'client';
   const hasClient = useFrame((frame) => needsClientRows && clientCalls(frame, view.ordinal, run.exampleCalls).length > 0);
   const rows = labelRows(layout, rect, hasClient ? 'client' : votes.length > 0 ? 'votes' : 'plain');
-  const role = roleLine(view, rows.votes === undefined ? votes : [], messages, rect.width, layout);
+  const role = roleLine(view, rows.votes === undefined && rows.role !== undefined ? votes : [], messages, rect.width, layout);
   // A member that is down has no value, so its state takes that row, which is nearer.
   const roleTop = view.health === 'up' ? rows.role : (rows.value ?? rows.role);
   const row = (top: number) =>
@@ -40,7 +40,9 @@ export function MemberLabel({ view, layout, rect }: MemberLabelProps) {
       maxWidth: rect.width,
       layout,
     }) as const;
-  const parts = valueParts(view, messages, rect.width, layout);
+  // Without a row for the role, the term follows the value, as does the role of a leader or a candidate.
+  const suffixes = [...(view.role === 'follower' ? [] : [role]), ...(hasTermInside(layout) ? [] : [messages.term(view.term)])];
+  const parts = valueParts(view, rows.role === undefined ? suffixes : [], messages, rect.width, layout);
   return (
     <g className={styles.label} transform={`translate(${round(rect.x)} ${round(rect.y)})`} data-member-label>
       {role !== '' && roleTop !== undefined && (
@@ -67,6 +69,7 @@ export function MemberLabel({ view, layout, rect }: MemberLabelProps) {
           {parts[0]}
           <tspan className={styles.current}>{parts[1]}</tspan>
           <tspan className={styles.note}>{parts[2]}</tspan>
+          {parts[3] !== '' && <tspan className={styles.role}>{parts[3]}</tspan>}
         </FittedText>
       )}
     </g>
@@ -87,15 +90,18 @@ function roleLine(view: MemberView, votes: readonly string[], messages: StageMes
 }
 
 /**
- * The value line in three parts, of which the middle one is emphasized: `key=`, the applied value and a note that it is old; or
+ * The value line in four parts, of which the second is emphasized: `key=`, the applied value and a note that it is old; or
  * `key=applied→` and `uncommitted?`. The key is shortened first, keeping its end, which is the distinctive part.
+ *
+ * @param suffixes for the last part: the first that fits, or else the last
  */
 function valueParts(
   view: MemberView,
+  suffixes: readonly string[],
   messages: StageMessages,
   width: number,
   layout: StageLayout,
-): readonly [string, string, string] {
+): readonly [string, string, string, string] {
   const { followedKey, value, isValueOld, pendingValue } = view;
   const short = (text: string, share: number) => shorten([text], width * share, layout);
   const [before, newest, note] =
@@ -104,11 +110,13 @@ function valueParts(
       : value === undefined
         ? [messages.noValue, '', '']
         : ['', short(value, 0.7), isValueOld ? `\u00a0${messages.oldValue}` : ''];
+  const forms = suffixes.map((each) => messages.comma + each);
+  const suffix = forms.find((each) => fits(before + newest + note + each, width, layout)) ?? forms.at(-1) ?? '';
   const chars = [...followedKey].slice(-20);
   const endings = chars.slice(5).map((_, i) => `…${chars.slice(i + 1).join('')}`);
   const key =
     [followedKey, ...endings]
       .map((each) => each + (newest === '' ? ' ' : '='))
-      .find((each) => fits(each + before + newest + note, width, layout)) ?? '';
-  return [key + before, newest, note];
+      .find((each) => fits(each + before + newest + note + suffix, width, layout)) ?? '';
+  return [key + before, newest, note, suffix];
 }
