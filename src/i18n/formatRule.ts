@@ -29,10 +29,12 @@ export interface UseExplanation {
   readonly citation: CitationText;
 }
 
-/** @param member the member that has used the rule */
-export function explainUse(messages: Messages, member: number, use: RuleUse, nameOf: NameOf): UseExplanation {
+/** @param who the member that has used the rule, or the members of a step that have used it alike */
+export function explainUse(messages: Messages, who: number | readonly number[], use: RuleUse, nameOf: NameOf): UseExplanation {
+  const members = [who].flat();
+  const self = rulesMessages(messages).members(members.map(nameOf));
   // Each rule's function takes that rule's use, which the type checker cannot correlate.
   const format = rulesMessages(messages).uses[use.rule] as (use: RuleUse, names: UseNames) => UseSentences;
-  const [short, full] = format(use, { member, self: nameOf(member), name: nameOf });
+  const [short, full] = format(use, { member: members[0] ?? 0, self, isPlural: members.length > 1, name: nameOf });
   return { short, full, citation: formatCitation(messages, CITATIONS[use.rule]) };
 }

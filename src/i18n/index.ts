@@ -60,6 +60,7 @@ export * from './formatGrades.ts';
 export { formatHint } from './formatHint.ts';
 export { explainUse, ruleName } from './formatRule.ts';
 export { formatRunReadError } from './formatRunReadError.ts';
+export { formatStep } from './formatStep.ts';
 export { formatViolation, type ViolationTexts } from './formatViolation.ts';
 export { formatWhy, type WhyTexts } from './formatWhy.ts';
 export type { Messages };

@@ -119,6 +119,7 @@ export { type WriteOutcome, writeOutcomeOf } from './selectors/requestState.ts';
 export * from './sequence/index.ts';
 export * from './serverLogPanelData.ts';
 export * from './stageSelectors.ts';
+export { nextStep, type PlaybackStep, previousStep, type StepSubject } from './steps/findStep.ts';
 export { createTimelineBuilder, type TimelineBuilder, updateTimeline } from './timelineBuilder.ts';
 export {
   cloneViewCheckpoint,

@@ -84,4 +84,4 @@ export const loadLocalServer = () => import('./mainThread/localServer.ts');
 
 /** Lazy-loads the bridge that connects external clients to a run. */
 export const loadExternalClients = () => import('./mainThread/externalClients/clientBridge.ts');
-export { previousStepTime } from './mainThread/stepTargets.ts';
+export { currentStep, previousStepTime } from './mainThread/stepTargets.ts';

@@ -271,7 +271,10 @@ test('moving through time', async ({ page }) => {
     // Step back to the start of the last example put.
     const callTime = await inPage(page, (run) => run.timeline().events.findLast(({ kind }) => kind === 'call')?.time ?? 0);
     const playhead = () => inPage(page, (run) => run.playhead());
-    while ((await playhead()) > callTime) await page.keyboard.press('ArrowLeft');
+    while ((await playhead()) > callTime) {
+      await page.keyboard.press('ArrowLeft');
+      await inPage(page, (run) => run.whenIdle());
+    }
     expect(await playhead()).toBe(callTime);
     expect(await inPage(page, (run) => run.frame().calls.at(-1)?.state)).toBe('open');
     await page.keyboard.press('l');

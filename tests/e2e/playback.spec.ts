@@ -20,6 +20,12 @@ test('steps go forward to decisions and rows, and back; a paused page paints not
   const decided = await inPage(page, (run) => run.playhead());
   await expect(clock).not.toHaveText(pausedAt);
 
+  const caption = page.locator('[data-step-caption]');
+  await test.step('the line under the headline says what the step did, and is announced', async () => {
+    await expect(caption).toHaveText(/^On n1’s forwarded proposal, n4, .* as entry 15\.$/);
+    await expect(page.locator('[data-step-announcement][aria-live="polite"]')).toHaveText(await caption.innerText());
+  });
+
   await page.locator('body').press('Shift+ArrowRight');
   await expect.poll(() => inPage(page, (run) => run.live())).toBeGreaterThan(decided);
   await inPage(page, (run) => run.whenIdle());
@@ -31,20 +37,24 @@ test('steps go forward to decisions and rows, and back; a paused page paints not
 
   // Each step back goes to an earlier decision, and stepping forward returns to the same times.
   await page.getByRole('button', { name: 'Previous step' }).click();
+  await inPage(page, (run) => run.whenIdle());
   const back = await inPage(page, (run) => ({ at: run.playhead(), atLive: run.state().atLive, live: run.live() }));
   expect(back.atLive).toBe(false);
   expect(back.at).toBeLessThan(decision);
   expect(back.live).toBe(decision);
   await page.locator('body').press('ArrowLeft');
+  await inPage(page, (run) => run.whenIdle());
   const further = await inPage(page, (run) => run.playhead());
   expect(further).toBeLessThan(back.at);
   await page.locator('body').press('ArrowRight');
+  await inPage(page, (run) => run.whenIdle());
   expect(await inPage(page, (run) => run.playhead())).toBe(back.at);
   await page.locator('body').press('l');
   expect(await inPage(page, (run) => run.state().atLive)).toBe(true);
 
   await page.getByRole('group', { name: 'Playback' }).getByRole('button', { name: 'Play' }).click();
   await expect.poll(() => inPage(page, (run) => run.state().playing)).toBe(true);
+  await expect(caption).toHaveCount(0);
   const before = await page.evaluate(() => window.etcdscope?.paints() ?? 0);
   await expect.poll(() => page.evaluate(() => window.etcdscope?.paints() ?? 0)).toBeGreaterThan(before);
   await page.getByRole('button', { name: 'Pause' }).click();

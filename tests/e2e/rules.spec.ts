@@ -32,8 +32,14 @@ test('the rules go to their uses, and follow the steps', async ({ page }) => {
   await rules.getByRole('checkbox').check();
   await expect(rule('readIndex')).toHaveCount(1);
   await rules.getByRole('checkbox').uncheck();
-  for (let step = 0; step < 20 && !(await inPage(page, (run) => run.frame().members.some(({ role }) => role === 'leader'))); step++)
+  for (
+    let step = 0;
+    step < 20 && !(await inPage(page, (run) => run.frame().members.some(({ role }) => role === 'leader')));
+    step++
+  ) {
     await pressShortcut(page, 'ArrowRight');
+    await inPage(page, (run) => run.whenIdle());
+  }
   await expect(rule('winElection')).toContainText('won the election for term');
   await expect(rule('winElection')).toBeInViewport({ ratio: 0.9 });
 

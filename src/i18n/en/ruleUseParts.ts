@@ -7,6 +7,8 @@ export interface UseNames {
   /** The member that has used the rule, and its name. */
   readonly member: number;
   readonly self: string;
+  /** `self` lists several members that have decided alike. Only the rules that a broadcast triggers have a plural. */
+  readonly isPlural: boolean;
   readonly name: NameOf;
 }
 

@@ -25,7 +25,13 @@ const DROPPED = {
 const entries = (range: FocusRange) => `${range.first === range.last ? 'entry' : 'entries'} ${formatRange(range)}`;
 const members = (all: readonly number[], name: NameOf) => list(all.map(name)) || 'no member';
 const rejected = (candidate: number, { self, name }: UseNames) => `${self} rejected ${name(candidate)}’s request for a vote`;
-const older = ({ term, currentTerm }: TermCheck) => `term ${term} is below its currentTerm ${currentTerm}`;
+const it = ({ isPlural }: UseNames) => (isPlural ? 'they' : 'it');
+const its = ({ isPlural }: UseNames) => (isPlural ? 'their' : 'its');
+const logEnds = ({ isPlural }: UseNames) => (isPlural ? 'their logs end' : 'its log ends');
+/** A noun of which each member has one: "its disk", "their disks". */
+const own = (names: UseNames, noun: string) => `${its(names)} ${noun}${names.isPlural ? 's' : ''}`;
+const older = ({ term, currentTerm }: TermCheck, names: UseNames) =>
+  `term ${term} is below ${its(names)} currentTerm ${currentTerm}`;
 
 function quorum({ voters, votersOutgoing, quorum: needed, quorumOutgoing }: VoteCount['config']): string {
   if (votersOutgoing.length === 0) return `a quorum is ${needed} of ${voters.length}`;
@@ -40,8 +46,9 @@ function count({ tally, config }: VoteCount, isPreVote: boolean, name: NameOf): 
 }
 
 /** @param refusal what the member did if the term is older */
-function termCheck(use: TermCheck, { self, name }: UseNames, refusal: string): UseSentences {
-  if (use.term < use.currentTerm) return ['no: term too old', `${self} ${refusal}: ${older(use)}.`];
+function termCheck(use: TermCheck, names: UseNames, refusal: string): UseSentences {
+  const { self, name } = names;
+  if (use.term < use.currentTerm) return ['no: term too old', `${self} ${refusal}: ${older(use, names)}.`];
   return ['term is current', `${name(use.from)}’s term ${use.term} is not below ${self}’s currentTerm ${use.currentTerm}.`];
 }
 
@@ -53,13 +60,14 @@ function timeout(use: Omit<RuleUseOf<'followerTimeout'>, 'rule'>, { self, name }
 }
 
 export const ruleUses: RuleUseTexts = {
-  persist: ({ ballot, entries: saved, snapshot }, { self, name }) => {
+  persist: ({ ballot, entries: saved, snapshot }, names) => {
+    const { self, name } = names;
     const parts = [
       ...(ballot ? [`currentTerm ${ballot.term}`, `votedFor ${ballot.vote === 0 ? 'none' : name(ballot.vote)}`] : []),
       ...(snapshot > 0 ? [`the snapshot at index ${snapshot}`] : []),
       ...(saved ? [entries(saved)] : []),
     ];
-    return ['saved to disk', `${self} saved ${list(parts)} to its disk (fsync).`];
+    return ['saved to disk', `${self} saved ${list(parts)} to ${own(names, 'disk')} (fsync).`];
   },
   voteTerm: (use, names) => termCheck(use, names, `gave ${names.name(use.from)} no vote`),
   voteOnce: ({ term, votedFor, candidate, outcome }, names) => {
@@ -69,18 +77,21 @@ export const ruleUses: RuleUseTexts = {
         ? ['not voted yet', `${self} had not voted in term ${term}.`]
         : ['same candidate', `${self} had voted for the same candidate, ${name(candidate)}, in term ${term}.`];
     const choice = votedFor === member ? 'itself' : name(votedFor);
-    return ['no: already voted', `${rejected(candidate, names)}: it had given its one vote of term ${term} to ${choice}.`];
+    return [
+      'no: already voted',
+      `${rejected(candidate, names)}: ${it(names)} had given ${its(names)} one vote of term ${term} to ${choice}.`,
+    ];
   },
   voteUpToDate: (use, names) => {
-    const { candidateLast: theirs, ownLast: own } = use;
+    const { candidateLast: theirs, ownLast } = use;
     const other = names.name(use.candidate);
-    const decisive = theirs.term === own.term ? 'with equal last terms, the longer log wins' : 'the later last term wins';
+    const decisive = theirs.term === ownLast.term ? 'with equal last terms, the longer log wins' : 'the later last term wins';
     const compared =
-      theirs.term === own.term && theirs.index === own.index
-        ? `both logs end at ${position(own)}`
-        : `${other}’s log ends at ${position(theirs)} and its own at ${position(own)}; ${decisive}`;
+      theirs.term === ownLast.term && theirs.index === ownLast.index
+        ? `${names.isPlural ? 'all these' : 'both'} logs end at ${position(ownLast)}`
+        : `${other}’s log ends at ${position(theirs)} and ${its(names)} own at ${position(ownLast)}; ${decisive}`;
     if (!use.isGranted) return ['no: log too old', `${rejected(use.candidate, names)}: ${compared}.`];
-    const granted = `${names.self} granted ${other} its ${voteNoun(use.isPreVote)}`;
+    const granted = `${names.self} granted ${other} ${own(names, voteNoun(use.isPreVote))}`;
     return isOlder(use)
       ? ['yes, despite an old log', `${granted} anyway: ${compared}.`]
       : ['yes: log up to date', `${granted}: ${compared}.`];
@@ -93,30 +104,31 @@ export const ruleUses: RuleUseTexts = {
         ? `rejected ${names.name(use.from)}’s request`
         : `ignored ${names.name(use.from)}’s request, as etcd does without PreVote and CheckQuorum`,
     ),
-  appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }, { self }) => {
-    const did = `${self} ${isAccepted ? 'accepted' : 'rejected'} the AppendEntries`;
+  appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }, names) => {
+    const did = `${names.self} ${isAccepted ? 'accepted' : 'rejected'} the AppendEntries`;
     if (ownTerm === undefined)
-      return ['no: log too short', `${did}: its log ends at index ${lastIndex}, before prevLogIndex ${prev.index}.`];
+      return ['no: log too short', `${did}: ${logEnds(names)} at index ${lastIndex}, before prevLogIndex ${prev.index}.`];
     if (prev.index === 0) return ['logs match', `${did}: prevLogIndex is 0, which every log matches.`];
-    const own = `its entry ${prev.index} has term ${ownTerm}`;
-    if (ownTerm === prev.term) return ['logs match', `${did}: ${own}, as prevLogTerm requires.`];
-    const mismatch = `${own}, but prevLogTerm is ${prev.term}`;
+    const entry = `${its(names)} entry ${prev.index} has term ${ownTerm}`;
+    if (ownTerm === prev.term) return ['logs match', `${did}: ${entry}, as prevLogTerm requires.`];
+    const mismatch = `${entry}, but prevLogTerm is ${prev.term}`;
     return isAccepted ? ['yes, although logs differ', `${did} anyway: ${mismatch}.`] : ['no: logs differ', `${did}: ${mismatch}.`];
   },
-  appendConflict: ({ conflict, removed }, { self }) => {
+  appendConflict: ({ conflict, removed }, names) => {
+    const { self } = names;
     const why = conflict
-      ? `at index ${conflict.index} it had term ${conflict.ownTerm}, which conflicts with the leader’s term ${conflict.term} there`
+      ? `at index ${conflict.index} ${it(names)} had term ${conflict.ownTerm}, which conflicts with the leader’s term ${conflict.term} there`
       : 'no entry conflicts with the leader’s';
     if (removed === undefined) return ['nothing deleted', `${self} deleted nothing: ${why}.`];
     return [`deleted ${formatRange(removed)}`, `${self} deleted ${entries(removed)}${conflict ? '' : ' anyway'}: ${why}.`];
   },
-  appendNew: ({ sent, appended, lastIndex }, { self }) => [
+  appendNew: ({ sent, appended, lastIndex }, names) => [
     appended ? `appended ${formatRange(appended)}` : 'nothing new',
-    `${self} ${appended ? `appended the leader’s ${entries(appended)}` : `already had ${entries(sent)}`}; its log ends at index ${lastIndex}.`,
+    `${names.self} ${appended ? `appended the leader’s ${entries(appended)}` : `already had ${entries(sent)}`}; ${logEnds(names)} at index ${lastIndex}.`,
   ],
-  appendCommit: ({ leaderCommit, lastNew, before, after }, { self }) => [
+  appendCommit: ({ leaderCommit, lastNew, before, after }, names) => [
     after > before ? `committed ${after}` : `commit stays ${before}`,
-    `${self} ${after > before ? `raised its commitIndex from ${before} to ${after}` : `kept its commitIndex at ${before}`}: leaderCommit is ${leaderCommit}${lastNew === undefined ? '' : `, and the last new index is ${lastNew}`}.`,
+    `${names.self} ${after > before ? `raised ${its(names)} commitIndex from ${before} to ${after}` : `kept ${its(names)} commitIndex at ${before}`}: leaderCommit is ${leaderCommit}${lastNew === undefined ? '' : `, and the last new index is ${lastNew}`}.`,
   ],
   snapshotSend: ({ to, firstIndex }, { self, name }) => [
     'sent a snapshot',
@@ -137,13 +149,14 @@ export const ruleUses: RuleUseTexts = {
     `applied ${index}`,
     `${self} applied its log up to entry ${index}: its commitIndex is ${commit}.`,
   ],
-  higherTerm: ({ from, term, currentTerm, role }, { self, name }) => {
+  higherTerm: ({ from, term, currentTerm, role }, { self, name, isPlural }) => {
+    const a = (noun: string) => (isPlural ? `${noun}s` : `a ${noun}`);
     const why = `${name(from)}’s message carried that higher term`;
     if (role === 'StateFollower')
       return [`moved to term ${term}`, `${self} moved from term ${currentTerm} to term ${term}: ${why}.`];
     return [
       `stepped down: term ${term}`,
-      `${self}, a ${ROLE_NAMES[role]} in term ${currentTerm}, became a follower in term ${term}: ${why}.`,
+      `${self}, ${a(ROLE_NAMES[role])} in term ${currentTerm}, became ${a('follower')} in term ${term}: ${why}.`,
     ];
   },
   followerTimeout: timeout,
@@ -205,7 +218,7 @@ export const ruleUses: RuleUseTexts = {
   ],
   leaderKnown: ({ leader, candidate }, names) => [
     'no: has a leader',
-    `${rejected(candidate, names)}: it already knew ${names.name(leader)} as the leader of that term.`,
+    `${rejected(candidate, names)}: ${it(names)} already knew ${names.name(leader)} as the leader of that term.`,
   ],
   belowCommit: ({ prevIndex, commit }, { self }) => [
     'already committed',
@@ -230,8 +243,10 @@ export const ruleUses: RuleUseTexts = {
       `${self} did not campaign: it is no voter, or must first apply a snapshot or a configuration change.`,
     ];
   },
-  staleMessage: (use, { self, name }) => {
-    if (use.step === 'olderTerm') return ['ignored: term too old', `${self} ignored ${name(use.from)}’s message: ${older(use)}.`];
+  staleMessage: (use, names) => {
+    const { self, name } = names;
+    if (use.step === 'olderTerm')
+      return ['ignored: term too old', `${self} ignored ${name(use.from)}’s message: ${older(use, names)}.`];
     if (use.step === 'wrongRole')
       return [`ignored by a ${ROLE_NAMES[use.role]}`, `${self} ignored the message: a ${ROLE_NAMES[use.role]} has no use for it.`];
     return [
@@ -282,11 +297,12 @@ export const ruleUses: RuleUseTexts = {
     'cannot win',
     `${self} could no longer win its ${use.isPreVote ? 'PreVote round' : 'election'}, and became a follower again: ${count(use, use.isPreVote, name)}.`,
   ],
-  separateHeartbeats: (use, { self, name }) => {
+  separateHeartbeats: (use, names) => {
+    const { self, name } = names;
     if (use.step === 'received')
       return [
         'timer reset',
-        `${self} reset its election timer on leader ${name(use.leader)}’s heartbeat, which has commit index ${use.leaderCommit} and does not compare the logs.`,
+        `${self} reset ${own(names, 'election timer')} on leader ${name(use.leader)}’s heartbeat, which has commit index ${use.leaderCommit} and does not compare the logs.`,
       ];
     if (use.step === 'acknowledged')
       return [

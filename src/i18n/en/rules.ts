@@ -1,6 +1,7 @@
 /** The Rules panel: the rules of Figure 2 and Figure 13 in our own words, and etcd's departures from them. */
 import type { AnyRule, Citation, RuleSection } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
+import { list } from './lists.ts';
 import { ruleUses } from './ruleUses.ts';
 
 const sections: Readonly<Record<RuleSection, string>> = {
@@ -75,6 +76,7 @@ export const rules = {
   sections,
   table,
   uses: ruleUses,
+  members: (names: readonly string[]) => list(names),
   /** The short name and the full title of each source of a citation. */
   sources: {
     paper: ['Raft', 'In Search of an Understandable Consensus Algorithm (Extended Version)'],

@@ -21,7 +21,7 @@ const MESSAGE_NAMES: Readonly<Partial<Record<MessageType, string>>> = {
   MsgTimeoutNow: 'TimeoutNow',
 };
 
-function messageName(type: MessageType | undefined): string {
+export function messageName(type: MessageType | undefined): string {
   return type === undefined ? 'message' : (MESSAGE_NAMES[type] ?? type);
 }
 

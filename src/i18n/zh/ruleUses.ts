@@ -21,6 +21,7 @@ const DROPPED = { noLeader: '它不知道谁是 Leader', removed: '它已被移�
 const entries = (range: FocusRange) => `条目 ${formatRange(range)}`;
 const members = (all: readonly number[], name: NameOf) => all.map(name).join('、') || '无';
 const rejected = (candidate: number, { self, name }: UseNames) => `${self} 拒绝了 ${name(candidate)} 的投票请求`;
+const it = ({ isPlural }: UseNames) => (isPlural ? '它们' : '它');
 const older = ({ term, currentTerm }: TermCheck) => `对方的任期 ${term} 低于自己的 currentTerm ${currentTerm}`;
 
 function quorum({ voters, votersOutgoing, quorum: needed, quorumOutgoing }: VoteCount['config']): string {
@@ -64,7 +65,10 @@ export const ruleUses: RuleUseTexts = {
         ? ['尚未投票', `${self} 在任期 ${term} 还没投过票。`]
         : ['同一个 Candidate', `${self} 在任期 ${term} 投的正是 ${name(candidate)}。`];
     const choice = votedFor === member ? '自己' : ` ${name(votedFor)}`;
-    return ['拒绝：已投过票', `${rejected(candidate, names)}：它在任期 ${term} 只有一票，已投给${choice}。`];
+    return [
+      '拒绝：已投过票',
+      `${rejected(candidate, names)}：${it(names)}在任期 ${term} ${names.isPlural ? '各' : '只'}有一票，已投给${choice}。`,
+    ];
   },
   voteUpToDate: (use, names) => {
     const { candidateLast: theirs, ownLast: own } = use;
@@ -72,7 +76,7 @@ export const ruleUses: RuleUseTexts = {
     const decisive = theirs.term === own.term ? '任期相同时，日志长的算新' : '最后任期大的算新';
     const compared =
       theirs.term === own.term && theirs.index === own.index
-        ? `双方的最后一个条目都是${position(own)}`
+        ? `${names.isPlural ? '这些节点' : '双方'}的最后一个条目都是${position(own)}`
         : `${other} 的最后一个条目是${position(theirs)}，自己的是${position(own)}；${decisive}`;
     if (!use.isGranted) return ['拒绝：日志过旧', `${rejected(use.candidate, names)}：${compared}。`];
     const granted = `把${voteNoun(use.isPreVote)}投给了 ${other}：${compared}。`;
@@ -86,19 +90,21 @@ export const ruleUses: RuleUseTexts = {
         ? `拒绝了 ${names.name(use.from)} 的请求`
         : `忽略了 ${names.name(use.from)} 的请求（未启用 PreVote 和 CheckQuorum 时，etcd 不作响应）`,
     ),
-  appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }, { self }) => {
+  appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }, names) => {
+    const { self } = names;
     const did = `${isAccepted ? '接受' : '拒绝'}了 AppendEntries`;
     if (ownTerm === undefined)
-      return ['拒绝：日志太短', `${self} ${did}：它的日志只到索引 ${lastIndex}，没有 prevLogIndex ${prev.index}。`];
+      return ['拒绝：日志太短', `${self} ${did}：${it(names)}的日志只到索引 ${lastIndex}，没有 prevLogIndex ${prev.index}。`];
     if (prev.index === 0) return ['日志匹配', `${self} ${did}：prevLogIndex 为 0，任何日志都匹配。`];
-    const own = `它的条目 ${prev.index} 的任期是 ${ownTerm}`;
+    const own = `${it(names)}的条目 ${prev.index} 的任期是 ${ownTerm}`;
     if (ownTerm === prev.term) return ['日志匹配', `${self} ${did}：${own}，与 prevLogTerm 一致。`];
     const mismatch = `${did}：${own}，而 prevLogTerm 是 ${prev.term}。`;
     return isAccepted ? ['日志不匹配，仍然接受', `${self} 仍然${mismatch}`] : ['拒绝：日志不匹配', `${self} ${mismatch}`];
   },
-  appendConflict: ({ conflict, removed }, { self }) => {
+  appendConflict: ({ conflict, removed }, names) => {
+    const { self } = names;
     const why = conflict
-      ? `它的条目 ${conflict.index} 的任期是 ${conflict.ownTerm}，Leader 的是 ${conflict.term}`
+      ? `${it(names)}的条目 ${conflict.index} 的任期是 ${conflict.ownTerm}，Leader 的是 ${conflict.term}`
       : '没有与 Leader 冲突的条目';
     if (removed === undefined) return ['不删除条目', `${self} 没有删除条目：${why}。`];
     return [`删除 ${formatRange(removed)}`, `${self} ${conflict ? '' : '仍然'}删除了${entries(removed)}：${why}。`];
@@ -189,7 +195,7 @@ export const ruleUses: RuleUseTexts = {
   ],
   leaderKnown: ({ leader, candidate }, names) => [
     '拒绝：已有 Leader',
-    `${rejected(candidate, names)}：它已经知道该任期的 Leader 是 ${names.name(leader)}。`,
+    `${rejected(candidate, names)}：${it(names)}已经知道该任期的 Leader 是 ${names.name(leader)}。`,
   ],
   belowCommit: ({ prevIndex, commit }, { self }) => [
     '早已提交',

@@ -23,7 +23,7 @@ const MESSAGE_NAMES: Readonly<Partial<Record<MessageType, string>>> = {
 };
 
 /** A name that begins with a Latin letter includes the space before it. */
-function messageName(type: MessageType | undefined): string {
+export function messageName(type: MessageType | undefined): string {
   return type === undefined ? '消息' : (MESSAGE_NAMES[type] ?? ` ${type} 消息`);
 }
 

@@ -315,10 +315,14 @@ const DECISION_MESSAGES: readonly number[] = [
   MESSAGE_CODE.readIndexAnswer,
 ];
 
-/** Where a step ends: at a decision; at a decision or a heartbeat (for an idle cluster); or at any row but a phase row. */
-export type StopAt = 'decision' | 'heartbeat' | 'row';
+/**
+ * Where an advance ends: at a decision; at a decision or a heartbeat (for an idle cluster); at any row but a phase row; or at any
+ * activity other than the arrival of a heartbeat or of its response.
+ */
+export type StopAt = 'decision' | 'heartbeat' | 'row' | 'activity';
 
 export function endsStep(row: Row, stop: StopAt): boolean {
+  if (stop === 'activity') return row.kind === ROW_KIND.send ? row.p !== MESSAGE_CODE.heartbeatAck : row.kind !== ROW_KIND.timer;
   const isHeartbeat = row.kind === ROW_KIND.send && row.p === MESSAGE_CODE.heartbeat;
   return (stop === 'row' && row.kind !== ROW_KIND.phase) || (stop === 'heartbeat' && isHeartbeat) || isDecision(row);
 }

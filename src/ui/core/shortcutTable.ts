@@ -170,11 +170,13 @@ export function togglePlayback({ pageState, runs }: AppServices): void {
 }
 
 export function stepBack({ pageState, runs }: AppServices): void {
-  if (!pageState.getState().navigateLesson('back')) runs.getState().run.stepBack();
+  if (!pageState.getState().navigateLesson('back')) void runs.getState().run.goToStep('previous');
 }
 
 export function stepForward({ pageState, runs }: AppServices, { shiftKey }: Pick<KeyPress, 'shiftKey'>): void {
-  if (shiftKey || !pageState.getState().navigateLesson('next')) runs.getState().run.step(shiftKey ? 'row' : 'decision');
+  const { run } = runs.getState();
+  if (shiftKey) run.step('row');
+  else if (!pageState.getState().navigateLesson('next')) void run.goToStep('next');
 }
 
 /** Goes to the previous or next lesson step or annotation, if there is one. */

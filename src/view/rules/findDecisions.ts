@@ -39,18 +39,26 @@ export function decisionsOfStep(log: EventLog, previousStop: SimTime, playhead: 
   return [...byMember.values()]
     .flatMap((own) => {
       const [main] = own.toSorted((a, b) => isCurrent(b) - isCurrent(a) || byImportance(a, b));
-      return main === undefined ? [] : withContext(log, main, own);
+      return main === undefined ? [] : withContext(log, main);
     })
     .sort((a, b) => instructive(b) - instructive(a) || (instructive(a) ? 0 : atStop(b) - atStop(a)) || byImportance(a, b));
 }
 
 /**
- * Adds the member's applies in the same instant. A step does not stop where a follower accepts entries, but at the fsync after it,
- * so an fsync is preceded by the checks of the request whose result it has made durable.
+ * A script's step does not stop where a follower accepts entries, but at the fsync after it, so an fsync is preceded by the checks of
+ * the request whose result it has made durable.
  */
-function withContext(log: EventLog, main: Decision, own: readonly Decision[]): Decision {
-  const applies = own.filter((other) => other !== main && other.at === main.at && other.uses[0]?.rule === 'apply');
-  return { ...main, uses: lastOfEachRule([...persistedUses(log, main), ...[main, ...applies].flatMap(({ uses }) => uses)]) };
+function withContext(log: EventLog, main: Decision): Decision {
+  return withApplies(log, { ...main, uses: [...persistedUses(log, main), ...main.uses] });
+}
+
+/** Adds the member's applies in the same instant. */
+export function withApplies(log: EventLog, decision: Decision): Decision {
+  const { member, at, ref, uses } = decision;
+  const applies = [...log.between(at, at + 1)].filter(
+    (event) => event.kind === 'apply' && event.member === member && event.id !== ref.id,
+  );
+  return { ...decision, uses: lastOfEachRule([...uses, ...applies.flatMap((event) => decisionOf(event, log)?.uses ?? [])]) };
 }
 
 function persistedUses(log: EventLog, { ref, uses }: Decision): Decision['uses'] {

@@ -1,12 +1,19 @@
-/** The historian's queries for Figure 2's rules (`view/rules`). Their code is lazy-loaded with the first of them. */
+/** The historian's queries for Figure 2's rules (`view/rules`) and for steps (`view/steps`). Their code is lazy-loaded with the first of them. */
 import { type EventRef, runAt, type SimTime } from '../../sim/index.ts';
 import type { AnyRule } from '../../view/index.ts';
 import { type LogContext, loadEventLog } from './eventQueries.ts';
 
 const loadRules = () => import('./rulesChunk.ts');
+const loadSteps = () => import('./stepsChunk.ts');
 
 export const RULE_QUERIES = {
-  /** The members' decisions in the step that ends at the playhead. The time is just after the playhead. */
+  /** The first step after `after`, as far as the events before `time` determine it. */
+  nextStep: async (context: LogContext, time: SimTime, after: SimTime) =>
+    (await loadSteps()).nextStep(await loadEventLog(context), after, time),
+  /** The last step before `time`, but not before `since`. */
+  previousStep: async (context: LogContext, time: SimTime, since: SimTime) =>
+    (await loadSteps()).previousStep(await loadEventLog(context), time, since),
+  /** The members' decisions up to a playhead that is at no step of `view/steps`. The time is just after the playhead. */
   stepDecisions: async (context: LogContext, time: SimTime, previousStop: SimTime) =>
     (await loadRules()).decisionsOfStep(await loadEventLog(context), previousStop, time - 1),
   eventDecision: async (context: LogContext, time: SimTime, ref: EventRef) =>

@@ -17,15 +17,14 @@ import { createHistorianClient } from './historianClient.ts';
 import { clampToDeadline, createClock, displayFactor, frameBudget, resetFrameTiming, setTyping } from './playbackClock.ts';
 import type { ResumedRun } from './resumeFromCheckpoint.ts';
 import type { Run } from './runInterface.ts';
-import { nextStepTime, previousStepTime } from './stepTargets.ts';
+import { createStepQueue } from './stepQueue.ts';
+import { MAX_STEP, nextStepTime, previousStepTime } from './stepTargets.ts';
 import { createTraceBuffer } from './traceBuffer.ts';
 
 /** Virtual µs per advance while fast-forwarding to `openAt`; progress is updated after each. */
 const OPENING_STRIDE = 5_000_000;
 /** Virtual µs per advance in `advanceTo`; console programs react between advances. */
 const SCRIPT_STRIDE = 20_000;
-/** Maximum virtual µs that one step advances. Members tick every 100 ms. */
-const MAX_STEP = 10_000_000;
 
 /**
  * Starts the workers of a run.
@@ -98,6 +97,7 @@ export function openPageRun(
   const perform = (action: Action) => actAll([action]);
   const advance = (until: number, stop?: StopAt) => bus.advance(Math.min(until, MAX_RUN_TIME), stop);
   const canAdvance = () => state().phase !== 'failed' && state().limit === undefined;
+  const steps = createStepQueue({ trace, query: historian.query, canAdvance, releaseAndAdvance, step, stepBack, settleIdle });
   const opened = open().catch((error: unknown) => fail(failureOf(error)));
 
   async function open(): Promise<void> {
@@ -186,7 +186,7 @@ export function openPageRun(
 
   function settleIdle(): void {
     const { phase } = state();
-    if (phase !== 'failed' && (bus.isBusy() || phase === 'starting')) return;
+    if (phase !== 'failed' && (bus.isBusy() || steps.isBusy() || phase === 'starting')) return;
     for (const resolve of idleWaiters.splice(0)) resolve();
   }
 
@@ -254,6 +254,40 @@ export function openPageRun(
     }
   }
 
+  async function releaseAndAdvance(goal: number, stop?: StopAt): Promise<void> {
+    release();
+    await settled(bus.whenActionsRecorded());
+    await advance(clampToNextWake(goal), stop);
+  }
+
+  function step(unit: 'decision' | 'row'): void {
+    pause();
+    const { atLive, phase, waiting } = state();
+    const before = trace.playhead();
+    const mark = trace.nextStop(before);
+    // In the past the next decision is already recorded, and stepping back stops at the same times.
+    if (!atLive) {
+      seekTo(Math.min(mark, nextStepTime(history.timeline, recording, before, unit)));
+      pauseAtMark(before);
+    } else if (phase === 'ready' && canAdvance()) {
+      // A pending action may lead to a decision immediately.
+      const isQuiet = unit === 'decision' && waiting.length === 0;
+      const { stop, until } = isQuiet ? stepLimitOf(frameBuilder.frame) : { stop: unit, until: Number.POSITIVE_INFINITY };
+      release();
+      // An advance excludes its end time, hence `until + 1`.
+      void bus
+        .whenActionsRecorded()
+        .then(() => advance(Math.min(mark, until + 1, recording.live + MAX_STEP, actions.nextScheduled()), stop));
+    }
+  }
+
+  function stepBack(): void {
+    pause();
+    const { atLive, annotations } = state();
+    const before = trace.playhead() - (atLive ? 1 : 0);
+    seekTo(Math.max(previousAnnotationTime(annotations.marks, before), previousStepTime(history.timeline, recording, before)));
+  }
+
   return {
     scenario,
     exampleCalls: setup.exampleCalls,
@@ -285,32 +319,9 @@ export function openPageRun(
       update({ playing: true, isWaitingToStart: false });
     },
     pause,
-    step(unit) {
-      pause();
-      const { atLive, phase, waiting } = state();
-      const before = trace.playhead();
-      const mark = trace.nextStop(before);
-      // In the past the next decision is already recorded, and stepping back stops at the same times.
-      if (!atLive) {
-        seekTo(Math.min(mark, nextStepTime(history.timeline, recording, before, unit)));
-        pauseAtMark(before);
-      } else if (phase === 'ready' && canAdvance()) {
-        // A pending action may lead to a decision immediately.
-        const isQuiet = unit === 'decision' && waiting.length === 0;
-        const { stop, until } = isQuiet ? stepLimitOf(frameBuilder.frame) : { stop: unit, until: Number.POSITIVE_INFINITY };
-        release();
-        // An advance excludes its end time, hence `until + 1`.
-        void bus
-          .whenActionsRecorded()
-          .then(() => advance(Math.min(mark, until + 1, recording.live + MAX_STEP, actions.nextScheduled()), stop));
-      }
-    },
-    stepBack() {
-      pause();
-      const { atLive, annotations } = state();
-      const before = trace.playhead() - (atLive ? 1 : 0);
-      seekTo(Math.max(previousAnnotationTime(annotations.marks, before), previousStepTime(history.timeline, recording, before)));
-    },
+    goToStep: steps.enqueue,
+    step,
+    stepBack,
     seek(time) {
       pause();
       trace.publisher.markJump();
@@ -358,11 +369,8 @@ export function openPageRun(
       pause();
       await settled(opened);
       await trace.publisher.withhold(async () => {
-        while (recording.live < time && canAdvance() && stopWhen?.() !== true) {
-          release();
-          await settled(bus.whenActionsRecorded());
-          await advance(clampToNextWake(Math.min(time, recording.live + SCRIPT_STRIDE)));
-        }
+        while (recording.live < time && canAdvance() && stopWhen?.() !== true)
+          await releaseAndAdvance(Math.min(time, recording.live + SCRIPT_STRIDE));
         // The frame may show a violation, so the monitor's findings are published with it.
         if (scenario.unsafe !== undefined) await settled(historian.sync());
         trace.publisher.markJump();

@@ -1,6 +1,15 @@
 /** Finds where a step through the recorded trace stops: at the next or previous decision, or at a user action. */
 import { endsStep, type StopAt } from '../../sim/index.ts';
-import { type Recording, recordedRow, rowsUpTo, type Timeline } from '../../view/index.ts';
+import { type PlaybackStep, type Recording, recordedRow, rowsUpTo, type Timeline } from '../../view/index.ts';
+import type { RunState } from './run/playbackInterface.ts';
+
+/** Maximum virtual µs that one step advances. Members tick every 100 ms. */
+export const MAX_STEP = 10_000_000;
+
+/** The step on which the playhead stands. At live it stands 1 µs after it. */
+export function currentStep({ step, playing }: RunState, playhead: number): PlaybackStep | undefined {
+  return !playing && (step?.at === playhead || step?.at === playhead - 1) ? step : undefined;
+}
 
 /** A user action also ends a step, because a write starts there. */
 export function nextStepTime({ events }: Timeline, recording: Recording, playhead: number, stop: StopAt): number {

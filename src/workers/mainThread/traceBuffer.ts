@@ -20,7 +20,7 @@ import { type Clock, displayFactor, resetFrameTiming } from './playbackClock.ts'
 import type { RunLimit } from './run/playbackInterface.ts';
 import { createStatePublisher, type StatePublisher } from './statePublisher.ts';
 
-interface TraceBuffer {
+export interface TraceBuffer {
   readonly recording: Recording;
   readonly frameBuilder: FrameBuilder;
   readonly history: TimelineBuilder;

@@ -18,8 +18,8 @@ export function validateTime(until: unknown): string | undefined {
 export function validateAdvance(message: unknown): string | undefined {
   if (!isRecord(message)) return `an advance says how far, not ${formatValue(message)}`;
   const { stop } = message;
-  if (stop !== undefined && stop !== 'decision' && stop !== 'heartbeat' && stop !== 'row')
-    return `an advance stops at a decision, a heartbeat or a row, not at ${formatValue(stop)}`;
+  if (stop !== undefined && stop !== 'decision' && stop !== 'heartbeat' && stop !== 'row' && stop !== 'activity')
+    return `an advance stops at a decision, a heartbeat, a row or any activity, not at ${formatValue(stop)}`;
   return validateTime(message.until);
 }
 

@@ -30,6 +30,7 @@ import { FailureAlerts } from './FailureAlerts.tsx';
 import styles from './Headline.module.css';
 import { useExplanation } from './useExplanation.ts';
 import { useFitText } from './useFitText.ts';
+import { useStepCaption } from './useStepCaption.ts';
 
 /** The captions and questions at the playhead. Lazy-loaded when a run has annotations. */
 const LazyCaption = lazyComponent(
@@ -56,8 +57,11 @@ export function Headline() {
   const first = useRef<string>(undefined);
   const [headline, reason] = [useRef<HTMLHeadingElement>(null), useRef<HTMLParagraphElement>(null)];
   const sentence = messages.headline.statement(explanation);
+  const stepCaption = useStepCaption();
   const why =
-    mode === 'none' ? messages.headline.why(explanation.why) : (phone ? messages.chrome.modesByTouch : messages.chrome.modes)[mode];
+    mode === 'none'
+      ? (stepCaption ?? messages.headline.why(explanation.why))
+      : (phone ? messages.chrome.modesByTouch : messages.chrome.modes)[mode];
   const isDrawn = useRunState(() => hasVisibleFrame(run));
   const hasAnnotations = useRunState(({ annotations }) => annotations.marks.length > 0);
   const hasChallenge = useRunState(({ annotations }) => annotations.challenge !== undefined);
@@ -121,7 +125,12 @@ export function Headline() {
           </m.h2>
         </div>
         <div className={styles.secondLine}>
-          <p ref={reason} className={styles.why} data-mode={mode}>
+          <p
+            ref={reason}
+            className={styles.why}
+            data-mode={mode}
+            data-step-caption={(mode === 'none' && stepCaption !== undefined) || undefined}
+          >
             {mode === 'none' ? <Sentence text={why} /> : why}
           </p>
         </div>
@@ -151,6 +160,10 @@ export function Headline() {
       {hasLostData && !hasChallenge && phase !== 'failed' && <LazyRecoveryNotice />}
       <p className="visually-hidden" aria-live="polite">
         {messages.headline.leaderStatus(leaderStatus)}
+      </p>
+      {/* `data-mode` hides it in a challenge, like the line that it repeats. */}
+      <p className="visually-hidden" aria-live="polite" data-mode="none" data-step-announcement>
+        {showsDefault && stepCaption}
       </p>
     </header>
   );

@@ -8,22 +8,19 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
-import type { PlaybackControl } from '../../core/stores/pageState.ts';
+import { stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
 import { CommandMenu } from './CommandMenu.tsx';
 import styles from './TopBar.module.css';
 
 export function PlaybackButtons() {
   const messages = useMessages();
-  const run = useRun();
-  const { pageState, scheduler } = useApp();
+  const app = useApp();
   const playing = useRunState((state) => state.playing);
   const atLive = useRunState((state) => state.atLive);
   const playLabel = playing ? messages.chrome.pause : atLive ? messages.chrome.play : messages.chrome.replay;
-  /** Lets an open lesson handle the button in its own steps. */
-  const isHandledByLesson = (control: PlaybackControl) => pageState.getState().navigateLesson(control);
   const press = (act: (event: MouseEvent) => void) => (event: MouseEvent) => {
     act(event);
-    scheduler.wake();
+    app.scheduler.wake();
   };
   return (
     <fieldset className={controls.group} aria-label={messages.chrome.playback}>
@@ -32,7 +29,7 @@ export function PlaybackButtons() {
         data-action="stepBack"
         label={messages.chrome.stepBack}
         title={`${messages.chrome.stepBack} (←)`}
-        onClick={press(() => isHandledByLesson('back') || run.stepBack())}
+        onClick={press(() => stepBack(app))}
       />
       <Button
         className={styles.play}
@@ -40,7 +37,7 @@ export function PlaybackButtons() {
         data-action="play"
         data-playing={playing}
         title={`${playLabel} (${messages.chrome.space})`}
-        onClick={press(() => (playing ? run.pause() : isHandledByLesson('play') || run.play()))}
+        onClick={press(() => togglePlayback(app))}
       >
         <Icon name={playing ? 'pause' : 'play'} />
         <span className={styles.playLabel}>{playLabel}</span>
@@ -50,7 +47,7 @@ export function PlaybackButtons() {
         data-action="step"
         label={messages.chrome.step}
         title={messages.chrome.stepTitle}
-        onClick={press(({ shiftKey }) => (!shiftKey && isHandledByLesson('next')) || run.step(shiftKey ? 'row' : 'decision'))}
+        onClick={press((event) => stepForward(app, event))}
       />
     </fieldset>
   );

@@ -1,10 +1,12 @@
 /** `Run`'s playback interface: its state, the frame at the playhead, and the controls that move the playhead. */
 import type { Action, FirstExceptions, MemberPanic, Violation } from '../../../sim/index.ts';
-import type { Frame, Timeline } from '../../../view/index.ts';
+import type { Frame, PlaybackStep, Timeline } from '../../../view/index.ts';
 import type { RunAnnotations } from '../../shared/runSetup.ts';
 
 /** Playback speed: 'auto' adapts to the cluster's activity; a number is virtual seconds per real second (1/1000 … 10). */
 export type Speed = 'auto' | number;
+
+export type StepDirection = 'next' | 'previous';
 
 /** The row budget, or the longest duration of a run. */
 export type RunLimit = { readonly type: 'rows'; readonly maxRows: number } | { readonly type: 'time' };
@@ -53,6 +55,8 @@ export interface RunState {
   readonly annotations: RunAnnotations;
   /** Set while a run resumed from a checkpoint is being backfilled: nothing before `until` can be shown yet. */
   readonly missing?: { readonly until: number; readonly percent: number } | undefined;
+  /** The step that `goToStep` has reached last. The playhead may have left it since: see `currentStep`. */
+  readonly step?: PlaybackStep | undefined;
   /** Counts discrete changes of the frame at the playhead (role, term, commit, links, calls, …): a cheap dependency. */
   readonly revision: number;
 }
@@ -83,7 +87,12 @@ export interface RunPlayback {
   play(): void;
   pause(): void;
   /**
-   * Steps to the next decision, or to the next heartbeat in an idle cluster; with 'row', to the next trace row. In the past it
+   * Next step and Previous step: goes to the adjacent step of `view/steps`, or to an annotation before it, and sets `RunState.step`.
+   * Calls are queued, and the promise resolves when this one is done.
+   */
+  goToStep(direction: StepDirection): Promise<void>;
+  /**
+   * The step of scripts, from the trace alone: to the next decision, or to the next heartbeat in an idle cluster; with 'row', to the next trace row. In the past it
    * steps through the recorded trace and also stops at user actions.
    */
   step(unit: 'decision' | 'row'): void;

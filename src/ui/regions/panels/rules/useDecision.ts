@@ -1,7 +1,7 @@
 /** The decision that the Rules panel shows, and navigation to the uses of a rule. */
 import { useEffect, useRef, useState } from 'react';
 import { type AnyRule, type Decision, decidingRules } from '../../../../view/index.ts';
-import { isChunkError, previousStepTime, type RunHistory } from '../../../../workers/index.ts';
+import { currentStep, isChunkError, previousStepTime, type RunHistory } from '../../../../workers/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { useFrameValue, usePanels, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
@@ -93,16 +93,17 @@ export function useDecision(): ShownDecision {
 }
 
 /** That of the selected message or event, unless the playhead has since stopped at other decisions. */
-function useQueriedDecisions(playhead: number | undefined, selected: Selectable | undefined): Decision[] | undefined {
+function useQueriedDecisions(playhead: number | undefined, selected: Selectable | undefined): readonly Decision[] | undefined {
   const run = useRun();
   const [selection, setSelection] = useState({ selected, at: run.playhead() });
   if (selection.selected !== selected) setSelection({ selected, at: run.playhead() });
-  return useHistoryQuery(JSON.stringify([playhead, selected]), async (history, time) => {
+  const step = useRunState((state) => (playhead === undefined ? undefined : currentStep(state, playhead)));
+  return useHistoryQuery(JSON.stringify([playhead, selected, step?.at]), async (history, time) => {
     const found = await decisionOfSelection(history, time, selected);
     const ofSelection = found === undefined ? [] : [found];
     if (playhead === undefined || (found !== undefined && playhead === selection.at)) return ofSelection;
     const previousStop = previousStepTime(run.timeline(), run.recording(), playhead - 1);
-    const ofStep = await history.query('stepDecisions', time, previousStop);
+    const ofStep = step?.decisions ?? (await history.query('stepDecisions', time, previousStop));
     return ofStep.length > 0 ? ofStep : ofSelection;
   });
 }

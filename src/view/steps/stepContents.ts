@@ -1,0 +1,143 @@
+/**
+ * Assigns the events of a run to the steps of Next step and Previous step. A step's time depends only on earlier events, so stepping
+ * at live never has to simulate past it, and both directions find the same steps.
+ */
+import {
+  type CausalEvent,
+  type EventKind,
+  type EventLog,
+  type EventOf,
+  MILLISECOND,
+  SECOND,
+  type SimTime,
+} from '../../sim/index.ts';
+import type { Decision, RuleUse } from '../rules/decision.ts';
+import { decisionOf } from '../rules/decisionOf.ts';
+
+/** An event that a step shows, with the decision made at it. */
+export interface StepItem {
+  readonly event: CausalEvent;
+  readonly decision: Decision | undefined;
+}
+
+/** Copies of a broadcast that arrive further apart than this are separate steps. */
+const MAX_SPREAD = 100 * MILLISECOND;
+/** How long the effects of a receipt, such as an fsync or a response, stay in step with those of the other copies. */
+const MAX_EFFECT_DELAY = 200 * MILLISECOND;
+/** Heartbeats are a step only if nothing else has happened for this long. */
+const QUIET_TIME = 50 * MILLISECOND;
+/** Older heartbeats say nothing about the next ones. */
+const MAX_HEARTBEAT_AGE = 300 * MILLISECOND;
+/** It covers every chain of the durations above, so that a step does not depend on where the scan begins. */
+const LOOKBACK = SECOND;
+
+/** The events that are a step without a decision. */
+const STEP_EVENTS: readonly EventKind[] = ['action', 'boot', 'stop', 'response', 'end'];
+
+/** The items of the steps from `from` on, by the step's time, from the events before `to`. A step at or after `to` is incomplete. */
+export function stepContents(log: EventLog, from: SimTime, to: SimTime): Map<SimTime, StepItem[]> {
+  const steps = new Map<SimTime, StepItem[]>();
+  const [delayOf, isIdleHeartbeat] = [createDelays(log), createHeartbeatFilter(log)];
+  let lastActivity = Number.NEGATIVE_INFINITY;
+  for (const event of log.between(Math.max(0, from - LOOKBACK), to)) {
+    const at = event.at + delayOf(event);
+    const decision = decisionOf(event, log);
+    const isActivity = STEP_EVENTS.includes(event.kind) || (decision?.uses.some((use) => isNotable(use, decision)) ?? false);
+    if (isActivity) lastActivity = event.at;
+    const isShown = isIdleHeartbeat(event, event.at - lastActivity >= QUIET_TIME) || isActivity;
+    if (isShown && at >= from) steps.set(at, [...(steps.get(at) ?? []), { event, decision }]);
+  }
+  return steps;
+}
+
+/** Routine traffic, and responses that are only counted or come too late, are no steps. */
+export function isNotable(use: RuleUse, { uses }: Decision): boolean {
+  if (use.outcome !== 'decided') return false;
+  switch (use.rule) {
+    case 'heartbeat':
+    case 'separateHeartbeats':
+    case 'staleMessage':
+    case 'belowCommit':
+    case 'apply':
+    case 'preVote':
+      return false;
+    case 'winElection':
+      return use.isWon;
+    case 'appendPrev':
+      return !use.isAccepted;
+    case 'appendTerm':
+      return use.isAnswered;
+    case 'appendSucceeded':
+      return uses.some((other) => other.rule === 'leaderCommit' && use.matchIndex > Math.max(use.before, other.before));
+    case 'checkQuorum':
+      return use.step !== 'checked' || !use.hasQuorum;
+    default:
+      return true;
+  }
+}
+
+/**
+ * Returns a function to call with each event in order: how much later its step is. A receipt waits for the last copy of its broadcast,
+ * and its effects by the same time, so that the members' equal decisions fall into one step.
+ */
+function createDelays(log: EventLog): (event: CausalEvent) => SimTime {
+  const delayed = new Map<string, { readonly receivedAt: SimTime; readonly delay: SimTime }>();
+  const sentAt = new Map<SimTime, EventOf<'message'>[]>();
+
+  function lastArrival({ at, from, message, arrivesAt }: EventOf<'message'>): SimTime {
+    const sent = sentAt.get(at) ?? [...log.between(at, at + 1)].filter((event) => event.kind === 'message');
+    sentAt.set(at, sent);
+    const copies = sent.filter((other) => other.from === from && other.message.type === message.type);
+    let [groupEnd, last] = [0, arrivesAt];
+    for (const arrival of copies.map((copy) => copy.arrivesAt).sort((a, b) => a - b)) {
+      if (arrival >= groupEnd && arrival > arrivesAt) break;
+      // A group ends before the response to its first copy can be back.
+      if (arrival >= groupEnd) groupEnd = arrival + Math.min(arrival - at, MAX_SPREAD);
+      last = arrival;
+    }
+    return last;
+  }
+
+  return (event) => {
+    const { id, at, cause, kind } = event;
+    if (cause === null || kind === 'timer' || kind === 'request') return 0;
+    const message = kind === 'receive' ? log.get(cause) : undefined;
+    const origin =
+      message?.kind === 'message'
+        ? { receivedAt: at, delay: Math.min(lastArrival(message) - at, MAX_SPREAD) }
+        : delayed.get(cause.id);
+    if (origin === undefined || origin.delay <= 0 || at - origin.receivedAt > MAX_EFFECT_DELAY) return 0;
+    delayed.set(id, origin);
+    return origin.delay;
+  };
+}
+
+interface HeartbeatRound {
+  readonly at: SimTime;
+  readonly isStep: boolean;
+  readonly responders: Set<number>;
+}
+
+/**
+ * Returns a function to call with each event in order: whether it sends or receives the heartbeats of an idle cluster. There the next
+ * decision may be minutes away. A leader that is partitioned or lacks a majority is not idle, and steps go on to what follows from that.
+ */
+function createHeartbeatFilter(log: EventLog): (event: CausalEvent, isQuiet: boolean) => boolean {
+  const rounds = new Map<number, HeartbeatRound>();
+  return (event, isQuiet) => {
+    if (event.kind === 'receive') {
+      if (event.message.type === 'MsgHeartbeatResp') rounds.get(event.to)?.responders.add(event.from);
+      const round = event.message.type === 'MsgHeartbeat' ? rounds.get(event.from) : undefined;
+      return round?.isStep === true && round.at === event.cause?.at && event.at - round.at <= MAX_HEARTBEAT_AGE;
+    }
+    if (event.kind !== 'timer' || event.timer !== 'heartbeat') return false;
+    const { at, member } = event;
+    const followers = log.localStepsOf(event)[0]?.recipients.length ?? 0;
+    const previous = rounds.get(member);
+    const hasMajority = previous === undefined || at - previous.at > MAX_HEARTBEAT_AGE || 2 * previous.responders.size >= followers;
+    const isCut = (other: CausalEvent) => other.kind === 'loss' && other.from === member && other.reason === 'cut';
+    const isStep = isQuiet && followers > 0 && hasMajority && ![...log.between(at, at + 1)].some(isCut);
+    rounds.set(member, { at, isStep, responders: new Set() });
+    return isStep;
+  };
+}

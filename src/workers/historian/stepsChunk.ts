@@ -1,0 +1,2 @@
+/** The entry of the steps' lazy chunk. */
+export { nextStep, previousStep } from '../../view/index.ts';

@@ -1,0 +1,40 @@
+/** Performs the presses of Next step and Previous step one after another, because each waits for the historian. */
+import type { RunPlayback, StepDirection } from './run/playbackInterface.ts';
+import type { StepContext } from './stepNavigation.ts';
+
+/** A held key repeats faster than a slow machine steps. */
+const MAX_QUEUED_STEPS = 10;
+
+interface StepQueue {
+  enqueue(direction: StepDirection): Promise<void>;
+  isBusy(): boolean;
+}
+
+interface Dependencies extends StepContext, Pick<RunPlayback, 'step' | 'stepBack'> {
+  settleIdle(): void;
+}
+
+export function createStepQueue(context: Dependencies): StepQueue {
+  let count = 0;
+  let last = Promise.resolve();
+  return {
+    enqueue(direction) {
+      context.trace.pause();
+      if (count >= MAX_QUEUED_STEPS) return last;
+      count++;
+      last = last
+        .then(() => import('./stepNavigation.ts'))
+        .then(({ moveToStep }) => moveToStep(context, direction))
+        .catch(() => false)
+        .then((isDone) => {
+          // Without the event log, the trace alone decides, and there is no caption.
+          if (!isDone && direction === 'next') context.step('decision');
+          else if (!isDone) context.stepBack();
+          count--;
+          context.settleIdle();
+        });
+      return last;
+    },
+    isBusy: () => count > 0,
+  };
+}
