@@ -42,7 +42,7 @@ function unsettledRange(frame: Frame, exampleCalls: number): FocusRange {
 }
 
 /**
- * The `columns` indexes shown unless the user scrolls: those at the commit line, or around an index that the headline names.
+ * The `columns` indexes shown unless the user scrolls: those at the highest commit index, or around an index that the headline names.
  *
  * @param marked the leader whose progress markers take precedence: all of them if they fit, or else those of the latest repair
  */

@@ -109,14 +109,18 @@ export const legend = {
   },
   fills: {
     memory: row('In memory', 'Dashed: not yet on this member’s disk.'),
-    disk: row('On disk', 'Tinted: persisted, but this member does not know it to be committed.'),
-    committed: row('Committed', 'Solid: this member knows that the entry is committed.'),
-    applied: row('Applied', 'Solid with a dot: applied to this member’s state machine.'),
+    disk: row('On disk', 'Outlined: persisted, but this member does not know it to be committed.'),
+    committed: row('Committed, not applied', 'Solid with a double border: this member has yet to apply the entry.'),
+    applied: row('Committed and applied', 'Solid. The border disappears once every running member has applied the entry.'),
   },
   logMarks: {
     term: row('Term and index', 'The number in a cell is the entry’s term. Its index is above the column.'),
     absent: row('No entry', 'This member’s log ends before this index.'),
-    commitLine: row('Commit index', 'The highest commit index that any member has known. Others may not know it yet.'),
+    commitIndex: row(
+      'Commit index',
+      'The bar follows the last entry that this member knows to be committed. The row ends with its index.',
+    ),
+    down: row('Down', 'Grey: the entries are on the disk of a member that is not running, and so has no commit index.'),
     nextIndex: row(
       'nextIndex',
       'The next entry that the leader sends to the member above. A dashed line shows its jump after a rejection.',
@@ -125,7 +129,7 @@ export const legend = {
       'matchIndex',
       'The leader knows that the log above matches its own up to here. Once logs differ, a button in the log’s header shows both markers.',
     ),
-    conflict: row('Conflict', 'This entry conflicts with the committed entry at its index, whose term is in the corner.'),
+    conflict: row('Conflict', 'Struck out: another entry is committed at this index, so this one can never commit.'),
     compacted: row('Compacted', 'Hatched: the entry was discarded, and a snapshot contains its effect.'),
     snapshot: row('Snapshot', 'The hexagon marks the last compacted index.'),
   },

@@ -9,9 +9,14 @@ export const log = {
   zoomOut: 'Zoom out: show more entries',
   progress: 'nextIndex and matchIndex',
   member: 'Member',
-  moreMembers: (more: number) => `+${more} more`,
+  moreEntries: (more: number) => `+${more} more`,
   committedTo: (index: number) => `committed to ${index}`,
-  nothingCommitted: 'nothing committed',
+  commitLabel: 'commit',
+  /** The accessible name of a row. A member that is down has no commit index. */
+  row: (name: string, role: string, commitIndex: number | undefined) =>
+    commitIndex === undefined ? `${name}, ${role}` : `${name}, ${role}, commit index ${commitIndex}`,
+  /** Beside a cell's term. */
+  notes: { conflict: 'conflict', notApplied: 'not applied' },
   index: (index: number) => `Index ${index}`,
   scroll: 'Scroll through the log',
   scrollValue: (from: number, to: number, newest: number) => `entries ${from} to ${to} of ${newest}`,
@@ -71,6 +76,5 @@ export const log = {
     memory: 'memory',
     disk: 'disk',
     committed: 'committed',
-    applied: 'applied',
   },
 };

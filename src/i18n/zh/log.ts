@@ -10,9 +10,12 @@ export const log: typeof english = {
   zoomOut: '缩小：显示更多条目',
   progress: 'nextIndex 和 matchIndex',
   member: '节点',
-  moreMembers: (more) => `还有 ${more} 条`,
+  moreEntries: (more) => `还有 ${more} 条`,
   committedTo: (index) => `已提交到 ${index}`,
-  nothingCommitted: '尚无提交',
+  commitLabel: 'commit',
+  row: (name, role, commitIndex) =>
+    commitIndex === undefined ? `${name}，${role}` : `${name}，${role}，commit index ${commitIndex}`,
+  notes: { conflict: '冲突', notApplied: '未应用' },
   index: (index) => `索引 ${index}`,
   scroll: '滚动日志',
   scrollValue: (from, to, newest) => `第 ${from} 到 ${to} 条，共 ${newest} 条`,
@@ -69,6 +72,5 @@ export const log: typeof english = {
     memory: '内存',
     disk: '已落盘',
     committed: '已提交',
-    applied: '已应用',
   },
 };

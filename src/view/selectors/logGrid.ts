@@ -32,6 +32,8 @@ export interface LogCell {
   readonly call: number;
   /** Term of the committed entry that conflicts with this one; 0 = none. Raft §5.3. */
   readonly replacedBy: number;
+  /** Every running member has applied the entry. */
+  readonly isSettled: boolean;
   /** Whether a snapshot has replaced the entry; 'last' marks the snapshot's own index. Raft §7. */
   readonly compacted: 'no' | 'yes' | 'last';
   /** Index of this member's snapshot; 0 = nothing is compacted. */
@@ -45,6 +47,10 @@ export interface LogRow {
   readonly health: Health;
   readonly role: Role;
   readonly term: number;
+  /** Undefined while the member is down: the commit index is volatile state. Raft Figure 2. */
+  readonly commitIndex: number | undefined;
+  /** Index of its last entry. */
+  readonly lastIndex: number;
   readonly leaderMark: LeaderMarkStyle;
   readonly membership: MembershipStatus;
   readonly catchingUp: 'snapshot' | 'log' | undefined;
@@ -115,8 +121,8 @@ export function newestIndex(frame: Frame): number {
 }
 
 /**
- * The first and last column. Unless the user has scrolled, the last one is the latest entry, but the commit line always stays
- * visible.
+ * The first and last column. Unless the user has scrolled, the last one is the latest entry, but the highest commit index always
+ * stays visible.
  */
 export function logWindow(frame: Frame, window: LogWindow): { readonly first: number; readonly last: number } {
   const columns = Math.max(1, window.columns);
@@ -134,6 +140,8 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
   const newest = newestIndex(frame);
   const committed: number[] = [];
   for (let index = first; index <= last; index++) committed.push(committedTerm(frame, index));
+  const running = frame.members.filter((member) => isPresent(member) && member.health === 'up');
+  const settled = Math.min(...running.map(({ appliedIndex }) => appliedIndex));
 
   const row = (member: MemberFrame): LogRow => ({
     member: member.ordinal,
@@ -141,10 +149,12 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
     health: member.health,
     role: member.role,
     term: member.term,
+    commitIndex: member.health === 'up' ? member.commitIndex : undefined,
+    lastIndex: logEnd(member.log),
     leaderMark: leaderMarkOf(frame, member),
     membership: membershipStatusOf(member),
     catchingUp: catchUp(frame, member),
-    cells: committed.map((termIfCommitted, at) => cellAt(frame, member, first + at, termIfCommitted)),
+    cells: committed.map((termIfCommitted, at) => cellAt(frame, member, first + at, termIfCommitted, settled)),
   });
 
   return {
@@ -182,7 +192,7 @@ export function termRuns(frame: Frame, maxRuns = 200): readonly TermRun[] {
   return runs.reverse();
 }
 
-function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitted: number): LogCell {
+function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitted: number, settled: number): LogCell {
   const { texts, revisionAt } = member.former ?? frame;
   const fill = fillAt(member, index);
   const term = fill === undefined ? 0 : logTerm(member.log, index);
@@ -198,6 +208,7 @@ function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitte
     call: text?.call ?? 0,
     replacedBy:
       member.former === undefined && term !== 0 && termIfCommitted !== 0 && termIfCommitted !== term ? termIfCommitted : 0,
+    isSettled: fill === 'applied' && index <= settled,
     compacted: !isCompacted(member, index) ? 'no' : index === member.firstIndex - 1 ? 'last' : 'yes',
     snapshot: member.firstIndex - 1,
   };

@@ -27,7 +27,8 @@ function isMovingSlowly({ hasJumped, playing, speed }: RunState): boolean {
   return !hasJumped && (!playing || speed === 'auto' || speed <= MAX_SPEED);
 }
 
-function hasBusyClients({ faults, calls }: Frame): boolean {
+/** Whether requests change the frame faster than one can follow. */
+export function hasBusyClients({ faults, calls }: Frame): boolean {
   if (faults.workload !== undefined) return true;
   return calls.filter(({ state, kind }) => state === 'open' && kind !== 'watch').length > MAX_OPEN_CALLS;
 }

@@ -1,11 +1,21 @@
-/** The legend's samples of the log, drawn with the log's own cells and commit line. */
-import { CommitLine } from '../../regions/log/CommitLine.tsx';
+/** The legend's samples of the log, drawn with the log's own cells and commit marker. */
+import { CommitMarker } from '../../regions/log/CommitMarker.tsx';
 import { ProgressIcon } from '../../regions/log/icons.tsx';
 import { type CellLook, CellSample } from '../../regions/log/LogCell.tsx';
 import styles from './LegendSections.module.css';
 import { TERM } from './stageSamples.tsx';
 
-const ENTRY: CellLook = { term: TERM, fill: 'disk', kind: 'put', key: 'key', value: '', replacedBy: 0, compacted: 'no' };
+const ENTRY: CellLook = {
+  term: TERM,
+  fill: 'disk',
+  kind: 'put',
+  key: 'key',
+  value: '',
+  call: 0,
+  replacedBy: 0,
+  isSettled: false,
+  compacted: 'no',
+};
 const NO_ENTRY = { term: 0, fill: undefined } as const;
 
 /** A cell with a key. */
@@ -18,7 +28,7 @@ export function BothSizesSample(look: Partial<CellLook>) {
   return (
     <span className={styles.pair}>
       <EntrySample {...look} />
-      <CellSample cell={{ ...ENTRY, ...look }} detail="term" />
+      <CellSample cell={{ ...ENTRY, ...look }} chars={0} />
     </span>
   );
 }
@@ -26,9 +36,15 @@ export function BothSizesSample(look: Partial<CellLook>) {
 export const LOG_MARK_SAMPLES = {
   term: <BothSizesSample term={3} />,
   absent: <EntrySample {...NO_ENTRY} />,
-  commitLine: (
+  commitIndex: (
     <span className={styles.commit}>
-      <CommitLine index={4} x={0} side="at" isLabelRight={false} />
+      <EntrySample fill="applied" isSettled />
+      <CommitMarker x="100%" />
+    </span>
+  ),
+  down: (
+    <span data-down>
+      <EntrySample />
     </span>
   ),
   nextIndex: <ProgressIcon marker="next" />,

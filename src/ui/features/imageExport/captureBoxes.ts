@@ -39,7 +39,6 @@ function pseudoElementRect(
 function backgroundOf(box: Rect, style: CSSStyleDeclaration, opacity: number): readonly DisplayItem[] {
   const { x, y, width, height } = box;
   if (width <= 0 || height <= 0) return [];
-  const corner = style.clipPath.startsWith('polygon') ? polygonOf(style.clipPath, box) : undefined;
   const shape = (d: string, fill: ShapeItem['fill'], stroke?: ShapeItem['stroke']): DisplayItem => ({
     type: 'shape',
     d,
@@ -50,7 +49,7 @@ function backgroundOf(box: Rect, style: CSSStyleDeclaration, opacity: number): r
   const stripes = stripesOf(style.backgroundImage, box);
   const drawn: DisplayItem[] = [];
   const background = parseColour(stripes?.backgroundColour ?? style.backgroundColor, opacity);
-  if (background !== undefined) drawn.push(shape(corner ?? boxPath(x, y, width, height, radiiOf(style, box)), background));
+  if (background !== undefined) drawn.push(shape(boxPath(x, y, width, height, radiiOf(style, box)), background));
   const line = stripes && parseColour(stripes.line, opacity);
   if (line !== undefined && stripes !== undefined)
     drawn.push(shape(stripes.d, undefined, { colour: line, width: stripes.width, dash: [], cap: 'butt', join: 'miter' }));
@@ -102,18 +101,6 @@ function borderOf(box: Rect, style: CSSStyleDeclaration, opacity: number): reado
   });
 }
 
-/** Converts a `clip-path` such as `polygon(0px 0px, 100% 0px, …)` to SVG path data. */
-function polygonOf(cssValue: string, { x, y, width, height }: Rect): string {
-  const points = cssValue.slice(cssValue.indexOf('(') + 1, -1).split(',');
-  const at = (value = '0', whole = 0) =>
-    value.endsWith('%') ? (Number.parseFloat(value) / 100) * whole : Number.parseFloat(value);
-  const corners = points.map((point) => {
-    const [xText, yText] = point.trim().split(' ');
-    return `${formatPx(x + at(xText, width))} ${formatPx(y + at(yText, height))}`;
-  });
-  return `M${corners.join('L')}Z`;
-}
-
 interface Stripes {
   readonly backgroundColour: string;
   readonly line: string;
@@ -121,7 +108,7 @@ interface Stripes {
   readonly d: string;
 }
 
-/** Converts the page's two gradients to lines: the hatching of compacted entries, and the diagonal of a voter that rejected. */
+/** Converts the page's two gradients to lines: the hatching of compacted entries, and the diagonal that strikes out an entry or a voter. */
 function stripesOf(image: string, { x, y, width, height }: Rect): Stripes | undefined {
   if (!image.includes('linear-gradient')) return undefined;
   const colours = image.match(/(?:rgba?|color)\([^)]*\)/g) ?? [];

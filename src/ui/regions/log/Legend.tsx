@@ -2,7 +2,7 @@
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './Legend.module.css';
 
-const FILLS = ['memory', 'disk', 'committed', 'applied'] as const;
+const FILLS = ['memory', 'disk', 'committed'] as const;
 
 export function Legend() {
   const { legend } = useMessages().log;

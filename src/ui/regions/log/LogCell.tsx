@@ -1,17 +1,25 @@
 /** One cell of the replicated log: a member's entry at one index, with the texts that describe it. */
-import { memo } from 'react';
+import { m } from 'framer-motion';
+import { memo, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import type { LogCell as Cell } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { CHANGE_TRANSITION } from '../../core/rendering/useAnimatesChanges.ts';
 import { termHue } from '../../core/theme/termHue.ts';
-import { BADGE_CHARS, cellText, isInternal } from './cellText.ts';
-import { EntryKindIcon, SnapshotIcon } from './icons.tsx';
+import { BADGE_CHARS, cellText, isInternal, textWidth } from './cellText.ts';
+import { SnapshotIcon } from './icons.tsx';
 import styles from './LogCell.module.css';
-import { type CellDetail, GAP, type LogColumn } from './layout.ts';
+import { GAP, type LogColumn, NOTE_CHARS } from './layout.ts';
+import type { CellMotion } from './rowMotion.ts';
+
+const SLIDE_IN = { x: [16, 0], opacity: [0, 1] };
+/** Stays struck out for half of the time, then drops out of the row. */
+const LEAVE = { y: [0, 0, 16], opacity: [1, 1, 0] };
+const LEAVE_TRANSITION = { duration: 0.3 };
 
 /** The fields that decide how a cell looks. */
-export type CellLook = Pick<Cell, 'term' | 'fill' | 'kind' | 'key' | 'value' | 'replacedBy' | 'compacted'>;
+export type CellLook = Pick<Cell, 'term' | 'fill' | 'kind' | 'key' | 'value' | 'call' | 'replacedBy' | 'isSettled' | 'compacted'>;
 
 interface LogCellProps {
   readonly column: LogColumn;
@@ -23,10 +31,20 @@ interface LogCellProps {
   readonly selected: boolean;
   /** This cell is the grid's tab stop. */
   readonly tabbable: boolean;
+  readonly motion: CellMotion | undefined;
 }
 
 /** Has no event handlers: the grid handles events by delegation. */
-export const LogCell = memo(function LogCell({ cell, member, name, highlighted, selected, tabbable, column }: LogCellProps) {
+export const LogCell = memo(function LogCell({
+  cell,
+  member,
+  name,
+  highlighted,
+  selected,
+  tabbable,
+  column,
+  motion,
+}: LogCellProps) {
   const messages = useMessages();
   return (
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: a cell of a grid is a gridcell, which can be selected
@@ -40,18 +58,43 @@ export const LogCell = memo(function LogCell({ cell, member, name, highlighted, 
       data-member={member}
       data-index={cell.index}
       data-related={highlighted || undefined}
-      {...lookAttributes(cell, column.detail)}
+      {...lookAttributes(cell, column.chars)}
     >
-      <CellContent cell={cell} detail={column.detail} chars={column.chars} />
+      <CellContent key={cell.term} cell={cell} chars={column.chars} slidesIn={motion !== undefined} />
+      {motion?.overwritten && <OverwrittenEntry key={-motion.overwritten.term} cell={motion.overwritten} chars={column.chars} />}
     </td>
   );
 }, deepEqual);
 
-/** A cell outside the grid. */
-export function CellSample({ cell, detail = 'key' }: { readonly cell: CellLook; readonly detail?: CellDetail }) {
+/** Covers the cell with its previous entry, until that has left. */
+function OverwrittenEntry({ cell, chars }: CellProps) {
+  const [hasLeft, setLeft] = useState(false);
+  if (hasLeft) return undefined;
   return (
-    <span className={styles.cell} aria-hidden="true" {...lookAttributes(cell, detail)}>
-      <CellContent cell={cell} detail={detail} chars={BADGE_CHARS} />
+    <m.span
+      className={`${styles.cell} ${styles.overwritten}`}
+      aria-hidden="true"
+      animate={LEAVE}
+      transition={LEAVE_TRANSITION}
+      onAnimationComplete={() => setLeft(true)}
+      {...lookAttributes(cell, chars)}
+    >
+      <CellContent cell={cell} chars={chars} />
+    </m.span>
+  );
+}
+
+interface CellProps {
+  readonly cell: CellLook;
+  /** Characters in its line of text; 0 = it shows only its term. */
+  readonly chars: number;
+}
+
+/** A cell outside the grid. */
+export function CellSample({ cell, chars = BADGE_CHARS }: Pick<CellProps, 'cell'> & Partial<CellProps>) {
+  return (
+    <span className={styles.cell} aria-hidden="true" {...lookAttributes(cell, chars)}>
+      <CellContent cell={cell} chars={chars} />
     </span>
   );
 }
@@ -68,43 +111,49 @@ export function EntryBadge({
   readonly entryKey: string;
   readonly fill: NonNullable<Cell['fill']>;
 }) {
-  return <CellSample cell={{ term, kind, key: entryKey, value: '', fill, replacedBy: 0, compacted: 'no' }} />;
+  return (
+    <CellSample cell={{ term, kind, key: entryKey, value: '', call: 0, fill, replacedBy: 0, isSettled: false, compacted: 'no' }} />
+  );
 }
 
-function lookAttributes({ term, fill, kind, compacted, replacedBy }: CellLook, detail: CellDetail) {
+function lookAttributes({ term, fill, kind, compacted, replacedBy, isSettled }: CellLook, chars: number) {
   return {
-    'data-detail': detail,
+    'data-detail': chars === 0 ? 'term' : 'text',
     'data-term': term === 0 ? undefined : term,
     'data-fill': compacted === 'no' ? (fill ?? 'none') : 'compacted',
     'data-kind': term === 0 ? undefined : kind,
     'data-hue': term === 0 ? undefined : termHue(term),
     'data-compacted': compacted === 'no' ? undefined : compacted,
     'data-replaced': replacedBy === 0 ? undefined : replacedBy,
+    'data-settled': isSettled || undefined,
   };
 }
 
-function CellContent({ cell, detail, chars }: Omit<LogColumn, 'width'> & { readonly cell: CellLook }) {
+function CellContent({ cell, chars, slidesIn = false }: CellProps & { readonly slidesIn?: boolean }) {
   const messages = useMessages();
-  const { term, kind, replacedBy } = cell;
-  if (term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
-  const hasText = detail === 'key' || detail === 'value';
-  // In a compact cell only the rarer kinds have an icon, because a row of puts would read as an equation.
-  const hasIcon = hasText || (detail === 'kind' && kind !== 'put' && kind !== 'other');
-  return (
-    <>
-      <span className={styles.head}>
-        {detail === 'value' && <span className={styles.label}>{messages.log.termLabel}</span>}
-        <span className={styles.term}>{term}</span>
-        {hasIcon && replacedBy === 0 && <EntryKindIcon kind={kind} />}
-      </span>
-      {hasText && <span className={styles.text}>{cellText(messages, cell, chars)}</span>}
-      {cell.fill === 'applied' && replacedBy === 0 && <i className={styles.dot} />}
-      {replacedBy !== 0 && (
-        <span className={styles.flag} data-hue={termHue(replacedBy)}>
-          {hasText && <span>{replacedBy}</span>}
+  const { termLabel, notes } = messages.log;
+  if (cell.term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
+  const note = cell.replacedBy !== 0 ? notes.conflict : cell.fill === 'committed' ? notes.notApplied : undefined;
+  const content =
+    chars === 0 ? (
+      cell.term
+    ) : (
+      <>
+        <span className={styles.head}>
+          <span className={styles.label}>{termLabel}</span>
+          {cell.term}
+          {note !== undefined && chars >= Math.max(NOTE_CHARS, textWidth([...note]) + 2) && (
+            <span className={styles.note}>{note}</span>
+          )}
         </span>
-      )}
-    </>
+        <span className={styles.text}>{cellText(messages, cell, chars)}</span>
+      </>
+    );
+  if (!slidesIn) return <span className={styles.entry}>{content}</span>;
+  return (
+    <m.span className={styles.entry} animate={SLIDE_IN} transition={CHANGE_TRANSITION}>
+      {content}
+    </m.span>
   );
 }
 

@@ -1,9 +1,7 @@
 /** The log's scrollbar: the whole log as one bar coloured by term, with the visible range as a thumb for dragging or arrow keys. */
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
-import { deepEqual } from '../../../base/index.ts';
-import { termRuns } from '../../../view/index.ts';
+import type { TermRun } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useFrame } from '../../core/hooks.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import styles from './LogScrollbar.module.css';
 
@@ -12,16 +10,15 @@ interface LogScrollbarProps {
   readonly last: number;
   /** Last index that can be shown. */
   readonly end: number;
-  readonly commitIndex: number;
+  readonly runs: readonly TermRun[];
   /** Follows the log again; undefined while the user has not scrolled. */
   readonly onFollow: (() => void) | undefined;
   /** Scrolls so that `last` is the index of the last column. */
   readonly onScroll: (last: number) => void;
 }
 
-export function LogScrollbar({ first, last, end, commitIndex, onFollow, onScroll }: LogScrollbarProps) {
+export function LogScrollbar({ first, last, end, runs, onFollow, onScroll }: LogScrollbarProps) {
   const messages = useMessages();
-  const runs = useFrame((frame) => termRuns(frame, 60), deepEqual);
   const track = useRef<HTMLDivElement>(null);
   const dragOffset = useRef(0);
   const columns = last - first + 1;
@@ -89,7 +86,6 @@ export function LogScrollbar({ first, last, end, commitIndex, onFollow, onScroll
             style={{ left: percentOf(run.from - 1), width: percentOf(run.to - run.from + 1) }}
           />
         ))}
-        <i className={styles.flag} style={{ left: percentOf(commitIndex) }} />
         <i className={styles.window} style={{ left: percentOf(first - 1), width: percentOf(columns) }} />
       </div>
       {onFollow !== undefined && (

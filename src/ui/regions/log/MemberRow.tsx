@@ -1,23 +1,30 @@
-/** One member's row of the replicated log: its name, its role and its cells. */
+/** One member's row of the replicated log: its name, its role, its cells and its commit index. */
 import type { ReactNode } from 'react';
 import type { LogRow } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { Selectable } from '../../core/stores/selection.ts';
+import { CommitMarker } from './CommitMarker.tsx';
 import type { CellPosition } from './gridNavigation.ts';
 import { type Highlight, isHighlighted } from './highlight.ts';
 import { LeaderIcon, LearnerIcon } from './icons.tsx';
 import { LogCell } from './LogCell.tsx';
-import { type LogLayout, slotOf } from './layout.ts';
+import type { LogLayout } from './layout.ts';
 import styles from './MemberRow.module.css';
+import { commitX, useRowMotion } from './rowMotion.ts';
 
-export function MemberRow({ row, layout, walled, phone, tabbable, highlighted, selected, markers }: MemberRowProps) {
+export function MemberRow({ row, layout, walled, phone, tabbable, highlighted, selected, markers, animates }: MemberRowProps) {
   const messages = useMessages();
   const { selection } = useApp();
   const isMemberHighlighted = highlighted.member === row.member;
+  const motion = useRowMotion(row, layout, animates);
+  const markerX = row.commitIndex === undefined ? undefined : commitX(row.commitIndex, layout);
+  const role = roleOf(row, messages.log);
   return (
     <tr
       className={styles.row}
+      aria-label={messages.log.row(row.name, role, row.commitIndex)}
       data-member-row={row.member}
+      data-down={row.commitIndex === undefined || undefined}
       data-health={row.health}
       data-role={row.role}
       data-membership={row.membership}
@@ -44,7 +51,7 @@ export function MemberRow({ row, layout, walled, phone, tabbable, highlighted, s
           {row.leaderMark !== 'none' && <span className="visually-hidden">{messages.log.leaderMark[row.leaderMark]}</span>}
           {row.membership === 'learner' && row.health === 'up' && <LearnerIcon />}
           {row.membership !== 'voter' && <span className="visually-hidden">{messages.log.membership[row.membership]}</span>}
-          {phone && <small className={styles.role}>{roleOf(row, messages.log)}</small>}
+          {phone && <small className={styles.role}>{role}</small>}
         </button>
         {markers}
       </th>
@@ -53,7 +60,7 @@ export function MemberRow({ row, layout, walled, phone, tabbable, highlighted, s
         return (
           cell && (
             <LogCell
-              key={slotOf(cell.index, layout)}
+              key={cell.index}
               cell={cell}
               member={row.member}
               name={row.name}
@@ -61,10 +68,15 @@ export function MemberRow({ row, layout, walled, phone, tabbable, highlighted, s
               tabbable={tabbable?.member === row.member && tabbable.index === cell.index}
               highlighted={isHighlighted(highlighted, cell)}
               selected={isSelected(selected, cell)}
+              motion={motion.cells.find(({ index }) => index === cell.index)}
             />
           )
         );
       })}
+      <td className={styles.commit} data-commit>
+        {row.commitIndex ?? messages.log.roles.stopped}
+        {markerX !== undefined && <CommitMarker key={motion.glide && row.commitIndex} x={markerX} glide={motion.glide} />}
+      </td>
     </tr>
   );
 }
@@ -75,6 +87,7 @@ interface MemberRowProps {
   /** A partition separates it from the row above. */
   readonly walled: boolean;
   readonly phone: boolean;
+  readonly animates: boolean;
   readonly tabbable: CellPosition | undefined;
   readonly highlighted: Highlight;
   readonly selected: Selectable | undefined;

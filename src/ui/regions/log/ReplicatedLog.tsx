@@ -25,23 +25,19 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRun, useSelection, useWorkbench } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import { useAnimatesChanges } from '../../core/rendering/useAnimatesChanges.ts';
 import { shownPanels } from '../../core/stores/panels.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useIsUsed } from '../../core/useIsUsed.ts';
-import { CommitLine } from './CommitLine.tsx';
 import { EntryTooltip, type TooltipAnchor, tooltipBoxOf } from './EntryTooltip.tsx';
 import { activeCell, type CellPosition, moveCell } from './gridNavigation.ts';
 import { useHighlight } from './highlight.ts';
-import { ProgressIcon, ZoomIcon } from './icons.tsx';
+import { ZoomIcon } from './icons.tsx';
 import { LogScrollbar } from './LogScrollbar.tsx';
-import { boundaryAfter, GAP, type LogLayout, labelStep, slotOf } from './layout.ts';
+import { boundaryAfter, GAP, type LogLayout, labelStep } from './layout.ts';
 import { MemberRow } from './MemberRow.tsx';
 import styles from './ReplicatedLog.module.css';
 import { type LogScroll, useLogLayout } from './useLogLayout.ts';
-
-/** Space that the commit line's label without its digits, and the count of later entries, take; em. */
-const COMMIT_LABEL = 7.8;
-const OFFSCREEN_LABEL = 6;
 
 const LazyProgressCaption = lazyComponent(() => import('./progressChunk.ts').then((module) => module.ProgressCaption), ChunkError);
 const LazyProgressMarkers = lazyComponent(
@@ -69,9 +65,10 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
   );
   const marked = useFrame((frame) => markedLeaderOf(frame)?.ordinal ?? 0);
   const offersProgress = useOffersProgress(showsProgress);
-  const { layout, grid, scale, end, hidesRelevant } = useLogLayout(body, { phone, range, scroll, isZoomed, markedLeaderOf });
+  const { layout, grid, scale, end, hidesRelevant, runs } = useLogLayout(body, { phone, range, scroll, isZoomed, markedLeaderOf });
   const columns = layout.columns.length;
   const highlighted = useHighlight();
+  const animates = useAnimatesChanges();
   const [active, setActive] = useState<CellPosition | undefined>(undefined);
   const [tip, setTip] = useState<TooltipAnchor | undefined>(undefined);
   const titleId = useId();
@@ -79,9 +76,6 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
   const rows = grid.groups.flatMap((group) => group.rows);
   const hasScrollbar = range === undefined && end > columns && (hidesRelevant || isZoomed || scroll !== undefined);
   const zoomLabel = isZoomed ? messages.log.zoomOut : messages.log.zoomIn;
-  const commitColumns = Math.max(0, Math.min(columns, grid.highestCommitIndex - grid.first + 1));
-  const commitX = boundaryAfter(commitColumns, layout);
-  const fitsOffscreenLabel = boundaryAfter(columns, layout) - commitX > OFFSCREEN_LABEL * layout.font;
   const tabbable = activeCell(active, rows, grid);
   const wantsFocus = useRef(false);
   /** The pointer's x at the latest step of a touch pan. */
@@ -181,7 +175,6 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
       data-region="log"
       data-first={grid.first}
       data-last={grid.last}
-      data-flag={grid.highestCommitIndex}
       data-phone={phone || undefined}
       data-progress={showsProgress || undefined}
     >
@@ -194,12 +187,15 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
             first={grid.first}
             last={grid.last}
             end={end}
-            commitIndex={grid.highestCommitIndex}
+            runs={runs}
             onScroll={scrollTo}
             onFollow={scroll === undefined ? undefined : () => setScroll(undefined)}
           />
         ) : (
           <small className={styles.note}>{messages.log.cellNumber}</small>
+        )}
+        {!hasScrollbar && grid.entriesAfter > 0 && (
+          <small className={styles.offscreen}>{messages.log.moreEntries(grid.entriesAfter)}</small>
         )}
         {range === undefined && offersProgress && (
           <button
@@ -210,7 +206,6 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
             aria-pressed={showsProgress}
             onClick={() => workbench.getState().setShowsProgress(!showsProgress)}
           >
-            <ProgressIcon marker="next" />
             nextIndex
           </button>
         )}
@@ -264,7 +259,7 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
             if (Math.abs(shift) > 2) scrollTo(grid.last + Math.sign(shift));
           }}
         >
-          <Axis layout={layout} commitIndex={grid.highestCommitIndex} />
+          <Axis layout={layout} />
           {grid.groups.map((group, at) => (
             <tbody key={group.label} data-island={group.label === '' ? undefined : group.label} data-quorum={group.hasQuorum}>
               {group.rows.map((row, position) => (
@@ -274,6 +269,7 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
                   layout={layout}
                   walled={at > 0 && position === 0}
                   phone={phone}
+                  animates={animates}
                   tabbable={tabbable}
                   highlighted={highlighted}
                   selected={selected}
@@ -287,15 +283,6 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
             </tbody>
           ))}
         </table>
-        <CommitLine
-          index={grid.highestCommitIndex}
-          x={commitX}
-          side={grid.highestCommitIndex > grid.last ? 'after' : grid.highestCommitIndex < grid.first - 1 ? 'before' : 'at'}
-          isLabelRight={commitX < (COMMIT_LABEL + 0.6 * String(grid.highestCommitIndex).length) * layout.font}
-        />
-        {grid.entriesAfter > 0 && fitsOffscreenLabel && (
-          <span className={styles.offscreen}>{messages.log.moreMembers(grid.entriesAfter)}</span>
-        )}
       </div>
       {showsProgress && <LazyProgressCaption leader={marked} selected={selectedMember} />}
       {tip !== undefined && <CellTooltip tip={tip} rows={rows} />}
@@ -313,7 +300,7 @@ function useOffersProgress(showsProgress: boolean): boolean {
 }
 
 /** The header row of indexes. */
-function Axis({ layout, commitIndex }: { readonly layout: LogLayout; readonly commitIndex: number }) {
+function Axis({ layout }: { readonly layout: LogLayout }) {
   const messages = useMessages();
   return (
     <thead>
@@ -326,18 +313,20 @@ function Axis({ layout, commitIndex }: { readonly layout: LogLayout; readonly co
           const index = layout.first + at;
           return (
             <th
-              key={slotOf(index, layout)}
+              key={index}
               scope="col"
               aria-colindex={index}
               aria-label={messages.log.index(index)}
               className={styles.index}
               style={{ width: column.width - GAP }}
-              data-next={index === commitIndex + 1 || undefined}
             >
               {index % labelStep(layout, column) === 0 && index}
             </th>
           );
         })}
+        <th scope="col" className={styles.commit}>
+          {messages.log.commitLabel}
+        </th>
       </tr>
     </thead>
   );

@@ -5,16 +5,21 @@ import type { LogCell } from '../../../view/index.ts';
 
 /** Characters in a cell outside the grid. */
 export const BADGE_CHARS = 6;
+const DELETE = 'del ';
 
 /** An entry's text in at most `maxWidth` characters. A put without a value shows its key alone. */
-export function cellText(
-  { log }: Messages,
-  { kind, key, value }: Pick<LogCell, 'kind' | 'key' | 'value'>,
-  maxWidth: number,
-): string {
+export function cellText({ log }: Messages, entry: Pick<LogCell, 'kind' | 'key' | 'value' | 'call'>, maxWidth: number): string {
+  const { kind, key, value } = entry;
+  if (isPlaceholder(entry)) return '';
   if (kind === 'other') return isInternal(key) ? log.internalEntries[key] : log.short.other;
   if (kind === 'put' && value !== '') return keyAndValue(key, value, maxWidth);
-  return kind === 'put' || kind === 'delete' ? keyTail(key, maxWidth) : log.short[kind];
+  if (kind === 'delete') return DELETE + keyTail(key, maxWidth - DELETE.length);
+  return kind === 'put' ? keyTail(key, maxWidth) : log.short[kind];
+}
+
+/** Whether the entry only fills an index of a preset log (`src/sim/run/initialCluster.ts`). It shows just its term, as in the paper. */
+export function isPlaceholder({ kind, key, call }: Pick<LogCell, 'kind' | 'key' | 'call'>): boolean {
+  return kind === 'put' && call === 0 && /^i\d+$/.test(key);
 }
 
 /** Whether `key` names one of etcd's internal entries, which no client requested. */

@@ -7,7 +7,7 @@ export interface CellPosition {
   readonly index: number;
 }
 
-/** The tab stop: the last active cell, or else the first row at the commit line. Clamped to the visible columns. */
+/** The tab stop: the last active cell, or else the first row at the highest commit index. Clamped to the visible columns. */
 export function activeCell(active: CellPosition | undefined, rows: readonly LogRow[], grid: LogGrid): CellPosition | undefined {
   const first = rows[0];
   if (first === undefined) return undefined;

@@ -1,28 +1,8 @@
-/** Small icons of the log: entry kinds, crown, snapshot, learner, progress, zoom and the dots that count towards a quorum. */
+/** Small icons of the log: crown, snapshot, learner, progress, zoom and the dots that count towards a quorum. */
 
-import type { EntryKind, LeaderMarkStyle } from '../../../view/index.ts';
+import type { LeaderMarkStyle } from '../../../view/index.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import styles from './icons.module.css';
-
-/** 12 px, stroke only. */
-const KIND_PATHS: Readonly<Record<EntryKind, string>> = {
-  noop: 'M10 6a4 4 0 1 1-8 0a4 4 0 0 1 8 0M3 9.2L9.2 2.8',
-  put: 'M2 4.2h8M2 7.8h8',
-  delete: 'M2.2 6h7.6',
-  txn: 'M4.4 1.6C2.6 1.6 3.8 6 2 6c1.8 0 .6 4.4 2.4 4.4M7.6 1.6C9.4 1.6 8.2 6 10 6c-1.8 0-.6 4.4-2.4 4.4',
-  lease: 'M3 1.6h6M3 10.4h6M3.6 1.8c0 3 4.8 5.4 4.8 8.4M8.4 1.8c0 3-4.8 5.4-4.8 8.4',
-  conf: 'M7.6 6a3 3 0 1 1-6 0a3 3 0 0 1 6 0M9.8 3.6v4.8M7.8 6h4',
-  compact: 'M10 2v8M7.4 6h-6M4 3.4L1.4 6 4 8.6',
-  other: 'M6 5.6v.8',
-};
-
-export function EntryKindIcon({ kind }: { readonly kind: EntryKind }) {
-  return (
-    <svg className={styles.kind} viewBox="0 0 12 12" aria-hidden="true">
-      <path d={KIND_PATHS[kind]} />
-    </svg>
-  );
-}
 
 /** A leader's crown beside its name. */
 export function LeaderIcon({ leaderMark, term }: { readonly leaderMark: LeaderMarkStyle; readonly term: number }) {
@@ -70,7 +50,7 @@ export function ProgressIcon({ marker }: { readonly marker: 'next' | 'match' }) 
 /** A magnifying glass with a plus or a minus. */
 export function ZoomIcon({ direction }: { readonly direction: 'in' | 'out' }) {
   return (
-    <svg className={styles.kind} viewBox="0 0 16 16" aria-hidden="true">
+    <svg className={styles.zoom} viewBox="0 0 16 16" aria-hidden="true">
       <circle cx={7} cy={7} r={5.5} />
       <path d={`M11 11l4 4M4.6 7h4.8${direction === 'in' ? 'M7 4.6v4.8' : ''}`} />
     </svg>

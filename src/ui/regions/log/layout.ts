@@ -1,36 +1,37 @@
 /** Sizes the log's columns by importance: the writes that matter show key and value, and all other entries their term. */
 import type { Messages } from '../../../i18n/index.ts';
 import { type EntryText, entriesAt, type FocusRange, type Frame, highestTerm, importantIndexes } from '../../../view/index.ts';
-import { cellText, textWidth } from './cellText.ts';
+import { cellText, isPlaceholder, textWidth } from './cellText.ts';
 
 /** Width of a row's header in em: name and crown, or on a phone with the role below. */
 export const ROW_LABEL = 3.5;
-export const ROW_LABEL_WITH_ROLE = 6;
+export const ROW_LABEL_WITH_ROLE = 4.75;
+/** Width of the column of commit indexes, em. */
+export const COMMIT_COLUMN = 3.6;
 /** Width of a monospaced character, em. */
 const CHAR = 0.6;
 /** px between cells. */
 export const GAP = 2;
-/** The least space between two index labels, and the space between a term and its text or icon, em. */
-const SPACE = 0.4;
+/** The least space between two index labels, and the space between a term and its text, em. */
+const SPACE = 0.35;
 /** A cell's borders, and its borders with padding and a margin for rounding, px. */
 const BORDERS = 2;
 const INSET = 11;
-/** The width that an icon beside the term adds to the narrowest column, em. */
-const ICON = 0.7;
+/** What a column without text gains if the row has room, em. */
+const PADDING = 0.7;
 /** Characters in a wide column: at least, before any other is lengthened (6 each of key and value), and at most. */
 const MIN_CHARS = 5;
 const FAIR_CHARS = 13;
 const MAX_CHARS = 26;
-/** Characters from which a cell has room for the word "term". */
-const LABEL_CHARS = 9;
+/** Characters from which a cell has room for a word such as "conflict" beside its term. */
+export const NOTE_CHARS = 10;
+/** A no-op is named while it is one of this many newest entries. */
+const RECENT_ENTRIES = 3;
 /** The most columns that are widened at the expense of the range. */
 const MAX_IMPORTANT = 4;
 /** Text grows in a box wider than this many em, as in a maximized log, up to `MAX_SCALE`. */
 const SCALE_FROM = 60;
 const MAX_SCALE = 1.4;
-
-/** Detail level of a log cell: its term; also its kind; also its text; or also the word "term". */
-export type CellDetail = 'term' | 'kind' | 'key' | 'value';
 
 export interface LogBox {
   /** Width of a row, px. */
@@ -53,7 +54,6 @@ interface LogRequest {
 export interface LogColumn {
   /** With its gap, px. */
   readonly width: number;
-  readonly detail: CellDetail;
   /** Characters in a cell's line of text; 0 = it has none. */
   readonly chars: number;
 }
@@ -64,10 +64,6 @@ export interface LogLayout extends FocusRange {
   readonly font: number;
   /** Left edge of the first column, px from the row's own left edge. */
   readonly cellsAt: number;
-  /** Width of a column without text, px. */
-  readonly pitch: number;
-  /** The most columns that this box ever shows. */
-  readonly capacity: number;
 }
 
 /** The characters of the wide columns, by index. */
@@ -83,7 +79,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
   const { range, windowOf, mode = 'auto' } = request;
   const { font } = box;
   const term = highestTerm(frame);
-  const room = box.width - box.label * font;
+  const room = box.width - (box.label + COMMIT_COLUMN) * font;
   const tight = minPitch(font, term);
   const capacity = Math.max(mode === 'exact' ? lengthOf(range) : 1, Math.floor(room / tight));
   const charsAt = (index: number) => textChars(frame, messages, index);
@@ -116,30 +112,25 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
     // The first two, which in a partition are the writes of its sides, share the row before either is lengthened.
     const important = importantIndexes(frame, MAX_IMPORTANT);
     for (const index of important.slice(0, 2)) widen([index], FAIR_CHARS, false);
+    const having = (test: (entry: EntryText) => boolean) =>
+      inView().filter((index) => !wide.has(index) && entriesAt(frame, index).some(test));
+    for (const index of having(({ kind, index }) => kind === 'noop' && index > range.last - RECENT_ENTRIES).slice(-1))
+      widen([index], FAIR_CHARS, important.length === 0);
     for (const index of important) {
       widen([index], FAIR_CHARS, false);
       widen([index], MAX_CHARS, false);
     }
-    const roomy = tight + ICON * font;
+    const roomy = tight + PADDING * font;
     if (showsRange(windowWith(wide, roomy))) pitch = roomy;
-    const having = (test: (entry: EntryText) => boolean) =>
-      inView().filter((index) => !wide.has(index) && entriesAt(frame, index).some(test));
-    for (const index of having(({ call }) => call > 0).reverse()) widen([index], MAX_CHARS, true);
-    // The entries of a preset log are equally important, so all of them show their text or none.
-    widen(
-      having(({ kind }) => kind === 'put'),
-      MAX_CHARS,
-      true,
-    );
+    for (const index of having(isWrite).reverse()) widen([index], MAX_CHARS, true);
   }
 
   const window = mode === 'texts' ? windowOf(wide.size) : (windowWith(wide, pitch) ?? windowOf(1));
   const columns = indexesOf(window).map((index): LogColumn => {
     const chars = wide.get(index);
-    if (chars === undefined) return { width: pitch, detail: pitch > tight ? 'kind' : 'term', chars: 0 };
-    return { width: textPitch(font, term, chars), detail: chars >= LABEL_CHARS ? 'value' : 'key', chars };
+    return chars === undefined ? { width: pitch, chars: 0 } : { width: textPitch(font, term, chars), chars };
   });
-  return { ...window, columns, font, cellsAt: box.label * font, pitch, capacity };
+  return { ...window, columns, font, cellsAt: box.label * font };
 }
 
 /** The width of a row that shows all of `range`, with the texts of its important entries or of all; px. */
@@ -147,16 +138,21 @@ export function rowWidth(frame: Frame, messages: Messages, font: number, range: 
   const term = highestTerm(frame);
   const important = importantIndexes(frame, MAX_IMPORTANT);
   const widthAt = (index: number) => {
-    const isWrite = entriesAt(frame, index).some(({ kind, call }) => kind === 'put' || call > 0);
-    if (texts === 'all' ? isWrite : important.includes(index)) return textPitch(font, term, textChars(frame, messages, index));
-    return minPitch(font, term) + (texts === 'all' ? ICON * font : 0);
+    if (texts === 'all' ? entriesAt(frame, index).some(isWrite) : important.includes(index))
+      return textPitch(font, term, textChars(frame, messages, index));
+    return minPitch(font, term) + (texts === 'all' ? PADDING * font : 0);
   };
-  return indexesOf(range).reduce((sum, index) => sum + widthAt(index), ROW_LABEL * font);
+  return indexesOf(range).reduce((sum, index) => sum + widthAt(index), (ROW_LABEL + COMMIT_COLUMN) * font);
 }
 
-/** The characters that the longest text at `index` needs. */
+function isWrite(entry: EntryText): boolean {
+  return entry.call > 0 || (entry.kind === 'put' && !isPlaceholder(entry));
+}
+
+/** The characters that the longest text at `index` needs, or the note on a conflict between its entries. */
 function textChars(frame: Frame, messages: Messages, index: number): number {
-  return Math.max(MIN_CHARS, ...entriesAt(frame, index).map((entry) => textWidth([...cellText(messages, entry, MAX_CHARS)])));
+  const widths = entriesAt(frame, index).map((entry) => textWidth([...cellText(messages, entry, MAX_CHARS)]));
+  return Math.max(widths.length > 1 ? NOTE_CHARS : MIN_CHARS, ...widths);
 }
 
 /** The width of a column that holds `term` and `chars` characters on one line, as a low row needs; px. */
@@ -191,12 +187,4 @@ export function boundaryAfter(count: number, { cellsAt, columns }: LogLayout): n
 /** Every how many indexes the axis labels columns of this width, so that labels up to `last` stay apart. */
 export function labelStep({ last, font }: LogLayout, { width }: LogColumn): number {
   return [1, 2, 5].find((step) => step * width >= (String(last).length * CHAR + SPACE) * font) ?? 10;
-}
-
-/**
- * The React key of an index's cell. An index keeps its element while it is visible, and a new index reuses one that has
- * scrolled out. In a busy log dozens change at once, and updating elements is cheaper than creating them.
- */
-export function slotOf(index: number, { capacity }: LogLayout): number {
-  return index % capacity;
 }

@@ -1,5 +1,5 @@
 /** Chooses the log's columns from its measured width, the frame, and the user's scrolling and zoom. */
-import { type RefObject, useCallback, useLayoutEffect, useState } from 'react';
+import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import {
   type FocusRange,
@@ -10,10 +10,19 @@ import {
   logWindow,
   type MemberFrame,
   relevantRange,
+  type TermRun,
+  termRuns,
 } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useFrame, useRun } from '../../core/hooks.ts';
+import { useFrame, usePainter, useRun, useRunState } from '../../core/hooks.ts';
+import type { Painter } from '../../core/rendering/frameScheduler.ts';
+import { hasBusyClients } from '../../core/rendering/useAnimatesChanges.ts';
 import { covers, type LogLayout, layoutLog, ROW_LABEL, ROW_LABEL_WITH_ROLE, scaleOf } from './layout.ts';
+
+/** Interval between updates of a busy log during playback, ms. Its cells could not be read at the publish rate. */
+const BUSY_INTERVAL_MS = 500;
+/** The most terms that the scrollbar tells apart. */
+const MAX_TERM_RUNS = 60;
 
 /** The index that the user has scrolled to, and the edge at which it stays however many columns fit. */
 export interface LogScroll {
@@ -42,6 +51,7 @@ interface LogLayoutState {
   readonly end: number;
   /** Entries of the user's, or differences between the logs, are out of view. */
   readonly hidesRelevant: boolean;
+  readonly runs: readonly TermRun[];
 }
 
 export function useLogLayout(body: RefObject<HTMLElement | null>, options: LogOptions): LogLayoutState {
@@ -65,11 +75,36 @@ export function useLogLayout(body: RefObject<HTMLElement | null>, options: LogOp
       };
       const layout = layoutLog(frame, messages, box, { range, windowOf, mode: exact ? 'exact' : isZoomed ? 'texts' : 'auto' });
       const grid = logGrid(frame, { columns: layout.columns.length, last: layout.last });
-      return { layout, grid, scale, end: range.last, hidesRelevant: !covers(layout, range) };
+      return { layout, grid, scale, end: range.last, hidesRelevant: !covers(layout, range), runs: termRuns(frame, MAX_TERM_RUNS) };
     },
     [size, scale, phone, exact, scroll, isZoomed, markedLeaderOf, exampleCalls, messages],
   );
-  return useFrame(select, deepEqual);
+  const sample = useBusySample();
+  const sampled = useMemo(() => sample && select(sample), [sample, select]);
+  return useFrame(
+    useCallback((frame) => sampled ?? select(frame), [sampled, select]),
+    deepEqual,
+  );
+}
+
+/** While a busy cluster is playing, a recent frame that is replaced every `BUSY_INTERVAL_MS`; otherwise undefined. */
+function useBusySample(): Frame | undefined {
+  const isPlaying = useRunState((state) => state.playing);
+  const isSampling = useFrame(hasBusyClients) && isPlaying;
+  const [sample, setSample] = useState<Frame | undefined>(undefined);
+  const sampledAt = useRef(Number.NEGATIVE_INFINITY);
+  const paint = useCallback<Painter>(
+    (run, nowMs) => {
+      if (!isSampling) setSample(undefined);
+      else if (nowMs - sampledAt.current >= BUSY_INTERVAL_MS) {
+        sampledAt.current = nowMs;
+        setSample(run.publishedFrame());
+      }
+    },
+    [isSampling],
+  );
+  usePainter(paint);
+  return isSampling ? sample : undefined;
 }
 
 /** Measures the width of a row, and reads the smallest text size from the `--fs-0` token; px. */

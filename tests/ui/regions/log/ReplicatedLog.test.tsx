@@ -6,6 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { afterFirstPaint } from '../../../../src/ui/core/lazy/afterFirstPaint.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { GAP } from '../../../../src/ui/regions/log/layout.ts';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
 import { createSceneRun } from '../../inlineRun.ts';
 
@@ -45,7 +46,7 @@ const cell = (member: number, index: number) => {
 it('labels each cell with its member, its entry and the state of that entry', { tags: 'long' }, () => {
   const { highestCommitIndex } = app.runs.getState().run.frame();
   expect(page.querySelector('[role="grid"]')).not.toBeNull();
-  expect(page.textContent).toContain(`committed to ${highestCommitIndex}`);
+  expect(cell(1, highestCommitIndex).textContent).toBe('term2conflictcolor=red');
   expect({ ...cell(1, highestCommitIndex).dataset }).toMatchObject({ term: '2', fill: 'disk', kind: 'put', replaced: '3' });
   expect({ ...cell(4, highestCommitIndex).dataset }).toMatchObject({ term: '3', fill: 'applied', kind: 'noop' });
   expect(cell(4, highestCommitIndex).dataset.replaced).toBeUndefined();
@@ -53,6 +54,27 @@ it('labels each cell with its member, its entry and the state of that entry', { 
     `put color = red · term 2 · index ${highestCommitIndex} · persisted on n1 · conflicts with the committed entry of term 3`,
   );
   expect([...page.querySelectorAll('tbody')].map((group) => group.dataset.quorum)).toEqual(['false', 'true']);
+});
+
+const rowOf = (member: number) => page.querySelector(`[data-member-row="${member}"]`);
+const markerOf = (member: number) => rowOf(member)?.querySelector<HTMLElement>('[data-commit-marker]');
+
+it('prints and marks the commit index of each member, and none for a member that is down', { tags: 'long' }, async () => {
+  const { run } = app.runs.getState();
+  const { highestCommitIndex: index } = run.frame();
+  const printed = () => [1, 4].map((member) => rowOf(member)?.querySelector('[data-commit]')?.textContent);
+  expect(printed()).toEqual([`${index - 1}`, `${index}`]);
+  expect(rowOf(4)?.getAttribute('aria-label')).toBe(`n4, leader, commit index ${index}`);
+  const [behind = 0, ahead = 0] = [1, 4].map((member) => Number.parseFloat(markerOf(member)?.style.left ?? ''));
+  expect(ahead - behind).toBeCloseTo(Number.parseFloat(cell(4, index).style.width) + GAP);
+  expect([index - 1, index].map((at) => cell(4, at).dataset.settled)).toEqual(['true', undefined]);
+  await act(async () => {
+    run.act({ type: 'crash', member: 4 });
+    await run.advanceTo(run.live() + 1_000);
+  });
+  expect(printed()).toEqual([`${index - 1}`, 'down']);
+  expect(rowOf(4)?.getAttribute('aria-label')).toBe('n4, down');
+  expect(markerOf(4)).toBeNull();
 });
 
 it('moves the focus by arrow keys, also between islands, and highlights the same entry in every row', {
@@ -88,10 +110,7 @@ it('scrolls to the first entry on Home', { tags: 'long' }, async () => {
 it('zooms in to the text of every entry, and only then needs its scrollbar', { tags: 'long' }, async () => {
   await act(async () => app.settings.getState().markUsed('panels'));
   const zoom = () => act(async () => page.querySelector<HTMLElement>('button[aria-label^="Zoom"]')?.click());
-  const state = () => [
-    page.querySelector('td[data-detail="term"], td[data-detail="kind"]') !== null,
-    page.querySelector('[role="slider"]') !== null,
-  ];
+  const state = () => [page.querySelector('td[data-detail="term"]') !== null, page.querySelector('[role="slider"]') !== null];
   expect(cell(1, app.runs.getState().run.frame().highestCommitIndex).textContent).toContain('color=red');
   expect(state()).toEqual([true, false]);
   await zoom();

@@ -3,14 +3,22 @@ import { describe, expect, it } from 'vitest';
 import { deepEqual } from '../../../../src/base/index.ts';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { cellText, keyAndValue, keyEnds, keyTail } from '../../../../src/ui/regions/log/cellText.ts';
-import { boundaryAfter, type LogBox, type LogLayout, labelStep, layoutLog } from '../../../../src/ui/regions/log/layout.ts';
+import {
+  boundaryAfter,
+  COMMIT_COLUMN,
+  type LogBox,
+  type LogLayout,
+  labelStep,
+  layoutLog,
+  ROW_LABEL_WITH_ROLE,
+} from '../../../../src/ui/regions/log/layout.ts';
 import { type EntryText, type Frame, followedRange, needsRepair, relevantRange } from '../../../../src/view/index.ts';
 import { frameOf, memberOf, textsOf } from '../../../view/buildFrame.ts';
 
 describe('columns', () => {
   const PROJECTOR = { width: 488, font: 16, label: 3.5 };
   const LAPTOP = { width: 408, font: 12, label: 3.5 };
-  const PHONE = { width: 328, font: 12, label: 6 };
+  const PHONE = { width: 344, font: 12, label: ROW_LABEL_WITH_ROLE };
   const layoutOf = (frame: Frame, box: LogBox, mode: 'auto' | 'texts' = 'auto') =>
     layoutLog(frame, ENGLISH, box, { range: relevantRange(frame), windowOf: (columns) => followedRange(frame, columns), mode });
   const put = (term: number, index: number, key: string, value: string, call = index): EntryText => ({
@@ -56,7 +64,7 @@ describe('columns', () => {
           const layout = layoutOf(frame, box, mode);
           expect([lost, kept].map((entry) => shownText(layout, entry))).toEqual([`${key}=${lost.value}`, `${key}=${kept.value}`]);
           expect(layout.last).toBe(shared + 2);
-          expect(boundaryAfter(layout.columns.length, layout)).toBeLessThanOrEqual(box.width);
+          expect(boundaryAfter(layout.columns.length, layout)).toBeLessThanOrEqual(box.width - COMMIT_COLUMN * box.font);
         }
       }
     }
@@ -81,6 +89,20 @@ describe('columns', () => {
       const layout = layoutOf(cluster(7, '1 '.repeat(13), 0, presets), box);
       expect(layout.columns.map((column) => [column.chars, labelStep(layout, column)])).toEqual(Array(13).fill([0, 1]));
     }
+  });
+
+  it('show only the terms of a preset log, also where there is room for more', () => {
+    const presets = [put(1, 1, 'i1', 't1', 0), put(1, 2, 'i2', 't1', 0)];
+    expect(layoutOf(cluster(3, '1 1', 0, presets), LAPTOP).columns.map(({ chars }) => chars)).toEqual([0, 0]);
+    expect([0, 7].map((call) => cellText(ENGLISH, put(1, 2, 'i2', 't1', call), 9))).toEqual(['', 'i2=t1']);
+  });
+
+  it('name a new leader’s no-op and a delete in words', () => {
+    const noop: EntryText = { ...put(2, 9, '', '', 0), kind: 'noop' };
+    const deletion: EntryText = { ...put(1, 8, 'color', ''), kind: 'delete' };
+    const layout = layoutOf(cluster(3, `${'1 '.repeat(8)}2`, 8, [deletion, noop]), PROJECTOR);
+    expect([deletion, noop].map((entry) => shownText(layout, entry))).toEqual(['del color', 'no-op']);
+    expect(layout.columns.at(-1)?.chars).toBe(5);
   });
 
   it('offer the markers for a conflict or a lagging member, but not for ordinary replication', () => {
