@@ -114,7 +114,7 @@ export { catchUp } from './selectors/catchUp.ts';
 export { betterEndpoint, type RequestRequirement, reconfigAllowedAt } from './selectors/chooseEndpoint.ts';
 export { cannotBeCommitted, committedTerm, finalFateOf } from './selectors/entryFate.ts';
 export type { LeaderMarkStyle, LogCell, LogGrid, LogRow } from './selectors/logGrid.ts';
-export { fillAt, leaderMarkOf, logGrid, logWindow, newestIndex, termRuns } from './selectors/logGrid.ts';
+export { fillAt, leaderMarkOf, logGrid, logWindow, newestIndex, type TermRun, termRuns } from './selectors/logGrid.ts';
 export { type WriteOutcome, writeOutcomeOf } from './selectors/requestState.ts';
 export * from './sequence/index.ts';
 export * from './serverLogPanelData.ts';

@@ -27,11 +27,11 @@ test('Figure 7', async ({ page }) => {
 
   await test.step('an exported image has the whole log by default, and otherwise the range asked for', async () => {
     const save = page.getByRole('button', { name: 'Save as SVG' });
-    /** The indexes in the image, from the keys of Figure 7's entries, which are i1, i2, …. */
+    /** The indexes in the image, from the log's header row. */
     const exportedIndexes = async () => {
       const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
-      const keys = (await readFile(await download.path(), 'utf8')).matchAll(/>i(\d+)[<=]/g);
-      return [...new Set([...keys].map(([, index]) => Number(index)))].sort((a, b) => a - b);
+      const header = />Index<(.*?)>commit</s.exec(await readFile(await download.path(), 'utf8'))?.[1] ?? '';
+      return [...header.matchAll(/>(\d+)</g)].map(([, index]) => Number(index));
     };
     await openShare(page);
     await page.getByRole('button', { name: 'Export image' }).click();

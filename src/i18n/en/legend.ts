@@ -111,7 +111,10 @@ export const legend = {
     memory: row('In memory', 'Dashed: not yet on this member’s disk.'),
     disk: row('On disk', 'Outlined: persisted, but this member does not know it to be committed.'),
     committed: row('Committed, not applied', 'Solid with a double border: this member has yet to apply the entry.'),
-    applied: row('Committed and applied', 'Solid. The border disappears once every running member has applied the entry.'),
+    applied: row(
+      'Committed and applied',
+      'Solid. It gets paler and loses its border once every running member has applied the entry.',
+    ),
   },
   logMarks: {
     term: row('Term and index', 'The number in a cell is the entry’s term. Its index is above the column.'),

@@ -55,8 +55,8 @@ steps:
         6: {terms: [1, 1, 1, 4, 4, 4, 4], term: 7, commit: 3}
         7: {terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], term: 7, commit: 3}
   - say:
-      en: "Seven logs after several leader changes (Figure 7 of the Raft paper). Compared with n1, some members lack entries, and some have extra ones. The writes are placeholders: `i4=t2` is index 4, term 2."
-      zh: "多次更换 Leader 后的 7 份日志（Raft 论文图 7）。与 n1 相比，有的缺少条目，有的多出条目。写入的内容只是占位：`i4=t2` 表示索引 4、任期 2。"
+      en: "Seven logs after several leader changes (Figure 7 of the Raft paper). Compared with n1, some members lack entries, and some have extra ones."
+      zh: "多次更换 Leader 后的 7 份日志（Raft 论文图 7）。与 n1 相比，有的缺少条目，有的多出条目。"
     of: log
   - until: leader() == n1
   - expect:

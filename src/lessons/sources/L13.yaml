@@ -30,7 +30,7 @@ steps:
       - text: {en: "Always 1", zh: "一定是 1"}
         why: {en: "n1 still has the entry for x=2 and may be elected.", zh: "n1 还存有 x=2 这个条目，而且可能当选。"}
   - do: wait 1s
-  - say: {en: "Crashed members keep their tinted cells: persisted entries survive a crash.", zh: "宕机的节点仍保留浅色格子：已落盘的条目不会丢失。"}
+  - say: {en: "The grey rows of crashed members keep their cells: persisted entries survive a crash.", zh: "宕机节点的日志变为灰色，但格子还在：已落盘的条目不会丢失。"}
     of: log
   - do: start n1,n2,n3
   - until: leader() > 0

@@ -14,7 +14,7 @@ const DEFAULT_INDEXES: Readonly<Record<LayoutWithLog, number>> = { whole: 19, lo
 const MIN_INDEXES = 4;
 /** The log's least width, and the width up to which it grows to show keys, px. */
 export const LOG_WIDTHS: Readonly<Record<LayoutWithLog, { readonly min: number; readonly withKeys: number }>> = {
-  whole: { min: 440, withKeys: 440 },
+  whole: { min: 472, withKeys: 472 },
   log: { min: 720, withKeys: 1200 },
 };
 /** Text size, and the log's padding on both sides together, px. */

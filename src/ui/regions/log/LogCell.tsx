@@ -32,19 +32,13 @@ interface LogCellProps {
   /** This cell is the grid's tab stop. */
   readonly tabbable: boolean;
   readonly motion: CellMotion | undefined;
+  /** Entries pass through this element (`useKeyOffset`), so it leaves out the attributes that would change with each. */
+  readonly isStreaming: boolean;
 }
 
 /** Has no event handlers: the grid handles events by delegation. */
-export const LogCell = memo(function LogCell({
-  cell,
-  member,
-  name,
-  highlighted,
-  selected,
-  tabbable,
-  column,
-  motion,
-}: LogCellProps) {
+export const LogCell = memo(function LogCell(props: LogCellProps) {
+  const { cell, member, name, highlighted, selected, tabbable, column, motion, isStreaming } = props;
   const messages = useMessages();
   return (
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: a cell of a grid is a gridcell, which can be selected
@@ -52,12 +46,14 @@ export const LogCell = memo(function LogCell({
       className={styles.cell}
       style={{ width: column.width - GAP }}
       tabIndex={tabbable ? 0 : -1}
-      aria-colindex={cell.index}
       aria-selected={selected}
-      aria-label={describeCell(messages, name, cell)}
       data-member={member}
-      data-index={cell.index}
       data-related={highlighted || undefined}
+      {...(!isStreaming && {
+        'aria-colindex': cell.index,
+        'aria-label': describeCell(messages, name, cell),
+        'data-index': cell.index,
+      })}
       {...lookAttributes(cell, column.chars)}
     >
       <CellContent key={cell.term} cell={cell} chars={column.chars} slidesIn={motion !== undefined} />

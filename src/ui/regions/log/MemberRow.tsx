@@ -12,7 +12,8 @@ import type { LogLayout } from './layout.ts';
 import styles from './MemberRow.module.css';
 import { commitX, useRowMotion } from './rowMotion.ts';
 
-export function MemberRow({ row, layout, walled, phone, tabbable, highlighted, selected, markers, animates }: MemberRowProps) {
+export function MemberRow(props: MemberRowProps) {
+  const { row, layout, walled, phone, tabbable, highlighted, selected, markers, animates, keyOffset, isStreaming } = props;
   const messages = useMessages();
   const { selection } = useApp();
   const isMemberHighlighted = highlighted.member === row.member;
@@ -60,7 +61,8 @@ export function MemberRow({ row, layout, walled, phone, tabbable, highlighted, s
         return (
           cell && (
             <LogCell
-              key={cell.index}
+              key={cell.index - keyOffset}
+              isStreaming={isStreaming}
               cell={cell}
               member={row.member}
               name={row.name}
@@ -81,13 +83,16 @@ export function MemberRow({ row, layout, walled, phone, tabbable, highlighted, s
   );
 }
 
-interface MemberRowProps {
+export interface MemberRowProps {
   readonly row: LogRow;
   readonly layout: LogLayout;
   /** A partition separates it from the row above. */
   readonly walled: boolean;
   readonly phone: boolean;
   readonly animates: boolean;
+  /** See `useKeyOffset`. */
+  readonly keyOffset: number;
+  readonly isStreaming: boolean;
   readonly tabbable: CellPosition | undefined;
   readonly highlighted: Highlight;
   readonly selected: Selectable | undefined;

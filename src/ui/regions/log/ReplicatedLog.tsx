@@ -34,9 +34,10 @@ import { activeCell, type CellPosition, moveCell } from './gridNavigation.ts';
 import { useHighlight } from './highlight.ts';
 import { ZoomIcon } from './icons.tsx';
 import { LogScrollbar } from './LogScrollbar.tsx';
-import { boundaryAfter, GAP, type LogLayout, labelStep } from './layout.ts';
-import { MemberRow } from './MemberRow.tsx';
+import { boundaryAfter, GAP, labelStep } from './layout.ts';
+import { MemberRow, type MemberRowProps } from './MemberRow.tsx';
 import styles from './ReplicatedLog.module.css';
+import { useKeyOffset } from './useKeyOffset.ts';
 import { type LogScroll, useLogLayout } from './useLogLayout.ts';
 
 const LazyProgressCaption = lazyComponent(() => import('./progressChunk.ts').then((module) => module.ProgressCaption), ChunkError);
@@ -65,7 +66,13 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
   );
   const marked = useFrame((frame) => markedLeaderOf(frame)?.ordinal ?? 0);
   const offersProgress = useOffersProgress(showsProgress);
-  const { layout, grid, scale, end, hidesRelevant, runs } = useLogLayout(body, { phone, range, scroll, isZoomed, markedLeaderOf });
+  const { layout, grid, scale, end, hidesRelevant, runs, isBusy } = useLogLayout(body, {
+    phone,
+    range,
+    scroll,
+    isZoomed,
+    markedLeaderOf,
+  });
   const columns = layout.columns.length;
   const highlighted = useHighlight();
   const animates = useAnimatesChanges();
@@ -77,7 +84,11 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
   const hasScrollbar = range === undefined && end > columns && (hidesRelevant || isZoomed || scroll !== undefined);
   const zoomLabel = isZoomed ? messages.log.zoomOut : messages.log.zoomIn;
   const tabbable = activeCell(active, rows, grid);
+  // A user who works with the cells needs each to keep its entry.
+  const isStreaming = isBusy && active === undefined && tip === undefined;
+  const keyOffset = useKeyOffset(layout.first, isStreaming);
   const wantsFocus = useRef(false);
+  const hasFocus = useRef(false);
   /** The pointer's x at the latest step of a touch pan. */
   const pan = useRef<number | undefined>(undefined);
 
@@ -92,11 +103,13 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
   };
 
   useEffect(() => {
-    // Focuses the cell that the keyboard moved to, whose column may only just have been rendered.
-    if (!wantsFocus.current || tabbable === undefined) return;
+    // Focuses the cell that the keyboard moved to, whose column may only just have been rendered, or the one that
+    // takes over from a focused cell that has scrolled out.
+    const hasLostFocus = hasFocus.current && document.activeElement === document.body;
+    if (!(wantsFocus.current || hasLostFocus) || tabbable === undefined) return;
     wantsFocus.current = false;
     const target = body.current?.querySelector(`td[data-member="${tabbable.member}"][data-index="${tabbable.index}"]`);
-    if (target instanceof HTMLElement) target.focus();
+    if (target instanceof HTMLElement) target.focus({ preventScroll: hasLostFocus });
   });
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a tooltip's position is stale once the cells have been resized
@@ -108,9 +121,10 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
   ):
     | { readonly element: HTMLElement; readonly position: CellPosition; readonly selectable: Selectable | undefined }
     | undefined => {
-    const element = target instanceof Element ? target.closest('td[data-index]') : null;
-    if (!(element instanceof HTMLElement)) return undefined;
-    const position = { member: Number(element.dataset.member), index: Number(element.dataset.index) };
+    const element = target instanceof Element ? target.closest('td[data-member]') : null;
+    if (!(element instanceof HTMLTableCellElement)) return undefined;
+    const column = [...(element.parentElement?.querySelectorAll('td') ?? [])].indexOf(element);
+    const position = { member: Number(element.dataset.member), index: grid.first + column };
     // A compacted cell stands for the committed entry at its index.
     const term =
       element.dataset.compacted === undefined
@@ -136,6 +150,7 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
   const onFocus = (event: FocusEvent) => {
     const found = cellOf(event.target);
     if (found === undefined) return;
+    hasFocus.current = true;
     setActive(found.position);
     if (!found.element.matches(':focus-visible')) return;
     selection.getState().hover(found.selectable);
@@ -251,7 +266,10 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
           className={styles.grid}
           onPointerMove={onPointerMove}
           onFocus={onFocus}
-          onBlur={leave}
+          onBlur={() => {
+            hasFocus.current = false;
+            leave();
+          }}
           onClick={(event) => choose(event.target)}
           onKeyDown={onKeyDown}
           onWheel={(event) => {
@@ -259,7 +277,7 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
             if (Math.abs(shift) > 2) scrollTo(grid.last + Math.sign(shift));
           }}
         >
-          <Axis layout={layout} />
+          <Axis layout={layout} keyOffset={keyOffset} isStreaming={isStreaming} />
           {grid.groups.map((group, at) => (
             <tbody key={group.label} data-island={group.label === '' ? undefined : group.label} data-quorum={group.hasQuorum}>
               {group.rows.map((row, position) => (
@@ -270,6 +288,8 @@ export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
                   walled={at > 0 && position === 0}
                   phone={phone}
                   animates={animates}
+                  keyOffset={keyOffset}
+                  isStreaming={isStreaming}
                   tabbable={tabbable}
                   highlighted={highlighted}
                   selected={selected}
@@ -300,7 +320,7 @@ function useOffersProgress(showsProgress: boolean): boolean {
 }
 
 /** The header row of indexes. */
-function Axis({ layout }: { readonly layout: LogLayout }) {
+function Axis({ layout, keyOffset, isStreaming }: Pick<MemberRowProps, 'layout' | 'keyOffset' | 'isStreaming'>) {
   const messages = useMessages();
   return (
     <thead>
@@ -313,10 +333,10 @@ function Axis({ layout }: { readonly layout: LogLayout }) {
           const index = layout.first + at;
           return (
             <th
-              key={index}
+              key={index - keyOffset}
               scope="col"
-              aria-colindex={index}
-              aria-label={messages.log.index(index)}
+              aria-colindex={isStreaming ? undefined : index}
+              aria-label={isStreaming ? undefined : messages.log.index(index)}
               className={styles.index}
               style={{ width: column.width - GAP }}
             >

@@ -13,7 +13,10 @@ export function cellText({ log }: Messages, entry: Pick<LogCell, 'kind' | 'key' 
   if (isPlaceholder(entry)) return '';
   if (kind === 'other') return isInternal(key) ? log.internalEntries[key] : log.short.other;
   if (kind === 'put' && value !== '') return keyAndValue(key, value, maxWidth);
-  if (kind === 'delete') return DELETE + keyTail(key, maxWidth - DELETE.length);
+  if (kind === 'delete') {
+    const fits = maxWidth > BADGE_CHARS || textWidth([...(DELETE + key)]) <= maxWidth;
+    return fits ? DELETE + keyTail(key, maxWidth - DELETE.length) : 'delete';
+  }
   return kind === 'put' ? keyTail(key, maxWidth) : log.short[kind];
 }
 

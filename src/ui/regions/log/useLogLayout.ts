@@ -54,7 +54,10 @@ interface LogLayoutState {
   readonly runs: readonly TermRun[];
 }
 
-export function useLogLayout(body: RefObject<HTMLElement | null>, options: LogOptions): LogLayoutState {
+export function useLogLayout(
+  body: RefObject<HTMLElement | null>,
+  options: LogOptions,
+): LogLayoutState & { readonly isBusy: boolean } {
   const { phone, range: exact, scroll, isZoomed, markedLeaderOf } = options;
   const size = useSize(body);
   const messages = useMessages();
@@ -81,10 +84,8 @@ export function useLogLayout(body: RefObject<HTMLElement | null>, options: LogOp
   );
   const sample = useBusySample();
   const sampled = useMemo(() => sample && select(sample), [sample, select]);
-  return useFrame(
-    useCallback((frame) => sampled ?? select(frame), [sampled, select]),
-    deepEqual,
-  );
+  const selectShown = useCallback((frame: Frame) => sampled ?? select(frame), [sampled, select]);
+  return { ...useFrame(selectShown, deepEqual), isBusy: sample !== undefined };
 }
 
 /** While a busy cluster is playing, a recent frame that is replaced every `BUSY_INTERVAL_MS`; otherwise undefined. */

@@ -9,7 +9,7 @@ const frameWith = (length: number, term = 1) => frameOf([memberOf(1, `${term} `.
 
 it('is the whole log by default, or its end if that is too long to read', () => {
   expect(defaultRange(frameWith(19), ENGLISH, 'whole')).toEqual({ first: 1, last: 19 });
-  expect(logWidth(frameWith(19), ENGLISH, 'whole', { first: 1, last: 19 })).toBe(440);
+  expect(logWidth(frameWith(19), ENGLISH, 'whole', { first: 1, last: 19 })).toBe(472);
   expect(defaultRange(frameWith(100), ENGLISH, 'log')).toEqual({ first: 53, last: 100 });
   expect(defaultRange(frameWith(11), ENGLISH, 'log', true)).toEqual({ first: 1, last: 12 }); // with nextIndex markers
   expect(defaultRange(frameWith(0), ENGLISH, 'log')).toEqual({ first: 1, last: 1 });

@@ -148,8 +148,8 @@ export const RAFT: readonly Section[] = [
     {
       claim: bilingual('Followers may have missing or extra entries', 'Follower 的日志可能缺少或多出条目'),
       task: bilingual(
-        'Compare each log with n1’s: shorter, longer, or with other terms (i4=t2 stands for index 4, term 2). Press Play: n1 is elected and makes them match.',
-        '对比各节点与 n1 的日志：有的缺，有的多，有的任期不同（i4=t2 表示索引 4、任期 2）。点“播放”，n1 当选后会让它们一致。',
+        'Compare each log with n1’s: shorter, longer, or with other terms. Press Play: n1 is elected and makes them match.',
+        '对比各节点与 n1 的日志：有的缺，有的多，有的任期不同。点“播放”，n1 当选后会让它们一致。',
       ),
       opens: scene('figure7', { showsLog: true }),
     },
