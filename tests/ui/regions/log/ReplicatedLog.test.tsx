@@ -5,7 +5,6 @@ import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { afterFirstPaint } from '../../../../src/ui/core/lazy/afterFirstPaint.ts';
-import type { Painter } from '../../../../src/ui/core/rendering/frameScheduler.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { GAP } from '../../../../src/ui/regions/log/layout.ts';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
@@ -110,50 +109,6 @@ it('keeps the focus in the grid when the focused cell scrolls out', { tags: 'lon
   });
   expect(focused.isConnected).toBe(false);
   expect(document.activeElement).toBe(cell(4, Number(page.querySelector('section')?.dataset.first)));
-});
-
-it('leaves the cells of a busy log in their columns during playback, until one is focused', { tags: 'long' }, async () => {
-  const { run } = app.runs.getState();
-  const firstCell = () => rowOf(4)?.querySelector('td');
-  const firstIndex = () => Number(page.querySelector('section')?.dataset.first);
-  const painters = new Set<Painter>();
-  vi.spyOn(app.scheduler, 'register').mockImplementation((painter) => {
-    painters.add(painter);
-    return () => painters.delete(painter);
-  });
-  await act(async () =>
-    root.render(
-      <AppProvider app={app}>
-        <ReplicatedLog key="remounted" />
-      </AppProvider>,
-    ),
-  );
-  /** Writes 30 entries that commit, leaves 5 requests open, and paints. */
-  const load = async (firstCall: number, nowMs: number) => {
-    await act(async () => {
-      for (let call = firstCall; call < firstCall + 30; call++) run.act(put(call, 4, 'k', 'v'));
-      run.animate(firstCall * 10);
-      for (let call = firstCall + 30; call < firstCall + 35; call++) run.act(put(call, 4, 'k', 'v'));
-      run.animate(firstCall * 10 + 500);
-    });
-    await act(async () => {
-      for (const paint of painters) paint(run, nowMs);
-    });
-  };
-  await act(async () => {
-    run.setSpeed(1);
-    run.play();
-    run.animate(0);
-  });
-  await load(100, 0);
-  const [element, index] = [firstCell(), firstIndex()];
-  await load(200, 100);
-  expect(firstIndex()).toBe(index);
-  await load(300, 500);
-  expect(firstIndex()).toBeGreaterThan(index + 30);
-  expect(firstCell()).toBe(element);
-  await act(async () => element?.focus());
-  expect(document.activeElement).toBe(cell(4, firstIndex()));
 });
 
 it('scrolls to the first entry on Home', { tags: 'long' }, async () => {

@@ -1,0 +1,61 @@
+// @vitest-environment happy-dom
+/** How little of the log changes while a busy cluster is playing. */
+import { act } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, it, vi } from 'vitest';
+import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import type { Painter } from '../../../../src/ui/core/rendering/frameScheduler.ts';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
+import { createSceneRun, put } from '../../inlineRun.ts';
+
+it('redraws twice a second and leaves the cells in their columns, until one is focused', { tags: 'long' }, async () => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  const run = createSceneRun('open');
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
+  // The test supplies the frames.
+  app.scheduler.attach(undefined);
+  const painters = new Set<Painter>();
+  vi.spyOn(app.scheduler, 'register').mockImplementation((painter) => {
+    painters.add(painter);
+    return () => painters.delete(painter);
+  });
+  const page = document.body.appendChild(document.createElement('div'));
+  const root = createRoot(page);
+  await act(async () => {
+    root.render(
+      <AppProvider app={app}>
+        <ReplicatedLog />
+      </AppProvider>,
+    );
+    run.setSpeed(1);
+    run.play();
+    run.animate(0);
+  });
+  let call = 10;
+  /** Commits 30 writes, leaves 5 more open, and paints. */
+  const load = async (paintAtMs: number) => {
+    await act(async () => {
+      for (const count of [30, 5]) {
+        for (let i = 0; i < count; i++) run.act(put(call++, 1, 'k', 'v'));
+        run.animate(call * 1_000);
+      }
+    });
+    await act(async () => {
+      for (const paint of painters) paint(run, paintAtMs);
+    });
+  };
+  const firstIndex = () => Number(page.querySelector('section')?.dataset.first);
+  await load(0);
+  const [element, index] = [page.querySelector('td'), firstIndex()];
+  await load(100);
+  expect(firstIndex()).toBe(index);
+  await load(500);
+  expect(firstIndex()).toBeGreaterThan(index + 30);
+  expect(page.querySelector('td')).toBe(element);
+  await act(async () => element?.focus());
+  expect(document.activeElement?.getAttribute('aria-label')).toContain(`index ${firstIndex()} · applied on n1`);
+  await act(async () => root.unmount());
+  run.dispose();
+  page.remove();
+});
