@@ -4,8 +4,8 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, it } from 'vitest';
 import { AppProvider, createAppServices } from '../../../src/ui/core/appContext.tsx';
-import { useAnimatesChanges } from '../../../src/ui/core/rendering/useAnimatesChanges.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
+import { useAnimatesChanges } from '../../../src/ui/core/useAnimatesChanges.ts';
 import { createSceneRun, put } from '../inlineRun.ts';
 
 it('animates steps and slow playback, but no jump, high speed or busy cluster', async () => {

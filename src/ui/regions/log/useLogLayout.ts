@@ -16,7 +16,7 @@ import {
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import type { Painter } from '../../core/rendering/frameScheduler.ts';
-import { hasBusyClients } from '../../core/rendering/useAnimatesChanges.ts';
+import { hasBusyClients } from '../../core/useAnimatesChanges.ts';
 import { covers, type LogLayout, layoutLog, ROW_LABEL, ROW_LABEL_WITH_ROLE, scaleOf } from './layout.ts';
 
 /** Interval between updates of a busy log during playback, ms. Its cells could not be read at the publish rate. */

@@ -1,8 +1,8 @@
 /** Decides whether a change of the frame is animated, or shown in its end state at once. */
-import type { Frame } from '../../../view/index.ts';
-import type { RunState } from '../../../workers/index.ts';
-import { useFrame, useMedia, useRunState } from '../hooks.ts';
-import { REDUCED_MOTION } from '../theme/mediaQueries.ts';
+import type { Frame } from '../../view/index.ts';
+import type { RunState } from '../../workers/index.ts';
+import { useFrame, useMedia, useRunState } from './hooks.ts';
+import { REDUCED_MOTION } from './theme/mediaQueries.ts';
 
 /** The highest fixed speed at which changes are far enough apart to animate. The automatic speed slows down for each. */
 const MAX_SPEED = 1 / 4;
