@@ -104,8 +104,7 @@ test('an exported image has names, fonts and messages in flight, and makes no re
   expect(svg).not.toContain('<image');
   // The chosen light theme applies, although the page is dark.
   expect(svg).toMatch(/<rect width="1024" height="576" fill="#fbfaf7"\/>/);
-  // A heartbeat is a small open circle.
-  expect(svg).toMatch(/d="M5 0A5 5 [^"]*" fill="#fbfaf7"/);
+  expect(svg, 'the label of the heartbeats').toContain('>心跳</text>');
 
   const svgPage = await context.newPage();
   const requested: string[] = [];
