@@ -95,7 +95,6 @@ export * from './keysPanelData.ts';
 export { type ExpiredLease, expiredLeases, leaseClock, type PastLease, type PastLeases, type PastLock } from './leasesPanelData.ts';
 export {
   entriesAt,
-  type FocusRange,
   followedRange,
   importantIndexes,
   latestRepair,

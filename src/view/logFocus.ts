@@ -8,9 +8,6 @@ import type { IndexRange } from './rules/decision.ts';
 import { committedTerm } from './selectors/entryFate.ts';
 import { fillAt, logWindow, newestIndex } from './selectors/logGrid.ts';
 
-/** Log indexes, both inclusive. */
-export type FocusRange = IndexRange;
-
 /** Client entries are searched for among this many committed entries, which is more than any screen shows. */
 const LOOKBACK = 64;
 /** Kinds that etcd never writes while it bootstraps a cluster or elects a leader. */
@@ -23,14 +20,14 @@ const CLIENT_KINDS: readonly EntryKind[] = ['put', 'delete', 'txn', 'lease', 'co
  * @param exampleCalls the number of initial calls that the page made itself, whose entries do not count
  * @param marked the leader whose progress markers the range also covers
  */
-export function relevantRange(frame: Frame, exampleCalls = 0, marked?: MemberFrame): FocusRange {
+export function relevantRange(frame: Frame, exampleCalls = 0, marked?: MemberFrame): IndexRange {
   const { first, last } = unsettledRange(frame, exampleCalls);
   // The index after the leader's last entry is where every nextIndex ends up, so the cells keep their size during a repair.
   const indexes = marked === undefined ? [] : [...markedIndexes(marked), logEnd(marked.log) + 1];
   return { first: Math.min(first, ...indexes), last: Math.max(last, ...indexes) };
 }
 
-function unsettledRange(frame: Frame, exampleCalls: number): FocusRange {
+function unsettledRange(frame: Frame, exampleCalls: number): IndexRange {
   const last = Math.max(1, newestIndex(frame), frame.highestCommitIndex);
   const unsettled = Math.min(last, frame.highestCommitIndex + 1, agreedUpTo(frame) + 1);
   for (let index = Math.max(1, frame.highestCommitIndex - LOOKBACK); index < unsettled; index++) {
@@ -46,7 +43,7 @@ function unsettledRange(frame: Frame, exampleCalls: number): FocusRange {
  *
  * @param marked the leader whose progress markers take precedence: all of them if they fit, or else those of the latest repair
  */
-export function followedRange(frame: Frame, columns: number, marked?: MemberFrame): FocusRange {
+export function followedRange(frame: Frame, columns: number, marked?: MemberFrame): IndexRange {
   const range = headlineRange(frame, columns);
   const indexes = markedIndexes(marked);
   if (marked === undefined || indexes.length === 0) return range;
@@ -113,7 +110,7 @@ function markedIndexes(leader: MemberFrame | undefined): readonly number[] {
   return (leader?.progress ?? []).flatMap((peer) => (peer === undefined ? [] : [peer.match || peer.next, peer.next]));
 }
 
-function headlineRange(frame: Frame, columns: number): FocusRange {
+function headlineRange(frame: Frame, columns: number): IndexRange {
   const range = logWindow(frame, { columns, last: undefined });
   const newest = newestIndex(frame);
   if (range.first === 1 && range.last >= newest) return range;

@@ -1,5 +1,5 @@
 /** Types and number formatting for the English and Chinese texts of rule uses. */
-import type { AnyRule, FocusRange, RuleUseOf } from '../../view/index.ts';
+import type { AnyRule, IndexRange, RuleUseOf } from '../../view/index.ts';
 
 export type NameOf = (member: number) => string;
 
@@ -18,7 +18,7 @@ export type UseSentences = readonly [short: string, full: string];
 export type RuleUseTexts = { readonly [Id in AnyRule]: (use: RuleUseOf<Id>, names: UseNames) => UseSentences };
 
 /** "4" or "4–6" */
-export function formatRange({ first, last }: FocusRange): string {
+export function formatRange({ first, last }: IndexRange): string {
   return first === last ? `${first}` : `${first}–${last}`;
 }
 
@@ -33,8 +33,8 @@ export function formatMatchIndexes({ matchIndexes }: RuleUseOf<'leaderCommit'>, 
 }
 
 /** The followers by the range of entries that they were sent. */
-export function groupByEntries({ sent }: RuleUseOf<'replicate'>): { entries: FocusRange; to: number[] }[] {
-  const groups = new Map<string, { entries: FocusRange; to: number[] }>();
+export function groupByEntries({ sent }: RuleUseOf<'replicate'>): { entries: IndexRange; to: number[] }[] {
+  const groups = new Map<string, { entries: IndexRange; to: number[] }>();
   for (const { to, entries } of sent)
     groups.set(formatRange(entries), { entries, to: [...(groups.get(formatRange(entries))?.to ?? []), to] });
   return [...groups.values()];

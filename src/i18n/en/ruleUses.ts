@@ -1,5 +1,5 @@
 /** The short and the full sentence for each use of a rule. They report what the member did, which an unsafe switch may have changed. */
-import type { FocusRange, RuleUseOf } from '../../view/index.ts';
+import type { IndexRange, RuleUseOf } from '../../view/index.ts';
 import { list, plural } from './lists.ts';
 import {
   formatMatchIndexes,
@@ -22,7 +22,7 @@ const DROPPED = {
   tooLarge: 'too much of its log was uncommitted',
 };
 
-const entries = (range: FocusRange) => `${range.first === range.last ? 'entry' : 'entries'} ${formatRange(range)}`;
+const entries = (range: IndexRange) => `${range.first === range.last ? 'entry' : 'entries'} ${formatRange(range)}`;
 const members = (all: readonly number[], name: NameOf) => list(all.map(name)) || 'no member';
 const rejected = (candidate: number, { self, name }: UseNames) => `${self} rejected ${name(candidate)}’s request for a vote`;
 const it = ({ isPlural }: UseNames) => (isPlural ? 'they' : 'it');

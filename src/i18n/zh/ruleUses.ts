@@ -1,5 +1,5 @@
 /** The short and the full Chinese sentence for each use of a rule. */
-import type { FocusRange, RuleUseOf } from '../../view/index.ts';
+import type { IndexRange, RuleUseOf } from '../../view/index.ts';
 import {
   formatMatchIndexes,
   formatRange,
@@ -18,7 +18,7 @@ type TermCheck = Omit<RuleUseOf<'voteTerm'>, 'rule'>;
 
 const DROPPED = { noLeader: '它不知道谁是 Leader', removed: '它已被移出集群', tooLarge: '未提交的数据过多' };
 
-const entries = (range: FocusRange) => `条目 ${formatRange(range)}`;
+const entries = (range: IndexRange) => `条目 ${formatRange(range)}`;
 const members = (all: readonly number[], name: NameOf) => all.map(name).join('、') || '无';
 const rejected = (candidate: number, { self, name }: UseNames) => `${self} 拒绝了 ${name(candidate)} 的投票请求`;
 const it = ({ isPlural }: UseNames) => (isPlural ? '它们' : '它');

@@ -1,7 +1,7 @@
 /** Lays out the page's regions for an exported image, without their interactive controls. */
 import { useMemo } from 'react';
 import type { Messages } from '../../../i18n/index.ts';
-import type { FocusRange, Frame } from '../../../view/index.ts';
+import type { Frame, IndexRange } from '../../../view/index.ts';
 import { switchesOf } from '../../../workers/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -34,13 +34,13 @@ const VIEWPORT_SIZES: Readonly<Record<ImageLayout, Box>> = {
 };
 
 /** The viewport of a layout, widened if the log's range needs it. */
-export function viewportSize(frame: Frame, messages: Messages, layout: ImageLayout, range: FocusRange): Box {
+export function viewportSize(frame: Frame, messages: Messages, layout: ImageLayout, range: IndexRange): Box {
   const { width, height } = VIEWPORT_SIZES[layout];
   const extra = layout === 'whole' || layout === 'log' ? logWidth(frame, messages, layout, range) - LOG_WIDTHS[layout].min : 0;
   return { width: width + extra, height };
 }
 
-export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; readonly range: FocusRange }) {
+export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; readonly range: IndexRange }) {
   const run = useRun();
   const messages = useMessages();
   const excerpt = useMemo(() => timelineExcerpt(run.timeline()), [run]);

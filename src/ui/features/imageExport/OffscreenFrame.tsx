@@ -5,7 +5,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Language } from '../../../i18n/index.ts';
-import { type FocusRange, highestTermLeader, markedLeader } from '../../../view/index.ts';
+import { highestTermLeader, type IndexRange, markedLeader } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { type CanvasRecorder, createCanvasRecorder } from '../../components/image/canvasRecorder.ts';
 import { type DisplayList, parseColour } from '../../components/image/displayList.ts';
@@ -25,7 +25,7 @@ interface OffscreenFrameProps {
   readonly run: Run;
   readonly layout: ImageLayout;
   /** The log's indexes, in the layouts that have a log. */
-  readonly range: FocusRange;
+  readonly range: IndexRange;
   readonly theme: ImageTheme;
   readonly language: Language;
   readonly onCaptured: (displayList: DisplayList) => void;

@@ -1,6 +1,6 @@
 /** The range of log indexes in an exported image: its default, its validation, and the width that it needs. */
 import type { Messages } from '../../../i18n/index.ts';
-import { type FocusRange, type Frame, followedRange, highestTermLeader, newestIndex } from '../../../view/index.ts';
+import { type Frame, followedRange, highestTermLeader, type IndexRange, newestIndex } from '../../../view/index.ts';
 import { rowWidth } from '../../regions/log/layout.ts';
 
 /** The image layouts that contain the log. */
@@ -27,7 +27,7 @@ export function lastExportable(frame: Frame, showsProgress = false): number {
 }
 
 /** The whole log if it is legible; otherwise as many indexes as are, around those that the page shows. */
-export function defaultRange(frame: Frame, messages: Messages, layout: LayoutWithLog, showsProgress = false): FocusRange {
+export function defaultRange(frame: Frame, messages: Messages, layout: LayoutWithLog, showsProgress = false): IndexRange {
   const marked = showsProgress ? highestTermLeader(frame) : undefined;
   for (let count = DEFAULT_INDEXES[layout]; ; count--) {
     const last = Math.min(lastExportable(frame, showsProgress), followedRange(frame, count, marked).last);
@@ -37,7 +37,7 @@ export function defaultRange(frame: Frame, messages: Messages, layout: LayoutWit
 }
 
 /** Parses the two fields. Full-width digits count as digits. */
-export function parseRange(from: string, to: string, newest: number): FocusRange | 'outside' | 'reversed' | 'tooMany' {
+export function parseRange(from: string, to: string, newest: number): IndexRange | 'outside' | 'reversed' | 'tooMany' {
   const [first, last] = [Number(from.normalize('NFKC')), Number(to.normalize('NFKC'))];
   if (![first, last].every((index) => Number.isInteger(index) && index >= 1 && index <= newest)) return 'outside';
   if (first > last) return 'reversed';
@@ -45,7 +45,7 @@ export function parseRange(from: string, to: string, newest: number): FocusRange
 }
 
 /** The width of a log that shows all of `range`, px. */
-export function logWidth(frame: Frame, messages: Messages, layout: LayoutWithLog, range: FocusRange): number {
+export function logWidth(frame: Frame, messages: Messages, layout: LayoutWithLog, range: IndexRange): number {
   const widthWith = (texts: 'important' | 'all') => Math.floor(PADDING + rowWidth(frame, messages, FONT, range, texts)) + 1;
   const { min, withKeys } = LOG_WIDTHS[layout];
   return Math.max(min, widthWith(widthWith('all') <= withKeys ? 'all' : 'important'));

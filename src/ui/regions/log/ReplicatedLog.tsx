@@ -13,9 +13,9 @@ import {
 import { deepEqual } from '../../../base/index.ts';
 import {
   committedTerm,
-  type FocusRange,
   type Frame,
   followedRange,
+  type IndexRange,
   type LogRow,
   markedLeader,
   needsRepair,
@@ -47,7 +47,7 @@ const LazyProgressMarkers = lazyComponent(
 );
 
 /** @param range shows exactly these indexes, without controls, as in an exported image */
-export function ReplicatedLog({ range }: { readonly range?: FocusRange }) {
+export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   const messages = useMessages();
   const { selection, panels, inspect, workbench } = useApp();
   const hasInspector = useHasInspector();

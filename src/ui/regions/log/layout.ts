@@ -1,6 +1,6 @@
 /** Sizes the log's columns by importance: the writes that matter show key and value, and all other entries their term. */
 import type { Messages } from '../../../i18n/index.ts';
-import { type EntryText, entriesAt, type FocusRange, type Frame, highestTerm, importantIndexes } from '../../../view/index.ts';
+import { type EntryText, entriesAt, type Frame, highestTerm, type IndexRange, importantIndexes } from '../../../view/index.ts';
 import { cellText, isPlaceholder, textWidth } from './cellText.ts';
 
 /** Width of a row's header in em: name and crown, or on a phone with the role below. */
@@ -44,9 +44,9 @@ export interface LogBox {
 
 interface LogRequest {
   /** The indexes that should be in view. Only important entries are widened at their expense. */
-  readonly range: FocusRange;
+  readonly range: IndexRange;
   /** The indexes that are shown if there is room for `columns` of them. */
-  readonly windowOf: (columns: number) => FocusRange;
+  readonly windowOf: (columns: number) => IndexRange;
   /** 'exact' shows `range` and nothing else; 'texts' widens every column. */
   readonly mode?: 'auto' | 'exact' | 'texts';
 }
@@ -58,7 +58,7 @@ export interface LogColumn {
   readonly chars: number;
 }
 
-export interface LogLayout extends FocusRange {
+export interface LogLayout extends IndexRange {
   readonly columns: readonly LogColumn[];
   /** Text size, px. */
   readonly font: number;
@@ -85,7 +85,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
   const charsAt = (index: number) => textChars(frame, messages, index);
 
   /** The indexes in view beside these wide columns; undefined if one of those would be out of view. */
-  const windowWith = (wide: WideColumns, pitch: number): FocusRange | undefined => {
+  const windowWith = (wide: WideColumns, pitch: number): IndexRange | undefined => {
     const rest = [...wide.values()].reduce((left, chars) => left - textPitch(font, term, chars), room);
     const window = windowOf(Math.max(1, Math.min(range.last, wide.size + Math.floor(rest / pitch))));
     const fits = (lengthOf(window) - wide.size) * pitch <= rest;
@@ -94,7 +94,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
 
   let wide: WideColumns = new Map();
   let pitch = tight;
-  const showsRange = (window: FocusRange | undefined) => window !== undefined && covers(window, range);
+  const showsRange = (window: IndexRange | undefined) => window !== undefined && covers(window, range);
   const widen = (indexes: readonly number[], limit: number, keepsRange: boolean) => {
     const next = new Map([...wide, ...indexes.map((index) => [index, Math.min(limit, charsAt(index))] as const)]);
     const window = windowWith(next, pitch);
@@ -134,7 +134,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
 }
 
 /** The width of a row that shows all of `range`, with the texts of its important entries or of all; px. */
-export function rowWidth(frame: Frame, messages: Messages, font: number, range: FocusRange, texts: 'important' | 'all'): number {
+export function rowWidth(frame: Frame, messages: Messages, font: number, range: IndexRange, texts: 'important' | 'all'): number {
   const term = highestTerm(frame);
   const important = importantIndexes(frame, MAX_IMPORTANT);
   const widthAt = (index: number) => {
@@ -167,15 +167,15 @@ export function minPitch(font: number, term: number): number {
   return Math.max((2 * CHAR + SPACE) * font, String(term).length * CHAR * font + BORDERS + GAP);
 }
 
-export function covers(outer: FocusRange, inner: FocusRange): boolean {
+export function covers(outer: IndexRange, inner: IndexRange): boolean {
   return outer.first <= inner.first && outer.last >= inner.last;
 }
 
-function lengthOf({ first, last }: FocusRange): number {
+function lengthOf({ first, last }: IndexRange): number {
   return last - first + 1;
 }
 
-function indexesOf(range: FocusRange): number[] {
+function indexesOf(range: IndexRange): number[] {
   return Array.from({ length: lengthOf(range) }, (_, at) => range.first + at);
 }
 

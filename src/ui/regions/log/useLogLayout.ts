@@ -2,9 +2,9 @@
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import {
-  type FocusRange,
   type Frame,
   followedRange,
+  type IndexRange,
   type LogGrid,
   logGrid,
   logWindow,
@@ -33,7 +33,7 @@ export interface LogScroll {
 interface LogOptions {
   readonly phone: boolean;
   /** Shows exactly these indexes. */
-  readonly range: FocusRange | undefined;
+  readonly range: IndexRange | undefined;
   /** Undefined follows the log. */
   readonly scroll: LogScroll | undefined;
   /** Every entry shows its text. */
