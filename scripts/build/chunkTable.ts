@@ -23,6 +23,7 @@ export const PAGE_CHUNKS: readonly Tier[] = [
         'components/popups/popups.ts',
         'core/lazy/motionFeatures.ts',
         'regions/stage/canvas/startPainter.ts',
+        'regions/stage/flightLabels/FlightLabels.tsx',
         'regions/stage/menus/StageMenus.tsx',
       ),
       lessons: [

@@ -55,7 +55,7 @@ export const legend = {
   },
   marks: {
     entry: row('Entries', 'An AppendEntries with entries, coloured like their cells, or an InstallSnapshot.'),
-    request: row('Request', 'Solid. Its label names it: “commit 16” is an AppendEntries that carries only the commit index.'),
+    request: row('Request', 'Solid. Its label names it. An AppendEntries labelled “commit 16” carries only the commit index.'),
     reply: row('Reply', 'Hollow. “has 16”: the follower’s log matches the leader’s up to index 16.'),
     refusal: row('Rejection', 'Hollow, with a bar. Its label gives the reason.'),
     heartbeat: row('Heartbeat', 'Small, and labelled only while paused. In the paper, an AppendEntries without entries.'),

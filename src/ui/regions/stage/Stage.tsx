@@ -64,7 +64,7 @@ function Cluster({ box, hasMiniLogs }: Required<StageProps> & { readonly box: Bo
   const isReady = useRunState((state) => state.phase !== 'starting');
   const mode = useStageTool((state) => state.mode);
   const selected = useSelection((state) => state.selected);
-  const showsLabels = useShowsFlightLabels();
+  const showsLabels = useSettings((settings) => settings.showsMessageLabels);
   const layout = useLayout(box, hasMiniLogs);
   const partitions = usePartitionViews(layout);
   const { followedKey, shownKey } = useFollowedKey();
@@ -165,17 +165,6 @@ function Cluster({ box, hasMiniLogs }: Required<StageProps> & { readonly box: Bo
       <A11yDescription past={!atLive} followedKey={shownKey} />
     </div>
   );
-}
-
-/** The labels' chunks load at the first pause or the first message other than an idle heartbeat, which keeps them out of the first view. */
-function useShowsFlightLabels(): boolean {
-  const wasNeeded = useRef(false);
-  const isPaused = useRunState(({ phase, playing }) => wasNeeded.current || (phase !== 'starting' && !playing));
-  const isActive = useFrame(
-    ({ flights }) => wasNeeded.current || flights.some(({ kind, carriesRead }) => carriesRead || !kind.startsWith('heartbeat')),
-  );
-  wasNeeded.current ||= isPaused || isActive;
-  return useSettings((settings) => settings.showsMessageLabels) && wasNeeded.current;
 }
 
 /** Re-renders only its children on every new frame, so that the rest of the stage need not subscribe. */

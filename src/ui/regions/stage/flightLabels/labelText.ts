@@ -1,19 +1,22 @@
 /** Words the label of a message, in the names of the Raft paper. */
-import { explainUse, flightLabelMessages, formatRange, type Messages } from '../../../../i18n/index.ts';
+import { type explainUse, flightLabelMessages, formatRange, type Messages } from '../../../../i18n/index.ts';
 import { type FlightSummary, formatCallFrame } from '../../../../view/index.ts';
 import { cellText } from '../../log/cellText.ts';
 
 /** The kind of message, and what it carries. The second part is dropped where space is short. */
 export type FlightText = readonly [name: string, detail?: string];
 
+/** Lazy-loaded. Until then, a refusal's label gives no reason. */
+export type ExplainUse = typeof explainUse | undefined;
+
 /** Characters of an entry or a forwarded request. */
 const MAX_CHARS = 16;
 
-export function flightText({ flight, entries, refusal, call }: FlightSummary, messages: Messages): FlightText {
+export function flightText({ flight, entries, refusal, call }: FlightSummary, messages: Messages, explain: ExplainUse): FlightText {
   const texts = flightLabelMessages(messages);
   const { kind, term, index, count, commitIndex } = flight;
   // The short form names no member.
-  if (refusal !== undefined) return [explainUse(messages, flight.from, refusal, String).short];
+  if (refusal !== undefined && explain !== undefined) return [explain(messages, flight.from, refusal, String).short];
   switch (kind) {
     case 'append': {
       const cells = entries.map((entry) => cellText(messages, entry, MAX_CHARS)).filter((text) => text !== '');
@@ -23,7 +26,7 @@ export function flightText({ flight, entries, refusal, call }: FlightSummary, me
     }
     case 'commit':
       // One that stops short of the commit index only probes the follower's log.
-      return commitIndex === undefined || commitIndex > index ? ['AppendEntries', texts.noEntries] : [texts.commit(commitIndex)];
+      return commitIndex === undefined || commitIndex > index ? ['AppendEntries', texts.noEntries] : [texts.commit(commitIndex), '(AppendEntries)'];
     case 'ack':
       return index === 0 ? [texts.reply, texts.term(term)] : [texts.has(index)];
     case 'reject':
