@@ -86,6 +86,15 @@ export type FigureErrorCode =
   | 'badCurrentTerm'
   | 'badHeading'
   | 'ambiguousHeading'
+  | 'ambiguousRule'
+  | 'loneName'
+  | 'notAMember'
+  | 'severalMembers'
+  | 'repeatedName'
+  | 'unnamedRow'
+  | 'numberedMembers'
+  | 'indexedEntries'
+  | 'commentedRow'
   | 'tooManyMembers'
   | 'tooManyEntries';
 

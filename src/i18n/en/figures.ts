@@ -12,16 +12,26 @@ const ballots: Readonly<Record<Ballot['reason'], (voter: string) => string>> = {
 };
 
 const errors: Readonly<Record<FigureErrorCode, (text: string) => string>> = {
-  noRows: () => 'there is no log. Write a row of terms for each member, such as 1 1 2.',
+  noRows: () => 'there is no log. Write a row of terms for each member.',
   emptyRow: () => 'the row is empty. Write - for an empty log, or remove the row.',
-  notATerm: (text) =>
-    `“${text}” is not a term from 1 to ${MAX_TERM}. A row looks like S1: 1 1 2(x=3); the name and commands are optional.`,
+  notATerm: (text) => `“${text}” is not a term from 1 to ${MAX_TERM}.`,
   missingEntry: () => 'an entry is missing before the last one. A log has no gaps.',
   unclosedCommand: () => 'a closing parenthesis is missing.',
   badCurrentTerm: () => `give the current term once, as a number from 1 to ${MAX_TERM}, such as term=4.`,
   badHeading: () => 'the indexes must count 1 2 3 and so on. Give each log from its first entry.',
   ambiguousHeading: () =>
-    'this may be a heading. If so, remove the row. If it is a log, give it a name, a colon, and its terms or a dash.',
+    'this may be a heading of indexes. If so, remove the row. If it is a log, name it like the other members.',
+  ambiguousRule: () => 'these dashes may be a dividing line or an empty log. Remove the row, or write a single - for an empty log.',
+  loneName: (text) =>
+    `“${text}” has no entries, so it may be a title. Remove the row, or put the terms, or - for an empty log, after the name.`,
+  notAMember: (text) => `“${text}” does not look like one member’s log. Remove the row, or name it like the other members.`,
+  severalMembers: (text) => `“${text}” may stand for several members. Give each member a row of its own.`,
+  repeatedName: () => 'an earlier row has the same name. Give one figure at a time, with one row for each member.',
+  unnamedRow: () => 'this row has no name or first cell, so it may not be a log. Remove it, join it to the row above, or name it.',
+  numberedMembers: () => 'the first cell may be a member’s number or a term. Name the members, or remove the heading.',
+  indexedEntries: () =>
+    'the entries may have indexes as well as terms. Write only the terms. If / separates logs here, name each log.',
+  commentedRow: () => 'only some of the logs are comments. Remove the row, or its comment sign.',
   tooManyMembers: () => `a figure has at most ${MAX_MEMBERS} members.`,
   tooManyEntries: () => `a log has at most ${MAX_INDEX} entries.`,
 };
@@ -44,7 +54,8 @@ export const figures = {
   sentences: (sentences: readonly string[]) => sentences.join(' '),
   ballots,
   errors,
-  inRow: (row: number, cause: string) => `Row ${row}: ${cause}`,
+  inRow: (row: number, cause: string) =>
+    `Row ${row}: ${cause} A row looks like S1: 1 1 2(x=3); the name and commands are optional.`,
 };
 
 export const figureMessages = lazyGroup('figures', figures);
