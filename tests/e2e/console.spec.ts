@@ -168,6 +168,9 @@ test('the console opens on request, grows to a limit, never covers the stage, an
   await page.keyboard.press('/');
   await expect(prompt(page)).toBeFocused();
   await expect(page.getByRole('log')).toContainText('Error: context deadline exceeded');
+  // A hint raises the limit, so the growth is measured without one.
+  await typeLine(page, 'clear');
+  await expect(page.getByRole('log')).not.toContainText('Error');
   const short = await expectNoOverlap();
   expect(short).toBeGreaterThan(collapsed);
   await typeLine(page, 'help get');

@@ -1,7 +1,7 @@
 /** A goal that is set on the page, shared as a link and solved. Verdicts and the editor's errors are tested without a browser. */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, inPage, openPage, pauseWhenReady, prompt, SECOND } from './helpers.ts';
+import { advanceBy, closeToast, inPage, openPage, pauseWhenReady, prompt, SECOND } from './helpers.ts';
 import { actionButton, chooseMenuItem, linkField } from './navigation.ts';
 
 test('set a goal from a template, open its link, miss it, try again and reach it', async ({ page }) => {
@@ -35,6 +35,7 @@ test('set a goal from a template, open its link, miss it, try again and reach it
   await test.step('a phone’s open console leaves the verdict uncovered', async () => {
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(page.getByRole('tabpanel', { name: 'Cluster' })).toBeVisible();
+    await closeToast(page);
     await prompt(page).click();
     await expect(page.getByRole('log')).toBeVisible();
     await bar.getByRole('status').click({ trial: true });

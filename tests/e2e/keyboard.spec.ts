@@ -149,7 +149,7 @@ test('the partition scenario by keyboard only', async ({ page }) => {
     await page.keyboard.press('PageDown');
     await expect(slider).toHaveAttribute('aria-valuenow', '1000');
     await page.keyboard.press('ArrowRight');
-    expect(await inPage(page, (run) => run.playhead())).toBeGreaterThan(SECOND);
+    await expect.poll(() => inPage(page, (run) => run.playhead())).toBeGreaterThan(SECOND);
     await page.keyboard.press('End');
     expect(await inPage(page, (run) => run.state().atLive)).toBe(true);
   });

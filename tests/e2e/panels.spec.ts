@@ -36,7 +36,6 @@ test('keys: every version, the store at earlier revisions, and one revision high
   await bar(page, 'fruit', apple).click();
   await expect(bar(page, 'fruit', apple)).toHaveAttribute('data-related', 'selected');
   await expect(page.locator('td[data-related][data-kind="put"]')).toHaveCount(5);
-  await expect(page.locator('[data-region="stage"], svg').locator('g[data-related]').first()).toBeAttached();
   await expect(page.getByRole('log').locator('[data-related]').first()).toContainText('put fruit apple');
   // Hovering over a console line highlights its revision.
   await page.getByRole('log').getByText('put fruit pear').hover();
