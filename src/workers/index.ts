@@ -39,10 +39,13 @@ export {
 } from '../runs/index.ts';
 export type {
   Action,
+  ClusterKind,
+  ClusterPreset,
   CrashOutcome,
   Exchange,
   Fault,
   JournalEntry,
+  KindFields,
   Links,
   Scenario,
   SearchState,
@@ -50,7 +53,17 @@ export type {
   WallLine,
   WriteDurability,
 } from '../sim/index.ts';
-export { areLogsPossible, isUnsafeSwitch, switchesOf, UNSAFE_SWITCHES, WRITE_PLAN, withSwitches } from '../sim/index.ts';
+export {
+  areLogsPossible,
+  CLUSTER_PRESETS,
+  clusterKindOf,
+  isUnsafeSwitch,
+  PRESET_FIELDS,
+  switchesOf,
+  UNSAFE_SWITCHES,
+  WRITE_PLAN,
+  withSwitches,
+} from '../sim/index.ts';
 export { type ExhibitClient, startExhibitClient } from './exhibitClient.ts';
 export type { ExhibitResults, ExhibitTask } from './exhibits/exhibitWorker.ts';
 export { keepMembersInline } from './mainThread/busClient.ts';

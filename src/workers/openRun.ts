@@ -2,7 +2,15 @@
 import type { Bytes } from '../base/index.ts';
 import type { RestoreOptions } from '../engine/server/index.ts';
 import type { SavedRun } from '../runs/index.ts';
-import { assertScenario, freshScenario, type JournalEntry, type Scenario, type SchedulingMode } from '../sim/index.ts';
+import {
+  assertScenario,
+  clusterKindOf,
+  freshScenario,
+  type JournalEntry,
+  type KindFields,
+  type Scenario,
+  type SchedulingMode,
+} from '../sim/index.ts';
 import { openPageRun } from './mainThread/runImplementation.ts';
 import type { Run } from './mainThread/runInterface.ts';
 import { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
@@ -36,13 +44,13 @@ export interface RunPlan {
  *
  * @param members 1 … 9
  * @param quotaBytes of each member's store; 0 = etcd's default
+ * @param kind omitted: etcd
  */
-export function openRun(members: number, seed: number, quotaBytes = 0): Run {
-  const isDefault = members === DEFAULT_RUN.members && seed === DEFAULT_RUN.seed && quotaBytes === 0;
-  return openPageRun(
-    { ...freshRunSetup(members, seed, quotaBytes), prebuiltBatch: isDefault ? PREBUILT_BATCH : undefined },
-    startWorker,
-  );
+export function openRun(members: number, seed: number, quotaBytes = 0, kind?: KindFields): Run {
+  const setup = freshRunSetup(members, seed, quotaBytes, kind);
+  const isDefault =
+    members === DEFAULT_RUN.members && seed === DEFAULT_RUN.seed && quotaBytes === 0 && clusterKindOf(setup.scenario) === 'etcd';
+  return openPageRun({ ...setup, prebuiltBatch: isDefault ? PREBUILT_BATCH : undefined }, startWorker);
 }
 
 /** Opens a fresh cluster with other settings than the defaults. */

@@ -41,6 +41,7 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
     await dialog.getByRole('button', { name: 'Show in the run' }).click();
     await expect(dialog).toBeHidden();
     await expect(page.locator(`[data-rule="${rule}"][data-outcome="decided"]`)).toHaveText(explanation);
+    await expect(page.locator('[data-region="unsafe"]')).toHaveCount(0);
     expect(await inPage(page, (run) => run.state().playing)).toBe(false);
     await whenAutosaving(page);
     await page.reload();

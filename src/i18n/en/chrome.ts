@@ -41,6 +41,7 @@ export const chrome = {
   refusedUntil: (reason: string, clock: string) => `Rejected: ${reason}. Retry at ${clock}, 5 s after a quorum connected`,
   movedLeader: (name: string) => `Transferring leadership to ${name}`,
   noResponse: 'No member responds',
+  pressPlay: (reason: string) => `${reason} Press Play to begin.`,
   reset: 'Reset cluster',
   sceneMenu: (scene: string) => `Cluster: ${scene}`,
   language: 'Language',

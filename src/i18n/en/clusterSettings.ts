@@ -1,5 +1,5 @@
 /** Messages of the cluster settings dialog. */
-import type { NetworkPreset, SettingError, SettingFlag } from '../../runs/index.ts';
+import type { ClusterKind, ClusterPreset, NetworkPreset, SettingError, SettingFlag } from '../../runs/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
 
 const fields: Readonly<Record<SettingFlag, { readonly label: string; readonly note: string }>> = {
@@ -23,10 +23,20 @@ const networks: Readonly<Record<string, string>> = {
   custom: 'Custom network',
 };
 
+const kind = {
+  title: 'Kind of cluster',
+  names: { etcd: 'etcd', paper: 'Raft paper', custom: 'Custom cluster' } satisfies Record<ClusterKind, string>,
+  notes: {
+    etcd: 'PreVote, CheckQuorum and example data',
+    paper: 'Empty logs, no PreVote or CheckQuorum',
+  } satisfies Record<ClusterPreset, string>,
+};
+
 export const clusterSettings = {
   title: 'Cluster settings',
   open: 'Cluster settings…',
   close: 'Close',
+  kind,
   fields,
   networks,
   units: { ms: 'ms', bytes: 'bytes' },
@@ -54,7 +64,7 @@ export const clusterSettings = {
       : `${number}.`;
   },
   bothOff:
-    'Warning: PreVote and CheckQuorum are both off. A member that rejoins deposes a healthy leader, and an isolated leader does not step down. Committed entries stay safe.',
+    'PreVote and CheckQuorum are both off, as in Figure 2. A member that rejoins deposes a healthy leader, and an isolated leader does not step down. Committed entries stay safe.',
   unchanged: 'These are the current run’s settings. Change one to compare.',
   defaults: 'Defaults',
   compare: 'Compare with current',

@@ -1,4 +1,5 @@
 /** The Rules panel: the rules of Figure 2 and Figure 13 in our own words, and etcd's departures from them. */
+import type { KindFields } from '../../runs/index.ts';
 import type { AnyRule, Citation, RuleSection } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
 import { list } from './lists.ts';
@@ -86,6 +87,21 @@ export const rules = {
   outcomes: { decided: 'Decided', passed: 'Passed' },
   removedBy: (switches: string) => `Removed or weakened by ${switches}`,
   departures: 'Departures from Figure 2',
+  /** The popup of the label that names the kind of cluster. */
+  kind: {
+    setup: ({ boot, preVote, checkQuorum }: KindFields) =>
+      `PreVote is ${preVote ? 'on' : 'off'}, and CheckQuorum is ${checkQuorum ? 'on' : 'off'}. ${
+        boot === 'etcd'
+          ? 'The logs begin with etcd’s own entries about the members.'
+          : 'The members start without etcd’s bootstrap entries.'
+      }`,
+    differences: 'What still differs from Figure 2',
+    noReply: ['No reply to an older term', 'A request of an older term gets no response. Figure 2 rejects it.'] as readonly [
+      string,
+      string,
+    ],
+    others: 'The Rules panel lists the other departures.',
+  },
   steps: 'Figure 2, step by step',
   decidedBy: (member: string, time: string, names: readonly string[]) => `${member} at ${time}: ${names.join(' · ')}`,
   stoppedSince: (member: string) => `${member} (now down)`,

@@ -36,6 +36,7 @@ export const chrome: typeof english = {
   refusedUntil: (reason, clock) => `被拒绝：${reason}。请在多数派连接满 5 秒后（${clock}）重试`,
   movedLeader: (name) => `正在把 Leader 转移给 ${name}`,
   noResponse: '所有节点均无响应',
+  pressPlay: (reason) => `${reason}点“播放”开始。`,
   reset: '重置集群',
   sceneMenu: (scene) => `集群：${scene}`,
   language: '语言',

@@ -5,6 +5,11 @@ export const clusterSettings: typeof english = {
   title: '集群设置',
   open: '集群设置…',
   close: '关闭',
+  kind: {
+    title: '集群类型',
+    names: { etcd: 'etcd', paper: 'Raft 论文', custom: '自定义集群' },
+    notes: { etcd: '启用 PreVote 和 CheckQuorum，带示例数据', paper: '日志为空，不启用 PreVote 和 CheckQuorum' },
+  },
   fields: {
     members: { label: '节点数', note: '超过半数即为多数派。' },
     'pre-vote': { label: 'PreVote', note: '确认能当选后才增加任期。' },
@@ -46,7 +51,7 @@ export const clusterSettings: typeof english = {
     return flag === 'heartbeat-interval' ? `${number}：etcd 要求选举超时至少是它的 5 倍，且不超过 50 秒。` : `${number}。`;
   },
   bothOff:
-    '注意：PreVote 和 CheckQuorum 都已关闭。重新连上的节点会迫使正常的 Leader 退位，被隔离的 Leader 也不会主动退位。已提交的条目不受影响。',
+    'PreVote 和 CheckQuorum 都已关闭，与图 2 一致。重新连上的节点会迫使正常的 Leader 退位，被隔离的 Leader 也不会主动退位。已提交的条目不受影响。',
   unchanged: '这些设置与当前运行相同，请先修改一项再对比。',
   defaults: '恢复默认',
   compare: '与当前运行对比',

@@ -69,6 +69,15 @@ export const rules: typeof english = {
   outcomes: { decided: '起决定作用', passed: '已通过' },
   removedBy: (switches) => `已被 ${switches} 去掉或削弱`,
   departures: 'etcd 与图 2 的差异',
+  kind: {
+    setup: ({ boot, preVote, checkQuorum }) =>
+      `PreVote 已${preVote ? '开启' : '关闭'}，CheckQuorum 已${checkQuorum ? '开启' : '关闭'}。${
+        boot === 'etcd' ? '日志开头是 etcd 自己写入的节点信息。' : '节点启动时不写入 etcd 的引导条目。'
+      }`,
+    differences: '与图 2 仍有的差异',
+    noReply: ['不响应旧任期的请求', '旧任期的请求会被直接忽略；图 2 中则会明确拒绝。'],
+    others: '其余差异见“规则”面板。',
+  },
   steps: '按图 2 逐步判断',
   decidedBy: (member, time, names) => `${member}（${time}）：${names.join(' · ')}`,
   stoppedSince: (member) => `现已不在运行的 ${member}`,

@@ -11,6 +11,7 @@ import { AppProvider, type AppServices, MessagesProvider, useApp } from '../core
 import {
   hasVisibleFrame,
   PHONE,
+  useActivity,
   useClusterKey,
   useLanguage,
   useMedia,
@@ -71,6 +72,11 @@ const EmbedPage = lazyComponent(() => import('../pages/embed/EmbedPage.tsx').the
 const InlineView = lazyComponent(() => import('./InlineView.tsx').then((module) => module.InlineView), ChunkError);
 
 const OperatorView = lazyComponent(() => import('./OperatorView.tsx').then((module) => module.OperatorView), ChunkError);
+
+const LazyKindLabel = lazyComponent(
+  () => import('../features/clusterKind/KindLabel.tsx').then((module) => module.KindLabel),
+  () => undefined,
+);
 
 const SLOTS: Slots = { ActivityHeader, LessonStep, loadMenus: () => import('./commands/menuItems.ts'), openFiles: openUserFiles };
 
@@ -143,6 +149,7 @@ function Desktop() {
           <Headline />
           <div className={styles.regions}>
             <div className={styles.area} data-maximizable="stage" inert={starting}>
+              <StageKindLabel />
               <Stage hasMiniLogs={maximized === 'stage'} />
               <MaximizeButton region="stage" />
             </div>
@@ -170,6 +177,18 @@ function useTallColumn(): boolean {
     useSettings((settings) => settings.isPresentationMode) ? '(min-width: 1270px)' : '(min-width: 1000px)',
   );
   return needsHeight && isWideEnough;
+}
+
+/** Only a cluster that elects differently from etcd is labelled. A lesson explains its own settings. */
+function StageKindLabel() {
+  const { preVote, checkQuorum } = useRun().scenario;
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  if ((preVote && checkQuorum) || isInLesson) return undefined;
+  return (
+    <div className={styles.kind}>
+      <LazyKindLabel />
+    </div>
+  );
 }
 
 /** The annotations move from the scrubber to the lanes while those are visible. */
@@ -215,6 +234,7 @@ function PhoneStageTab() {
     <section className={styles.stage}>
       <Headline />
       <div className={styles.cluster} data-inline-view={view} inert={starting}>
+        {view === undefined && <StageKindLabel />}
         {view === undefined ? <Stage hasMiniLogs /> : <InlineView key={view} view={view} cluster={<Stage hasMiniLogs />} />}
       </div>
       {view !== 'console' && (

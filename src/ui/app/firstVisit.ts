@@ -4,10 +4,11 @@ import { readUrlParams } from './urlParams.ts';
 
 /** Only on the first visit, and not if the URL says what to show. @param earlierVisits not counting this one */
 export function showsWelcome({ search, hash }: Pick<Location, 'search' | 'hash'>, earlierVisits: number): boolean {
-  const { embed, contentLink } = readUrlParams(search);
+  const { embed, preset, contentLink } = readUrlParams(search);
   return (
     earlierVisits === 0 &&
     embed === undefined &&
+    preset === undefined &&
     contentLink === undefined &&
     runParamOf(hash) === undefined &&
     !isDocumentLink(hash)

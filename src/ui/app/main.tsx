@@ -1,11 +1,11 @@
 /**
- * The page's entry point. Opens the run in the URL, or the tab's autosaved run, or a fresh five-member cluster with the seed and
- * quota of the URL. `?lesson=` and `?scene=` then replace it. `?notes=` and `?live` mount other pages instead.
+ * The page's entry point. Opens the run in the URL, or the tab's autosaved run, or a fresh five-member cluster with the seed,
+ * quota and preset of the URL. `?lesson=` and `?scene=` then replace it. `?notes=` and `?live` mount other pages instead.
  */
 import { resumeLesson } from '../learn/lessons/openLesson.ts';
 import '../core/fonts/preloadFonts.ts';
 import { createRoot } from 'react-dom/client';
-import { DEFAULT_RUN, keepMembersInline, openRestoredRun, openRun, type Run } from '../../workers/index.ts';
+import { DEFAULT_RUN, keepMembersInline, openRestoredRun, openRun, PRESET_FIELDS, type Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { loadFontFaces } from '../core/fonts/loadFontFaces.ts';
 import { PRELOADED_FONTS } from '../core/fonts/preloadFonts.ts';
@@ -20,16 +20,23 @@ import { recordReplacedRuns } from '../session/recentRuns/loadManager.ts';
 import { showsWelcome } from './firstVisit.ts';
 import { browserSettings, mount } from './mount.tsx';
 import { createScriptingApi } from './scriptingApi.ts';
-import { enableAutosave, loadInitialRun, openAssignments, openLinkedContent, openLinksOnHashChange } from './startup.ts';
-import { readUrlParams } from './urlParams.ts';
+import {
+  enableAutosave,
+  loadInitialRun,
+  openAssignments,
+  openLinkedContent,
+  openLinksOnHashChange,
+  removeUrlParams,
+} from './startup.ts';
+import { readUrlParams, resumesStoredRun } from './urlParams.ts';
 
 /** From the moment at which the first view is complete, however long that takes. Leaves the network to a first command; ms. */
 const PRECACHE_DELAY_MS = 4_000;
 
 blockInputMethodKeys();
-const { seed: givenSeed, quotaBytes, embed, notes, isLive, contentLink } = readUrlParams(window.location.search);
-/** Pages with `?seed=` or `?embed=` must start the same way each time, so they never continue the tab's stored run. */
-const resumes = givenSeed === undefined && embed === undefined;
+const params = readUrlParams(window.location.search);
+const { seed: givenSeed, quotaBytes, preset, embed, notes, isLive, contentLink } = params;
+const resumes = resumesStoredRun(params);
 if (givenSeed !== undefined) selectSeededKeys();
 if (WEB_STORAGE.memberPlacement.read() === 'inline') keepMembersInline();
 /** Copied, because a link is removed from the URL when it is opened. */
@@ -47,10 +54,11 @@ if (canStart && notes !== undefined)
 else if (canStart && isLive)
   import('../pages/live/mountLivePage.tsx').then(({ mountLivePage }) => mountLivePage(createRoot(element)), reportError);
 else if (canStart) {
-  const start: StartRun = (members, restored) =>
+  const start: StartRun = (members, restored, kind) =>
     restored === undefined
-      ? openRun(members, seed, quotaBytes)
+      ? openRun(members, seed, quotaBytes, kind)
       : openRestoredRun(members, seed, restored.snapshot, restored.options, quotaBytes);
+  const startFirst = (): Run => start(DEFAULT_RUN.members, undefined, preset && PRESET_FIELDS[preset]);
   const loading = loadInitialRun(window.location, resumes);
   const begin = (first: Run): AppServices => {
     // The scripting API is available at once; the first render waits for the fonts.
@@ -72,16 +80,20 @@ else if (canStart) {
     // A stored or shared run may take long to replay, and its progress bar is a lazy chunk.
     if (loading === undefined) deferLazyChunks(contentOpened ?? whenStarted(first));
     if (loadClass() !== undefined) app.overlay.getState().open('projector');
-    if (embed === undefined && contentLink !== undefined) WEB_STORAGE.lessonPosition.write(undefined);
+    if (embed === undefined && (contentLink ?? preset) !== undefined) WEB_STORAGE.lessonPosition.write(undefined);
     if (embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined) void resumeLesson(app, hasLink, assignmentsOpened);
     if (resumes ? loading === undefined : embed === undefined)
-      void Promise.all([whenStarted(first), rendered.then(afterFirstPaint)]).then(() => enableAutosave(app, resumes));
+      void Promise.all([whenStarted(first), rendered.then(afterFirstPaint)]).then(async () => {
+        await enableAutosave(app, resumes);
+        // From now on, a reload continues the run.
+        if (preset !== undefined && givenSeed === undefined) removeUrlParams(['preset']);
+      });
     void window.etcdscope.whenIdle().then(() => setTimeout(() => precache(app), PRECACHE_DELAY_MS));
     return app;
   };
   // A fresh cluster starts synchronously.
-  if (loading === undefined) begin(start(DEFAULT_RUN.members));
-  else void loading.then((startPage) => startPage(begin, () => start(DEFAULT_RUN.members)));
+  if (loading === undefined) begin(startFirst());
+  else void loading.then((startPage) => startPage(begin, startFirst));
 }
 
 /** Downloads what only a later visit needs. */

@@ -84,10 +84,14 @@ export async function openAssignments(app: AppServices): Promise<void> {
 /** Opens a URL's lesson, scene, logs or practice, and removes the parameter, so that a reload continues instead of starting over. */
 export async function openLinkedContent(app: AppServices, link: UrlLink): Promise<void> {
   const [open] = await Promise.all([loadOpener(link), whenStarted(app.runs.getState().run)]);
-  const url = new URL(window.location.href);
-  for (const name of CONTENT_PARAMS) url.searchParams.delete(name);
-  window.history.replaceState(window.history.state, '', url);
+  removeUrlParams(CONTENT_PARAMS);
   await open(app, link.id);
+}
+
+export function removeUrlParams(names: readonly string[]): void {
+  const url = new URL(window.location.href);
+  for (const name of names) url.searchParams.delete(name);
+  window.history.replaceState(window.history.state, '', url);
 }
 
 async function loadOpener({ kind }: UrlLink): Promise<(app: AppServices, id: string) => unknown> {

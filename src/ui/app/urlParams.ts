@@ -1,4 +1,5 @@
 /** Parses the page's URL parameters. */
+import { CLUSTER_PRESETS, type ClusterPreset } from '../../workers/index.ts';
 import type { ContentLink } from '../core/stores/overlay.ts';
 import { type EmbedOptions, parseEmbedParams } from '../pages/embed/embedParams.ts';
 
@@ -7,6 +8,8 @@ interface UrlParams {
   readonly seed: number | undefined;
   /** `?quota=BYTES` sets the backend quota of each member, in every cluster of the page. */
   readonly quotaBytes: number | undefined;
+  /** `?preset=paper` starts a new cluster of that kind. */
+  readonly preset: ClusterPreset | undefined;
   /** `?embed=stage,log` shows these parts and nothing else. */
   readonly embed: EmbedOptions | undefined;
   /** `?notes=NAME` opens the presenter notes of a class. */
@@ -28,6 +31,7 @@ export function readUrlParams(search: string): UrlParams {
   return {
     seed: numberIn(search, 'seed'),
     quotaBytes: numberIn(search, 'quota'),
+    preset: CLUSTER_PRESETS.find((name) => name === params.get('preset')?.toLowerCase()),
     embed: parseEmbedParams(params),
     notes: params.get('notes') ?? undefined,
     isLive: params.has('live'),
@@ -35,6 +39,11 @@ export function readUrlParams(search: string): UrlParams {
       ({ kind, id }) => id !== '' || (kind === 'practice' && params.has(kind)),
     ),
   };
+}
+
+/** Whether the page continues its tab's stored run. With `?seed=`, `?preset=` or `?embed=` it starts the same way each time. */
+export function resumesStoredRun({ seed, preset, embed }: UrlParams): boolean {
+  return seed === undefined && preset === undefined && embed === undefined;
 }
 
 function numberIn(search: string, name: string): number | undefined {

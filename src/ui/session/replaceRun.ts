@@ -2,12 +2,13 @@
  * Changes the run on the page. Whatever belongs to an activity subscribes to the store of runs and cleans up when the activity has
  * ended, and so do the recent runs, which keep the replaced run.
  */
-import { DEFAULT_RUN, type Run } from '../../workers/index.ts';
+import { DEFAULT_RUN, type KindFields, type Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { type Activity, FREE, GUIDED_RUN, originOf, SCENE, tutorialRowOf } from '../core/stores/activity.ts';
 import type { Sessions } from '../core/stores/consoles.ts';
 import type { RunInfo } from '../core/stores/recentRuns.ts';
 import type { LocalizedText } from '../core/stores/toasts.ts';
+import { inheritedKind } from './inheritedKind.ts';
 
 export interface Replacement {
   /** It may be the previous run. */
@@ -67,8 +68,9 @@ function makeCurrent(
 }
 
 /** Replaces the run with a fresh cluster. */
-export function resetCluster(app: AppServices, members: number): void {
-  replaceRun(app, { run: app.runs.getState().start(members), toast: (messages) => messages.chrome.newCluster(members) });
+export function resetCluster(app: AppServices, members: number, kind: KindFields = inheritedKind(app)): void {
+  const run = app.runs.getState().start(members, undefined, kind);
+  replaceRun(app, { run, toast: (messages) => messages.chrome.newCluster(members) });
 }
 
 /** Returns to the previous run and its activity, or to a fresh cluster. The run plays if it did before. */

@@ -143,5 +143,4 @@ export const REMOVED_BY: Readonly<Partial<Record<UnsafeSwitch, readonly AnyRule[
   'raw-heartbeat-commit': ['separateHeartbeats'],
   'always-truncate': ['appendConflict'],
   'read-before-first-commit': ['readIndex'],
-  'no-check-quorum': ['checkQuorum'],
 };

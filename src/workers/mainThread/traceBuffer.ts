@@ -57,7 +57,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       phase: 'starting',
       failure: '',
       isPartMissing: false,
-      playing: setup.place?.isPlaying ?? true,
+      playing: setup.place?.isPlaying ?? setup.startsPaused !== true,
       atLive: true,
       hasJumped: true,
       speed: 'auto',

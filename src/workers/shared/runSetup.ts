@@ -1,6 +1,6 @@
 /**
- * Builds the `RunSetup` from which a run is opened: fresh, restored from a snapshot, or saved. A fresh run opens with an elected
- * leader, two keys written and one more example put about to start.
+ * Builds the `RunSetup` from which a run is opened: fresh, restored from a snapshot, or saved. A fresh etcd cluster opens with an
+ * elected leader, two keys written and one more example put about to start. The paper's waits before its first election.
  */
 import { type Bytes, utf8Encode } from '../../base/index.ts';
 import type { RestoreOptions } from '../../engine/server/index.ts';
@@ -9,7 +9,9 @@ import {
   type Action,
   freshScenario,
   type JournalEntry,
+  type KindFields,
   MILLISECOND,
+  PRESET_FIELDS,
   plainPut,
   type Scenario,
   type SchedulingMode,
@@ -36,6 +38,8 @@ export interface RunSetup {
   readonly annotations?: RunAnnotations;
   /** Playback position of a saved run. Omitted: at its end, playing. */
   readonly place?: Place;
+  /** A run without a `place` waits for Play. */
+  readonly startsPaused?: boolean;
   /** Actions that were pending when the run was saved. */
   readonly pendingActions?: readonly Action[];
   /** Calls whose console commands will be resumed. */
@@ -63,12 +67,16 @@ export function defaultScenario(seed: number): Scenario {
 }
 
 /** @param members 1 … 9 @param quotaBytes of each member's store; 0 = etcd's default */
-export function freshRunSetup(members: number, seed: number, quotaBytes = 0): RunSetup {
-  return exampleRunSetup({ ...freshScenario(members, seed), boot: 'etcd', quotaBytes });
+export function freshRunSetup(members: number, seed: number, quotaBytes = 0, kind: KindFields = PRESET_FIELDS.etcd): RunSetup {
+  return exampleRunSetup({ ...freshScenario(members, seed), ...kind, quotaBytes });
 }
 
-/** A fresh run of this scenario. With a longer election timeout, its example puts wait for the first election. */
+/**
+ * A fresh run of this scenario. With a longer election timeout, its example puts wait for the first election. A cluster that boots with
+ * empty logs gets none, and opens paused.
+ */
 export function exampleRunSetup(scenario: Scenario): RunSetup {
+  if (scenario.boot === 'lean') return { ...justStartedSetup(scenario), startsPaused: true };
   const delay = 2 * Math.max(0, (scenario.options?.electionTimeout ?? SECOND) - SECOND);
   const journal = EXAMPLE_PUTS.map(
     ({ at, key, value }, i): JournalEntry => ({
@@ -96,11 +104,12 @@ export function exampleRunSetup(scenario: Scenario): RunSetup {
   };
 }
 
-/**
- * Opens just after the members have started, so that their initial state is visible.
- *
- * @param snapshot a valid snapshot file
- */
+/** Opens just after the members have started, so that their initial state is visible. */
+function justStartedSetup(scenario: Scenario): RunSetup {
+  return { scenario, journal: [], openAt: 1, nextCall: 1, exampleCalls: 0, pacing: 'horizons' };
+}
+
+/** @param snapshot a valid snapshot file */
 export function restoredRunSetup(
   members: number,
   seed: number,
@@ -108,8 +117,7 @@ export function restoredRunSetup(
   restoreOptions: RestoreOptions,
   quotaBytes = 0,
 ): RunSetup {
-  const scenario: Scenario = { ...freshScenario(members, seed), boot: 'etcd', snapshot, restoreOptions, quotaBytes };
-  return { scenario, journal: [], openAt: 1, nextCall: 1, exampleCalls: 0, pacing: 'horizons' };
+  return justStartedSetup({ ...freshScenario(members, seed), boot: 'etcd', snapshot, restoreOptions, quotaBytes });
 }
 
 /** A run's title, annotations and challenge. They do not affect the simulation. */

@@ -8,6 +8,8 @@ it.each([
   ['', 1, false],
   ['?lesson=L01', 0, false],
   ['?scene=figure7', 0, false],
+  ['?preset=paper', 0, false],
+  ['?preset=unknown', 0, true],
   ['?embed=stage', 0, false],
   ['#run=abc', 0, false],
 ])('“%s” after %i visits: %s', (address, visits, isShown) => {

@@ -14,7 +14,7 @@ import {
 } from '../../../i18n/index.ts';
 import { SCENES } from '../../../lessons/index.ts';
 import { reconfigAllowedAt } from '../../../view/index.ts';
-import { defaultScenario } from '../../../workers/index.ts';
+import { CLUSTER_PRESETS, clusterKindOf, defaultScenario, PRESET_FIELDS } from '../../../workers/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
@@ -43,7 +43,18 @@ const cluster: CommandGroup = (context) => {
   const { members } = run.scenario;
   const allowedAt = reconfigAllowedAt(run.frame(), { type: 'add' });
   const note = allowedAt === undefined ? undefined : stage.notBefore(formatClock(allowedAt));
+  const { kind } = clusterSettingsMessages(messages);
   return [
+    ...section(
+      kind.title,
+      CLUSTER_PRESETS.map((id) => ({
+        id,
+        text: kind.names[id],
+        note: kind.notes[id],
+        chosen: id === clusterKindOf(run.scenario),
+        run: () => resetCluster(app, members, PRESET_FIELDS[id]),
+      })),
+    ),
     ...section(text.newCluster, [
       ...CLUSTER_SIZES.map((size) => ({
         id: String(size),

@@ -31,7 +31,7 @@ import topbar from '../../regions/topbar/TopBar.module.css';
 import app from '../App.module.css';
 import { showsWelcome } from '../firstVisit.ts';
 import { initialRunSource } from '../initialRunSource.ts';
-import { readUrlParams } from '../urlParams.ts';
+import { readUrlParams, resumesStoredRun } from '../urlParams.ts';
 import { BLANK_RUN_VIEW, DEFAULT_RUN_VIEW } from './prebuiltMemberViews.ts';
 import { preloadChunks } from './preloadChunks.ts';
 
@@ -54,10 +54,11 @@ if (document.getElementById('root')?.firstChild === null && notes === undefined 
 }
 
 function predictCluster(): readonly MemberView[] {
-  const { seed, quotaBytes = 0 } = readUrlParams(window.location.search);
+  const params = readUrlParams(window.location.search);
+  const { seed, quotaBytes = 0, preset = 'etcd' } = params;
   // The number of members in a saved or shared run is not known yet.
-  if (initialRunSource(window.location, seed === undefined) !== undefined) return [];
-  const isDefaultRun = (seed ?? DEFAULT_RUN_VIEW.seed) === DEFAULT_RUN_VIEW.seed && quotaBytes === 0;
+  if (initialRunSource(window.location, resumesStoredRun(params)) !== undefined) return [];
+  const isDefaultRun = (seed ?? DEFAULT_RUN_VIEW.seed) === DEFAULT_RUN_VIEW.seed && quotaBytes === 0 && preset === 'etcd';
   return (isDefaultRun ? DEFAULT_RUN_VIEW : BLANK_RUN_VIEW).members;
 }
 

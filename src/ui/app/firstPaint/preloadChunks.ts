@@ -2,7 +2,7 @@
 import { browserLanguage, parseSettings } from '../../core/stores/settings.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { initialRunSource } from '../initialRunSource.ts';
-import { readUrlParams } from '../urlParams.ts';
+import { readUrlParams, resumesStoredRun } from '../urlParams.ts';
 
 /** @param table each chunk's files (`scripts/build/preloadTable.ts`) */
 export function preloadChunks(table: Readonly<Record<string, readonly string[]>>): void {
@@ -13,8 +13,9 @@ export function preloadChunks(table: Readonly<Record<string, readonly string[]>>
 }
 
 function neededChunks(): readonly string[] {
-  const { seed, embed, contentLink } = readUrlParams(window.location.search);
-  const source = initialRunSource(window.location, seed === undefined && embed === undefined);
+  const params = readUrlParams(window.location.search);
+  const { embed, contentLink } = params;
+  const source = initialRunSource(window.location, resumesStoredRun(params));
   const names: string[] = [embed?.language ?? parseSettings(WEB_STORAGE.settings.read()).language ?? browserLanguage()];
   if (source !== undefined) names.push('autosave');
   // The lessons' chunk has the run format, and shows a run's annotations.

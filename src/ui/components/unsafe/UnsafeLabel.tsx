@@ -10,8 +10,10 @@ interface UnsafeLabelProps {
   readonly isExplained?: boolean;
 }
 
-export function UnsafeLabel({ names = [], isExplained = false }: UnsafeLabelProps) {
+export function UnsafeLabel({ names: switches = [], isExplained = false }: UnsafeLabelProps) {
   const messages = useMessages();
+  // The records of runs name this switch too, but the page shows it as a setting.
+  const names = switches.filter((name) => name !== 'no-check-quorum');
   if (names.length === 0) return undefined;
   return (
     <span className={styles.label} data-unsafe>

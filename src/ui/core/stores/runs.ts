@@ -4,7 +4,7 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Bytes } from '../../../base/index.ts';
-import type { RestoreOptions, Run } from '../../../workers/index.ts';
+import type { KindFields, RestoreOptions, Run } from '../../../workers/index.ts';
 import { type Activity, FREE } from './activity.ts';
 
 /** A snapshot file to restore a cluster from, with the options for its revisions. */
@@ -13,8 +13,8 @@ export interface SnapshotSource {
   readonly options: RestoreOptions;
 }
 
-/** Starts a cluster, fresh or from a snapshot. */
-export type StartRun = (members: number, restored?: SnapshotSource) => Run;
+/** Starts a cluster, fresh or from a snapshot. @param kind of a fresh one; omitted: etcd */
+export type StartRun = (members: number, restored?: SnapshotSource, kind?: KindFields) => Run;
 
 export interface Runs {
   readonly run: Run;

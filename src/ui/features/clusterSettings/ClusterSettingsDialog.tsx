@@ -19,6 +19,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { inheritedKind, newClusterKind } from '../../session/inheritedKind.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 import styles from './ClusterSettingsDialog.module.css';
 import { compareSettings } from './compareSettings.ts';
@@ -59,7 +60,7 @@ export function ClusterSettingsDialog() {
       focusError();
       return;
     }
-    const scenario = newScenario.value;
+    const scenario = { ...newScenario.value, ...newClusterKind({ ...newScenario.value, boot: inheritedKind(app).boot }) };
     const run = openExampleRun(scenario);
     close();
     const plain = { ...defaults, members: scenario.members };
@@ -118,7 +119,7 @@ export function ClusterSettingsDialog() {
         />
         <footer className={styles.foot}>
           <div role="status" className={styles.warnings}>
-            {values['pre-vote'] === 'false' && values['check-quorum'] === 'false' && <p>{texts.bothOff}</p>}
+            {values['pre-vote'] === 'false' && values['check-quorum'] === 'false' && <p data-tone="note">{texts.bothOff}</p>}
             {refusal !== undefined && <p>{refusal === 'unchanged' ? texts.unchanged : texts.refusal(refusal)}</p>}
           </div>
           <Button kind="quiet" onClick={() => change(settingsOf(defaults))}>

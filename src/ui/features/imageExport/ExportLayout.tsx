@@ -2,7 +2,6 @@
 import { useMemo } from 'react';
 import type { Messages } from '../../../i18n/index.ts';
 import type { Frame, IndexRange } from '../../../view/index.ts';
-import { switchesOf } from '../../../workers/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
@@ -45,7 +44,7 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
   const messages = useMessages();
   const excerpt = useMemo(() => timelineExcerpt(run.timeline()), [run]);
   const hasAnnotation = useCurrentAnnotations().length > 0;
-  const switches = switchesOf(run.scenario);
+  const switches = run.scenario.unsafe ?? [];
   return (
     <div className={styles.scene} data-part={layout} data-has-label={switches.length > 0 || undefined}>
       <UnsafeLabel names={switches} isExplained />

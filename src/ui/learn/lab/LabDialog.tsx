@@ -16,6 +16,7 @@ import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { inheritedKind } from '../../session/inheritedKind.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 import { openContent } from '../openContent.ts';
 import styles from './LabDialog.module.css';
@@ -42,7 +43,7 @@ export function LabDialog() {
   function start(): void {
     // With an odd number of members, `half-is-quorum` would change nothing.
     const members = selected.includes('half-is-quorum') && current.members % 2 === 1 ? 4 : current.members;
-    const run = openExampleRun(withSwitches({ ...defaultScenario(current.seed), members }, selected));
+    const run = openExampleRun(withSwitches({ ...defaultScenario(current.seed), ...inheritedKind(app), members }, selected));
     close();
     replaceRun(app, { run, toast: (messages) => messages.chrome.newCluster(members) });
   }

@@ -1,6 +1,5 @@
 /** Marks a run with unsafe switches, so that it is not mistaken for etcd: in a banner above the page, and in the document's title. */
 import { useEffect } from 'react';
-import { switchesOf } from '../../../workers/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import styles from './UnsafeBanner.module.css';
@@ -9,7 +8,7 @@ import styles from './UnsafeBanner.module.css';
 export function UnsafeBanner({ hasLab }: { readonly hasLab: boolean }) {
   const { topbar } = useMessages();
   const { overlay } = useApp();
-  const names = switchesOf(useRun().scenario);
+  const names = useRun().scenario.unsafe ?? [];
   const label = names.length === 0 ? '' : topbar.unsafe.label(names.join(', '));
   useEffect(() => {
     if (label === '') return;

@@ -1,7 +1,6 @@
 /** The banner above an exercise's run, with the way back to practice. */
 import { useEffect, useRef } from 'react';
 import { practiceMessages } from '../../../i18n/index.ts';
-import { switchesOf } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
@@ -12,14 +11,13 @@ export function PracticeBar() {
   const { overlay, runs } = useApp();
   const texts = practiceMessages(useMessages());
   const run = useRun();
-  const switches = switchesOf(run.scenario);
   const back = useRef<HTMLButtonElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each run is opened from the dialog, whose button had the focus
   useEffect(() => back.current?.focus(), [run]);
   return (
     <section className={styles.bar} aria-label={texts.title} data-region="practice">
       <p className={styles.text}>
-        <b>{texts.runTitle}</b> {switches.includes('no-check-quorum') && texts.noCheckQuorum}
+        <b>{texts.runTitle}</b> {!run.scenario.checkQuorum && texts.noCheckQuorum}
       </p>
       <Button ref={back} onClick={() => overlay.getState().open('practice')}>
         {texts.back}

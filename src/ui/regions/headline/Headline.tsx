@@ -58,9 +58,12 @@ export function Headline() {
   const [headline, reason] = [useRef<HTMLHeadingElement>(null), useRef<HTMLParagraphElement>(null)];
   const sentence = messages.headline.statement(explanation);
   const stepCaption = useStepCaption();
+  const isFree = useActivity(({ type }) => type === 'free');
+  const isUnplayed = useRunState(({ playing }) => !playing && run.live() <= 1);
+  const rationale = messages.headline.why(explanation.why);
   const why =
     mode === 'none'
-      ? (stepCaption ?? messages.headline.why(explanation.why))
+      ? (stepCaption ?? (isFree && isUnplayed ? messages.chrome.pressPlay(rationale) : rationale))
       : (phone ? messages.chrome.modesByTouch : messages.chrome.modes)[mode];
   const isDrawn = useRunState(() => hasVisibleFrame(run));
   const hasAnnotations = useRunState(({ annotations }) => annotations.marks.length > 0);

@@ -1,7 +1,6 @@
 /** The diagram's controls: zoom, following, the filter and the exports. */
 import { eventMessages, type Messages, mermaidLabels, sequenceMessages } from '../../../i18n/index.ts';
 import { MERMAID_MAX_TEXT_SIZE, mermaidText, type TimeRange } from '../../../view/index.ts';
-import { switchesOf } from '../../../workers/index.ts';
 import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { Menu } from '../../components/popups/Menu.tsx';
@@ -58,7 +57,7 @@ function ExportMenu({ controller }: { readonly controller: DiagramController }) 
   const messages = useMessages();
   const texts = sequenceMessages(messages).export;
   const { runs, toasts, tokens } = useApp();
-  const notice = () => unsafeNotice(messages, switchesOf(runs.getState().run.scenario));
+  const notice = () => unsafeNotice(messages, runs.getState().run.scenario.unsafe ?? []);
   const report = (tone: 'done' | 'refused', text: (messages: Messages) => string) =>
     toasts.getState().show({ text, tone, undo: undefined });
 

@@ -1,6 +1,7 @@
 /** The cluster diagram at the playhead: composes members, links, in-flight messages, walls and islands. See README.md. */
 import { memo, type ReactNode, useEffect, useRef } from 'react';
 import { cutState, type Frame, followedKey as followedKeyOf } from '../../../view/index.ts';
+import { clusterKindOf } from '../../../workers/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import {
   useFrame,
@@ -185,19 +186,20 @@ const A11yDescription = memo(function A11yDescription({
 
 /**
  * The key of the newest put, which the "Put a key" button writes, and whose value is shown beside every member. A scenario with preset
- * logs is about terms and indexes, so it shows no key until one is put.
+ * logs, like the Raft paper's cluster, is about terms and indexes, so it shows no key until one is put.
  */
 function useFollowedKey(): { readonly followedKey: string; readonly shownKey: string } {
   const { pageState } = useApp();
   const atLive = useRunState((state) => state.atLive);
   const storedKey = usePageState((state) => state.followedKey);
-  const hasPresetLogs = useRun().scenario.logs !== undefined;
+  const { scenario } = useRun();
+  const isAboutLogs = scenario.logs !== undefined || clusterKindOf(scenario) === 'paper';
   const putKey = useFrame(followedKeyOf);
   const key = putKey ?? storedKey;
   useEffect(() => {
     if (atLive && key !== pageState.getState().followedKey) pageState.getState().followKey(key);
   }, [atLive, key, pageState]);
-  return { followedKey: key, shownKey: putKey === undefined && hasPresetLogs ? '' : key };
+  return { followedKey: key, shownKey: putKey === undefined && isAboutLogs ? '' : key };
 }
 
 /** Walls built while playback is paused, which take effect on play. */

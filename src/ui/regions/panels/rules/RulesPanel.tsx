@@ -2,7 +2,6 @@
 import { useEffect, useRef } from 'react';
 import { explainUse, ruleName, rulesMessages } from '../../../../i18n/index.ts';
 import { decidingRules } from '../../../../view/index.ts';
-import { switchesOf } from '../../../../workers/index.ts';
 import { IconButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
@@ -19,7 +18,7 @@ export function RulesPanel() {
   const messages = useMessages();
   const texts = rulesMessages(messages);
   const { panels } = useApp();
-  const unsafe = switchesOf(useRun().scenario);
+  const unsafe = useRun().scenario.unsafe ?? [];
   const nameOf = useMemberName();
   const showsDepartures = usePanels((state) => state.showsDepartures);
   const maximized = useWorkbench((state) => state.maximized);

@@ -1,0 +1,43 @@
+// The Raft paper's cluster: chosen in the menu or by the URL, labelled without a warning, and kept by Reset and a reload.
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
+import { advanceUntil, inPage, leaderOf, logCell, openUnseeded, ready, runLine } from './helpers.ts';
+import { chooseMenuItem } from './navigation.ts';
+
+test('the Raft paper’s cluster waits before its first election, and Reset and a reload keep it', async ({ page }) => {
+  const label = page.getByRole('button', { name: 'Raft paper', exact: true });
+  const headline = page.locator('[data-region="statement"]');
+  async function expectWaiting(): Promise<void> {
+    await ready(page);
+    await expect(label).toBeVisible();
+    await expect(headline).toContainText(/No leader yet.*Press Play/);
+    expect(await inPage(page, (run) => [run.state().playing, run.live()])).toEqual([false, 1]);
+  }
+
+  await openUnseeded(page);
+  await expect(page.locator('[data-cluster-kind]')).toHaveCount(0);
+  await chooseMenuItem(page, 'cluster', 'paper');
+  await expectWaiting();
+  await label.click();
+  await expect(page.getByRole('dialog', { name: 'Raft paper' })).toContainText('No-op entry');
+  await page.keyboard.press('Escape');
+  await expect(label).toBeFocused();
+
+  await advanceUntil(page, (run) => run.frame().members.every(({ commitIndex }) => commitIndex === 1));
+  const { leader, term } = await leaderOf(page);
+  expect(term).toBe(1);
+  expect(await runLine(page, 'put a b')).toEqual(['OK']);
+  await expect(logCell(page, leader, 2)).toContainText('a=b');
+  await expect(page.locator('[data-region="unsafe"]')).toHaveCount(0);
+  await chooseMenuItem(page, 'cluster', 'reset');
+  await expectWaiting();
+
+  // The parameter takes precedence over the tab's stored run, and then leaves the URL.
+  await chooseMenuItem(page, 'cluster', 'etcd');
+  await ready(page);
+  await page.goto('./?preset=paper');
+  await expectWaiting();
+  await expect(page).not.toHaveURL(/preset/);
+  await page.reload();
+  await expectWaiting();
+});
