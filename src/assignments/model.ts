@@ -60,7 +60,7 @@ export interface PracticeItem {
 }
 
 /** The logs that a question is about. */
-export type QuestionFigure = Omit<Figure, 'commands'>;
+export type QuestionFigure = Omit<Figure, 'commands' | 'unknown'>;
 
 export type { Choice };
 

@@ -10,7 +10,7 @@ const HELP = `usage: ${invocationOf('logs')} LOG... [--term N] [--json]
 Decides by Figure 2 of the Raft paper whether these logs can occur, who can win the next election, and which entries are safe
 (reference: docs/logs.md). Example: ${invocationOf('logs')} "1 1 2" "1 1" -
 
-  LOG        the terms of one member's entries, or - for an empty log; up to ${MAX_MEMBERS} logs of ${MAX_INDEX} entries
+  LOG        the terms of one member's entries, - for an empty log, or "?" for an unknown one; up to ${MAX_MEMBERS} logs of ${MAX_INDEX} entries
   --term N   the highest term that has begun (default: later terms are allowed)
   --json     print one JSON object, with possible, reason, electable, safe and history
   --help     print this help

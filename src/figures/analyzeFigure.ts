@@ -3,7 +3,7 @@ import { findBrokenRule, firstCellsOf } from './brokenRules.ts';
 import { candidaciesOf, lastTerm } from './elections.ts';
 import { type HistorySearchOptions, searchHistory } from './historySearch.ts';
 import { safetyOf } from './safety.ts';
-import type { BrokenRule, Figure, FigureVerdict, TermStep } from './types.ts';
+import { type BrokenRule, type Figure, type FigureVerdict, hasUnknownLog, type TermStep } from './types.ts';
 
 /** About two seconds. Steps are counted, not timed, so that every machine gives the same verdict. */
 const MAX_STEPS = 5_000_000;
@@ -30,10 +30,10 @@ export function analyzeFigure(figure: Figure): FigureVerdict {
     ? decide(figure, Number.POSITIVE_INFINITY, { steps: budget.steps + (MAX_STEPS * 2) / 3 })
     : byTerm;
   if (history === undefined) return rule === undefined ? { possible: undefined } : { possible: false, rule };
+  const occurrence = { possible: true, history, needsLaterTerm: byTerm.rule !== undefined } as const;
+  if (hasUnknownLog(figure)) return occurrence;
   return {
-    possible: true,
-    history,
-    needsLaterTerm: byTerm.rule !== undefined,
+    ...occurrence,
     candidacies: candidaciesOf(logs),
     safety: safetyOf(logs, Math.max(term, history.at(-1)?.term ?? 0)),
   };
@@ -42,7 +42,7 @@ export function analyzeFigure(figure: Figure): FigureVerdict {
 /** Searches for a history that ends by a term, with as few leaders as it can. Takes its steps from the budget. */
 function decide(figure: Figure, term: number, budget: { steps: number }): Decision {
   const search = (lostEntries: HistorySearchOptions['lostEntries'], extraLeaders: number, share: number) => {
-    const result = searchHistory(figure.logs, { lastTerm: term, lostEntries, extraLeaders, maxSteps: budget.steps * share });
+    const result = searchHistory(figure, { lastTerm: term, lostEntries, extraLeaders, maxSteps: budget.steps * share });
     budget.steps -= result.steps;
     return result;
   };

@@ -10,5 +10,5 @@ export function cellVerdictOf(
   if (verdict?.possible === false)
     return verdict.rule.cells.some((cell) => cell.member === member && cell.index === index) ? 'broken' : undefined;
   const term = logs[member - 1]?.[index - 1];
-  return verdict?.possible && term !== undefined && verdict.safety.prefix[index - 1] === term ? 'safe' : undefined;
+  return term !== undefined && verdict?.safety?.prefix[index - 1] === term ? 'safe' : undefined;
 }

@@ -1,5 +1,5 @@
 /**
- * Reads and writes a figure as text: a row for each log, such as `S1: 1 1 2(x=3)`, and optionally the row `term=4`. Anything
+ * Reads and writes a figure as text: a row for each log, such as `S1: 1 1 2(x=3)` or `?`, and optionally the row `term=4`. Anything
  * ambiguous is refused. A backslash makes the next character part of a name or command.
  */
 import { fail, ok, type Result } from '../base/index.ts';
@@ -27,8 +27,10 @@ export function parseFigure(text: string): Result<Figure, FigureError> {
   if (members.value.length === 0) return fail({ code: 'noRows', row: 1 });
   const names = members.value.map(({ name }) => unescapeText(name.text));
   const commands = members.value.map((member) => member.commands.map(unescapeText));
+  const unknown = members.value.map(({ isUnknown }) => isUnknown);
   return ok({
     logs: members.value.map(({ terms }) => terms),
+    ...(unknown.includes(true) && { unknown }),
     ...(term !== undefined && { term }),
     ...(names.some((name) => name !== '') && { names }),
     ...(commands.flat().some((command) => command !== '') && { commands }),
@@ -43,7 +45,7 @@ export function formatFigure(figure: Figure): string {
   return isFaithful ? plain : formatRows(figure, true);
 }
 
-function formatRows({ logs, names, commands, term }: Figure, declaresLogs: boolean): string {
+function formatRows({ logs, unknown, names, commands, term }: Figure, declaresLogs: boolean): string {
   const rows = logs.map((log, member) => {
     const entries = log.map((entryTerm, i) => {
       const command = escapeText(commands?.[member]?.[i] ?? '', '\\()');
@@ -51,7 +53,7 @@ function formatRows({ logs, names, commands, term }: Figure, declaresLogs: boole
     });
     const name = escapeText(names?.[member] ?? '', declaresLogs ? '\\():/|;" ,\t' : '\\():/|');
     const prefix = declaresLogs && /^[^\\]/.test(name) ? '\\' : '';
-    return `${prefix}${name}${declaresLogs || name !== '' ? ': ' : ''}${entries.join(' ') || '-'}`;
+    return `${prefix}${name}${declaresLogs || name !== '' ? ': ' : ''}${entries.join(' ') || (unknown?.[member] ? '?' : '-')}`;
   });
   return (term === undefined ? rows : [...rows, `term=${term}`]).join('\n');
 }

@@ -4,8 +4,8 @@
  */
 import { lastTerm, majorityOf } from './elections.ts';
 import { type Log, type LogSet, LogTree } from './logTree.ts';
-import { type Election, matchMembers, stepsOf } from './reconstructHistory.ts';
-import type { TermStep, Terms } from './types.ts';
+import { type Election, matchMembers, stepsOf, withUnknownLogs } from './reconstructHistory.ts';
+import type { Figure, TermStep } from './types.ts';
 
 export interface HistorySearchOptions {
   /** The last term of a history; may be infinite. */
@@ -47,13 +47,16 @@ interface State {
 const MAX_COUNTED_TERMS = 3;
 
 /** The logs must break none of the rules of `findBrokenRule`. */
-export function searchHistory(logs: readonly Terms[], options: HistorySearchOptions): SearchResult {
-  return new Search(logs, options).run();
+export function searchHistory(figure: Figure, options: HistorySearchOptions): SearchResult {
+  return new Search(figure, options).run();
 }
 
 class Search {
   private readonly options: HistorySearchOptions;
   private readonly tree: LogTree;
+  /** The figure's logs; undefined if unknown. */
+  private readonly rows: readonly (Log | undefined)[];
+  /** The known ones. */
   private readonly goal: readonly Log[];
   private readonly known: readonly KnownTerm[];
   /** For each visited state, the most terms that were left before the next known one. */
@@ -62,10 +65,11 @@ class Search {
   private electedCount = 0;
   private neededMoreLeaders = false;
 
-  constructor(logs: readonly Terms[], options: HistorySearchOptions) {
+  constructor({ logs, unknown }: Figure, options: HistorySearchOptions) {
     this.options = options;
     this.tree = new LogTree(options.lostEntries === 'any');
-    this.goal = logs.map((log) => this.tree.logOf(log));
+    this.rows = logs.map((log, i) => (unknown?.[i] ? undefined : this.tree.logOf(log)));
+    this.goal = this.rows.filter((log) => log !== undefined);
     this.known = [...new Set(logs.flat())]
       .sort((a, b) => a - b)
       .map((term) => {
@@ -75,7 +79,7 @@ class Search {
   }
 
   run(): SearchResult {
-    const sets = this.goal.map(() => this.tree.setOf([this.tree.empty]));
+    const sets = this.rows.map(() => this.tree.setOf([this.tree.empty]));
     const start: State = { sets, stage: 0, term: 0, extraLeaders: this.options.extraLeaders, election: undefined };
     const stack: Iterator<State | undefined>[] = [[start].values()];
     for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
@@ -87,7 +91,8 @@ class Search {
       const state: State | undefined = next.done ? undefined : next.value;
       if (state === undefined || !this.visit(state) || !this.canReachGoal(state)) continue;
       const members = state.stage === this.known.length ? matchMembers(this.goal, state.sets) : undefined;
-      if (members !== undefined) return { type: 'found', steps, history: () => stepsOf(state.election, members, this.goal) };
+      if (members !== undefined)
+        return { type: 'found', steps, history: () => stepsOf(state.election, ...withUnknownLogs(this.rows, members, state.sets)) };
       stack.push(this.successors(state));
     }
     const unelected = this.known[this.electedCount]?.term;

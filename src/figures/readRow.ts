@@ -11,6 +11,7 @@ export interface TypedLog extends TextRow {
   readonly hasColon: boolean;
   /** What follows the name. */
   readonly body: Source;
+  readonly isUnknown: boolean;
   readonly terms: readonly number[];
   /** As typed, with their backslashes. */
   readonly commands: readonly string[];
@@ -72,7 +73,9 @@ function readLog(row: TextRow): Result<TypedLog, FigureError> {
   if (!hasColon && /^ *\t *\t\s*t?\d/i.test(rest.syntax)) return refuse(row, 'missingEntry');
   const body = trim(label.text === '' ? rest : overwrite(rest, /^\s*,/));
 
-  const cells = cellsOf(body);
+  const typed = cellsOf(body);
+  const isUnknown = typed.length === 1 && typed[0]?.syntax === '?';
+  const cells = isUnknown ? [] : typed;
   if (cells.length > MAX_INDEX) return refuse(row, 'tooManyEntries');
   // `T2` is a term only if the row has no bare numbers.
   const entry = /^t/i.test(cells[0]?.syntax ?? '') ? /^t(\d+)(\s*)(\(_*\))?$/i : /^(\d+)(\s*)(\(_*\))?$/;
@@ -87,7 +90,7 @@ function readLog(row: TextRow): Result<TypedLog, FigureError> {
     terms.push(term);
     commands.push(command);
   }
-  return ok({ ...row, name, hasColon, body, terms, commands });
+  return ok({ ...row, name, hasColon, body, isUnknown, terms, commands });
 }
 
 /** Without the empty cells or dashes with which spreadsheets pad short rows. */

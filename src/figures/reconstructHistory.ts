@@ -32,6 +32,21 @@ export function matchMembers(logs: readonly Log[], sets: readonly LogSet[]): rea
   return logs.every((_, position) => place(position, new Set())) ? matched : undefined;
 }
 
+/**
+ * Extends a matching of the known logs to the whole figure: each set that is left over gives its least up-to-date log to an unknown row.
+ * @returns the last two arguments of {@link stepsOf}
+ */
+export function withUnknownLogs(
+  figure: readonly (Log | undefined)[],
+  matched: readonly number[],
+  sets: readonly LogSet[],
+): [rows: readonly number[], goal: readonly Log[]] {
+  const known = [...figure.keys()].filter((row) => figure[row] !== undefined);
+  const unknown = [...figure.keys()].filter((row) => figure[row] === undefined);
+  const rows = matched.map((position) => known[position] ?? unknown.shift() ?? 0);
+  return [rows, figure.flatMap((log, row) => log ?? sets[rows.indexOf(row)]?.logs.slice(-1) ?? [])];
+}
+
 /** @param rows for each member of the search, its position in `goal` */
 export function stepsOf(last: Election | undefined, rows: readonly number[], goal: readonly Log[]): TermStep[] {
   const steps: TermStep[] = [];

@@ -26,6 +26,7 @@ const FENCE = /^(?:```|~~~)\w*$/;
 const RULE = /^(?=.*(?:[-=_*~─-╿]{3}|--[|+]|[|+]--))[-=_*~+|:─-╿\s]+$/;
 const MARKDOWN_RULE = /^(?=.*\|)\|?(?: *:?-+:? *(?:\||$))+$/;
 const QUOTED_CELLS = /^(?:(?:"[^",;]*"|[^",;]*)(?:[,;]|$))+$/;
+const LIST_OF_LISTS = /^\s*\[(?:\s*(?:\[[^[\]()]*\]|null)\s*(?:,|\]\s*$))+(?<!,)$/;
 /** More than one entry. */
 const LIST = /(?<![\p{L}\d])t?\d+[\s,]+t?\d/iu;
 
@@ -61,10 +62,11 @@ function withoutPrefix(source: Source, prefix: RegExp): Source {
   return slice(source, prefix.exec(source.syntax)?.[0].length ?? 0);
 }
 
-/** Turns a list of lists, such as `[[1, 1], [1]]`, into rows with slashes between them. */
+/** Turns a list of lists, such as `[[1, 1], [1], null]` of our JSON, into rows with slashes between them. */
 function withoutOuterList(source: Source): Source {
-  if (!/^\s*\[\s*\[[^[\]]*\](?:\s*,\s*\[[^[\]]*\])*\s*\]\s*$/.test(source.syntax)) return source;
-  return overwrite(overwrite(slice(trim(source), 1, -1), /\s/g), /,(?<=\] *,)/g, '/');
+  if (!LIST_OF_LISTS.test(source.syntax)) return source;
+  const items = overwrite(overwrite(slice(trim(source), 1, -1), /\s/g), /,(?<=(?:\]|null) *,)/g, '/');
+  return { text: items.text.replaceAll('null', '?   '), syntax: items.syntax.replaceAll('null', '?   ') };
 }
 
 /** Pipes and semicolons separate cells only if nothing else does: `1 1; 1 2` may be two logs, and so may a lone `1;2`. */

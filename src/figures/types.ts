@@ -9,6 +9,8 @@ export type Terms = readonly number[];
 
 export interface Figure {
   readonly logs: readonly Terms[];
+  /** By member, whether its log is unknown. Its entry in `logs` is then empty. */
+  readonly unknown?: readonly boolean[] | undefined;
   /** The highest term that has begun; undefined allows any later term. */
   readonly term?: number | undefined;
   /** By member; an empty string is no name. */
@@ -65,17 +67,29 @@ export interface Safety {
   readonly losses: readonly { readonly index: number; readonly term: number; readonly future: readonly TermStep[] }[];
 }
 
+interface Occurrence {
+  readonly possible: true;
+  /** An unknown log ends as one of those that it can be. */
+  readonly history: readonly TermStep[];
+  /** It is proven that no history ends by the highest term in the logs. Only for a figure without a current term. */
+  readonly needsLaterTerm: boolean;
+}
+
+/** The verdict on logs that can occur and are all known. */
+export interface FullVerdict extends Occurrence {
+  readonly candidacies: readonly Candidacy[];
+  readonly safety: Safety;
+}
+
 export type FigureVerdict =
-  | {
-      readonly possible: true;
-      readonly history: readonly TermStep[];
-      /** It is proven that no history ends by the highest term in the logs. Only for a figure without a current term. */
-      readonly needsLaterTerm: boolean;
-      readonly candidacies: readonly Candidacy[];
-      readonly safety: Safety;
-    }
-  | { readonly possible: false; readonly rule: BrokenRule }
-  | { readonly possible: undefined };
+  | FullVerdict
+  | (Occurrence & { readonly safety?: undefined })
+  | { readonly possible: false; readonly rule: BrokenRule; readonly safety?: undefined }
+  | { readonly possible: undefined; readonly safety?: undefined };
+
+export function hasUnknownLog({ unknown }: Figure): boolean {
+  return unknown?.includes(true) ?? false;
+}
 
 export type FigureErrorCode =
   | 'noRows'

@@ -1,6 +1,14 @@
 /** Words a figure of logs for exams and homework: its text alternative, its solution, and the questions with their right answers. */
 import type { QuestionFigure, QuestionItem } from '../assignments/index.ts';
-import { type Figure, type FigureVerdict, longestPrefixOn, majorityOf, type TermStep } from '../figures/index.ts';
+import {
+  type Figure,
+  type FigureVerdict,
+  type FullVerdict,
+  hasUnknownLog,
+  longestPrefixOn,
+  majorityOf,
+  type TermStep,
+} from '../figures/index.ts';
 import { MAX_ANSWERS, type QuestionOption } from '../runs/index.ts';
 import { examMessages } from './en/exams.ts';
 import type { Messages } from './en/messages.ts';
@@ -9,16 +17,17 @@ import { describeStep, describeVerdict } from './formatFigure.ts';
 export const FIGURE_TOPICS = ['occur', 'win', 'safe'] as const;
 export type FigureTopic = (typeof FIGURE_TOPICS)[number];
 
-type Possible = Extract<FigureVerdict, { possible: true }>;
 type Wording = (messages: Messages) => string;
 
 export function namesOf({ logs, names }: QuestionFigure): readonly string[] {
   return logs.map((_, i) => names?.[i] || `S${i + 1}`);
 }
 
-export function describeLogs(messages: Messages, figure: QuestionFigure): string {
+export function describeLogs(messages: Messages, figure: Figure): string {
   const texts = examMessages(messages);
-  const logs = namesOf(figure).map((name, i) => texts.log(name, figure.logs[i] ?? []));
+  const logs = namesOf(figure).map((name, i) =>
+    figure.unknown?.[i] ? texts.unknownLog(name) : texts.log(name, figure.logs[i] ?? []),
+  );
   return [texts.alternative, ...logs, ...(figure.term === undefined ? [] : [texts.currentTerm(figure.term)])].join(' ');
 }
 
@@ -26,7 +35,7 @@ export function describeLogs(messages: Messages, figure: QuestionFigure): string
 export function describeSolution(messages: Messages, figure: Figure, verdict: FigureVerdict): readonly string[] {
   const texts = examMessages(messages);
   const occurrence = describeOccurrence(messages, figure, verdict);
-  if (!verdict.possible)
+  if (verdict.safety === undefined)
     return verdict.possible === false && verdict.rule.cells.length > 0 ? [...occurrence, texts.brokenCells] : occurrence;
   const names = namesOf(figure);
   return [
@@ -41,9 +50,9 @@ export function describeSolution(messages: Messages, figure: Figure, verdict: Fi
   ];
 }
 
-/** The questions that have a right answer. */
-export function topicsOf(verdict: FigureVerdict): readonly FigureTopic[] {
-  if (verdict.possible === undefined) return [];
+/** The questions that have a right answer. An assignment cannot store an unknown log. */
+export function topicsOf(figure: Figure, verdict: FigureVerdict): readonly FigureTopic[] {
+  if (verdict.possible === undefined || hasUnknownLog(figure)) return [];
   return verdict.possible ? FIGURE_TOPICS : ['occur'];
 }
 
@@ -59,11 +68,11 @@ export function figureQuestions(
     const [en, zh] = [wording(languages.en), wording(languages.zh)];
     return en === zh ? en : { en, zh };
   };
-  return topicsOf(verdict)
+  return topicsOf(figure, verdict)
     .filter((topic) => topics.includes(topic))
     .map((topic) => {
       const options =
-        topic === 'occur' || !verdict.possible
+        topic === 'occur' || verdict.safety === undefined
           ? occurOptions(figure, verdict)
           : (topic === 'win' ? winOptions : safeOptions)(figure, verdict);
       return {
@@ -102,16 +111,16 @@ function describeSteps(messages: Messages, figure: Figure, steps: readonly TermS
 
 function describeOccurrence(messages: Messages, figure: Figure, verdict: FigureVerdict): readonly string[] {
   const history = verdict.possible ? verdict.history : [];
-  return [describeVerdict(messages, verdict), ...describeSteps(messages, figure, history)];
+  return [describeVerdict(messages, figure, verdict), ...describeSteps(messages, figure, history)];
 }
 
-function describeVotes(messages: Messages, figure: Figure, { ballots }: Possible['candidacies'][number]): string {
+function describeVotes(messages: Messages, figure: Figure, { ballots }: FullVerdict['candidacies'][number]): string {
   const names = namesOf(figure);
   const voters = names.filter((_, i) => ballots.some(({ voter, isGranted }) => isGranted && voter === i + 1));
   return examMessages(messages).votes(voters, names.length);
 }
 
-function describeLosses(messages: Messages, figure: Figure, { safety }: Possible): readonly string[] {
+function describeLosses(messages: Messages, figure: Figure, { safety }: FullVerdict): readonly string[] {
   return safety.losses.flatMap(({ index, term, future }) => [
     examMessages(messages).loss(index, term),
     ...describeSteps(messages, figure, future),
@@ -126,7 +135,7 @@ function occurOptions(figure: Figure, verdict: FigureVerdict): readonly Option[]
   }));
 }
 
-function winOptions(figure: Figure, { candidacies }: Possible): readonly Option[] {
+function winOptions(figure: Figure, { candidacies }: FullVerdict): readonly Option[] {
   const names = namesOf(figure);
   const options = candidacies.map(
     (candidacy): Option => ({
@@ -139,7 +148,7 @@ function winOptions(figure: Figure, { candidacies }: Possible): readonly Option[
   return options.length > 1 ? options : [...options, { text: (messages) => examMessages(messages).nobody, isRight: false }];
 }
 
-function safeOptions(figure: Figure, verdict: Possible): readonly Option[] {
+function safeOptions(figure: Figure, verdict: FullVerdict): readonly Option[] {
   const safeIndex = verdict.safety.prefix.length;
   const why: Wording = (messages) =>
     describeLosses(messages, figure, verdict).join('\n') || (safeIndex > 0 ? examMessages(messages).allSafe : '');

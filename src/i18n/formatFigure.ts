@@ -1,6 +1,6 @@
 /** Formats the verdicts about a figure of logs, and the errors in its text. */
 import { truncate, unreachable } from '../base/index.ts';
-import type { Ballot, BrokenRule, FigureError, FigureVerdict, TermStep } from '../figures/index.ts';
+import type { Ballot, BrokenRule, Figure, FigureError, FigureVerdict, TermStep } from '../figures/index.ts';
 import { figureMessages } from './en/figures.ts';
 import type { Messages } from './en/messages.ts';
 
@@ -9,8 +9,25 @@ type NameOf = (member: number) => string;
 
 const MAX_QUOTED_LENGTH = 40;
 
+/** Whether the logs can occur, and in a cluster of what size. */
+export function describeVerdict(messages: Messages, figure: Figure, verdict: FigureVerdict): string {
+  return figureMessages(messages).sentences([describeReason(messages, verdict), describeClusterSize(messages, figure)]);
+}
+
+export function describeClusterSize(messages: Messages, { logs, unknown = [] }: Figure): string {
+  return figureMessages(messages).clusterSize(logs.length, unknown.filter((isUnknown) => isUnknown).length);
+}
+
+/** What the number of members and the unknown logs mean for a verdict, if anything. */
+export function describeVerdictLimits(messages: Messages, verdict: FigureVerdict): string | undefined {
+  const texts = figureMessages(messages);
+  if (verdict.possible === false) return ['noMajority', 'noHistory'].includes(verdict.rule.type) ? texts.moreMembers : undefined;
+  if (verdict.possible === undefined || verdict.safety !== undefined) return undefined;
+  return texts.sentences([...(verdict.history.length > 0 ? [texts.exampleLogs] : []), texts.needsEveryLog]);
+}
+
 /** Whether the logs can occur, and if not, why. */
-export function describeVerdict(messages: Messages, verdict: FigureVerdict): string {
+export function describeReason(messages: Messages, verdict: FigureVerdict): string {
   const texts = figureMessages(messages);
   if (verdict.possible === undefined) return texts.undecided;
   if (!verdict.possible) return texts.impossible(describeBrokenRule(messages, verdict.rule));

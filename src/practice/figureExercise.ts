@@ -63,7 +63,7 @@ function exerciseOf(kind: FigureKind, seed: number, question: Figure): FigureExe
   if (kind === 'possible') {
     return { kind, ...common, options: [{ isPossible: true }, { isPossible: false }], answer: verdict.possible ? 0 : 1 };
   }
-  if (!verdict.possible) return undefined;
+  if (verdict.safety === undefined) return undefined;
   if (kind === 'electable') {
     const options = ordinalsUpTo(question.logs.length).map((member) => ({ member }));
     return { kind, ...common, options, answer: verdict.candidacies.flatMap(({ canWin }, i) => (canWin ? [i] : [])) };

@@ -136,6 +136,11 @@ describe('the questions about a figure', () => {
     expect([[0], [0, 1]].map((choice) => win && isRightChoice(win, choice))).toEqual([false, true]);
   });
 
+  it('are not made if a log is unknown', () => {
+    expect(questionsAbout({ logs: [[1], []], unknown: [false, true] })).toEqual([]);
+    expect(questionsAbout({ logs: [[2, 1], []], unknown: [false, true] })).toEqual([]);
+  });
+
   it('are not made without a verdict', () => {
     expect(questionsAbout({ logs: [[1]] }, { possible: undefined })).toEqual([]);
   });
@@ -153,6 +158,13 @@ describe('an exported figure', () => {
   it('has terms only, and names as text', () => {
     expect(svgOf()).toContain('>&lt;b&gt;</text>');
     expect(svgOf()).not.toMatch(/<b>|x=3|safe|stroke-width="3.5"/);
+  });
+
+  it('shows an unknown log, and the size of the cluster in the solution', () => {
+    const partial: Figure = { logs: [[1], []], unknown: [false, true] };
+    const image = drawFigure(ENGLISH, (text) => text.length, partial, analyzeFigure(partial));
+    expect(toSvg(image, [], 100)).toContain('>?</text>');
+    expect(image.title).toContain('S2: unknown. These logs can occur. This assumes a cluster of 2 members, with 1 unknown log.');
   });
 
   it('marks the safe entries in the solution', () => {

@@ -29,6 +29,13 @@ it('prints them as text, with the names of the rows', { tags: 'long' }, () => {
   }
 });
 
+it('answers only whether the logs can occur if one is unknown, and says how many members it assumed', { tags: 'long' }, () => {
+  const report = JSON.parse(runCli('logs', ['1 1 2', '1 3', '?', '--json']).stdout);
+  expect(report).toMatchObject({ possible: true, members: 3, logs: [[1, 1, 2], [1, 3], null] });
+  expect(Object.keys(report)).toEqual(['possible', 'reason', 'members', 'logs', 'needsLaterTerm', 'history']);
+  expect(runCli('logs', ['1 1 2', '1 3']).stdout).toMatch(/cannot occur.* a cluster of 2 members\.\n.*add a row \?/s);
+});
+
 it('reads a figure that begins with an empty log', { tags: 'long' }, () => {
   expect(JSON.parse(runCli('logs', ['-\r\n111 4\r\n', '1', '--json']).stdout)).toMatchObject({ logs: [[], [111, 4], [1]] });
 });

@@ -45,6 +45,16 @@ test('the log editor judges the logs of a link as they are edited, keeps them, a
     await dialog.getByRole('button', { name: 'Undo' }).click();
   });
 
+  await test.step('an unknown log leaves one verdict, and prevents a run and homework', async () => {
+    await cell('S3, index 1: safe').fill('?');
+    await expect(cell('S3: unknown log')).toBeFocused();
+    await expect(dialog).toContainText('These logs can occur. This assumes a cluster of 3 members, with 1 unknown log.');
+    await expect(dialog).not.toContainText('Who can win the next election?');
+    await expect(dialog).toContainText('Homework needs every log.');
+    await expect(run).toHaveAccessibleDescription(/needs every log/);
+    await dialog.getByRole('button', { name: 'Undo' }).click();
+  });
+
   await test.step('the rows outlast the dialog, and start a run', async () => {
     const text = await rows.inputValue();
     await page.keyboard.press('Escape');

@@ -39,8 +39,34 @@ it('agrees with the model on all sets of 3 logs with up to 3 entries and 3 terms
     expect(verdict.possible, key).toBe(firstTerms.has(key));
     if (!verdict.possible) continue;
     expect(verdict.needsLaterTerm, key).toBe(firstTerm > Math.max(0, ...logs.flat()));
-    expect(verdict.safety.prefix.length, key).toBe(safeIndexOf(logs, 2));
+    expect(verdict.safety?.prefix.length, key).toBe(safeIndexOf(logs, 2));
   }
+});
+
+it.each([
+  [3, 2, 4],
+  [3, 1, 4],
+  [4, 3, 3],
+])('agrees with the model on %i members of which %i are known, by term %i', { tags: 'long' }, (members, known, maxTerm) => {
+  /** @param step 0 allows repetition */
+  const choose = <T>(items: readonly T[], count: number, step: number): T[][] =>
+    count === 0 ? [[]] : items.flatMap((item, i) => choose(items.slice(i + step), count - 1, step).map((rest) => [item, ...rest]));
+  const firstTerms = new Map<string, number>();
+  for (const [key, term] of explore(members, 3, maxTerm)) {
+    for (const logs of choose(key.split('/'), known, 1)) if (!firstTerms.has(logs.join('/'))) firstTerms.set(logs.join('/'), term);
+  }
+  const ascending = shortLogs().filter((log) => log.every((term, i) => term >= (log[i - 1] ?? 0)));
+  for (const [i, logs] of choose(ascending, known, 0).entries()) {
+    const rows = logs.map((log) => log.join(' ') || '-').toSpliced(i % (known + 1), 0, ...'?'.repeat(members - known));
+    for (let term = 3; term <= maxTerm; term++) {
+      const text = [...rows, `term=${term}`].join('/');
+      expect(analyze(text).possible, text).toBe((firstTerms.get(keyOf(logs)) ?? Number.POSITIVE_INFINITY) <= term);
+    }
+  }
+});
+
+it('lets an unknown log be any log', () => {
+  expect(['1 1 2 / 1 3', '1 1 2 / 1 3 / ?', '? / ?'].map((text) => analyze(text).possible)).toEqual([false, true, true]);
 });
 
 it('never rules out the result of a random history, for 1 to 9 members', { tags: 'long' }, () => {
@@ -56,6 +82,10 @@ it('never rules out the result of a random history, for 1 to 9 members', { tags:
       });
     }
     expect(analyze({ logs, term: 5 }).possible, keyOf(logs)).toBe(true);
+    const unknown = logs.map((_, member) => (i + member) % 4 === 0);
+    expect(analyze({ logs: logs.map((log, member) => (unknown[member] ? [] : log)), unknown, term: 5 }).possible, keyOf(logs)).toBe(
+      true,
+    );
   }
 });
 

@@ -42,6 +42,8 @@ it.each<[string, Figure]>([
     { logs: [[1, 2], [1], [1]], names: ['Node 1 (leader)', 'follower', 'follower'] },
   ],
   ['a: 1 / 1 1 / -', { logs: [[1], [1, 1], []], names: ['a', '', ''] }],
+  ['S1,1,,\nS2,？,,\nS3 ?', { logs: [[1], [], []], unknown: [false, true, true], names }],
+  ['[null, [1], null]', { logs: [[], [1], []], unknown: [true, false, true] }],
   ['Ann: 1 2\nBo: 1\n1 1', { logs: [[1, 2], [1], [1, 1]], names: ['Ann', 'Bo', ''] }],
   ['\\Total: 1 2(leader)', { logs: [[1, 2]], names: ['Total'], commands: [['', 'leader']] }],
 ])('reads %j', (text, figure) => {
@@ -102,6 +104,8 @@ it.each([
   ['a: 1 1 (crashed)', 'notATerm', 1],
   ['| a | 3 | 1 1 2 |', 'notATerm', 1],
   ['a: [1,1][2,1]', 'notATerm', 1],
+  ['1 ? 2', 'notATerm', 1],
+  ['? 2', 'notATerm', 1],
   ['1;1;2', 'notATerm', 1],
   ['index: 4 5 6\n1 1 2', 'badHeading', 1],
   ['1\t1\n\t\n', 'emptyRow', 2],
@@ -144,6 +148,7 @@ it('reads back what it writes, with any names and commands', () => {
   }));
   for (const figure of [
     FIGURE_7,
+    { logs: [[], [1]], unknown: [true, false] },
     { logs: [[1, 2], [1]], names: ['', 'b'] },
     { logs: new Array(9).fill(new Array(30).fill(7)) },
     ...random,

@@ -92,19 +92,22 @@ function replay(start: Logs, startTerm: number, steps: readonly TermStep[]): Log
 }
 
 /** Throws unless the history leads to the figure, and each entry is either safe or lost by a future. */
-export function checkVerdict({ logs, term }: Figure, verdict: FigureVerdict): void {
+export function checkVerdict({ logs, unknown, term }: Figure, verdict: FigureVerdict): void {
   if (!verdict.possible) return;
-  const { history, safety, candidacies } = verdict;
+  const { history } = verdict;
   assert.deepEqual(
     replay(
       logs.map(() => []),
       0,
       history,
-    ),
+    ).map((log, i) => (unknown?.[i] ? [] : log)),
     logs,
   );
   const lastTerm = history.at(-1)?.term ?? 0;
   assert(lastTerm <= (term ?? lastTerm), 'the history ends by the current term');
+  assert.equal(verdict.safety === undefined, unknown?.includes(true) ?? false, 'the other answers need every log');
+  if (verdict.safety === undefined) return;
+  const { safety, candidacies } = verdict;
   assert.deepEqual(
     candidacies.filter(({ canWin }) => canWin).map(({ member }) => member),
     electableIn(logs),

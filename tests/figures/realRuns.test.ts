@@ -54,7 +54,7 @@ it('logs from random runs are possible', { tags: 'long' }, () => {
     const verdict = analyzeFigure(figure);
     expect(verdict.possible, keyOf(figure.logs)).toBe(true);
     checkVerdict(figure, verdict);
-    if (verdict.possible && verdict.safety.losses.length > 1) branched++;
+    if (verdict.safety && verdict.safety.losses.length > 1) branched++;
   }
   expect(branched).toBeGreaterThan(5);
 });
@@ -64,7 +64,7 @@ it('in runs that start from a figure, the electable members win, and no safe ent
   const prng = createPrng(1, 'futures');
   for (const figure of [FIGURE_7, FIGURE_8, ...fromRuns]) {
     const verdict = analyzeFigure(figure);
-    if (!verdict.possible) throw new Error(`${keyOf(figure.logs)} is not possible`);
+    if (verdict.safety === undefined) throw new Error(`${keyOf(figure.logs)} is not possible`);
     const { prefix } = verdict.safety;
     for (const { member, canWin } of verdict.candidacies) {
       const cluster = startFrom(figure);

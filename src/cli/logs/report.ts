@@ -1,12 +1,23 @@
 /** The output of `logs`, as text and as JSON. */
 import type { Figure, FigureVerdict, TermStep } from '../../figures/index.ts';
-import { describeBallot, describeStep, describeVerdict, ENGLISH, plural } from '../../i18n/index.ts';
+import {
+  describeBallot,
+  describeReason,
+  describeStep,
+  describeVerdict,
+  describeVerdictLimits,
+  ENGLISH,
+  plural,
+} from '../../i18n/index.ts';
 
-export function jsonReport({ logs }: Figure, verdict: FigureVerdict): object {
-  const head = { possible: verdict.possible ?? null, reason: describeVerdict(ENGLISH, verdict), logs };
+export function jsonReport(figure: Figure, verdict: FigureVerdict): object {
+  const logs = figure.logs.map((log, i) => (figure.unknown?.[i] ? null : log));
+  const head = { possible: verdict.possible ?? null, reason: describeReason(ENGLISH, verdict), members: logs.length, logs };
   if (verdict.possible === undefined) return head;
   if (!verdict.possible) return { ...head, rule: verdict.rule };
-  const { candidacies, safety, history, needsLaterTerm } = verdict;
+  const { history, needsLaterTerm } = verdict;
+  if (verdict.safety === undefined) return { ...head, needsLaterTerm, history };
+  const { candidacies, safety } = verdict;
   const electable = candidacies.filter(({ canWin }) => canWin).map(({ member }) => member);
   return { ...head, electable, safe: safety.prefix.length, needsLaterTerm, history, losses: safety.losses };
 }
@@ -19,13 +30,20 @@ export function textReport(figure: Figure, verdict: FigureVerdict): string {
       `    ${step.logs.map((log) => log.join(' ') || '-').join(' / ')}`,
     ]);
   // The logs as they were read: `111 4` has two entries, and `1 1 2` without quotes is three logs.
-  const logs = figure.logs.map((log, i) => `${nameOf(i + 1)}: ${log.join(' ') || '-'} (${plural(log.length, 'entry', 'entries')})`);
-  const lines = [...logs, '', describeVerdict(ENGLISH, verdict)];
+  const logs = figure.logs.map((log, i) =>
+    figure.unknown?.[i]
+      ? `${nameOf(i + 1)}: ? (unknown)`
+      : `${nameOf(i + 1)}: ${log.join(' ') || '-'} (${plural(log.length, 'entry', 'entries')})`,
+  );
+  const lines = [...logs, '', describeVerdict(ENGLISH, figure, verdict)];
   if (verdict.possible === false && verdict.rule.cells.length > 0) {
     lines.push(`See ${verdict.rule.cells.map(({ member, index }) => `${nameOf(member)} at index ${index}`).join(', ')}.`);
   }
-  if (!verdict.possible) return lines.join('\n');
-  lines.push(...describeSteps(verdict.history), '', 'The next election:');
+  if (verdict.possible) lines.push(...describeSteps(verdict.history));
+  const limits = describeVerdictLimits(ENGLISH, verdict);
+  if (limits !== undefined) lines.push('', limits);
+  if (verdict.safety === undefined) return lines.join('\n');
+  lines.push('', 'The next election:');
   for (const { member, canWin, ballots } of verdict.candidacies) {
     lines.push(`  ${nameOf(member)} ${canWin ? 'can' : 'cannot'} win.`);
     lines.push(...ballots.map((ballot) => `    ${describeBallot(ENGLISH, ballot, nameOf)}`));

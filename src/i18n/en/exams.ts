@@ -6,6 +6,7 @@ export const exams = {
   currentTerm: (term: number) => `Current term: ${term}`,
   alternative: 'The terms of each log’s entries, from index 1.',
   log: (name: string, terms: readonly number[]) => `${name}: ${terms.join(', ') || 'empty'}.`,
+  unknownLog: (name: string) => `${name}: unknown.`,
 
   export: 'Export for an exam',
   withSolution: 'with the solution',
@@ -23,6 +24,7 @@ export const exams = {
   added: (count: number) => `Added. The draft has ${count} ${count === 1 ? 'question' : 'questions'} about logs.`,
   openDraft: 'Open the draft',
   undecided: 'This figure is undecided, so there are no right answers to store. Try shorter logs or fewer members.',
+  needsEveryLog: 'Homework needs every log. Replace each ? with a log.',
   onlyOccur: 'These logs cannot occur, so only the first question has an answer.',
   chooseTopic: 'Check at least one question.',
   notAdded: 'Nothing was added, because a member’s name is too long.',

@@ -41,6 +41,11 @@ export const figures = {
   possibleLater: 'These logs can occur, but only with a leader of a later term than any in the logs.',
   impossible: (rule: string) => `These logs cannot occur. ${rule}`,
   undecided: 'Undecided: the search neither found a history nor ruled one out within its limit.',
+  clusterSize: (members: number, unknown: number) =>
+    `This assumes a cluster of ${plural(members, 'member', 'members')}${unknown === 0 ? '' : `, with ${plural(unknown, 'unknown log', 'unknown logs')}`}.`,
+  moreMembers: 'If the cluster is larger, add a row ? for each member whose log is unknown.',
+  needsEveryLog: 'To say who can win and which entries are safe, every log is needed.',
+  exampleLogs: 'The history shows one possibility for each unknown log.',
   termsDecrease: 'Terms never decrease along a log.',
   aboveCurrentTerm: 'No entry can have a term above the current term.',
   logMatching: (index: number, term: number) =>

@@ -18,11 +18,14 @@ export const logEditor = {
   notStored: 'The browser’s storage is unavailable, so these rows will be lost when the page is closed.',
 
   rows: 'Logs as text',
-  rowsHint: 'One row of terms for each member, such as S1: 1, 1, 2. An empty log is a dash (-).',
+  rowsHint:
+    'One row of terms for each member, such as S1: 1, 1, 2. An empty log is a dash (-), and an unknown log is a question mark (?).',
   term: 'Current term',
   anyTerm: 'any',
   commands: 'Commands',
   addMember: 'Add a member',
+  addUnknown: 'Add an unknown log',
+  unknownCell: (name: string) => `${name}: unknown log`,
   removeMember: (name: string) => `Remove ${name}`,
   grid: 'Logs',
   gridHint: 'Type a term in a cell, or paste whole rows. Empty a cell to remove its entry. Arrow keys move between cells.',
@@ -71,6 +74,7 @@ export const logEditor = {
   runImpossible: 'These logs cannot occur, so Raft’s guarantees may not hold in a run that starts from them.',
   runUndecided: 'It is undecided whether these logs can occur, so Raft’s guarantees may not hold in a run that starts from them.',
   cannotRun: (cause: string) => `The engine cannot start from these logs. ${cause}`,
+  runNeedsEveryLog: 'A run needs every log. Replace each ? with a log.',
   termTooHigh: (most: number) => `A run cannot start in a term above ${most}.`,
   runTitle: 'From the log editor',
   started: 'Started from your logs. Press Play, or click a member and trigger its election timeout.',

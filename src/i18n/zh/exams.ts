@@ -6,6 +6,7 @@ export const exams: typeof english = {
   currentTerm: (term) => `当前任期：${term}`,
   alternative: '各节点日志中每个条目的任期，从索引 1 开始。',
   log: (name, terms) => `${name}：${terms.join('、') || '空'}。`,
+  unknownLog: (name) => `${name}：未知。`,
 
   export: '导出试卷用图',
   withSolution: '附答案',
@@ -22,6 +23,7 @@ export const exams: typeof english = {
   added: (count) => `已加入，草稿中现有 ${count} 道日志分析题。`,
   openDraft: '打开草稿',
   undecided: '这组日志无法判定，得不出正确答案。请缩短日志或减少节点。',
+  needsEveryLog: '作业题需要每个节点的日志。请把 ? 换成具体的日志。',
   onlyOccur: '这些日志不可能出现，只能出第一题。',
   chooseTopic: '请至少勾选一道题。',
   notAdded: '节点名称太长，未能加入。',

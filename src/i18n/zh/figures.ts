@@ -7,6 +7,11 @@ export const figures: typeof english = {
   possibleLater: '这组日志可能出现，但需要一个任期高于所有条目的 Leader。',
   impossible: (rule) => `这组日志不可能出现。${rule}`,
   undecided: '无法判定：在步数上限内，搜索既没有找到可行的过程，也未能排除。',
+  clusterSize: (members, unknown) =>
+    `此结论假设集群共有 ${members} 个节点${unknown === 0 ? '' : `，其中 ${unknown} 个的日志未知`}。`,
+  moreMembers: '如果集群还有其他节点，请为每个日志未知的节点加一行 ?。',
+  needsEveryLog: '判断谁能当选、哪些条目安全，需要知道每个节点的日志。',
+  exampleLogs: '对于未知的日志，形成过程只展示其中一种可能。',
   termsDecrease: '同一份日志中的任期不会递减。',
   aboveCurrentTerm: '条目的任期不能高于当前任期。',
   logMatching: (index, term) =>

@@ -3,7 +3,14 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { analyzeFigure, type Figure, formatFigure, parseFigure } from '../../../src/figures/index.ts';
 import { freshScenario, SECOND } from '../../../src/sim/index.ts';
 import { createDraft } from '../../../src/ui/features/logEditor/draft.ts';
-import { withCommand, withMemberAdded, withoutMember, withPasted, withTerm } from '../../../src/ui/features/logEditor/edits.ts';
+import {
+  withCommand,
+  withMemberAdded,
+  withoutMember,
+  withPasted,
+  withTerm,
+  withUnknownLog,
+} from '../../../src/ui/features/logEditor/edits.ts';
 import { figureOfFrame, scenarioOfFigure } from '../../../src/ui/features/logEditor/runs.ts';
 import type { Run } from '../../../src/workers/index.ts';
 import { createSceneRun, openInlineRun, put } from '../inlineRun.ts';
@@ -73,9 +80,20 @@ it('keeps commands and names with their entries and members, through the text', 
   });
 });
 
+it('keeps an unknown log with its member, until a term is typed or the cell is emptied', () => {
+  const figure = withoutMember(withMemberAdded(withUnknownLog({ logs: [[1], [1, 2], [3]] }, 2)), 1);
+  const cell = { member: 1, index: 1 };
+  expect([figure, withTerm(figure, cell, 2), withTerm(figure, cell, undefined)].map(formatFigure)).toEqual([
+    '?\n3\n-',
+    '2\n3\n-',
+    '-\n3\n-',
+  ]);
+});
+
 it.each([
   ['5', '1(a) 5 3\n1'],
   ['5\t6（x）\t7\r\n', '1(a) 5 6(x) 7\n1'],
+  ['?', '?\n1'],
   ['S1: 5', '5\n1'],
   ['a: 5\nb: 6\nc: -', 'a: 5\nb: 6\nc: -'],
 ])('pastes %j into a cell', (text, expected) => {
@@ -95,7 +113,7 @@ describe('a figure from a run', () => {
     expect(figure.value).toMatchObject({ names: ['n1', 'n2', 'n3', 'n4', 'n5'], term: 3 });
     expect(figure.value.logs.map((log) => log.at(-1))).toEqual([2, 2, 3, 3, 3]);
     const verdict = analyzeFigure(figure.value);
-    expect(verdict.possible && verdict.candidacies.map(({ canWin }) => canWin)).toEqual([false, false, true, true, true]);
+    expect(verdict.safety && verdict.candidacies.map(({ canWin }) => canWin)).toEqual([false, false, true, true, true]);
   });
 
   it('has no current term before the first election', () => {
@@ -122,6 +140,10 @@ describe('a run from a figure', () => {
   it('has no preset logs before the first term, which a run file could not hold', () => {
     const empty = start({ logs: [[], []] });
     expect(empty.ok && empty.value.logs).toBeUndefined();
+  });
+
+  it('needs every log', () => {
+    expect(start({ logs: [[1], []], unknown: [false, true] })).toEqual({ ok: false, error: 'unknownLog' });
   });
 
   it('is refused only if the engine cannot start it', () => {

@@ -1,6 +1,5 @@
 /** Draws a figure of logs as in the Raft paper: terms only, black on white. */
-import type { QuestionFigure } from '../../../assignments/index.ts';
-import { cellVerdictOf, type FigureVerdict } from '../../../figures/index.ts';
+import { cellVerdictOf, type Figure, type FigureVerdict } from '../../../figures/index.ts';
 import { describeLogs, describeSolution, examMessages, type Messages, namesOf } from '../../../i18n/index.ts';
 import { boxPath, type DisplayList, type Font, IDENTITY, type ShapeItem, type TextItem } from '../image/displayList.ts';
 
@@ -25,7 +24,7 @@ export function createMeasure(): Measure {
 }
 
 /** @param verdict adds the solution */
-export function drawFigure(messages: Messages, measure: Measure, figure: QuestionFigure, verdict?: FigureVerdict): DisplayList {
+export function drawFigure(messages: Messages, measure: Measure, figure: Figure, verdict?: FigureVerdict): DisplayList {
   const texts = examMessages(messages);
   const { logs, term } = figure;
   const names = namesOf(figure);
@@ -41,6 +40,7 @@ export function drawFigure(messages: Messages, measure: Measure, figure: Questio
   ];
   const rows = logs.flatMap((log, row) => [
     text(names[row] ?? '', labelsEnd, topOf(row) + 20, 'end'),
+    ...(figure.unknown?.[row] ? [text('?', leftOf(0.5), topOf(row) + 20, 'middle')] : []),
     ...log.flatMap((entryTerm, i) => [
       box(
         boxPath(leftOf(i), topOf(row), cellWidth, CELL),

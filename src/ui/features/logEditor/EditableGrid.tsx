@@ -1,11 +1,11 @@
-/** The figure as a grid of inputs with one tab stop. Each row ends in an empty cell that appends an entry. */
+/** The figure as a grid of inputs with one tab stop. Each row ends in an empty cell that appends an entry, or is one cell with `?`. */
 import { type KeyboardEvent, useState } from 'react';
 import { type Cell, type Figure, MAX_INDEX } from '../../../figures/index.ts';
 import { logEditorMessages } from '../../../i18n/index.ts';
 import { CloseButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { parseWholeNumber } from '../../core/format/parseWholeNumber.ts';
-import { withCommand, withoutMember, withTerm } from './edits.ts';
+import { withCommand, withoutMember, withTerm, withUnknownLog } from './edits.ts';
 import { FieldInput } from './FieldInput.tsx';
 import { type CellMark, Entry, LogTable } from './LogTable.tsx';
 
@@ -40,7 +40,9 @@ export function EditableGrid({ figure, names, showsCommands, markOf, editor }: E
     if (index > lastCellOf(member)) return undefined;
     const term = logs[member - 1]?.[index - 1];
     const mark = markOf(cell);
-    const label = texts.cell(names[member - 1] ?? '', index);
+    const isUnknown = figure.unknown?.[member - 1] ?? false;
+    const name = names[member - 1] ?? '';
+    const label = isUnknown ? texts.unknownCell(name) : texts.cell(name, index);
     const shared = {
       fitsText: true,
       tabIndex: member === activeMember && index === activeIndex ? 0 : -1,
@@ -53,8 +55,12 @@ export function EditableGrid({ figure, names, showsCommands, markOf, editor }: E
           aria-label={mark === undefined ? label : `${label}: ${texts.marks[mark]}`}
           inputMode="numeric"
           placeholder={term === undefined ? '+' : undefined}
-          value={String(term ?? '')}
+          value={isUnknown ? '?' : String(term ?? '')}
           onText={(text) => {
+            if (index === 1 && /^[?？]$/.test(text.trim())) {
+              editor.replace(withUnknownLog(figure, member));
+              return true;
+            }
             const typed = parseTerm(text);
             return text.trim() === '' || editor.edit(typed === undefined ? undefined : withTerm(figure, cell, typed));
           }}
@@ -67,7 +73,7 @@ export function EditableGrid({ figure, names, showsCommands, markOf, editor }: E
           // An emptied cell stays until the focus leaves, so that a new term can be typed into it.
           onLeave={(text) => {
             editor.clearProblem();
-            if (text.trim() === '' && term !== undefined) editor.replace(withTerm(figure, cell, undefined));
+            if (text.trim() === '' && (term !== undefined || isUnknown)) editor.replace(withTerm(figure, cell, undefined));
           }}
         />
         {showsCommands && term !== undefined && (

@@ -1,7 +1,7 @@
 /** Exports the editor's figure as an image, and adds questions about it to the teacher's draft without leaving the editor. */
 import { type ReactNode, useId, useState } from 'react';
 import { writeDocumentFile } from '../../../assignments/index.ts';
-import type { Figure, FigureVerdict } from '../../../figures/index.ts';
+import { type Figure, type FigureVerdict, hasUnknownLog } from '../../../figures/index.ts';
 import {
   assignmentMessages,
   ENGLISH,
@@ -47,9 +47,9 @@ function AddToAssignment({ figure, verdict }: ExamToolsProps) {
   const heading = useId();
   const [wanted, setWanted] = useState<readonly FigureTopic[]>(FIGURE_TOPICS);
   const [report, setReport] = useState<{ readonly figure: Figure; readonly message: ReactNode }>();
-  const offered = verdict === undefined ? FIGURE_TOPICS : topicsOf(verdict);
+  const offered = figure === undefined || verdict === undefined ? FIGURE_TOPICS : topicsOf(figure, verdict);
   const topics = offered.filter((topic) => wanted.includes(topic));
-  const restriction = [texts.undecided, texts.onlyOccur][offered.length];
+  const restriction = figure && hasUnknownLog(figure) ? texts.needsEveryLog : [texts.undecided, texts.onlyOccur][offered.length];
   const isReady = figure !== undefined && verdict !== undefined && offered.length > 0;
 
   /** @returns what to tell the user */

@@ -23,7 +23,7 @@ import { useIsOperatorView } from '../../core/operatorView.ts';
 import { draftOf } from './draft.ts';
 import { EditableGrid, type FigureEditor, parseTerm } from './EditableGrid.tsx';
 import { ExamTools } from './ExamTools.tsx';
-import { withMemberAdded, withPasted } from './edits.ts';
+import { withMemberAdded, withPasted, withUnknownLog } from './edits.ts';
 import { FieldInput } from './FieldInput.tsx';
 import styles from './LogEditorDialog.module.css';
 import { MarkLegend } from './LogTable.tsx';
@@ -151,6 +151,12 @@ function LogEditor() {
               onClick={() => names.length < MAX_MEMBERS && editor.edit(withMemberAdded(shown))}
             >
               {texts.addMember}
+            </Button>
+            <Button
+              aria-disabled={names.length >= MAX_MEMBERS}
+              onClick={() => names.length < MAX_MEMBERS && editor.edit(withUnknownLog(withMemberAdded(shown), names.length + 1))}
+            >
+              {texts.addUnknown}
             </Button>
             <label htmlFor="log-editor-term">{texts.term}</label>
             <FieldInput

@@ -24,6 +24,7 @@ export function RunFromHere({
     if (analysis === undefined || scenario === undefined) return undefined;
     const { verdict } = analysis;
     if (scenario.ok) return verdict.possible ? undefined : verdict.possible === false ? texts.runImpossible : texts.runUndecided;
+    if (scenario.error === 'unknownLog') return texts.runNeedsEveryLog;
     if (scenario.error === 'termTooHigh') return texts.cannotRun(texts.termTooHigh(MAX_PRESET_TERM));
     return texts.cannotRun(verdict.possible === false ? describeBrokenRule(messages, verdict.rule) : '');
   }

@@ -1,6 +1,12 @@
 /** The answers to the three questions about a figure, each with its evidence. */
 import type { Candidacy, Figure, FigureVerdict, Safety } from '../../../figures/index.ts';
-import { describeBallot, describeVerdict, logEditorMessages } from '../../../i18n/index.ts';
+import {
+  describeBallot,
+  describeClusterSize,
+  describeVerdict,
+  describeVerdictLimits,
+  logEditorMessages,
+} from '../../../i18n/index.ts';
 import type { FigureKind } from '../../../practice/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { Stepper } from './Stepper.tsx';
@@ -20,11 +26,12 @@ interface VerdictsProps {
 }
 
 export function Verdicts({ analysis, placeholder }: VerdictsProps) {
+  const messages = useMessages();
   const verdict = analysis?.verdict;
   return (
     <div className={styles.verdicts}>
-      <Occurrence analysis={analysis} placeholder={placeholder} />
-      {analysis && verdict?.possible && (
+      <Occurrence analysis={analysis} placeholder={placeholder} note={verdict && describeVerdictLimits(messages, verdict)} />
+      {analysis && verdict?.safety !== undefined && (
         <>
           <Election {...analysis} candidacies={verdict.candidacies} />
           <SafeEntries {...analysis} safety={verdict.safety} />
@@ -43,17 +50,21 @@ interface SingleVerdictProps {
 
 /** The answer to one of the questions, which the caller has asked already. */
 export function SingleVerdict({ kind, analysis, expanded }: SingleVerdictProps) {
-  const { verdict } = analysis;
+  const messages = useMessages();
+  const { figure, verdict } = analysis;
   return (
     <div className={`${styles.verdicts} ${styles.single}`}>
       {kind === 'possible' && <Occurrence analysis={analysis} placeholder="" />}
-      {kind === 'electable' && verdict.possible && <Election {...analysis} expanded={expanded} candidacies={verdict.candidacies} />}
-      {kind === 'safe' && verdict.possible && <SafeEntries {...analysis} safety={verdict.safety} />}
+      {kind === 'electable' && verdict.safety !== undefined && (
+        <Election {...analysis} expanded={expanded} candidacies={verdict.candidacies} />
+      )}
+      {kind === 'safe' && verdict.safety !== undefined && <SafeEntries {...analysis} safety={verdict.safety} />}
+      {kind !== 'possible' && <p className={styles.note}>{describeClusterSize(messages, figure)}</p>}
     </div>
   );
 }
 
-function Occurrence({ analysis, placeholder }: VerdictsProps) {
+function Occurrence({ analysis, placeholder, note }: VerdictsProps & { readonly note?: string | undefined }) {
   const messages = useMessages();
   const texts = logEditorMessages(messages);
   const verdict = analysis?.verdict;
@@ -61,8 +72,9 @@ function Occurrence({ analysis, placeholder }: VerdictsProps) {
     <section>
       <h3>{texts.occurs}</h3>
       <p role="status" className={analysis ? styles.answer : styles.note}>
-        {analysis ? describeVerdict(messages, analysis.verdict) : placeholder}
+        {analysis ? describeVerdict(messages, analysis.figure, analysis.verdict) : placeholder}
       </p>
+      {note !== undefined && <p className={styles.note}>{note}</p>}
       {analysis && verdict?.possible && verdict.history.length > 0 && (
         <Stepper
           names={analysis.names}

@@ -1,6 +1,6 @@
 /** Converts between figures and runs: the logs of a frame as a figure, and a figure as the start of a run. */
 import { fail, ok, type Result } from '../../../base/index.ts';
-import { type Figure, type FigureVerdict, MAX_INDEX } from '../../../figures/index.ts';
+import { type Figure, type FigureVerdict, hasUnknownLog, MAX_INDEX } from '../../../figures/index.ts';
 import { type Frame, highestTerm, logEnd, logTerm } from '../../../view/index.ts';
 import { areLogsPossible, defaultScenario, MAX_PRESET_TERM, type SavedRun, type Scenario } from '../../../workers/index.ts';
 
@@ -29,7 +29,8 @@ export function scenarioOfFigure(
   figure: Figure,
   verdict: FigureVerdict,
   seed: number,
-): Result<Scenario, 'brokenRule' | 'termTooHigh'> {
+): Result<Scenario, 'unknownLog' | 'brokenRule' | 'termTooHigh'> {
+  if (hasUnknownLog(figure)) return fail('unknownLog');
   const historyTerm = verdict.possible === true ? (verdict.history.at(-1)?.term ?? 0) : 0;
   const term = figure.term ?? Math.max(historyTerm, ...figure.logs.flat());
   if (term > MAX_PRESET_TERM) return fail('termTooHigh');
