@@ -67,6 +67,8 @@ it.each([
 
 it('lets an unknown log be any log', () => {
   expect(['1 1 2 / 1 3', '1 1 2 / 1 3 / ?', '? / ?'].map((text) => analyze(text).possible)).toEqual([false, true, true]);
+  // In small figures, an empty log in its place gives the same verdict.
+  expect(['-', '?'].map((row) => analyze(`3 / 7 / 7 / 1 2 / 1 / ${row} / term=8`).possible)).toEqual([false, true]);
 });
 
 it('never rules out the result of a random history, for 1 to 9 members', { tags: 'long' }, () => {
