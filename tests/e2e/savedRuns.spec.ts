@@ -96,7 +96,7 @@ test('an exported image has names, fonts and messages in flight, and makes no re
 
   const svg = readFileSync(await save('SVG'), 'utf8');
   for (const name of ['n1', 'n2', 'n3', 'n4', 'n5']) expect(svg).toContain(`>${name}</text>`);
-  expect(svg).toContain('>任期 2</text>');
+  expect(svg).toMatch(/>任期<\/text>\s*<text [^>]*>2<\/text>/);
   // The annotation is included, without its edit icon.
   expect(svg).toContain('>Here it stood still</text>');
   expect(svg).not.toContain('d="M3 13l.7-3');

@@ -39,7 +39,9 @@ export function captureSvgText(element: SVGTextElement, opacity: number): readon
   const drawn: DisplayItem[] = [];
   let at = 0;
   for (let node = texts.nextNode(); node !== null; node = texts.nextNode()) {
-    const text = node.nodeValue ?? '';
+    const content = node.nodeValue ?? '';
+    // SVG does not lay out the spaces at the end of an element.
+    const text = at + content.length > element.getNumberOfChars() ? content.trimEnd() : content;
     const parent = node.parentElement;
     if (text === '' || parent === null) continue;
     if (at + text.length > element.getNumberOfChars()) break; // never laid out
