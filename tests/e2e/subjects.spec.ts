@@ -22,8 +22,8 @@ const SELECTORS: Readonly<Record<string, string>> = {
   console: '[data-region="prompt"]',
   timeline: '[data-region="lanes"], [data-form="tall"]',
 };
-/** In px. Other regions need 100. */
-const MIN_HEIGHTS: Readonly<Record<string, number>> = { sequence: 260, history: 200, console: 80, needed: 80 };
+/** In px. Other regions need 100. The whole log of a single member is lower than that. */
+const MIN_HEIGHTS: Readonly<Record<string, number>> = { sequence: 260, history: 200, log: 90, console: 80, needed: 80 };
 
 interface Case {
   readonly name: string;

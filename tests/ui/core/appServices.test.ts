@@ -426,12 +426,12 @@ describe('keyboard shortcuts', () => {
     altKey: false,
   });
 
-  it('play, step, go back and return', () => {
+  it('play, step, go back and return', async () => {
     const { app, run } = appOf('open', false);
     expect(handleShortcut(app, key(' '))).toBe(true);
     expect(run.state().playing).toBe(true);
     handleShortcut(app, key('ArrowLeft'));
-    expect(run.state()).toMatchObject({ playing: false, atLive: false });
+    await expect.poll(() => run.state()).toMatchObject({ playing: false, atLive: false });
     handleShortcut(app, key('l'));
     expect(run.state().atLive).toBe(true);
   });
