@@ -26,7 +26,11 @@ export type RequestKind = 'write' | 'read';
 
 /** Whether a client that keeps sending new requests to this member gets an OK. */
 export function canServe(model: Model, member: MemberFrame, request: RequestKind): Answer {
-  if (canRun(model, member) === 'no') return 'no';
+  if (canRun(model, member) === 'no') {
+    // A stalled fsync blocks only Raft, which a read does not enter if it needs no quorum.
+    const bypassesRaft = request === 'read' && !guarantees(model, 'readQuorum');
+    return bypassesRaft && conditionsOf(model, member).process === 'running' ? 'uncertain' : 'no';
+  }
   const group = groupOf(model, member);
   const leaders = futureLeaders(model, group);
   const isVoter = latestConfig(model, group).voters.includes(member.ordinal);

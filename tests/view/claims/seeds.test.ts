@@ -30,6 +30,7 @@ it.each([
   [317, 'the publications of restored members are dropped'],
   [700, 'a new member receives its publication within a snapshot'],
   [1239, 'one of two members is a quorum, but cannot confirm a read'],
+  [1293, 'a member with a stalled disk serves a local read'],
 ])('no claim is false in seed %i, where %s', (seed) => {
   expect(checkSeed(seed).falseClaims).toEqual([]);
 });
