@@ -32,7 +32,6 @@ interface Measurements {
   readonly texts: readonly Box[];
   /** Entries of the small logs beside the members. */
   readonly cells: readonly Box[];
-  /** The vote dots of candidates. */
   /** Members with the rings around them. */
   readonly discs: readonly Disc[];
   /** Texts that an ancestor or the window clips. */
@@ -193,7 +192,8 @@ function onDiscs(discs: readonly Disc[], boxes: readonly Box[], tolerance: numbe
   return discs.flatMap((disc) =>
     boxes.flatMap((box) => {
       const middle = Math.hypot(box.x + box.width / 2 - disc.x, box.y + box.height / 2 - disc.y);
-      if (middle < disc.radius * 0.6 || /^[A-Z]$/.test(box.label)) return [];
+      // A term's number is a text of its own, to the right of the centre.
+      if (middle < disc.radius * (/^\d+$/.test(box.label) ? 0.75 : 0.6) || /^[A-Z]$/.test(box.label)) return [];
       const nearest = Math.hypot(
         Math.max(box.x - disc.x, 0, disc.x - box.x - box.width),
         Math.max(box.y - disc.y, 0, disc.y - box.y - box.height),
