@@ -1,7 +1,8 @@
 /** Computes the labels of messages for the canvas, and lists them for screen readers. */
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { flightLabelMessages } from '../../../../i18n/index.ts';
 import type { FlightKind } from '../../../../view/index.ts';
+import type { Run } from '../../../../workers/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePainter, useRun } from '../../../core/hooks.ts';
 import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
@@ -46,15 +47,20 @@ function Labels({ onChange, explain, ...stage }: FlightLabelsProps & { readonly 
   );
   const [groups, setGroups] = useState<readonly LabelledGroup[]>([]);
   const sent = useRef(groups);
-  usePainter((shown) => {
+  function update(shown: Run): void {
     const { playing, factor } = shown.state();
     const next = labeller(shown.frame(), shown.playhead(), playing ? factor : 0);
     if (next === sent.current) return;
     sent.current = next;
     onChange(next.flatMap(({ label }) => label ?? []));
     setGroups(next);
-  }, 'second');
-  useEffect(() => () => onChange([]), [onChange]);
+  }
+  usePainter(update, 'second');
+  // Places the labels in the commit that moves the members, so that no frame has the labels of another layout.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the scheduler handles all other changes
+  useLayoutEffect(() => update(run), [labeller]);
+  // Also a layout effect, so that it runs before a replacement of this component sends its labels.
+  useLayoutEffect(() => () => onChange([]), [onChange]);
 
   const texts = flightLabelMessages(messages);
   const { members } = run.frame();
