@@ -170,3 +170,21 @@ test('a link among nine members on a phone is cut and healed from the menu of a 
     await expect(page.locator('[data-link="3-7"]')).toHaveAttribute('data-cut', cut);
   }
 });
+
+test('a submenu stays open when its menu changes and moves away from the pointer', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openPage(page);
+  await page.evaluate(() => void window.etcdscope?.open({ scenario: { members: 9, seed: 7 } }).pause());
+  await ready(page);
+  await page.locator('[data-stage-member="7"]').click();
+  const links = page.getByRole('menuitem', { name: 'Links' });
+  const item = page.getByRole('menuitem', { name: 'Cut n7–n3' });
+  await links.click();
+  await expect(item).toBeVisible();
+  await inPage(page, (run, time) => run.advanceTo(time), 2 * SECOND);
+  await expect.poll(() => links.evaluate((element) => element.matches(':hover'))).toBe(false);
+  await ready(page);
+  await expect(item).toBeInViewport({ ratio: 1 });
+  await page.getByRole('menuitem', { name: 'Crash n7' }).hover({ position: { x: 4, y: 4 } });
+  await expect(item).toHaveCount(0);
+});

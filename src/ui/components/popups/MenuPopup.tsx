@@ -68,8 +68,9 @@ function takeFocus(menu: HTMLElement | null): void {
 
 function Items({ items, onChoose }: ItemsProps) {
   const hasMarks = items.some(({ chosen }) => chosen !== undefined);
-  return groupsOf(items).map((group) => (
-    <Menu.Group key={group[0]?.id} className={styles.group} data-marks={hasMarks || undefined}>
+  return groupsOf(items).map((group, index) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: a group's first item can change, and a new key would close its submenus
+    <Menu.Group key={index} className={styles.group} data-marks={hasMarks || undefined}>
       {group[0]?.heading && <Menu.GroupLabel className={styles.heading}>{group[0].heading}</Menu.GroupLabel>}
       {group.map((item) =>
         item.submenu === undefined ? (
@@ -98,10 +99,13 @@ function Items({ items, onChoose }: ItemsProps) {
   ));
 }
 
-/** Opens beside its item, or below or above it in a narrow window. */
+/**
+ * Opens beside its item, or below or above it in a narrow window. Pointing at another item closes it, but leaving its own does not:
+ * a menu whose items change during playback can move away from a resting pointer.
+ */
 function Submenu({ item, items, onChoose }: ItemsProps & { readonly item: MenuItem }) {
   return (
-    <Menu.SubmenuRoot>
+    <Menu.SubmenuRoot onOpenChange={(isOpen, details) => !isOpen && details.reason === 'trigger-hover' && details.cancel()}>
       <Menu.SubmenuTrigger className={styles.item} data-choice={item.id}>
         <ItemContent item={item} />
         <span className={styles.arrow}>
