@@ -62,7 +62,6 @@ export function captureSvgText(element: SVGTextElement, opacity: number): readon
       stroke: strokeOf(style, opacity),
     };
     drawn.push(...splitHalo(item, style.paintOrder.startsWith('stroke')));
-    if (style.textDecorationLine === 'underline') drawn.push(underline({ ...item, matrix }, from.x, to.x, style));
   }
   return drawn;
 }
@@ -72,19 +71,6 @@ function naturalWidth(text: string, style: CSSStyleDeclaration, document: Docume
   const context = document.createElement('canvas').getContext('2d');
   if (context !== null) context.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
   return context?.measureText(text).width || 1;
-}
-
-function underline({ matrix, y, fill }: TextItem, from: number, to: number, style: CSSStyleDeclaration): DisplayItem {
-  const width = Number.parseFloat(style.textDecorationThickness) || 1;
-  const below = y + (Number.parseFloat(style.textUnderlineOffset) || 1) + width / 2;
-  const colour = fill ?? { hex: '#000000', alpha: 1 };
-  return {
-    type: 'shape',
-    d: `M${from} ${below}L${to} ${below}`,
-    matrix,
-    fill: undefined,
-    stroke: { colour, width, dash: [], cap: 'butt', join: 'miter' },
-  };
 }
 
 /** Converts an HTML text node to one item per line. */
