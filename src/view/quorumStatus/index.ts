@@ -2,4 +2,4 @@
 export { replacedBy } from './blocked.ts';
 export { countedDisks } from './nextCommit.ts';
 export { quorumStatusOf } from './selectStatus.ts';
-export type { ConflictingEntry, DiskState, EntryName, Half, QuorumStatusData, StuckCall } from './types.ts';
+export type { ConflictingEntry, DiskState, Half, QuorumStatusData, StuckCall } from './types.ts';

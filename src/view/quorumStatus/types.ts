@@ -4,7 +4,7 @@ import type { Absence, Answer, Claim, Remedy, VoterCount } from '../availability
 import type { Diagnosis } from '../diagnosis/index.ts';
 import type { VoteRejection } from '../explain/explanation.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
-import type { CallFrame, EntryKind, Fill } from '../frame/frame.ts';
+import type { CallFrame, EntryText, Fill } from '../frame/frame.ts';
 import type { QuorumHalf } from '../frame/membership.ts';
 import type { BallotState } from '../selectors/election.ts';
 import type { EntryFate } from '../selectors/entryFate.ts';
@@ -56,18 +56,9 @@ export interface Half<State> {
   readonly voters: readonly Voter<State>[];
 }
 
-/** The fields with which text refers to an entry. */
-export interface EntryName {
-  readonly index: number;
-  readonly term: number;
-  readonly kind: EntryKind;
-  readonly key: string;
-  readonly value: string;
-}
-
 /** One of several conflicting entries at the same index. */
 export interface ConflictingEntry {
-  readonly entry: EntryName;
+  readonly entry: EntryText;
   readonly fill: Fill;
   readonly holders: readonly string[];
   /** Number of voters that have it on disk. */
@@ -88,7 +79,7 @@ export type QuorumStatusData =
       readonly type: 'commit';
       readonly leader: string;
       readonly term: number;
-      readonly entry: EntryName;
+      readonly entry: EntryText;
       readonly needed: number;
       readonly have: number;
       /** Most advanced first. In a joint configuration, the voters of the half that is further from its majority. */
@@ -242,7 +233,7 @@ export type QuorumStatusData =
       readonly type: 'commitPropagation';
       readonly leader: string;
       readonly term: number;
-      readonly entry: EntryName;
+      readonly entry: EntryText;
       readonly voters: readonly Voter<PropagationState>[];
       readonly needed: number;
     }

@@ -2,13 +2,12 @@
 
 import { ownConfig } from '../availability/index.ts';
 import { entryText } from '../frame/entryTexts.ts';
-import type { Frame, MemberFrame } from '../frame/frame.ts';
+import type { EntryText, Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumHalves } from '../frame/membership.ts';
-import type { EntryName, Half, Voter } from './types.ts';
+import type { Half, Voter } from './types.ts';
 
-export function nameEntry(frame: Frame, term: number, index: number): EntryName {
-  const text = entryText(frame.texts, term, index);
-  return { index, term, kind: text?.kind ?? 'other', key: text?.key ?? '', value: text?.value ?? '' };
+export function nameEntry(frame: Frame, term: number, index: number): EntryText {
+  return entryText(frame.texts, term, index) ?? { index, term, kind: 'other', key: '', value: '', call: 0 };
 }
 
 /** The majorities that a decision of `decider` needs, with each voter's state. */

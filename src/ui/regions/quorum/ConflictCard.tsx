@@ -1,6 +1,7 @@
 /** The quorum card for a log conflict: entries of different terms at one index, each with its replica count and its fate. */
-import type { ConflictingEntry, EntryName } from '../../../view/index.ts';
+import type { ConflictingEntry, EntryText } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { isPlaceholder } from '../log/cellText.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import { EntryBadge } from '../log/LogCell.tsx';
 import styles from './ConflictCard.module.css';
@@ -89,8 +90,9 @@ function describeFate(
   }
 }
 
-function useEntryName(entry: EntryName): string {
+function useEntryName(entry: EntryText): string {
   const { log, quorum } = useMessages();
+  if (isPlaceholder(entry)) return log.entry.other;
   if (entry.kind === 'put') return quorum.put(entry.key, entry.value);
   if (entry.kind === 'delete') return log.entry.delete(entry.key);
   return log.short[entry.kind] === '' ? log.entry.other : log.short[entry.kind];

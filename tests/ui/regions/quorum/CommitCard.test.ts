@@ -9,7 +9,7 @@ function cardText(have: number, states: readonly DiskState[], more: Partial<Extr
     type: 'commit',
     leader: 'n1',
     term: 2,
-    entry: { index: 11, term: 2, kind: 'put', key: 'color', value: 'green' },
+    entry: { index: 11, term: 2, kind: 'put', key: 'color', value: 'green', call: 1 },
     needed: 3,
     have,
     voters: states.map((state, at) => ({ member: at + 1, name: `n${at + 1}`, state })),
