@@ -5,7 +5,11 @@ import { drop, inPage, openUnseeded, pauseWhenReady } from './helpers.ts';
 import { openLastScene, openLesson, openTutorialRow, phoneTab, whenAutosaving } from './navigation.ts';
 
 const FILE = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
-const HEADERS = { lesson: '[data-lesson] [data-action="leaveLesson"]', tutorial: '[data-region="tutorial"]', scene: '[data-region="sceneTask"]' };
+const HEADERS = {
+  lesson: '[data-lesson] [data-action="leaveLesson"]',
+  tutorial: '[data-region="tutorial"]',
+  scene: '[data-region="sceneTask"]',
+};
 
 const OPEN = {
   lesson: (page: Page) => openLesson(page, /The leader crashes/),

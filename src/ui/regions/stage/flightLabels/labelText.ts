@@ -26,7 +26,9 @@ export function flightText({ flight, entries, refusal, call }: FlightSummary, me
     }
     case 'commit':
       // One that stops short of the commit index only probes the follower's log.
-      return commitIndex === undefined || commitIndex > index ? ['AppendEntries', texts.noEntries] : [texts.commit(commitIndex), '(AppendEntries)'];
+      return commitIndex === undefined || commitIndex > index
+        ? ['AppendEntries', texts.noEntries]
+        : [texts.commit(commitIndex), '(AppendEntries)'];
     case 'ack':
       return index === 0 ? [texts.reply, texts.term(term)] : [texts.has(index)];
     case 'reject':
