@@ -15,6 +15,7 @@ const PAGES: Readonly<Record<string, string>> = {
   'embed.md': 'embed.html',
   'hosting.md': 'hosting.html',
   'lessons.md': 'lessons.html',
+  'logs.md': 'logs.html',
   'unsafe-switches.md': 'unsafe-switches.html',
 };
 /** The address of `npm start`. In the build, a link to it with a query leads to the page beside the guide. */
