@@ -7,12 +7,13 @@ import type { MemberFrame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import type { Group } from './groups.ts';
 import { canAnyCommit, canBeElected, catchesUp, isLeader, overwrites, stepsDown } from './leadership.ts';
-import { type Answer, LONG_HORIZON, type Model, modelAfter } from './model.ts';
+import { type Answer, type Model, modelAfter } from './model.ts';
 import { campaignTerm, commitsEntry, winsCampaign } from './progress.ts';
 import { canServe, isAvailable, type RequestKind, servesImmediately, type Tolerance } from './service.ts';
 
 /**
  * Each claim is about the `HORIZON` election timeouts after its frame, in which no fault is added or repaired except as it says.
+ * Without PreVote, an event that it predicts may take `HORIZON_WITHOUT_PRE_VOTE`.
  * Members are ordinals. A request is a new put or linearizable get, from a client that is connected and authorized. It is *served* if
  * one of the attempts, of which the client starts one every election timeout, returns OK.
  */
@@ -24,8 +25,6 @@ export type Claim =
       readonly member: number | undefined;
       readonly repairs: readonly Fault[];
       readonly isAtOnce: boolean;
-      /** In election timeouts, if it is not `HORIZON`. */
-      readonly horizon?: number;
     }
   /** Even after `repairs`, no attempt at `member` returns OK; undefined: at any member. */
   | {
@@ -82,11 +81,9 @@ export function claimSuccess(
   repairs: readonly Fault[] = [],
 ): readonly Claim[] {
   const repaired = modelAfter(model, repairs);
-  const serves = (each: Model) => (member === undefined ? isAvailable(each) : canServe(each, member, request)) === 'yes';
+  const serves = member === undefined ? isAvailable(repaired) : canServe(repaired, member, request);
   const isAtOnce = member !== undefined && repairs.length === 0 && servesImmediately(model, member, request);
-  const claim = { type: 'succeeds', request, member: member?.ordinal, repairs, isAtOnce } as const;
-  if (serves(repaired)) return [claim];
-  return claimIf(!model.frame.timing.preVote && serves({ ...repaired, hasLongHorizon: true }), { ...claim, horizon: LONG_HORIZON });
+  return claimIf(serves === 'yes', { type: 'succeeds', request, member: member?.ordinal, repairs, isAtOnce });
 }
 
 /** @param member undefined: no member serves the request */

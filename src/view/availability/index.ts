@@ -14,7 +14,7 @@ export {
 } from './leadership.ts';
 export { canPersist, canRun, configOf, hasCut, statusOf } from './members.ts';
 export { blockingRule, carries, delivers, exchanges, type RaftRequest } from './messages.ts';
-export { type Answer, HORIZON, type Model, modelAfter, modelOf } from './model.ts';
+export { type Answer, HORIZON, HORIZON_WITHOUT_PRE_VOTE, type Model, modelAfter, modelOf } from './model.ts';
 export { memberFaultsOf, obstaclesTo } from './obstacles.ts';
 export { campaignTerm, commitsEntry, isCounted, newerVoters, winsCampaign } from './progress.ts';
 export * from './reach.ts';

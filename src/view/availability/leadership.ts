@@ -16,7 +16,7 @@ import {
   mayLearnOfChange,
 } from './groups.ts';
 import { canPersist, canRun, conditionsOf, configOf, isMemberOf, isVoterIn, maxHarmlessDelay, statusOf } from './members.ts';
-import { allOf, connects, delivers, exchanges } from './messages.ts';
+import { allOf, connects, delivers, exchanges, isOpen } from './messages.ts';
 import type { Answer, Model } from './model.ts';
 import { guarantees } from './switches.ts';
 
@@ -71,9 +71,40 @@ export function keepsFollowing(model: Model, leader: MemberFrame, member: Member
   );
 }
 
+/** Whether a membership change, a leadership transfer or a message of a later term is under way. */
+function mayBeReplaced(model: Model, leader: MemberFrame): boolean {
+  const isDisruptive = ({ kind, term, lostAt }: Flight) =>
+    lostAt === undefined && (kind === 'timeoutNow' || (term > leader.term && kind !== 'preVote'));
+  return (
+    hasPendingChange(model, groupOf(model, leader)) ||
+    statusOf(model, leader)?.isTransferring === true ||
+    hasPendingRequest(model, [leader], 'leader') ||
+    model.frame.flights.some(isDisruptive)
+  );
+}
+
+/** Whether it leads until a message of a later term arrives. One that is paused in the frame may have such a message unread. */
+function leadsWithoutCheckQuorum(model: Model, member: MemberFrame): boolean {
+  const { timing, faults } = model.frame;
+  const isRunning = member.health === 'up' && !faults.paused.includes(member.ordinal) && canPersist(model, member) === 'yes';
+  return !timing.checkQuorum && guarantees(model, 'safety') && member.role === 'leader' && isRunning;
+}
+
+/** Whether its heartbeats prevent every election in its group, even if no response arrives. */
+function preventsElections(model: Model, leader: MemberFrame): boolean {
+  return (
+    leadsWithoutCheckQuorum(model, leader) &&
+    groupOf(model, leader).every(
+      (member) =>
+        isMemberOf(configOf(model, leader), member) && member.leader === leader.ordinal && keepsFollowing(model, leader, member),
+    ) &&
+    !mayBeReplaced(model, leader)
+  );
+}
+
 /** Whether it leads, commits, and can be deposed neither by CheckQuorum nor by another member. */
 export function isStable(model: Model, leader: MemberFrame): boolean {
-  const { timing, time, flights } = model.frame;
+  const { timing, time } = model.frame;
   const config = configOf(model, leader);
   if (leader.role !== 'leader' || canPersist(model, leader) !== 'yes' || !config.voters.includes(leader.ordinal)) return false;
   const group = groupOf(model, leader);
@@ -82,11 +113,7 @@ export function isStable(model: Model, leader: MemberFrame): boolean {
     member === leader || time - (leader.heardAt[member.ordinal - 1] || leader.changedAt) < checkInterval / 2;
   const following = group.filter((member) => keepsFollowing(model, leader, member));
   const supporting = following.filter((member) => replicates(model, leader, member) === 'yes' && wasHeard(member));
-  if (!isQuorum(config, supporting) || checkInterval < 4 * maxHarmlessDelay(model) || hasPendingChange(model, group)) return false;
-  if (statusOf(model, leader)?.isTransferring === true || hasPendingRequest(model, [leader], 'leader')) return false;
-  const isDisruptive = flights.some(
-    ({ kind, term, lostAt }) => lostAt === undefined && (kind === 'timeoutNow' || (term > leader.term && kind !== 'preVote')),
-  );
+  if (!isQuorum(config, supporting) || checkInterval < 4 * maxHarmlessDelay(model) || mayBeReplaced(model, leader)) return false;
   // With PreVote and CheckQuorum, a member that hears a leader helps no other to raise its term. Thesis §4.2.3, §9.6.
   const isHarmless = (member: MemberFrame) =>
     timing.preVote &&
@@ -100,7 +127,26 @@ export function isStable(model: Model, leader: MemberFrame): boolean {
         (voter) => !following.includes(voter) || voter.leader !== leader.ordinal || member.votes[voter.ordinal - 1] === 'granted',
       ),
     );
-  return !isDisruptive && group.every((member) => following.includes(member) || isHarmless(member));
+  return group.every(
+    (member) => following.includes(member) || isHarmless(member) || staysStaleLeader(model, member, leader, following),
+  );
+}
+
+/**
+ * Whether `old` leads an earlier term, and never learns of the present one, so that it never campaigns. With PreVote and CheckQuorum
+ * both off, the followers of `leader` ignore its messages.
+ */
+function staysStaleLeader(model: Model, old: MemberFrame, leader: MemberFrame, following: Group): boolean {
+  const { timing, flights } = model.frame;
+  const ignores = (peer: MemberFrame) =>
+    peer !== leader && following.includes(peer) && peer.leader === leader.ordinal && peer.term === leader.term;
+  return (
+    !timing.preVote &&
+    old.term < leader.term &&
+    leadsWithoutCheckQuorum(model, old) &&
+    groupOf(model, old).every((peer) => peer === old || ignores(peer) || !isOpen(model, peer.ordinal, old.ordinal)) &&
+    !flights.some(({ to, lostAt }) => to === old.ordinal && lostAt === undefined)
+  );
 }
 
 /** If the group will certainly have a leader that commits: the members that may be that leader. Otherwise empty. */
@@ -138,8 +184,6 @@ export function electableMembers(model: Model, group: Group): Group {
     );
   const isComplete = members.every((one) => members.every((other) => connects(model, one.ordinal, other.ordinal) === 'yes'));
   if (!withLatestConfig.some(canWin) || (!isComplete && !(timing.preVote && timing.checkQuorum))) return [];
-  // Without PreVote, a candidate that cannot win still resets the timers of those that can.
-  if (!timing.preVote && model.hasLongHorizon !== true && !voters.every(canWin)) return [];
   const connected = voters.filter((member) => isQuorum(config, peersOf(member)));
   const mayLogsChange =
     members.some(({ role }) => role === 'leader') || flights.some(({ kind, lostAt }) => kind === 'append' && lostAt === undefined);
@@ -168,7 +212,7 @@ export function canBeElected(model: Model, member: MemberFrame): Answer {
   const group = groupOf(model, member);
   const mayBeVoter =
     [member, ...group].some((other) => isVoterIn(configOf(model, other), member)) || hasPendingChange(model, group);
-  if (!mayBeVoter) return 'no';
+  if (!mayBeVoter || group.some((other) => preventsElections(model, other))) return 'no';
   const isCandidate = member.role === 'candidate';
   const hasVoted = (voter: MemberFrame) =>
     isCandidate && (member.votes[voter.ordinal - 1] === 'granted' || isInFlight(model, 'voteGranted', voter, member));
@@ -257,9 +301,7 @@ export function stepsDown(model: Model, leader: MemberFrame): Answer {
 export function catchesUp(model: Model, leader: MemberFrame, member: MemberFrame): Answer {
   const leaders = futureLeaders(model, groupOf(model, leader));
   const isLinked = (other: MemberFrame) => other === member || replicates(model, other, member) === 'yes';
-  const isDisruptive = !model.frame.timing.preVote && member.term > leader.term;
-  if (leaders.length > 0 && leaders.every(isLinked) && !isDisruptive && (guarantees(model, 'safety') || isStable(model, leader)))
-    return 'yes';
+  if (leaders.length > 0 && leaders.every(isLinked) && (guarantees(model, 'safety') || isStable(model, leader))) return 'yes';
   const needsSnapshot = logEnd(member.log) + 1 < leader.firstIndex;
   const isBlocked = delivers(model, needsSnapshot ? 'MsgSnap' : 'MsgApp', leader, member) === 'no';
   return canRun(model, member) === 'no' || (isBlocked && isStable(model, leader)) ? 'no' : 'uncertain';

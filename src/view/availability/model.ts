@@ -6,17 +6,14 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { isCut } from '../frame/links.ts';
 
 /** The availability model: the conditions of members and links under the active faults. */
-export interface Model extends Readonly<Conditions> {
-  /** A `yes` may take `LONG_HORIZON` election timeouts. */
-  readonly hasLongHorizon?: boolean;
-}
+export type Model = Readonly<Conditions>;
 
 /** `yes` and `no` are certain for the next `HORIZON` election timeouts, as long as no fault is added or repaired. */
 export type Answer = 'yes' | 'no' | 'uncertain';
 
 export const HORIZON = 10;
-/** For advice, which promises no time. Without PreVote, a member with a short log can spoil several elections in a row. */
-export const LONG_HORIZON = 100;
+/** How long a `yes` may take without PreVote, where a candidate that cannot win still resets the timers of those that can. */
+export const HORIZON_WITHOUT_PRE_VOTE = 100;
 
 const models = new WeakMap<Frame, Model>();
 

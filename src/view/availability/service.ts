@@ -163,9 +163,8 @@ function findTolerance(model: Model): Tolerance | undefined {
 
 /** Whether every quorum of the group's members elects a leader, so that counting replaces up to 126 models of crashes. */
 function isUniform(model: Model, group: Group): boolean {
-  const { timing, config, members } = model.frame;
+  const { config, members } = model.frame;
   return (
-    timing.preVote &&
     !group.some((member) => mayStayUnready(model, member)) &&
     members.every((member) => canRun(model, member) === 'no' || haveSameVoters(configOf(model, member), config)) &&
     group.every((one) => group.every((other) => connects(model, one.ordinal, other.ordinal) === 'yes')) &&

@@ -9,7 +9,7 @@ import { falseClaimLines } from '../../../src/cli/sim/claims/claimsCommand.ts';
 import { DISTURBANCES } from '../../../src/cli/sim/claims/drawSteps.ts';
 import { drawPlan, momentsOf } from '../../../src/cli/sim/claims/moments.ts';
 import { changedSettings, FAULTS, SETTINGS } from '../../../src/runs/index.ts';
-import { freshScenario, isFault, ordinalsUpTo } from '../../../src/sim/index.ts';
+import { clusterKindOf, freshScenario, isFault, ordinalsUpTo } from '../../../src/sim/index.ts';
 import type { Frame } from '../../../src/view/index.ts';
 import { scaled } from '../../scale.ts';
 
@@ -32,7 +32,15 @@ it.each([
   [1239, 'one of two members is a quorum, but cannot confirm a read'],
   [1293, 'a member with a stalled disk serves a local read'],
 ])('no claim is false in seed %i, where %s', (seed) => {
-  expect(checkSeed(seed).falseClaims).toEqual([]);
+  expect(checkSeed(seed, drawPlan(seed, false)).falseClaims).toEqual([]);
+});
+
+it('a third of the seeds have the Raft paper’s cluster, with and without unsafe switches', () => {
+  const paper = ordinalsUpTo(90)
+    .map((seed) => drawPlan(seed).scenario)
+    .filter((scenario) => clusterKindOf(scenario) === 'paper');
+  expect(paper.length).toBeGreaterThanOrEqual(30);
+  expect(new Set(paper.map(({ unsafe = [] }) => unsafe.length > 0)).size).toBe(2);
 });
 
 it('2,000 seeds have every disturbance alone, and every pair of disturbances and settings', () => {

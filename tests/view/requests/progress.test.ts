@@ -5,7 +5,7 @@ import { testClaim } from '../../../src/cli/sim/claims/experiments.ts';
 import { rangeRequest } from '../../../src/console/program/defaultRequests.ts';
 import { loadMessages, type Messages } from '../../../src/i18n/index.ts';
 import { type Action, actInline } from '../../../src/sim/index.ts';
-import { type Claim, claimsOf, explain, quorumStatusOf } from '../../../src/view/index.ts';
+import { type Claim, claimsOf, explain, isAvailable, modelOf, quorumStatusOf } from '../../../src/view/index.ts';
 import { askAt } from '../observedRun.ts';
 import { cluster } from './cluster.ts';
 
@@ -198,5 +198,23 @@ describe('a member that is not ready', () => {
     actInline(run, { ...askAt(1, 9, rangeRequest('a', '')), token: 'abc.1000' } as Action);
     wait(5.5);
     expect(hintOf(deadline(1, 'range'))).toContain('it had yet to apply the client’s login.');
+  });
+});
+
+describe('the Raft paper’s cluster', () => {
+  it('says that only the new leader commits, while a shared follower ignores the old one', () => {
+    const scene = cluster(3, PAPER);
+    scene.fault('cut 2-3');
+    scene.wait(8);
+    expect(explain(scene.frame()).leaderStatus).toMatchObject({ type: 'twoLeaders', current: 'n3', canCommit: true });
+    expectTrueClaim(scene, 'commits');
+  });
+
+  it('is certain that nothing commits under a leader that sends but receives nothing', () => {
+    const scene = cluster(3, PAPER);
+    scene.fault('cut 1>2', 'cut 3>2');
+    scene.wait(3);
+    expect(isAvailable(modelOf(scene.frame()))).toBe('no');
+    expect(verdictOf(scene, { type: 'cannotCommit', members: [1, 2, 3] })).toBe('true');
   });
 });

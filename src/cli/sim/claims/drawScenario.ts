@@ -6,6 +6,7 @@ import {
   advanceInline,
   createInlineRun,
   freshScenario,
+  PRESET_FIELDS,
   type Scenario,
   SECOND,
   shuffled,
@@ -33,11 +34,12 @@ const VALUES: Readonly<Record<SettingFlag, readonly Partial<SettingValues>[]>> =
 };
 
 /** @param hasBackup the cluster starts from a snapshot, which a `restore` needs */
-export function drawScenario(seed: number, hasBackup: boolean): Scenario {
+export function drawScenario(seed: number, hasBackup: boolean, isPaper: boolean): Scenario {
   const prng = createPrng(seed, 'settings');
   const base: Scenario = {
     ...freshScenario(pick(prng, [3, 5]), seed),
     boot: chance(prng, 3, 4) ? 'etcd' : 'lean',
+    ...(isPaper && PRESET_FIELDS.paper),
     storageWrites: chance(prng, 1, 8) ? 'async' : 'sync',
     ...(hasBackup && { snapshot: emptyBackup() }),
   };

@@ -3,7 +3,7 @@ import { type Prng, unreachable } from '../../../base/index.ts';
 import { raftLastIndex, raftTermAt } from '../../../engine/raft/index.ts';
 import type { Member } from '../../../engine/server/index.ts';
 import { type Fault, type InlineRun, ordinalsUpTo, plainPut, SECOND, shuffled } from '../../../sim/index.ts';
-import { type Claim, HORIZON } from '../../../view/index.ts';
+import { type Claim, HORIZON, HORIZON_WITHOUT_PRE_VOTE } from '../../../view/index.ts';
 import { readOf } from '../randomPlan.ts';
 import { electionTimeoutOf, runTrial, type Trial } from './fork.ts';
 
@@ -19,8 +19,9 @@ const ETCDCTL_TIMEOUT = 5 * SECOND;
 export function testClaim(run: InlineRun, claim: Claim, prng: Prng): ClaimVerdict {
   let verdict: ClaimVerdict = { type: 'true' };
   const { trials, isExpected } = experimentOf(run, claim, prng);
+  const horizon = isExpected && !run.kernel.scenario.preVote ? HORIZON_WITHOUT_PRE_VOTE : HORIZON;
   for (const trial of trials) {
-    const result = runTrial(run, trial);
+    const result = runTrial(run, { ...trial, horizon });
     if (result === undefined) verdict = { type: 'undecided' };
     else if (result !== isExpected) return { type: 'false', faults: trial.faults ?? [] };
   }
@@ -43,7 +44,7 @@ function experimentOf(
   switch (claim.type) {
     case 'succeeds': {
       const attempts = { ...puts(endpoints(claim.member)), request: REQUESTS[claim.request], ...(claim.isAtOnce && { rounds: 1 }) };
-      return always({ faults: claim.repairs, attempts, event: 'ok', horizon: claim.horizon });
+      return always({ faults: claim.repairs, attempts, event: 'ok' });
     }
     case 'fails': {
       const attempts = { ...puts(endpoints(claim.member), horizon), request: REQUESTS[claim.request] };

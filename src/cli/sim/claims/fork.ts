@@ -25,7 +25,7 @@ export interface Trial {
   /** Applied first. */
   readonly faults?: readonly Fault[];
   /** In election timeouts. Omitted: `HORIZON`. */
-  readonly horizon?: number | undefined;
+  readonly horizon?: number;
   /** The fork ends at this time, if that is earlier. */
   readonly until?: SimTime;
   /** The request is sent to each of the members at the start of each of the first `rounds` election timeouts; omitted: of all. */

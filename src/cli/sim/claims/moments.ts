@@ -30,9 +30,10 @@ export interface ClaimsPlan {
   readonly disturbances: readonly string[];
 }
 
-export function drawPlan(seed: number): ClaimsPlan {
+/** A third of the seeds have the Raft paper's cluster, three in a row, because every third seed has unsafe switches. */
+export function drawPlan(seed: number, isPaper: boolean = seed % 9 >= 6): ClaimsPlan {
   const disturbances = drawDisturbances(seed);
-  return { scenario: drawScenario(seed, disturbances.includes('restore')), disturbances };
+  return { scenario: drawScenario(seed, disturbances.includes('restore'), isPaper), disturbances };
 }
 
 /** Half of the moments are spread evenly. The others follow a step closely, while its messages are in flight. */
