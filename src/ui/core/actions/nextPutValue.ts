@@ -11,6 +11,11 @@ function nextPutValue(run: RunPlayback, key: string): string {
     if (text.kind === 'put' && text.key === key && text.index > newest.index) newest = text;
   }
   for (const call of run.frame().calls) if (call.kind === 'put' && call.key === key) newest = { index: 0, value: call.value };
+  // Puts made while the run is paused are not in the frame yet.
+  for (const action of run.state().waiting) {
+    const request = action.type === 'call' ? action.request : undefined;
+    if (request?.type === 'put' && request.key === key) newest = { index: 0, value: request.value };
+  }
   return VALUES[(VALUES.indexOf(newest.value) + 1) % VALUES.length] as string; // the index is in range
 }
 
