@@ -110,6 +110,13 @@ export const stage = {
   linkMenu: (a: string, b: string) => `Link ${a}–${b}`,
   memberLinks: 'Links',
   toggleLink: { cut: (a: string, b: string) => `Cut ${a}–${b}`, heal: (a: string, b: string) => `Heal ${a}–${b}` },
+  allLinks: {
+    cut: { incoming: 'Cut all incoming', outgoing: 'Cut all outgoing' },
+    heal: { incoming: 'Heal all incoming', outgoing: 'Heal all outgoing' },
+    drop: 'Drop its AppendEntries',
+    dropNote: 'Heartbeats are not affected',
+    release: 'Stop dropping its AppendEntries',
+  },
   cutBothWays: 'Cut both directions',
   cutOneWay: (from: string, to: string) => `Cut only ${from} → ${to}`,
   heal: 'Heal',

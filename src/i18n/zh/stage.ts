@@ -95,6 +95,13 @@ export const stage: typeof english = {
   linkMenu: (a, b) => `链路 ${a}–${b}`,
   memberLinks: '链路',
   toggleLink: { cut: (a, b) => `切断 ${a}–${b}`, heal: (a, b) => `修复 ${a}–${b}` },
+  allLinks: {
+    cut: { incoming: '切断所有入向链路', outgoing: '切断所有出向链路' },
+    heal: { incoming: '修复所有入向链路', outgoing: '修复所有出向链路' },
+    drop: '丢弃它发出的 AppendEntries',
+    dropNote: '心跳不受影响',
+    release: '不再丢弃它的 AppendEntries',
+  },
   cutBothWays: '双向切断',
   cutOneWay: (from, to) => `只切断 ${from} → ${to}`,
   heal: '修复',

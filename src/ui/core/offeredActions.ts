@@ -27,6 +27,7 @@ const KINDS: Readonly<Record<string, readonly ActionKind[]>> = {
   data: ['wipe', 'start', 'forceNewCluster'],
   machine: ['disk', 'clock'],
   'by-type': ['messages'],
+  drop: ['messages'],
   release: ['messages'],
   loss: ['messages'],
   duplicate: ['messages'],

@@ -5,7 +5,8 @@ import { useFrame, useFrameValue, usePageState, useRun } from '../../../core/hoo
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { MenuPopover } from './MenuPopover.tsx';
-import { linkMenuItems, memberLinkItems, memberMenuItems, membershipGateKey } from './menuItems.ts';
+import { memberLinkItems } from './memberLinkItems.ts';
+import { linkMenuItems, memberMenuItems, membershipGateKey } from './menuItems.ts';
 import type { LinkMenuTarget, Menus } from './useMenus.ts';
 
 interface MenuProps {

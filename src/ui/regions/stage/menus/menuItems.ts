@@ -219,20 +219,6 @@ export function linkMenuItems(a: number, b: number, context: MenuContext): reado
   return cut === 'both' ? [list] : [list, messageFaultItems(a, b, context)];
 }
 
-/** A submenu that cuts or heals each link of a member, since the links of a large cluster lie too close together for a finger. */
-export function memberLinkItems({ ordinal, name }: MemberFrame, context: MenuContext): readonly StageMenuItem[] {
-  const { frame, messages, actions, onDone } = context;
-  const links = frame.members
-    .filter((other) => isPresent(other) && other.ordinal !== ordinal)
-    .map((other): StageMenuItem => {
-      const [a, b] = [Math.min(ordinal, other.ordinal), Math.max(ordinal, other.ordinal)];
-      const kind = cutState(frame, a, b) === 'none' ? 'cut' : 'heal';
-      const act = chain(() => (kind === 'cut' ? actions.cutLink(a, b) : actions.healLink(a, b)), onDone);
-      return { id: `${kind}-${a}-${b}`, text: messages.toggleLink[kind](name, other.name), icon: kind, fault: kind === 'cut', act };
-    });
-  return [{ id: 'links', text: messages.memberLinks, icon: 'cut', fault: true, act: () => {}, submenu: [links] }];
-}
-
 function chain(first: () => void, second: () => void): () => void {
   return () => {
     first();
