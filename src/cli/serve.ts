@@ -29,6 +29,7 @@ its standard input closes. See docs/clients.md for use in tests.
   --network NAME   latencies between members, one way: uniform (10 ms), one-rack (0.25 ms), three-zones (2 ms between zones) or
                    two-sites (40 ms between sites) (default: 0.05 ms)
   --fsync-time MS  duration of a simulated fsync (default 0.05)
+  --one-entry      each AppendEntries carries at most one entry; etcd has no such flag
   --check-quorum=false
                    a leader without a quorum does not step down; etcd has no such flag
   --max-learners, --max-request-bytes, --max-txn-ops, --strict-reconfig-check, --watch-progress-notify-interval,

@@ -56,6 +56,7 @@ test.each(NETWORK_NAMES)('every setting survives the run format, with the networ
     'snapshot-catchup-entries': '1',
     'quota-backend-bytes': '-1',
     'fsync-time': '0.123',
+    'one-entry': 'true',
     network,
   };
   const place = { at: 1, isPlaying: false };

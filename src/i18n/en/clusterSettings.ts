@@ -12,6 +12,7 @@ const fields: Readonly<Record<SettingFlag, { readonly label: string; readonly no
   'snapshot-catchup-entries': { label: 'Catch-up entries', note: 'A follower further behind may need a snapshot.' },
   'quota-backend-bytes': { label: 'Quota', note: 'Above it, puts are rejected. 0 is 2 GiB, and -1 is no limit.' },
   'fsync-time': { label: 'fsync time', note: 'How long a disk takes to persist entries and votes.' },
+  'one-entry': { label: 'One entry per AppendEntries', note: 'Followers catch up entry by entry, as Figure 8 needs.' },
   network: { label: 'Network', note: 'The latencies that the current run started with.' },
 };
 

@@ -20,6 +20,7 @@ export const clusterSettings: typeof english = {
     'snapshot-catchup-entries': { label: '保留日志条数', note: '落后更多的 Follower 可能要靠快照追赶。' },
     'quota-backend-bytes': { label: '存储配额', note: '超出后拒绝 put。0 表示 2 GiB，-1 表示不限。' },
     'fsync-time': { label: 'fsync 耗时', note: '日志和投票落盘所需的时间。' },
+    'one-entry': { label: 'AppendEntries 逐条发送', note: '每条消息最多带一个条目，重现图 8 时需要开启。' },
     network: { label: '网络', note: '沿用当前运行的初始延迟。' },
   },
   networks: {

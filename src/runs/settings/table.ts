@@ -17,6 +17,7 @@ export type SettingFlag =
   | 'snapshot-catchup-entries'
   | 'quota-backend-bytes'
   | 'fsync-time'
+  | 'one-entry'
   | 'network';
 
 export type SettingValues = Readonly<Record<SettingFlag, string>>;
@@ -119,6 +120,13 @@ export const SETTINGS: readonly Setting[] = [
     domain: { kind: 'decimal', min: 0, max: 10_000, unit: 'ms' },
     read: ({ diskSync }) => diskSync / MILLISECOND,
     write: (_, value) => ({ diskSync: Math.round(Number(value) * MILLISECOND) }),
+  },
+  {
+    flag: 'one-entry',
+    isEtcdFlag: false,
+    domain: BOOLEAN,
+    read: ({ oneEntry = false }) => oneEntry,
+    write: (_, value) => ({ oneEntry: value === 'true' }),
   },
   {
     flag: 'network',

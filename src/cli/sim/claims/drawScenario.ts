@@ -16,7 +16,7 @@ import {
 } from '../../../sim/index.ts';
 
 /** The values to try for each setting. Some come with a second setting, without which they would be refused or have no effect. */
-const VALUES: Readonly<Record<SettingFlag, readonly Partial<SettingValues>[]>> = {
+const VALUES: Readonly<Record<Exclude<SettingFlag, 'one-entry'>, readonly Partial<SettingValues>[]>> = {
   members: ['1', '2', '4', '6', '7'].map((members) => ({ members })),
   'pre-vote': [{ 'pre-vote': 'false' }],
   'check-quorum': [{ 'check-quorum': 'false' }],
@@ -41,6 +41,8 @@ export function drawScenario(seed: number, hasBackup: boolean, isPaper: boolean)
     boot: chance(prng, 3, 4) ? 'etcd' : 'lean',
     ...(isPaper && PRESET_FIELDS.paper),
     storageWrites: chance(prng, 1, 8) ? 'async' : 'sync',
+    // Not one of VALUES, where another row would change the runs of the seeds that tests name.
+    ...(seed % 10 === 5 && { oneEntry: true }),
     ...(hasBackup && { snapshot: emptyBackup() }),
   };
   const changed = shuffled(prng, Object.values(VALUES)).slice(0, pick(prng, [0, 0, 1, 1, 2, 2, 4]));
