@@ -33,6 +33,13 @@ export async function compile({ title, scenes, challenge }: LessonSource): Promi
   return { scenes: runs, challenge: challenge?.goal && compiled, report };
 }
 
+/** A scene of the Learn menu is checked as a challenge is, but keeps its captions and opens at the first, if it has any. */
+export async function compileMenuScene(title: BilingualText, source: ChallengeSource, report: ReportEntry[]): Promise<Challenge> {
+  const challenge = await compileChallenge(title, source, report);
+  const { player, marks } = await playScene(await withBackup(source, []), []);
+  return { ...challenge, run: toRun(player, title, marks[0]?.at ?? challenge.run.end, marks) };
+}
+
 /** The challenge opens where its steps end. Its solution and its temptation are played, and judged as a user's attempt is. */
 export async function compileChallenge(title: BilingualText, source: ChallengeSource, report: ReportEntry[]): Promise<Challenge> {
   const opening = await withBackup(source, report);

@@ -8,7 +8,7 @@ import type { Catalog, Challenge, CompiledDrill, CompiledLesson } from '../../le
 import { writeRun } from '../../runs/index.ts';
 import type { UnsafeSwitch } from '../../sim/index.ts';
 import { readTextFile } from '../shared/parseArguments.ts';
-import { type Compiled, compile, compileChallenge } from './compile.ts';
+import { type Compiled, compile, compileChallenge, compileMenuScene } from './compile.ts';
 import { type ChallengeSource, type LessonSource, readDrill, readMenuScene, readSource } from './readLessonFile.ts';
 import type { ReportEntry } from './report.ts';
 
@@ -79,7 +79,7 @@ export async function compileDrill(id: string): Promise<BuiltInChallenge> {
 export async function compileScene(id: string): Promise<BuiltInChallenge> {
   const { title, challenge: source } = readBuiltIn(`scenes/${id}`, readMenuScene);
   const report: ReportEntry[] = [];
-  const compiled = await compileChallenge(title, source, report);
+  const compiled = await compileMenuScene(title, source, report);
   return { id, source, compiled, report, file: jsonFile(`scenes/${id}`, writeRun(compiled.run)) };
 }
 

@@ -125,7 +125,7 @@ export function readMenuScene(text: string, file: string): MenuSceneSource {
   return {
     title: readTitle(title ?? node.fail('title is missing')),
     order: readOrder(order),
-    challenge: readChallenge(node, fields, DEFAULT_SCENARIO, new Set()),
+    challenge: readChallenge(node, fields, DEFAULT_SCENARIO, new Set(), { hasCaptions: true }),
   };
 }
 
@@ -178,6 +178,7 @@ function readChallenge(
   fields: Readonly<Partial<Record<(typeof CHALLENGE_KEYS)[number], YamlNode>>>,
   base: JsonObject,
   allMembers: Set<number>,
+  { hasCaptions = false }: { readonly hasCaptions?: boolean } = {},
 ): ChallengeSource {
   const { text, why, show, goal, always, impossibleAfter, allowed, limit, hints, missed } = fields;
   if (goal === undefined) for (const key of GOAL_KEYS) fields[key]?.fail('has no effect without a goal');
@@ -189,7 +190,8 @@ function readChallenge(
   const readSteps = (list: YamlNode | undefined, reader: StepReader): readonly SourceStep[] => {
     const steps = (list?.items() ?? []).map((step) => {
       const { say, ask, scene } = stepFields(step);
-      (say ?? ask ?? scene)?.fail('has no effect in a challenge');
+      const unusedCaption = hasCaptions && list === fields.steps ? undefined : say;
+      (unusedCaption ?? ask ?? scene)?.fail('has no effect in a challenge');
       return reader.read(step);
     });
     for (const member of reader.members) members.add(member);

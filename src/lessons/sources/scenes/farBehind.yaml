@@ -1,5 +1,5 @@
 title: {en: "A follower far behind", zh: "严重落后的节点"}
-order: 4
+order: 6
 text:
   en: "Start n3: the leader has compacted the entries that n3 is missing, so it sends a snapshot."
   zh: "启动 n3：它缺少的日志已被 Leader 压缩，因此 Leader 会改发快照。"

@@ -1,5 +1,5 @@
 title: {en: "Figure 7 of the Raft paper", zh: "Raft 论文图 7"}
-order: 3
+order: 4
 text:
   en: "Predict which entries n1 will overwrite once elected, then press Play, or turn on nextIndex and step."
   zh: "先预测 n1 当选后会覆盖哪些日志，再点“播放”；也可以打开日志上方的 nextIndex，单步观察。"

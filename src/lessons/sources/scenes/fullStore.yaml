@@ -1,5 +1,5 @@
 title: {en: "Storage quota exceeded", zh: "存储空间耗尽"}
-order: 6
+order: 8
 text:
   en: "Every put is rejected: free space with `compaction 6` and `defrag` on each member, then run `alarm disarm`."
   zh: "所有 put 都被拒绝：先执行 `compaction 6`，再对每个节点执行 `defrag` 释放空间，最后执行 `alarm disarm`。"

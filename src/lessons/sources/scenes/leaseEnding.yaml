@@ -1,5 +1,5 @@
 title: {en: "A lease about to expire", zh: "即将过期的租约"}
-order: 5
+order: 7
 text:
   en: "In one second the lease expires and /session is deleted: crash the leader before that, and see how much longer the key lives."
   zh: "再过 1 秒租约就会过期，/session 随之删除：赶在这之前让 Leader 宕机，看这个 key 能多存活多久。"

@@ -1,5 +1,5 @@
 title: {en: "A split vote", zh: "选票瓜分"}
-order: 2
+order: 3
 text:
   en: "n2 and n3 have two votes each and need three: predict which member times out next, and in which term a leader is elected."
   zh: "n2 和 n3 各得 2 票，而当选需要 3 票：猜猜下一个发起选举的是谁，哪个任期能选出 Leader。"

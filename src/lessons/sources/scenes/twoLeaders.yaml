@@ -1,5 +1,5 @@
 title: {en: "A partition with two leaders", zh: "分区后出现两个 Leader"}
-order: 1
+order: 2
 text:
   en: "Put one value on n1 and another on n2: only one of the two leaders can commit and return OK."
   zh: "分别向 n1 和 n2 写入一个值：两个 Leader 中只有一个能提交并返回 OK。"

@@ -57,7 +57,7 @@ describe('the command table', { tags: 'long' }, () => {
       share: 'page/send',
       tutorial: 'learn/tutorial',
       'figure 7': 'learn/figure7',
-      图8: 'lessons/L10',
+      图8: 'learn/figure8',
       'lesson 4': 'lessons/L05',
       '1/50': 'speed/1/50',
       timeline: 'view/timeline',

@@ -1,0 +1,55 @@
+title: {en: "Figure 8 of the Raft paper", zh: "Raft 论文图 8"}
+order: 5
+text:
+  en: "Continue to (c), then choose: crash n1 and start n5 to overwrite entry 2 (d), or reconnect n1 to commit it (e)."
+  zh: "点“继续”到 (c)，再选择结局：让 n1 宕机并启动 n5，条目 2 被覆盖 (d)；或恢复 n1 的连接，条目 2 被提交 (e)。"
+scenario:
+  members: 5
+  preVote: false
+  checkQuorum: false
+  oneEntry: true
+  # In (d), n5 must time out twice before any other member does. Its one long timeout lets another member win after (e).
+  electionTimeouts: {1: [46], 2: [40], 3: [43], 4: [49], 5: [10, 10, 10, 10, 10, 10, 10, 10, 10, 10, 60]}
+steps:
+  - do: timeout n2
+  - until: all(n => commit(n) == 1)
+  - do: timeout n1
+  - until: leader() == n1
+  - do: split 1,2 | 3,4,5
+  - until: match(n1, n2) == 2
+  - expect:
+      - leader() == n1 && term(n1) == 2
+      - terms(n1) == 12 && terms(n2) == 12 && terms(n3) == 1 && terms(n4) == 1 && terms(n5) == 1
+  - say:
+      en: "(a) n1 to n5 are the paper's S1 to S5, and each entry is a leader's no-op. n1 leads term 2, and has replicated entry 2 only to n2."
+      zh: "(a) n1～n5 对应论文的 S1～S5，每个条目都是 Leader 的空条目（no-op）。n1 是任期 2 的 Leader，只把条目 2 复制给了 n2。"
+    of: log
+  - do: [stop n1, wait 20ms, heal all]
+  - until: leader() == n5
+  - do: [isolate n5, wait 20ms]
+  - expect:
+      - role(n1) == stopped && term(n5) == 3 && vote(n2) == 0 && vote(n3) == n5 && vote(n4) == n5 && vote(n5) == n5
+      - terms(n1) == 12 && terms(n2) == 12 && terms(n3) == 1 && terms(n4) == 1 && terms(n5) == 13
+  - say:
+      en: "(b) n1 is down. n3, n4 and n5 elected n5 in term 3. It appended a different entry 2, but was isolated before replicating it."
+      zh: "(b) n1 已宕机。n5 凭 n3、n4 和自己的选票当选任期 3 的 Leader，写下另一个条目 2，还没复制出去就被隔离了。"
+    of: log
+  # n1 loses term 3, in which n3 and n4 have voted.
+  - do: [stop n5, rejoin n5, start n1, wait 100ms, timeout n1, wait 100ms, timeout n1]
+  - until: leader() == n1
+  - do: [cut 1-2, cut 1-4]
+  - until: match(n1, n3) == 2
+  - do: [heal all, isolate n1, wait 20ms]
+  - expect:
+      - role(n5) == stopped && leader() == n1 && term(n1) == 4 && all(n => commit(n) == 1)
+      - terms(n1) == 124 && terms(n2) == 12 && terms(n3) == 12 && terms(n4) == 1 && terms(n5) == 13
+  - say:
+      en: "(c) n5 is down. n1 leads term 4, now isolated. Its entry 2 is on a majority, yet not committed. Choose an ending now."
+      zh: "(c) n5 已宕机。n1 是任期 4 的 Leader，现被隔离。它的条目 2 已在多数派上，却未提交。现在请选择结局。"
+    of: log
+goal: all(n => terms(n) == 135 && commit(n) == 3)
+solution:
+  - do: [stop n1, start n5, wait 3s]
+temptation:
+  - do: [rejoin n1, wait 1s]
+  - expect: commit(n1) == 3 && terms(n2) == 124 && terms(n3) == 124
