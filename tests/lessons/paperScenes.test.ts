@@ -31,12 +31,12 @@ describe('Figure 8', () => {
   it.each(['stop n1, start n5', 'start n5, stop n1', 'stop n1, wait 1s, start n5'])(
     '(d) overwrites entry 2: %s',
     async (choice) => {
-      const actions = `${choice}, wait 3s, rejoin n1, start n1, wait 1s`;
+      const actions = `${choice}, wait 3s, heal all, start n1, wait 1s`;
       expect(await failuresAfter(actions, 'leader() == n5 && count(n => terms(n) == 135) == 5')).toEqual([]);
     },
   );
 
-  it.each(['rejoin n1', 'wait 3s, rejoin n1'])('(e) commits entry 2, and n5 can no longer win: %s', async (choice) => {
+  it.each(['heal all', 'wait 3s, heal all'])('(e) commits entry 2, and n5 can no longer win: %s', async (choice) => {
     const actions = `${choice}, wait 1s, stop n1, start n5, wait 15s`;
     expect(await failuresAfter(actions, 'leader() == n2 && all(n => termAt(n, 2) == 2 && commit(n) == 4)')).toEqual([]);
   });

@@ -1,8 +1,8 @@
 title: {en: "Figure 8 of the Raft paper", zh: "Raft 论文图 8"}
 order: 5
 text:
-  en: "Continue to (c), then choose: crash n1 and start n5 to overwrite entry 2 (d), or reconnect n1 to commit it (e)."
-  zh: "点“继续”到 (c)，再选择结局：让 n1 宕机并启动 n5，条目 2 被覆盖 (d)；或恢复 n1 的连接，条目 2 被提交 (e)。"
+  en: "Continue to (c), then choose: start n5 to overwrite entry 2 (d), or heal all links to commit it (e)."
+  zh: "点“继续”到 (c)，再选择结局：启动 n5，条目 2 被覆盖 (d)；或修复所有链路，条目 2 被提交 (e)。"
 scenario:
   members: 5
   preVote: false
@@ -49,7 +49,7 @@ steps:
     of: log
 goal: all(n => terms(n) == 135 && commit(n) == 3)
 solution:
-  - do: [stop n1, start n5, wait 3s]
+  - do: [start n5, wait 3s, heal all, wait 1s]
 temptation:
-  - do: [rejoin n1, wait 1s]
+  - do: [heal all, wait 1s]
   - expect: commit(n1) == 3 && terms(n2) == 124 && terms(n3) == 124
