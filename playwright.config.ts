@@ -22,8 +22,8 @@ function withoutUndefined(env: NodeJS.ProcessEnv): Record<string, string> {
   return Object.fromEntries(Object.entries(env).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])));
 }
 
-/** Specs that leave behind what a reset does not clear (a service worker, a quota, storage of frames), and so need a fresh context. */
-const FRESH_CONTEXT_SPECS = /(embed|offline|tabCrash)\.spec\.ts$/;
+/** Specs that leave behind what a reset does not clear (a service worker, a quota, storage of frames or files), and so need a fresh context. */
+const FRESH_CONTEXT_SPECS = /(embed|offline|singleFile|tabCrash)\.spec\.ts$/;
 /** The tag of tests/e2e/fixtures.ts. */
 const MEMBER_WORKERS = /@member-workers/;
 

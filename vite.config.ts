@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
-import { build, defineConfig, type InlineConfig, normalizePath, type Plugin } from 'vite';
+import { defineConfig, type InlineConfig, normalizePath, type Plugin } from 'vite';
 import project from './package.json' with { type: 'json' };
+import { bundleScript } from './scripts/build/bundleScript.ts';
 import { chunkGroups } from './scripts/build/chunkGroupsPlugin.ts';
 import { PAGE_CHUNKS, WORKER_CHUNKS, WORKER_ENTRY } from './scripts/build/chunkTable.ts';
 import { compress } from './scripts/build/compressPlugin.ts';
@@ -12,6 +13,7 @@ import { thirdPartyNotices } from './scripts/build/noticesPlugin.ts';
 import { offline } from './scripts/build/offlinePlugin.ts';
 import { precomputed } from './scripts/build/precomputedPlugin.ts';
 import { preloadTable } from './scripts/build/preloadTable.ts';
+import { singleFile } from './scripts/build/singleFilePlugin.ts';
 
 /**
  * What the built page may load: its own files and nothing else. No inline script, no eval, no other origin.
@@ -60,6 +62,11 @@ function publishedAddress(): Plugin {
   };
 }
 
+/** `index.html` names `begin.js` by its path in a checkout, so that it can explain the mistake if that file is opened from disk. */
+function publicPaths(): Plugin {
+  return { name: 'public-paths', transformIndexHtml: { order: 'pre', handler: (html) => html.replace('"public/', '"/') } };
+}
+
 function engineId(): Plugin {
   return {
     name: 'engine-id',
@@ -87,25 +94,15 @@ function firstPaintScript(): Plugin {
     name: 'first-paint',
     apply: 'build',
     async buildStart() {
-      const built = await build({
-        configFile: false,
-        logLevel: 'error',
-        publicDir: false,
+      // The page's stylesheet covers its styles.
+      const { script } = await bundleScript(pathOf('src/ui/app/firstPaint/firstPaint.tsx'), {
         resolve: { alias: { 'react/jsx-runtime': pathOf('src/ui/app/firstPaint/staticJsxRuntime.ts') } },
         plugins: [react(), precompute],
-        build: {
-          write: false,
-          cssCodeSplit: false, // the page's stylesheet covers it
-          target: TARGET,
-          rolldownOptions: { input: pathOf('src/ui/app/firstPaint/firstPaint.tsx'), output: { format: 'iife' } },
-        },
+        build: { target: TARGET },
       });
-      const [output] = [built].flat();
-      const script = output && 'output' in output ? output.output.find((file) => file.type === 'chunk') : undefined;
-      if (script === undefined) throw new Error('the first-paint build produced no script');
-      fileName = `assets/${script.name}-${createHash('sha256').update(script.code).digest('base64url').slice(0, 8)}.js`;
+      fileName = `assets/firstPaint-${createHash('sha256').update(script).digest('base64url').slice(0, 8)}.js`;
       // A V8 hint: compile all functions eagerly while the script waits for the styles.
-      this.emitFile({ type: 'asset', fileName, source: `//# allFunctionsCalledOnLoad\n${script.code}` });
+      this.emitFile({ type: 'asset', fileName, source: `//# allFunctionsCalledOnLoad\n${script}` });
     },
     transformIndexHtml: {
       order: 'post',
@@ -144,13 +141,16 @@ function pathOf(file: string): string {
 /** Converts browserslist entries to build targets: "safari >= 16.4" to safari16.4, ios_saf to ios. */
 const TARGET = project.browserslist.map((browser) => browser.replace('ios_saf', 'ios').replace(' >= ', ''));
 
-/** Configuration shared by the main build and the throwaway builds of `chunkGroups`. */
+/** Configuration shared by the main build, the single file and the throwaway builds of `chunkGroups`. */
 const sharedConfig = (): InlineConfig => ({
   // The shell's gzip imports it, and browsers do not have it.
   resolve: { alias: { 'node:zlib': pathOf('src/shell/zlibStub.ts') } },
-  plugins: [react(), engineId(), precompute],
+  plugins: [react(), engineId(), publicPaths(), precompute],
   build: { target: TARGET, reportCompressedSize: false },
 });
+
+/** The throwaway builds run in a plugin, so the bundler would warn of slow plugins at every `npm start`. */
+const QUIET = { checks: { bundlerTimings: false } };
 
 const notices = thirdPartyNotices();
 
@@ -167,15 +167,19 @@ export default defineConfig({
     notices.emit,
     firstPaintScript(),
     guide(CONTENT_SECURITY_POLICY),
+    singleFile(sharedConfig),
     offline(pathOf('src/ui/app/offline/serviceWorker.ts'), TARGET),
     compress(),
   ],
   // With the default format a worker's dynamic imports are silently inlined.
-  worker: { format: 'es', plugins: () => [precompute, chunkGroups(WORKER_ENTRY, WORKER_CHUNKS, sharedConfig), notices.collect()] },
+  worker: {
+    format: 'es',
+    rolldownOptions: QUIET,
+    plugins: () => [precompute, chunkGroups(WORKER_ENTRY, WORKER_CHUNKS, sharedConfig), notices.collect()],
+  },
   build: {
     ...sharedConfig().build,
-    // The throwaway builds run in a plugin, so the bundler would warn of slow plugins at every `npm start`.
-    rolldownOptions: { checks: { bundlerTimings: false } },
+    rolldownOptions: QUIET,
     // A file inlined as a data: address would be refused by the policy.
     assetsInlineLimit: 0,
     // In kB. Two chunks exceed Vite's 500 on purpose: the first view is one script, whose budget scripts/checks/checkSize.ts enforces,

@@ -1,5 +1,5 @@
 /**
- * Shows an error message instead of a blank page if the browser is too old, a script fails to load, or startup throws.
+ * Shows an error message instead of a blank page if the browser is too old, `index.html` is opened from disk, a script fails to load, or startup throws.
  * This file is not transpiled and has no dependencies. It is written in ES5 so that any browser can parse it.
  */
 (function () {
@@ -55,6 +55,13 @@
   }
 
   if (!isNewEnough()) return showUnsupportedBrowser();
+
+  // The single file has this script inline.
+  if (location.protocol === 'file:' && document.currentScript.src)
+    return showError(
+      'This file needs a web server. To use etcdscope without one, open etcdscope.html instead. It comes with each release, and "npm run build:single" writes it to dist/.',
+      '此文件需要通过 Web 服务器访问。如果不想使用服务器，请改为打开 etcdscope.html。每个发布版本都附带该文件，也可以运行“npm run build:single”在 dist/ 中生成。'
+    );
 
   var isChunkMissing = false;
   window.addEventListener('vite:preloadError', function () {

@@ -38,6 +38,6 @@ jobs:
         run: npx tsx scripts/build/releaseNotes.ts "$GITHUB_REF_NAME" > "$RUNNER_TEMP/notes.md"
       - run: npm pack
       - run: cd dist && zip -qr ../etcdscope-page.zip .
-      - run: gh release create "$GITHUB_REF_NAME" etcdscope-*.tgz etcdscope-page.zip --verify-tag --notes-file "$RUNNER_TEMP/notes.md"
+      - run: gh release create "$GITHUB_REF_NAME" etcdscope-*.tgz etcdscope-page.zip dist/etcdscope.html --verify-tag --notes-file "$RUNNER_TEMP/notes.md"
         env:
           GH_TOKEN: ${{ github.token }}

@@ -92,6 +92,6 @@ function withoutWorkers(): Plugin {
   return {
     name: 'without-workers',
     enforce: 'pre',
-    transform: { filter: { code: 'new Worker(' }, handler: (code) => code.replaceAll('import.meta.url', 'location.href') },
+    resolveId: { filter: { id: /\?worker&url$/ }, handler: (id) => ({ id, external: true }) },
   };
 }

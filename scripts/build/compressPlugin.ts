@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import type { Plugin } from 'vite';
+import { SINGLE_FILE_NAME } from './singleFilePlugin.ts';
 
 const TEXT_FILE = /\.(css|html|js|json|svg|txt|webmanifest)$/;
 /** Bytes. A smaller file fits into one packet anyway. */
@@ -24,7 +25,9 @@ export function compress(): Plugin {
       order: 'post',
       sequential: true,
       async handler() {
-        const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => TEXT_FILE.test(file));
+        const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
+          (file) => TEXT_FILE.test(file) && file !== SINGLE_FILE_NAME,
+        );
         await Promise.all(files.map((file) => writeCopies(join(folder, file))));
       },
     },

@@ -2,8 +2,10 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
-import { build, type Plugin } from 'vite';
+import type { Plugin } from 'vite';
+import { bundleScript } from './bundleScript.ts';
 import { GUIDE_FOLDER } from './guidePlugin.ts';
+import { SINGLE_FILE_NAME } from './singleFilePlugin.ts';
 
 /** @param source the service worker's entry file @param target the build's browser targets */
 export function offline(source: string, target: readonly string[]): Plugin {
@@ -18,24 +20,18 @@ export function offline(source: string, target: readonly string[]): Plugin {
       const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
         .filter((file) => statSync(join(folder, file)).isFile())
         .map((file) => file.replaceAll(sep, '/'))
-        .filter((file) => file !== 'sw.js' && !file.endsWith('.txt'))
+        .filter((file) => file !== 'sw.js' && file !== SINGLE_FILE_NAME && !file.endsWith('.txt'))
         // The guide's text works offline. Its pictures are too large to download on every first visit.
         .filter((file) => !file.startsWith(`${GUIDE_FOLDER}/images/`))
         .toSorted();
       const hash = createHash('sha256');
       for (const file of files) hash.update(`${file}\0`).update(readFileSync(join(folder, file)));
       const version = hash.digest('base64url').slice(0, 12);
-      const built = await build({
-        configFile: false,
-        logLevel: 'error',
-        publicDir: false,
+      const { script } = await bundleScript(source, {
         define: { VERSION: JSON.stringify(version), FILES: JSON.stringify(files) },
-        build: { write: false, target: [...target], rolldownOptions: { input: source, output: { format: 'iife' } } },
+        build: { target: [...target] },
       });
-      const [output] = [built].flat();
-      const script = output && 'output' in output ? output.output.find((file) => file.type === 'chunk') : undefined;
-      if (script === undefined) throw new Error('the service worker build produced no script');
-      writeFileSync(join(folder, 'sw.js'), script.code);
+      writeFileSync(join(folder, 'sw.js'), script);
     },
   };
 }

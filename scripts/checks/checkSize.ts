@@ -75,8 +75,10 @@ function referencesOf(path: string): readonly Reference[] {
 
 function parseReferences(file: string, text: string): Reference[] {
   if (file.endsWith('.html')) {
-    // The touch icon and the manifest are fetched only when the page is installed.
-    const tags = text.matchAll(/<(?:script|link)\b(?![^>]*rel="(?:apple-touch-icon|manifest)")[^>]*?\s(?:src|href)="([^"]+)"/g);
+    // The touch icon and the manifest are fetched only when the page is installed, and the single file on request.
+    const tags = text.matchAll(
+      /<(?:script|link)\b(?![^>]*rel="(?:apple-touch-icon|manifest|alternate)")[^>]*?\s(?:src|href)="([^"]+)"/g,
+    );
     // Absolute URLs, such as the canonical link, are not fetched.
     const files = [...tags].map((tag) => String(tag[1])).filter((file) => !/^\w+:/.test(file));
     return files.map((specifier) => ({ kind: 'static', specifier }));

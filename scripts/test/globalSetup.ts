@@ -6,7 +6,7 @@ import { buildCli } from '../build/buildCli.ts';
 // biome-ignore lint/style/noDefaultExport: Playwright takes the default export of this file and no other
 export default async function globalSetup(): Promise<() => Promise<void>> {
   if (process.env.ETCDSCOPE_BUILT !== '1') {
-    await build({ logLevel: 'warn' });
+    await build({ mode: 'single', logLevel: 'warn' });
     await buildCli();
   }
   const server = await serve({ root: 'dist' });

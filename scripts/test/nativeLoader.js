@@ -16,14 +16,14 @@ if (!import.meta.url.endsWith('?hooks')) {
 /** Stands in for a CSS module: each class is named as in the source. */
 const CLASS_NAMES = "export default new Proxy({}, { get: (_, name) => (typeof name === 'string' ? name : undefined) });";
 
-/** Node's module hook. Besides TypeScript, it supports the imports that Vite adds: JSON, CSS, `?raw` and `?url`. */
+/** Node's module hook. Besides TypeScript, it supports the imports that Vite adds: JSON, CSS, `?raw`, `?url` and `?worker&url`. */
 export async function load(url, context, nextLoad) {
   if (!url.startsWith('file:')) return nextLoad(url, context);
   const path = fileURLToPath(url);
   const read = () => readFileSync(path, 'utf8');
   const loaded = (source, format = 'module') => ({ format, source, shortCircuit: true });
   if (url.endsWith('?raw')) return loaded(`export default ${JSON.stringify(read())};`);
-  if (url.endsWith('?url')) return loaded(`export default ${JSON.stringify(path)};`);
+  if (/[?&]url$/.test(url)) return loaded(`export default ${JSON.stringify(path)};`);
   if (path.endsWith('.css')) return loaded(CLASS_NAMES);
   if (path.endsWith('.json')) return loaded(read(), 'json');
   return /\.tsx?$/.test(path) ? loaded(await compile(read(), path, url)) : nextLoad(url, context);

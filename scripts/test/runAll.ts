@@ -48,7 +48,7 @@ const BUILD: Step = {
   name: 'build',
   run: () =>
     check(
-      ['node_modules/vite/bin/vite.js', 'build'],
+      ['node_modules/vite/bin/vite.js', 'build', '--mode', 'single'],
       [...TSX, 'scripts/checks/checkSize.ts'],
       [...TSX, 'scripts/build/buildCli.ts'],
     ),

@@ -4,8 +4,8 @@
  * are buffered.
  */
 import { loadService } from './services.ts';
+import { createWorker, ownScriptUrl } from './shared/createWorker.ts';
 import type { ServiceRole, WorkerFailure, WorkerInit, WorkerRole } from './shared/protocol.ts';
-import { installTrustedTypesPolicy } from './shared/trustedTypes.ts';
 import { isChunkError } from './shared/workerFailure.ts';
 
 const scope = self as unknown as DedicatedWorkerScope; // the DOM library types `self` as a window
@@ -24,7 +24,6 @@ const buffer = (event: MessageEvent<unknown>) => void buffered.push(event);
 scope.addEventListener('message', buffer);
 
 scope.addEventListener('unhandledrejection', ({ reason }) => reportFailure(reason, isChunkError(reason)));
-installTrustedTypesPolicy();
 void start(scope.name as WorkerRole); // workers are only ever named by a role
 
 /** Posts the error to the parent, which gets no event for an unhandled rejection inside a worker. */
@@ -48,7 +47,7 @@ async function start(role: WorkerRole): Promise<void> {
 async function loadRole(role: WorkerRole): Promise<(message: unknown) => void> {
   if (role === 'bus') {
     const { startBus } = await import('./bus/bus.ts');
-    const init = startBus(startWorker);
+    const init = startBus((nested) => createWorker(ownScriptUrl(), nested));
     return (message) => init(message as WorkerInit); // the page sends the init message first
   }
   if (role === 'historian') {
@@ -61,9 +60,4 @@ async function loadRole(role: WorkerRole): Promise<(message: unknown) => void> {
   }
   const init = await loadService(role as ServiceRole); // no other role is left
   return (message) => init(message as WorkerInit); // the page sends only the init message
-}
-
-/** Starts a nested worker. In a build, the URL is that of this file. */
-function startWorker(role: WorkerRole): Worker {
-  return new Worker(new URL('./entry.ts', import.meta.url), { type: 'module', name: role });
 }

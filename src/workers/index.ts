@@ -75,8 +75,10 @@ export { openExampleRun, openPlannedRun, openRestoredRun, openRun, openSavedRun,
 export { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
 export { createRequestClient, type RequestOutcome } from './requestClient.ts';
 export type { Checkpoint } from './shared/checkpoint.ts';
+export { createWorker } from './shared/createWorker.ts';
 export { ENGINE_ID } from './shared/engineId.ts';
 export { DEFAULT_RUN, defaultScenario, type ExampleCalls, plannedEntries, type RunAnnotations } from './shared/runSetup.ts';
+export { SINGLE_FILE } from './shared/singleFile.ts';
 export { isChunkError } from './shared/workerFailure.ts';
 
 /** Lazy-loads the reader for files written by `snapshot save`. */

@@ -1,14 +1,13 @@
 /** Starts a worker from the main thread. */
 
+import entryUrl from './entry.ts?worker&url';
 import { takePrestartedBus } from './mainThread/prestartBus.ts';
+import { createWorker } from './shared/createWorker.ts';
 import type { WorkerRole } from './shared/protocol.ts';
-import { installTrustedTypesPolicy } from './shared/trustedTypes.ts';
 
 export function startWorker(role: WorkerRole): Worker {
   const prestarted = role === 'bus' ? takePrestartedBus() : undefined;
-  if (prestarted !== undefined) return prestarted;
-  installTrustedTypesPolicy();
-  return new Worker(new URL('./entry.ts', import.meta.url), { type: 'module', name: role });
+  return prestarted ?? createWorker(entryUrl, role);
 }
 
 const MIN_WORKERS = 2;

@@ -7,6 +7,7 @@ export const legend = {
   guide: 'Read the user guide',
   /** Relative to the page. */
   guideUrl: 'guide/index.html',
+  licences: 'Licences',
   sections: {
     members: 'Members',
     messages: 'Messages',

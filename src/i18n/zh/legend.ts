@@ -4,6 +4,7 @@ import type { legend as english } from '../en/legend.ts';
 export const legend: typeof english = {
   guide: '阅读使用指南',
   guideUrl: 'guide/zh-CN.html',
+  licences: '开源许可',
   sections: {
     members: '节点',
     messages: '消息',

@@ -2,7 +2,7 @@
  * Prestarts the bus worker of the page's first run. The first-paint script calls it, so that the worker loads its code in parallel
  * with the main bundle; `openRun` then takes the worker over.
  */
-import { installTrustedTypesPolicy } from '../shared/trustedTypes.ts';
+import { createWorker } from '../shared/createWorker.ts';
 
 declare global {
   interface Window {
@@ -13,8 +13,7 @@ declare global {
 
 /** @param address URL of the worker entry */
 export function prestartBus(address: string): void {
-  installTrustedTypesPolicy();
-  const worker = new Worker(address, { type: 'module', name: 'bus' });
+  const worker = createWorker(address, 'bus');
   const forget = () => {
     window.etcdscopeBus = undefined;
   };

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { helpMessages, legendMessages } from '../../../i18n/index.ts';
 import { autoSpeedOf, highestTermLeader } from '../../../view/index.ts';
 import type { Scenario } from '../../../workers/index.ts';
+import { SINGLE_FILE } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { GlossaryList } from '../../components/glossary/GlossaryList.tsx';
@@ -21,7 +22,7 @@ const LISTED_SHORTCUTS = SHORTCUTS.flatMap(({ help }) => (help === undefined ? [
 export function HelpDialog() {
   const messages = useMessages();
   const help = helpMessages(messages);
-  const { guide, guideUrl } = legendMessages(messages);
+  const { guide, guideUrl, licences } = legendMessages(messages);
   const { overlay } = useApp();
   const run = useRun();
   const close = () => overlay.getState().close('help');
@@ -35,7 +36,7 @@ export function HelpDialog() {
       </header>
       <p className={styles.intro}>
         <GlossaryText>{help.etcd}</GlossaryText>{' '}
-        <a className={styles.guide} href={guideUrl} target="_blank" rel="noreferrer">
+        <a className={styles.guide} href={documentUrl(guideUrl)} target="_blank" rel="noreferrer">
           {guide}
         </a>
       </p>
@@ -78,8 +79,17 @@ export function HelpDialog() {
         <summary className={styles.heading}>{help.glossary}</summary>
         <GlossaryList />
       </details>
+      <p className={styles.intro}>
+        <a className={styles.guide} href={documentUrl('THIRD-PARTY-NOTICES.txt')} target="_blank" rel="noreferrer">
+          {licences}
+        </a>
+      </p>
     </Dialog>
   );
+}
+
+function documentUrl(path: string): string {
+  return SINGLE_FILE === undefined ? path : `?file=${path}`;
 }
 
 /** Suggests a first action to new users, with a button that stops the leader. */

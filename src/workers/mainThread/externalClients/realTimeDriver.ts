@@ -3,6 +3,8 @@
  * the wall clock.
  */
 
+import { createWorker } from '../../shared/createWorker.ts';
+import tickerUrl from '../../ticker/ticker.ts?worker&url';
 import type { Run, Speed } from '../runInterface.ts';
 import { createSpeedOverride, type SpeedOverride } from './speedOverride.ts';
 
@@ -54,7 +56,7 @@ export function createRealTimeDriver(run: Run, wake: () => void, savedSpeed: Spe
       clearTimeout(lingerTimer);
       lingerTimer = undefined;
       if (ticker === undefined) {
-        ticker = new Worker(new URL('../../ticker/ticker.ts', import.meta.url), { type: 'module' });
+        ticker = createWorker(tickerUrl, 'ticker');
         ticker.onmessage = tick;
         speed.begin();
       }

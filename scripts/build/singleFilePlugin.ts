@@ -1,0 +1,111 @@
+/**
+ * Vite plugin that adds `dist/etcdscope.html` to the site: the same page, with its workers, fonts, guide and licences, as one file that
+ * unpacks itself and runs from file://.
+ */
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { type InlineConfig, mergeConfig, type Plugin } from 'vite';
+import type { Payload } from '../../src/ui/app/singleFile/payload.ts';
+import { bundleScript } from './bundleScript.ts';
+import { embeddedDocuments, GUIDE_STYLE } from './guidePlugin.ts';
+import { NOTICES_FILE } from './noticesPlugin.ts';
+
+export const SINGLE_FILE_NAME = 'etcdscope.html';
+/** Bytes. The build fails above it. */
+const MAX_SIZE = 3_000_000;
+const WORKER_QUERY = /\?worker&url$/;
+const LOADING_STYLE = '#opening { margin: 40vh 24px 0; text-align: center; font: 18px/1.5 system-ui, sans-serif }';
+/** What the file takes over from the site's `index.html`. */
+const SHARED_HEAD = /<meta name=[^>]+>|<title>.*<\/title>|<link rel="canonical"[^>]+>/g;
+
+/** @param config what every build of the page's sources needs */
+export function singleFile(config: () => InlineConfig): Plugin {
+  return {
+    name: 'single-file',
+    apply: (_, { command, mode }) => command === 'build' && mode === 'single',
+    transformIndexHtml: () => [
+      { tag: 'link', attrs: { rel: 'alternate', type: 'text/html', href: `./${SINGLE_FILE_NAME}` }, injectTo: 'head' },
+    ],
+    generateBundle: {
+      order: 'post',
+      async handler(_, bundle) {
+        const textOf = (name: string): string => {
+          const file = bundle[name];
+          return file?.type === 'asset' ? String(file.source) : this.error(`the site has no ${name}`);
+        };
+        const source = await buildFile(config, textOf('index.html'), textOf(NOTICES_FILE));
+        const size = Buffer.byteLength(source);
+        if (size > MAX_SIZE) this.error(`${SINGLE_FILE_NAME} has ${size} bytes, and the limit is ${MAX_SIZE}`);
+        this.emitFile({ type: 'asset', fileName: SINGLE_FILE_NAME, source });
+      },
+    },
+  };
+}
+
+async function buildFile(config: () => InlineConfig, indexHtml: string, notices: string): Promise<string> {
+  const inlining: InlineConfig = { plugins: [blobWorkers(config)], build: { assetsInlineLimit: () => true } };
+  const page = await bundleScript('src/ui/app/main.tsx', mergeConfig(config(), inlining));
+  const loader = await bundleScript('src/ui/app/singleFile/loader.ts', config());
+  // The HTML parser turns CRLF into LF before the policy's hash is checked.
+  const startup = `${readFileSync('public/begin.js', 'utf8').replaceAll('\r\n', '\n')}${loader.script}`;
+  const policy = [
+    "default-src 'none'",
+    `script-src ${hashesOf(startup, page.script)}`,
+    `style-src ${hashesOf(LOADING_STYLE, page.style, GUIDE_STYLE)}`,
+    ...['img', 'font', 'connect'].map((kind) => `${kind}-src data:`),
+    'worker-src blob:',
+    "base-uri 'none'",
+    "form-action 'none'",
+  ].join('; ');
+  const shell = shellOf(indexHtml, policy, startup);
+  const documents = embeddedDocuments({ [NOTICES_FILE]: `${readFileSync('LICENSE', 'utf8')}\n\n${notices}` });
+  const payload: Payload = { shell, ...page, documents };
+  return shell.join(gzipSync(JSON.stringify(payload), { level: 9 }).toString('base64'));
+}
+
+function hashesOf(...texts: readonly string[]): string {
+  return texts.map((text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`).join(' ');
+}
+
+function shellOf(indexHtml: string, policy: string, startup: string): Payload['shell'] {
+  const before = `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+${indexHtml.match(SHARED_HEAD)?.join('\n')}
+<link rel="icon" href="data:image/svg+xml;base64,${readFileSync('public/icon.svg', 'base64')}">
+<style>${LOADING_STYLE}</style>
+</head>
+<body>
+<p id="opening" role="status">Loading etcdscope… <span lang="zh-CN">正在加载…</span></p>
+${/<noscript>.*<\/noscript>/s.exec(indexHtml)?.[0]}
+<div id="root"></div>
+<script>${startup}</script>
+<script type="application/json" id="assignment"></script>
+<script type="application/gzip" id="payload">`;
+  return [before, '</script>\n</body>\n</html>\n'];
+}
+
+/** Makes an import with `?worker&url` yield the URL of a blob. The script is a named function, which `ownScriptUrl` reads. */
+function blobWorkers(config: () => InlineConfig): Plugin {
+  const prefix = '\0blob-worker:';
+  return {
+    name: 'blob-workers',
+    enforce: 'pre',
+    resolveId: {
+      filter: { id: WORKER_QUERY },
+      handler: (id, importer = '') => prefix + resolve(dirname(importer), id.replace(WORKER_QUERY, '')),
+    },
+    load: {
+      filter: { id: new RegExp(`^${prefix}`) },
+      async handler(id) {
+        const { script } = await bundleScript(id.slice(prefix.length), config());
+        const source = JSON.stringify(`(function etcdscopeWorkerScript() {${script}\n})()`);
+        return `export default URL.createObjectURL(new Blob([${source}], { type: 'text/javascript' }));`;
+      },
+    },
+  };
+}
