@@ -10,8 +10,8 @@ export function writeCsv(rows: readonly (readonly CsvCell[])[]): Bytes {
 
 /** A formula's first character, also at full width. Excel splits at `;` where the comma is the decimal sign. */
 const FORMULA = /(?<=^|;)(?=[\s"]*[=+\-@＝＋－＠])/g;
-/** Digits that a spreadsheet would change, as in a student number: it drops leading zeros and keeps 15 digits. */
-const LOSSY_NUMBER = /^(?:0\d+|\d{16,})$/;
+/** A student number that a spreadsheet would change: it drops leading zeros, shows 12 digits with an exponent, and reads 21E034 as one. */
+const LOSSY_NUMBER = /^\s*(?:0\d+|\d{12,}|\d+e\d+)\s*$/i;
 
 function fieldOf(cell: CsvCell): string {
   if (typeof cell === 'number') return String(cell);

@@ -11,8 +11,9 @@ import {
   printJson,
   withoutLine,
 } from '../runs/index.ts';
+import { findSubmissionJson, type JsonText } from './findJson.ts';
 import { findLinks, type LinkText } from './findLinks.ts';
-import { LATEST_VERSION, readDocument, typeOf, versionOf, writeDocument } from './format.ts';
+import { digestOf, LATEST_VERSION, readDocument, typeOf, versionOf, writeDocument } from './format.ts';
 import { createLinkReader, type LinkReader } from './linkReader.ts';
 import type { Assignment, Document, DocumentError, ReadDocument, Submission } from './model.ts';
 import { primedDocumentModel } from './primingText.ts';
@@ -59,7 +60,8 @@ export function readDocuments(file: Bytes): readonly ReadDocument[] {
   const text = readText(file);
   if (!text.ok && JSON_START.test(file)) return [fail({ code: 'encoding', problem: text.error })];
   // Links are ASCII, so they can also be found in a text of another code page.
-  return Array.from(documentsIn(text.ok ? text.value : file, documentLinkReader()), ({ read }) => read);
+  const decoded = text.ok ? text.value : file.replace(/[\x80-\xff]/g, '\ufffd');
+  return Array.from(documentsIn(decoded, documentLinkReader()), ({ read }) => read);
 }
 
 export function documentLinkReader(): LinkReader {
@@ -69,7 +71,7 @@ export function documentLinkReader(): LinkReader {
   );
 }
 
-/** Yields at least one result. A link that is repeated counts once. */
+/** Yields at least one result. A link or a submission that is repeated counts once. */
 export function* documentsIn(text: string, readLink: LinkReader): Generator<Found> {
   const json = JSON_START.test(text) ? readJsonText(text) : undefined;
   // Other JSON may have links, as the export of a chat does.
@@ -81,14 +83,35 @@ export function* documentsIn(text: string, readLink: LinkReader): Generator<Foun
   for (const link of findLinks(text, MAX_DOCUMENT_LINK_CHARACTERS)) {
     const read = readLink(link);
     const key = read.ok ? read.value : link.pieces.join('');
-    if (!seen.has(key)) yield { read, link };
+    const isRepeated = seen.has(key);
+    if (!isRepeated) yield { read, link };
     seen.add(key);
+    if (read.ok && read.value.type === 'submission' && !isRepeated) seen.add(digestOf(read.value.submission));
   }
-  // With other text around its JSON, a document is damaged rather than foreign.
-  const hasJson = text.includes('"etcdscope submission ') || (seen.size === 0 && text.includes('"etcdscope assignment '));
+  let unreadCount = text.split('"etcdscope submission ').length - 1;
+  for (const pasted of findSubmissionJson(text)) {
+    const read = readPastedJson(pasted);
+    const key = read.ok && read.value.type === 'submission' ? digestOf(read.value.submission) : pasted.text;
+    if (!seen.has(key)) yield { read };
+    seen.add(key);
+    unreadCount--;
+  }
+  // Any other JSON of a document is damaged rather than foreign.
+  const hasJson = unreadCount > 0 || (seen.size === 0 && text.includes('"etcdscope assignment '));
   if (hasJson) yield { read: json ?? readJsonText(text) };
   else if (seen.size === 0)
     yield { read: json ?? fail({ code: text.trim() === '' ? 'empty' : text.includes('#run=') ? 'run' : 'foreign' }) };
+}
+
+/** An error has its position in the surrounding text. */
+function readPastedJson({ text, linesBefore, columnsBefore }: JsonText): ReadDocument {
+  const read = readJsonText(text);
+  // The surrounding text may be in an unknown encoding, and a student's name must not be misread.
+  if (read.ok) return text.includes('\ufffd') ? fail({ code: 'garbled' }) : read;
+  const { error } = read;
+  if (error.code === 'syntax')
+    return fail({ ...error, line: error.line + linesBefore, column: error.column + (error.line === 1 ? columnsBefore : 0) });
+  return error.code === 'content' ? fail({ ...error, line: error.line + linesBefore }) : read;
 }
 
 function tooLong({ length }: Bytes): ReadDocument {

@@ -111,6 +111,10 @@ export type DocumentError =
   | { readonly code: 'opaque' }
   /** A picture in a mail's text, or its digital signature. */
   | { readonly code: 'mailPart' }
+  /** Blackboard's receipt for a submission beside it. */
+  | { readonly code: 'receipt' }
+  /** JSON in a text, with characters that could not be decoded. */
+  | { readonly code: 'garbled' }
   | { readonly code: 'hidden' | 'emptyFolder' }
   /** The search for the link's end was given up. */
   | { readonly code: 'manyDamagedLinks' }

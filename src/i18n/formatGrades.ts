@@ -33,6 +33,8 @@ export function formatDocumentError(messages: Messages, cause: RejectionCause): 
     case 'emptyMail':
     case 'opaque':
     case 'mailPart':
+    case 'receipt':
+    case 'garbled':
     case 'hidden':
     case 'emptyFolder':
     case 'manyDamagedLinks':

@@ -93,7 +93,7 @@ describe('a submission', () => {
   it.each([
     ['empty', ' \n'],
     ['syntax', bytesOf('submission-1.json').slice(0, 200)],
-    ['syntax', `Here it is:\n${bytesOf('submission-1.json')}`],
+    ['syntax', `Here it is:\n${bytesOf('submission-1.json').slice(1)}`],
     ['encoding', '{"name": "\xd5\xc5\xc8\xfd"}'],
     ['damaged', LINK.slice(0, -9)],
     ['foreign', '{"name": "etcdscope"}'],

@@ -136,6 +136,7 @@ it('writes CSV in which names stay text', () => {
   expect(utf8Decode(writeCsv([names, ['a']]))).toContain(
     `"'=1+1","' @a","'＋1","a;'-b","' =x","'007","O""Neil, 张\ufffd\ufffd",2\r\n"a"\r\n`,
   );
+  expect(writeCsv([['20260000001', '202600000001', '21E034']])).toContain(`"20260000001","'202600000001","'21E034"`);
   expect(writeCsv([])).toBe('\xef\xbb\xbf');
 });
 

@@ -23,6 +23,8 @@ const folder = (name: string, ...inputs: Input[]): Input => ({ name, list: async
 const utf16 = (text: string): Bytes => Buffer.from(`\ufeff${text}`, 'utf16le').toString('latin1');
 const scanned = (link: string) => `https://scanner.example/?url=${encodeURIComponent(link)}&data=05`;
 const plain = (text: Bytes) => part('text/plain', text);
+const word = (xml: string) => zip({ '[Content_Types].xml': '<Types/>', 'word/document.xml': `<w:p>${xml}</w:p>` });
+const FRAGMENT = ANN.slice(ANN.indexOf('#') + 1);
 
 /** A line for each result: the graded, the not graded, the skipped. */
 async function outcome(file: Bytes | Input): Promise<readonly string[]> {
@@ -56,10 +58,15 @@ describe('one link', () => {
     ['in angle brackets beside a tag', `<${ANN}><br>`],
     ['in UTF-16', utf16(`老师好 ${ANN}`)],
     ['in the JSON of a chat', JSON.stringify({ messages: [{ text: ANN }] })],
+    ['in a Word document', word(`<w:t>${wrap(ANN, 40, '</w:t><w:t>')}</w:t>`)],
+    ['behind a label in Word', word(`<w:hyperlink r:id="rId4" w:anchor="${FRAGMENT}"><w:t>My work</w:t></w:hyperlink>`)],
+    ['in Word with a cut target', word(`<w:hyperlink w:anchor="${FRAGMENT.slice(0, 50)}"><w:t>${ANN}</w:t></w:hyperlink>`)],
     [
-      'in a Word document',
-      zip({ '[Content_Types].xml': '<Types/>', 'word/document.xml': `<w:p><w:t>${wrap(ANN, 40, '</w:t><w:t>')}</w:t></w:p>` }),
+      'in a Word field',
+      word(`<w:instrText>${wrap(`HYPERLINK "a" \\l "${FRAGMENT}"`, 9, '</w:instrText><w:instrText>')}</w:instrText>`),
     ],
+    ['in a simple Word field', word(`<w:fldSimple w:instr="HYPERLINK &quot;a&quot; \\l &quot;${FRAGMENT}&quot;"/>`)],
+    ['in a field of RTF', `{\\rtf1{\\field{\\*\\fldinst HYPERLINK "a" \\\\l "${FRAGMENT}"}}}`],
     ['in an Outlook message', `\xd0\xcf\x11\xe0${utf16(ANN)}`],
     ['in a base64 mail', mail(multipart('alternative', plain(ANN), part('text/html', `<a href="${ANN}">link</a>`)))],
     [
@@ -169,6 +176,66 @@ it.each<[string, Bytes | Input, readonly string[]]>([
   ['too large a folder', folder('d', ...Array(10_001).fill(input(ANN))), ['d: files']],
 ])('accounts for %s', async (_, file, expected) => {
   expect(await outcome(file)).toEqual(expected);
+});
+
+describe('pasted JSON', () => {
+  const name = '张三 "}" & Bo';
+  const json = bytesOf('submission-1.json').replace(utf8Encode('"张三"'), utf8Encode(JSON.stringify(name)));
+  const letter = `Dear teacher :-{ "\n${json}\nRegards }`;
+  const html = letter.replaceAll('&', '&amp;').replaceAll('\n  ', '<br>&nbsp; ');
+
+  it.each([
+    ['between greetings', mail(plain(letter))],
+    ['in an 8-bit mail', mail(`\r\n${letter}`)],
+    ['in both parts of a mail', mail(multipart('alternative', plain(letter), part('text/html', html)))],
+    ['as an inline part', mail(multipart('mixed', plain('Hi'), part('text/plain', json, 'Content-Disposition: inline\r\n')))],
+    ['in HTML with indentation', html],
+    ['in HTML with entities', `<pre>${json.replace('&', '&amp;')}</pre>`],
+    ['in a quote', letter.replaceAll('\n', '\r\n> ')],
+    ['before a signature', `${json}-- \nAnn`],
+    ['repeated, and beside its link', `${letter}${letter} ${linkOf(name)}`],
+  ])('is one submission %s', async (_, file) => {
+    expect(await outcome(file)).toEqual([`f: ${name}`]);
+  });
+
+  it('is named if it is cut, or if its name could be misread', async () => {
+    expect(await outcome(`Hi\n${json.slice(0, 150)}\n${BO_FILE}`)).toEqual(['f #2: Bo', 'f #1: syntax']);
+    expect(await outcome(letter.replace(utf8Encode('张三'), '\xd5\xc5\xc8\xfd'))).toEqual(['f: garbled']);
+    expect(await outcome(`\xd0\xcf\x11\xe0${letter}`)).toEqual(['f: opaque']);
+    const [received] = await readInputs([input(letter.replace('"name":', '"name";'))]);
+    expect(received?.read).toMatchObject({ error: { code: 'syntax', line: 6, column: 9 } });
+  });
+});
+
+it("skips Blackboard's receipts, unless the attempt has no submission", async () => {
+  const [ann, bo, cy] = ['ann', 'bo', 'cy'].map((user) => `Homework 1_${user}_attempt_2026-01-05-10-00-00`);
+  const receipt = 'Name: A student\nAssignment: Homework 1\n\nSubmission Field:\n';
+  const files = {
+    [`${ann}.txt`]: receipt + ANN,
+    [`${ann}_a.txt`]: ANN,
+    [`${bo}.txt`]: receipt,
+    [`${bo}_b.json`]: BO_FILE,
+    [`${cy}.txt`]: receipt,
+  };
+  for (const collected of [zip(files), folder('f', ...Object.entries(files).map(([name, file]) => input(file, `f/${name}`)))])
+    expect(await outcome(collected)).toEqual([
+      `f/${ann}.txt: Ann`,
+      `f/${bo}_b.json: Bo`,
+      `f/${cy}.txt: foreign`,
+      `f/${ann}_a.txt: skipped, duplicate`,
+      `f/${bo}.txt: skipped, receipt`,
+    ]);
+});
+
+it.each<Readonly<Record<string, Bytes>>>([
+  { 郑伟: '\xd6\xa3\xce\xb0' },
+  { hw毛伟: 'hw\xc3\xab\xce\xb0', 张三: '\xd5\xc5\xc8\xfd' },
+  { Müller: 'M\x81ller', Größe: 'Gr\x94\xe1e' },
+  { José: 'Jos\x82' },
+  ...['Müller', 'Dvořák', 'Иван', 'a · b', '郑伟', '김민'].map((name) => ({ [name]: utf8Encode(name) })),
+])('decodes the names of an archive: %j', async (names) => {
+  const archive = zip(Object.fromEntries(Object.values(names).map((name) => [name, ''])));
+  expect(await outcome(archive)).toEqual(Object.keys(names).map((name) => `f/${name}: empty`));
 });
 
 it("opens the assignment in a teacher's mail for the student, and no mail with a submission", async () => {

@@ -13,10 +13,10 @@ export function decodeText(data: Uint8Array): string {
   return new TextDecoder(encoding).decode(data);
 }
 
-/** @returns undefined unless the bytes are valid GB18030, which includes GBK */
-export function decodeGb18030(data: Uint8Array): string | undefined {
+/** @returns undefined unless the bytes are valid. GB18030 includes GBK. */
+export function decodeStrictly(data: Uint8Array, encoding: 'utf-8' | 'gb18030'): string | undefined {
   try {
-    return new TextDecoder('gb18030', { fatal: true }).decode(data);
+    return new TextDecoder(encoding, { fatal: true }).decode(data);
   } catch {
     return undefined;
   }

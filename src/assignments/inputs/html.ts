@@ -4,6 +4,8 @@ import { MAX_DOCUMENT_LINK_CHARACTERS } from '../documents.ts';
 import { findLinks } from '../findLinks.ts';
 
 const LINE_BREAKING = /^(?:br|p|div|li|t[dhr]|h\d|pre|blockquote|w:p|w:br|text:p)$/i;
+/** Office stores a link's fragment without `#`: as an attribute (`w:anchor`, `location`), or in quotes in a field. */
+const BARE_FRAGMENT = /(?:^|")(?=submission=|assignment=)/;
 /** Ends a link, where a line break alone would not. */
 const SEPARATOR = '\n;\n';
 
@@ -30,7 +32,7 @@ export function textOfHtml(html: string): string {
 
   function onTag(start: number, end: number): void {
     const name = html.slice(start, end);
-    isAnchorTag = name === 'a' || name === 'A';
+    isAnchorTag = /^(?:a|w:hyperlink)$/i.test(name);
     if (isAnchorTag) closeAnchor();
     else if (LINE_BREAKING.test(name)) parts.push('\n');
   }
@@ -50,6 +52,7 @@ export function textOfHtml(html: string): string {
         value += String.fromCodePoint(code);
       },
       onattribend() {
+        value = value.replace(BARE_FRAGMENT, '#');
         if (piecesOf(value) !== undefined) {
           if (isAnchorTag && anchor === undefined) anchor = { target: value, from: parts.length };
           else if (value !== anchor?.target) targets.push(value);

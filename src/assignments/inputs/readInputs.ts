@@ -5,7 +5,6 @@
 import { type Bytes, bytesOfOctets, fail, octetsOf, readText, utf8Encode } from '../../base/index.ts';
 import { MAX_FILE_BYTES } from '../../runs/index.ts';
 import { documentLinkReader } from '../documents.ts';
-import { digestOf } from '../format.ts';
 import type { DocumentError, Received } from '../model.ts';
 import { decodeText, isUtf16 } from './decodeText.ts';
 import { isSystemFile, readFolder } from './folder.ts';
@@ -22,6 +21,7 @@ import {
   unreadable,
 } from './input.ts';
 import { type Budget, isEmptyResult, readTexts } from './readTexts.ts';
+import { submissionKey, withReceiptsSkipped, withRepeatsSkipped } from './skipExtras.ts';
 import type { ZipEntry } from './zip.ts';
 
 type Results = Promise<readonly Received[]>;
@@ -38,7 +38,7 @@ interface ReadContext {
 export async function readInputs(inputs: readonly Input[]): Results {
   const results: (readonly Received[])[] = [];
   for (const input of inputs) results.push(await ('list' in input ? readFolder(input, readFile) : readFile(input)));
-  return results.flat();
+  return withReceiptsSkipped(results.flat());
 }
 
 async function readFile(file: InputFile): Results {
@@ -75,9 +75,9 @@ async function readData(data: Uint8Array, readContext: ReadContext): Results {
   }
   if (data.length > MAX_FILE_BYTES) return failedInput(source, tooLarge(data.length, MAX_FILE_BYTES));
   if (format === 'opaque') {
-    // Without its NULs, UTF-16 reads as ASCII.
-    const text = bytesOfOctets(data.filter((byte) => byte !== 0));
-    return withErrorIfEmpty(readTexts(source, [text], budget), { code: 'opaque' });
+    // Without its NULs, UTF-16 reads as ASCII. Other characters are lost, so JSON is not read.
+    const text = bytesOfOctets(data.filter((byte) => byte !== 0)).replaceAll('"etcdscope ', '"');
+    return withErrorIfEmpty(readTexts(source, withFieldLinks(text), budget), { code: 'opaque' });
   }
   if (format === 'json') {
     // Decoded strictly, so that a student's name is never misread.
@@ -85,7 +85,13 @@ async function readData(data: Uint8Array, readContext: ReadContext): Results {
     return json.ok ? readTexts(source, [json.value], budget) : failedInput(source, { code: 'encoding', problem: json.error });
   }
   const text = decodeText(data);
-  return readTexts(source, hasMarkup(text) ? [await textOfHtml(text), text] : [text], budget);
+  return readTexts(source, hasMarkup(text) ? [await textOfHtml(text), text] : withFieldLinks(text), budget);
+}
+
+/** Word's fields have a link as `HYPERLINK "page" \l "fragment"`. They make a second version, as the text may have a longer link. */
+function withFieldLinks(text: string): readonly string[] {
+  const joined = text.replace(/\\l\s+"(?=submission=|assignment=)/g, '#');
+  return joined === text ? [text] : [text, joined];
 }
 
 async function textOfHtml(html: string): Promise<string> {
@@ -133,7 +139,7 @@ async function readOfficeDocument(entries: readonly ZipEntry[], { source, budget
     if (!unpacked.ok) return failedInput(source, unpacked.error);
     files.push(decodeText(unpacked.value));
   }
-  return withErrorIfEmpty(readTexts(source, [await textOfHtml(files.join('\n'))], budget), { code: 'opaque' });
+  return withErrorIfEmpty(readTexts(source, withFieldLinks(await textOfHtml(files.join('\n'))), budget), { code: 'opaque' });
 }
 
 async function readMailbox(mails: readonly Bytes[], readContext: ReadContext): Results {
@@ -172,24 +178,8 @@ async function readMail(bytes: Bytes, outer: ReadContext, includeSender = false)
   // Text that only resembles a mail, or has more after it, may have links outside the mail's parts.
   const known = new Set(received.map(submissionKey));
   const fromRawMail = readTexts(source, [bytes], { ...budget }).filter(
-    (each) => submissionKey(each) !== undefined && !known.has(submissionKey(each)),
+    (each) => each.linkEnd !== undefined && submissionKey(each) !== undefined && !known.has(submissionKey(each)),
   );
   const isSuperseded = ({ read }: Received) => fromRawMail.length > 0 && !read.ok && read.error.code === 'emptyMail';
   return [...received.filter((each) => !isSuperseded(each)), ...fromRawMail];
-}
-
-function submissionKey({ read }: Received): string | undefined {
-  return read.ok && read.value.type === 'submission' ? digestOf(read.value.submission) : undefined;
-}
-
-/** A mail often has both the link and the file, and later mails quote it. */
-function withRepeatsSkipped(received: readonly Received[]): readonly Received[] {
-  const seen = new Set<string>();
-  return received.map((each) => {
-    const key = submissionKey(each);
-    if (key === undefined) return each;
-    if (seen.has(key)) return { ...each, role: 'extra' };
-    seen.add(key);
-    return each;
-  });
 }

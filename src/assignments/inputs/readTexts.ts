@@ -15,7 +15,8 @@ export interface Budget {
 const LINK_END_LENGTH = 10;
 
 /**
- * Takes the intact links of all versions, and the errors of the best one: a link may be damaged in only one of them.
+ * Takes the intact links of all versions, and the JSON and errors of the best one: a link may be damaged in only one of them,
+ * but JSON has no checksum that would show a change.
  * @param hasAttachedWork an attachment stands for the mail, so its text needs no submission
  */
 export function readTexts(
@@ -36,7 +37,7 @@ export function readTexts(
     results.push(found);
   }
   const [best = [], ...others] = results.sort(byQuality);
-  const intact = others.flat().filter(({ read }) => read.ok);
+  const intact = others.flat().filter(({ read, link }) => read.ok && link !== undefined);
   const hasLinks = intact.length > 0;
   const all = [...best.filter((each) => !(isEmptyResult(each) && (hasLinks || hasAttachedWork))), ...intact];
   const found = [...new Map(all.map((each) => [each.read.ok ? each.read.value : each, each])).values()];

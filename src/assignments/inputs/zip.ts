@@ -9,8 +9,8 @@ import {
 } from '@zip.js/zip.js/lib/zip-core-custom.js';
 import { fail, ok, type Result } from '../../base/index.ts';
 import type { DocumentError } from '../model.ts';
-import { decodeGb18030 } from './decodeText.ts';
 import { overLimit } from './input.ts';
+import { nameDecoder } from './zipNames.ts';
 
 export interface ZipEntry {
   readonly name: string;
@@ -26,20 +26,22 @@ export async function listZip(data: Uint8Array, maxEntries: number): Promise<Res
     checkCrc32: true,
     // Names are only shown, and nothing is written.
     filenameValidation: 'tolerant',
-    // Chinese Windows writes names in GBK without saying so.
-    decodeText: (name, encoding) => (encoding === 'utf-8' ? undefined : decodeGb18030(name)),
+    // Turns off the library's guess for each name.
+    filenameEncoding: 'cp437',
   });
-  const entries: ZipEntry[] = [];
+  const entries: FileEntry[] = [];
   let count = 0;
   try {
     for await (const entry of reader.getEntriesGenerator()) {
       if (++count > maxEntries) return fail(overLimit('parts'));
-      if (!entry.directory) entries.push({ name: entry.filename, size: entry.uncompressedSize, unpack: () => unpack(entry) });
+      if (!entry.directory) entries.push(entry);
     }
   } catch (error) {
     return fail(causeOf(error));
   }
-  return ok(entries);
+  const decode = nameDecoder(entries.filter((entry) => !entry.filenameUTF8).map((entry) => entry.rawFilename));
+  const nameOf = (entry: FileEntry) => (entry.filenameUTF8 ? undefined : decode(entry.rawFilename)) ?? entry.filename;
+  return ok(entries.map((entry) => ({ name: nameOf(entry), size: entry.uncompressedSize, unpack: () => unpack(entry) })));
 }
 
 async function unpack(entry: FileEntry): Promise<Result<Uint8Array, DocumentError>> {

@@ -88,6 +88,8 @@ export const grading = {
     emptyMail: 'This mail has no link to a submission and no attached file.',
     opaque:
       'No link was found in this PDF, Office document or Outlook message. If it has a link or an attachment, copy or save that.',
+    receipt: 'This is Blackboard’s receipt for a submitted file.',
+    garbled: 'The submission in this text has unreadable characters. Save the text as UTF-8, or ask for the file or link.',
     mailPart: 'This is a picture in the text of a mail, or a digital signature.',
     hidden: 'Hidden files and folders are not read.',
     emptyFolder: 'The folder is empty.',

@@ -80,6 +80,8 @@ export const grading: typeof english = {
     damagedMail: '邮件的分段或邮件头过多，无法读取。请另存附件，或把链接复制出来。',
     emptyMail: '这封邮件里没有答卷链接，也没有附件。',
     opaque: '没有在这份 PDF、Office 文档或 Outlook 邮件中找到链接。如果其中有链接或附件，请复制或另存后再添加。',
+    receipt: '这是 Blackboard 为已提交文件生成的回执。',
+    garbled: '这段文本中的提交内容有乱码。请将文本另存为 UTF-8，或让学生发送文件或链接。',
     mailPart: '这是邮件正文里的图片或数字签名。',
     hidden: '不读取隐藏的文件和文件夹。',
     emptyFolder: '文件夹是空的。',
