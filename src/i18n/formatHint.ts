@@ -23,6 +23,7 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'notLoaded':
     case 'noInternet':
     case 'txnEnd':
+    case 'txnTarget':
     case 'txnInput':
     case 'forceNewCluster':
     case 'noSnapshot':

@@ -103,3 +103,31 @@ test('the suggested assignment fixes the line, and variables that are set are no
   expect(await enter(hint.replace(/^.*first: /, ''), line)).toEqual({ out: 'OK\n', err: '', hints: [] });
   expect((await enter('KEY=a', 'get $KEY b c $KEY --limit=x')).hints).toEqual(['get --help shows its usage.']);
 });
+
+test.each([
+  ['etcdctl rmdir /app', 'Use: del /app/ --prefix'],
+  ['etcdctl rm -r "/my app/"', "Use: del '/my app/' --prefix"],
+  ['rm --recursive /app', 'use: del /app/ --prefix'],
+  ['del /app --recursive', 'Use: del /app/ --prefix'],
+  ['etcdctl set --swap-with-value old /k new', 'Use: txn'],
+  ['set --swap-with-value old /k new', 'Use: txn'],
+  ['set /k new --swap-with-index=4', 'Use: txn'],
+  ['rm --with-value old /k', 'use: txn'],
+  ['mk /k v', 'Use: txn'],
+  ['update /k v', 'Use: txn'],
+  ['etcdctl set --ttl 60 /k v', 'put /k v --lease=ID'],
+  ['etcdctl set --other x /k', 'Use: put --help'],
+  ['etcdctl rm /a /b', 'Use: del --help'],
+  ['etcdctl --version', 'Did you mean: etcdctl version'],
+  ['etcdctl -v', 'Did you mean: etcdctl version'],
+  ['etcdctl -x', 'etcdctl --help lists its flags.'],
+  ['member -x', 'member --help lists its flags.'],
+  ['txn\ncount("/a") < "1"\n\n\n\n', 'value, version, create or mod'],
+  ['goreman run stop etcd2', ': fault stop 2'],
+  ['goreman -f Procfile run restart etcd3', ': fault start 3'],
+  ['goreman run status', 'endpoint status'],
+  ['goreman start', 'already running'],
+  ['docker start etcd2', 'fault start 2'],
+])('the hint keeps the meaning of %j', async (line, hint) => {
+  expect((await enter(line)).hints).toEqual([expect.stringContaining(hint)]);
+});

@@ -115,8 +115,8 @@ test('obsolete etcdctl commands and flags get a hint to the current ones', async
   for (const [line, replacement] of [
     ['etcdctl ls /app', 'get /app --prefix --keys-only'],
     ['set /app/name etcd', 'put /app/name etcd'],
-    ['mk name "a b"', "put name 'a b'"],
-    ['etcdctl rm --recursive /app', 'del /app --prefix'],
+    ['set name "a b"', "put name 'a b'"],
+    ['etcdctl rm --recursive /app', 'del /app/ --prefix'],
     ['etcdctl mkdir /app/', 'put /app/NAME VALUE'],
     ['cluster-health', 'endpoint health --cluster'],
     ['snapshot restore a.db', 'etcdutl snapshot restore a.db'],

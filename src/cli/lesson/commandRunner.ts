@@ -38,7 +38,7 @@ const USAGE_ERROR_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   ...(['unknownCommand', 'unknownFlag', 'dashValue', 'usage', 'memberId', 'dropped', 'oldApi', 'unset', 'noEndpoints'] as const),
   ...(['unclosedQuote', 'trailingBackslash', 'unsupportedShell', 'endless', 'nothingRan', 'placeholder', 'powerShell'] as const),
   ...(['notHere', 'without', 'noProgram', 'noFile', 'noInternet', 'noShell', 'noDns', 'noTls', 'notLoaded'] as const),
-  ...(['txnCompare', 'txnEmptyLine', 'txnOperation', 'txnEnd'] as const),
+  ...(['txnCompare', 'txnTarget', 'txnEmptyLine', 'txnOperation', 'txnEnd'] as const),
 ]);
 
 interface Command {

@@ -54,6 +54,8 @@ const EXAMPLE = 'mod("key") > "0"';
 /** @param line a line that is not a valid comparison */
 export function hintForCompare(line: string): Hint {
   if (operationOf(line) !== undefined || callsEtcdctl(line)) return { code: 'txnEmptyLine', before: line };
+  const [, target] = /^(\w+)\s*\(/.exec(toAscii(line)) ?? [];
+  if (target !== undefined && lookUp(TARGETS, target.toLowerCase()) === undefined) return { code: 'txnTarget' };
   return { code: 'txnCompare', instead: suggestCompare(line) ?? EXAMPLE };
 }
 

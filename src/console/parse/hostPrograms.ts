@@ -49,7 +49,7 @@ export function isHostProgram(name: string): boolean {
 
 /** Whether a line must not go to the shell: a host program such as `./etcd`, or the v2 command `set KEY VALUE`. */
 export function bypassesShell([name = '', ...args]: readonly string[]): boolean {
-  return isHostProgram(name) || (name === 'set' && args.length > 1 && !/^[-+]/.test(args[0] ?? ''));
+  return isHostProgram(name) || (name === 'set' && args.length > 1 && !/^(?!--\w)[-+]/.test(args[0] ?? ''));
 }
 
 /** Returns bash's error message for a host program, given all words of the command. */
@@ -68,12 +68,24 @@ export function hintForProgram([name = '', ...args]: readonly string[]): Hint {
   if (at >= 0) return { code: 'without', name: base, command: ['etcdctl', ...args.slice(at + 1).map(quoteWord)].join(' ') };
   // `kubectl exec -it etcd-0 -- sh`: the user's next step would be to run etcdctl.
   if (MANAGERS.test(base) && args.includes('exec')) return { code: 'without', name: base, command: 'etcdctl' };
+  if (base === 'goreman' && args.includes('run')) return hintForGoreman(base, args.slice(args.indexOf('run') + 1));
   if (MANAGERS.test(base)) {
     if (args.some((arg) => STATUS_SUBCOMMANDS.test(arg))) return { code: 'notHere', name, shownBy: 'log' };
     if (args.includes('stop') || args.includes('restart')) return { code: 'notHere', name, shownBy: 'shutdown' };
+    if (args.includes('unpause') || (args.includes('start') && args.some((arg) => /\d$/.test(arg))))
+      return { code: 'notHere', name, shownBy: 'stop' };
     if (args.some((arg) => STOP_SUBCOMMANDS.test(arg))) return { code: 'notHere', name, shownBy: 'stop' };
   }
   return hintForCommand([name, ...args]) ?? { code: 'notHere', name, shownBy: PROGRAMS.get(base) };
+}
+
+/** `goreman run ACTION PROCESS…`. etcd's Procfile names the members etcd1, etcd2, …. */
+function hintForGoreman(name: string, [action = '', ...processes]: readonly string[]): Hint {
+  if (action === 'status' || action === 'list') return { code: 'notHere', name, shownBy: 'processes' };
+  const [, member] = /^etcd([1-9])$/.exec(processes.join(' ')) ?? [];
+  if (member === undefined || !/^(?:stop|start|restart)$/.test(action)) return { code: 'notHere', name, shownBy: 'stop' };
+  // etcd's guide uses `restart` for the member that it has just stopped.
+  return { code: 'without', name, command: `fault ${action === 'stop' ? 'stop' : 'start'} ${member}` };
 }
 
 /**

@@ -2,29 +2,59 @@
 import { GLOBAL } from './commandTable.ts';
 import { quoteWord } from './tokenize.ts';
 
-/** Returns the current equivalent of a legacy command: '' if there is none, undefined if the command is not a legacy one. */
-export function replacementCommand(words: readonly string[]): string | undefined {
-  const [name = '', ...rest] = words;
-  const args = rest.filter((arg) => !/^-./.test(arg)).map(quoteWord);
-  const [key = 'KEY', value = 'VALUE'] = args;
-  const isRecursive = rest.some((arg) => /^(?:--recursive|-r|-rf)$/.test(arg));
+const VALUE_FLAG = /^--?(?:ttl|after-index|(?:swap-)?with-(?:value|index))$/;
+const CONDITION_FLAG = /^--?(?:swap-)?with-/;
+const TTL_FLAG = /^--?ttl(?:=|$)/;
+/** Also as the shell's `rm` spells it. */
+const DIRECTORY_FLAG = /^(?:--?(?:recursive|dir)(?:=true)?|-f?[rR]f?)$/;
+
+/** The flags, without their separate values, and the operands. */
+function splitArguments(words: readonly string[]): { readonly flags: readonly string[]; readonly operands: readonly string[] } {
+  const flags: string[] = [];
+  const operands: string[] = [];
+  for (let at = 0; at < words.length; at++) {
+    const word = words[at] ?? '';
+    if (word === '--') return { flags, operands: [...operands, ...words.slice(at + 1)] };
+    (/^-./.test(word) ? flags : operands).push(word);
+    if (VALUE_FLAG.test(word)) at++;
+  }
+  return { flags, operands };
+}
+
+/**
+ * Returns the current equivalent of a legacy command: '' if there is none, undefined if the command is not a legacy one. A write is
+ * proposed only if every argument is understood.
+ */
+export function replacementCommand([name = '', ...rest]: readonly string[]): string | undefined {
+  const { flags, operands } = splitArguments(rest);
+  const [key = 'KEY', value = 'VALUE'] = operands.map(quoteWord);
+  // Without the slash, the prefix /app would include /apple.
+  const directory = quoteWord((operands[0] || 'KEY').replace(/\/?$/, '/'));
+  const has = (pattern: RegExp) => flags.some((flag) => pattern.test(flag));
+  const isUnderstood = (maxOperands: number, ...known: readonly RegExp[]) =>
+    operands.length <= maxOperands &&
+    !operands.some((operand) => operand.startsWith('-')) &&
+    flags.every((flag) => known.some((pattern) => pattern.test(flag)));
   switch (name) {
     case 'ls':
-      return `get ${args[0] ?? '""'} --prefix --keys-only`;
-    case 'set':
+      return `get ${operands.length === 0 ? '""' : key} --prefix --keys-only`;
+    // These write only if the key is missing, or only if it exists.
     case 'mk':
     case 'update':
-      return rest.some((arg) => arg.startsWith('--ttl'))
-        ? `lease grant SECONDS, put ${key} ${value} --lease=ID`
-        : `put ${key} ${value}`;
+      return 'txn';
+    case 'set':
+      if (has(CONDITION_FLAG)) return 'txn';
+      if (!isUnderstood(2, TTL_FLAG)) return 'put --help';
+      return has(TTL_FLAG) ? `lease grant SECONDS, put ${key} ${value} --lease=ID` : `put ${key} ${value}`;
     case 'mkdir':
     case 'setdir':
     case 'updatedir':
-      return `put ${key.replace(/\/$/, '')}/NAME VALUE`;
+      return isUnderstood(1) ? `put ${directory}NAME VALUE` : 'put --help';
     case 'rm':
-      return `del ${key}${isRecursive ? ' --prefix' : ''}`;
     case 'rmdir':
-      return `del ${key} --prefix`;
+      if (has(CONDITION_FLAG)) return 'txn';
+      if (!isUnderstood(1, DIRECTORY_FLAG, /^-f$/)) return 'del --help';
+      return name === 'rmdir' || has(DIRECTORY_FLAG) ? `del ${directory} --prefix` : `del ${key}`;
     case 'cluster-health':
       return 'endpoint health --cluster';
     case 'exec-watch':

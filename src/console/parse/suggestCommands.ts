@@ -1,7 +1,7 @@
 /** Hints that give the line which was probably meant, for the mistakes that people bring from other tools. */
 import type { Hint } from '../program/hints.ts';
 import { COMMAND_NAMES } from './commandTable.ts';
-import { quoteFlag } from './legacyCommands.ts';
+import { quoteFlag, replacementCommand, replacementFlag } from './legacyCommands.ts';
 
 /** The names of etcdctl's commands in other key-value stores and shells. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
@@ -26,11 +26,14 @@ export function hintForCommand([typed = '', ...rest]: readonly string[]): Hint |
 }
 
 /**
- * A long flag with one dash, or `put --ttl`.
+ * A long flag with one dash, `--version`, `del --recursive` or `put --ttl`.
  *
  * @param flags the names of the command's flags
  */
 export function hintForFlag(command: string, words: readonly string[], typed: string, flags: readonly string[]): Hint | undefined {
+  if (command === '' && /^--?v(?:ersion)?$/i.test(typed)) return { code: 'meant', line: 'etcdctl version' };
+  if (command === 'del' && replacementFlag(typed) === '--prefix')
+    return { code: 'oldApi', typed, today: replacementCommand(['rm', ...words.slice(1)]) };
   const isLong = (word: string) => flags.includes(/^-([^-=][^=]+)/.exec(word)?.[1] ?? '');
   if (isLong(typed)) return { code: 'meant', line: lineOf(words.map((word) => (isLong(word) ? `-${word}` : word))) };
   const at = words.findIndex((word) => /^--?ttl(?:=|$)/.test(word));

@@ -84,6 +84,8 @@ export type Hint =
   | { readonly code: 'dropped'; readonly words: readonly string[]; readonly instead: string | undefined }
   /** A malformed `txn` comparison. `instead` is the suggested correction. */
   | { readonly code: 'txnCompare'; readonly instead: string }
+  /** A comparison names something that cannot be compared. */
+  | { readonly code: 'txnTarget' }
   /** An empty line is missing in `txn`: an operation appears among the comparisons, or a new command among the operations. */
   | { readonly code: 'txnEmptyLine'; readonly before: string }
   /** A malformed `txn` operation. `instead` is the suggested correction. */

@@ -270,7 +270,7 @@ function* reportFlagError(
   words: NonNullable<CommandOptions['helpTexts']>,
   specific: Hint | undefined,
 ): Steps<ExitCode> {
-  const command = commandName(path);
+  const command = commandName(path) || 'etcdctl';
   yield* printError(`Error: ${error.text}\n`);
   yield* print(utf8Encode(renderHelp(path, words)));
   yield* printError('\n');
@@ -279,7 +279,7 @@ function* reportFlagError(
   if (specific !== undefined) yield* emitHint(specific);
   else if (typed === undefined) yield* emitHint({ code: 'usage', command });
   else if (replacement !== undefined) yield* emitHint(oldApi(typed.replace(/=[\s\S]*$/, ''), replacement));
-  else if (!typed.startsWith('--')) yield* emitHint({ code: 'dashValue', command, typed });
+  else if (!typed.startsWith('--') && path.at(-1)?.children.length === 0) yield* emitHint({ code: 'dashValue', command, typed });
   else {
     const suggestion = nearest(
       typed,

@@ -82,6 +82,8 @@ export const consoleHints = {
     `etcdctl ignored ${words}.${instead === undefined ? '' : ` Try: ${instead}`}`,
   txnCompare: (instead: string) =>
     `A comparison needs double quotes around the key and the value, and spaces around =, !=, > or <: ${instead}`,
+  txnTarget:
+    'A comparison tests a key’s value, version, create or mod. For example, create("key") = "0" holds if the key does not exist.',
   txnEmptyLine: (before: string) => `Each of the three blocks ends with an empty line. One is missing before ${before}`,
   txnOperation: (instead: string | undefined) =>
     instead === undefined

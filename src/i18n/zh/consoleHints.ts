@@ -67,6 +67,7 @@ export const consoleHints: typeof english = {
     `行尾的 ${found} 是 ${found === '^' ? 'cmd' : 'PowerShell'} 的续行符。这里请用 ${meant}`,
   dropped: (words, instead) => `etcdctl 忽略了 ${words}。${instead === undefined ? '' : `也许想输入：${instead}`}`,
   txnCompare: (instead) => `比较条件的 key 和值要用双引号，=、!=、>、< 两边要有空格：${instead}`,
+  txnTarget: '比较条件只能比较 key 的 value、version、create 或 mod。例如 create("key") = "0" 表示 key 不存在。',
   txnEmptyLine: (before) => `txn 的三段都要以空行结束，这一行之前缺少空行：${before}`,
   txnOperation: (instead) =>
     instead === undefined ? '这一段只能写 put、get 或 del，比较条件应写在第一个空行之前。' : `只支持 put、get 和 del：${instead}`,

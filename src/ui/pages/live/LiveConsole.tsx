@@ -50,6 +50,7 @@ const SYNTAX_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'powerShell',
   'dropped',
   'txnCompare',
+  'txnTarget',
   'txnEmptyLine',
   'txnOperation',
   'txnEnd',
