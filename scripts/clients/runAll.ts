@@ -11,7 +11,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { build } from 'vite';
 import { type Server, startServer } from '../../src/cli/serve/server.ts';
@@ -120,6 +120,8 @@ async function testLive(): Promise<void> {
     console.log('set ETCD to the path of etcd');
     process.exit(1);
   }
+  // npm has left the user's folder. A name without a slash is looked up in PATH.
+  if (process.env.ETCD.includes('/')) process.env.ETCD = resolve(process.env.INIT_CWD ?? '.', process.env.ETCD);
   const input = { console: 'scripts/clients/consoleEtcdctl.ts' };
   const outputOptions = { entryFileNames: '[name].mjs', banner: '#!/usr/bin/env node' };
   await build({

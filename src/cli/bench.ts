@@ -1,11 +1,11 @@
 /** `etcdscope bench`: runs the benchmark suites and prints their figures. */
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { BenchFigure } from './bench/figure.ts';
 import { measureServe } from './bench/serveSuite.ts';
 import { runScript } from './bench/subprocess.ts';
 import { SUITES, type Suite } from './bench/suites.ts';
-import { invocationOf } from './shared/installation.ts';
+import { enterInvocationFolder, invocationOf } from './shared/installation.ts';
 import { parseCommandLine, UsageError } from './shared/parseArguments.ts';
 
 const HELP = `usage: ${invocationOf('bench')} [--json] [--etcd PATH] [--raftscope FOLDER] [NAME...]
@@ -24,6 +24,7 @@ Progress goes to standard error. Use an idle machine; the progress lines include
 Exit code: 0 success, 1 a suite failed, 2 invalid arguments.
 `;
 
+enterInvocationFolder();
 process.exitCode = await main(process.argv.slice(2));
 
 async function main(argv: readonly string[]): Promise<number> {
@@ -72,7 +73,7 @@ function raftscopeSuite(folder: string, names: readonly string[]): Suite {
   return {
     name: 'ui',
     description: 'comparison with RaftScope',
-    run: (log) => runScript(['scripts/bench/compareRaftscope.ts', folder], log),
+    run: (log) => runScript(['scripts/bench/compareRaftscope.ts', resolve(folder)], log),
   };
 }
 

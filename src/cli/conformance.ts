@@ -2,7 +2,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { FormatError } from './conformance/dataDrivenFormat.ts';
 import { checkDataFile, listDataFiles, MemberPanic, type OutputDifference, rewriteDataFile } from './conformance/runTestFiles.ts';
-import { invocationOf } from './shared/installation.ts';
+import { enterInvocationFolder, invocationOf } from './shared/installation.ts';
 import { UsageError } from './shared/parseArguments.ts';
 
 const HELP = `usage: ${invocationOf('conformance')} [--rewrite] [--help] FILE|DIR...
@@ -17,6 +17,7 @@ Prints one line per file, the first difference of each failing file, and finally
 Exit code: 0 all files pass, 1 some fail, 2 invalid arguments or a malformed file.
 `;
 
+enterInvocationFolder();
 process.exitCode = main(process.argv.slice(2));
 
 function main(argv: readonly string[]): number {

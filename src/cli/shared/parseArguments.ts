@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { type Bytes, readText } from '../../base/index.ts';
-import { invocationOf } from './installation.ts';
+import { enterInvocationFolder, invocationOf } from './installation.ts';
 
 export const MAX_SEED = 2 ** 32 - 1;
 
@@ -166,6 +166,7 @@ export function runCommand(
     process.stdout.write(command.help);
     return 0;
   }
+  enterInvocationFolder();
   try {
     return body(parseCommandLine(argv, command.known));
   } catch (error) {

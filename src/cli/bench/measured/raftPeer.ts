@@ -4,6 +4,7 @@
  */
 import { createRequire, Module } from 'node:module';
 import { join, resolve } from 'node:path';
+import { invocationFolder } from '../../shared/installation.ts';
 
 /** The interface through which either implementation is measured. */
 export interface MeasuredCluster {
@@ -57,7 +58,8 @@ const RETAINED_ENTRIES = 8_192;
 
 /** The port's modules, or undefined where it is not installed. */
 export function findPeer(): PeerModules | undefined {
-  const folder = resolve(process.env.ETCDSCOPE_RAFT_PEER ?? '.');
+  const { ETCDSCOPE_RAFT_PEER: given } = process.env;
+  const folder = given === undefined ? process.cwd() : resolve(invocationFolder(), given);
   const load = createRequire(join(folder, 'package.json'));
   try {
     stubSqlite(createRequire(load.resolve('@coaty/consensus.raft')));
