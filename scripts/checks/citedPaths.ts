@@ -12,13 +12,14 @@ import { commentsOf } from './syntaxTree.ts';
 const ROOTS = ['src', 'tests', 'scripts', 'docs', '.'];
 /** Generated or recorded content. */
 const SKIPPED_FOLDERS = new Set(['node_modules', 'dist', 'test-results', 'recorded']);
+const BUILT_FILES = ['etcdscope.html'];
 
 /** A file name with a known extension, or a path in a top-level folder; not within a word or URL, nor after a repository name. */
 const PATH =
   /(?<![\w@:./~$*{}-])(?:(?:[\w.-]+\/)*[\w.-]+\.(?:tsx?|css|mjs|md|html)|(?:src|tests|scripts|docs)(?:\/[\w.-]*\w)+)(?![\w/*{}]|\.\w)/g;
 
 export function checkCitations(root: string): readonly Violation[] {
-  const names = new Set<string>();
+  const names = new Set(BUILT_FILES);
   const files = ROOTS.filter((folder) => existsSync(join(root, folder))).flatMap((folder) => list(root, folder, names));
   return files.flatMap((file) =>
     citationsOf(file, readFileSync(join(root, file), 'utf8'))

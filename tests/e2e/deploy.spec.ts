@@ -36,3 +36,21 @@ test('the chunks of a linked lesson and of the language are requested before the
   await page.goto('./?lesson=l05', { waitUntil: 'commit' });
   for (const response of await Promise.all(responses)) expect(response.status()).toBe(200);
 });
+
+test('every link of the guide leads to a file, an anchor or the page, on any port and below a path', async ({ request }) => {
+  const server = await serve({ root: 'dist', base: '/courses/raft/' });
+  const links = new Set([`${server.url}guide/index.html`]);
+  for (const link of links) {
+    expect(link.startsWith(server.url), link).toBe(true);
+    const response = await request.get(link);
+    expect(response.status(), link).toBe(200);
+    const { pathname, hash } = new URL(link);
+    if (!pathname.endsWith('.html')) continue;
+    const html = await response.text();
+    if (hash !== '') expect(html, link).toContain(` id="${decodeURIComponent(hash.slice(1))}"`);
+    for (const [, target = ''] of html.matchAll(/<[^>]+(?:href|src)="(?!https:)([^"]+)"/g))
+      links.add(new URL(target.replaceAll('&#38;', '&'), link).href);
+  }
+  expect(links).toContain(`${server.url}?lesson=L05`);
+  await server.close();
+});

@@ -55,6 +55,7 @@ test('installed from a tarball', async ({ page }) => {
     const notices = readFileSync(join(folder, 'node_modules/etcdscope', part, 'THIRD-PARTY-NOTICES.txt'), 'utf8');
     expect([...notices.matchAll(/^==== ([^ ,]+)/gm)].map(([, name]) => name)).toEqual(expect.arrayContaining(libraries));
   }
+  expect(readdirSync(join(folder, 'node_modules/etcdscope/dist'))).toContain('etcdscope.html');
   expect(run('--version')).toMatch(/^\d+\.\d+\.\d+\n$/);
   expect(run('shell')).toBe('OK\na\n1\n');
   expect(JSON.parse(run('sim', '--duration', '2s', '--json'))).toMatchObject({ seed: 1, ok: true });
