@@ -73,8 +73,10 @@ export function winsCampaign(model: Model, candidate: MemberFrame): Answer {
     const received = candidate.votes[voter.ordinal - 1];
     if (received === 'granted' || isInFlight(model, grant, voter, candidate, isOfTerm)) return 'yes';
     const isAsked = isInFlight(model, request, candidate, voter, isOfTerm);
+    // A candidate sends its requests after its fsync. Until then, any refusal answers an earlier campaign.
     const hasRefused =
-      isInFlight(model, refusal, voter, candidate) || candidate.refusals.some((each) => each.voter === voter.ordinal);
+      (isPreVote || !isUnsent) &&
+      (isInFlight(model, refusal, voter, candidate) || candidate.refusals.some((each) => each.voter === voter.ordinal));
     const responds = delivers(model, isPreVote ? 'MsgPreVoteResp' : 'MsgVoteResp', voter, candidate);
     if (received === 'refused' || responds === 'no' || (hasRefused && !isAsked)) return 'no';
     if (voter.term === term && voter.vote === candidate.ordinal) return isPreVote ? 'uncertain' : 'yes';

@@ -35,6 +35,10 @@ it.each([
   expect(checkSeed(seed, drawPlan(seed, false)).falseClaims).toEqual([]);
 });
 
+it('no claim is false in seed 789, where a candidate that was refused in term 1 persists its vote for term 2', () => {
+  expect(checkSeed(789).falseClaims).toEqual([]);
+});
+
 it('a third of the seeds have the Raft paper’s cluster, with and without unsafe switches', () => {
   const paper = ordinalsUpTo(90)
     .map((seed) => drawPlan(seed).scenario)
