@@ -249,6 +249,8 @@ export function mayCommitInTerm(model: Model, leader: MemberFrame): boolean {
 }
 
 function mayAcknowledge(model: Model, leader: MemberFrame, member: MemberFrame): boolean {
+  // A follower may acknowledge its commit index. If the leader lacks committed entries, that also counts for its next ones.
+  if ((leader.progress[member.ordinal - 1]?.match ?? 0) > logEnd(leader.log)) return true;
   return canPersist(model, member) !== 'no' && exchanges(model, 'MsgApp', leader, member) !== 'no';
 }
 

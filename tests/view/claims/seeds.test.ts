@@ -35,8 +35,11 @@ it.each([
   expect(checkSeed(seed, drawPlan(seed, false)).falseClaims).toEqual([]);
 });
 
-it('no claim is false in seed 789, where a candidate that was refused in term 1 persists its vote for term 2', () => {
-  expect(checkSeed(789).falseClaims).toEqual([]);
+it.each([
+  [789, 'a candidate that was refused in term 1 persists its vote for term 2'],
+  [1941, 'an isolated leader has acknowledgements beyond its log'],
+])('no claim is false in seed %i, on the paper’s cluster, where %s', (seed) => {
+  expect(checkSeed(seed).falseClaims).toEqual([]);
 });
 
 it('a third of the seeds have the Raft paper’s cluster, with and without unsafe switches', () => {
