@@ -1,6 +1,7 @@
 /** Formats the facts of `view/why` as questions and sentences. */
-import type { Citation, Reason, WhyQuestion, WhyStatement } from '../view/index.ts';
+import type { Citation, OptionEffect, Reason, WhyQuestion, WhyStatement } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
+import { rulesMessages } from './en/rules.ts';
 import { type why, whyMessages } from './en/why.ts';
 import type { Sentences, Wording } from './en/whyWording.ts';
 import { formatAction } from './formatAction.ts';
@@ -17,7 +18,14 @@ export interface WhyTexts {
   /** One or two sentences. */
   explanation(statement: WhyStatement): string;
   rule(citation: Citation): CitationText;
+  /** A paragraph for each option that has an effect: its rule, and what Figure 2 has instead. */
+  optionEffects(effects: readonly OptionEffect[]): string[];
 }
+
+const EFFECTS_BY_OPTION = [
+  ['checkQuorum', ['stepsDown', 'requestIgnored']],
+  ['preVote', ['termKept']],
+] as const;
 
 /** @param clock formats a virtual time */
 export function formatWhy(messages: Messages, nameOf: (member: number) => string, clock: (time: number) => string): WhyTexts {
@@ -45,5 +53,16 @@ export function formatWhy(messages: Messages, nameOf: (member: number) => string
       return asOf === undefined ? text : texts.asOf(clock(asOf), text);
     },
     rule: (citation) => formatCitation(messages, citation),
+    optionEffects(effects) {
+      const rules = rulesMessages(messages);
+      const contrast = (type: OptionEffect['type']): string[] => {
+        const members = new Set(effects.filter((effect) => effect.type === type).map(({ member }) => name(member)));
+        return members.size === 0 ? [] : [texts.inFigure2[type](rules.members([...members]))];
+      };
+      return EFFECTS_BY_OPTION.flatMap(([option, types]) => {
+        const contrasts = types.flatMap(contrast);
+        return contrasts.length === 0 ? [] : [texts.option(...rules.table[option]), ...contrasts].join(texts.sentenceSeparator);
+      });
+    },
   };
 }

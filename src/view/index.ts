@@ -132,6 +132,7 @@ export * from './watchesPanelData.ts';
 export { answerWhy } from './why/answerWhy.ts';
 export type { WhySource } from './why/clusterState.ts';
 export { headlineQuestions } from './why/headlineQuestions.ts';
+export { clusterOptionEffects } from './why/optionEffects.ts';
 export type { EventReason, QuorumCount, Reason, ReasonOf, StateReason } from './why/reasons.ts';
-export type { WhyAnswer, WhyQuestion, WhyStatement, WhyStep, WhySubject } from './why/subject.ts';
+export type { OptionEffect, WhyAnswer, WhyQuestion, WhyStatement, WhyStep, WhySubject } from './why/subject.ts';
 export { type FoldedHistory, whySourceOf } from './whySource.ts';

@@ -1,7 +1,20 @@
 // The Raft paper's cluster: chosen in the menu or by the URL, labelled without a warning, and kept by Reset and a reload.
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceUntil, inPage, leaderOf, logCell, openUnseeded, ready, runLine } from './helpers.ts';
+import {
+  advanceBy,
+  advanceUntil,
+  inPage,
+  leaderOf,
+  logCell,
+  openPage,
+  openUnseeded,
+  ready,
+  runLine,
+  SECOND,
+  typeLine,
+  waitForPrompt,
+} from './helpers.ts';
 import { chooseMenuItem } from './navigation.ts';
 
 test('the Raft paper’s cluster waits before its first election, and Reset and a reload keep it', async ({ page }) => {
@@ -40,4 +53,17 @@ test('the Raft paper’s cluster waits before its first election, and Reset and 
   await expect(page).not.toHaveURL(/preset/);
   await page.reload();
   await expectWaiting();
+});
+
+test('Why? says that an isolated leader of etcd behaves unlike the paper’s, and opens the comparison', async ({ page }) => {
+  await openPage(page);
+  const { leader } = await leaderOf(page);
+  await typeLine(page, `fault isolate n${leader}`);
+  await waitForPrompt(page);
+  await advanceBy(page, 5 * SECOND);
+  await page.getByTitle('Explain this in the inspector').click();
+  const note = page.getByRole('region', { name: 'What differs from the Raft paper here?' });
+  await expect(note).toContainText(`n${leader} would keep leading`);
+  await note.getByRole('button', { name: 'Compare without PreVote and CheckQuorum' }).click();
+  await expect(page.locator('[data-region="beside"]')).toContainText('PreVote off, CheckQuorum off');
 });

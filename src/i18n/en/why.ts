@@ -16,6 +16,17 @@ export const why = {
     follow: 'Go to this cause',
     back: 'Back',
     backTo: (time: string) => `Back to ${time} (Backspace)`,
+    unlikePaper: 'What differs from the Raft paper here?',
+    compare: 'Compare without PreVote and CheckQuorum',
+  },
+  option: (name: string, rule: string) => `${name} is on. ${rule}`,
+  /** What Figure 2 has in place of each effect of an option. */
+  inFigure2: {
+    stepsDown: (members: string) => `Under Figure 2, ${members} would keep leading until a higher term arrived.`,
+    requestIgnored: (members: string) =>
+      `Under Figure 2, a vote request from ${members} would make its receiver adopt the higher term.`,
+    termKept: (members: string) =>
+      `So ${members} timed out without starting a new term. Under Figure 2, every election timeout starts one, and a leader that sees a higher term steps down.`,
   },
   unknownMember: 'a new member',
   sentenceSeparator: ' ',

@@ -15,6 +15,15 @@ export const why: typeof english = {
     follow: '跳到这个事件',
     back: '返回',
     backTo: (time) => `返回 ${time}（Backspace）`,
+    unlikePaper: '这里与 Raft 论文有什么不同？',
+    compare: '关闭 PreVote 和 CheckQuorum 作对比',
+  },
+  option: (name, rule) => `${name} 已开启：${rule}`,
+  inFigure2: {
+    stepsDown: (members) => `按论文图 2，${members} 会一直担任 Leader，直到发现更高的任期。`,
+    requestIgnored: (members) => `按论文图 2，${members} 的投票请求会让接收方进入更高的任期。`,
+    termKept: (members) =>
+      `因此 ${members} 选举超时后没有直接增加任期。按论文图 2，每次选举超时都会增加任期，而 Leader 一旦发现更高的任期就会退位。`,
   },
   unknownMember: '新节点',
   sentenceSeparator: '',

@@ -8,6 +8,7 @@ import type { WhyContext, WhySource } from './clusterState.ts';
 import { electionOf, explainElection, explainFirstTimer, explainRole, explainTerm } from './election.ts';
 import { explainEntry } from './entry.ts';
 import { causeOf, earlierVote, reasonOf, responseReason } from './eventReasons.ts';
+import { decisionOptionEffects } from './optionEffects.ts';
 import { citationOf } from './rules.ts';
 import type { PartialAnswer, WhyAnswer, WhyQuestion, WhySubject } from './subject.ts';
 
@@ -24,12 +25,13 @@ export function answerWhy(source: WhySource, time: number, subject: WhySubject, 
   const context: WhyContext = { source, log, time };
   const finding = find(context, subject);
   if (finding === undefined) return undefined;
-  const { question, reasons, cause, election } = finding;
+  const { question, reasons, cause, election, optionEffects = reasons.flatMap(decisionOptionEffects) } = finding;
   return {
     question,
     statements: reasons.map(({ asOf, ...reason }) => ({ reason, rule: citationOf(reason), asOf })),
     ...(cause === null ? { chain: [], hasMoreCauses: false } : chainFrom(context, cause, wholeChain)),
     election,
+    optionEffects,
   };
 }
 

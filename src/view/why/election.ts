@@ -8,6 +8,7 @@ import { votesCastFor } from '../selectors/election.ts';
 import { type ClusterState, clusterStateAt, countQuorum, type WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
 import { countAmong, inactivity, missingQuorum, peersOf, requestFaults, withSlowDisk } from './obstacles.ts';
+import { memberOptionEffects } from './optionEffects.ts';
 import type { Reason } from './reasons.ts';
 import type { MemberRoleOrHealth, PartialAnswer } from './subject.ts';
 
@@ -29,6 +30,8 @@ export function explainRole(context: WhyContext, member: number): PartialAnswer 
     question: { type: 'role', member, role },
     ...outcome,
     election,
+    // Neither option is why a member still leads.
+    optionEffects: state === undefined || role === 'StateLeader' ? [] : memberOptionEffects(context, cluster, state),
   });
   const inactive = inactivity(cluster, member);
   const { frame } = cluster.model;

@@ -66,9 +66,16 @@ export interface WhyStep {
   readonly reason: Reason;
 }
 
+/** What PreVote (`termKept`) or CheckQuorum does to a member, unlike Figure 2. For `requestIgnored`, it is the one that campaigns. */
+export interface OptionEffect {
+  readonly type: 'stepsDown' | 'requestIgnored' | 'termKept';
+  readonly member: number;
+}
+
 export interface WhyAnswer {
   readonly question: WhyQuestion;
   readonly statements: readonly WhyStatement[];
+  readonly optionEffects: readonly OptionEffect[];
   /** Latest first. The direct cause and the user's action behind it; or, if requested, all causes back to an action, a timer or the start. */
   readonly chain: readonly WhyStep[];
   /** The whole chain has more steps than the short one. */
@@ -83,4 +90,6 @@ export interface PartialAnswer {
   readonly reasons: readonly (Reason & { readonly asOf?: number })[];
   readonly cause: EventRef | null;
   readonly election?: WhyAnswer['election'];
+  /** By default, those of the decisions among the reasons. */
+  readonly optionEffects?: readonly OptionEffect[];
 }

@@ -28,6 +28,7 @@ import {
   type LineFilter,
   type MessageDetails,
   messageDetails,
+  type OptionEffect,
   type PastLeases,
   type PastLines,
   type PastStore,
@@ -197,6 +198,11 @@ const QUERIES = {
   async why({ history, stateAt, whenBackfilled }, time, subject: WhySubject, wholeChain: boolean): Promise<WhyAnswer | undefined> {
     const [{ answerWhy, whySourceOf }] = await Promise.all([import('./whyChunk.ts'), whenBackfilled()]);
     return answerWhy(whySourceOf({ history, stateAt }), time, subject, wholeChain);
+  },
+  /** Where PreVote or CheckQuorum makes the members behave unlike Figure 2. */
+  async optionEffects({ history, stateAt, whenBackfilled }, time): Promise<readonly OptionEffect[]> {
+    const [{ clusterOptionEffects, whySourceOf }] = await Promise.all([import('./whyChunk.ts'), whenBackfilled()]);
+    return clusterOptionEffects(whySourceOf({ history, stateAt }), time);
   },
 } satisfies Record<string, Query>;
 

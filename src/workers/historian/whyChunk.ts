@@ -1,2 +1,2 @@
 /** The entry of the explanations' lazy chunk. */
-export { answerWhy, whySourceOf } from '../../view/index.ts';
+export { answerWhy, clusterOptionEffects, whySourceOf } from '../../view/index.ts';

@@ -22,9 +22,9 @@ import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
 import { DOCK_TABS, isDockTabVisible, MAXIMIZABLE_REGIONS } from '../../core/stores/workbench.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
-import { describeSettings } from '../../features/clusterSettings/describeSettings.ts';
 import { isLocalHost } from '../../persistence/importExport/runLink.ts';
 import { distinctNames } from '../../session/branches/branchNames.ts';
+import { describeSettings } from '../../session/comparison/describeSettings.ts';
 import { resetCluster, swapRuns } from '../../session/replaceRun.ts';
 import { openUserFiles } from '../files/openUserFiles.ts';
 import { memberCommands } from './clusterCommands.ts';
@@ -164,7 +164,7 @@ const runs: CommandGroup = ({ app, messages }) => {
         id: 'comparePreVote',
         text: persistence.comparePreVote,
         run: async () =>
-          (await import('../../features/clusterSettings/compareSettings.ts')).compareSettings(app, {
+          (await import('../../session/comparison/compareSettings.ts')).compareSettings(app, {
             ...run.scenario,
             preVote: !run.scenario.preVote,
           }),

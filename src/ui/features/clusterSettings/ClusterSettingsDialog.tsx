@@ -19,11 +19,11 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { compareSettings } from '../../session/comparison/compareSettings.ts';
+import { describeSettings } from '../../session/comparison/describeSettings.ts';
 import { inheritedKind, newClusterKind } from '../../session/inheritedKind.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 import styles from './ClusterSettingsDialog.module.css';
-import { compareSettings } from './compareSettings.ts';
-import { describeSettings } from './describeSettings.ts';
 import { NetworkField } from './NetworkField.tsx';
 import { SettingField } from './SettingField.tsx';
 

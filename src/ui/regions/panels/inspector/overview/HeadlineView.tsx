@@ -2,9 +2,11 @@
 import { deepEqual } from '../../../../../base/index.ts';
 import { headlineQuestions } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
-import { useFrame, useRun } from '../../../../core/hooks.ts';
+import { useFrame, useRun, useRunState } from '../../../../core/hooks.ts';
+import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { useExplanation } from '../../../headline/useExplanation.ts';
 import { ViewHeader } from '../parts/parts.tsx';
+import { OptionEffects } from '../why/OptionEffects.tsx';
 import { Why } from '../why/Why.tsx';
 
 export function HeadlineView() {
@@ -12,12 +14,13 @@ export function HeadlineView() {
   const run = useRun();
   const explanation = useExplanation();
   const subjects = useFrame((frame) => headlineQuestions(frame, explanation, run.journal()), deepEqual);
+  const revision = useRunState((state) => state.revision);
+  const effects = useHistoryQuery(`${revision}`, (history, now) => history.query('optionEffects', now));
+  const [first, ...others] = subjects.map((subject) => <Why key={JSON.stringify(subject)} subject={subject} hidesOptionEffects />);
   return (
     <>
       <ViewHeader title={headline.statement(explanation)}>{headline.why(explanation.why)}</ViewHeader>
-      {subjects.map((subject) => (
-        <Why key={JSON.stringify(subject)} subject={subject} />
-      ))}
+      {[first, <OptionEffects key="options" effects={effects ?? []} />, ...others]}
     </>
   );
 }

@@ -7,17 +7,24 @@ import { ChunkError } from '../../../../components/ChunkError.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrameValue, useRunState } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
+import { OptionEffects } from './OptionEffects.tsx';
 import { useFollowCause } from './useFollowCause.ts';
 import { useWhyTexts } from './useWhyTexts.ts';
 import styles from './Why.module.css';
 
-/** Renders its own heading, which is the question, and nothing while there is no answer. */
-export function Why({ subject }: { readonly subject: WhySubject }): ReactNode {
-  // The key discards the previous subject's answer and its open questions.
-  return <Explanation key={JSON.stringify(subject)} subject={subject} />;
+interface WhyProps {
+  readonly subject: WhySubject;
+  /** For a view that shows them once for several answers. */
+  readonly hidesOptionEffects?: boolean;
 }
 
-function Explanation({ subject, isNested = false }: { readonly subject: WhySubject; readonly isNested?: boolean }) {
+/** Renders its own heading, which is the question, and nothing while there is no answer. */
+export function Why(props: WhyProps): ReactNode {
+  // The key discards the previous subject's answer and its open questions.
+  return <Explanation key={JSON.stringify(props.subject)} {...props} />;
+}
+
+function Explanation({ subject, hidesOptionEffects = false, isNested = false }: WhyProps & { readonly isNested?: boolean }) {
   const texts = useWhyTexts();
   const headingId = useId();
   const [showsChain, setShowsChain] = useState(false);
@@ -52,6 +59,7 @@ function Explanation({ subject, isNested = false }: { readonly subject: WhySubje
           )}
         </div>
       )}
+      {!hidesOptionEffects && <OptionEffects effects={answer.optionEffects} isNested />}
       {answer.election !== undefined && <OtherCandidates key={answer.election.term} election={answer.election} />}
     </section>
   );
@@ -120,7 +128,9 @@ function OtherCandidates({ election: { term, winner, others } }: { readonly elec
         ))}
       </div>
       <div aria-live="polite">
-        {chosen !== 0 && <Explanation key={chosen} subject={{ type: 'election', term, other: chosen }} isNested />}
+        {chosen !== 0 && (
+          <Explanation key={chosen} subject={{ type: 'election', term, other: chosen }} hidesOptionEffects isNested />
+        )}
       </div>
     </>
   );
