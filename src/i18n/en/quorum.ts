@@ -107,7 +107,7 @@ export const quorum = {
   /** A leader still exists but has no quorum. */
   staleLeader: (leader: string) => `Leader ${leader} has no quorum`,
   timesOutFirst: (name: string) => `${name} times out first.`,
-  noLeaderWhy: 'Election timeouts are randomized, so that one member usually starts its election before the others.',
+  noLeaderWhy: 'Timeouts are normally randomized, so that one member usually starts its election before the others.',
 
   hearsNoQuorumBold: 'Too few responses reach it.',
   hearsNoQuorumWhy: 'Its followers still get heartbeats, so they start no election.',

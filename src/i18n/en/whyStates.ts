@@ -32,7 +32,7 @@ export const whyStates: SentenceTable<StateReason> = {
   ],
   firstTimer: ({ member, resetAt, dueAt, next }, { name, clock }) => [
     `${name(member)}’s election timer has run since ${clock(resetAt)} and is due at ${clock(dueAt)}${next === undefined ? '' : `; the next is ${name(next.member)}’s, at ${clock(next.dueAt)}`}.`,
-    'Election timeouts are randomized, so that one candidate usually wins before another starts.',
+    'Timeouts are normally randomized, so that one candidate usually wins before another starts.',
   ],
   laterTerm: ({ member, term, ahead, accepting }, w) => [
     `${w.name(member)} leads term ${term}, but ${listWithVerb(ahead.map(w.name), 'is in a later term and ignores', 'are in a later term and ignore')} its entries.`,
@@ -74,7 +74,7 @@ export const whyStates: SentenceTable<StateReason> = {
   timedOutLater: ({ winner, other, at, timeout, otherTimeout, left }, { name, clock }) => [
     timeout === 0
       ? `The user triggered ${name(winner)}’s election timeout at ${clock(at)}.`
-      : `${name(winner)} timed out before ${name(other)}: its randomized election timer of ${duration(timeout)} expired at ${clock(at)}.`,
+      : `${name(winner)} timed out before ${name(other)}: its election timer of ${duration(timeout)} expired at ${clock(at)}.`,
     `${name(other)}’s timer of ${duration(otherTimeout)} still had ${duration(left)} to run.`,
   ],
   outvoted({ winner, other, lag, isPreVote, granted }, w) {

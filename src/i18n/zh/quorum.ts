@@ -89,7 +89,7 @@ export const quorum: typeof english = {
   noLeader: '当前没有 Leader',
   staleLeader: (leader) => `Leader ${leader} 已失去多数派`,
   timesOutFirst: (name) => `${name} 将最先超时。`,
-  noLeaderWhy: '选举超时是随机的，所以通常只有一个节点先发起选举。',
+  noLeaderWhy: '选举超时默认是随机的，所以通常只有一个节点先发起选举。',
 
   hearsNoQuorumBold: '它收到的响应不够。',
   hearsNoQuorumWhy: 'Follower 还能收到心跳，不会发起选举。',

@@ -23,7 +23,7 @@ export const whyStates: SentenceTable<StateReason> = {
   ],
   firstTimer: ({ member, resetAt, dueAt, next }, { name, clock }) => [
     `${name(member)} 的选举计时器从 ${clock(resetAt)} 开始计时，${clock(dueAt)} 到期${next === undefined ? '' : `；其次是 ${name(next.member)}，${clock(next.dueAt)} 到期`}。`,
-    '选举超时是随机的，这样通常在其他节点参选之前就已有 Candidate 当选。',
+    '选举超时默认是随机的，这样通常在其他节点参选之前就已有 Candidate 当选。',
   ],
   laterTerm: ({ member, term, ahead, accepting }, w) => [
     `${w.name(member)} 是任期 ${term} 的 Leader，但 ${names(ahead, w)} 已进入更高的任期，会忽略它发来的日志。`,
@@ -66,7 +66,7 @@ export const whyStates: SentenceTable<StateReason> = {
   timedOutLater: ({ winner, other, at, timeout, otherTimeout, left }, { name, clock }) => [
     timeout === 0
       ? `用户在 ${clock(at)} 触发了 ${name(winner)} 的选举超时。`
-      : `${name(winner)} 比 ${name(other)} 先超时：它随机选到的选举超时是 ${duration(timeout)}，在 ${clock(at)} 到期。`,
+      : `${name(winner)} 比 ${name(other)} 先超时：它这次的选举超时是 ${duration(timeout)}，在 ${clock(at)} 到期。`,
     `${name(other)} 的选举超时是 ${duration(otherTimeout)}，当时还剩 ${duration(left)}。`,
   ],
   outvoted({ winner, other, lag, isPreVote, granted }, w) {

@@ -60,12 +60,12 @@ it('an election after the leader has crashed', () => {
       ],
       [
         "Why did n3 win term 2 and not n2?",
-        "n3 timed out before n2: its randomized election timer of 1.2 s expired at 00:05.054. n2’s timer of 1.4 s still had 218 ms to run. [Raft §5.2]",
+        "n3 timed out before n2: its election timer of 1.2 s expired at 00:05.054. n2’s timer of 1.4 s still had 218 ms to run. [Raft §5.2]",
         "← User action: n1 crashed.",
       ],
       [
         "任期 2 为什么是 n3 当选，而不是 n2？",
-        "n3 比 n2 先超时：它随机选到的选举超时是 1.2 s，在 00:05.054 到期。n2 的选举超时是 1.4 s，当时还剩 218 ms。 [Raft 论文 §5.2]",
+        "n3 比 n2 先超时：它这次的选举超时是 1.2 s，在 00:05.054 到期。n2 的选举超时是 1.4 s，当时还剩 218 ms。 [Raft 论文 §5.2]",
         "← 用户操作：n1 已宕机。",
       ],
       [
@@ -94,7 +94,7 @@ it('two candidates in one term', () => {
       ],
       [
         "Why did n3 win term 3 and not n2?",
-        "n3 timed out before n2: its randomized election timer of 1.2 s expired at 00:05.154. n2’s timer of 1.4 s still had 218 ms to run. [Raft §5.2]",
+        "n3 timed out before n2: its election timer of 1.2 s expired at 00:05.154. n2’s timer of 1.4 s still had 218 ms to run. [Raft §5.2]",
         "← User action: 4 members timed out together.",
       ],
     ]
@@ -161,7 +161,7 @@ it('Figure 7: a longer log does not win', () => {
     [
       [
         "Why did n1 win term 8 and not n7?",
-        "n1 timed out before n7: its randomized election timer of 1 s expired at 00:00.925. n7’s timer of 1.9 s still had 908 ms to run. [Raft §5.2]",
+        "n1 timed out before n7: its election timer of 1 s expired at 00:00.925. n7’s timer of 1.9 s still had 908 ms to run. [Raft §5.2]",
         "At 00:00.925: n7’s log ends at index 11 (term 3), behind n1’s at index 10 (term 6). Voters reject a log that is behind their own, so it can get only 1 vote (n7), and a quorum is 4 of 7. [Raft §5.4.1]",
         "← The cluster started.",
       ],
