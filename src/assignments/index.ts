@@ -8,6 +8,7 @@ export {
   writeDocumentFile,
 } from './documents.ts';
 export { digestOf } from './format.ts';
+export { withAssignmentJson } from './homeworkFile.ts';
 export { inLanguage } from './inLanguage.ts';
 export {
   answerCountOf,

@@ -5,6 +5,7 @@
 import { type Bytes, bytesOfOctets, fail, octetsOf, readText, utf8Encode } from '../../base/index.ts';
 import { MAX_FILE_BYTES } from '../../runs/index.ts';
 import { documentLinkReader } from '../documents.ts';
+import { assignmentJsonOf } from '../homeworkFile.ts';
 import type { DocumentError, Received } from '../model.ts';
 import { decodeText, isUtf16 } from './decodeText.ts';
 import { isSystemFile, readFolder } from './folder.ts';
@@ -85,6 +86,8 @@ async function readData(data: Uint8Array, readContext: ReadContext): Results {
     return json.ok ? readTexts(source, [json.value], budget) : failedInput(source, { code: 'encoding', problem: json.error });
   }
   const text = decodeText(data);
+  const homework = assignmentJsonOf(text);
+  if (homework !== undefined) return readTexts(source, [homework], budget);
   return readTexts(source, hasMarkup(text) ? [await textOfHtml(text), text] : withFieldLinks(text), budget);
 }
 

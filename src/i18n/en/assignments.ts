@@ -11,6 +11,7 @@ export const assignments = {
   receivedAt: (date: string) => `Received ${date}`,
   unreadable: 'The stored copy cannot be read. Open its link or file.',
   open: 'Open',
+  showFile: 'File',
   showLink: 'Link',
   grade: 'Grade',
   gradeSubmissions: 'Grade submissions',
@@ -49,16 +50,20 @@ export const assignments = {
     count === 0 ? 'No tasks yet' : `${count} ${count === 1 ? 'task' : 'tasks'}, about ${minutes} min`,
   clear: 'Clear',
   undoClear: 'Undo',
+  createFile: 'Create file',
   create: 'Create link',
   needsTasks: (max: number) => `Choose 1 to ${max} tasks.`,
   needsTitle: 'Enter a title.',
   invalidQuestion: (number: number) => `Question ${number} needs a text, two answers and a right one.`,
 
-  sendToStudents: 'Send your students the link, or the file, which they drop on the page.',
+  sendToStudents: (hasLink: boolean) =>
+    hasLink
+      ? 'Send your students the link, or the file, which they drop on the page.'
+      : 'Send your students the HTML file. If they have etcdscope already, the assignment’s file is enough: they drop it on the page.',
   keepFile:
     'This browser remembers the assignment. To grade anywhere else, you need its file or link. Any change makes a new assignment.',
   mustKeepFile: 'This browser could not store the assignment. Save the file: you need it for grading.',
-  answersInLink: 'A determined student can read the right answers out of the link. Challenges are verified by replay.',
+  answersInLink: 'A determined student can read the right answers out of the link or file. Challenges are verified by replay.',
   back: 'Back',
   tryAsStudent: 'Open as a student',
   saveFile: 'Save as file',
@@ -106,7 +111,8 @@ export const assignments = {
   stillOpen: 'Still open. You can hand in without these:',
   name: 'Your name',
   needsName: 'Enter your name to get your file and link.',
-  sendToTeacher: 'Send your teacher the link or the file; the page sends nothing. If you continue afterwards, hand in again.',
+  sendToTeacher: (hasLink: boolean) =>
+    `${hasLink ? 'Send your teacher the link or the file' : 'Save your answers as a file, and send that to your teacher'}; the page sends nothing. If you continue afterwards, hand in again.`,
 };
 
 export const assignmentMessages = lazyGroup('assignments', assignments);

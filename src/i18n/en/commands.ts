@@ -21,6 +21,7 @@ export const commands = {
   memberChanges: { promote: 'Promote a learner', replace: 'Replace a member', remove: 'Remove a member' },
   clients: 'Clients',
   needsLocalServer: 'Only available when etcdscope is served from your own machine',
+  openLink: 'Open a link…',
   practice: 'Practice…',
   practiceNote: 'Exercises in which you are the member',
   grade: 'Grade submissions…',

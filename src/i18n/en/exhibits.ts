@@ -107,7 +107,7 @@ export const exhibits = {
     portsStep: 'Open the cluster’s ports.',
     portsOpen: 'Open. The program now has their addresses.',
     hosted:
-      'A hosted page cannot open ports. On a computer with Node.js, run this in etcdscope’s source directory, open the address that it prints, and return to this demonstration there:',
+      'This page cannot open ports. On a computer with Node.js, run this in etcdscope’s source directory, open the address that it prints, and return to this demonstration there:',
     saveStep: 'Copy the program, and save it as main.go in a new directory.',
     runStep: 'Install Go, and run in that directory:',
     proxy: 'If the download times out, set GOPROXY to a mirror near you.',

@@ -7,7 +7,9 @@ export const savedRuns = {
   save: 'Save',
   suggested: (members: string, clock: string) => `${members}, ${clock}`,
   list: 'Saved runs',
-  none: 'Saved runs stay in this browser and reopen where you left off.',
+  whereOnDisk:
+    'Saved runs stay in this browser, not in the HTML file. Moving or renaming that file may hide them. To take a run with you, save it as a file.',
+  where: 'Saved runs stay in this browser and reopen where you left off.',
   duration: (clock: string) => `duration ${clock}`,
   unnamed: 'Untitled',
   more: (name: string) => `${name}: rename, save as a file, delete`,

@@ -26,7 +26,27 @@ export const share = {
   local: 'This page is served from localhost, so the link works only on this machine. To share with others, send the file.',
   network: (host: string) => `The link opens on any device in your network that can reach ${host}, while etcdscope runs here.`,
   networkAddress: 'Network address',
-  published: (host: string) => `This page is served from localhost, so the link points to the public site at ${host}.`,
+  published: {
+    localhost: (host: string) => `This page is served from localhost, so the link points to the public site at ${host}.`,
+    disk: (host: string) => `This page was opened from a file, so the link points to the public site at ${host}.`,
+  },
+  fileOnly:
+    'This page was opened from a file, so it has no address for a link. Send the run as a file, which opens when dropped on etcdscope.',
+  openLink: {
+    title: 'Open a link',
+    intro: 'Paste a link from any copy of etcdscope. It opens here, without contacting the site that it names.',
+    open: 'Open',
+    unknown: 'This is not a link to a run, lesson, scene, assignment or submission. Check that you copied all of it.',
+  },
+  singleFile: {
+    plain: { save: 'Download etcdscope.html', note: 'etcdscope in one file. It opens by double-click, and needs no network.' },
+    homework: {
+      save: 'Save with etcdscope (.html)',
+      note: 'One file that opens on this assignment by double-click. Students need only a browser.',
+    },
+    loading: 'Preparing the file…',
+    failed: 'The file could not be made. If you are offline, connect and try again.',
+  },
   /** @param clock the time up to which the replay is known to match, or '' if none */
   diverges: (clock: string) =>
     `${clock === '' ? 'This run differs' : `After ${clock} this run differs`} from the saved one, because etcdscope has changed since.`,

@@ -11,6 +11,7 @@ export const assignments: typeof english = {
   receivedAt: (date) => `${date} 收到`,
   unreadable: '无法读取保存的副本，请打开原链接或文件。',
   open: '打开',
+  showFile: '文件',
   showLink: '链接',
   grade: '批改',
   gradeSubmissions: '批改作业',
@@ -47,15 +48,19 @@ export const assignments: typeof english = {
   size: (count, minutes) => (count === 0 ? '还没有任务' : `${count} 项任务，约 ${minutes} 分钟`),
   clear: '清空',
   undoClear: '撤销',
+  createFile: '生成文件',
   create: '生成链接',
   needsTasks: (most) => `请选择 1 到 ${most} 项任务。`,
   needsTitle: '请填写标题。',
   invalidQuestion: (number) => `第 ${number} 题需要题干、至少两个选项和正确答案。`,
 
-  sendToStudents: '把链接发给学生；也可以发文件，让学生拖到页面上。',
+  sendToStudents: (hasLink) =>
+    hasLink
+      ? '把链接发给学生；也可以发文件，让学生拖到页面上。'
+      : '把 HTML 文件发给学生。如果学生已有 etcdscope，也可以只发作业文件，让他们拖到页面上。',
   keepFile: '作业已保存在此浏览器中。换设备批改时需要作业文件或链接。内容一旦改动，就是另一份作业。',
   mustKeepFile: '此浏览器无法保存这份作业。请保存文件，批改时要用。',
-  answersInLink: '有心的学生可以从链接中解出正确答案。挑战的结果则会通过重放验证。',
+  answersInLink: '有心的学生可以从链接或文件中解出正确答案。挑战的结果则会通过重放验证。',
   back: '返回',
   tryAsStudent: '以学生身份打开',
   saveFile: '保存为文件',
@@ -96,5 +101,6 @@ export const assignments: typeof english = {
   stillOpen: '以下任务尚未完成，你仍然可以交作业：',
   name: '姓名',
   needsName: '填写姓名后即可生成文件和链接。',
-  sendToTeacher: '请把链接或文件发给老师，页面不会自动发送。之后如果继续作答，需要重新交一次。',
+  sendToTeacher: (hasLink) =>
+    `请把${hasLink ? '链接或文件' : '答案保存为文件后'}发给老师，页面不会自动发送。之后如果继续作答，需要重新交一次。`,
 };

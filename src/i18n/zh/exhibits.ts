@@ -101,7 +101,7 @@ export const exhibits: typeof english = {
     portsStep: '开放集群的端口。',
     portsOpen: '已开放，地址已填入上面的程序。',
     hosted:
-      '在线页面无法开放端口。请在装有 Node.js 的电脑上，进入 etcdscope 源码目录执行这条命令，打开它输出的网址，再回到这个演示：',
+      '当前页面无法开放端口。请在装有 Node.js 的电脑上，进入 etcdscope 源码目录执行这条命令，打开它输出的网址，再回到这个演示：',
     saveStep: '复制代码，在一个新目录中保存为 main.go。',
     runStep: '安装 Go，然后在该目录中执行：',
     proxy: '如果下载超时，先执行 go env -w GOPROXY=https://goproxy.cn,direct',

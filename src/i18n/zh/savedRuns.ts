@@ -7,7 +7,9 @@ export const savedRuns: typeof english = {
   save: '保存',
   suggested: (members, clock) => `${members}，${clock}`,
   list: '已保存的运行记录',
-  none: '运行记录保存在当前浏览器中，打开后会回到保存时的位置。',
+  whereOnDisk:
+    '运行记录保存在当前浏览器中，不在这个 HTML 文件里。移动或重命名该文件后，记录可能不再显示。如需带走，请把记录存为文件。',
+  where: '运行记录保存在当前浏览器中，打开后会回到保存时的位置。',
   duration: (clock) => `时长 ${clock}`,
   unnamed: '未命名',
   more: (name) => `${name}：重命名、存为文件、删除`,

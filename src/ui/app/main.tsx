@@ -13,6 +13,7 @@ import { installFonts, WEB_FONTS } from '../core/fonts/webFonts.ts';
 import { blockInputMethodKeys } from '../core/keyEvents.ts';
 import { afterFirstPaint, deferLazyChunks } from '../core/lazy/afterFirstPaint.ts';
 import { type StartRun, whenStarted } from '../core/stores/runs.ts';
+import { embeddedAssignment, thisCopy } from '../core/thisCopy.ts';
 import { loadClass } from '../learn/classroom/storedClass.ts';
 import { runParamOf } from '../persistence/importExport/runLink.ts';
 import { selectSeededKeys, WEB_STORAGE } from '../persistence/storage.ts';
@@ -51,7 +52,7 @@ if (canStart && notes !== undefined)
     ({ mountPresenterNotes }) => mountPresenterNotes(element, notes),
     reportError,
   );
-else if (canStart && isLive)
+else if (canStart && isLive && thisCopy().isSite)
   import('../pages/live/mountLivePage.tsx').then(({ mountLivePage }) => mountLivePage(createRoot(element)), reportError);
 else if (canStart) {
   const start: StartRun = (members, restored, kind) =>
@@ -73,8 +74,9 @@ else if (canStart) {
     if (embed === undefined) recordReplacedRuns(app);
     app.pageState.setState({ isWelcomeOpen: showsWelcome({ search, hash }, app.settings.getState().visits - 1) });
     openLinksOnHashChange(app, embed !== undefined);
+    const homework = hasLink || contentLink ? undefined : embeddedAssignment();
     // An assignment comes first, because it has its own copies of its lessons.
-    const assignmentsOpened = embed === undefined ? openAssignments(app) : undefined;
+    const assignmentsOpened = embed === undefined ? openAssignments(app, homework) : undefined;
     const contentOpened =
       contentLink && assignmentsOpened?.then(() => openLinkedContent(app, contentLink)).catch(app.actions.reportChunkError);
     // A stored or shared run may take long to replay, and its progress bar is a lazy chunk.
@@ -100,6 +102,6 @@ else if (canStart) {
 function precache(app: AppServices): void {
   if (PRELOADED_FONTS === undefined) void loadFontFaces(WEB_FONTS);
   // The development server's files change too often to cache.
-  if (import.meta.env.PROD)
+  if (import.meta.env.PROD && thisCopy().isSite)
     void import('./offline/registerServiceWorker.ts').then(({ registerServiceWorker }) => registerServiceWorker(app));
 }

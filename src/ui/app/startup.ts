@@ -67,15 +67,15 @@ export function openLinksOnHashChange(app: AppServices, isEmbedded: boolean): vo
   });
 }
 
-/** Resumes the tab's assignment, and opens the assignment or submission in the URL. Never rejects. */
-export async function openAssignments(app: AppServices): Promise<void> {
+/** Resumes the tab's assignment, and opens the assignment or submission in the URL, or else that of a homework file. Never rejects. */
+export async function openAssignments(app: AppServices, homework?: string): Promise<void> {
   const { hash } = window.location;
   const link = isDocumentLink(hash) ? hash : undefined;
-  if (link === undefined && WEB_STORAGE.openAssignment.read() === undefined) return;
+  if ((link ?? homework ?? WEB_STORAGE.openAssignment.read()) === undefined) return;
   try {
     const { resumeAssignment } = await import('../learn/assignments/openDocument.ts');
     if (link !== undefined) removeLinkFromUrl();
-    await resumeAssignment(app, link);
+    await resumeAssignment(app, link, homework);
   } catch {
     app.actions.reportChunkError();
   }

@@ -1,8 +1,9 @@
 /**
  * Gives each tab a name of its own, under which its run is persisted. A duplicated tab inherits the name with sessionStorage and must take a
- * new one. Web Locks detect that; on plain http, which has none, a flag in sessionStorage and a BroadcastChannel do.
+ * new one. Web Locks detect that; on plain http and on disk, a flag in sessionStorage and a BroadcastChannel do.
  */
 import { randomId } from '../core/stores/recentRuns.ts';
+import { thisCopy } from '../core/thisCopy.ts';
 import { WEB_STORAGE } from './storage.ts';
 
 const { tabName, tabNameInUse } = WEB_STORAGE;
@@ -53,9 +54,9 @@ export async function acquireTabName(before: string | undefined): Promise<string
   return name;
 }
 
-/** Undefined outside a secure context, although the type says otherwise. */
+/** Undefined where tabs do not share them, and outside a secure context, although the type says otherwise. */
 function webLocks(): LockManager | undefined {
-  return navigator.locks ?? undefined;
+  return thisCopy().sharesLocks ? (navigator.locks ?? undefined) : undefined;
 }
 
 /** Exported for tests. @returns false if another tab holds the lock */

@@ -22,7 +22,7 @@ import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
 import { DOCK_TABS, isDockTabVisible, MAXIMIZABLE_REGIONS } from '../../core/stores/workbench.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
-import { isLocalHost } from '../../persistence/importExport/runLink.ts';
+import { thisCopy } from '../../core/thisCopy.ts';
 import { distinctNames } from '../../session/branches/branchNames.ts';
 import { describeSettings } from '../../session/comparison/describeSettings.ts';
 import { resetCluster, swapRuns } from '../../session/replaceRun.ts';
@@ -86,7 +86,7 @@ const cluster: CommandGroup = (context) => {
       }),
     ]),
     ...section(chrome.faults, [chaos(context)]),
-    ...section(text.clients, [workload(context), realClients(context)]),
+    ...section(text.clients, [workload(context), thisCopy().isSite && realClients(context)]),
   ];
 };
 
@@ -143,6 +143,7 @@ const runs: CommandGroup = ({ app, messages }) => {
     { id: 'save', text: text.save, run: () => open('savedRuns') },
     { id: 'library', text: persistence.savedRuns, run: () => open('savedRuns') },
     { id: 'open', text: persistence.openRun, run: () => openFile(app) },
+    { id: 'openLink', text: text.openLink, run: () => open('openLink') },
     { id: 'image', text: persistence.exportImage, run: () => open('imageExport') },
     !isInAssignment(app) && { id: 'mark', text: persistence.addAnnotation, keys: 'M', run: app.actions.editAnnotation },
     !isInAssignment(app) && {
@@ -319,8 +320,7 @@ function realClients({ app, messages }: PageCommandContext): PageCommand {
   const { needsLocalServer } = commandMessages(messages);
   const { portBridge } = app.pageState.getState();
   const item = { id: 'outside', text: open, chosen: portBridge !== undefined, isToggle: true };
-  if (!isLocalHost(window.location.hostname))
-    return { ...item, note: needsLocalServer, run: () => app.actions.refuse(needsLocalServer) };
+  if (!thisCopy().mayHaveLocalServer) return { ...item, note: needsLocalServer, run: () => app.actions.refuse(needsLocalServer) };
   const connect = async () => (await import('../../features/externalClients/portBridge.ts')).openPortBridge(app);
   return { ...item, note: openNote, run: portBridge?.close ?? connect };
 }

@@ -7,7 +7,7 @@ const VIEW = /^(presentationMode|light|dark|black|system|en|zh|search|send|help)
 /** The ids of the rows that stay, by the id of their menu or palette group. */
 const OFFERED: Readonly<Record<string, RegExp>> = {
   cluster: /^(\d+|reset|restore)$/,
-  runs: /^(save|library|open|backToMyRun|goBack)$/,
+  runs: /^(save|library|open|openLink|backToMyRun|goBack)$/,
   view: VIEW,
   more: VIEW,
   ...Object.fromEntries(

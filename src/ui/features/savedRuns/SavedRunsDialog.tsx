@@ -9,6 +9,7 @@ import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useOverlay, useRun } from '../../core/hooks.ts';
+import { thisCopy } from '../../core/thisCopy.ts';
 import { MAX_NAME_LENGTH } from '../../persistence/savedRunSummary.ts';
 import { RecentRunList } from './RecentRunList.tsx';
 import { SavedRunItem } from './SavedRunItem.tsx';
@@ -42,7 +43,9 @@ export function SavedRunsDialog() {
             <Button onClick={() => void library.exportAll()}>{messages.exportAll}</Button>
           </p>
         )}
-        {Array.isArray(summaries) && saved.length === 0 && !hasRuns && <p className={styles.note}>{messages.none}</p>}
+        {Array.isArray(summaries) && (
+          <p className={styles.note}>{thisCopy().place === 'disk' ? messages.whereOnDisk : messages.where}</p>
+        )}
         {saved.length > 0 && (
           <section className={styles.section}>
             <h3 id="saved-runs">{messages.list}</h3>

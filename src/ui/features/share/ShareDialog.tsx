@@ -1,4 +1,4 @@
-/** The share dialog: offers the current state of the run as a link, a QR code and a file. */
+/** The share dialog: offers the current state of the run as a file and, if this copy makes links, as a link and a QR code. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { formatRunReadError, shareMessages } from '../../../i18n/index.ts';
 import { playingChallenge } from '../../../lessons/index.ts';
@@ -12,10 +12,11 @@ import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useRun } from '../../core/hooks.ts';
 import { useIsOperatorView } from '../../core/operatorView.ts';
 import { download } from '../../core/stores/downloadFile.ts';
+import { thisCopy } from '../../core/thisCopy.ts';
 import { exportToPlayhead, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
 import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
-import { canonicalUrl, isLocalHost, runLinkUrl } from '../../persistence/importExport/runLink.ts';
+import { runLinkUrl } from '../../persistence/importExport/runLink.ts';
 import { challengeOfRun } from '../../session/challengeOfRun.ts';
 import { fetchNetworkUrls } from './networkUrls.ts';
 import { QrCode } from './QrCode.tsx';
@@ -49,14 +50,16 @@ export function ShareDialog() {
   const [networkUrls, setNetworkUrls] = useState<readonly string[]>();
   const [chosenUrl, chooseUrl] = useState<string>();
   const networkUrl = chosenUrl ?? networkUrls?.[0];
+  const pageUrl = networkUrl ?? thisCopy().linkUrl;
+  const noLinkReason = pageUrl === undefined ? messages.fileOnly : link === 'tooLong' ? messages.tooLong : undefined;
+  const shownLink = noLinkReason === undefined ? link : undefined;
   useEffect(() => void fetchNetworkUrls().then(setNetworkUrls), []);
   const close = () => overlay.getState().close('share');
   useEffect(() => {
-    if (networkUrls === undefined) return;
+    if (networkUrls === undefined || pageUrl === undefined) return;
     Promise.all([loadRunFormat(), addResultDigests(run, sharedRun, DIGEST_TIMEOUT_MS.link)]).then(
       ([format, digested]) => {
-        const linkWith = (address: string) =>
-          runLinkUrl(window.location, address, networkUrl ?? canonicalUrl(document), switchesOf(run.scenario));
+        const linkWith = (address: string) => runLinkUrl(pageUrl, address, switchesOf(run.scenario));
         setLink(buildShareLink(format, digested, linkWith) ?? 'tooLong');
       },
       () => {
@@ -64,15 +67,15 @@ export function ShareDialog() {
         actions.reportChunkError();
       },
     );
-  }, [run, sharedRun, actions, overlay, networkUrls, networkUrl]);
+  }, [run, sharedRun, actions, overlay, networkUrls, pageUrl]);
   return (
     <Dialog labelledBy="send-title" size="content" onClose={close}>
       <DialogHeader id="send-title" title={title} close={messages.close} onClose={close} />
-      {link !== undefined && (
+      {(shownLink ?? noLinkReason) !== undefined && (
         <div className={styles.content}>
-          {link === 'tooLong' ? undefined : <LinkQrCode link={link} />}
+          {shownLink !== undefined && <LinkQrCode link={shownLink} />}
           <div className={styles.actions}>
-            <p>{link === 'tooLong' ? messages.tooLong : intro}</p>
+            <p>{noLinkReason ?? intro}</p>
             {challenge && (
               <label>
                 <input type="checkbox" checked={hasAttempt} onChange={(event) => setHasAttempt(event.target.checked)} />{' '}
@@ -87,11 +90,11 @@ export function ShareDialog() {
             )}
             {hasBranches && start === undefined && <p>{messages.activeBranchOnly}</p>}
             {networkUrl === undefined ? (
-              isLocalHost(window.location.hostname) && <LocalhostNotice />
+              <LinkTargetNotice />
             ) : (
               <NetworkChoice urls={networkUrls ?? []} chosen={networkUrl} onChoose={chooseUrl} />
             )}
-            {link !== 'tooLong' && <LinkField link={link} />}
+            {shownLink !== undefined && <LinkField link={shownLink} />}
             <SaveFileButton sharedRun={start ?? (isWhole ? fromStart : whole)} />
             {!isOperatorView && <Button onClick={() => overlay.getState().open('imageExport')}>{messages.exportImage}</Button>}
           </div>
@@ -135,13 +138,15 @@ function useShareMessages() {
   return shareMessages(useMessages());
 }
 
-/** Notice for a page on a loopback address, which other machines cannot reach. */
-function LocalhostNotice() {
+/** Notice for a page that other machines cannot reach. */
+function LinkTargetNotice() {
   const messages = useShareMessages();
-  const published = canonicalUrl(document);
+  const { place, linkUrl, hasLocalLinks } = thisCopy();
+  if (place === 'host' || linkUrl === undefined) return undefined;
+  const published = hasLocalLinks ? undefined : linkUrl;
   return (
     <p className={styles.local} data-published={published}>
-      {published === undefined ? messages.local : messages.published(new URL(published).host)}
+      {published === undefined ? messages.local : messages.published[place](new URL(published).host)}
     </p>
   );
 }

@@ -8,6 +8,7 @@ import { Button } from '../../components/Button.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
+import { thisCopy } from '../../core/thisCopy.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { type AssignmentDraft, EMPTY_DRAFT, isDraftStored, loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
 import styles from './Assignments.module.css';
@@ -96,7 +97,7 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
           </Button>
         )}
         <Button kind="primary" onClick={create}>
-          {texts.create}
+          {thisCopy().linkUrl === undefined ? texts.createFile : texts.create}
         </Button>
       </footer>
     </>

@@ -6,7 +6,10 @@ import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
+import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { thisCopy } from '../../core/thisCopy.ts';
+import { safeFileName } from '../../persistence/importExport/runFile.ts';
 import { storeAssignment } from '../../persistence/storedAssignments.ts';
 import { AssignmentForm } from './AssignmentForm.tsx';
 import styles from './Assignments.module.css';
@@ -40,8 +43,9 @@ export function AssignmentsDialog() {
           </>
         ) : (
           <>
-            <p className={content.intro}>{texts.sendToStudents}</p>
+            <p className={content.intro}>{texts.sendToStudents(thisCopy().linkUrl !== undefined)}</p>
             <DocumentExport content={created.assignment} />
+            <SingleFileOffer name={safeFileName(title) || 'homework'} assignment={created.assignment} />
             <p className={created.isStored ? content.intro : styles.warning}>
               {created.isStored ? texts.keepFile : texts.mustKeepFile}
             </p>

@@ -1,4 +1,4 @@
-/** Offers an assignment or a submission as a link and as a file. */
+/** Offers an assignment or a submission as a file and, if this copy makes links, as a link. */
 import { useMemo, useRef, useState } from 'react';
 import {
   type Assignment,
@@ -13,8 +13,8 @@ import { CopyButton } from '../../components/CopyButton.tsx';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import { download } from '../../core/stores/downloadFile.ts';
+import { thisCopy } from '../../core/thisCopy.ts';
 import { safeFileName } from '../../persistence/importExport/runFile.ts';
-import { isLocalHost } from '../../persistence/importExport/runLink.ts';
 import { usePageUrl } from '../lessons/CopyLinkButton.tsx';
 import styles from './Assignments.module.css';
 
@@ -26,10 +26,11 @@ export function DocumentExport({ content }: { readonly content: Assignment | Sub
   const texts = assignmentMessages(messages);
   const share = shareMessages(messages);
   const pageUrl = usePageUrl();
+  const { linkUrl, hasLocalLinks } = thisCopy();
   const field = useRef<HTMLInputElement>(null);
   const fragment = useMemo(() => encodeDocumentLink(content), [content]);
   const [error, setError] = useState<DocumentError>();
-  const link = fragment.ok ? pageUrl + fragment.value : undefined;
+  const link = fragment.ok && pageUrl !== undefined ? pageUrl + fragment.value : undefined;
   const isSubmission = 'name' in content;
 
   function save(): void {
@@ -57,11 +58,9 @@ export function DocumentExport({ content }: { readonly content: Assignment | Sub
         )}
         <Button onClick={save}>{texts.saveFile}</Button>
       </div>
-      {link === undefined && <p className={styles.warning}>{texts.onlyFile}</p>}
+      {!fragment.ok && pageUrl !== undefined && <p className={styles.warning}>{texts.onlyFile}</p>}
       {link !== undefined && link.length > LONG_LINK && <p className={styles.note}>{texts.longLink(link.length)}</p>}
-      {link !== undefined && !isSubmission && isLocalHost(new URL(pageUrl).hostname) && (
-        <p className={styles.note}>{share.local}</p>
-      )}
+      {link !== undefined && !isSubmission && hasLocalLinks && pageUrl === linkUrl && <p className={styles.note}>{share.local}</p>}
       {error !== undefined && (
         <p className={styles.warning} role="alert">
           {formatDocumentError(messages, error)}

@@ -5,6 +5,7 @@ import { Button } from '../../components/Button.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
+import { thisCopy } from '../../core/thisCopy.ts';
 import styles from './Assignments.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
 import { useAssignmentState } from './currentAssignment.ts';
@@ -43,7 +44,9 @@ export function HandIn({ session, onBack }: { readonly session: AssignmentSessio
         </ol>
       )}
       <NameField session={session} />
-      <p className={content.intro}>{submission.name === '' ? texts.needsName : texts.sendToTeacher}</p>
+      <p className={content.intro}>
+        {submission.name === '' ? texts.needsName : texts.sendToTeacher(thisCopy().linkUrl !== undefined)}
+      </p>
       {submission.name !== '' && <DocumentExport content={submission} />}
       <footer className={styles.foot}>
         <span />

@@ -6,6 +6,7 @@ import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
+import { thisCopy } from '../../core/thisCopy.ts';
 import { loadAssignment, removeAssignment, storedAssignments } from '../../persistence/storedAssignments.ts';
 import styles from './Assignments.module.css';
 import { openAssignment } from './currentAssignment.ts';
@@ -47,7 +48,9 @@ export function StoredAssignmentList({ onShow, onGrade }: StoredAssignmentListPr
               {digest === unreadable ? texts.unreadable : (isOwn ? texts.createdAt : texts.receivedAt)(dates.format(storedAt))}
             </p>
           </div>
-          {isOwn ? button(digest, texts.showLink, onShow) : button(digest, texts.open, (each) => openAssignment(app, each))}
+          {isOwn
+            ? button(digest, thisCopy().linkUrl === undefined ? texts.showFile : texts.showLink, onShow)
+            : button(digest, texts.open, (each) => openAssignment(app, each))}
           {isOwn && button(digest, texts.grade, onGrade)}
           <Button
             kind={removed === digest ? undefined : 'quiet'}

@@ -1,5 +1,5 @@
 /** Opens assignments for the student and submissions for grading, from links and files, and resumes the tab's assignment after a reload. */
-import { readDocuments } from '../../../assignments/index.ts';
+import { digestOf, readDocuments } from '../../../assignments/index.ts';
 import { utf8Encode } from '../../../base/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
@@ -22,17 +22,26 @@ function isGrading({ overlay }: AppServices): boolean {
   return 'grading' in overlay.getState().opened;
 }
 
-async function openDocumentLink(app: AppServices, hash: string): Promise<void> {
+export async function openDocumentLink(app: AppServices, hash: string): Promise<void> {
   const [read] = hash.startsWith('#assignment=') && !isGrading(app) ? readDocuments(utf8Encode(hash)) : [];
   if (read?.ok === true && read.value.type === 'assignment') await openAssignment(app, read.value.assignment);
   else if (read?.ok === false) app.overlay.getState().open('assignmentError', { error: read.error });
   else await (await import('./grading/openGrading.ts')).openGrading(app, { link: hash });
 }
 
-/** @param hash the link that the page was opened with, if any */
-export async function resumeAssignment(app: AppServices, hash: string | undefined): Promise<void> {
+/** After a reload, the tab has already resumed the assignment, and the task list would cover the student's task. */
+async function openHomework(app: AppServices, json: string): Promise<void> {
+  const [read] = readDocuments(utf8Encode(json));
+  if (read?.ok === false) app.overlay.getState().open('assignmentError', { error: read.error });
+  else if (read?.value.type === 'assignment' && digestOf(read.value.assignment) !== WEB_STORAGE.openAssignment.read())
+    await openAssignment(app, read.value.assignment);
+}
+
+/** @param hash the link that the page was opened with, if any @param homework the JSON in a homework file */
+export async function resumeAssignment(app: AppServices, hash: string | undefined, homework?: string): Promise<void> {
   const assignment = loadAssignment(WEB_STORAGE.openAssignment.read() ?? '');
   if (assignment === undefined) WEB_STORAGE.openAssignment.write(undefined);
   else await enterAssignment(app, assignment);
   if (hash !== undefined) await openDocumentLink(app, hash);
+  else if (homework !== undefined) await openHomework(app, homework);
 }

@@ -133,7 +133,7 @@ export function LessonListDialog() {
 
 interface RowProps {
   readonly link: ContentLink;
-  readonly pageUrl: string;
+  readonly pageUrl: string | undefined;
   readonly number?: number;
   readonly title: string;
   readonly notes: readonly (string | false)[];
@@ -152,9 +152,7 @@ function Row({ link: { kind, id }, pageUrl, number, title, notes, isNext, onOpen
         <span className={styles.title}>{title}</span>
         <span className={styles.details}>{notes.filter(Boolean).join(' · ')}</span>
       </button>
-      <span className={styles.link}>
-        <CopyLinkButton link={`${pageUrl}?${kind}=${id}`} />
-      </span>
+      <span className={styles.link}>{pageUrl !== undefined && <CopyLinkButton link={`${pageUrl}?${kind}=${id}`} />}</span>
       {onRestart && (
         <button type="button" className={styles.restart} data-again={id} onClick={onRestart}>
           {messages.startOver}

@@ -1,7 +1,7 @@
 /** Opens the presenter notes in a second window. */
 
 export function notesUrl(name: string): string {
-  return `${window.location.pathname}?notes=${encodeURIComponent(name)}`;
+  return `?notes=${encodeURIComponent(name)}`;
 }
 
 /** Must be called from a click. @returns false if the browser blocked the popup */

@@ -6,9 +6,9 @@ import { exhibitMessages, externalClientsMessages } from '../../../i18n/index.ts
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState } from '../../core/hooks.ts';
+import { thisCopy } from '../../core/thisCopy.ts';
 import { openPortBridge } from '../../features/externalClients/portBridge.ts';
 import { GO_SETUP, GoProgramField } from '../../features/goCode/GoCodeDialog.tsx';
-import { isLocalHost } from '../../persistence/importExport/runLink.ts';
 import shared from './Exhibit.module.css';
 import styles from './GoProgram.module.css';
 
@@ -57,7 +57,7 @@ function PortsStep({ isOpen }: { readonly isOpen: boolean }) {
     app.scheduler.wake();
   }
 
-  if (!isLocalHost(window.location.hostname))
+  if (!thisCopy().mayHaveLocalServer)
     return (
       <>
         {texts.hosted} <code>npm ci &amp;&amp; npm start</code>

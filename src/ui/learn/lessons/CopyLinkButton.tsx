@@ -5,14 +5,14 @@ import { Button } from '../../components/Button.tsx';
 import { copyFieldToClipboard } from '../../components/copyToClipboard.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import { thisCopy } from '../../core/thisCopy.ts';
 import { fetchNetworkUrls } from '../../features/share/networkUrls.ts';
-import { canonicalUrl, pageUrl } from '../../persistence/importExport/runLink.ts';
 
-/** The page's address for other people, chosen as for a shared run. */
-export function usePageUrl(): string {
+/** The page's address for other people, chosen as for a shared run. Undefined: this copy makes no links. */
+export function usePageUrl(): string | undefined {
   const [networkUrl, setNetworkUrl] = useState<string>();
   useEffect(() => void fetchNetworkUrls().then(([first]) => setNetworkUrl(first)), []);
-  return pageUrl(window.location, networkUrl ?? canonicalUrl(document));
+  return networkUrl ?? thisCopy().linkUrl;
 }
 
 export function CopyLinkButton({ link }: { readonly link: string }) {

@@ -23,9 +23,7 @@ export function SceneTaskBar({ id }: { readonly id: string }) {
       <p className={styles.text}>
         <b>{scene.title[language]}</b> <InlineMarkup>{scene.text[language]}</InlineMarkup>
       </p>
-      <span className={styles.link}>
-        <CopyLinkButton link={`${pageUrl}?scene=${id}`} />
-      </span>
+      <span className={styles.link}>{pageUrl !== undefined && <CopyLinkButton link={`${pageUrl}?scene=${id}`} />}</span>
       <CloseButton label={messages.hideTask} title={messages.hideTask} onClick={() => runs.getState().setActivity(SCENE)} />
     </section>
   );

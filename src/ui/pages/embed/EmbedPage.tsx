@@ -6,10 +6,11 @@ import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { hasVisibleFrame, useRun, useRunState } from '../../core/hooks.ts';
 import { isDrill } from '../../core/run/drill.ts';
+import { thisCopy } from '../../core/thisCopy.ts';
 import { useLatestViolation } from '../../core/useLatestViolation.ts';
 import { buildShareLink } from '../../features/share/shareLink.ts';
 import { exportToPlayhead } from '../../persistence/importExport/exportRun.ts';
-import { canonicalUrl, runLinkUrl } from '../../persistence/importExport/runLink.ts';
+import { runLinkUrl } from '../../persistence/importExport/runLink.ts';
 import { ConsolePane } from '../../regions/console/ConsolePane.tsx';
 import { Headline } from '../../regions/headline/Headline.tsx';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
@@ -78,7 +79,8 @@ function OpenInAppButton() {
   }, []);
   const open = () => {
     if (format === undefined) return actions.reportChunkError();
-    const linkWith = (address: string) => runLinkUrl(window.location, address, canonicalUrl(document), switchesOf(run.scenario));
+    const linkWith = (address: string) =>
+      runLinkUrl(thisCopy().linkUrl ?? window.location.pathname, address, switchesOf(run.scenario));
     const moment = exportToPlayhead(run, sessions(run), messages);
     window.open(buildShareLink(format, moment, linkWith) ?? window.location.pathname, '_blank', 'noopener');
   };

@@ -2,12 +2,14 @@
 import type { Bytes, Result } from '../../../base/index.ts';
 import { loadRunFormat, type RunReadError, type SavedRun } from '../../../workers/index.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
+import { thisCopy } from '../../core/thisCopy.ts';
 
 /** Rejects if the format's chunk fails to load. @returns the bytes, or the error that opening the file would give */
 export async function encodeRunFile(run: SavedRun): Promise<Result<Bytes, RunReadError>> {
   const { toRunFile } = await loadRunFormat();
-  // The schema is served beside the page. An editor that cannot reach it only loses completion.
-  return toRunFile(run, (fileName) => new URL(fileName, document.baseURI).href);
+  const base = thisCopy().schemaBaseUrl;
+  // An editor that cannot reach the schema only loses completion.
+  return toRunFile(run, base === undefined ? undefined : (fileName) => new URL(fileName, base).href);
 }
 
 /** Without the extension. File systems allow 255 bytes, and a Chinese character takes three. */

@@ -4,7 +4,7 @@ import { createSession, type SessionState } from '../../../../src/console/index.
 import type { Sessions } from '../../../../src/ui/core/stores/consoles.ts';
 import { exportToPlayhead } from '../../../../src/ui/persistence/importExport/exportRun.ts';
 import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
-import { isLocalHost, runLinkUrl, runParamOf } from '../../../../src/ui/persistence/importExport/runLink.ts';
+import { runLinkUrl, runParamOf } from '../../../../src/ui/persistence/importExport/runLink.ts';
 import type { Action, JournalEntry, Run } from '../../../../src/workers/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
@@ -69,31 +69,9 @@ test('sessions are restored with their history and the active tab', () => {
   expect(importSessions({ tabs: [], front: 0 })).toBeUndefined();
 });
 
-test('a link points to this page, whatever its path, and local hosts are recognized', () => {
-  const place = { origin: 'https://example.org', hostname: 'example.org', pathname: '/raft/' };
-  const link = runLinkUrl(place, '1abc', 'https://example.com/');
+test('a link has the run in its fragment, and names its switches', () => {
+  const link = runLinkUrl('https://example.org/raft/', '1abc');
   expect(link).toBe('https://example.org/raft/#run=1abc');
-  expect(runLinkUrl(place, '2abc', undefined, ['no-fsync', 'local-read'])).toBe(
-    'https://example.org/raft/?unsafe=no-fsync,local-read#run=2abc',
-  );
-  // Other machines cannot reach this host.
-  const own = { origin: 'http://localhost:8080', hostname: 'localhost', pathname: '/' };
-  expect(runLinkUrl(own, '1abc', 'https://example.com/raft/')).toBe('https://example.com/raft/#run=1abc');
-  expect(runLinkUrl(own, '1abc', undefined)).toBe('http://localhost:8080/#run=1abc');
-  expect(runLinkUrl({ origin: 'null', hostname: '', pathname: '/home/a.html' }, '1abc', undefined)).toBe(
-    'file:///home/a.html#run=1abc',
-  );
+  expect(runLinkUrl('/', '2abc', ['no-fsync', 'local-read'])).toBe('/?unsafe=no-fsync,local-read#run=2abc');
   expect([runParamOf(new URL(link).hash), runParamOf('#top'), runParamOf('')]).toEqual(['1abc', undefined, undefined]);
-  const names = [
-    'localhost',
-    '127.0.0.1',
-    '[::1]',
-    'a.localhost',
-    '0.0.0.0',
-    '[::]',
-    '192.168.0.7',
-    'example.org',
-    'localhost.org',
-  ];
-  expect(names.filter(isLocalHost)).toEqual(names.slice(0, 6));
 });

@@ -1,0 +1,61 @@
+/** The dialog that opens a link of another copy of etcdscope in this one. */
+import { type FormEvent, useEffect, useRef, useState } from 'react';
+import { shareMessages } from '../../../i18n/index.ts';
+import controls from '../../components/controls.module.css';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import content from '../../components/dialogContent.module.css';
+import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
+import { importRunLink } from '../../session/importRun.ts';
+import { openLinkedContent } from '../startup.ts';
+import styles from './OpenLinkDialog.module.css';
+import { type PastedLink, readPastedLink } from './pastedLink.ts';
+
+export function OpenLinkDialog() {
+  const app = useApp();
+  const messages = shareMessages(useMessages());
+  const texts = messages.openLink;
+  const field = useRef<HTMLInputElement>(null);
+  const [isUnknown, setUnknown] = useState(false);
+  const close = () => app.overlay.getState().close('openLink');
+  useEffect(() => field.current?.focus(), []);
+
+  function submit(event: FormEvent): void {
+    event.preventDefault();
+    const pasted = readPastedLink(field.current?.value ?? '');
+    setUnknown(pasted === undefined);
+    if (pasted === undefined) return;
+    close();
+    openLink(app, pasted).catch(app.actions.reportChunkError);
+  }
+
+  return (
+    <Dialog labelledBy="open-link-title" size="text" onClose={close}>
+      <DialogHeader id="open-link-title" title={texts.title} close={messages.close} onClose={close} />
+      <p className={content.intro}>{texts.intro}</p>
+      <form className={styles.form} onSubmit={submit}>
+        <input
+          ref={field}
+          className={controls.field}
+          aria-label={messages.link}
+          autoComplete="off"
+          onChange={() => setUnknown(false)}
+        />
+        <button type="submit" className={controls.button} data-kind="primary">
+          {texts.open}
+        </button>
+      </form>
+      {isUnknown && (
+        <p className={content.note} role="alert">
+          {texts.unknown}
+        </p>
+      )}
+    </Dialog>
+  );
+}
+
+async function openLink(app: AppServices, pasted: PastedLink): Promise<void> {
+  if (pasted.type === 'run') await importRunLink(app, pasted.address);
+  else if (pasted.type === 'content') await openLinkedContent(app, pasted.link);
+  else await (await import('../../learn/assignments/openDocument.ts')).openDocumentLink(app, pasted.hash);
+}

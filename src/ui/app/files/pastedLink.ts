@@ -1,0 +1,18 @@
+/** Reads a link of any copy of etcdscope. Its host and path are ignored, and nothing is fetched. */
+import { isDocumentLink, runParamOf } from '../../persistence/importExport/runLink.ts';
+import { readUrlParams, type UrlLink } from '../urlParams.ts';
+
+export type PastedLink =
+  | { readonly type: 'run'; readonly address: string }
+  | { readonly type: 'document'; readonly hash: string }
+  | { readonly type: 'content'; readonly link: UrlLink };
+
+export function readPastedLink(text: string): PastedLink | undefined {
+  const [, search = '', hash = ''] = /^[^?#]*(\?[^#]*)?(#.*)?$/s.exec(text.trim()) ?? [];
+  if (isDocumentLink(hash)) return { type: 'document', hash };
+  // Mail programs wrap long links.
+  const address = runParamOf(hash.replace(/[\s>]/g, ''));
+  if (address !== undefined) return { type: 'run', address };
+  const link = readUrlParams(search).contentLink;
+  return link && { type: 'content', link };
+}

@@ -1,0 +1,29 @@
+/** What the site and the single file can do at each kind of address. */
+import { expect, test } from 'vitest';
+import { abilitiesOf } from '../../../src/ui/core/thisCopy.ts';
+
+const PUBLIC = 'https://example.com/raft/';
+const at = (url: string, isSingleFile: boolean, publishedUrl?: string) =>
+  abilitiesOf({ location: new URL(url), isSingleFile, publishedUrl });
+
+test.each(['file:///home/ann/a.html', 'file://server/ann/a.html', 'content://downloads/ann'])('%s stays private', (url) => {
+  const onDisk = { place: 'disk', isSite: false, mayHaveLocalServer: false, sharesLocks: false, hasLocalLinks: false };
+  expect(at(url, true)).toEqual(onDisk);
+  expect(at(url, true, PUBLIC)).toEqual({ ...onDisk, linkUrl: PUBLIC, schemaBaseUrl: PUBLIC });
+});
+
+test.each(['localhost', '127.0.0.1', '[::1]', '[::]', 'a.localhost', '0.0.0.0'])(
+  'only the site may have a server at %s',
+  (host) => {
+    const url = `http://${host}:8080/`;
+    expect(at(url, false)).toMatchObject({ mayHaveLocalServer: true, linkUrl: url, hasLocalLinks: true });
+    expect(at(url, false, PUBLIC)).toMatchObject({ linkUrl: PUBLIC, hasLocalLinks: false });
+    expect(at(url, true)).toMatchObject({ mayHaveLocalServer: false, isSite: false });
+  },
+);
+
+test.each(['example.org', '192.168.1.2', 'notlocalhost', 'localhost.example.org'])('a copy at %s links to itself', (host) => {
+  const url = `http://${host}/course/a.html`;
+  expect(at(`${url}?seed=1#top`, false, PUBLIC)).toMatchObject({ mayHaveLocalServer: false, linkUrl: url, schemaBaseUrl: url });
+  expect(at(url, true)).toMatchObject({ linkUrl: url, schemaBaseUrl: undefined, sharesLocks: true });
+});
