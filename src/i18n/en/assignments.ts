@@ -56,7 +56,7 @@ export const assignments = {
   needsTitle: 'Enter a title.',
   invalidQuestion: (number: number) => `Question ${number} needs a text, two answers and a right one.`,
 
-  sendToStudents: (hasLink: boolean) =>
+  sendToStudents: (hasLink: boolean): string =>
     hasLink
       ? 'Send your students the link, or the file, which they drop on the page.'
       : 'Send your students the HTML file. If they have etcdscope already, the assignment’s file is enough: they drop it on the page.',

@@ -9,7 +9,7 @@ import type { OverlayId, OverlayProps } from '../core/stores/overlay.ts';
 const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<OverlayProps[Id]>> } = {
   replayProgress: () => import('../features/openRun/ReplayProgress.tsx').then((m) => m.ReplayProgress),
   share: () => import('../features/share/ShareDialog.tsx').then((m) => m.ShareDialog),
-  openLink: () => import('./files/OpenLinkDialog.tsx').then((m) => m.OpenLinkDialog),
+  openLink: () => import('./OpenLinkDialog.tsx').then((m) => m.OpenLinkDialog),
   savedRuns: () => import('../features/savedRuns/SavedRunsDialog.tsx').then((m) => m.SavedRunsDialog),
   lessons: () => import('../learn/catalog/LessonListDialog.tsx').then((m) => m.LessonListDialog),
   imageExport: () => import('../features/imageExport/ImageExportDialog.tsx').then((m) => m.ImageExportDialog),

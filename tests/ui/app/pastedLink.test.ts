@@ -1,6 +1,6 @@
 /** Links of other copies, as people paste them. */
 import { expect, test } from 'vitest';
-import { readPastedLink } from '../../../src/ui/app/files/pastedLink.ts';
+import { readPastedLink } from '../../../src/ui/app/pastedLink.ts';
 
 test.each([
   [' http://localhost:8080/?unsafe=no-fsync#run=1ab\n> cd ', { type: 'run', address: '1abcd' }],

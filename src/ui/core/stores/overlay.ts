@@ -8,7 +8,8 @@ import type { ComparedRun, SameActions } from './branches.ts';
 
 /** The dialogs that a button or menu opens. Opening one closes the others; all other overlays stay open. */
 const EXCLUSIVE_DIALOGS = [
-  'share' | 'openLink',
+  'share',
+  'openLink',
   'savedRuns',
   'lessons',
   'imageExport',

@@ -4,16 +4,17 @@ import type { ReactNode } from 'react';
 import { helpMessages, legendMessages } from '../../../i18n/index.ts';
 import { autoSpeedOf, highestTermLeader } from '../../../view/index.ts';
 import type { Scenario } from '../../../workers/index.ts';
-import { SINGLE_FILE } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { GlossaryList } from '../../components/glossary/GlossaryList.tsx';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { ActionBarIcon, type ActionBarIconName, Icon } from '../../components/Icon.tsx';
+import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatSpeed } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import { SHORTCUTS } from '../../core/shortcutTable.ts';
+import { thisCopy } from '../../core/thisCopy.ts';
 import styles from './HelpDialog.module.css';
 import { LegendSections } from './LegendSections.tsx';
 
@@ -79,6 +80,7 @@ export function HelpDialog() {
         <summary className={styles.heading}>{help.glossary}</summary>
         <GlossaryList />
       </details>
+      <SingleFileOffer name="etcdscope" />
       <p className={styles.intro}>
         <a className={styles.guide} href={documentUrl('THIRD-PARTY-NOTICES.txt')} target="_blank" rel="noreferrer">
           {licences}
@@ -89,7 +91,7 @@ export function HelpDialog() {
 }
 
 function documentUrl(path: string): string {
-  return SINGLE_FILE === undefined ? path : `?file=${path}`;
+  return thisCopy().isSite ? path : `?file=${path}`;
 }
 
 /** Suggests a first action to new users, with a button that stops the leader. */

@@ -1,6 +1,6 @@
 /** Reads a link of any copy of etcdscope. Its host and path are ignored, and nothing is fetched. */
-import { isDocumentLink, runParamOf } from '../../persistence/importExport/runLink.ts';
-import { readUrlParams, type UrlLink } from '../urlParams.ts';
+import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
+import { readUrlParams, type UrlLink } from './urlParams.ts';
 
 export type PastedLink =
   | { readonly type: 'run'; readonly address: string }
