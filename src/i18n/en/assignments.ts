@@ -59,7 +59,7 @@ export const assignments = {
   sendToStudents: (hasLink: boolean): string =>
     hasLink
       ? 'Send your students the link, or the file, which they drop on the page.'
-      : 'Send your students the HTML file. If they have etcdscope already, the assignment’s file is enough: they drop it on the page.',
+      : 'Students who have etcdscope already need only the assignment’s own file, which they drop on the page.',
   keepFile:
     'This browser remembers the assignment. To grade anywhere else, you need its file or link. Any change makes a new assignment.',
   mustKeepFile: 'This browser could not store the assignment. Save the file: you need it for grading.',

@@ -57,7 +57,7 @@ export const assignments: typeof english = {
   sendToStudents: (hasLink) =>
     hasLink
       ? '把链接发给学生；也可以发文件，让学生拖到页面上。'
-      : '把 HTML 文件发给学生。如果学生已有 etcdscope，也可以只发作业文件，让他们拖到页面上。',
+      : '如果学生已有 etcdscope，也可以只发作业文件，让他们拖到页面上。',
   keepFile: '作业已保存在此浏览器中。换设备批改时需要作业文件或链接。内容一旦改动，就是另一份作业。',
   mustKeepFile: '此浏览器无法保存这份作业。请保存文件，批改时要用。',
   answersInLink: '有心的学生可以从链接或文件中解出正确答案。挑战的结果则会通过重放验证。',

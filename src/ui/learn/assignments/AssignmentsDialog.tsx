@@ -43,9 +43,9 @@ export function AssignmentsDialog() {
           </>
         ) : (
           <>
+            <SingleFileOffer name={safeFileName(title) || 'homework'} assignment={created.assignment} />
             <p className={content.intro}>{texts.sendToStudents(thisCopy().linkUrl !== undefined)}</p>
             <DocumentExport content={created.assignment} />
-            <SingleFileOffer name={safeFileName(title) || 'homework'} assignment={created.assignment} />
             <p className={created.isStored ? content.intro : styles.warning}>
               {created.isStored ? texts.keepFile : texts.mustKeepFile}
             </p>
