@@ -129,8 +129,8 @@ function firstPaintScript(): Plugin {
 
 /** Finds the workers' entry chunk; the first-paint script starts a worker with it. */
 function workerOf(files: readonly string[]): string {
-  const entry = files.find((file) => /\/entry-[\w-]+\.js$/.test(file));
-  if (entry === undefined) throw new Error(`no worker entry among ${files.length} files`);
+  const [entry, ...others] = files.filter((file) => /\/entry-[\w-]+\.js$/.test(file));
+  if (entry === undefined || others.length > 0) throw new Error('the build must have one chunk named entry');
   return entry;
 }
 

@@ -92,6 +92,7 @@ function withoutWorkers(): Plugin {
   return {
     name: 'without-workers',
     enforce: 'pre',
-    resolveId: { filter: { id: /\?worker&url$/ }, handler: (id) => ({ id, external: true }) },
+    // Vite's plugin builds a worker when it loads this id. The module stays in the graph, so that it is assigned to a group.
+    load: { filter: { id: /\?worker&url$/ }, handler: () => 'export default String(location);' },
   };
 }
