@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
-import { defineConfig, type InlineConfig, normalizePath, type Plugin } from 'vite';
+import { type CSSOptions, defineConfig, type InlineConfig, normalizePath, type Plugin } from 'vite';
 import project from './package.json' with { type: 'json' };
 import { bundleScript } from './scripts/build/bundleScript.ts';
 import { chunkGroups } from './scripts/build/chunkGroupsPlugin.ts';
@@ -98,6 +98,7 @@ function firstPaintScript(): Plugin {
       const { script } = await bundleScript(pathOf('src/ui/app/firstPaint/firstPaint.tsx'), {
         resolve: { alias: { 'react/jsx-runtime': pathOf('src/ui/app/firstPaint/staticJsxRuntime.ts') } },
         plugins: [react(), precompute],
+        css: CSS,
         build: { target: TARGET },
       });
       fileName = `assets/firstPaint-${createHash('sha256').update(script).digest('base64url').slice(0, 8)}.js`;
@@ -141,11 +142,17 @@ function pathOf(file: string): string {
 /** Converts browserslist entries to build targets: "safari >= 16.4" to safari16.4, ios_saf to ios. */
 const TARGET = project.browserslist.map((browser) => browser.replace('ios_saf', 'ios').replace(' >= ', ''));
 
+/** Vite's class names without their line numbers, which compress badly. */
+const CSS: CSSOptions = {
+  modules: { generateScopedName: (name, _file, css) => `_${name}_${createHash('sha256').update(css).digest('hex').slice(0, 6)}` },
+};
+
 /** Configuration shared by the main build, the single file and the throwaway builds of `chunkGroups`. */
 const sharedConfig = (): InlineConfig => ({
   // The shell's gzip imports it, and browsers do not have it.
   resolve: { alias: { 'node:zlib': pathOf('src/shell/zlibStub.ts') } },
   plugins: [react(), engineId(), publicPaths(), precompute],
+  css: CSS,
   build: { target: TARGET, reportCompressedSize: false },
 });
 
