@@ -1,12 +1,15 @@
 /** The dialog that opens a link of another copy of etcdscope in this one. */
+
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { shareMessages } from '../../i18n/index.ts';
+import { DEFAULT_RUN, PRESET_FIELDS } from '../../workers/index.ts';
 import controls from '../components/controls.module.css';
 import { Dialog } from '../components/Dialog.tsx';
 import { DialogHeader } from '../components/DialogHeader.tsx';
 import content from '../components/dialogContent.module.css';
 import { type AppServices, useApp, useMessages } from '../core/appContext.tsx';
 import { importRunLink } from '../session/importRun.ts';
+import { resetCluster } from '../session/replaceRun.ts';
 import styles from './OpenLinkDialog.module.css';
 import { type PastedLink, readPastedLink } from './pastedLink.ts';
 import { openLinkedContent } from './startup.ts';
@@ -57,5 +60,6 @@ export function OpenLinkDialog() {
 async function openLink(app: AppServices, pasted: PastedLink): Promise<void> {
   if (pasted.type === 'run') await importRunLink(app, pasted.address);
   else if (pasted.type === 'content') await openLinkedContent(app, pasted.link);
+  else if (pasted.type === 'preset') resetCluster(app, DEFAULT_RUN.members, PRESET_FIELDS[pasted.preset]);
   else await (await import('../learn/assignments/openDocument.ts')).openDocumentLink(app, pasted.hash);
 }

@@ -9,6 +9,7 @@ test.each([
   ['https://example.org/?lesson=a#top', { type: 'content', link: { kind: 'lesson', id: 'a' } }],
   ['https://example.org/?live', undefined],
   ['', undefined],
+  ['https://example.org/?preset=paper', { type: 'preset', preset: 'paper' }],
 ])('reads %j', (text, expected) => {
   expect(readPastedLink(text)).toEqual(expected);
 });
