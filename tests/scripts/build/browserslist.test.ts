@@ -1,6 +1,6 @@
 // The supported browser and Node versions in package.json match the README and the unsupported-browser notice, whose script must
 // itself run in old browsers.
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import project from '../../../package.json' with { type: 'json' };
 
@@ -30,4 +30,18 @@ test('the script of the unsupported-browser notice uses only ES5 syntax', () => 
     .replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')
     .replaceAll(/'[^']*'/g, "''");
   expect(code).not.toMatch(/=>|\b(?:let|const|class|async|of)\b|`|\?\.|\?\?|\.\.\.|,\s*[)\]}]/);
+});
+
+// The build does not rewrite these, and a browser drops a declaration that it cannot parse.
+test.each([
+  ['alternative text in `content` outside @supports (Firefox 128, Safari 17.4)', /(?<!@supports .*\{\s*)\scontent: [^;]* \/ "/],
+  ['a style or colour in the `text-decoration` shorthand (Safari 26.2)', /text-decoration: [^;]+ [^;]+;/],
+  [
+    '`scrollbar-width: none` without ::-webkit-scrollbar (Chrome 121, Safari 18.2)',
+    /scrollbar-width: none;(?![^}]*::-webkit-scrollbar)/,
+  ],
+])('no stylesheet has %s', (_name, pattern) => {
+  const sheets = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.css'));
+  expect(sheets).not.toEqual([]);
+  expect(sheets.filter((file) => pattern.test(read(`src/${file}`)))).toEqual([]);
 });

@@ -28,6 +28,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
   const { view, layout, tabbable, label, buttonRef, onPress, onMenu, onHover, onMove } = props;
   const { a, b, cut } = view;
   const longPressTimer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
+  const touchStart = useRef({ x: 0, y: 0 });
   const opened = useRef(false);
   const segment = linkSegment(layout, a, b);
   const length = lengthOf(segment);
@@ -65,6 +66,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
     opened.current = false;
     if (event.pointerType !== 'touch') return;
     const link = targetLink(event);
+    touchStart.current = { x: event.clientX, y: event.clientY };
     longPressTimer.current = setTimeout(() => openMenu(link), LONG_PRESS_MS);
   };
   const onContextMenu = (event: MouseEvent<SVGGElement>) => {
@@ -104,7 +106,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       onContextMenu={onContextMenu}
       onPointerDown={onPointerDown}
       onPointerMove={(event) => {
-        if (Math.abs(event.movementX) + Math.abs(event.movementY) > 6) cancelLongPress();
+        if (Math.hypot(event.clientX - touchStart.current.x, event.clientY - touchStart.current.y) > 10) cancelLongPress();
         const [from, to] = targetLink(event);
         onHover({ a: from, b: to });
       }}
