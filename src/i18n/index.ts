@@ -43,6 +43,7 @@ export { recoveryMessages } from './en/recovery.ts';
 export { requestInspectorMessages } from './en/requestInspector.ts';
 export { rulesMessages } from './en/rules.ts';
 export { formatRange } from './en/ruleUseParts.ts';
+export { runReadErrorMessages } from './en/runReadErrors.ts';
 export { savedRunsMessages } from './en/savedRuns.ts';
 export { sequenceMessages } from './en/sequence.ts';
 export { shareMessages } from './en/share.ts';

@@ -54,6 +54,15 @@ test(
     await updateButton.click();
     await expect.poll(() => page.title()).toContain('newer');
     await pauseWhenReady(page);
+
+    await test.step('a link of a newer format offers an update that the browser has not seen yet', async () => {
+      writeFileSync(index, readFileSync(index, 'utf8').replace('<title>', '<title>newest: '));
+      writeFileSync(join(root, 'sw.js'), worker.replace('.scope} ', '.scope} last'));
+      await page.evaluate(() => location.assign('#run=9.AAAA'));
+      await page.getByRole('dialog').getByRole('button', { name: '更新' }).click();
+      await expect(page).toHaveTitle(/newest/);
+      await pauseWhenReady(page);
+    });
     await server.close();
     rmSync(root, { recursive: true });
   },

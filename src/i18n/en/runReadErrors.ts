@@ -22,7 +22,9 @@ export const runReadErrors = {
   unexpectedEnd: 'Invalid JSON: unexpected end of input.',
   foreign: 'This is not an etcdscope run file, which begins with “"format": "etcdscope run 1"”.',
   newer: (version: number, known: number) =>
-    `This run is from a newer etcdscope: it has format ${version}, and this page reads formats up to ${known}. Reload the page, or use the latest version.`,
+    `This run is from a newer etcdscope: it has format ${version}, and this page reads formats up to ${known}. Open it in the latest version.`,
+  updateNote: 'Updating reloads the page with this site’s latest version. Then try again.',
+  updating: 'Updating…',
   damaged: 'The link is incomplete or corrupted. Copy the whole link.',
   long: {
     bytes: (max: number) => `The run is too large: the limit is ${max.toLocaleString('en')} bytes.`,

@@ -21,8 +21,9 @@ export const runReadErrors: typeof english = {
   tabInString: 'JSON 格式错误：字符串中不能有制表符，请写成 \\t。',
   unexpectedEnd: 'JSON 格式错误：内容不完整。',
   foreign: '这不是 etcdscope 的运行记录：文件应以“"format": "etcdscope run 1"”开头。',
-  newer: (version, known) =>
-    `该运行记录来自更新版本的 etcdscope（格式 ${version}），本页最高支持格式 ${known}。请刷新页面或使用最新版本。`,
+  newer: (version, known) => `该运行记录来自更新版本的 etcdscope（格式 ${version}），本页最高支持格式 ${known}。请用最新版本打开。`,
+  updateNote: '更新会刷新页面并加载本站的最新版本，完成后请重试。',
+  updating: '正在更新…',
   damaged: '链接不完整或已损坏，请复制完整的链接。',
   long: {
     bytes: (most) => `运行记录过大，上限为 ${most} 字节。`,

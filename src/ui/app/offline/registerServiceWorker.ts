@@ -1,5 +1,6 @@
 /** Registers the service worker for offline use. An update is offered in a toast and installed only if the user accepts. */
 import type { AppServices } from '../../core/appContext.tsx';
+import { activateAndReload } from '../../core/updatePage.ts';
 
 /** Does nothing where service workers are unavailable: outside a secure context, or in some private windows. */
 export async function registerServiceWorker(app: AppServices): Promise<void> {
@@ -11,21 +12,17 @@ export async function registerServiceWorker(app: AppServices): Promise<void> {
     .catch(() => undefined);
   if (registration === undefined) return;
   const offer = () => {
-    const { waiting } = registration;
-    if (waiting === null || serviceWorker.controller === null) return;
-    const activate = () => {
-      serviceWorker.addEventListener('controllerchange', () => window.location.reload(), { once: true });
-      waiting.postMessage('begin');
-    };
+    if (registration.waiting === null || serviceWorker.controller === null) return;
     app.toasts.getState().show({
       text: (messages) => messages.persistence.newVersion,
-      undo: activate,
+      undo: () => void activateAndReload(registration),
       button: (messages) => messages.persistence.update,
       tone: 'done',
     });
   };
   offer();
-  registration.addEventListener('updatefound', () => {
-    registration.installing?.addEventListener('statechange', offer);
-  });
+  const watchInstallation = () => registration.installing?.addEventListener('statechange', offer);
+  // The browser looks for an update when the page loads, so one may be installing already.
+  watchInstallation();
+  registration.addEventListener('updatefound', watchInstallation);
 }

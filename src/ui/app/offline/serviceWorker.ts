@@ -13,11 +13,15 @@ interface ExtendableEvent {
 }
 interface FetchEvent extends ExtendableEvent {
   readonly request: Request;
+  readonly resultingClientId: string;
   respondWith(response: Promise<Response>): void;
 }
 interface WorkerScope {
-  readonly registration: { readonly scope: string };
-  readonly clients: { claim(): Promise<void> };
+  readonly registration: { readonly scope: string; readonly installing: object | null; readonly waiting: object | null };
+  readonly clients: {
+    claim(): Promise<void>;
+    matchAll(options: { includeUncontrolled: boolean }): Promise<readonly { readonly id: string; readonly url: string }[]>;
+  };
   skipWaiting(): Promise<void>;
   addEventListener(type: 'install' | 'activate', listener: (event: ExtendableEvent) => void): void;
   addEventListener(type: 'fetch', listener: (event: FetchEvent) => void): void;
@@ -27,8 +31,6 @@ const worker = globalThis as unknown as WorkerScope;
 
 const PREFIX = 'etcdscope ';
 const CACHE_NAME = `${PREFIX}${worker.registration.scope} ${VERSION}`;
-/** A tab that still runs the previous version may request its chunks. */
-const MAX_VERSIONS = 2;
 /** Of a browser's six connections to a server. With all of them in use, a chunk that the page needs would wait in line. */
 const PARALLEL_DOWNLOADS = 3;
 
@@ -50,14 +52,20 @@ async function precache(): Promise<void> {
   await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, download));
 }
 
-async function deleteOldCaches(): Promise<void> {
-  const names = (await caches.keys()).filter(
-    (name) => name.startsWith(`${PREFIX}${worker.registration.scope} `) && name !== CACHE_NAME,
-  );
-  for (const name of names.slice(0, -(MAX_VERSIONS - 1))) await caches.delete(name);
+/**
+ * Deletes the caches of other versions, unless one may be in use: by an open tab, which can be any number of versions behind, or by an update.
+ *
+ * @param openingTabId the tab that is loading this version
+ */
+async function deleteUnusedCaches(openingTabId: string): Promise<void> {
+  const names = await caches.keys();
+  const tabs = await worker.clients.matchAll({ includeUncontrolled: true });
+  const { scope, installing, waiting } = worker.registration;
+  if (installing || waiting || tabs.some(({ id, url }) => id !== openingTabId && url.startsWith(scope))) return;
+  for (const name of names) if (name.startsWith(`${PREFIX}${scope} `) && name !== CACHE_NAME) await caches.delete(name);
 }
 
-/** Serves the page regardless of its query string, and other files from this version's cache or the previous one's. */
+/** Serves the page regardless of its query string, and other files from this version's cache or another one's. */
 async function response(request: Request): Promise<Response> {
   const { origin, pathname } = new URL(request.url);
   const isPage = origin + pathname === worker.registration.scope;
@@ -70,10 +78,14 @@ async function response(request: Request): Promise<Response> {
 }
 
 worker.addEventListener('install', (event) => event.waitUntil(precache()));
-worker.addEventListener('activate', (event) => event.waitUntil(deleteOldCaches().then(() => worker.clients.claim())));
+worker.addEventListener('activate', (event) => event.waitUntil(worker.clients.claim()));
 worker.addEventListener('fetch', (event) => {
-  const { method, url } = event.request;
-  if (method === 'GET' && url.startsWith(worker.registration.scope)) event.respondWith(response(event.request));
+  const { method, mode, url } = event.request;
+  if (method !== 'GET' || !url.startsWith(worker.registration.scope)) return;
+  // The single file is a download, and always comes from the network.
+  if (new URL(url).pathname.endsWith('/etcdscope.html')) return;
+  event.respondWith(response(event.request));
+  if (mode === 'navigate') event.waitUntil(deleteUnusedCaches(event.resultingClientId));
 });
 worker.addEventListener('message', ({ data }) => {
   if (data === 'begin') void worker.skipWaiting();

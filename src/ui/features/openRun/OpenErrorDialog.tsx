@@ -5,6 +5,7 @@ import { Button } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import styles from '../../components/dialogContent.module.css';
+import { UpdatePrompt } from '../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useSlots } from '../../core/slots.ts';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
@@ -31,6 +32,7 @@ export function OpenErrorDialog({ name, error }: OverlayProps['openError']) {
           {name === '' ? text.refusedLink : text.refused(name)}
         </h2>
         <p className={styles.intro}>{why}</p>
+        <UpdatePrompt errors={[error]} />
         {where !== '' && (
           <p className={styles.errorDetails}>
             <code>{where}</code>

@@ -6,6 +6,7 @@ import { chooseFile } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
+import { UpdatePrompt } from '../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useOverlay, useRun } from '../../core/hooks.ts';
@@ -136,9 +137,12 @@ function ErrorMessage({ failure }: { readonly failure: SavedRunsError }) {
     );
   const { why, where } = formatRunReadError(messages, failure.readError);
   return (
-    <p className={styles.error} role="alert">
-      {text.refused} {why} {where !== '' && <code>{where}</code>}
-    </p>
+    <>
+      <p className={styles.error} role="alert">
+        {text.refused} {why} {where !== '' && <code>{where}</code>}
+      </p>
+      <UpdatePrompt errors={[failure.readError]} />
+    </>
   );
 }
 

@@ -3,6 +3,7 @@ import { assignmentMessages, formatDocumentError } from '../../../i18n/index.ts'
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import styles from '../../components/dialogContent.module.css';
+import { UpdatePrompt } from '../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
 
@@ -15,6 +16,7 @@ export function AssignmentErrorDialog({ error }: OverlayProps['assignmentError']
     <Dialog labelledBy="assignment-error-title" size="text" onClose={close}>
       <DialogHeader id="assignment-error-title" title={texts.cannotOpen} close={texts.close} onClose={close} />
       <p className={styles.intro}>{formatDocumentError(messages, error)}</p>
+      <UpdatePrompt errors={[error]} />
       <p className={styles.note}>{texts.askForFile}</p>
     </Dialog>
   );

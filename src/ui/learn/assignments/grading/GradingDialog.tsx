@@ -11,6 +11,7 @@ import controls from '../../../components/controls.module.css';
 import { Dialog } from '../../../components/Dialog.tsx';
 import { DialogHeader } from '../../../components/DialogHeader.tsx';
 import content from '../../../components/dialogContent.module.css';
+import { UpdatePrompt } from '../../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useLanguage } from '../../../core/hooks.ts';
 import { download } from '../../../core/stores/downloadFile.ts';
@@ -86,6 +87,7 @@ function NamedInputs({ id, title, inputs }: NamedInputsProps) {
           </li>
         ))}
       </ul>
+      <UpdatePrompt errors={inputs.map(({ cause }) => cause)} />
     </section>
   );
 }

@@ -1,0 +1,33 @@
+/** Offers to update the page beside an error about a link or file from a newer version. Renders nothing for other errors. */
+import { useState } from 'react';
+import { runReadErrorMessages } from '../../i18n/index.ts';
+import { useMessages } from '../core/appContext.tsx';
+import { updatePage } from '../core/updatePage.ts';
+import { Button } from './Button.tsx';
+import styles from './dialogContent.module.css';
+
+export function UpdatePrompt({ errors }: { readonly errors: readonly { readonly code: string }[] }) {
+  const messages = useMessages();
+  const texts = runReadErrorMessages(messages);
+  const [isUpdating, setUpdating] = useState(false);
+  if (window.location.protocol === 'file:' || !errors.some(({ code }) => code === 'newer' || code === 'newerGenerator'))
+    return null;
+
+  async function update(): Promise<void> {
+    if (isUpdating) return;
+    setUpdating(true);
+    await updatePage();
+    setUpdating(false); // the user may cancel the reload
+  }
+
+  return (
+    <div>
+      <p className={styles.intro}>{texts.updateNote}</p>
+      <p className={styles.intro}>
+        <Button aria-disabled={isUpdating} onClick={() => void update()}>
+          {isUpdating ? texts.updating : messages.persistence.update}
+        </Button>
+      </p>
+    </div>
+  );
+}
