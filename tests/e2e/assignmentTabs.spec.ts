@@ -117,6 +117,23 @@ test('a submission from either tab holds everything that was done in both', asyn
       await expect.poll(() => handedIn(tab)).toEqual(model);
     }
   }
+
+  await test.step('starting over offers the submission, and then discards the work of both tabs', async () => {
+    for (const tab of [page, other]) await attempt(tab, 2);
+    await showTasks(page);
+    await button(page, 'Start over…').click();
+    await expect.poll(() => handedIn(page)).toMatchObject({ name: 'Li 2' });
+    await page.getByRole('dialog').getByRole('button', { name: 'Delete and start over' }).click();
+    for (const tab of [page, other]) {
+      await expect(tab.locator('[data-challenge]')).toHaveCount(0);
+      await showHandIn(tab);
+      await expect(nameField(tab)).toHaveValue('');
+    }
+    await nameField(page).fill('Bo');
+    await expect.poll(() => handedIn(other)).toEqual({ name: 'Bo', answers: Array(QUESTIONS).fill(undefined), actions: [] });
+    const actions = await attempt(page, 3);
+    await expect.poll(() => handedIn(other)).toMatchObject({ actions });
+  });
 });
 
 const FAILURES = {

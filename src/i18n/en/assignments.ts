@@ -97,14 +97,21 @@ export const assignments = {
       : isChosen
         ? 'Does not apply, but you chose it.'
         : 'Does not apply.',
-  askName: 'Your exercises are drawn from your name, and you hand in under that name. Check it now: you cannot change it later.',
+  askName:
+    'Your exercises are drawn from your name, and you hand in under that name. Check it now: to change it later, you must start over.',
   fixName: 'Start with this name',
-  fixedName: 'Your exercises were drawn from this name, so it cannot be changed.',
+  fixedName: 'Your exercises were drawn from this name. To change it, you must start over.',
   exerciseNumber: (number: number, count: number, name: string) => `Exercise ${number} of ${count} for ${name}`,
   previous: 'Previous',
   notStored: 'This browser cannot store your progress. Hand in before you close or reload the page.',
   notStoredShort: 'Progress is not stored',
   confirmLeave: 'This browser could not store your progress. It is lost when you close or reload the page. Leave anyway?',
+
+  startOver: 'Start over…',
+  startOverWarning:
+    'Starting over deletes the name, answers and attempts for this assignment in this browser, in all tabs. This cannot be undone.',
+  keepSubmission: 'If the work so far still has to be handed in, save its submission first.',
+  confirmStartOver: 'Delete and start over',
 
   handIn: 'Hand in…',
   allDone: 'You have done every task.',

@@ -1,5 +1,4 @@
 /** Handing in: lists what is still open, asks for the student's name, and offers the submission as a file and a link. */
-import { useMemo } from 'react';
 import { assignmentMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import content from '../../components/dialogContent.module.css';
@@ -9,18 +8,16 @@ import { thisCopy } from '../../core/thisCopy.ts';
 import styles from './Assignments.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
 import { useAssignmentState } from './currentAssignment.ts';
-import { DocumentExport } from './DocumentExport.tsx';
 import { describeItem, describeProgress } from './describeItem.ts';
-import { NameField } from './NameField.tsx';
-import { submissionOf, unfinishedItems } from './progress.ts';
+import { unfinishedItems } from './progress.ts';
+import { SubmissionExport } from './SubmissionExport.tsx';
 
 export function HandIn({ session, onBack }: { readonly session: AssignmentSession; readonly onBack: () => void }) {
   const messages = useMessages();
   const texts = assignmentMessages(messages);
   const language = useLanguage();
   const { progress, selected } = useAssignmentState(session);
-  const { assignment, digest } = session;
-  const submission = useMemo(() => submissionOf(digest, assignment.title, progress), [digest, assignment, progress]);
+  const { assignment } = session;
   const unfinished = unfinishedItems(assignment, progress);
   return (
     <>
@@ -43,11 +40,7 @@ export function HandIn({ session, onBack }: { readonly session: AssignmentSessio
           )}
         </ol>
       )}
-      <NameField session={session} />
-      <p className={content.intro}>
-        {submission.name === '' ? texts.needsName : texts.sendToTeacher(thisCopy().linkUrl !== undefined)}
-      </p>
-      {submission.name !== '' && <DocumentExport content={submission} />}
+      <SubmissionExport session={session} instruction={texts.sendToTeacher(thisCopy().linkUrl !== undefined)} />
       <footer className={styles.foot}>
         <span />
         <Button onClick={onBack}>{texts.backToTasks}</Button>

@@ -18,6 +18,7 @@ import { ExercisesTask } from './ExercisesTask.tsx';
 import { HandIn } from './HandIn.tsx';
 import { type ItemProgress, statusOf, unfinishedItems } from './progress.ts';
 import { QuestionTask } from './QuestionTask.tsx';
+import { StartOver } from './StartOver.tsx';
 
 export function TaskListDialog() {
   const session = useAssignmentSession();
@@ -29,7 +30,7 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
   const texts = assignmentMessages(useMessages());
   const { progress, isStored, challengeAt, selected } = useAssignmentState(session);
   // A number is the index of a practice item.
-  const [view, setView] = useState<'tasks' | 'handIn' | number>('tasks');
+  const [view, setView] = useState<'tasks' | 'handIn' | 'startOver' | number>('tasks');
   const { title, items } = session.assignment;
   const unfinished = unfinishedItems(session.assignment, progress);
   const shown = typeof view === 'number' ? items[view] : undefined;
@@ -47,6 +48,7 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
           </p>
         )}
         {view === 'handIn' && <HandIn session={session} onBack={showTasks} />}
+        {view === 'startOver' && <StartOver session={session} onBack={showTasks} />}
         {typeof view === 'number' && shown?.type === 'practice' && (
           <ExercisesTask session={session} index={view} item={shown} onBack={showTasks} />
         )}
@@ -89,6 +91,9 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
             </ol>
             <footer className={styles.foot}>
               <span role="status">{texts.doneCount(items.length - unfinished.length, items.length)}</span>
+              <Button kind="quiet" onClick={() => setView('startOver')}>
+                {texts.startOver}
+              </Button>
               <Button kind={unfinished.length === 0 ? 'primary' : undefined} onClick={() => setView('handIn')}>
                 {texts.handIn}
               </Button>

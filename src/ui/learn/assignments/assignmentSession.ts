@@ -9,12 +9,21 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { GUIDED_RUN } from '../../core/stores/activity.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { storeAssignment } from '../../persistence/storedAssignments.ts';
-import { closeGuidedRun } from '../../session/replaceRun.ts';
+import { closeGuidedRun, leaveGuidedRuns } from '../../session/replaceRun.ts';
 import { type Continuation, challengeSessionOf } from '../challenge/challengeSession.ts';
 import { openChallenge } from '../challenge/openChallenge.ts';
 import type { AssignedLesson } from '../lessons/assignedLesson.ts';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
-import { type ItemProgress, withAnswer, withAttempt, withExerciseAnswer, withFixedName, withName, withStep } from './progress.ts';
+import {
+  type ItemProgress,
+  resetProgress,
+  withAnswer,
+  withAttempt,
+  withExerciseAnswer,
+  withFixedName,
+  withName,
+  withStep,
+} from './progress.ts';
 import { openProgress, type ProgressStoreState } from './progressStore.ts';
 
 /** The journal is polled, as in autosave. */
@@ -46,6 +55,8 @@ export interface AssignmentSession {
   setName(name: string): void;
   /** Fixes the name that exercises are drawn from. */
   fixName(name: string): void;
+  /** Discards the name and all work, in every tab. */
+  startOver(): void;
   /** Ends the assignment mode. @returns whether one of its tasks was on the page */
   close(): boolean;
 }
@@ -58,7 +69,10 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
   const isAssignmentStored = storeAssignment(assignment, false);
   const progress = openProgress(digest, assignment);
   const store = createStore<AssignmentState>(() => ({ ...progress.store.getState(), challengeAt: undefined, selected: {} }));
-  const unsubscribeProgress = progress.store.subscribe((state) => store.setState(state));
+  const unsubscribeProgress = progress.store.subscribe((state, before) => {
+    store.setState(state);
+    if (state.progress.resetAt !== before.progress.resetAt) discardOpenTask();
+  });
   /** When the student last acted in this tab. A run that was only left open or reloaded must not replace a later attempt. */
   let actedAt = 0;
   /** The length of the run's journal at that time; undefined until the run that the page loaded has opened. */
@@ -66,6 +80,8 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
   let detachChallenge = (): void => {};
   /** The `RunInfo.id` of the run that was last opened from the results of grading: someone else's attempt. */
   let gradedId: string | undefined;
+  /** The ids of the runs that were attempts in this tab, each with the `resetAt` of the progress that it belongs to. */
+  const attemptRuns = new Map<string, number | undefined>();
 
   function change(index: number, update: (item: ItemProgress) => ItemProgress): void {
     progress.change((before) => ({ ...before, items: before.items.map((item, i) => (i === index ? update(item) : item)) }));
@@ -139,11 +155,14 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
     };
     const { id } = recent.getState().infoOf(runs.getState().run);
     if (runs.getState().activity.type === 'grading') gradedId = id;
-    const index = id === gradedId ? undefined : [store.getState().challengeAt, ...items.keys()].find(isOpen);
+    const { resetAt } = store.getState().progress;
+    const isDiscarded = attemptRuns.has(id) && attemptRuns.get(id) !== resetAt;
+    const index = id === gradedId || isDiscarded ? undefined : [store.getState().challengeAt, ...items.keys()].find(isOpen);
     const challenge = challengeAt(index);
     store.setState({ challengeAt: index });
     detachChallenge();
     if (index === undefined || challenge === undefined) return;
+    attemptRuns.set(id, resetAt);
     detachChallenge = challenges.attach(challenge, {
       onVerdict({ verdict, journal, end }) {
         noteActions(runs.getState().run);
@@ -162,6 +181,17 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
   }
 
   const isInLesson = () => player.store.getState().current?.assigned !== undefined;
+
+  const hasOpenTask = () => isInLesson() || store.getState().challengeAt !== undefined;
+
+  /** After starting over, an open lesson or challenge would record the discarded work again. */
+  function discardOpenTask(): void {
+    const hadTask = hasOpenTask();
+    store.setState({ challengeAt: undefined, selected: {} });
+    detachChallenge();
+    if (isInLesson()) closeGuidedRun(app);
+    if (hadTask) void leaveGuidedRuns(app);
+  }
 
   async function openItem(index: number): Promise<void> {
     overlay.getState().close('assignmentTasks');
@@ -215,8 +245,9 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
     answerExercise: (name, index, exercise, chosen) =>
       progress.change((before) => withExerciseAnswer(before, name, index, exercise, chosen, Date.now())),
     showTasks,
+    startOver: () => progress.change((before) => resetProgress(before, assignment, Date.now())),
     close() {
-      const hadTask = isInLesson() || store.getState().challengeAt !== undefined;
+      const hadTask = hasOpenTask();
       recordCurrent();
       clearInterval(timer);
       window.removeEventListener('pagehide', recordCurrent);

@@ -30,6 +30,8 @@ export interface ItemProgress extends ItemWork {
 }
 
 export interface AssignmentProgress {
+  /** When the student last started over. Copies from before then are discarded. */
+  readonly resetAt?: number | undefined;
   readonly name: string;
   readonly namedAt?: number | undefined;
   /** Exercises have been drawn from the name, so it no longer changes. */
@@ -47,6 +49,10 @@ export function emptyProgress({ items }: Assignment): AssignmentProgress {
 /** A change must be later than the one that it replaces, also within a millisecond or after the clock was set back. */
 function nextTimestamp(replacedAt: number | undefined, now: number): number {
   return Math.max(now, (replacedAt ?? 0) + 1);
+}
+
+export function resetProgress(progress: AssignmentProgress, assignment: Assignment, now: number): AssignmentProgress {
+  return { ...emptyProgress(assignment), resetAt: nextTimestamp(progress.resetAt, now) };
 }
 
 export function withName(progress: AssignmentProgress, name: string, now: number): AssignmentProgress {
@@ -116,11 +122,21 @@ function isBetterAttempt(a: ItemProgress, b: ItemProgress): boolean {
 
 /** Combines two copies. Where their times are equal, `a` counts. */
 export function merge(a: AssignmentProgress, b: AssignmentProgress): AssignmentProgress {
+  if (a.resetAt !== b.resetAt) {
+    const later = (b.resetAt ?? 0) > (a.resetAt ?? 0) ? b : a;
+    return merge(later, later); // fills in the defaults, which `includes` compares
+  }
   const { name, namedAt, isNameFixed } = replacesName(b, a) ? b : a;
   // Two tabs may each fix a name before they hear of each other. Answers for the name that loses belong to other exercises.
   const valid = (item: ItemProgress): ItemProgress =>
     (item.drawnFor ?? name) === name ? item : { answers: item.answers.map(() => undefined) };
-  return { name, namedAt, isNameFixed, items: a.items.map((item, i) => mergeItem(valid(item), valid(b.items[i] ?? item))) };
+  return {
+    resetAt: a.resetAt,
+    name,
+    namedAt,
+    isNameFixed,
+    items: a.items.map((item, i) => mergeItem(valid(item), valid(b.items[i] ?? item))),
+  };
 }
 
 /** The first fixed name counts, or else the latest name. */

@@ -43,7 +43,9 @@ export function createProgressStore(
   }
 
   function change(update: (progress: AssignmentProgress) => AssignmentProgress): void {
-    const progress = sync(update);
+    const { resetAt } = store.getState().progress;
+    // If another tab has started over meanwhile, the change belongs to the discarded work.
+    const progress = sync((merged) => (merged.resetAt === resetAt ? update(merged) : merged));
     if (!store.getState().isStored) send(progress);
   }
 

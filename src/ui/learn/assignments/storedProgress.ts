@@ -4,6 +4,7 @@ import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { type AssignmentProgress, emptyProgress, type ItemProgress, submissionOf } from './progress.ts';
 
 interface StoredProgress {
+  readonly resetAt?: number | undefined;
   /** May be empty, unlike the name in a submission. */
   readonly name: string;
   readonly namedAt?: number | undefined;
@@ -19,11 +20,12 @@ function readAll(): Readonly<Record<string, Partial<StoredProgress> | null>> {
 
 /** Undefined: there is no valid record. */
 export function loadProgress(digest: string, assignment: Assignment): AssignmentProgress | undefined {
-  const { name, namedAt, isNameFixed, file, items } = readAll()[digest] ?? {};
+  const { resetAt, name, namedAt, isNameFixed, file, items } = readAll()[digest] ?? {};
   const [read] = typeof file === 'string' ? readDocuments(file) : [];
   if (read?.ok !== true || read.value.type !== 'submission' || typeof name !== 'string' || !Array.isArray(items)) return undefined;
   const works = read.value.submission.items;
   return {
+    resetAt,
     name,
     namedAt,
     isNameFixed,

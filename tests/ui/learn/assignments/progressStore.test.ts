@@ -8,6 +8,7 @@ import {
   emptyProgress,
   type ItemProgress,
   merge,
+  resetProgress,
   withAnswer,
   withAttempt,
   withExerciseAnswer,
@@ -158,6 +159,24 @@ describe('the name that exercises are drawn from', () => {
       tab.change((progress) => withExerciseAnswer(progress, 'Bo', 0, 1, 0, 6));
       tab.receive(withName(emptyProgress(PRACTICE), 'Bo', 7));
       expect(workOf(tab.sync())).toEqual(['Ann', [1, undefined], [undefined]]);
+    }
+  });
+
+  test('is discarded with all work by starting over, and no other tab brings them back', () => {
+    stubWebStorage('localStorage');
+    const [first, second] = [open(), open()];
+    // The clock is set back in between.
+    for (const [name, now] of [
+      ['Ann', 9],
+      ['Bo', 5],
+    ] as const) {
+      first.change((progress) => withExerciseAnswer(withFixedName(progress, name, now), name, 0, 0, 1, now));
+      const discarded = second.sync();
+      expect(workOf(discarded)).toEqual([name, [1, undefined], [undefined]]);
+      first.change((progress) => resetProgress(progress, PRACTICE, now));
+      second.change(inItem(1, (item) => withAnswer(item, 0, 2, now)));
+      first.receive(discarded);
+      for (const tab of [first, second, open()]) expect(workOf(tab.sync())).toEqual(['', [undefined, undefined], [undefined]]);
     }
   });
 

@@ -1,0 +1,26 @@
+/** The confirmation before a student's name and work are discarded. It offers the submission so far. */
+import { assignmentMessages } from '../../../i18n/index.ts';
+import { Button } from '../../components/Button.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import styles from './Assignments.module.css';
+import type { AssignmentSession } from './assignmentSession.ts';
+import { SubmissionExport } from './SubmissionExport.tsx';
+
+export function StartOver({ session, onBack }: { readonly session: AssignmentSession; readonly onBack: () => void }) {
+  const texts = assignmentMessages(useMessages());
+  const confirm = () => {
+    session.startOver();
+    onBack();
+  };
+  return (
+    <>
+      <p className={styles.warning}>{texts.startOverWarning}</p>
+      <SubmissionExport session={session} instruction={texts.keepSubmission} />
+      <footer className={styles.foot}>
+        <Button onClick={confirm}>{texts.confirmStartOver}</Button>
+        <span />
+        <Button onClick={onBack}>{texts.backToTasks}</Button>
+      </footer>
+    </>
+  );
+}

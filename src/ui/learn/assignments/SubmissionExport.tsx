@@ -1,0 +1,23 @@
+/** Asks for the student's name, and offers the work so far as a submission. */
+import { useMemo } from 'react';
+import { assignmentMessages } from '../../../i18n/index.ts';
+import content from '../../components/dialogContent.module.css';
+import { useMessages } from '../../core/appContext.tsx';
+import type { AssignmentSession } from './assignmentSession.ts';
+import { useAssignmentState } from './currentAssignment.ts';
+import { DocumentExport } from './DocumentExport.tsx';
+import { NameField } from './NameField.tsx';
+import { submissionOf } from './progress.ts';
+
+export function SubmissionExport({ session, instruction }: { readonly session: AssignmentSession; readonly instruction: string }) {
+  const texts = assignmentMessages(useMessages());
+  const { progress } = useAssignmentState(session);
+  const submission = useMemo(() => submissionOf(session.digest, session.assignment.title, progress), [session, progress]);
+  return (
+    <>
+      <NameField session={session} />
+      <p className={content.intro}>{submission.name === '' ? texts.needsName : instruction}</p>
+      {submission.name !== '' && <DocumentExport content={submission} />}
+    </>
+  );
+}
