@@ -1,8 +1,8 @@
 /** Offers to update the page beside an error about a link or file from a newer version. Renders nothing for other errors. */
 import { useState } from 'react';
 import { runReadErrorMessages } from '../../i18n/index.ts';
-import { SINGLE_FILE } from '../../workers/index.ts';
 import { useMessages } from '../core/appContext.tsx';
+import { thisCopy } from '../core/thisCopy.ts';
 import { updatePage } from '../core/updatePage.ts';
 import { Button } from './Button.tsx';
 import styles from './dialogContent.module.css';
@@ -11,7 +11,7 @@ export function UpdatePrompt({ errors }: { readonly errors: readonly { readonly 
   const messages = useMessages();
   const texts = runReadErrorMessages(messages);
   const [isUpdating, setUpdating] = useState(false);
-  if (SINGLE_FILE !== undefined || !errors.some(({ code }) => code === 'newer' || code === 'newerGenerator')) return null;
+  if (!thisCopy().isSite || !errors.some(({ code }) => code === 'newer' || code === 'newerGenerator')) return null;
 
   async function update(): Promise<void> {
     if (isUpdating) return;
