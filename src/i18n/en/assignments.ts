@@ -5,7 +5,7 @@ export const assignments = {
   assignments: 'Assignments',
   assignment: 'Assignment',
   close: 'Close',
-  intro: 'Choose tasks and send your students one link. They send back a file or a link, which you grade here.',
+  intro: 'Choose tasks and send your students one link or file. They send back a file or a link, which you grade here.',
   inThisBrowser: 'Assignments in this browser',
   createdAt: (date: string) => `Created ${date}`,
   receivedAt: (date: string) => `Received ${date}`,

@@ -31,7 +31,7 @@ export const commands = {
   save: 'Save this run',
   compare: 'Compare side by side',
   assignments: 'Assignments…',
-  assignmentsNote: 'Set homework with one link',
+  assignmentsNote: 'Set homework with a link or file',
   compareSaved: 'With a saved run',
   compareSavedNote: 'Choose it in the list, from its ⋯ menu',
   compareBranch: (name: string) => `With the branch “${name}”`,

@@ -5,7 +5,7 @@ export const assignments: typeof english = {
   assignments: '作业',
   assignment: '作业',
   close: '关闭',
-  intro: '选好任务，把一个链接发给学生。学生交回文件或链接后，在这里批改。',
+  intro: '选好任务，把链接或文件发给学生。学生交回文件或链接后，在这里批改。',
   inThisBrowser: '此浏览器中的作业',
   createdAt: (date) => `${date} 创建`,
   receivedAt: (date) => `${date} 收到`,
@@ -55,9 +55,7 @@ export const assignments: typeof english = {
   invalidQuestion: (number) => `第 ${number} 题需要题干、至少两个选项和正确答案。`,
 
   sendToStudents: (hasLink) =>
-    hasLink
-      ? '把链接发给学生；也可以发文件，让学生拖到页面上。'
-      : '如果学生已有 etcdscope，也可以只发作业文件，让他们拖到页面上。',
+    hasLink ? '把链接发给学生；也可以发文件，让学生拖到页面上。' : '如果学生已有 etcdscope，也可以只发作业文件，让他们拖到页面上。',
   keepFile: '作业已保存在此浏览器中。换设备批改时需要作业文件或链接。内容一旦改动，就是另一份作业。',
   mustKeepFile: '此浏览器无法保存这份作业。请保存文件，批改时要用。',
   answersInLink: '有心的学生可以从链接或文件中解出正确答案。挑战的结果则会通过重放验证。',

@@ -31,7 +31,7 @@ export const commands: typeof english = {
   save: '保存运行记录',
   compare: '并排对比',
   assignments: '作业…',
-  assignmentsNote: '用一个链接布置作业',
+  assignmentsNote: '用链接或文件布置作业',
   compareSaved: '与已保存的运行记录对比',
   compareSavedNote: '在列表中点它的 ⋯ 菜单',
   compareBranch: (name) => `与分支“${name}”对比`,
