@@ -44,6 +44,17 @@ test('Figure 7', async ({ page }) => {
     expect(await exportedIndexes()).toEqual([9, 10, 11, 12]);
   });
 
+  await test.step('an export that cannot get its styles says so, and offers no file', async () => {
+    const save = page.getByRole('button', { name: 'Save as SVG' });
+    await page.route('**/*.css', (route) => route.abort());
+    await page.getByRole('radio', { name: 'Whole view' }).check();
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('could not be created');
+    await expect(save).toBeHidden();
+    await page.unroute('**/*.css');
+    await page.getByRole('radio', { name: 'Raft log' }).check();
+    await expect(save).toBeEnabled();
+  });
+
   await page.keyboard.press('Escape');
 
   await test.step('Figure 7 shows all its indexes with the console open, and on a phone', async () => {

@@ -21,6 +21,7 @@ export const imageExport = {
   svg: 'Save as SVG',
   svgNote: 'SVG stays sharp at any size, and you can edit its shapes and text in a vector editor.',
   failed: 'This browser cannot create an image of that size.',
+  notCaptured: 'The image could not be created. Reload the page and try again.',
   close: 'Close',
 };
 

@@ -35,7 +35,7 @@ export function ImageExportDialog() {
   const [layout, setLayout] = useState<ImageLayout>('whole');
   const [theme, setTheme] = useState<ImageTheme>(() => themeOf(document.documentElement));
   const [outputWidth, setOutputWidth] = useState<number>(WIDTHS[0]);
-  const [captured, setCaptured] = useState<{ readonly options: string; readonly displayList: DisplayList }>();
+  const [captured, setCaptured] = useState<{ readonly options: string; readonly displayList: DisplayList | undefined }>();
   const displayList = captured?.displayList;
   const [typedRange, setTypedRange] = useState<RangeText>();
   const hasLog = layout === 'whole' || layout === 'log';
@@ -55,7 +55,9 @@ export function ImageExportDialog() {
   return (
     <Dialog labelledBy="picture-title" size="page" onClose={close}>
       <DialogHeader id="picture-title" title={title} close={messages.close} onClose={close} />
-      <Preview displayList={displayList} />
+      {captured !== undefined && displayList === undefined ? (
+        <p className={styles.error} role="alert">{messages.notCaptured}</p>
+      ) : (<Preview displayList={displayList} />)}
       {isValid && (
         <OffscreenFrame
           key={options}

@@ -10,13 +10,13 @@ import type { Run } from '../../../workers/index.ts';
 import { type CanvasRecorder, createCanvasRecorder } from '../../components/image/canvasRecorder.ts';
 import { type DisplayList, parseColour } from '../../components/image/displayList.ts';
 import { AppProvider, type AppServices, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
-import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
 import { isComponentLoading } from '../../core/lazy/lazyComponent.tsx';
 import { createSettings } from '../../core/stores/settings.ts';
 import { applyFontWidth, applyLanguage, applyTheme } from '../../core/theme/applyTheme.ts';
 import { type CaptureContext, captureDom } from './captureDom.ts';
 import styles from './ExportLayout.module.css';
 import { ExportLayout, type ImageLayout, viewportSize } from './ExportLayout.tsx';
+import { copyFonts, copyStyles, type FrameWindow } from './frameStyles.ts';
 
 export type ImageTheme = 'light' | 'dark' | 'black';
 
@@ -28,12 +28,13 @@ interface OffscreenFrameProps {
   readonly range: IndexRange;
   readonly theme: ImageTheme;
   readonly language: Language;
-  readonly onCaptured: (displayList: DisplayList) => void;
+  /** Gets undefined if the capture failed. */
+  readonly onCaptured: (displayList: DisplayList | undefined) => void;
 }
 
 interface PreparedFrame extends CaptureContext {
   readonly app: AppServices;
-  readonly body: HTMLElement;
+  readonly view: FrameWindow;
 }
 
 /** The image shows the same leader's markers as the page. An old leader's are shown only while it is selected. */
@@ -60,9 +61,11 @@ export function OffscreenFrame({ run, layout, range, theme, language, onCaptured
   useEffect(() => {
     if (prepared === undefined) return;
     let isCurrent = true;
-    void settle().then(() => {
-      if (isCurrent) onCapture.current(capture(prepared));
-    });
+    void capture(prepared)
+      .catch(() => undefined)
+      .then((displayList) => {
+        if (isCurrent) onCapture.current(displayList);
+      });
     return () => {
       isCurrent = false;
       prepared.app.scheduler.attach(undefined);
@@ -70,10 +73,12 @@ export function OffscreenFrame({ run, layout, range, theme, language, onCaptured
   }, [prepared]);
 
   const prepare = async () => {
-    const view = frame.current?.contentWindow as (Window & typeof globalThis) | null | undefined; // same globals as this window
+    const view = frame.current?.contentWindow as FrameWindow | null | undefined; // same globals as this window
     if (view == null) return;
     const root = view.document.documentElement;
-    await copyStyles(view);
+    await Promise.all([copyStyles(view), copyFonts(view)]);
+    // Disable transitions, so that the image shows the final state.
+    for (const name of ['ui', 'cut', 'panel', 'wall', 'hint']) root.style.setProperty(`--dur-${name}`, '0ms');
     const messageLabels = page.settings.getState().showsMessageLabels;
     const settings = createSettings(undefined, { theme, language, messageLabels, visits: 9, chipsDone: ['cut', 'split'] });
     const app = createAppServices(root, settings, run, () => run);
@@ -81,7 +86,10 @@ export function OffscreenFrame({ run, layout, range, theme, language, onCaptured
     applyLanguage(root, language);
     applyTheme(root, settings.getState(), app.tokens);
     applyFontWidth(root, app.tokens);
-    setPrepared({ ...recordCanvases(view), app, body: view.document.body });
+    setPrepared({ ...recordCanvases(view), app, view });
+  };
+  const failIfMounted = () => {
+    if (frame.current !== null) onCaptured(undefined);
   };
   return (
     <>
@@ -93,14 +101,14 @@ export function OffscreenFrame({ run, layout, range, theme, language, onCaptured
         title="picture"
         tabIndex={-1}
         aria-hidden="true"
-        onLoad={() => void prepare()}
+        onLoad={() => void prepare().catch(failIfMounted)}
       />
       {prepared !== undefined &&
         createPortal(
           <AppProvider app={prepared.app}>
             <ExportLayout layout={layout} range={range} />
           </AppProvider>,
-          prepared.body,
+          prepared.view.document.body,
         )}
     </>
   );
@@ -111,41 +119,20 @@ async function settle(): Promise<void> {
     await new Promise((resolve) => requestAnimationFrame(resolve));
 }
 
-function capture({ body, ...context }: PreparedFrame): DisplayList {
+async function capture({ view, ...context }: PreparedFrame): Promise<DisplayList> {
+  // A lazy component adds its style sheet to the page when it loads.
+  do await settle();
+  while (await copyStyles(view));
+  const { body } = view.document;
   const scene = body.firstElementChild;
-  if (scene === null) throw new Error('nothing stands in the room');
+  if (scene === null) throw new Error('the iframe is empty');
   const { width, height } = scene.getBoundingClientRect();
   const background = parseColour(getComputedStyle(scene).backgroundColor) ?? { hex: '#ffffff', alpha: 1 };
   const title = body.querySelector('h2')?.textContent ?? '';
   return { width, height, background, title, parts: captureDom(scene, context) };
 }
 
-/** Copies the page's style sheets and fonts into the iframe. System fonts are used if a font fails to load. */
-async function copyStyles(view: Window & typeof globalThis): Promise<void> {
-  const frameDocument = view.document;
-  const sheets = [...document.querySelectorAll('link[rel="stylesheet"], style')].map((sheet) => {
-    const copy = frameDocument.importNode(sheet, true);
-    if (!(sheet instanceof HTMLLinkElement)) return frameDocument.head.append(copy);
-    // Use the URL as resolved against the page. The cast holds because `copy` is a clone of a link element.
-    (copy as HTMLLinkElement).href = sheet.href;
-    const loaded = new Promise((resolve) => {
-      copy.addEventListener('load', resolve);
-      copy.addEventListener('error', resolve);
-    });
-    frameDocument.head.append(copy);
-    return loaded;
-  });
-  const fonts = WEB_FONTS.map(async ({ family, url, weight }) => {
-    const face = new view.FontFace(family, `url("${url}")`, { weight });
-    frameDocument.fonts.add(await face.load());
-  });
-  await Promise.allSettled([...sheets, ...fonts]);
-  // Disable transitions, so that the image shows the final state.
-  for (const name of ['ui', 'cut', 'panel', 'wall', 'hint'])
-    frameDocument.documentElement.style.setProperty(`--dur-${name}`, '0ms');
-}
-
-function recordCanvases(view: Window & typeof globalThis): CaptureContext {
+function recordCanvases(view: FrameWindow): CaptureContext {
   const recorders = new WeakMap<Element, CanvasRecorder>();
   const { prototype } = view.HTMLCanvasElement;
   const measure = view.document.createElement('canvas').getContext('2d');
