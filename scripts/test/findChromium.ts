@@ -70,13 +70,8 @@ export function obtainChromium(machine: Machine = thisMachine(), log: (line: str
   machine.run(process.execPath, [PLAYWRIGHT, 'install', 'chromium'], true);
   const own = machine.playwrightPath;
   if (starts(machine, own)) return { path: own, source: 'downloaded by Playwright just now' };
-  const isDebian = machine.platform === 'linux' && machine.exists('/etc/debian_version');
-  const prefix = isDebian ? machine.rootPrefix() : undefined;
-  if (prefix !== undefined) {
-    const apt = (...args: string[]) => {
-      const [command = '', ...rest] = [...prefix, 'env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get', ...args];
-      return machine.run(command, rest, true);
-    };
+  const apt = aptGet(machine);
+  if (apt !== undefined) {
     // The package lists may be stale or missing, as in a fresh container. If the update fails, the old lists may still work.
     apt('update');
     for (const name of PACKAGES) {
@@ -86,10 +81,24 @@ export function obtainChromium(machine: Machine = thisMachine(), log: (line: str
       if (installed !== undefined) return { path: installed.path, source: 'installed from Debian just now' };
     }
   }
-  const line = isDebian ? 'sudo apt-get install -y chromium' : 'npx playwright install --with-deps chromium';
+  const line = isDebian(machine) ? 'sudo apt-get install -y chromium' : 'npx playwright install --with-deps chromium';
   throw new Error(
     `The browser tests need a Chromium, and none could be found or installed. Run\n\n    ${line}\n\nor set CHROME to the path of one.`,
   );
+}
+
+function isDebian(machine: Machine): boolean {
+  return machine.platform === 'linux' && machine.exists('/etc/debian_version');
+}
+
+/** Returns a function that runs apt-get as root; undefined on other systems, or without the rights. */
+export function aptGet(machine: Machine): ((...args: string[]) => boolean) | undefined {
+  const prefix = isDebian(machine) ? machine.rootPrefix() : undefined;
+  if (prefix === undefined) return undefined;
+  return (...args) => {
+    const [command = '', ...rest] = [...prefix, 'env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get', ...args];
+    return machine.run(command, rest, true);
+  };
 }
 
 export function thisMachine(): Machine {
