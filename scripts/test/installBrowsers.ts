@@ -15,6 +15,8 @@ if (missingPackages().length > 0) {
   apt?.('install', '-y', '--no-install-recommends', ...missingPackages());
 }
 if (missingPackages().length > 0) {
-  console.error(`These tests need Debian (such as the container node:20-bookworm), and:\n\n    sudo apt-get install ${missingPackages().join(' ')}\n`);
+  console.error(
+    `These tests need Debian (such as the container node:20-bookworm), and:\n\n    sudo apt-get install ${missingPackages().join(' ')}\n`,
+  );
   process.exitCode = 1;
 }

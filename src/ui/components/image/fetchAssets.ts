@@ -15,7 +15,10 @@ export async function fetchAsset(url: string): Promise<Response> {
 
 /** Skips fonts that fail to load. The image then falls back to an installed font. */
 export async function fetchFonts(): Promise<readonly FetchedFont[]> {
-  const fonts = WEB_FONTS.map(async (font) => ({ ...font, octets: new Uint8Array(await (await fetchAsset(font.url)).arrayBuffer()) }));
+  const fonts = WEB_FONTS.map(async (font) => ({
+    ...font,
+    octets: new Uint8Array(await (await fetchAsset(font.url)).arrayBuffer()),
+  }));
   const outcomes = await Promise.allSettled(fonts);
   return outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []));
 }

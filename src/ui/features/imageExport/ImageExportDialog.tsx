@@ -56,8 +56,12 @@ export function ImageExportDialog() {
     <Dialog labelledBy="picture-title" size="page" onClose={close}>
       <DialogHeader id="picture-title" title={title} close={messages.close} onClose={close} />
       {captured !== undefined && displayList === undefined ? (
-        <p className={styles.error} role="alert">{messages.notCaptured}</p>
-      ) : (<Preview displayList={displayList} />)}
+        <p className={styles.error} role="alert">
+          {messages.notCaptured}
+        </p>
+      ) : (
+        <Preview displayList={displayList} />
+      )}
       {isValid && (
         <OffscreenFrame
           key={options}
