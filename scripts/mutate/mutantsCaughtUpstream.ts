@@ -212,8 +212,8 @@ export const DETECTED: readonly Mutant[] = [
     '9.1/14a',
     'an acknowledgement of the match index does not end the probing',
     'leader.ts',
-    "maybeUpdate(peer, message.index) || (peer.matchIndex === message.index && peer.state === 'StateProbe');",
-    'maybeUpdate(peer, message.index);',
+    "maybeUpdate(peer, index) || (peer.matchIndex === index && peer.state === 'StateProbe');",
+    'maybeUpdate(peer, index);',
   ),
   mutant(
     '9.1/14b',
@@ -256,7 +256,7 @@ export const DETECTED: readonly Mutant[] = [
     '9.1/15d',
     'acknowledgements do not free the window',
     'leader.ts',
-    '  else freeInflightsTo(peer.inflights, message.index);\n',
+    '  else freeInflightsTo(peer.inflights, index);\n',
     '',
   ),
   mutant(

@@ -110,6 +110,7 @@ function forgetLeaderNow(raft: Raft): void {
 }
 
 function handleFromLeader(raft: Raft, message: Message): void {
+  raft.vote = raft.rules.voteAfterAppend(raft.vote);
   if (message.type === 'MsgApp') handleAppend(raft, message);
   else if (message.type === 'MsgHeartbeat') handleHeartbeat(raft, message);
   else handleSnapshot(raft, message);

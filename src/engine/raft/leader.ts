@@ -92,7 +92,7 @@ function handleRejection(raft: Raft, peer: Progress, message: Message): void {
   // The follower's hint skips its own later terms. Leader entries with a term above the hint's cannot match either. Term 0 means
   // that the follower knows no term there, and would skip the whole log.
   if (message.logTerm > 0) hint = findConflictByTerm(raft.log, message.rejectHint, message.logTerm).index;
-  if (!maybeDecrease(peer, message.index, hint)) return;
+  if (!maybeDecrease(peer, message.index, raft.rules.retryIndex(hint, message.index))) return;
   if (isEnabled(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'decreasedProgress', [raft.id, peer.id, describeProgress(peer)]);
   if (peer.state === 'StateReplicate') becomeProbe(peer);
   sendAppend(raft, peer, true);
@@ -100,13 +100,14 @@ function handleRejection(raft: Raft, peer: Progress, message: Message): void {
 
 /** Handles a successful append: the peer's log matches up to the message's index. Raft §5.3. */
 function handleAcknowledgement(raft: Raft, peer: Progress, message: Message): void {
+  const index = peer.id === raft.id ? message.index : raft.rules.acknowledgedIndex(message.index, lastIndex(raft.log));
   // A response that does not advance `matchIndex` still ends probing. A peer with the whole log would otherwise be probed at every
   // heartbeat.
-  const isUpdated = maybeUpdate(peer, message.index) || (peer.matchIndex === message.index && peer.state === 'StateProbe');
+  const isUpdated = maybeUpdate(peer, index) || (peer.matchIndex === index && peer.state === 'StateProbe');
   if (!isUpdated) return;
   if (peer.state === 'StateProbe') becomeReplicate(peer);
   else if (peer.state === 'StateSnapshot') recoverFromSnapshot(raft, peer);
-  else freeInflightsTo(peer.inflights, message.index);
+  else freeInflightsTo(peer.inflights, index);
 
   // A new commit index is sent at once. A follower answers a write only after applying it, so its clients would otherwise wait for
   // the next heartbeat. A peer that was paused during the broadcast is told when its own acknowledgement arrives.

@@ -50,7 +50,10 @@ export function shrinkUncommitted(raft: Raft, entries: readonly Entry[]): void {
 /** Commits what a quorum holds, if it ends in an entry of this term; `mayCommit` shows why. Raft §5.4.2. */
 export function maybeCommit(raft: Raft): boolean {
   const index = trackerQuorumIndex(raft.rules, raft.tracker);
-  if (!raft.rules.mayCommit(index, raft.log.committed, termAt(raft.log, index), raft.term)) return false;
+  const { committed } = raft.log;
+  const term = termAt(raft.log, index);
+  const firstTerm = index > committed + 1 ? termAt(raft.log, committed + 1) : term;
+  if (!raft.rules.mayCommit(index, committed, term, raft.term, firstTerm)) return false;
   commitTo(raft.log, index);
   return true;
 }

@@ -62,12 +62,14 @@ export function becomeLeader(raft: Raft): void {
   writeLine(raft.lines, INFO, 'becameLeader', [raft.id, raft.term]);
 }
 
+export function adoptTerm(raft: Raft, term: Term): void {
+  raft.term = term;
+  raft.vote = raft.rules.voteInNewTerm(raft.vote);
+}
+
 function reset(raft: Raft, term: Term): void {
   // The vote outlasts a change of role. If stepping down cleared it, a member could vote twice in one term.
-  if (term !== raft.term) {
-    raft.term = term;
-    raft.vote = ZERO_ID;
-  }
+  if (term !== raft.term) adoptTerm(raft, term);
   raft.lead = ZERO_ID;
   raft.electionElapsed = 0;
   raft.heartbeatElapsed = 0;
@@ -75,9 +77,10 @@ function reset(raft: Raft, term: Term): void {
   raft.leadTransferee = ZERO_ID;
   raft.tracker.votes.clear();
   const last = lastIndex(raft.log);
-  // What a peer acknowledged in an earlier term may have been overwritten since, so `matchIndex` starts at 0. `nextIndex` is only a
-  // guess, which the consistency check corrects.
-  for (const peer of raft.tracker.progress) restartProgress(peer, peer.id === raft.id ? last : 0, last + 1);
+  for (const peer of raft.tracker.progress) {
+    const matchIndex = peer.id === raft.id ? last : raft.rules.initialMatchIndex(peer.matchIndex, last);
+    restartProgress(peer, matchIndex, Math.max(raft.rules.initialNextIndex(last), matchIndex + 1));
+  }
   raft.pendingConfIndex = 0;
   raft.uncommittedSize = 0;
   // Unconfirmed reads are dropped. Their indexes may already be stale, and a quorum in a later term would wrongly confirm them.

@@ -1,13 +1,23 @@
 /**
- * Raft's safety rules as small pure functions, injected when a node is created. {@link etcdRules} is the correct set. The
+ * Raft's rules as small pure functions, injected when a node is created. {@link etcdRules} is the correct set. The
  * simulation's unsafe switches replace single rules; the engine does not know which set it has.
  */
 import { ZERO_ID } from '../../base/index.ts';
-import type { ConfChangeV2, Entry, HardState, LogIndex, MemberId, MessageType, ReadOnlyOption, Term } from './types.ts';
+import type { ConfChangeV2, Entry, HardState, LogIndex, MemberId, MessageType, RaftRole, ReadOnlyOption, Term } from './types.ts';
 
 export type VoteResult = 'VotePending' | 'VoteLost' | 'VoteWon';
 
 export interface RaftRules {
+  /** Does a member that adopts a higher term become a follower? A leader that did not would lead a term that it never won. Raft §5.1. */
+  readonly stepsDown: (role: RaftRole) => boolean;
+  /** Is an append of an older term accepted? Its sender has been replaced, and could overwrite its successor's entries. Raft §5.1. */
+  readonly acceptsOlderAppend: (role: RaftRole) => boolean;
+  /** Is a vote of an older term counted? Its sender is free to vote for a rival in this one. Raft §5.2. */
+  readonly countsOlderVote: (role: RaftRole) => boolean;
+  /** votedFor at the start of a new term. If it were kept, a member could only ever vote for one candidate, or for itself. Raft Figure 2. */
+  readonly voteInNewTerm: (vote: MemberId) => MemberId;
+  /** votedFor after a message from the term's leader. If it were cleared, a late request could get a second vote. Raft §5.2. */
+  readonly voteAfterAppend: (vote: MemberId) => MemberId;
   /**
    * The quorum size of a majority configuration; at least 1 when there are voters. Any two quorums must share a member: with two of
    * four, both sides of a partition could elect a leader and commit. Raft §5.2.
@@ -45,8 +55,24 @@ export interface RaftRules {
    * Two of three have member 1's entry 2, and still it can be lost: member 3's last term is later than member 2's, so the two
    * may elect it at term 5, and its entry 2 replaces the other. When member 2 has entry 3 as well, it no longer votes for
    * member 3, and both entries are committed at once.
+   *
+   * @param firstTerm the term of the first uncommitted entry. It must not matter: an older entry there would block every commit
    */
-  readonly mayCommit: (quorumIndex: LogIndex, committed: LogIndex, termAtIndex: Term | undefined, term: Term) => boolean;
+  readonly mayCommit: (
+    quorumIndex: LogIndex,
+    committed: LogIndex,
+    termAtIndex: Term | undefined,
+    term: Term,
+    firstTerm?: Term,
+  ) => boolean;
+  /** A peer's matchIndex in a new term or role. What it acknowledged earlier may have been overwritten since. Raft Figure 2. */
+  readonly initialMatchIndex: (previous: LogIndex, lastIndex: LogIndex) => LogIndex;
+  /** A peer's nextIndex in a new term or role. It is only a guess, which the consistency check corrects. Raft §5.3. */
+  readonly initialNextIndex: (lastIndex: LogIndex) => LogIndex;
+  /** The index up to which an acknowledgement shows that the logs match. The leader's log may have grown since the append. Raft §5.3. */
+  readonly acknowledgedIndex: (index: LogIndex, lastIndex: LogIndex) => LogIndex;
+  /** The prevLogIndex to try after a rejection. Any lower one is correct; the hint saves round trips. Raft §5.3. */
+  readonly retryIndex: (hint: LogIndex, rejected: LogIndex) => LogIndex;
   /**
    * Does the log hold the entry that precedes an append? An equal index and term imply equal logs up to there (Log Matching), but
    * only because every append is checked. Otherwise a follower could keep a deposed leader's entry below the new ones, and apply
@@ -106,6 +132,11 @@ export interface RaftRules {
 
 /** etcd's rules. */
 export const etcdRules: RaftRules = {
+  stepsDown: () => true,
+  acceptsOlderAppend: () => false,
+  countsOlderVote: () => false,
+  voteInNewTerm: () => ZERO_ID,
+  voteAfterAppend: (vote) => vote,
   quorumSize: (voterCount) => Math.floor(voterCount / 2) + 1,
   electionResult: (yes, missing, _voterCount, quorum) =>
     yes >= quorum ? 'VoteWon' : yes + missing >= quorum ? 'VotePending' : 'VoteLost',
@@ -115,6 +146,10 @@ export const etcdRules: RaftRules = {
   isLeaseHeld: (checkQuorum, lead, electionElapsed, electionTicks) =>
     checkQuorum && lead !== ZERO_ID && electionElapsed < electionTicks,
   mayCommit: (quorumIndex, committed, termAtIndex, term) => quorumIndex > committed && termAtIndex === term && term !== 0,
+  initialMatchIndex: () => 0,
+  initialNextIndex: (lastIndex) => lastIndex + 1,
+  acknowledgedIndex: (index) => index,
+  retryIndex: (hint) => hint,
   matchesPrevious: (termAtIndex, logTerm) => termAtIndex === logTerm,
   appendFrom: (_entries, conflict) => conflict,
   heartbeatCommit: (matchIndex, committed) => Math.min(matchIndex, committed),

@@ -12,7 +12,7 @@ import { INFO, writeLine } from './lineSink.ts';
 import { createMessage } from './message.ts';
 import { appliedTo } from './proposals.ts';
 import { shrinkUncommitted } from './replication.ts';
-import { becomeFollower } from './roles.ts';
+import { adoptTerm, becomeFollower } from './roles.ts';
 import { send } from './send.ts';
 import { type Raft, TRANSFER_CONTEXT } from './state.ts';
 import type { Message, Snapshot, StepError } from './types.ts';
@@ -54,7 +54,8 @@ function handleHigherTerm(raft: Raft, message: Message): boolean {
   writeLine(raft.lines, INFO, 'higherTerm', [raft.id, raft.term, type, message.from, message.term]);
   // Only a leader sends these. A candidate must not be taken for one: `isVoteFree` would then refuse its own request.
   const isFromLeader = type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap';
-  becomeFollower(raft, message.term, isFromLeader ? message.from : ZERO_ID);
+  if (raft.rules.stepsDown(raft.role)) becomeFollower(raft, message.term, isFromLeader ? message.from : ZERO_ID);
+  else adoptTerm(raft, message.term);
   return true;
 }
 
@@ -64,6 +65,8 @@ function handleHigherTerm(raft: Raft, message: Message): boolean {
  */
 function answerLowerTerm(raft: Raft, message: Message): boolean {
   const { type } = message;
+  if (type === 'MsgApp' && raft.rules.acceptsOlderAppend(raft.role)) return true;
+  if (type === 'MsgVoteResp' && !message.reject && raft.rules.countsOlderVote(raft.role)) return true;
   if ((raft.config.checkQuorum || raft.config.preVote) && (type === 'MsgHeartbeat' || type === 'MsgApp')) {
     // This member's term is above the leader's, and with either option its campaigns may never spread that term. It could be left
     // out for good. The response deposes the leader, and the next election is in a term that this member accepts.

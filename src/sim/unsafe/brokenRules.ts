@@ -17,7 +17,7 @@ interface Replacement {
   readonly server?: Partial<ServerRules>;
 }
 
-/** No two switches replace the same rule, so any of them can be combined. */
+/** Switches that replace the same rule are listed in `SAME_RULE` (`../run/unsafeSwitches.ts`). */
 const REPLACEMENTS: Readonly<Record<ListedSwitch, Replacement>> = {
   'count-only-own-vote': { raft: { electionResult: (yes) => (yes > 0 ? 'VoteWon' : 'VotePending') } },
   'skip-up-to-date-check': { raft: { isUpToDate: () => true } },
@@ -36,6 +36,34 @@ const REPLACEMENTS: Readonly<Record<ListedSwitch, Replacement>> = {
   'applied-index-without-data': {}, // acts on the disk: `crashDamage.ts`
   'read-before-first-commit': { raft: { mayTakeReads: () => true } },
   'revoke-without-quorum': { server: { mayRevokeExpired: () => true } },
+  'longest-log-wins': { raft: { isUpToDate: (_logTerm, index, _lastTerm, lastIndex) => index >= lastIndex } },
+  'last-term-only': { raft: { isUpToDate: (logTerm, _index, lastTerm) => logTerm >= lastTerm } },
+  'never-step-down': { raft: { stepsDown: (role) => role !== 'StateLeader' } },
+  'match-from-log-length': { raft: { acknowledgedIndex: (_index, lastIndex) => lastIndex } },
+  'keep-match-index': { raft: { initialMatchIndex: (previous, lastIndex) => Math.min(previous, lastIndex) } },
+  'obey-old-leader': { raft: { acceptsOlderAppend: (role) => role === 'StateFollower' } },
+  'append-clears-vote': {
+    raft: {
+      voteAfterAppend: () => ZERO_ID,
+      isVoteFree: (vote, _lead, candidate, isFuturePreVote) => etcdRules.isVoteFree(vote, ZERO_ID, candidate, isFuturePreVote),
+    },
+  },
+  'count-stale-votes': { raft: { countsOlderVote: (role) => role === 'StateCandidate' } },
+  'strictly-newer-log': {
+    raft: {
+      isUpToDate: (logTerm, index, lastTerm, lastIndex) => logTerm > lastTerm || (logTerm === lastTerm && index > lastIndex),
+    },
+  },
+  'keep-vote': { raft: { voteInNewTerm: (vote) => vote } },
+  'commit-scan-stops': {
+    raft: {
+      mayCommit: (quorumIndex, committed, termAtIndex, term, firstTerm) =>
+        firstTerm === term && etcdRules.mayCommit(quorumIndex, committed, termAtIndex, term),
+    },
+  },
+  'term-and-length': { raft: { isUpToDate: (logTerm, index, lastTerm, lastIndex) => logTerm >= lastTerm && index >= lastIndex } },
+  'next-index-from-1': { raft: { initialNextIndex: () => 1 } },
+  'ignore-rejection-hint': { raft: { retryIndex: (_hint, rejected) => rejected - 1 } },
 };
 
 /** etcd's rules, except for those that these switches replace. */

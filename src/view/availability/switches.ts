@@ -39,6 +39,20 @@ const REMOVED_GUARANTEES: Readonly<Record<UnsafeSwitch, readonly Guarantee[]>> =
   // The model reads this one from `Frame.timing`.
   'no-check-quorum': [],
   'revoke-without-quorum': [],
+  'longest-log-wins': ['safety'],
+  'last-term-only': ['safety'],
+  'never-step-down': ['safety'],
+  'match-from-log-length': ['safety'],
+  'keep-match-index': ['safety'],
+  'obey-old-leader': ['safety'],
+  'append-clears-vote': ['safety'],
+  'count-stale-votes': ['safety'],
+  'strictly-newer-log': ['safety'],
+  'keep-vote': ['safety'],
+  'commit-scan-stops': ['safety'],
+  'term-and-length': ['safety'],
+  'next-index-from-1': [],
+  'ignore-rejection-hint': [],
 };
 
 export function guarantees({ frame }: Model, guarantee: Guarantee): boolean {
