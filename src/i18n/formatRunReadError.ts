@@ -78,6 +78,8 @@ function formatProblem(texts: LazyMessages['runReadErrors'], problem: Problem): 
       return texts.act(problem.words);
     case 'twice':
       return texts.twice(String(problem.value));
+    case 'conflict':
+      return texts.conflict(...problem.switches);
     case 'flags':
       return texts.flags(problem.why);
     default:

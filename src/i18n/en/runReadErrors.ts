@@ -61,6 +61,7 @@ export const runReadErrors = {
   version: (version: number) => `This needs version ${version} of the format. Write “"format": "etcdscope run ${version}"”.`,
   latency: 'The latency must be greater than the jitter.',
   logs: 'Invalid preset logs: they need a lean boot, terms must not decrease, and committed entries must match on all members.',
+  conflict: (first: string, second: string) => `${first} and ${second} replace the same rule. Keep only one of them.`,
   flags: (why: string) => `A member cannot start with these flags: ${why}.`,
   snapshot: 'A cluster cannot be restored from this snapshot.',
   answer: 'No answer is marked as correct.',

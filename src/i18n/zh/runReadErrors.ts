@@ -59,6 +59,7 @@ export const runReadErrors: typeof english = {
   version: (version) => `此项需要第 ${version} 版格式，请改为“"format": "etcdscope run ${version}"”。`,
   latency: '延迟必须大于抖动。',
   logs: '预置日志无效：仅 lean 启动方式支持预置，任期不能递减，且各节点已提交的部分必须一致。',
+  conflict: (first, second) => `${first} 和 ${second} 替换的是同一条规则，只能保留其中一个。`,
   flags: (why) => `节点无法用这些参数启动：${why}。`,
   snapshot: '无法用这份快照启动集群。',
   answer: '没有设置正确答案。',

@@ -11,6 +11,7 @@ import {
 } from '../../engine/server/index.ts';
 import {
   areLogsPossible,
+  conflictingSwitches,
   MAX_MEMBERS,
   MILLISECOND,
   type PresetLog,
@@ -105,7 +106,7 @@ const VERSION_1_FIELDS: Fields<Omit<Scenario, 'unsafe' | 'firstMemberUrls'>> = {
 /** In a file, `unsafe` may also name `no-check-quorum`, and have any order. */
 type WrittenScenario = Omit<Scenario, 'unsafe'> & { readonly unsafe?: readonly UnsafeSwitch[] };
 
-const UNSAFE = optional(list(word(...UNSAFE_SWITCHES), { most: UNSAFE_SWITCHES.length }), 'Safety rules that are switched off');
+const UNSAFE = optional(list(word(...UNSAFE_SWITCHES), { most: UNSAFE_SWITCHES.length }), 'Switches, at most one for each rule');
 
 const URLS = required(list(TEXT, { least: 1, most: 9 }));
 const FIRST_MEMBER_URLS = optional(
@@ -143,6 +144,8 @@ function checkConsistency(scenario: Scenario, context: CheckContext): ShapeError
   if (latency <= jitter) return errorAt(childContextOf(context, 'latency'), { code: 'latency' });
   if (Object.values(uneven).some((time) => time <= jitter)) return errorAt(childContextOf(context, 'uneven'), { code: 'latency' });
   if (!areLogsPossible(scenario)) return errorAt(childContextOf(context, 'logs'), { code: 'logs' });
+  const switches = conflictingSwitches(switchesOf(scenario));
+  if (switches !== undefined) return errorAt(childContextOf(context, 'unsafe'), { code: 'conflict', switches });
   const why = options && optionsError(options);
   if (why !== undefined) return errorAt(childContextOf(context, 'options'), { code: 'flags', why });
   const saved = snapshot === undefined ? undefined : decodeSnapshotFile(snapshot);

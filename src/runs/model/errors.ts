@@ -45,6 +45,8 @@ export type Problem =
   | { readonly code: 'flags'; readonly why: string }
   /** Raft cannot produce these preset logs, or `boot` is not `lean`. */
   | { readonly code: 'logs' }
+  /** Two switches that replace the same rule. */
+  | { readonly code: 'conflict'; readonly switches: readonly [string, string] }
   /** The snapshot or its restore options are invalid. */
   | { readonly code: 'snapshot' }
   /** A question has no correct answer. */
