@@ -17,6 +17,7 @@ import {
   MILLISECOND,
   ROW_KIND,
   SendRow,
+  switchVerdictOf,
   UNSAFE_SWITCHES,
 } from '../../src/sim/index.ts';
 
@@ -50,8 +51,7 @@ function play({ scenario, journal }: SavedRun, until: number, at = 0, faults: re
   };
 }
 
-// Without CheckQuorum only availability suffers.
-describe.each(UNSAFE_SWITCHES.filter((name) => name !== 'no-check-quorum'))('%s is still flagged', (name) => {
+describe.each(UNSAFE_SWITCHES.filter((name) => switchVerdictOf(name) === 'unsafe'))('%s is still flagged', (name) => {
   test.each(Object.entries(FAULTS))('with %s', async (_, faultsOn) => {
     const { run } = await loadLabRun(name);
     const { rule, time = 0, members = [] } = play(run, run.end).damage ?? {};

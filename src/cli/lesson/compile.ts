@@ -4,7 +4,15 @@ import { snapshotStatus } from '../../engine/server/index.ts';
 import { ENGLISH } from '../../i18n/index.ts';
 import { type BilingualText, type Challenge, type ChallengeVerdict, isPassed, judgeChallenge } from '../../lessons/index.ts';
 import { hashResponses, type Mark, type ResponseHashes, resultDigest, type SavedRun } from '../../runs/index.ts';
-import { advanceInline, createInlineRun, MILLISECOND, SECOND, type SimTime, traceDigest } from '../../sim/index.ts';
+import {
+  advanceInline,
+  createInlineRun,
+  MILLISECOND,
+  SECOND,
+  type SimTime,
+  switchVerdictOf,
+  traceDigest,
+} from '../../sim/index.ts';
 import { BACKUP_FILE, explain } from '../../view/index.ts';
 import { describeViolation } from '../sim/describeViolation.ts';
 import { type ChallengeSource, type LessonSource, runTitle, type SceneSource } from './readLessonFile.ts';
@@ -120,7 +128,7 @@ export async function playScene({ node, scenario, steps }: SceneSource, report: 
   const opensAt = player.at;
   const marks = await playSteps(player, steps.slice(opening.length), report);
   // With an unsafe switch, a violation is what the lesson shows.
-  const isFailure = scenario.unsafe === undefined;
+  const isFailure = !scenario.unsafe?.some((name) => switchVerdictOf(name) === 'unsafe');
   for (const violation of player.violations())
     report.push({ line: node.line, at: violation.time, text: describeViolation(violation), notes: [], isFailure });
   return { player, opensAt, marks };

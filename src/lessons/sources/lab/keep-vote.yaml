@@ -27,5 +27,5 @@ steps:
   - expect: leader() == 0 && term(n2) > 3
   - say:
       en: "A majority is connected, yet the put has timed out. The terms rise, but n2 and n3 will never vote for each other."
-      zh: "多数节点彼此连通，写入却超时了。任期不断增加，但 n2 和 n3 永远不会投票给对方。"
+      zh: "多数派内部是连通的，写入却超时了。任期不断增加，但 n2 和 n3 永远不会投票给对方。"
     of: stage

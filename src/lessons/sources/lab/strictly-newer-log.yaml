@@ -31,5 +31,5 @@ steps:
   - expect: leader() == 0 && term(n2) > 4
   - say:
       en: "A majority is connected, yet the put has timed out. Only a leader could make one log newer, and nobody can be elected."
-      zh: "多数节点彼此连通，写入却超时了。只有 Leader 才能让某份日志变得更新，可是谁也无法当选。"
+      zh: "多数派内部是连通的，写入却超时了。只有 Leader 才能让某份日志变得更新，可是谁也无法当选。"
     of: stage
