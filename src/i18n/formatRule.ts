@@ -33,8 +33,10 @@ export interface UseExplanation {
 export function explainUse(messages: Messages, who: number | readonly number[], use: RuleUse, nameOf: NameOf): UseExplanation {
   const members = [who].flat();
   const self = rulesMessages(messages).members(members.map(nameOf));
+  const { uses, neutralUses } = rulesMessages(messages);
+  const neutral = messages.hidesSwitches ? neutralUses[use.rule] : undefined;
   // Each rule's function takes that rule's use, which the type checker cannot correlate.
-  const format = rulesMessages(messages).uses[use.rule] as (use: RuleUse, names: UseNames) => UseSentences;
+  const format = (neutral ?? uses[use.rule]) as (use: RuleUse, names: UseNames) => UseSentences;
   const [short, full] = format(use, { member: members[0] ?? 0, self, isPlural: members.length > 1, name: nameOf });
   return { short, full, citation: formatCitation(messages, CITATIONS[use.rule]) };
 }

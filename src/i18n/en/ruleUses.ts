@@ -48,6 +48,8 @@ function count({ tally, config }: VoteCount, isPreVote: boolean, name: NameOf): 
 /** @param refusal what the member did if the term is older */
 function termCheck(use: TermCheck, names: UseNames, refusal: string): UseSentences {
   const { self, name } = names;
+  if (use.term < use.currentTerm && use.outcome === 'passed')
+    return ['handled an older term', `${self} handled ${name(use.from)}’s request anyway: ${older(use, names)}.`];
   if (use.term < use.currentTerm) return ['no: term too old', `${self} ${refusal}: ${older(use, names)}.`];
   return ['term is current', `${name(use.from)}’s term ${use.term} is not below ${self}’s currentTerm ${use.currentTerm}.`];
 }
@@ -74,12 +76,12 @@ export const ruleUses: RuleUseTexts = {
     const { member, self, name } = names;
     if (outcome === 'passed')
       return votedFor === 0
-        ? ['not voted yet', `${self} had not voted in term ${term}.`]
-        : ['same candidate', `${self} had voted for the same candidate, ${name(candidate)}, in term ${term}.`];
+        ? ['no vote recorded', `${self} had no vote recorded in term ${term}.`]
+        : ['same candidate', `${self} had a vote for the same candidate, ${name(candidate)}, recorded in term ${term}.`];
     const choice = votedFor === member ? 'itself' : name(votedFor);
     return [
       'no: already voted',
-      `${rejected(candidate, names)}: ${it(names)} had given ${its(names)} one vote of term ${term} to ${choice}.`,
+      `${rejected(candidate, names)}: in term ${term}, ${its(names)} one vote was already given to ${choice}.`,
     ];
   },
   voteUpToDate: (use, names) => {
@@ -90,6 +92,8 @@ export const ruleUses: RuleUseTexts = {
       theirs.term === ownLast.term && theirs.index === ownLast.index
         ? `${names.isPlural ? 'all these' : 'both'} logs end at ${position(ownLast)}`
         : `${other}’s log ends at ${position(theirs)} and ${its(names)} own at ${position(ownLast)}; ${decisive}`;
+    if (!use.isGranted && !isOlder(use))
+      return ['no, although up to date', `${rejected(use.candidate, names)} anyway: ${compared}.`];
     if (!use.isGranted) return ['no: log too old', `${rejected(use.candidate, names)}: ${compared}.`];
     const granted = `${names.self} granted ${other} ${own(names, voteNoun(use.isPreVote))}`;
     return isOlder(use)
@@ -149,9 +153,11 @@ export const ruleUses: RuleUseTexts = {
     `applied ${index}`,
     `${self} applied its log up to entry ${index}: its commitIndex is ${commit}.`,
   ],
-  higherTerm: ({ from, term, currentTerm, role }, { self, name, isPlural }) => {
+  higherTerm: ({ from, term, currentTerm, role, staysLeader, keptVote }, { self, name, isPlural }) => {
     const a = (noun: string) => (isPlural ? `${noun}s` : `a ${noun}`);
-    const why = `${name(from)}’s message carried that higher term`;
+    const why = `${name(from)}’s message carried that higher term${keptVote ? `; votedFor stayed ${name(keptVote)}` : ''}`;
+    if (staysLeader)
+      return [`still leads: term ${term}`, `${self} moved from term ${currentTerm} to term ${term} without stepping down: ${why}.`];
     if (role === 'StateFollower')
       return [`moved to term ${term}`, `${self} moved from term ${currentTerm} to term ${term}: ${why}.`];
     return [
@@ -166,7 +172,7 @@ export const ruleUses: RuleUseTexts = {
   ],
   winElection: (use, { self, name }) => [
     use.isWon ? 'elected' : 'no majority',
-    `${self} ${use.isWon ? 'won' : 'had not won'} the election for term ${use.term}: ${count(use, false, name)}.`,
+    `${self} ${use.isWon ? 'won' : 'had not won'} the election for term ${use.term}: ${count(use, false, name)}${use.olderTerm ? `; the latest vote was of the older term ${use.olderTerm}` : ''}.`,
   ],
   leaderFound: ({ leader, term }, { self, name }) => [
     `follows ${name(leader)}`,
@@ -187,9 +193,9 @@ export const ruleUses: RuleUseTexts = {
       .map((each) => `${entries(each.entries)} to ${members(each.to, name)}`)
       .join('; ')}.`,
   ],
-  appendSucceeded: ({ follower, before, matchIndex, nextIndex }, { self, name }) => [
-    `${name(follower)} has ${matchIndex}`,
-    `${self} ${matchIndex > before ? `raised ${name(follower)}’s matchIndex from ${before} to` : `confirmed ${name(follower)}’s matchIndex of`} ${matchIndex}; nextIndex is ${nextIndex}${nextIndex > matchIndex + 1 ? ' (etcd advances it when it sends)' : ''}.`,
+  appendSucceeded: ({ follower, acknowledged, before, matchIndex, nextIndex }, { self, name }) => [
+    matchIndex > acknowledged ? `matchIndex ${matchIndex}` : `${name(follower)} has ${matchIndex}`,
+    `${self} ${matchIndex > before ? `raised ${name(follower)}’s matchIndex from ${before} to` : `confirmed ${name(follower)}’s matchIndex of`} ${matchIndex}${matchIndex > acknowledged ? `, although the response acknowledged only index ${acknowledged}` : ''}; nextIndex is ${nextIndex}${nextIndex > matchIndex + 1 ? ' (etcd advances it when it sends)' : ''}.`,
   ],
   appendFailed: ({ follower, rejectedIndex, nextIndex }, { self, name }) => [
     `retry from ${nextIndex}`,
@@ -204,6 +210,7 @@ export const ruleUses: RuleUseTexts = {
     const isOwn = quorumAt.term === currentTerm;
     const term = isOwn ? 'and is of' : `but is of term ${quorumAt.term}, not of`;
     const why = `entry ${quorumAt.index} is on a quorum ${numbers}, ${term} currentTerm ${currentTerm}`;
+    if (after === before && isOwn) return [`commit stays ${before}`, `${kept} anyway: ${why}.`];
     if (after === before) return ['not committed: older term', `${kept}: ${why}.`];
     return [`committed ${after}`, `${self} committed up to entry ${after}${isOwn ? '' : ' anyway'}: ${why}.`];
   },
@@ -363,5 +370,48 @@ export const ruleUses: RuleUseTexts = {
           `used hint ${hint.index}`,
           `${self} went back by the hint ${at}, which can skip many entries; Figure 2 decrements nextIndex.`,
         ];
+  },
+};
+
+/** For *Find the bug*: the facts of each rule that `brokenUse` judges, in the same words whether or not the member has followed it. */
+export const neutralUses: Partial<RuleUseTexts> = {
+  voteUpToDate: ({ candidate, candidateLast, ownLast, isGranted, isPreVote }, names) => [
+    isGranted ? 'yes' : 'no: compared logs',
+    `${isGranted ? `${names.self} granted ${names.name(candidate)} ${own(names, voteNoun(isPreVote))}` : rejected(candidate, names)}: ${names.name(candidate)}’s log ends at ${position(candidateLast)} and ${its(names)} own at ${position(ownLast)}.`,
+  ],
+  appendTerm: ({ from, term, currentTerm, outcome }, names) => [
+    outcome === 'passed' ? 'handled' : 'not handled',
+    `${names.self} ${outcome === 'passed' ? 'handled' : 'did not handle'} ${names.name(from)}’s request of term ${term}; ${its(names)} currentTerm is ${currentTerm}.`,
+  ],
+  appendPrev: (use, names) =>
+    use.ownTerm === undefined || use.prev.index === 0
+      ? [use.isAccepted ? 'accepted' : 'rejected', ruleUses.appendPrev(use, names)[1]]
+      : [
+          use.isAccepted ? 'accepted' : 'rejected',
+          `${names.self} ${use.isAccepted ? 'accepted' : 'rejected'} the AppendEntries: ${its(names)} entry ${use.prev.index} has term ${use.ownTerm}, and prevLogTerm is ${use.prev.term}.`,
+        ],
+  appendConflict: ({ removed }, { self }) =>
+    removed
+      ? [`deleted ${formatRange(removed)}`, `${self} deleted ${entries(removed)}.`]
+      : ['nothing deleted', `${self} deleted nothing.`],
+  higherTerm: ({ from, term, currentTerm, staysLeader, keptVote }, { self, name }) => [
+    `moved to term ${term}`,
+    `On ${name(from)}’s message, ${self} moved from term ${currentTerm} to term ${term}, as ${staysLeader ? 'leader' : 'follower'} with votedFor ${keptVote ? name(keptVote) : 'none'}.`,
+  ],
+  winElection: (use, { self, name }) => [
+    use.isWon ? 'elected' : 'no majority',
+    `After a response of term ${use.olderTerm ?? use.term}, ${self} ${use.isWon ? 'won' : 'had not won'} the election for term ${use.term}: ${count(use, false, name)}.`,
+  ],
+  appendSucceeded: ({ follower, acknowledged, matchIndex }, { self, name }) => [
+    `matchIndex ${matchIndex}`,
+    `${name(follower)} acknowledged index ${acknowledged}, and ${self} set its matchIndex to ${matchIndex}.`,
+  ],
+  leaderCommit: (use, names) => {
+    const { quorumAt, before, after } = use;
+    if (quorumAt.index <= before) return ruleUses.leaderCommit(use, names);
+    return [
+      after > before ? `committed ${after}` : `commit stays ${before}`,
+      `${names.self} ${after > before ? 'committed up to entry' : 'kept its commitIndex at'} ${after}: matchIndex is ${formatMatchIndexes(use, names.name)}, entry ${quorumAt.index} is of term ${quorumAt.term}, and currentTerm is ${use.currentTerm}.`,
+    ];
   },
 };

@@ -3,7 +3,7 @@ import type { KindFields } from '../../runs/index.ts';
 import type { AnyRule, Citation, RuleSection } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
 import { list } from './lists.ts';
-import { ruleUses } from './ruleUses.ts';
+import { neutralUses, ruleUses } from './ruleUses.ts';
 
 const sections: Readonly<Record<RuleSection, string>> = {
   state: 'State',
@@ -77,6 +77,7 @@ export const rules = {
   sections,
   table,
   uses: ruleUses,
+  neutralUses,
   members: (names: readonly string[]) => list(names),
   /** The short name and the full title of each source of a citation. */
   sources: {

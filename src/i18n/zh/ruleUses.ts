@@ -38,6 +38,8 @@ function count({ tally, config }: VoteCount, isPreVote: boolean, name: NameOf): 
 
 /** @param refusal what the member did if the term is older */
 function termCheck(use: TermCheck, { self, name }: UseNames, refusal: string): UseSentences {
+  if (use.term < use.currentTerm && use.outcome === 'passed')
+    return ['任期过旧，仍然处理', `${self} 仍然处理了 ${name(use.from)} 的请求：${older(use)}。`];
   if (use.term < use.currentTerm) return ['拒绝：任期过旧', `${self} ${refusal}：${older(use)}。`];
   return ['任期有效', `${name(use.from)} 的任期 ${use.term} 不低于 ${self} 的 currentTerm ${use.currentTerm}。`];
 }
@@ -62,8 +64,8 @@ export const ruleUses: RuleUseTexts = {
     const { member, self, name } = names;
     if (outcome === 'passed')
       return votedFor === 0
-        ? ['尚未投票', `${self} 在任期 ${term} 还没投过票。`]
-        : ['同一个 Candidate', `${self} 在任期 ${term} 投的正是 ${name(candidate)}。`];
+        ? ['没有投票记录', `${self} 在任期 ${term} 没有投票记录。`]
+        : ['同一个 Candidate', `${self} 在任期 ${term} 记录的投票对象正是 ${name(candidate)}。`];
     const choice = votedFor === member ? '自己' : ` ${name(votedFor)}`;
     return [
       '拒绝：已投过票',
@@ -78,6 +80,8 @@ export const ruleUses: RuleUseTexts = {
       theirs.term === own.term && theirs.index === own.index
         ? `${names.isPlural ? '这些节点' : '双方'}的最后一个条目都是${position(own)}`
         : `${other} 的最后一个条目是${position(theirs)}，自己的是${position(own)}；${decisive}`;
+    if (!use.isGranted && !isOlder(use))
+      return ['日志够新，仍然拒绝', `${names.self} 仍然拒绝了 ${other} 的投票请求：${compared}。`];
     if (!use.isGranted) return ['拒绝：日志过旧', `${rejected(use.candidate, names)}：${compared}。`];
     const granted = `把${voteNoun(use.isPreVote)}投给了 ${other}：${compared}。`;
     return isOlder(use) ? ['日志过旧，仍然同意', `${names.self} 仍然${granted}`] : ['同意：日志够新', `${names.self} ${granted}`];
@@ -132,8 +136,9 @@ export const ruleUses: RuleUseTexts = {
     `${self} 用 Leader 截至${position(snapshot)}的快照，替换了自己的存储和截至索引 ${lastIndex} 的日志。`,
   ],
   apply: ({ index, commit }, { self }) => [`应用到 ${index}`, `${self} 把日志应用到条目 ${index}：它的 commitIndex 为 ${commit}。`],
-  higherTerm: ({ from, term, currentTerm, role }, { self, name }) => {
-    const why = `${name(from)} 的消息带着这个更高的任期`;
+  higherTerm: ({ from, term, currentTerm, role, staysLeader, keptVote }, { self, name }) => {
+    const why = `${name(from)} 的消息带着这个更高的任期${keptVote ? `；votedFor 仍为 ${name(keptVote)}` : ''}`;
+    if (staysLeader) return [`仍是 Leader：任期 ${term}`, `${self} 的任期从 ${currentTerm} 变为 ${term}，却没有退位：${why}。`];
     if (role === 'StateFollower') return [`进入任期 ${term}`, `${self} 的任期从 ${currentTerm} 变为 ${term}：${why}。`];
     return [
       `退为 Follower：任期 ${term}`,
@@ -147,7 +152,7 @@ export const ruleUses: RuleUseTexts = {
   ],
   winElection: (use, { self, name }) => [
     use.isWon ? '当选' : '未达多数',
-    `${self} ${use.isWon ? '赢得' : '没有赢得'}任期 ${use.term} 的选举：${count(use, false, name)}。`,
+    `${self} ${use.isWon ? '赢得' : '没有赢得'}任期 ${use.term} 的选举：${count(use, false, name)}${use.olderTerm ? `；最后一张票属于旧任期 ${use.olderTerm}` : ''}。`,
   ],
   leaderFound: ({ leader, term }, { self, name }) => [
     `跟随 ${name(leader)}`,
@@ -168,9 +173,9 @@ export const ruleUses: RuleUseTexts = {
       .map((each) => `向 ${members(each.to, name)} 发送${entries(each.entries)}`)
       .join('；')}。`,
   ],
-  appendSucceeded: ({ follower, before, matchIndex, nextIndex }, { self, name }) => [
-    `${name(follower)} 已有 ${matchIndex}`,
-    `${self} ${matchIndex > before ? `把 ${name(follower)} 的 matchIndex 从 ${before} 推进到` : `确认 ${name(follower)} 的 matchIndex 仍为`} ${matchIndex}，nextIndex 为 ${nextIndex}${nextIndex > matchIndex + 1 ? '（etcd 在发送时就推进它）' : ''}。`,
+  appendSucceeded: ({ follower, acknowledged, before, matchIndex, nextIndex }, { self, name }) => [
+    matchIndex > acknowledged ? `matchIndex 为 ${matchIndex}` : `${name(follower)} 已有 ${matchIndex}`,
+    `${self} ${matchIndex > before ? `把 ${name(follower)} 的 matchIndex 从 ${before} 推进到` : `确认 ${name(follower)} 的 matchIndex 仍为`} ${matchIndex}${matchIndex > acknowledged ? `（但响应只确认到索引 ${acknowledged}）` : ''}，nextIndex 为 ${nextIndex}${nextIndex > matchIndex + 1 ? '（etcd 在发送时就推进它）' : ''}。`,
   ],
   appendFailed: ({ follower, rejectedIndex, nextIndex }, { self, name }) => [
     `从 ${nextIndex} 重试`,
@@ -184,6 +189,7 @@ export const ruleUses: RuleUseTexts = {
     const isOwn = quorumAt.term === currentTerm;
     const term = isOwn ? '且属于' : `但属于任期 ${quorumAt.term}，而不是`;
     const why = `条目 ${quorumAt.index} 已复制到多数派${numbers}，${term} currentTerm ${currentTerm}`;
+    if (after === before && isOwn) return [`commit 仍为 ${before}`, `${kept}，尽管${why}。`];
     if (after === before) return ['不提交：旧任期的条目', `${kept}：${why}。`];
     return [`提交到 ${after}`, `${self} ${isOwn ? '' : '仍然'}提交到条目 ${after}：${why}。`];
   },
@@ -301,5 +307,46 @@ export const ruleUses: RuleUseTexts = {
     return step === 'sent'
       ? [`提示：${hint.index}`, `${self} 拒绝 prevLogIndex ${rejectedIndex} 时附上了提示：${at}，之后的日志不可能匹配。`]
       : [`按提示回退：${hint.index}`, `${self} 的回退依据是提示：${at}，一次可以跳过多条；图 2 则是递减 nextIndex。`];
+  },
+};
+
+export const neutralUses: Partial<RuleUseTexts> = {
+  voteUpToDate: ({ candidate, candidateLast, ownLast, isGranted, isPreVote }, names) => [
+    isGranted ? '同意' : '比较日志后拒绝',
+    `${isGranted ? `${names.self} 把${voteNoun(isPreVote)}投给了 ${names.name(candidate)}` : rejected(candidate, names)}：对方的最后一个条目是${position(candidateLast)}，自己的是${position(ownLast)}。`,
+  ],
+  appendTerm: ({ from, term, currentTerm, outcome }, { self, name }) => [
+    outcome === 'passed' ? '已处理' : '不处理',
+    `${self} ${outcome === 'passed' ? '处理了' : '没有处理'} ${name(from)} 任期 ${term} 的请求；自己的 currentTerm 为 ${currentTerm}。`,
+  ],
+  appendPrev: (use, names) => {
+    const did = use.isAccepted ? '接受' : '拒绝';
+    if (use.ownTerm === undefined || use.prev.index === 0) return [did, ruleUses.appendPrev(use, names)[1]];
+    return [
+      did,
+      `${names.self} ${did}了 AppendEntries：${it(names)}的条目 ${use.prev.index} 的任期是 ${use.ownTerm}，prevLogTerm 是 ${use.prev.term}。`,
+    ];
+  },
+  appendConflict: ({ removed }, { self }) =>
+    removed ? [`删除 ${formatRange(removed)}`, `${self} 删除了${entries(removed)}。`] : ['不删除条目', `${self} 没有删除条目。`],
+  higherTerm: ({ from, term, currentTerm, staysLeader, keptVote }, { self, name }) => [
+    `进入任期 ${term}`,
+    `收到 ${name(from)} 的消息后，${self} 的任期从 ${currentTerm} 变为 ${term}，角色为 ${staysLeader ? 'Leader' : 'Follower'}，votedFor 为${keptVote ? ` ${name(keptVote)}` : '空'}。`,
+  ],
+  winElection: (use, { self, name }) => [
+    use.isWon ? '当选' : '未达多数',
+    `收到任期 ${use.olderTerm ?? use.term} 的响应后，${self} ${use.isWon ? '赢得' : '没有赢得'}任期 ${use.term} 的选举：${count(use, false, name)}。`,
+  ],
+  appendSucceeded: ({ follower, acknowledged, matchIndex }, { self, name }) => [
+    `matchIndex 为 ${matchIndex}`,
+    `${name(follower)} 确认到索引 ${acknowledged}，${self} 把它的 matchIndex 设为 ${matchIndex}。`,
+  ],
+  leaderCommit: (use, names) => {
+    const { quorumAt, before, after } = use;
+    if (quorumAt.index <= before) return ruleUses.leaderCommit(use, names);
+    const numbers = `matchIndex 为 ${formatMatchIndexes(use, names.name)}，条目 ${quorumAt.index} 属于任期 ${quorumAt.term}，currentTerm 为 ${use.currentTerm}`;
+    return after > before
+      ? [`提交到 ${after}`, `${names.self} 提交到条目 ${after}：${numbers}。`]
+      : [`commit 仍为 ${before}`, `${names.self} 的 commitIndex 仍为 ${before}：${numbers}。`];
   },
 };

@@ -1,6 +1,6 @@
 /** Chinese messages of the Rules panel. */
 import type { rules as english } from '../en/rules.ts';
-import { ruleUses } from './ruleUses.ts';
+import { neutralUses, ruleUses } from './ruleUses.ts';
 
 export const rules: typeof english = {
   sections: {
@@ -60,6 +60,7 @@ export const rules: typeof english = {
     rejectionHints: ['拒绝时附带提示', '拒绝消息指出日志可能匹配的位置，nextIndex 可以跳过整个任期。'],
   },
   uses: ruleUses,
+  neutralUses,
   members: (names) => names.join('、'),
   sources: {
     paper: ['Raft 论文', 'In Search of an Understandable Consensus Algorithm (Extended Version)'],

@@ -78,6 +78,8 @@ type LeaderCheck =
   | {
       readonly type: 'backedOff';
       readonly rejectedIndex: number;
+      /** Only with a switch. */
+      readonly ignoresHint?: true;
       readonly hint: LogPosition;
       readonly before: ProgressMark;
       readonly after: ProgressMark;

@@ -109,6 +109,8 @@ export interface RaftStep {
   readonly replies: readonly Message[];
   /** The receiver of each reply. */
   readonly recipients: readonly number[];
+  /** The vote that a switch has carried into the message's higher term. */
+  readonly keptVote?: number;
 }
 
 type LossReason = 'cut' | 'stopped' | 'absent' | LossEffect;

@@ -44,7 +44,9 @@ export function stepStartOf(host: Host, message: Message): StepStart {
   const { raft } = host.member;
   const { votes } = raft.tracker;
   const isCounted =
-    (message.type === 'MsgVoteResp' && raft.role === 'StateCandidate' && message.term === raft.term) ||
+    (message.type === 'MsgVoteResp' &&
+      raft.role === 'StateCandidate' &&
+      (message.term === raft.term || isOlderHandled(host, message, raft))) ||
     (message.type === 'MsgPreVoteResp' &&
       raft.role === 'StatePreCandidate' &&
       (message.reject ? message.term === raft.term : message.term >= raft.term));
@@ -62,6 +64,14 @@ export function stepStartOf(host: Host, message: Message): StepStart {
     postponedReads: raft.postponedReads.length,
     readStates: raft.readStates.length,
   };
+}
+
+/** Whether the message is of an older term, and a switch makes the member handle it. */
+export function isOlderHandled(host: Host, message: Message, { term, role }: Pick<RaftState, 'term' | 'role'>): boolean {
+  const { rules } = host.member.raft;
+  if (message.term >= term) return false;
+  if (message.type === 'MsgApp') return rules.acceptsOlderAppend(role);
+  return message.type === 'MsgVoteResp' && !message.reject && rules.countsOlderVote(role);
 }
 
 function progressMarkOf({ member: { raft } }: Host, id: MemberId): ProgressMark | undefined {
@@ -99,7 +109,7 @@ export function checkOf(host: Host, message: Message, start: StepStart, result: 
   const { state: before } = start;
   const { type, term } = message;
   if (type === 'MsgVote' || type === 'MsgPreVote') return voteCheckOf(host, message, start);
-  if (term !== 0 && term < before.term) return { type: 'staleTerm' };
+  if (term !== 0 && term < before.term && !isOlderHandled(host, message, before)) return { type: 'staleTerm' };
   const wrongRole: Check = { type: 'wrongRole' };
   const isNewTerm = term > before.term && !(type === 'MsgPreVoteResp' && !message.reject);
   switch (type) {
@@ -118,7 +128,7 @@ export function checkOf(host: Host, message: Message, start: StepStart, result: 
     }
     case 'MsgAppResp':
     case 'MsgHeartbeatResp':
-      if (isNewTerm) break;
+      if (isNewTerm && result.after.role !== 'StateLeader') break;
       return start.progress === undefined ? wrongRole : leaderCheck(host, message, start, start.progress, result);
     default:
       return requestCheck(host, message, start, result) ?? wrongRole;
@@ -161,7 +171,10 @@ function leaderCheck(host: Host, message: Message, start: StepStart, before: Pro
     // A leader that backs off moves nextIndex or changes the state, or at least sends the probe again.
     const isUnchanged = after.nextIndex === before.nextIndex && after.state === before.state && result.replies.length === 0;
     if (isUnchanged) return { type: 'staleRejection', progress: before };
-    return { type: 'backedOff', rejectedIndex: index, hint: { term: message.logTerm, index: message.rejectHint }, before, after };
+    const hint = { term: message.logTerm, index: message.rejectHint };
+    // etcd's rule returns whatever hint it is given.
+    const ignoresHint = raft.rules.retryIndex(index, index) !== index;
+    return { type: 'backedOff', rejectedIndex: index, hint, before, after, ...(ignoresHint && { ignoresHint }) };
   }
   if (after.matchIndex === before.matchIndex && after.state === before.state)
     return { type: 'staleAck', matchIndex: before.matchIndex };

@@ -14,7 +14,7 @@ import { ROLE_CODE } from '../run/trace.ts';
 import type { EventRef } from './eventRef.ts';
 import type { RoleReason, RoleState } from './events.ts';
 import { arrivalOf, currentCause, emit, lastMarkedEvent, lastRoleOf, type MemberTrace, mark, triggerOf } from './memberTrace.ts';
-import { checkOf, type StepStart, stepStartOf, voteCheckOf } from './messageCheck.ts';
+import { checkOf, isOlderHandled, type StepStart, stepStartOf, voteCheckOf } from './messageCheck.ts';
 import { configurationOf, ordinalsOf, type RaftState, raftStateOf, tallyOf } from './raftState.ts';
 import { amend } from './recording.ts';
 import {
@@ -125,7 +125,8 @@ function endStep(trace: MemberTrace, message: Message, step: Step, error: StepEr
   const { state: before, ref } = step;
   const after = raftStateOf(host);
   const cause = () => ref ?? localCause(trace, message);
-  const isFromLeader = after.role === 'StateFollower' && message.term === after.term && LEADER_TYPES.includes(message.type);
+  const isHandled = message.term === after.term || isOlderHandled(host, message, before);
+  const isFromLeader = after.role === 'StateFollower' && isHandled && LEADER_TYPES.includes(message.type);
   const decision = traceElection(trace, message, step, after, cause);
   if (raft.timeoutDraws !== step.timeoutDraws && message.type !== 'MsgHup') mark(trace, 'reset', decision ?? cause());
   let origin = isFromLeader ? undefined : decision;
@@ -155,7 +156,9 @@ function endStep(trace: MemberTrace, message: Message, step: Step, error: StepEr
   const result = { after, replies, error, truncatedTerm, ...replicated };
   const recipients = replies.map(({ to }) => ordinalOf(host, to));
   if (ref !== undefined && isReceived(trace, message)) {
-    amend<'receive'>(recording, ref, { after, replies, recipients, check: checkOf(host, message, step, result) });
+    const keptVote = after.term > before.term ? voteInNewTerm(trace, step) : 0;
+    const check = checkOf(host, message, step, result);
+    amend<'receive'>(recording, ref, { after, replies, recipients, check, ...(keptVote > 0 && { keptVote }) });
     return;
   }
   if (ref !== undefined && message.type === 'MsgProp') amend<'proposal'>(recording, ref, { isDropped: error !== undefined });
@@ -199,7 +202,7 @@ function traceElection(
   const [before, after] = [roleStateOf(step.state), roleStateOf(state)];
   if (!isRequest) return traceRole(trace, cause(), reasonOf(message, before, after), before, after, step);
   // A request of a higher term first makes the voter a follower without a vote.
-  const undecided = after.term > before.term ? { ...after, vote: 0 } : before;
+  const undecided = after.term > before.term ? { ...after, vote: voteInNewTerm(trace, step) } : before;
   if (undecided !== before) traceRole(trace, cause(), 'higherTerm', before, undecided, step);
   const check = voteCheckOf(host, message, step);
   const outcome = check.type === 'voteGranted' ? 'granted' : raft.refusals.at(-1)?.isAnswered ? 'rejected' : 'ignored';
@@ -209,6 +212,10 @@ function traceElection(
   mark(trace, 'reset', vote);
   if (undecided !== before || raft.vote !== step.vote) traceRole(trace, vote, 'voted', undecided, after);
   return vote;
+}
+
+function voteInNewTerm({ host }: MemberTrace, { vote }: Step): number {
+  return ordinalOf(host, host.member.raft.rules.voteInNewTerm(vote));
 }
 
 export function roleStateOf({ role, term, vote, lead }: RaftState): RoleState {
@@ -240,7 +247,7 @@ export function traceRole(
 function reasonOf({ type }: Message, before: RoleState, after: RoleState): RoleReason {
   if (type === 'MsgHup') return 'timeout';
   if (type === 'MsgCheckQuorum') return 'quorumLost';
-  if (after.role === 'StateLeader') return 'elected';
+  if (after.role === 'StateLeader') return before.role === 'StateLeader' ? 'higherTerm' : 'elected';
   if (after.role === 'StateCandidate') return type === 'MsgTimeoutNow' ? 'transfer' : 'preVoteWon';
   if (after.term > before.term) return 'higherTerm';
   return LEADER_TYPES.includes(type) ? 'leaderHeard' : 'campaignLost';

@@ -88,15 +88,15 @@ interface ValuesByRule {
 
   /** lastApplied became `index`. */
   apply: { index: number; commit: number };
-  /** `currentTerm` and `role` are the earlier ones. */
-  higherTerm: TermCheck & { role: RaftRole };
+  /** `currentTerm` and `role` are the earlier ones. Only a switch sets the optional fields. */
+  higherTerm: TermCheck & { role: RaftRole; staysLeader?: true; keptVote?: number };
 
   followerTimeout: Timeout;
 
   /** `term` is the new one. */
   startElection: { term: number; last: LogPosition };
-  /** A vote was counted. It always decides; `config.quorum` is the quorum that the member used. */
-  winElection: VoteCount & { term: number; isWon: boolean };
+  /** A vote was counted. It always decides; `config.quorum` is the quorum that the member used. Only a switch counts a vote of an `olderTerm`. */
+  winElection: VoteCount & { term: number; isWon: boolean; olderTerm?: number };
   /** A candidate or pre-candidate heard from the leader of its own term. */
   leaderFound: { leader: number; term: number };
   /** Also of a pre-candidate. */
@@ -108,7 +108,7 @@ interface ValuesByRule {
   /** The appends with entries that the leader sent, one element per follower. `entries.first` was its nextIndex. */
   replicate: { lastIndex: number; sent: readonly { to: number; entries: IndexRange }[] };
   /** `matchIndex` is the new one, and `before` the earlier one. They are equal if the response only ends probing. */
-  appendSucceeded: { follower: number; before: number; matchIndex: number; nextIndex: number };
+  appendSucceeded: { follower: number; acknowledged: number; before: number; matchIndex: number; nextIndex: number };
   /** The follower rejected prevLogIndex `rejectedIndex`; the leader goes on from `nextIndex`. */
   appendFailed: { follower: number; rejectedIndex: number; nextIndex: number };
   /**

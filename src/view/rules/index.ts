@@ -18,3 +18,4 @@ export {
   type RuleSection,
 } from './ruleTable.ts';
 export { refusalUse } from './uses.ts';
+export { brokenUse, firstBrokenDecision } from './brokenUse.ts';

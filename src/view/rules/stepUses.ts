@@ -10,9 +10,17 @@ type FollowerCheck = CheckOf<
 >;
 
 export function* stepUses(step: RaftStep): Generator<RuleUse> {
-  const { from, message, before, after, check } = step;
+  const { from, message, before, after, check, keptVote } = step;
   if (message.term > before.term && after.term >= message.term && message.type !== 'MsgPreVote' && check?.type !== 'voteCounted')
-    yield decided({ rule: 'higherTerm', from, term: message.term, currentTerm: before.term, role: before.role });
+    yield decided({
+      rule: 'higherTerm',
+      from,
+      term: message.term,
+      currentTerm: before.term,
+      role: before.role,
+      ...(after.role === 'StateLeader' && { staysLeader: true }),
+      ...(keptVote !== undefined && { keptVote }),
+    });
   if (check !== undefined) yield* checkUses(step, check);
   else if (after.lastIndex > before.lastIndex)
     // The leader proposes to itself to leave a joint configuration.
@@ -45,7 +53,14 @@ function* checkUses(step: RaftStep, check: Check): Generator<RuleUse> {
     case 'ackCounted': {
       const { matchIndex, nextIndex } = check.after;
       if (from !== to)
-        yield decided({ rule: 'appendSucceeded', follower: from, before: check.before.matchIndex, matchIndex, nextIndex });
+        yield decided({
+          rule: 'appendSucceeded',
+          follower: from,
+          acknowledged: message.index,
+          before: check.before.matchIndex,
+          matchIndex,
+          nextIndex,
+        });
       return yield leaderCommitUse(check, {
         quorumAt: check.quorumAt,
         currentTerm: after.term,
@@ -64,7 +79,8 @@ function* checkUses(step: RaftStep, check: Check): Generator<RuleUse> {
         nextIndex: retry ? retry.index + 1 : check.after.nextIndex,
       });
       // A leader that was replicating goes back to matchIndex + 1 and ignores the hint.
-      if (check.before.state !== 'StateReplicate') yield decided({ rule: 'rejectionHints', step: 'used', rejectedIndex, hint });
+      if (check.before.state !== 'StateReplicate' && !check.ignoresHint)
+        yield decided({ rule: 'rejectionHints', step: 'used', rejectedIndex, hint });
       return;
     }
     case 'staleAck':
@@ -140,14 +156,14 @@ function* voteUses(step: RaftStep, check: Exclude<VoteCheck, { type: 'staleTerm'
   const { term } = message;
   const isPreVote = message.type === 'MsgPreVote';
   const isGranted = check.type === 'voteGranted';
-  if (check.type === 'leaderAlive' && term > before.term) {
+  if (check.type === 'leaderAlive' && term > after.term) {
     const { lead: leader, heardAgo, minTimeout } = check;
     return yield decided({ rule: 'checkQuorum', step: 'voteIgnored', candidate, leader, heardAgo, minTimeout });
   }
   yield decidedIf(false, { rule: 'voteTerm', from: candidate, term, currentTerm: after.term });
   // No vote has been cast in the future term of a pre-vote.
   if (term === after.term) {
-    const votedFor = term > before.term ? 0 : before.vote;
+    const votedFor = term > before.term ? (step.keptVote ?? 0) : before.vote;
     yield decidedIf(votedFor !== 0 && votedFor !== candidate, { rule: 'voteOnce', term, votedFor, candidate });
     if (check.type === 'leaderAlive' && votedFor === 0) yield decided({ rule: 'leaderKnown', leader: check.lead, candidate });
   }
@@ -158,12 +174,19 @@ function* voteUses(step: RaftStep, check: Exclude<VoteCheck, { type: 'staleTerm'
   if (isPreVote) yield decided({ rule: 'preVote', step: 'answered', term, candidate, isGranted });
 }
 
-function* tallyUses({ before, after }: RaftStep, { tally, config, result }: CheckOf<'voteCounted'>): Generator<RuleUse> {
+function* tallyUses({ message, before, after }: RaftStep, { tally, config, result }: CheckOf<'voteCounted'>): Generator<RuleUse> {
   const isPreVote = before.role === 'StatePreCandidate';
   const isWon = result === 'won';
   yield isPreVote
     ? decided({ rule: 'preVote', step: 'counted', term: before.term + 1, isWon, tally, config })
-    : decided({ rule: 'winElection', term: before.term, isWon, tally, config });
+    : decided({
+        rule: 'winElection',
+        term: before.term,
+        isWon,
+        tally,
+        config,
+        ...(message.term < before.term && { olderTerm: message.term }),
+      });
   if (result === 'lost') yield decided({ rule: 'campaignLost', isPreVote, tally, config });
   if (isWon && !isPreVote) yield decided({ rule: 'noOp', entry: { term: after.term, index: after.lastIndex } });
 }

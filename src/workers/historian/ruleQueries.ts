@@ -23,6 +23,8 @@ export const RULE_QUERIES = {
   /** The next or previous decision by a rule, other than the one at the playhead. */
   ruleUse: async (context: LogContext, time: SimTime, rule: AnyRule, direction: 'next' | 'previous') =>
     (await loadRules()).findUse(await loadEventLog(context), rule, time - 1, direction),
+  firstBrokenDecision: async (context: LogContext, time: SimTime) =>
+    (await loadRules()).firstBrokenDecision(await loadEventLog(context), time),
   /** `running` is undefined if the member is not running, and then `persistent` is read from its disk. */
   figure2State: async ({ history }: LogContext, time: SimTime, member: number) => {
     const { figure2StateOf, storedStateOf } = await loadRules();

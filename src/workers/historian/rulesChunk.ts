@@ -1,2 +1,10 @@
 /** The entry of the lazy chunk of Figure 2's rules. */
-export { decisionOfEvent, decisionOfFlight, decisionsOfStep, figure2StateOf, findUse, storedStateOf } from '../../view/index.ts';
+export {
+  decisionOfEvent,
+  decisionOfFlight,
+  decisionsOfStep,
+  figure2StateOf,
+  findUse,
+  firstBrokenDecision,
+  storedStateOf,
+} from '../../view/index.ts';

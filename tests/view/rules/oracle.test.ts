@@ -90,6 +90,10 @@ const SWITCHES: readonly (readonly ListedSwitch[])[] = [
   ['skip-prev-log-check', 'skip-up-to-date-check', 'commit-old-term-entries'],
   ['always-truncate', 'half-is-quorum', 'forget-vote'],
   ['count-only-own-vote', 'raw-heartbeat-commit', 'no-fsync', 'lease-read'],
+  ['never-step-down', 'longest-log-wins', 'ignore-rejection-hint'],
+  ['obey-old-leader', 'count-stale-votes', 'append-clears-vote', 'next-index-from-1'],
+  ['match-from-log-length', 'keep-match-index', 'commit-scan-stops'],
+  ['keep-vote', 'term-and-length'],
 ];
 
 test.each(SWITCHES)('the numbers are also its own with %s and other switches', { timeout: scaled(30_000) }, (...unsafe) => {

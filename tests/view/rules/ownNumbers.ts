@@ -76,12 +76,17 @@ function fitsStep(use: RuleUse, { from, message, before, after, sent }: Observed
     case 'snapshotTerm':
       return (
         has({ from, term, currentTerm: after.term }) &&
-        decidesIf(term < before.term) &&
+        decidesIf(
+          term < before.term &&
+            !(type === 'MsgApp' && reply !== undefined && (reply.index > 0 || (index === 0 && use.outcome === 'passed'))),
+        ) &&
         (use.rule !== 'appendTerm' || has({ isAnswered: reply !== undefined }))
       );
     case 'voteOnce':
       return (
-        has({ term: after.term, candidate: from, votedFor: after.term > before.term ? 0 : before.vote }) &&
+        has({ term: after.term, candidate: from }) &&
+        (has({ votedFor: after.term > before.term ? 0 : before.vote }) ||
+          (after.vote === before.vote && has({ votedFor: after.vote }))) &&
         (use.outcome === 'passed' || !isAccepted)
       );
     case 'voteUpToDate':
@@ -125,7 +130,7 @@ function fitsStep(use: RuleUse, { from, message, before, after, sent }: Observed
       return (
         has({ from, term, currentTerm: before.term, role: before.role }) &&
         term > before.term &&
-        (after.role === 'StateFollower' || type === 'MsgTimeoutNow')
+        (after.role === (use.staysLeader ? 'StateLeader' : 'StateFollower') || type === 'MsgTimeoutNow')
       );
     case 'followerTimeout':
     case 'candidateTimeout':
@@ -156,7 +161,7 @@ function fitsStep(use: RuleUse, { from, message, before, after, sent }: Observed
       );
     }
     case 'appendSucceeded':
-      return has({ follower: from, before: before.peers.get(from)?.matchIndex, ...after.peers.get(from) });
+      return has({ follower: from, acknowledged: index, before: before.peers.get(from)?.matchIndex, ...after.peers.get(from) });
     case 'appendFailed':
       return (
         message.reject &&
