@@ -36,6 +36,7 @@ export { lessonMessages } from './en/lessons.ts';
 export { plural } from './en/lists.ts';
 export { liveMessages } from './en/live.ts';
 export { logEditorMessages } from './en/logEditor.ts';
+export { mysteryMessages } from './en/mystery.ts';
 export { practiceMessages } from './en/practice.ts';
 export { progressMessages } from './en/progress.ts';
 export { questionMessages } from './en/questions.ts';
@@ -59,6 +60,7 @@ export { describeExercise, describeMistakes, describeOptions } from './formatExe
 export * from './formatFigure.ts';
 export * from './formatGrades.ts';
 export { formatHint } from './formatHint.ts';
+export { explainPick } from './formatPick.ts';
 export { explainUse, ruleName } from './formatRule.ts';
 export { formatRunReadError } from './formatRunReadError.ts';
 export { formatStep } from './formatStep.ts';

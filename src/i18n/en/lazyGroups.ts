@@ -33,6 +33,7 @@ export { legend } from './legend.ts';
 export { lessons } from './lessons.ts';
 export { live } from './live.ts';
 export { logEditor } from './logEditor.ts';
+export { mystery } from './mystery.ts';
 export { practice } from './practice.ts';
 export { progress } from './progress.ts';
 export { questions } from './questions.ts';

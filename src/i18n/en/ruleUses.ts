@@ -22,14 +22,14 @@ const DROPPED = {
   tooLarge: 'too much of its log was uncommitted',
 };
 
-const entries = (range: IndexRange) => `${range.first === range.last ? 'entry' : 'entries'} ${formatRange(range)}`;
+export const entries = (range: IndexRange) => `${range.first === range.last ? 'entry' : 'entries'} ${formatRange(range)}`;
 const members = (all: readonly number[], name: NameOf) => list(all.map(name)) || 'no member';
-const rejected = (candidate: number, { self, name }: UseNames) => `${self} rejected ${name(candidate)}’s request for a vote`;
+export const rejected = (candidate: number, { self, name }: UseNames) => `${self} rejected ${name(candidate)}’s request for a vote`;
 const it = ({ isPlural }: UseNames) => (isPlural ? 'they' : 'it');
-const its = ({ isPlural }: UseNames) => (isPlural ? 'their' : 'its');
+export const its = ({ isPlural }: UseNames) => (isPlural ? 'their' : 'its');
 const logEnds = ({ isPlural }: UseNames) => (isPlural ? 'their logs end' : 'its log ends');
 /** A noun of which each member has one: "its disk", "their disks". */
-const own = (names: UseNames, noun: string) => `${its(names)} ${noun}${names.isPlural ? 's' : ''}`;
+export const own = (names: UseNames, noun: string) => `${its(names)} ${noun}${names.isPlural ? 's' : ''}`;
 const older = ({ term, currentTerm }: TermCheck, names: UseNames) =>
   `term ${term} is below ${its(names)} currentTerm ${currentTerm}`;
 
@@ -38,7 +38,7 @@ function quorum({ voters, votersOutgoing, quorum: needed, quorumOutgoing }: Vote
   return `a quorum is ${needed} of ${voters.length} new and ${quorumOutgoing} of ${votersOutgoing.length} old voters`;
 }
 
-function count({ tally, config }: VoteCount, isPreVote: boolean, name: NameOf): string {
+export function count({ tally, config }: VoteCount, isPreVote: boolean, name: NameOf): string {
   const counted = (all: readonly number[], noun: string) =>
     `${plural(all.length, noun)}${all.length > 0 ? ` (${members(all, name)})` : ''}`;
   const rejections = tally.rejected.length === 0 ? '' : ` and ${counted(tally.rejected, 'rejection')}`;
@@ -370,48 +370,5 @@ export const ruleUses: RuleUseTexts = {
           `used hint ${hint.index}`,
           `${self} went back by the hint ${at}, which can skip many entries; Figure 2 decrements nextIndex.`,
         ];
-  },
-};
-
-/** For *Find the bug*: the facts of each rule that `brokenUse` judges, in the same words whether or not the member has followed it. */
-export const neutralUses: Partial<RuleUseTexts> = {
-  voteUpToDate: ({ candidate, candidateLast, ownLast, isGranted, isPreVote }, names) => [
-    isGranted ? 'yes' : 'no: compared logs',
-    `${isGranted ? `${names.self} granted ${names.name(candidate)} ${own(names, voteNoun(isPreVote))}` : rejected(candidate, names)}: ${names.name(candidate)}’s log ends at ${position(candidateLast)} and ${its(names)} own at ${position(ownLast)}.`,
-  ],
-  appendTerm: ({ from, term, currentTerm, outcome }, names) => [
-    outcome === 'passed' ? 'handled' : 'not handled',
-    `${names.self} ${outcome === 'passed' ? 'handled' : 'did not handle'} ${names.name(from)}’s request of term ${term}; ${its(names)} currentTerm is ${currentTerm}.`,
-  ],
-  appendPrev: (use, names) =>
-    use.ownTerm === undefined || use.prev.index === 0
-      ? [use.isAccepted ? 'accepted' : 'rejected', ruleUses.appendPrev(use, names)[1]]
-      : [
-          use.isAccepted ? 'accepted' : 'rejected',
-          `${names.self} ${use.isAccepted ? 'accepted' : 'rejected'} the AppendEntries: ${its(names)} entry ${use.prev.index} has term ${use.ownTerm}, and prevLogTerm is ${use.prev.term}.`,
-        ],
-  appendConflict: ({ removed }, { self }) =>
-    removed
-      ? [`deleted ${formatRange(removed)}`, `${self} deleted ${entries(removed)}.`]
-      : ['nothing deleted', `${self} deleted nothing.`],
-  higherTerm: ({ from, term, currentTerm, staysLeader, keptVote }, { self, name }) => [
-    `moved to term ${term}`,
-    `On ${name(from)}’s message, ${self} moved from term ${currentTerm} to term ${term}, as ${staysLeader ? 'leader' : 'follower'} with votedFor ${keptVote ? name(keptVote) : 'none'}.`,
-  ],
-  winElection: (use, { self, name }) => [
-    use.isWon ? 'elected' : 'no majority',
-    `After a response of term ${use.olderTerm ?? use.term}, ${self} ${use.isWon ? 'won' : 'had not won'} the election for term ${use.term}: ${count(use, false, name)}.`,
-  ],
-  appendSucceeded: ({ follower, acknowledged, matchIndex }, { self, name }) => [
-    `matchIndex ${matchIndex}`,
-    `${name(follower)} acknowledged index ${acknowledged}, and ${self} set its matchIndex to ${matchIndex}.`,
-  ],
-  leaderCommit: (use, names) => {
-    const { quorumAt, before, after } = use;
-    if (quorumAt.index <= before) return ruleUses.leaderCommit(use, names);
-    return [
-      after > before ? `committed ${after}` : `commit stays ${before}`,
-      `${names.self} ${after > before ? 'committed up to entry' : 'kept its commitIndex at'} ${after}: matchIndex is ${formatMatchIndexes(use, names.name)}, entry ${quorumAt.index} is of term ${quorumAt.term}, and currentTerm is ${use.currentTerm}.`,
-    ];
   },
 };

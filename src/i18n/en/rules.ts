@@ -3,7 +3,8 @@ import type { KindFields } from '../../runs/index.ts';
 import type { AnyRule, Citation, RuleSection } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
 import { list } from './lists.ts';
-import { neutralUses, ruleUses } from './ruleUses.ts';
+import { neutralUses } from './neutralUses.ts';
+import { ruleUses } from './ruleUses.ts';
 
 const sections: Readonly<Record<RuleSection, string>> = {
   state: 'State',

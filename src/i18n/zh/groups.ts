@@ -39,6 +39,7 @@ export { lessons } from './lessons.ts';
 export { live } from './live.ts';
 export { log } from './log.ts';
 export { logEditor } from './logEditor.ts';
+export { mystery } from './mystery.ts';
 export { panels } from './panels.ts';
 export { persistence } from './persistence.ts';
 export { practice } from './practice.ts';

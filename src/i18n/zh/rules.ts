@@ -1,6 +1,7 @@
 /** Chinese messages of the Rules panel. */
 import type { rules as english } from '../en/rules.ts';
-import { neutralUses, ruleUses } from './ruleUses.ts';
+import { neutralUses } from './neutralUses.ts';
+import { ruleUses } from './ruleUses.ts';
 
 export const rules: typeof english = {
   sections: {

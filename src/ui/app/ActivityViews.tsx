@@ -15,6 +15,7 @@ const AssignmentBar = lazyComponent(
 const TutorialBar = lazyComponent(() => import('../learn/tutorial/TutorialBar.tsx').then((m) => m.TutorialBar), ChunkError);
 const SceneTaskBar = lazyComponent(() => import('../learn/scenes/SceneTaskBar.tsx').then((m) => m.SceneTaskBar), ChunkError);
 const PracticeBar = lazyComponent(() => import('../learn/practice/PracticeBar.tsx').then((m) => m.PracticeBar), ChunkError);
+const MysteryBar = lazyComponent(() => import('../learn/lab/MysteryBar.tsx').then((m) => m.MysteryBar), ChunkError);
 const ChallengeBar = lazyComponent(
   () => import('../learn/challenge/ChallengeBar.tsx').then((m) => m.ChallengeBar),
   () => undefined,
@@ -31,6 +32,7 @@ export function ActivityBanners() {
       {activity.type === 'grading' && <GradingBar submission={activity.submission} item={activity.item} />}
       {isInAssignment && <AssignmentBar />}
       {activity.type === 'practice' && <PracticeBar />}
+      {activity.type === 'mystery' && <MysteryBar mystery={activity} />}
       {row !== undefined && <TutorialBar />}
       {activity.type === 'scene' && activity.task !== undefined && <SceneTaskBar id={activity.task} />}
     </>

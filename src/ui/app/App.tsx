@@ -1,7 +1,7 @@
 /** The root component: applies theme and language, and picks the layout (desktop with all regions, phone with tabs, embed, or a drill's operator view). */
 
 import { LazyMotion, MotionConfig } from 'framer-motion';
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { Messages } from '../../i18n/index.ts';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { MaximizeButton } from '../components/MaximizeButton.tsx';
@@ -28,6 +28,7 @@ import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
 import { useLoadedMessages } from '../core/lazy/useLoadedMessages.ts';
 import { useIsOperatorView } from '../core/operatorView.ts';
 import { type Slots, SlotsContext } from '../core/slots.ts';
+import { hidesSwitches } from '../core/stores/activity.ts';
 import { shownPanels } from '../core/stores/panels.ts';
 import { inlineViewOf } from '../core/stores/subject.ts';
 import { visibleDockView } from '../core/stores/workbench.ts';
@@ -97,7 +98,9 @@ export function App({ app, messages }: { readonly app: AppServices; readonly mes
 /** Applies the settings and installs the global listeners, then renders the layout that fits the window. */
 function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
   const language = useLanguage();
-  const messages = useLoadedMessages(language, initialMessages);
+  const loaded = useLoadedMessages(language, initialMessages);
+  const isMystery = useActivity(hidesSwitches);
+  const messages = useMemo<Messages>(() => (isMystery ? { ...loaded, hidesSwitches: true } : loaded), [loaded, isMystery]);
   useAppliedTheme();
   useApplyRegionSizes();
   useKeyboardShortcuts();
@@ -111,7 +114,7 @@ function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
     <MessagesProvider messages={messages}>
       <LazyMotion features={loadMotion} strict>
         <MotionConfig reducedMotion="user">
-          <UnsafeBanner hasLab={embed === undefined} />
+          {!isMystery && <UnsafeBanner hasLab={embed === undefined} />}
           <WelcomeBar />
           {isOperatorView ? (
             <OperatorView key={clusterKey} isEmbedded={embed !== undefined} />

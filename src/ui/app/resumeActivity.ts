@@ -17,4 +17,5 @@ export async function resumeActivity(app: AppServices, activity: Activity): Prom
   if (app.runs.getState().activity !== activity) return;
   if (activity.type === 'tutorial') tutorial?.resumeRow(app, activity.row);
   if (activity.type === 'practice') showDecision(app, activity);
+  if (activity.type === 'mystery') app.showPanel('rules');
 }

@@ -1,4 +1,5 @@
 /** Opens built-in content by kind and id, from a menu, a list or a URL parameter (`?lesson=`, `?drill=`, `?scene=`, `?lab=`). */
+
 import { DRILLS, LESSONS, loadDrill, loadLabRun, loadScene, SCENES } from '../../lessons/index.ts';
 import { isUnsafeSwitch } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
@@ -6,6 +7,7 @@ import { SCENE } from '../core/stores/activity.ts';
 import type { ContentLink } from '../core/stores/overlay.ts';
 import { openSaved } from '../session/importRun.ts';
 import { openChallenge } from './challenge/openChallenge.ts';
+import { openMystery } from './lab/mystery/openMystery.ts';
 import { followFirstKey } from './lessons/followFirstKey.ts';
 import { openLesson } from './lessons/openLesson.ts';
 
@@ -22,6 +24,8 @@ const CONTENT: Readonly<Record<ContentLink['kind'], Open>> = {
     openChallenge(app, { ...challenge, story, run: { ...challenge.run, title: title[languageOf(app)] } }, { activity: SCENE });
   }),
   async lab(app, name) {
+    const mystery = /^mystery(?:-(\d+))?$/.exec(name);
+    if (mystery !== null) return openMystery(app, Number(mystery[1] ?? 1));
     if (!isUnsafeSwitch(name)) return false;
     const { run, title } = await loadLabRun(name);
     openSaved(app, { ...run, title: title[languageOf(app)] }, { activity: SCENE });

@@ -15,6 +15,7 @@ const VALIDATORS: Readonly<Record<Activity['type'], (activity: Fields) => boolea
   tutorial: ({ row }) => isInteger(row),
   guided: () => true,
   practice: ({ member, event }) => isInteger(member) && typeof fieldsOf(event).id === 'string' && isInteger(fieldsOf(event).at),
+  mystery: ({ number, status }) => isInteger(number) && ['open', 'solved', 'givenUp'].some((each) => each === status),
   grading: ({ submission, item }) => typeof submission === 'string' && isInteger(item),
 };
 

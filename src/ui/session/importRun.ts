@@ -62,7 +62,7 @@ export function openSaved(
   ignored: readonly string[] = [],
 ): Run {
   const opened = startImportedRun(saved);
-  const isContent = ['scene', 'guided', 'practice'].includes(options.activity?.type ?? '');
+  const isContent = ['scene', 'guided', 'practice', 'mystery'].includes(options.activity?.type ?? '');
   const toast: Replacement['toast'] = (messages) => messages.persistence.opened(saved.title, ignored);
   replaceRun(app, { ...opened, ...options, ...(isContent ? {} : { toast }) });
   void warnIfReplayDiffers(app, opened.run, saved.digests);

@@ -1,4 +1,6 @@
 /** Public API of Figure 2's rules. */
+
+export { brokenUse, firstBrokenDecision } from './brokenUse.ts';
 export type { Decision, Figure2State, IndexRange, RuleUse, RuleUseOf } from './decision.ts';
 export { decisionOf } from './decisionOf.ts';
 export { figure2StateOf, storedStateOf } from './figure2State.ts';
@@ -18,4 +20,3 @@ export {
   type RuleSection,
 } from './ruleTable.ts';
 export { refusalUse } from './uses.ts';
-export { brokenUse, firstBrokenDecision } from './brokenUse.ts';

@@ -173,7 +173,7 @@ function fitsStep(use: RuleUse, { from, message, before, after, sent }: Observed
     case 'ignoredOldVote':
       return type === 'MsgVote' && has({ from, term, currentTerm: before.term }) && reply === undefined;
     case 'leaderKnown':
-      return has({ leader: before.lead, candidate: from }) && term === before.term && before.vote === 0 && !isAccepted;
+      return has({ leader: before.lead, candidate: from }) && term === after.term && after.vote === 0 && !isAccepted;
     case 'belowCommit':
       return has({ prevIndex: index, commit: before.commit }) && same(before.terms, after.terms) && reply?.index === use.commit;
     case 'noOp':

@@ -2,6 +2,7 @@
 import type { Messages } from '../../../i18n/index.ts';
 
 /** '' if there are no switches. */
-export function unsafeNotice({ topbar: { unsafe } }: Messages, names: readonly string[]): string {
+export function unsafeNotice({ topbar: { unsafe }, hidesSwitches }: Messages, names: readonly string[]): string {
+  if (hidesSwitches) return unsafe.notEtcd;
   return names.length === 0 ? '' : `${unsafe.label(names.join(', '))} · ${unsafe.notEtcd}`;
 }

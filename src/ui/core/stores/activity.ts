@@ -12,6 +12,7 @@ export type Activity =
   /** A challenge of the open assignment, or the run of a lesson that has been closed. */
   | { readonly type: 'guided' }
   | PracticeActivity
+  | MysteryActivity
   /** A student's attempt at the assignment's item of index `item`. `submission` is a hash, so that the answers are not stored. */
   | { readonly type: 'grading'; readonly submission: string; readonly item: number };
 
@@ -20,6 +21,13 @@ export interface PracticeActivity {
   readonly type: 'practice';
   readonly member: number;
   readonly event: EventRef;
+}
+
+/** *Find the bug*. `number` counts from 1. */
+export interface MysteryActivity {
+  readonly type: 'mystery';
+  readonly number: number;
+  readonly status: 'open' | 'solved' | 'givenUp';
 }
 
 export interface LessonActivity {
@@ -47,6 +55,7 @@ const ORIGINS: Readonly<Record<Activity['type'], RunOrigin>> = {
   tutorial: 'guided',
   guided: 'guided',
   practice: 'scene',
+  mystery: 'scene',
   grading: 'scene',
 };
 
@@ -67,4 +76,13 @@ export function tutorialOrFree(activity: Activity): Activity {
 /** Whether actions start a branch even at the live edge. */
 export function isReadOnly(activity: Activity): boolean {
   return activity.type === 'lesson' && (activity.where === 'step' || activity.where === 'between');
+}
+
+export function hidesSwitches(activity: Activity | undefined): boolean {
+  return activity?.type === 'mystery' && activity.status === 'open';
+}
+
+/** Those of a run's switches that the page may name: none while the user is looking for them. */
+export function shownSwitches<Name>(activity: Activity | undefined, names: readonly Name[] = []): readonly Name[] {
+  return hidesSwitches(activity) ? [] : names;
 }

@@ -1,10 +1,12 @@
 /** One read-only pane of the run comparison: the run's headline, stage and timeline. */
+
 import { useEffect, useMemo } from 'react';
 import { explain } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { AppProvider, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
+import { useShownSwitches } from '../../core/useShownSwitches.ts';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
 import styles from './CompareDialog.module.css';
@@ -42,7 +44,7 @@ function PaneContent({ name }: { readonly name: string }) {
   const messages = useMessages();
   const phone = useMedia(PHONE);
   const sentence = useFrame((frame) => messages.headline.statement(explain(frame)));
-  const { unsafe } = useRun().scenario;
+  const unsafe = useShownSwitches(useRun().scenario.unsafe);
   const committed = useFrame((frame) => frame.highestCommitIndex);
   return (
     <section className={styles.half} aria-label={name} data-half>

@@ -7,6 +7,7 @@ import { loadRunFormat, type RunReadError, switchesOf } from '../../../workers/i
 import { type AppServices, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { useSlots } from '../../core/slots.ts';
+import { shownSwitches } from '../../core/stores/activity.ts';
 import { download } from '../../core/stores/downloadFile.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
 import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
@@ -202,7 +203,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
           savedAt: Date.now(),
           length,
           members: thumbnail?.members.length ?? 0,
-          unsafe: switchesOf(run.scenario),
+          unsafe: shownSwitches(runs.getState().activity, switchesOf(run.scenario)),
           sketch: thumbnail,
         },
         file,

@@ -11,6 +11,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useRun } from '../../core/hooks.ts';
 import { useIsOperatorView } from '../../core/operatorView.ts';
+import { shownSwitches } from '../../core/stores/activity.ts';
 import { download } from '../../core/stores/downloadFile.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
 import { exportToPlayhead, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
@@ -30,7 +31,7 @@ export function ShareDialog() {
   const allMessages = useMessages();
   const messages = useShareMessages();
   const title = allMessages.persistence.share;
-  const { actions, overlay, sessions } = useApp();
+  const { actions, overlay, runs, sessions } = useApp();
   const run = useRun();
   const isOperatorView = useIsOperatorView();
   // Captured when the dialog opens, because playback may continue.
@@ -59,7 +60,8 @@ export function ShareDialog() {
     if (networkUrls === undefined || pageUrl === undefined) return;
     Promise.all([loadRunFormat(), addResultDigests(run, sharedRun, DIGEST_TIMEOUT_MS.link)]).then(
       ([format, digested]) => {
-        const linkWith = (address: string) => runLinkUrl(pageUrl, address, switchesOf(run.scenario));
+        const linkWith = (address: string) =>
+          runLinkUrl(pageUrl, address, shownSwitches(runs.getState().activity, switchesOf(run.scenario)));
         setLink(buildShareLink(format, digested, linkWith) ?? 'tooLong');
       },
       () => {
@@ -67,7 +69,7 @@ export function ShareDialog() {
         actions.reportChunkError();
       },
     );
-  }, [run, sharedRun, actions, overlay, networkUrls, pageUrl]);
+  }, [run, sharedRun, actions, overlay, runs, networkUrls, pageUrl]);
   return (
     <Dialog labelledBy="send-title" size="content" onClose={close}>
       <DialogHeader id="send-title" title={title} close={messages.close} onClose={close} />

@@ -16,6 +16,7 @@ import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { useShownSwitches } from '../../core/useShownSwitches.ts';
 import { inheritedKind } from '../../session/inheritedKind.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 import { openContent } from '../openContent.ts';
@@ -28,7 +29,7 @@ export function LabDialog() {
   const app = useApp();
   const texts = labMessages(useMessages());
   const { scenario: current } = useRun();
-  const [selected, setSelected] = useState(() => switchesOf(current));
+  const [selected, setSelected] = useState(useShownSwitches(switchesOf(current)));
   const close = () => app.overlay.getState().close('lab');
 
   function select(name: UnsafeSwitch, isSelected: boolean): void {

@@ -19,9 +19,9 @@ const INVALID_SENTENCES: Partial<Record<UnsafeSwitch, readonly (keyof QuorumMess
   'read-before-first-commit': READS,
 };
 
-export function quorumMessagesFor({ quorum, headline }: Messages, unsafe: readonly UnsafeSwitch[]): QuorumMessages {
+export function quorumMessagesFor({ quorum, headline, hidesSwitches }: Messages, unsafe: readonly UnsafeSwitch[]): QuorumMessages {
   const replaced = unsafe.flatMap((name) => {
-    const text = headline.why({ type: 'unsafe', name });
+    const text = hidesSwitches ? '' : headline.why({ type: 'unsafe', name });
     return (INVALID_SENTENCES[name] ?? []).map((key) => [key, typeof quorum[key] === 'string' ? text : () => text]);
   });
   return replaced.length === 0 ? quorum : { ...quorum, ...Object.fromEntries(replaced) };

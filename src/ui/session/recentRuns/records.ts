@@ -1,7 +1,7 @@
 /** Reads and writes recent runs. Each is two records in the branch store: the run with its branches and consoles, and its summary. */
 
 import { switchesOf } from '../../../workers/index.ts';
-import { type Activity, FREE } from '../../core/stores/activity.ts';
+import { type Activity, FREE, shownSwitches } from '../../core/stores/activity.ts';
 import type { SerializedTree } from '../../core/stores/branches.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
@@ -42,7 +42,7 @@ function migratedId(tab: string): string {
 }
 
 export function writeRecent(
-  head: Pick<RecentRun, 'key' | 'id' | 'kind' | 'leftAt' | 'sketch' | 'activity'>,
+  head: Pick<RecentRun, 'key' | 'id' | 'kind' | 'leftAt' | 'sketch'> & { readonly activity?: Activity },
   serialized: SerializedTree,
 ): RecentRun | undefined {
   const run = serialized.left.get(serialized.tree.present);
@@ -52,7 +52,7 @@ export function writeRecent(
     ...head,
     title: about.title,
     members: head.sketch?.members.length ?? scenario.members,
-    unsafe: switchesOf(scenario),
+    unsafe: shownSwitches(head.activity, switchesOf(scenario)),
     length: live,
     lastCommand:
       sessions?.tabs

@@ -1,4 +1,5 @@
 /** A violation: its two facts side by side, the rules that are off, a comparison with those rules restored, and why it is bad. */
+
 import { useEffect, useRef } from 'react';
 import { invariantMessages, labMessages } from '../../../../i18n/index.ts';
 import type { Fact, FirstViolation } from '../../../../view/index.ts';
@@ -8,6 +9,7 @@ import { formatClock } from '../../../core/format/formatTime.ts';
 import { PHONE, useRun, useRunState } from '../../../core/hooks.ts';
 import { annotationsAt } from '../../../core/run/annotationNavigation.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
+import { useShownSwitches } from '../../../core/useShownSwitches.ts';
 import { compareRestored } from '../../../session/comparison/compareRestored.ts';
 import { useFollowCause } from '../inspector/why/useFollowCause.ts';
 import styles from './Invariants.module.css';
@@ -23,7 +25,7 @@ export function ViolationView({ first: { invariant, isRisk, violation } }: { rea
   const run = useRun();
   const playing = useRunState((state) => state.playing);
   const showHistory = useShowHistory();
-  const unsafe = run.scenario.unsafe ?? [];
+  const unsafe = useShownSwitches(run.scenario.unsafe);
   const root = useRef<HTMLElement>(null);
   useEffect(() => void root.current?.parentElement?.scrollTo(0, 0), []);
 
@@ -70,7 +72,7 @@ export function ViolationView({ first: { invariant, isRisk, violation } }: { rea
       <p>
         <b>{texts.consequence}</b> {sentences.consequence(violation, invariant)}
       </p>
-      {unsafe.length === 0 && <p>{texts.noRuleOff}</p>}
+      {run.scenario.unsafe === undefined && <p>{texts.noRuleOff}</p>}
     </section>
   );
 }

@@ -1,4 +1,5 @@
 /** The Rules panel: Figure 2 of the Raft paper, with the rule that has just decided and a member's state. */
+
 import { useEffect, useRef } from 'react';
 import { explainUse, ruleName, rulesMessages } from '../../../../i18n/index.ts';
 import { decidingRules } from '../../../../view/index.ts';
@@ -6,9 +7,11 @@ import { IconButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { useFrame, usePanels, useRun, useWorkbench } from '../../../core/hooks.ts';
+import { useShownSwitches } from '../../../core/useShownSwitches.ts';
 import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
 import { usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';
+import { BugPicker } from './BugPicker.tsx';
 import { MemberState } from './MemberState.tsx';
 import { RuleList } from './RuleList.tsx';
 import styles from './RulesPanel.module.css';
@@ -18,7 +21,7 @@ export function RulesPanel() {
   const messages = useMessages();
   const texts = rulesMessages(messages);
   const { panels } = useApp();
-  const unsafe = useRun().scenario.unsafe ?? [];
+  const unsafe = useShownSwitches(useRun().scenario.unsafe);
   const nameOf = useMemberName();
   const showsDepartures = usePanels((state) => state.showsDepartures);
   const maximized = useWorkbench((state) => state.maximized);
@@ -95,6 +98,7 @@ export function RulesPanel() {
             );
           })}
       </div>
+      <BugPicker decision={decision} />
       <div ref={body} className={styles.body}>
         <RuleList
           decision={decision}

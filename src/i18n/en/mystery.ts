@@ -1,0 +1,23 @@
+/** *Find the bug* in the lab. */
+import { lazyGroup } from './lazyGroup.ts';
+
+export const mystery = {
+  title: 'Find the bug',
+  numbered: (number: number, count: number) => `Find the bug, ${number} of ${count}.`,
+  task: (isStuck: boolean) =>
+    `This is not etcd: one rule is wrong, and the cluster ${isStuck ? 'gets stuck' : 'violates safety'}. Step through the run, and in the Rules panel pick a decision that breaks Figure 2.`,
+  solved: (title: string) => `Solved. The bug: ${title}.`,
+  givenUp: (title: string) => `The bug: ${title}.`,
+  showRules: 'Rules panel',
+  giveUp: 'Give up',
+  replay: 'Replay with captions',
+  next: 'Next mystery',
+  close: 'Close Find the bug',
+  pick: 'This is the bug',
+  isBug: (decision: string) => `This decision breaks Figure 2. ${decision}`,
+  isDeparture: (rule: string) => `Not the bug: etcd departs from Figure 2 here on purpose. ${rule}`,
+  isCorrect: (decision: string, departures: readonly string[]) =>
+    `Not the bug: in this state, a correct member does the same. ${decision}${departures.length > 0 ? ` etcd’s own departures here: ${departures.join(', ')}.` : ''}`,
+};
+
+export const mysteryMessages = lazyGroup('mystery', mystery);

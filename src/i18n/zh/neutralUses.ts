@@ -1,0 +1,45 @@
+/** The Chinese sentences of *Find the bug*, which do not say whether a decision was right. */
+import { formatMatchIndexes, formatRange, type RuleUseTexts } from '../en/ruleUseParts.ts';
+import { count, entries, it, rejected, ruleUses } from './ruleUses.ts';
+import { position, voteNoun } from './whyWording.ts';
+
+export const neutralUses: Partial<RuleUseTexts> = {
+  voteUpToDate: ({ candidate, candidateLast, ownLast, isGranted, isPreVote }, names) => [
+    isGranted ? '同意' : '比较日志后拒绝',
+    `${isGranted ? `${names.self} 把${voteNoun(isPreVote)}投给了 ${names.name(candidate)}` : rejected(candidate, names)}：对方的最后一个条目是${position(candidateLast)}，自己的是${position(ownLast)}。`,
+  ],
+  appendTerm: ({ from, term, currentTerm, outcome }, { self, name }) => [
+    outcome === 'passed' ? '已处理' : '不处理',
+    `${self} ${outcome === 'passed' ? '处理了' : '没有处理'} ${name(from)} 任期 ${term} 的请求；自己的 currentTerm 为 ${currentTerm}。`,
+  ],
+  appendPrev: (use, names) => {
+    const did = use.isAccepted ? '接受' : '拒绝';
+    if (use.ownTerm === undefined || use.prev.index === 0) return [did, ruleUses.appendPrev(use, names)[1]];
+    return [
+      did,
+      `${names.self} ${did}了 AppendEntries：${it(names)}的条目 ${use.prev.index} 的任期是 ${use.ownTerm}，prevLogTerm 是 ${use.prev.term}。`,
+    ];
+  },
+  appendConflict: ({ removed }, { self }) =>
+    removed ? [`删除 ${formatRange(removed)}`, `${self} 删除了${entries(removed)}。`] : ['不删除条目', `${self} 没有删除条目。`],
+  higherTerm: ({ from, term, currentTerm, staysLeader, keptVote }, { self, name }) => [
+    `进入任期 ${term}`,
+    `收到 ${name(from)} 的消息后，${self} 的任期从 ${currentTerm} 变为 ${term}，角色为 ${staysLeader ? 'Leader' : 'Follower'}，votedFor 为${keptVote ? ` ${name(keptVote)}` : '空'}。`,
+  ],
+  winElection: (use, { self, name }) => [
+    use.isWon ? '当选' : '未达多数',
+    `收到任期 ${use.olderTerm ?? use.term} 的响应后，${self} ${use.isWon ? '赢得' : '没有赢得'}任期 ${use.term} 的选举：${count(use, false, name)}。`,
+  ],
+  appendSucceeded: ({ follower, acknowledged, matchIndex }, { self, name }) => [
+    `matchIndex 为 ${matchIndex}`,
+    `${name(follower)} 确认到索引 ${acknowledged}，${self} 把它的 matchIndex 设为 ${matchIndex}。`,
+  ],
+  leaderCommit: (use, names) => {
+    const { quorumAt, before, after } = use;
+    if (quorumAt.index <= before) return ruleUses.leaderCommit(use, names);
+    const numbers = `matchIndex 为 ${formatMatchIndexes(use, names.name)}，条目 ${quorumAt.index} 属于任期 ${quorumAt.term}，currentTerm 为 ${use.currentTerm}`;
+    return after > before
+      ? [`提交到 ${after}`, `${names.self} 提交到条目 ${after}：${numbers}。`]
+      : [`commit 仍为 ${before}`, `${names.self} 的 commitIndex 仍为 ${before}：${numbers}。`];
+  },
+};

@@ -1,0 +1,54 @@
+/** The banner of *Find the bug*: the task, and afterwards the switch. */
+import { labMessages, mysteryMessages } from '../../../i18n/index.ts';
+import { switchVerdictOf } from '../../../workers/index.ts';
+import { Button, CloseButton } from '../../components/Button.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useRun } from '../../core/hooks.ts';
+import { type MysteryActivity, SCENE } from '../../core/stores/activity.ts';
+import { openContent } from '../openContent.ts';
+import styles from './MysteryBar.module.css';
+import { MYSTERIES } from './mystery/mysteries.ts';
+
+export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
+  const app = useApp();
+  const run = useRun();
+  const messages = useMessages();
+  const texts = mysteryMessages(messages);
+  const { number, status } = mystery;
+  const name = MYSTERIES[number - 1];
+  if (name === undefined) return undefined;
+  const open = (id: string) => void openContent(app, { kind: 'lab', id });
+
+  async function giveUp(): Promise<void> {
+    const decision = await run.query('firstBrokenDecision', run.live());
+    if (app.runs.getState().run !== run) return;
+    app.runs.getState().setActivity({ ...mystery, status: 'givenUp' });
+    // The user's own branch may not reach the mistake.
+    if (decision === undefined) return;
+    run.seek(decision.at);
+    app.panels.getState().showMember(decision.member);
+    app.selection.getState().select({ type: 'event', ref: decision.ref });
+    app.showPanel('rules');
+  }
+
+  return (
+    <section className={styles.bar} aria-label={texts.title} data-region="mystery">
+      <p className={styles.text} role="status">
+        <b>{texts.numbered(number, MYSTERIES.length)}</b>{' '}
+        {status === 'open'
+          ? texts.task(switchVerdictOf(name) === 'stuck')
+          : texts[status](labMessages(messages).switches[name].title)}
+      </p>
+      {status === 'open' && <Button onClick={() => app.showPanel('rules')}>{texts.showRules}</Button>}
+      {status === 'open' ? (
+        <Button onClick={() => void giveUp().catch(app.actions.reportChunkError)}>{texts.giveUp}</Button>
+      ) : (
+        <Button onClick={() => open(name)}>{texts.replay}</Button>
+      )}
+      <Button onClick={() => open(`mystery-${(number % MYSTERIES.length) + 1}`)}>{texts.next}</Button>
+      {status !== 'open' && (
+        <CloseButton label={texts.close} title={texts.close} onClick={() => app.runs.getState().setActivity(SCENE)} />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,37 @@
+/** In *Find the bug*, picks the decision that the Rules panel shows, and explains why it is or is not the bug. */
+import { useState } from 'react';
+import { explainPick, mysteryMessages } from '../../../../i18n/index.ts';
+import { brokenUse, type Decision } from '../../../../view/index.ts';
+import { Button } from '../../../components/Button.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useActivity } from '../../../core/hooks.ts';
+import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
+import styles from './RulesPanel.module.css';
+
+export function BugPicker({ decision }: { readonly decision: Decision | undefined }) {
+  const { runs } = useApp();
+  const messages = useMessages();
+  const nameOf = useMemberName();
+  const mystery = useActivity((activity) => (activity.type === 'mystery' ? activity : undefined));
+  const [pickedId, setPickedId] = useState<string>();
+  if (mystery === undefined) return undefined;
+  const isOpen = mystery.status === 'open';
+  const isBug = decision !== undefined && brokenUse(decision) !== undefined;
+  const isExplained = decision !== undefined && (decision.ref.id === pickedId || (isBug && !isOpen));
+
+  const pick = () => {
+    setPickedId(decision?.ref.id);
+    if (isBug && isOpen) runs.getState().setActivity({ ...mystery, status: 'solved' });
+  };
+
+  return (
+    <div className={styles.picker}>
+      <Button kind="primary" aria-disabled={decision === undefined} onClick={pick}>
+        {mysteryMessages(messages).pick}
+      </Button>
+      <p aria-live="polite" data-pick>
+        {isExplained && explainPick(messages, decision, nameOf)}
+      </p>
+    </div>
+  );
+}

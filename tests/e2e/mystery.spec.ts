@@ -1,0 +1,40 @@
+// Find the bug: the switch stays hidden, also after a reload, until the student picks its decision or gives up.
+
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
+import { openUnseeded } from './helpers.ts';
+import { panel, whenAutosaving } from './navigation.ts';
+
+test('a student picks wrongly, solves a mystery, and gives up on the next', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await openUnseeded(page, './?lab=mystery-3');
+  const bar = page.locator('[data-region="mystery"]');
+  const rules = panel(page, 'rules');
+  const verdict = rules.locator('[data-pick]');
+  const pick = () => rules.getByRole('button', { name: 'This is the bug' }).click();
+  await expect(bar).toContainText('3 of 14');
+  await rules.locator('[data-rule="clientCommand"]').getByRole('button').click();
+  await expect(rules.getByRole('status')).toContainText(/n\d at .*Append a proposal/);
+  await pick();
+  await expect(verdict).toContainText('Not the bug');
+
+  await whenAutosaving(page);
+  await page.reload();
+  await expect(bar).toContainText('one rule is wrong');
+  await expect(rules).toBeVisible();
+  expect(page.url() + (await page.content())).not.toContain('match-from-log-length');
+  await expect(rules.locator('s')).toHaveCount(0);
+
+  await rules.locator('[data-rule="appendSucceeded"]').getByRole('button').click();
+  await expect(rules).toContainText('acknowledged index');
+  await pick();
+  await expect(verdict).toContainText('This decision breaks Figure 2');
+  await expect(bar).toContainText('Solved');
+  await expect(page).toHaveTitle(/match-from-log-length/);
+
+  await bar.getByRole('button', { name: 'Next mystery' }).click();
+  await expect(bar).toContainText('gets stuck');
+  expect(await page.content()).not.toContain('keep-vote');
+  await bar.getByRole('button', { name: 'Give up' }).click();
+  await expect(verdict).toContainText('votedFor stayed');
+});

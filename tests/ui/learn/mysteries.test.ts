@@ -1,0 +1,52 @@
+// Find the bug: each mystery can be solved by stepping, and no sentence marks the answer.
+import { describe, expect, test } from 'vitest';
+import { en } from '../../../src/i18n/en/index.ts';
+import { explainPick, explainUse } from '../../../src/i18n/index.ts';
+import { zh } from '../../../src/i18n/zh/index.ts';
+import { loadLabRun } from '../../../src/lessons/index.ts';
+import type { SavedRun } from '../../../src/runs/index.ts';
+import { createHistory, eventLogOf, replayHistory } from '../../../src/sim/index.ts';
+import { MYSTERIES } from '../../../src/ui/learn/lab/mystery/mysteries.ts';
+import { brokenUse, type Decision, decisionOf, firstBrokenDecision, nextStep, REMOVED_BY } from '../../../src/view/index.ts';
+
+const nameOf = (member: number) => `n${member}`;
+
+function replay({ scenario, journal, end }: SavedRun) {
+  const history = createHistory(scenario);
+  replayHistory(history, journal, end);
+  const log = eventLogOf(history);
+  return { log, decisions: [...log.between(0, end)].flatMap((event) => decisionOf(event, log) ?? []) };
+}
+
+describe.each(MYSTERIES)('%s', async (name) => {
+  const { run } = await loadLabRun(name);
+
+  test('the first right pick is where the run parts from one with the rule restored, which has none', () => {
+    const { log, decisions } = replay(run);
+    const restored = replay({ ...run, scenario: { ...run.scenario, unsafe: [] } }).decisions;
+    expect(restored.filter(brokenUse)).toEqual([]);
+    const parting = decisions.find((decision, i) => JSON.stringify(decision) !== JSON.stringify(restored[i]));
+    expect(firstBrokenDecision(log, run.end)).toEqual(parting);
+    expect([...new Set(decisions.flatMap((decision) => brokenUse(decision)?.rule ?? []))]).toEqual(REMOVED_BY[name]);
+  });
+
+  test('stepping reaches a right pick', () => {
+    const { log } = replay(run);
+    const shown: Decision[] = [];
+    for (let step = nextStep(log, run.place.at, run.end); step && step.at < run.end; step = nextStep(log, step.at, run.end))
+      shown.push(...step.decisions);
+    expect(shown.some(brokenUse)).toBe(true);
+  });
+
+  test('only a pick says whether a decision is right', () => {
+    for (const decision of replay(run).decisions) {
+      expect(explainPick(en, decision, nameOf)).toMatch(brokenUse(decision) ? /^This decision breaks/ : /^Not the bug/);
+      const sentences = [en, zh].flatMap((messages) =>
+        decision.uses.map((use) => explainUse({ ...messages, hidesSwitches: true }, decision.member, use, nameOf)),
+      );
+      expect(JSON.stringify(sentences)).not.toMatch(
+        /anyway|although|despite|up to date|stepping down|votedFor stayed|尽管|够新|却/,
+      );
+    }
+  });
+});
