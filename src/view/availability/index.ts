@@ -26,3 +26,4 @@ export {
   servesImmediately,
   toleranceOf,
 } from './service.ts';
+export { guarantees, isCommitStuck } from './switches.ts';

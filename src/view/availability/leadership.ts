@@ -18,10 +18,18 @@ import {
 import { canPersist, canRun, conditionsOf, configOf, isMemberOf, isVoterIn, maxHarmlessDelay, statusOf } from './members.ts';
 import { allOf, connects, delivers, exchanges, isOpen } from './messages.ts';
 import type { Answer, Model } from './model.ts';
-import { guarantees } from './switches.ts';
+import { guarantees, isCommitStuck } from './switches.ts';
 
 /** Below this many bytes per second, a snapshot may take longer than the horizon. */
 const MIN_SNAPSHOT_BANDWIDTH = 1_000_000;
+
+/** More round trips than these may take longer than the horizon. */
+const MAX_PROBES = 12;
+
+/** Whether the leader soon finds the last entry that the member shares with it. */
+function findsMatch(model: Model, leader: MemberFrame, member: MemberFrame): boolean {
+  return guarantees(model, 'rejectionHint') || logEnd(leader.log) - matchingIndex(model.frame, member, leader) <= MAX_PROBES;
+}
 
 export function isLeader(model: Model, member: MemberFrame): boolean {
   return member.role === 'leader' && canRun(model, member) !== 'no';
@@ -40,7 +48,7 @@ export function mayHaveQuorum(model: Model, member: MemberFrame, test: (other: M
 export function replicates(model: Model, leader: MemberFrame, member: MemberFrame): Answer {
   if (member === leader) return canPersist(model, leader);
   const appends = allOf(canPersist(model, member), exchanges(model, 'MsgApp', leader, member));
-  const matched = matchingIndex(model.frame, member, leader);
+  const matched = guarantees(model, 'probeFromEnd') ? matchingIndex(model.frame, member, leader) : 0;
   const mayNeedSnapshot = matched + 1 < leader.firstIndex || leader.progress[member.ordinal - 1]?.state === 'snapshot';
   const getsSnapshot =
     allOf(delivers(model, 'MsgSnap', leader, member), delivers(model, 'peer', member, leader)) === 'yes' &&
@@ -48,6 +56,7 @@ export function replicates(model: Model, leader: MemberFrame, member: MemberFram
   // Only a heartbeat's response makes the leader send again what was lost.
   const isCertain =
     guarantees(model, 'replication') &&
+    findsMatch(model, leader, member) &&
     exchanges(model, 'MsgHeartbeat', leader, member) === 'yes' &&
     isMemberOf(configOf(model, leader), member) &&
     (member.wasJoining === true || isMemberOf(configOf(model, member), leader)) &&
@@ -107,10 +116,12 @@ export function isStable(model: Model, leader: MemberFrame): boolean {
   const { timing, time } = model.frame;
   const config = configOf(model, leader);
   if (leader.role !== 'leader' || canPersist(model, leader) !== 'yes' || !config.voters.includes(leader.ordinal)) return false;
+  if (isCommitStuck(model, leader)) return false;
   const group = groupOf(model, leader);
   const checkInterval = timing.electionTimeout / conditionsOf(model, leader).clockRate;
   const wasHeard = (member: MemberFrame) =>
     member === leader || time - (leader.heardAt[member.ordinal - 1] || leader.changedAt) < checkInterval / 2;
+  if (!guarantees(model, 'termCheck') && group.some((other) => other !== leader && other.role === 'leader')) return false;
   const following = group.filter((member) => keepsFollowing(model, leader, member));
   const supporting = following.filter((member) => replicates(model, leader, member) === 'yes' && wasHeard(member));
   if (!isQuorum(config, supporting) || checkInterval < 4 * maxHarmlessDelay(model) || mayBeReplaced(model, leader)) return false;
@@ -164,8 +175,9 @@ export function electableMembers(model: Model, group: Group): Group {
   const isRegular = (member: MemberFrame) =>
     canPersist(model, member) === 'yes' &&
     Math.abs(conditionsOf(model, member).clockRate - 1) <= 0.25 &&
-    members.every((other) => connects(model, member.ordinal, other.ordinal) !== 'uncertain');
-  if (!guarantees(model, 'safety') || !members.every(isRegular) || hasPendingChange(model, group)) return [];
+    members.every((other) => connects(model, member.ordinal, other.ordinal) !== 'uncertain' && findsMatch(model, member, other));
+  const hasRules = guarantees(model, 'safety') && guarantees(model, 'election') && guarantees(model, 'olderEntries');
+  if (!hasRules || !members.every(isRegular) || hasPendingChange(model, group)) return [];
   if (model.frame.environment.bandwidth < MIN_SNAPSHOT_BANDWIDTH && members.some(({ firstIndex }) => firstIndex > 1)) return [];
   const voters = members.filter((member) => isVoterIn(config, member));
   const withLatestConfig = voters.filter((member) => haveSameVoters(configOf(model, member), config));
@@ -245,13 +257,19 @@ export function canCommit(model: Model, member: MemberFrame): Answer {
 
 /** Whether a leader may commit a new entry in its present term. A member of a later term rejects it. */
 export function mayCommitInTerm(model: Model, leader: MemberFrame): boolean {
-  return mayHaveQuorum(model, leader, (other) => other.term <= leader.term && mayAcknowledge(model, leader, other));
+  const accepts = ({ term }: MemberFrame) => term <= leader.term || !guarantees(model, 'termCheck');
+  return mayHaveQuorum(model, leader, (other) => accepts(other) && mayAcknowledge(model, leader, other));
 }
 
 function mayAcknowledge(model: Model, leader: MemberFrame, member: MemberFrame): boolean {
   // A follower may acknowledge its commit index. If the leader lacks committed entries, that also counts for its next ones.
   if ((leader.progress[member.ordinal - 1]?.match ?? 0) > logEnd(leader.log)) return true;
-  return canPersist(model, member) !== 'no' && exchanges(model, 'MsgApp', leader, member) !== 'no';
+  return (canPersist(model, member) !== 'no' && exchanges(model, 'MsgApp', leader, member) !== 'no') || mayBeMiscounted(model, leader, member);
+}
+
+/** Whether the leader may take an acknowledgement of earlier entries for one of its whole log. */
+export function mayBeMiscounted(model: Model, leader: MemberFrame, member: MemberFrame): boolean {
+  return !guarantees(model, 'exactAcks') && (delivers(model, 'MsgAppResp', member, leader) !== 'no' || isInFlight(model, 'ack', member, leader));
 }
 
 /** Whether one of these members commits a new entry, if necessary after an election. Omitted: any member. */
@@ -264,8 +282,9 @@ export function canAnyCommit(model: Model, members: Group = model.frame.members)
   return members.every((member) => canCommit(model, member) === 'no') ? 'no' : 'uncertain';
 }
 
-/** A member whose next message to this leader certainly carries a newer term; a leader if there is one. Raft §5.1. */
+/** A member whose next message to this leader certainly deposes it with a newer term; a leader if there is one. Raft §5.1. */
 export function sourceOfNewerTerm(model: Model, old: MemberFrame): MemberFrame | undefined {
+  if (!guarantees(model, 'stepDown')) return undefined;
   const { members, timing } = model.frame;
   const newer = members.filter(
     (member) => member.term > old.term && isMemberOf(configOf(model, member), old) && isMemberOf(configOf(model, old), member),

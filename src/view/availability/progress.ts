@@ -3,11 +3,11 @@ import type { Flight, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, matchingIndex } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { groupOf, hasPendingChange, isQuorum } from './groups.ts';
-import { isInFlight, isStable, mayHaveQuorum } from './leadership.ts';
+import { isInFlight, isStable, mayBeMiscounted, mayHaveQuorum } from './leadership.ts';
 import { canPersist, canRun, configOf, isVoterIn } from './members.ts';
 import { connects, delivers } from './messages.ts';
 import type { Answer, Model } from './model.ts';
-import { guarantees } from './switches.ts';
+import { guarantees, isCommitStuck } from './switches.ts';
 
 /** Messages queue up during a slow fsync, and the frame does not show them. */
 function mayHaveUnread(model: Model, member: MemberFrame): boolean {
@@ -22,7 +22,7 @@ export function isCounted(leader: MemberFrame, voter: MemberFrame, index: number
 /** Whether the leader commits the entry at `index` in its present term. */
 export function commitsEntry(model: Model, leader: MemberFrame, index: number): Answer {
   if (isStable(model, leader)) return 'yes';
-  if (canRun(model, leader) === 'no') return 'no';
+  if (canRun(model, leader) === 'no' || isCommitStuck(model, leader)) return 'no';
   const mayReceive = (member: MemberFrame, matched: number) => {
     const continuesLog = (flight: Flight) => flight.index > matched && flight.index - flight.count <= matched;
     const needsSnapshot = matched + 1 < leader.firstIndex && guarantees(model, 'replication');
@@ -39,6 +39,7 @@ export function commitsEntry(model: Model, leader: MemberFrame, index: number): 
     const mayHave = mayPersist || Math.min(matched, member.durableIndex) >= index;
     return (
       isCounted(leader, member, index) ||
+      mayBeMiscounted(model, leader, member) ||
       isInFlight(model, 'ack', member, leader, (ack) => ack.index >= index) ||
       (member !== leader && mayHaveUnread(model, leader) && Math.min(matched, member.durableIndex) >= index) ||
       (mayHave && delivers(model, 'MsgAppResp', member, leader) !== 'no')
@@ -118,6 +119,6 @@ function isUndisturbed(model: Model, candidate: MemberFrame): boolean {
       arrivesAt < decidedAt &&
       [from, to].includes(candidate.ordinal) &&
       group.some(({ ordinal }) => ordinal === from));
-  const hasFaults = model.rules.length > 0 || faults.machines !== undefined || !guarantees(model, 'safety');
+  const hasFaults = model.rules.length > 0 || faults.machines !== undefined || !guarantees(model, 'safety') || !guarantees(model, 'election');
   return !hasFaults && group.every(isCalm) && flights.every(isHarmless) && !hasPendingChange(model, group);
 }

@@ -1,4 +1,4 @@
-/** Draws the cluster of a seed of `sim --claims`: the defaults, or other values for one, two or many settings. A third have unsafe switches. */
+/** Draws the cluster of a seed of `sim --claims`: the defaults, or other values for one, two or many settings. Some have unsafe switches. */
 import { assert, type Bytes, below, chance, createPrng, type Prng, pick } from '../../../base/index.ts';
 import { captureState, encodeSnapshotFile } from '../../../engine/server/index.ts';
 import { applySettings, type SettingFlag, type SettingValues } from '../../../runs/index.ts';
@@ -11,7 +11,10 @@ import {
   SECOND,
   shuffled,
   switchesOf,
-  UNSAFE_SWITCHES,
+  type UnsafeSwitch,
+  ETCD_SWITCHES,
+  PAPER_SWITCHES,
+  conflictingSwitches,
   withSwitches,
 } from '../../../sim/index.ts';
 
@@ -53,10 +56,19 @@ export function drawScenario(seed: number, hasBackup: boolean, isPaper: boolean)
   }, base);
   const hasLogs = scenario.boot === 'lean' && !hasBackup && chance(prng, 1, 2);
   const drawn = hasLogs ? { ...scenario, logs: drawLogs(prng, scenario.members) } : scenario;
-  if (seed % 3 !== 0) return drawn;
-  // Every third seed takes the next switch in turn, and some take a second one.
-  const next = UNSAFE_SWITCHES.filter((_, i) => i === (seed / 3) % UNSAFE_SWITCHES.length);
-  return withSwitches(drawn, [...switchesOf(drawn), ...next, ...(chance(prng, 1, 4) ? [pick(prng, UNSAFE_SWITCHES)] : [])]);
+  const switches = drawSwitches(prng, seed, isPaper);
+  return switches.length === 0 ? drawn : withSwitches(drawn, [...switchesOf(drawn), ...switches]);
+}
+
+/** Every third seed takes the next etcd switch in turn, and every fourth on the paper's cluster a paper switch. Some take a second one. */
+function drawSwitches(prng: Prng, seed: number, isPaper: boolean): readonly UnsafeSwitch[] {
+  const draw = (names: readonly UnsafeSwitch[], turn: number) => [
+    ...names.filter((_, i) => i === turn % names.length),
+    ...(chance(prng, 1, 4) ? [pick(prng, names)] : []),
+  ];
+  const etcd = seed % 3 === 0 ? draw(ETCD_SWITCHES, seed / 3) : [];
+  const paper = isPaper && seed % 4 === 0 ? draw(PAPER_SWITCHES, seed / 4) : [];
+  return [...paper, ...etcd].filter((_, i, all) => conflictingSwitches(all.slice(0, i + 1)) === undefined);
 }
 
 /** Logs as in Figure 7: in each of several terms, a member that can be elected appends entries and replicates them to a few. */
