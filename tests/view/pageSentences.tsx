@@ -11,6 +11,7 @@ import { createSettings } from '../../src/ui/core/stores/settings.ts';
 import { describeRepair } from '../../src/ui/regions/log/describeRepair.ts';
 import { describeCell } from '../../src/ui/regions/log/LogCell.tsx';
 import { FactCard } from '../../src/ui/regions/quorum/QuorumStatus.tsx';
+import { quorumMessagesFor } from '../../src/ui/regions/quorum/unsafeMessages.ts';
 import { describeCallState } from '../../src/ui/regions/stage/members/ClientLabel.tsx';
 import { memberView, roleLabel } from '../../src/ui/regions/stage/members/memberView.ts';
 import { type MemberMenuContext, memberMenuItems } from '../../src/ui/regions/stage/menus/menuItems.ts';
@@ -53,9 +54,11 @@ const PLACES = {
     ),
   needed(frame: Frame, messages: Messages) {
     const fact = quorumStatusOf(frame);
-    const key = JSON.stringify([messages === ENGLISH, fact]);
+    const quorum = quorumMessagesFor(messages, frame.unsafe);
+    const key = JSON.stringify([messages === ENGLISH, fact, frame.unsafe]);
     const wording =
-      QUORUM_CARD_TEXTS.get(key) ?? quorumCardTextsIn(renderToStaticMarkup(<QuorumCard fact={fact} messages={messages} />));
+      QUORUM_CARD_TEXTS.get(key) ??
+      quorumCardTextsIn(renderToStaticMarkup(<QuorumCard fact={fact} messages={{ ...messages, quorum }} />));
     QUORUM_CARD_TEXTS.set(key, wording);
     return wording;
   },

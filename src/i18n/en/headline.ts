@@ -243,6 +243,10 @@ function why(reason: Rationale): string {
       return `After SIGTERM it refuses new clients, waits for open requests and watches, ${reason.isLeader ? 'tries to transfer leadership ' : ''}and exits.`;
     case 'breach':
       return describeBreach(reason.breach)[1];
+    case 'commitIndex':
+      return `${reason.leader}’s commit index is ${reason.index}.`;
+    case 'commitStuck':
+      return `${reason.leader}’s commit index stays at ${reason.index}, however many acks arrive.`;
     case 'unsafe':
       return `The usual rule does not apply here: ${reason.name} is on.`;
     case 'operational':
@@ -300,6 +304,10 @@ function refused(reason: VoteRejection): string {
         ? `${voter} rejected ${candidate}: its last log index is ${index}, ${candidate}’s only ${candidateIndex}.`
         : `${voter} rejected ${candidate}: its last log term is ${term}, ${candidate}’s only ${candidateTerm}.`;
     }
+    case 'comparedLogs':
+      return `${reason.voter} rejected ${reason.candidate}: its log ends at index ${reason.index} (term ${reason.term}), ${reason.candidate}’s at index ${reason.candidateIndex} (term ${reason.candidateTerm}).`;
+    case 'hasVote':
+      return `${reason.voter} rejected ${reason.candidate}: its votedFor is ${reason.vote}.`;
     case 'voted':
       return `${reason.voter} rejected ${reason.candidate}: it already voted for ${reason.vote === reason.voter ? 'itself' : reason.vote} in term ${reason.term}.`;
     case 'laterTerm':

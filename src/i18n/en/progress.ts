@@ -15,14 +15,16 @@ export const progress = {
   markers: (leader: string, { next, match, state }: PeerProgress) =>
     `At leader ${leader}: nextIndex ${next}, matchIndex ${match}, state ${state}`,
   simultaneous: 'At the same instant:',
-  noLeader: 'Only a leader keeps these. A new leader starts with nextIndex just after its last entry, and matchIndex 0.',
+  noLeader:
+    'Only a leader keeps these. In Figure 2, a new leader starts with nextIndex just after its last entry, and matchIndex 0.',
   definitions: 'nextIndex is the next entry to send to a follower. matchIndex is the last entry known to be replicated there.',
   rejected: ({ leader, follower }: Names, { rejected, followerTerm, hint, hintTerm }: LogRepair, leaderTerm: number) => {
     const reason = followerTerm === 0 ? 'it has no such entry' : `it has term ${followerTerm} there, ${leader} has ${leaderTerm}`;
     return `${follower} rejected prevLogIndex ${rejected}: ${reason}. Its hint is its last entry that could match: index ${hint}, term ${hintTerm}.`;
   },
-  jumped: ({ leader, follower }: Names, { from, to, hint, hintTerm }: LogRepair) => {
+  jumped: ({ leader, follower }: Names, { from, to, hint, hintTerm }: LogRepair, usesHint: boolean) => {
     const step = `${leader} lowers ${follower}’s nextIndex from ${from} to ${to}`;
+    if (!usesHint) return `${step} and retries.`;
     if (to === from - 1) return `${step} and retries. Here the hint saves nothing: Figure 2 also decrements it by one.`;
     const jump =
       to <= hint ? `over all entries newer than the hint’s term, ${hintTerm}` : `to just after the hint’s index, ${hint}`;

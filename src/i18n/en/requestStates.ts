@@ -31,6 +31,8 @@ export function describeRequest(state: RequestState, isPast = false): string {
       return state.member === state.leader
         ? `${state.leader} was the leader and appended the write, but no quorum ${tense('has ', '')}acknowledged it.`
         : `${state.member} forwarded the write. ${state.leader} was the leader and appended it, but no quorum ${tense('has ', '')}acknowledged it.`;
+    case 'uncommitted':
+      return `${state.leader} was the leader and appended the write, but ${tense('has', 'had')} not committed it.`;
     case 'committed':
       return `Entry ${state.index} ${is} committed, but ${state.member} ${tense('has', 'had')} applied only up to ${state.applied}.`;
     case 'readBlocked':

@@ -124,7 +124,7 @@ export const whyEvents: SentenceTable<EventReason> = {
   roleChanged: ({ member, term, role }, { name }) => [`${name(member)} became a ${ROLE_NAMES[role]} in term ${term}.`],
   follows: ({ member, term, leader }, { name }) => [
     `${name(member)} recognized ${name(leader)} as the leader of term ${term}.`,
-    `It received entries or a heartbeat from ${name(leader)}, which only a term’s leader sends.`,
+    `It received entries or a heartbeat from ${name(leader)}, which only a leader sends.`,
   ],
   voteRecorded: ({ member, term, candidate }, { name }) => [
     `${name(member)} recorded its vote for ${name(candidate)} in term ${term}.`,

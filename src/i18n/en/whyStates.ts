@@ -99,6 +99,9 @@ export const whyStates: SentenceTable<StateReason> = {
     `Entry ${index} is of term ${term}, and ${name(leader)} leads term ${leaderTerm}.`,
     `A leader never commits an older term’s entry by counting replicas, even on a majority; it commits with the leader’s own entry ${ownIndex}.`,
   ],
+  commitStuck: ({ leader, leaderTerm, index, term }, { name }) => [
+    `${name(leader)} leads term ${leaderTerm}, and its first uncommitted entry, ${index}, is of term ${term}.`,
+  ],
   committedWithLater: ({ index, term, by }) => [
     `Committing entry ${by.index} commits every entry before it, including entry ${index}.`,
     term < by.term ? `An entry of the older term ${term} can be committed only in this way.` : '',
@@ -107,8 +110,10 @@ export const whyStates: SentenceTable<StateReason> = {
     `${name(leader)}, the leader of term ${leaderTerm}, does not have entry ${index} of term ${term}.`,
     'Entries flow only from the leader, which overwrites those that conflict with its log.',
   ],
-  superseded: ({ index, term, byTerm, isOfCall }) => [
-    `${isOfCall ? 'The write is lost: its entry' : 'Entry'} ${index} of term ${term} will never be committed, because ${byTerm === 0 ? 'another entry' : `an entry of term ${byTerm}`} is committed at that index.${isOfCall ? ' etcd does not tell the client this.' : ''}`,
+  superseded: ({ index, term, byTerm, isOfCall, isFinal }) => [
+    !isFinal
+      ? `Entry ${index} of term ${term} conflicts with an entry that is committed at that index.`
+      : `${isOfCall ? 'The write is lost: its entry' : 'Entry'} ${index} of term ${term} will never be committed, because ${byTerm === 0 ? 'another entry' : `an entry of term ${byTerm}`} is committed at that index.${isOfCall ? ' etcd does not tell the client this.' : ''}`,
   ],
   noLeaderForEntry: ({ index, term }) => [
     `Only a leader commits entries, and no running member leads term ${term} or a later one.`,

@@ -245,6 +245,10 @@ function why(reason: Rationale): string {
       return `收到 SIGTERM 后，它拒绝新的客户端，等待未结束的请求和 watch，${reason.isLeader ? '尝试转移 Leader 后' : '然后'}退出。`;
     case 'breach':
       return describeBreach(reason.breach)[1];
+    case 'commitIndex':
+      return `${reason.leader} 的 commit index 是 ${reason.index}。`;
+    case 'commitStuck':
+      return `无论收到多少确认，${reason.leader} 的 commit index 都停在 ${reason.index}。`;
     case 'unsafe':
       return `已打开 ${reason.name}，通常的规则在这里不适用。`;
     case 'operational':
@@ -294,6 +298,10 @@ function refused(reason: VoteRejection): string {
         ? `${voter} 拒绝投给 ${candidate}：自己的日志已到索引 ${index}，${candidate} 只到 ${candidateIndex}。`
         : `${voter} 拒绝投给 ${candidate}：自己最后一个条目的任期是 ${term}，${candidate} 的只有 ${candidateTerm}。`;
     }
+    case 'comparedLogs':
+      return `${reason.voter} 拒绝投给 ${reason.candidate}：自己的日志到索引 ${reason.index}（任期 ${reason.term}），${reason.candidate} 的到索引 ${reason.candidateIndex}（任期 ${reason.candidateTerm}）。`;
+    case 'hasVote':
+      return `${reason.voter} 拒绝投给 ${reason.candidate}：自己的 votedFor 是 ${reason.vote}。`;
     case 'voted':
       return `${reason.voter} 拒绝投给 ${reason.candidate}：任期 ${reason.term} 的票已投给${reason.vote === reason.voter ? '自己' : ` ${reason.vote}`}。`;
     case 'laterTerm':

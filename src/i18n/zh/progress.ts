@@ -6,14 +6,16 @@ export const progress: typeof english = {
   showOther: (leader, term) => `改看 ${leader}（任期 ${term} 的 Leader）`,
   markers: (leader, { next, match, state }) => `Leader ${leader} 的记录：nextIndex ${next}，matchIndex ${match}，${state} 状态`,
   simultaneous: '同一时刻还有：',
-  noLeader: '只有 Leader 才维护这两个值。新 Leader 把 nextIndex 初始化为自己最后一个条目的下一个索引，matchIndex 初始化为 0。',
+  noLeader:
+    '只有 Leader 才维护这两个值。按论文图 2，新 Leader 把 nextIndex 初始化为自己最后一个条目的下一个索引，matchIndex 初始化为 0。',
   definitions: 'nextIndex 是下一条要发给该 Follower 的日志；matchIndex 是已确认复制到该 Follower 的最后一个条目。',
   rejected: ({ leader, follower }, { rejected, followerTerm, hint, hintTerm }, leaderTerm) => {
     const reason = followerTerm === 0 ? '它没有这个条目' : `它在该位置的任期是 ${followerTerm}，${leader} 的是 ${leaderTerm}`;
     return `${follower} 拒绝了 prevLogIndex ${rejected}：${reason}。它在 hint 中给出最后一个可能匹配的条目：索引 ${hint}，任期 ${hintTerm}。`;
   },
-  jumped: ({ leader, follower }, { from, to, hint, hintTerm }) => {
+  jumped: ({ leader, follower }, { from, to, hint, hintTerm }, usesHint) => {
     const step = `${leader} 把 ${follower} 的 nextIndex 从 ${from} 退到 ${to} 后重试`;
+    if (!usesHint) return `${step}。`;
     if (to === from - 1) return `${step}。这一步 hint 没有节省，论文图 2 的做法同样是减 1。`;
     const jump = to <= hint ? `按 hint 跳过所有任期大于 ${hintTerm} 的日志` : `直接跳到 hint 的索引 ${hint} 之后`;
     return `${step}：etcd ${jump}；论文图 2 只减 1，退到 ${from - 1}。`;

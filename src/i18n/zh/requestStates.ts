@@ -27,6 +27,8 @@ export function describeRequest(state: RequestState, isPast = false): string {
     }
     case 'appended':
       return `${state.member === state.leader ? '' : `${state.member} 转发了这次写入。`}${state.leader} 当时是 Leader，已把写入追加到日志，但没有得到多数派确认。`;
+    case 'uncommitted':
+      return `${state.leader} 当时是 Leader，已把写入追加到日志，但没有提交。`;
     case 'committed':
       return `${then.trim()}条目 ${state.index} 已提交，但 ${state.member} 只应用到 ${state.applied}。`;
     case 'readBlocked':

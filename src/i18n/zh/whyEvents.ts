@@ -117,7 +117,7 @@ export const whyEvents: SentenceTable<EventReason> = {
   roleChanged: ({ member, term, role }, { name }) => [`${name(member)} 在任期 ${term} 成为 ${ROLE_NAMES[role]}。`],
   follows: ({ member, term, leader }, { name }) => [
     `${name(member)} 承认 ${name(leader)} 是任期 ${term} 的 Leader。`,
-    `它收到了 ${name(leader)} 的日志或心跳，而这些消息只有该任期的 Leader 才会发。`,
+    `它收到了 ${name(leader)} 的日志或心跳，而这些消息只有 Leader 才会发。`,
   ],
   voteRecorded: ({ member, term, candidate }, { name }) => [`${name(member)} 记下任期 ${term} 的票投给了 ${name(candidate)}。`],
   leaderRemoved: ({ member, term }, { name }) => [

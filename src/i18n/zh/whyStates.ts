@@ -90,6 +90,9 @@ export const whyStates: SentenceTable<StateReason> = {
     `条目 ${index} 属于任期 ${term}，而 ${name(leader)} 是任期 ${leaderTerm} 的 Leader。`,
     `旧任期的条目即使已复制到多数派，也不能靠数副本提交，只能随 Leader 本任期的条目 ${ownIndex} 一起提交。`,
   ],
+  commitStuck: ({ leader, leaderTerm, index, term }, { name }) => [
+    `${name(leader)} 是任期 ${leaderTerm} 的 Leader，而它第一个未提交的条目 ${index} 属于任期 ${term}。`,
+  ],
   committedWithLater: ({ index, term, by }) => [
     `提交条目 ${by.index} 时，它之前的条目一并提交，其中包括条目 ${index}。`,
     term < by.term ? `旧任期 ${term} 的日志只能这样间接提交。` : '',
@@ -98,8 +101,10 @@ export const whyStates: SentenceTable<StateReason> = {
     `任期 ${leaderTerm} 的 Leader ${name(leader)} 没有这个条目（索引 ${index}，任期 ${term}）。`,
     '日志只从 Leader 流向 Follower，与 Leader 冲突的日志会被覆盖。',
   ],
-  superseded: ({ index, term, byTerm, isOfCall }) => [
-    `${isOfCall ? '这次写入已丢失：它对应的' : ''}条目 ${index}（任期 ${term}）再也不会提交，因为同一索引处已提交了${byTerm === 0 ? '另一条' : `任期 ${byTerm} 的`}日志。${isOfCall ? 'etcd 不会把这一点告知客户端。' : ''}`,
+  superseded: ({ index, term, byTerm, isOfCall, isFinal }) => [
+    !isFinal
+      ? `任期 ${term} 的条目 ${index} 与该索引上已提交的条目冲突。`
+      : `${isOfCall ? '这次写入已丢失：它对应的' : ''}条目 ${index}（任期 ${term}）再也不会提交，因为同一索引处已提交了${byTerm === 0 ? '另一条' : `任期 ${byTerm} 的`}日志。${isOfCall ? 'etcd 不会把这一点告知客户端。' : ''}`,
   ],
   noLeaderForEntry: ({ index, term }) => [
     `只有 Leader 能提交日志，而运行中的节点里没有任期 ${term} 或更高任期的 Leader。`,

@@ -26,4 +26,4 @@ export {
   servesImmediately,
   toleranceOf,
 } from './service.ts';
-export { guarantees, isCommitStuck } from './switches.ts';
+export { guarantees, isCommitStuck, lacksOwnEntry } from './switches.ts';

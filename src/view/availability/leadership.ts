@@ -18,7 +18,7 @@ import {
 import { canPersist, canRun, conditionsOf, configOf, isMemberOf, isVoterIn, maxHarmlessDelay, statusOf } from './members.ts';
 import { allOf, connects, delivers, exchanges, isOpen } from './messages.ts';
 import type { Answer, Model } from './model.ts';
-import { guarantees, isCommitStuck } from './switches.ts';
+import { guarantees, isCommitStuck, lacksOwnEntry } from './switches.ts';
 
 /** Below this many bytes per second, a snapshot may take longer than the horizon. */
 const MIN_SNAPSHOT_BANDWIDTH = 1_000_000;
@@ -116,7 +116,7 @@ export function isStable(model: Model, leader: MemberFrame): boolean {
   const { timing, time } = model.frame;
   const config = configOf(model, leader);
   if (leader.role !== 'leader' || canPersist(model, leader) !== 'yes' || !config.voters.includes(leader.ordinal)) return false;
-  if (isCommitStuck(model, leader)) return false;
+  if (isCommitStuck(model, leader) || lacksOwnEntry(model, leader)) return false;
   const group = groupOf(model, leader);
   const checkInterval = timing.electionTimeout / conditionsOf(model, leader).clockRate;
   const wasHeard = (member: MemberFrame) =>
@@ -264,12 +264,18 @@ export function mayCommitInTerm(model: Model, leader: MemberFrame): boolean {
 function mayAcknowledge(model: Model, leader: MemberFrame, member: MemberFrame): boolean {
   // A follower may acknowledge its commit index. If the leader lacks committed entries, that also counts for its next ones.
   if ((leader.progress[member.ordinal - 1]?.match ?? 0) > logEnd(leader.log)) return true;
-  return (canPersist(model, member) !== 'no' && exchanges(model, 'MsgApp', leader, member) !== 'no') || mayBeMiscounted(model, leader, member);
+  return (
+    (canPersist(model, member) !== 'no' && exchanges(model, 'MsgApp', leader, member) !== 'no') ||
+    mayBeMiscounted(model, leader, member)
+  );
 }
 
 /** Whether the leader may take an acknowledgement of earlier entries for one of its whole log. */
 export function mayBeMiscounted(model: Model, leader: MemberFrame, member: MemberFrame): boolean {
-  return !guarantees(model, 'exactAcks') && (delivers(model, 'MsgAppResp', member, leader) !== 'no' || isInFlight(model, 'ack', member, leader));
+  return (
+    !guarantees(model, 'exactAcks') &&
+    (delivers(model, 'MsgAppResp', member, leader) !== 'no' || isInFlight(model, 'ack', member, leader))
+  );
 }
 
 /** Whether one of these members commits a new entry, if necessary after an election. Omitted: any member. */

@@ -119,6 +119,7 @@ function isUndisturbed(model: Model, candidate: MemberFrame): boolean {
       arrivesAt < decidedAt &&
       [from, to].includes(candidate.ordinal) &&
       group.some(({ ordinal }) => ordinal === from));
-  const hasFaults = model.rules.length > 0 || faults.machines !== undefined || !guarantees(model, 'safety') || !guarantees(model, 'election');
+  const hasFaults =
+    model.rules.length > 0 || faults.machines !== undefined || !guarantees(model, 'safety') || !guarantees(model, 'election');
   return !hasFaults && group.every(isCalm) && flights.every(isHarmless) && !hasPendingChange(model, group);
 }

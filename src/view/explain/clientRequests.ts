@@ -8,6 +8,7 @@ import {
   countVoters,
   delivers,
   exchanges,
+  guarantees,
   hears,
   isActive,
   isCounted,
@@ -17,6 +18,7 @@ import {
   prospectOfEntry,
   reaches,
 } from '../availability/index.ts';
+import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { callFateOf } from '../selectors/entryFate.ts';
 import { requestStateOf } from '../selectors/requestState.ts';
@@ -58,7 +60,7 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
   const waits = { type: 'waits', operation } as const;
   if (state === undefined) return { activity: waits, why: explainTolerance(frame, leader) };
   // A leader that has since been deposed appended the entry, and no member forwards the request again.
-  if (state.type === 'appended')
+  if (state.type === 'appended' || state.type === 'uncommitted')
     return { activity: waits, why: { type: 'neverCommitted', leader: leader.name, index: call.index, term: call.term } };
   if (state.type === 'forwarded' && state.status === 'inFlight' && state.to === leader.name)
     return { activity: { type: 'asked', operation }, why: { type: 'forwarded', member: state.member, leader: leader.name } };
@@ -112,6 +114,8 @@ export function explainFirstEntry(frame: Frame, leader: MemberFrame): Finding | 
   if (last < 1 || leader.commitIndex >= last || chunkAt(leader.log, leader.commitIndex) === leader.term) return undefined;
   let noOp = last;
   while (chunkAt(leader.log, noOp - 1) === leader.term) noOp--;
+  // A leader that has kept its role in a later term has no such entry.
+  if (!guarantees({ frame }, 'stepDown') && entryText(frame.texts, leader.term, noOp)?.kind !== 'noop') return undefined;
   return {
     activity: { type: 'firstEntry', ...prospectOfEntry(modelOf(frame), leader, noOp) },
     why: explainCommitDelay(frame, leader, noOp) ?? { type: 'firstEntry', ...acksOf(frame, leader, noOp) },

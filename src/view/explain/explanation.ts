@@ -18,8 +18,8 @@ export type KeyChanges = Readonly<Record<'put' | 'deleted', { readonly names: re
 /** Why a voter did not vote for a candidate. `ago`: virtual µs before the request arrived. */
 export type VoteRejection =
   | {
-      /** The voter's last entry is newer than the candidate's, by term and index. */
-      readonly type: 'newerLog';
+      /** The voter's last entry is newer than the candidate's, by term and index. `comparedLogs`: a switch has changed that test. */
+      readonly type: 'newerLog' | 'comparedLogs';
       readonly voter: string;
       readonly term: number;
       readonly index: number;
@@ -28,7 +28,8 @@ export type VoteRejection =
       readonly candidateIndex: number;
     }
   | {
-      readonly type: 'voted';
+      /** `hasVote`: with a switch, the vote may be from an earlier term. */
+      readonly type: 'voted' | 'hasVote';
       readonly voter: string;
       readonly term: number;
       readonly vote: string;
@@ -289,6 +290,10 @@ export type Rationale =
   | { readonly type: 'splitBrain'; readonly old: string; readonly forced: string }
   | { readonly type: 'breach'; readonly breach: SafetyBreach }
   /** The rule that would explain this step is off. */
+  /** A switch keeps the leader's commit index at `index`. */
+  | { readonly type: 'commitStuck'; readonly leader: string; readonly index: number }
+  /** Only the leader's commit index, where a switch makes the usual reason untrue. */
+  | { readonly type: 'commitIndex'; readonly leader: string; readonly index: number }
   | { readonly type: 'unsafe'; readonly name: UnsafeSwitch }
   /** It has received SIGTERM. */
   | { readonly type: 'shuttingDown'; readonly isLeader: boolean }

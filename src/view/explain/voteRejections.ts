@@ -1,6 +1,6 @@
 /** Explains why a candidate's vote request was rejected or ignored, with the names and numbers that decided it. */
 
-import { isActive } from '../availability/index.ts';
+import { guarantees, isActive } from '../availability/index.ts';
 import type { Frame, MemberFrame, Refusal } from '../frame/frame.ts';
 import { refusalsOf } from '../frame/recentVoteRefusals.ts';
 import type { Finding, VoteRejection } from './explanation.ts';
@@ -60,10 +60,17 @@ export function toVoteRejection(frame: Frame, candidate: MemberFrame, refusal: R
   switch (refusal.type) {
     case 'newerLog': {
       const { term, index, candidateTerm, candidateIndex } = refusal;
-      return { type: 'newerLog', voter, term, index, candidate: candidate.name, candidateTerm, candidateIndex };
+      const type = guarantees({ frame }, 'logComparison') ? 'newerLog' : 'comparedLogs';
+      return { type, voter, term, index, candidate: candidate.name, candidateTerm, candidateIndex };
     }
     case 'voted':
-      return { type: 'voted', voter, term: refusal.term, vote: nameOf(frame, refusal.vote), candidate: candidate.name };
+      return {
+        type: guarantees({ frame }, 'voteReset') ? 'voted' : 'hasVote',
+        voter,
+        term: refusal.term,
+        vote: nameOf(frame, refusal.vote),
+        candidate: candidate.name,
+      };
     case 'laterTerm':
       return { type: 'laterTerm', voter, term: refusal.term, candidate: candidate.name, asked: refusal.asked };
     case 'hearsLeader': {

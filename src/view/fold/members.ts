@@ -189,6 +189,7 @@ function foldRole(fold: Fold, member: FoldedMember, row: Row): void {
   const role = ROLES[RoleRow.code(row)] ?? 'follower';
   const leader = RoleRow.leader(row);
   const isNew = role !== member.role || row.term !== member.term;
+  const wasLeader = member.role === 'leader';
   // Earlier refusals are obsolete once it leads, or has lost the leader that it found in the meantime.
   if (leader === row.a || (leader === 0 && member.leader !== 0)) member.refusals = [];
   // When it follows a newer term, only the refusals caused by its stale term remain relevant.
@@ -203,6 +204,8 @@ function foldRole(fold: Fold, member: FoldedMember, row: Row): void {
   if (!isNew) return;
   if (role === 'leader' && row.term >= fold.led.term && !isFormer(fold, member)) fold.led = { term: row.term, member: row.a };
   else if (role !== 'leader') clearLeader(fold, row.a);
+  // With a switch, a leader keeps its role and its followers' progress in a later term.
+  if (wasLeader && role === 'leader') return;
   const n = fold.count;
   member.votes = role === 'candidate' || role === 'preCandidate' ? new Array<Vote>(n).fill('waiting') : [];
   member.progress = role === 'leader' ? new Array<PeerProgress | undefined>(n).fill(undefined) : [];

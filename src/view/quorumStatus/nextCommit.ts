@@ -6,6 +6,7 @@ import {
   commitsEntry,
   isActive,
   isCounted,
+  lacksOwnEntry,
   modelOf,
   obstaclesTo,
   prospectOfEntry,
@@ -36,6 +37,7 @@ const DISK_ORDER: readonly DiskState[] = [
 export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const end = logEnd(leader.log);
   if (end <= leader.commitIndex || isRoutineTraffic(frame, leader, leader.commitIndex + 1, end)) return undefined;
+  if (lacksOwnEntry({ frame }, leader)) return undefined;
   // Only an entry of the leader's own term commits by counting replicas; older ones commit with it. Raft §5.4.2.
   let index = leader.commitIndex + 1;
   while (index < end && logTerm(leader.log, index) < leader.term) index++;

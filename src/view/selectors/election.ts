@@ -5,6 +5,7 @@ import {
   absenceOf,
   campaignTerm,
   firstTimer,
+  guarantees,
   isActive,
   leaderWithQuorum,
   modelOf,
@@ -104,7 +105,9 @@ export function frontRunner(frame: Frame, campaigning: readonly MemberFrame[]): 
 }
 
 /** The voters that have voted for the candidate in its term, whether or not it has received their votes. */
-export function votesCastFor(frame: Frame, { term, ordinal }: MemberFrame): readonly MemberFrame[] {
+export function votesCastFor(frame: Frame, { term, ordinal, votes }: MemberFrame): readonly MemberFrame[] {
+  // If votedFor may be left from an earlier term, only the received votes are certain.
+  if (!guarantees({ frame }, 'voteReset')) return votersOf(frame).filter((voter) => votes[voter.ordinal - 1] === 'granted');
   return votersOf(frame).filter((voter) => voter.term === term && voter.vote === ordinal);
 }
 
@@ -121,6 +124,7 @@ export interface SplitVote {
 
 /** The split vote of the latest term, if it has no leader and several candidates, none of which is approaching a majority. */
 export function splitVote(frame: Frame): SplitVote | undefined {
+  if (!guarantees({ frame }, 'voteReset')) return undefined;
   const voters = votersOf(frame);
   const running = voters.filter((member) => isActive(frame, member));
   const term = Math.max(0, ...running.map((member) => member.term));

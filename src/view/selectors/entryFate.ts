@@ -2,7 +2,7 @@
  * Decides whether an entry is, can still be, or can never be committed. The log grid, the headline and the console all use it. Raft
  * §5.3, §5.4.
  */
-import { leaderWithQuorum } from '../availability/index.ts';
+import { guarantees, leaderWithQuorum } from '../availability/index.ts';
 import type { CallFrame, Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd, logTerm } from '../frame/lookup.ts';
 import { votersOf } from '../frame/membership.ts';
@@ -80,16 +80,18 @@ export function callFateOf(frame: Frame, { member, term, index }: CallEntry): En
 
 /** Whether a call's entry can no longer be committed. */
 export function cannotBeCommitted(frame: Frame, call: CallEntry): boolean {
-  return call.index > 0 && ['replaced', 'lost'].includes(callFateOf(frame, call));
+  return call.index > 0 && guarantees({ frame }, 'safety') && ['replaced', 'lost'].includes(callFateOf(frame, call));
 }
 
 /**
  * Whether a quorum would vote for it, judging by the logs. The voters' unsynced entries are ignored, because a crash can lose them.
+ * Without Raft's safety, the logs rule out no voter.
  *
  * @param end last index of the member's log
  */
 function canStillWin(frame: Frame, member: MemberFrame, end = logEnd(member.log)): boolean {
   if (!member.isVoter) return false;
+  if (!guarantees({ frame }, 'safety')) return true;
   const voters = votersOf(frame).filter((voter) => voter === member || !hasNewerLog(voter, member, voter.durableIndex, end));
   return hasQuorum(
     frame.config,

@@ -1,6 +1,7 @@
 /** Where a request without a response is, and what has become of a write. Both are read from its recorded phase. */
+
 import { unreachable } from '../../base/index.ts';
-import { modelOf, statusOf } from '../availability/index.ts';
+import { guarantees, modelOf, statusOf } from '../availability/index.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
@@ -24,8 +25,8 @@ export type RequestState =
       readonly to: string;
       readonly status: 'inFlight' | 'held' | 'lost' | 'dropped' | 'paused' | 'unread';
     }
-  /** `leader` has appended it, and it is not committed. */
-  | { readonly type: 'appended'; readonly member: string; readonly leader: string }
+  /** `leader` has appended it, and it is not committed. `uncommitted`: with a switch, a quorum may have acknowledged it. */
+  | { readonly type: 'appended' | 'uncommitted'; readonly member: string; readonly leader: string }
   /** The member has not applied the write's committed entry, or the index that ReadIndex gave the read. */
   | { readonly type: 'committed' | 'readApply'; readonly member: string; readonly index: number; readonly applied: number }
   | { readonly type: 'readIndex'; readonly member: string; readonly leader: string };
@@ -67,7 +68,8 @@ export function requestStateOf(frame: Frame, call: CallFrame): RequestState | un
       return { type: 'forwarded', member: nameOf(phase.from), to: nameOf(phase.to), status };
     }
     case 'appended':
-      if (callFateOf(frame, call) !== 'committed') return { type: 'appended', member, leader: nameOf(phase.leader) };
+      if (callFateOf(frame, call) !== 'committed')
+        return { type: guarantees({ frame }, 'olderEntries') ? 'appended' : 'uncommitted', member, leader: nameOf(phase.leader) };
       return applied < call.index ? { type: 'committed', member, index: call.index, applied } : undefined;
     case 'readIndex':
       if (isInFaultySync(frame, endpoint)) return { type: 'readBlocked', member };

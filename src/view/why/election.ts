@@ -1,7 +1,7 @@
 /** Explains a member's role and term, and why one member won an election and another did not. */
 
 import { type CausalEvent, type EventOf, type MemberRaftState, memberRef, type VoteCheck } from '../../sim/index.ts';
-import { expiringTimers } from '../availability/index.ts';
+import { expiringTimers, guarantees } from '../availability/index.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd, logTerm } from '../frame/lookup.ts';
 import { votesCastFor } from '../selectors/election.ts';
@@ -217,7 +217,7 @@ function noCampaign(cluster: ClusterState, timer: ElectionTimer, other: number):
 /** A reason if the voters that the member reaches would not have given it a quorum, because of their logs. Raft §5.4.1. */
 function logBehind(cluster: ClusterState, state: MemberRaftState, winner: number): Reason[] {
   const own = cluster.model.frame.members[state.member - 1];
-  if (own === undefined) return [];
+  if (own === undefined || !guarantees(cluster.model, 'upToDateCheck')) return [];
   const peers = peersOf(cluster, state.member);
   const supporters = countAmong(
     state,

@@ -1,6 +1,7 @@
 /** Explains why an entry is committed, is not committed yet, or was overwritten. Raft §5.3, §5.4.2. */
 
 import type { CausalEvent, EventLog, EventOf, LogPosition, MemberRaftState } from '../../sim/index.ts';
+import { guarantees } from '../availability/index.ts';
 import { type ClusterState, clusterStateAt, countQuorum, type StatusReasons, termAt, type WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
 import { inactivity, missingQuorum, withSlowDisk } from './obstacles.ts';
@@ -51,12 +52,15 @@ export function uncommittedStatus(
   if (replaced !== undefined) return status(replaced);
   if (top === undefined) return status({ type: 'noLeaderForEntry', index, term });
   if (top !== holder) return status({ type: 'notOnLeader', leader: top.member, leaderTerm: top.term, index, term });
+  const firstTerm = termAt(cluster, top.member, top.commit + 1);
+  if (!guarantees(cluster.model, 'olderEntries') && firstTerm < top.term)
+    return status({ type: 'commitStuck', leader: top.member, leaderTerm: top.term, index: top.commit + 1, term: firstTerm });
   const missing = top.progress.filter((peer) => peer.matchIndex < index).map((peer) => peer.member);
   if (top.term === term) return withSlowDisk(cluster, missing, status(awaitsAcks(top, index)));
   let ownIndex = index;
-  while (ownIndex < top.lastIndex && termAt(cluster, top.member, ownIndex) < top.term) ownIndex++;
+  while (ownIndex <= top.lastIndex && termAt(cluster, top.member, ownIndex) < top.term) ownIndex++;
   const older: Reason = { type: 'olderTerm', leader: top.member, leaderTerm: top.term, index, term, ownIndex };
-  return obstacle === undefined ? status(older, awaitsAcks(top, ownIndex)) : status(older);
+  return obstacle === undefined && ownIndex <= top.lastIndex ? status(older, awaitsAcks(top, ownIndex)) : status(older);
 }
 
 /** The cause of the former leader's missing quorum, or else its latest role change after the append. */
@@ -74,7 +78,8 @@ export function superseded(cluster: ClusterState, { term, index }: LogPosition):
   const terms = [...cluster.members.values()]
     .filter(({ commit }) => commit >= index)
     .map(({ member }) => termAt(cluster, member, index));
-  return terms.length === 0 ? undefined : { type: 'superseded', index, term, byTerm: Math.max(...terms), isOfCall: false };
+  const isFinal = guarantees(cluster.model, 'safety');
+  return terms.length === 0 ? undefined : { type: 'superseded', index, term, byTerm: Math.max(...terms), isOfCall: false, isFinal };
 }
 
 function awaitsAcks({ member, progress, config }: MemberRaftState, index: number): Reason {

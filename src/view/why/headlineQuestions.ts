@@ -127,6 +127,8 @@ const TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]>>> = {
   faults: [faults, candidates],
 
   splitBrain: [action(({ type }) => type === 'forceNewCluster')],
+  commitStuck: [lastEntry],
+  commitIndex: [quorum],
   unsafe: [candidates],
 };
 

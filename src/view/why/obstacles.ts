@@ -6,6 +6,7 @@ import {
   canPersist,
   canRun,
   exchanges,
+  guarantees,
   hears,
   type Model,
   mayCommitInTerm,
@@ -118,7 +119,7 @@ export function missingQuorum(
     state,
     peers.filter(({ term }) => term <= own.term),
   );
-  if (own.role === 'leader' && !accepting.isMet && !mayCommitInTerm(cluster.model, own)) {
+  if (own.role === 'leader' && !accepting.isMet && guarantees(cluster.model, 'termCheck') && !mayCommitInTerm(cluster.model, own)) {
     const ahead = reached.members.filter((voter) => !accepting.members.includes(voter));
     return { reasons: [{ type: 'laterTerm', member, term: own.term, ahead, accepting }], cause: causeOfMissing() };
   }

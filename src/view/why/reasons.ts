@@ -136,10 +136,12 @@ interface StateFacts {
   awaitsAcks: { leader: number; index: number; stored: QuorumCount };
   /** `ownIndex`: the leader's first entry of its own term. */
   olderTerm: { leader: number; leaderTerm: number; index: number; term: number; ownIndex: number };
+  /** With a switch, the leader's first uncommitted entry blocks every commit. */
+  commitStuck: { leader: number; leaderTerm: number; index: number; term: number };
   committedWithLater: { index: number; term: number; by: LogPosition };
   notOnLeader: { leader: number; leaderTerm: number; index: number; term: number };
-  /** `byTerm` is 0 if the committed entry has been compacted. */
-  superseded: { index: number; term: number; byTerm: number; isOfCall: boolean };
+  /** `byTerm` is 0 if the committed entry has been compacted. `isFinal`: no switch can undo a commit. */
+  superseded: { index: number; term: number; byTerm: number; isOfCall: boolean; isFinal: boolean };
   noLeaderForEntry: { index: number; term: number };
 
   knowsNoLeader: { member: number };

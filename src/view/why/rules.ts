@@ -41,6 +41,7 @@ const RULES: Readonly<Partial<Record<Reason['type'], AnyRule | CitedTopic>>> = {
   timedOutLater: 'followerTimeout',
   logBehind: 'voteUpToDate',
   stillLeader: 'higherTerm',
+  commitStuck: 'leaderCommit',
   awaitsAcks: 'leaderCommit',
   olderTerm: 'leaderCommit',
   committedWithLater: 'leaderCommit',

@@ -9,7 +9,16 @@ import { falseClaimLines } from '../../../src/cli/sim/claims/claimsCommand.ts';
 import { DISTURBANCES } from '../../../src/cli/sim/claims/drawSteps.ts';
 import { drawPlan, momentsOf } from '../../../src/cli/sim/claims/moments.ts';
 import { changedSettings, FAULTS, SETTINGS } from '../../../src/runs/index.ts';
-import { clusterKindOf, freshScenario, isFault, ordinalsUpTo } from '../../../src/sim/index.ts';
+import {
+  clusterKindOf,
+  conflictingSwitches,
+  freshScenario,
+  isFault,
+  needsPaperCluster,
+  ordinalsUpTo,
+  switchesOf,
+  UNSAFE_SWITCHES,
+} from '../../../src/sim/index.ts';
 import type { Frame } from '../../../src/view/index.ts';
 import { scaled } from '../../scale.ts';
 
@@ -40,6 +49,17 @@ it.each([
   [1941, 'an isolated leader has acknowledgements beyond its log'],
 ])('no claim is false in seed %i, on the paper’s cluster, where %s', (seed) => {
   expect(checkSeed(seed).falseClaims).toEqual([]);
+});
+
+it('no claim is false in seed 996, where a leader that never steps down has no entry of its term', () => {
+  expect(checkSeed(996).falseClaims).toEqual([]);
+});
+
+it('every switch is drawn, on the cluster that it needs and without a conflict', () => {
+  const scenarios = ordinalsUpTo(500).map((seed) => drawPlan(seed).scenario);
+  expect(new Set(scenarios.flatMap(switchesOf))).toEqual(new Set(UNSAFE_SWITCHES));
+  expect(scenarios.flatMap((each) => conflictingSwitches(switchesOf(each)) ?? [])).toEqual([]);
+  expect(new Set(scenarios.filter((each) => needsPaperCluster(switchesOf(each))).map(clusterKindOf))).toEqual(new Set(['paper']));
 });
 
 it('a third of the seeds have the Raft paper’s cluster, with and without unsafe switches', () => {

@@ -4,17 +4,17 @@ import { captureState, encodeSnapshotFile } from '../../../engine/server/index.t
 import { applySettings, type SettingFlag, type SettingValues } from '../../../runs/index.ts';
 import {
   advanceInline,
+  conflictingSwitches,
   createInlineRun,
+  ETCD_SWITCHES,
   freshScenario,
+  PAPER_SWITCHES,
   PRESET_FIELDS,
   type Scenario,
   SECOND,
   shuffled,
   switchesOf,
   type UnsafeSwitch,
-  ETCD_SWITCHES,
-  PAPER_SWITCHES,
-  conflictingSwitches,
   withSwitches,
 } from '../../../sim/index.ts';
 

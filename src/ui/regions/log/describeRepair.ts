@@ -42,7 +42,9 @@ export function describeRepair(
       return text.rejected(names, repair, leaderTerm);
     }
     case 'retried':
-      return repair.wasPipelining && repair.retries === 1 ? text.fellBack(names, repair) : text.jumped(names, repair);
+      return repair.wasPipelining && repair.retries === 1
+        ? text.fellBack(names, repair)
+        : text.jumped(names, repair, !frame.unsafe.includes('ignore-rejection-hint'));
     case 'matched': {
       // A hint never skips a matching entry, so the paper's leader would be rejected at each index down to the same one.
       const retriesWithoutHints = repair.wasPipelining ? undefined : repair.firstRejected - repair.to + 1;

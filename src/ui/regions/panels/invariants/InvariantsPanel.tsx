@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { invariantMessages } from '../../../../i18n/index.ts';
 import { type FirstViolation, firstViolations, type InvariantStatus } from '../../../../view/index.ts';
+import { switchVerdictOf } from '../../../../workers/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
@@ -46,6 +47,7 @@ export function InvariantsPanel() {
   };
   const { invariants = [], excused = [] } = answer?.report ?? {};
   const hasExceptions = excused.length > 0 || invariants.some(({ undecided }) => undecided > 0);
+  const isUnsafe = run.scenario.unsafe?.some((name) => switchVerdictOf(name) === 'unsafe');
   const groups = { raft: invariants.slice(0, RAFT_PROPERTIES), etcd: invariants.slice(RAFT_PROPERTIES) };
   return (
     <Panel panel="invariants" note={answer && texts.upTo(formatClock(answer.time))}>
@@ -62,7 +64,7 @@ export function InvariantsPanel() {
           </p>
         ) : (
           <p className={styles.summary}>
-            <b>{texts.allHold}</b> {run.scenario.unsafe === undefined ? texts.allHoldWhy : texts.unsafeWhy}
+            <b>{texts.allHold}</b> {isUnsafe ? texts.unsafeWhy : texts.allHoldWhy}
           </p>
         )}
         {answer !== undefined && (

@@ -1,0 +1,48 @@
+/**
+ * Along the lab's prepared runs, the page states what happened, and cites no rule that the switch has changed.
+ *
+ * @module-tag long
+ */
+import { expect, it } from 'vitest';
+import { loadLabRun } from '../../src/lessons/index.ts';
+import { createInlineRun, MILLISECOND, SECOND, type UnsafeSwitch } from '../../src/sim/index.ts';
+import { answerWhy, explain, headlineQuestions } from '../../src/view/index.ts';
+import { observe } from './observedRun.ts';
+import { pageSentences } from './pageSentences.tsx';
+import { sourceOf } from './why/answerLines.ts';
+import { TEXTS } from './why/texts.ts';
+
+/** The headline, the quorum card, log repairs, and the answers to each new headline's questions. */
+async function textOf(name: UnsafeSwitch): Promise<string> {
+  const { scenario, journal, end } = (await loadLabRun(name)).run;
+  const advance = observe(createInlineRun(scenario, { journal }));
+  const sentences = new Set<string>();
+  for (let at = SECOND / 2; at < Math.min(end, 6 * SECOND); at += 10 * MILLISECOND) {
+    const { run, frame } = advance(at);
+    const known = sentences.size;
+    for (const [, sentence] of pageSentences(frame, ['statement', 'needed', 'repair'])) sentences.add(sentence);
+    if (sentences.size === known) continue;
+    for (const subject of headlineQuestions(frame, explain(frame), journal))
+      for (const statement of answerWhy(sourceOf({ run }), at, subject, false)?.statements ?? [])
+        sentences.add(TEXTS.en.explanation(statement));
+  }
+  return [...sentences].join('\n');
+}
+
+it.each<readonly [UnsafeSwitch, RegExp, RegExp]>([
+  ['longest-log-wins', /lacks committed entry/, /at least as up to date|can be elected/],
+  ['never-step-down', /lead the same term/, /steps down/],
+  ['match-from-log-length', /commit index is/, /majority has (persisted|it on disk)/],
+  ['obey-old-leader', /conflicts with an entry that is committed/, /ignores? its entries|never be committed/],
+  ['append-clears-vote', /lead the same term/, /once per term/],
+  ['strictly-newer-log', /its log ends at (index \d+ \(term \d+\)), n\d’s at \1/, /’s only|may fail|becomes leader/],
+  ['term-and-length', /its log ends at/, /’s only|may fail/],
+  ['keep-vote', /its votedFor is/, /already voted|Split vote/],
+  ['commit-scan-stops', /its first uncommitted entry/, /also commits|needs (0|-\d) more/],
+  ['ignore-rejection-hint', /nextIndex from \d+ to \d+ and retries/, /hint saves nothing/],
+])('%s', async (name, stated, untrue) => {
+  const text = await textOf(name);
+  expect(text).toMatch(stated);
+  expect(text).not.toMatch(untrue);
+  expect(text).not.toContain(name);
+});
