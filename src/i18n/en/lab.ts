@@ -99,6 +99,77 @@ const switches: Readonly<Record<UnsafeSwitch, SwitchTexts>> = {
     rule: 'A member checks that it still leads before it revokes an expired lease.',
     purpose: 'Only the current leader sees keep-alives, so a former leader would revoke leases that are still being renewed.',
   },
+  'longest-log-wins': {
+    title: 'Compare only the lengths of logs',
+    rule: 'A voter compares the terms of the last entries, and only if they are equal the lengths of the logs (Raft §5.4.1).',
+    purpose: 'A long log of old, uncommitted entries could win and overwrite a committed entry of a later term.',
+  },
+  'last-term-only': {
+    title: 'Compare only the last terms of logs',
+    rule: 'A voter compares the terms of the last entries, and only if they are equal the lengths of the logs (Raft §5.4.1).',
+    purpose: 'A shorter log with the same last term can lack a committed entry.',
+  },
+  'never-step-down': {
+    title: 'Stay leader in a higher term',
+    rule: 'A member that sees a higher term adopts it and becomes a follower (Raft §5.1).',
+    purpose: 'Otherwise it leads a term that it never won, and which may have a leader already.',
+  },
+  'match-from-log-length': {
+    title: 'Set matchIndex to the leader’s last index',
+    rule: 'A successful response confirms only the entries up to the end of its request (Raft Figure 2).',
+    purpose: 'The leader’s log may have grown since, and it would commit entries that no majority has.',
+  },
+  'keep-match-index': {
+    title: 'Keep matchIndex when re-elected',
+    rule: 'A new leader resets each follower’s matchIndex to 0 (Raft Figure 2).',
+    purpose: 'Another leader may have overwritten entries in between, so the old values count replicas that do not exist.',
+  },
+  'obey-old-leader': {
+    title: 'Accept AppendEntries of an older term',
+    rule: 'A member does not accept a request of an older term (Raft §5.1).',
+    purpose: 'A replaced leader could overwrite entries that its successor has committed.',
+  },
+  'append-clears-vote': {
+    title: 'Clear votedFor on AppendEntries',
+    rule: 'A member keeps its vote for the whole term (Raft §5.2).',
+    purpose: 'Otherwise it could vote again in the same term, and elect a second leader.',
+  },
+  'count-stale-votes': {
+    title: 'Count votes of earlier terms',
+    rule: 'A candidate counts only votes of its current term (Raft §5.2).',
+    purpose: 'The sender of a delayed vote may vote for another candidate in this term, and both could win.',
+  },
+  'strictly-newer-log': {
+    title: 'Vote only for a strictly newer log',
+    rule: 'A candidate’s log only needs to be as up-to-date as the voter’s (Raft §5.4.1).',
+    purpose: 'Refusing a vote is always safe, but members with equal logs could never elect each other.',
+  },
+  'keep-vote': {
+    title: 'Keep votedFor in a new term',
+    rule: 'A vote holds for one term, so a new term clears it (Raft Figure 2).',
+    purpose: 'Otherwise members refuse new candidates because of old votes. Nothing is lost, but every election can fail.',
+  },
+  'commit-scan-stops': {
+    title: 'End the commit scan at an old-term entry',
+    rule: 'Committing an entry of the leader’s term commits all earlier entries (Raft §5.4.2).',
+    purpose: 'Committing less is safe, but one uncommitted entry of an older term would block all later ones.',
+  },
+  'term-and-length': {
+    title: 'Compare both last term and length',
+    rule: 'A voter compares the terms of the last entries, and only if they are equal the lengths of the logs (Raft §5.4.1).',
+    purpose: 'The stricter check is safe, but a member with a longer log and one with a later last term would refuse each other.',
+  },
+  'next-index-from-1': {
+    title: 'Start nextIndex at 1',
+    rule: 'A new leader starts each nextIndex just after its last entry (Raft §5.3).',
+    purpose:
+      'nextIndex is only a guess: followers keep matching entries, and commits depend on matchIndex. Starting at 1 costs bandwidth, because the leader resends entries that followers have.',
+  },
+  'ignore-rejection-hint': {
+    title: 'Ignore the hint in a rejection',
+    rule: 'After a rejection, etcd moves nextIndex back as far as the follower’s hint says (Raft §5.3).',
+    purpose: 'Going back by one, as Figure 2 does, finds the same matching entry. It costs one round trip for each entry.',
+  },
 };
 
 export const lab = {

@@ -103,5 +103,76 @@ export const lab: typeof english = {
       rule: '撤销过期租约前，先确认自己仍是 Leader。',
       purpose: '只有现任 Leader 收得到续约请求，否则旧 Leader 会撤销仍在续约的租约。',
     },
+    'longest-log-wins': {
+      title: '只比较日志长度',
+      rule: '投票时先比较最后条目的任期，任期相同才比较日志长度（Raft §5.4.1）。',
+      purpose: '否则堆满未提交旧条目的长日志也能当选，覆盖更新任期里已提交的条目。',
+    },
+    'last-term-only': {
+      title: '只比较最后条目的任期',
+      rule: '投票时先比较最后条目的任期，任期相同才比较日志长度（Raft §5.4.1）。',
+      purpose: '最后任期相同但更短的日志，可能缺少已提交的条目。',
+    },
+    'never-step-down': {
+      title: '见到更高任期仍当 Leader',
+      rule: '见到更高的任期，就更新任期并转为 Follower（Raft §5.1）。',
+      purpose: '否则它没赢得选举就成了新任期的 Leader，而这个任期可能已经有 Leader 了。',
+    },
+    'match-from-log-length': {
+      title: '把 matchIndex 设为 Leader 的日志末尾',
+      rule: '成功的响应只确认到对应请求的最后一个条目（Raft 图 2）。',
+      purpose: 'Leader 的日志此后可能又变长了，多算就会提交多数派并没有的条目。',
+    },
+    'keep-match-index': {
+      title: '再次当选时沿用 matchIndex',
+      rule: '新 Leader 把各 Follower 的 matchIndex 重置为 0（Raft 图 2）。',
+      purpose: '其间别的 Leader 可能覆盖过日志，旧值会把不存在的副本也算进去。',
+    },
+    'obey-old-leader': {
+      title: '接受旧任期的 AppendEntries',
+      rule: '节点不接受旧任期的请求（Raft §5.1）。',
+      purpose: '否则已被取代的 Leader 可能覆盖新 Leader 已提交的条目。',
+    },
+    'append-clears-vote': {
+      title: '收到 AppendEntries 就清空 votedFor',
+      rule: '投票记录在整个任期内都保留（Raft §5.2）。',
+      purpose: '否则节点可能在同一任期再投一票，选出第二个 Leader。',
+    },
+    'count-stale-votes': {
+      title: '把旧任期的选票也算上',
+      rule: 'Candidate 只统计当前任期的选票（Raft §5.2）。',
+      purpose: '迟到选票的投票者在本任期可能投给了别人，两个 Candidate 就可能都当选。',
+    },
+    'strictly-newer-log': {
+      title: '只给日志比自己新的节点投票',
+      rule: 'Candidate 的日志只要不比投票者旧即可（Raft §5.4.1）。',
+      purpose: '拒绝投票总是安全的，但日志相同的节点之间就永远选不出 Leader。',
+    },
+    'keep-vote': {
+      title: '进入新任期时保留 votedFor',
+      rule: '一张选票只对一个任期有效，进入新任期就清空（Raft 图 2）。',
+      purpose: '否则节点会因为过去投过票而拒绝新的 Candidate。数据不会丢，但选举可能一直失败。',
+    },
+    'commit-scan-stops': {
+      title: '提交扫描遇到旧任期条目就结束',
+      rule: '提交当前任期的条目时，之前的条目一并提交（Raft §5.4.2）。',
+      purpose: '少提交是安全的，但一个未提交的旧任期条目就会挡住后面所有条目。',
+    },
+    'term-and-length': {
+      title: '最后任期和日志长度都不能落后',
+      rule: '投票时先比较最后条目的任期，任期相同才比较日志长度（Raft §5.4.1）。',
+      purpose: '更严格的检查是安全的，但日志更长的节点和最后任期更新的节点会互相拒绝投票。',
+    },
+    'next-index-from-1': {
+      title: 'nextIndex 从 1 开始',
+      rule: '新 Leader 把 nextIndex 初始化为最后一个条目的下一个位置（Raft §5.3）。',
+      purpose:
+        'nextIndex 只是猜测：Follower 会保留一致的条目，提交只看 matchIndex。从 1 开始的代价是带宽：Leader 会重发 Follower 已有的条目。',
+    },
+    'ignore-rejection-hint': {
+      title: '忽略拒绝响应中的提示',
+      rule: '被拒绝后，etcd 按 Follower 的提示回退 nextIndex（Raft §5.3）。',
+      purpose: '像图 2 那样每次退一格，最终也会找到同一个匹配位置，代价是每个条目多一次往返。',
+    },
   },
 };
