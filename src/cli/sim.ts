@@ -26,7 +26,8 @@ back from every member. Runs are deterministic: the same options give exactly th
   --duration T       virtual duration of the workload and faults, such as 500ms or 2m (default 20s)
   --faults LIST      names from --list, separated by commas; all; or none (default crash,cut,partition)
   --faults chaos     the seed chooses a mix of faults, the snapshot count and, unless given, --members (3 to 7) and --storage
-  --unsafe LIST      switch off safety rules, by names separated by commas, such as no-fsync
+  --unsafe LIST      change rules, by names separated by commas, such as no-fsync; a mistake in Figure 2, such as keep-vote,
+                     runs on the Raft paper's cluster, without PreVote and CheckQuorum
   --list             print the names of the faults; with --json also those of the unsafe switches
   --clients N        number of clients, 1 to 50 (default 4)
   --rate N           total calls per virtual second, 0 to 1000 (default 10)
@@ -44,6 +45,8 @@ With --search, it tries short random fault schedules until one violates an invar
 same counterexample. It takes --unsafe, --seed, --json, --jobs (default: one for each core, up to 8) and these:
 
   --search           search for a counterexample: --unsafe no-fsync --search --out lost.etcdscope.json
+  --preset KIND      etcd (default) or paper, which a mistake in Figure 2 implies. With paper, a run also counts if it is stuck:
+                     a repaired majority commits no put for 30 election timeouts
   --timeout T        real time after which the search ends, within 3 more seconds (default 120s)
   --out FILE         write the counterexample as a run file; nothing is written if none is found
 
@@ -53,7 +56,8 @@ seed chooses the settings, faults and membership changes. It takes --seed, --see
   --claims           test about 20 claims for each seed: --claims --seeds 1..100
   --out FILE         write the run up to the first false claim as a run file; nothing is written if none is false
 
-Exit code: 0 all invariants held, 1 one was violated or a claim was false, 2 invalid arguments, an invalid file or a run above --max-rows.
+Exit code: 0 all invariants held, 1 one was violated, a run was stuck or a claim was false, 2 invalid arguments,
+an invalid file or a run above --max-rows.
 Excused damage, such as a write lost to a wipe, and undecided checks leave it at 0; the last line names them.
 `;
 

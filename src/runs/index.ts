@@ -1,4 +1,4 @@
-export type { ClusterKind, ClusterPreset, KindFields, UnsafeSwitch } from '../sim/index.ts';
+export type { ClusterKind, ClusterPreset, KindFields, Stall, StallCause, UnsafeSwitch } from '../sim/index.ts';
 export { checkAction } from './actionShape.ts';
 export { primedModelWith } from './compression/primingText.ts';
 export { runEndingAt, runOfCounterexample } from './counterexampleRun.ts';

@@ -49,6 +49,7 @@ export type {
   Links,
   Scenario,
   SearchState,
+  Stall,
   UnsafeSwitch,
   WallLine,
   WriteDurability,

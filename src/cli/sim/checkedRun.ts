@@ -14,9 +14,11 @@ import {
   type InlineRun,
   invariantReport,
   isWorkloadCall,
+  leaderInline,
   MILLISECOND,
   type Monitor,
   makeViolation,
+  needsPaperCluster,
   type ReleasedOutput,
   type Row,
   recordClientCalls,
@@ -118,7 +120,10 @@ export function finishRun(checked: CheckedRun, nextCall: number, ordinals: reado
   const writes = [...history.calls.values()].filter(isAcknowledgedWrite);
   const results = readBack(checked, writes, ordinals, nextCall);
   const violations = violationsOf(monitor);
-  if (ordinals.length > 0) {
+  // Members that cannot elect a leader are stuck, and differ only because some are behind.
+  if (needsPaperCluster(kernel.scenario.unsafe ?? []) && leaderInline(run) === 0)
+    violations.push(makeViolation('recovery', kernel.now, { members: ordinals }));
+  else if (ordinals.length > 0) {
     const compared = new Map([...membersOf(run)].filter(([ordinal]) => ordinals.includes(ordinal)));
     violations.push(...checkAgreement(compared, ordinals.length, kernel.now));
   }

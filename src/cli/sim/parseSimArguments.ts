@@ -1,7 +1,7 @@
 /** Parses and validates the arguments of `etcdscope sim`. */
 import { availableParallelism } from 'node:os';
 import { suggestName } from '../../base/index.ts';
-import { isUnsafeSwitch, SECOND, type SimTime, UNSAFE_SWITCHES, type UnsafeSwitch } from '../../sim/index.ts';
+import { conflictingSwitches, isUnsafeSwitch, SECOND, type SimTime, UNSAFE_SWITCHES, type UnsafeSwitch } from '../../sim/index.ts';
 import {
   integerOption,
   type KnownOptions,
@@ -46,6 +46,7 @@ export const SIM_OPTIONS: KnownOptions = {
     'run',
     'max-rows',
     'unsafe',
+    'preset',
     'timeout',
     'out',
   ],
@@ -115,12 +116,15 @@ export function durationOf(text: string, option = '--duration'): SimTime {
 
 /** The switches that `--unsafe` names. */
 export function unsafeOption(args: ParsedArgs): readonly UnsafeSwitch[] {
-  return (args.values.get('unsafe')?.split(',') ?? []).map((name) => {
+  const names = (args.values.get('unsafe')?.split(',') ?? []).map((name) => {
     if (isUnsafeSwitch(name)) return name;
     const suggestion = suggestName(name, UNSAFE_SWITCHES);
     if (suggestion !== undefined) throw new UsageError(`--unsafe does not know "${name}"; did you mean ${suggestion}?`);
     throw new UsageError(`--unsafe knows ${UNSAFE_SWITCHES.join(', ')}, not "${name}"`);
   });
+  const conflict = conflictingSwitches(names);
+  if (conflict !== undefined) throw new UsageError(`--unsafe: ${conflict.join(' and ')} replace the same rule; choose one of them`);
+  return names;
 }
 
 function storageOf(text: string): 'sync' | 'async' {

@@ -11,7 +11,9 @@ import {
   type JournalEntry,
   linksAmong,
   MILLISECOND,
+  needsPaperCluster,
   ordinalsUpTo,
+  PRESET_FIELDS,
   plainPut,
   type Scenario,
   SECOND,
@@ -66,6 +68,7 @@ export function planRun(options: PlanOptions): Plan {
   const end = START_TIME + duration;
   const scenario = {
     ...withSwitches(freshScenario(members, seed), options.unsafe ?? []),
+    ...(needsPaperCluster(options.unsafe ?? []) && PRESET_FIELDS.paper),
     storageWrites: options.storage ?? 'sync',
     ...(options.quotaBytes === undefined ? {} : { quotaBytes: options.quotaBytes }),
     ...(snapshotCount === undefined ? {} : { snapshotCount, catchUpEntries: Math.floor(snapshotCount / 2) }),

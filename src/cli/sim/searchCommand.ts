@@ -1,8 +1,12 @@
 /** `etcdscope sim --search`: searches for a counterexample in child processes, and writes it as a run file. */
 import { availableParallelism } from 'node:os';
+import { counterexampleSearchMessages, ENGLISH } from '../../i18n/index.ts';
 import { runOfCounterexample, writeRunFile } from '../../runs/index.ts';
 import {
+  CLUSTER_PRESETS,
+  type ClusterPreset,
   MILLISECOND,
+  needsPaperCluster,
   runSearchTask,
   SEARCH_GRACE_MS,
   SECOND,
@@ -13,6 +17,7 @@ import {
   type SimTime,
   startCoordinator,
   UNSAFE_SWITCHES,
+  type UnsafeSwitch,
 } from '../../sim/index.ts';
 import { checkWritable, saveRun } from '../serve/outputFiles.ts';
 import { forkChildren, sendToParent, showProgress } from '../shared/childProcesses.ts';
@@ -30,7 +35,7 @@ export interface SearchConfig {
   readonly isJson: boolean;
 }
 
-const SEARCH_ONLY = ['timeout', 'out'];
+const SEARCH_ONLY = ['timeout', 'out', 'preset'];
 const ALLOWED = [...SEARCH_ONLY, 'search', 'unsafe', 'seed', 'jobs', 'json'];
 /** More processes take longer to start than most searches take. */
 const MAX_DEFAULT_JOBS = 8;
@@ -51,12 +56,27 @@ export function readSearchConfig(args: ParsedArgs): SearchConfig | undefined {
   const out = args.values.get('out');
   if (out !== undefined) checkWritable(out);
   return {
-    options: { unsafe: UNSAFE_SWITCHES.filter((name) => unsafe.includes(name)), seed: integerOption(args, 'seed', 1, 0, MAX_SEED) },
+    options: {
+      unsafe: UNSAFE_SWITCHES.filter((name) => unsafe.includes(name)),
+      seed: integerOption(args, 'seed', 1, 0, MAX_SEED),
+      preset: presetOption(args, unsafe),
+    },
     timeout: durationOf(args.values.get('timeout') ?? '120s', '--timeout'),
     out,
     jobs: integerOption(args, 'jobs', Math.min(MAX_DEFAULT_JOBS, availableParallelism()), 1, 1_024),
     isJson: args.flags.has('json'),
   };
+}
+
+function presetOption(args: ParsedArgs, unsafe: readonly UnsafeSwitch[]): ClusterPreset | undefined {
+  const paperSwitch = unsafe.find((name) => needsPaperCluster([name]));
+  const text = args.values.get('preset');
+  if (text === undefined) return paperSwitch && 'paper';
+  const preset = CLUSTER_PRESETS.find((known) => known === text);
+  if (preset === undefined) throw new UsageError(`--preset is ${CLUSTER_PRESETS.join(' or ')}, not "${text}"`);
+  if (preset !== 'paper' && paperSwitch !== undefined)
+    throw new UsageError(`${paperSwitch} runs on the paper's cluster, not with --preset ${preset}`);
+  return preset;
 }
 
 /** In a child process: runs each task that the parent sends, until it disconnects. */
@@ -78,17 +98,23 @@ export async function searchAndPrint(config: SearchConfig): Promise<number> {
     return 0;
   }
   const { found, counterexample, isShrunk } = state;
-  const { scenario, journal, violation } = counterexample;
-  const file = writeRunFile(runOfCounterexample(counterexample, `Counterexample: ${subject}`));
+  const { scenario, journal, violation, stall } = counterexample;
+  const explain = counterexampleSearchMessages(ENGLISH).stuck;
+  const file = writeRunFile(runOfCounterexample(counterexample, `Counterexample: ${subject}`, explain));
   const failure = config.out === undefined ? undefined : saveRun(config.out, Buffer.from(file, 'latin1'));
   const out = failure === undefined ? config.out : undefined;
   const size = `${journal.length} ${journal.length === 1 ? 'action' : 'actions'} on ${scenario.members} members`;
-  const json = { ok: false, tries: found, members: scenario.members, actions: journal.length, violations: [violation], out };
+  const violations = violation === undefined ? [] : [violation];
+  const stuck = stall && { ...stall, explanation: explain(stall) };
+  // `--run` checks only invariants.
+  const check = stuck === undefined ? `, or check it with ${invocationOf('sim')} --run` : '';
+  const json = { ok: false, tries: found, members: scenario.members, actions: journal.length, violations, stuck, out };
   print(isShrunk ? json : { ...json, timedOut: true }, [
-    `${subject}, seed ${options.seed}: schedule ${found} violates an invariant; ${isShrunk ? 'shrunk to' : 'the timeout ended shrinking at'} ${size}`,
-    ...violationLines(violation),
+    `${subject}, seed ${options.seed}: schedule ${found} ${stuck === undefined ? 'violates an invariant' : 'is stuck'}; ${isShrunk ? 'shrunk to' : 'the timeout ended shrinking at'} ${size}`,
+    ...violations.flatMap(violationLines),
+    ...(stuck === undefined ? [] : [`  ${stuck.explanation}`]),
     ...(config.out === undefined ? ['  --out FILE saves the run'] : []),
-    ...(out === undefined ? [] : [`  saved as ${out}: drop it on the page, or check it with ${invocationOf('sim')} --run`]),
+    ...(out === undefined ? [] : [`  saved as ${out}: drop it on the page${check}`]),
   ]);
   if (failure !== undefined) process.stderr.write(`sim: ${failure}\n`);
   return 1;

@@ -1,17 +1,20 @@
-/** Executes a schedule or a journal under the monitor, up to the first violation or the row budget. */
+/** Executes a schedule or a journal under the monitor, up to the first violation or the row budget, and tests whether it ends stuck. */
 
 import { createPrng, type Prng, pick } from '../../base/index.ts';
 import { checkReleased, createMonitor, type Monitor } from '../checkers/monitor.ts';
 import { isSupportingRule, makeViolation, type Violation } from '../checkers/violation.ts';
 import { actInline, advanceInline, createInlineRun, type InlineRun, leaderInline } from '../driver/inlineDriver.ts';
+import { isLinkCut, linkOf } from '../environment/network.ts';
 import { isAtRowBudget } from '../kernel/index.ts';
 import type { Action, JournalEntry } from '../run/action.ts';
+import { clusterKindOf } from '../run/clusterKind.ts';
 import { RoleRow, SendRow } from '../run/rowFields.ts';
-import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../run/scenario.ts';
+import { MILLISECOND, type Scenario, SECOND, type SimTime, TICK } from '../run/scenario.ts';
 import { MESSAGE_CODE, ROW_KIND, type Row, type StopAt } from '../run/trace.ts';
-import { switchesOf } from '../run/unsafeSwitches.ts';
+import { switchesOf, switchVerdictOf } from '../run/unsafeSwitches.ts';
 import { OPERATIONS } from './operations.ts';
 import type { Schedule, ScheduleStep, Target, Trigger } from './schedule.ts';
+import { connectedMajority, currentLeader, type Stall, stallCauseOf } from './stall.ts';
 
 export interface Execution {
   readonly scenario: Scenario;
@@ -21,6 +24,8 @@ export interface Execution {
   readonly duration: SimTime;
   /** The earliest one. */
   readonly violation: Violation | undefined;
+  readonly stall: Stall | undefined;
+  readonly succeededCalls: ReadonlySet<number>;
   /** The row budget ended the run, so a later violation is not ruled out. */
   readonly isCutShort: boolean;
 }
@@ -28,6 +33,8 @@ export interface Execution {
 interface MonitoredRun {
   readonly run: InlineRun;
   readonly monitor: Monitor;
+  readonly succeededCalls: Set<number>;
+  lastCommitAt: SimTime;
 }
 
 /** The members that the targets of steps refer to; 0 = none yet. */
@@ -50,6 +57,10 @@ const MAX_WAIT: Readonly<Record<Trigger, SimTime>> = {
 };
 /** Time after the last step. */
 const TAIL = 300 * MILLISECOND;
+/** 30 election timeouts. */
+const STALL_DURATION = 30 * SECOND;
+/** How long the first put after the repair waits for a leader: time for two elections. */
+const LEADER_WAIT = 4 * SECOND;
 
 /** The member at which the event happened, if the row is one; otherwise 0. Each of these rows is a decision (`StopAt`). */
 const TRIGGER_MEMBER: Readonly<Record<Trigger, (row: Row) => number>> = {
@@ -70,8 +81,51 @@ export function executeSchedule({ scenario, steps }: Schedule): Execution {
     if (hasEnded(monitored)) break;
     for (const action of actionsOf(run, step, roles)) actInline(run, action);
   }
+  if (clusterKindOf(scenario) === 'paper') return testProgress(monitored);
   advanceTo(monitored, run.kernel.now + TAIL);
   return executionOf(monitored);
+}
+
+/** Executes the journal, and then sends puts until one succeeds or the run is stuck. */
+export function executeUntilCommit(scenario: Scenario, journal: readonly JournalEntry[]): Execution {
+  return testProgress(start(scenario, journal));
+}
+
+/** Sends a put to each new leader. If there is none, one is sent all the same, so that it can succeed with the rules restored. */
+function testProgress(monitored: MonitoredRun): Execution {
+  const { run, succeededCalls } = monitored;
+  const { kernel } = run;
+  const repairedAt = kernel.journal.at(-1)?.at ?? 0;
+  advanceTo(monitored, repairedAt + TAIL);
+  const members = connectedMajority(run);
+  if (members === undefined) return executionOf(monitored);
+  const prng = createPrng(kernel.scenario.seed, 'progress');
+  const puts: Action[] = [];
+  let putTerm: number | undefined;
+  const isStuckUntil = (until: SimTime): boolean => {
+    while (kernel.now < until && !hasEnded(monitored)) {
+      const leader = currentLeader(run);
+      if (leader === undefined ? puts.length === 0 && kernel.now >= repairedAt + LEADER_WAIT : leader.raft.term !== putTerm) {
+        putTerm = leader?.raft.term;
+        for (const put of OPERATIONS.put({ run, prng, members, member: leader?.member ?? Math.min(...members) }))
+          puts.push(actInline(run, put).action);
+      }
+      advanceTo(monitored, Math.min(until, kernel.now + 2 * TICK));
+      if (puts.some((put) => put.type === 'call' && succeededCalls.has(put.call))) return false;
+    }
+    return !hasEnded(monitored);
+  };
+  // To call an unsafe switch stuck would understate it, so the search goes on to a violation.
+  if (!isStuckUntil(repairedAt + LEADER_WAIT) || hasUnsafeSwitch(kernel.scenario)) return executionOf(monitored);
+  const since = Math.max(repairedAt, monitored.lastCommitAt);
+  if (!isStuckUntil(since + STALL_DURATION)) return executionOf(monitored);
+  const stuck = { ...executionOf(monitored), stall: { since, time: kernel.now, members, cause: stallCauseOf(run) } };
+  // Among thousands of runs, correct members may lose that many elections by chance, but not twice as many.
+  return isStuckUntil(since + 2 * STALL_DURATION) && monitored.lastCommitAt <= since ? stuck : executionOf(monitored);
+}
+
+function hasUnsafeSwitch(scenario: Scenario): boolean {
+  return switchesOf(scenario).some((name) => switchVerdictOf(name) === 'unsafe');
 }
 
 export function executeJournal(scenario: Scenario, journal: readonly JournalEntry[], until: SimTime): Execution {
@@ -82,30 +136,41 @@ export function executeJournal(scenario: Scenario, journal: readonly JournalEntr
 
 function start(scenario: Scenario, journal: readonly JournalEntry[]): MonitoredRun {
   const run = createInlineRun(scenario, { journal, maxRows: MAX_EXECUTION_ROWS });
-  return { run, monitor: createMonitor(run) };
+  return { run, monitor: createMonitor(run), succeededCalls: new Set(), lastCommitAt: 0 };
 }
 
-function executionOf({ run: { kernel }, monitor }: MonitoredRun): Execution {
+function executionOf({ run: { kernel }, monitor, succeededCalls }: MonitoredRun): Execution {
   const violation = firstViolation(monitor);
   const journal = kernel.journal.filter(({ at }) => at <= (violation?.time ?? kernel.now));
-  return { scenario: kernel.scenario, journal, duration: kernel.now, violation, isCutShort: isAtRowBudget(kernel) };
+  return {
+    scenario: kernel.scenario,
+    journal,
+    duration: kernel.now,
+    violation,
+    stall: undefined,
+    succeededCalls,
+    isCutShort: isAtRowBudget(kernel),
+  };
 }
 
 function hasEnded({ run, monitor }: MonitoredRun): boolean {
   return isAtRowBudget(run.kernel) || firstViolation(monitor) !== undefined;
 }
 
-/** With a switch on, only damage counts: the breach of a supporting rule would merely restate what the switch does. */
+/** With an unsafe switch on, only damage counts: the breach of a supporting rule would merely restate what the switch does. */
 function firstViolation({ scenario, findings: { violations }, panics }: Monitor): Violation | undefined {
   if (violations.length === 0 && panics.length === 0) return undefined;
-  if (switchesOf(scenario).length > 0) return violations.find(({ rule }) => !isSupportingRule(rule));
+  if (hasUnsafeSwitch(scenario)) return violations.find(({ rule }) => !isSupportingRule(rule));
   const bug = panics.find(({ isBug }) => isBug);
   return violations[0] ?? (bug && makeViolation('threw', bug.time, { members: [bug.member] }));
 }
 
-function advanceOnce({ run, monitor }: MonitoredRun, until: SimTime, stop?: StopAt): readonly Row[] {
-  const released = advanceInline(run, until, stop);
-  checkReleased(monitor, released);
+function advanceOnce(monitored: MonitoredRun, until: SimTime, stop?: StopAt): readonly Row[] {
+  const released = advanceInline(monitored.run, until, stop);
+  checkReleased(monitored.monitor, released);
+  for (const item of released.notifications)
+    if (item.type === 'end' && item.outcome.type === 'ok') monitored.succeededCalls.add(item.call);
+  monitored.lastCommitAt = released.rows.findLast(({ kind }) => kind === ROW_KIND.commit)?.time ?? monitored.lastCommitAt;
   return released.rows;
 }
 
@@ -134,7 +199,7 @@ function actionsOf(run: InlineRun, { operation, target, seed }: ScheduleStep, ro
   if (leader !== 0 && leader !== roles.leader) [roles.formerLeader, roles.leader] = [roles.leader, leader];
   const prng = createPrng(seed, 'step');
   const members = [...run.kernel.places.values()].filter((ordinal) => ordinal > 0);
-  roles.same = memberFor(target, roles, members, prng);
+  roles.same = target === 'successor' ? successorOf(run, roles, members, prng) : memberFor(target, roles, members, prng);
   const actions = OPERATIONS[operation]({ run, prng, members, member: roles.same });
   // A member that has been added is started at the next step.
   const added = members.filter(
@@ -143,7 +208,13 @@ function actionsOf(run: InlineRun, { operation, target, seed }: ScheduleStep, ro
   return [...added.map((member): Action => ({ type: 'restart', member })), ...actions];
 }
 
-function memberFor(target: Target, roles: Roles, members: readonly number[], prng: Prng): number {
+function successorOf({ kernel }: InlineRun, roles: Roles, members: readonly number[], prng: Prng): number {
+  const reachedBy = (from: number): number[] => members.filter((to) => to === from || !isLinkCut(linkOf(kernel.network, from, to)));
+  const candidates = members.filter((member) => member !== roles.leader && 2 * reachedBy(member).length > members.length);
+  return candidates.includes(roles.formerLeader) ? roles.formerLeader : pick(prng, candidates.length > 0 ? candidates : members);
+}
+
+function memberFor(target: Exclude<Target, 'successor'>, roles: Roles, members: readonly number[], prng: Prng): number {
   const follower = pick(
     prng,
     members.filter((member) => member !== roles.leader),

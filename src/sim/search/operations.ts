@@ -8,7 +8,7 @@ import { type InlineRun, leaderInline } from '../driver/inlineDriver.ts';
 import { isLinkCut, linkOf } from '../environment/network.ts';
 import type { Action, CutCause } from '../run/action.ts';
 import { callText } from '../run/callText.ts';
-import { type LinkMessageType, type Links, linksAmong } from '../run/messageFaults.ts';
+import { type LinkMessageType, type Links, linksAmong, linksWithRules } from '../run/messageFaults.ts';
 import { plainPut } from '../run/plainPut.ts';
 import { addressOf, MILLISECOND, SECOND } from '../run/scenario.ts';
 import type { ScheduleOperation } from './schedule.ts';
@@ -26,7 +26,7 @@ const KEY = 'x';
 const LEASE = toId64(1);
 /** Seconds. */
 const LEASE_TTL = 3;
-const CALL_TIMEOUT = 5 * SECOND;
+export const CALL_TIMEOUT = 5 * SECOND;
 const MESSAGES: readonly LinkMessageType[] = ['MsgApp', 'MsgApp', 'MsgAppResp', 'MsgHeartbeat', 'MsgVote', 'MsgVoteResp'];
 
 export const OPERATIONS: Readonly<Record<ScheduleOperation, (context: OperationContext) => Action[]>> = {
@@ -87,6 +87,30 @@ export const OPERATIONS: Readonly<Record<ScheduleOperation, (context: OperationC
       ...restart(context),
     ];
   },
+  campaign: ({ member }) => [{ type: 'electionTimeout', members: [member] }],
+  /** Partitions the cluster so that the member is in the smallest majority, or in the largest minority. */
+  keepMajority: (context) => replaceCuts(context, 'wall:1', groupOf(context, quorumOf(context))),
+  keepMinority: (context) => replaceCuts(context, 'wall:1', groupOf(context, quorumOf(context) - 1)),
+  /** Cuts the member off from one other, in place of all earlier cuts. The rest still hear both. */
+  cutPair: (context) => [...heal(context), { type: 'cut', cause: 'hand', links: linksAmong(groupOf(context, 2)) }],
+  holdAppends: ({ members, member }) => [
+    { type: 'hold', links: linksAmong(members).filter(([from]) => from === member), message: 'MsgApp' },
+  ],
+  holdVotes: ({ members, member }) => [
+    { type: 'hold', links: linksAmong(members).filter(([, to]) => to === member), message: 'MsgVoteResp' },
+  ],
+  release,
+  /** Repairs the smallest majority and the links within it, and takes the other members down. */
+  repairMajority(context) {
+    const majority = { ...context, members: groupOf(context, quorumOf(context)) };
+    const others = context.members.filter((member) => !majority.members.includes(member) && context.run.hosts.has(member));
+    return [
+      ...others.map((member): Action => ({ type: 'crash', member })),
+      ...heal(majority),
+      ...release(majority),
+      ...restart(majority),
+    ];
+  },
 };
 
 /** The request as an etcdctl command, with the arguments that `callText` leaves out. */
@@ -131,6 +155,15 @@ function anotherMember({ prng, members, member }: OperationContext): number {
   return shuffled(prng, members).find((other) => other !== member) ?? member;
 }
 
+function quorumOf({ members }: OperationContext): number {
+  return Math.floor(members.length / 2) + 1;
+}
+
+/** The member and random others. */
+function groupOf({ prng, members, member }: OperationContext, count: number): number[] {
+  return [member, ...shuffled(prng, members).filter((other) => other !== member)].slice(0, count);
+}
+
 /** The links from the member, those to it, one of them, or all links. */
 function someLinks({ prng, members, member }: OperationContext): Links {
   if (chance(prng, 1, 4)) return linksAmong(members);
@@ -148,6 +181,11 @@ function replaceCuts(context: OperationContext, cause: CutCause, group: readonly
 function heal({ run, members }: OperationContext): Action[] {
   const links = linksAmong(members).filter((link) => isLinkCut(linkOf(run.kernel.network, ...link)));
   return links.length === 0 ? [] : [{ type: 'heal', cause: 'all', links }];
+}
+
+function release({ run, members }: OperationContext): Action[] {
+  const links = linksWithRules(linksAmong(members), run.kernel.messageFaults.rules);
+  return links.length === 0 ? [] : [{ type: 'release', links }];
 }
 
 function restart({ run, members }: OperationContext): Action[] {

@@ -13,7 +13,8 @@ export type Trigger = 'elected' | 'voted' | 'committed' | 'answered' | 'reconfig
 
 /** `trigger`: the member of the last awaited event. `same`: the previous step's target. */
 const TARGETS = ['leader', 'trigger', 'same', 'formerLeader', 'follower'] as const;
-export type Target = (typeof TARGETS)[number];
+/** `successor`: a follower that reaches a majority; the former leader if that is one. */
+export type Target = (typeof TARGETS)[number] | 'successor';
 
 const FAULTS = [
   'isolate',
@@ -36,7 +37,18 @@ const FAULTS = [
 /** Operations that only set the scene for the faults. Half of the schedules begin with one. */
 const SETUPS = ['lease', 'replace', 'reorder', 'duplicate', 'clock'] as const;
 
-export type ScheduleOperation = (typeof FAULTS)[number] | (typeof SETUPS)[number] | 'put' | 'get';
+/** Operations that only `paperSchedule.ts` draws. */
+type PaperOperation =
+  | 'campaign'
+  | 'keepMajority'
+  | 'keepMinority'
+  | 'cutPair'
+  | 'holdAppends'
+  | 'holdVotes'
+  | 'release'
+  | 'repairMajority';
+
+export type ScheduleOperation = (typeof FAULTS)[number] | (typeof SETUPS)[number] | PaperOperation | 'put' | 'get';
 
 export interface ScheduleStep {
   /** A duration in µs, or an event. */

@@ -1,14 +1,19 @@
 /** The task of a search worker: a batch of tries, or the shrinking of one. Tasks and reports are plain data. */
+
+import type { ClusterPreset } from '../run/clusterKind.ts';
 import type { SimTime } from '../run/scenario.ts';
-import type { UnsafeSwitch } from '../run/unsafeSwitches.ts';
+import { needsPaperCluster, type UnsafeSwitch } from '../run/unsafeSwitches.ts';
 import { type Counterexample, counterexampleOf } from './counterexample.ts';
 import { executeSchedule } from './execute.ts';
+import { drawPaperSchedule } from './paperSchedule.ts';
 import { drawSchedule } from './schedule.ts';
 import { shrink } from './shrink.ts';
 
 export interface SearchOptions {
   readonly unsafe: readonly UnsafeSwitch[];
   readonly seed: number;
+  /** The kind of cluster, which has its own stream of schedules. Omitted: the paper's if a switch needs it. */
+  readonly preset?: ClusterPreset | undefined;
 }
 
 /** A try is a function of the options and its number. */
@@ -29,7 +34,8 @@ export type SearchReport =
   | { readonly type: 'shrinking' | 'shrunk'; readonly counterexample: Counterexample };
 
 export function runSearchTask(task: SearchTask, onProgress: (report: SearchReport) => void): SearchReport {
-  const scheduleOf = (tryNumber: number) => drawSchedule(task.seed, tryNumber, task.unsafe);
+  const draw = task.preset === 'paper' || needsPaperCluster(task.unsafe) ? drawPaperSchedule : drawSchedule;
+  const scheduleOf = (tryNumber: number) => draw(task.seed, tryNumber, task.unsafe);
   if (task.type === 'shrink') {
     const counterexample = shrink(scheduleOf(task.found), (best) => onProgress({ type: 'shrinking', counterexample: best }));
     return { type: 'shrunk', counterexample };

@@ -6,7 +6,7 @@ import { assert } from '../../base/index.ts';
 import type { Action, JournalEntry } from '../run/action.ts';
 import { MILLISECOND, SECOND, type SimTime } from '../run/scenario.ts';
 import { type Counterexample, counterexampleOf } from './counterexample.ts';
-import { executeJournal, executeSchedule } from './execute.ts';
+import { executeJournal, executeSchedule, executeUntilCommit } from './execute.ts';
 import { commandOf } from './operations.ts';
 import type { Schedule, ScheduleOperation } from './schedule.ts';
 
@@ -46,17 +46,19 @@ export function shrink(schedule: Schedule, onProgress: (found: Counterexample) =
   const improve = (candidatesOf: (entries: Entries) => Entries[]) => {
     best = minimize(
       best,
-      ({ journal }) => candidatesOf(journal),
+      (current) => candidatesOf(causesOf(current)),
       (entries, current) => {
         const found = replay(current, entries);
-        if (found !== undefined) onProgress(found);
+        // Puts that were added in place of the removed actions would be removed again without end.
+        if (found === undefined || causesOf(found).length > entries.length) return undefined;
+        onProgress(found);
         return found;
       },
     );
   };
   improve((entries) => [...withoutRanges(entries), ...withShorterGaps(entries), ...withoutPairs(entries)]);
   improve((entries) => [...withRounderTimes(entries)]);
-  return replay(best, renumberCalls(best.journal)) ?? best;
+  return replay(best, renumberCalls(causesOf(best))) ?? best;
 }
 
 /**
@@ -102,9 +104,16 @@ function smallerSchedules({ scenario, steps }: Schedule): Schedule[] {
   return oneEntry === undefined ? schedules : [...schedules, { scenario: plain, steps }];
 }
 
+/** The journal without the puts that only show a stall. Each replay sends its own. */
+function causesOf({ journal, stall }: Counterexample): Entries {
+  return stall === undefined ? journal : journal.filter(({ at }) => at <= stall.since);
+}
+
 function replay({ scenario, violation }: Counterexample, entries: Entries): Counterexample | undefined {
   const journal = entries.map(({ at, action }, order) => ({ at, order, action }));
-  return counterexampleOf(executeJournal(scenario, journal, violation.time + SLACK));
+  return counterexampleOf(
+    violation === undefined ? executeUntilCommit(scenario, journal) : executeJournal(scenario, journal, violation.time + SLACK),
+  );
 }
 
 /** The list without each of its halves, quarters and so on, down to each item. */

@@ -116,7 +116,15 @@ describe('the row budget', () => {
   it('accepts no counterexample if it ends the run with the rules restored', () => {
     const { violation } = executeSchedule(LOST_WRITE);
     const scenario = withSwitches(STORM_SCENARIO, ['forget-vote']);
-    const execution = { scenario, journal: [], duration: 0, violation, isCutShort: false };
+    const execution = {
+      scenario,
+      journal: [],
+      duration: 0,
+      violation,
+      stall: undefined,
+      succeededCalls: new Set<number>(),
+      isCutShort: false,
+    };
     expect(counterexampleOf(execution)).toBeDefined();
     expect(counterexampleOf({ ...execution, journal: multiplyingMessages(2 * SECOND, 100) })).toBeUndefined();
   });
@@ -131,7 +139,7 @@ describe('shrinking', () => {
     expect(found.journal.find(({ action }) => action.type === 'call')?.action).toMatchObject({ call: 1, text: 'put x 1' });
     expect(found.journal.every(({ at }) => at % 1_000 === 0 && at < 3 * SECOND)).toBe(true);
 
-    const read = readRunFile(writeRunFile(runOfCounterexample(found, '')));
+    const read = readRunFile(writeRunFile(runOfCounterexample(found, '', String)));
     if (!read.ok) throw new Error(JSON.stringify(read.error));
     const { run } = read.value;
     expect(checkSavedRun(run).violations).toContainEqual(found.violation);

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useRef } from 'react';
 import { counterexampleSearchMessages } from '../../../../i18n/index.ts';
-import type { SavedRun, UnsafeSwitch } from '../../../../workers/index.ts';
+import { needsPaperCluster, type SavedRun, type UnsafeSwitch } from '../../../../workers/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { ChunkError } from '../../../components/ChunkError.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -27,7 +27,7 @@ export function CounterexampleSearch(props: Props) {
 function SearchControls({ unsafe, onOpen }: Props) {
   const messages = counterexampleSearchMessages(useMessages());
   const app = useApp();
-  const { status, start, cancel } = useSearch(unsafe);
+  const { status, start, cancel } = useSearch(unsafe, messages.stuck);
   const mainButton = useRef<HTMLButtonElement>(null);
 
   function open(found: SavedRun): void {
@@ -75,9 +75,12 @@ function describe(messages: SearchMessages, status: SearchStatus, unsafe: Props[
   switch (status.phase) {
     case 'idle':
       if (unsafe.length === 0) return messages.aboutNoSwitch;
+      if (needsPaperCluster(unsafe)) return messages.aboutPaper;
       return unsafe.every((name) => name === 'no-check-quorum') ? messages.aboutAvailability : messages.about;
-    case 'found':
-      return messages.found(status.tries, status.run.journal.length, status.run.scenario.members);
+    case 'found': {
+      const found = messages.found(status.tries, status.run.journal.length, status.run.scenario.members);
+      return status.stall === undefined ? found : `${found} ${messages.stuck(status.stall)}`;
+    }
     case 'notFound':
     case 'cancelled':
       return messages[status.phase](status.tries);

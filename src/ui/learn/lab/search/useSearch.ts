@@ -1,6 +1,6 @@
 /** Runs one counterexample search at a time. Its workers end on Cancel, and when the component unmounts. */
 import { useEffect, useRef, useState } from 'react';
-import { loadSearch, type SavedRun, type SearchState, type UnsafeSwitch } from '../../../../workers/index.ts';
+import { loadSearch, type SavedRun, type SearchState, type Stall, type UnsafeSwitch } from '../../../../workers/index.ts';
 
 export const SEARCH_TIMEOUT_MS = 120_000;
 
@@ -8,7 +8,7 @@ export type SearchStatus =
   | { readonly phase: 'idle' | 'notLoaded' }
   | { readonly phase: 'searching'; readonly tries: number; readonly elapsedMs: number }
   | Extract<SearchState, { phase: 'shrinking' }>
-  | { readonly phase: 'found'; readonly tries: number; readonly run: SavedRun }
+  | { readonly phase: 'found'; readonly tries: number; readonly run: SavedRun; readonly stall: Stall | undefined }
   | { readonly phase: 'notFound' | 'cancelled'; readonly tries: number }
   | { readonly phase: 'failed'; readonly error: string };
 
@@ -19,7 +19,7 @@ export interface Search {
   cancel(): void;
 }
 
-export function useSearch(unsafe: readonly UnsafeSwitch[]): Search {
+export function useSearch(unsafe: readonly UnsafeSwitch[], explain: (stall: Stall) => string): Search {
   const [status, setStatus] = useState<SearchStatus>({ phase: 'idle' });
   const seed = useRef(0);
   const running = useRef<AbortController>(undefined);
@@ -35,7 +35,12 @@ export function useSearch(unsafe: readonly UnsafeSwitch[]): Search {
       onState(state) {
         if (state.phase === 'shrinking') setStatus(state);
         else if (state.phase === 'found')
-          setStatus({ phase: 'found', tries: state.found, run: loaded.runOfCounterexample(state.counterexample, '') });
+          setStatus({
+            phase: 'found',
+            tries: state.found,
+            run: loaded.runOfCounterexample(state.counterexample, '', explain),
+            stall: state.counterexample.stall,
+          });
         else setStatus({ phase: state.phase, tries: state.tries, elapsedMs: performance.now() - startMs });
       },
       onFailure: ({ failure, isMissing }) =>
