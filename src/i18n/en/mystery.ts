@@ -6,8 +6,8 @@ export const mystery = {
   numbered: (number: number, count: number) => `Find the bug, ${number} of ${count}.`,
   task: (isStuck: boolean) =>
     `This is not etcd: one rule is wrong, and the cluster ${isStuck ? 'gets stuck' : 'violates safety'}. Step through the run, and in the Rules panel pick a decision that breaks Figure 2.`,
-  solved: (title: string) => `Solved. The bug: ${title}.`,
-  givenUp: (title: string) => `The bug: ${title}.`,
+  solved: (name: string, rule: string) => `Solved. The bug is ${name}, in the rule “${rule}”.`,
+  givenUp: (name: string, rule: string) => `The bug is ${name}, in the rule “${rule}”.`,
   showRules: 'Rules panel',
   giveUp: 'Give up',
   replay: 'Replay with captions',

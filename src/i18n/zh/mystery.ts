@@ -6,8 +6,8 @@ export const mystery: typeof english = {
   numbered: (number, count) => `找 bug：第 ${number} 题，共 ${count} 题。`,
   task: (isStuck) =>
     `这不是 etcd 的行为：有一条规则写错了，集群会${isStuck ? '卡住' : '违反安全性'}。请单步查看，在规则面板中指出违反图 2 的决定。`,
-  solved: (title) => `答对了。bug 是：${title}。`,
-  givenUp: (title) => `bug 是：${title}。`,
+  solved: (name, rule) => `答对了。bug 是 ${name}，出在“${rule}”这条规则。`,
+  givenUp: (name, rule) => `bug 是 ${name}，出在“${rule}”这条规则。`,
   showRules: '规则面板',
   giveUp: '看答案',
   replay: '带讲解重放',

@@ -1,5 +1,7 @@
 /** The banner of *Find the bug*: the task, and afterwards the switch. */
-import { labMessages, mysteryMessages } from '../../../i18n/index.ts';
+
+import { mysteryMessages, ruleName } from '../../../i18n/index.ts';
+import { REMOVED_BY } from '../../../view/index.ts';
 import { switchVerdictOf } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -17,6 +19,7 @@ export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
   const { number, status } = mystery;
   const name = MYSTERIES[number - 1];
   if (name === undefined) return undefined;
+  const rule = (REMOVED_BY[name] ?? []).map((each) => ruleName(messages, each)).join(', ');
   const open = (id: string) => void openContent(app, { kind: 'lab', id });
 
   async function giveUp(): Promise<void> {
@@ -35,9 +38,7 @@ export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
     <section className={styles.bar} aria-label={texts.title} data-region="mystery">
       <p className={styles.text} role="status">
         <b>{texts.numbered(number, MYSTERIES.length)}</b>{' '}
-        {status === 'open'
-          ? texts.task(switchVerdictOf(name) === 'stuck')
-          : texts[status](labMessages(messages).switches[name].title)}
+        {status === 'open' ? texts.task(switchVerdictOf(name) === 'stuck') : texts[status](name, rule)}
       </p>
       {status === 'open' && <Button onClick={() => app.showPanel('rules')}>{texts.showRules}</Button>}
       {status === 'open' ? (
