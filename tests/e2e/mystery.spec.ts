@@ -11,7 +11,7 @@ test('a student picks wrongly, solves a mystery, and gives up on the next', asyn
   const bar = page.locator('[data-region="mystery"]');
   const rules = panel(page, 'rules');
   const verdict = rules.locator('[data-pick]');
-  const pick = () => rules.getByRole('button', { name: 'This is the bug' }).click();
+  const pick = () => rules.getByRole('button', { name: 'Pick as the bug' }).click();
   await expect(bar).toContainText('3 of 14');
   await rules.locator('[data-rule="clientCommand"]').getByRole('button').click();
   await expect(rules.getByRole('status')).toContainText(/n\d at .*Append a proposal/);

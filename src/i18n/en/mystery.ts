@@ -5,7 +5,7 @@ export const mystery = {
   title: 'Find the bug',
   numbered: (number: number, count: number) => `Find the bug, ${number} of ${count}.`,
   task: (isStuck: boolean) =>
-    `This is not etcd: one rule is wrong, and the cluster ${isStuck ? 'gets stuck' : 'violates safety'}. Step through the run, and in the Rules panel pick a decision that breaks Figure 2.`,
+    `This is not etcd: one rule is wrong, and the cluster ${isStuck ? 'gets stuck' : 'violates safety'}. Step, and pick in the Rules panel a decision that breaks Figure 2.`,
   solved: (name: string, rule: string) => `Solved. The bug is ${name}, in the rule “${rule}”.`,
   givenUp: (name: string, rule: string) => `The bug is ${name}, in the rule “${rule}”.`,
   showRules: 'Rules panel',
@@ -13,7 +13,7 @@ export const mystery = {
   replay: 'Replay with captions',
   next: 'Next mystery',
   close: 'Close Find the bug',
-  pick: 'This is the bug',
+  pick: 'Pick as the bug',
   isBug: (decision: string) => `This decision breaks Figure 2. ${decision}`,
   isDeparture: (rule: string) => `Not the bug: etcd departs from Figure 2 here on purpose. ${rule}`,
   isCorrect: (decision: string, departures: readonly string[]) =>

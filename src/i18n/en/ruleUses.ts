@@ -81,7 +81,7 @@ export const ruleUses: RuleUseTexts = {
     const choice = votedFor === member ? 'itself' : name(votedFor);
     return [
       'no: already voted',
-      `${rejected(candidate, names)}: in term ${term}, ${its(names)} one vote was already given to ${choice}.`,
+      `${rejected(candidate, names)}: a member has one vote, and ${its(names)} votedFor in term ${term} was already ${choice}.`,
     ];
   },
   voteUpToDate: (use, names) => {

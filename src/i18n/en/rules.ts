@@ -33,7 +33,7 @@ const table: Readonly<Record<AnyRule, readonly [name: string, text: string]>> = 
   snapshotRetain: ['Keep a log that matches the snapshot', 'If the snapshot’s last index and term match, keep later entries.'],
   snapshotReplace: ['Install the snapshot', 'Otherwise discard the log and load the snapshot.'],
   apply: ['Apply committed entries', 'While lastApplied < commitIndex, apply the next entry.'],
-  higherTerm: ['Adopt a higher term', 'Any message with a higher term: take that term, become a follower.'],
+  higherTerm: ['Adopt a higher term', 'Any message with a higher term: take that term, clear votedFor, become a follower.'],
   followerTimeout: ['Follower’s election timeout', 'No leader heard and no vote granted for an election timeout: campaign.'],
   startElection: ['Start an election', 'Increment currentTerm, vote for self, reset the timer, request votes.'],
   winElection: ['Win with a majority', 'Votes from a majority: become leader.'],

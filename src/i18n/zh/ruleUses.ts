@@ -69,7 +69,7 @@ export const ruleUses: RuleUseTexts = {
     const choice = votedFor === member ? '自己' : ` ${name(votedFor)}`;
     return [
       '拒绝：已投过票',
-      `${rejected(candidate, names)}：${it(names)}在任期 ${term} ${names.isPlural ? '各' : '只'}有一票，已投给${choice}。`,
+      `${rejected(candidate, names)}：${it(names)}在任期 ${term} ${names.isPlural ? '各' : '只'}有一票，而 votedFor 已是${choice}。`,
     ];
   },
   voteUpToDate: (use, names) => {

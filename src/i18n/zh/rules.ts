@@ -29,7 +29,7 @@ export const rules: typeof english = {
     snapshotRetain: ['保留与快照匹配的日志', '某条目与快照的最后索引和任期相同：保留其后的条目。'],
     snapshotReplace: ['安装快照', '否则丢弃日志，加载快照。'],
     apply: ['应用已提交的条目', '只要 lastApplied < commitIndex，就应用下一个条目。'],
-    higherTerm: ['采用更高的任期', '任何消息带有更高任期：采用该任期，转为 Follower。'],
+    higherTerm: ['采用更高的任期', '任何消息带有更高任期：采用该任期，清空 votedFor，转为 Follower。'],
     followerTimeout: ['Follower 选举超时', '直到选举超时都没收到 Leader 消息，也没投出票：发起选举。'],
     startElection: ['发起选举', 'currentTerm 加一，投票给自己，重置计时器，请求投票。'],
     winElection: ['多数派当选', '获得多数派选票：成为 Leader。'],

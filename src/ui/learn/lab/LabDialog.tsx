@@ -1,7 +1,7 @@
 /** The lab: lists the unsafe switches with their rules, opens their prepared runs, and starts a cluster with the selected ones. */
 
 import { useState } from 'react';
-import { labMessages } from '../../../i18n/index.ts';
+import { labMessages, mysteryMessages } from '../../../i18n/index.ts';
 import {
   defaultScenario,
   openExampleRun,
@@ -28,6 +28,7 @@ import { SWITCH_GROUPS } from './switchGroups.ts';
 export function LabDialog() {
   const app = useApp();
   const texts = labMessages(useMessages());
+  const mystery = mysteryMessages(useMessages());
   const { scenario: current } = useRun();
   const [selected, setSelected] = useState(useShownSwitches(switchesOf(current)));
   const close = () => app.overlay.getState().close('lab');
@@ -36,7 +37,7 @@ export function LabDialog() {
     setSelected(isSelected ? [...selected, name] : selected.filter((other) => other !== name));
   }
 
-  function showViolation(name: UnsafeSwitch): void {
+  function openRun(name: UnsafeSwitch | 'mystery'): void {
     close();
     void openContent(app, { kind: 'lab', id: name });
   }
@@ -53,18 +54,15 @@ export function LabDialog() {
     <Dialog labelledBy="lab-title" size="page" onClose={close}>
       <DialogHeader id="lab-title" title={texts.title} close={texts.close} onClose={close} />
       <p className={content.intro}>{texts.about(UNSAFE_SWITCHES.length)}</p>
+      <p className={content.intro}>
+        <Button onClick={() => openRun('mystery')}>{mystery.title}</Button>
+      </p>
       {SWITCH_GROUPS.map(({ id, names }) => (
         <section key={id} className={styles.group} aria-labelledby={`lab-${id}`}>
           <h3 id={`lab-${id}`}>{texts.groups[id]}</h3>
           <ul>
             {names.map((name) => (
-              <SwitchRow
-                key={name}
-                name={name}
-                isSelected={selected.includes(name)}
-                onSelect={select}
-                onShowViolation={showViolation}
-              />
+              <SwitchRow key={name} name={name} isSelected={selected.includes(name)} onSelect={select} onShowViolation={openRun} />
             ))}
           </ul>
         </section>

@@ -26,7 +26,7 @@ export function BugPicker({ decision }: { readonly decision: Decision | undefine
 
   return (
     <div className={styles.picker}>
-      <Button kind="primary" aria-disabled={decision === undefined} onClick={pick}>
+      <Button aria-disabled={decision === undefined} onClick={pick}>
         {mysteryMessages(messages).pick}
       </Button>
       <p aria-live="polite" data-pick>
