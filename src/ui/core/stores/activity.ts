@@ -78,11 +78,11 @@ export function isReadOnly(activity: Activity): boolean {
   return activity.type === 'lesson' && (activity.where === 'step' || activity.where === 'between');
 }
 
-export function hidesSwitches(activity: Activity | undefined): boolean {
-  return activity?.type === 'mystery' && activity.status === 'open';
+export function hidesSwitches(activity: Activity): boolean {
+  return activity.type === 'mystery' && activity.status === 'open';
 }
 
 /** Those of a run's switches that the page may name: none while the user is looking for them. */
-export function shownSwitches<Name>(activity: Activity | undefined, names: readonly Name[] = []): readonly Name[] {
+export function shownSwitches<Name>(activity: Activity, names: readonly Name[] = []): readonly Name[] {
   return hidesSwitches(activity) ? [] : names;
 }

@@ -42,7 +42,7 @@ function migratedId(tab: string): string {
 }
 
 export function writeRecent(
-  head: Pick<RecentRun, 'key' | 'id' | 'kind' | 'leftAt' | 'sketch'> & { readonly activity?: Activity },
+  head: Pick<RecentRun, 'key' | 'id' | 'kind' | 'leftAt' | 'sketch' | 'activity'>,
   serialized: SerializedTree,
 ): RecentRun | undefined {
   const run = serialized.left.get(serialized.tree.present);
@@ -52,7 +52,7 @@ export function writeRecent(
     ...head,
     title: about.title,
     members: head.sketch?.members.length ?? scenario.members,
-    unsafe: shownSwitches(head.activity, switchesOf(scenario)),
+    unsafe: shownSwitches(isActivity(head.activity) ? head.activity : FREE, switchesOf(scenario)),
     length: live,
     lastCommand:
       sessions?.tabs
