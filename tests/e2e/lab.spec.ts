@@ -1,4 +1,4 @@
-/** The lab: a prepared run loses an acknowledged write without fsync, and is marked as unsafe. */
+/** The lab: its question, its prepared runs, and how it starts and marks a run with switches. */
 import { expect } from '@playwright/test';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import { inPage, memberState, openPage, pauseWhenReady } from './helpers.ts';
@@ -29,4 +29,24 @@ test('loses an acknowledged write without fsync', MEMBER_WORKERS, async ({ page 
   await chooseClusterSize(page, 3);
   await expect(banner).toBeHidden();
   await expect(page).toHaveTitle(/^etcdscope/);
+});
+
+test('asks for the verdict first, excludes conflicting switches, and starts the paper’s cluster', async ({ page }) => {
+  const row = page.locator('[data-switch="term-and-length"]');
+  const conflicting = page.getByRole('checkbox', { name: 'longest-log-wins' });
+  await openPage(page);
+  await chooseMenuItem(page, 'learn', 'lab');
+  await row.getByRole('button', { name: 'Predict' }).click();
+  await expect(row).toContainText('lastLogTerm >= myLastTerm and');
+  await expect(row).not.toContainText('refuse each other');
+  await row.getByRole('button', { name: 'Harmless' }).click();
+  await expect(row).toContainText(/No, the answer is stuck.*refuse each other/);
+
+  await conflicting.check();
+  await row.getByRole('checkbox').check();
+  await expect(conflicting).not.toBeChecked();
+  await expect(page.getByText('longest-log-wins is now off')).toBeVisible();
+  await page.getByRole('button', { name: 'Start a new cluster' }).click();
+  await expect(page).toHaveTitle(/^Changed rule: term-and-length/);
+  expect(await inPage(page, (run) => run.scenario)).toMatchObject({ boot: 'lean', preVote: false, checkQuorum: false });
 });

@@ -1,4 +1,4 @@
-/** Messages of the lab, where safety rules are switched off. */
+/** Messages of the lab, where rules are removed or changed. */
 import type { UnsafeSwitch } from '../../runs/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
 
@@ -7,7 +7,7 @@ interface SwitchTexts {
   readonly title: string;
   /** etcd's behaviour. */
   readonly rule: string;
-  /** The damage that the rule prevents. */
+  /** The damage that the rule prevents, or why the change is harmless. It gives the verdict away. */
   readonly purpose: string;
 }
 
@@ -173,15 +173,32 @@ const switches: Readonly<Record<UnsafeSwitch, SwitchTexts>> = {
 };
 
 export const lab = {
-  title: 'Lab: break a safety rule',
-  command: 'Lab: break a safety rule…',
-  commandNote: 'See what goes wrong without it',
+  title: 'Lab: change a rule',
+  command: 'Lab: change a rule…',
+  commandNote: 'Unsafe, stuck or harmless?',
   close: 'Close',
   about: (count: number) =>
-    `Each of these ${count} switches removes one rule of Raft or etcd. Replay a prepared run caption by caption, or select switches and cause the failure yourself.`,
-  groups: { elections: 'Elections', replication: 'Log replication', storage: 'Storage', clients: 'Reads, writes and leases' },
-  rule: 'Rule',
-  purpose: 'Why',
+    `Each of these ${count} switches changes one rule. Is the result unsafe (an invariant can be violated), stuck (safe, but a connected majority may never commit) or harmless (only extra work)? Predict, then watch the run.`,
+  groups: {
+    state: 'State',
+    requestVote: 'RequestVote',
+    appendEntries: 'AppendEntries',
+    allServers: 'All servers',
+    candidates: 'Candidates',
+    leaders: 'Leaders',
+    beyond: 'Beyond Figure 2',
+  },
+  original: 'Original',
+  changed: 'Changed',
+  predict: 'Predict',
+  predictOf: (title: string) => `Predict: ${title}`,
+  question: 'What is the worst that can happen?',
+  verdicts: { unsafe: 'Unsafe', stuck: 'Stuck', harmless: 'Harmless' },
+  result: (isCorrect: boolean, verdict: string) => `${isCorrect ? 'Correct:' : 'No, the answer is'} ${verdict.toLowerCase()}.`,
+  watchRun: 'Watch it happen',
+  watchCost: 'Watch what it costs',
+  conflict: (name: string, replaced: string) => `${replaced} is now off, because ${name} changes the same rule.`,
+  onPaperCluster: ' (on Raft as in the paper)',
   showViolation: 'Show the damage',
   showViolationOf: (title: string) => `Show the damage: ${title}`,
   selected: (names: readonly string[]) =>

@@ -16,7 +16,7 @@ export const lessons = {
   summary: (done: number, all: number, minutes: number) => `${done} of ${all} lessons completed · ${minutes} min in all`,
   chapter: (number: number, title: string) => `Chapter ${number}: ${title}`,
   drills: 'Incident drills: diagnose and repair a broken cluster',
-  switches: 'Then, in the lab: turn off a safety rule',
+  switches: 'Then, in the lab: change a rule',
   minutes: (minutes: number) => `${minutes} min`,
   isDone: 'completed',
   inProgress: 'in progress',

@@ -87,7 +87,7 @@ export const rules = {
     etcd: ['etcd', 'This rule is etcd’s own, not part of Raft'],
   } satisfies Record<Citation['source'], [name: string, title: string]>,
   outcomes: { decided: 'Decided', passed: 'Passed' },
-  removedBy: (switches: string) => `Removed or weakened by ${switches}`,
+  removedBy: (switches: string) => `Changed by ${switches}`,
   departures: 'Departures from Figure 2',
   /** The popup of the label that names the kind of cluster. */
   kind: {

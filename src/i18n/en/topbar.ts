@@ -5,7 +5,12 @@ export const topbar = {
   runs: 'Runs',
   view: 'View',
   search: 'Search',
-  unsafe: { label: (names: string) => `Unsafe: ${names}`, notEtcd: 'etcd does not behave like this', lab: 'Lab' },
+  unsafe: {
+    label: (names: string) => `Unsafe: ${names}`,
+    changed: (names: string) => `Changed rule: ${names}`,
+    notEtcd: 'etcd does not behave like this',
+    lab: 'Lab',
+  },
   welcome: {
     label: 'Welcome',
     text: 'A simulated etcd cluster. New to Raft? Take the first lesson. The tutorial follows an article about etcd.',

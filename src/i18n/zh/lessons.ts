@@ -16,7 +16,7 @@ export const lessons: typeof english = {
   summary: (done, all, minutes) => `共 ${all} 课，${minutes} 分钟；已完成 ${done} 课`,
   chapter: (number, title) => `第 ${number} 章：${title}`,
   drills: '故障演练：排查并修复出了问题的集群',
-  switches: '再到实验室里去掉一条安全规则',
+  switches: '再到实验室里改动一条规则',
   minutes: (minutes) => `${minutes} 分钟`,
   isDone: '已完成',
   inProgress: '进行中',

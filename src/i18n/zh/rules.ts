@@ -69,7 +69,7 @@ export const rules: typeof english = {
     etcd: ['etcd', '这是 etcd 自己的规则，不属于 Raft'],
   },
   outcomes: { decided: '起决定作用', passed: '已通过' },
-  removedBy: (switches) => `已被 ${switches} 去掉或削弱`,
+  removedBy: (switches) => `已被 ${switches} 改动`,
   departures: 'etcd 与图 2 的差异',
   kind: {
     setup: ({ boot, preVote, checkQuorum }) =>

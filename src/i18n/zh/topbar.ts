@@ -7,7 +7,12 @@ export const topbar: typeof english = {
   runs: '运行记录',
   view: '视图',
   search: '搜索',
-  unsafe: { label: (names) => `不安全：${names}`, notEtcd: '这不是 etcd 的真实行为', lab: '实验室' },
+  unsafe: {
+    label: (names) => `不安全：${names}`,
+    changed: (names) => `规则已改动：${names}`,
+    notEtcd: '这不是 etcd 的真实行为',
+    lab: '实验室',
+  },
   welcome: {
     label: '欢迎',
     text: '这是一个模拟的 etcd 集群。初学 Raft，请从第一课开始；入门教程则逐条对照一篇介绍 etcd 的文章。',

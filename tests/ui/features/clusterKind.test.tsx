@@ -106,4 +106,5 @@ test('a stored run is not called unsafe for no-check-quorum', () => {
     );
   expect(label(['no-check-quorum'])).toBe('');
   expect(label(['no-fsync', 'no-check-quorum'])).toContain('>Unsafe: no-fsync<');
+  expect(label(['no-fsync', 'keep-vote'])).toContain('>Unsafe: no-fsync · Changed rule: keep-vote<');
 });

@@ -1,7 +1,7 @@
 /** Names a run's unsafe switches in a list of runs, a comparison or an exported image. Renders nothing if it has none. */
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './UnsafeLabel.module.css';
-import { unsafeNotice } from './unsafeNotice.ts';
+import { breaksSafety, switchesLabel, unsafeNotice } from './unsafeNotice.ts';
 
 interface UnsafeLabelProps {
   /** Undefined in the records of earlier releases. */
@@ -16,8 +16,8 @@ export function UnsafeLabel({ names: switches = [], isExplained = false }: Unsaf
   const names = switches.filter((name) => name !== 'no-check-quorum');
   if (names.length === 0) return undefined;
   return (
-    <span className={styles.label} data-unsafe>
-      {isExplained ? unsafeNotice(messages, names) : messages.topbar.unsafe.label(names.join(', '))}
+    <span className={styles.label} data-unsafe={names.some(breaksSafety)}>
+      {isExplained ? unsafeNotice(messages, names) : switchesLabel(messages, names)}
     </span>
   );
 }

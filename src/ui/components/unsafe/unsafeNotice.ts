@@ -1,8 +1,22 @@
-/** The sentence that marks an export of a run with unsafe switches. */
+/** The words that mark a run with switches. Only those that can violate an invariant are called unsafe. */
 import type { Messages } from '../../../i18n/index.ts';
+import { isUnsafeSwitch, switchVerdictOf } from '../../../workers/index.ts';
+
+/** A stored name that this release does not know counts as unsafe. */
+export function breaksSafety(name: string): boolean {
+  return !isUnsafeSwitch(name) || switchVerdictOf(name) === 'unsafe';
+}
 
 /** '' if there are no switches. */
-export function unsafeNotice({ topbar: { unsafe }, hidesSwitches }: Messages, names: readonly string[]): string {
-  if (hidesSwitches) return unsafe.notEtcd;
-  return names.length === 0 ? '' : `${unsafe.label(names.join(', '))} · ${unsafe.notEtcd}`;
+export function switchesLabel({ topbar }: Messages, names: readonly string[]): string {
+  const unsafe = names.filter(breaksSafety).join(', ');
+  const safe = names.filter((name) => !breaksSafety(name)).join(', ');
+  return [unsafe && topbar.unsafe.label(unsafe), safe && topbar.unsafe.changed(safe)].filter(Boolean).join(' · ');
+}
+
+/** The sentence on an export; '' if there are no switches. */
+export function unsafeNotice(messages: Messages, names: readonly string[]): string {
+  const { notEtcd } = messages.topbar.unsafe;
+  if (messages.hidesSwitches) return notEtcd;
+  return names.length === 0 ? '' : `${switchesLabel(messages, names)} · ${notEtcd}`;
 }

@@ -3,8 +3,11 @@
 import { useState } from 'react';
 import { labMessages, mysteryMessages } from '../../../i18n/index.ts';
 import {
+  conflictingSwitches,
   defaultScenario,
+  needsPaperCluster,
   openExampleRun,
+  PRESET_FIELDS,
   switchesOf,
   UNSAFE_SWITCHES,
   type UnsafeSwitch,
@@ -31,10 +34,15 @@ export function LabDialog() {
   const mystery = mysteryMessages(useMessages());
   const { scenario: current } = useRun();
   const [selected, setSelected] = useState(useShownSwitches(switchesOf(current)));
+  const [conflict, setConflict] = useState('');
+  const isPaper = needsPaperCluster(selected);
   const close = () => app.overlay.getState().close('lab');
 
   function select(name: UnsafeSwitch, isSelected: boolean): void {
-    setSelected(isSelected ? [...selected, name] : selected.filter((other) => other !== name));
+    const replaced = selected.find((other) => conflictingSwitches([name, other]) !== undefined);
+    const others = selected.filter((other) => other !== name && other !== replaced);
+    setSelected(isSelected ? [...others, name] : others);
+    setConflict(replaced === undefined ? '' : texts.conflict(name, replaced));
   }
 
   function openRun(name: UnsafeSwitch | 'mystery'): void {
@@ -45,7 +53,8 @@ export function LabDialog() {
   function start(): void {
     // With an odd number of members, `half-is-quorum` would change nothing.
     const members = selected.includes('half-is-quorum') && current.members % 2 === 1 ? 4 : current.members;
-    const run = openExampleRun(withSwitches({ ...defaultScenario(current.seed), ...inheritedKind(app), members }, selected));
+    const scenario = withSwitches({ ...defaultScenario(current.seed), ...inheritedKind(app), members }, selected);
+    const run = openExampleRun({ ...scenario, ...(isPaper && PRESET_FIELDS.paper) });
     close();
     replaceRun(app, { run, toast: (messages) => messages.chrome.newCluster(members) });
   }
@@ -69,7 +78,11 @@ export function LabDialog() {
       ))}
       <footer className={styles.foot}>
         <CounterexampleSearch unsafe={selected} onOpen={close} />
-        <p role="status">{texts.selected(selected)}</p>
+        <p role="status">
+          {conflict !== '' && <b>{conflict} </b>}
+          {texts.selected(selected)}
+          {isPaper && texts.onPaperCluster}
+        </p>
         <Button kind="primary" onClick={start}>
           {texts.start}
         </Button>

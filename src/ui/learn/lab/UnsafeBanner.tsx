@@ -1,15 +1,17 @@
 /** Marks a run with unsafe switches, so that it is not mistaken for etcd: in a banner above the page, and in the document's title. */
 import { useEffect } from 'react';
+import { breaksSafety, switchesLabel } from '../../components/unsafe/unsafeNotice.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import styles from './UnsafeBanner.module.css';
 
 /** @param hasLab false in an embed, which has no dialogs */
 export function UnsafeBanner({ hasLab }: { readonly hasLab: boolean }) {
-  const { topbar } = useMessages();
+  const messages = useMessages();
+  const { topbar } = messages;
   const { overlay } = useApp();
   const names = useRun().scenario.unsafe ?? [];
-  const label = names.length === 0 ? '' : topbar.unsafe.label(names.join(', '));
+  const label = switchesLabel(messages, names);
   useEffect(() => {
     if (label === '') return;
     const { title } = document;
@@ -21,7 +23,7 @@ export function UnsafeBanner({ hasLab }: { readonly hasLab: boolean }) {
   if (label === '') return undefined;
   return (
     <section className={styles.bar} aria-label={label} data-region="unsafe">
-      <p className={styles.notice}>
+      <p className={styles.notice} data-safe={!names.some(breaksSafety)}>
         <span title={label}>
           <b>{label}</b> · {topbar.unsafe.notEtcd}
         </span>

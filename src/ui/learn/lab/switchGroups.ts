@@ -1,20 +1,51 @@
-/** The order of the switches in the lab, by topic. */
+/** The order of the switches in the lab: by the boxes of Figure 2, and within a box not by verdict. */
 import type { UnsafeSwitch } from '../../../workers/index.ts';
 
 interface SwitchGroup {
-  readonly id: 'elections' | 'replication' | 'storage' | 'clients';
+  readonly id: 'state' | 'requestVote' | 'appendEntries' | 'allServers' | 'candidates' | 'leaders' | 'beyond';
   readonly names: readonly UnsafeSwitch[];
 }
 
 export const SWITCH_GROUPS: readonly SwitchGroup[] = [
-  { id: 'elections', names: ['count-only-own-vote', 'skip-up-to-date-check', 'half-is-quorum', 'no-check-quorum'] },
+  { id: 'state', names: ['no-fsync', 'forget-vote'] },
   {
-    id: 'replication',
-    names: ['skip-prev-log-check', 'always-truncate', 'raw-heartbeat-commit', 'commit-old-term-entries', 'no-joint-consensus'],
+    id: 'requestVote',
+    names: [
+      'skip-up-to-date-check',
+      'strictly-newer-log',
+      'longest-log-wins',
+      'last-term-only',
+      'term-and-length',
+      'append-clears-vote',
+    ],
   },
-  { id: 'storage', names: ['no-fsync', 'forget-vote', 'applied-index-without-data'] },
+  { id: 'appendEntries', names: ['obey-old-leader', 'skip-prev-log-check', 'always-truncate'] },
+  { id: 'allServers', names: ['keep-vote', 'never-step-down'] },
   {
-    id: 'clients',
-    names: ['answer-before-commit', 'local-read', 'lease-read', 'read-before-first-commit', 'revoke-without-quorum'],
+    id: 'candidates',
+    names: ['count-only-own-vote', 'half-is-quorum', 'count-stale-votes', 'next-index-from-1', 'keep-match-index'],
+  },
+  {
+    id: 'leaders',
+    names: [
+      'raw-heartbeat-commit',
+      'answer-before-commit',
+      'match-from-log-length',
+      'ignore-rejection-hint',
+      'commit-old-term-entries',
+      'commit-scan-stops',
+    ],
+  },
+  {
+    id: 'beyond',
+    names: [
+      'local-read',
+      'lease-read',
+      'read-before-first-commit',
+      'no-check-quorum',
+      'no-joint-consensus',
+      'applied-index-without-data',
+      'revoke-without-quorum',
+    ],
   },
 ];

@@ -3,6 +3,7 @@ import type { ComponentProps, KeyboardEvent, ReactNode } from 'react';
 import { rulesMessages } from '../../../../i18n/index.ts';
 import { type AnyRule, DEPARTURES, type Decision, paperSectionsOf, type RuleSection } from '../../../../view/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
+import { ChangedLine } from '../../../components/unsafe/ChangedLine.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useRovingFocus } from '../../stage/menus/useRovingFocus.ts';
 import styles from './RuleList.module.css';
@@ -137,6 +138,9 @@ function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, mem
           {content}
         </button>
       )}
+      {removedBy.map((each) => (
+        <ChangedLine key={each} name={each} />
+      ))}
     </li>
   );
 }

@@ -1,0 +1,21 @@
+/** A switch as pseudo-code: the original line above the changed one. */
+import { labMessages } from '../../../i18n/index.ts';
+import type { UnsafeSwitch } from '../../../workers/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import styles from './ChangedLine.module.css';
+import { CHANGED_LINES } from './changedLines.ts';
+
+export function ChangedLine({ name }: { readonly name: UnsafeSwitch }) {
+  const texts = labMessages(useMessages());
+  const [original, changed] = CHANGED_LINES[name];
+  return (
+    <dl className={styles.lines}>
+      <dt>{texts.original}</dt>
+      <dd>{original}</dd>
+      <dt>{texts.changed}</dt>
+      <dd>
+        <b>{changed}</b>
+      </dd>
+    </dl>
+  );
+}

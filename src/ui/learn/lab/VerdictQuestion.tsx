@@ -1,0 +1,43 @@
+/** Asks whether a switch is unsafe, stuck or harmless, and gives the reason only after the answer. */
+import { useState } from 'react';
+import { labMessages } from '../../../i18n/index.ts';
+import { type SwitchVerdict, switchVerdictOf, type UnsafeSwitch } from '../../../workers/index.ts';
+import { Button } from '../../components/Button.tsx';
+import { ChangedLine } from '../../components/unsafe/ChangedLine.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import styles from './LabDialog.module.css';
+
+const VERDICTS: readonly SwitchVerdict[] = ['unsafe', 'stuck', 'harmless'];
+
+export function VerdictQuestion({ name, onShowRun }: { readonly name: UnsafeSwitch; readonly onShowRun: () => void }) {
+  const texts = labMessages(useMessages());
+  const [answer, setAnswer] = useState<SwitchVerdict>();
+  const { rule, purpose } = texts.switches[name];
+  const verdict = switchVerdictOf(name);
+  return (
+    <div className={styles.question}>
+      <p>{rule}</p>
+      <ChangedLine name={name} />
+      <fieldset>
+        <legend>{texts.question}</legend>
+        {VERDICTS.map((each) => (
+          <Button key={each} aria-pressed={answer === each} onClick={() => setAnswer(each)}>
+            {texts.verdicts[each]}
+          </Button>
+        ))}
+      </fieldset>
+      <p aria-live="polite">
+        {answer && (
+          <>
+            <b>{texts.result(answer === verdict, texts.verdicts[verdict])}</b> {purpose}
+          </>
+        )}
+      </p>
+      {answer && (
+        <Button kind="primary" onClick={onShowRun}>
+          {verdict === 'harmless' ? texts.watchCost : texts.watchRun}
+        </Button>
+      )}
+    </div>
+  );
+}
