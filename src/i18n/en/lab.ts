@@ -198,7 +198,7 @@ export const lab = {
   watchRun: 'Watch it happen',
   watchCost: 'Watch what it costs',
   conflict: (name: string, replaced: string) => `${replaced} is now off, because ${name} changes the same rule.`,
-  onPaperCluster: ' (on Raft as in the paper)',
+  onPaperCluster: ' (on the Raft paper’s cluster)',
   showViolation: 'Show the damage',
   showViolationOf: (title: string) => `Show the damage: ${title}`,
   selected: (names: readonly string[]) =>

@@ -27,7 +27,7 @@ export const lab: typeof english = {
   watchRun: '看看如何发生',
   watchCost: '看看代价',
   conflict: (name, replaced) => `已取消 ${replaced}，因为它和 ${name} 改的是同一条规则。`,
-  onPaperCluster: '（使用论文中的 Raft）',
+  onPaperCluster: '（使用 Raft 论文的集群）',
   showViolation: '演示后果',
   showViolationOf: (title) => `演示后果：${title}`,
   selected: (names) =>
