@@ -3,7 +3,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { openUnseeded } from './helpers.ts';
-import { panel, whenAutosaving } from './navigation.ts';
+import { chooseMenuItem, panel, whenAutosaving } from './navigation.ts';
 
 test('a student picks wrongly, solves a mystery, and gives up on the next', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 657 });
@@ -37,4 +37,13 @@ test('a student picks wrongly, solves a mystery, and gives up on the next', asyn
   expect(await page.content()).not.toContain('keep-vote');
   await bar.getByRole('button', { name: 'Give up' }).click();
   await expect(verdict).toContainText('votedFor stayed');
+
+  await bar.getByRole('button', { name: 'Next mystery' }).click();
+  await expect(bar).toContainText('5 of 14');
+  await chooseMenuItem(page, 'learn', 'lab');
+  const lab = page.getByRole('dialog');
+  await expect(lab.getByRole('checkbox').first()).toBeAttached();
+  await expect(lab.getByRole('checkbox', { checked: true })).toHaveCount(0);
+  await lab.getByRole('button', { name: 'Find the bug' }).click();
+  await expect(bar).toContainText('1 of 14');
 });

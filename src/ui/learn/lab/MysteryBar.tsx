@@ -7,6 +7,7 @@ import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { type MysteryActivity, SCENE } from '../../core/stores/activity.ts';
+import { whenStarted } from '../../core/stores/runs.ts';
 import { openContent } from '../openContent.ts';
 import styles from './MysteryBar.module.css';
 import { MYSTERIES } from './mystery/mysteries.ts';
@@ -23,6 +24,7 @@ export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
   const open = (id: string) => void openContent(app, { kind: 'lab', id });
 
   async function giveUp(): Promise<void> {
+    await whenStarted(run);
     const decision = await run.query('firstBrokenDecision', run.live());
     if (app.runs.getState().run !== run) return;
     app.runs.getState().setActivity({ ...mystery, status: 'givenUp' });
