@@ -174,8 +174,6 @@ const switches: Readonly<Record<UnsafeSwitch, SwitchTexts>> = {
 
 export const lab = {
   title: 'Lab: change a rule',
-  command: 'Lab: change a rule…',
-  commandNote: 'Unsafe, stuck or harmless?',
   close: 'Close',
   about: (count: number) =>
     `Each of these ${count} switches changes one rule. Is the result unsafe (an invariant can be violated), stuck (safe, but a connected majority may never commit) or harmless (only extra work)? Predict, then watch the run.`,

@@ -5,6 +5,7 @@ export const topbar = {
   runs: 'Runs',
   view: 'View',
   search: 'Search',
+  labCommand: { text: 'Lab: change a rule…', note: 'Unsafe, stuck or harmless?' },
   unsafe: {
     label: (names: string) => `Unsafe: ${names}`,
     changed: (names: string) => `Changed rule: ${names}`,

@@ -7,6 +7,7 @@ export const topbar: typeof english = {
   runs: '运行记录',
   view: '视图',
   search: '搜索',
+  labCommand: { text: '实验室：改动一条规则…', note: '不安全、卡住，还是无害？' },
   unsafe: {
     label: (names) => `不安全：${names}`,
     changed: (names) => `规则已改动：${names}`,

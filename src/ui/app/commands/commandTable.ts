@@ -9,7 +9,6 @@ import {
   commandMessages,
   externalClientsMessages,
   LANGUAGES,
-  labMessages,
   workloadMessages,
 } from '../../../i18n/index.ts';
 import { SCENES } from '../../../lessons/index.ts';
@@ -101,8 +100,7 @@ const learn: CommandGroup = ({ app, language, messages }) => [
   },
   {
     id: 'lab',
-    text: labMessages(messages).command,
-    note: labMessages(messages).commandNote,
+    ...messages.topbar.labCommand,
     run: () => app.overlay.getState().open('lab'),
   },
   {
