@@ -1,6 +1,6 @@
 /** `etcdscope sim`: runs seeded random workloads under random faults, and checks all invariants. */
 import { setFlagsFromString } from 'node:v8';
-import { CHAOS_KINDS, MAX_RUN_ROWS, SECOND, UNSAFE_SWITCHES } from '../sim/index.ts';
+import { CHAOS_KINDS, ETCD_SWITCHES, MAX_RUN_ROWS, PAPER_SWITCHES, SECOND } from '../sim/index.ts';
 import { isChildProcess } from './shared/childProcesses.ts';
 import { invocationOf } from './shared/installation.ts';
 import { type ParsedArgs, runCommand, UsageError } from './shared/parseArguments.ts';
@@ -28,7 +28,7 @@ back from every member. Runs are deterministic: the same options give exactly th
   --faults chaos     the seed chooses a mix of faults, the snapshot count and, unless given, --members (3 to 7) and --storage
   --unsafe LIST      change rules, by names separated by commas, such as no-fsync; a mistake in Figure 2, such as keep-vote,
                      runs on the Raft paper's cluster, without PreVote and CheckQuorum
-  --list             print the names of the faults; with --json also those of the unsafe switches
+  --list             print the names of the faults; with --json also those for --unsafe, in unsafe and paperSwitches
   --clients N        number of clients, 1 to 50 (default 4)
   --rate N           total calls per virtual second, 0 to 1000 (default 10)
   --storage MODE     disk writes: sync, as in etcd, or async (default sync)
@@ -114,7 +114,7 @@ function main(args: ParsedArgs): number {
     setFlagsFromString('--heap-growing-percent=25');
   if (args.flags.has('list'))
     process.stdout.write(
-      `${config.isJson ? JSON.stringify({ faults: FAULT_KINDS, unsafe: UNSAFE_SWITCHES }) : FAULT_KINDS.join('\n')}\n`,
+      `${config.isJson ? JSON.stringify({ faults: FAULT_KINDS, unsafe: ETCD_SWITCHES, paperSwitches: PAPER_SWITCHES }) : FAULT_KINDS.join('\n')}\n`,
     );
   else if (isChildProcess()) serveSeeds((seed) => runSeed(config, seed));
   else void runAndPrint(config).then(setExitCode);
