@@ -252,13 +252,7 @@ export const DETECTED: readonly Mutant[] = [
     '  peer.recentActive = true;\n  peer.msgAppFlowPaused = false;\n',
     '  peer.recentActive = true;\n',
   ),
-  mutant(
-    '9.1/15d',
-    'acknowledgements do not free the window',
-    'leader.ts',
-    '  else freeInflightsTo(peer.inflights, index);\n',
-    '',
-  ),
+  mutant('9.1/15d', 'acknowledgements do not free the window', 'leader.ts', '  else freeInflightsTo(peer.inflights, index);\n', ''),
   mutant(
     '9.1/16',
     'a heartbeat carries the whole commit index',
