@@ -6,7 +6,7 @@
 import { expect, it } from 'vitest';
 import { loadLabRun } from '../../src/lessons/index.ts';
 import { createInlineRun, MILLISECOND, SECOND, type UnsafeSwitch } from '../../src/sim/index.ts';
-import { answerWhy, explain, headlineQuestions } from '../../src/view/index.ts';
+import { answerWhy, explain, finalFateOf, headlineQuestions } from '../../src/view/index.ts';
 import { observe } from './observedRun.ts';
 import { pageSentences } from './pageSentences.tsx';
 import { sourceOf } from './why/answerLines.ts';
@@ -45,4 +45,11 @@ it.each<readonly [UnsafeSwitch, RegExp, RegExp]>([
   expect(text).toMatch(stated);
   expect(text).not.toMatch(untrue);
   expect(text).not.toContain(name);
+});
+
+it('calls no entry lost while a switch may still commit it', async () => {
+  const { scenario, journal, end } = (await loadLabRun('obey-old-leader')).run;
+  const { frame } = observe(createInlineRun(scenario, { journal }))(end);
+  expect(finalFateOf({ ...frame, unsafe: [] }, 1, 99)).toBe('lost');
+  expect(finalFateOf(frame, 1, 99)).toBeUndefined();
 });

@@ -63,9 +63,10 @@ function mayCarry({ kind, lostAt, index: last, count, term: sent }: Flight, term
  */
 export function finalFateOf(frame: Frame, term: number, index: number): 'committed' | 'lost' | undefined {
   const committed = committedTerm(frame, index);
-  if (committed !== 0) return committed === term ? 'committed' : 'lost';
+  if (committed !== 0 && committed === term) return 'committed';
   const last = logEnd(frame.committed);
-  return index > last && committedTerm(frame, last) > term ? 'lost' : undefined;
+  const isSuperseded = committed !== 0 || (index > last && committedTerm(frame, last) > term);
+  return isSuperseded && guarantees({ frame }, 'safety') ? 'lost' : undefined;
 }
 
 /** A call's entry, and the member that was asked. */
