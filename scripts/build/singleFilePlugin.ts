@@ -55,7 +55,7 @@ async function buildFile(config: () => InlineConfig, indexHtml: string, notices:
     `script-src ${hashesOf(startup, page.script)}`,
     `style-src ${hashesOf(LOADING_STYLE, page.style, GUIDE_STYLE)}`,
     ...['img', 'font', 'connect'].map((kind) => `${kind}-src data:`),
-    'worker-src blob:',
+    'worker-src blob: data:',
     "base-uri 'none'",
     "form-action 'none'",
   ].join('; ');
@@ -89,7 +89,7 @@ ${/<noscript>.*<\/noscript>/s.exec(indexHtml)?.[0]}
   return [before, '</script>\n</body>\n</html>\n'];
 }
 
-/** Makes an import with `?worker&url` yield the URL of a blob. The script is a named function, which `ownScriptUrl` reads. */
+/** Makes an import with `?worker&url` yield the URL of a blob. The script is a named function, which `createNestedWorker` reads. */
 function blobWorkers(config: () => InlineConfig): Plugin {
   const prefix = '\0blob-worker:';
   return {

@@ -4,7 +4,7 @@
  * are buffered.
  */
 import { loadService } from './services.ts';
-import { createWorker, ownScriptUrl } from './shared/createWorker.ts';
+import { createNestedWorker } from './shared/createWorker.ts';
 import type { ServiceRole, WorkerFailure, WorkerInit, WorkerRole } from './shared/protocol.ts';
 import { isChunkError } from './shared/workerFailure.ts';
 
@@ -13,6 +13,7 @@ const scope = self as unknown as DedicatedWorkerScope; // the DOM library types 
 /** The part of `DedicatedWorkerGlobalScope` that the roles use. */
 export interface DedicatedWorkerScope {
   readonly name: string;
+  hasStarted?: boolean;
   postMessage(message: unknown, transfer?: Transferable[]): void;
   addEventListener(type: 'message', listener: (event: MessageEvent<unknown>) => void): void;
   addEventListener(type: 'unhandledrejection', listener: (event: PromiseRejectionEvent) => void): void;
@@ -21,10 +22,14 @@ export interface DedicatedWorkerScope {
 
 const buffered: MessageEvent<unknown>[] = [];
 const buffer = (event: MessageEvent<unknown>) => void buffered.push(event);
-scope.addEventListener('message', buffer);
 
-scope.addEventListener('unhandledrejection', ({ reason }) => reportFailure(reason, isChunkError(reason)));
-void start(scope.name as WorkerRole); // workers are only ever named by a role
+// WebKit evaluates a worker's entry module a second time when a chunk imports it.
+if (scope.hasStarted !== true) {
+  scope.hasStarted = true;
+  scope.addEventListener('message', buffer);
+  scope.addEventListener('unhandledrejection', ({ reason }) => reportFailure(reason, isChunkError(reason)));
+  void start(scope.name as WorkerRole); // workers are only ever named by a role
+}
 
 /** Posts the error to the parent, which gets no event for an unhandled rejection inside a worker. */
 function reportFailure(error: unknown, isMissing: boolean): void {
@@ -47,7 +52,7 @@ async function start(role: WorkerRole): Promise<void> {
 async function loadRole(role: WorkerRole): Promise<(message: unknown) => void> {
   if (role === 'bus') {
     const { startBus } = await import('./bus/bus.ts');
-    const init = startBus((nested) => createWorker(ownScriptUrl(), nested));
+    const init = startBus(createNestedWorker);
     return (message) => init(message as WorkerInit); // the page sends the init message first
   }
   if (role === 'historian') {

@@ -40,7 +40,9 @@ export const test = base.extend<Target & { address: string; tab: Tab }>({
       const driver = await (engine === 'firefox' ? launchFirefox(start, home) : launchWebKit(start));
       await driver.navigate(address);
       await use(new Tab(driver));
-      if (info.status === 'failed') writeFileSync(info.outputPath('failure.png'), await driver.screenshot(), 'base64');
+      // WebKit's driver never answers a request for a screenshot here.
+      if (info.status === 'failed' && engine === 'firefox')
+        writeFileSync(info.outputPath('failure.png'), await driver.screenshot(), 'base64');
     } finally {
       for (const program of programs) await program.stop();
       rmSync(home, { recursive: true, maxRetries: 5 });

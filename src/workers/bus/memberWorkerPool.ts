@@ -121,7 +121,12 @@ export function createMemberPool(start: (member: number) => Worker): MemberPool 
   function startNextWorker(): void {
     const member = [...inline.keys()].find((one) => !workers.has(one));
     if (member === undefined) return;
-    const handle = launch(member);
+    let handle: MemberWorker;
+    try {
+      handle = launch(member);
+    } catch {
+      return; // the browser refuses nested workers, so the members stay inline
+    }
     const markReady = () => {
       handle.isReady = true;
       startNextWorker();

@@ -5,17 +5,23 @@ import { installTrustedTypesPolicy } from './trustedTypes.ts';
 export function createWorker(scriptUrl: string, name: string): Worker {
   installTrustedTypesPolicy();
   // From file://, Chromium starts a blob only as a classic worker.
-  return new Worker(scriptUrl, { type: scriptUrl.startsWith('blob:') ? 'classic' : 'module', name });
+  return new Worker(scriptUrl, { type: /^(blob|data):/.test(scriptUrl) ? 'classic' : 'module', name });
 }
 
 /** In the single file, the function that wraps this worker's script (`scripts/build/singleFilePlugin.ts`). */
 declare const etcdscopeWorkerScript: (() => void) | undefined;
 
-let ownBlobUrl: string | undefined;
+let ownScriptUrl: string | undefined;
 
-/** The URL from which this worker can start its own script again. From file://, Chromium allows only a blob that the worker has made. */
-export function ownScriptUrl(): string {
-  if (typeof etcdscopeWorkerScript === 'undefined') return location.href;
-  ownBlobUrl ??= URL.createObjectURL(new Blob([`(${etcdscopeWorkerScript})()`], { type: 'text/javascript' }));
-  return ownBlobUrl;
+/** Starts this worker's own script again. From file://, Chromium allows only a blob that the worker has made, and WebKit only a data URL. */
+export function createNestedWorker(name: string): Worker {
+  if (typeof etcdscopeWorkerScript === 'undefined') return createWorker(location.href, name);
+  const source = `(${etcdscopeWorkerScript})()`;
+  ownScriptUrl ??= URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
+  try {
+    return createWorker(ownScriptUrl, name);
+  } catch {
+    ownScriptUrl = `data:text/javascript;charset=utf-8,${encodeURIComponent(source)}`;
+    return createWorker(ownScriptUrl, name);
+  }
 }
