@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { ENGLISH, explainUse } from '../../../../src/i18n/index.ts';
 import { zh } from '../../../../src/i18n/zh/index.ts';
-import { ruleRows } from '../../../../src/ui/regions/panels/rules/ruleRows.ts';
+import { isStruckOut, ruleRows } from '../../../../src/ui/regions/panels/rules/ruleRows.ts';
 import { type Decision, decidingRules, type RuleUse } from '../../../../src/view/index.ts';
 
 const decisionOf = (...uses: RuleUse[]): Decision => ({ member: 1, at: 0, ref: { id: 'receive:1', at: 0 }, uses });
@@ -36,6 +36,11 @@ describe('the rows', () => {
       outcome: undefined,
       removedBy: ['skip-prev-log-check'],
     });
+  });
+
+  it('strike out the election rule only if a switch changes who wins', () => {
+    expect(isStruckOut(['next-index-from-1', 'keep-match-index'])).toBe(false);
+    expect(isStruckOut(['next-index-from-1', 'count-stale-votes'])).toBe(true);
   });
 
   it('name the main rule before those that accompany it', () => {

@@ -2,12 +2,13 @@
 import type { ComponentProps, KeyboardEvent, ReactNode } from 'react';
 import { rulesMessages } from '../../../../i18n/index.ts';
 import { type AnyRule, DEPARTURES, type Decision, paperSectionsOf, type RuleSection } from '../../../../view/index.ts';
+import { switchVerdictOf } from '../../../../workers/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { ChangedLine } from '../../../components/unsafe/ChangedLine.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useRovingFocus } from '../../stage/menus/useRovingFocus.ts';
 import styles from './RuleList.module.css';
-import { type RuleRow, ruleRows, type Switches } from './ruleRows.ts';
+import { isStruckOut, type RuleRow, ruleRows, type Switches } from './ruleRows.ts';
 import { UseSentence } from './UseSentence.tsx';
 
 /** The sections in the figures' order, grouped into the columns of a wide list. */
@@ -109,18 +110,27 @@ interface RuleProps {
 }
 
 function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, member, button }: RuleProps) {
-  const texts = rulesMessages(useMessages());
+  const messages = useMessages();
+  const texts = rulesMessages(messages);
   const [name, text] = texts.table[rule];
-  const Text = removedBy.length > 0 ? 's' : 'span';
+  const Text = isStruckOut(removedBy) ? 's' : 'span';
+  const isUnsafe = removedBy.some((each) => switchVerdictOf(each) === 'unsafe');
+  // In Find the bug, any check may be the wrong one, so none is ticked.
+  const mark = messages.hidesSwitches && outcome === 'passed' ? undefined : outcome;
   const content = (
     <>
-      <span className={styles.mark}>{outcome && <Icon name={outcome === 'decided' ? 'play' : 'check'} />}</span>
-      {outcome && <span className="visually-hidden">{texts.outcomes[outcome]}: </span>}
+      <span className={styles.mark}>{mark && <Icon name={mark === 'decided' ? 'play' : 'check'} />}</span>
+      {mark && <span className="visually-hidden">{texts.outcomes[mark]}: </span>}
       <Text>
         {isDeparture && <b className={styles.departure}>etcd · {name} </b>}
         {text}
       </Text>
-      {removedBy.length > 0 && <span className={styles.removed}> {texts.removedBy(removedBy.join(', '))}</span>}
+      {removedBy.length > 0 && (
+        <span className={styles.removed} data-unsafe={isUnsafe || undefined}>
+          {' '}
+          {texts.removedBy(removedBy.join(', '))}
+        </span>
+      )}
       {use && (
         <span className={styles.values}>
           {' '}

@@ -21,6 +21,13 @@ export interface RuleRow {
   readonly removedBy: Switches;
 }
 
+/** These change only what a new leader starts with, so the rule by which it is elected still holds. */
+const AFTER_ELECTION: Switches = ['next-index-from-1', 'keep-match-index'];
+
+export function isStruckOut(removedBy: Switches): boolean {
+  return removedBy.some((name) => !AFTER_ELECTION.includes(name));
+}
+
 /** A section's rules, each followed by its departures. Without `showsDepartures`, only by those that have decided or are removed. */
 export function ruleRows(
   section: RuleSection,
