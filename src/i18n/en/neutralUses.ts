@@ -29,7 +29,7 @@ export const neutralUses: Partial<RuleUseTexts> = {
   ],
   winElection: (use, { self, name }) => [
     use.isWon ? 'elected' : 'no majority',
-    `After a response of term ${use.olderTerm ?? use.term}, ${self} ${use.isWon ? 'won' : 'had not won'} the election for term ${use.term}: ${count(use, false, name)}.`,
+    `After counting a vote${use.tally.rejected.length > 0 ? ' or rejection' : ''} of term ${use.olderTerm ?? use.term}, ${self} ${use.isWon ? 'won' : 'had not won'} the election for term ${use.term}: ${count(use, false, name)}.`,
   ],
   appendSucceeded: ({ follower, acknowledged, matchIndex }, { self, name }) => [
     `matchIndex ${matchIndex}`,

@@ -28,7 +28,7 @@ export const neutralUses: Partial<RuleUseTexts> = {
   ],
   winElection: (use, { self, name }) => [
     use.isWon ? '当选' : '未达多数',
-    `收到任期 ${use.olderTerm ?? use.term} 的响应后，${self} ${use.isWon ? '赢得' : '没有赢得'}任期 ${use.term} 的选举：${count(use, false, name)}。`,
+    `计入任期 ${use.olderTerm ?? use.term} 的一票后，${self} ${use.isWon ? '赢得' : '没有赢得'}任期 ${use.term} 的选举：${count(use, false, name)}。`,
   ],
   appendSucceeded: ({ follower, acknowledged, matchIndex }, { self, name }) => [
     `matchIndex 为 ${matchIndex}`,
