@@ -122,7 +122,8 @@ const switches: Readonly<Record<UnsafeSwitch, SwitchTexts>> = {
   'keep-match-index': {
     title: 'Keep matchIndex when re-elected',
     rule: 'A new leader resets each follower’s matchIndex to 0 (Raft Figure 2).',
-    purpose: 'Another leader may have overwritten entries in between, so the old values count replicas that do not exist.',
+    purpose:
+      'Another leader may have overwritten entries in between, so the logs may no longer match up to the old value. A heartbeat’s commit index is capped only at matchIndex, so the follower would commit a stale entry.',
   },
   'obey-old-leader': {
     title: 'Accept AppendEntries of an older term',
@@ -193,6 +194,7 @@ export const lab = {
   question: 'What is the worst that can happen?',
   verdicts: { unsafe: 'Unsafe', stuck: 'Stuck', harmless: 'Harmless' },
   result: (isCorrect: boolean, verdict: string) => `${isCorrect ? 'Correct:' : 'No, the answer is'} ${verdict.toLowerCase()}.`,
+  whyNeeded: 'Why the original rule is needed: ',
   watchRun: 'Watch it happen',
   watchCost: 'Watch what it costs',
   conflict: (name: string, replaced: string) => `${replaced} is now off, because ${name} changes the same rule.`,

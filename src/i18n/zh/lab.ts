@@ -22,6 +22,7 @@ export const lab: typeof english = {
   question: '最坏会怎样？',
   verdicts: { unsafe: '不安全', stuck: '卡住', harmless: '无害' },
   result: (isCorrect, verdict) => `${isCorrect ? '答对了' : '不对，答案是'}：${verdict}。`,
+  whyNeeded: '为什么需要原来的规则：',
   watchRun: '看看如何发生',
   watchCost: '看看代价',
   conflict: (name, replaced) => `已取消 ${replaced}，因为它和 ${name} 改的是同一条规则。`,
@@ -141,7 +142,8 @@ export const lab: typeof english = {
     'keep-match-index': {
       title: '再次当选时沿用 matchIndex',
       rule: '新 Leader 把各 Follower 的 matchIndex 重置为 0（Raft 图 2）。',
-      purpose: '其间别的 Leader 可能覆盖过日志，旧值会把不存在的副本也算进去。',
+      purpose:
+        '其间别的 Leader 可能覆盖过日志，旧值已不能说明双方日志一致。心跳里的 commit index 只受 matchIndex 限制，Follower 就会提交过时的条目。',
     },
     'obey-old-leader': {
       title: '接受旧任期的 AppendEntries',

@@ -29,7 +29,8 @@ export function VerdictQuestion({ name, onShowRun }: { readonly name: UnsafeSwit
       <p aria-live="polite">
         {answer && (
           <>
-            <b>{texts.result(answer === verdict, texts.verdicts[verdict])}</b> {purpose}
+            <b>{texts.result(answer === verdict, texts.verdicts[verdict])}</b> {verdict !== 'harmless' && texts.whyNeeded}
+            {purpose}
           </>
         )}
       </p>
