@@ -9,7 +9,7 @@ function stallCause(cause: StallCause): string {
   const reason = {
     keptVotes: '它们都还保留着旧任期的投票',
     equalLogs: '两者日志相同，却都要求对方的日志比自己的新',
-    crossedLogs: `两者中 n${a.member} 最后一条日志的任期更大（${a.term} > ${b.term}），而 n${b.member} 的日志更长（${b.index} > ${a.index}）`,
+    crossedLogs: `两者中 n${a.member} 最后一个条目的任期更大（${a.term} > ${b.term}），而 n${b.member} 的日志更长（${b.index} > ${a.index}）`,
   }[cause.type];
   return `n${a.member} 和 n${b.member} 互相拒绝投票，因为${reason}。`;
 }
