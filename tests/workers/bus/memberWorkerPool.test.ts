@@ -135,3 +135,16 @@ it('keeps a member inline if its worker fails during the migration', async () =>
   expect(traceDigest(kernel.hash)).toBe(traceDigest(inline.kernel.hash));
   expect(await Promise.all([1, 2, 3].map((member) => pool.digest(member)))).toEqual(digestsInline(inline));
 });
+
+it('keeps the members inline if the browser refuses to create their workers', async () => {
+  const scenario = freshScenario(3, 1);
+  const [kernel, inline] = [createKernel(scenario), createInlineRun(scenario)];
+  const pool = createMemberPool(() => {
+    throw new DOMException('The operation is insecure.', 'SecurityError');
+  });
+  await runTo(kernel, pool, 1);
+  pool.startWorkers();
+  await runTo(kernel, pool, 3);
+  advanceInline(inline, 3 * SECOND);
+  expect(await Promise.all([1, 2, 3].map(pool.digest))).toEqual(digestsInline(inline));
+});
