@@ -43,7 +43,7 @@ export function guide(policy: string): Plugin {
   };
 }
 
-/** What differs between the guide of a site and that of the single file. */
+/** The head tags, URLs and images of the guide, on a site or in the single file. */
 interface Edition {
   readonly head: string;
   appUrl(query: string): string;

@@ -17,7 +17,7 @@ export const SINGLE_FILE_NAME = 'etcdscope.html';
 const MAX_SIZE = 3_000_000;
 const WORKER_QUERY = /\?worker&url$/;
 const LOADING_STYLE = '#opening { margin: 40vh 24px 0; text-align: center; font: 18px/1.5 system-ui, sans-serif }';
-/** What the file takes over from the site's `index.html`. */
+/** The head tags that are copied from the site's `index.html`. */
 const SHARED_HEAD = /<meta name=[^>]+>|<title>.*<\/title>|<link rel="canonical"[^>]+>/g;
 
 /** @param config what every build of the page's sources needs */

@@ -1,4 +1,4 @@
-/** What the tests need from a browser, and the processes that provide it. */
+/** The browser driver interface, and its child processes. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 

@@ -5,7 +5,7 @@
 import { bytesOfOctets } from '../../base/index.ts';
 import { decodeStrictly } from './decodeText.ts';
 
-/** What a Chinese name in GBK becomes if it is valid UTF-8. */
+/** Matches a GBK name that was wrongly decoded as UTF-8. */
 const TWO_BYTE_RUN = /[\u0080-\u07ff]{2}/;
 /** An accented letter in a word, three letters of one alphabet, or a character of three or more bytes. */
 const UTF8_WORD =

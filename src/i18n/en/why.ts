@@ -20,7 +20,7 @@ export const why = {
     compare: 'Compare without PreVote and CheckQuorum',
   },
   option: (name: string, rule: string) => `${name} is on. ${rule}`,
-  /** What Figure 2 has in place of each effect of an option. */
+  /** Figure 2's behaviour, for each effect of PreVote or CheckQuorum. */
   inFigure2: {
     stepsDown: (members: string) => `Under Figure 2, ${members} would keep leading until a higher term arrived.`,
     requestIgnored: (members: string) =>

@@ -11,7 +11,7 @@ import type { Schedule, ScheduleOperation, ScheduleStep, Target } from './schedu
 /** One operation is drawn from a list; undefined is none. Repeated items are more likely. */
 type Choices = readonly (ScheduleOperation | undefined)[];
 
-/** What a schedule does around each election. */
+/** The cluster sizes of a schedule, and its operations before and after each election. */
 interface RoundMix {
   readonly sizes: readonly number[];
   readonly beforeElection: readonly Choices[];

@@ -66,7 +66,7 @@ export interface WhyStep {
   readonly reason: Reason;
 }
 
-/** What PreVote (`termKept`) or CheckQuorum does to a member, unlike Figure 2. For `requestIgnored`, it is the one that campaigns. */
+/** A departure from Figure 2 due to PreVote (`termKept`) or CheckQuorum. For `requestIgnored`, `member` is the candidate. */
 export interface OptionEffect {
   readonly type: 'stepsDown' | 'requestIgnored' | 'termKept';
   readonly member: number;

@@ -1,4 +1,4 @@
-/** What the loader of the single file (`src/ui/app/singleFile/loader.ts`) hands to the page. */
+/** The global that the single file's loader (`src/ui/app/singleFile/loader.ts`) sets for the page. */
 export interface SingleFile {
   /** The file's own source text, without an assignment. */
   readonly html: string;

@@ -1,4 +1,4 @@
-/** What the site and the single file can do at each kind of address. */
+/** The capabilities of the site and the single file at each kind of address. */
 import { expect, test } from 'vitest';
 import { abilitiesOf } from '../../../src/ui/core/thisCopy.ts';
 
