@@ -1,26 +1,36 @@
 /** Vite plugin that ships the user guide with the page: Markdown files of `docs/` rendered as static HTML, with their pictures. */
-import { readFileSync } from 'node:fs';
-import { extname } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { extname, posix } from 'node:path';
 import { Marked } from 'marked';
 import type { Plugin } from 'vite';
 
 export const GUIDE_FOLDER = 'guide';
 
-/** The guides and the docs that they link to, each with its name in the build. A link to any other doc is rendered as plain text. */
-const PAGES: Readonly<Record<string, string>> = {
-  'guide.md': 'index.html',
-  'guide.zh-CN.md': 'zh-CN.html',
-  'assignments.md': 'assignments.html',
-  'curriculum.md': 'curriculum.html',
-  'embed.md': 'embed.html',
-  'hosting.md': 'hosting.html',
-  'lessons.md': 'lessons.html',
-  'logs.md': 'logs.html',
-  'unsafe-switches.md': 'unsafe-switches.html',
+const DOCS = new URL('../../docs/', import.meta.url);
+const TASK_PAGES = readdirSync(new URL('guide/', DOCS))
+  .filter((file) => file.endsWith('.md'))
+  .map((file) => `guide/${file}`);
+const REFERENCE_PAGES = [
+  'assignments.md',
+  'curriculum.md',
+  'embed.md',
+  'hosting.md',
+  'lessons.md',
+  'logs.md',
+  'unsafe-switches.md',
+];
+const INDEXES = {
+  en: { name: 'index.html', title: 'User guide' },
+  'zh-CN': { name: 'zh-CN.html', title: '使用指南' },
 };
+/** The shipped docs by their path in `docs/`, each with its name in the build. A link to any other doc is rendered as plain text. */
+export const PAGES: ReadonlyMap<string, string> = new Map([
+  ['guide.md', INDEXES.en.name],
+  ['guide.zh-CN.md', INDEXES['zh-CN'].name],
+  ...[...TASK_PAGES, ...REFERENCE_PAGES].map((doc) => [doc, `${posix.basename(doc, '.md')}.html`] as const),
+]);
 /** The address of `npm start`. In the build, a link to it leads to the page beside the guide. */
 const APP_URL = 'http://localhost:23823/';
-const DOCS = new URL('../../docs/', import.meta.url);
 const STYLESHEET = 'guide.css';
 export const GUIDE_STYLE = readFileSync(new URL(STYLESHEET, import.meta.url), 'utf8').replaceAll('\r\n', '\n');
 const CONTENT_TYPES: Readonly<Record<string, string>> = { '.html': 'text/html', '.css': 'text/css', '.png': 'image/png' };
@@ -87,6 +97,11 @@ export function embeddedDocuments(texts: Readonly<Record<string, string>>): Reco
 }
 
 function renderPages(edition: Edition): (readonly [name: string, html: string])[] {
+  return [...PAGES].map(([doc, name]) => [name, renderPage(doc, edition)]);
+}
+
+function renderPage(doc: string, edition: Edition): string {
+  const folder = posix.dirname(doc);
   const markdown = new Marked({
     renderer: {
       heading({ depth, text, tokens }) {
@@ -94,16 +109,14 @@ function renderPages(edition: Edition): (readonly [name: string, html: string])[
       },
       link({ href, tokens }) {
         const text = this.parser.parseInline(tokens);
-        const target = builtTarget(href, edition);
+        const target = builtTarget(href, folder, edition);
         return target === undefined ? text : `<a href="${escapeHtml(target)}">${text}</a>`;
       },
-      image: ({ href, text }) => edition.image(href, text),
+      image: ({ href, text }) => edition.image(posix.join(folder, href), text),
     },
   });
-  return Object.entries(PAGES).map(([doc, name]) => {
-    const body = markdown.parse(readFileSync(new URL(doc, DOCS), 'utf8'), { async: false });
-    return [name, htmlPage(body, doc.includes('zh-CN') ? 'zh-CN' : 'en', edition)];
-  });
+  const body = markdown.parse(readFileSync(new URL(doc, DOCS), 'utf8'), { async: false });
+  return htmlPage(body, doc.includes('zh-CN') ? 'zh-CN' : 'en', edition);
 }
 
 function escapeHtml(text: string): string {
@@ -119,15 +132,16 @@ function slugOf(heading: string): string {
 }
 
 /** Undefined if the build does not contain the link's target. */
-function builtTarget(href: string, edition: Edition): string | undefined {
+function builtTarget(href: string, folder: string, edition: Edition): string | undefined {
   if (href.startsWith(APP_URL)) return edition.appUrl(href.slice(APP_URL.length));
   if (/^(#|https?:)/.test(href)) return href;
   const [doc = ''] = href.split('#');
-  const page = PAGES[doc];
+  const page = PAGES.get(posix.join(folder, doc));
   return page && edition.pageUrl(page) + href.slice(doc.length);
 }
 
-function htmlPage(body: string, language: string, edition: Edition): string {
+function htmlPage(body: string, language: keyof typeof INDEXES, edition: Edition): string {
+  const index = INDEXES[language];
   return `<!doctype html>
 <html lang="${language}">
 <head>
@@ -137,7 +151,7 @@ ${edition.head}
 <title>${/<h1[^>]*>(.*?)<\/h1>/.exec(body)?.[1]} · etcdscope</title>
 </head>
 <body>
-<nav><a href="${edition.appUrl('')}">etcdscope</a></nav>
+<nav><a href="${edition.appUrl('')}">etcdscope</a> · <a href="${edition.pageUrl(index.name)}">${index.title}</a></nav>
 <main>
 ${body}</main>
 </body>

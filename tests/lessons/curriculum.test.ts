@@ -1,21 +1,13 @@
 /** docs/curriculum.md lists exactly the catalog, and the paths through the course are consistent. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { ENGLISH, labMessages } from '../../src/i18n/index.ts';
-import {
-  CHAPTERS,
-  DRILLS,
-  LESSONS,
-  lessonAfter,
-  lessonNumber,
-  lessonsOf,
-  PATH_IDS,
-  PATHS,
-  SCENES,
-} from '../../src/lessons/index.ts';
+import { DRILLS, LESSONS, lessonAfter, lessonNumber, lessonsOf, PATH_IDS, PATHS, SCENES } from '../../src/lessons/index.ts';
 import { UNSAFE_SWITCHES } from '../../src/sim/index.ts';
+import { CLUSTER_PRESETS } from '../../src/sim/run/clusterKind.ts';
 
-const PAGE = readFileSync(new URL('../../docs/curriculum.md', import.meta.url), 'utf8');
+const read = (doc: string) => readFileSync(new URL(`../../docs/${doc}`, import.meta.url), 'utf8');
+const PAGE = read('curriculum.md');
+const SWITCHES_PAGE = read('unsafe-switches.md');
 const linkTo = (kind: string, id: string, text: string) => `[${text}](http://localhost:23823/?${kind}=${id})`;
 const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
 
@@ -25,19 +17,15 @@ function rowsOf(heading: string): readonly (readonly string[])[] {
   return [...section.matchAll(/^\| (.*) \|$/gm)].slice(2).map(([, row = '']) => row.split(' | '));
 }
 
-it('lists the lessons of each chapter, the drills, the scenes and the switches', () => {
-  for (const [i, { en }] of CHAPTERS.entries()) {
-    const lessons = LESSONS.filter(({ chapter }) => chapter === i + 1);
-    expect(rowsOf(`Chapter ${i + 1}: ${en}`)).toEqual(
-      lessons.map(({ id, title, minutes }) => [`${lessonNumber(id)}`, linkTo('lesson', id, title.en), title.zh, `${minutes}`]),
-    );
-  }
+it('lists the lessons, the drills, the scenes and the switches', () => {
+  expect(rowsOf('Lessons')).toEqual(
+    LESSONS.map(({ id, title, minutes }) => [`${lessonNumber(id)}`, linkTo('lesson', id, title.en), title.zh, `${minutes}`]),
+  );
   expect(rowsOf('Incident drills').map((row) => row.slice(0, -1))).toEqual(
     DRILLS.map(({ id, title, minutes }) => [linkTo('drill', id, title.en), title.zh, `${minutes}`]),
   );
-  expect(rowsOf('Scenes').map(([link]) => link)).toEqual(SCENES.map(({ id, title }) => linkTo('scene', id, title.en)));
-  const { switches } = labMessages(ENGLISH);
-  expect(rowsOf('Lab switches').map(([link]) => link)).toEqual(UNSAFE_SWITCHES.map((id) => linkTo('lab', id, switches[id].title)));
+  expect(PAGE.match(/(?<=^- ).*/gm)).toEqual(SCENES.map(({ id, title }) => linkTo('scene', id, title.en)));
+  expect(SWITCHES_PAGE.match(/(?<=^\| )\[\S+/gm)).toEqual(UNSAFE_SWITCHES.map((id) => linkTo('lab', id, `\`${id}\``)));
 });
 
 it('lists each path with its lessons and minutes', () => {
@@ -53,9 +41,10 @@ it('lists each path with its lessons and minutes', () => {
 it.each(['Lecture 1: Raft', 'Lecture 2: etcd'])('fills 90 minutes with what the catalog has: %s', (heading) => {
   const rows = rowsOf(heading);
   expect(sum(rows.map(([minutes]) => Number(minutes)))).toBe(90);
-  const catalog = PAGE.slice(0, PAGE.indexOf('## Two lectures'));
+  const presets = CLUSTER_PRESETS.map((id) => linkTo('preset', id, id));
+  const catalog = [PAGE.slice(0, PAGE.indexOf('## Two lectures')), SWITCHES_PAGE, ...presets].join('\n');
   for (const [minutes, content = ''] of rows) {
-    for (const [url] of content.matchAll(/\(http[^)]+\)/g)) expect(catalog).toContain(url);
+    for (const [url] of content.matchAll(/\(http[^)]+(?<!\?practice=\d)\)/g)) expect(catalog).toContain(url);
     const timed = [...LESSONS, ...DRILLS].filter(({ id }) => content.includes(`=${id})`));
     expect(Number(minutes), content).toBeGreaterThanOrEqual(sum(timed.map((each) => each.minutes)));
   }

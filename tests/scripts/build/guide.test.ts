@@ -1,27 +1,33 @@
 // The user guide as the build ships it, and the agreement of the English and Chinese docs.
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { GUIDE_FOLDER, guideFiles } from '../../../scripts/build/guidePlugin.ts';
+import { GUIDE_FOLDER, guideFiles, PAGES } from '../../../scripts/build/guidePlugin.ts';
 import { legend as english } from '../../../src/i18n/en/legend.ts';
 import { legend as chinese } from '../../../src/i18n/zh/legend.ts';
 
 const matches = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, match = '']) => match);
 const read = (file: string) => readFileSync(file, 'utf8');
 const LINK = /\]\(([^)]+)\)/g;
+const TASK_PAGES = [...PAGES].filter(([doc]) => doc.startsWith('guide/'));
+const TASK_NAMES = new Set(TASK_PAGES.map(([doc]) => `docs/${doc.replace(/\..*/, '')}`));
 
 test('the help links to the built guides, whose links, anchors and pictures all resolve', { tags: ['long'] }, () => {
   const files = guideFiles("default-src 'self'");
-  for (const [{ guideUrl }, doc, language] of [
-    [english, 'docs/guide.md', 'en'],
-    [chinese, 'docs/guide.zh-CN.md', 'zh-CN'],
+  expect(new Set(PAGES.values()).size).toBe(PAGES.size);
+  for (const [{ guideUrl }, language] of [
+    [english, 'en'],
+    [chinese, 'zh-CN'],
   ] as const) {
     const html = String(files.get(guideUrl.replace(`${GUIDE_FOLDER}/`, '')));
     expect(html).toContain(`<html lang="${language}">`);
     expect(html).toContain(`content="default-src 'self'"`);
-    expect(matches(html, /<main>(.*)/gs).flatMap((main) => matches(main, /href="([^"]+)"/g))).toHaveLength(
-      matches(read(doc), LINK).length,
-    );
+    for (const [doc, name] of TASK_PAGES.filter(([doc]) => doc.includes('zh-CN') === (language === 'zh-CN'))) {
+      expect(html).toContain(`href="${name}"`);
+      const [nav, main = ''] = String(files.get(name)).split('<main>');
+      expect(nav).toContain(`href="${basename(guideUrl)}"`);
+      expect(matches(main, /href="([^"]+)"/g), doc).toHaveLength(matches(read(`docs/${doc}`), LINK).length);
+    }
   }
   for (const [name, html] of files) {
     if (!name.endsWith('.html')) continue;
@@ -33,7 +39,7 @@ test('the help links to the built guides, whose links, anchors and pictures all 
   }
 });
 
-test.each(['README', 'docs/guide'])(
+test.each(['README', 'docs/guide', ...TASK_NAMES])(
   '%s has the same outline and pictures in both languages, and links to existing files',
   (name) => {
     const [en, zh] = [read(`${name}.md`), read(`${name}.zh-CN.md`)];
