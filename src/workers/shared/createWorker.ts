@@ -16,12 +16,12 @@ let ownScriptUrl: string | undefined;
 /** Starts this worker's own script again. From file://, Chromium allows only a blob that the worker has made, and WebKit only a data URL. */
 export function createNestedWorker(name: string): Worker {
   if (typeof etcdscopeWorkerScript === 'undefined') return createWorker(location.href, name);
-  const source = `(${etcdscopeWorkerScript})()`;
-  ownScriptUrl ??= URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
+  const source = (): string => `(${etcdscopeWorkerScript})()`;
+  ownScriptUrl ??= URL.createObjectURL(new Blob([source()], { type: 'text/javascript' }));
   try {
     return createWorker(ownScriptUrl, name);
   } catch {
-    ownScriptUrl = `data:text/javascript;charset=utf-8,${encodeURIComponent(source)}`;
+    ownScriptUrl = `data:text/javascript;charset=utf-8,${encodeURIComponent(source())}`;
     return createWorker(ownScriptUrl, name);
   }
 }
