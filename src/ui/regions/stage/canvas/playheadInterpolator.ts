@@ -48,7 +48,7 @@ export function createPlayheadInterpolator(): PlayheadInterpolator {
       const sinceUpdateMs = Math.min(MAX_EXTRAPOLATION_MS, nowMs - last.nowMs);
       const targetTime = last.time + speed * (sinceUpdateMs - intervalMs);
       const next = shown.time + speed * (nowMs - shown.nowMs);
-      // Never isMoving backwards, nor past both the last update and the extrapolated time.
+      // Never moves backwards, nor past both the last update and the extrapolated time.
       const corrected = Math.max(
         shown.time,
         Math.min(next + (targetTime - next) * CORRECTION_RATE, Math.max(targetTime, last.time)),
