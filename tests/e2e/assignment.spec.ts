@@ -15,7 +15,7 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
   await slowDownPlayback(page);
   await openUnseeded(page);
   const link = await test.step('the teacher makes the link', async () => {
-    await chooseMenuItem(page, 'learn', 'assignments');
+    await chooseMenuItem(page, 'teach', 'assignments');
     await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
     await page.getByText('Lessons and their challenges').click();
     await page.getByRole('checkbox', { name: /\d\. The leader crashes/ }).check();
@@ -108,7 +108,7 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
 
 test('exercises are drawn from a name that stays fixed, and their first answers are graded', async ({ page }) => {
   await openUnseeded(page);
-  await chooseMenuItem(page, 'learn', 'assignments');
+  await chooseMenuItem(page, 'teach', 'assignments');
   await page.getByRole('textbox', { name: 'Title' }).fill('Votes');
   await page.getByText('Practice exercises').click();
   await page.getByRole('checkbox', { name: 'Granting a vote' }).check();

@@ -186,7 +186,7 @@ test('the draft of an assignment keeps the changes of both tabs', async ({ page,
   const other = await context.newPage();
   for (const tab of [page, other]) {
     await openUnseeded(tab);
-    await chooseMenuItem(tab, 'learn', 'assignments');
+    await chooseMenuItem(tab, 'teach', 'assignments');
     await tab.getByText('Lessons and their challenges').click();
   }
   await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');

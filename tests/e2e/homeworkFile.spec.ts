@@ -36,7 +36,7 @@ test('homework in one file', async ({ page }) => {
   });
 
   const { first, second } = await test.step('the teacher sets two assignments', async () => {
-    await chooseMenuItem(page, 'learn', 'assignments');
+    await chooseMenuItem(page, 'teach', 'assignments');
     await page.getByText('Your own questions').click();
     await button(page, 'Add a question').click();
     await page.getByRole('textbox', { name: 'Question 1' }).fill('Is 2 of 4 a quorum?');

@@ -128,9 +128,6 @@ for (const language of ['en', 'zh'] as const) {
 test('in presentation mode', async ({ page }) => {
   await recordCanvasFonts(page);
   await openPage(page, { presentation: true });
-  await page.locator('[data-menu="view"] > button').click();
-  await expect(page.getByRole('menuitemradio').last(), 'the View menu fits').toBeInViewport({ ratio: 1 });
-  await page.keyboard.press('Escape');
   await partitionAndElect(page);
   await expectLayoutAt(page, 'a partition', [DESKTOP, LARGE]);
   await openConsole(page);

@@ -58,7 +58,7 @@ test('the log editor judges the logs of a link as they are edited, keeps them, a
   await test.step('the rows outlast the dialog, and start a run', async () => {
     const text = await rows.inputValue();
     await page.keyboard.press('Escape');
-    await chooseMenuItem(page, 'cluster', 'logEditor');
+    await chooseMenuItem(page, 'teach', 'logEditor');
     await expect(rows).toHaveValue(text);
     await run.click();
     await ready(page);

@@ -22,19 +22,20 @@ export async function switchLanguage(page: Page, to: Language): Promise<void> {
 
 // The top bar's menus
 
-type MenuName = 'cluster' | 'learn' | 'runs' | 'view' | 'more';
+type MenuName = 'cluster' | 'learn' | 'teach' | 'runs' | 'view' | 'more';
 
 export const menuButton = (page: Page, menu: MenuName) => page.locator(`[data-menu="${menu}"] > button`);
 /** @param id of a row in src/ui/app/commands/commandTable.ts */
 export const menuItem = (page: Page, id: string) => page.locator(`[data-choice="${id}"]`);
 
-export async function chooseMenuItem(page: Page, menu: MenuName, id: string): Promise<void> {
+/** @param path the ids of any submenus, then that of the item */
+export async function chooseMenuItem(page: Page, menu: MenuName, ...path: readonly string[]): Promise<void> {
   await menuButton(page, menu).click();
-  await menuItem(page, id).click();
+  for (const id of path) await menuItem(page, id).click();
 }
 
-export const openClassSetup = (page: Page) => chooseMenuItem(page, 'learn', 'class');
-export const chooseClusterSize = (page: Page, members: number) => chooseMenuItem(page, 'cluster', String(members));
+export const openClassSetup = (page: Page) => chooseMenuItem(page, 'teach', 'class');
+export const chooseClusterSize = (page: Page, members: number) => chooseMenuItem(page, 'cluster', 'size', String(members));
 export const openLastScene = (page: Page) => chooseMenuItem(page, 'learn', 'fullStore');
 export const connectRealClients = (page: Page) => chooseMenuItem(page, 'cluster', 'outside');
 

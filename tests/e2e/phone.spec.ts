@@ -57,13 +57,16 @@ test('the stage, the tabs and the menu', async ({ page }) => {
   await test.step('the ⋯ menu holds language, theme and help', async () => {
     await page.getByRole('button', { name: 'More' }).tap();
     const menu = page.getByRole('menu', { name: 'More' });
-    await menu.getByRole('menuitemradio', { name: '中文' }).tap();
+    await menu.getByRole('menuitem', { name: 'Language' }).tap();
+    await page.getByRole('menuitemradio', { name: '中文' }).tap();
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     await expect(page.getByRole('tab')).toContainText(['集群图']);
     await page.getByRole('button', { name: '更多' }).tap();
+    await page.getByRole('menuitem', { name: '语言' }).tap();
     await page.getByRole('menuitemradio', { name: 'English' }).tap();
     await expect(page.locator('html')).toHaveAttribute('lang', 'en');
     await page.getByRole('button', { name: 'More' }).tap();
+    await page.getByRole('menuitem', { name: 'Theme' }).tap();
     await page.getByRole('menuitemradio', { name: 'Dark' }).tap();
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
     await page.getByRole('button', { name: 'More' }).tap();

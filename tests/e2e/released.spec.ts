@@ -111,7 +111,7 @@ test('4eb0599c: an assignment continues with its answers and its attempt; the dr
   });
 
   await test.step('the draft and the path', async () => {
-    await chooseMenuItem(page, 'learn', 'assignments');
+    await chooseMenuItem(page, 'teach', 'assignments');
     await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue('Week 4 草稿');
     await expect(page.getByText(/^3 tasks/)).toBeVisible();
     await page.keyboard.press('Escape');
@@ -147,7 +147,7 @@ test('ba615d7e: figure questions, exercises, the log editor and practice continu
   });
 
   await test.step('the draft gives the same assignment', async () => {
-    await chooseMenuItem(page, 'learn', 'assignments');
+    await chooseMenuItem(page, 'teach', 'assignments');
     await button('Create link').click();
     const [download] = await Promise.all([page.waitForEvent('download'), button('Save as file').click()]);
     expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toEqual(jsonOf('ba615d7e/assignment.json'));
@@ -155,7 +155,7 @@ test('ba615d7e: figure questions, exercises, the log editor and practice continu
 
   await test.step('the log editor has its rows and its Undo', async () => {
     await openWithStorage(page, 'ba615d7e/storage-in-practice.json', true);
-    await chooseMenuItem(page, 'cluster', 'logEditor');
+    await chooseMenuItem(page, 'teach', 'logEditor');
     const rows = page.getByRole('textbox', { name: 'Logs as text' });
     await expect(rows).toHaveValue('甲: 1(x=3) 2\n乙: 1(x=3)\n丙: -\nterm=4');
     for (const earlier of ['1 1 2\n1 1\n1 3', 'S1: 1 1 2\nS2: 1 1\nS3: 1 3']) {

@@ -36,7 +36,7 @@ export const assignments = {
   checkRight: 'Check the box of the right answer.',
   checkAllRight: 'Check the box of every right answer. Students must choose exactly these.',
   figureQuestions: 'Questions about logs',
-  howToAddFigure: 'Enter logs in the log editor, in the Cluster menu, and press Add to assignment. The right answers are computed.',
+  howToAddFigure: 'Enter logs in the log editor, in the Teach menu, and press Add to assignment. The right answers are computed.',
   openLogEditor: 'Open the log editor',
   figureHint:
     'Asking who can win or what is safe suggests that the logs can occur. To avoid that hint, ask “Can these logs occur?” about separate figures.',

@@ -2,6 +2,7 @@
 export const topbar = {
   cluster: 'Cluster',
   learn: 'Learn',
+  teach: 'Teach',
   runs: 'Runs',
   view: 'View',
   search: 'Search',

@@ -36,7 +36,7 @@ export const assignments: typeof english = {
   checkRight: '请勾选正确答案。',
   checkAllRight: '请勾选所有正确答案。学生多选、少选均不得分。',
   figureQuestions: '日志分析题',
-  howToAddFigure: '在“集群”菜单的日志编辑器中输入日志，再点“加入作业”。正确答案会自动算出。',
+  howToAddFigure: '在“教学”菜单的日志编辑器中输入日志，再点“加入作业”。正确答案会自动算出。',
   openLogEditor: '打开日志编辑器',
   figureHint: '问“谁能当选”或“哪些条目安全”，会暗示这组日志可能出现。如需避免，请另用一组日志出“能否出现”这道题。',
   rightAnswers: (answers) => `正确答案：${answers.join('、')}`,

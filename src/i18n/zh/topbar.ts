@@ -4,6 +4,7 @@ import type { topbar as english } from '../en/topbar.ts';
 export const topbar: typeof english = {
   cluster: '集群',
   learn: '学习',
+  teach: '教学',
   runs: '运行记录',
   view: '视图',
   search: '搜索',

@@ -29,7 +29,7 @@ const { etcd, paper } = PRESET_FIELDS;
 function openApp(kind: KindFields) {
   const start: StartRun = (members, _restored, fields) => openInlineRun(freshRunSetup(members, 1, 0, fields).scenario, [], 1);
   const app = createAppServices(document.documentElement, createSettings(undefined), start(1, undefined, kind), start);
-  const items = () => menuItemsOf('cluster', { app, language: 'en', messages: ENGLISH });
+  const items = () => menuItemsOf('cluster', { app, language: 'en', messages: ENGLISH }).flatMap((item) => item.submenu ?? item);
   return {
     app,
     chosen: () => items().flatMap(({ id, chosen }) => (chosen === true ? id : [])),

@@ -18,6 +18,7 @@ import { chooseFile } from '../../components/chooseFile.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
+import { PANEL_KEYS } from '../../core/stores/panels.ts';
 import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
 import { DOCK_TABS, isDockTabVisible, MAXIMIZABLE_REGIONS } from '../../core/stores/workbench.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
@@ -55,12 +56,16 @@ const cluster: CommandGroup = (context) => {
       })),
     ),
     ...section(text.newCluster, [
-      ...CLUSTER_SIZES.map((size) => ({
-        id: String(size),
-        text: chrome.scene(size),
-        chosen: size === members,
-        run: () => resetCluster(app, size),
-      })),
+      submenu(
+        'size',
+        text.size,
+        CLUSTER_SIZES.map((size) => ({
+          id: String(size),
+          text: chrome.scene(size),
+          chosen: size === members,
+          run: () => resetCluster(app, size),
+        })),
+      ),
       { id: 'reset', text: chrome.reset, run: () => resetCluster(app, members) },
       {
         id: 'clusterSettings',
@@ -69,23 +74,17 @@ const cluster: CommandGroup = (context) => {
         run: () => app.overlay.getState().open('clusterSettings'),
       },
       { id: 'restore', text: messages.snapshotRestore.choose, run: () => openFile(app) },
-      !isInAssignment(app) && {
-        id: 'logEditor',
-        text: text.logEditor,
-        note: text.logEditorNote,
-        run: () => app.overlay.getState().open('logEditor'),
-      },
     ]),
-    ...section(text.membership, [
-      { id: 'addLearner', text: stage.addLearner, note, run: () => actions.addMember(true) },
-      { id: 'addMember', text: stage.addMember, note, run: () => actions.addMember(false) },
-      ...MEMBER_CHANGES.map((id) => {
-        const submenu = memberCommands(context, id);
-        return submenu.length > 0 && { id, text: text.memberChanges[id], submenu };
-      }),
+    ...section(text.thisCluster, [
+      submenu('membership', text.membership, [
+        { id: 'addLearner', text: stage.addLearner, note, run: () => actions.addMember(true) },
+        { id: 'addMember', text: stage.addMember, note, run: () => actions.addMember(false) },
+        ...MEMBER_CHANGES.map((id) => submenu(id, text.memberChanges[id], memberCommands(context, id))),
+      ]),
+      chaos(context),
+      workload(context),
+      thisCopy().isSite && realClients(context),
     ]),
-    ...section(chrome.faults, [chaos(context)]),
-    ...section(text.clients, [workload(context), thisCopy().isSite && realClients(context)]),
   ];
 };
 
@@ -103,19 +102,6 @@ const learn: CommandGroup = ({ app, language, messages }) => [
     ...messages.topbar.labCommand,
     run: () => app.overlay.getState().open('lab'),
   },
-  {
-    id: 'assignments',
-    text: commandMessages(messages).assignments,
-    note: commandMessages(messages).assignmentsNote,
-    run: () => app.overlay.getState().open('assignments'),
-  },
-  {
-    id: 'grade',
-    text: commandMessages(messages).grade,
-    run: async () => (await import('../../learn/assignments/grading/openGrading.ts')).openGrading(app),
-  },
-  !isPhone(app) &&
-    !isInAssignment(app) && { id: 'class', text: messages.chrome.classMode, run: () => app.overlay.getState().open('startClass') },
   ...section(
     commandMessages(messages).scenes,
     SCENES.map((scene) => ({
@@ -126,6 +112,31 @@ const learn: CommandGroup = ({ app, language, messages }) => [
     })),
   ),
 ];
+
+const teach: CommandGroup = ({ app, messages }) => {
+  const { chrome } = messages;
+  const text = commandMessages(messages);
+  const { open } = app.overlay.getState();
+  const { isPresentationMode, setPresentationMode } = app.settings.getState();
+  return [
+    !isPhone(app) && {
+      id: 'presentationMode',
+      text: chrome.presentationMode,
+      chosen: isPresentationMode,
+      isToggle: true,
+      run: () => setPresentationMode(!isPresentationMode),
+    },
+    !isPhone(app) && !isInAssignment(app) && { id: 'class', text: chrome.classMode, run: () => open('startClass') },
+    { id: 'rules', text: text.rulesPanel, keys: PANEL_KEYS.rules, run: () => app.showPanel('rules') },
+    !isInAssignment(app) && { id: 'logEditor', text: text.logEditor, note: text.logEditorNote, run: () => open('logEditor') },
+    { id: 'assignments', text: text.assignments, note: text.assignmentsNote, run: () => open('assignments') },
+    {
+      id: 'grade',
+      text: text.grade,
+      run: async () => (await import('../../learn/assignments/grading/openGrading.ts')).openGrading(app),
+    },
+  ];
+};
 
 const runs: CommandGroup = ({ app, messages }) => {
   const { persistence } = messages;
@@ -149,7 +160,7 @@ const runs: CommandGroup = ({ app, messages }) => {
       text: run.state().annotations.challenge === undefined ? text.setGoal : text.editGoal,
       run: () => open('goal'),
     },
-    ...section(text.compare, [
+    submenu('compare', text.compare, [
       { id: 'compareSaved', text: text.compareSaved, note: text.compareSavedNote, run: () => open('savedRuns') },
       ...[...names].map(
         ([id, name]) =>
@@ -186,17 +197,10 @@ const runs: CommandGroup = ({ app, messages }) => {
 const view: CommandGroup = (context) => {
   const { app, messages } = context;
   const { chrome } = messages;
-  const { theme, isPresentationMode, language, setTheme, setPresentationMode, setLanguage } = app.settings.getState();
+  const { theme, language, setTheme, setLanguage } = app.settings.getState();
   const { showsMessageLabels, setShowsMessageLabels } = app.settings.getState();
   const { showsProgress, setShowsProgress } = app.workbench.getState();
   return [
-    !isPhone(app) && {
-      id: 'presentationMode',
-      text: chrome.presentationMode,
-      chosen: isPresentationMode,
-      isToggle: true,
-      run: () => setPresentationMode(!isPresentationMode),
-    },
     {
       id: 'messageLabels',
       text: commandMessages(messages).messageLabels,
@@ -211,15 +215,17 @@ const view: CommandGroup = (context) => {
       isToggle: true,
       run: () => setShowsProgress(!showsProgress),
     },
-    ...section(commandMessages(messages).layout, isPhone(app) ? [] : layout(context)),
-    ...section(
+    submenu(
+      'theme',
       chrome.theme,
       THEMES.map((id) => ({ id, text: chrome.themes[id], chosen: id === theme, run: () => setTheme(id) })),
     ),
-    ...section(
+    submenu(
+      'language',
       chrome.language,
       LANGUAGES.map(({ language: id, name }) => ({ id, text: name, chosen: id === language, run: () => setLanguage(id) })),
     ),
+    ...section(commandMessages(messages).layout, isPhone(app) ? [] : layout(context)),
   ];
 };
 
@@ -280,13 +286,20 @@ const page: CommandGroup = ({ app, messages }) => [
 const more: CommandGroup = (context) => [
   { id: 'search', text: context.messages.topbar.search, run: () => context.app.overlay.getState().open('palette', { query: '' }) },
   ...page(context),
-  ...view(context),
+  ...section(context.messages.topbar.teach, teach(context)),
+  ...section(context.messages.topbar.view, view(context)),
 ];
 
-export const MENUS = { cluster, learn, runs, view, speed, page, more };
+export const MENUS = { cluster, learn, teach, runs, view, speed, page, more };
 
 function section(name: string, rows: ReturnType<CommandGroup>): ReturnType<CommandGroup> {
   return rows.map((row) => row && { ...row, section: name });
+}
+
+/** An empty submenu is left out. */
+function submenu(id: string, text: string, rows: ReturnType<CommandGroup>): PageCommand | false {
+  const commands = rows.filter((row) => row !== false);
+  return commands.length > 0 && { id, text, submenu: commands };
 }
 
 function isInAssignment({ runs }: AppServices): boolean {

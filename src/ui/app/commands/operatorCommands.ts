@@ -2,14 +2,15 @@
 import { isOperatorView } from '../../core/operatorView.ts';
 import { type CommandGroup, commandsOf, type PageCommand, type PageCommandContext } from './command.ts';
 
-const VIEW = /^(presentationMode|light|dark|black|system|en|zh|search|send|help)$/;
+const VIEW_AND_TEACH = /^(theme|language|search|send|help|presentationMode|class|assignments|grade)$/;
 
-/** The ids of the rows that stay, by the id of their menu or palette group. */
+/** The ids of the rows that stay, with their submenus, by the id of their menu or palette group. */
 const OFFERED: Readonly<Record<string, RegExp>> = {
-  cluster: /^(\d+|reset|restore)$/,
+  cluster: /^(size|reset|restore)$/,
   runs: /^(save|library|open|openLink|backToMyRun|goBack)$/,
-  view: VIEW,
-  more: VIEW,
+  teach: VIEW_AND_TEACH,
+  view: VIEW_AND_TEACH,
+  more: VIEW_AND_TEACH,
   ...Object.fromEntries(
     ['learn', 'page', 'playback', 'speed', 'lessons', 'exhibits', 'glossary', 'tutorial'].map((id) => [id, /./]),
   ),

@@ -44,10 +44,11 @@ const playback: CommandGroup = ({ app, messages }) => {
   ];
 };
 
+/** The Rules panel is a row of the Teach menu. */
 const panels: CommandGroup = ({ app, messages }) =>
-  PANELS.map((id) => ({
+  PANELS.filter((id) => id !== 'rules').map((id) => ({
     id,
-    text: id === 'rules' ? commandMessages(messages).rulesPanel : messages.panels.names[id],
+    text: messages.panels.names[id],
     ...(id === 'inspector' && { note: messages.panels.why }),
     keys: PANEL_KEYS[id],
     run: () => app.showPanel(id),
@@ -85,6 +86,7 @@ function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: s
     learn: [topbar.learn, MENUS.learn],
     quickActions: [groups.quickActions, quickActionCommands],
     page: [groups.page, MENUS.page],
+    teach: [topbar.teach, MENUS.teach],
     view: [topbar.view, MENUS.view],
     runs: [topbar.runs, MENUS.runs],
     cluster: [topbar.cluster, MENUS.cluster],
@@ -117,10 +119,16 @@ export function paletteEntries(page: PageCommandContext, others: readonly PageCo
   });
 }
 
+/** Replaces a submenu with its rows, which its label also finds. */
+function withoutSubmenus(command: PageCommand): readonly PageCommand[] {
+  const section = `${command.section ?? ''} ${command.text}`.trim();
+  return command.submenu?.flatMap((row) => withoutSubmenus({ section, ...row })) ?? [command];
+}
+
 function rowsOf(context: PageCommandContext): ReadonlyMap<string, Pick<PaletteEntry, 'command' | 'group'>> {
   const rows = Object.entries(groupsOf(context.messages)).flatMap(([groupId, [group, definition]]) =>
     offeredCommands(groupId, definition, context)
-      .flatMap((command) => command.submenu ?? [command])
+      .flatMap(withoutSubmenus)
       .map((command) => [`${groupId}/${command.id}`, { command, group }] as const),
   );
   // The Cluster menu repeats some commands of the members.

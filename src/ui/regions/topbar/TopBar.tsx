@@ -1,4 +1,4 @@
-/** The top bar: the Cluster, Learn and Runs menus, playback controls, search, Share, the View menu, language and help. */
+/** The top bar: the Cluster, Learn, Teach and Runs menus, playback controls, search, Share, the View menu, language and help. */
 
 import { LANGUAGES } from '../../../i18n/index.ts';
 import { reconfigAllowedAt } from '../../../view/index.ts';
@@ -35,6 +35,7 @@ export function TopBar() {
         <h1 className={styles.brand}>etcdscope</h1>
         <ClusterMenu />
         <CommandMenu menu="learn" name="learn" label={topbar.learn} button={<MenuLabel text={topbar.learn} />} />
+        {!phone && <CommandMenu menu="teach" name="teach" label={topbar.teach} button={<MenuLabel text={topbar.teach} />} />}
         <CommandMenu menu="runs" name="runs" label={topbar.runs} button={<MenuLabel text={topbar.runs} />} />
       </div>
       {!phone && (

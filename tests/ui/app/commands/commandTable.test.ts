@@ -11,6 +11,7 @@ import { paletteEntries } from '../../../../src/ui/app/commands/paletteEntries.t
 import { search } from '../../../../src/ui/app/commands/search.ts';
 import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
+import type { MenuItem } from '../../../../src/ui/core/menuItem.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { resetCluster } from '../../../../src/ui/session/replaceRun.ts';
 import { createSceneRun } from '../../inlineRun.ts';
@@ -23,14 +24,15 @@ function createApp(): AppServices {
 
 const english = (app: AppServices) => ({ app, language: 'en', messages: ENGLISH }) as const;
 const chinese = (app: AppServices) => ({ app, language: 'zh', messages: zh }) as const;
+const leavesOf = (item: MenuItem): readonly MenuItem[] => item.submenu?.flatMap(leavesOf) ?? [item];
 
 describe('the command table', { tags: 'long' }, () => {
   it('offers every menu item, lesson and scene in the palette, once and in both languages', () => {
     const app = createApp();
     const entries = paletteEntries(english(app), [chinese(app)]);
-    const items = (['cluster', 'learn', 'runs', 'view', 'speed', 'page'] as const)
+    const items = (['cluster', 'learn', 'teach', 'runs', 'view', 'speed', 'page'] as const)
       .flatMap((menu) => menuItemsOf(menu, english(app)))
-      .flatMap((item) => item.submenu ?? [item]);
+      .flatMap(leavesOf);
     for (const { text } of items)
       expect(
         entries.filter(({ command }) => command.run && command.text === text),
@@ -52,7 +54,8 @@ describe('the command table', { tags: 'long' }, () => {
       'cut n1 n4': 'links/cut-n1-n4',
       dark: 'view/dark',
       深色主题: 'view/dark',
-      projector: 'view/presentationMode',
+      projector: 'teach/presentationMode',
+      homework: 'teach/assignments',
       中文: 'view/zh',
       share: 'page/send',
       tutorial: 'learn/tutorial',
@@ -63,10 +66,10 @@ describe('the command table', { tags: 'long' }, () => {
       timeline: 'view/timeline',
       'maximize log': 'view/maximize-log',
       leases: 'panels/leases',
-      rules: 'panels/rules',
-      'Figure 2': 'panels/rules',
-      '图 2': 'panels/rules',
-      图2: 'panels/rules',
+      rules: 'teach/rules',
+      'Figure 2': 'teach/rules',
+      '图 2': 'teach/rules',
+      图2: 'teach/rules',
       partition: 'quickActions/split',
     };
     for (const entries of [paletteEntries(english(app), [chinese(app)]), paletteEntries(chinese(app), [english(app)])]) {
@@ -96,11 +99,11 @@ describe('the command table', { tags: 'long' }, () => {
 
   it('gives a menu its state, a heading for each section, and only the rows that apply', () => {
     const app = createApp();
-    const view = () => menuItemsOf('view', english(app));
+    const view = () => menuItemsOf('view', english(app)).flatMap(leavesOf);
     const runIds = () => menuItemsOf('runs', english(app)).map(({ id }) => id);
     for (const { id, choose } of view()) if (id === 'black' || id === 'timeline') choose();
-    expect(view().flatMap(({ id, chosen }) => (chosen === true ? id : []))).toEqual(['messageLabels', 'timeline', 'black', 'en']);
-    expect(view().flatMap(({ id, heading }) => (heading === undefined ? [] : id))).toEqual(['console', 'light', 'en']);
+    expect(view().flatMap(({ id, chosen }) => (chosen === true ? id : []))).toEqual(['messageLabels', 'black', 'en', 'timeline']);
+    expect(view().flatMap(({ id, heading }) => (heading === undefined ? [] : id))).toEqual(['console']);
     expect(runIds()).not.toContain('goBack');
     resetCluster(app, 1);
     expect(runIds()).toContain('goBack');

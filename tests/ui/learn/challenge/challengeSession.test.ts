@@ -118,7 +118,9 @@ test('a drill is in the operator view until it is revealed or decided, and again
   const app = await open({ ...challenge, story, limit: 2_000_000 });
   const commands = () => paletteEntries({ app, language: 'en', messages: ENGLISH }, []).map(({ key }) => key);
   const ofCluster = () =>
-    commands().filter((key) => /^(members|links|panels|quickActions)\/|^runs\/(image|goal|compare)/.test(key));
+    commands().filter((key) =>
+      /^(members|links|panels|quickActions)\/|^runs\/(image|goal|compare)|^teach\/(rules|logEditor)/.test(key),
+    );
   expect([isOperatorView(app), ofCluster()]).toEqual([true, []]);
   expect(commands()).toContain('playback/play');
   consolesOf(app).getState().submit(1, 'fault start 3');
