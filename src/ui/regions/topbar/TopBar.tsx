@@ -34,9 +34,9 @@ export function TopBar() {
       <div className={styles.left}>
         <h1 className={styles.brand}>etcdscope</h1>
         <ClusterMenu />
-        <CommandMenu menu="learn" name="learn" label={topbar.learn} button={<MenuLabel text={topbar.learn} />} />
-        {!phone && <CommandMenu menu="teach" name="teach" label={topbar.teach} button={<MenuLabel text={topbar.teach} />} />}
-        <CommandMenu menu="runs" name="runs" label={topbar.runs} button={<MenuLabel text={topbar.runs} />} />
+        <CommandMenu menu="learn" name="learn" label={topbar.learn} button={topbar.learn} />
+        {!phone && <CommandMenu menu="teach" name="teach" label={topbar.teach} button={topbar.teach} />}
+        <CommandMenu menu="runs" name="runs" label={topbar.runs} button={topbar.runs} />
       </div>
       {!phone && (
         <div className={styles.middle}>
@@ -59,30 +59,12 @@ export function TopBar() {
   );
 }
 
-function MenuLabel({ text }: { readonly text: string }) {
-  return (
-    <>
-      {text}
-      <span className={styles.decoration}>
-        <Icon name="down" />
-      </span>
-    </>
-  );
-}
-
 function ClusterMenu() {
   const { chrome, topbar } = useMessages();
   const size = useFrame(({ config }) => config.voters.length + config.learners.length);
   // Time alone can make etcd accept a new member, which changes the items' notes.
   useFrameValue((frame) => reconfigAllowedAt(frame, { type: 'add' }));
-  return (
-    <CommandMenu
-      menu="cluster"
-      name="cluster"
-      label={chrome.sceneMenu(chrome.scene(size))}
-      button={<MenuLabel text={topbar.cluster} />}
-    />
-  );
+  return <CommandMenu menu="cluster" name="cluster" label={chrome.sceneMenu(chrome.scene(size))} button={topbar.cluster} />;
 }
 
 /** Appears once a run that the user worked in has been replaced. Where space is short, it has a shorter label below its icon. */
@@ -139,7 +121,7 @@ function ToolButtons() {
         </span>
         {persistence.share}
       </button>
-      <CommandMenu menu="view" name="view" label={topbar.view} button={<MenuLabel text={topbar.view} />} align="end" />
+      <CommandMenu menu="view" name="view" label={topbar.view} button={topbar.view} align="end" />
       <LanguageButton />
       <button
         {...button}
