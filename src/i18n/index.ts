@@ -7,6 +7,7 @@ export { describeHelp } from './describeHelp.ts';
 export { annotationMessages } from './en/annotations.ts';
 export { assignmentMessages } from './en/assignments.ts';
 export { branchMessages } from './en/branches.ts';
+export { catalogMessages } from './en/catalog.ts';
 export { challengeMessages } from './en/challenge.ts';
 export { chaosMessages } from './en/chaos.ts';
 export { classroomMessages } from './en/classroom.ts';

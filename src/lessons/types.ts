@@ -4,7 +4,7 @@ import type { Challenge } from './challenges/challenge.ts';
 
 export type { BilingualText, Challenge };
 
-/** A lesson's menu entry. */
+/** A lesson's catalog entry. */
 export interface LessonSummary {
   /** For example `L01`. */
   readonly id: string;
@@ -23,7 +23,7 @@ export interface Lesson extends LessonSummary {
   readonly challenge: Challenge;
 }
 
-/** The menu entry of an incident drill: a broken cluster to diagnose and repair. */
+/** The catalog entry of an incident drill: a broken cluster to diagnose and repair. */
 export interface DrillSummary {
   readonly id: string;
   readonly minutes: number;
@@ -42,7 +42,7 @@ export interface LabRun {
   readonly run: SavedRun;
 }
 
-/** The menu entry of a scene: a prepared cluster state. */
+/** The catalog entry of a scene: a prepared cluster state. */
 export interface SceneSummary {
   /** For example `twoLeaders`. */
   readonly id: string;
@@ -51,7 +51,7 @@ export interface SceneSummary {
   readonly text: BilingualText;
 }
 
-/** Everything that is built in, in menu order. */
+/** Everything that is built in, in catalog order. */
 export interface Catalog {
   readonly lessons: readonly LessonSummary[];
   readonly drills: readonly DrillSummary[];

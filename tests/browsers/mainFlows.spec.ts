@@ -118,7 +118,8 @@ test('the main flows', async ({ tab, source }) => {
   });
 
   await test.step('a lesson asks a question and explains the answer', async () => {
-    await chooseMenuItem(tab, 'learn', 'lessons');
+    await tab.click('[data-action="learn"]');
+    await tab.click('[data-topic="elections"]');
     await tab.click('button', 'The leader crashes');
     await tab.click('[aria-label="Answers"] button', 'one missed heartbeat');
     await expect.poll(async () => (await tab.texts('li')).join()).toContain('networks drop packets');

@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { drop, inPage, openUnseeded, pauseWhenReady } from './helpers.ts';
-import { openLastScene, openLesson, openTutorialRow, phoneTab, whenAutosaving } from './navigation.ts';
+import { openFromCatalog, openTutorialRow, phoneTab, whenAutosaving } from './navigation.ts';
 
 const FILE = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
 const HEADERS = {
@@ -12,9 +12,9 @@ const HEADERS = {
 };
 
 const OPEN = {
-  lesson: (page: Page) => openLesson(page, /The leader crashes/),
+  lesson: (page: Page) => openFromCatalog(page, 'L05'),
   tutorial: (page: Page) => openTutorialRow(page, 54),
-  scene: openLastScene,
+  scene: (page: Page) => openFromCatalog(page, 'fullStore'),
   file: (page: Page) => drop(page, 'a.json', Buffer.from(FILE)),
 };
 

@@ -21,7 +21,7 @@ import {
   branchList,
   chooseMenuItem,
   leaveLessonButton,
-  openLesson,
+  openFromCatalog,
   openMyRuns,
   openTimeline,
   recoverButton,
@@ -158,7 +158,7 @@ test('branches are stored with their run', async ({ page }) => {
     await pauseWhenReady(page);
     const others = tree.getByRole('button', { name: /^n4 crashed at/ });
 
-    await openLesson(page, /Why 2N/);
+    await openFromCatalog(page, 'L02');
     await expect(page.getByRole('region', { name: /^Lesson 2/ })).toBeVisible();
     await expect(tree).toHaveCount(0);
     await page.reload();

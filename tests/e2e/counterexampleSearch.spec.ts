@@ -2,13 +2,13 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { openPage } from './helpers.ts';
-import { chooseMenuItem } from './navigation.ts';
+import { openFromCatalog } from './navigation.ts';
 
 test('finds a counterexample, shows its contradiction, and compares it with the rule restored', async ({ page }) => {
   const search = page.getByRole('region', { name: 'Counterexample search' });
   const press = (name: string) => search.getByRole('button', { name }).click();
   await openPage(page);
-  await chooseMenuItem(page, 'learn', 'lab');
+  await openFromCatalog(page, 'lab');
   await page.getByRole('checkbox', { name: 'count-only-own-vote' }).check();
   await press('Find a counterexample');
   await expect(search.getByRole('status')).toContainText('1 action on 3 members', { timeout: 60_000 });

@@ -25,7 +25,7 @@ import {
   typeLine,
   waitForPrompt,
 } from './helpers.ts';
-import { chooseMenuItem, panel, showPanelButtons } from './navigation.ts';
+import { chooseMenuItem, openFromCatalog, panel, showPanelButtons } from './navigation.ts';
 
 /** A site whose files can be removed while a page is open. */
 interface Site {
@@ -114,7 +114,7 @@ test('a missing chunk of a query or of a dialog’s worker is reported in place,
   await expect(failure(page)).toHaveCount(0);
 
   const dialog = page.getByRole('dialog');
-  await chooseMenuItem(page, 'learn', 'lab');
+  await openFromCatalog(page, 'lab');
   await dialog.getByRole('button', { name: 'Find a counterexample' }).click();
   await expectReported(dialog);
   await page.keyboard.press('Escape');

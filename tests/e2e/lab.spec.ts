@@ -2,14 +2,13 @@
 import { expect } from '@playwright/test';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import { inPage, memberState, openPage, pauseWhenReady } from './helpers.ts';
-import { chooseClusterSize, chooseMenuItem, shareLink } from './navigation.ts';
+import { chooseClusterSize, openFromCatalog, shareLink } from './navigation.ts';
 
 test('loses an acknowledged write without fsync', MEMBER_WORKERS, async ({ page }) => {
   const banner = page.getByRole('region', { name: 'Unsafe: no-fsync' });
   const seekToCaption = (index: number) => inPage(page, (run, i) => run.seek(run.state().about.marks.at(i)?.at ?? 0), index);
   await openPage(page);
-  await chooseMenuItem(page, 'learn', 'lab');
-  await page.getByRole('button', { name: 'Show the damage: Skip fsync' }).click();
+  await openFromCatalog(page, 'no-fsync');
   await expect(banner).toBeVisible();
   await expect(page).toHaveTitle(/^Unsafe: no-fsync/);
   await pauseWhenReady(page);
@@ -35,7 +34,7 @@ test('asks for the verdict first, excludes conflicting switches, and starts the 
   const row = page.locator('[data-switch="term-and-length"]');
   const conflicting = page.getByRole('checkbox', { name: 'longest-log-wins' });
   await openPage(page);
-  await chooseMenuItem(page, 'learn', 'lab');
+  await openFromCatalog(page, 'lab');
   await row.getByRole('button', { name: 'Predict' }).click();
   await expect(row).toContainText('lastLogTerm >= myLastTerm and');
   await expect(row).not.toContainText('refuse each other');

@@ -33,7 +33,7 @@ import {
   dockTab,
   maximizeButton,
   openConsole,
-  openLesson,
+  openFromCatalog,
   openPanel,
   openTimeline,
   openTutorialRow,
@@ -177,7 +177,7 @@ test('a lesson’s question, the annotation editor and a banner leave the ring i
   await expectLayoutAt(page, 'the tutorial bar and the tallest dock', [SHORT]);
   await page.locator('[data-edge="console"]').press('Enter');
 
-  await openLesson(page, /Why 2N/);
+  await openFromCatalog(page, 'L02');
   await expect(async () => {
     await page.locator('[data-action="nextInLesson"]').dispatchEvent('click');
     await expect(page.locator('[data-answer]').first()).toBeVisible({ timeout: 200 });
@@ -379,7 +379,7 @@ test('a toast covers no text of the conflict card, and not the clock of a phone'
 
 test('a lesson’s Next button follows the text and keeps its place', BUNDLED_FONTS, async ({ page }) => {
   await openPage(page);
-  await openLesson(page, /Why 2N/);
+  await openFromCatalog(page, 'L02');
   const next = page.locator('[data-action="nextInLesson"]');
   const text = page.locator('[data-marked] h2');
   await expect(text).toHaveCSS('font-weight', '400');

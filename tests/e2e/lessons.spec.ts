@@ -9,11 +9,9 @@ import { advanceBy, inPage, openUnseeded, pauseWhenReady, ready, SECOND } from '
 import {
   actionButton,
   backToLessonButton,
+  learnButton,
   leaveLessonButton,
-  menuButton,
-  menuItem,
-  openLesson,
-  openLessonList,
+  openFromCatalog,
   openPanel,
   shareLink,
 } from './navigation.ts';
@@ -48,7 +46,7 @@ test(
   async ({ page }) => {
     await slowDownPlayback(page);
     await openUnseeded(page);
-    await openLesson(page, /The leader crashes/);
+    await openFromCatalog(page, 'L05');
     await skip(page);
     await expect(heading(page, /How long is the cluster without a leader/)).toBeVisible();
     // The explanation would give the answer away, and the question cannot be skipped.
@@ -116,9 +114,10 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
     await expect.poll(() => isPlaying(page)).toBe(true);
     await page.keyboard.press('ArrowRight');
   };
-  await tabTo(menuButton(page, 'learn'));
+  await tabTo(learnButton(page));
   await page.keyboard.press('Enter');
-  await expect(menuItem(page, 'lessons')).toBeFocused();
+  await expect(page.getByRole('button', { name: /^Start:/ })).toBeFocused();
+  await tabTo(page.getByRole('button', { name: 'Partitions' }));
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: /A full power outage/ })).toBeVisible();
   await tabTo(page.getByRole('button', { name: /A full power outage/ }));
@@ -171,8 +170,7 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   await openPanel(page, 'keys');
   const keys = page.locator('[data-region="panel"][data-panel="keys"]');
   await expect(keys).toBeVisible();
-  await openLessonList(page);
-  await page.getByRole('dialog', { name: 'Lessons' }).locator('[data-lesson]').first().click();
+  await openFromCatalog(page, 'L01');
   const lesson = page.getByRole('region', { name: 'Lesson 1: One write, two phases' });
   await expect(lesson.getByRole('img', { name: 'Step 1 of 7' })).toBeVisible();
   await expect(keys).toHaveCount(0);
@@ -212,9 +210,8 @@ test.describe('on a phone', () => {
   test('a lesson in Chinese fits the screen', async ({ page }) => {
     await page.goto('./');
     await pauseWhenReady(page);
-    await menuButton(page, 'learn').tap();
-    await menuItem(page, 'lessons').tap();
-    await page.getByRole('button', { name: /一次写入，两个阶段/ }).tap();
+    await learnButton(page).tap();
+    await page.getByRole('button', { name: /开始学习：一次写入，两个阶段/ }).tap();
     const nextButton = page.getByRole('button', { name: /^(下一步|跳过)$/ });
     await expect(heading(page, /写入提交后会收到/)).toBeInViewport({ ratio: 1 });
     await nextButton.tap();

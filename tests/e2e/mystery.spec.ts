@@ -3,7 +3,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { openUnseeded } from './helpers.ts';
-import { chooseMenuItem, panel, whenAutosaving } from './navigation.ts';
+import { openFromCatalog, panel, whenAutosaving } from './navigation.ts';
 
 test('a student picks wrongly, solves a mystery, and gives up on the next', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 657 });
@@ -40,10 +40,11 @@ test('a student picks wrongly, solves a mystery, and gives up on the next', asyn
 
   await bar.getByRole('button', { name: 'Next mystery' }).click();
   await expect(bar).toContainText('5 of 14');
-  await chooseMenuItem(page, 'learn', 'lab');
+  await openFromCatalog(page, 'lab');
   const lab = page.getByRole('dialog');
   await expect(lab.getByRole('checkbox').first()).toBeAttached();
   await expect(lab.getByRole('checkbox', { checked: true })).toHaveCount(0);
-  await lab.getByRole('button', { name: 'Find the bug' }).click();
+  await page.keyboard.press('Escape');
+  await openFromCatalog(page, 'mystery');
   await expect(bar).toContainText('1 of 14');
 });

@@ -17,12 +17,12 @@ export const helpButton = (page: Page) => button(page, 'Help');
 export async function switchLanguage(page: Page, to: Language): Promise<void> {
   await page.locator('[data-action="language"]').click();
   await expect(page.locator('html')).toHaveAttribute('lang', to === 'en' ? 'en' : 'zh-CN');
-  await expect(menuButton(page, 'learn'), 'the texts have loaded').toHaveText(to === 'en' ? /Learn/ : /\p{Script=Han}/u);
+  await expect(learnButton(page), 'the texts have loaded').toHaveText(to === 'en' ? /Learn/ : /\p{Script=Han}/u);
 }
 
 // The top bar's menus
 
-type MenuName = 'cluster' | 'learn' | 'teach' | 'runs' | 'view' | 'more';
+type MenuName = 'cluster' | 'teach' | 'runs' | 'view' | 'more';
 
 export const menuButton = (page: Page, menu: MenuName) => page.locator(`[data-menu="${menu}"] > button`);
 /** @param id of a row in src/ui/app/commands/commandTable.ts */
@@ -36,7 +36,6 @@ export async function chooseMenuItem(page: Page, menu: MenuName, ...path: readon
 
 export const openClassSetup = (page: Page) => chooseMenuItem(page, 'teach', 'class');
 export const chooseClusterSize = (page: Page, members: number) => chooseMenuItem(page, 'cluster', 'size', String(members));
-export const openLastScene = (page: Page) => chooseMenuItem(page, 'learn', 'fullStore');
 export const connectRealClients = (page: Page) => chooseMenuItem(page, 'cluster', 'outside');
 
 // My runs and branches
@@ -73,18 +72,23 @@ export async function shareLink(page: Page): Promise<string> {
   return link;
 }
 
-// Lessons and the tutorial
+// The catalog, lessons and the tutorial
 
-export const openLessonList = (page: Page) => chooseMenuItem(page, 'learn', 'lessons');
+export const learnButton = (page: Page) => page.locator('[data-action="learn"]');
 export const leaveLessonButton = (page: Page) => button(page, 'Leave the lesson');
 export const backToLessonButton = (page: Page) => button(page, 'Back to the lesson');
 
-export async function openLesson(page: Page, title: RegExp): Promise<void> {
-  await openLessonList(page);
-  await button(page, title).click();
+/** Looks through the topics for the item. @param id of a lesson, drill, scene or switch, or tutorial, practice, mystery or lab */
+export async function openFromCatalog(page: Page, id: string): Promise<void> {
+  const item = page.locator(`dialog [data-item="${id}"]`);
+  const topics = page.locator('[data-topic]');
+  await learnButton(page).click();
+  await topics.first().waitFor();
+  for (const topic of await topics.all()) if ((await item.count()) === 0) await topic.click();
+  await item.click();
 }
 
-export const openTutorial = (page: Page) => chooseMenuItem(page, 'learn', 'tutorial');
+export const openTutorial = (page: Page) => openFromCatalog(page, 'tutorial');
 export const nextTutorialRow = (page: Page) => button(page, 'Next topic').click();
 
 export async function openTutorialRow(page: Page, row: number): Promise<void> {

@@ -28,8 +28,7 @@ import {
   chooseClusterSize,
   chooseMenuItem,
   nextTutorialRow,
-  openLastScene,
-  openLesson,
+  openFromCatalog,
   openMyRuns,
   openTimeline,
   openTutorialRow,
@@ -88,8 +87,8 @@ test('in a random sequence of replacements, undo and reload, every run that was 
     link: () => page.evaluate((hash) => window.location.assign(hash), smallLink()),
     file: () => drop(page, 'small.json', Buffer.from(SMALL_RUN)),
     row: () => openTutorialRow(page, 10),
-    scene: () => openLastScene(page),
-    lesson: () => openLesson(page, /Why 2N/),
+    scene: () => openFromCatalog(page, 'fullStore'),
+    lesson: () => openFromCatalog(page, 'L02'),
   };
   const steps = [...Object.keys(replacements), 'undo', 'undo', 'reload', 'reload', 'back', 'work', 'work']
     .map((step) => ({ step, order: below(prng, 1_000) }))

@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
 import { resetTab, test } from './fixtures.ts';
 import { advanceBy, consoleLines, drop, inPage, openPage, pause, ready, SECOND } from './helpers.ts';
-import { chooseMenuItem, leaveLessonButton, openLessonList, openMyRuns, openTimeline } from './navigation.ts';
+import { chooseMenuItem, learnButton, leaveLessonButton, openMyRuns, openTimeline } from './navigation.ts';
 
 const fileOf = (path: string) => readFileSync(new URL(`../released/recorded/${path}`, import.meta.url));
 const jsonOf = (path: string) => JSON.parse(fileOf(path).toString());
@@ -115,8 +115,8 @@ test('4eb0599c: an assignment continues with its answers and its attempt; the dr
     await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue('Week 4 草稿');
     await expect(page.getByText(/^3 tasks/)).toBeVisible();
     await page.keyboard.press('Escape');
-    await openLessonList(page);
-    await expect(page.locator('[data-path="operators"]')).toHaveAttribute('aria-pressed', 'true');
+    await learnButton(page).click();
+    await expect(page.getByRole('combobox', { name: 'Path' })).toHaveValue('operators');
     await page.keyboard.press('Escape');
   });
 

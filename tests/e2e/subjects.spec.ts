@@ -13,7 +13,7 @@ import { ROWS } from '../../src/ui/learn/tutorial/rows/table.ts';
 import { scaled } from '../scale.ts';
 import { test, whileVisible } from './fixtures.ts';
 import { openUnseeded } from './helpers.ts';
-import { openLessonList, openTutorialRow, phoneTab } from './navigation.ts';
+import { openFromCatalog, openTutorialRow, phoneTab } from './navigation.ts';
 
 const readCompiled = (name: string) => JSON.parse(readFileSync(`src/lessons/compiled/${name}.json`, 'utf8'));
 const { lessons: LESSONS, drills: DRILLS }: Catalog = readCompiled('heads');
@@ -119,11 +119,6 @@ async function walkTo({ id, at }: { id: string; at: number }): Promise<void> {
   }
 }
 
-async function openFromList(page: Page, title: string): Promise<void> {
-  await openLessonList(page);
-  await page.getByRole('dialog').getByRole('button', { name: title }).first().click();
-}
-
 for (const [screen, viewport] of Object.entries(SCREENS)) {
   test.describe(`on a ${screen}`, () => {
     test.use({ viewport, contextOptions: { reducedMotion: 'reduce' } });
@@ -137,7 +132,7 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
       if (screen === 'phone') await phoneTab(page, 'Keys').click();
       let open: Lesson | undefined;
       for (const { lesson, at, name, subject } of chosen(lessons.flatMap(casesOf).filter((each) => each.subject !== undefined))) {
-        if (lesson !== open) await openFromList(page, lesson.title.en);
+        if (lesson !== open) await openFromCatalog(page, lesson.id);
         open = lesson;
         await page.evaluate(walkTo, { id: lesson.id, at });
         if (subject !== undefined) await expectSubject(page, name, subject);
@@ -172,8 +167,8 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
         }
       }
       const drills = DRILLS.map(({ id, title }) => ({ name: id, title, subject: undefined, kind: 'drill', text: title }));
-      for (const { name, title } of chosen(drills)) {
-        await openFromList(page, title.en);
+      for (const { name } of chosen(drills)) {
+        await openFromCatalog(page, name);
         await page.locator('[data-region="operator"] [data-challenge]').waitFor();
         await expectInView(page, name, '[data-region="prompt"]', 30);
         await expectInView(page, name, '[data-region="panel"][data-panel="memberLog"]', 120);

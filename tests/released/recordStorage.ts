@@ -75,13 +75,13 @@ async function recordBranches(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
   await saveStorage(page, 'storage.json');
 
-  await ui.openLesson(page, /Why 2N/);
+  await ui.openFromCatalog(page, 'L02');
   await page.getByRole('region', { name: /^Lesson 2/ }).waitFor();
   await saveStorage(page, 'storage-in-lesson.json');
 }
 
 async function recordAssignment(page: Page): Promise<void> {
-  await ui.chooseMenuItem(page, 'learn', 'assignments');
+  await ui.chooseMenuItem(page, 'teach', 'assignments');
   await fill(page, 'Title', 'Week 5 作业');
   await page.getByText('Questions about logs').click();
   await click(page, 'Open the log editor');

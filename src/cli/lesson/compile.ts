@@ -41,7 +41,7 @@ export async function compile({ title, scenes, challenge }: LessonSource): Promi
   return { scenes: runs, challenge: challenge?.goal && compiled, report };
 }
 
-/** A scene of the Learn menu is checked as a challenge is, but keeps its captions and opens at the first, if it has any. */
+/** A built-in scene is checked as a challenge is, but keeps its captions and opens at the first, if it has any. */
 export async function compileMenuScene(title: BilingualText, source: ChallengeSource, report: ReportEntry[]): Promise<Challenge> {
   const challenge = await compileChallenge(title, source, report);
   const { player, marks } = await playScene(await withBackup(source, []), []);

@@ -23,6 +23,7 @@ export const commands = {
   memberChanges: { promote: 'Promote a learner', replace: 'Replace a member', remove: 'Remove a member' },
   needsLocalServer: 'Only available when etcdscope is served from your own machine',
   openLink: 'Open a link…',
+  catalog: 'Lessons, exercises and drills…',
   practice: 'Practice…',
   practiceNote: 'Exercises in which you are the member',
   grade: 'Grade submissions…',

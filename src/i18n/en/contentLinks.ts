@@ -12,7 +12,7 @@ export const contentLinks = {
     scene: (id: string) => `There is no scene “${id}”`,
     lab: (id: string) => `There is no switch “${id}”`,
   },
-  choose: 'The link may be mistyped or out of date. Choose from this list, or later from the Learn menu.',
+  choose: 'The link may be mistyped or out of date. Choose from this list, or later from Learn.',
   close: 'Close',
 };
 

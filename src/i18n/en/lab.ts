@@ -199,8 +199,6 @@ export const lab = {
   watchCost: 'Watch what it costs',
   conflict: (name: string, replaced: string) => `${replaced} is now off, because ${name} changes the same rule.`,
   onPaperCluster: ' (on the Raft paper’s cluster)',
-  showViolation: 'Show the damage',
-  showViolationOf: (title: string) => `Show the damage: ${title}`,
   selected: (names: readonly string[]) =>
     names.length === 0
       ? 'No switch selected'

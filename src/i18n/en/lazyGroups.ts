@@ -2,6 +2,7 @@
 export { annotations } from './annotations.ts';
 export { assignments } from './assignments.ts';
 export { branches } from './branches.ts';
+export { catalog } from './catalog.ts';
 export { challenge } from './challenge.ts';
 export { chaos } from './chaos.ts';
 export { classroom } from './classroom.ts';

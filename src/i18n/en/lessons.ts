@@ -1,28 +1,7 @@
-/** Messages of the lesson player and the lesson list. The lessons' own text is in `src/lessons/`. */
+/** Messages of the lesson player. The lessons' own text is in `src/lessons/`. */
 import { lazyGroup } from './lazyGroup.ts';
 
 export const lessons = {
-  list: 'Lessons',
-  lead: 'Short lessons on a running cluster: predict what will happen, then watch it.',
-  close: 'Close',
-  path: 'Path through the course',
-  wholeCourse: 'All lessons',
-  paths: {
-    beginners: { name: 'Beginners', about: 'From the first write to leases, in the order of the tutorial' },
-    raftCourse: { name: 'Raft students', about: 'For a course in which you implement Raft' },
-    operators: { name: 'Operators', about: 'For those who run etcd' },
-    class: { name: '45-minute class', about: 'For one class, with a vote on each question' },
-  },
-  summary: (done: number, all: number, minutes: number) => `${done} of ${all} lessons completed · ${minutes} min in all`,
-  chapter: (number: number, title: string) => `Chapter ${number}: ${title}`,
-  drills: 'Incident drills: diagnose and repair a broken cluster',
-  switches: 'Then, in the lab: change a rule',
-  minutes: (minutes: number) => `${minutes} min`,
-  isDone: 'completed',
-  inProgress: 'in progress',
-  challengeSolved: 'challenge solved',
-  startOver: 'Start over',
-  classMode: 'Teach in class mode',
   region: (number: number, title: string) => `Lesson ${number}: ${title}`,
   step: (step: number, steps: number) => `Step ${step} of ${steps}`,
   back: 'Back',
@@ -42,7 +21,7 @@ export const lessons = {
   challenge: 'Challenge:',
   tryIt: 'Try it',
   nextLesson: (title: string) => `Next: ${title}`,
-  last: 'That was the last lesson on this path. The lesson list has other paths and drills.',
+  last: 'That was the last lesson on this path. Open Learn for other paths, exercises and drills.',
 };
 
 export const lessonMessages = lazyGroup('lessons', lessons);

@@ -3,7 +3,6 @@ export const persistence = {
   openRun: 'Open a run',
   exportImage: 'Export image',
   savedRuns: 'Saved runs',
-  lessons: 'Lessons',
   tutorial: 'Tutorial · 入门教程',
   opened: (title: string, ignored: readonly string[]) => {
     const message = title === '' ? 'Opened a run' : `Opened: ${title}`;

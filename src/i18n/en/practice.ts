@@ -30,8 +30,8 @@ export const practice = {
   title: 'Practice',
   close: 'Close',
   kinds,
-  chooseKinds: (chosen: number, all: number) => `Kinds of exercise (${chosen} of ${all})`,
-  keepOneKind: 'At least one kind stays selected.',
+  allKinds: 'All kinds of exercise',
+  otherKinds: 'Other exercises…',
   score: (right: number, answered: number) => `${right} of ${answered} correct`,
   badSeed: (text: string, digits: number) =>
     `The link’s seed “${text}” was ignored. A seed is a whole number of at most ${digits} digits, as in ?practice=7.`,

@@ -23,6 +23,7 @@ export const commands: typeof english = {
   memberChanges: { promote: '提升 Learner', replace: '替换节点', remove: '移除节点' },
   needsLocalServer: '需要在本机启动 etcdscope 才能使用',
   openLink: '打开链接…',
+  catalog: '课程、练习和故障演练…',
   practice: '练习…',
   practiceNote: '扮演一个节点，按 Raft 规则做题',
   grade: '批改作业…',

@@ -12,6 +12,6 @@ export const contentLinks: typeof english = {
     scene: (id) => `找不到场景“${id}”`,
     lab: (id) => `找不到开关“${id}”`,
   },
-  choose: '链接可能有误或已过期。可以从下面选一个，也可以稍后到“学习”菜单里找。',
+  choose: '链接可能有误或已过期。可以从下面选一个，也可以稍后到“学习”里找。',
   close: '关闭',
 };

@@ -3,6 +3,7 @@ export { actions } from './actions.ts';
 export { annotations } from './annotations.ts';
 export { assignments } from './assignments.ts';
 export { branches } from './branches.ts';
+export { catalog } from './catalog.ts';
 export { challenge } from './challenge.ts';
 export { chaos } from './chaos.ts';
 export { chrome } from './chrome.ts';

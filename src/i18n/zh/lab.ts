@@ -27,8 +27,6 @@ export const lab: typeof english = {
   watchCost: '看看代价',
   conflict: (name, replaced) => `已取消 ${replaced}，因为它和 ${name} 改的是同一条规则。`,
   onPaperCluster: '（使用 Raft 论文的集群）',
-  showViolation: '演示后果',
-  showViolationOf: (title) => `演示后果：${title}`,
   selected: (names) =>
     names.length === 0 ? '未勾选开关' : names.length > 3 ? `已勾选 ${names.length} 个开关` : `已勾选：${names.join('、')}`,
   start: '启动新集群',

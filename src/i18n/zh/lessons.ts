@@ -1,28 +1,7 @@
-/** Chinese messages of the lesson player and the lesson list. */
+/** Chinese messages of the lesson player. */
 import type { lessons as english } from '../en/lessons.ts';
 
 export const lessons: typeof english = {
-  list: '课程',
-  lead: '在运行中的集群上学习：先预测结果，再动手验证。',
-  close: '关闭',
-  path: '学习路线',
-  wholeCourse: '全部课程',
-  paths: {
-    beginners: { name: '入门', about: '按入门教程的顺序，从第一次写入学到租约' },
-    raftCourse: { name: '实现 Raft', about: '适合正在课程中实现 Raft 的学生' },
-    operators: { name: '运维', about: '适合运维 etcd 的工程师' },
-    class: { name: '45 分钟课堂', about: '一节课的内容，含每道题的举手投票' },
-  },
-  summary: (done, all, minutes) => `共 ${all} 课，${minutes} 分钟；已完成 ${done} 课`,
-  chapter: (number, title) => `第 ${number} 章：${title}`,
-  drills: '故障演练：排查并修复出了问题的集群',
-  switches: '再到实验室里改动一条规则',
-  minutes: (minutes) => `${minutes} 分钟`,
-  isDone: '已完成',
-  inProgress: '进行中',
-  challengeSolved: '挑战已完成',
-  startOver: '从头开始',
-  classMode: '用课堂模式授课',
   region: (number, title) => `第 ${number} 课：${title}`,
   step: (step, steps) => `第 ${step} 步，共 ${steps} 步`,
   back: '上一步',
@@ -42,5 +21,5 @@ export const lessons: typeof english = {
   challenge: '挑战：',
   tryIt: '试一试',
   nextLesson: (title) => `下一课：${title}`,
-  last: '这条路线已经学完。课程列表里还有其他路线和故障演练。',
+  last: '这条路线已经学完。“学习”里还有其他路线、练习和故障演练。',
 };

@@ -5,7 +5,6 @@ export const persistence: typeof english = {
   openRun: '打开运行记录',
   exportImage: '导出图片',
   savedRuns: '已保存的运行记录',
-  lessons: '课程',
   tutorial: '入门教程',
   opened: (title, ignored) => {
     const said = title === '' ? '已打开运行记录' : `已打开：${title}`;

@@ -11,7 +11,7 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
   share: () => import('../features/share/ShareDialog.tsx').then((m) => m.ShareDialog),
   openLink: () => import('./OpenLinkDialog.tsx').then((m) => m.OpenLinkDialog),
   savedRuns: () => import('../features/savedRuns/SavedRunsDialog.tsx').then((m) => m.SavedRunsDialog),
-  lessons: () => import('../learn/catalog/LessonListDialog.tsx').then((m) => m.LessonListDialog),
+  catalog: () => import('../learn/catalog/CatalogDialog.tsx').then((m) => m.CatalogDialog),
   imageExport: () => import('../features/imageExport/ImageExportDialog.tsx').then((m) => m.ImageExportDialog),
   goCode: () => import('../features/goCode/GoCodeDialog.tsx').then((m) => m.GoCodeDialog),
   chaos: () => import('../regions/faults/chaos/ChaosDialog.tsx').then((m) => m.ChaosDialog),

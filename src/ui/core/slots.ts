@@ -4,7 +4,7 @@ import type { Language, Messages } from '../../i18n/index.ts';
 import type { AppServices } from './appContext.tsx';
 import type { MenuItem } from './menuItem.ts';
 
-export type MenuId = 'cluster' | 'learn' | 'teach' | 'runs' | 'speed' | 'view' | 'more';
+export type MenuId = 'cluster' | 'teach' | 'runs' | 'speed' | 'view' | 'more';
 
 export type MenuItemsOf = (
   menu: MenuId,

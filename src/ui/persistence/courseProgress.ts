@@ -10,7 +10,7 @@ export interface LessonProgress {
 }
 
 /** By the id of the lesson or drill. */
-type ProgressByLesson = Readonly<Record<string, LessonProgress>>;
+export type ProgressByLesson = Readonly<Record<string, LessonProgress>>;
 
 /** Invalid records are ignored. */
 export function readProgress(): ProgressByLesson {

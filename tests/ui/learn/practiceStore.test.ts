@@ -18,7 +18,7 @@ function memoryStorage(json = 'null') {
 test('a seed gives the same first exercise whatever came before, and other text leaves the place alone', () => {
   const first = createPractice(memoryStorage(), 7).getState().current;
   const { getState } = createPractice(memoryStorage(), 1);
-  getState().toggleKind(first.kind);
+  getState().chooseKinds(EXERCISE_KINDS.filter((kind) => kind !== first.kind));
   getState().answer(0, true);
   getState().start(' ７');
   expect(getState()).toMatchObject({ current: first, kinds: EXERCISE_KINDS, results: [], choice: undefined });
@@ -42,18 +42,18 @@ test('only the first answer counts, also after a reload', () => {
   expect(getState()).toMatchObject({ current: before.current, choice: [0, 2], results: [{ isRight: false }] });
 });
 
-test('removing a kind replaces its exercise unless that is answered, and the last kind stays', () => {
+test('choosing kinds keeps the results, and only an unanswered exercise of those kinds', () => {
   const { getState } = createPractice(memoryStorage(), 1);
-  const removed = getState().current.kind;
-  getState().toggleKind(removed);
-  const { current } = getState();
-  expect(current.kind).not.toBe(removed);
+  for (const kind of EXERCISE_KINDS) {
+    getState().chooseKinds([kind]);
+    const { current } = getState();
+    expect(current.kind).toBe(kind);
+    getState().chooseKinds(EXERCISE_KINDS);
+    expect(getState().current).toEqual(current);
+  }
   getState().answer(0, true);
-  getState().toggleKind(current.kind);
-  expect(getState().current).toEqual(current);
-  for (const kind of getState().kinds) getState().toggleKind(kind);
-  getState().next();
-  expect(getState().kinds).toEqual([getState().current.kind]);
+  getState().chooseKinds(EXERCISE_KINDS);
+  expect(getState()).toMatchObject({ choice: undefined, results: [{ isRight: true }] });
 });
 
 test('a damaged record starts afresh', () => {

@@ -11,7 +11,6 @@ import {
   LANGUAGES,
   workloadMessages,
 } from '../../../i18n/index.ts';
-import { SCENES } from '../../../lessons/index.ts';
 import { reconfigAllowedAt } from '../../../view/index.ts';
 import { CLUSTER_PRESETS, clusterKindOf, defaultScenario, PRESET_FIELDS } from '../../../workers/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
@@ -87,31 +86,6 @@ const cluster: CommandGroup = (context) => {
     ]),
   ];
 };
-
-const learn: CommandGroup = ({ app, language, messages }) => [
-  { id: 'lessons', text: messages.persistence.lessons, run: () => app.overlay.getState().open('lessons') },
-  { id: 'tutorial', text: messages.persistence.tutorial, run: () => app.overlay.getState().open('tutorial') },
-  {
-    id: 'practice',
-    text: commandMessages(messages).practice,
-    note: commandMessages(messages).practiceNote,
-    run: () => app.overlay.getState().open('practice'),
-  },
-  {
-    id: 'lab',
-    ...messages.topbar.labCommand,
-    run: () => app.overlay.getState().open('lab'),
-  },
-  ...section(
-    commandMessages(messages).scenes,
-    SCENES.map((scene) => ({
-      id: scene.id,
-      text: scene.title[language],
-      note: scene.text[language].replaceAll('`', ''),
-      run: async () => (await import('../../learn/openContent.ts')).openContent(app, { kind: 'scene', id: scene.id }),
-    })),
-  ),
-];
 
 const teach: CommandGroup = ({ app, messages }) => {
   const { chrome } = messages;
@@ -290,7 +264,7 @@ const more: CommandGroup = (context) => [
   ...section(context.messages.topbar.view, view(context)),
 ];
 
-export const MENUS = { cluster, learn, teach, runs, view, speed, page, more };
+export const MENUS = { cluster, teach, runs, view, speed, page, more };
 
 function section(name: string, rows: ReturnType<CommandGroup>): ReturnType<CommandGroup> {
   return rows.map((row) => row && { ...row, section: name });

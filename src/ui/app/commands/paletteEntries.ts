@@ -1,6 +1,6 @@
 /** Lists everything that the palette finds: the menus' commands and the groups that have no menu, with their texts in all languages. */
 import { commandMessages, exhibitMessages, type Messages, tutorialMessages } from '../../../i18n/index.ts';
-import { LESSONS } from '../../../lessons/index.ts';
+import { LESSONS, SCENES } from '../../../lessons/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';
 import { stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
 import { EXHIBITS } from '../../core/stores/overlay.ts';
@@ -54,6 +54,29 @@ const panels: CommandGroup = ({ app, messages }) =>
     run: () => app.showPanel(id),
   }));
 
+const learn: CommandGroup = ({ app, language, messages }) => [
+  { id: 'catalog', text: commandMessages(messages).catalog, run: () => app.overlay.getState().open('catalog') },
+  { id: 'tutorial', text: messages.persistence.tutorial, run: () => app.overlay.getState().open('tutorial') },
+  {
+    id: 'practice',
+    text: commandMessages(messages).practice,
+    note: commandMessages(messages).practiceNote,
+    run: () => app.overlay.getState().open('practice'),
+  },
+  {
+    id: 'lab',
+    ...messages.topbar.labCommand,
+    run: () => app.overlay.getState().open('lab'),
+  },
+  ...SCENES.map((scene) => ({
+    id: scene.id,
+    section: commandMessages(messages).scenes,
+    text: scene.title[language],
+    note: scene.text[language].replaceAll('`', ''),
+    run: async () => (await import('../../learn/openContent.ts')).openContent(app, { kind: 'scene', id: scene.id }),
+  })),
+];
+
 const lessons: CommandGroup = ({ app, language }) =>
   LESSONS.map(({ id, title }, i) => ({ id, text: `${i + 1}. ${title[language]}`, section: id, run: () => openLesson(app, id) }));
 
@@ -83,7 +106,7 @@ function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: s
   const { topbar, chrome } = messages;
   const { groups } = commandMessages(messages);
   return {
-    learn: [topbar.learn, MENUS.learn],
+    learn: [topbar.learn, learn],
     quickActions: [groups.quickActions, quickActionCommands],
     page: [groups.page, MENUS.page],
     teach: [topbar.teach, MENUS.teach],

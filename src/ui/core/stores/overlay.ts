@@ -11,7 +11,7 @@ const EXCLUSIVE_DIALOGS = [
   'share',
   'openLink',
   'savedRuns',
-  'lessons',
+  'catalog',
   'imageExport',
   'goCode',
   'workload',

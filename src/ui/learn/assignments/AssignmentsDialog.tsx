@@ -38,7 +38,7 @@ export function AssignmentsDialog() {
         {created === undefined ? (
           <>
             <p className={content.intro}>{texts.intro}</p>
-            <StoredAssignmentList onShow={show} onGrade={grade} />
+            <StoredAssignmentList teacher={{ onShow: show, onGrade: grade }} />
             <AssignmentForm onCreate={show} />
           </>
         ) : (

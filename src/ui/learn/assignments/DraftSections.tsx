@@ -3,8 +3,8 @@ import { type ReactNode, useMemo, useState } from 'react';
 import {
   annotationMessages,
   assignmentMessages,
+  catalogMessages,
   formatItemTitle,
-  lessonMessages,
   practiceMessages,
   questionMessages,
 } from '../../../i18n/index.ts';
@@ -46,7 +46,7 @@ function Section({ name, count, children }: { readonly name: string; readonly co
 export function BuiltInTasks({ draft: { picks }, onChange }: SectionProps) {
   const messages = useMessages();
   const texts = assignmentMessages(messages);
-  const duration = lessonMessages(messages).minutes;
+  const duration = catalogMessages(messages).minutes;
   const language = useLanguage();
   const checkbox = (type: PickType, id: string, label: ReactNode, name?: string) => {
     const others = picks[type].filter((other) => other !== id);

@@ -11,17 +11,19 @@ import { loadAssignment, removeAssignment, storedAssignments } from '../../persi
 import styles from './Assignments.module.css';
 import { openAssignment } from './currentAssignment.ts';
 
-interface StoredAssignmentListProps {
+interface TeacherActions {
   /** Shows its link and file. */
   readonly onShow: (assignment: Assignment) => void;
   readonly onGrade: (assignment: Assignment) => void;
 }
 
-export function StoredAssignmentList({ onShow, onGrade }: StoredAssignmentListProps) {
+/** @param teacher omitted: only the assignments that were received */
+export function StoredAssignmentList({ teacher }: { readonly teacher?: TeacherActions }) {
   const app = useApp();
   const texts = assignmentMessages(useMessages());
   const dates = new Intl.DateTimeFormat(useLanguage(), { dateStyle: 'medium', timeStyle: 'short' });
-  const [all, setAll] = useState(storedAssignments);
+  const read = () => storedAssignments().filter(({ isOwn }) => teacher !== undefined || !isOwn);
+  const [all, setAll] = useState(read);
   const [removed, setRemoved] = useState<string>();
   const [unreadable, setUnreadable] = useState<string>();
   const button = (digest: string, label: string, use: (assignment: Assignment) => unknown) => {
@@ -35,7 +37,7 @@ export function StoredAssignmentList({ onShow, onGrade }: StoredAssignmentListPr
   const remove = (digest: string) => {
     if (removed !== digest) return setRemoved(digest);
     removeAssignment(digest);
-    setAll(storedAssignments());
+    setAll(read());
   };
   if (all.length === 0) return undefined;
   return (
@@ -48,10 +50,10 @@ export function StoredAssignmentList({ onShow, onGrade }: StoredAssignmentListPr
               {digest === unreadable ? texts.unreadable : (isOwn ? texts.createdAt : texts.receivedAt)(dates.format(storedAt))}
             </p>
           </div>
-          {isOwn
-            ? button(digest, thisCopy().linkUrl === undefined ? texts.showFile : texts.showLink, onShow)
+          {isOwn && teacher
+            ? button(digest, thisCopy().linkUrl === undefined ? texts.showFile : texts.showLink, teacher.onShow)
             : button(digest, texts.open, (each) => openAssignment(app, each))}
-          {isOwn && button(digest, texts.grade, onGrade)}
+          {isOwn && teacher && button(digest, texts.grade, teacher.onGrade)}
           <Button
             kind={removed === digest ? undefined : 'quiet'}
             data-icon={removed === digest ? undefined : 'only'}

@@ -4,11 +4,12 @@ import { DRILLS, LESSONS, SCENES } from '../../../lessons/index.ts';
 import { UNSAFE_SWITCHES } from '../../../workers/index.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
+import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
 import { openContent } from '../openContent.ts';
-import styles from './LessonListDialog.module.css';
+import { RowList } from './RowList.tsx';
 
 const MAX_ID_LENGTH = 30;
 
@@ -18,30 +19,17 @@ export function UnknownLinkDialog({ kind, id: requestedId }: OverlayProps['unkno
   const language = useLanguage();
   const app = useApp();
   const close = () => app.overlay.getState().close('unknownLink');
-  const open = (id: string) => {
-    close();
-    void openContent(app, { kind, id });
-  };
   const choices =
     kind === 'lab'
       ? UNSAFE_SWITCHES.map((id) => ({ id, title: switches[id].title }))
       : { lesson: LESSONS, drill: DRILLS, scene: SCENES }[kind].map(({ id, title }) => ({ id, title: title[language] }));
+  const rows = choices.map(({ id, title }) => ({ id, title, details: [id], open: () => void openContent(app, { kind, id }) }));
   const shownId = requestedId.length > MAX_ID_LENGTH ? `${requestedId.slice(0, MAX_ID_LENGTH)}…` : requestedId;
   return (
     <Dialog labelledBy="unknown-link-title" size="text" onClose={close}>
       <DialogHeader id="unknown-link-title" title={messages.unknown[kind](shownId)} close={messages.close} onClose={close} />
-      <p className={styles.intro}>{messages.choose}</p>
-      <ol className={styles.list}>
-        {choices.map(({ id, title }, i) => (
-          <li key={id}>
-            <button type="button" className={styles.lesson} onClick={() => open(id)}>
-              <b className={styles.number}>{i + 1}</b>
-              <span className={styles.title}>{title}</span>
-              <span className={styles.details}>{id}</span>
-            </button>
-          </li>
-        ))}
-      </ol>
+      <p className={content.intro}>{messages.choose}</p>
+      <RowList rows={rows} onClose={close} />
     </Dialog>
   );
 }

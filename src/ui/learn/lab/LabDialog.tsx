@@ -1,7 +1,7 @@
-/** The lab: lists the unsafe switches with their rules, opens their prepared runs, and starts a cluster with the selected ones. */
+/** The lab: lists the unsafe switches with their rules, asks for their verdicts, and starts a cluster with the selected ones. */
 
 import { useState } from 'react';
-import { labMessages, mysteryMessages } from '../../../i18n/index.ts';
+import { labMessages } from '../../../i18n/index.ts';
 import {
   conflictingSwitches,
   defaultScenario,
@@ -31,7 +31,6 @@ import { SWITCH_GROUPS } from './switchGroups.ts';
 export function LabDialog() {
   const app = useApp();
   const texts = labMessages(useMessages());
-  const mystery = mysteryMessages(useMessages());
   const { scenario: current } = useRun();
   const [selected, setSelected] = useState(useShownSwitches(switchesOf(current)));
   const [conflict, setConflict] = useState('');
@@ -45,7 +44,7 @@ export function LabDialog() {
     setConflict(replaced === undefined ? '' : texts.conflict(name, replaced));
   }
 
-  function openRun(name: UnsafeSwitch | 'mystery'): void {
+  function openRun(name: UnsafeSwitch): void {
     close();
     void openContent(app, { kind: 'lab', id: name });
   }
@@ -63,15 +62,12 @@ export function LabDialog() {
     <Dialog labelledBy="lab-title" size="page" onClose={close}>
       <DialogHeader id="lab-title" title={texts.title} close={texts.close} onClose={close} />
       <p className={content.intro}>{texts.about(UNSAFE_SWITCHES.length)}</p>
-      <p className={content.intro}>
-        <Button onClick={() => openRun('mystery')}>{mystery.title}</Button>
-      </p>
       {SWITCH_GROUPS.map(({ id, names }) => (
         <section key={id} className={styles.group} aria-labelledby={`lab-${id}`}>
           <h3 id={`lab-${id}`}>{texts.groups[id]}</h3>
           <ul>
             {names.map((name) => (
-              <SwitchRow key={name} name={name} isSelected={selected.includes(name)} onSelect={select} onShowViolation={openRun} />
+              <SwitchRow key={name} name={name} isSelected={selected.includes(name)} onSelect={select} onShowRun={openRun} />
             ))}
           </ul>
         </section>

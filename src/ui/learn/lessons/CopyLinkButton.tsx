@@ -15,7 +15,7 @@ export function usePageUrl(): string | undefined {
   return networkUrl ?? thisCopy().linkUrl;
 }
 
-export function CopyLinkButton({ link }: { readonly link: string }) {
+export function CopyLinkButton({ link, isIconOnly }: { readonly link: string; readonly isIconOnly?: boolean }) {
   const messages = contentLinkMessages(useMessages());
   const field = useRef<HTMLInputElement>(null);
   const button = useRef<HTMLButtonElement>(null);
@@ -43,12 +43,15 @@ export function CopyLinkButton({ link }: { readonly link: string }) {
         ref={button}
         kind="quiet"
         data-action="copyLink"
-        title={link}
+        data-icon={isIconOnly ? 'only' : undefined}
+        title={isIconOnly ? `${messages.copy}\n${link}` : link}
         onClick={() => void copy()}
         onBlur={() => setStatus((now) => (now === 'copied' ? 'idle' : now))}
       >
         <Icon name={status === 'copied' ? 'check' : 'link'} />
-        <span aria-live="polite">{status === 'copied' ? messages.copied : messages.copy}</span>
+        <span className={isIconOnly ? 'visually-hidden' : undefined} aria-live="polite">
+          {status === 'copied' ? messages.copied : messages.copy}
+        </span>
       </Button>
     </>
   );

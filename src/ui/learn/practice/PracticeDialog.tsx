@@ -1,4 +1,4 @@
-/** Free practice: one exercise after another, of the kinds that the student has chosen. */
+/** Free practice: one exercise after another, of the kinds that the student has chosen in the catalog. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { truncate } from '../../../base/index.ts';
@@ -12,7 +12,7 @@ import { unstartedRun } from '../../features/logEditor/runs.ts';
 import { openSaved } from '../../session/importRun.ts';
 import { ExerciseCard } from './ExerciseCard.tsx';
 import styles from './Practice.module.css';
-import { MAX_SEED_DIGITS, type Practice, practiceOf } from './practiceStore.ts';
+import { MAX_SEED_DIGITS, practiceOf } from './practiceStore.ts';
 import { showDecision } from './showDecision.ts';
 import { useExercise } from './useExercise.tsx';
 
@@ -22,7 +22,7 @@ export function PracticeDialog() {
   const app = useApp();
   const texts = practiceMessages(useMessages());
   const practice = useStore(practiceOf(app));
-  const { current, choice, results, badSeed } = practice;
+  const { kinds, current, choice, results, badSeed } = practice;
   const { exercise, placeholder } = useExercise(current);
   const close = () => app.overlay.getState().close('practice');
   useEffect(() => {
@@ -39,7 +39,8 @@ export function PracticeDialog() {
           </p>
         )}
         <div className={styles.settings}>
-          <Kinds {...practice} />
+          <p>{kinds.length === EXERCISE_KINDS.length ? texts.allKinds : kinds.map((kind) => texts.kinds[kind]).join(' · ')}</p>
+          <Button onClick={() => app.overlay.getState().open('catalog')}>{texts.otherKinds}</Button>
           {results.length > 0 && (
             <p className={styles.score}>{texts.score(results.filter(({ isRight }) => isRight).length, results.length)}</p>
           )}
@@ -69,24 +70,6 @@ function markInUrl(isOpen: boolean): void {
   if (isOpen) url.searchParams.set('practice', '');
   else url.searchParams.delete('practice');
   window.history.replaceState(window.history.state, '', url);
-}
-
-function Kinds({ kinds, toggleKind }: Practice) {
-  const texts = practiceMessages(useMessages());
-  return (
-    <details>
-      <summary>{texts.chooseKinds(kinds.length, EXERCISE_KINDS.length)}</summary>
-      <div className={styles.kinds}>
-        {EXERCISE_KINDS.map((kind) => (
-          <label key={kind}>
-            <input type="checkbox" checked={kinds.includes(kind)} onChange={() => toggleKind(kind)} />
-            {texts.kinds[kind]}
-          </label>
-        ))}
-        <span role="status">{kinds.length === 1 && texts.keepOneKind}</span>
-      </div>
-    </details>
-  );
 }
 
 /** Opens the exercise's run, paused just after the member's decision, which the Rules panel shows. */

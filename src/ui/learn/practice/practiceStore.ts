@@ -25,7 +25,7 @@ interface Position {
   readonly choice: Choice | undefined;
 }
 
-export interface Practice extends Position {
+interface Practice extends Position {
   /** The text of a link's seed that is not a whole number. It lasts until the next change. */
   readonly badSeed: string | undefined;
   /** Starts over with the seed of a link. Without a valid one, practice continues. */
@@ -33,8 +33,8 @@ export interface Practice extends Position {
   /** Only the first answer counts. */
   answer(choice: Choice, isRight: boolean): void;
   next(): void;
-  /** The last kind stays. An unanswered exercise of a removed kind is replaced. */
-  toggleKind(kind: ExerciseKind): void;
+  /** Replaces the current exercise, unless it is unanswered and of one of these kinds. @param kinds not empty */
+  chooseKinds(kinds: readonly ExerciseKind[]): void;
 }
 
 /** @param freshSeed is used if nothing is stored */
@@ -62,12 +62,10 @@ export function createPractice(storage: Pick<StorageItem, 'read' | 'write'>, fre
         const { seed, kinds, results } = get();
         save({ current: nextExercise(seed, kinds, results), choice: undefined });
       },
-      toggleKind(toggled) {
-        const { kinds: before, current, choice, next } = get();
-        const kinds = EXERCISE_KINDS.filter((kind) => before.includes(kind) !== (kind === toggled));
-        if (kinds.length === 0) return;
+      chooseKinds(kinds) {
+        const { current, choice, next } = get();
         save({ kinds });
-        if (choice === undefined && !kinds.includes(current.kind)) next();
+        if (choice !== undefined || !kinds.includes(current.kind)) next();
       },
     };
   });
@@ -93,6 +91,11 @@ function isPosition(stored: unknown): stored is Position {
 }
 
 export const practiceOf = perApp(() => createPractice(WEB_STORAGE.practice, Math.floor(Math.random() * 1e9)));
+
+export function openPractice(app: AppServices, kinds: readonly ExerciseKind[]): void {
+  practiceOf(app).getState().chooseKinds(kinds);
+  app.overlay.getState().open('practice');
+}
 
 /** Opens practice with the seed of `?practice=`. */
 export function openLinkedPractice(app: AppServices, seed: string): void {

@@ -1,4 +1,4 @@
-/** The top bar: the Cluster, Learn, Teach and Runs menus, playback controls, search, Share, the View menu, language and help. */
+/** The top bar: Learn, the Cluster, Teach and Runs menus, playback controls, search, Share, the View menu, language and help. */
 
 import { LANGUAGES } from '../../../i18n/index.ts';
 import { reconfigAllowedAt } from '../../../view/index.ts';
@@ -27,6 +27,7 @@ import styles from './TopBar.module.css';
 const SEARCH_KEYS = /Mac|iPhone|iPad/.test(navigator.userAgent) ? '⌘ K' : 'Ctrl K';
 
 export function TopBar() {
+  const { overlay } = useApp();
   const { chrome, topbar } = useMessages();
   const phone = useMedia(PHONE);
   return (
@@ -34,7 +35,9 @@ export function TopBar() {
       <div className={styles.left}>
         <h1 className={styles.brand}>etcdscope</h1>
         <ClusterMenu />
-        <CommandMenu menu="learn" name="learn" label={topbar.learn} button={topbar.learn} />
+        <Button kind="quiet" data-action="learn" aria-haspopup="dialog" onClick={() => overlay.getState().open('catalog')}>
+          {topbar.learn}
+        </Button>
         {!phone && <CommandMenu menu="teach" name="teach" label={topbar.teach} button={topbar.teach} />}
         <CommandMenu menu="runs" name="runs" label={topbar.runs} button={topbar.runs} />
       </div>

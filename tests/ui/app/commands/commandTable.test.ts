@@ -30,7 +30,7 @@ describe('the command table', { tags: 'long' }, () => {
   it('offers every menu item, lesson and scene in the palette, once and in both languages', () => {
     const app = createApp();
     const entries = paletteEntries(english(app), [chinese(app)]);
-    const items = (['cluster', 'learn', 'teach', 'runs', 'view', 'speed', 'page'] as const)
+    const items = (['cluster', 'teach', 'runs', 'view', 'speed', 'page'] as const)
       .flatMap((menu) => menuItemsOf(menu, english(app)))
       .flatMap(leavesOf);
     for (const { text } of items)
@@ -59,6 +59,9 @@ describe('the command table', { tags: 'long' }, () => {
       中文: 'view/zh',
       share: 'page/send',
       tutorial: 'learn/tutorial',
+      practice: 'learn/practice',
+      lab: 'learn/lab',
+      drills: 'learn/catalog',
       'figure 7': 'learn/figure7',
       图8: 'learn/figure8',
       'lesson 4': 'lessons/L05',

@@ -1,0 +1,43 @@
+/** Chinese messages of the Learn dialog. */
+import type { catalog as english } from '../en/catalog.ts';
+
+export const catalog: typeof english = {
+  close: '关闭',
+  start: (title) => `开始学习：${title}`,
+  continue: (title) => `继续学习：${title}`,
+  path: '学习路线',
+  wholeCourse: '全部课程',
+  paths: {
+    beginners: { name: '入门', about: '按入门教程的顺序，从第一次写入学到租约' },
+    raftCourse: { name: '实现 Raft', about: '适合正在课程中实现 Raft 的学生' },
+    operators: { name: '运维', about: '适合运维 etcd 的工程师' },
+    class: { name: '45 分钟课堂', about: '一节课的内容，含每道题的举手投票' },
+  },
+  minutes: (minutes) => `${minutes} 分钟`,
+  summary: (done, all, minutes) => `共 ${all} 课，${minutes} 分钟；已完成 ${done} 课`,
+  topicList: '主题',
+  topics: {
+    replication: '日志复制',
+    elections: '选举',
+    logSafety: '日志安全',
+    partitions: '网络分区',
+    dataModel: '数据模型',
+    operations: '运维',
+  },
+  myPath: '我的路线',
+  homework: '我的作业',
+  lessons: { title: '课程', about: '先预测结果，再动手验证' },
+  drills: { title: '故障演练', about: '排查并修复出了问题的集群' },
+  exercises: { title: '练习', about: '按 Raft 规则做题 · 每题约 1 分钟' },
+  scenes: { title: '场景', about: '在预设的集群上自由操作 · 每个约 5 分钟' },
+  exhibits: { title: '演示', about: '动手理解一个概念 · 每个约 3 分钟' },
+  labRuns: { title: '实验', about: '看看改动一条规则的后果 · 每个约 2 分钟' },
+  chapter: (number, title) => `第 ${number} 章：${title}`,
+  isDone: '已完成',
+  inProgress: '进行中',
+  challengeSolved: '挑战已完成',
+  startOver: '从头开始',
+  mixedInTopic: '以上题型混合',
+  acrossTopics: '综合',
+  mixed: '综合练习',
+};

@@ -1,0 +1,154 @@
+/** The Learn dialog: Start or Continue, and then the content of one topic, of the chosen path, or the student's homework. */
+import { useEffect, useRef, useState } from 'react';
+import { catalogMessages, helpMessages, mysteryMessages } from '../../../i18n/index.ts';
+import { lessonsOf } from '../../../lessons/index.ts';
+import { EXERCISE_KINDS } from '../../../practice/index.ts';
+import { Button } from '../../components/Button.tsx';
+import { ChunkError } from '../../components/ChunkError.tsx';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useLanguage } from '../../core/hooks.ts';
+import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import { perApp } from '../../core/perApp.ts';
+import { readProgress } from '../../persistence/courseProgress.ts';
+import { storedAssignments } from '../../persistence/storedAssignments.ts';
+import { usePageUrl } from '../lessons/CopyLinkButton.tsx';
+import { openLesson } from '../lessons/openLesson.ts';
+import { chosenPath, PATH_CHOICES, savePathChoice } from '../lessons/storedPath.ts';
+import { openContent } from '../openContent.ts';
+import { openPractice } from '../practice/practiceStore.ts';
+import styles from './CatalogDialog.module.css';
+import { catalogSections } from './catalogSections.ts';
+import { nextLesson, resumeStep } from './nextLesson.ts';
+import { RowList } from './RowList.tsx';
+import { type CatalogContent, contentOfPath, contentOfTopic, TOPIC_IDS, type TopicId } from './topics.ts';
+
+const Homework = lazyComponent(
+  () => import('../assignments/StoredAssignmentList.tsx').then((m) => m.StoredAssignmentList),
+  ChunkError,
+);
+
+type CatalogTab = TopicId | 'path' | 'homework';
+
+/** The dialog reopens on the tab that was chosen last. */
+const lastChoiceOf = perApp((): { tab?: CatalogTab } => ({}));
+
+export function CatalogDialog() {
+  const app = useApp();
+  const messages = useMessages();
+  const texts = catalogMessages(messages);
+  const { paths, wholeCourse } = texts;
+  const language = useLanguage();
+  const pageUrl = usePageUrl();
+  const [progress] = useState(readProgress);
+  const [hasHomework] = useState(() => storedAssignments().some(({ isOwn }) => !isOwn));
+  const [path, setPath] = useState(chosenPath);
+  const [chosenTab, setChosenTab] = useState(lastChoiceOf(app).tab);
+  const startButton = useRef<HTMLButtonElement>(null);
+  useEffect(() => startButton.current?.focus(), []);
+
+  const { open } = app.overlay.getState();
+  const close = () => app.overlay.getState().close('catalog');
+  const lessons = lessonsOf(path);
+  const next = nextLesson(lessons, progress);
+  const doneCount = lessons.filter(({ id }) => progress[id]?.isDone).length;
+  const totalMinutes = lessons.reduce((sum, { minutes }) => sum + minutes, 0);
+  const tabs = new Map<CatalogTab, { readonly name: string; readonly about?: string; readonly content?: CatalogContent }>(
+    TOPIC_IDS.map((id) => [id, { name: texts.topics[id], content: contentOfTopic(id) }]),
+  );
+  if (path !== undefined) tabs.set('path', { name: texts.myPath, about: paths[path].about, content: contentOfPath(path) });
+  if (hasHomework) tabs.set('homework', { name: texts.homework });
+  const tab = ([chosenTab, 'path', next && TOPIC_IDS[next.chapter - 1]] as const).find((id) => id && tabs.has(id)) ?? TOPIC_IDS[0];
+  const shown = tabs.get(tab);
+
+  function showTab(id: CatalogTab): void {
+    lastChoiceOf(app).tab = id;
+    setChosenTab(id);
+  }
+
+  function choosePath(index: number): void {
+    savePathChoice(PATH_CHOICES[index] ?? 'all');
+    setPath(chosenPath());
+    showTab('path');
+  }
+
+  function start(id: string): void {
+    close();
+    void openLesson(app, id, { step: resumeStep(progress[id]) });
+  }
+
+  function openMysteries(): void {
+    close();
+    void openContent(app, { kind: 'lab', id: 'mystery' });
+  }
+
+  return (
+    <Dialog labelledBy="catalog-title" size="content" isTopAligned onClose={close}>
+      <div className={styles.catalog}>
+        <DialogHeader id="catalog-title" title={messages.topbar.learn} close={texts.close} onClose={close} />
+        <div className={styles.start}>
+          {next && (
+            <Button ref={startButton} kind="primary" onClick={() => start(next.id)}>
+              {(doneCount > 0 || resumeStep(progress[next.id]) > 0 ? texts.continue : texts.start)(next.title[language])}
+            </Button>
+          )}
+          <label>
+            {texts.path}
+            <select value={path ?? 'all'} onChange={(event) => choosePath(event.currentTarget.selectedIndex)}>
+              {PATH_CHOICES.map((id) => (
+                <option key={id} value={id}>
+                  {id === 'all' ? wholeCourse : paths[id].name}
+                </option>
+              ))}
+            </select>
+          </label>
+          <p aria-live="polite">{texts.summary(doneCount, lessons.length, totalMinutes)}</p>
+          <Button className={styles.tutorial} data-item="tutorial" onClick={() => open('tutorial')}>
+            {messages.topbar.welcome.tutorial}
+          </Button>
+        </div>
+        <nav className={styles.tabs} aria-label={texts.topicList}>
+          {[...tabs].map(([id, { name }]) => (
+            <button key={id} type="button" data-topic={id} aria-pressed={id === tab} onClick={() => showTab(id)}>
+              {name}
+            </button>
+          ))}
+        </nav>
+        {/* The key resets the scroll position. */}
+        <section key={tab} className={styles.content} aria-label={shown?.name}>
+          {tab === TOPIC_IDS[0] && Object.keys(progress).length === 0 && (
+            <p>
+              <GlossaryText>{helpMessages(messages).etcd}</GlossaryText>
+            </p>
+          )}
+          {shown?.about && <p>{shown.about}</p>}
+          {tab === 'homework' && <Homework />}
+          {shown?.content &&
+            catalogSections(app, messages, language, shown.content).map(({ title, about, rows }) => (
+              <div key={title}>
+                <h3>
+                  {title} <small>{about}</small>
+                </h3>
+                <RowList rows={rows} pageUrl={pageUrl} onClose={close} />
+              </div>
+            ))}
+        </section>
+        <footer className={styles.across}>
+          <h3>{texts.acrossTopics}</h3>
+          <button type="button" data-item="practice" onClick={() => openPractice(app, EXERCISE_KINDS)}>
+            {texts.mixed}
+          </button>
+          {/* A topic would give away the rule that a mystery breaks. */}
+          <button type="button" data-item="mystery" onClick={openMysteries}>
+            {mysteryMessages(messages).title}
+          </button>
+          <button type="button" data-item="lab" onClick={() => open('lab')}>
+            {messages.topbar.labCommand.text}
+          </button>
+        </footer>
+      </div>
+    </Dialog>
+  );
+}

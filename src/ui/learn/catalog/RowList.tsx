@@ -1,0 +1,38 @@
+/** A list of content to open. A row may have buttons to start over and to copy its link. */
+import { catalogMessages } from '../../../i18n/index.ts';
+import { Button } from '../../components/Button.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { CopyLinkButton } from '../lessons/CopyLinkButton.tsx';
+import type { CatalogRow } from './catalogSections.ts';
+import styles from './RowList.module.css';
+
+interface RowListProps {
+  readonly rows: readonly CatalogRow[];
+  /** Undefined: no links. */
+  readonly pageUrl?: string | undefined;
+  /** Closes the dialog, before a row's action. */
+  readonly onClose: () => void;
+}
+
+export function RowList({ rows, pageUrl, onClose }: RowListProps) {
+  const texts = catalogMessages(useMessages());
+  function run(action: () => void): void {
+    onClose();
+    action();
+  }
+  return (
+    <ul className={styles.list}>
+      {rows.map(({ id, title, details = [], description, link, open, restart }) => (
+        <li key={id}>
+          <button type="button" className={styles.row} data-item={id} onClick={() => run(open)}>
+            <span>{title}</span>
+            <small>{details.filter(Boolean).join(' · ')}</small>
+            {description !== undefined && <small className={styles.description}>{description}</small>}
+          </button>
+          {restart && <Button onClick={() => run(restart)}>{texts.startOver}</Button>}
+          {link && pageUrl !== undefined && <CopyLinkButton link={`${pageUrl}?${link.kind}=${link.id}`} isIconOnly />}
+        </li>
+      ))}
+    </ul>
+  );
+}

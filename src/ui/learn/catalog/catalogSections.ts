@@ -1,0 +1,110 @@
+/** Turns the content of a topic or path into rows, one section for each kind, with their texts, progress and actions. */
+import {
+  catalogMessages,
+  exhibitMessages,
+  type Language,
+  labMessages,
+  type Messages,
+  practiceMessages,
+} from '../../../i18n/index.ts';
+import { CHAPTERS, lessonNumber, SCENES } from '../../../lessons/index.ts';
+import type { ExerciseKind } from '../../../practice/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import type { ContentLink } from '../../core/stores/overlay.ts';
+import { readProgress } from '../../persistence/courseProgress.ts';
+import { openLesson } from '../lessons/openLesson.ts';
+import { openContent } from '../openContent.ts';
+import { openPractice, practiceOf } from '../practice/practiceStore.ts';
+import { resumeStep } from './nextLesson.ts';
+import type { CatalogContent } from './topics.ts';
+
+export interface CatalogRow {
+  readonly id: string;
+  readonly title: string;
+  /** Minutes and progress. */
+  readonly details?: readonly (string | false)[];
+  readonly description?: string;
+  /** Present if a URL can open it. */
+  readonly link?: ContentLink;
+  readonly open: () => void;
+  /** Present for a lesson in progress. */
+  readonly restart?: () => void;
+}
+
+interface CatalogSection {
+  readonly title: string;
+  readonly about: string;
+  readonly rows: readonly CatalogRow[];
+}
+
+export function catalogSections(
+  app: AppServices,
+  messages: Messages,
+  language: Language,
+  content: CatalogContent,
+): readonly CatalogSection[] {
+  const { chapter = 0, lessons, drills = [], exercises = [], scenes = [], exhibits = [], switches } = content;
+  const texts = catalogMessages(messages);
+  const practice = practiceMessages(messages);
+  const { minutes } = texts;
+  const progress = readProgress();
+  const chapterTitle = CHAPTERS[chapter - 1]?.[language];
+  const linked = (kind: ContentLink['kind'], id: string) => ({
+    id,
+    link: { kind, id },
+    open: () => void openContent(app, { kind, id }),
+  });
+
+  const lessonRows = lessons.map((lesson): CatalogRow => {
+    const { id } = lesson;
+    const { isDone = false, isMet = false } = progress[id] ?? {};
+    const step = resumeStep(progress[id]);
+    return {
+      id,
+      title: `${lessonNumber(id)}. ${lesson.title[language]}`,
+      details: [isDone && texts.isDone, step > 0 && texts.inProgress, isMet && texts.challengeSolved, minutes(lesson.minutes)],
+      link: { kind: 'lesson', id },
+      open: () => void openLesson(app, id, { step }),
+      ...(step > 0 && { restart: () => void openLesson(app, id, { step: 0 }) }),
+    };
+  });
+
+  function exerciseRow(kind: ExerciseKind): CatalogRow {
+    const { results } = practiceOf(app).getState();
+    const answers = results.filter((result) => result.kind === kind);
+    const score = answers.length > 0 && practice.score(answers.filter(({ isRight }) => isRight).length, answers.length);
+    return { id: kind, title: practice.kinds[kind], details: [score], open: () => openPractice(app, [kind]) };
+  }
+  const mixedRow: CatalogRow = { id: 'mixed', title: texts.mixedInTopic, open: () => openPractice(app, exercises) };
+
+  const sections: readonly CatalogSection[] = [
+    { ...texts.lessons, ...(chapterTitle !== undefined && { about: texts.chapter(chapter, chapterTitle) }), rows: lessonRows },
+    {
+      ...texts.drills,
+      rows: drills.map((drill) => ({
+        ...linked('drill', drill.id),
+        title: drill.title[language],
+        details: [progress[drill.id]?.isMet === true && texts.isDone, minutes(drill.minutes)],
+      })),
+    },
+    { ...texts.exercises, rows: [...exercises.map(exerciseRow), ...(exercises.length > 1 ? [mixedRow] : [])] },
+    {
+      ...texts.scenes,
+      rows: SCENES.filter(({ id }) => scenes.includes(id)).map(({ id, title, text }) => ({
+        ...linked('scene', id),
+        title: title[language],
+        description: text[language].replaceAll('`', ''),
+      })),
+    },
+    {
+      ...texts.exhibits,
+      rows: exhibits.map((exhibit) => ({
+        id: exhibit,
+        title: exhibitMessages(messages)[exhibit].title,
+        open: () => app.overlay.getState().open('exhibit', { exhibit }),
+      })),
+    },
+    { ...texts.labRuns, rows: switches.map((id) => ({ ...linked('lab', id), title: labMessages(messages).switches[id].title })) },
+  ];
+  return sections.filter(({ rows }) => rows.length > 0);
+}

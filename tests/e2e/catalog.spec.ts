@@ -1,0 +1,60 @@
+/** The Learn dialog: the short routes to a first lesson, an exercise and a drill, on a laptop and a phone, and by keyboard. */
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
+import { openPage } from './helpers.ts';
+import { learnButton, tabTo } from './navigation.ts';
+
+for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height: 600 }, phone: { width: 390, height: 844 } })) {
+  test.describe(`on a ${screen}`, () => {
+    test.use({ viewport });
+
+    test('three clicks start an exercise or a drill, and two keys the first lesson', async ({ page }) => {
+      const catalog = page.getByRole('dialog', { name: 'Learn' });
+      const button = (name: string | RegExp) => catalog.getByRole('button', { name });
+      async function choose(topic: RegExp, item: string): Promise<void> {
+        for (const target of [learnButton(page), button(topic), button(item)]) {
+          await expect(target).toBeInViewport();
+          await target.click();
+        }
+      }
+      await openPage(page);
+
+      await test.step('Start has the focus, and becomes Continue', async () => {
+        await learnButton(page).press('Enter');
+        await expect(button('Start: One write, two phases')).toBeFocused();
+        expect(await catalog.evaluate((dialog) => dialog.scrollWidth - dialog.clientWidth)).toBe(0);
+        await page.keyboard.press('Enter');
+        await page.getByRole('button', { name: 'Next', exact: true }).click();
+        await expect(page.locator('[data-lesson="L01"]')).toHaveAttribute('data-step', '1');
+        await learnButton(page).press('Enter');
+        await expect(button('Continue: One write, two phases')).toBeFocused();
+        await expect(button('1. One write')).toContainText('in progress · 4 min');
+        await tabTo(page, button('Partitions'));
+        await page.keyboard.press('Enter');
+        await tabTo(page, button('A partition with two leaders'));
+        await page.keyboard.press('Escape');
+        await expect(learnButton(page)).toBeFocused();
+      });
+
+      await test.step('an exercise on elections, whose score the catalog shows', async () => {
+        await choose(/^Elections$/, 'Granting a vote');
+        const practice = page.getByRole('dialog', { name: 'Practice' });
+        await expect(practice).toContainText('Do you grant this vote?');
+        await practice.getByRole('button', { name: /^A / }).click();
+        await practice.getByRole('button', { name: 'Other exercises' }).click();
+        await expect(button('Granting a vote')).toContainText('of 1 correct');
+        await expect(button('Term and role')).toHaveText('Term and role');
+      });
+
+      await test.step('a path', async () => {
+        await catalog.getByRole('combobox', { name: 'Path' }).selectOption('Operators');
+        await expect(button('Start: Why 2N+1?')).toBeVisible();
+        await expect(catalog.getByRole('region', { name: 'My path' })).toContainText('Turn off CheckQuorum');
+        await button('Close').click();
+      });
+
+      await choose(/^Operations$/, 'Every write fails');
+      await expect(page.locator('[data-region="operator"] [data-challenge]')).toBeVisible();
+    });
+  });
+}

@@ -1,0 +1,32 @@
+/** The catalog's topics, and where Start or Continue leads. */
+import { expect, test } from 'vitest';
+import { DRILLS, LESSONS, lessonsOf, SCENES } from '../../../src/lessons/index.ts';
+import { EXERCISE_KINDS } from '../../../src/practice/index.ts';
+import { UNSAFE_SWITCHES } from '../../../src/sim/index.ts';
+import { EXHIBITS } from '../../../src/ui/core/stores/overlay.ts';
+import { nextLesson } from '../../../src/ui/learn/catalog/nextLesson.ts';
+import { contentOfTopic, TOPIC_IDS } from '../../../src/ui/learn/catalog/topics.ts';
+
+const idsOf = (items: readonly (string | { readonly id: string })[] = []) =>
+  items.map((item) => (typeof item === 'string' ? item : item.id));
+
+test.each([
+  ['lessons', LESSONS],
+  ['drills', DRILLS],
+  ['scenes', SCENES],
+  ['exercises', EXERCISE_KINDS],
+  ['exhibits', EXHIBITS],
+  ['switches', UNSAFE_SWITCHES],
+] as const)('each of the %s is in exactly one topic', (kind, all) => {
+  expect(TOPIC_IDS.flatMap((topic) => idsOf(contentOfTopic(topic)[kind])).sort()).toEqual(idsOf(all).sort());
+});
+
+test('the next lesson of a path is one in progress, or else the first that is not completed', () => {
+  const lessons = lessonsOf('operators');
+  const started = { step: 2, isDone: false, isMet: false };
+  const done = { ...started, isDone: true };
+  expect(nextLesson(lessons, { L01: started })?.id).toBe('L02');
+  expect(nextLesson(lessons, { L02: done })?.id).toBe('L07');
+  expect(nextLesson(lessons, { L02: done, L21: started })?.id).toBe('L21');
+  expect(nextLesson(lessons, Object.fromEntries(lessons.map(({ id }) => [id, done])))).toBeUndefined();
+});
