@@ -59,6 +59,7 @@ export {
   CLUSTER_PRESETS,
   clusterKindOf,
   conflictingSwitches,
+  hasUnsafeSwitch,
   isUnsafeSwitch,
   needsPaperCluster,
   PRESET_FIELDS,

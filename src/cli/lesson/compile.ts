@@ -7,10 +7,10 @@ import { hashResponses, type Mark, type ResponseHashes, resultDigest, type Saved
 import {
   advanceInline,
   createInlineRun,
+  hasUnsafeSwitch,
   MILLISECOND,
   SECOND,
   type SimTime,
-  switchVerdictOf,
   traceDigest,
 } from '../../sim/index.ts';
 import { BACKUP_FILE, explain } from '../../view/index.ts';
@@ -128,7 +128,7 @@ export async function playScene({ node, scenario, steps }: SceneSource, report: 
   const opensAt = player.at;
   const marks = await playSteps(player, steps.slice(opening.length), report);
   // With an unsafe switch, a violation is what the lesson shows.
-  const isFailure = !scenario.unsafe?.some((name) => switchVerdictOf(name) === 'unsafe');
+  const isFailure = !hasUnsafeSwitch(scenario.unsafe);
   for (const violation of player.violations())
     report.push({ line: node.line, at: violation.time, text: describeViolation(violation), notes: [], isFailure });
   return { player, opensAt, marks };

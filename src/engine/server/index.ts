@@ -38,5 +38,5 @@ export { findInvalidPath } from './restore/validateSnapshot.ts';
 export { cloneMember, type Member, memberDigest, type ServerStep } from './state/memberState.ts';
 export { type PutHeadroom, putHeadroom } from './state/quota.ts';
 export { type ClusterIdentity, identifyCluster, type MemberAddress } from './stateMachine/memberAndClusterIds.ts';
-export { decodeMemberContext } from './stateMachine/membership.ts';
+export { decodeMemberContext, quorumOf } from './stateMachine/membership.ts';
 export { captureState, type StateSnapshot } from './stateMachine/stateSnapshot.ts';

@@ -71,6 +71,11 @@ export function switchVerdictOf(name: UnsafeSwitch): SwitchVerdict {
   return SAFE_VERDICTS[name] ?? 'unsafe';
 }
 
+/** Whether any of these switches can violate an invariant. */
+export function hasUnsafeSwitch(names: readonly UnsafeSwitch[] = []): boolean {
+  return names.some((name) => switchVerdictOf(name) === 'unsafe');
+}
+
 export function needsPaperCluster(names: readonly UnsafeSwitch[]): boolean {
   return PAPER_SWITCHES.some((name) => names.includes(name));
 }

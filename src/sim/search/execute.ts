@@ -11,7 +11,7 @@ import { clusterKindOf } from '../run/clusterKind.ts';
 import { RoleRow, SendRow } from '../run/rowFields.ts';
 import { MILLISECOND, type Scenario, SECOND, type SimTime, TICK } from '../run/scenario.ts';
 import { MESSAGE_CODE, ROW_KIND, type Row, type StopAt } from '../run/trace.ts';
-import { switchesOf, switchVerdictOf } from '../run/unsafeSwitches.ts';
+import { hasUnsafeSwitch } from '../run/unsafeSwitches.ts';
 import { OPERATIONS } from './operations.ts';
 import type { Schedule, ScheduleStep, Target, Trigger } from './schedule.ts';
 import { connectedMajority, currentLeader, type Stall, stallCauseOf } from './stall.ts';
@@ -116,16 +116,12 @@ function testProgress(monitored: MonitoredRun): Execution {
     return !hasEnded(monitored);
   };
   // To call an unsafe switch stuck would understate it, so the search goes on to a violation.
-  if (!isStuckUntil(repairedAt + LEADER_WAIT) || hasUnsafeSwitch(kernel.scenario)) return executionOf(monitored);
+  if (!isStuckUntil(repairedAt + LEADER_WAIT) || hasUnsafeSwitch(kernel.scenario.unsafe)) return executionOf(monitored);
   const since = Math.max(repairedAt, monitored.lastCommitAt);
   if (!isStuckUntil(since + STALL_DURATION)) return executionOf(monitored);
   const stuck = { ...executionOf(monitored), stall: { since, time: kernel.now, members, cause: stallCauseOf(run) } };
   // Among thousands of runs, correct members may lose that many elections by chance, but not twice as many.
   return isStuckUntil(since + 2 * STALL_DURATION) && monitored.lastCommitAt <= since ? stuck : executionOf(monitored);
-}
-
-function hasUnsafeSwitch(scenario: Scenario): boolean {
-  return switchesOf(scenario).some((name) => switchVerdictOf(name) === 'unsafe');
 }
 
 export function executeJournal(scenario: Scenario, journal: readonly JournalEntry[], until: SimTime): Execution {
@@ -160,7 +156,7 @@ function hasEnded({ run, monitor }: MonitoredRun): boolean {
 /** With an unsafe switch on, only damage counts: the breach of a supporting rule would merely restate what the switch does. */
 function firstViolation({ scenario, findings: { violations }, panics }: Monitor): Violation | undefined {
   if (violations.length === 0 && panics.length === 0) return undefined;
-  if (hasUnsafeSwitch(scenario)) return violations.find(({ rule }) => !isSupportingRule(rule));
+  if (hasUnsafeSwitch(scenario.unsafe)) return violations.find(({ rule }) => !isSupportingRule(rule));
   const bug = panics.find(({ isBug }) => isBug);
   return violations[0] ?? (bug && makeViolation('threw', bug.time, { members: [bug.member] }));
 }

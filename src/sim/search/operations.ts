@@ -2,7 +2,7 @@
 
 import { chance, formatHex, type Id64, type Prng, pick, toId64, ZERO_ID } from '../../base/index.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../engine/kv/index.ts';
-import type { ApiRequest } from '../../engine/server/index.ts';
+import { type ApiRequest, quorumOf } from '../../engine/server/index.ts';
 import { drawLinks, shuffled } from '../chaos/targets.ts';
 import { type InlineRun, leaderInline } from '../driver/inlineDriver.ts';
 import { isLinkCut, linkOf } from '../environment/network.ts';
@@ -89,8 +89,8 @@ export const OPERATIONS: Readonly<Record<ScheduleOperation, (context: OperationC
   },
   campaign: ({ member }) => [{ type: 'electionTimeout', members: [member] }],
   /** Partitions the cluster so that the member is in the smallest majority, or in the largest minority. */
-  keepMajority: (context) => replaceCuts(context, 'wall:1', groupOf(context, quorumOf(context))),
-  keepMinority: (context) => replaceCuts(context, 'wall:1', groupOf(context, quorumOf(context) - 1)),
+  keepMajority: (context) => replaceCuts(context, 'wall:1', groupOf(context, quorumOf(context.members.length))),
+  keepMinority: (context) => replaceCuts(context, 'wall:1', groupOf(context, quorumOf(context.members.length) - 1)),
   /** Cuts the member off from one other, in place of all earlier cuts. The rest still hear both. */
   cutPair: (context) => [...heal(context), { type: 'cut', cause: 'hand', links: linksAmong(groupOf(context, 2)) }],
   holdAppends: ({ members, member }) => [
@@ -102,7 +102,7 @@ export const OPERATIONS: Readonly<Record<ScheduleOperation, (context: OperationC
   release,
   /** Repairs the smallest majority and the links within it, and takes the other members down. */
   repairMajority(context) {
-    const majority = { ...context, members: groupOf(context, quorumOf(context)) };
+    const majority = { ...context, members: groupOf(context, quorumOf(context.members.length)) };
     const others = context.members.filter((member) => !majority.members.includes(member) && context.run.hosts.has(member));
     return [
       ...others.map((member): Action => ({ type: 'crash', member })),
@@ -153,10 +153,6 @@ function idOf({ run }: OperationContext, member: number): Id64 {
 
 function anotherMember({ prng, members, member }: OperationContext): number {
   return shuffled(prng, members).find((other) => other !== member) ?? member;
-}
-
-function quorumOf({ members }: OperationContext): number {
-  return Math.floor(members.length / 2) + 1;
 }
 
 /** The member and random others. */

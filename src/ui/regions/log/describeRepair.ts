@@ -1,6 +1,6 @@
 /** Describes the latest step of a log repair, and compares etcd's jump with the paper's decrement. Raft §5.3. */
 import type { progressMessages } from '../../../i18n/index.ts';
-import { committedTerm, type Frame, latestRepair, logTerm, type MemberFrame } from '../../../view/index.ts';
+import { committedTerm, type Frame, guarantees, latestRepair, logTerm, type MemberFrame } from '../../../view/index.ts';
 
 /** The follower that the caption describes: the selected one if its log is under repair, or else the one with the latest step. */
 export function describedFollower(leader: MemberFrame, selected: number): number {
@@ -44,7 +44,7 @@ export function describeRepair(
     case 'retried':
       return repair.wasPipelining && repair.retries === 1
         ? text.fellBack(names, repair)
-        : text.jumped(names, repair, !frame.unsafe.includes('ignore-rejection-hint'));
+        : text.jumped(names, repair, guarantees({ frame }, 'rejectionHint'));
     case 'matched': {
       // A hint never skips a matching entry, so the paper's leader would be rejected at each index down to the same one.
       const retriesWithoutHints = repair.wasPipelining ? undefined : repair.firstRejected - repair.to + 1;

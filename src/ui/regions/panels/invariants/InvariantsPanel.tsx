@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { invariantMessages } from '../../../../i18n/index.ts';
 import { type FirstViolation, firstViolations, type InvariantStatus } from '../../../../view/index.ts';
-import { switchVerdictOf } from '../../../../workers/index.ts';
+import { hasUnsafeSwitch } from '../../../../workers/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
@@ -47,7 +47,7 @@ export function InvariantsPanel() {
   };
   const { invariants = [], excused = [] } = answer?.report ?? {};
   const hasExceptions = excused.length > 0 || invariants.some(({ undecided }) => undecided > 0);
-  const isUnsafe = run.scenario.unsafe?.some((name) => switchVerdictOf(name) === 'unsafe');
+  const isUnsafe = hasUnsafeSwitch(run.scenario.unsafe);
   const groups = { raft: invariants.slice(0, RAFT_PROPERTIES), etcd: invariants.slice(RAFT_PROPERTIES) };
   return (
     <Panel panel="invariants" note={answer && texts.upTo(formatClock(answer.time))}>

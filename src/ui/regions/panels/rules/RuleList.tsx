@@ -2,7 +2,7 @@
 import type { ComponentProps, KeyboardEvent, ReactNode } from 'react';
 import { rulesMessages } from '../../../../i18n/index.ts';
 import { type AnyRule, DEPARTURES, type Decision, paperSectionsOf, type RuleSection } from '../../../../view/index.ts';
-import { switchVerdictOf } from '../../../../workers/index.ts';
+import { hasUnsafeSwitch } from '../../../../workers/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { ChangedLine } from '../../../components/unsafe/ChangedLine.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
@@ -114,7 +114,7 @@ function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, mem
   const texts = rulesMessages(messages);
   const [name, text] = texts.table[rule];
   const Text = isStruckOut(removedBy) ? 's' : 'span';
-  const isUnsafe = removedBy.some((each) => switchVerdictOf(each) === 'unsafe');
+  const isUnsafe = hasUnsafeSwitch(removedBy);
   // In Find the bug, any check may be the wrong one, so none is ticked.
   const mark = messages.hidesSwitches && outcome === 'passed' ? undefined : outcome;
   const content = (
