@@ -3,7 +3,15 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { scaled } from './tests/scale.ts';
 
-const COMMON = { environment: 'node', setupFiles: ['tests/setup.ts'] };
+const COMMON = {
+  environment: 'node',
+  // A worker loads each module once for all its files, and tests/setup.ts cleans up between them.
+  isolate: false,
+  setupFiles: ['tests/setup.ts'],
+  // A thread whose tests opened sockets may never exit: Node 20 waits for a handle that is already closed.
+  pool: 'forks',
+  allowOnly: false, // by default only in CI
+};
 
 /** Tests run much code for a short time each, so the optimizing compiler takes a third of the CPU unless it inlines less. */
 const V8_FLAGS = ['--max-inlined-bytecode-size-cumulative=100', '--max-semi-space-size=64'];
@@ -36,6 +44,7 @@ class ByEnvironment extends BaseSequencer {
 export default defineConfig({
   test: {
     maxWorkers: '100%', // by default one core stays idle
+    update: 'none', // a missing snapshot fails, as in CI; `-u` writes it
     sequence: { sequencer: ByEnvironment },
     tags: [{ name: 'long', description: 'takes over 50 ms on an idle machine; excluded from `npm run test:quick`' }],
     projects: [

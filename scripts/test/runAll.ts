@@ -30,12 +30,6 @@ const REPORTS = join('test-results', 'reports');
 const TSX = ['node_modules/tsx/dist/cli.mjs'];
 const VITEST = ['node_modules/vitest/vitest.mjs', 'run'];
 
-/**
- * Loads each module once for all test files. Uses processes, because a thread whose tests opened
- * sockets may never exit (Node 20 waits for a handle that is already closed).
- */
-const SHARED_MODULES = ['--no-isolate', '--pool', 'forks'];
-
 function staticChecks(...lintOptions: readonly string[]): readonly Step[] {
   return [
     { name: 'types', run: () => check([...TSX, 'scripts/checks/typecheck.ts']) },
@@ -53,7 +47,7 @@ const BUILD: Step = {
       [...TSX, 'scripts/build/buildCli.ts'],
     ),
 };
-const UNIT: Step = { name: 'unit', run: () => report('unit', [...SHARED_MODULES, '--reporter=default'], tallyVitest) };
+const UNIT: Step = { name: 'unit', run: () => report('unit', ['--reporter=default'], tallyVitest) };
 const BROWSER: Step = { name: 'browser', run: (done) => browser(done.get('build')?.failed === 0) };
 
 /** The lists of a stage run in parallel; the steps of a list run in order. */
@@ -96,7 +90,7 @@ async function check(...commands: readonly (readonly string[])[]): Promise<Tally
 }
 
 function quickTests(): Promise<Tally> {
-  return report('quick', ['--tagsFilter', '!long', ...SHARED_MODULES, '--reporter=minimal', ...quickFiles('tests')], tallyTagged);
+  return report('quick', ['--tagsFilter', '!long', '--reporter=minimal', ...quickFiles('tests')], tallyTagged);
 }
 
 /** The test files in a folder that are not tagged `long` as a whole. Vitest would load the others only to skip them. */
