@@ -1,14 +1,34 @@
-/** Runs before every test file: seeds fast-check, so that a property that fails once fails again. PROPERTY_SEED draws other cases. */
+/**
+ * Runs before every test file. A worker's files share its modules and globals, so this cleans up after each test and
+ * each file. It also seeds fast-check, so that a property that fails once fails again; PROPERTY_SEED draws other cases.
+ */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import fc from 'fast-check';
-import { afterAll } from 'vitest';
-import { settleBackgroundWork } from './backgroundWork.ts';
+import { afterAll, beforeEach, vi } from 'vitest';
+import { settleBackgroundWork } from './cleanup/backgroundWork.ts';
+import { cancelCallbacks, cancelFramesAndListeners } from './cleanup/callbacks.ts';
+import { resetDocument } from './cleanup/document.ts';
+import { expectHandlesClosed, openHandles } from './cleanup/handles.ts';
 
 fc.configureGlobal({ seed: Number(process.env.PROPERTY_SEED ?? 1) });
 
-// Vitest's loader reports each import through a message port. If a file never yields to the event loop, the reports can arrive
-// while its worker shuts down, which fails the run. The second turn follows a complete poll phase.
-const realSetImmediate = setImmediate;
+const handlesBefore = openHandles();
+
+// Unlike `afterEach`, this runs after the test's own `onTestFinished` callbacks, which may need the stubs.
+beforeEach(({ onTestFinished }) => {
+  onTestFinished(() => {
+    vi.restoreAllMocks().useRealTimers().unstubAllGlobals().unstubAllEnvs();
+    cancelFramesAndListeners();
+  });
+});
+
 afterAll(async () => {
   await settleBackgroundWork();
-  await new Promise<void>((resolve) => realSetImmediate(() => realSetImmediate(resolve)));
+  await cancelCallbacks();
+  resetDocument();
+  // Vitest's loader reports each import through a message port. If a file never yields to the event loop, the reports can arrive
+  // while its worker shuts down, which fails the run. The second turn follows a complete poll phase.
+  await nextTurn();
+  await nextTurn();
+  await expectHandlesClosed(handlesBefore);
 }, 120_000);

@@ -25,6 +25,7 @@ const COPIED_PATHS = [
   'src/cli/shared/parseArguments.ts',
   'src/cli/shared/installation.ts',
   'tests/setup.ts',
+  'tests/cleanup',
   'tests/scale.ts',
   'tests/engine/raft',
   'tests/recorded/raft',
@@ -33,7 +34,7 @@ const COPIED_PATHS = [
   'package.json',
 ];
 /** No per-test timeout: on a busy machine it would count as catching the mutant. */
-const VITEST_FLAGS = ['--bail', '1', '--no-isolate', '--pool', 'threads', '--testTimeout', '0'];
+const VITEST_FLAGS = ['--bail', '1', '--pool', 'threads', '--testTimeout', '0'];
 const TESTS = ['run', '--project', 'unit', ...VITEST_FLAGS, 'tests/engine/raft'];
 /** A mutant counts as an endless loop after this multiple of the unmutated test time. */
 const TIMEOUT_FACTOR = 4;

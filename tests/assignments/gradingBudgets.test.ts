@@ -3,7 +3,7 @@
  *
  * @module-tag long
  */
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { type GradingTask, gradedOf, judgeSubmission, type SubmittedAttempt } from '../../src/assignments/index.ts';
 import { ok } from '../../src/base/index.ts';
 import { judgeInTime } from '../../src/cli/grade/judgeInProcesses.ts';
@@ -93,8 +93,6 @@ it('does not replay a start that exceeds the budget of a run', () => {
 });
 
 describe('the limit of real time', () => {
-  afterEach(() => void vi.useRealTimers());
-
   // Each takes minutes, and the limit is scaled to 0.3 s.
   it.each<[string, ApiRequest]>([
     ['reads', { type: 'range', key: '\0', rangeEnd: '\0', serializable: false, ...DEFAULT_RANGE_OPTIONS }],

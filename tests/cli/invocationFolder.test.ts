@@ -23,7 +23,6 @@ it('reads and writes files in the folder where npm was started', { timeout: 120_
 });
 
 it('ignores the folder of a script that is not a command', () => {
-  onTestFinished(() => void vi.unstubAllEnvs());
   vi.stubEnv('INIT_CWD', tmpdir());
   vi.stubEnv('npm_lifecycle_script', 'etcdscope serve --keep data');
   expect(invocationFolder()).toBe('.');

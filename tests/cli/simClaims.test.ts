@@ -36,10 +36,7 @@ describe('sim --claims', () => {
     const out = join(folder, 'false.json');
     vi.spyOn(FAULT_VIEWS.crash, 'effect').mockImplementation(() => {});
     const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-    onTestFinished(() => {
-      vi.restoreAllMocks();
-      rmSync(folder, { recursive: true });
-    });
+    onTestFinished(() => rmSync(folder, { recursive: true }));
     const seed = ordinalsUpTo(200).find(
       (each) => drawPlan(each).disturbances.includes('crash') && checkSeed(each).falseClaims.length > 0,
     );

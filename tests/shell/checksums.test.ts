@@ -1,6 +1,6 @@
 /** Checksums work without `crypto.subtle`, as on plain http. `testdata/exact.txt` compares their options with coreutils. */
 import { createHash } from 'node:crypto';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { openPrompt } from './support.ts';
 
 test.each([
@@ -9,7 +9,6 @@ test.each([
   ['sha256', String.raw`printf '\xff\x00' | sha256sum`, Buffer.from([0xff, 0]), '-'],
 ])('%s: %s', async (algorithm, line, data, name) => {
   vi.stubGlobal('crypto', {});
-  onTestFinished(() => void vi.unstubAllGlobals());
   const out = `${createHash(algorithm).update(data).digest('hex')}  ${name}\n`;
   expect(await openPrompt().paste(line)).toMatchObject([{ out, err: '', exit: 0 }]);
 });

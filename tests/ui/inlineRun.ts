@@ -23,7 +23,7 @@ import { startHistorian } from '../../src/workers/historian/historian.ts';
 import type { Run } from '../../src/workers/index.ts';
 import { openPageRun } from '../../src/workers/mainThread/runImplementation.ts';
 import type { Batch } from '../../src/workers/shared/protocol.ts';
-import { awaitAfterFile } from '../backgroundWork.ts';
+import { awaitAfterFile } from '../cleanup/backgroundWork.ts';
 
 type Script = readonly (readonly [seconds: number, action: Action])[];
 
@@ -121,6 +121,8 @@ export function openInlineRun(scenario: Scenario, journal: readonly JournalEntry
   );
   run.pause();
   // The historian lazy-loads the invariant monitor for its replay, and answers a query only after that. A disposed run never answers.
-  awaitAfterFile(async () => isDisposed || run.query('digests', 0));
+  awaitAfterFile(async () => {
+    if (!isDisposed) await run.query('digests', 0).finally(run.dispose);
+  });
   return run;
 }

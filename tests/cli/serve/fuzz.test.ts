@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { request } from 'node:http';
 import { Readable } from 'node:stream';
 import fc from 'fast-check';
-import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { messageField, varint } from '../../../src/base/index.ts';
 import { encodeFrame, readFrames } from '../../../src/cli/serve/grpcFraming.ts';
 import { type Server, startServer } from '../../../src/cli/serve/server.ts';
@@ -40,15 +40,16 @@ function anyEncoding(type: ProtoMessage, depth: number): fc.Arbitrary<string> {
 
 let server: Server;
 let client: GrpcClient;
-const stderr = vi.spyOn(process.stderr, 'write');
 
 beforeAll(async () => {
   server = await startServer({ members: 1, port: 0, seed: 1 });
   client = dial(server.endpoints[0] ?? '');
 });
 
+beforeEach(() => void vi.spyOn(process.stderr, 'write'));
+
 afterEach(async () => {
-  expect(stderr).not.toHaveBeenCalled(); // a port reports there each exception that it catches
+  expect(process.stderr.write).not.toHaveBeenCalled(); // a port reports there each exception that it catches
   expect(await server.execute('status')).toMatchObject({ leader: 'n1', members: [{ state: 'running' }] });
 });
 

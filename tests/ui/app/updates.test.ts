@@ -3,10 +3,8 @@ import { readFileSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import { runInNewContext } from 'node:vm';
 import { transformWithOxc } from 'vite';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { updatePage } from '../../../src/ui/core/updatePage.ts';
-
-afterEach(() => vi.unstubAllGlobals());
 
 describe('the service worker of version 3', () => {
   const SCOPE = 'https://school.example/etcd/';

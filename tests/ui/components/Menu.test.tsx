@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 /** The dropdown menu: lazy loading, submenus, Esc, the backdrop and global shortcuts. */
 import { act } from 'react';
-import { createRoot } from 'react-dom/client';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { Menu, type MenuItem } from '../../../src/ui/components/popups/Menu.tsx';
 import { useShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
+import { createTestRoot } from '../testRoot.ts';
 
 function find(selector: string): HTMLElement {
   const element = document.querySelector<HTMLElement>(selector);
@@ -19,13 +19,8 @@ const press = (selector: string, key: string) =>
 
 /** Renders a menu and opens it. Returns the log of chosen items and shortcuts. */
 async function openMenu(): Promise<string[]> {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const page = document.body.appendChild(document.createElement('div'));
-  const root = createRoot(page);
-  onTestFinished(() => {
-    act(() => root.unmount());
-    page.remove();
-  });
+  const root = createTestRoot(page);
   const calls: string[] = [];
   const item = (id: string): MenuItem => ({ id, text: id, chosen: undefined, choose: () => calls.push(id) });
   function Owner() {

@@ -1,8 +1,7 @@
 // @vitest-environment happy-dom
 /** A multiple-choice question: its letter keys, its labels, and what a screen reader gets, also for Figure 7 as homework. */
 import { act, type ComponentProps, type ReactNode, useState } from 'react';
-import { createRoot } from 'react-dom/client';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import type { Choice } from '../../../src/assignments/index.ts';
 import { analyzeFigure, FIGURE_7 } from '../../../src/figures/index.ts';
@@ -13,17 +12,13 @@ import { AppProvider, type AppServices, MessagesProvider } from '../../../src/ui
 import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
 import { QuestionTask } from '../../../src/ui/learn/assignments/QuestionTask.tsx';
 import { VoteBars } from '../../../src/ui/learn/classroom/VoteBars.tsx';
+import { createTestRoot } from '../testRoot.ts';
 
 const APP = { settings: createStore(() => ({ language: 'en' })) } as unknown as AppServices; // a question reads only the language
 
 function render(children: ReactNode) {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const page = document.body.appendChild(document.createElement('div'));
-  const root = createRoot(page);
-  onTestFinished(() => {
-    act(() => root.unmount());
-    page.remove();
-  });
+  const root = createTestRoot(page);
   act(() =>
     root.render(
       <AppProvider app={APP}>

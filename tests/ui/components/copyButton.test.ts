@@ -2,13 +2,13 @@
 /** The copy button confirms only the text that it has copied. */
 import { createElement } from 'react';
 import { flushSync } from 'react-dom';
-import { createRoot } from 'react-dom/client';
 import { expect, it, vi } from 'vitest';
 import { CopyButton } from '../../../src/ui/components/CopyButton.tsx';
+import { createTestRoot } from '../testRoot.ts';
 
 it('stops saying "Copied" when the text changes', { tags: 'long' }, async () => {
   const element = document.createElement('div');
-  const root = createRoot(element);
+  const root = createTestRoot(element, { usesAct: false });
   const props = { field: { current: document.createElement('input') }, labels: { copy: 'Copy', copied: 'Copied' } };
   const render = (text: string) => flushSync(() => root.render(createElement(CopyButton, { ...props, text })));
   render('first');
@@ -16,5 +16,4 @@ it('stops saying "Copied" when the text changes', { tags: 'long' }, async () => 
   await vi.waitUntil(() => element.textContent === 'Copied', { timeout: 20_000 });
   render('second');
   expect(element.textContent).toBe('Copy');
-  root.unmount();
 });

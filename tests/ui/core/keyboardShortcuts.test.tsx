@@ -1,20 +1,15 @@
 // @vitest-environment happy-dom
 /** Key presses reach components' shortcuts in the order of the table, whatever the order in which the components were mounted. */
 import { act, type ReactNode } from 'react';
-import { createRoot } from 'react-dom/client';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { ENGLISH, helpMessages } from '../../../src/i18n/index.ts';
 import { useShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
 import { type ComponentShortcut, SHORTCUTS } from '../../../src/ui/core/shortcutTable.ts';
+import { createTestRoot } from '../testRoot.ts';
 
 function setUp() {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const page = document.body.appendChild(document.createElement('div'));
-  const root = createRoot(page);
-  onTestFinished(() => {
-    act(() => root.unmount());
-    page.remove();
-  });
+  const root = createTestRoot(page);
   const calls: string[] = [];
   function Bind({ id, accepts = true }: { readonly id: ComponentShortcut; readonly accepts?: boolean }) {
     useShortcut(id, () => accepts && calls.push(id));

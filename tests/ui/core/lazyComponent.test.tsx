@@ -1,16 +1,12 @@
 // @vitest-environment happy-dom
 /** A lazy component replaces its placeholder, and loads its chunk once. */
 import { act } from 'react';
-import { createRoot } from 'react-dom/client';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it, vi } from 'vitest';
 import { afterFirstPaint } from '../../../src/ui/core/lazy/afterFirstPaint.ts';
 import { isComponentLoading, lazyComponent } from '../../../src/ui/core/lazy/lazyComponent.tsx';
+import { createTestRoot } from '../testRoot.ts';
 
-beforeAll(async () => {
-  vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
-  await afterFirstPaint();
-});
-afterAll(() => vi.unstubAllGlobals());
+beforeAll(() => afterFirstPaint());
 
 it.for([
   ['loaded', async () => () => 'loaded'],
@@ -23,7 +19,7 @@ it.for([
     () => 'waiting',
   );
   const page = document.createElement('div');
-  const root = createRoot(page);
+  const root = createTestRoot(page);
   act(() => root.render(<Lazy />));
   expect([page.textContent, isComponentLoading()]).toEqual(['waiting', true]);
   await act(async () => {});
@@ -31,5 +27,4 @@ it.for([
   act(() => root.render(<Lazy key="later" />));
   expect(page.textContent).toBe(text);
   expect(load).toHaveBeenCalledOnce();
-  act(() => root.unmount());
 });

@@ -1,19 +1,18 @@
 // @vitest-environment happy-dom
 /** Which movements of the playhead animate the changes that they cross. */
 import { act } from 'react';
-import { createRoot } from 'react-dom/client';
 import { expect, it } from 'vitest';
 import { AppProvider, createAppServices } from '../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { useAnimatesChanges } from '../../../src/ui/core/useAnimatesChanges.ts';
 import { createSceneRun, put } from '../inlineRun.ts';
+import { createTestRoot } from '../testRoot.ts';
 
 it('animates steps and slow playback, but no jump, high speed or busy cluster', async () => {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const run = createSceneRun('open');
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const page = document.createElement('div');
-  const root = createRoot(page);
+  const root = createTestRoot(page);
   const Probe = () => String(useAnimatesChanges());
   const after = async (action: () => unknown) => {
     await act(async () => action());
@@ -42,6 +41,4 @@ it('animates steps and slow playback, but no jump, high speed or busy cluster', 
   expect(await after(() => run.setSpeed(0.01))).toBe(true);
   for (let call = 10; call < 15; call++) await after(() => run.act(put(call, 1, 'k', 'v')));
   expect(await after(run.pause)).toBe(false);
-  await act(async () => root.unmount());
-  run.dispose();
 });

@@ -5,16 +5,15 @@
  * @module-tag long
  */
 import { act, useEffect } from 'react';
-import { createRoot } from 'react-dom/client';
 import { expect, test } from 'vitest';
 import { AppProvider, createAppServices } from '../../../src/ui/core/appContext.tsx';
 import { useFrameValue } from '../../../src/ui/core/hooks.ts';
 import type { Painter } from '../../../src/ui/core/rendering/frameScheduler.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { createSceneRun } from '../inlineRun.ts';
+import { createTestRoot } from '../testRoot.ts';
 
 test('the playhead moves between a paint that changed nothing and its render', async () => {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const run = createSceneRun('single');
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   app.scheduler.attach(undefined);
@@ -32,7 +31,7 @@ test('the playhead moves between a paint that changed nothing and its render', a
     useEffect(() => void times.push(time), [time]);
     return null;
   }
-  const root = createRoot(document.createElement('div'));
+  const root = createTestRoot(document.createElement('div'));
   await act(async () =>
     root.render(
       <AppProvider app={{ ...app, scheduler: { ...app.scheduler, register } }}>
@@ -50,6 +49,4 @@ test('the playhead moves between a paint that changed nothing and its render', a
   });
   await act(async () => paint());
   expect(times.slice(1)).toEqual([1_000_000, 2_000_000]);
-  await act(async () => root.unmount());
-  run.dispose();
 });

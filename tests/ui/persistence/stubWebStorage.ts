@@ -1,5 +1,5 @@
 /** In-memory web storage for tests that run without a DOM. */
-import { onTestFinished, vi } from 'vitest';
+import { vi } from 'vitest';
 
 /** Replaces one storage area until the current test ends. Returns its contents. */
 export function stubWebStorage(area: 'localStorage' | 'sessionStorage'): Map<string, string> {
@@ -9,6 +9,5 @@ export function stubWebStorage(area: 'localStorage' | 'sessionStorage'): Map<str
     setItem: (key: string, value: string) => items.set(key, value),
     removeItem: (key: string) => items.delete(key),
   });
-  onTestFinished(() => void vi.unstubAllGlobals());
   return items;
 }

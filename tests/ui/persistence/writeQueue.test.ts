@@ -4,11 +4,10 @@
  * @module-tag long
  */
 import fc from 'fast-check';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { createWriteQueue } from '../../../src/ui/persistence/writeQueue.ts';
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
 
 it('commits the latest value of every key, whichever attempts fail', async () => {
   const write = fc.record({ key: fc.constantFrom('a', 'b'), value: fc.option(fc.nat(), { nil: undefined }), waitMs: fc.nat(500) });

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 /** The warnings while writes to IndexedDB fail. */
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
 import { createAppServices } from '../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
@@ -8,19 +8,14 @@ import { reportWrite } from '../../../src/ui/persistence/writeStatus.ts';
 import { createSceneRun } from '../inlineRun.ts';
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers().restoreAllMocks());
 
 it('warns from the first edit until every kind of write succeeds again', { tags: 'long' }, () => {
   const run = createSceneRun('single');
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const toast = () => app.toasts.getState().current?.text(ENGLISH);
-  // The window is shared with other test files, whose pages may still ask before unloading.
-  const own = new EventTarget();
-  vi.spyOn(window, 'addEventListener').mockImplementation(own.addEventListener.bind(own));
-  vi.spyOn(window, 'removeEventListener').mockImplementation(own.removeEventListener.bind(own));
   const warnings = () => ({
     banner: 'unsavedWork' in app.overlay.getState().opened,
-    prompt: !own.dispatchEvent(new Event('beforeunload', { cancelable: true })),
+    prompt: !window.dispatchEvent(new Event('beforeunload', { cancelable: true })),
   });
   reportWrite(app, 'run', 1, false);
   expect(toast()).toBeUndefined();

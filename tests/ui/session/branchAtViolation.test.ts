@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 /** The invariants indicator reads the current run's violations, which must not be missing while the page shows their moment. */
-import { afterEach, expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { loadLabRun } from '../../../src/lessons/index.ts';
 import { SECOND } from '../../../src/sim/index.ts';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
@@ -9,8 +9,6 @@ import { latestViolation } from '../../../src/view/index.ts';
 import type { Run } from '../../../src/workers/index.ts';
 import { openInlineRun } from '../inlineRun.ts';
 import { createInlineApp } from '../learn/tutorial/inlineApp.ts';
-
-afterEach(() => void vi.unstubAllGlobals());
 
 const shownBy = (run: Run) => latestViolation(run.state().violations, run.playhead())?.violation;
 

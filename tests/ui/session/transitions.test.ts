@@ -5,7 +5,7 @@
  *
  * @module-tag long
  */
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { gradedOf, judgeSubmission } from '../../../src/assignments/index.ts';
 import { DRILLS, SCENES } from '../../../src/lessons/index.ts';
 import { generateExercise } from '../../../src/practice/index.ts';
@@ -88,7 +88,8 @@ async function open(app: AppServices, name: string, isPhone = false): Promise<vo
   }).toEqual({ tab, hasLesson: isLesson, resumesLesson: isLesson });
 }
 
-afterEach(async () => {
+// The queue of writes is module state, and may hold the runs of any earlier test.
+beforeEach(async () => {
   for (const { key } of await listRecent()) deleteRecent(key);
 });
 

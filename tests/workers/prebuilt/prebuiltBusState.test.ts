@@ -23,7 +23,6 @@ const ports: MessagePort[] = [];
 // Members get workers of their own a second later.
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout'] }));
 afterEach(() => {
-  vi.useRealTimers();
   for (const port of ports.splice(0)) port.close();
 });
 

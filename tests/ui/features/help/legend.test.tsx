@@ -2,7 +2,6 @@
 /** The help's legend has a row with a sample for every message glyph and every kind of entry, in both languages. */
 import { readFileSync } from 'node:fs';
 import { flushSync } from 'react-dom';
-import { createRoot } from 'react-dom/client';
 import { expect, it } from 'vitest';
 import { ENGLISH, type Messages } from '../../../../src/i18n/index.ts';
 import { zh } from '../../../../src/i18n/zh/index.ts';
@@ -10,6 +9,7 @@ import { AppProvider, createAppServices, MessagesProvider } from '../../../../sr
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { LegendSections } from '../../../../src/ui/features/help/LegendSections.tsx';
 import { createSceneRun } from '../../inlineRun.ts';
+import { createTestRoot } from '../../testRoot.ts';
 
 /** The string literals of a union type, read from its source because types do not exist at run time. */
 function literalsOf(path: string, type: string): readonly string[] {
@@ -24,7 +24,7 @@ async function render(messages: Messages): Promise<HTMLElement> {
   const run = createSceneRun('open');
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const page = document.createElement('div');
-  const root = createRoot(page);
+  const root = createTestRoot(page, { usesAct: false });
   flushSync(() =>
     root.render(
       <AppProvider app={app}>

@@ -1,20 +1,19 @@
 // @vitest-environment happy-dom
 /** While a run opens, no annotation shows during the replay, and a question appears before the page could reveal its answer. */
 import { act } from 'react';
-import { createRoot } from 'react-dom/client';
 import { expect, it } from 'vitest';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { useCurrentAnnotations } from '../../../../src/ui/regions/annotations/useCurrentAnnotations.ts';
 import type { Run, RunState } from '../../../../src/workers/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
+import { createTestRoot } from '../../testRoot.ts';
 
 function AnnotationTexts() {
   return useCurrentAnnotations().map(({ text }) => String(text));
 }
 
 it('shows no annotation until the run reaches its opening time, then shows it synchronously', { tags: 'long' }, () => {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const fake = createSceneRun('partition');
   const listeners = new Set<() => void>();
   const answers = [{ text: 'yes', isRight: true, why: '' }];
@@ -30,7 +29,7 @@ it('shows no annotation until the run reaches its opening time, then shows it sy
   };
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const page = document.createElement('div');
-  const root = createRoot(page);
+  const root = createTestRoot(page);
   act(() =>
     root.render(
       <AppProvider app={app}>
@@ -46,7 +45,5 @@ it('shows no annotation until the run reaches its opening time, then shows it sy
     for (const listener of listeners) listener();
   });
   expect(page.textContent).toBe('really?');
-  act(() => root.unmount());
   app.scheduler.attach(undefined);
-  run.dispose();
 });

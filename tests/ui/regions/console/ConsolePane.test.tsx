@@ -2,18 +2,17 @@
 /** The console rendered in a DOM and driven by role and label: focus, running commands, tabs, rewinding and completion. */
 
 import { act } from 'react';
-import { createRoot, type Root } from 'react-dom/client';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { useKeyboardShortcuts } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ConsolePane } from '../../../../src/ui/regions/console/ConsolePane.tsx';
 import type { Run } from '../../../../src/workers/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
+import { createTestRoot } from '../../testRoot.ts';
 
 let app: AppServices;
 let run: Run;
-let root: Root;
 let page: HTMLElement;
 
 function ConsoleWithShortcuts() {
@@ -22,12 +21,11 @@ function ConsoleWithShortcuts() {
 }
 
 beforeEach(async () => {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   page = document.createElement('div');
   document.body.append(page);
   run = createSceneRun('open');
   app = createAppServices(document.documentElement, createSettings(undefined), run, () => createSceneRun('open'));
-  root = createRoot(page);
+  const root = createTestRoot(page);
   await act(async () =>
     root.render(
       <AppProvider app={app}>
@@ -35,12 +33,6 @@ beforeEach(async () => {
       </AppProvider>,
     ),
   );
-});
-
-afterEach(async () => {
-  await act(async () => root.unmount());
-  run.dispose();
-  page.remove();
 });
 
 const input = () => page.querySelector<HTMLInputElement>('input') as HTMLInputElement; // the console always has one

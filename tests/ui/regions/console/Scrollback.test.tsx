@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 /** A hint in the scrollback gains a write's outcome once it is known at the playhead, and loses it on rewinding. */
 import { act } from 'react';
-import { createRoot } from 'react-dom/client';
 import { expect, it } from 'vitest';
 import { createSession } from '../../../../src/console/index.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
@@ -10,9 +9,9 @@ import { Scrollback } from '../../../../src/ui/regions/console/Scrollback.tsx';
 import type { Frame } from '../../../../src/view/index.ts';
 import { frameOf, memberOf } from '../../../view/buildFrame.ts';
 import { createSceneRun } from '../../inlineRun.ts';
+import { createTestRoot } from '../../testRoot.ts';
 
 it('shows the outcome of a write as of the playhead', { tags: 'long' }, async () => {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const entryOfCall = new Map([[7, { term: 1, index: 2, kind: 'put', key: 'color', value: 'red', call: 7 } as const]]);
   const withCommit = (index: number) => frameOf([memberOf(1, '1 1', index)], { entryOfCall });
   let frame: Frame = withCommit(1);
@@ -27,7 +26,7 @@ it('shows the outcome of a write as of the playhead', { tags: 'long' }, async ()
   const session = { ...createSession([]), lines: [{ number: 0, command: 0, at: 0, kind: 'hint', hint } as const] };
   const tab = { client: 1, member: 1, session, begun: '', asked: [], seen: 0 };
   const page = document.createElement('div');
-  const root = createRoot(page);
+  const root = createTestRoot(page);
   await act(async () =>
     root.render(
       <AppProvider app={app}>
@@ -45,6 +44,4 @@ it('shows the outcome of a write as of the playhead', { tags: 'long' }, async ()
   expect(await textAt(withCommit(1))).toMatch(/unknown at that point\.$/);
   expect(await textAt(withCommit(2))).toMatch(/unknown at that point\. It was later committed as entry 2\.$/);
   expect(await textAt(withCommit(1))).toMatch(/unknown at that point\.$/);
-  await act(async () => root.unmount());
-  run.dispose();
 });

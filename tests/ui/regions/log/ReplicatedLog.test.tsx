@@ -1,27 +1,25 @@
 // @vitest-environment happy-dom
 /** The replicated log rendered in a DOM: cell attributes, arrow-key navigation and linked highlighting. */
 import { act } from 'react';
-import { createRoot, type Root } from 'react-dom/client';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { afterFirstPaint } from '../../../../src/ui/core/lazy/afterFirstPaint.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { GAP } from '../../../../src/ui/regions/log/layout.ts';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
 import { createSceneRun, put } from '../../inlineRun.ts';
+import { createTestRoot } from '../../testRoot.ts';
 
 let app: AppServices;
-let root: Root;
 let page: HTMLElement;
 
 beforeEach(async () => {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   page = document.createElement('div');
   document.body.append(page);
   app = createAppServices(document.documentElement, createSettings(undefined), createSceneRun('partition'), () =>
     createSceneRun('open'),
   );
-  root = createRoot(page);
+  const root = createTestRoot(page);
   await act(async () =>
     root.render(
       <AppProvider app={app}>
@@ -29,12 +27,6 @@ beforeEach(async () => {
       </AppProvider>,
     ),
   );
-});
-
-afterEach(async () => {
-  await act(async () => root.unmount());
-  app.runs.getState().run.dispose();
-  page.remove();
 });
 
 const cell = (member: number, index: number) => {

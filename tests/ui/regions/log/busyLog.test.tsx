@@ -1,16 +1,15 @@
 // @vitest-environment happy-dom
 /** How little of the log changes while a busy cluster is playing. */
 import { act } from 'react';
-import { createRoot } from 'react-dom/client';
 import { expect, it, vi } from 'vitest';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import type { Painter } from '../../../../src/ui/core/rendering/frameScheduler.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
 import { createSceneRun, put } from '../../inlineRun.ts';
+import { createTestRoot } from '../../testRoot.ts';
 
 it('redraws twice a second and leaves the cells in their columns, until one is focused', { tags: 'long' }, async () => {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const run = createSceneRun('open');
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   // The test supplies the frames.
@@ -21,7 +20,7 @@ it('redraws twice a second and leaves the cells in their columns, until one is f
     return () => painters.delete(painter);
   });
   const page = document.body.appendChild(document.createElement('div'));
-  const root = createRoot(page);
+  const root = createTestRoot(page);
   await act(async () => {
     root.render(
       <AppProvider app={app}>
@@ -55,7 +54,4 @@ it('redraws twice a second and leaves the cells in their columns, until one is f
   expect(page.querySelector('td')).toBe(element);
   await act(async () => element?.focus());
   expect(document.activeElement?.getAttribute('aria-label')).toContain(`index ${firstIndex()} · applied on n1`);
-  await act(async () => root.unmount());
-  run.dispose();
-  page.remove();
 });

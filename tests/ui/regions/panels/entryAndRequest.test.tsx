@@ -1,25 +1,20 @@
 // @vitest-environment happy-dom
 /** The entry and request views over a real run, and the hit test of requests on the stage. */
 import { act, type ReactNode } from 'react';
-import { createRoot } from 'react-dom/client';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { HasInspector } from '../../../../src/ui/core/inspectorContext.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
 import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/InspectorPanel.tsx';
 import { createSceneRun } from '../../inlineRun.ts';
+import { createTestRoot } from '../../testRoot.ts';
 
 async function render(children: ReactNode) {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const run = createSceneRun('healed');
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const page = document.createElement('div');
-  const root = createRoot(page);
-  onTestFinished(async () => {
-    await act(async () => root.unmount());
-    run.dispose();
-  });
+  const root = createTestRoot(page);
   await act(async () =>
     root.render(
       <AppProvider app={app}>

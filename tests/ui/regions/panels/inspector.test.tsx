@@ -4,9 +4,7 @@
  *
  * @module-tag long
  */
-import { act } from 'react';
-import { createRoot, type Root } from 'react-dom/client';
-import { afterEach, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { Action } from '../../../../src/sim/index.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { voteSubject } from '../../../../src/ui/core/inspectorSubjects.ts';
@@ -16,17 +14,13 @@ import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/Insp
 import { type Flight, linkFaultsAt } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { createSceneRun, put, type Scene } from '../../inlineRun.ts';
-
-let opened: { readonly run: Run; readonly root: Root } | undefined;
+import { createTestRoot } from '../../testRoot.ts';
 
 async function open(scene: Scene) {
-  // Query results arrive outside `act`.
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: false });
   const run = createSceneRun(scene);
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => createSceneRun(scene));
   const page = document.createElement('div');
-  opened = { run, root: createRoot(page) };
-  opened.root.render(
+  createTestRoot(page, { usesAct: false }).render(
     <AppProvider app={app}>
       <InspectorPanel />
     </AppProvider>,
@@ -46,13 +40,6 @@ async function open(scene: Scene) {
     text: () => page.textContent,
   };
 }
-
-afterEach(async () => {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
-  await act(async () => opened?.root.unmount());
-  opened?.run.dispose();
-  opened = undefined;
-});
 
 function flightItem(run: Run, matches: (flight: Flight) => boolean): Selectable {
   const flight = run.frame().flights.find(matches);

@@ -5,7 +5,6 @@
  * @module-tag long
  */
 import { act } from 'react';
-import { createRoot } from 'react-dom/client';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ENGLISH, formatViolation, loadMessages } from '../../../../src/i18n/index.ts';
 import { loadLabRun } from '../../../../src/lessons/index.ts';
@@ -21,6 +20,7 @@ import type { Run } from '../../../../src/workers/index.ts';
 import { crash, isolate, journalOf, restart, type Script, scenarioWith, send, write } from '../../../sim/checkers/monitoredRun.ts';
 import { get } from '../../../sim/support.ts';
 import { openInlineRun } from '../../inlineRun.ts';
+import { createTestRoot } from '../../testRoot.ts';
 
 /** Opens a prepared run, by default at its end, and waits for the monitor. */
 async function open(name: UnsafeSwitch, { openAt = 0, isRestored = false } = {}): Promise<Run> {
@@ -32,11 +32,9 @@ async function open(name: UnsafeSwitch, { openAt = 0, isRestored = false } = {})
 }
 
 async function render(run: Run) {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const page = document.createElement('div');
-  const root = createRoot(page);
-  onTestFinished(() => act(async () => root.unmount()));
+  const root = createTestRoot(page);
   const shown = (selector: string) => vi.waitUntil(() => act(async () => page.querySelector<HTMLElement>(selector)), 20_000);
   await act(async () =>
     root.render(

@@ -4,9 +4,7 @@
  *
  * @module-tag long
  */
-import { act } from 'react';
-import { createRoot } from 'react-dom/client';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { ENGLISH, explainUse } from '../../../../src/i18n/index.ts';
 import { zh } from '../../../../src/i18n/zh/index.ts';
 import { generateExercise, type RaftExercise, type RaftKind } from '../../../../src/practice/index.ts';
@@ -18,6 +16,7 @@ import { Why } from '../../../../src/ui/regions/panels/inspector/why/Why.tsx';
 import { RulesPanel } from '../../../../src/ui/regions/panels/rules/RulesPanel.tsx';
 import { mainUse, type RuleUse } from '../../../../src/view/index.ts';
 import { openInlineRun } from '../../inlineRun.ts';
+import { createTestRoot } from '../../testRoot.ts';
 
 const nameOf = (member: number) => `n${member}`;
 
@@ -44,14 +43,7 @@ it.each([
   const run = open();
   const app = createAppServices(document.documentElement, createSettings(undefined), run, open);
   const page = document.createElement('div');
-  const root = createRoot(page);
-  onTestFinished(async () => {
-    Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
-    await act(async () => root.unmount());
-    run.dispose();
-  });
-  // Query results arrive outside `act`.
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: false });
+  const root = createTestRoot(page, { usesAct: false });
   app.selection.getState().select({ type: 'event', ref });
   root.render(
     <AppProvider app={app}>

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 /** The revision ruler's scale, the throttle of history queries, and opening and closing panels by keyboard. */
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import { createPanels } from '../../../../src/ui/core/stores/panels.ts';
@@ -46,7 +46,6 @@ describe('revision scale', () => {
 describe('query throttle', () => {
   // Animation frames are not faked: a page opened by another test keeps requesting them.
   beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date', 'performance'] }));
-  afterEach(() => void vi.useRealTimers());
 
   it('queries at most five times a second, one at a time, and always with the latest parameters', async () => {
     let version = 0;

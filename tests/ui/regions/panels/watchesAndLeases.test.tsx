@@ -1,8 +1,7 @@
 // @vitest-environment happy-dom
 /** The watches and leases panels over a real run: a watch event and an expired lease each lead to their explanation. */
 import { act } from 'react';
-import { createRoot } from 'react-dom/client';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { toId64 } from '../../../../src/base/index.ts';
 import { defaultPut } from '../../../../src/console/program/defaultRequests.ts';
 import { SECOND } from '../../../../src/sim/index.ts';
@@ -12,9 +11,9 @@ import { LeasesPanel } from '../../../../src/ui/regions/panels/leases/LeasesPane
 import { WatchesPanel } from '../../../../src/ui/regions/panels/watches/WatchesPanel.tsx';
 import { watch } from '../../../sim/support.ts';
 import { createSceneRun } from '../../inlineRun.ts';
+import { createTestRoot } from '../../testRoot.ts';
 
 it('explains a lease’s expiry, and each of the watch events that it caused', { tags: 'long' }, async () => {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const run = createSceneRun('single');
   const id = toId64(0xabcn);
   const requests = [
@@ -40,11 +39,7 @@ it('explains a lease’s expiry, and each of the watch events that it caused', {
 
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const page = document.createElement('div');
-  const root = createRoot(page);
-  onTestFinished(async () => {
-    await act(async () => root.unmount());
-    run.dispose();
-  });
+  const root = createTestRoot(page);
   await act(async () =>
     root.render(
       <AppProvider app={app}>

@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 /** What a member and its client say on the stage, at every size. */
 import { act } from 'react';
-import { createRoot } from 'react-dom/client';
 import { expect, it, onTestFinished } from 'vitest';
 import { prefixEnd } from '../../../../src/base/index.ts';
 import type { ApiRequest } from '../../../../src/engine/server/index.ts';
@@ -17,6 +16,7 @@ import { useMenus } from '../../../../src/ui/regions/stage/menus/useMenus.ts';
 import { hasPersistedTerm } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { openInlineRun, put } from '../../inlineRun.ts';
+import { createTestRoot } from '../../testRoot.ts';
 
 type Steps = readonly (readonly [number, Action])[];
 
@@ -43,9 +43,8 @@ function Members({ layout }: { readonly layout: StageLayout }) {
 }
 
 function draw(run: Run, layout: StageLayout): readonly Element[] {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const page = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
-  const root = createRoot(page);
+  const root = createTestRoot(page);
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   act(() =>
     root.render(

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /** Recent runs over scripted clusters: what counts as work, the limits, the way back, and the records of release 7237d82. Without IndexedDB, all records stay in the write queue. */
 
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { type Activity, FREE, GUIDED_RUN, SCENE } from '../../../../src/ui/core/stores/activity.ts';
@@ -49,9 +49,9 @@ const previousTitle = ({ recent }: AppServices) => recent.getState().previous?.t
 const toast = ({ toasts }: AppServices) => toasts.getState().current?.text(ENGLISH);
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(async () => {
+// The queue of writes is module state, and may hold the runs of any earlier test.
+beforeEach(async () => {
   for (const { key } of await listRecent()) deleteRecent(key);
-  vi.useRealTimers();
 });
 
 describe('a replaced run', { tags: 'long' }, () => {
