@@ -5,7 +5,7 @@
  *
  * @module-tag long
  */
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { gradedOf, judgeSubmission } from '../../../src/assignments/index.ts';
 import { DRILLS, SCENES } from '../../../src/lessons/index.ts';
 import { generateExercise } from '../../../src/practice/index.ts';
@@ -42,7 +42,10 @@ const GRADED = gradedOf(ASSIGNMENT, { submission } as never, judgeSubmission({ a
 const EXERCISE = generateExercise('vote', 1);
 const SCENE = SCENES[0]?.id ?? '';
 
-const openTask = async (app: AppServices, index: number) => (await enterAssignment(app, ASSIGNMENT))?.openItem(index);
+async function openTask(app: AppServices, index: number): Promise<unknown> {
+  onTestFinished(() => leaveAssignment(app)); // the current assignment is module state
+  return (await enterAssignment(app, ASSIGNMENT))?.openItem(index);
+}
 
 /** How each is opened, and the activity that results. */
 const ACTIVITIES: Readonly<Record<string, readonly [(app: AppServices) => unknown, { type: string; [field: string]: unknown }]>> = {
@@ -107,7 +110,6 @@ describe.each([
     await (await loadRecentManager(app))?.open(app.recent.getState().previous?.key ?? '');
     const { run, activity } = app.runs.getState();
     expect([run.state().annotations.title, activity.type]).toEqual(['mine', 'free']);
-    await leaveAssignment(app);
   });
 });
 
@@ -158,7 +160,6 @@ describe('a reload', () => {
     const app = await reload(old);
     await resumeLesson(app, false);
     expect(shownIn(app)).toEqual(before);
-    if (name === 'assigned challenge') await leaveAssignment(app);
   });
 
   it('closes a lesson that cannot resume', async () => {
