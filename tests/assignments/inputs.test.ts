@@ -16,6 +16,7 @@ const ANN = linkOf('Ann');
 const BO = linkOf('Bo');
 const BO_FILE = submissionFile({ name: 'Bo' });
 const ASSIGNMENT_LINK = bytesOf('assignment-1.txt').trim();
+const HOMEWORK_FILE = `<!doctype html><script type="application/json" id="assignment">${bytesOf('assignment-1.json').replaceAll('<', '\\u003c')}</script>`;
 const QUOTE = `\r\nOn Monday you wrote:\r\n> ${wrap(ASSIGNMENT_LINK, 72, '\r\n> ')}\r\n`;
 
 const input = (file: Bytes, name = 'f'): Input => ({ name, read: async () => bufferOf(file) });
@@ -107,6 +108,8 @@ it.each<[string, Bytes | Input, readonly string[]]>([
     ['f/Bo/homework.json: onlyAssignment'],
   ],
   ["the teacher's link", ASSIGNMENT_LINK, ['f: skipped, onlyAssignment']],
+  ["the teacher's homework file", HOMEWORK_FILE, ['f: skipped, onlyAssignment']],
+  ['a homework file sent back', mail(attachment('h.html', HOMEWORK_FILE)), ['f/h.html: onlyAssignment']],
   ['a cut link beside a whole one', `<p>${ANN}<p>${BO.slice(0, -9)}`, ['f #1: Ann', 'f #2: damaged']],
   ['a text and a target that differ', `<a href="${BO}">${ANN}</a>`, ['f #1: Ann', 'f #2: Bo']],
   [

@@ -57,8 +57,15 @@ async function readFile(file: InputFile): Results {
   const [first, second] = received;
   // The teacher's own file or link often lies among the submissions. In a mail or a page, it is what a student has sent instead of one.
   const isAssignment = first?.read.ok === true && first.read.value.type === 'assignment' && second === undefined;
-  const isAssignmentOnly = isAssignment && (formatOf(data) === 'json' || /^\s*[^\s<]+\s*$/.test(decodeText(data)));
-  return isAssignmentOnly ? [{ ...first, role: 'extra' }] : received;
+  return isAssignment && isHandout(data) ? [{ ...first, role: 'extra' }] : received;
+}
+
+/** Whether the data has a form in which assignments are handed out: JSON, a bare link or a homework file. */
+function isHandout(data: Uint8Array): boolean {
+  const format = formatOf(data);
+  if (format !== 'text') return format === 'json';
+  const text = decodeText(data);
+  return /^\s*[^\s<]+\s*$/.test(text) || assignmentJsonOf(text) !== undefined;
 }
 
 async function readData(data: Uint8Array, readContext: ReadContext): Results {
