@@ -176,3 +176,29 @@ export function placeLabels(
     return undefined;
   }
 }
+
+/**
+ * The left end of the playhead's time. It goes right of the playhead, unless a marker is there and the left is free. Pins would hide it,
+ * so with pins on both sides it takes the nearest place beside one.
+ */
+export function placeTime(
+  head: number,
+  width: number,
+  rowWidth: number,
+  pins: readonly (readonly [number, number])[],
+  markerXs: readonly number[],
+): number {
+  const isVisible = (x: number) => x > 0 && x + width <= rowWidth && !pins.some(([left, right]) => left < x + width && right > x);
+  const distance = (x: number) => Math.abs(x + width / 2 - head) - width / 2;
+  const sides = [head + 12, head - 12 - width].filter(isVisible);
+  return (
+    sides.find((x) => !markerXs.some((marker) => marker > x - 7 && marker < x + width + 7)) ??
+    sides[0] ??
+    pins
+      .flatMap(([left, right]) => [right + 4, left - 4 - width])
+      .filter((x) => distance(x) >= 12)
+      .sort((a, b) => distance(a) - distance(b))
+      .find(isVisible) ??
+    head + 12
+  );
+}

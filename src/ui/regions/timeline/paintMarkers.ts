@@ -1,7 +1,15 @@
 /** Paints the timeline's label row: the markers of terms and user actions, and the playhead with its time. */
 import { bandLeaderAt } from '../../../view/index.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
-import { type MarkerTarget, PIN_WIDTH, type PlacedLabel, placeLabels, type TimelineLabelRequest, xOf } from './geometry.ts';
+import {
+  type MarkerTarget,
+  PIN_WIDTH,
+  type PlacedLabel,
+  placeLabels,
+  placeTime,
+  type TimelineLabelRequest,
+  xOf,
+} from './geometry.ts';
 import type { Context2D, Lanes, TimelineView } from './timelineView.ts';
 
 interface Marker {
@@ -101,14 +109,13 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
   const timeWidth = widthOf(ctx, timeFont(tokens), playheadText(view).replace(/\d/g, '0'), view.widths); // digits are tabular
   const pins = view.pins.map((time) => [xOf(plot, time), xOf(plot, time) + PIN_WIDTH] as const);
   const hasLabels = view.form !== 'lanes';
-  // The time goes right of the playhead, unless a marker is there and the left is free.
-  const isOccupied = (from: number, to: number) =>
-    to > view.width ||
-    pins.some(([left, right]) => left < to && right > from) ||
-    markers.some(({ label }) => label.x > from - 5 && label.x < to + 5);
-  const onLeft =
-    isOccupied(head + 10, head + 12 + timeWidth) && !isOccupied(head - 12 - timeWidth, head - 10) && head - 12 - timeWidth > 0;
-  const timeX = onLeft || head + 12 + timeWidth > view.width ? head - 12 - timeWidth : head + 12;
+  const timeX = placeTime(
+    head,
+    timeWidth,
+    view.width,
+    pins,
+    markers.map(({ label }) => label.x),
+  );
   const placed = placeLabels(
     hasLabels ? markers.map((marker) => marker.label) : [],
     (text, index) => {

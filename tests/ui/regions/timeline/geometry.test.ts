@@ -8,6 +8,7 @@ import { formatClock, formatSpeed } from '../../../../src/ui/core/format/formatT
 import {
   type Plot,
   placeLabels,
+  placeTime,
   spanFor,
   type TimelineLabelRequest,
   ticksOf,
@@ -125,4 +126,20 @@ describe('axis and numbers', () => {
     expect(formatClock(3_661_005_000)).toBe('61:01.005');
     expect([1 / 50, 1 / 1000, 1 / 10, 1, 10, 0.0233].map(formatSpeed)).toEqual(['1/50', '1/1000', '1/10', '1', '10', '1/43']);
   });
+});
+
+it('places the playhead’s time clear of pins, and of markers where it can', () => {
+  const place = (head: number, pins: readonly number[], markers: readonly number[]) =>
+    placeTime(
+      head,
+      40,
+      500,
+      pins.map((x) => [x, x + 24]),
+      markers,
+    );
+  expect(place(200, [], [])).toBe(212);
+  expect(place(200, [], [220])).toBe(148);
+  expect(place(200, [200], [170])).toBe(148);
+  expect(place(200, [160, 200], [])).toBe(228);
+  expect(place(490, [450], [])).toBe(406);
 });
