@@ -1,0 +1,75 @@
+// The menus and the top bar fit the window, and a phone reaches the teacher's commands.
+import { expect, type Locator, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
+import { advanceBy, leaderOf, openPage, pause, SECOND } from './helpers.ts';
+import { chooseMenuItem, menuButton } from './navigation.ts';
+
+/** A width at or near the narrow end of each layout of the top bar. */
+const WIDTHS = [1800, 1600, 1440, 1360, 1280, 1200, 1100, 1020, 820, 720, 480, 380, 320];
+
+/** Opens a menu with this key, checks it and closes it. */
+async function expectMenuFits(page: Page, opener: Locator, key = 'Enter'): Promise<void> {
+  await opener.press(key);
+  const menu = page.getByRole('menu');
+  await expect(menu.locator('[data-choice]:focus')).toBeVisible();
+  await expect(menu).toBeInViewport({ ratio: 0.99 });
+  expect.soft(await menu.evaluate((card) => card.scrollHeight - card.clientHeight), `the menu of ${opener} scrolls`).toBe(0);
+  await page.keyboard.press('Escape');
+  await expect(menu).toBeHidden();
+}
+
+/** The buttons that overlap the one before them, or leave the window. */
+function misplacedButtons(page: Page): Promise<readonly string[]> {
+  return page.locator('[data-region="topbar"] button').evaluateAll((buttons) =>
+    buttons.flatMap((button, i) => {
+      const { left, right } = button.getBoundingClientRect();
+      // The playback buttons share their borders.
+      const start = (buttons[i - 1]?.getBoundingClientRect().right ?? 0) - 1.5;
+      return left < start || right > innerWidth ? `${button.ariaLabel ?? button.textContent}: ${left} to ${right}` : [];
+    }),
+  );
+}
+
+for (const language of ['en', 'zh'] as const) {
+  for (const presentation of [false, true]) {
+    test(`menus and top bar fit, ${language}${presentation ? ', presentation mode' : ''}`, async ({ page }) => {
+      await page.setViewportSize({ width: 1280, height: 600 });
+      await openPage(page, { language, presentation });
+      // A replaced run adds a button to the bar and items to the Runs menu.
+      await page.locator('[data-cluster-action="stop"]').click();
+      await chooseMenuItem(page, 'cluster', 'reset');
+      await expect(page.locator('[data-action="backToMyRun"]')).toBeVisible();
+      await pause(page);
+      await advanceBy(page, SECOND);
+
+      await test.step('no menu scrolls at 1280×600', async () => {
+        for (const opener of await page.locator('[data-region="topbar"] [data-menu] > button').all())
+          await expectMenuFits(page, opener);
+        const { leader } = await leaderOf(page);
+        for (const member of [leader, (leader % 5) + 1])
+          await expectMenuFits(page, page.locator(`[data-stage-member="${member}"]`));
+        await expectMenuFits(page, page.locator('[data-link="1-2"]'), 'm');
+      });
+
+      await test.step('the top bar fits at every width', async () => {
+        await page.locator('[data-action="stepBack"]').click();
+        for (const width of WIDTHS) {
+          await page.setViewportSize({ width, height: 600 });
+          await expect(menuButton(page, width < 720 ? 'more' : 'teach')).toBeVisible();
+          expect.soft(await misplacedButtons(page), `at ${width} px`).toEqual([]);
+        }
+      });
+    });
+  }
+}
+
+test('a phone reaches Figure 2 and homework from its More menu', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openPage(page, { firstVisit: true });
+  await menuButton(page, 'more').click();
+  await page.getByRole('menuitem', { name: 'Figure 2' }).click();
+  await expect(page.getByRole('tabpanel')).toContainText('RequestVote');
+  await menuButton(page, 'more').click();
+  await page.getByRole('menuitem', { name: 'Homework' }).click();
+  await expect(page.getByRole('dialog', { name: /assignment/i })).toBeVisible();
+});
