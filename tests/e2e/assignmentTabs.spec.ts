@@ -6,7 +6,7 @@ import { below, createPrng, utf8Encode } from '../../src/base/index.ts';
 import { readLesson } from '../../src/lessons/load.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, pauseWhenReady, SECOND } from './helpers.ts';
-import { chooseMenuItem, linkField, whenAutosaving } from './navigation.ts';
+import { chooseMenuItem, learnButton, linkField, whenAutosaving } from './navigation.ts';
 import { slowDownPlayback } from './realTime.ts';
 
 const QUESTIONS = 3;
@@ -195,4 +195,19 @@ test('the draft of an assignment keeps the changes of both tabs', async ({ page,
   await expect(other.getByText('1 task, about')).toBeVisible();
   await other.getByRole('checkbox', { name: 'Challenge: The leader crashes' }).check();
   await expect(page.getByText('2 tasks, about')).toBeVisible();
+});
+
+test('a student who has left an assignment finds it in Learn, with the answers so far', async ({ page }) => {
+  await openUnseeded(page);
+  await openAssignment(page, linkOf('Week 5'));
+  await answer(page, 0, 1);
+  await page.keyboard.press('Escape');
+  await button(page, 'Leave the assignment').click();
+  await learnButton(page).click();
+  await button(page, 'My homework').click();
+  await button(page, 'Open').click();
+  await expect(page.getByRole('dialog', { name: 'Week 5' })).toBeVisible();
+  await showHandIn(page);
+  await nameField(page).fill('Ada');
+  await expect.poll(async () => (await handedIn(page))?.answers[0]).toBe(1);
 });

@@ -1,5 +1,6 @@
 /** The Learn dialog: the short routes to a first lesson, an exercise and a drill, on a laptop and a phone, and by keyboard. */
 import { expect } from '@playwright/test';
+import { expectAccessible } from './axe.ts';
 import { test } from './fixtures.ts';
 import { openPage } from './helpers.ts';
 import { learnButton, tabTo } from './navigation.ts';
@@ -29,6 +30,7 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
         await learnButton(page).press('Enter');
         await expect(button('Continue: One write, two phases')).toBeFocused();
         await expect(button('1. One write')).toContainText('in progress · 4 min');
+        await expectAccessible(page, { within: 'dialog' });
         await tabTo(page, button('Partitions'));
         await page.keyboard.press('Enter');
         await tabTo(page, button('A partition with two leaders'));
