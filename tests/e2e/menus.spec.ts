@@ -5,7 +5,7 @@ import { advanceBy, leaderOf, openPage, pause, SECOND } from './helpers.ts';
 import { chooseMenuItem, menuButton } from './navigation.ts';
 
 /** A width at or near the narrow end of each layout of the top bar. */
-const WIDTHS = [1800, 1600, 1440, 1360, 1280, 1200, 1100, 1020, 820, 720, 480, 380, 320];
+const WIDTHS = [1800, 1600, 1440, 1360, 1280, 1200, 1100, 1020, 1000, 820, 720, 480, 380, 320];
 
 /** Opens a menu with this key, checks it and closes it. */
 async function expectMenuFits(page: Page, opener: Locator, key = 'Enter'): Promise<void> {
