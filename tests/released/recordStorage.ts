@@ -1,6 +1,6 @@
 /**
  * Records the files and browser storage of the latest release by using its built page. To record another release, change `RELEASE`,
- * and replace what is unchanged in it with what is new.
+ * and replace what is unchanged in it with what is new. Its steps follow the menus of the commit that it is run from.
  *
  *     npx tsx tests/released/recordStorage.ts CHECKOUT
  */
