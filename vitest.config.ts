@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { scaled } from './tests/scale.ts';
+import { scaled, WAIT_TIMEOUT_MS } from './tests/scale.ts';
 
 const COMMON = {
   environment: 'node',
@@ -10,6 +10,7 @@ const COMMON = {
   setupFiles: ['tests/setup.ts'],
   // A thread whose tests opened sockets may never exit: Node 20 waits for a handle that is already closed.
   pool: 'forks',
+  expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
   allowOnly: false, // by default only in CI
 };
 

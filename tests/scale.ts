@@ -8,3 +8,9 @@ if (!(SCALE >= 1 && Number.isFinite(SCALE)))
 export function scaled(count: number): number {
   return Math.round(count * SCALE);
 }
+
+/**
+ * How long a unit test waits for a state. A wait may include loading modules, unless an earlier file has loaded them, so this is just
+ * under the test's own timeout.
+ */
+export const WAIT_TIMEOUT_MS = scaled(100_000);

@@ -18,6 +18,7 @@ import { type RealTimeCluster, startCluster } from '../../../src/cli/serve/realT
 import { type Server, startServer } from '../../../src/cli/serve/server.ts';
 import { type ConsoleTarget, collectRun, compileLine, etcdctl } from '../../../src/console/index.ts';
 import type { StreamResponse } from '../../../src/engine/server/index.ts';
+import { WAIT_TIMEOUT_MS } from '../../scale.ts';
 
 const PEM = readFileSync(new URL('member.pem', import.meta.url));
 const VERIFIED_TLS: TlsConfig = { ca: PEM, skipVerify: false };
@@ -285,10 +286,10 @@ describe('a learner first in --endpoints', () => {
     const target = open([voter]).connect();
     await run(target, [`--endpoints=${voter}`, 'member', 'add', 'n2', '--learner', '--peer-urls=http://n2:2380']);
     const status = async () => JSON.stringify(await own.execute('status'));
-    await vi.waitUntil(async () => /"n2","endpoint":"[^"]+","state":"running"/.test(await status()), 60_000);
+    await vi.waitUntil(async () => /"n2","endpoint":"[^"]+","state":"running"/.test(await status()), WAIT_TIMEOUT_MS);
     endpoints = [/"n2","endpoint":"([^"]+)"/.exec(await status())?.[1] ?? '', voter];
     const refusal = async () => (await run(open(endpoints).connect(), [`--endpoints=${endpoints[0]}`, 'put', 'a', 'b'])).stderr;
-    await vi.waitUntil(async () => (await refusal()).includes('rpc not supported for learner'), 60_000);
+    await vi.waitUntil(async () => (await refusal()).includes('rpc not supported for learner'), WAIT_TIMEOUT_MS);
   }, 120_000);
   afterAll(() => own.close());
 

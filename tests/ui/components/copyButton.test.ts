@@ -4,6 +4,7 @@ import { createElement } from 'react';
 import { flushSync } from 'react-dom';
 import { expect, it, vi } from 'vitest';
 import { CopyButton } from '../../../src/ui/components/CopyButton.tsx';
+import { WAIT_TIMEOUT_MS } from '../../scale.ts';
 import { createTestRoot } from '../testRoot.ts';
 
 it('stops saying "Copied" when the text changes', { tags: 'long' }, async () => {
@@ -13,7 +14,7 @@ it('stops saying "Copied" when the text changes', { tags: 'long' }, async () => 
   const render = (text: string) => flushSync(() => root.render(createElement(CopyButton, { ...props, text })));
   render('first');
   element.querySelector('button')?.click();
-  await vi.waitUntil(() => element.textContent === 'Copied', { timeout: 20_000 });
+  await vi.waitUntil(() => element.textContent === 'Copied', { timeout: WAIT_TIMEOUT_MS });
   render('second');
   expect(element.textContent).toBe('Copy');
 });

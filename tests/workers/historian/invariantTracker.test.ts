@@ -5,6 +5,7 @@ import { advanceInline, createInlineRun, initialStoreOf, packRows, SECOND, trace
 import { startHistorian } from '../../../src/workers/historian/historian.ts';
 import { openPageRun } from '../../../src/workers/mainThread/runImplementation.ts';
 import type { HistorianControl } from '../../../src/workers/shared/protocol.ts';
+import { WAIT_TIMEOUT_MS } from '../../scale.ts';
 import { crash, journalOf, POWER_CUT, play, restart, type Script, scenarioWith, write } from '../../sim/checkers/monitoredRun.ts';
 
 const scenario = scenarioWith(['no-fsync']);
@@ -43,7 +44,7 @@ test('a paused run publishes its violations, and answers for the playhead', asyn
   await run.advanceTo(6 * SECOND);
   const { violations, report } = play(scenario, script, 6);
   expect(violations.map(({ rule }) => rule)).toContain('lostWrite');
-  await vi.waitFor(() => expect(run.state().violations).toEqual(violations), { timeout: 30_000 });
+  await vi.waitFor(() => expect(run.state().violations).toEqual(violations), { timeout: WAIT_TIMEOUT_MS });
   expect((await run.query('invariants', 6 * SECOND)).invariants.slice(0, 7)).toEqual(report.invariants.slice(0, 7));
   expect((await run.query('invariants', 3 * SECOND)).invariants.flatMap((each) => each.violations)).toEqual([]);
 });

@@ -38,7 +38,7 @@ test('a run that stays paused at its opening time is checked', async () => {
   const run = await open(1, { journal: [], openAt: SECOND });
   run.pause();
   for (const nowMs of [0, 800]) run.animate(nowMs);
-  await expect.poll(() => run.state().replayCheck, { timeout: 30_000 }).toBe('same');
+  await expect.poll(() => run.state().replayCheck).toBe('same');
 });
 
 test('a run ends at 24 hours', async () => {

@@ -7,6 +7,7 @@ import { HasInspector } from '../../../../src/ui/core/inspectorContext.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
 import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/InspectorPanel.tsx';
+import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
 
@@ -25,7 +26,7 @@ async function render(children: ReactNode) {
   /** Clicks the element once the historian's report has rendered it. */
   const click = async (selector: string, text = '') => {
     const find = () => [...page.querySelectorAll<HTMLElement>(selector)].find((each) => each.textContent.includes(text));
-    await vi.waitUntil(() => act(async () => find()), { timeout: 20_000 });
+    await vi.waitUntil(() => act(async () => find()), { timeout: WAIT_TIMEOUT_MS });
     await act(async () => find()?.click());
   };
   return { app, run, page, click };

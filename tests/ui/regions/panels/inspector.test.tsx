@@ -13,6 +13,7 @@ import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/InspectorPanel.tsx';
 import { type Flight, linkFaultsAt } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
+import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { createSceneRun, put, type Scene } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
 
@@ -25,7 +26,8 @@ async function open(scene: Scene) {
       <InspectorPanel />
     </AppProvider>,
   );
-  const shows = (text: string) => vi.waitFor(() => expect(page.textContent).toContain(text), { timeout: 20_000, interval: 20 });
+  const shows = (text: string) =>
+    vi.waitFor(() => expect(page.textContent).toContain(text), { timeout: WAIT_TIMEOUT_MS, interval: 20 });
   return {
     run,
     shows,
@@ -36,7 +38,9 @@ async function open(scene: Scene) {
       [...page.querySelectorAll('button')].find((button) => button.textContent?.includes(text))?.click();
     },
     announces: (text: string) =>
-      vi.waitFor(() => expect(page.querySelector('.visually-hidden[aria-live]')?.textContent).toBe(text), { timeout: 20_000 }),
+      vi.waitFor(() => expect(page.querySelector('.visually-hidden[aria-live]')?.textContent).toBe(text), {
+        timeout: WAIT_TIMEOUT_MS,
+      }),
     text: () => page.textContent,
   };
 }

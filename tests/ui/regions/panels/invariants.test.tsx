@@ -17,6 +17,7 @@ import { InvariantIndicator } from '../../../../src/ui/regions/panels/InvariantI
 import { InvariantsPanel } from '../../../../src/ui/regions/panels/invariants/InvariantsPanel.tsx';
 import { explain, firstViolations, quorumStatusOf, violationTimes } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
+import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { crash, isolate, journalOf, restart, type Script, scenarioWith, send, write } from '../../../sim/checkers/monitoredRun.ts';
 import { get } from '../../../sim/support.ts';
 import { openInlineRun } from '../../inlineRun.ts';
@@ -35,7 +36,8 @@ async function render(run: Run) {
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const page = document.createElement('div');
   const root = createTestRoot(page);
-  const shown = (selector: string) => vi.waitUntil(() => act(async () => page.querySelector<HTMLElement>(selector)), 20_000);
+  const shown = (selector: string) =>
+    vi.waitUntil(() => act(async () => page.querySelector<HTMLElement>(selector)), WAIT_TIMEOUT_MS);
   await act(async () =>
     root.render(
       <AppProvider app={app}>

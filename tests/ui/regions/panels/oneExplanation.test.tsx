@@ -15,6 +15,7 @@ import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/Insp
 import { Why } from '../../../../src/ui/regions/panels/inspector/why/Why.tsx';
 import { RulesPanel } from '../../../../src/ui/regions/panels/rules/RulesPanel.tsx';
 import { mainUse, type RuleUse } from '../../../../src/view/index.ts';
+import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { openInlineRun } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
 
@@ -74,6 +75,6 @@ it.each([
       return [element?.textContent, element?.querySelector('cite')?.textContent];
     });
   await vi.waitFor(() => expect(shown()).toEqual(selectors.map(() => [expect.stringContaining(full), citation])), {
-    timeout: 20_000,
+    timeout: WAIT_TIMEOUT_MS,
   });
 });
