@@ -1,7 +1,7 @@
 /** The root component: applies theme and language, and picks the layout (desktop with all regions, phone with tabs, embed, or a drill's operator view). */
 
 import { LazyMotion, MotionConfig } from 'framer-motion';
-import { useEffect, useMemo, useState } from 'react';
+import { memo, useEffect, useMemo, useState } from 'react';
 import type { Messages } from '../../i18n/index.ts';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { MaximizeButton } from '../components/MaximizeButton.tsx';
@@ -133,7 +133,7 @@ function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
   );
 }
 
-function Desktop() {
+const Desktop = memo(function Desktop() {
   const starting = useStarting();
   const maximized = useWorkbench((state) => state.maximized);
   const hasRail = useHasRail();
@@ -166,7 +166,7 @@ function Desktop() {
       </div>
     </SharedTimelineScale>
   );
-}
+});
 
 /**
  * Whether the right column extends beside the dock, if the dock can spare the width: while a panel below the log has much text, or
@@ -200,7 +200,7 @@ function Scrubber() {
   return <TimelineBar form="scrubber" hidesAnnotations={hasLanes} />;
 }
 
-function Phone() {
+const Phone = memo(function Phone() {
   const tab = usePageState((page) => page.tab);
   const starting = useStarting();
   return (
@@ -227,7 +227,7 @@ function Phone() {
       <PhoneTabBar />
     </div>
   );
-}
+});
 
 function PhoneStageTab() {
   const starting = useStarting();

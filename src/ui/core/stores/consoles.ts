@@ -255,7 +255,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         set({ panes: singlePane(get().tabs, active), active });
       },
       setOpen: (open) => {
-        set({ open });
+        if (open !== get().open) set({ open });
         if (open) visibleClients().forEach(markSeen);
       },
       submit: (client, text) => {

@@ -1,6 +1,6 @@
 /** The help dialog: introduction, first steps, the legend, available actions, keyboard shortcuts and the glossary. */
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { helpMessages, legendMessages } from '../../../i18n/index.ts';
 import { autoSpeedOf, highestTermLeader } from '../../../view/index.ts';
 import type { Scenario } from '../../../workers/index.ts';
@@ -26,6 +26,7 @@ export function HelpDialog() {
   const { guide, guideUrl, licences } = legendMessages(messages);
   const { overlay } = useApp();
   const run = useRun();
+  const [isGlossaryOpen, setGlossaryOpen] = useState(false);
   const close = () => overlay.getState().close('help');
   return (
     <Dialog labelledBy="help-title" size="page" onClose={close}>
@@ -76,9 +77,9 @@ export function HelpDialog() {
           </div>
         ))}
       </dl>
-      <details className={styles.glossary}>
+      <details className={styles.glossary} onToggle={({ currentTarget }) => setGlossaryOpen(currentTarget.open)}>
         <summary className={styles.heading}>{help.glossary}</summary>
-        <GlossaryList />
+        {isGlossaryOpen && <GlossaryList />}
       </details>
       <SingleFileOffer name="etcdscope" />
       <p className={styles.intro}>

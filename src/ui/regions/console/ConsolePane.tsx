@@ -63,10 +63,10 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false }: ConsolePa
   }, [isAlwaysOpen, open, store]);
 
   // On a phone the open console covers the stage, which the Cut a link tool needs.
-  const mode = useStageTool((tool) => tool.mode);
+  const needsStage = useStageTool((tool) => phone && tool.mode !== 'none');
   useEffect(() => {
-    if (phone && mode !== 'none') collapse();
-  }, [phone, mode, collapse]);
+    if (needsStage) collapse();
+  }, [needsStage, collapse]);
 
   /** Renders the change at once, so that the next key press already goes to the new active pane. */
   const changePanes = (change: () => void): void => {

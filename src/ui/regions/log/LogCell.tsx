@@ -60,7 +60,13 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       {motion?.overwritten && <OverwrittenEntry key={-motion.overwritten.term} cell={motion.overwritten} chars={column.chars} />}
     </td>
   );
-}, deepEqual);
+}, rendersSame);
+
+/** A streaming cell without text shows nothing of its entry but the look, which the next entry mostly shares. */
+function rendersSame({ cell: a, ...propsA }: LogCellProps, { cell: b, ...propsB }: LogCellProps): boolean {
+  if (!deepEqual(propsA, propsB)) return false;
+  return propsA.isStreaming && propsA.column.chars === 0 ? deepEqual(lookAttributes(a, 0), lookAttributes(b, 0)) : deepEqual(a, b);
+}
 
 /** Covers the cell with its previous entry, until that has left. */
 function OverwrittenEntry({ cell, chars }: CellProps) {

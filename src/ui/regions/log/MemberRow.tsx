@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import type { LogRow } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useSelection } from '../../core/hooks.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { CommitMarker } from './CommitMarker.tsx';
 import type { CellPosition } from './gridNavigation.ts';
@@ -16,7 +17,8 @@ export function MemberRow(props: MemberRowProps) {
   const { row, layout, walled, phone, tabbable, highlighted, selected, markers, animates, keyOffset, isStreaming } = props;
   const messages = useMessages();
   const { selection } = useApp();
-  const isMemberHighlighted = highlighted.member === row.member;
+  const isThisMember = (item: Selectable | undefined) => item?.type === 'member' && item.member === row.member;
+  const isMemberHighlighted = useSelection((state) => isThisMember(state.hovered ?? state.selected));
   const motion = useRowMotion(row, layout, animates);
   const markerX = row.commitIndex === undefined ? undefined : commitX(row.commitIndex, layout);
   const role = roleOf(row, messages.log);
@@ -38,13 +40,10 @@ export function MemberRow(props: MemberRowProps) {
           type="button"
           className={styles.name}
           tabIndex={-1}
-          onClick={() =>
-            selection
-              .getState()
-              .select(
-                selected?.type === 'member' && selected.member === row.member ? undefined : { type: 'member', member: row.member },
-              )
-          }
+          onClick={() => {
+            const state = selection.getState();
+            state.select(isThisMember(state.selected) ? undefined : { type: 'member', member: row.member });
+          }}
           onPointerEnter={() => selection.getState().hover({ type: 'member', member: row.member })}
         >
           <b>{row.name}</b>
@@ -95,6 +94,7 @@ export interface MemberRowProps {
   readonly isStreaming: boolean;
   readonly tabbable: CellPosition | undefined;
   readonly highlighted: Highlight;
+  /** The selected entry. */
   readonly selected: Selectable | undefined;
   /** Positioned from the row's left edge, and read with its header. */
   readonly markers: ReactNode;

@@ -57,9 +57,9 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   const [scroll, setScroll] = useState<LogScroll | undefined>(undefined);
   const hasUsedPanels = useIsUsed('panels');
   const [isZoomed, setZoomed] = useState(false);
-  const selected = useSelection((state) => state.selected);
+  const selected = useSelection((state) => (state.selected?.type === 'entry' ? state.selected : undefined));
   const showsProgress = useWorkbench((state) => state.showsProgress);
-  const selectedMember = selected?.type === 'member' ? selected.member : 0;
+  const selectedMember = useSelection((state) => (showsProgress && state.selected?.type === 'member' ? state.selected.member : 0));
   const markedLeaderOf = useCallback(
     (frame: Frame) => (showsProgress ? markedLeader(frame, selectedMember) : undefined),
     [showsProgress, selectedMember],

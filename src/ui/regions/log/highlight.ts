@@ -17,17 +17,19 @@ export interface Highlight {
   readonly revisions: readonly number[];
   /** Keys that the entries changed. */
   readonly keys: readonly string[];
-  /** Ordinal; 0 = none. */
-  readonly member: number;
 }
 
-const NO_HIGHLIGHT: Highlight = { entries: [], calls: [], revisions: [], keys: [], member: 0 };
+const NO_HIGHLIGHT: Highlight = { entries: [], calls: [], revisions: [], keys: [] };
 /** Of a message with more entries than this, only the last ones are highlighted. */
 const MAX_ENTRIES = 64;
 
 /** The highlight for the hovered item, or else for the selected one. */
 export function useHighlight(): Highlight {
-  const target = useSelection((state) => state.hovered ?? state.selected);
+  const target = useSelection(({ hovered, selected }) => {
+    const item = hovered ?? selected;
+    // These relate to no entry, so pointing at them need not render anything.
+    return item?.type === 'member' || item?.type === 'link' ? undefined : item;
+  });
   return useFrame((frame) => highlightFor(frame, target), deepEqual);
 }
 
@@ -47,8 +49,6 @@ export function highlightFor(frame: Frame, target: Selectable | undefined): High
     }
     case 'flight':
       return highlightEntries(frame, entriesOf(frame, target.flight));
-    case 'member':
-      return { ...NO_HIGHLIGHT, member: target.member };
     default:
       return NO_HIGHLIGHT;
   }
@@ -74,7 +74,6 @@ function highlightEntries(frame: Frame, ids: readonly EntryId[]): Highlight {
     calls: texts.flatMap((text) => (text === undefined || text.call === 0 ? [] : [text.call])),
     revisions: ids.map(({ term, index }) => revisionOfEntry(frame, term, index)).filter((revision) => revision > 0),
     keys: texts.flatMap((text) => (text?.kind === 'put' || text?.kind === 'delete' ? [text.key] : [])),
-    member: 0,
   };
 }
 

@@ -1,5 +1,5 @@
 /** Chooses the log's columns from its measured width, the frame, and the user's scrolling and zoom. */
-import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type RefObject, startTransition, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import {
   type Frame,
@@ -88,15 +88,19 @@ export function useLogLayout(
   return { ...useFrame(selectShown, deepEqual), isBusy: sample !== undefined };
 }
 
-/** While a busy cluster is playing, a recent frame that is replaced every `BUSY_INTERVAL_MS`; otherwise undefined. */
+/**
+ * While a busy cluster is playing, a recent frame that is replaced every `BUSY_INTERVAL_MS`; otherwise undefined. Dropping it renders
+ * every cell, so a pause is painted first, and that render yields to input.
+ */
 function useBusySample(): Frame | undefined {
   const isPlaying = useRunState((state) => state.playing);
-  const isSampling = useFrame(hasBusyClients) && isPlaying;
+  const isBusy = useFrame(hasBusyClients);
+  const isSampling = isBusy && isPlaying;
   const [sample, setSample] = useState<Frame | undefined>(undefined);
   const sampledAt = useRef(Number.NEGATIVE_INFINITY);
   const paint = useCallback<Painter>(
     (run, nowMs) => {
-      if (!isSampling) setSample(undefined);
+      if (!isSampling) startTransition(() => setSample(undefined));
       else if (nowMs - sampledAt.current >= BUSY_INTERVAL_MS) {
         sampledAt.current = nowMs;
         setSample(run.publishedFrame());
@@ -105,7 +109,7 @@ function useBusySample(): Frame | undefined {
     [isSampling],
   );
   usePainter(paint);
-  return isSampling ? sample : undefined;
+  return isBusy ? sample : undefined;
 }
 
 /** Measures the width of a row, and reads the smallest text size from the `--fs-0` token; px. */

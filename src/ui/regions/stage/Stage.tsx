@@ -1,18 +1,9 @@
 /** The cluster diagram at the playhead: composes members, links, in-flight messages, walls and islands. See README.md. */
-import { memo, type ReactNode, useEffect, useRef } from 'react';
-import { cutState, type Frame, followedKey as followedKeyOf } from '../../../view/index.ts';
-import { clusterKindOf } from '../../../workers/index.ts';
+import { memo, type ReactNode, useRef } from 'react';
+import { cutState, type Frame } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import {
-  useFrame,
-  usePageState,
-  useRun,
-  useRunState,
-  useScreenReaderFrame,
-  useSelection,
-  useSettings,
-  useStageTool,
-} from '../../core/hooks.ts';
+import { FollowNewestPut, useShownKey } from '../../core/followedKey.ts';
+import { useFrame, useRunState, useScreenReaderFrame, useSelection, useSettings, useStageTool } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';
@@ -68,7 +59,6 @@ function Cluster({ box, hasMiniLogs }: Required<StageProps> & { readonly box: Bo
   const showsLabels = useSettings((settings) => settings.showsMessageLabels);
   const layout = useLayout(box, hasMiniLogs);
   const partitions = usePartitionViews(layout);
-  const { followedKey, shownKey } = useFollowedKey();
   const menus = useMenus(layout);
   const wall = useWallDrag(layout, partitions.walls);
   const tip = useFlightTooltip(layout);
@@ -80,7 +70,7 @@ function Cluster({ box, hasMiniLogs }: Required<StageProps> & { readonly box: Bo
     // biome-ignore lint/a11y/noStaticElementInteractions: a drag draws a wall; the Partition button and the arrow keys do the same
     <div
       className={styles.cluster}
-      data-mode={mode}
+      data-tool={mode}
       data-past={!atLive}
       data-drawing={wall.draft !== undefined}
       title={atLive ? undefined : messages.past}
@@ -126,13 +116,7 @@ function Cluster({ box, hasMiniLogs }: Required<StageProps> & { readonly box: Bo
           {draft !== undefined && <DraftWall segment={draft} state="drawn" />}
           <PendingWalls layout={layout} />
           <Walls walls={partitions.walls} onRemove={actions.removeWall} onKey={wall.press} onBlur={wall.leave} />
-          <MemberLayer
-            className={styles.members}
-            layout={layout}
-            menus={menus}
-            followedKey={shownKey}
-            shaded={partitions.shadedMembers}
-          />
+          <MemberLayer className={styles.members} layout={layout} menus={menus} shaded={partitions.shadedMembers} />
           <g className={styles.members}>
             {layout.members.map((position) => (
               <ClientLabel key={position.ordinal} position={position} layout={layout} />
@@ -162,8 +146,9 @@ function Cluster({ box, hasMiniLogs }: Required<StageProps> & { readonly box: Bo
         <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} layout={layout} />}</WithFrame>
       )}
       <StageHint layout={layout} menus={menus} drawn={wall.draft} isHidden={showsTooltip} />
-      {isReady && <StageMenus layout={layout} menus={menus} followedKey={followedKey} />}
-      <A11yDescription past={!atLive} followedKey={shownKey} />
+      {isReady && <StageMenus layout={layout} menus={menus} />}
+      <A11yDescription past={!atLive} />
+      <FollowNewestPut />
     </div>
   );
 }
@@ -173,34 +158,10 @@ function WithFrame({ children }: { readonly children: (frame: Frame) => ReactNod
   return children(useFrame((current) => current));
 }
 
-const A11yDescription = memo(function A11yDescription({
-  past,
-  followedKey,
-}: {
-  readonly past: boolean;
-  readonly followedKey: string;
-}) {
+const A11yDescription = memo(function A11yDescription({ past }: { readonly past: boolean }) {
   const frame = useScreenReaderFrame();
-  return <StageA11y frame={frame} past={past} followedKey={followedKey} />;
+  return <StageA11y frame={frame} past={past} followedKey={useShownKey()} />;
 });
-
-/**
- * The key of the newest put, which the "Put a key" button writes, and whose value is shown beside every member. A scenario with preset
- * logs, like the Raft paper's cluster, is about terms and indexes, so it shows no key until one is put.
- */
-function useFollowedKey(): { readonly followedKey: string; readonly shownKey: string } {
-  const { pageState } = useApp();
-  const atLive = useRunState((state) => state.atLive);
-  const storedKey = usePageState((state) => state.followedKey);
-  const { scenario } = useRun();
-  const isAboutLogs = scenario.logs !== undefined || clusterKindOf(scenario) === 'paper';
-  const putKey = useFrame(followedKeyOf);
-  const key = putKey ?? storedKey;
-  useEffect(() => {
-    if (atLive && key !== pageState.getState().followedKey) pageState.getState().followKey(key);
-  }, [atLive, key, pageState]);
-  return { followedKey: key, shownKey: putKey === undefined && isAboutLogs ? '' : key };
-}
 
 /** Walls built while playback is paused, which take effect on play. */
 function PendingWalls({ layout }: { readonly layout: StageLayout }) {
@@ -223,8 +184,8 @@ interface StageHintProps {
 /** On first visits, a hint that explains how to cut the hovered link. */
 function StageHint({ layout, menus, drawn, isHidden }: StageHintProps) {
   const atLive = useRunState((state) => state.atLive);
-  const hovered = useSelection((state) => state.hovered);
-  const hoveredLink = hovered?.type === 'link' && drawn === undefined && menus.link === undefined ? hovered : undefined;
+  const hovered = useSelection((state) => (state.hovered?.type === 'link' ? state.hovered : undefined));
+  const hoveredLink = drawn === undefined && menus.link === undefined ? hovered : undefined;
   const isOpen = useFrame((frame) => hoveredLink !== undefined && cutState(frame, hoveredLink.a, hoveredLink.b) === 'none');
   // While playback is paused, a second click withdraws the pending cut.
   const isCutPending = useRunState(

@@ -46,7 +46,7 @@ it('gives the same highlight for a command, its entry and its revision', () => {
     revisionAt: new Map([[4, 7]]),
     entryOfCall: new Map([[5, text]]),
   });
-  const linked = { entries: ['2/4'], calls: [5], revisions: [7], keys: ['color'], member: 0 };
+  const linked = { entries: ['2/4'], calls: [5], revisions: [7], keys: ['color'] };
   expect(highlightFor(applied, { type: 'entry', term: 2, index: 4 })).toEqual(linked);
   expect(highlightFor(applied, { type: 'call', call: 5 })).toEqual(linked);
   expect(highlightFor(applied, { type: 'revision', revision: 7 })).toEqual(linked);
@@ -54,7 +54,7 @@ it('gives the same highlight for a command, its entry and its revision', () => {
   const behind = members.map((member) => ({ ...member, commitIndex: Math.min(3, member.commitIndex) }));
   const before = { ...applied, highestCommitIndex: 3, committed: committedOf(behind), members: behind };
   expect(highlightFor(before, { type: 'entry', term: 2, index: 4 })).toEqual({ ...linked, revisions: [] });
-  const nothing = { entries: [], calls: [], revisions: [], keys: [], member: 0 };
+  const nothing = { entries: [], calls: [], revisions: [], keys: [] };
   expect(highlightFor(applied, { type: 'call', call: 9 })).toEqual({ ...nothing, calls: [9] });
   expect(highlightFor(applied, { type: 'revision', revision: 3 })).toEqual({ ...nothing, revisions: [3] });
 });

@@ -34,11 +34,11 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
   const messages = all.stage;
   const run = useRun();
   const waiting = useRunState((state) => state.waiting);
-  const hovered = useSelection((state) => state.hovered);
+  const hovered = useSelection((state) => (state.hovered?.type === 'link' ? state.hovered : undefined));
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const { link, links: roving, leaveLink } = menus;
   const showsControls = (a: number, b: number) =>
-    draft === undefined && ((hovered?.type === 'link' && hovered.a === a && hovered.b === b) || (link?.a === a && link.b === b));
+    draft === undefined && ((hovered?.a === a && hovered.b === b) || (link?.a === a && link.b === b));
   const views = useFrame(
     (frame) =>
       memberPairs(layout.members.map((place) => place.ordinal)).map(([a, b]) =>

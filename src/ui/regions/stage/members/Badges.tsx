@@ -1,5 +1,5 @@
 /** The badges on the rim of a member: its clock, its disk, its island's letter, and that it is paused or catching up. */
-import { type ReactNode, useRef } from 'react';
+import { memo, type ReactNode, useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { catchUp, type Flight, isPaused, progressOf } from '../../../../view/index.ts';
 import { useFrame, usePainter } from '../../../core/hooks.ts';
@@ -16,7 +16,7 @@ interface LayoutProps {
 }
 
 /** Drawn above the canvas, whose timer rings would cross them. @param letter that of its island, if no wall shows it */
-export function MemberBadges({
+export const MemberBadges = memo(function MemberBadges({
   position,
   letter,
   layout,
@@ -49,7 +49,7 @@ export function MemberBadges({
       )}
     </g>
   );
-}
+});
 
 interface BadgeProps extends LayoutProps {
   readonly name: string;

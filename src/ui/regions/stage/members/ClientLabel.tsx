@@ -3,6 +3,7 @@
  * with a watch's latest event. The request opens the inspector.
  */
 
+import { memo } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Messages } from '../../../../i18n/index.ts';
 import {
@@ -47,7 +48,7 @@ interface ClientView {
   readonly others: number;
 }
 
-export function ClientLabel({ position, layout }: ClientLabelProps) {
+export const ClientLabel = memo(function ClientLabel({ position, layout }: ClientLabelProps) {
   const messages = useMessages().stage;
   const run = useRun();
   const view = useFrame((frame) => clientView(frame, position.ordinal, run, messages), shallow);
@@ -57,7 +58,7 @@ export function ClientLabel({ position, layout }: ClientLabelProps) {
       {view !== undefined && <ClientCard view={view} name={name} position={position} layout={layout} />}
     </AnimatedChange>
   );
-}
+});
 
 /** The call that a member's label shows. A watch event replaces an ended request that began before it. Exported for tests. */
 export function clientView(frame: Frame, ordinal: number, run: Run, messages: Messages['stage']): ClientView | undefined {

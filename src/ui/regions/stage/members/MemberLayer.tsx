@@ -2,6 +2,7 @@
 import { useCallback } from 'react';
 import { isPaused, isPresent, newestWindow } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useShownKey } from '../../../core/followedKey.ts';
 import { useFrame, useRunState, useSelection } from '../../../core/hooks.ts';
 import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { MINI_LOG } from '../geometry/memberBounds.ts';
@@ -21,15 +22,14 @@ interface MemberLayerProps {
   readonly className: string | undefined;
   readonly layout: StageLayout;
   readonly menus: Menus;
-  /** The key whose value is shown beside every member. */
-  readonly followedKey: string;
   /** Members in islands without a quorum, whose background is shaded. */
   readonly shaded: ReadonlySet<number>;
 }
 
-export function MemberLayer({ className, layout, menus, followedKey, shaded }: MemberLayerProps) {
+export function MemberLayer({ className, layout, menus, shaded }: MemberLayerProps) {
   const { selection } = useApp();
   const messages = useMessages().stage;
+  const followedKey = useShownKey();
   const waiting = useRunState((state) => state.waiting);
   const hovered = useSelection((state) => state.hovered);
   const views = useFrame((frame) => {

@@ -1,4 +1,5 @@
 /** The term inside a member, below its name. The number is a text of its own, so that it can roll. */
+import { memo } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
 import type { StageLayout } from '../geometry/layout.ts';
 import { round } from '../geometry/svgPaths.ts';
@@ -8,7 +9,7 @@ import { FittedText } from './FittedText.tsx';
 import { termLine } from './LeaderMarkAndName.tsx';
 import styles from './MemberNode.module.css';
 
-export function TermText({ term, layout }: { readonly term: number; readonly layout: StageLayout }) {
+export const TermText = memo(function TermText({ term, layout }: { readonly term: number; readonly layout: StageLayout }) {
   const { fontSize, baseline, width } = termLine(layout);
   const font = { ...layout, fontSize };
   const number = String(term);
@@ -28,4 +29,4 @@ export function TermText({ term, layout }: { readonly term: number; readonly lay
       </AnimatedChange>
     </g>
   );
-}
+});

@@ -1,6 +1,7 @@
 /** The menus of members and links. A lazy-loaded chunk, since they are not needed before the cluster is running. */
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { isKeyboardFocus } from '../../../core/focusOrigin.ts';
+import { useFollowedKey } from '../../../core/followedKey.ts';
 import { useFrame, useFrameValue, usePageState, useRun } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import type { StageLayout } from '../geometry/layout.ts';
@@ -14,26 +15,25 @@ interface MenuProps {
   readonly menus: Menus;
 }
 
-/** @param followedKey the key that "Put a key here" writes */
-export function StageMenus({ layout, menus, followedKey }: MenuProps & { readonly followedKey: string }) {
+export function StageMenus({ layout, menus }: MenuProps) {
   const { link, selectedMember, isMemberMenuOpen, close } = menus;
   if (link !== undefined) return <LinkMenu key={`${link.a}-${link.b}`} link={link} onClose={close} />;
   if (selectedMember === undefined || !isMemberMenuOpen) return undefined;
-  return <MemberMenu key={selectedMember} ordinal={selectedMember} layout={layout} followedKey={followedKey} onClose={close} />;
+  return <MemberMenu key={selectedMember} ordinal={selectedMember} layout={layout} onClose={close} />;
 }
 
 interface MemberMenuProps {
   readonly ordinal: number;
   readonly layout: StageLayout;
-  readonly followedKey: string;
   readonly onClose: Menus['close'];
 }
 
-function MemberMenu({ ordinal, layout, followedKey, onClose }: MemberMenuProps) {
+function MemberMenu({ ordinal, layout, onClose }: MemberMenuProps) {
   const app = useApp();
   const inspect = useHasInspector() ? app.inspect : undefined;
   const messages = useMessages().stage;
   const run = useRun();
+  const followedKey = useFollowedKey();
   const prompt = usePageState((state) => state.prompt);
   const member = useFrame((frame) => frame).members[ordinal - 1];
   // Time alone can make etcd accept a membership change, so re-render when that happens.

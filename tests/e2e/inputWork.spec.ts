@@ -1,0 +1,124 @@
+// Bounds the work that a click or key causes on a paused page, in counts that do not depend on the machine's speed.
+// `scripts/bench/inputLatency.ts` measures the times.
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
+import { openPage, ready } from './helpers.ts';
+
+declare global {
+  interface Window {
+    renderCount: number;
+  }
+}
+
+interface Work {
+  /** Renders of React components. */
+  readonly renders: number;
+  /** Elements whose style was computed, summed over all recalculations. */
+  readonly styledElements: number;
+  /** Layouts that a script waited for. */
+  readonly forcedLayouts: number;
+}
+
+/** The parts of React's internal tree that are read here. */
+interface Fiber {
+  readonly flags: number;
+  readonly child: Fiber | null;
+  readonly sibling: Fiber | null;
+  readonly alternate: Fiber | null;
+}
+
+interface TraceEvent {
+  readonly name: string;
+  readonly pid: number;
+  readonly args: { readonly elementCount?: number; readonly beginData?: { readonly stackTrace?: unknown } };
+}
+
+/** An init script: counts renders as React's developer tools do, through the hook that production builds also call. */
+function countRenders(): void {
+  const PERFORMED_WORK = 1;
+  const visit = (first: Fiber | null): void => {
+    for (let fiber = first; fiber !== null; fiber = fiber.sibling) {
+      window.renderCount += fiber.flags & PERFORMED_WORK;
+      if (fiber.child !== fiber.alternate?.child) visit(fiber.child);
+    }
+  };
+  const onCommitFiberRoot = (_renderer: number, root: { readonly current: Fiber }) => visit(root.current);
+  Object.assign(window, {
+    renderCount: 0,
+    __REACT_DEVTOOLS_GLOBAL_HOOK__: { supportsFiber: true, inject: () => 1, onCommitFiberRoot },
+  });
+}
+
+/** Counts from `act` until the page is idle, so deferred work is included. */
+async function measure(page: Page, act: () => Promise<void>): Promise<Work> {
+  const browser = page.context().browser();
+  await ready(page);
+  await browser?.startTracing(page, {
+    categories: ['blink.user_timing', 'devtools.timeline', 'disabled-by-default-devtools.timeline.stack'],
+  });
+  await page.evaluate(() => {
+    window.renderCount = 0;
+    performance.mark('input');
+  });
+  await act();
+  await ready(page);
+  const renders = await page.evaluate(() => window.renderCount);
+  const trace: readonly TraceEvent[] = JSON.parse(String(await browser?.stopTracing())).traceEvents;
+  // The trace also covers the browser's own pages.
+  const pagePid = trace.find(({ name }) => name === 'input')?.pid;
+  const events = trace.filter(({ pid }) => pid === pagePid);
+  return {
+    renders,
+    styledElements: events.reduce((sum, { name, args }) => sum + (name === 'UpdateLayoutTree' ? (args.elementCount ?? 0) : 0), 0),
+    forcedLayouts: events.filter(({ name, args }) => name === 'Layout' && args.beginData?.stackTrace !== undefined).length,
+  };
+}
+
+test('a click or key renders, restyles and measures only a bounded part of the page', async ({ page }) => {
+  await page.addInitScript(countRenders);
+  await openPage(page);
+  const click = (selector: string) => () => page.locator(selector).first().click();
+  const press = (key: string) => () => page.keyboard.press(key);
+
+  /** @param result selects an element that exists between `act` and `undo` */
+  async function expectWork(
+    name: string,
+    act: () => Promise<void>,
+    result: string,
+    limits: Work,
+    undo = press('Escape'),
+  ): Promise<void> {
+    const show = async () => {
+      await act();
+      await page.locator(result).first().waitFor({ state: 'attached' });
+    };
+    const hide = async () => {
+      await ready(page);
+      await undo();
+      await expect(page.locator(result)).toHaveCount(0);
+    };
+    // The first time loads the lazy chunks.
+    await show();
+    await hide();
+    const work = await measure(page, show);
+    await hide();
+    expect(Math.min(work.renders, work.styledElements), `${name}: the counters work`).toBeGreaterThan(0);
+    for (const count of ['renders', 'styledElements', 'forcedLayouts'] as const)
+      expect.soft(work[count], `${name}: ${count}`).toBeLessThanOrEqual(limits[count]);
+  }
+
+  const item = '[role="menu"] [data-choice]';
+  const cut = 'button[data-cluster-action="cut"]';
+  const switchLanguage = click('[data-action="language"]');
+  await expectWork('member', click('[data-stage-member="2"]'), item, { renders: 210, styledElements: 200, forcedLayouts: 5 });
+  await expectWork('view', click('[data-menu="view"] > button'), item, { renders: 190, styledElements: 170, forcedLayouts: 4 });
+  await expectWork('cut', click(cut), `${cut}[aria-pressed="true"]`, { renders: 55, styledElements: 50, forcedLayouts: 1 });
+  await expectWork('help', press('?'), '#help-title', { renders: 130, styledElements: 1000, forcedLayouts: 3 });
+  await expectWork(
+    'language',
+    switchLanguage,
+    'html[lang="zh-CN"]',
+    { renders: 550, styledElements: 800, forcedLayouts: 3 },
+    switchLanguage,
+  );
+});
