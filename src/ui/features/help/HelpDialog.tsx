@@ -1,6 +1,6 @@
 /** The help dialog: introduction, first steps, the legend, available actions, keyboard shortcuts and the glossary. */
 
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useDeferredValue } from 'react';
 import { helpMessages, legendMessages } from '../../../i18n/index.ts';
 import { autoSpeedOf, highestTermLeader } from '../../../view/index.ts';
 import type { Scenario } from '../../../workers/index.ts';
@@ -23,10 +23,9 @@ const LISTED_SHORTCUTS = SHORTCUTS.flatMap(({ help }) => (help === undefined ? [
 export function HelpDialog() {
   const messages = useMessages();
   const help = helpMessages(messages);
-  const { guide, guideUrl, licences } = legendMessages(messages);
+  const { guide, guideUrl } = legendMessages(messages);
   const { overlay } = useApp();
   const run = useRun();
-  const [isGlossaryOpen, setGlossaryOpen] = useState(false);
   const close = () => overlay.getState().close('help');
   return (
     <Dialog labelledBy="help-title" size="page" onClose={close}>
@@ -50,6 +49,20 @@ export function HelpDialog() {
         </HelpItem>
         <HelpItem mark={<HelpIcon name="put" tone="neutral" />}>{help.example}</HelpItem>
       </ul>
+      <Reference />
+    </Dialog>
+  );
+}
+
+/** The legend, controls, shortcuts and glossary. They are most of the dialog, so they render after its first paint. */
+function Reference() {
+  const messages = useMessages();
+  const help = helpMessages(messages);
+  const { licences } = legendMessages(messages);
+  const isMounted = useDeferredValue(true, false);
+  if (!isMounted) return <div className={styles.placeholder} />;
+  return (
+    <>
       <h3 className={styles.heading}>{help.legend}</h3>
       <ul className={styles.columns}>
         <HelpItem mark={<TermColoursIcon />}>{help.colour}</HelpItem>
@@ -77,9 +90,9 @@ export function HelpDialog() {
           </div>
         ))}
       </dl>
-      <details className={styles.glossary} onToggle={({ currentTarget }) => setGlossaryOpen(currentTarget.open)}>
+      <details className={styles.glossary}>
         <summary className={styles.heading}>{help.glossary}</summary>
-        {isGlossaryOpen && <GlossaryList />}
+        <GlossaryList />
       </details>
       <SingleFileOffer name="etcdscope" />
       <p className={styles.intro}>
@@ -87,7 +100,7 @@ export function HelpDialog() {
           {licences}
         </a>
       </p>
-    </Dialog>
+    </>
   );
 }
 
