@@ -48,6 +48,13 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
         await expect(button('Term and role')).toHaveText('Term and role');
       });
 
+      await test.step('Esc returns the focus to Learn after one dialog has replaced another', async () => {
+        await page.keyboard.press('Escape');
+        await expect(learnButton(page)).toBeFocused();
+        await expect(page.locator('dialog')).toHaveCount(0);
+        await learnButton(page).click();
+      });
+
       await test.step('a path', async () => {
         await catalog.getByRole('combobox', { name: 'Path' }).selectOption('Operators');
         await expect(button('Start: Why 2N+1?')).toBeVisible();
