@@ -24,7 +24,9 @@ export function applyFontWidth(root: HTMLElement, tokens: Tokens): void {
 
 /** `lang` selects Chinese rather than Japanese glyph forms. */
 export function applyLanguage(root: HTMLElement, language: Language): void {
-  root.lang = language === 'zh' ? 'zh-CN' : 'en';
+  const tag = language === 'zh' ? 'zh-CN' : 'en';
+  // Setting it restyles every element, even if the value is the same.
+  if (root.lang !== tag) root.lang = tag;
 }
 
 /** Applies the sizes of the regions that the user has resized. */
