@@ -154,7 +154,7 @@ export function savedRunSetup(
   { exampleCalls, planned }: ExampleCalls = { exampleCalls: 0, planned: [] },
   from?: Checkpoint,
 ): RunSetup {
-  const calls = journal.map(({ action }) => (action.type === 'call' ? action.call : 0));
+  const calls = [...journal, ...planned].map(({ action }) => (action.type === 'call' ? action.call : 0));
   // An advance excludes its end, so a run that has not begun opens just after its members have started.
   const openAt = Math.max(1, end);
   return {
