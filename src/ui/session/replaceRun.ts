@@ -41,9 +41,11 @@ export function replaceRun(app: AppServices, { run, activity = FREE, sessions, i
   if (toast !== undefined) actions.announceReplacement(toast, () => undoReplacement(app));
 }
 
-/** Makes another branch of the same cluster current. The activity continues. */
-export function showBranch(app: AppServices, run: Run): void {
-  makeCurrent(app, run, app.runs.getState().activity, { isSameCluster: true });
+/** Makes another branch of the same cluster current. The activity continues; a lesson records whose branch it is. */
+export function showBranch(app: AppServices, run: Run, isOriginal: boolean): void {
+  const { activity } = app.runs.getState();
+  const isInScene = activity.type === 'lesson' && activity.where !== 'challenge';
+  makeCurrent(app, run, isInScene ? { ...activity, where: isOriginal ? 'between' : 'branch' } : activity, { isSameCluster: true });
 }
 
 function makeCurrent(

@@ -15,6 +15,7 @@ import type { PanelId } from '../../core/stores/panels.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import { ORIGINAL_BRANCH } from '../../session/branches/branchTree.ts';
 import { closeGuidedRun, leaveGuidedRuns, replaceRun } from '../../session/replaceRun.ts';
 import { challengeSessionOf } from '../challenge/challengeSession.ts';
 import { type AssignedLesson, commitAnswer, committedAnswers, type PlayedLesson, withoutTexts } from './assignedLesson.ts';
@@ -32,9 +33,6 @@ import {
   saveLessonPosition,
   saveLessonState,
 } from './storedPosition.ts';
-
-/** The root branch of a scene's run is the lesson itself. */
-const LESSON_BRANCH = 1;
 
 export interface LessonPlayer {
   readonly store: LessonStore;
@@ -125,11 +123,10 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     }
     // A run that was replaced after a reload, before its lesson had resumed, returns without it.
     if (current === undefined && isSwap) return closeGuidedRun(app);
-    const scene = current && sceneOf(current);
-    if (run === before.run || current === undefined || scene === undefined) return;
+    if (run === before.run || current === undefined) return;
     subscribeToRun();
     if (current.where === 'challenge' || isReplacing) return;
-    if (!isUnmodifiedScene(run, scene)) {
+    if (activity.where === 'branch') {
       if (current.where !== 'branch') nameBranch(current);
       change({ where: 'branch', isAutoplay: false });
     } else if (current.where === 'branch') {
@@ -142,7 +139,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   function nameBranch({ lesson }: LessonState): void {
     const { loadManager, tree } = branches.getState();
     const name = localize(settings.getState().language, lesson.title);
-    if (tree !== undefined) void loadManager().then((manager) => manager?.rename(LESSON_BRANCH, name));
+    if (tree !== undefined) void loadManager().then((manager) => manager?.rename(ORIGINAL_BRANCH, name));
   }
 
   /** Seeks to a step of the current scene. */
@@ -238,8 +235,8 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const { activity } = runs.getState();
     const offer = () => offerReturnToLesson(app, () => void openScene(current, current.at));
     if (hasLink) offer();
-    else if (isScene) enter({ ...current, where: 'between' });
     else if (activity.type === 'lesson' && !isReadOnly(activity)) enter({ ...current, where: activity.where });
+    else if (isScene) enter({ ...current, where: 'between' });
     else if (isAway) offer();
     else await openScene(current, current.at);
   }
@@ -303,8 +300,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const current = lessonState();
     if (current === undefined) return;
     const { loadManager, tree } = branches.getState();
-    const hasLessonBranch = current.where === 'branch' && tree?.branches.some(({ id }) => id === LESSON_BRANCH) === true;
-    if (hasLessonBranch && tree.present !== LESSON_BRANCH) void loadManager().then((manager) => manager?.switchTo(LESSON_BRANCH));
+    const hasLessonBranch = current.where === 'branch' && tree?.branches.some(({ id }) => id === ORIGINAL_BRANCH) === true;
+    if (hasLessonBranch && tree.present !== ORIGINAL_BRANCH)
+      void loadManager().then((manager) => manager?.switchTo(ORIGINAL_BRANCH));
     else void openScene(current, current.at);
   }
 

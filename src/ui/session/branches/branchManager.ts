@@ -17,7 +17,7 @@ import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { ownTabName } from '../../persistence/tabName.ts';
 import { showBranch } from '../replaceRun.ts';
 import { differenceOf } from './branchDifference.ts';
-import { branchOf, forkBranch, removeBranch, singleBranchTree, switchBranch, updateBranch } from './branchTree.ts';
+import { branchOf, forkBranch, ORIGINAL_BRANCH, removeBranch, singleBranchTree, switchBranch, updateBranch } from './branchTree.ts';
 import { serializeBranch, serializeToPlayhead, toSavedRun, withPendingInput } from './serializeBranch.ts';
 
 /** Up to this time, replaying is as fast as resuming from a checkpoint. Virtual µs. */
@@ -40,8 +40,11 @@ export function createBranchManager(app: AppServices): BranchManager {
   function branchSetOf(run: Run): BranchSet {
     const known = branchOfRun.get(run)?.branchSet;
     if (known !== undefined) return known;
-    const branchSet: BranchSet = { tree: singleBranchTree(), left: new Map() };
-    branchOfRun.set(run, { branchSet, id: branchSet.tree.present });
+    // A tree of one branch is not stored, and that branch is the student's if they have deleted the lesson's.
+    const activity = runs.getState().activityOf(run);
+    const id = activity.type === 'lesson' && activity.where === 'branch' ? ORIGINAL_BRANCH + 1 : ORIGINAL_BRANCH;
+    const branchSet: BranchSet = { tree: singleBranchTree(id), left: new Map() };
+    branchOfRun.set(run, { branchSet, id });
     return branchSet;
   }
 
@@ -86,7 +89,7 @@ export function createBranchManager(app: AppServices): BranchManager {
   function makeCurrent(run: Run, branchSet: BranchSet, tree: BranchTree): void {
     branchSet.tree = tree;
     branchOfRun.set(run, { branchSet, id: tree.present });
-    showBranch(app, run);
+    showBranch(app, run, tree.present === ORIGINAL_BRANCH);
   }
 
   /** Shows a toast whose Undo restores the previous run and its tree. Undoing that returns to this branch. */
