@@ -1,8 +1,8 @@
 /** Each activity shows its own banner or header and no other, also after a reload. tests/ui/session/transitions.test.ts has every activity. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { drop, inPage, openUnseeded, pauseWhenReady } from './helpers.ts';
-import { openFromCatalog, openTutorialRow, phoneTab, whenAutosaving } from './navigation.ts';
+import { drop, inPage, openUnseeded, pauseWhenReady, storedKeys, typeLine } from './helpers.ts';
+import { backToLessonButton, openFromCatalog, openTutorialRow, phoneTab, whenAutosaving } from './navigation.ts';
 
 const FILE = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
 const HEADERS = {
@@ -45,7 +45,39 @@ for (const [device, viewport] of [
         await pauseWhenReady(page);
         await expectOnly(page, name);
       });
+    await test.step('Back and Forward', async () => {
+      for (const name of ['lesson', 'tutorial', 'scene']) {
+        await page.goBack();
+        await expectOnly(page, name);
+      }
+      for (const name of ['tutorial', 'lesson', 'file']) {
+        await page.goForward();
+        await expectOnly(page, name);
+      }
+    });
     await page.locator('[data-action="backToMyRun"]').click();
     await expect.poll(() => inPage(page, (run) => run.scenario.members)).toBe(5);
     await expectOnly(page, 'own');
+  });
+
+for (const query of ['?', '?seed=7&'])
+  test(`Back leads from ${query}lesson=L05 to the student's branch of L01, and Forward returns`, async ({ page }) => {
+    const expectLesson = (id: string) =>
+      page.waitForFunction((text) => sessionStorage.getItem('etcdscope.lesson')?.includes(text), id);
+    const typed = () =>
+      inPage(page, (run) => run.journal().filter(({ action }) => action.type === 'call' && action.text.includes('mine')));
+    await openUnseeded(page, `./${query}lesson=L01`);
+    await expectLesson('L01');
+    await typeLine(page, 'put mine 1');
+    await expect.poll(typed).toHaveLength(1);
+    await expect.poll(() => storedKeys(page, 'etcdscope.branches', 'trees')).not.toEqual([]);
+    await page.goto(`./${query}lesson=L05`);
+    await expectLesson('L05');
+    await page.goBack();
+    await expectLesson('L01');
+    await expect(backToLessonButton(page)).toBeVisible();
+    await expect.poll(typed).toHaveLength(1);
+    await page.goForward();
+    await expectLesson('L05');
+    await expectOnly(page, 'lesson');
   });

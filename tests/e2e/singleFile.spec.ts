@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { expectMemberWorkers } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, ready, runLine, SECOND } from './helpers.ts';
+import { leaveLessonButton, openFromCatalog } from './navigation.ts';
 import { replayInNode } from './replayInNode.ts';
 
 function copyOfFile(): URL {
@@ -37,6 +38,18 @@ test('the single file runs from disk with a worker per member, and requests noth
       journal: run.journal(),
     }));
     expect(replayInNode(plan, at).hash).toBe(hash);
+  });
+
+  await test.step('Back leaves a lesson for the run, also after a reload, and Forward returns', async () => {
+    const journal = await inPage(page, (run) => run.journal());
+    await openFromCatalog(page, 'L01');
+    await expect(leaveLessonButton(page)).toBeVisible();
+    await page.reload();
+    await expect(leaveLessonButton(page)).toBeVisible();
+    await page.goBack();
+    await expect.poll(() => inPage(page, (run) => run.journal())).toEqual(journal);
+    await page.goForward();
+    await expect(leaveLessonButton(page)).toBeVisible();
   });
 
   await test.step('Help opens the licences and the guide, whose links open lessons', async () => {

@@ -24,6 +24,7 @@ export const persistence = {
   branchHere: 'Branch from here',
   branchHereTitle: 'Start a new branch at this point. The current branch is kept.',
   branched: (done: string) => (done === '' ? 'Started a new branch' : `${done}. Started a new branch`),
+  notBranched: 'Your action did not run: its branch was cancelled, or another run was opening',
   returnedToBranch: 'Returned to the previous branch',
   addAnnotation: 'Add a note or question',
 };

@@ -26,6 +26,7 @@ export const persistence: typeof english = {
   branchHere: '从此处新建分支',
   branchHereTitle: '从当前时刻新建分支，原分支会保留。',
   branched: (done) => (done === '' ? '已从此处新建分支' : `${done}，已从此处新建分支`),
+  notBranched: '操作未执行：新分支已取消，或正在切换运行记录',
   returnedToBranch: '已回到原分支',
   addAnnotation: '添加备注或提问',
 };

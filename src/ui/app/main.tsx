@@ -17,9 +17,11 @@ import { embeddedAssignment, thisCopy } from '../core/thisCopy.ts';
 import { loadClass } from '../learn/classroom/storedClass.ts';
 import { runParamOf } from '../persistence/importExport/runLink.ts';
 import { selectSeededKeys, WEB_STORAGE } from '../persistence/storage.ts';
+import { createBrowserHistory } from '../session/browserHistory.ts';
 import { recordReplacedRuns } from '../session/recentRuns/loadManager.ts';
 import { showsWelcome } from './firstVisit.ts';
 import { browserSettings, mount } from './mount.tsx';
+import { resumeRestoredActivities } from './resumeActivity.ts';
 import { createScriptingApi } from './scriptingApi.ts';
 import {
   enableAutosave,
@@ -71,7 +73,13 @@ else if (canStart) {
       installFonts(PRELOADED_FONTS, whenStarted(first)),
     );
     window.etcdscope = createScriptingApi(app, rendered);
-    if (embed === undefined) recordReplacedRuns(app);
+    // A frame shares its history with the page around it.
+    const history =
+      embed === undefined && window.parent === window
+        ? createBrowserHistory(app, (link) => openLinkedContent(app, link))
+        : undefined;
+    if (embed === undefined) recordReplacedRuns(app, history);
+    resumeRestoredActivities(app);
     app.pageState.setState({ isWelcomeOpen: showsWelcome({ search, hash }, app.settings.getState().visits - 1) });
     openLinksOnHashChange(app, embed !== undefined);
     const homework = hasLink || contentLink ? undefined : embeddedAssignment();
@@ -83,13 +91,16 @@ else if (canStart) {
     if (loading === undefined) deferLazyChunks(contentOpened ?? whenStarted(first));
     if (loadClass() !== undefined) app.overlay.getState().open('projector');
     if (embed === undefined && (contentLink ?? preset) !== undefined) WEB_STORAGE.lessonPosition.write(undefined);
-    if (embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined) void resumeLesson(app, hasLink, assignmentsOpened);
-    if (resumes ? loading === undefined : embed === undefined)
-      void Promise.all([whenStarted(first), rendered.then(afterFirstPaint)]).then(async () => {
-        await enableAutosave(app, resumes);
-        // From now on, a reload continues the run.
-        if (preset !== undefined && givenSeed === undefined) removeUrlParams(['preset']);
-      });
+    const hasLesson = embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined;
+    const lessonResumed = hasLesson ? resumeLesson(app, hasLink, assignmentsOpened) : undefined;
+    const startAutosave = async () => {
+      await Promise.all([whenStarted(first), rendered.then(afterFirstPaint)]);
+      await enableAutosave(app, resumes);
+      // From now on, a reload continues the run.
+      if (preset !== undefined && givenSeed === undefined) removeUrlParams(['preset']);
+    };
+    const autosaveStarted = (resumes ? loading === undefined : embed === undefined) ? startAutosave() : undefined;
+    void Promise.all([assignmentsOpened, contentOpened, lessonResumed]).finally(() => history?.start(autosaveStarted));
     void window.etcdscope.whenIdle().then(() => setTimeout(() => precache(app), PRECACHE_DELAY_MS));
     return app;
   };

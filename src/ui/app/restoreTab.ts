@@ -100,7 +100,7 @@ export async function autosaveNewRun(app: AppServices, isNewTab: boolean): Promi
 
 /** Makes the tab's stored run, and the recent runs that preceded it, reachable through "Back to my run". */
 async function keepStoredRun(app: AppServices, tab: string, run: TabRun): Promise<void> {
-  await (await loadRecentManager(app))?.recordClosed({ tab, savedAt: run.savedAt, run });
+  await (await loadRecentManager(app))?.recordClosed({ tab, savedAt: run.savedAt, run }, true);
   const { info, keys } = historyOf(tab, run, false);
   const editedRunKeys = info.isEdited ? [recentKey(tab, info.id)] : [];
   app.recent.setState((recent) => ({ keys: [...new Set([...keys, ...editedRunKeys, ...recent.keys])] }));

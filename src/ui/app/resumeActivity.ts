@@ -1,15 +1,35 @@
-/** Continues the stored activity after a reload. */
+/** Continues the activity of a run that a reload, Undo, Back or Forward has restored. */
 import type { AppServices } from '../core/appContext.tsx';
-import { type Activity, GUIDED_RUN } from '../core/stores/activity.ts';
+import type { Activity } from '../core/stores/activity.ts';
 import { whenStarted } from '../core/stores/runs.ts';
+import { loadLessonPlayer } from '../learn/lessons/openLesson.ts';
 import { showDecision } from '../learn/practice/showDecision.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
+import { closeGuidedRun, suspendActivity } from '../session/replaceRun.ts';
 
-/** Shows its banner at once, and its views when the run has started. A lesson opens its own views (`resumeLesson`). */
+/** After a reload, shows its banner at once. A lesson opens its own views (`resumeLesson`). */
 export async function resumeActivity(app: AppServices, activity: Activity): Promise<void> {
-  const { run, setActivity } = app.runs.getState();
+  app.runs.getState().setActivity(activity);
+  if (activity.type !== 'lesson') await showViews(app);
   // Opening a link in the tab, or another page with `?seed=`, has closed the lesson.
-  setActivity(activity.type === 'lesson' && WEB_STORAGE.lessonPosition.read() === undefined ? GUIDED_RUN : activity);
+  else if (WEB_STORAGE.lessonPosition.read() === undefined) suspendActivity(app);
+}
+
+export function resumeRestoredActivities(app: AppServices): void {
+  app.runs.subscribe(({ run, isRestored, activity }, before) => {
+    if (run === before.run || !isRestored) return;
+    (activity.type === 'lesson' ? showLesson(app) : showViews(app)).catch(app.actions.reportChunkError);
+  });
+}
+
+async function showLesson(app: AppServices): Promise<void> {
+  const player = await loadLessonPlayer(app);
+  if (player === undefined) closeGuidedRun(app);
+  else await player.restore();
+}
+
+async function showViews(app: AppServices): Promise<void> {
+  const { run, activity } = app.runs.getState();
   const [tutorial] = await Promise.all([
     activity.type === 'tutorial' ? import('../learn/tutorial/openRow.ts') : undefined,
     whenStarted(run),

@@ -7,11 +7,16 @@ type Fields = Readonly<Record<string, unknown>>;
 const fieldsOf = (value: unknown): Fields => ({ ...(typeof value === 'object' ? value : {}) });
 const isInteger = Number.isSafeInteger;
 
+const isLessonPlace = ({ id, step, chosen }: Fields): boolean =>
+  typeof id === 'string' && isInteger(step) && Array.isArray(chosen) && chosen.every(Array.isArray);
+
 const VALIDATORS: Readonly<Record<Activity['type'], (activity: Fields) => boolean>> = {
   free: () => true,
   scene: ({ task }) => task === undefined || typeof task === 'string',
-  lesson: ({ where, tutorialRow }) =>
-    ['step', 'between', 'branch', 'challenge'].some((each) => each === where) && isInteger(tutorialRow ?? 1),
+  lesson: ({ where, tutorialRow, position }) =>
+    ['step', 'between', 'branch', 'challenge'].some((each) => each === where) &&
+    isInteger(tutorialRow ?? 1) &&
+    (position === undefined || isLessonPlace(fieldsOf(position))),
   tutorial: ({ row }) => isInteger(row),
   guided: () => true,
   practice: ({ member, event }) => isInteger(member) && typeof fieldsOf(event).id === 'string' && isInteger(fieldsOf(event).at),

@@ -4,7 +4,7 @@
  */
 import { DEFAULT_RUN, type KindFields, type Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
-import { type Activity, FREE, GUIDED_RUN, originOf, SCENE, tutorialRowOf } from '../core/stores/activity.ts';
+import { type Activity, FREE, GUIDED_RUN, isReadOnly, originOf, SCENE, tutorialRowOf } from '../core/stores/activity.ts';
 import type { Sessions } from '../core/stores/consoles.ts';
 import type { RunInfo } from '../core/stores/recentRuns.ts';
 import type { LocalizedText } from '../core/stores/toasts.ts';
@@ -22,22 +22,26 @@ export interface Replacement {
   readonly toast?: LocalizedText;
   /** Disposes of the replaced run at once. */
   readonly disposesPrevious?: boolean;
+  /** See `Runs.isRestored`. */
+  readonly isRestored?: boolean;
 }
 
+const suspended = new WeakMap<Run, Activity>();
+
 /** Ends the current activity, keeps the user's run, and shows the new run with its consoles. */
-export function replaceRun(app: AppServices, { run, activity = FREE, sessions, info, toast, disposesPrevious }: Replacement): void {
+export function replaceRun(app: AppServices, { run, activity = FREE, sessions, info, toast, ...options }: Replacement): void {
   const { actions, pageState, recent, runs } = app;
-  const { activity: endedActivity, previousRun, setActivity } = runs.getState();
+  const { activity: endedActivity, previousRun } = runs.getState();
   app.attachSessions({ run, sessions });
   if (run !== previousRun || info !== undefined) recent.getState().track(run, info);
   if (tutorialRowOf(activity) === undefined) {
     pageState.setState({ openingRow: undefined });
     // As a scene, the row's run is one that "Back to my run" and leaving a lesson return to.
-    if (endedActivity.type === 'tutorial') setActivity(SCENE);
+    if (endedActivity.type === 'tutorial') suspendActivity(app, SCENE);
   }
   // On a phone, only this tab shows the cluster and the activity's text.
   pageState.getState().setTab('stage');
-  makeCurrent(app, run, activity, { isSameCluster: false, disposesPrevious });
+  makeCurrent(app, run, activity, { isSameCluster: false, ...options });
   if (toast !== undefined) actions.announceReplacement(toast, () => undoReplacement(app));
 }
 
@@ -52,16 +56,22 @@ function makeCurrent(
   { runs, scheduler }: AppServices,
   run: Run,
   activity: Activity,
-  { isSameCluster, disposesPrevious = false }: { readonly isSameCluster: boolean; readonly disposesPrevious?: boolean | undefined },
+  {
+    isSameCluster,
+    disposesPrevious,
+    isRestored = false,
+  }: { readonly isSameCluster: boolean } & Pick<Replacement, 'disposesPrevious' | 'isRestored'>,
 ): void {
   const { run: replaced, previousRun, clusterKey } = runs.getState();
   const wasPlaying = replaced.state().playing;
   replaced.pause();
+  suspended.delete(run);
   runs.setRuns({
     run,
     activity,
     previousRun: disposesPrevious ? undefined : replaced,
     wasPlaying,
+    isRestored,
     clusterKey: clusterKey + (isSameCluster ? 0 : 1),
   });
   if (disposesPrevious) replaced.dispose();
@@ -77,9 +87,9 @@ export function resetCluster(app: AppServices, members: number, kind: KindFields
 
 /** Returns to the previous run and its activity, or to a fresh cluster. The run plays if it did before. */
 export function returnToPreviousRun(app: AppServices, changes: Omit<Replacement, 'run'> = {}): void {
-  const { previousRun, wasPlaying, start, activityOf } = app.runs.getState();
+  const { previousRun, wasPlaying, start } = app.runs.getState();
   const run = previousRun ?? start(DEFAULT_RUN.members);
-  replaceRun(app, { run, activity: activityOf(run), ...changes });
+  replaceRun(app, { run, activity: activityToRestore(app, run), isRestored: true, ...changes });
   if (wasPlaying) run.play();
 }
 
@@ -94,6 +104,21 @@ export function swapRuns(app: AppServices): void {
 export function closeGuidedRun({ runs }: AppServices): void {
   const { activity, setActivity } = runs.getState();
   if (originOf(activity) === 'guided') setActivity(GUIDED_RUN);
+}
+
+/** Closes a lesson or the tutorial whose run is about to be replaced. It continues if that run is restored. */
+export function suspendActivity({ runs }: AppServices, meanwhile: Activity = GUIDED_RUN): void {
+  const { run, activity, setActivity } = runs.getState();
+  if (activity.type !== 'lesson' && activity.type !== 'tutorial') return;
+  suspended.set(run, activity);
+  setActivity(meanwhile);
+}
+
+/** The activity that Undo, Back and Forward restore with a run. */
+export function activityToRestore({ runs }: AppServices, run: Run): Activity {
+  const activity = suspended.get(run);
+  // The replacement may never have come. A lesson's run that the user has then acted in is theirs.
+  return activity === undefined || (isReadOnly(activity) && run.hasActed()) ? runs.getState().activityOf(run) : activity;
 }
 
 /** Returns to the run that the first of a series of guided runs replaced. */

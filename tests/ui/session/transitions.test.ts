@@ -11,7 +11,7 @@ import { DRILLS, SCENES } from '../../../src/lessons/index.ts';
 import { generateExercise } from '../../../src/practice/index.ts';
 import { readRunFile } from '../../../src/runs/index.ts';
 import { UNSAFE_SWITCHES } from '../../../src/sim/index.ts';
-import { resumeActivity } from '../../../src/ui/app/resumeActivity.ts';
+import { resumeActivity, resumeRestoredActivities } from '../../../src/ui/app/resumeActivity.ts';
 import type { AppServices } from '../../../src/ui/core/appContext.tsx';
 import { whenStarted } from '../../../src/ui/core/stores/runs.ts';
 import { enterAssignment, leaveAssignment } from '../../../src/ui/learn/assignments/currentAssignment.ts';
@@ -28,12 +28,13 @@ import type { AutosaveDb, RunContext } from '../../../src/ui/persistence/autosav
 import { reopenRun } from '../../../src/ui/persistence/reopenRun.ts';
 import { WEB_STORAGE } from '../../../src/ui/persistence/storage.ts';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
+import { createBrowserHistory } from '../../../src/ui/session/browserHistory.ts';
 import { importRun } from '../../../src/ui/session/importRun.ts';
 import { loadRecentManager, recordReplacedRuns } from '../../../src/ui/session/recentRuns/loadManager.ts';
 import { deleteRecent, historyOf, listRecent } from '../../../src/ui/session/recentRuns/records.ts';
 import { replaceRun, resetCluster, swapRuns } from '../../../src/ui/session/replaceRun.ts';
 import { ASSIGNMENT, bytesOf, submissionIn } from '../../assignments/support.ts';
-import { createInlineApp } from '../learn/tutorial/inlineApp.ts';
+import { consolesOf, createInlineApp, pass, printed } from '../learn/tutorial/inlineApp.ts';
 
 const rowOf = (type: string) => 1 + ROWS.findLastIndex(({ opens }) => opens.type === type);
 const CHALLENGE = ASSIGNMENT.items.findIndex(({ type }) => type === 'challenge');
@@ -64,11 +65,14 @@ const ACTIVITIES: Readonly<Record<string, readonly [(app: AppServices) => unknow
 /** Only the test's own timeout applies. */
 const until = (check: () => void) => vi.waitFor(check, { interval: 1, timeout: 2 ** 30 });
 
-async function openPage(isPhone: boolean): Promise<AppServices> {
+async function openPage(isPhone: boolean, hasHistory = false): Promise<AppServices> {
   const app = createInlineApp(isPhone);
   const branches = createBranchManager(app);
   app.branches.setState({ loadManager: async () => branches });
-  recordReplacedRuns(app);
+  const history = hasHistory ? createBrowserHistory(app, (link) => openContent(app, link)) : undefined;
+  recordReplacedRuns(app, history);
+  resumeRestoredActivities(app);
+  await history?.start();
   await loadRecentManager(app);
   const { run } = app.runs.getState();
   run.setAnnotations({ title: 'mine', marks: [] });
@@ -89,6 +93,17 @@ async function open(app: AppServices, name: string, isPhone = false): Promise<vo
     hasLesson: lessonPlayerOf(app).store.getState().current !== undefined,
     resumesLesson: loadLessonPosition() !== undefined,
   }).toEqual({ tab, hasLesson: isLesson, resumesLesson: isLesson });
+}
+
+async function whenRestored(app: AppServices): Promise<void> {
+  await whenStarted(app.runs.getState().run);
+  const { store } = lessonPlayerOf(app);
+  await until(() => expect(store.getState().current !== undefined).toBe(app.runs.getState().activity.type === 'lesson'));
+}
+
+function swap(app: AppServices): Promise<void> {
+  swapRuns(app);
+  return whenRestored(app);
 }
 
 // The queue of writes is module state, and may hold the runs of any earlier test.
@@ -172,14 +187,14 @@ describe('a reload', () => {
     expect((await reload(old)).runs.getState().activity).toEqual({ type: 'guided' });
   });
 
-  it('does not bring a lesson back without its text, if a link has replaced it first', async () => {
+  it('brings a lesson back with its text, if a link has replaced it first', async () => {
     const old = await openPage(false);
     await open(old, 'lesson');
     const app = await reload(old);
     resetCluster(app, 1);
     await resumeLesson(app, true);
-    swapRuns(app);
-    expect(app.runs.getState().activity).toEqual({ type: 'guided' });
+    await swap(app);
+    expect(shownIn(app)).toMatchObject({ activity: { type: 'lesson' }, lesson: ['L01', 0] });
   });
 });
 
@@ -187,7 +202,7 @@ it('Undo returns to the lesson that a file has ended, at its step', async () => 
   const app = await openPage(false);
   await lessonPlayerOf(app).open('L01', { step: 1 });
   await open(app, 'file');
-  swapRuns(app);
+  await swap(app);
   expect(app.runs.getState().activity).toMatchObject({ type: 'lesson', where: 'step' });
   expect(loadLessonPosition()).toMatchObject({ id: 'L01', step: 1 });
 });
@@ -197,14 +212,14 @@ it('the previous cluster returns with its own lesson, not under the header of th
   const player = lessonPlayerOf(app);
   await player.open('L01', { step: 1 });
   await player.open('L02');
-  swapRuns(app);
+  await swap(app);
   expect(player.store.getState().current).toMatchObject({ lesson: { id: 'L01' }, at: 1, where: 'step' });
-  swapRuns(app);
+  await swap(app);
   expect(loadLessonPosition()).toMatchObject({ id: 'L02', isAway: false });
   await player.startChallenge();
-  swapRuns(app);
+  await swap(app);
   expect(loadLessonPosition()).toMatchObject({ id: 'L02', step: 0 });
-  swapRuns(app);
+  await swap(app);
   expect(loadLessonPosition()).toMatchObject({ id: 'L02', step: 'challenge' });
 });
 
@@ -213,7 +228,124 @@ it('a lesson that Undo has brought back reopens the panels when it ends', async 
   app.panels.setState({ open: ['keys'] });
   await open(app, 'lesson');
   await open(app, 'file');
-  swapRuns(app);
+  await swap(app);
   await lessonPlayerOf(app).leave();
   expect(app.panels.getState().open).toEqual(['keys']);
+});
+
+const openedIn = ({ runs, recent }: AppServices) => ({
+  id: recent.getState().infoOf(runs.getState().run).id,
+  activity: runs.getState().activity,
+});
+
+async function backToMyRun(app: AppServices): Promise<void> {
+  await until(() => expect(app.recent.getState().previous?.title).toBe('mine'));
+  await (await loadRecentManager(app))?.open(app.recent.getState().previous?.key ?? '');
+}
+
+it.each(Object.keys(ACTIVITIES))('Undo after "Back to my run" restores: %s', async (name) => {
+  const app = await openPage(false);
+  await open(app, name);
+  const before = openedIn(app);
+  await backToMyRun(app);
+  app.actions.undo();
+  await whenRestored(app);
+  expect(openedIn(app)).toEqual(before);
+});
+
+it('a command in the run of a closed lesson does not take the number of a planned call', async () => {
+  const app = await openPage(false);
+  await open(app, 'lesson');
+  const { run, setActivity } = app.runs.getState();
+  setActivity({ type: 'guided' });
+  const planned = run.planned().flatMap(({ action }) => (action.type === 'call' ? [action.call] : []));
+  consolesOf(app).getState().submit(1, 'put typed 1');
+  await pass(app, 3);
+  const typed = run
+    .journal()
+    .flatMap(({ action }) => (action.type === 'call' && action.text.includes('typed') ? [action.call] : []));
+  expect(typed).toEqual([Math.max(...planned) + 1]);
+  expect(printed(app)).toContain('OK');
+});
+
+it('an action is refused if its run is replaced while its branch starts', async () => {
+  const app = await openPage(false);
+  await open(app, 'lesson');
+  const act = vi.fn();
+  (await app.branches.getState().loadManager())?.startBranch(act);
+  resetCluster(app, 1);
+  const { id } = app.toasts.getState().current ?? {};
+  await until(() => expect(app.toasts.getState().current?.id).not.toBe(id));
+  expect(app.toasts.getState().current?.tone).toBe('refused');
+  expect(act).not.toHaveBeenCalled();
+});
+
+describe('Back and Forward', () => {
+  async function openWithHistory() {
+    const entries: unknown[] = [null];
+    let index = 0;
+    vi.stubGlobal('history', {
+      get state() {
+        return entries[index];
+      },
+      pushState: (state: unknown) => entries.splice(++index, Infinity, state),
+      replaceState: (state: unknown) => entries.splice(index, 1, state),
+    });
+    const listen = vi.spyOn(window, 'addEventListener');
+    const app = await openPage(false, true);
+    const listener = listen.mock.calls.find(([type]) => type === 'popstate')?.[1];
+    onTestFinished(() => listener && window.removeEventListener('popstate', listener));
+    async function goTo(entry: number): Promise<void> {
+      const { clusterKey } = app.runs.getState();
+      index = entry;
+      window.dispatchEvent(new Event('popstate'));
+      await until(() => expect(app.runs.getState().clusterKey).not.toBe(clusterKey));
+      await whenRestored(app);
+    }
+    return { app, entries, goTo };
+  }
+
+  it('restore every activity with its run, and list only the edited run', async () => {
+    const { app, entries, goTo } = await openWithHistory();
+    const visited = [openedIn(app)];
+    for (const name of [
+      'scene',
+      'lesson',
+      'row',
+      'drill',
+      'row with a lesson',
+      'attempt',
+      'file',
+      'practice',
+      'assigned challenge',
+    ]) {
+      await open(app, name);
+      await whenRestored(app);
+      visited.push(openedIn(app));
+    }
+    const indexes = [...visited.keys()];
+    for (const entry of [...indexes.toReversed().slice(1), ...indexes.slice(1)]) {
+      await goTo(entry);
+      expect(openedIn(app)).toEqual(visited[entry]);
+    }
+    expect(entries).toHaveLength(visited.length);
+    expect(await (await loadRecentManager(app))?.list()).toMatchObject([{ title: 'mine' }]);
+  });
+
+  it('open a lesson again if its run is no longer stored', async () => {
+    const { app, entries, goTo } = await openWithHistory();
+    for (const name of ['lesson', 'scene', 'drill']) await open(app, name);
+    for (const { key } of await listRecent()) deleteRecent(key);
+    await goTo(1);
+    expect(loadLessonPosition()?.id).toBe('L01');
+    expect(entries).toHaveLength(4);
+  });
+
+  it('have one entry for the own runs, one for a lesson with its challenge, and one for the tutorial', async () => {
+    const { app, entries } = await openWithHistory();
+    for (const name of ['reset', 'file', 'lesson']) await open(app, name);
+    await lessonPlayerOf(app).startChallenge();
+    for (const name of ['row', 'row with a lesson', 'row']) await open(app, name);
+    expect(entries).toHaveLength(3);
+  });
 });

@@ -3,7 +3,7 @@ import type { Action, Run } from '../../../workers/index.ts';
 import type { RunStore } from '../stores/runs.ts';
 
 interface UndoEntry {
-  /** The run that was acted on, or that was replaced. The entry applies while that run is the current or the previous one. */
+  /** The run that was acted on, or that was replaced. The entry applies while that run is the current one, or the previous one of the run that replaced it. */
   readonly run: Run;
   readonly isReplacement: boolean;
   readonly actions: readonly Action[];
@@ -22,6 +22,7 @@ export interface UndoStack {
 
 export function createUndoStack(runs: RunStore): UndoStack {
   let entries: readonly UndoEntry[] = [];
+  const addedIn = new WeakMap<UndoEntry, Run>();
   const undoEntry = (entry: UndoEntry) => {
     if (entry.undo()) entries = entries.filter((other) => other !== entry);
   };
@@ -30,6 +31,7 @@ export function createUndoStack(runs: RunStore): UndoStack {
       const { run, previousRun } = runs.getState();
       // Drop the entries of disposed runs, so that those can be garbage collected.
       entries = [...entries.filter((old) => old.run === run || old.run === previousRun), entry];
+      addedIn.set(entry, run);
       return () => undoEntry(entry);
     },
     removeActions(actions) {
@@ -37,7 +39,9 @@ export function createUndoStack(runs: RunStore): UndoStack {
     },
     undo() {
       const { run, previousRun } = runs.getState();
-      const newest = entries.findLast((entry) => entry.run === (entry.isReplacement ? previousRun : run));
+      const newest = entries.findLast((entry) =>
+        entry.isReplacement ? entry.run === previousRun && addedIn.get(entry) === run : entry.run === run,
+      );
       if (newest !== undefined) undoEntry(newest);
       return newest !== undefined;
     },

@@ -39,6 +39,16 @@ export interface LessonActivity {
   readonly where: 'step' | 'between' | 'branch' | 'challenge';
   /** The row of the tutorial that has opened the lesson. */
   readonly tutorialRow: number | undefined;
+  /** Missing in records of release 0.4.0 and earlier, until the lesson has resumed. */
+  readonly position?: LessonPlace;
+}
+
+export interface LessonPlace {
+  readonly id: string;
+  /** Index of the step. */
+  readonly step: number;
+  /** Pairs of step index and answer index. */
+  readonly chosen: readonly (readonly [number, number])[];
 }
 
 export const FREE: Activity = { type: 'free' };

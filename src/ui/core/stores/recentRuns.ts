@@ -16,9 +16,9 @@ export interface RunInfo {
 
 /**
  * 'guided': an edited run of a lesson or the tutorial. 'scene': an edited scene. 'own': any other edited run. 'untouched': not edited, and
- * kept only so that leaving a lesson can return to it.
+ * kept only so that leaving a lesson can return to it. 'visited': not edited, and kept only for the browser's Back and Forward.
  */
-export type RecentKind = RunOrigin | 'untouched';
+export type RecentKind = RunOrigin | 'untouched' | 'visited';
 
 /** The summary of a recent run. The run itself is stored under `key`. */
 export interface RecentRun {
@@ -45,6 +45,12 @@ export interface RecentRun {
 export interface RecentActions {
   /** Puts a recent run on the page, with its branches and consoles. */
   open(key: string): Promise<void>;
+  /**
+   * Restores the run of a history entry with its activity.
+   *
+   * @param id its {@link RunInfo.id} @param onMissing called if it is not stored; by default, a toast says so
+   */
+  revisit(id: string, onMissing?: () => Promise<void>): Promise<void>;
   /** Returns to the run that a lesson or the tutorial replaced. An edited run of the user's own stays on the page. */
   returnFromGuidedRuns(): Promise<void>;
 }

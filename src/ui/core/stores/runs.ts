@@ -25,6 +25,8 @@ export interface Runs {
   readonly previousRun: Run | undefined;
   /** Whether the previous run was playing when it was replaced. */
   readonly wasPlaying: boolean;
+  /** Whether the run has been on the page before, so that its activity continues instead of starting. */
+  readonly isRestored: boolean;
   /** Counts replacements of the cluster, from 1. Switching branches does not count. */
   readonly clusterKey: number;
   readonly start: StartRun;
@@ -61,6 +63,7 @@ export function createRuns(first: Run, start: StartRun): RunStore {
     isInAssignment: false,
     previousRun: undefined,
     wasPlaying: false,
+    isRestored: false,
     clusterKey: 1,
     start,
     activityOf: (run) => activities.get(run) ?? FREE,

@@ -4,7 +4,7 @@
  * lesson.
  */
 
-import { LESSONS, loadLesson, playingChallenge, runWithChallenge } from '../../../lessons/index.ts';
+import { playingChallenge, runWithChallenge } from '../../../lessons/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { perApp } from '../../core/perApp.ts';
@@ -16,23 +16,25 @@ import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { ORIGINAL_BRANCH } from '../../session/branches/branchTree.ts';
-import { closeGuidedRun, leaveGuidedRuns, replaceRun } from '../../session/replaceRun.ts';
+import { closeGuidedRun, leaveGuidedRuns, replaceRun, suspendActivity } from '../../session/replaceRun.ts';
 import { challengeSessionOf } from '../challenge/challengeSession.ts';
 import { type AssignedLesson, commitAnswer, committedAnswers, type PlayedLesson, withoutTexts } from './assignedLesson.ts';
 import { followFirstKey } from './followFirstKey.ts';
 import { followStepViews } from './followStepViews.ts';
-import { createLessonStore, type LessonStart, type LessonState, type LessonStore, lastStepOf, stateAt } from './lessonState.ts';
+import { createLessonLibrary } from './lessonLibrary.ts';
+import {
+  createLessonStore,
+  type LessonStart,
+  type LessonState,
+  type LessonStore,
+  lastStepOf,
+  lessonActivity,
+} from './lessonState.ts';
 import { isUnmodifiedScene, type QuestionMark, questionIn, sceneUpTo } from './sceneRun.ts';
 import { speedUpLongWaits } from './speedUp.ts';
 import { stepAfter, stepAt, stepBefore } from './steps.ts';
 import { nextLessonAfter } from './storedPath.ts';
-import {
-  type LessonPosition,
-  loadLessonPosition,
-  offerReturnToLesson,
-  saveLessonPosition,
-  saveLessonState,
-} from './storedPosition.ts';
+import { loadLessonPosition, offerReturnToLesson, saveLessonPosition, saveLessonState } from './storedPosition.ts';
 
 export interface LessonPlayer {
   readonly store: LessonStore;
@@ -42,6 +44,8 @@ export interface LessonPlayer {
   setAssigned(lessons: readonly AssignedLesson[]): void;
   /** Resumes the tab's lesson after a reload. If the page has opened another run, only offers to return to it. */
   resume(hasLink: boolean): Promise<void>;
+  /** Continues the lesson that the activity of a restored run names, or closes it if that is not possible. */
+  restore(): Promise<void>;
   next(): void;
   back(): void;
   /** Locks in an answer and plays its result. */
@@ -60,6 +64,7 @@ export const lessonPlayerOf = perApp(createLessonPlayer);
 function createLessonPlayer(app: AppServices): LessonPlayer {
   const { actions, branches, pageState, panels, runs, scheduler, settings } = app;
   const store = createLessonStore();
+  const library = createLessonLibrary(actions.reportChunkError);
   /** The panels that were open before the first lesson. */
   let panelsBefore: readonly PanelId[] = [];
   let unsubscribe = (): void => {};
@@ -68,10 +73,11 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   let requestCount = 0;
   /** The player itself is replacing the run. */
   let isReplacing = false;
-  /** The lesson of the previous run, as it was when that run was replaced. It continues if the run returns. */
-  let previous: LessonState | undefined;
+  /** Other runs come from storage, and may be of an earlier version of their lesson. */
+  const playedRuns = new WeakSet<Run>();
+  /** The lesson that was open last. Its answers stay if one of its earlier runs is restored. */
+  let closed: LessonState | undefined;
   let isOpeningNextScene = false;
-  let assignedLessons: readonly AssignedLesson[] = [];
 
   const lessonState = () => store.getState().current;
   const currentRun = () => runs.getState().run;
@@ -83,7 +89,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     if (current === undefined) return;
     const next = { ...current, ...part };
     store.setState({ current: next });
-    runs.getState().setActivity({ type: 'lesson', where: next.where, tutorialRow: currentRow() });
+    runs.getState().setActivity(lessonActivity(next, currentRow()));
     saveLessonState(next);
   }
 
@@ -107,23 +113,18 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
 
   function subscribeToRun(): void {
     unsubscribe();
+    playedRuns.add(currentRun());
     unsubscribe = currentRun().subscribe(syncStep);
   }
 
-  runs.subscribe(({ run, activity, clusterKey }, before) => {
+  runs.subscribe(({ run, activity, clusterKey, isRestored }, before) => {
     // A lesson that is still starting must not replace what the user has opened since.
     if (clusterKey !== before.clusterKey && !isReplacing) requestCount++;
     if (activity.type !== 'lesson') return before.activity.type === 'lesson' && lessonState() && close();
-    const [current, returning] = [lessonState(), previous];
-    if (run !== before.run && !isReplacing) previous = current;
-    const isSwap = run === before.previousRun && clusterKey !== before.clusterKey && !isReplacing;
-    if (returning !== undefined && (current === undefined || isSwap)) {
-      if (current === undefined) panelsBefore = panels.getState().open;
-      return enter(current?.lesson.id === returning.lesson.id ? { ...returning, chosen: current.chosen } : returning);
-    }
-    // A run that was replaced after a reload, before its lesson had resumed, returns without it.
-    if (current === undefined && isSwap) return closeGuidedRun(app);
+    const current = lessonState();
     if (run === before.run || current === undefined) return;
+    // The run may belong to another lesson or step, which `restore` enters.
+    if (isRestored) return close();
     subscribeToRun();
     if (current.where === 'challenge' || isReplacing) return;
     if (activity.where === 'branch') {
@@ -169,10 +170,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
 
   /** Makes one of the lesson's own runs current. */
   function makeCurrent(state: LessonState, run: Run, tutorialRow: number | undefined, sessions?: Sessions): void {
-    previous = lessonState();
     store.setState({ current: state });
     isReplacing = true;
-    replaceRun(app, { run, sessions, activity: { type: 'lesson', where: state.where, tutorialRow } });
+    replaceRun(app, { run, sessions, activity: lessonActivity(state, tutorialRow) });
     isReplacing = false;
     saveLessonState(state);
   }
@@ -208,33 +208,45 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     await openScene(current, to).finally(() => (isOpeningNextScene = false));
   }
 
-  async function open(id: string = LESSONS[0]?.id ?? '', start: LessonStart = {}): Promise<void> {
-    const loaded = await load(assignedLessons.find(({ copyOf }) => copyOf === id)?.lesson.id ?? id, start.step ?? 0, []);
+  async function open(id?: string, start: LessonStart = {}): Promise<void> {
+    const loaded = await library.load({ id: library.resolve(id), step: start.step ?? 0, chosen: [] });
     if (loaded !== undefined) await openScene(loaded, loaded.at, start);
   }
 
-  /** Undefined: the lesson's chunk failed to load. */
-  async function load(id: string, step: number, answers: LessonPosition['chosen']): Promise<LessonState | undefined> {
-    const assigned = assignedLessons.find(({ lesson }) => lesson.id === id);
-    const stored = assigned?.lesson ?? (await loadLesson(id).catch(() => void actions.reportChunkError()));
-    return stored && stateAt(stored, assigned, step, answers);
+  async function restore(): Promise<void> {
+    const { activity: restored, clusterKey } = runs.getState();
+    const position = restored.type === 'lesson' ? restored.position : undefined;
+    const later = closed?.lesson.id === position?.id ? (closed?.chosen ?? []) : [];
+    const state =
+      position && library.has(position.id)
+        ? await library.load({ ...position, chosen: [...later, ...position.chosen] })
+        : undefined;
+    const { run, activity, clusterKey: keyNow } = runs.getState();
+    if (keyNow !== clusterKey || activity.type !== 'lesson' || lessonState() !== undefined) return;
+    if (state === undefined) return closeGuidedRun(app);
+    const scene = sceneOf(state);
+    // Starting an assignment over moves its lessons back to their first question.
+    const isCurrent = scene !== undefined && state.at === position?.step && (playedRuns.has(run) || isUnmodifiedScene(run, scene));
+    if (isReadOnly(activity) && !isCurrent) return openScene(state, state.at);
+    panelsBefore = panels.getState().open;
+    enter({ ...state, where: activity.where });
   }
 
   async function resume(hasLink: boolean): Promise<void> {
     const position = loadLessonPosition();
     if (position === undefined) return;
     const { id, step, chosen, isAway } = position;
-    // An assignment's lesson is unknown once that is no longer open.
-    const isKnown = [...LESSONS, ...assignedLessons.map(({ lesson }) => lesson)].some((each) => each.id === id);
-    if (!isKnown) return saveLessonPosition(undefined);
+    if (!library.has(id)) return saveLessonPosition(undefined);
     const { clusterKey } = runs.getState();
-    const current = await load(id, step === 'challenge' ? Number.POSITIVE_INFINITY : step, chosen);
+    const current = await library.load({ id, step: step === 'challenge' ? Number.POSITIVE_INFINITY : step, chosen });
     if (current === undefined || clusterKey !== runs.getState().clusterKey) return;
     const scene = sceneOf(current);
     const isScene = step !== 'challenge' && scene !== undefined && isUnmodifiedScene(currentRun(), scene);
     const { activity } = runs.getState();
     const offer = () => offerReturnToLesson(app, () => void openScene(current, current.at));
     if (hasLink) offer();
+    // A page with `?seed=` has a run of its own, but shares the tab's position.
+    else if (activity.type === 'lesson' && (activity.position?.id ?? id) !== id) await restore();
     else if (activity.type === 'lesson' && !isReadOnly(activity)) enter({ ...current, where: activity.where });
     else if (isScene) enter({ ...current, where: 'between' });
     else if (isAway) offer();
@@ -348,7 +360,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     requestCount++;
     unsubscribe();
     detachChallenge();
-    previous = lessonState();
+    closed = lessonState();
     store.setState({ current: undefined });
     panels.setState({ open: panelsBefore, focusTarget: undefined });
     panelsBefore = [];
@@ -362,11 +374,10 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     store,
     open,
     resume,
+    restore,
     next,
     back,
-    setAssigned(lessons) {
-      assignedLessons = lessons;
-    },
+    setAssigned: library.setAssigned,
     choose(answer) {
       const current = lessonState();
       const question = currentQuestion();
@@ -383,7 +394,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     returnToLesson,
     startChallenge,
     leave() {
-      closeGuidedRun(app);
+      suspendActivity(app);
       return leaveGuidedRuns(app);
     },
   };

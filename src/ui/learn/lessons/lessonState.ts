@@ -36,6 +36,10 @@ export function createLessonStore(): LessonStore {
   return createStore(() => ({ current: undefined }));
 }
 
+export function lessonActivity({ lesson, at, chosen, where }: LessonState, tutorialRow: number | undefined): LessonActivity {
+  return { type: 'lesson', where, tutorialRow, position: { id: lesson.id, step: at, chosen: [...chosen] } };
+}
+
 export function lastStepOf({ assigned, steps, chosen }: LessonState): number {
   return assigned ? lastAllowedStep(steps, chosen) : steps.length - 1;
 }

@@ -1,4 +1,4 @@
-/** Opens a lesson scene at a given time, and recognizes whether a run is still the unmodified scene. Pure. */
+/** Opens a lesson scene at a given time, and recognizes whether a stored run is still that scene. Pure. */
 import { deepEqual } from '../../../base/index.ts';
 import type { ExampleCalls, JournalEntry, Mark, Run, SavedRun } from '../../../workers/index.ts';
 
@@ -30,13 +30,14 @@ function isOfScene(run: Pick<ComparableRun, 'scenario'>, scene: SavedRun): boole
   return deepEqual(run.scenario, scene.scenario);
 }
 
-/** Whether a run has exactly the scene's actions. Compares by value, so it holds after a reload or a branch switch. */
+/** Checks a stored run once, on opening: the lesson may have changed since, and early releases did not record whose run it was. */
 export function isUnmodifiedScene(run: ComparableRun, scene: SavedRun): boolean {
   const done = [...run.journal(), ...run.planned()];
   return (
     isOfScene(run, scene) &&
     run.pendingActions().length === 0 &&
-    run.state().annotations.marks.length === scene.marks.length &&
+    // The user may have added notes.
+    run.state().annotations.marks.length >= scene.marks.length &&
     deepEqual(done.map(withoutOrder), scene.journal.map(withoutOrder))
   );
 }

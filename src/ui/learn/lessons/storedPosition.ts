@@ -2,16 +2,14 @@
 
 import { lessonMessages } from '../../../i18n/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import type { LessonPlace } from '../../core/stores/activity.ts';
 import { saveProgress } from '../../persistence/courseProgress.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import type { LessonState } from './lessonState.ts';
 
-export interface LessonPosition {
-  readonly id: string;
+export interface LessonPosition extends Omit<LessonPlace, 'step'> {
   /** Index of the step, or 'challenge'. */
   readonly step: number | 'challenge';
-  /** Pairs of step index and answer index. */
-  readonly chosen: readonly (readonly [number, number])[];
   /** Whether the current run was a branch, or another run than the lesson's. The name is stored. */
   readonly isAway: boolean;
 }

@@ -9,7 +9,7 @@ import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { showSubject } from '../../regions/annotations/showSubject.ts';
-import { closeGuidedRun, replaceRun } from '../../session/replaceRun.ts';
+import { replaceRun, suspendActivity } from '../../session/replaceRun.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { stepsOf } from '../lessons/steps.ts';
 import { preparedRun } from './preparedRun.ts';
@@ -54,9 +54,10 @@ export function openRow(app: AppServices, number: number, title: string, target 
   return state.opening;
 }
 
-/** Brings the row's view back after a reload. */
+/** Brings the row's view back with its run. */
 export function resumeRow(app: AppServices, number: number): void {
   const target = ROWS[number - 1]?.opens;
+  hideView(stateOf(app));
   if (target !== undefined) showRow(app, target);
 }
 
@@ -135,7 +136,7 @@ async function loadRun(target: SceneTarget | PageTarget, title: string): Promise
 function clearPage(app: AppServices, followedKey: string): void {
   const { overlay, pageState, panels, toasts, workbench } = app;
   hideView(stateOf(app));
-  closeGuidedRun(app);
+  suspendActivity(app);
   overlay.getState().close('exhibit');
   panels.setState({ open: [], focusTarget: undefined });
   workbench.setState({ dockView: undefined, maximized: undefined });

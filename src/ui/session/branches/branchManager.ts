@@ -121,18 +121,25 @@ export function createBranchManager(app: AppServices): BranchManager {
     return isReady;
   }
 
+  function reportNotBranched(): void {
+    toasts.getState().show({ text: (messages) => messages.persistence.notBranched, undo: undefined, tone: 'refused' });
+  }
+
   async function startBranch(act: () => void): Promise<void> {
     const { pending } = branches.getState();
+    if (pending !== undefined && queued.length === 0) return reportNotBranched();
     // Actions requested while a branch is replaying are queued for that branch.
-    if ((pending !== undefined && queued.length === 0) || queued.push(act) > 1) return;
+    if (queued.push(act) > 1) return;
     const { run: old } = runs.getState();
     old.pause();
     const from = serializeToPlayhead(old, app.sessions(old));
-    const opened = reopenRun({ ...from, checkpoint: await checkpointOf(old, from) });
-    const isReady = await replay(opened);
+    const checkpoint = await checkpointOf(old, from);
+    const opened = runs.getState().run === old ? reopenRun({ ...from, checkpoint }) : undefined;
+    const isReady = opened !== undefined && (await replay(opened));
     const toRun = queued;
     queued = [];
-    if (!isReady) return;
+    // `replay` has reported a failure.
+    if (!isReady) return opened?.run.state().phase === 'failed' ? undefined : reportNotBranched();
     const { run, sessions } = opened;
     if (sessions !== undefined) app.attachSessions({ run, sessions: withPendingInput(sessions, app.sessions(old)) });
     const branchSet = branchSetOf(old);
@@ -140,6 +147,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     makeCurrent(run, branchSet, forkBranch(previousRun, from.live));
     // Let React render the new run, so that its console accepts commands.
     await new Promise((resolve) => setTimeout(resolve, 0));
+    if (runs.getState().run !== run) return reportNotBranched();
     const toastBefore = toasts.getState().current;
     run.play();
     for (const each of toRun) each();

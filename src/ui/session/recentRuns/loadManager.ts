@@ -2,6 +2,7 @@
 
 import type { AppServices } from '../../core/appContext.tsx';
 import { lazyService } from '../../core/lazy/lazyService.ts';
+import type { BrowserHistory } from '../browserHistory.ts';
 import type { RecentManager } from './manager.ts';
 
 export const loadRecentManager = lazyService(async (app) => {
@@ -9,12 +10,12 @@ export const loadRecentManager = lazyService(async (app) => {
   return branchManager && module.createRecentManager(app, branchManager);
 });
 
-export function recordReplacedRuns(app: AppServices): void {
+export function recordReplacedRuns(app: AppServices, history?: BrowserHistory): void {
   const queue: Parameters<RecentManager['record']>[] = [];
   app.recent.setState({ loadManager: () => loadRecentManager(app) });
   app.runs.subscribe(({ activity, clusterKey }, old) => {
     if (clusterKey === old.clusterKey) return;
-    queue.push([old.run, old.activity, activity]);
+    queue.push([old.run, old.activity, activity, history?.onReplaced(old.run) ?? false]);
     void loadRecentManager(app).then((manager) => {
       if (manager !== undefined) for (const each of queue.splice(0)) manager.record(...each);
     });

@@ -10,18 +10,19 @@ import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
 import type { ClosedTab } from '../../persistence/autosaveDb.ts';
 import { onTreeWrite, readTree } from '../../persistence/branchDb.ts';
 import { hasReplayed, reopenRun } from '../../persistence/reopenRun.ts';
+import { isActivity } from '../../persistence/storedActivity.ts';
 import { ownTabName, tabsInUse } from '../../persistence/tabName.ts';
 import { reportWrite } from '../../persistence/writeStatus.ts';
 import { singleBranchTree } from '../branches/branchTree.ts';
-import { closeGuidedRun, replaceRun, returnToPreviousRun, undoReplacement } from '../replaceRun.ts';
+import { activityToRestore, replaceRun, returnToPreviousRun, suspendActivity, undoReplacement } from '../replaceRun.ts';
 import { activityOfRecent, deleteRecent, historyOf, listRecent, recentKey, writeRecent } from './records.ts';
-import { kindOf, othersOf, overLimit, previousRun, RECENT_LIMIT, runBeforeGuidedRuns } from './retentionPolicy.ts';
+import { holdsWork, kindOf, othersOf, overLimit, previousRun, RECENT_LIMIT, runBeforeGuidedRuns } from './retentionPolicy.ts';
 
 export interface RecentManager extends RecentActions {
-  /** Persists `replaced` if it holds work. */
-  record(replaced: Run, activity: Activity, next: Activity): void;
-  /** Adds the last run of a closed tab if it holds work. */
-  recordClosed(closed: ClosedTab): Promise<void>;
+  /** Persists `replaced` if it holds work, or if a history entry may lead back to it. */
+  record(replaced: Run, activity: Activity, next: Activity, isInHistory: boolean): void;
+  /** The same for the last run of a closed tab, or of this tab's previous page. */
+  recordClosed(closed: ClosedTab, isInHistory?: boolean): Promise<void>;
   /** Applies the limit, and tells the user if that deletes a run. */
   refresh(): void;
   /** The edited runs of all tabs, newest first, except the one on the page. */
@@ -68,33 +69,37 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     toasts.getState().show({ undo: undefined, tone: 'done', ...shown, text: message });
   }
 
-  function record(replaced: Run, activity: Activity, next: Activity): void {
+  function record(replaced: Run, activity: Activity, next: Activity, isInHistory: boolean): void {
     const info = infoOf(replaced);
-    const kind = kindOf({ ...info, origin: originOf(activity) }, originOf(next));
+    const kind = kindOf({ ...info, origin: originOf(activity) }, originOf(next)) ?? (isInHistory ? 'visited' : undefined);
     const serialized = kind && branchManager.snapshot(replaced);
     if (kind !== undefined && serialized !== undefined) {
       const key = recentKey(tab, info.id);
       newestAt = Math.max(newestAt + 1, Date.now());
       const thumbnail = hasReplayed(replaced) ? thumbnailDataOf(replaced) : undefined;
-      writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch: thumbnail, activity }, serialized);
+      writeRecent(
+        { key, id: info.id, kind, leftAt: newestAt, sketch: thumbnail, activity: activityToRestore(app, replaced) },
+        serialized,
+      );
       recent.setState(({ keys }) => ({ keys: [...keys.filter((other) => other !== key), key] }));
     }
     scheduleRefresh();
   }
 
-  async function recordClosed({ tab: closed, savedAt, run }: ClosedTab): Promise<void> {
+  async function recordClosed({ tab: closed, savedAt, run }: ClosedTab, isInHistory = false): Promise<void> {
     const { tree, left }: SerializedTree = (await readTree(closed)) ?? { tree: singleBranchTree(), left: new Map() };
     const { info, activity } = historyOf(closed, run, false);
     const { id } = info;
-    const kind = kindOf({ id, isEdited: info.isEdited || left.size > 0, origin: originOf(activity) });
+    const kind =
+      kindOf({ id, isEdited: info.isEdited || left.size > 0, origin: originOf(activity) }) ?? (isInHistory ? 'visited' : undefined);
     if (kind === undefined) return;
     const key = recentKey(closed, id);
     const all = new Map(left).set(tree.present, { ...run, checkpoint: undefined });
     writeRecent({ key, id, kind, leftAt: savedAt, sketch: undefined, activity }, { tree, left: all });
   }
 
-  /** @returns whether the run is now on the page */
-  async function restore(choose: (all: readonly RecentRun[]) => RecentRun | undefined): Promise<boolean> {
+  /** @param isRevisit the run keeps its id and its activity, whatever its kind @returns whether the run is now on the page */
+  async function restore(choose: (all: readonly RecentRun[]) => RecentRun | undefined, isRevisit = false): Promise<boolean> {
     const request = ++requestCount;
     const summary = choose(await listRecent());
     const serialized = summary && (await readTree(summary.key));
@@ -102,10 +107,10 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     const isOwn = summary?.key === recentKey(tab, summary?.id ?? '');
     const openTabs = summary === undefined || isOwn ? [] : [...(await tabsInUse())];
     if (request !== requestCount || summary === undefined || serialized === undefined || stored === undefined) return false;
-    const { id, key, kind } = summary;
-    closeGuidedRun(app);
-    const info = { id: isOwn ? id : randomId(), isEdited: kind !== 'untouched' };
-    const activity = activityOfRecent(summary);
+    const { id, key } = summary;
+    suspendActivity(app);
+    const info = { id: isOwn || isRevisit ? id : randomId(), isEdited: holdsWork(summary) };
+    const activity = isRevisit && isActivity(summary.activity) ? summary.activity : activityOfRecent(summary);
     if (!isOwn) {
       recent.setState(({ keys }) => ({ keys: keys.filter((other) => other !== key) }));
       // The record of a closed tab moves to this one. An open tab keeps its record, and the run continues here as a copy.
@@ -114,16 +119,36 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
         deleteRecent(key);
       }
     }
-    const { previousRun } = runs.getState();
-    // A run that is still in memory is reopened immediately, with its undo history.
-    if (isOwn && previousRun !== undefined && infoOf(previousRun).id === id && previousRun.state().phase !== 'failed') {
+    if (isOwn && isInMemory(id)) {
       returnToPreviousRun(app, { activity, info });
     } else {
       const opened = reopenRun(stored);
       branchManager.attach(opened.run, serialized);
-      replaceRun(app, { ...opened, activity, info });
+      replaceRun(app, { ...opened, activity, info, isRestored: true });
     }
     return true;
+  }
+
+  /** Such a run is reopened immediately, with its undo history. */
+  function isInMemory(id: string): boolean {
+    const { previousRun } = runs.getState();
+    return previousRun !== undefined && infoOf(previousRun).id === id && previousRun.state().phase !== 'failed';
+  }
+
+  function reportUnreadable(): void {
+    toasts.getState().show({ text: (messages) => savedRunsMessages(messages).unreadable, undo: undefined, tone: 'refused' });
+    scheduleRefresh();
+  }
+
+  async function revisit(id: string, onMissing: () => unknown = reportUnreadable): Promise<void> {
+    requestCount++;
+    if (id === current().id) return;
+    if (isInMemory(id)) return returnToPreviousRun(app);
+    const request = requestCount + 1;
+    // A duplicated tab has records with the same ids.
+    const newest = (all: readonly RecentRun[]) => othersOf(all, current()).find((each) => each.id === id);
+    const isRestored = await restore((all) => newest(ofTab(all)) ?? newest(all), true);
+    if (!isRestored && request === requestCount) await onMissing();
   }
 
   onTreeWrite((failureCount) => reportWrite(app, 'branches', failureCount));
@@ -131,8 +156,9 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
   return {
     record,
     recordClosed,
+    revisit,
     refresh: scheduleRefresh,
-    list: async () => othersOf(await listRecent(), current()).filter(({ kind }) => kind !== 'untouched'),
+    list: async () => othersOf(await listRecent(), current()).filter(holdsWork),
     async open(key) {
       const request = requestCount + 1;
       if (await restore((all) => all.find((each) => each.key === key)))
@@ -140,10 +166,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
           (messages) => messages.persistence.runRestored,
           () => undoReplacement(app),
         );
-      else if (request === requestCount) {
-        toasts.getState().show({ text: (messages) => savedRunsMessages(messages).unreadable, undo: undefined, tone: 'refused' });
-        scheduleRefresh();
-      }
+      else if (request === requestCount) reportUnreadable();
     },
     returnFromGuidedRuns: async () => void (await restore((all) => runBeforeGuidedRuns(ofTab(all), current()))),
   };

@@ -1,7 +1,7 @@
 /** Reads and writes recent runs. Each is two records in the branch store: the run with its branches and consoles, and its summary. */
 
 import { switchesOf } from '../../../workers/index.ts';
-import { type Activity, FREE, shownSwitches } from '../../core/stores/activity.ts';
+import { type Activity, FREE, SCENE, shownSwitches } from '../../core/stores/activity.ts';
 import type { SerializedTree } from '../../core/stores/branches.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
@@ -65,10 +65,11 @@ export function writeRecent(
   return summary;
 }
 
-/** Only an edited scene is reopened with its activity. */
+/** From the list of recent runs, only an edited scene is reopened with its activity. */
 export function activityOfRecent(summary: RecentRun): Activity {
   if (summary.kind !== 'scene') return FREE;
-  return isActivity(summary.activity) ? summary.activity : migrateActivity({ ...summary, isScene: true });
+  if (!isActivity(summary.activity)) return migrateActivity({ ...summary, isScene: true });
+  return summary.activity.type === 'tutorial' ? SCENE : summary.activity;
 }
 
 export function deleteRecent(key: string): void {

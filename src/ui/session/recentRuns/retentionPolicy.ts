@@ -15,6 +15,10 @@ export function kindOf({ isEdited, origin }: RunStatus, next?: RunOrigin): Recen
   return next === 'guided' && origin !== 'guided' ? 'untouched' : undefined;
 }
 
+export function holdsWork({ kind }: RecentRun): boolean {
+  return kind !== 'untouched' && kind !== 'visited';
+}
+
 /** All except the run on the page, newest first. */
 export function othersOf(all: readonly RecentRun[], current: RunInfo): readonly RecentRun[] {
   return all.filter(({ id }) => id !== current.id).sort((a, b) => b.leftAt - a.leftAt);
@@ -22,7 +26,7 @@ export function othersOf(all: readonly RecentRun[], current: RunInfo): readonly 
 
 /** The runs beyond the limit of their kind. */
 export function overLimit(all: readonly RecentRun[], current: RunInfo): readonly RecentRun[] {
-  const counts = { own: 0, scene: 0, guided: 0, untouched: 0 };
+  const counts = { own: 0, scene: 0, guided: 0, untouched: 0, visited: 0 };
   return othersOf(all, current).filter(({ kind }) => ++counts[kind] > RECENT_LIMIT);
 }
 
@@ -38,5 +42,5 @@ export function previousRun(ofTab: readonly RecentRun[], current: RunStatus): Re
 /** The run to return to from a lesson or the tutorial. Undefined: the run on the page stays. */
 export function runBeforeGuidedRuns(ofTab: readonly RecentRun[], current: RunStatus): RecentRun | undefined {
   if (current.isEdited && current.origin !== 'guided') return undefined;
-  return othersOf(ofTab, current).find(({ kind }) => kind !== 'guided');
+  return othersOf(ofTab, current).find(({ kind }) => kind !== 'guided' && kind !== 'visited');
 }

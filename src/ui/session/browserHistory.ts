@@ -1,0 +1,106 @@
+/**
+ * The browser's Back and Forward. Each history entry holds the id of a run, and entering or leaving an activity adds one. The URL
+ * stays the same, so this also works in a file on disk.
+ */
+import { deepEqual } from '../../base/index.ts';
+import type { Run } from '../../workers/index.ts';
+import type { AppServices } from '../core/appContext.tsx';
+import { tutorialRowOf } from '../core/stores/activity.ts';
+import type { ContentLink } from '../core/stores/overlay.ts';
+import type { Runs } from '../core/stores/runs.ts';
+import { activityToRestore } from './replaceRun.ts';
+
+export interface BrowserHistory {
+  /** Gives the new run an entry. @returns whether another entry may lead back to `replaced` */
+  onReplaced(replaced: Run): boolean;
+  /**
+   * Call it once the page has opened what its URL asks for. The browser has made an entry for that, so none is added until then.
+   *
+   * @param whenStored resolves when the runs of the tab's earlier pages can be reopened
+   */
+  start(whenStored?: Promise<unknown>): Promise<void>;
+}
+
+interface HistoryEntry {
+  /** Missing in an entry that the browser has just added. */
+  readonly runId?: string;
+  /** Opened from its start if the run is not stored. */
+  readonly link?: ContentLink | undefined;
+}
+
+/** Only this file gives an entry a state. */
+function currentEntry(): HistoryEntry {
+  return window.history.state ?? {};
+}
+
+function linkOf({ activity, isInAssignment }: Runs): ContentLink | undefined {
+  if (activity.type === 'lesson' && !isInAssignment) return activity.position && { kind: 'lesson', id: activity.position.id };
+  return activity.type === 'scene' && activity.task !== undefined ? { kind: 'scene', id: activity.task } : undefined;
+}
+
+function isLoadedByTraversal(): boolean {
+  return performance.getEntriesByType('navigation').some((entry) => 'type' in entry && entry.type === 'back_forward');
+}
+
+export function createBrowserHistory(app: AppServices, openLink: (link: ContentLink) => Promise<void>): BrowserHistory {
+  const { recent, runs } = app;
+  const currentId = () => recent.getState().infoOf(runs.getState().run).id;
+  let isStarted = false;
+  let isReopening = false;
+  let hasTraversed = isLoadedByTraversal();
+
+  function write(method: 'pushState' | 'replaceState'): void {
+    try {
+      window.history[method]({ runId: currentId(), link: linkOf(runs.getState()) } satisfies HistoryEntry, '');
+    } catch {
+      // Safari throws if these calls are too frequent. The run opens all the same.
+    }
+  }
+
+  async function reopen(link: ContentLink): Promise<void> {
+    isReopening = true;
+    await openLink(link).catch(app.actions.reportChunkError);
+    isReopening = false;
+  }
+
+  async function showEntry(): Promise<void> {
+    const { runId: id, link } = currentEntry();
+    if (id === undefined) return;
+    await (await recent.getState().loadManager())?.revisit(id, link && (() => reopen(link)));
+    // If its run is no longer stored, the entry stands for the one on the page.
+    if (currentEntry().runId === id) write('replaceState');
+  }
+
+  window.addEventListener('popstate', () => {
+    hasTraversed = true;
+    if (isStarted) void showEntry();
+  });
+
+  return {
+    onReplaced(replaced) {
+      const id = currentEntry().runId;
+      if (!isStarted || isReopening || id === currentId()) return true;
+      const keepsEntry = continuesActivity(app, replaced);
+      write(keepsEntry || id === undefined ? 'replaceState' : 'pushState');
+      return !keepsEntry || id === undefined;
+    },
+    async start(whenStored) {
+      const restoresEntry = hasTraversed && currentEntry().runId !== undefined;
+      if (restoresEntry) await whenStored;
+      isStarted = true;
+      if (restoresEntry) await showEntry();
+      else write('replaceState');
+    },
+  };
+}
+
+/** The rows of the tutorial share an entry. So do the runs of one lesson, the attempts at one challenge, and the user's own runs. */
+function continuesActivity(app: AppServices, replaced: Run): boolean {
+  const { run, activity } = app.runs.getState();
+  const before = activityToRestore(app, replaced);
+  if (tutorialRowOf(before) !== undefined && tutorialRowOf(activity) !== undefined) return true;
+  if (before.type === 'lesson' && activity.type === 'lesson') return before.position?.id === activity.position?.id;
+  const { challenge } = run.state().annotations;
+  if (challenge !== undefined) return deepEqual(challenge, replaced.state().annotations.challenge);
+  return before.type === 'free' && activity.type === 'free';
+}
