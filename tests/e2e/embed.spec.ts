@@ -70,6 +70,7 @@ test('a hidden drill leaves keys and touches to the host page', async ({ page, b
   const [frame] = await openSlide(page, baseURL, 1, new URL(await linkField(page).inputValue()).hash);
   if (frame === undefined) throw new Error('the slide has no frame');
   await expect(frame.locator('[data-region="operator"] main')).toHaveAttribute('data-held', 'false');
+  expect(await frame.evaluate(() => history.state), 'a frame writes no history').toBeNull();
   await frame.getByRole('button', { name: 'Reveal' }).click();
   await expect(frame.locator('[data-part="statement"] [data-challenge]')).toBeVisible();
   await expect(frame.locator('[data-region="prompt"]')).not.toHaveAttribute('data-open');

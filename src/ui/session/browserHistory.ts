@@ -38,6 +38,9 @@ function linkOf({ activity, isInAssignment }: Runs): ContentLink | undefined {
   return activity.type === 'scene' && activity.task !== undefined ? { kind: 'scene', id: activity.task } : undefined;
 }
 
+/** Back may be pressed while the tab's run is still being read. */
+const RUN_ID_AT_LOAD = currentEntry().runId;
+
 function isLoadedByTraversal(): boolean {
   return performance.getEntriesByType('navigation').some((entry) => 'type' in entry && entry.type === 'back_forward');
 }
@@ -47,7 +50,7 @@ export function createBrowserHistory(app: AppServices, openLink: (link: ContentL
   const currentId = () => recent.getState().infoOf(runs.getState().run).id;
   let isStarted = false;
   let isReopening = false;
-  let hasTraversed = isLoadedByTraversal();
+  let hasTraversed = isLoadedByTraversal() || currentEntry().runId !== RUN_ID_AT_LOAD;
 
   function write(method: 'pushState' | 'replaceState'): void {
     try {

@@ -161,11 +161,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   async function waitForStart(run: Run, token: number): Promise<boolean> {
     currentRun().pause();
     await whenStarted(run);
-    if (token !== requestCount || run.state().phase === 'failed') {
-      run.dispose();
-      return false;
-    }
-    return true;
+    const isWanted = token === requestCount && run.state().phase !== 'failed';
+    if (!isWanted) run.dispose();
+    return isWanted;
   }
 
   /** Makes one of the lesson's own runs current. */
