@@ -50,6 +50,10 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
     await expect(dialog).toContainText('0 of 1 correct');
     await page.reload();
     await expect(dialog).toContainText('0 of 1 correct');
+    await page.goBack();
+    await expect(dialog).toHaveCount(0);
+    await page.goForward();
+    await expect(dialog).toContainText('0 of 1 correct');
   });
 
   await test.step('Next follows the verdict, and a second Enter does not answer', async () => {

@@ -26,6 +26,8 @@ interface HistoryEntry {
   readonly runId?: string;
   /** Opened from its start if the run is not stored. */
   readonly link?: ContentLink | undefined;
+  /** Practice is a dialog over the run. */
+  readonly isPractice?: boolean;
 }
 
 /** Only this file gives an entry a state. */
@@ -46,15 +48,17 @@ function isLoadedByTraversal(): boolean {
 }
 
 export function createBrowserHistory(app: AppServices, openLink: (link: ContentLink) => Promise<void>): BrowserHistory {
-  const { recent, runs } = app;
+  const { overlay, recent, runs } = app;
+  const isPracticeOpen = () => overlay.getState().opened.practice !== undefined;
   const currentId = () => recent.getState().infoOf(runs.getState().run).id;
   let isStarted = false;
   let isReopening = false;
   let hasTraversed = isLoadedByTraversal() || currentEntry().runId !== RUN_ID_AT_LOAD;
 
   function write(method: 'pushState' | 'replaceState'): void {
+    const entry: HistoryEntry = { runId: currentId(), link: linkOf(runs.getState()), isPractice: isPracticeOpen() };
     try {
-      window.history[method]({ runId: currentId(), link: linkOf(runs.getState()) } satisfies HistoryEntry, '');
+      window.history[method](entry, '');
     } catch {
       // Safari throws if these calls are too frequent. The run opens all the same.
     }
@@ -67,12 +71,25 @@ export function createBrowserHistory(app: AppServices, openLink: (link: ContentL
   }
 
   async function showEntry(): Promise<void> {
-    const { runId: id, link } = currentEntry();
+    const { runId: id, link, isPractice } = currentEntry();
     if (id === undefined) return;
+    if (isPractice) overlay.getState().open('practice');
+    else overlay.getState().close('practice');
     await (await recent.getState().loadManager())?.revisit(id, link && (() => reopen(link)));
     // If its run is no longer stored, the entry stands for the one on the page.
     if (currentEntry().runId === id) write('replaceState');
   }
+
+  function followPractice(): void {
+    if (isStarted && isPracticeOpen() !== (currentEntry().isPractice ?? false)) write('pushState');
+  }
+
+  // The dialog may close for an exercise's run, which adds the entry itself.
+  overlay.subscribe(({ opened }, before) => {
+    if (opened.practice === before.opened.practice) return;
+    if (isPracticeOpen()) followPractice();
+    else queueMicrotask(followPractice);
+  });
 
   window.addEventListener('popstate', () => {
     hasTraversed = true;

@@ -341,6 +341,17 @@ describe('Back and Forward', () => {
     expect(entries).toHaveLength(4);
   });
 
+  it('lead from the run of an exercise to practice, and from there to the run before', async () => {
+    const { app, entries, goTo } = await openWithHistory();
+    app.overlay.getState().open('practice');
+    await open(app, 'practice');
+    for (const entry of [1, 2, 0]) {
+      await goTo(entry);
+      expect('practice' in app.overlay.getState().opened).toBe(entry === 1);
+    }
+    expect(entries).toHaveLength(3);
+  });
+
   it('have one entry for the own runs, one for a lesson with its challenge, and one for the tutorial', async () => {
     const { app, entries } = await openWithHistory();
     for (const name of ['reset', 'file', 'lesson']) await open(app, name);
