@@ -89,3 +89,20 @@ for (const theme of ['light', 'dark'] as const) {
     });
   });
 }
+
+test("forced colours keep the fills of entries and quorum dots, in the system's theme", async ({ page }) => {
+  await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' });
+  await openPage(page, { theme: 'light' });
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await advanceBy(page, SECOND);
+  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await advanceBy(page, 3 * SECOND);
+  const fillOf = (selector: string) =>
+    page
+      .locator(selector)
+      .first()
+      .evaluate((element) => getComputedStyle(element).backgroundColor);
+  const background = await fillOf('body');
+  expect(await fillOf('[data-island-label] i[data-filled="true"]')).not.toBe(background);
+  expect(await fillOf('[data-region="log"] [data-fill="applied"] > *')).not.toBe(background);
+});

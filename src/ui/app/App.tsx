@@ -33,7 +33,7 @@ import { shownPanels } from '../core/stores/panels.ts';
 import { inlineViewOf } from '../core/stores/subject.ts';
 import { visibleDockView } from '../core/stores/workbench.ts';
 import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
-import { DARK } from '../core/theme/mediaQueries.ts';
+import { DARK, FORCED_COLORS } from '../core/theme/mediaQueries.ts';
 import { useDoubleClickGuard } from '../core/useDoubleClickGuard.ts';
 import { usePageFlag } from '../core/usePageFlag.ts';
 import { UnsafeBanner } from '../learn/lab/UnsafeBanner.tsx';
@@ -263,13 +263,14 @@ function useAppliedTheme(): void {
   const isPresentationMode = useSettings((settings) => settings.isPresentationMode);
   const phone = useMedia(PHONE);
   const prefersDark = useMedia(DARK);
+  const hasForcedColors = useMedia(FORCED_COLORS);
   const { tokens, scheduler } = useApp();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the applied theme also depends on `phone` and `prefersDark`
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the applied theme also depends on the media queries
   useEffect(() => {
     applyTheme(document.documentElement, { theme, isPresentationMode }, tokens);
     applyFontWidth(document.documentElement, tokens);
     scheduler.invalidate();
-  }, [theme, isPresentationMode, phone, prefersDark, tokens, scheduler]);
+  }, [theme, isPresentationMode, phone, prefersDark, hasForcedColors, tokens, scheduler]);
   useEffect(() => {
     // Size tokens depend on the window's width and height.
     const refresh = () => {

@@ -2,7 +2,7 @@
 import type { Language } from '../../../i18n/index.ts';
 import { RESIZABLE_REGIONS, type ResizableRegion, type Settings } from '../stores/settings.ts';
 import type { Tokens } from './cssTokens.ts';
-import { DARK, PHONE } from './mediaQueries.ts';
+import { DARK, FORCED_COLORS, PHONE } from './mediaQueries.ts';
 
 /** Applies the theme and presentation mode, and clears the token cache. */
 export function applyTheme(
@@ -10,7 +10,9 @@ export function applyTheme(
   { theme, isPresentationMode }: Pick<Settings, 'theme' | 'isPresentationMode'>,
   tokens: Tokens,
 ): void {
-  const resolved = theme === 'system' ? (matchMedia(DARK).matches ? 'dark' : 'light') : theme;
+  // Forced colours replace the page's background but not the diagrams' colours, so the two must agree.
+  const followsSystem = theme === 'system' || matchMedia(FORCED_COLORS).matches;
+  const resolved = followsSystem ? (matchMedia(DARK).matches ? 'dark' : 'light') : theme;
   root.dataset.theme = resolved === 'black' ? 'dark' : resolved;
   root.dataset.stage = resolved === 'black' ? 'black' : 'paper';
   root.dataset.mode = isPresentationMode && !matchMedia(PHONE).matches ? 'projector' : 'desktop';

@@ -9,4 +9,6 @@ export const PORTRAIT = '(max-width: 719px) and (min-height: 560px)';
 /** Followed by the theme `system`. */
 export const DARK = '(prefers-color-scheme: dark)';
 
+export const FORCED_COLORS = '(forced-colors: active)';
+
 export const REDUCED_MOTION = '(prefers-reduced-motion: reduce)';
