@@ -114,7 +114,7 @@ test('the main flows', async ({ tab, source }) => {
     const svg = String(await saveImage(tab, 'SVG'));
     expect(new Set(svg.match(/(?<=>)n\d(?=<)/g))).toEqual(new Set(['n1', 'n2', 'n3', 'n4', 'n5']));
     expect(svg.includes('@font-face')).toBe(true);
-    await tab.click('[aria-labelledby="picture-title"] button', 'Close');
+    await tab.click('dialog[open] button', 'Close');
   });
 
   await test.step('a lesson asks a question and explains the answer', async () => {

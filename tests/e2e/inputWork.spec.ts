@@ -113,7 +113,7 @@ test('a click or key renders, restyles and measures only a bounded part of the p
   await expectWork('member', click('[data-stage-member="2"]'), item, { renders: 210, styledElements: 200, forcedLayouts: 5 });
   await expectWork('view', click('[data-menu="view"] > button'), item, { renders: 190, styledElements: 170, forcedLayouts: 4 });
   await expectWork('cut', click(cut), `${cut}[aria-pressed="true"]`, { renders: 55, styledElements: 50, forcedLayouts: 1 });
-  await expectWork('help', press('?'), '#help-title', { renders: 130, styledElements: 1000, forcedLayouts: 3 });
+  await expectWork('help', press('?'), 'dialog h2', { renders: 130, styledElements: 1000, forcedLayouts: 3 });
   await expectWork(
     'language',
     switchLanguage,

@@ -4,7 +4,6 @@ import { lazyGroup } from './lazyGroup.ts';
 export const assignments = {
   assignments: 'Assignments',
   assignment: 'Assignment',
-  close: 'Close',
   intro: 'Choose tasks and send your students one link or file. They send back a file or a link, which you grade here.',
   inThisBrowser: 'Assignments in this browser',
   createdAt: (date: string) => `Created ${date}`,

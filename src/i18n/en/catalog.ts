@@ -2,7 +2,6 @@
 import { lazyGroup } from './lazyGroup.ts';
 
 export const catalog = {
-  close: 'Close',
   start: (title: string) => `Start: ${title}`,
   continue: (title: string) => `Continue: ${title}`,
   path: 'Path',

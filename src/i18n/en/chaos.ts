@@ -5,7 +5,6 @@ export const chaos = {
   title: 'Chaos',
   command: 'Chaos…',
   commandNote: 'Random faults from a seed',
-  close: 'Close',
   description: 'About one random fault per virtual second, each repaired within 3.5 s. The same seed gives the same faults.',
   fields: { seed: 'Seed', duration: 'Duration (s)' },
   invalid: (field: string, min: number, max: number) => `${field}: enter a whole number from ${min} to ${max}.`,

@@ -30,6 +30,7 @@ export const chrome = {
   },
   cannotUndo: (done: string) => `Cannot undo: ${done}.`,
   nothingToUndo: 'Nothing to undo',
+  close: 'Close',
   dismiss: 'Dismiss',
   addedLearner: (name: string) => `Adding ${name} as a learner`,
   addedMember: (name: string) => `Adding ${name} as a voter`,

@@ -12,7 +12,6 @@ export const classroom = {
   minutes: 'Class length in minutes',
   openNotes: 'Open speaker notes',
   popupBlocked: 'The browser blocked the second window. Open it here:',
-  close: 'Close',
   notes: 'Speaker notes',
   notesTitle: 'etcdscope: speaker notes',
   waiting: 'Waiting for the projector window to load. If you closed it, close this window too.',

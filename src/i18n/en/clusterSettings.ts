@@ -36,7 +36,6 @@ const kind = {
 export const clusterSettings = {
   title: 'Cluster settings',
   open: 'Cluster settings…',
-  close: 'Close',
   kind,
   fields,
   networks,

@@ -51,7 +51,6 @@ export const commands = {
     placeholder: 'crash n2, Figure 8, quorum, 任期 …',
     noResults: 'No results. Try fewer words, in English or Chinese.',
     unavailable: (command: string) => `No longer possible: ${command}`,
-    close: 'Close',
   },
 };
 

@@ -13,7 +13,6 @@ export const contentLinks = {
     lab: (id: string) => `There is no switch “${id}”`,
   },
   choose: 'The link may be mistyped or out of date. Choose from this list, or later from Learn.',
-  close: 'Close',
 };
 
 export const contentLinkMessages = lazyGroup('contentLinks', contentLinks);

@@ -2,7 +2,6 @@
 import { lazyGroup } from './lazyGroup.ts';
 
 export const exhibits = {
-  close: 'Close',
   simulating: 'Simulating…',
   lostWrites: {
     title: 'Lost writes after a crash',

@@ -10,7 +10,6 @@ export const goCode = {
   copied: 'Copied',
   noRequest: 'Run a command first. The last request is shown here as a Go program.',
   noProgram: (line: string) => `${line} has no short Go equivalent.`,
-  close: 'Close',
 };
 
 export const goCodeMessages = lazyGroup('goCode', goCode);

@@ -3,7 +3,6 @@ import { lazyGroup } from './lazyGroup.ts';
 
 export const goalEditor = {
   title: 'Set a goal',
-  close: 'Close',
   lead: (clock: string) => `Makes a challenge that starts from this cluster at ${clock}, with an empty console.`,
   moveStart: (clock: string) => `Start at the playhead instead (${clock})`,
   template: 'Template',

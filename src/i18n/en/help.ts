@@ -42,7 +42,6 @@ export const help = {
     help: 'open this help',
   },
   glossary: 'Glossary',
-  close: 'Close',
 };
 
 export const helpMessages = lazyGroup('help', help);

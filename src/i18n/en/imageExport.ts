@@ -22,7 +22,6 @@ export const imageExport = {
   svgNote: 'SVG stays sharp at any size, and you can edit its shapes and text in a vector editor.',
   failed: 'This browser cannot create an image of that size.',
   notCaptured: 'The image could not be created. Reload the page and try again.',
-  close: 'Close',
 };
 
 export const imageExportMessages = lazyGroup('imageExport', imageExport);

@@ -175,7 +175,6 @@ const switches: Readonly<Record<UnsafeSwitch, SwitchTexts>> = {
 
 export const lab = {
   title: 'Lab: change a rule',
-  close: 'Close',
   about: (count: number) =>
     `Each of these ${count} switches changes one rule. Is the result unsafe (an invariant can be violated), stuck (safe, but a connected majority may never commit) or harmless (only extra work)? Predict, then watch the run.`,
   groups: {

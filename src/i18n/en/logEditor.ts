@@ -3,7 +3,6 @@ import { lazyGroup } from './lazyGroup.ts';
 
 export const logEditor = {
   title: 'Log editor',
-  close: 'Close',
   notInAssignment: 'The log editor is not available while an assignment is open, because it would give the answers.',
   notInDrill: 'The log editor is not available until the drill is over.',
 

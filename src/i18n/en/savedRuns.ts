@@ -23,7 +23,6 @@ export const savedRuns = {
   undo: 'Undo',
   add: 'Import a file',
   drop: 'or drop it here',
-  close: 'Close',
   storageUnavailable: 'Browser storage is unavailable. Save the run as a file, which you can open in etcdscope on any device.',
   full: 'This browser could not store the run, and may be out of space. Save it as a file, which you can open in etcdscope on any device.',
   refused: 'This run cannot be saved. You can keep working with it.',

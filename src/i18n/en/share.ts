@@ -50,7 +50,6 @@ export const share = {
   /** @param clock the time up to which the replay is known to match, or '' if none */
   diverges: (clock: string) =>
     `${clock === '' ? 'This run differs' : `After ${clock} this run differs`} from the saved one, because etcdscope has changed since.`,
-  close: 'Close',
   refusedLink: 'This link cannot be opened',
   refused: (file: string) => `${file} cannot be opened`,
   unchanged: 'Your current run is not affected.',

@@ -35,7 +35,6 @@ export const snapshotRestore = {
   refused: (file: string) => `${file} cannot be restored`,
   unchanged: 'The current cluster is not affected.',
   another: 'Choose another file',
-  close: 'Close',
   foreign: 'This is not an etcdscope snapshot, which begins with “etcdscope snapshot 1”. This file begins with:',
   begins: (text: string) => text,
   database: 'This is a real etcd database. etcdscope restores only files written by its own snapshot save.',

@@ -10,7 +10,6 @@ export const tutorial = {
   isVisited: 'visited',
   continueAt: (row: number) => `Continue at topic ${row}`,
   noMatches: 'No matching topics.',
-  close: 'Close',
   /** Names the target that a row opens. */
   lesson: (title: string) => `Lesson: ${title}`,
   scene: (title: string) => `Scene: ${title}`,

@@ -5,7 +5,6 @@ export const workload = {
   title: 'Background workload',
   command: 'Background workload…',
   commandNote: 'Steady reads and writes, with a chart of what the client sees',
-  close: 'Close',
   lead: (prefix: string, timeoutSeconds: number) =>
     `A client sends puts and linearizable reads for the keys ${prefix}1, ${prefix}2, … to random members, and gives up on a request after ${timeoutSeconds} s. The timeline charts its throughput, latency and errors.`,
   fields: { rate: 'Requests per second', reads: 'Share of reads (%)', keys: 'Number of keys' },

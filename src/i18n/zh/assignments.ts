@@ -4,7 +4,6 @@ import type { assignments as english } from '../en/assignments.ts';
 export const assignments: typeof english = {
   assignments: '作业',
   assignment: '作业',
-  close: '关闭',
   intro: '选好任务，把链接或文件发给学生。学生交回文件或链接后，在这里批改。',
   inThisBrowser: '此浏览器中的作业',
   createdAt: (date) => `${date} 创建`,

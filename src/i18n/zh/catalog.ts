@@ -2,7 +2,6 @@
 import type { catalog as english } from '../en/catalog.ts';
 
 export const catalog: typeof english = {
-  close: '关闭',
   start: (title) => `开始学习：${title}`,
   continue: (title) => `继续学习：${title}`,
   path: '学习路线',

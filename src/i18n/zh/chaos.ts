@@ -5,7 +5,6 @@ export const chaos: typeof english = {
   title: '混沌测试',
   command: '混沌测试…',
   commandNote: '按种子随机注入故障',
-  close: '关闭',
   description: '虚拟时间每秒约注入一个随机故障，3.5 秒内自动恢复。种子相同，故障也相同。',
   fields: { seed: '随机种子', duration: '时长（秒）' },
   invalid: (field, least, most) => `${field}：请输入 ${least} 到 ${most} 的整数。`,

@@ -26,6 +26,7 @@ export const chrome: typeof english = {
   },
   cannotUndo: (done) => `无法撤销：${done}。`,
   nothingToUndo: '没有可撤销的操作',
+  close: '关闭',
   dismiss: '关闭',
   addedLearner: (name) => `正在添加 Learner ${name}`,
   addedMember: (name) => `正在添加投票节点 ${name}`,

@@ -10,7 +10,6 @@ export const classroom: typeof english = {
   minutes: '课时（分钟）',
   openNotes: '打开讲稿',
   popupBlocked: '浏览器拦截了第二个窗口。请从这里打开：',
-  close: '关闭',
   notes: '讲稿',
   notesTitle: 'etcdscope：讲稿',
   waiting: '正在等待投影窗口加载。如果它已关闭，请一并关闭本窗口。',

@@ -4,7 +4,6 @@ import type { clusterSettings as english } from '../en/clusterSettings.ts';
 export const clusterSettings: typeof english = {
   title: '集群设置',
   open: '集群设置…',
-  close: '关闭',
   kind: {
     title: '集群类型',
     names: { etcd: 'etcd', paper: 'Raft 论文', custom: '自定义集群' },

@@ -51,6 +51,5 @@ export const commands: typeof english = {
     placeholder: '宕机 n2、图 8、任期、quorum…',
     noResults: '没有结果。试试减少关键词，中英文都可以。',
     unavailable: (command) => `集群状态已变化，无法执行：${command}`,
-    close: '关闭',
   },
 };

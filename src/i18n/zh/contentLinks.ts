@@ -13,5 +13,4 @@ export const contentLinks: typeof english = {
     lab: (id) => `找不到开关“${id}”`,
   },
   choose: '链接可能有误或已过期。可以从下面选一个，也可以稍后到“学习”里找。',
-  close: '关闭',
 };

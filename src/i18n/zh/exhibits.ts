@@ -2,7 +2,6 @@
 import type { exhibits as english } from '../en/exhibits.ts';
 
 export const exhibits: typeof english = {
-  close: '关闭',
   simulating: '正在模拟…',
   lostWrites: {
     title: '宕机会丢多少写入',

@@ -10,5 +10,4 @@ export const goCode: typeof english = {
   copied: '已复制',
   noRequest: '请先执行一条命令，这里会显示最近一次请求对应的 Go 代码。',
   noProgram: (line) => `${line} 没有简短的 Go 等价写法。`,
-  close: '关闭',
 };

@@ -40,5 +40,4 @@ export const help: typeof english = {
     help: '打开帮助',
   },
   glossary: '术语表',
-  close: '关闭',
 };

@@ -22,5 +22,4 @@ export const imageExport: typeof english = {
   svgNote: 'SVG 可任意缩放，图形和文字都能在矢量绘图软件中编辑。',
   failed: '图片尺寸过大，浏览器无法生成。',
   notCaptured: '无法生成图片，请刷新页面后重试。',
-  close: '关闭',
 };

@@ -3,7 +3,6 @@ import type { lab as english } from '../en/lab.ts';
 
 export const lab: typeof english = {
   title: '实验室：改动一条规则',
-  close: '关闭',
   about: (count) =>
     `共 ${count} 个开关，每个改动一条规则。结果是不安全（可能违反不变式）、卡住（安全，但多数派连通也可能一直无法提交），还是无害（只是多些开销）？先预测，再看演示。`,
   groups: {

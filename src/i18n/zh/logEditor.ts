@@ -3,7 +3,6 @@ import type { logEditor as english } from '../en/logEditor.ts';
 
 export const logEditor: typeof english = {
   title: '日志编辑器',
-  close: '关闭',
   notInAssignment: '日志编辑器会直接给出答案，因此做作业期间不可用。',
   notInDrill: '演练结束后才能使用日志编辑器。',
 

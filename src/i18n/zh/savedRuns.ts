@@ -23,7 +23,6 @@ export const savedRuns: typeof english = {
   undo: '撤销',
   add: '导入文件',
   drop: '或拖到这里',
-  close: '关闭',
   storageUnavailable: '浏览器存储不可用。请存为文件，之后可在任何设备上用 etcdscope 打开。',
   full: '保存失败，可能是浏览器存储空间不足。请存为文件，之后可在任何设备上用 etcdscope 打开。',
   refused: '当前运行无法保存，但可以继续使用。',

@@ -42,7 +42,6 @@ export const share: typeof english = {
     failed: '无法生成文件。如果当前离线，请联网后重试。',
   },
   diverges: (clock) => `由于 etcdscope 版本变化，${clock === '' ? '' : `${clock} 之后的`}运行结果与保存时不同。`,
-  close: '关闭',
   refusedLink: '无法打开此链接',
   refused: (file) => `无法打开 ${file}`,
   unchanged: '当前运行不受影响。',

@@ -29,7 +29,6 @@ export const snapshotRestore: typeof english = {
   refused: (file) => `无法从 ${file} 恢复`,
   unchanged: '当前集群不受影响。',
   another: '另选文件',
-  close: '关闭',
   foreign: '这不是 etcdscope 的快照。快照以“etcdscope snapshot 1”开头，而这个文件的开头是：',
   begins: (text) => text,
   database: '这是真实 etcd 的数据库文件。etcdscope 只能恢复自己的 snapshot save 生成的文件。',

@@ -10,7 +10,6 @@ export const tutorial: typeof english = {
   isVisited: '已看',
   continueAt: (row) => `从第 ${row} 条继续`,
   noMatches: '没有匹配的内容。',
-  close: '关闭',
   lesson: (title) => `课程：${title}`,
   scene: (title) => `场景：${title}`,
   page: '动手操作',

@@ -5,7 +5,6 @@ export const workload: typeof english = {
   title: '后台负载',
   command: '后台负载…',
   commandNote: '持续发送读写请求，并用图表显示客户端看到的结果',
-  close: '关闭',
   lead: (prefix, timeoutSeconds) =>
     `一个客户端随机选择节点，对 ${prefix}1、${prefix}2 等 key 持续发送 put 和线性一致读，请求超过 ${timeoutSeconds} 秒即超时。时间线下方会显示吞吐量、延迟和错误数。`,
   fields: { rate: '每秒请求数', reads: '读请求占比（%）', keys: 'key 数量' },

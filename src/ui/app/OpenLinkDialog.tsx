@@ -1,11 +1,10 @@
 /** The dialog that opens a link of another copy of etcdscope in this one. */
 
-import { type FormEvent, useEffect, useRef, useState } from 'react';
+import { type FormEvent, useRef, useState } from 'react';
 import { shareMessages } from '../../i18n/index.ts';
 import { DEFAULT_RUN, PRESET_FIELDS } from '../../workers/index.ts';
 import controls from '../components/controls.module.css';
 import { Dialog } from '../components/Dialog.tsx';
-import { DialogHeader } from '../components/DialogHeader.tsx';
 import content from '../components/dialogContent.module.css';
 import { type AppServices, useApp, useMessages } from '../core/appContext.tsx';
 import { importRunLink } from '../session/importRun.ts';
@@ -21,7 +20,6 @@ export function OpenLinkDialog() {
   const field = useRef<HTMLInputElement>(null);
   const [isUnknown, setUnknown] = useState(false);
   const close = () => app.overlay.getState().close('openLink');
-  useEffect(() => field.current?.focus(), []);
 
   function submit(event: FormEvent): void {
     event.preventDefault();
@@ -33,8 +31,7 @@ export function OpenLinkDialog() {
   }
 
   return (
-    <Dialog labelledBy="open-link-title" size="text" onClose={close}>
-      <DialogHeader id="open-link-title" title={texts.title} close={messages.close} onClose={close} />
+    <Dialog title={texts.title} size="text" initialFocus={field} onClose={close}>
       <p className={content.intro}>{texts.intro}</p>
       <form className={styles.form} onSubmit={submit}>
         <input

@@ -1,5 +1,5 @@
 /** The table of overlays. Each has its own chunk, and the table with its lists of chunks is itself kept out of the first view. */
-import { type ComponentType, createElement, useEffect, useState } from 'react';
+import { type ComponentType, createElement, useEffect } from 'react';
 import { useApp } from '../core/appContext.tsx';
 import { useOverlay } from '../core/hooks.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
@@ -43,21 +43,7 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
 const SLOTS = (Object.keys(OVERLAYS) as OverlayId[]).map((id) => createElement(createSlot(id), { key: id }));
 
 export function OpenOverlays() {
-  useFocusFallback();
   return SLOTS;
-}
-
-/** A dialog that has replaced another has no opener left to focus on Esc, so the focus returns to the first one's opener. */
-function useFocusFallback(): void {
-  const [opener] = useState(document.activeElement);
-  useEffect(() => {
-    function restoreFocus(): void {
-      if (opener instanceof HTMLElement && document.activeElement?.matches('body, dialog:not([open]) *')) opener.focus();
-    }
-    // On `window` and in the capture phase, so that it runs before React unmounts this component.
-    window.addEventListener('close', restoreFocus, true);
-    return () => window.removeEventListener('close', restoreFocus, true);
-  }, [opener]);
 }
 
 /** A component that renders an overlay while it is open. If the overlay's chunk fails to load, it closes and a toast says so. */

@@ -1,40 +1,60 @@
-/** A modal dialog that takes the focus and restores it on close. Esc or a click on the backdrop closes it. */
-import { type ReactNode, useEffect, useRef } from 'react';
+/** A modal dialog with a title and a close button. It takes the focus and restores it. Esc or a click on the backdrop closes it. */
+import { type KeyboardEventHandler, type ReactNode, type RefObject, useId, useRef } from 'react';
+import { useMessages } from '../core/appContext.tsx';
+import { CloseButton } from './Button.tsx';
 import styles from './Dialog.module.css';
+import { useModal } from './useModal.ts';
 
 interface DialogProps {
-  /** Id of the dialog's heading. */
-  readonly labelledBy: string;
+  readonly title: string;
   /** 'content': as wide as its content. */
   readonly size: 'text' | 'page' | 'content';
   /** Keeps its top edge in place, for content that grows while it is used. */
   readonly isTopAligned?: boolean;
   /** Stays usable at the top of the window, above the dialog. */
   readonly banner?: ReactNode;
+  readonly className?: string | undefined;
+  /** Gets the focus when the dialog opens, instead of its first control. */
+  readonly initialFocus?: RefObject<HTMLElement | null>;
+  readonly onKeyDown?: KeyboardEventHandler;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-export function Dialog({ labelledBy, size, isTopAligned, banner, onClose, children }: DialogProps) {
-  const dialog = useRef<HTMLDialogElement>(null);
-  useEffect(() => dialog.current?.showModal(), []);
+export function Dialog({ title, size, isTopAligned, banner, className, initialFocus, onKeyDown, onClose, children }: DialogProps) {
+  const dialog = useModal(initialFocus);
+  const titleId = useId();
+  const { chrome } = useMessages();
+  const isBackdropClick = useRef(false);
   return (
-    // A click whose target is the dialog element is a backdrop click.
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Esc closes a modal dialog by itself.
     <dialog
       ref={dialog}
-      className={styles.dialog}
+      className={className === undefined ? styles.dialog : `${styles.dialog} ${className}`}
       data-size={size}
       data-top-aligned={isTopAligned || undefined}
       data-has-banner={Boolean(banner) || undefined}
-      aria-labelledby={labelledBy}
+      aria-labelledby={titleId}
       onClose={onClose}
-      onClick={(event) => {
-        if (event.target === event.currentTarget) onClose();
+      onKeyDown={onKeyDown}
+      // The backdrop's events target the dialog element, but so does the click that ends a drag into or out of the body.
+      onPointerDown={({ target }) => {
+        isBackdropClick.current = target === dialog.current;
+      }}
+      onPointerUp={({ target }) => {
+        isBackdropClick.current &&= target === dialog.current;
+      }}
+      onClick={({ target }) => {
+        if (isBackdropClick.current && target === dialog.current) onClose();
       }}
     >
       {banner}
-      <div className={styles.body}>{children}</div>
+      <div className={styles.body}>
+        <header className={styles.header}>
+          <h2 id={titleId}>{title}</h2>
+          <CloseButton label={chrome.close} onClick={onClose} />
+        </header>
+        {children}
+      </div>
     </dialog>
   );
 }

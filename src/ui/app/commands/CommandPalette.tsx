@@ -2,7 +2,6 @@
 import { Autocomplete } from '@base-ui/react/autocomplete';
 import { useMemo, useRef } from 'react';
 import { commandMessages, LANGUAGES, type Language, loadMessages } from '../../../i18n/index.ts';
-import { CloseButton } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -49,11 +48,8 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
   }
 
   return (
-    <Dialog labelledBy="palette-title" size="text" onClose={close}>
+    <Dialog title={text.title} className={styles.dialog} initialFocus={input} size="text" onClose={close}>
       <div className={styles.palette} data-region="palette">
-        <h2 id="palette-title" className={styles.title}>
-          {text.title}
-        </h2>
         <Autocomplete.Root
           open
           inline
@@ -69,11 +65,10 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
         >
           <div className={styles.field}>
             <Icon name="search" />
-            <Autocomplete.Input ref={input} aria-labelledby="palette-title" placeholder={text.placeholder} />
+            <Autocomplete.Input ref={input} aria-label={text.title} placeholder={text.placeholder} />
           </div>
-          <CloseButton className={styles.close} label={text.close} onClick={close} />
           <Autocomplete.Empty className={styles.empty}>{text.noResults}</Autocomplete.Empty>
-          <Autocomplete.List className={styles.list} aria-labelledby="palette-title">
+          <Autocomplete.List className={styles.list} aria-label={text.title}>
             {(entry: PaletteEntry) => (
               <Autocomplete.Item
                 key={entry.key}

@@ -16,7 +16,6 @@ import {
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { compareSettings } from '../../session/comparison/compareSettings.ts';
@@ -89,7 +88,7 @@ export function ClusterSettingsDialog() {
   }
 
   return (
-    <Dialog labelledBy="cluster-settings-title" size="content" onClose={close}>
+    <Dialog title={texts.title} size="content" onClose={close}>
       <form
         ref={form}
         className={styles.form}
@@ -99,7 +98,6 @@ export function ClusterSettingsDialog() {
           start();
         }}
       >
-        <DialogHeader id="cluster-settings-title" title={texts.title} close={texts.close} onClose={close} />
         <div className={styles.fields}>
           {SETTINGS.filter(({ flag }) => flag !== 'network').map((setting) => (
             <SettingField

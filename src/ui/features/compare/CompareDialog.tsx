@@ -4,6 +4,7 @@ import { compareMessages } from '../../../i18n/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
+import { useModal } from '../../components/useModal.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
@@ -19,7 +20,6 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
   const allMessages = useMessages();
   const messages = compareMessages(allMessages);
   const { overlay } = useApp();
-  const dialog = useRef<HTMLDialogElement>(null);
   const comparison = useComparison(
     pair,
     sameActions === undefined ? messages.firstMark : messages.outcomeMark,
@@ -27,7 +27,7 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
     violation,
   );
   const close = () => overlay.getState().close('compare');
-  useEffect(() => dialog.current?.showModal(), []);
+  const dialog = useModal();
   const isOpen = typeof comparison === 'object';
   return (
     <dialog

@@ -6,7 +6,6 @@ import { goCodeMessages } from '../../../i18n/index.ts';
 import { callLabel } from '../../../view/index.ts';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { lastRequest } from '../../regions/console/lastRequest.ts';
@@ -32,8 +31,7 @@ export function GoCodeDialog() {
   const program = call && goProgram(call.request);
   const close = () => overlay.getState().close('goCode');
   return (
-    <Dialog labelledBy="go-title" size="page" onClose={close}>
-      <DialogHeader id="go-title" title={messages.title} close={messages.close} onClose={close} />
+    <Dialog title={messages.title} size="page" onClose={close}>
       <p className={styles.intro}>
         {call === undefined ? messages.noRequest : (program === undefined ? messages.noProgram : messages.lead)(callLabel(call))}
       </p>

@@ -4,7 +4,7 @@ import { type ReactNode, useDeferredValue } from 'react';
 import { helpMessages, legendMessages } from '../../../i18n/index.ts';
 import { autoSpeedOf, highestTermLeader } from '../../../view/index.ts';
 import type { Scenario } from '../../../workers/index.ts';
-import { Button, CloseButton } from '../../components/Button.tsx';
+import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { GlossaryList } from '../../components/glossary/GlossaryList.tsx';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
@@ -28,13 +28,7 @@ export function HelpDialog() {
   const run = useRun();
   const close = () => overlay.getState().close('help');
   return (
-    <Dialog labelledBy="help-title" size="page" onClose={close}>
-      <header className={styles.head}>
-        <h2 id="help-title" className={styles.title}>
-          {help.title}
-        </h2>
-        <CloseButton label={help.close} onClick={close} />
-      </header>
+    <Dialog title={help.title} size="page" onClose={close}>
       <p className={styles.intro}>
         <GlossaryText>{help.etcd}</GlossaryText>{' '}
         <a className={styles.guide} href={documentUrl(guideUrl)} target="_blank" rel="noreferrer">

@@ -4,7 +4,6 @@ import { imageExportMessages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import type { DisplayList } from '../../components/image/displayList.ts';
 import { type ImageType, toImageFile } from '../../components/image/imageFile.ts';
 import { rasterize } from '../../components/image/png.ts';
@@ -53,8 +52,7 @@ export function ImageExportDialog() {
   const close = () => overlay.getState().close('imageExport');
   const heightAt = (width: number) => Math.round(displayList === undefined ? 0 : (displayList.height / displayList.width) * width);
   return (
-    <Dialog labelledBy="picture-title" size="page" onClose={close}>
-      <DialogHeader id="picture-title" title={title} close={messages.close} onClose={close} />
+    <Dialog title={title} size="page" onClose={close}>
       {captured !== undefined && displayList === undefined ? (
         <p className={styles.error} role="alert">
           {messages.notCaptured}

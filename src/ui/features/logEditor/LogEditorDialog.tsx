@@ -15,7 +15,6 @@ import { describeFigureError, logEditorMessages, namesOf } from '../../../i18n/i
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRuns } from '../../core/hooks.ts';
@@ -41,8 +40,7 @@ export function LogEditorDialog() {
   const refusal = isInAssignment ? texts.notInAssignment : isInDrill ? texts.notInDrill : undefined;
   const close = () => overlay.getState().close('logEditor');
   return (
-    <Dialog labelledBy="log-editor-title" size={refusal === undefined ? 'content' : 'text'} onClose={close}>
-      <DialogHeader id="log-editor-title" title={texts.title} close={texts.close} onClose={close} />
+    <Dialog title={texts.title} size={refusal === undefined ? 'content' : 'text'} onClose={close}>
       {refusal === undefined ? <LogEditor /> : <p className={content.note}>{refusal}</p>}
     </Dialog>
   );

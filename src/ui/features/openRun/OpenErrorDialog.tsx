@@ -26,11 +26,8 @@ export function OpenErrorDialog({ name, error }: OverlayProps['openError']) {
       void openFiles(app, [file]);
     });
   return (
-    <Dialog labelledBy="refused-title" size="text" onClose={close}>
+    <Dialog title={name === '' ? text.refusedLink : text.refused(name)} size="text" onClose={close}>
       <div data-refusal={error.code}>
-        <h2 id="refused-title" className={styles.title}>
-          {name === '' ? text.refusedLink : text.refused(name)}
-        </h2>
         <p className={styles.intro}>{why}</p>
         <UpdatePrompt errors={[error]} />
         {where !== '' && (
@@ -39,12 +36,11 @@ export function OpenErrorDialog({ name, error }: OverlayProps['openError']) {
           </p>
         )}
         <p className={styles.note}>{text.unchanged}</p>
-        <footer className={styles.foot}>
-          {name !== '' && <Button onClick={another}>{messages.snapshotRestore.another}</Button>}
-          <Button kind="primary" onClick={close}>
-            {text.close}
-          </Button>
-        </footer>
+        {name !== '' && (
+          <footer className={styles.foot}>
+            <Button onClick={another}>{messages.snapshotRestore.another}</Button>
+          </footer>
+        )}
       </div>
     </Dialog>
   );

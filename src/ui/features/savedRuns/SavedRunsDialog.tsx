@@ -5,7 +5,6 @@ import { Button } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { UpdatePrompt } from '../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -28,9 +27,8 @@ export function SavedRunsDialog() {
   const saved = typeof summaries === 'object' ? summaries : [];
   const hasRuns = library.isCurrentEdited || saved.length - library.deleted.size + library.recent.length > 0;
   return (
-    <Dialog labelledBy="library-title" size="text" onClose={close}>
+    <Dialog title={title} size="text" onClose={close}>
       <div ref={content}>
-        <DialogHeader id="library-title" title={title} close={messages.close} onClose={close} />
         {summaries !== undefined && <SaveForm library={library} />}
         {library.error !== undefined && <ErrorMessage failure={library.error} />}
         <p className={styles.note} role="status" hidden={library.partialExport === undefined}>

@@ -6,7 +6,6 @@ import { loadRunFormat, type Run, type RunReadError, type SavedRun, switchesOf }
 import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useRun } from '../../core/hooks.ts';
@@ -71,8 +70,7 @@ export function ShareDialog() {
     );
   }, [run, sharedRun, actions, overlay, runs, networkUrls, pageUrl]);
   return (
-    <Dialog labelledBy="send-title" size="content" onClose={close}>
-      <DialogHeader id="send-title" title={title} close={messages.close} onClose={close} />
+    <Dialog title={title} size="content" onClose={close}>
       {(shownLink ?? noLinkReason) !== undefined && (
         <div className={styles.content}>
           {shownLink !== undefined && <LinkQrCode link={shownLink} />}

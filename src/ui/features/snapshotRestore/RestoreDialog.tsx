@@ -27,13 +27,14 @@ import styles from './RestoreDialog.module.css';
 
 export function RestoreDialog({ file: snapshotFile }: OverlayProps['restore']) {
   const { overlay } = useApp();
+  const labels = useMessages().snapshotRestore;
   const content = useRef<HTMLDivElement>(null);
   // Focus the primary button; a modal dialog would focus its first control.
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs again for each file
   useEffect(() => content.current?.querySelector<HTMLElement>('[data-kind="primary"]')?.focus(), [snapshotFile]);
   const dismiss = () => overlay.getState().close('restore');
   return (
-    <Dialog labelledBy="restore-title" size="text" onClose={dismiss}>
+    <Dialog title={(snapshotFile.outcome.ok ? labels.title : labels.refused)(snapshotFile.name)} size="text" onClose={dismiss}>
       <div ref={content}>
         {snapshotFile.outcome.ok && (
           <RestoreForm
@@ -43,9 +44,7 @@ export function RestoreDialog({ file: snapshotFile }: OverlayProps['restore']) {
             onDone={dismiss}
           />
         )}
-        {!snapshotFile.outcome.ok && (
-          <InvalidFile snapshotFile={snapshotFile} fileError={snapshotFile.outcome.error} onClose={dismiss} />
-        )}
+        {!snapshotFile.outcome.ok && <InvalidFile fileError={snapshotFile.outcome.error} />}
       </div>
     </Dialog>
   );
@@ -100,9 +99,6 @@ function RestoreForm({
           });
       }}
     >
-      <h2 id="restore-title" className={notice.title}>
-        {labels.title(snapshotFile.name)}
-      </h2>
       <p className={notice.intro}>
         {isWithinRun ? labels.leadWithinRun(listedMembers.map((ordinal) => `n${ordinal}`)) : labels.lead}
       </p>
@@ -202,12 +198,10 @@ function Fact({ name, children }: { readonly name: string; readonly children: Re
 }
 
 interface InvalidFileProps {
-  readonly snapshotFile: SnapshotFile;
   readonly fileError: SnapshotOpenError;
-  readonly onClose: () => void;
 }
 
-function InvalidFile({ snapshotFile, fileError, onClose }: InvalidFileProps) {
+function InvalidFile({ fileError }: InvalidFileProps) {
   const messages = useMessages();
   const { openFiles } = useSlots();
   const app = useApp();
@@ -215,9 +209,6 @@ function InvalidFile({ snapshotFile, fileError, onClose }: InvalidFileProps) {
   const { why, where } = formatSnapshotError(messages, fileError);
   return (
     <div data-refusal={fileError.code}>
-      <h2 id="restore-title" className={notice.title}>
-        {labels.refused(snapshotFile.name)}
-      </h2>
       <p className={notice.intro}>{why}</p>
       {where !== '' && (
         <pre className={styles.command} data-wraps>
@@ -227,9 +218,6 @@ function InvalidFile({ snapshotFile, fileError, onClose }: InvalidFileProps) {
       <p className={notice.note}>{labels.unchanged}</p>
       <footer className={notice.foot}>
         <Button onClick={() => chooseFile((file) => void openFiles(app, [file]))}>{labels.another}</Button>
-        <Button kind="primary" onClick={onClose}>
-          {labels.close}
-        </Button>
       </footer>
     </div>
   );

@@ -13,7 +13,6 @@ import {
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { parseWholeNumber } from '../../core/format/parseWholeNumber.ts';
@@ -56,8 +55,7 @@ export function WorkloadDialog() {
   }
 
   return (
-    <Dialog labelledBy="workload-title" size="text" onClose={close}>
-      <DialogHeader id="workload-title" title={messages.title} close={messages.close} onClose={close} />
+    <Dialog title={messages.title} size="text" onClose={close}>
       <form onSubmit={submit}>
         <p className={content.intro}>{messages.lead(WORKLOAD_KEY_PREFIX, WORKLOAD_TIMEOUT / 1_000_000)}</p>
         {FIELDS.map(({ name, least, most }) => (

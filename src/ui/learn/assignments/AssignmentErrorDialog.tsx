@@ -1,7 +1,6 @@
 /** The dialog that explains why the link of an assignment could not be opened. */
 import { assignmentMessages, formatDocumentError } from '../../../i18n/index.ts';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import styles from '../../components/dialogContent.module.css';
 import { UpdatePrompt } from '../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -13,8 +12,7 @@ export function AssignmentErrorDialog({ error }: OverlayProps['assignmentError']
   const { overlay } = useApp();
   const close = () => overlay.getState().close('assignmentError');
   return (
-    <Dialog labelledBy="assignment-error-title" size="text" onClose={close}>
-      <DialogHeader id="assignment-error-title" title={texts.cannotOpen} close={texts.close} onClose={close} />
+    <Dialog title={texts.cannotOpen} size="text" onClose={close}>
       <p className={styles.intro}>{formatDocumentError(messages, error)}</p>
       <UpdatePrompt errors={[error]} />
       <p className={styles.note}>{texts.askForFile}</p>

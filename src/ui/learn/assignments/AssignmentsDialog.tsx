@@ -4,7 +4,6 @@ import type { Assignment } from '../../../assignments/index.ts';
 import { assignmentMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
 import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -32,9 +31,8 @@ export function AssignmentsDialog() {
   const title = created === undefined ? texts.assignments : created.assignment.title || texts.assignment;
   return (
     // The key reopens the dialog for the other view, which moves the focus and the scroll position to its start.
-    <Dialog key={String(created === undefined)} labelledBy="assignments-title" size="page" onClose={close}>
+    <Dialog key={String(created === undefined)} title={title} size="page" onClose={close}>
       <div className={styles.content}>
-        <DialogHeader id="assignments-title" title={title} close={texts.close} onClose={close} />
         {created === undefined ? (
           <>
             <p className={content.intro}>{texts.intro}</p>

@@ -4,7 +4,6 @@ import type { Item, QuestionItem } from '../../../assignments/index.ts';
 import { assignmentMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -39,9 +38,8 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
   const close = () => overlay.getState().close('assignmentTasks');
   return (
     // The key reopens the dialog for another view, which moves the focus and the scroll position to its start.
-    <Dialog key={view} labelledBy="tasks-title" size={isExercise ? 'content' : 'page'} onClose={close}>
+    <Dialog key={view} title={title || texts.assignment} size={isExercise ? 'content' : 'page'} onClose={close}>
       <div className={isExercise ? `${styles.content} ${practiceStyles.practice}` : styles.content}>
-        <DialogHeader id="tasks-title" title={title || texts.assignment} close={texts.close} onClose={close} />
         {!isStored && (
           <p className={styles.warning} role="alert">
             {texts.notStored}

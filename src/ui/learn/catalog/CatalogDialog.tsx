@@ -1,12 +1,11 @@
 /** The Learn dialog: Start or Continue, and then the content of one topic, of the chosen path, or the student's homework. */
-import { useEffect, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { catalogMessages, helpMessages, mysteryMessages } from '../../../i18n/index.ts';
 import { lessonsOf } from '../../../lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
@@ -47,7 +46,6 @@ export function CatalogDialog() {
   const [path, setPath] = useState(chosenPath);
   const [chosenTab, setChosenTab] = useState(lastChoiceOf(app).tab);
   const startButton = useRef<HTMLButtonElement>(null);
-  useEffect(() => startButton.current?.focus(), []);
 
   const { open } = app.overlay.getState();
   const close = () => app.overlay.getState().close('catalog');
@@ -85,9 +83,8 @@ export function CatalogDialog() {
   }
 
   return (
-    <Dialog labelledBy="catalog-title" size="content" isTopAligned onClose={close}>
+    <Dialog title={messages.topbar.learn} size="content" isTopAligned initialFocus={startButton} onClose={close}>
       <div className={styles.catalog}>
-        <DialogHeader id="catalog-title" title={messages.topbar.learn} close={texts.close} onClose={close} />
         <div className={styles.start}>
           {next && (
             <Button ref={startButton} kind="primary" onClick={() => start(next.id)}>

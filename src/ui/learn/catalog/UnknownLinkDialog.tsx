@@ -3,7 +3,6 @@ import { contentLinkMessages, labMessages } from '../../../i18n/index.ts';
 import { DRILLS, LESSONS, SCENES } from '../../../lessons/index.ts';
 import { UNSAFE_SWITCHES } from '../../../workers/index.ts';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
@@ -26,8 +25,7 @@ export function UnknownLinkDialog({ kind, id: requestedId }: OverlayProps['unkno
   const rows = choices.map(({ id, title }) => ({ id, title, details: [id], open: () => void openContent(app, { kind, id }) }));
   const shownId = requestedId.length > MAX_ID_LENGTH ? `${requestedId.slice(0, MAX_ID_LENGTH)}…` : requestedId;
   return (
-    <Dialog labelledBy="unknown-link-title" size="text" onClose={close}>
-      <DialogHeader id="unknown-link-title" title={messages.unknown[kind](shownId)} close={messages.close} onClose={close} />
+    <Dialog title={messages.unknown[kind](shownId)} size="text" onClose={close}>
       <p className={content.intro}>{messages.choose}</p>
       <RowList rows={rows} onClose={close} />
     </Dialog>

@@ -4,7 +4,6 @@ import { classroomMessages } from '../../../i18n/index.ts';
 import { lessonsOf } from '../../../lessons/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRunState } from '../../core/hooks.ts';
 import { openLesson } from '../lessons/openLesson.ts';
@@ -32,8 +31,7 @@ export function StartClassDialog() {
     else setBlocked(notesUrl(name));
   };
   return (
-    <Dialog labelledBy="class-title" size="text" onClose={close}>
-      <DialogHeader id="class-title" title={messages.title} close={messages.close} onClose={close} />
+    <Dialog title={messages.title} size="text" onClose={close}>
       <div className={styles.content}>
         <p>{messages.intro}</p>
         <p className={styles.note}>{hasMarks ? messages.projectorNote : messages.annotationsNote}</p>

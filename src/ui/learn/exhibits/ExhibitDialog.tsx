@@ -4,7 +4,6 @@ import { type ComponentType, createElement } from 'react';
 import { exhibitMessages } from '../../../i18n/index.ts';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity } from '../../core/hooks.ts';
@@ -29,8 +28,7 @@ export function ExhibitDialog({ exhibit }: OverlayProps['exhibit']) {
   const isInTutorial = useActivity((activity) => tutorialRowOf(activity) !== undefined);
   const close = () => overlay.getState().close('exhibit');
   return (
-    <Dialog labelledBy="exhibit-title" size="page" banner={isInTutorial && <TutorialBar isInExhibit />} onClose={close}>
-      <DialogHeader id="exhibit-title" title={texts[exhibit].title} close={texts.close} onClose={close} />
+    <Dialog title={texts[exhibit].title} size="page" banner={isInTutorial && <TutorialBar isInExhibit />} onClose={close}>
       <p className={content.intro}>{texts[exhibit].summary}</p>
       <div className={styles.exhibit} data-exhibit={exhibit}>
         {createElement(BODIES[exhibit])}

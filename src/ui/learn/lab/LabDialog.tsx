@@ -15,7 +15,6 @@ import {
 } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
@@ -59,8 +58,7 @@ export function LabDialog() {
   }
 
   return (
-    <Dialog labelledBy="lab-title" size="page" onClose={close}>
-      <DialogHeader id="lab-title" title={texts.title} close={texts.close} onClose={close} />
+    <Dialog title={texts.title} size="page" onClose={close}>
       <p className={content.intro}>{texts.about(UNSAFE_SWITCHES.length)}</p>
       {SWITCH_GROUPS.map(({ id, names }) => (
         <section key={id} className={styles.group} aria-labelledby={`lab-${id}`}>

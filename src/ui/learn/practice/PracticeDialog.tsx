@@ -6,7 +6,6 @@ import { practiceMessages } from '../../../i18n/index.ts';
 import { EXERCISE_KINDS, isRightAnswer, type RaftExercise } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { unstartedRun } from '../../features/logEditor/runs.ts';
 import { openSaved } from '../../session/importRun.ts';
@@ -30,9 +29,8 @@ export function PracticeDialog() {
     return () => markInUrl(false);
   }, []);
   return (
-    <Dialog labelledBy="practice-title" size="content" isTopAligned onClose={close}>
+    <Dialog title={texts.title} size="content" isTopAligned onClose={close}>
       <div className={styles.practice}>
-        <DialogHeader id="practice-title" title={texts.title} close={texts.close} onClose={close} />
         {badSeed !== undefined && (
           <p className={styles.warning} role="alert">
             {texts.badSeed(truncate(badSeed, MAX_QUOTED_LENGTH), MAX_SEED_DIGITS)}

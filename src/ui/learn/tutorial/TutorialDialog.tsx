@@ -4,7 +4,6 @@ import { tutorialMessages } from '../../../i18n/index.ts';
 import { LESSONS, SCENES } from '../../../lessons/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
@@ -46,49 +45,45 @@ export function TutorialDialog() {
   };
 
   return (
-    <Dialog labelledBy="tutorial-title" size="page" onClose={close}>
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: arrow keys only move the focus among the focusable children */}
-      <div onKeyDown={moveFocus}>
-        <DialogHeader id="tutorial-title" title={messages.title} close={messages.close} onClose={close} />
-        <p className={styles.intro}>{messages.lead}</p>
-        <form
-          className={styles.search}
-          onSubmit={(event) => {
-            event.preventDefault();
-            const [first] = sections.flatMap(({ rows }) => rows);
-            if (search.trim() !== '' && first !== undefined) open(numberOf(first));
-          }}
-        >
-          <input
-            type="search"
-            aria-label={messages.search}
-            placeholder={messages.searchHint}
-            value={search}
-            onChange={({ target }) => setSearch(target.value)}
-          />
-          <span>{messages.visited(visited.length, ROWS.length)}</span>
-          {last > 0 && last < ROWS.length && (
-            <Button kind="primary" onClick={() => open(last + 1)}>
-              {messages.continueAt(last + 1)}
-            </Button>
-          )}
-        </form>
-        <div ref={list}>
-          {sections.map(({ title, rows }) => (
-            <section key={localize('en', title)} className={styles.section}>
-              <h3>{localize(language, title)}</h3>
-              <ul>
-                {rows.map((row) => (
-                  <li key={numberOf(row)}>
-                    <RowButton row={row} isVisited={visited.includes(numberOf(row))} onOpen={open} />
-                  </li>
-                ))}
-              </ul>
-            </section>
-          ))}
-        </div>
-        {sections.length === 0 && <p role="status">{messages.noMatches}</p>}
+    <Dialog title={messages.title} size="page" onKeyDown={moveFocus} onClose={close}>
+      <p className={styles.intro}>{messages.lead}</p>
+      <form
+        className={styles.search}
+        onSubmit={(event) => {
+          event.preventDefault();
+          const [first] = sections.flatMap(({ rows }) => rows);
+          if (search.trim() !== '' && first !== undefined) open(numberOf(first));
+        }}
+      >
+        <input
+          type="search"
+          aria-label={messages.search}
+          placeholder={messages.searchHint}
+          value={search}
+          onChange={({ target }) => setSearch(target.value)}
+        />
+        <span>{messages.visited(visited.length, ROWS.length)}</span>
+        {last > 0 && last < ROWS.length && (
+          <Button kind="primary" onClick={() => open(last + 1)}>
+            {messages.continueAt(last + 1)}
+          </Button>
+        )}
+      </form>
+      <div ref={list}>
+        {sections.map(({ title, rows }) => (
+          <section key={localize('en', title)} className={styles.section}>
+            <h3>{localize(language, title)}</h3>
+            <ul>
+              {rows.map((row) => (
+                <li key={numberOf(row)}>
+                  <RowButton row={row} isVisited={visited.includes(numberOf(row))} onOpen={open} />
+                </li>
+              ))}
+            </ul>
+          </section>
+        ))}
       </div>
+      {sections.length === 0 && <p role="status">{messages.noMatches}</p>}
     </Dialog>
   );
 }

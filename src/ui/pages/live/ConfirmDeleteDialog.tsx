@@ -1,5 +1,5 @@
 /** Confirmation dialog for a bulk delete on the real cluster, showing how many keys are affected. */
-import { useId } from 'react';
+import { useRef } from 'react';
 import { useStore } from 'zustand/react';
 import { liveMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
@@ -10,19 +10,16 @@ import type { LiveClusterProps } from './liveCluster.ts';
 
 export function ConfirmDeleteDialog({ live }: LiveClusterProps) {
   const messages = liveMessages(useMessages()).confirmDelete;
-  const id = useId();
+  const cancel = useRef<HTMLButtonElement>(null);
   const question = useStore(live.state, (state) => state.confirmation);
   if (question === undefined) return undefined;
   const { count, range, answer } = question;
   return (
-    <Dialog labelledBy={id} size="text" onClose={() => answer(false)}>
-      <h2 id={id} className={styles.confirm}>
-        {messages.title(count)}
-      </h2>
+    <Dialog title={messages.title(count)} initialFocus={cancel} size="text" onClose={() => answer(false)}>
       <p>{messages.warning(range)}</p>
       <p className={styles.answers}>
         {/* The focus makes Enter cancel, the safe default. */}
-        <Button autoFocus onClick={() => answer(false)}>
+        <Button ref={cancel} onClick={() => answer(false)}>
           {messages.no}
         </Button>
         <Button kind="primary" onClick={() => answer(true)}>

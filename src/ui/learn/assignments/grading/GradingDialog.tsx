@@ -9,7 +9,6 @@ import { ChunkError } from '../../../components/ChunkError.tsx';
 import { chooseFiles, chooseFolder } from '../../../components/chooseFile.ts';
 import controls from '../../../components/controls.module.css';
 import { Dialog } from '../../../components/Dialog.tsx';
-import { DialogHeader } from '../../../components/DialogHeader.tsx';
 import content from '../../../components/dialogContent.module.css';
 import { UpdatePrompt } from '../../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -40,9 +39,8 @@ export function GradingDialog() {
   }
 
   return (
-    <Dialog labelledBy="grading-title" size="content" onClose={close}>
+    <Dialog title={texts.title} size="content" onClose={close}>
       <div className={styles.content} data-region="grading">
-        <DialogHeader id="grading-title" title={texts.title} close={texts.close} onClose={close} />
         <p className={content.intro}>{texts.lead}</p>
         <Inputs session={session} />
         <AssignmentChoice session={session} state={state} />

@@ -6,7 +6,6 @@ import { ACTION_KINDS, type Run } from '../../../../workers/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
 import { Dialog } from '../../../components/Dialog.tsx';
-import { DialogHeader } from '../../../components/DialogHeader.tsx';
 import content from '../../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
@@ -69,8 +68,7 @@ export function GoalDialog() {
   }
 
   return (
-    <Dialog labelledBy="goal-title" size="page" onClose={close}>
-      <DialogHeader id="goal-title" title={texts.title} close={texts.close} onClose={close} />
+    <Dialog title={texts.title} size="page" onClose={close}>
       <p className={content.intro}>{texts.lead(formatClock(start.run.end))}</p>
       <form ref={form} className={styles.form} onSubmit={submit}>
         {earlier !== undefined && earlier.run.end !== playhead.run.end && (

@@ -1,0 +1,16 @@
+/** Shows a `<dialog>` as a modal while its component is mounted, and returns the focus to its opener afterwards. */
+import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
+
+export function useModal(initialFocus?: RefObject<HTMLElement | null>): RefObject<HTMLDialogElement | null> {
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => {
+    dialog.current?.showModal();
+    initialFocus?.current?.focus();
+  }, [initialFocus]);
+  // The browser restores the focus only if the dialog is closed before it is removed.
+  useLayoutEffect(() => {
+    const element = dialog.current;
+    return () => element?.close();
+  }, []);
+  return dialog;
+}
