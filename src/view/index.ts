@@ -87,6 +87,7 @@ export { initialConfig } from './frame/quorum.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
 export * from './frame/timeline.ts';
 export { meanLatency, workloadSamples } from './frame/workload.ts';
+export { frameAfter } from './frameAfter.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
 export { type IslandAbility, islandAbility } from './groupLabels.ts';
 export * from './inspect/index.ts';

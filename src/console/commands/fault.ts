@@ -5,12 +5,14 @@ import { type Program, print, printError } from '../program/effects.ts';
 /** µs between two checks whether the fault has taken effect. */
 const POLL_INTERVAL = 100;
 
-/** Exits once the fault has taken effect, so that the next command sees it. */
+/** Exits once the next command will see the fault. */
 export function* fault(args: readonly string[]): Program {
   const reply = yield { type: 'fault', line: toAscii(args.join(' ')) };
   assert(reply.type === 'fault', 'a fault is answered by its result', { reply: reply.type });
   const { output, exit, isPending } = reply.result;
+  const isRetried = exit !== 0 && isPending?.() === true;
   while (isPending?.()) yield { type: 'sleep', duration: POLL_INTERVAL };
+  if (isRetried) return yield* fault(args);
   yield* (exit === 0 ? print : printError)(utf8Encode(output));
   return exit;
 }

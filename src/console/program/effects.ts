@@ -142,7 +142,7 @@ export interface FaultResult {
   /** For standard output if `exit` is 0, otherwise for standard error. */
   readonly output: string;
   readonly exit: ExitCode;
-  /** Whether the cluster has yet to execute its actions. */
+  /** Whether the command must wait for the cluster to execute actions. A refused line is then read again. */
   readonly isPending?: () => boolean;
 }
 

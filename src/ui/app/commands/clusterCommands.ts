@@ -1,6 +1,6 @@
 /** The commands that act on the current cluster, taken from the quick actions and from the menus of members and links. */
 import { commandMessages } from '../../../i18n/index.ts';
-import { isPresent, type MemberFrame } from '../../../view/index.ts';
+import { frameAfter, isPresent, type MemberFrame } from '../../../view/index.ts';
 import { labelOf, press } from '../../regions/headline/ActionBar.tsx';
 import { actionBarItems } from '../../regions/headline/actionBarItems.ts';
 import type { StageMenuItem } from '../../regions/stage/menus/MenuPopover.tsx';
@@ -52,7 +52,9 @@ function menuContextOf({ app, messages }: PageCommandContext): MemberMenuContext
   const { run } = app.runs.getState();
   const { prompt, followedKey } = app.pageState.getState();
   const { actions, inspect } = app;
-  return { frame: run.frame(), messages: messages.stage, actions, run, prompt, followedKey, inspect, onDone: () => {} };
+  const { atLive, waiting } = run.state();
+  const frame = frameAfter(run.frame(), atLive ? waiting : []);
+  return { frame, messages: messages.stage, actions, run, prompt, followedKey, inspect, onDone: () => {} };
 }
 
 function membersOf({ frame }: MemberMenuContext): readonly MemberFrame[] {

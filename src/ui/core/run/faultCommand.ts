@@ -1,7 +1,15 @@
 /** Carries out `fault LINE` in a run. The grammar is lazy-loaded. */
 import type { FaultResult } from '../../../console/index.ts';
 import { formatAction, type Language, type Messages } from '../../../i18n/index.ts';
-import { describeFault, type Frame, highestTermLeader, isCut, isPresent, presentOrdinals } from '../../../view/index.ts';
+import {
+  describeFault,
+  type Frame,
+  frameAfter,
+  highestTermLeader,
+  isCut,
+  isPresent,
+  presentOrdinals,
+} from '../../../view/index.ts';
 import { type FaultContext, loadRunFormat, type Run } from '../../../workers/index.ts';
 import { isDrill } from './drill.ts';
 
@@ -19,22 +27,29 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
   const { readFaultCommand } = await loadRunFormat();
   return (line) => {
     const { messages, language, hasClient } = prompt();
-    const frame = run.frame();
+    const frame = frameAfter(run.frame(), run.state().waiting);
     const nextWallId = Math.max(0, ...frame.walls.map(({ id }) => id)) + 1;
     const { faults, output, exit } = readFaultCommand(
       line,
       { ...faultContextOf(frame), ...(isDrill(run) && ANY_LINK_FAULTY), hasClient, freeWall: nextWallId },
       language,
     );
+    // Only the cluster knows when a process exits after SIGTERM.
+    if (exit !== 0) return { output, exit, isPending: () => run.pendingActions().some(({ type }) => type === 'shutdown') };
     if (faults.length > 0 && !run.actAll(faults)) {
       const { faultInPast, faultForbidden, faultAtLimit } = messages.console;
       const { atLive, limit } = run.state();
       return { output: `fault: ${!atLive ? faultInPast : limit === undefined ? faultForbidden : faultAtLimit}\n`, exit: 1 };
     }
     const nameOf = (member: number) => frame.members[member - 1]?.name ?? `n${member}`;
-    const confirmations = faults.map((fault) => `${formatAction(messages, describeFault(fault), nameOf).done}\n`);
+    // While paused, the command exits at once, so that the next line lands at the same instant.
+    const isHeld = !run.state().playing;
+    const confirmations = faults.map((fault) => {
+      const { done } = formatAction(messages, describeFault(fault), nameOf);
+      return `${isHeld ? messages.chrome.onPlay(done) : done}\n`;
+    });
     // A command that waited for the pause of its own client would be paused too, and block the line that resumes it.
-    const awaited = faults.filter(({ type }) => type !== 'pauseClient');
+    const awaited = faults.filter(({ type }) => !isHeld && type !== 'pauseClient');
     return {
       output: output + confirmations.join(''),
       exit,

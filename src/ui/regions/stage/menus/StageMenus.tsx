@@ -1,8 +1,9 @@
 /** The menus of members and links. A lazy-loaded chunk, since they are not needed before the cluster is running. */
+import { type Frame, frameAfter } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { isKeyboardFocus } from '../../../core/focusOrigin.ts';
 import { useFollowedKey } from '../../../core/followedKey.ts';
-import { useFrame, useFrameValue, usePageState, useRun } from '../../../core/hooks.ts';
+import { useFrame, useFrameValue, usePageState, useRun, useRunState } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { MenuPopover } from './MenuPopover.tsx';
@@ -22,6 +23,14 @@ export function StageMenus({ layout, menus }: MenuProps) {
   return <MemberMenu key={selectedMember} ordinal={selectedMember} layout={layout} onClose={close} />;
 }
 
+/** The frame after the actions that wait for playback. They do not apply to the past. */
+function useMenuFrame(): Frame {
+  const run = useRun();
+  useFrame((frame) => frame);
+  const waiting = useRunState((state) => (state.atLive ? state.waiting : undefined));
+  return frameAfter(run.frame(), waiting ?? []);
+}
+
 interface MemberMenuProps {
   readonly ordinal: number;
   readonly layout: StageLayout;
@@ -35,13 +44,14 @@ function MemberMenu({ ordinal, layout, onClose }: MemberMenuProps) {
   const run = useRun();
   const followedKey = useFollowedKey();
   const prompt = usePageState((state) => state.prompt);
-  const member = useFrame((frame) => frame).members[ordinal - 1];
+  const frame = useMenuFrame();
+  const member = frame.members[ordinal - 1];
   // Time alone can make etcd accept a membership change, so re-render when that happens.
   useFrameValue((now) => membershipGateKey(now, ordinal));
   const center = layout.members.find((place) => place.ordinal === ordinal);
   if (member === undefined || center === undefined) return undefined;
   const onDone = () => onClose(isKeyboardFocus());
-  const context = { frame: run.frame(), messages, actions: app.actions, run, prompt, followedKey, inspect, onDone };
+  const context = { frame, messages, actions: app.actions, run, prompt, followedKey, inspect, onDone };
   const [faults = [], ...others] = memberMenuItems(member, context);
   return (
     <MenuPopover
@@ -57,7 +67,7 @@ function MemberMenu({ ordinal, layout, onClose }: MemberMenuProps) {
 function LinkMenu({ link: { a, b, at }, onClose }: { readonly link: LinkMenuTarget; readonly onClose: Menus['close'] }) {
   const { actions } = useApp();
   const messages = useMessages().stage;
-  const frame = useFrame((current) => current);
+  const frame = useMenuFrame();
   const name = (member: number) => frame.members[member - 1]?.name ?? '';
   const onDone = () => onClose(true);
   return (
