@@ -50,6 +50,8 @@ for (const [name, viewport, presentation] of [
     }
 
     await (presentation ? actionButton(page, 'heal') : consoles.getByRole('button', { name: 'Heal' })).click();
+    await advanceBy(page, 1_000);
+    await expect(page.locator('[data-step-announcement]')).toContainText('overwrites uncommitted entries');
     await advanceUntil(page, allAgree, { within: 5 * SECOND });
     for (const member of [1, 2, 3, 4, 5]) await expect(memberState(page, member)).toHaveAttribute('data-value', 'yellow');
   });

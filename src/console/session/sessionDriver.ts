@@ -37,6 +37,7 @@ export interface Shell {
   historyUp(): void;
   historyDown(): void;
   clear(): void;
+  clearQueue(): void;
   interrupt(): void;
   endOfInput(): void;
   setEndpoints(endpoints: readonly string[]): void;
@@ -273,6 +274,7 @@ export function createShell(
     submit,
     historyUp: () => dispatch({ type: 'historyUp' }),
     historyDown: () => dispatch({ type: 'historyDown' }),
+    clearQueue: () => dispatch({ type: 'clearQueue' }),
     clear: () => dispatch({ type: 'clear' }),
     interrupt: () => dispatch({ type: 'interrupt', at: target.now() }),
     endOfInput: () => dispatch({ type: 'endOfInput' }),

@@ -93,6 +93,7 @@ export type SessionAction =
   | { readonly type: 'historyDown' }
   /** Ctrl-L. */
   | { readonly type: 'clear' }
+  | { readonly type: 'clearQueue' }
   /** Ctrl-C: interrupts the running command and clears the queue, or clears the input if nothing is running. */
   | { readonly type: 'interrupt'; readonly at: number }
   /** Ctrl-D: closes the running command's standard input. */
@@ -167,6 +168,8 @@ export function stepSession(state: SessionState, action: SessionAction): Session
       return withoutCommands(walkHistory(state, 1));
     case 'clear':
       return withoutCommands({ ...state, lines: [] });
+    case 'clearQueue':
+      return withoutCommands({ ...state, queue: [] });
     case 'interrupt':
       if (state.running === undefined) return withoutCommands({ ...state, input: '', historyAt: undefined, queue: [] });
       return { state: { ...state, queue: [] }, commands: [{ type: 'interrupt' }] };

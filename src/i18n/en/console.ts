@@ -12,6 +12,8 @@ export const console = {
   split: 'Split console',
   splitTitle: 'Two consoles side by side. Ctrl+\\ switches between them.',
   /** Offered while a command such as `watch` blocks the session. */
+  busy: 'This console is busy.',
+  moveQueue: 'Run in a second console',
   second: 'Open a second console',
   sides: 'Console on each side',
   sidesShort: 'Both sides',

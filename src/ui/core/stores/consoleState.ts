@@ -48,6 +48,8 @@ export interface Consoles {
   activateIdle(member?: number): number;
   /** Expands the console and activates the other pane, which is opened first if there is only one. */
   activateOtherPane(): void;
+  /** Runs the lines that are queued in a session in an idle one, and shows that. */
+  moveQueue(client: number): void;
   /** Expands the console with an idle session on each side of the partition, and activates the one without a quorum. */
   openSides(): void;
   /** Closes the right pane. Its sessions keep running, as tabs of the left one. */

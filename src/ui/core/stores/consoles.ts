@@ -242,6 +242,17 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         } else set({ active: other.shown });
         get().setOpen(true);
       },
+      moveQueue: (client) => {
+        const queue = tabOf(client)?.session.queue ?? [];
+        // Input at the head of the queue belongs to the running command, and may be a password.
+        const lines = queue.filter((entry, at) => at > 0 || entry.is !== 'input' || !entry.isSecret).map(({ text }) => text);
+        shells.get(client)?.clearQueue();
+        get().activate(client);
+        if (options.canSplit()) get().activateOtherPane();
+        const idle = get().activateIdle();
+        get().activate(idle);
+        get().submit(idle, lines.join('\n'));
+      },
       openSides: () => {
         const sides = opposingSides(run.frame());
         if (sides === undefined) return;

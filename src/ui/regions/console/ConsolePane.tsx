@@ -10,6 +10,7 @@ import { hasSideConsoles } from '../../core/stores/sideConsoles.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import styles from './ConsolePane.module.css';
 import { ConsoleToolbar } from './ConsoleToolbar.tsx';
+import { ResultAnnouncement } from './ResultAnnouncement.tsx';
 import { SessionPane } from './SessionPane.tsx';
 import { useConsoles } from './useConsoles.ts';
 import { usePromptHandle } from './usePromptHandle.ts';
@@ -93,7 +94,8 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false }: ConsolePa
   const isPartitioned = useFrame((frame) => opposingSides(frame) !== undefined);
   const hasSides = useFrame((frame) => hasSideConsoles(frame, consoles)) && (phone || isSplit);
   const offersSides = atLive && isPartitioned && !hasSides && !isOperatorView;
-  const offersSecond = !phone && atLive && !isSplit && current !== undefined && isBlocked(current);
+  const offersSecond =
+    !phone && atLive && !isSplit && current !== undefined && isBlocked(current) && current.session.queue.length === 0;
 
   return (
     <section
@@ -137,10 +139,16 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false }: ConsolePa
               )
             }
             onPick={() => requestAnimationFrame(focusInput)}
+            onMoveQueue={
+              atLive && isBlocked(tab) && tab.session.queue.length > 0
+                ? () => changePanes(() => consoles.moveQueue(tab.client))
+                : undefined
+            }
             onSecondPane={offersSecond ? switchPane : undefined}
           />
         );
       })}
+      {!open && tabs.map(({ client, session }) => <ResultAnnouncement key={client} session={session} />)}
     </section>
   );
 }

@@ -179,6 +179,8 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
             className={styles.line}
             data-kind={line.kind === 'said' ? 'hint' : line.kind}
             data-diagnostic={isDiagnostic ? (opened.has(line.number) ? 'whole' : 'collapsed') : undefined}
+            // The client's warning is a line of JSON, and the error after it says the same.
+            aria-hidden={(isDiagnostic && line.text.includes('retrying of unary invoker failed')) || undefined}
             data-line={line.number}
             data-pinned={(line.number === lastCommandLine && isPinned(tab.session, line, until)) || undefined}
             data-form={lineFormat(line)}

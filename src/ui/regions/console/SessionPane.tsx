@@ -33,9 +33,22 @@ interface SessionPaneProps {
   readonly onPick: () => void;
   /** Opens or focuses the other pane. Undefined: it is not offered. */
   readonly onSecondPane: (() => void) | undefined;
+  /** Runs the queued lines in another session. Undefined: none waits behind a command such as `watch`. */
+  readonly onMoveQueue: (() => void) | undefined;
 }
 
-export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, onPick, onSecondPane }: SessionPaneProps) {
+export function SessionPane({
+  store,
+  tabs,
+  tab,
+  open,
+  isActive,
+  side,
+  toolbar,
+  onPick,
+  onSecondPane,
+  onMoveQueue,
+}: SessionPaneProps) {
   const messages = useMessages().console;
   const run = useRun();
   const phone = useMedia(PHONE);
@@ -125,6 +138,14 @@ export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, o
           />
         )}
         {open && <SlowPlaybackNotice session={tab.session} />}
+        {open && onMoveQueue !== undefined && (
+          <p className={styles.queued} role="status">
+            <span>{messages.busy}</span>
+            <button type="button" className={styles.second} onClick={onMoveQueue}>
+              {messages.moveQueue}
+            </button>
+          </p>
+        )}
         {currentOffer !== undefined && (
           <Completions
             completion={currentOffer.completion}

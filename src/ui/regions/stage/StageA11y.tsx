@@ -77,7 +77,7 @@ export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
               {messages.island(
                 island.label,
                 island.members.map(name).join(', '),
-                Math.min(island.reached, island.needed),
+                island.reached,
                 island.needed,
                 islandAbility(frame, island),
               )}

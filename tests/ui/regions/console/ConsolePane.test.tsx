@@ -208,3 +208,26 @@ it('does not move the caret during typing, even after a key that changed nothing
   await type('xet');
   expect(input().selectionStart).not.toBe(0);
 });
+
+it('offers to run a line that is queued behind a watch in a second console', { tags: 'long' }, async () => {
+  for (const line of ['watch size', 'put size 3']) {
+    await type(line);
+    await press('Enter');
+  }
+  await act(async () => page.querySelector<HTMLElement>('[role="status"] button')?.click());
+  await act(() => run.advanceTo(run.live() + 200_000));
+  await press('c', { ctrlKey: true });
+  expect(output()).toEqual(['n1 $ watch size', 'PUT', 'size', '3', '^C', 'n2 $ put size 3', 'OK']);
+});
+
+it('announces results while collapsed, and a timeout without its JSON', { tags: 'long' }, async () => {
+  const announced = async (line: string) => {
+    await act(async () => app.actions.runCommand(line));
+    await act(() => run.advanceTo(run.live() + 200_000));
+    return page.querySelector('[aria-live]')?.textContent;
+  };
+  expect(await announced('put a 1')).toBe('put a 1\nOK');
+  expect(await announced('put a 2 --command-timeout=5ms')).toBe('put a 2 --command-timeout=5ms\nError: context deadline exceeded');
+  await press('/', {}, document.body);
+  expect(page.querySelector('[data-diagnostic]')?.getAttribute('aria-hidden')).toBe('true');
+});

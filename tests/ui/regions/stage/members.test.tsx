@@ -13,6 +13,7 @@ import { clientView } from '../../../../src/ui/regions/stage/members/ClientLabel
 import { MemberLayer } from '../../../../src/ui/regions/stage/members/MemberLayer.tsx';
 import { describeVotes, memberView } from '../../../../src/ui/regions/stage/members/memberView.ts';
 import { useMenus } from '../../../../src/ui/regions/stage/menus/useMenus.ts';
+import { StageA11y } from '../../../../src/ui/regions/stage/StageA11y.tsx';
 import { hasPersistedTerm } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { openInlineRun, put } from '../../inlineRun.ts';
@@ -140,4 +141,19 @@ it.each([
     return clientView(run.frame(), 1, run, ENGLISH.stage)?.result;
   };
   expect([2.5, 3.5, 4.5, 5.005, 5.5].map(resultAt)).toEqual([...results, 'waiting', 'OK']);
+});
+
+it('counts every voter of a side for screen readers', () => {
+  const links = [1, 2, 3, 4].flatMap((other) => [[5, other] as const, [other, 5] as const]);
+  const run = open(5, [[2_000, { type: 'cut', cause: 'isolate:5', links }]], 2_010);
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
+  const page = document.createElement('div');
+  act(() =>
+    createTestRoot(page).render(
+      <AppProvider app={app}>
+        <StageA11y frame={run.frame()} past={false} followedKey="" />
+      </AppProvider>,
+    ),
+  );
+  expect(page.textContent).toContain('n1, n2, n3, n4; 4 voters, quorum is 3');
 });
