@@ -9,11 +9,11 @@ import { type BranchStore, createBranches } from './stores/branches.ts';
 import type { ConsoleRegistry } from './stores/consoleRegistry.ts';
 import type { Sessions } from './stores/consoles.ts';
 import { createOverlayStore, type OverlayStore } from './stores/overlay.ts';
-import { createPageState, type PageStateStore } from './stores/pageState.ts';
+import { createPageState, DEFAULT_KEY, type PageStateStore } from './stores/pageState.ts';
 import { createPanels, hasOwnTab, type PanelId, type PanelStore, shownPanels } from './stores/panels.ts';
 import { createRecent, type RecentStore } from './stores/recentRuns.ts';
 import { revealOpenedContent } from './stores/revealOpenedContent.ts';
-import { createRuns, type RunStore, type StartRun } from './stores/runs.ts';
+import { createRuns, isContinuation, type RunStore, type StartRun } from './stores/runs.ts';
 import { createSelection, type Selectable, type SelectionStore } from './stores/selection.ts';
 import { createSequenceStore, type SequenceStore } from './stores/sequence.ts';
 import type { SettingsStore } from './stores/settings.ts';
@@ -75,6 +75,11 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   const selection = createSelection();
   const panels = createPanels();
   const sequence = createSequenceStore();
+  runs.subscribe((now, before) => {
+    if (now.run === before.run) return;
+    if (isContinuation(now, before)) now.run.setSpeed(before.run.state().chosenSpeed);
+    else pageState.getState().followKey(DEFAULT_KEY);
+  });
   // Selection, tool and editor refer to the cluster that was replaced.
   runs.subscribe(({ clusterKey }, before) => {
     if (clusterKey === before.clusterKey) return;

@@ -27,7 +27,9 @@ export function FollowNewestPut(): undefined {
   const { pageState } = useApp();
   const atLive = useRunState((state) => state.atLive);
   const key = useFollowedKey();
+  const run = useRun();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run resets the stored key, and may have put the same one
   useEffect(() => {
     if (atLive && key !== pageState.getState().followedKey) pageState.getState().followKey(key);
-  }, [atLive, key, pageState]);
+  }, [atLive, key, pageState, run]);
 }

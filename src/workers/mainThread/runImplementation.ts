@@ -332,11 +332,11 @@ export function openPageRun(
       trace.publisher.markJump();
       seekTo(recording.live);
     },
-    setSpeed(speed) {
+    setSpeed(speed, isTemporary) {
       clock.speed = speed;
       setTyping(clock, false);
       if (speed !== 'auto') clock.factor = speed;
-      update({ speed, factor: displayFactor(clock) });
+      update({ speed, chosenSpeed: isTemporary ? state().chosenSpeed : speed, factor: displayFactor(clock) });
     },
     setTyping(isTyping) {
       const { playing, phase } = state();

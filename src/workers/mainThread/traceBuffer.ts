@@ -61,6 +61,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       atLive: true,
       hasJumped: true,
       speed: 'auto',
+      chosenSpeed: 'auto',
       factor: displayFactor(clock),
       waiting: [],
       thrown: [],

@@ -66,6 +66,9 @@ export interface PageState {
   answer(question: Mark, answer: number): void;
 }
 
+/** The followed key of a cluster without puts. */
+export const DEFAULT_KEY = 'color';
+
 export type PageStateStore = StoreApi<PageState>;
 
 export function createPageState(): PageStateStore {
@@ -75,7 +78,7 @@ export function createPageState(): PageStateStore {
     lessonActions: undefined,
     challengeActions: undefined,
     prompt: undefined,
-    followedKey: 'color',
+    followedKey: DEFAULT_KEY,
     editedAnnotation: undefined,
     answered: new Map(),
     openingRow: undefined,

@@ -3,7 +3,7 @@
  * that Undo can bring it back. Only session/replaceRun.ts changes the run.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Bytes } from '../../../base/index.ts';
+import { type Bytes, deepEqual } from '../../../base/index.ts';
 import type { KindFields, RestoreOptions, Run } from '../../../workers/index.ts';
 import { type Activity, FREE } from './activity.ts';
 
@@ -40,6 +40,14 @@ export interface Runs {
 export interface RunStore extends Omit<StoreApi<Runs>, 'setState'> {
   /** `npm run tidy` rejects a call outside session/replaceRun.ts. */
   readonly setRuns: StoreApi<Runs>['setState'];
+}
+
+/** Whether the new run is another branch, another scene of the lesson player, or another attempt at the same challenge. */
+export function isContinuation({ clusterKey, activity, run }: Runs, before: Runs): boolean {
+  if (clusterKey === before.clusterKey) return true;
+  if (activity.type === 'lesson' && before.activity.type === 'lesson') return true;
+  const { challenge } = run.state().annotations;
+  return challenge !== undefined && deepEqual(challenge, before.run.state().annotations.challenge);
 }
 
 /** Resolves when a new run is ready or has failed. */

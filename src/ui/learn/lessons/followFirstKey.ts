@@ -2,6 +2,7 @@
 import { readableKey } from '../../../base/index.ts';
 import type { SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { DEFAULT_KEY } from '../../core/stores/pageState.ts';
 
 export function followFirstKey({ pageState }: Pick<AppServices, 'pageState'>, { journal }: SavedRun): void {
   const [key] = journal.flatMap(({ action }) => {
@@ -9,5 +10,5 @@ export function followFirstKey({ pageState }: Pick<AppServices, 'pageState'>, { 
     const operations = action.request.type === 'txn' ? action.request.success : [action.request];
     return operations.flatMap((operation) => (operation.type === 'put' ? [readableKey(operation.key)] : []));
   });
-  if (key !== undefined) pageState.getState().followKey(key);
+  pageState.getState().followKey(key ?? DEFAULT_KEY);
 }

@@ -188,13 +188,13 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     if (lessonState() === undefined) panelsBefore = panels.getState().open;
     // Each step opens the panel that it refers to. Another lesson's panels could cover this one's text.
     if (lessonState()?.lesson.id !== current.lesson.id) panels.setState({ open: [], focusTarget: undefined });
-    followFirstKey(app, scene);
     makeCurrent(
       { ...current, at: to, where: 'between' },
       run,
       start ? start.tutorialRow : currentRow(),
       importSessions(saved.consoles),
     );
+    followFirstKey(app, scene);
     syncStep();
     if (from < step.at) run.play();
   }

@@ -23,7 +23,7 @@ export function speedUpLongWaits(scheduler: Scheduler, goalOf: (run: Run) => num
     const goal = playing ? goalOf(run) : undefined;
     if (goal === undefined || (spedUp !== undefined && spedUp !== run)) {
       waitStartMs = undefined;
-      spedUp?.setSpeed('auto');
+      spedUp?.setSpeed(spedUp.state().chosenSpeed);
       spedUp = undefined;
       return;
     }
@@ -31,6 +31,6 @@ export function speedUpLongWaits(scheduler: Scheduler, goalOf: (run: Run) => num
     const faster = spedUp === undefined && speed === 'auto' ? catchUpSpeed(nowMs - waitStartMs, goal - run.playhead()) : undefined;
     if (faster === undefined) return;
     spedUp = run;
-    run.setSpeed(faster);
+    run.setSpeed(faster, true);
   });
 }

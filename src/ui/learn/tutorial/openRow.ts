@@ -105,7 +105,7 @@ async function openTarget(
     const [step] = await matchingSteps(target);
     if (!isCurrentRequest()) return;
     const { activity } = app.runs.getState();
-    clearPage(app, 'name');
+    clearPage(app);
     // A step's dock tab would otherwise remember an earlier row's console, and reopen it when the step ends.
     if (originOf(activity) === 'guided') app.workbench.setState({ isConsoleOpen: false });
     await openLesson(app, target.id, { step, tutorialRow: row });
@@ -116,12 +116,13 @@ async function openTarget(
   const saved = await loadRun(target, title);
   if (!isCurrentRequest()) return;
   const run = openSavedRun(saved);
-  clearPage(app, (target.type === 'page' ? (target.follows ?? target.puts?.at(-1)?.[0]) : undefined) ?? 'name');
+  clearPage(app);
   replaceRun(app, {
     run,
     activity: { type: 'tutorial', row },
     sessions: importSessions({ ...saved.consoles, isOpen: false }),
   });
+  app.pageState.getState().followKey((target.type === 'page' ? (target.follows ?? target.puts?.at(-1)?.[0]) : undefined) ?? 'name');
   await whenStarted(run);
 }
 
@@ -133,13 +134,12 @@ async function loadRun(target: SceneTarget | PageTarget, title: string): Promise
 }
 
 /** Removes whatever the previous row, or the user in it, has left on the page. */
-function clearPage(app: AppServices, followedKey: string): void {
-  const { overlay, pageState, panels, toasts, workbench } = app;
+function clearPage(app: AppServices): void {
+  const { overlay, panels, toasts, workbench } = app;
   hideView(stateOf(app));
   suspendActivity(app);
   overlay.getState().close('exhibit');
   panels.setState({ open: [], focusTarget: undefined });
   workbench.setState({ dockView: undefined, maximized: undefined });
-  pageState.setState({ followedKey });
   toasts.setState({ current: undefined });
 }

@@ -62,11 +62,14 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     refreshing = refreshing.then(refresh);
   };
 
+  let extendedToastId = 0;
   /** Extends the toast that announced the replacement, which keeps its Undo. */
   function reportDropped(): void {
     const shown = toasts.getState().current;
+    if (shown?.id === extendedToastId) return;
     const message = (messages: Messages) => savedRunsMessages(messages).dropped(shown?.text(messages) ?? '', RECENT_LIMIT);
     toasts.getState().show({ undo: undefined, tone: 'done', ...shown, text: message });
+    extendedToastId = toasts.getState().current?.id ?? 0;
   }
 
   function record(replaced: Run, activity: Activity, next: Activity, isInHistory: boolean): void {

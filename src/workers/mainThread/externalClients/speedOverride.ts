@@ -17,7 +17,7 @@ export interface SpeedOverride {
 
 interface SpeedControl {
   state(): Pick<RunState, 'speed'>;
-  setSpeed(speed: Speed): void;
+  setSpeed(speed: Speed, isTemporary?: boolean): void;
 }
 
 /** @param savedSpeed the user's choice before the page was reloaded */
@@ -31,7 +31,7 @@ export function createSpeedOverride(run: SpeedControl, savedSpeed: Speed | undef
   function applyRealTime(): void {
     if (!hasClients || isSlowMotion || run.state().speed !== 'auto') return;
     isOverridden = true;
-    run.setSpeed(1);
+    run.setSpeed(1, true);
   }
 
   /** Detects a speed that the user has chosen since the last call. */

@@ -26,6 +26,8 @@ export interface RunState {
   /** The published frame was reached by opening, seeking or going back, rather than by playing or stepping forward. */
   readonly hasJumped: boolean;
   readonly speed: Speed;
+  /** The last speed that was not temporary. */
+  readonly chosenSpeed: Speed;
   /** Virtual seconds per real second right now. */
   readonly factor: number;
   /** The clock stands still, because the user is typing a command. */
@@ -101,7 +103,8 @@ export interface RunPlayback {
   /** Shows any moment between 0 and live; pauses. */
   seek(time: number): void;
   backToLive(): void;
-  setSpeed(speed: Speed): void;
+  /** @param isTemporary the page sets it for a while, so a branch does not inherit it */
+  setSpeed(speed: Speed, isTemporary?: boolean): void;
   /**
    * Call with true at each keystroke in a half-typed command, and with false when it is entered or abandoned. During playback a
    * keystroke cancels the remaining example puts, and stops the automatic speed for up to 10 real seconds.

@@ -95,6 +95,16 @@ describe('a replaced run', { tags: 'long' }, () => {
     expect(app.toasts.getState().current?.undo).toBeDefined();
   });
 
+  it('is reported once when several are deleted under one toast', async () => {
+    const { app, work } = await openPage();
+    for (let i = 0; i < RECENT_LIMIT + 3; i++) {
+      work(`run ${i}`);
+      replaceRun(app, { run: fresh() });
+      await settle();
+    }
+    expect(toast(app)).toBe(`Oldest recent run deleted (limit: ${RECENT_LIMIT})`);
+  });
+
   it.each([
     ['guided runs', GUIDED_RUN],
     ['edited scenes', SCENE],
