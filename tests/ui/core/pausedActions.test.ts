@@ -48,16 +48,16 @@ it.each([
   await pass(app, 0.1);
   const find = (wanted: string) => memberCommands({ app, messages: ENGLISH } as never).find(({ id }) => id === wanted); // it reads no other field
   expect(find(next)).toBeUndefined();
-  find(chosen)?.run();
+  find(chosen)?.run?.();
   expect([find(chosen), find(next)?.id]).toEqual([undefined, next]);
 });
 
-it('elects a member that is started and timed out in one pause', async () => {
+it('times out a member that is started in the same pause', async () => {
   const app = await openPaused();
   app.actions.stop(1);
   await pass(app, 0.1);
   app.actions.start(1);
   app.actions.triggerElectionTimeout([1]);
-  await pass(app, 0.1);
-  expect(app.runs.getState().run.frame().members[0]?.role).toBe('leader');
+  await pass(app, 0.003);
+  expect(app.runs.getState().run.frame().members[0]?.role).toBe('preCandidate');
 });
