@@ -23,7 +23,7 @@ function withoutUndefined(env: NodeJS.ProcessEnv): Record<string, string> {
 }
 
 /** Specs that leave behind what a reset does not clear (a service worker, a quota, storage of frames or files), and so need a fresh context. */
-const FRESH_CONTEXT_SPECS = /(embed|offline|singleFile|tabCrash)\.spec\.ts$/;
+const FRESH_CONTEXT_SPECS = /(embed|offline|randomUser|singleFile|tabCrash)\.spec\.ts$/;
 /** The tag of tests/e2e/fixtures.ts. */
 const MEMBER_WORKERS = /@member-workers/;
 

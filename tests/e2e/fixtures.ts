@@ -74,7 +74,7 @@ export async function resetBrowser(page: Page): Promise<void> {
 }
 
 /** An init script. The page's Content-Security-Policy would block a `<style>` element. */
-function makeTransparent(): void {
+export function makeTransparent(): void {
   window.transparency = new CSSStyleSheet();
   window.transparency.replaceSync('html { opacity: 0 }');
   document.adoptedStyleSheets = [window.transparency];

@@ -1,0 +1,24 @@
+/** The random user, with one seed for each kind of URL. */
+import { test as base, expect } from '@playwright/test';
+import { scaled } from '../scale.ts';
+import { randomSteps, URLS_BY_KIND } from './randomUser/chooseSteps.ts';
+import { serveBuild } from './randomUser/serveBuild.ts';
+import { describeFindings, visit } from './randomUser/visit.ts';
+
+const STEP_COUNT = scaled(35);
+
+const test = base.extend<{ buildUrl: string }>({
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern
+  buildUrl: async ({}, use) => {
+    const server = await serveBuild('dist');
+    await use(server.url);
+    await server.close();
+  },
+});
+
+for (const seed of URLS_BY_KIND.keys())
+  test(`the random user finds nothing with seed ${seed}`, async ({ browser, buildUrl }) => {
+    const result = await visit(browser, buildUrl, randomSteps(seed, STEP_COUNT));
+    expect(result.findings, describeFindings(result)).toEqual([]);
+    expect(result.steps).toHaveLength(STEP_COUNT);
+  });

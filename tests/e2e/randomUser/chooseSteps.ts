@@ -1,0 +1,114 @@
+/** Draws the random user's steps from a seed and from what is visible. */
+import { readFileSync } from 'node:fs';
+import { below, between, chance, createPrng, type Prng, pick } from '../../../src/base/index.ts';
+import { DRILLS, LESSONS, SCENES } from '../../../src/lessons/index.ts';
+import { UNSAFE_SWITCHES } from '../../../src/sim/run/unsafeSwitches.ts';
+import type { Observation } from './observe.ts';
+import type { Step } from './steps.ts';
+
+/** Returns undefined after the last step. There is no observation until a page is open. */
+export type StepSource = (seen: Observation | undefined) => Step | undefined;
+
+function releasedLinks(file: string): readonly string[] {
+  return readFileSync(`tests/released/recorded/4eb0599c/${file}`, 'utf8').match(/#(run|assignment)=[^\s"]+/g) ?? [];
+}
+
+/** Consecutive seeds start with consecutive kinds. `?live` and `?notes=` need a real etcd or a second window. */
+export const URLS_BY_KIND: readonly (readonly string[])[] = [
+  [''],
+  LESSONS.map(({ id }) => `?lesson=${id}`),
+  DRILLS.map(({ id }) => `?drill=${id}`),
+  SCENES.map(({ id }) => `?scene=${id}`),
+  [...UNSAFE_SWITCHES, 'mystery', 'mystery-3', 'unknown'].map((name) => `?lab=${name}`),
+  ['?seed=7', '?preset=paper', '?quota=4194304'],
+  ['?practice=7', '?logs=1,1,2/1,1/1,3'],
+  ['?embed=stage,log,console', '?embed=statement,stage,needed,timeline,console'],
+  releasedLinks('links.json'),
+  releasedLinks('assignment.txt'),
+];
+
+const SIZES = [
+  [320, 568],
+  [360, 640],
+  [390, 664],
+  [664, 390],
+  [820, 1180],
+  [1280, 720],
+  [1366, 657],
+  [1920, 1080],
+] as const;
+const KEYS =
+  'Space ArrowRight Shift+ArrowRight ArrowDown PageUp Tab Enter Backspace Control+k Control+c / ? 1 2 3 4 5 6 a b f i l m t'.split(
+    ' ',
+  );
+const TEXTS = ['0', '3', '-1', '250', 'name', 'lesson', '张三', '<b>&', 'long'.repeat(30)];
+const COMMANDS = [
+  'get "" --prefix',
+  'del name',
+  'watch name',
+  'lease grant 5',
+  'lock door',
+  'compact 2',
+  'member list -w table',
+  'endpoint status --cluster',
+  'get name | wc -l',
+  'fault crash n1',
+  'fault isolate n2',
+  'help',
+  'unknown',
+];
+
+/** Matches the key of a command that must be sent exactly once. */
+export const MARKER = /\bkey\d+x\b/;
+
+export function randomSteps(seed: number, stepCount: number): StepSource {
+  const prng = createPrng(seed, 'random user');
+  const queue: Step[] = [
+    ['resize', ...pick(prng, SIZES)],
+    ['open', pick(prng, URLS_BY_KIND[seed % URLS_BY_KIND.length] ?? [])],
+  ];
+  let index = 0;
+  return (seen) => {
+    if (index++ >= stepCount) return undefined;
+    if (seen !== undefined && queue.length === 0) queue.push(...draw(prng, seen, `key${index}x`));
+    return queue.shift();
+  };
+}
+
+function draw(prng: Prng, { controls, canGoBack, canGoForward }: Observation, marker: string): readonly Step[] {
+  // Drawing the group first keeps the log's many cells from getting most of the clicks.
+  const groups = [...new Set(controls.map(({ group }) => group))];
+  const isInPopup = groups.includes('popup') && chance(prng, 4, 5);
+  const hasPrompt = controls.some(({ kind }) => kind === 'prompt');
+  function useControl(): Step[] {
+    const chosenGroup = isInPopup ? 'popup' : pick(prng, groups);
+    const { name, kind, isFocusable } = pick(
+      prng,
+      controls.filter(({ group }) => group === chosenGroup),
+    );
+    if (kind === 'field') return [['fill', name, pick(prng, TEXTS)]];
+    if (kind === 'slider' && chance(prng, 1, 2)) return [['drag', name, below(prng, 400) - 200]];
+    if (isInPopup && chance(prng, 1, 10)) return [['scroll', name, pick(prng, [-400, 400, 800])]];
+    return [[isFocusable && chance(prng, 1, 4) ? 'enter' : 'click', name]];
+  }
+  const choices: readonly (readonly [weight: number, steps: () => readonly Step[]])[] = [
+    [controls.length === 0 ? 0 : isInPopup ? 200 : 45, useControl],
+    [hasPrompt ? 10 : 0, () => [['type', pick(prng, [`put ${marker} 1`, `get ${marker}`])]]],
+    [hasPrompt ? 5 : 0, () => [['type', pick(prng, COMMANDS)]]],
+    [hasPrompt ? 0 : 5, () => [['press', '/']]],
+    [10, () => [['press', pick(prng, KEYS)]]],
+    [12, () => [['press', pick(prng, ['Escape', 'ArrowLeft', 'Control+z'])]]],
+    // Single steps would rarely reach the end of a lesson.
+    [2, () => Array.from({ length: between(prng, 1, 12) }, () => ['press', 'PageDown'])],
+    [8, () => [['wait']]],
+    [4, () => [['resize', ...pick(prng, SIZES)]]],
+    [canGoBack ? 3 : 0, () => [['back']]],
+    [canGoForward ? 5 : 0, () => [['forward']]],
+    [2, () => [['reload']]],
+    [1, () => [['open', pick(prng, pick(prng, URLS_BY_KIND))]]],
+  ];
+  return pick(
+    prng,
+    choices.flatMap(([weight, steps]) => Array.from({ length: weight }, () => steps)),
+  )();
+}

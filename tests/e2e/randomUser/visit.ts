@@ -1,0 +1,108 @@
+/** One visit of the random user, in a new browser context: performs steps, and checks the page after each until one finds a defect. */
+import type { Browser, Page } from '@playwright/test';
+import { chooseInlineMembers, makeTransparent } from '../fixtures.ts';
+import { ignoreFontDeadlines } from '../realTime.ts';
+import { MARKER, type StepSource } from './chooseSteps.ts';
+import { type Observation, observe } from './observe.ts';
+import { installClock, trackBrowserWork, trackWorkers } from './pageClock.ts';
+import { perform, type Step } from './steps.ts';
+
+/** The current run, the previous one, a pending branch and the two sides of a comparison. */
+const MAX_RUNS = 5;
+/** Only a page that hangs takes this long. */
+const STEP_TIMEOUT_MS = 120_000;
+
+export interface Visit {
+  readonly steps: readonly Step[];
+  /** The playhead and the trace hash after each step. */
+  readonly positions: readonly string[];
+  /** What was wrong after the last step. */
+  readonly findings: readonly string[];
+}
+
+/** @param screenshot path for a picture of the page after the last step */
+export async function visit(browser: Browser, baseURL: string, nextStep: StepSource, screenshot?: string): Promise<Visit> {
+  const page = await openTab(browser, baseURL);
+  const steps: Step[] = [];
+  const positions: string[] = [];
+  const findings: string[] = [];
+  page.on('pageerror', (error) => findings.push(`exception: ${error.stack || error.message}`));
+  // Error boundaries log what they catch. The browser's own messages, such as a 404, have no arguments.
+  page.on('console', (message) => {
+    if (message.type() === 'error' && message.args().length > 0) findings.push(`logged error: ${message.text()}`);
+  });
+  let seen: Observation | undefined;
+  let marker: string | undefined;
+  const watchdog = setTimeout(() => void page.close({ reason: 'the page does not become idle' }), STEP_TIMEOUT_MS);
+  try {
+    if (screenshot === undefined) await page.addInitScript(makeTransparent);
+    for (let step = nextStep(seen); step !== undefined && findings.length === 0; step = nextStep(seen)) {
+      watchdog.refresh();
+      steps.push(step);
+      await perform(page, step, seen?.controls ?? []);
+      if (page.url() === 'about:blank') continue;
+      // A click or a key may run a command again on purpose.
+      if (step[0] === 'type') marker = MARKER.exec(step[1])?.[0];
+      else if (['click', 'enter', 'press'].includes(step[0])) marker = undefined;
+      const timing = step[0] === 'wait' ? { frameCount: 8, speed: 10 } : { frameCount: 3, speed: undefined };
+      const before = seen;
+      seen = await page.evaluate(observe, { ...timing, marker, maxRuns: MAX_RUNS });
+      positions.push(seen.position);
+      findings.push(...check(step, before, seen));
+    }
+    if (screenshot !== undefined) await page.screenshot({ path: screenshot });
+  } catch (error) {
+    findings.push(`step failed: ${error}`);
+  }
+  clearTimeout(watchdog);
+  const result = { steps, positions, findings: [...findings] };
+  await page.context().close();
+  return result;
+}
+
+function* check(step: Step, before: Observation | undefined, after: Observation): Generator<string> {
+  if (after.failure !== '') yield `failed run: ${after.failure}`;
+  if (Math.max(after.startedRuns, after.openRuns) > MAX_RUNS)
+    yield `runs multiply: ${after.startedRuns} started, ${after.openRuns} open`;
+  if (after.overflowPx > 0) yield `sideways scrolling: ${after.overflowPx} px`;
+  if (after.requestCount > 1) yield `repeated command: ${after.requestCount} requests`;
+  const mustSend = step[0] === 'type' && MARKER.test(step[1]) && !before?.isPromptBusy;
+  if (mustSend && after.requestCount === 0 && !after.isRefused) yield 'lost command';
+  // Tab may leave the page, and Escape leaves the prompt so that shortcuts work.
+  const mayLeave = step[1] === 'Tab' || (step[1] === 'Escape' && before?.focus === 'prompt');
+  const mustKeepFocus = step[0] === 'enter' || step[0] === 'type' || (step[0] === 'press' && before?.focus !== '' && !mayLeave);
+  if (mustKeepFocus && after.focus === '') yield `lost focus: ${step[0] === 'press' ? before?.focus : step[1]}`;
+}
+
+async function openTab(browser: Browser, baseURL: string): Promise<Page> {
+  const context = await browser.newContext({
+    baseURL,
+    locale: 'en-GB',
+    timezoneId: 'UTC',
+    reducedMotion: 'reduce',
+    serviceWorkers: 'block',
+    acceptDownloads: false,
+  });
+  const page = await context.newPage();
+  page.setDefaultTimeout(0);
+  page.on('filechooser', () => undefined); // a listener keeps the chooser from opening
+  await context.addInitScript('window.__name = (value) => value'); // tsx wraps functions in this helper
+  for (const script of [trackBrowserWork, trackWorkers, installClock, stayOnPage]) await context.addInitScript(script);
+  await ignoreFontDeadlines(context);
+  await chooseInlineMembers(context);
+  return page;
+}
+
+/** An init script: no window opens, and no link to another page is followed. */
+function stayOnPage(): void {
+  window.open = () => null;
+  const blockLink = (event: Event) => {
+    if (event.target instanceof Element && event.target.closest('a[href]:not([href^="#"])')) event.preventDefault();
+  };
+  window.addEventListener('click', blockLink, true);
+}
+
+/** The findings, and a shell command that replays the visit. */
+export function describeFindings({ steps, findings }: Visit): string {
+  return [...findings, `npm run -s random-user -- --replay '${JSON.stringify(steps).replaceAll("'", '\\u0027')}'`].join('\n');
+}
