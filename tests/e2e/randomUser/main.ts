@@ -13,6 +13,7 @@ const { values } = parseArgs({
     seeds: { type: 'string', default: '0-9' },
     steps: { type: 'string', default: '100' },
     build: { type: 'string', default: 'dist' },
+    ignore: { type: 'string' },
     replay: { type: 'string' },
     screenshot: { type: 'string' },
   },
@@ -39,7 +40,7 @@ let findingCount = 0;
 try {
   for (const [name, source] of sources()) {
     const startMs = performance.now();
-    const result = await visit(browser, server.url, source, values.screenshot);
+    const result = await visit(browser, server.url, source, values);
     const digest = createHash('sha256')
       .update(JSON.stringify([result.steps, result.positions]))
       .digest('hex')

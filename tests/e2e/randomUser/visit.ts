@@ -20,16 +20,30 @@ export interface Visit {
   readonly findings: readonly string[];
 }
 
-/** @param screenshot path for a picture of the page after the last step */
-export async function visit(browser: Browser, baseURL: string, nextStep: StepSource, screenshot?: string): Promise<Visit> {
+interface VisitOptions {
+  /** Path for a picture of the page after the last step. */
+  readonly screenshot?: string | undefined;
+  /** A regular expression for known findings, which do not end the visit. */
+  readonly ignore?: string | undefined;
+}
+
+export async function visit(
+  browser: Browser,
+  baseURL: string,
+  nextStep: StepSource,
+  { screenshot, ignore }: VisitOptions = {},
+): Promise<Visit> {
   const page = await openTab(browser, baseURL);
   const steps: Step[] = [];
   const positions: string[] = [];
   const findings: string[] = [];
-  page.on('pageerror', (error) => findings.push(`exception: ${error.stack || error.message}`));
+  function report(finding: string): void {
+    if (ignore === undefined || !finding.match(ignore)) findings.push(finding);
+  }
+  page.on('pageerror', (error) => report(`exception: ${error.stack || error.message}`));
   // Error boundaries log what they catch. The browser's own messages, such as a 404, have no arguments.
   page.on('console', (message) => {
-    if (message.type() === 'error' && message.args().length > 0) findings.push(`logged error: ${message.text()}`);
+    if (message.type() === 'error' && message.args().length > 0) report(`logged error: ${message.text()}`);
   });
   let seen: Observation | undefined;
   let marker: string | undefined;
@@ -48,7 +62,7 @@ export async function visit(browser: Browser, baseURL: string, nextStep: StepSou
       const before = seen;
       seen = await page.evaluate(observe, { ...timing, marker, maxRuns: MAX_RUNS });
       positions.push(seen.position);
-      findings.push(...check(step, before, seen));
+      for (const finding of check(step, before, seen)) report(finding);
     }
     if (screenshot !== undefined) await page.screenshot({ path: screenshot });
   } catch (error) {
@@ -93,13 +107,18 @@ async function openTab(browser: Browser, baseURL: string): Promise<Page> {
   return page;
 }
 
-/** An init script: no window opens, and no link to another page is followed. */
+/** An init script: no window opens, not even the list of a `<select>`, and no link to another page is followed. */
 function stayOnPage(): void {
   window.open = () => null;
   const blockLink = (event: Event) => {
     if (event.target instanceof Element && event.target.closest('a[href]:not([href^="#"])')) event.preventDefault();
   };
+  const blockList = (event: Event) => {
+    const isOpening = !(event instanceof KeyboardEvent) || [' ', 'Enter'].includes(event.key);
+    if (event.target instanceof HTMLSelectElement && isOpening) event.preventDefault();
+  };
   window.addEventListener('click', blockLink, true);
+  for (const type of ['mousedown', 'keydown']) window.addEventListener(type, blockList);
 }
 
 /** The findings, and a shell command that replays the visit. */
