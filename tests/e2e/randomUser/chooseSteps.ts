@@ -1,6 +1,6 @@
 /** Draws the random user's steps from a seed and from what is visible. */
 import { readFileSync } from 'node:fs';
-import { below, between, chance, createPrng, type Prng, pick } from '../../../src/base/index.ts';
+import { below, chance, createPrng, type Prng, pick } from '../../../src/base/index.ts';
 import { DRILLS, LESSONS, SCENES } from '../../../src/lessons/index.ts';
 import { UNSAFE_SWITCHES } from '../../../src/sim/run/unsafeSwitches.ts';
 import type { Observation } from './observe.ts';
@@ -63,49 +63,53 @@ export const MARKER = /\bkey\d+x\b/;
 
 export function randomSteps(seed: number, stepCount: number): StepSource {
   const prng = createPrng(seed, 'random user');
-  const queue: Step[] = [
+  const start: readonly Step[] = [
     ['resize', ...pick(prng, SIZES)],
     ['open', pick(prng, URLS_BY_KIND[seed % URLS_BY_KIND.length] ?? [])],
   ];
-  let index = 0;
+  let index = -1;
+  /** Random steps would rarely reach the end of a lesson, so the user first follows it up to this index. */
+  let followsUntil = 0;
+  let previous: Step | undefined;
   return (seen) => {
-    if (index++ >= stepCount) return undefined;
-    if (seen !== undefined && queue.length === 0) queue.push(...draw(prng, seen, `key${index}x`));
-    return queue.shift();
+    if (++index >= stepCount) return undefined;
+    if (previous?.[0] === 'open' && previous[1].startsWith('?lesson=')) followsUntil = index + below(prng, 28);
+    if (seen === undefined) previous = start[index];
+    else if (index >= followsUntil) previous = draw(prng, seen, `key${index}x`);
+    else previous = ['press', seen.isAnswerFocused && previous?.[1] === 'PageDown' ? pick(prng, ['a', 'b']) : 'PageDown'];
+    return previous;
   };
 }
 
-function draw(prng: Prng, { controls, canGoBack, canGoForward }: Observation, marker: string): readonly Step[] {
+function draw(prng: Prng, { controls, canGoBack, canGoForward }: Observation, marker: string): Step {
   // Drawing the group first keeps the log's many cells from getting most of the clicks.
   const groups = [...new Set(controls.map(({ group }) => group))];
   const isInPopup = groups.includes('popup') && chance(prng, 4, 5);
   const hasPrompt = controls.some(({ kind }) => kind === 'prompt');
-  function useControl(): Step[] {
+  function useControl(): Step {
     const chosenGroup = isInPopup ? 'popup' : pick(prng, groups);
     const { name, kind, isFocusable } = pick(
       prng,
       controls.filter(({ group }) => group === chosenGroup),
     );
-    if (kind === 'field') return [['fill', name, pick(prng, TEXTS)]];
-    if (kind === 'slider' && chance(prng, 1, 2)) return [['drag', name, below(prng, 400) - 200]];
-    if (isInPopup && chance(prng, 1, 10)) return [['scroll', name, pick(prng, [-400, 400, 800])]];
-    return [[isFocusable && chance(prng, 1, 4) ? 'enter' : 'click', name]];
+    if (kind === 'field') return ['fill', name, pick(prng, TEXTS)];
+    if (kind === 'slider' && chance(prng, 1, 2)) return ['drag', name, below(prng, 400) - 200];
+    if (isInPopup && chance(prng, 1, 10)) return ['scroll', name, pick(prng, [-400, 400, 800])];
+    return [isFocusable && chance(prng, 1, 4) ? 'enter' : 'click', name];
   }
-  const choices: readonly (readonly [weight: number, steps: () => readonly Step[]])[] = [
+  const choices: readonly (readonly [weight: number, steps: () => Step])[] = [
     [controls.length === 0 ? 0 : isInPopup ? 200 : 45, useControl],
-    [hasPrompt ? 10 : 0, () => [['type', pick(prng, [`put ${marker} 1`, `get ${marker}`])]]],
-    [hasPrompt ? 5 : 0, () => [['type', pick(prng, COMMANDS)]]],
-    [hasPrompt ? 0 : 5, () => [['press', '/']]],
-    [10, () => [['press', pick(prng, KEYS)]]],
-    [12, () => [['press', pick(prng, ['Escape', 'ArrowLeft', 'Control+z'])]]],
-    // Single steps would rarely reach the end of a lesson.
-    [2, () => Array.from({ length: between(prng, 1, 12) }, () => ['press', 'PageDown'])],
-    [8, () => [['wait']]],
-    [4, () => [['resize', ...pick(prng, SIZES)]]],
-    [canGoBack ? 3 : 0, () => [['back']]],
-    [canGoForward ? 5 : 0, () => [['forward']]],
-    [2, () => [['reload']]],
-    [1, () => [['open', pick(prng, pick(prng, URLS_BY_KIND))]]],
+    [hasPrompt ? 10 : 0, () => ['type', pick(prng, [`put ${marker} 1`, `get ${marker}`])]],
+    [hasPrompt ? 5 : 0, () => ['type', pick(prng, COMMANDS)]],
+    [hasPrompt ? 0 : 5, () => ['press', '/']],
+    [10, () => ['press', pick(prng, KEYS)]],
+    [12, () => ['press', pick(prng, ['Escape', 'ArrowLeft', 'Control+z', 'PageDown'])]],
+    [8, () => ['wait']],
+    [4, () => ['resize', ...pick(prng, SIZES)]],
+    [canGoBack ? 3 : 0, () => ['back']],
+    [canGoForward ? 5 : 0, () => ['forward']],
+    [2, () => ['reload']],
+    [1, () => ['open', pick(prng, pick(prng, URLS_BY_KIND))]],
   ];
   return pick(
     prng,

@@ -17,6 +17,7 @@ export interface Observation {
   readonly controls: readonly Control[];
   /** The name of the focused element; '' for the body. */
   readonly focus: string;
+  readonly isAnswerFocused: boolean;
   readonly overflowPx: number;
   readonly failure: string;
   /** Playhead and trace hash. */
@@ -108,6 +109,7 @@ export async function observe({ frameCount, speed, marker, maxRuns }: ObserveOpt
   return {
     controls: visibleControls(),
     focus: activeElement === null || activeElement === body ? '' : nameOf(activeElement),
+    isAnswerFocused: activeElement?.matches('[data-answer]') === true,
     overflowPx: documentElement.scrollWidth - documentElement.clientWidth,
     failure: run?.state().failure ?? '',
     position: `${run?.playhead()} ${run?.traceHash()}`,

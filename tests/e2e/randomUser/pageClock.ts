@@ -183,6 +183,8 @@ export function installClock(): void {
       eventCount = work.eventCount;
       if (needsFrame && work.pending.size === 0) {
         needsFrame = false;
+        for (const animation of document.getAnimations())
+          if (Number.isFinite(animation.effect?.getComputedTiming().endTime)) animation.finish();
         await new Promise(realFrame);
       }
       await new Promise((resolve) => realTimeout(resolve, work.pending.size > 0 ? 8 : 0));
