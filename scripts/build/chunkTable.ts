@@ -29,6 +29,7 @@ export const PAGE_CHUNKS: readonly Tier[] = [
       lessons: [
         ...ui(
           'learn/challenge/ChallengeBar.tsx',
+          'learn/challenge/ChallengeTitle.ts',
           'learn/lessons/lessonChunk.ts',
           'learn/openContent.ts',
           'learn/scenes/SceneTaskBar.tsx',

@@ -40,7 +40,7 @@ test(
 
     // Deploy a new version while the page is open.
     const index = join(root, 'index.html');
-    writeFileSync(index, readFileSync(index, 'utf8').replace('<title>', '<title>newer: '));
+    writeFileSync(index, readFileSync(index, 'utf8').replace('<title>', '<meta name="newer"><title>'));
     const worker = readFileSync(join(root, 'sw.js'), 'utf8');
     const updated = worker.replace('.scope} ', '.scope} next');
     expect(updated).not.toBe(worker);
@@ -50,17 +50,17 @@ test(
     await expect(updateButton).toBeVisible();
     await page.reload(); // a reload must not install it
     await pauseWhenReady(page);
-    expect(await page.title()).not.toContain('newer');
+    await expect(page.locator('meta[name=newer]')).toHaveCount(0);
     await updateButton.click();
-    await expect.poll(() => page.title()).toContain('newer');
+    await expect(page.locator('meta[name=newer]')).toHaveCount(1);
     await pauseWhenReady(page);
 
     await test.step('a link of a newer format offers an update that the browser has not seen yet', async () => {
-      writeFileSync(index, readFileSync(index, 'utf8').replace('<title>', '<title>newest: '));
+      writeFileSync(index, readFileSync(index, 'utf8').replace('<title>', '<meta name="newest"><title>'));
       writeFileSync(join(root, 'sw.js'), worker.replace('.scope} ', '.scope} last'));
       await page.evaluate(() => location.assign('#run=9.AAAA'));
       await page.getByRole('dialog').getByRole('button', { name: '更新' }).click();
-      await expect(page).toHaveTitle(/newest/);
+      await expect(page.locator('meta[name=newest]')).toHaveCount(1);
       await pauseWhenReady(page);
     });
     await server.close();

@@ -1,6 +1,7 @@
 /** Renders each activity's parts of the page: a banner at the top, and a header and a step in the headline. */
 import { useLayoutEffect } from 'react';
 import { ChunkError } from '../components/ChunkError.tsx';
+import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
 import { useActivity, usePageState, useRunState, useRuns } from '../core/hooks.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
 import type { StepProps } from '../core/slots.ts';
@@ -20,6 +21,10 @@ const ChallengeBar = lazyComponent(
   () => import('../learn/challenge/ChallengeBar.tsx').then((m) => m.ChallengeBar),
   () => undefined,
 );
+const ChallengeTitle = lazyComponent(
+  () => import('../learn/challenge/ChallengeTitle.ts').then((m) => m.ChallengeTitle),
+  () => undefined,
+);
 
 export function ActivityBanners() {
   useSubjectOutline();
@@ -27,14 +32,42 @@ export function ActivityBanners() {
   const isInAssignment = useRuns((runs) => runs.isInAssignment);
   const opening = usePageState((page) => page.openingRow);
   const row = opening?.row ?? tutorialRowOf(activity);
+  const views = useLessonViews();
+  const hasChallenge = useHasChallenge();
   return (
     <>
-      {activity.type === 'grading' && <GradingBar submission={activity.submission} item={activity.item} />}
-      {isInAssignment && <AssignmentBar />}
-      {activity.type === 'practice' && <PracticeBar />}
-      {activity.type === 'mystery' && <MysteryBar mystery={activity} />}
-      {row !== undefined && <TutorialBar />}
-      {activity.type === 'scene' && activity.task !== undefined && <SceneTaskBar id={activity.task} />}
+      {views && <views.LessonTitle />}
+      {hasChallenge && <ChallengeTitle />}
+      {activity.type === 'grading' && (
+        <ErrorBoundary isBanner>
+          <GradingBar submission={activity.submission} item={activity.item} />
+        </ErrorBoundary>
+      )}
+      {isInAssignment && (
+        <ErrorBoundary isBanner>
+          <AssignmentBar />
+        </ErrorBoundary>
+      )}
+      {activity.type === 'practice' && (
+        <ErrorBoundary isBanner>
+          <PracticeBar />
+        </ErrorBoundary>
+      )}
+      {activity.type === 'mystery' && (
+        <ErrorBoundary isBanner>
+          <MysteryBar mystery={activity} />
+        </ErrorBoundary>
+      )}
+      {row !== undefined && (
+        <ErrorBoundary isBanner>
+          <TutorialBar />
+        </ErrorBoundary>
+      )}
+      {activity.type === 'scene' && activity.task !== undefined && (
+        <ErrorBoundary isBanner>
+          <SceneTaskBar id={activity.task} />
+        </ErrorBoundary>
+      )}
     </>
   );
 }
@@ -57,18 +90,36 @@ function useLessonViews(): ReturnType<typeof loadedLessonViews> {
 }
 
 /** A challenge belongs to the run, so a file or a link can have one in any activity. */
+function useHasChallenge(): boolean {
+  return useRunState(({ annotations }) => annotations.challenge !== undefined);
+}
+
 export function ActivityHeader() {
   const views = useLessonViews();
-  const hasChallenge = useRunState(({ annotations }) => annotations.challenge !== undefined);
+  const hasChallenge = useHasChallenge();
   return (
     <>
-      {views && <views.LessonHeader />}
-      {hasChallenge && <ChallengeBar />}
+      {views && (
+        <ErrorBoundary>
+          <views.LessonHeader />
+        </ErrorBoundary>
+      )}
+      {hasChallenge && (
+        <ErrorBoundary>
+          <ChallengeBar />
+        </ErrorBoundary>
+      )}
     </>
   );
 }
 
 export function LessonStep(props: StepProps) {
   const views = useLessonViews();
-  return views && <views.StepContent {...props} />;
+  return (
+    views && (
+      <ErrorBoundary>
+        <views.StepContent {...props} />
+      </ErrorBoundary>
+    )
+  );
 }

@@ -4,6 +4,7 @@ import { LazyMotion, MotionConfig } from 'framer-motion';
 import { memo, useEffect, useMemo, useState } from 'react';
 import type { Messages } from '../../i18n/index.ts';
 import { ChunkError } from '../components/ChunkError.tsx';
+import { ErrorBoundary, SaveRunContext } from '../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../components/MaximizeButton.tsx';
 import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
 import { Toasts } from '../components/Toasts.tsx';
@@ -27,6 +28,7 @@ import { useKeyboardShortcuts } from '../core/keyboardShortcuts.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
 import { useLoadedMessages } from '../core/lazy/useLoadedMessages.ts';
 import { useIsOperatorView } from '../core/operatorView.ts';
+import { useTitlePart } from '../core/rendering/useTitlePart.ts';
 import { type Slots, SlotsContext } from '../core/slots.ts';
 import { hidesSwitches } from '../core/stores/activity.ts';
 import { shownPanels } from '../core/stores/panels.ts';
@@ -86,10 +88,18 @@ const loadMotion = () => import('../core/lazy/motionFeatures.ts').then((module) 
 
 /** @param messages in the user's language, or in English if those failed to load */
 export function App({ app, messages }: { readonly app: AppServices; readonly messages: Messages }) {
+  const saveRun = (current: Messages) =>
+    import('./files/downloadRun.ts').then(({ downloadRun }) => downloadRun(app, current)).catch(() => false);
   return (
     <AppProvider app={app}>
       <SlotsContext value={SLOTS}>
-        <Layout initialMessages={messages} />
+        <SaveRunContext value={saveRun}>
+          <MessagesProvider messages={messages}>
+            <ErrorBoundary>
+              <Layout initialMessages={messages} />
+            </ErrorBoundary>
+          </MessagesProvider>
+        </SaveRunContext>
       </SlotsContext>
     </AppProvider>
   );
@@ -101,6 +111,7 @@ function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
   const loaded = useLoadedMessages(language, initialMessages);
   const isMystery = useActivity(hidesSwitches);
   const messages = useMemo<Messages>(() => (isMystery ? { ...loaded, hidesSwitches: true } : loaded), [loaded, isMystery]);
+  useTitlePart('default', messages.chrome.pageTitle);
   useAppliedTheme();
   useApplyRegionSizes();
   useKeyboardShortcuts();
@@ -114,16 +125,28 @@ function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
     <MessagesProvider messages={messages}>
       <LazyMotion features={loadMotion} strict>
         <MotionConfig reducedMotion="user">
-          {!isMystery && <UnsafeBanner hasLab={embed === undefined} />}
-          <WelcomeBar />
-          {isOperatorView ? (
-            <OperatorView key={clusterKey} isEmbedded={embed !== undefined} />
-          ) : embed !== undefined ? (
-            <EmbedPage key={clusterKey} embed={embed} />
-          ) : (
-            <HasInspector value>{phone ? <Phone key={clusterKey} /> : <Desktop key={clusterKey} />}</HasInspector>
+          {!isMystery && (
+            <ErrorBoundary isBanner>
+              <UnsafeBanner hasLab={embed === undefined} />
+            </ErrorBoundary>
           )}
-          {!isOperatorView && <ViolationAlert />}
+          <ErrorBoundary isBanner>
+            <WelcomeBar />
+          </ErrorBoundary>
+          <ErrorBoundary key={clusterKey}>
+            {isOperatorView ? (
+              <OperatorView isEmbedded={embed !== undefined} />
+            ) : embed !== undefined ? (
+              <EmbedPage embed={embed} />
+            ) : (
+              <HasInspector value>{phone ? <Phone /> : <Desktop />}</HasInspector>
+            )}
+          </ErrorBoundary>
+          {!isOperatorView && (
+            <ErrorBoundary isBanner>
+              <ViolationAlert />
+            </ErrorBoundary>
+          )}
           <ActivityBanners />
           <Overlays />
           <FileDropTarget />
@@ -147,22 +170,38 @@ const Desktop = memo(function Desktop() {
         data-maximized={maximized}
         data-tall-column={isColumnTall || undefined}
       >
-        <TopBar />
+        <ErrorBoundary>
+          <TopBar />
+        </ErrorBoundary>
         <main className={styles.main}>
-          <Headline />
+          <ErrorBoundary>
+            <Headline />
+          </ErrorBoundary>
           <div className={styles.regions}>
             <div className={styles.area} data-maximizable="stage" inert={starting}>
               <StageKindLabel />
-              <Stage hasMiniLogs={maximized === 'stage'} />
+              <ErrorBoundary>
+                <Stage hasMiniLogs={maximized === 'stage'} />
+              </ErrorBoundary>
               <MaximizeButton region="stage" />
             </div>
-            <Sidebar />
-            {hasRail && <PanelRail />}
+            <ErrorBoundary>
+              <Sidebar />
+            </ErrorBoundary>
+            {hasRail && (
+              <ErrorBoundary>
+                <PanelRail />
+              </ErrorBoundary>
+            )}
           </div>
         </main>
         <Toasts />
-        <Dock isNarrow={isColumnTall} />
-        <Scrubber />
+        <ErrorBoundary>
+          <Dock isNarrow={isColumnTall} />
+        </ErrorBoundary>
+        <ErrorBoundary>
+          <Scrubber />
+        </ErrorBoundary>
       </div>
     </SharedTimelineScale>
   );
@@ -205,20 +244,34 @@ const Phone = memo(function Phone() {
   const starting = useStarting();
   return (
     <div className={styles.phone} data-starting={starting} data-has-stage={tab === 'stage' || undefined}>
-      <TopBar />
+      <ErrorBoundary>
+        <TopBar />
+      </ErrorBoundary>
       <main className={styles.container}>
         <div className={styles.tab} data-tab={tab} role="tabpanel" id="tab-panel" aria-labelledby={`tab-${tab}`}>
           {tab === 'stage' && <PhoneStageTab />}
           {tab === 'log' && (
             <section className={styles.column}>
-              <ReplicatedLog />
-              <QuorumStatus />
+              <ErrorBoundary>
+                <ReplicatedLog />
+              </ErrorBoundary>
+              <ErrorBoundary>
+                <QuorumStatus />
+              </ErrorBoundary>
               <Legend />
             </section>
           )}
-          {tab === 'time' && <PhoneTimeTab />}
+          {tab === 'time' && (
+            <ErrorBoundary>
+              <PhoneTimeTab />
+            </ErrorBoundary>
+          )}
           {(tab === 'keys' || tab === 'invariants') && <LazyPanel key={tab} panel={tab} />}
-          {tab === 'inspect' && <InspectTab />}
+          {tab === 'inspect' && (
+            <ErrorBoundary>
+              <InspectTab />
+            </ErrorBoundary>
+          )}
         </div>
       </main>
       <PhoneTransport>
@@ -235,14 +288,26 @@ function PhoneStageTab() {
   usePageFlag('inline-view', view !== undefined);
   return (
     <section className={styles.stage}>
-      <Headline />
+      <ErrorBoundary>
+        <Headline />
+      </ErrorBoundary>
       <div className={styles.cluster} data-inline-view={view} inert={starting}>
         {view === undefined && <StageKindLabel />}
-        {view === undefined ? <Stage hasMiniLogs /> : <InlineView key={view} view={view} cluster={<Stage hasMiniLogs />} />}
+        {view === undefined ? (
+          <ErrorBoundary>
+            <Stage hasMiniLogs />
+          </ErrorBoundary>
+        ) : (
+          <ErrorBoundary key={view}>
+            <InlineView view={view} cluster={<Stage hasMiniLogs />} />
+          </ErrorBoundary>
+        )}
       </div>
       {view !== 'console' && (
         <div className={styles.prompt} data-sheet-slot>
-          <ConsolePane isSheet />
+          <ErrorBoundary>
+            <ConsolePane isSheet />
+          </ErrorBoundary>
         </div>
       )}
     </section>

@@ -1,6 +1,7 @@
 /** The layout of a drill until it is revealed: the task, the console and the server logs. No other region is mounted. */
 import { useEffect, useLayoutEffect } from 'react';
 import { challengeMessages } from '../../i18n/index.ts';
+import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
 import { Toasts } from '../components/Toasts.tsx';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { hasVisibleFrame, PHONE, useMedia, useRun, useRunState } from '../core/hooks.ts';
@@ -38,7 +39,13 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
       data-has-stage={phone || undefined}
       data-region="operator"
     >
-      {isEmbedded ? <div /> : <TopBar />}
+      {isEmbedded ? (
+        <div />
+      ) : (
+        <ErrorBoundary>
+          <TopBar />
+        </ErrorBoundary>
+      )}
       {phone ? (
         <main className={layout.tab} {...embedProps}>
           <section className={layout.stage}>
@@ -47,14 +54,22 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
               {serverLog}
             </div>
             <div className={layout.prompt} data-sheet-slot>
-              <ConsolePane isSheet />
+              <ErrorBoundary>
+                <ConsolePane isSheet />
+              </ErrorBoundary>
             </div>
           </section>
         </main>
       ) : (
         <main className={styles.columns} {...embedProps}>
           <Task isStarting={isStarting} />
-          <div className={styles.console}>{!isStarting && <ConsolePane isAlwaysOpen />}</div>
+          <div className={styles.console}>
+            {!isStarting && (
+              <ErrorBoundary>
+                <ConsolePane isAlwaysOpen />
+              </ErrorBoundary>
+            )}
+          </div>
           <div className={styles.log}>{serverLog}</div>
         </main>
       )}

@@ -12,6 +12,7 @@ import { PRELOADED_FONTS } from '../core/fonts/preloadFonts.ts';
 import { installFonts, WEB_FONTS } from '../core/fonts/webFonts.ts';
 import { blockInputMethodKeys } from '../core/keyEvents.ts';
 import { afterFirstPaint, deferLazyChunks } from '../core/lazy/afterFirstPaint.ts';
+import { supportPageTranslation } from '../core/rendering/pageTranslation.ts';
 import { type StartRun, whenStarted } from '../core/stores/runs.ts';
 import { embeddedAssignment, thisCopy } from '../core/thisCopy.ts';
 import { loadClass } from '../learn/classroom/storedClass.ts';
@@ -37,6 +38,7 @@ import { readUrlParams, resumesStoredRun } from './urlParams.ts';
 const PRECACHE_DELAY_MS = 4_000;
 
 blockInputMethodKeys();
+supportPageTranslation(document.body);
 const params = readUrlParams(window.location.search);
 const { seed: givenSeed, quotaBytes, preset, embed, notes, isLive, contentLink } = params;
 const resumes = resumesStoredRun(params);

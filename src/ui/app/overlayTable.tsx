@@ -1,5 +1,6 @@
 /** The table of overlays. Each has its own chunk, and the table with its lists of chunks is itself kept out of the first view. */
 import { type ComponentType, createElement, useEffect } from 'react';
+import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
 import { useApp } from '../core/appContext.tsx';
 import { useOverlay } from '../core/hooks.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
@@ -60,6 +61,13 @@ function createSlot<Id extends OverlayId>(id: Id): ComponentType {
   const Overlay = lazyComponent<OverlayProps[Id]>(OVERLAYS[id], LoadFailed);
   return function Slot() {
     const props: OverlayProps[Id] | undefined = useOverlay(({ opened }) => opened[id]);
-    return props && createElement(Overlay, props);
+    const { overlay } = useApp();
+    return (
+      props && (
+        <ErrorBoundary isBanner onClose={() => overlay.getState().close(id)}>
+          {createElement(Overlay, props)}
+        </ErrorBoundary>
+      )
+    );
   };
 }

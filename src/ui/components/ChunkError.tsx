@@ -1,7 +1,7 @@
 /** Stands in for content whose chunk failed to load. Inline, so that it fits wherever a loading text does. */
 import { useMessages } from '../core/appContext.tsx';
 import { Button } from './Button.tsx';
-import styles from './ChunkError.module.css';
+import styles from './errorNotice.module.css';
 
 export function ChunkError() {
   const { chrome, panels } = useMessages();

@@ -130,12 +130,22 @@ export function useWorkbench<T>(select: (workbench: Workbench) => T, equal?: Equ
  */
 export function usePainter(painter: Painter, rate: PaintRate = 'publish'): void {
   const { scheduler } = useApp();
+  const [failure, setFailure] = useState<{ readonly error: unknown }>();
+  if (failure !== undefined) throw failure.error; // to the region's error boundary
   const newest = useRef(painter);
   useEffect(() => {
     newest.current = painter;
     scheduler.painterChanged();
   }, [painter, scheduler]);
-  useEffect(() => scheduler.register((run, nowMs) => newest.current(run, nowMs), rate), [scheduler, rate]);
+  useEffect(
+    () =>
+      scheduler.register(
+        (run, nowMs) => newest.current(run, nowMs),
+        rate,
+        (error) => setFailure({ error }),
+      ),
+    [scheduler, rate],
+  );
 }
 
 /**

@@ -12,8 +12,9 @@ export interface Scheduler {
    * Adds a painter, which is first called in the next frame. Returns a function that removes it.
    *
    * @param rate how often it is called during playback, unless something was invalidated
+   * @param onError receives what it throws, while the other painters continue; omitted: the error is logged
    */
-  register(painter: Painter, rate?: PaintRate): () => void;
+  register(painter: Painter, rate?: PaintRate, onError?: (error: unknown) => void): () => void;
   /** Repaints in the next frame, after a change other than time (size, theme, pointer). */
   invalidate(): void;
   /** A painter's inputs changed. Repaints unless the run is playing, in which case it is called soon anyway. */
@@ -65,7 +66,7 @@ const BROWSER_FRAMES: FrameSource = {
 
 /** The loop is idle until a run is attached. */
 export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler {
-  const painters = new Map<Painter, PaintRate>();
+  const painters = new Map<Painter, { readonly rate: PaintRate; readonly onError: (error: unknown) => void }>();
   let isSecond = false;
   /** The last publish tick, and the one that DOM painters have drawn. They run a frame after React, to keep both frames short. */
   let lastTick = -1;
@@ -98,7 +99,13 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
       const isDue = { frame: true, second: isSecond, publish: lastTick !== paintedTick };
       paintedTick = all ? run.publishTicks() : lastTick;
       lastTick = run.publishTicks();
-      for (const [paint, rate] of painters) if (all || isDue[rate]) paint(run, nowMs);
+      for (const [paint, { rate, onError }] of painters) {
+        try {
+          if (all || isDue[rate]) paint(run, nowMs);
+        } catch (error) {
+          onError(error);
+        }
+      }
     }
     if (!dirty && !hasPublished && run.state().playing && maySleep())
       sleepFor(run.state().factor < SLOW_SPEED ? LONG_SLEEP_MS : SLEEP_MS);
@@ -106,7 +113,7 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
   }
 
   function maySleep(): boolean {
-    return ![...painters.values()].includes('frame');
+    return [...painters.values()].every(({ rate }) => rate !== 'frame');
   }
 
   function requestTick(): void {
@@ -139,8 +146,8 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
   }
 
   return {
-    register(painter, rate = 'second') {
-      painters.set(painter, rate);
+    register(painter, rate = 'second', onError = console.error) {
+      painters.set(painter, { rate, onError });
       invalidate();
       return () => painters.delete(painter);
     },

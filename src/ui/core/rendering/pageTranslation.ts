@@ -72,7 +72,9 @@ function translationStart(records: readonly MutationRecord[]): number {
   if (!records.some(addsTranslation)) return records.length;
   return records.findIndex((record, index) => {
     const merged = records[index + 1]?.removedNodes[0];
-    return addsTranslation(record) || (merged instanceof Text && record.target.nodeValue?.startsWith(record.oldValue + merged.data));
+    return (
+      addsTranslation(record) || (merged instanceof Text && record.target.nodeValue?.startsWith(record.oldValue + merged.data))
+    );
   });
 }
 

@@ -2,6 +2,7 @@
 import { assignmentMessages } from '../../../i18n/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import styles from './AssignmentBar.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
 import { leaveAssignment, useAssignmentSession, useAssignmentState } from './currentAssignment.ts';
@@ -17,6 +18,7 @@ function Bar({ session }: { readonly session: AssignmentSession }) {
   const texts = assignmentMessages(useMessages());
   const { progress, isStored } = useAssignmentState(session);
   const { title, items } = session.assignment;
+  useTitlePart('assignment', title || texts.assignment);
   const doneCount = items.length - unfinishedItems(session.assignment, progress).length;
   return (
     <section className={styles.bar} aria-label={texts.assignment} data-region="assignment">

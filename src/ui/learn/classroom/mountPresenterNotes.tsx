@@ -2,6 +2,7 @@
 import { createRoot } from 'react-dom/client';
 import '../../components/styles/tokens.css';
 import '../../components/styles/base.css';
+import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { loadFontFaces } from '../../core/fonts/loadFontFaces.ts';
 import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
 import { parseSettings } from '../../core/stores/settings.ts';
@@ -17,5 +18,9 @@ export function mountPresenterNotes(element: HTMLElement, name: string): void {
   applyTheme(page, { theme, isPresentationMode: false }, createTokens(page));
   applyLanguage(page, language);
   void loadFontFaces(WEB_FONTS).then((faces) => faces.forEach((face) => void document.fonts.add(face)));
-  createRoot(element).render(<PresenterNotes name={name} />);
+  createRoot(element).render(
+    <ErrorBoundary>
+      <PresenterNotes name={name} />
+    </ErrorBoundary>,
+  );
 }

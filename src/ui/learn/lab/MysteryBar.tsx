@@ -6,6 +6,7 @@ import { switchVerdictOf } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { type MysteryActivity, SCENE } from '../../core/stores/activity.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { openContent } from '../openContent.ts';
@@ -17,6 +18,7 @@ export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
   const run = useRun();
   const messages = useMessages();
   const texts = mysteryMessages(messages);
+  useTitlePart('activity', texts.title);
   const { number, status } = mystery;
   const name = MYSTERIES[number - 1];
   if (name === undefined) return undefined;

@@ -1,8 +1,8 @@
 /** Marks a run with unsafe switches, so that it is not mistaken for etcd: in a banner above the page, and in the document's title. */
-import { useEffect } from 'react';
 import { breaksSafety, switchesLabel } from '../../components/unsafe/unsafeNotice.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import styles from './UnsafeBanner.module.css';
 
 /** @param hasLab false in an embed, which has no dialogs */
@@ -12,14 +12,7 @@ export function UnsafeBanner({ hasLab }: { readonly hasLab: boolean }) {
   const { overlay } = useApp();
   const names = useRun().scenario.unsafe ?? [];
   const label = switchesLabel(messages, names);
-  useEffect(() => {
-    if (label === '') return;
-    const { title } = document;
-    document.title = `${label} – etcdscope`;
-    return () => {
-      document.title = title;
-    };
-  }, [label]);
+  useTitlePart('switches', label);
   if (label === '') return undefined;
   return (
     <section className={styles.bar} aria-label={label} data-region="unsafe">

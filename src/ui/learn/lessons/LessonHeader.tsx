@@ -5,6 +5,7 @@ import { lessonNumber } from '../../../lessons/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
+import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
@@ -17,6 +18,13 @@ import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
 export function LessonHeader() {
   const current = useLessonState();
   return current && <HeaderContent current={current} />;
+}
+
+/** Names the lesson in the document's title, also on a phone's tabs that have no header. */
+export function LessonTitle(): undefined {
+  const current = useLessonState();
+  const language = useLanguage();
+  useTitlePart('activity', current && localize(language, current.lesson.title));
 }
 
 function HeaderContent({ current }: { readonly current: LessonState }) {

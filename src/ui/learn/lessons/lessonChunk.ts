@@ -1,4 +1,4 @@
 /** The lazy-loaded part of the lessons. */
-export { LessonHeader } from './LessonHeader.tsx';
+export { LessonHeader, LessonTitle } from './LessonHeader.tsx';
 export { lessonPlayerOf } from './lessonPlayer.ts';
 export { StepContent } from './StepContent.tsx';

@@ -4,6 +4,7 @@ import { practiceMessages } from '../../../i18n/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { SCENE } from '../../core/stores/activity.ts';
 import styles from '../scenes/SceneTaskBar.module.css';
 
@@ -11,6 +12,7 @@ export function PracticeBar() {
   const { overlay, runs } = useApp();
   const texts = practiceMessages(useMessages());
   const run = useRun();
+  useTitlePart('activity', texts.title);
   const back = useRef<HTMLButtonElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each run is opened from the dialog, whose button had the focus
   useEffect(() => back.current?.focus(), [run]);

@@ -5,6 +5,7 @@ import { SCENES } from '../../../lessons/index.ts';
 import { CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
+import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { SCENE } from '../../core/stores/activity.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { CopyLinkButton, usePageUrl } from '../lessons/CopyLinkButton.tsx';
@@ -16,6 +17,7 @@ export function SceneTaskBar({ id }: { readonly id: string }) {
   const { runs } = useApp();
   const pageUrl = usePageUrl();
   const scene = SCENES.find((each) => each.id === id);
+  useTitlePart('activity', scene?.title[language]);
   if (scene === undefined) return undefined;
 
   return (

@@ -5,6 +5,7 @@ import { LESSONS } from '../../../lessons/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useLanguage, useOverlay, usePageState } from '../../core/hooks.ts';
+import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { tutorialRowOf } from '../../core/stores/activity.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
@@ -27,6 +28,7 @@ export function TutorialBar({ isInExhibit = false }: { readonly isInExhibit?: bo
   const row = ROWS[number - 1];
   const isInLesson = useActivity(({ type }) => type === 'lesson');
   usePageFlag('tutorial', row !== undefined && !isCovered && !isInExhibit);
+  useTitlePart('tutorial', row && messages.title);
   if (row === undefined) return undefined;
   const rowActions = rowActionsOf(row.opens);
   const { commands, exhibit } = rowActions;

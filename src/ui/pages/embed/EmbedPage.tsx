@@ -2,6 +2,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { loadRunFormat, switchesOf } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
+import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { hasVisibleFrame, useRun, useRunState } from '../../core/hooks.ts';
@@ -49,12 +50,16 @@ export function EmbedPage({ embed }: { readonly embed: EmbedOptions }) {
           const Part = PARTS[part];
           return (
             <div key={part} className={styles.part} data-part={part}>
-              <Part parts={parts} />
+              <ErrorBoundary>
+                <Part parts={parts} />
+              </ErrorBoundary>
             </div>
           );
         })}
       </main>
-      <ViolationNotice />
+      <ErrorBoundary>
+        <ViolationNotice />
+      </ErrorBoundary>
       <footer className={styles.bar}>
         <PlaybackButtons />
         <Clock />

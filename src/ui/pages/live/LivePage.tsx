@@ -5,6 +5,7 @@ import { useStore } from 'zustand/react';
 import type { Bytes } from '../../../base/index.ts';
 import { LANGUAGES, type Language, liveMessages, type Messages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
+import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
 import { useLoadedMessages } from '../../core/lazy/useLoadedMessages.ts';
 import { ConfirmDeleteDialog } from './ConfirmDeleteDialog.tsx';
@@ -34,9 +35,19 @@ export function LivePage({ live, language: chosen, initialMessages }: LiveProps)
   return (
     <MessagesProvider messages={messages}>
       <div className={styles.page} data-link={state}>
-        <Header live={live} language={language} onLanguage={setLanguage} />
-        {hasCluster ? <ClusterView live={live} /> : <NoCluster isConnecting={state === 'connecting'} />}
-        <ConfirmDeleteDialog live={live} />
+        <ErrorBoundary>
+          <Header live={live} language={language} onLanguage={setLanguage} />
+        </ErrorBoundary>
+        {hasCluster ? (
+          <ErrorBoundary>
+            <ClusterView live={live} />
+          </ErrorBoundary>
+        ) : (
+          <NoCluster isConnecting={state === 'connecting'} />
+        )}
+        <ErrorBoundary>
+          <ConfirmDeleteDialog live={live} />
+        </ErrorBoundary>
       </div>
     </MessagesProvider>
   );
@@ -129,8 +140,12 @@ function ClusterView({ live }: LiveClusterProps) {
         </p>
       )}
       <div className={styles.left}>
-        <MemberCards live={live} />
-        <LiveConsole live={live} />
+        <ErrorBoundary>
+          <MemberCards live={live} />
+        </ErrorBoundary>
+        <ErrorBoundary>
+          <LiveConsole live={live} />
+        </ErrorBoundary>
       </div>
       <div className={styles.store}>
         <div className={styles.tabs} role="tablist" aria-label={messages.partsLabel} onKeyDown={moveTabFocus}>
@@ -149,9 +164,21 @@ function ClusterView({ live }: LiveClusterProps) {
           ))}
         </div>
         <div className={styles.panel} role="tabpanel" aria-labelledby={`${id}-${part}`}>
-          {part === 'keys' && <KeysTab live={live} onWatch={watch} />}
-          {part === 'watches' && <WatchesTab live={live} watches={watches} />}
-          {part === 'leases' && <LeasesTab live={live} />}
+          {part === 'keys' && (
+            <ErrorBoundary>
+              <KeysTab live={live} onWatch={watch} />
+            </ErrorBoundary>
+          )}
+          {part === 'watches' && (
+            <ErrorBoundary>
+              <WatchesTab live={live} watches={watches} />
+            </ErrorBoundary>
+          )}
+          {part === 'leases' && (
+            <ErrorBoundary>
+              <LeasesTab live={live} />
+            </ErrorBoundary>
+          )}
         </div>
       </div>
     </main>

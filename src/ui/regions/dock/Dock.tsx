@@ -1,6 +1,7 @@
 /** The bottom dock: a tab for the console and for each view. While the console is closed, its prompt stands beside the tabs. */
 import { type ComponentType, createElement, useLayoutEffect, useState } from 'react';
 import { ChunkError } from '../../components/ChunkError.tsx';
+import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../components/ResizeHandle.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -60,7 +61,9 @@ export function Dock({ isNarrow = false }: { readonly isNarrow?: boolean }) {
         )}
       </div>
       <div className={styles.console}>
-        <DockConsole />
+        <ErrorBoundary>
+          <DockConsole />
+        </ErrorBoundary>
       </div>
       {isOpen && <MaximizeButton region="dock" className={styles.maximize} />}
       {view !== undefined && (
@@ -101,5 +104,5 @@ function Tab({ tab, isNarrow }: { readonly tab: DockTab; readonly isNarrow: bool
 
 export function LazyView({ view }: { readonly view: DockView }) {
   views[view] ??= lazyComponent(DOCK_TABLE[view], ChunkError);
-  return createElement(views[view]);
+  return <ErrorBoundary key={view}>{createElement(views[view])}</ErrorBoundary>;
 }

@@ -1,6 +1,7 @@
 /** Renders a panel by its id. It lazy-loads the panel's chunk, and shows an error if that fails. */
 import { type ComponentType, createElement } from 'react';
 import { ChunkError } from '../../components/ChunkError.tsx';
+import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import type { PanelId } from '../../core/stores/panels.ts';
 import { PANEL_TABLE } from './panelTable.ts';
@@ -11,7 +12,7 @@ const components: Partial<Record<PanelId, ComponentType>> = {};
 
 export function LazyPanel({ panel }: { readonly panel: PanelId }) {
   components[panel] ??= lazyComponent(PANEL_TABLE[panel].load, () => <LoadFailed panel={panel} />);
-  return createElement(components[panel]);
+  return <ErrorBoundary key={panel}>{createElement(components[panel])}</ErrorBoundary>;
 }
 
 function LoadFailed({ panel }: { readonly panel: PanelId }) {

@@ -8,6 +8,7 @@ import { formatItem, formatItemResult, gradingMessages } from '../../../../i18n/
 import { Button, CloseButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useLanguage } from '../../../core/hooks.ts';
+import { useTitlePart } from '../../../core/rendering/useTitlePart.ts';
 import { SCENE } from '../../../core/stores/activity.ts';
 import styles from './Grading.module.css';
 import { gradingSessionOf } from './openGrading.ts';
@@ -18,6 +19,7 @@ export function GradingBar({ submission, item: index }: { readonly submission: s
   const texts = gradingMessages(messages);
   const language = useLanguage();
   const { chosen, graded } = useStore(gradingSessionOf(app).store);
+  useTitlePart('activity', texts.title);
   const back = useRef<HTMLButtonElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each opened attempt takes the focus from the closed dialog.
   useEffect(() => back.current?.focus(), [submission, index]);

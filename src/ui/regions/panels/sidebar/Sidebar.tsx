@@ -1,6 +1,7 @@
 /** The right column: the log above, and the quorum card or the open panel below. In a wide window, panels get their own column. */
 import { type CSSProperties, useLayoutEffect } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
+import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
 import { useApp } from '../../../core/appContext.tsx';
@@ -47,18 +48,26 @@ export function Sidebar() {
         style={style}
       >
         <ResizeHandle region={place === 'below' ? 'panels' : 'column'} side="left" />
-        {tallView !== undefined && <SubjectView view={tallView} />}
+        {tallView !== undefined && (
+          <ErrorBoundary>
+            <SubjectView view={tallView} />
+          </ErrorBoundary>
+        )}
         {isAfterFirstPaint && tallView === undefined && (
           <>
             <div className={styles.log} data-maximizable="log" data-tall={showsProgress || undefined}>
-              <ReplicatedLog />
+              <ErrorBoundary>
+                <ReplicatedLog />
+              </ErrorBoundary>
               <MaximizeButton region="log" />
             </div>
             {place === 'below' ? (
               panels
             ) : (
               <div className={styles.quorum} data-maximizable="quorum">
-                <QuorumStatus />
+                <ErrorBoundary>
+                  <QuorumStatus />
+                </ErrorBoundary>
                 <div className={styles.legend}>
                   <Legend />
                 </div>
