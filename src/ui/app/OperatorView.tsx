@@ -107,8 +107,8 @@ function Task({ isStarting }: { readonly isStarting: boolean }) {
     <header className={`${headline.headline} ${styles.task}`}>
       {isStarting ? <h2 className={headline.statement}>{messages.chrome.starting}</h2> : <ActivityHeader />}
       <p className={styles.tools}>
-        {challengeMessages(messages).operatorTools} <code>curl n1:2379/metrics</code> · <code>fault stop 2</code> ·{' '}
-        <code>fault start 2</code>
+        {challengeMessages(messages).operatorTools} <code translate="no">curl n1:2379/metrics</code> ·{' '}
+        <code translate="no">fault stop 2</code> · <code translate="no">fault start 2</code>
       </p>
       <FailureAlerts />
     </header>

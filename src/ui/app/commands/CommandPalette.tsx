@@ -93,7 +93,7 @@ function Result({ entry: { command, group } }: { readonly entry: PaletteEntry })
   return (
     <>
       <span className={styles.text}>
-        {text} {chosen === true && <Icon name="check" />} {keys !== undefined && <kbd>{keys}</kbd>}
+        {text} {chosen === true && <Icon name="check" />} {keys !== undefined && <kbd translate="no">{keys}</kbd>}
       </span>
       <span className={styles.group}>{section === undefined ? group : `${group} › ${section}`}</span>
       {note !== undefined && <span className={styles.note}>{note}</span>}

@@ -133,7 +133,11 @@ function ItemContent({ item: { chosen, icon, text, note, keys } }: { readonly it
         {note !== undefined && <small className={styles.note}>{note}</small>}
       </span>
       {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: it is not focusable, and would become part of the item's name */}
-      {keys !== undefined && <kbd aria-hidden="true">{keys}</kbd>}
+      {keys !== undefined && (
+        <kbd translate="no" aria-hidden="true">
+          {keys}
+        </kbd>
+      )}
     </>
   );
 }

@@ -11,9 +11,9 @@ export function ChangedLine({ name }: { readonly name: UnsafeSwitch }) {
   return (
     <dl className={styles.lines}>
       <dt>{texts.original}</dt>
-      <dd>{original}</dd>
+      <dd translate="no">{original}</dd>
       <dt>{texts.changed}</dt>
-      <dd>
+      <dd translate="no">
         <b>{changed}</b>
       </dd>
     </dl>

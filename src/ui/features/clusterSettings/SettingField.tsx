@@ -19,7 +19,7 @@ export function SettingField({ setting: { flag, domain, isEtcdFlag }, value, err
   return (
     <div className={styles.field}>
       <div>
-        <label htmlFor={id}>{label}</label> {isEtcdFlag && <code>--{flag}</code>}
+        <label htmlFor={id}>{label}</label> {isEtcdFlag && <code translate="no">--{flag}</code>}
       </div>
       {domain.kind === 'integer' || domain.kind === 'decimal' ? (
         <span className={styles.number}>

@@ -31,7 +31,11 @@ export function RecentRunList({ library }: { readonly library: SavedRuns }) {
                 <span className={styles.text}>
                   <span className={styles.name}>{name}</span>
                   <UnsafeLabel names={run.unsafe} />
-                  {run.lastCommand !== '' && <code className={styles.command}>{run.lastCommand}</code>}
+                  {run.lastCommand !== '' && (
+                    <code translate="no" className={styles.command}>
+                      {run.lastCommand}
+                    </code>
+                  )}
                   <span className={styles.details}>
                     {formatDate(run.leftAt, language)} ·{' '}
                     <span>{messages.duration(formatClock(run.length).replace(/\..*/, ''))}</span>

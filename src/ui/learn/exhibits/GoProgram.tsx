@@ -34,7 +34,9 @@ export function GoProgram() {
         <li>{texts.saveStep}</li>
         <li>
           {texts.runStep}
-          <pre className={shared.code}>{[...GO_SETUP, 'go run .'].join('\n')}</pre>
+          <pre translate="no" className={shared.code}>
+            {[...GO_SETUP, 'go run .'].join('\n')}
+          </pre>
           <span className={shared.note}>{texts.proxy}</span>
         </li>
         <li>{texts.watchStep}</li>
@@ -60,7 +62,7 @@ function PortsStep({ isOpen }: { readonly isOpen: boolean }) {
   if (!thisCopy().mayHaveLocalServer)
     return (
       <>
-        {texts.hosted} <code>npm ci &amp;&amp; npm start</code>
+        {texts.hosted} <code translate="no">npm ci &amp;&amp; npm start</code>
       </>
     );
   return (

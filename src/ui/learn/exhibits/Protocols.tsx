@@ -94,8 +94,18 @@ function Message({ title, message: { json, grpc, sizes }, paths }: MessageProps)
             {title} · {PROTOCOL_NAMES[protocol]} <span>{texts.bytes(sizes[protocol])}</span>
           </h3>
           <div className={styles.bar} style={{ width: `${(100 * sizes[protocol]) / Math.max(sizes.json, sizes.grpc)}%` }} />
-          {paths && <code className={shared.note}>POST {paths[protocol]}</code>}
-          {protocol === 'json' ? <pre className={shared.code}>{json}</pre> : <GrpcFields message={grpc} />}
+          {paths && (
+            <code translate="no" className={shared.note}>
+              POST {paths[protocol]}
+            </code>
+          )}
+          {protocol === 'json' ? (
+            <pre translate="no" className={shared.code}>
+              {json}
+            </pre>
+          ) : (
+            <GrpcFields message={grpc} />
+          )}
           {protocol === 'json' &&
             paths &&
             grpc.fields.map(({ name, payload, value = '' }) => (

@@ -78,7 +78,9 @@ export function Transaction() {
       <p className={shared.verdict}>{texts.atomic}</p>
       <details>
         <summary>{texts.asCommand}</summary>
-        <pre className={shared.code}>{etcdctlCommand(bookingOf('alice'), [])}</pre>
+        <pre translate="no" className={shared.code}>
+          {etcdctlCommand(bookingOf('alice'), [])}
+        </pre>
       </details>
     </>
   );

@@ -23,7 +23,7 @@ export function SwitchRow({ name, isSelected, onSelect, onShowRun }: SwitchRowPr
       <label>
         <input type="checkbox" checked={isSelected} onChange={(event) => onSelect(name, event.currentTarget.checked)} />
         <span>
-          <b>{title}</b> <code>{name}</code>
+          <b>{title}</b> <code translate="no">{name}</code>
         </span>
       </label>
       <Button aria-label={texts.predictOf(title)} aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>

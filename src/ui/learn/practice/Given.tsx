@@ -40,7 +40,7 @@ export function Given({ exercise, isAnswered }: { readonly exercise: Exercise; r
 /** A log inside an option, which also has it as text. */
 export function InlineLog({ log }: { readonly log: Terms }) {
   return (
-    <span className={styles.inlineLog}>
+    <span className={styles.inlineLog} translate="no">
       {[...log.entries()].map(([position, term]) => (
         <Entry key={position} term={term}>
           {term}

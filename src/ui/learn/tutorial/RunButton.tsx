@@ -27,7 +27,7 @@ export function RunButton({ rowActions, onRestart }: { readonly rowActions: RowA
   const label = commands.length === 1 ? messages.runCommand : messages.runStep(count + 1, commands.length);
   return (
     <span className={styles.action}>
-      {isPhone && next !== undefined && <code>{next.line}</code>}
+      {isPhone && next !== undefined && <code translate="no">{next.line}</code>}
       <Button
         kind={next && 'primary'}
         data-action="runCommand"

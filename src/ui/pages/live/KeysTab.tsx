@@ -62,7 +62,7 @@ export function KeysTab({ live, onWatch }: KeysProps) {
               </th>
             </tr>
           </thead>
-          <tbody>
+          <tbody translate="no">
             {found.kvs.map((kv) => {
               const key = formatValue(kv.key);
               return (
@@ -133,7 +133,7 @@ function History({ live: { connection, target }, keyBytes, onWatch, onClose }: H
   return (
     <section aria-label={messages.history(key)} className={styles.history}>
       <header>
-        <h2>{key}</h2>
+        <h2 translate="no">{key}</h2>
         <Button onClick={() => onWatch(keyBytes)}>{messages.watch}</Button>
         <CloseButton
           label={messages.close}
@@ -146,7 +146,9 @@ function History({ live: { connection, target }, keyBytes, onWatch, onClose }: H
         {history?.versions.map((kv) => (
           <li key={kv.modRevision}>
             <span className={styles.revisionLabel}>{messages.at(kv.modRevision)}</span>
-            <span className={styles.value}>{formatValue(kv.value)}</span>
+            <span className={styles.value} translate="no">
+              {formatValue(kv.value)}
+            </span>
           </li>
         ))}
       </ol>

@@ -23,7 +23,7 @@ import { InputLine, isInterrupt } from '../../regions/console/InputLine.tsx';
 import { placeholderOf } from '../../regions/console/placeholder.ts';
 import { applyCompletion, type CompletionList, Completions } from '../../regions/console/prompt/Completions.tsx';
 import lines from '../../regions/console/Scrollback.module.css';
-import { hangingIndent, lineFormat, ScrollbackLine } from '../../regions/console/ScrollbackLine.tsx';
+import { hangingIndent, lineFormat, lineTranslation, ScrollbackLine } from '../../regions/console/ScrollbackLine.tsx';
 import styles from './LivePage.module.css';
 import { limitScrollback } from './limitScrollback.ts';
 import type { LiveCluster, LiveClusterProps } from './liveCluster.ts';
@@ -118,6 +118,7 @@ export function LiveConsole({ live }: LiveClusterProps) {
               key={line.number}
               className={lines.line}
               data-kind={line.kind}
+              translate={lineTranslation(line)}
               data-form={lineFormat(line)}
               data-diagnostic={line.kind === 'stderr' && isLogOrProgressLine(line.text) ? 'complete' : undefined}
               style={hangingIndent(line)}

@@ -97,7 +97,7 @@ export function WatchesTab({ live, watches }: WatchesProps) {
       {consoleWatches.map(({ number, text }) => (
         <section key={`typed ${number}`} className={styles.watch} aria-label={text}>
           <header>
-            <h2>{text}</h2>
+            <h2 translate="no">{text}</h2>
             <span>{messages.open}</span>
           </header>
           <p className={styles.secondary}>{messages.runsInConsole}</p>
@@ -106,7 +106,7 @@ export function WatchesTab({ live, watches }: WatchesProps) {
       {watches.all.map(({ number, text, watchState }) => (
         <section key={number} className={styles.watch} aria-label={text} data-state={watchState.state}>
           <header>
-            <h2>{text}</h2>
+            <h2 translate="no">{text}</h2>
             <span>{messages[watchState.state]}</span>
             <CloseButton label={messages.end(text)} onClick={() => watches.end(number)} />
           </header>
@@ -141,7 +141,7 @@ function WatchItem({ item }: { readonly item: WatchChange | WatchGap }) {
   return (
     <li>
       <span className={styles.revisionLabel}>{item.revision}</span>
-      <span className={styles.value}>
+      <span className={styles.value} translate="no">
         {item.key} {item.value === undefined ? <i>{messages.deleted}</i> : `= ${item.value}`}
       </span>
     </li>

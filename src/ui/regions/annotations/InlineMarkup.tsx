@@ -10,7 +10,13 @@ export function InlineMarkup({ children: text }: { readonly children: string }) 
     if (piece === '') return undefined;
     if (i % 2 === 0) return <GlossaryText key={key}>{piece}</GlossaryText>;
     const inner = piece.slice(1, -1);
-    return piece.startsWith('`') ? <code key={key}>{inner}</code> : <em key={key}>{inner}</em>;
+    return piece.startsWith('`') ? (
+      <code translate="no" key={key}>
+        {inner}
+      </code>
+    ) : (
+      <em key={key}>{inner}</em>
+    );
   });
 }
 

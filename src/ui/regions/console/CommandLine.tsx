@@ -74,7 +74,7 @@ export function CommandLine({
 
   return (
     <div className={styles.line} data-busy={busy || undefined}>
-      <span className={styles.sign} aria-hidden="true">
+      <span className={styles.sign} translate="no" aria-hidden="true">
         {tab.begun !== '' ? '>' : busy ? '·' : `${name} $`}
       </span>
       <InputLine
@@ -106,7 +106,7 @@ export function CommandLine({
           onClick={onSecondPane}
         >
           {messages.console.second}
-          <kbd>Ctrl+\</kbd>
+          <kbd translate="no">Ctrl+\</kbd>
         </button>
       )}
       <LineButtons

@@ -17,7 +17,7 @@ export function ContinuationLines({ id, pendingLines, prompt }: ContinuationLine
         .split('\n')
         .map((line, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: lines are only appended
-          <div key={at} className={styles.line}>
+          <div key={at} className={styles.line} translate="no">
             <span className={styles.prompt} aria-hidden="true">
               {at === 0 ? prompt : '> '}
             </span>

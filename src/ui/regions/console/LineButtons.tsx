@@ -50,7 +50,7 @@ export function LineButtons({ tab, store, open, atLive, replacement, onDone }: L
     return button(messages.connectTo(replacement.name), () => store.getState().setMember(tab.client, replacement.member));
   return open ? undefined : (
     <span className={styles.keyHint} aria-hidden="true">
-      <kbd>/</kbd> {messages.toType}
+      <kbd translate="no">/</kbd> {messages.toType}
     </span>
   );
 }

@@ -58,12 +58,16 @@ export function PendingRequest({ client, ownOnly = false }: PendingRequestProps)
       onPointerEnter={() => selection.getState().hover({ type: 'call', call: wait.call })}
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
-      {!ownOnly && <span className={styles.command}>{wait.text}</span>}
+      {!ownOnly && (
+        <span className={styles.command} translate="no">
+          {wait.text}
+        </span>
+      )}
       <span>{wait.isLost ? messages.overwritten : wait.isDoomed ? messages.cannotBeCommitted : messages.waiting}</span>
       {wait.needed > 0 && (
         <QuorumDots small have={wait.have} needed={wait.needed} term={wait.term} label={messages.dots(wait.have, wait.needed)} />
       )}
-      <span ref={clock} className={styles.clock} />
+      <span ref={clock} className={styles.clock} translate="no" />
       {wait.isLong && <InspectButton call={wait.call} command={wait.text} showsWhy />}
     </span>
   );

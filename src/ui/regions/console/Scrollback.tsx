@@ -22,7 +22,7 @@ import { type Highlight, useHighlight } from '../log/highlight.ts';
 import { ContinuationLines } from './ContinuationLines.tsx';
 import { InspectButton } from './InspectButton.tsx';
 import styles from './Scrollback.module.css';
-import { hangingIndent, lineFormat, ScrollbackLine } from './ScrollbackLine.tsx';
+import { hangingIndent, lineFormat, lineTranslation, ScrollbackLine } from './ScrollbackLine.tsx';
 
 /** Number of lines rendered at first, and added each time the user asks for earlier ones. */
 const PAGE = 400;
@@ -177,6 +177,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
           <div
             key={line.number}
             className={styles.line}
+            translate={lineTranslation(line)}
             data-kind={line.kind === 'said' ? 'hint' : line.kind}
             data-diagnostic={isDiagnostic ? (opened.has(line.number) ? 'whole' : 'collapsed') : undefined}
             // The client's warning is a line of JSON, and the error after it says the same.

@@ -59,6 +59,11 @@ export function hangingIndent(line: SessionLine): CSSProperties | undefined {
   return { '--hang': `${column}ch` } as CSSProperties; // React passes custom properties through, but its types omit them
 }
 
+/** A browser may translate the page's own hints, but not commands or output. */
+export function lineTranslation({ kind }: SessionLine): 'yes' | 'no' {
+  return kind === 'hint' || kind === 'said' ? 'yes' : 'no';
+}
+
 export function lineFormat(line: SessionLine): keyof typeof FORMATS | undefined {
   if (line.kind !== 'stdout' && line.kind !== 'stderr') return undefined;
   if (FORMATS.json.test(line.text)) return 'json';

@@ -38,7 +38,9 @@ export function FailureAlerts() {
       {memberErrors.map(({ member, message, stack }) => (
         <details key={`${member} ${message}`} className={styles.failure} data-failure="member" data-member={member}>
           <summary>{messages.chrome.memberFailed(names[member - 1] ?? `n${member}`, message)}</summary>
-          <pre className={styles.stack}>{stack}</pre>
+          <pre translate="no" className={styles.stack}>
+            {stack}
+          </pre>
         </details>
       ))}
     </div>
@@ -72,7 +74,9 @@ function RunFailure({ failure }: { readonly failure: string }) {
       </div>
       <details>
         <summary>{chrome.failureDetails}</summary>
-        <pre className={styles.stack}>{failure}</pre>
+        <pre translate="no" className={styles.stack}>
+          {failure}
+        </pre>
       </details>
     </div>
   );

@@ -47,7 +47,11 @@ function ExitLine({ recovery: { member, since } }: { readonly recovery: Recovery
   const text = exitErrorOf(answer?.lines ?? []);
   if (answer === undefined || text === undefined) return undefined;
   // The list of members in an error would fill the notice; the server log has it.
-  return <samp className={styles.line}>{nameMembers(text.replace(/\{ClusterID.*\}/, '{…}'), answer.names)}</samp>;
+  return (
+    <samp translate="no" className={styles.line}>
+      {nameMembers(text.replace(/\{ClusterID.*\}/, '{…}'), answer.names)}
+    </samp>
+  );
 }
 
 function Steps({ recovery: { member, name, problem, step } }: { readonly recovery: Recovery }) {

@@ -42,7 +42,9 @@ export function EntryTooltip({ name, cell, box }: { readonly name: string; reado
         <span>{messages.log.absent(name, cell.index)}</span>
       ) : (
         <>
-          <b className={styles.command}>{describeEntry(messages, cell)}</b>
+          <b className={styles.command} translate="no">
+            {describeEntry(messages, cell)}
+          </b>
           <span>
             <span className={styles.location}>{messages.log.position(cell.term, cell.index)}</span> ·{' '}
             {describeFill(messages, name, cell)}

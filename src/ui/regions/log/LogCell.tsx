@@ -151,9 +151,14 @@ function CellContent({ cell, chars, slidesIn = false }: CellProps & { readonly s
         <span className={styles.text}>{cellText(messages, cell, chars)}</span>
       </>
     );
-  if (!slidesIn) return <span className={styles.entry}>{content}</span>;
+  if (!slidesIn)
+    return (
+      <span className={styles.entry} translate="no">
+        {content}
+      </span>
+    );
   return (
-    <m.span className={styles.entry} animate={SLIDE_IN} transition={CHANGE_TRANSITION}>
+    <m.span className={styles.entry} translate="no" animate={SLIDE_IN} transition={CHANGE_TRANSITION}>
       {content}
     </m.span>
   );

@@ -60,7 +60,7 @@ export function Clock() {
   usePainter((shown) => writeText(digits.current, formatClock(shown.playhead())));
   return (
     <time className={styles.clock} title={messages.chrome.clock} data-clock>
-      <span className={styles.digits} ref={digits} suppressHydrationWarning>
+      <span className={styles.digits} translate="no" ref={digits} suppressHydrationWarning>
         {formatClock(run.playhead())}
       </span>
     </time>
@@ -85,7 +85,7 @@ export function SpeedMenu({ withClock = false }: { readonly withClock?: boolean 
           {withClock && <Clock />}
           <span className={styles.speed} data-pace={speed === 'auto' ? 'auto' : 'fixed'}>
             <b>{speed === 'auto' ? messages.chrome.auto : messages.chrome.fixed}</b>
-            <span className={styles.factor} ref={factor} data-factor>
+            <span className={styles.factor} translate="no" ref={factor} data-factor>
               {formatSpeed(run.state().factor)}
             </span>
             {!withClock && <Icon name="down" />}

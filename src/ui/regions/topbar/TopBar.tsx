@@ -115,7 +115,9 @@ function ToolButtons() {
           onClick={() => open('palette', { query: '' })}
         >
           <Icon name="search" />
-          <kbd className={styles.keys}>{SEARCH_KEYS}</kbd>
+          <kbd translate="no" className={styles.keys}>
+            {SEARCH_KEYS}
+          </kbd>
         </button>
       )}
       <button {...button} data-action="send" onClick={() => open('share')}>

@@ -26,6 +26,7 @@ export function AccessoryKeys({ inputRef, shell }: AccessoryKeysProps) {
           key={text}
           type="button"
           className={styles.key}
+          translate="no"
           onClick={press((typing, input) => typing.edit(insert(lineOf(input), text).text))}
         >
           {text}
@@ -34,6 +35,7 @@ export function AccessoryKeys({ inputRef, shell }: AccessoryKeysProps) {
       <button
         type="button"
         className={styles.key}
+        translate="no"
         aria-label={messages.complete}
         onClick={press((_, input) =>
           input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Tab', bubbles: true, cancelable: true })),
@@ -41,10 +43,22 @@ export function AccessoryKeys({ inputRef, shell }: AccessoryKeysProps) {
       >
         ⇥
       </button>
-      <button type="button" className={styles.key} aria-label={messages.stopLabel} onClick={press((typing) => typing.interrupt())}>
+      <button
+        type="button"
+        className={styles.key}
+        translate="no"
+        aria-label={messages.stopLabel}
+        onClick={press((typing) => typing.interrupt())}
+      >
         ^C
       </button>
-      <button type="button" className={styles.key} aria-label={messages.up} onClick={press((typing) => typing.historyUp())}>
+      <button
+        type="button"
+        className={styles.key}
+        translate="no"
+        aria-label={messages.up}
+        onClick={press((typing) => typing.historyUp())}
+      >
         ↑
       </button>
     </div>

@@ -35,7 +35,14 @@ export function Completions({ completion: { candidates, labels }, max, onPick }:
   return (
     <div className={styles.candidates} role="status" aria-label={messages.completions(candidates.length)}>
       {candidates.slice(0, max).map((candidate) => (
-        <button key={candidate} type="button" tabIndex={-1} className={styles.candidate} onClick={() => onPick(candidate)}>
+        <button
+          key={candidate}
+          type="button"
+          tabIndex={-1}
+          className={styles.candidate}
+          translate="no"
+          onClick={() => onPick(candidate)}
+        >
           {candidate}
           {labels?.has(candidate) === true && <span className={styles.alias}> {labels.get(candidate)}</span>}
         </button>

@@ -101,7 +101,7 @@ export function Panics({ panics }: Pick<InvariantReport, 'panics'>) {
         {panics.map(({ member, time, event, message, isBug }) => (
           <li key={event.id} className={styles.record}>
             <time>{formatClock(time)}</time> {(isBug ? texts.threw : texts.panicked)(name(member))}
-            <samp>{message}</samp>
+            <samp translate="no">{message}</samp>
             <button type="button" className={styles.link} onClick={() => follow({ type: 'event', ref: event }, time)}>
               {texts.why}
             </button>

@@ -68,11 +68,17 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
                 onPointerLeave={() => selection.getState().hover(undefined)}
               >
                 <th scope="row">
-                  <button type="button" className={styles.key} title={messages.follow(key)} onClick={() => onFollow(key)}>
+                  <button
+                    type="button"
+                    className={styles.key}
+                    translate="no"
+                    title={messages.follow(key)}
+                    onClick={() => onFollow(key)}
+                  >
                     <span>{key}</span>
                   </button>
                 </th>
-                <td className={styles.cellValue} title={isDeleted ? undefined : version.value}>
+                <td className={styles.cellValue} translate={isDeleted ? 'yes' : 'no'} title={isDeleted ? undefined : version.value}>
                   {isDeleted ? (
                     <span className={styles.cellDeleted}>{messages.deletedAt(version.modRevision)}</span>
                   ) : (

@@ -51,6 +51,7 @@ export function KeyVersionsRow({ ribbon, top, scale, origins, leases, isFollowed
       <button
         type="button"
         className={styles.label}
+        translate="no"
         style={{ width: scale.left - 2 }}
         tabIndex={-1}
         title={messages.follow(ribbon.key)}
@@ -130,7 +131,11 @@ function Bar({ bar, keyName, scale, origin, highlight, reserved }: BarProps) {
         width >= MIN_DELETED_WIDTH && <span className={styles.deleted}>{messages.deleted}</span>
       ) : (
         <>
-          {width >= MIN_VALUE_WIDTH && <b className={styles.value}>{valueHead(value, width - BAR_PADDING - reserved)}</b>}
+          {width >= MIN_VALUE_WIDTH && (
+            <b className={styles.value} translate="no">
+              {valueHead(value, width - BAR_PADDING - reserved)}
+            </b>
+          )}
           {width >= MIN_VERSION_WIDTH && (
             <span className={styles.version}>
               {width - reserved >= MIN_TERM_WIDTH ? messages.version(version, term) : messages.versionShort(version)}

@@ -43,12 +43,14 @@ function ExpiredLeaseItem({ lease: { id, term, index, at, keys, keyCount } }: { 
     <li className={shared.item} data-expired-lease={id}>
       <div className={shared.text}>
         <p className={shared.first}>
-          <b className={shared.name}>{id}</b>
+          <b className={shared.name} translate="no">
+            {id}
+          </b>
           <span className={shared.note}>{text.deleted(keyCount)}</span>
         </p>
         <p className={styles.keys}>
           {keys.map((key) => (
-            <del key={key} className={styles.deletedKey}>
+            <del key={key} className={styles.deletedKey} translate="no">
               {key}
             </del>
           ))}

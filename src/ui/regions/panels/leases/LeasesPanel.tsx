@@ -85,7 +85,9 @@ function Lease({ lease, clockOwner }: { readonly lease: PastLease; readonly cloc
       <LeaseRing lease={lease} />
       <div className={shared.text}>
         <p className={shared.first}>
-          <b className={shared.name}>{lease.id}</b>
+          <b className={shared.name} translate="no">
+            {lease.id}
+          </b>
           <span className={shared.note}>{messages.keys(lease.keyCount)}</span>
         </p>
         <p>
@@ -101,6 +103,7 @@ function Lease({ lease, clockOwner }: { readonly lease: PastLease; readonly cloc
                 key={key}
                 type="button"
                 className={styles.key}
+                translate="no"
                 aria-pressed={key === followed}
                 onClick={() => pageState.getState().followKey(key)}
               >

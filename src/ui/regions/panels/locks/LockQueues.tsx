@@ -32,7 +32,10 @@ function LockQueue({ lock: { name, kind, contenders, count } }: { readonly lock:
   return (
     <div className={styles.lock} data-lock={name}>
       <h3 className={shared.first}>
-        <span className={styles.kind}>{text.kinds[kind]}</span> <b className={shared.name}>{replaceControlChars(name)}</b>{' '}
+        <span className={styles.kind}>{text.kinds[kind]}</span>{' '}
+        <b className={shared.name} translate="no">
+          {replaceControlChars(name)}
+        </b>{' '}
         <span className={styles.order}>{text.order}</span>
       </h3>
       <ol>
@@ -41,7 +44,7 @@ function LockQueue({ lock: { name, kind, contenders, count } }: { readonly lock:
             <span className={styles.status}>{position === 0 ? text.holds(kind) : text.waits(position)}</span>
             <span className={styles.owner}>
               {client === 0 ? text.otherKey(replaceControlChars(key)) : text.client(client)}{' '}
-              {value !== '' && <code>{replaceControlChars(value)}</code>}
+              {value !== '' && <code translate="no">{replaceControlChars(value)}</code>}
             </span>
             {lease !== '' && <span className={shared.note}>{text.lease(`…${lease.slice(-4)}`)}</span>}
             <RevisionButton

@@ -159,6 +159,7 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
         <li
           key={line.number}
           className={styles.line}
+          translate="no"
           data-level={line.level}
           data-time={line.time}
           aria-current={line.number === highlighted || undefined}

@@ -61,7 +61,7 @@ export function PanelRail() {
               <span className={styles.name}>{messages.short[panel]}</span>
             </>
           )}
-          {isExpanded && <kbd>{PANEL_KEYS[panel]}</kbd>}
+          {isExpanded && <kbd translate="no">{PANEL_KEYS[panel]}</kbd>}
         </button>
       ))}
     </nav>

@@ -39,6 +39,7 @@ export function WatchEvents({ received: { call, events, count } }: { readonly re
               <button
                 type="button"
                 className={styles.event}
+                translate="no"
                 title={change}
                 aria-expanded={isExplained}
                 data-related={highlightOf(revision)}

@@ -139,7 +139,9 @@ function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWa
       <WatchIcon state={watch.state === 'synced' ? 'synced' : 'behind'} />
       <div className={shared.text}>
         <p className={shared.first}>
-          <b className={shared.name}>{t.range(watch)}</b>
+          <b className={shared.name} translate="no">
+            {t.range(watch)}
+          </b>
           <span className={shared.note}>{`${name} · ${t.tab(watch.client)}`}</span>
         </p>
         <p>
@@ -200,7 +202,9 @@ function DetachedWatchItem({ watch, state, mark, highlighted, title, why, events
       <WatchIcon state={mark} />
       <div className={shared.text}>
         <p className={shared.first}>
-          <b className={shared.name}>{t.range(watch)}</b>
+          <b className={shared.name} translate="no">
+            {t.range(watch)}
+          </b>
           <span className={shared.note}>{t.tab(watch.client)}</span>
         </p>
         <p>

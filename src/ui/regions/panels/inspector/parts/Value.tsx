@@ -115,7 +115,11 @@ function EntryLink({
         <span className={styles.entry} data-hue={termHue(term)} aria-hidden="true">
           {messages.log.position(term, index)}
         </span>
-        {showsCommand && <span className={styles.command}>{command}</span>}
+        {showsCommand && (
+          <span className={styles.command} translate="no">
+            {command}
+          </span>
+        )}
       </InspectLink>
     </li>
   );

@@ -65,7 +65,11 @@ export function Note({ children }: { readonly children: ReactNode }) {
 
 /** A number, key or identifier, in the monospace font. */
 export function Code({ children }: { readonly children: ReactNode }) {
-  return <code className={styles.code}>{children}</code>;
+  return (
+    <code translate="no" className={styles.code}>
+      {children}
+    </code>
+  );
 }
 
 /** A term's number on its colour. */

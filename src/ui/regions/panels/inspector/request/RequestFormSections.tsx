@@ -51,7 +51,7 @@ function GrpcBytes({ path, message }: { readonly path: string; readonly message:
   return (
     <>
       <div className={styles.block}>
-        <pre>{path}</pre>
+        <pre translate="no">{path}</pre>
         <Copy name="gRPC" text={() => hexEncode(message.framed)} />
       </div>
       <p>{messages.grpcSize(message.framed.length - 5)}</p>
@@ -105,7 +105,9 @@ function CodeBlock({ name, text }: { readonly name: string; readonly text: strin
   return (
     <>
       <div className={styles.block}>
-        <pre data-form={name}>{isLong ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text}</pre>
+        <pre translate="no" data-form={name}>
+          {isLong ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text}
+        </pre>
         <Copy name={name} text={() => text} />
       </div>
       {isLong && <Note>{messages.shortened}</Note>}
