@@ -37,7 +37,7 @@ export function GoCodeDialog() {
       </p>
       {program !== undefined && (
         <GoProgramField text={program}>
-          {messages.start} <code>{GO_SETUP.join(' && ')}</code>
+          {messages.start} <code translate="no">{GO_SETUP.join(' && ')}</code>
         </GoProgramField>
       )}
     </Dialog>

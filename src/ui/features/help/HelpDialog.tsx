@@ -77,7 +77,9 @@ function Reference() {
           <div key={text} className={styles.key}>
             <dt>
               {keys.split(' ').map((key) => (
-                <kbd key={key}>{key}</kbd>
+                <kbd translate="no" key={key}>
+                  {key}
+                </kbd>
               ))}
             </dt>
             <dd>{help.shortcuts[text]}</dd>

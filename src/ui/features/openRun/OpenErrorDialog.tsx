@@ -32,7 +32,7 @@ export function OpenErrorDialog({ name, error }: OverlayProps['openError']) {
         <UpdatePrompt errors={[error]} />
         {where !== '' && (
           <p className={styles.errorDetails}>
-            <code>{where}</code>
+            <code translate="no">{where}</code>
           </p>
         )}
         <p className={styles.note}>{text.unchanged}</p>

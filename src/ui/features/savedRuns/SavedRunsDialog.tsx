@@ -137,7 +137,7 @@ function ErrorMessage({ failure }: { readonly failure: SavedRunsError }) {
   return (
     <>
       <p className={styles.error} role="alert">
-        {text.refused} {why} {where !== '' && <code>{where}</code>}
+        {text.refused} {why} {where !== '' && <code translate="no">{where}</code>}
       </p>
       <UpdatePrompt errors={[failure.readError]} />
     </>

@@ -127,7 +127,7 @@ function SaveFileButton({ sharedRun }: { readonly sharedRun: SavedRun }) {
       <Button onClick={() => void save().catch(() => actions.reportChunkError())}>{messages.save}</Button>
       {errorText !== undefined && (
         <p role="alert">
-          {messages.unsaved} {errorText.why} <code>{errorText.where}</code>
+          {messages.unsaved} {errorText.why} <code translate="no">{errorText.where}</code>
         </p>
       )}
     </>

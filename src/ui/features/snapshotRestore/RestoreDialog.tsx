@@ -156,7 +156,7 @@ function RestoreForm({
       </p>
       <p className={styles.heading}>{labels.command(first)}</p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable element must be reachable by keyboard */}
-      <pre className={styles.command} tabIndex={0}>
+      <pre translate="no" className={styles.command} tabIndex={0}>
         {`etcdutl snapshot restore backup.db --name=${first} \\\n  --initial-advertise-peer-urls=http://${first}:2380 \\\n  --initial-cluster=${urls} \\\n  --initial-cluster-token=${store.token}${flags}`}
       </pre>
       <footer className={notice.foot}>
@@ -211,7 +211,7 @@ function InvalidFile({ fileError }: InvalidFileProps) {
     <div data-refusal={fileError.code}>
       <p className={notice.intro}>{why}</p>
       {where !== '' && (
-        <pre className={styles.command} data-wraps>
+        <pre translate="no" className={styles.command} data-wraps>
           {where}
         </pre>
       )}

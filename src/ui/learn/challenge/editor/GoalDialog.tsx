@@ -209,14 +209,14 @@ function ConditionHelp() {
         {Object.entries(texts.examples).map(([condition, meaning]) => (
           <div key={condition}>
             <dt>
-              <code>{condition}</code>
+              <code translate="no">{condition}</code>
             </dt>
             <dd>{meaning}</dd>
           </div>
         ))}
       </dl>
       <p>
-        {texts.functions} <code>{Object.keys(CLUSTER_FUNCTIONS).join(' ')}</code>
+        {texts.functions} <code translate="no">{Object.keys(CLUSTER_FUNCTIONS).join(' ')}</code>
       </p>
     </details>
   );

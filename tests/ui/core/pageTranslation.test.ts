@@ -1,0 +1,20 @@
+// @vitest-environment happy-dom
+import { globSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { writeText } from '../../../src/ui/core/rendering/domWrites.ts';
+
+test('a painter keeps a translation until its text changes', () => {
+  const element = document.createElement('b');
+  writeText(element, 'expired');
+  element.innerHTML = '<font>abgelaufen</font>';
+  writeText(element, 'expired');
+  expect(element.textContent).toBe('abgelaufen');
+  writeText(element, 'renewed');
+  expect(element.textContent).toBe('renewed');
+});
+
+test('every element for code, input or output says whether it is translated', () => {
+  const files = globSync('src/ui/**/*.tsx');
+  expect(files).not.toEqual([]);
+  expect(files.filter((file) => /<(code|pre|samp|kbd)\b(?![^>]*translate=)/.test(readFileSync(file, 'utf8')))).toEqual([]);
+});
