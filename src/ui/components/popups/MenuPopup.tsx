@@ -132,8 +132,8 @@ function ItemContent({ item: { chosen, icon, text, note, keys } }: { readonly it
         {text}
         {note !== undefined && <small className={styles.note}>{note}</small>}
       </span>
-      {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: it is not focusable, and would become part of the item's name */}
       {keys !== undefined && (
+        // biome-ignore lint/a11y/noAriaHiddenOnFocusable: it is not focusable, and would become part of the item's name
         <kbd translate="no" aria-hidden="true">
           {keys}
         </kbd>
