@@ -197,6 +197,7 @@ test('nothing covers a member, a link or the input line, in any window', BUNDLED
   for (const size of WINDOWS) {
     await resize(page, size);
     await expect.poll(() => coveredControls(page), `${size.width}×${size.height}`).toEqual([]);
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth), 'no sideways scrolling').toBe(size.width);
   }
   await page.locator('button[data-cluster-action="heal"]').click();
   await advanceBy(page, 1_000);
