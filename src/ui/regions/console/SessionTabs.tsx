@@ -53,7 +53,9 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
               onKeyDown={onKeyDown}
             >
               {summary !== undefined && <RoleGlyph summary={summary} />}
-              <span className={styles.tabName}>{name}</span>
+              <span className={styles.tabName}>
+                <span>{name}</span>
+              </span>
               {summary?.side !== undefined && (
                 <span className={styles.side}>{phone ? summary.side : messages.side(summary.side)}</span>
               )}
