@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { inPage, openPage, ready } from './helpers.ts';
-import { chooseMenuItem } from './navigation.ts';
+import { chooseMenuItem, helpButton } from './navigation.ts';
 
 test('a changed setting is compared with the current run, and starts a new cluster', async ({ page }) => {
   await openPage(page);
@@ -15,13 +15,47 @@ test('a changed setting is compared with the current run, and starts a new clust
   await expect(fsync).toHaveAccessibleDescription(/Enter 0 to 10000/);
 
   await fsync.fill('５０');
+  await test.step('a selection that ends on the backdrop leaves the dialog open', async () => {
+    await fsync.hover();
+    await page.mouse.down();
+    await page.mouse.move(2, 2);
+    await page.mouse.up();
+    await expect(fsync).toBeVisible();
+  });
   await dialog.getByRole('button', { name: 'Compare with current' }).click();
   const comparison = page.getByRole('dialog', { name: 'Side by side' });
   await expect(comparison).toContainText(/first differ after “put name etcd”.*other settings, the request takes 93\sms/);
   await expect(comparison.locator('header > time')).toHaveText('00:03.000');
-  await comparison.getByRole('button', { name: 'Close' }).click();
+  await comparison.getByRole('button', { name: 'Close' }).press('Enter');
+  await expect(dialog.getByRole('button', { name: 'Compare with current' })).toBeFocused();
 
   await dialog.getByRole('button', { name: 'Start new cluster' }).click();
   await ready(page);
   expect(await inPage(page, (run) => run.scenario.diskSync)).toBe(50_000);
+
+  await test.step('Close and the backdrop return the focus to the opener', async () => {
+    for (const dismiss of [() => page.keyboard.press('Enter'), () => page.mouse.click(2, 2)]) {
+      await helpButton(page).press('Enter');
+      await expect(page.getByRole('dialog').getByRole('button', { name: 'Close' })).toBeFocused();
+      await dismiss();
+      await expect(helpButton(page)).toBeFocused();
+    }
+  });
+
+  await test.step('a control that is disabled, hidden or removed leaves the focus to its container', async () => {
+    const container = page.locator('[data-recovered-focus]');
+    for (const change of ['disable', 'hide', 'remove']) {
+      await helpButton(page).focus();
+      await expect(container).toHaveCount(0);
+      await helpButton(page).evaluate((help, how) => {
+        const button = document.createElement('button');
+        help.after(button);
+        button.focus();
+        if (how === 'disable') button.disabled = true;
+        else if (how === 'hide') button.style.display = 'none';
+        else button.remove();
+      }, change);
+      await expect(container.filter({ has: helpButton(page) }), change).toBeFocused();
+    }
+  });
 });

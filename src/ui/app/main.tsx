@@ -7,6 +7,7 @@ import '../core/fonts/preloadFonts.ts';
 import { createRoot } from 'react-dom/client';
 import { DEFAULT_RUN, keepMembersInline, openRestoredRun, openRun, PRESET_FIELDS, type Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
+import { installFocusRecovery } from '../core/focusRecovery.ts';
 import { loadFontFaces } from '../core/fonts/loadFontFaces.ts';
 import { PRELOADED_FONTS } from '../core/fonts/preloadFonts.ts';
 import { installFonts, WEB_FONTS } from '../core/fonts/webFonts.ts';
@@ -51,6 +52,7 @@ const seed = givenSeed ?? DEFAULT_RUN.seed;
 const element = document.getElementById('root');
 // If `public/begin.js` has written a message there, the browser cannot run the app.
 const canStart = element !== null && element.childElementCount === 0;
+if (canStart) installFocusRecovery(element);
 if (canStart && notes !== undefined)
   import('../learn/classroom/mountPresenterNotes.tsx').then(
     ({ mountPresenterNotes }) => mountPresenterNotes(element, notes),

@@ -1,4 +1,5 @@
 /** Tracks whether the focused element was reached by keyboard. If it was clicked, the playback keys are not meant for it. */
+import { isFocusFree } from './focusRecovery.ts';
 
 /** Keys that move the focus. */
 const NAVIGATION_KEYS = /^(Tab|Arrow.*|Home|End)$/;
@@ -30,6 +31,7 @@ function onPointer(event: Event): void {
 }
 
 function onFocus({ target, relatedTarget }: FocusEvent): void {
+  if (isFocusFree()) return;
   const involves = (selector: string) => [target, relatedTarget].some((each) => each instanceof Element && each.closest(selector));
   // Keep the previous value if a key opened or closed something, or if a dialog took or restored the focus.
   if (cause === 'key' || (cause !== 'pointer' && involves('dialog'))) return;

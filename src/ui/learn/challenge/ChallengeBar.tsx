@@ -7,6 +7,7 @@ import { ACTION_KINDS } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
+import { isFocusFree } from '../../core/focusRecovery.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { PHONE, useFrameValue, useLanguage, useMedia, useRunState } from '../../core/hooks.ts';
 import { reveal, useIsUnrevealed } from '../../core/operatorView.ts';
@@ -29,7 +30,7 @@ export function ChallengeBar() {
   // Replacing the run remounts the page, which drops the keyboard focus.
   useEffect(() => {
     const page = container.current?.ownerDocument;
-    if (page !== undefined && page.activeElement === page.body) takeFocus(container.current);
+    if (page !== undefined && isFocusFree(page)) takeFocus(container.current);
   }, []);
   const isUnrevealed = useIsUnrevealed();
   useHideExplanation(container, isUnrevealed && challenge !== undefined ? 'challenge' : undefined);

@@ -4,6 +4,7 @@ import { lessonMessages } from '../../../i18n/index.ts';
 import { lessonNumber } from '../../../lessons/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import { isFocusFree } from '../../core/focusRecovery.ts';
 import { useLanguage } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
@@ -81,7 +82,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
 function useFocus(container: React.RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const page = container.current?.ownerDocument;
-    if (page !== undefined && page.activeElement === page.body)
+    if (page !== undefined && isFocusFree(page))
       container.current
         ?.querySelector<HTMLElement>('[data-action="nextInLesson"], [data-action="comeBack"]')
         ?.focus({ preventScroll: true });

@@ -5,6 +5,7 @@ import { describeExercise, describeMistakes, describeOptions, practiceMessages, 
 import { type Choice, type Exercise, isRightAnswer, mistakesOf } from '../../../practice/index.ts';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import { isFocusFree } from '../../core/focusRecovery.ts';
 import styles from './ExerciseCard.module.css';
 import { Explanation } from './Explanation.tsx';
 import { Given, InlineLog } from './Given.tsx';
@@ -35,8 +36,8 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
   const isAnswered = choice !== undefined;
   const [wasAnswered] = useState(isAnswered);
   useEffect(() => {
-    // The focus is on the body if its button is gone, and on Close in a new dialog. Any other control keeps it.
-    if (!document.activeElement?.matches('body, dialog header button')) return;
+    // The focus is free if its button is gone, and on Close in a new dialog. Any other control keeps it.
+    if (!isFocusFree() && !document.activeElement?.matches('dialog header button')) return;
     heading.current?.closest('dialog')?.scrollTo(0, 0);
     heading.current?.focus();
   }, []);

@@ -22,6 +22,7 @@ import {
 } from '../../../view/index.ts';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { isFocusFree } from '../../core/focusRecovery.ts';
 import { PHONE, useFrame, useMedia, useRun, useSelection, useWorkbench } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
@@ -105,7 +106,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   useEffect(() => {
     // Focuses the cell that the keyboard moved to, whose column may only just have been rendered, or the one that
     // takes over from a focused cell that has scrolled out.
-    const hasLostFocus = hasFocus.current && document.activeElement === document.body;
+    const hasLostFocus = hasFocus.current && isFocusFree();
     if (!(wantsFocus.current || hasLostFocus) || tabbable === undefined) return;
     wantsFocus.current = false;
     const target = body.current?.querySelector(`td[data-member="${tabbable.member}"][data-index="${tabbable.index}"]`);

@@ -1,6 +1,7 @@
 /** Pointer and keyboard gestures for walls: drag across the stage to draw one; drag its label or use the arrow keys to move it. */
 import { type PointerEvent, useEffect, useRef, useState } from 'react';
 import { useApp } from '../../../core/appContext.tsx';
+import { isFocusFree } from '../../../core/focusRecovery.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { extendToBox, type Point, type Segment } from '../geometry/primitives.ts';
 import { crossedLinks, wallLine } from '../geometry/wallPosition.ts';
@@ -56,7 +57,7 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
     if (moved === undefined) return;
     idsBeforeMove.current = undefined;
     // Does not steal the focus if the user has moved it since.
-    if (document.activeElement !== document.body && document.activeElement?.closest('[data-wall]') == null) return;
+    if (!isFocusFree() && document.activeElement?.closest('[data-wall]') == null) return;
     document.querySelector<SVGGElement>(`[data-wall="${moved.id}"] [role="button"]`)?.focus();
   }, [walls]);
   const at = (event: PointerEvent): Point => {
