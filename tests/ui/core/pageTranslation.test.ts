@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { globSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { writeText } from '../../../src/ui/core/rendering/domWrites.ts';
 
@@ -14,7 +14,9 @@ test('a painter keeps a translation until its text changes', () => {
 });
 
 test('every element for code, input or output says whether it is translated', () => {
-  const files = globSync('src/ui/**/*.tsx');
+  const files = readdirSync('src/ui', { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.tsx'))
+    .map((file) => `src/ui/${file}`);
   expect(files).not.toEqual([]);
   expect(files.filter((file) => /<(code|pre|samp|kbd)\b(?![^>]*translate=)/.test(readFileSync(file, 'utf8')))).toEqual([]);
 });
