@@ -10,21 +10,10 @@ import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
-import { advanceBy, drop, inPage, openUnseeded, pause, runLine, SECOND } from '../e2e/helpers.ts';
+import { advanceBy, inPage, openUnseeded, pause, ready, runLine, SECOND } from '../e2e/helpers.ts';
 import * as ui from '../e2e/navigation.ts';
 
-const RELEASE = 'ba615d7e';
-const KINDS = [
-  'Granting a vote',
-  'Accepting entries',
-  'Committing',
-  'Term and role',
-  'Can these logs occur?',
-  'Who can win?',
-  'Safe entries',
-];
-/** Links are recorded with this address in place of the local server's. */
-const PUBLISHED = 'https://example.org/etcdscope/';
+const RELEASE = '2a0f1a36';
 
 const checkout = process.argv[2] ?? '';
 const files = fileURLToPath(new URL(`recorded/${RELEASE}/`, import.meta.url));
@@ -77,77 +66,52 @@ async function recordBranches(page: Page): Promise<void> {
 
   await ui.openFromCatalog(page, 'L02');
   await page.getByRole('region', { name: /^Lesson 2/ }).waitFor();
+  await page.locator('[data-answer="A"]').click();
   await saveStorage(page, 'storage-in-lesson.json');
 }
 
-async function recordAssignment(page: Page): Promise<void> {
+async function recordHomework(page: Page): Promise<void> {
   await ui.chooseMenuItem(page, 'teach', 'assignments');
-  await fill(page, 'Title', 'Week 5 作业');
-  await page.getByText('Questions about logs').click();
-  await click(page, 'Open the log editor');
-  await fill(page, 'Logs as text', 'a: 1 1 2 2\nb: 1 1 2\nc: 1 1');
-  await click(page, 'Add to assignment');
-  await click(page, 'Open the draft');
-  await page.getByText('Practice exercises').click();
-  for (const name of KINDS) await page.getByRole('checkbox', { name, exact: true }).check();
-  await fill(page, 'Number of exercises', String(KINDS.length));
+  await fill(page, 'Title', 'Week 6 <作业>');
+  await page.getByText('Your own questions').click();
+  await click(page, 'Add a question');
+  await page.getByRole('textbox', { name: 'Question 1' }).fill('Is 2 of 4 a quorum?');
+  await fill(page, 'Answer A', 'Yes');
+  await fill(page, 'Answer B', 'No');
+  await page.getByRole('group', { name: 'Question 1' }).getByRole('checkbox').nth(1).check();
   await click(page, 'Create link');
-  writeFileSync(`${files}assignment.txt`, `${PUBLISHED}${await saveFile(page, 'assignment.json')}\n`);
-  await page.keyboard.press('Escape');
+  const [download] = await Promise.all([page.waitForEvent('download'), click(page, 'Save with etcdscope (.html)')]);
+  const html = readFileSync(await download.path(), 'utf8');
+  writeFileSync(`${files}homework.html`, html.replace(/(?<=id="payload">)[^<]+/, ''));
 
-  async function handIn(file: string): Promise<string> {
-    await click(page, 'Hand in…');
-    const hash = await saveFile(page, `submissions/${file}`);
-    await page.getByRole('dialog').getByRole('button', { name: 'Back to the tasks' }).click();
-    return `${PUBLISHED}${hash}\n`;
-  }
-  const backToTasks = () => page.getByRole('dialog').getByRole('button', { name: 'Tasks', exact: true }).click();
-
-  await drop(page, 'assignment.json', readFileSync(`${files}assignment.json`));
-  await click(page, /^Start · Practice/);
+  await page.route('**/homework.html', (route) => route.fulfill({ contentType: 'text/html', body: html }));
+  await page.goto('./homework.html');
+  await click(page, 'B No');
+  await click(page, 'Submit answer');
+  await page.getByRole('dialog').getByRole('button', { name: 'Hand in…' }).click();
   await fill(page, 'Your name', '张三');
-  await page.keyboard.press('Enter');
-  await answerExercise(page, 'A');
-  await backToTasks();
-  const partial = await handIn('partial.json');
+  await saveFile(page, 'submission.json');
+}
 
-  await click(page, /^Continue · Practice/);
-  for (let number = 2; number <= KINDS.length; number++) {
-    await page.getByText(`Exercise ${number} of`).waitFor();
-    await answerExercise(page, number % 2 === 0 ? 'B' : 'A');
-    if (number < KINDS.length) await click(page, 'Next exercise');
+async function recordPaperAndSwitch(page: Page): Promise<void> {
+  async function playAndSave(name: string): Promise<string> {
+    await advanceBy(page, 3 * SECOND);
+    await runLine(page, 'put mine 123');
+    await inPage(page, (run) => run.act({ type: 'shutdown', member: 2 }));
+    await advanceBy(page, 3 * SECOND);
+    return saveRun(page, name);
   }
-  await backToTasks();
-  await page.getByRole('radio', { name: /^A\. Yes/ }).check();
-  for (const name of ['A. a', 'B. b']) await page.getByRole('checkbox', { name }).check();
-  await page.getByRole('radio', { name: /\. 2$/ }).check();
-  for (let question = 0; question < 3; question++) await page.getByRole('button', { name: 'Submit answer' }).first().click();
-  writeFileSync(`${files}submissions.txt`, partial + (await handIn('complete.json')));
-  await saveStorage(page, 'storage-in-assignment.json');
-}
-
-async function answerExercise(page: Page, letter: string): Promise<void> {
-  const option = page.locator(`[data-exercise] [data-answer="${letter}"]`);
-  const isMultiple = (await option.getAttribute('aria-pressed')) !== null;
-  await option.click();
-  if (isMultiple) await page.locator('[data-exercise]').getByRole('button', { name: 'Submit answer' }).click();
-  await page.locator('[data-result]').waitFor();
-}
-
-async function recordLogEditorAndPractice(page: Page): Promise<void> {
-  await openUnseeded(page, './?logs=1,1,2/1,1/1,3');
-  await page.getByRole('textbox', { name: 'Logs as text' }).waitFor();
-  await openUnseeded(page, `./?logs=${encodeURIComponent('甲: 1(x=3) 2/乙: 1(x=3)/丙: -/term=4')}`);
-  await page.getByRole('textbox', { name: 'Logs as text' }).waitFor();
-  await openUnseeded(page, './?practice=7');
-  await answerExercise(page, 'A');
-  await saveStorage(page, 'storage-in-practice.json');
+  await openUnseeded(page, './?preset=paper&seed=11');
+  const paper = await playAndSave('paper');
+  await page.evaluate(`etcdscope.open({ scenario: { members: 3, seed: 5, unsafe: ['keep-match-index'] } }).pause()`);
+  await ready(page);
+  writeJson('links.json', { paper, unsafe: await playAndSave('unsafe') });
 }
 
 const server = await serve({ root: join(checkout, 'dist') });
 const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
 try {
-  for (const record of [recordAssignment, recordLogEditorAndPractice, recordBranches]) {
+  for (const record of [recordHomework, recordPaperAndSwitch, recordBranches]) {
     const page = await browser.newPage({ baseURL: server.url, serviceWorkers: 'block', viewport: { width: 1440, height: 900 } });
     await openUnseeded(page);
     await record(page);

@@ -3,15 +3,17 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { decodeRunLink, readRunFile, writeRunFile } from '../../src/runs/index.ts';
 
-const fileOf = (name: string) => readFileSync(new URL(`recorded/4eb0599c/${name}`, import.meta.url), 'latin1');
-const links: Readonly<Record<string, string>> = JSON.parse(fileOf('links.json'));
+const fileOf = (name: string) => readFileSync(new URL(`recorded/${name}`, import.meta.url), 'latin1');
+const links = ['4eb0599c', '2a0f1a36'].flatMap((release) =>
+  Object.entries<string>(JSON.parse(fileOf(`${release}/links.json`))).map(([name, hash]) => [`${release}/${name}`, hash] as const),
+);
 
 function writtenAgain(read: ReturnType<typeof readRunFile>): unknown {
   if (!read.ok) expect.fail(JSON.stringify(read.error));
   return JSON.parse(writeRunFile(read.value.run));
 }
 
-test.each(Object.entries(links))('4eb0599c: the file and the link of %s lose no field', (name, hash) => {
+test.each(links)('the file and the link of %s lose no field', (name, hash) => {
   const file = fileOf(`${name}.etcdscope.json`);
   const { $schema, ...inFile } = JSON.parse(file);
   expect(writtenAgain(readRunFile(file))).toMatchObject(inFile);
