@@ -113,6 +113,8 @@ export type DocumentError =
   | { readonly code: 'mailPart' }
   /** Blackboard's receipt for a submission beside it. */
   | { readonly code: 'receipt' }
+  /** A text without a document, which a student handed in together with a submission. */
+  | { readonly code: 'comment' }
   /** JSON in a text, with characters that could not be decoded. */
   | { readonly code: 'garbled' }
   | { readonly code: 'hidden' | 'emptyFolder' }

@@ -45,6 +45,8 @@ export interface Graded extends Accepted {
   readonly passed: Score;
   /** Questions and exercises. */
   readonly right: Score;
+  /** One point for each challenge, question and exercise. */
+  readonly total: Score;
 }
 
 /**
@@ -85,7 +87,7 @@ export function gradedOf(assignment: Assignment, accepted: Accepted, verdicts: V
   const items = assignment.items.map((item, i) => resultOf(item, accepted.submission.items[i]?.answers ?? [], verdicts[i]));
   const passed = sum(items.flatMap((item) => (item.type === 'challenge' ? { count: Number(item.isPassed), of: 1 } : [])));
   const right = sum(items.flatMap((item) => (item.type === 'questions' ? item.right : [])));
-  return { ...accepted, items, passed, right };
+  return { ...accepted, items, passed, right, total: sum([passed, right]) };
 }
 
 function resultOf(item: Item, chosenAnswers: readonly (Choice | undefined)[], verdict: Verdicts[number]): ItemResult {

@@ -34,6 +34,7 @@ export function formatDocumentError(messages: Messages, cause: RejectionCause): 
     case 'opaque':
     case 'mailPart':
     case 'receipt':
+    case 'comment':
     case 'garbled':
     case 'hidden':
     case 'emptyFolder':
@@ -108,6 +109,11 @@ export function formatMarkedItem(messages: Messages, item: Item, index: number, 
   return item.type === 'challenge' ? label : label.replace('.', '*.');
 }
 
+/** Distinguishes a lesson from its challenge, which has the same title. */
+export function formatItemType(messages: Messages, { type }: Item): string | undefined {
+  return type === 'lesson' || type === 'challenge' ? gradingMessages(messages).itemTypes[type] : undefined;
+}
+
 export function formatScore({ count, of }: Score): string {
   return of === 0 ? '–' : `${count}/${of}`;
 }
@@ -135,13 +141,12 @@ export function csvRows(
   const texts = gradingMessages(messages);
   const { columns } = texts;
   const { items } = assignment;
+  const challengeCount = items.filter(({ type }) => type === 'challenge').length;
+  const answerCount = items.reduce((sum, item) => sum + answerCountOf(item), 0);
   const header = [
     texts.name,
-    columns.outOf(columns.passed, items.filter(({ type }) => type === 'challenge').length),
-    columns.outOf(
-      columns.right,
-      items.reduce((sum, item) => sum + answerCountOf(item), 0),
-    ),
+    columns.outOf(columns.passed, challengeCount),
+    columns.outOf(columns.right, answerCount),
     ...items.flatMap((item, i) =>
       item.type === 'challenge'
         ? [columns.points(formatItem(messages, item, i, language)), columns.verdict(i + 1), columns.seconds(i + 1)]
@@ -153,6 +158,7 @@ export function csvRows(
     ),
     texts.file,
     texts.note,
+    columns.outOf(texts.total, challengeCount + answerCount),
   ];
   function cellsOf(result: ItemResult): CsvCell[] {
     if (result.type === 'challenge') return [Number(result.isPassed), formatItemResult(messages, result), result.seconds ?? ''];
@@ -169,6 +175,7 @@ export function csvRows(
     ...each.items.flatMap(cellsOf),
     each.source,
     formatFlags(messages, each).join('; '),
+    each.total.count,
   ]);
   return [header, ...rows];
 }

@@ -210,6 +210,16 @@ describe('pasted JSON', () => {
   });
 });
 
+it.each(['_/', '/', '_'])("skips Moodle's online text only beside that student's submission (%s)", async (separator) => {
+  const text = (id: number) => `Bo Li_${id}_assignsubmission_onlinetext${separator}onlinetext.html`;
+  const file = `Bo Li_1_assignsubmission_file${separator}a.json`;
+  const beside = (html: string) => outcome(zip({ [file]: BO_FILE, [text(1)]: html, [text(2)]: '<p>see file</p>' }));
+  const others = [`f/${file}: Bo`, `f/${text(2)}: foreign`];
+  expect(await beside('<p>see file</p>')).toEqual([...others, `f/${text(1)}: skipped, comment`]);
+  expect(await beside(`<p>${BO}</p>`)).toEqual([...others, `f/${text(1)}: skipped, duplicate`]);
+  expect(await beside(`<p>${BO.slice(0, -9)}</p>`)).toContain(`f/${text(1)}: damaged`);
+});
+
 it("skips Blackboard's receipts, unless the attempt has no submission", async () => {
   const [ann, bo, cy] = ['ann', 'bo', 'cy'].map((user) => `Homework 1_${user}_attempt_2026-01-05-10-00-00`);
   const receipt = 'Name: A student\nAssignment: Homework 1\n\nSubmission Field:\n';

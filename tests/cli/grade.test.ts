@@ -26,14 +26,14 @@ it('grades a folder, aligns the table, writes the CSV and names the rest', async
   const csv = join(folder, 'results.csv');
   await grade(ASSIGNMENT, folder, '--csv', csv);
   const { lines, problems, exitCode } = await grade(ASSIGNMENT, folder, '--csv', csv);
-  expect(lines.slice(5, 8).map((line) => line.slice(0, line.lastIndexOf('  ')).trimEnd())).toEqual([
-    'Name     Challenges  Questions*  1*   2              3*',
-    '=Bo\ufffd[2J  0/1         0/3         0/2  not attempted  0/1',
-    '张三     1/1         2/3         1/2  passed         1/1',
+  expect(lines.slice(5, 8).map((line) => line.replace(/ {2,}(File or link|\/\S+) +/, ' | '))).toEqual([
+    'Name     Challenges  Questions*  1*   2              3* | Total',
+    '=Bo\ufffd[2J  0/1         0/3         0/2  not attempted  0/1 | 0/4',
+    '张三     1/1         2/3         1/2  passed         1/1 | 3/4',
   ]);
   expect(problems).toEqual([`${join(folder, 'c.json')}: This is a saved run, not a submission or an assignment.`]);
   expect(exitCode).toBe(1);
-  expect(readFileSync(csv, 'utf8')).toContain(`\r\n"张三",1,2,1,"A ?",1,"passed",4.023,1,"B","${join(folder, 'a.txt')}",""\r\n`);
+  expect(readFileSync(csv, 'utf8')).toContain(`\r\n"张三",1,2,1,"A ?",1,"passed",4.023,1,"B","${join(folder, 'a.txt')}","",3\r\n`);
 });
 
 it('takes links as operands, and prints JSON', async () => {
@@ -48,7 +48,7 @@ it('flags identical work in the table, the CSV and JSON, and names what it skips
   const csv = join(folder, 'results.csv');
   const operands = [ASSIGNMENT, ASSIGNMENT, pathOf('assignment-1.txt'), linkOf('Ann'), linkOf('Bo')];
   const { lines, problems, exitCode } = await grade(...operands, '--csv', csv);
-  expect(lines[6]).toMatch(/^Ann .* link 1 \(identical to the work of Bo\)$/);
+  expect(lines[6]).toMatch(/^Ann .* link 1 \(identical to the work of Bo\) +3\/4$/);
   expect(readFileSync(csv, 'utf8')).toContain('"link 2","identical to the work of Ann"');
   expect(problems).toEqual([`skipped ${pathOf('assignment-1.txt')}: This has the assignment itself, and no submission.`]);
   expect(exitCode).toBe(0);

@@ -23,19 +23,22 @@ export function withRepeatsSkipped(
   });
 }
 
-/** Blackboard names a receipt `TITLE_USER_attempt_DATE.txt`, and the files of that attempt `TITLE_USER_attempt_DATE_NAME`. */
+/** Moodle begins the names of a student's files, or of their folders, with `NAME_ID_assignsubmission_`. */
+const MOODLE_ATTEMPT = /^.*?_\d+_assignsubmission(?=_)/;
+/** Blackboard names a receipt `TITLE_USER_attempt_DATE.txt`, and its files `TITLE_USER_attempt_DATE_NAME`. "attempt" may be translated. */
+const BLACKBOARD_ATTEMPT = /^.*?[^_]_\p{L}+_\d{4}(?:-\d\d){5}(?=_|\.txt$)/u;
+
 function attemptOf({ source }: Received): string | undefined {
-  // The word "attempt" is not required, so that it may be translated.
-  return /^.*?[^_]_\p{L}+_\d{4}(?:-\d\d){5}(?=_|\.txt$)/u.exec(source.replace(/ #\d+$/, ''))?.[0];
+  return (MOODLE_ATTEMPT.exec(source) ?? BLACKBOARD_ATTEMPT.exec(source.replace(/ #\d+$/, '')))?.[0];
 }
 
-/** A receipt also has what the student typed, which may be a link. An attempt without any submission remains a failure. */
+/** A receipt or an online text has what the student typed, which may be a link. An attempt without any submission remains a failure. */
 export function withReceiptsSkipped(received: readonly Received[]): readonly Received[] {
   const submitted = new Set(received.filter(({ read }) => read.ok && read.value.type === 'submission').map(attemptOf));
   const marked = received.map((each): Received => {
     const attempt = attemptOf(each);
-    const isReceipt = attempt !== undefined && each.source === `${attempt}.txt` && submitted.has(attempt);
-    return isReceipt && isEmptyResult(each) ? { ...each, read: fail({ code: 'receipt' }), role: 'extra' } : each;
+    if (attempt === undefined || !submitted.has(attempt) || !isEmptyResult(each)) return each;
+    return { ...each, read: fail({ code: each.source === `${attempt}.txt` ? 'receipt' : 'comment' }), role: 'extra' };
   });
   return withRepeatsSkipped(marked, (each) => {
     const attempt = attemptOf(each);

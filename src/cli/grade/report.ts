@@ -5,6 +5,7 @@ import {
   formatFlags,
   formatItem,
   formatItemResult,
+  formatItemType,
   formatMarkedItem,
   formatScore,
   gradingMessages,
@@ -33,11 +34,15 @@ export function tableLines({ messages, language, assignment, graded, rejected }:
     formatScore(each.right),
     ...each.items.map((result) => formatItemResult(messages, result)),
     [each.source, ...formatFlags(messages, each).map((flag) => `(${flag})`)].join(' '),
+    formatScore(each.total),
   ]);
-  const header = [texts.name, texts.challenges, texts.questions, ...numbers, texts.file];
+  const header = [texts.name, texts.challenges, texts.questions, ...numbers, texts.file, texts.total];
   return [
     printable(`${title || texts.untitled} (${digestOf(assignment)})`),
-    ...items.map((item, i) => printable(`  ${formatMarkedItem(messages, item, i, language)}`)),
+    ...items.map((item, i) => {
+      const type = formatItemType(messages, item);
+      return printable(`  ${formatMarkedItem(messages, item, i, language)}${type === undefined ? '' : ` (${type})`}`);
+    }),
     '',
     ...alignColumns([header, ...rows].map((row) => row.map(printable))),
     '',
@@ -52,13 +57,14 @@ export function jsonReport({ messages, language, assignment, graded, rejected, s
     title: assignment.title,
     digest: digestOf(assignment),
     items: assignment.items.map((item, i) => ({ type: item.type, label: formatItem(messages, item, i, language) })),
-    graded: graded.map(({ submission: { name }, source, hasSharedName, identicalTo, passed, right, items }) => ({
+    graded: graded.map(({ submission: { name }, source, hasSharedName, identicalTo, passed, right, total, items }) => ({
       name,
       source,
       hasSharedName,
       identicalTo: identicalTo.length === 0 ? undefined : identicalTo,
       challenges: passed,
       questions: right,
+      total,
       items: items.map((result) =>
         result.type === 'questions'
           ? {

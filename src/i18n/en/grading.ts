@@ -33,6 +33,9 @@ export const grading = {
   link: (number: number, detail: string) => `Link ${number} (${detail})`,
   note: 'Note',
   challenges: 'Challenges',
+  total: 'Total',
+  itemTypes: { lesson: 'Lesson', challenge: 'Challenge' },
+  assignmentSource: (file: string) => `The assignment was read from ${file}.`,
   questions: 'Questions*',
   exercises: (count: number) => `Practice: ${formatCount(count, 'exercise', 'exercises')}`,
   selfReported: '* Self-reported: first answers cannot be verified. Challenges are verified by replay.',
@@ -88,6 +91,7 @@ export const grading = {
     emptyMail: 'This mail has no link to a submission and no attached file.',
     opaque:
       'No link was found in this PDF, Office document or Outlook message. If it has a link or an attachment, copy or save that.',
+    comment: 'This text accompanies the student’s submission.',
     receipt: 'This is Blackboard’s receipt for a submitted file.',
     garbled: 'The submission in this text has unreadable characters. Save the text as UTF-8, or ask for the file or link.',
     mailPart: 'This is a picture in the text of a mail, or a digital signature.',

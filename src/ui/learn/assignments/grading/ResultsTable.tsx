@@ -2,7 +2,14 @@
 import { type KeyboardEvent, memo, useEffect, useRef } from 'react';
 import { type Assignment, type Graded, printable } from '../../../../assignments/index.ts';
 import { digestOf } from '../../../../base/index.ts';
-import { formatFlags, formatItemResult, formatMarkedItem, formatScore, gradingMessages } from '../../../../i18n/index.ts';
+import {
+  formatFlags,
+  formatItemResult,
+  formatItemType,
+  formatMarkedItem,
+  formatScore,
+  gradingMessages,
+} from '../../../../i18n/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useLanguage } from '../../../core/hooks.ts';
@@ -21,6 +28,7 @@ export const ResultsTable = memo(function ResultsTable({ assignment, graded }: R
   const language = useLanguage();
   const body = useRef<HTMLTableSectionElement>(null);
   const labels = assignment.items.map((item, i) => formatMarkedItem(messages, item, i, language));
+  const types = assignment.items.map((item) => formatItemType(messages, item));
   const { activity } = app.runs.getState();
   const viewed = activity.type === 'grading' ? activity : undefined;
 
@@ -64,10 +72,12 @@ export const ResultsTable = memo(function ResultsTable({ assignment, graded }: R
           <thead>
             <tr>
               <th scope="col">{texts.name}</th>
+              <th scope="col">{texts.total}</th>
               <th scope="col">{texts.challenges}</th>
               <th scope="col">{texts.questions}</th>
-              {labels.map((label) => (
+              {labels.map((label, column) => (
                 <th key={label} scope="col" title={label}>
+                  <div>{types[column]}</div>
                   <span>{label}</span>
                 </th>
               ))}
@@ -84,6 +94,7 @@ export const ResultsTable = memo(function ResultsTable({ assignment, graded }: R
                     <small key={flag}>{printable(flag)}</small>
                   ))}
                 </th>
+                <td>{formatScore(row.total)}</td>
                 <td>{formatScore(row.passed)}</td>
                 <td>{formatScore(row.right)}</td>
                 {labels.map((label, column) => (

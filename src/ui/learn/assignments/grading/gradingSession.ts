@@ -30,6 +30,8 @@ export interface GradingState {
   readonly candidates: readonly Candidate[];
   /** Undefined: the assignment is still missing. */
   readonly chosen?: Candidate | undefined;
+  /** The file or link that the chosen assignment was read from, if exactly one has it. */
+  readonly assignmentSource?: string | undefined;
   readonly rejected: readonly Rejected[];
   readonly skipped: readonly Rejected[];
   /** The number of drops and choices of files that are being read. */
@@ -78,7 +80,7 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
     batch.graders?.stop();
     const candidates = candidatesOf(received, known, picked);
     const [chosen] = candidates;
-    store.setState({ received, candidates, chosen, failure: undefined, progress: undefined });
+    store.setState({ received, candidates, chosen, assignmentSource: undefined, failure: undefined, progress: undefined });
     if (chosen === undefined) {
       const { rejected, skipped } = collect(undefined, received);
       store.setState({ rejected, skipped, graded: [] });
@@ -88,7 +90,11 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
   async function grade(assignment: Assignment, received: readonly Received[]): Promise<void> {
     const thisBatch: typeof batch = { isCancelled: false };
     batch = thisBatch;
-    const { accepted, rejected, skipped } = collect(assignment, received);
+    const { accepted, rejected, skipped: extras } = collect(assignment, received);
+    // Of several copies, some may be what students sent instead of a submission, so all of them stay listed.
+    const copies = extras.filter(({ cause }) => cause.code === 'onlyAssignment');
+    const handout = copies.length === 1 ? copies[0] : undefined;
+    const skipped = extras.filter((each) => each !== handout);
     const results = () => {
       const { graded, rejected: invalid } = gradeClass(assignment, accepted, ({ submission }) => judged.get(submission));
       return { graded, rejected: [...rejected, ...invalid] };
@@ -96,7 +102,12 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
     const waiting = accepted.map(({ submission }) => submission).filter((submission) => !judged.has(submission));
     const count = accepted.length;
     let done = count - waiting.length;
-    store.setState({ ...results(), skipped, progress: done < count ? { done, count } : undefined });
+    store.setState({
+      ...results(),
+      skipped,
+      assignmentSource: handout?.source,
+      progress: done < count ? { done, count } : undefined,
+    });
     if (done === count) return;
     let failure: string | undefined;
     try {
