@@ -80,8 +80,9 @@ ${indexHtml.match(SHARED_HEAD)?.join('\n')}
 <style>${LOADING_STYLE}</style>
 </head>
 <body>
-<p id="opening" role="status">Loading etcdscope… <span lang="zh-CN">正在加载…</span></p>
-${/<noscript>.*<\/noscript>/s.exec(indexHtml)?.[0]}
+<p id="opening" role="status"><span hidden>Loading etcdscope… <span lang="zh-CN">正在加载…</span></span>
+<span>etcdscope cannot run here. Download this file, and open it in a browser with JavaScript enabled.<br>
+<span lang="zh-CN">etcdscope 无法在这里运行。请下载此文件，再用启用了 JavaScript 的浏览器打开。</span></span></p>
 <div id="root"></div>
 <script>${startup}</script>
 <script type="application/json" id="assignment"></script>

@@ -94,7 +94,7 @@ function testStoredRuns(release: string): void {
   });
 }
 
-for (const release of ['7237d82', '4eb0599c', 'ba615d7e']) test.describe(release, () => testStoredRuns(release));
+for (const release of ['7237d82', '4eb0599c', 'ba615d7e', '2a0f1a36']) test.describe(release, () => testStoredRuns(release));
 
 test('4eb0599c: an assignment continues with its answers and its attempt; the draft and the path are kept', async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
@@ -169,6 +169,19 @@ test('ba615d7e: figure questions, exercises, the log editor and practice continu
     await expect(page.getByRole('dialog', { name: 'Practice' })).toContainText('1 of 1 correct');
     await expect(page.locator('[data-result]')).toBeVisible();
   });
+});
+
+test('2a0f1a36: a submission is graded against its homework file', async ({ page }) => {
+  await openPage(page, { seed: 3 });
+  await drop(page, 'submission.json', fileOf('2a0f1a36/submission.json'));
+  const [chooser] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    page.getByRole('button', { name: /^Choose files/ }).click(),
+  ]);
+  await chooser.setFiles({ name: 'homework.html', mimeType: 'text/html', buffer: fileOf('2a0f1a36/homework.html') });
+  await expect(page.getByRole('row', { name: /张三/ }).getByRole('cell')).toHaveText(['1/1', '–', '1/1', '1/1', 'submission.json']);
+  await expect(page.getByRole('dialog')).toContainText('The assignment was read from homework.html.');
+  await expect(page.getByRole('dialog')).not.toContainText(/skipped/i);
 });
 
 test('stored settings still apply, and a dropped snapshot becomes a cluster with its keys', async ({ page }) => {

@@ -1,8 +1,10 @@
 // The single file, opened from disk: the same program with all of its workers, and no request that leaves the file.
-import { copyFileSync, mkdirSync, truncateSync } from 'node:fs';
+
+import { copyFileSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
+import { withAssignmentJson } from '../../src/assignments/homeworkFile.ts';
 import { expectMemberWorkers } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, ready, runLine, SECOND } from './helpers.ts';
 import { leaveLessonButton, openFromCatalog } from './navigation.ts';
@@ -76,4 +78,34 @@ test('a truncated file says so, and an index.html on disk names the single file'
     await page.goto(pathToFileURL(path).href);
     await expect(page.getByRole('alert')).toContainText('open etcdscope.html instead');
   }
+});
+
+test("homework in a course site's frame works, or says to download the file", async ({ page }) => {
+  const assignment = readFileSync('tests/assignments/testdata/assignment-exercises.json', 'utf8');
+  const body = withAssignmentJson(readFileSync('dist/etcdscope.html', 'utf8'), assignment) ?? '';
+  const frame = page.frameLocator('iframe');
+  async function open(sandbox: string, policy = ''): Promise<void> {
+    const contentType = 'text/html';
+    const course = `<iframe src="f.html?token=abc" sandbox="${sandbox}" width="1200" height="640"></iframe>`;
+    await page.route('**/course.html', (route) => route.fulfill({ contentType, body: course }));
+    await page.route('**/f.html*', (route) => route.fulfill({ contentType, body, headers: { 'Content-Security-Policy': policy } }));
+    await page.goto('./course.html');
+  }
+  const scripts = 'allow-scripts allow-same-origin';
+  for (const policy of ['', "script-src 'self'", "worker-src 'self'", "style-src 'self'"]) {
+    await open(policy === '' ? '' : scripts, policy);
+    await expect(frame.getByText('Download this file')).toBeVisible();
+    await expect(frame.getByText('Loading etcdscope')).toBeHidden();
+  }
+
+  await open(scripts);
+  const click = (name: string | RegExp) => frame.getByRole('dialog').getByRole('button', { name, exact: true }).click();
+  await click(/^Start · Practice/);
+  await frame.getByRole('textbox', { name: 'Your name' }).fill('张三');
+  await page.keyboard.press('Enter');
+  await click('Tasks');
+  await click('Hand in…');
+  await expect(frame.getByText('may contain an access token')).toBeVisible();
+  await click('Save as file');
+  await expect(frame.getByRole('textbox', { name: 'Text of the file' })).toHaveValue(/etcdscope submission.*张三/s);
 });

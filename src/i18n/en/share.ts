@@ -29,6 +29,14 @@ export const share = {
   published: {
     localhost: (host: string) => `This page is served from localhost, so the link points to the public site at ${host}.`,
     disk: (host: string) => `This page was opened from a file, so the link points to the public site at ${host}.`,
+    private: (host: string) => `This page’s address may contain an access token, so the link points to the public site at ${host}.`,
+  },
+  privateUrl: 'This page’s address may contain an access token, so no link is made from it. Send the file instead.',
+  inFrame: {
+    note: 'This page is inside another site, which may block downloads. If no file is saved, use etcdscope in a tab of its own.',
+    copyInstead: 'If no file was saved, the site around this page blocks downloads. Copy this text and send it instead.',
+    text: 'Text of the file',
+    copy: 'Copy text',
   },
   fileOnly:
     'This page was opened from a file, so it has no address for a link. Send the run as a file, which opens when dropped on etcdscope.',

@@ -27,6 +27,14 @@ export const share: typeof english = {
   published: {
     localhost: (host) => `页面运行在本机（localhost），因此链接指向公开站点 ${host}。`,
     disk: (host) => `页面是从本地文件打开的，因此链接指向公开站点 ${host}。`,
+    private: (host) => `本页网址可能含有访问令牌，因此链接指向公开站点 ${host}。`,
+  },
+  privateUrl: '本页网址可能含有访问令牌，因此不生成链接。请改为发送文件。',
+  inFrame: {
+    note: '本页嵌在其他网站中，下载可能被禁止。如果文件没有保存，请在单独的标签页中使用 etcdscope。',
+    copyInstead: '如果文件没有保存，说明外层网站禁止了下载。请复制下面的文本发送。',
+    text: '文件内容',
+    copy: '复制文本',
   },
   fileOnly: '页面是从本地文件打开的，没有可分享的网址。请把运行记录存为文件发给对方，拖入 etcdscope 即可打开。',
   openLink: {

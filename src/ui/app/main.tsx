@@ -2,6 +2,7 @@
  * The page's entry point. Opens the run in the URL, or the tab's autosaved run, or a fresh five-member cluster with the seed,
  * quota and preset of the URL. `?lesson=` and `?scene=` then replace it. `?notes=` and `?live` mount other pages instead.
  */
+import { enableFormsInFrame } from '../core/sandboxedFrame.ts';
 import { resumeLesson } from '../learn/lessons/openLesson.ts';
 import '../core/fonts/preloadFonts.ts';
 import { createRoot } from 'react-dom/client';
@@ -40,6 +41,7 @@ const PRECACHE_DELAY_MS = 4_000;
 
 blockInputMethodKeys();
 supportPageTranslation(document.body);
+enableFormsInFrame();
 const params = readUrlParams(window.location.search);
 const { seed: givenSeed, quotaBytes, preset, embed, notes, isLive, contentLink } = params;
 const resumes = resumesStoredRun(params);

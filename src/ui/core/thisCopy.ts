@@ -1,16 +1,21 @@
 /** The capabilities of this copy of etcdscope. It is the site or the single file, and is opened from a host, from localhost or from disk. */
+
 import { SINGLE_FILE } from '../../workers/index.ts';
+import { hostParamsOf } from './hostQuery.ts';
 
 interface CopyFacts {
-  readonly location: Pick<Location, 'origin' | 'protocol' | 'hostname' | 'pathname'>;
+  readonly location: Pick<Location, 'origin' | 'protocol' | 'hostname' | 'pathname' | 'search'>;
   readonly isSingleFile: boolean;
   /** The URL of the public site, if the build names one. */
   readonly publishedUrl: string | undefined;
 }
 
 interface CopyAbilities {
-  /** `disk` is any address that is not http or https. Such an address is private, and must not be in a link or a file. */
-  readonly place: 'host' | 'localhost' | 'disk';
+  /**
+   * `disk` is any address that is not http or https, and `private` the single file with a query of its host, which may be an access
+   * token. Neither address may be in a link or a file.
+   */
+  readonly place: 'host' | 'localhost' | 'private' | 'disk';
   /** Whether the site's other files, such as the service worker, are beside the page. */
   readonly isSite: boolean;
   /** Whether `etcdscope` may be serving the page, and so may open ports and know the machine's network addresses. */
@@ -31,11 +36,12 @@ export function thisCopy(): CopyAbilities {
 
 export function abilitiesOf({ location, isSingleFile, publishedUrl }: CopyFacts): CopyAbilities {
   const isServed = /^https?:$/.test(location.protocol);
-  const isLocal = isServed && /^(\[::1?\]|0\.0\.0\.0|127\.[\d.]+|(.*\.)?localhost)$/.test(location.hostname);
-  const ownUrl = isServed ? location.origin + location.pathname : undefined;
+  const isPrivate = isServed && isSingleFile && hostParamsOf(location.search).length > 0;
+  const isLocal = isServed && !isPrivate && /^(\[::1?\]|0\.0\.0\.0|127\.[\d.]+|(.*\.)?localhost)$/.test(location.hostname);
+  const ownUrl = isServed && !isPrivate ? location.origin + location.pathname : undefined;
   const isSite = isServed && !isSingleFile;
   return {
-    place: isLocal ? 'localhost' : isServed ? 'host' : 'disk',
+    place: isPrivate ? 'private' : isLocal ? 'localhost' : isServed ? 'host' : 'disk',
     isSite,
     mayHaveLocalServer: isSite && isLocal,
     sharesLocks: isServed,

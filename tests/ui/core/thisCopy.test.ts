@@ -1,5 +1,8 @@
 /** The capabilities of the site and the single file at each kind of address. */
+
 import { expect, test } from 'vitest';
+import { CONTENT_PARAMS } from '../../../src/ui/app/urlParams.ts';
+import { withHostParams } from '../../../src/ui/core/hostQuery.ts';
 import { abilitiesOf } from '../../../src/ui/core/thisCopy.ts';
 
 const PUBLIC = 'https://example.com/raft/';
@@ -26,4 +29,15 @@ test.each(['example.org', '192.168.1.2', 'notlocalhost', 'localhost.example.org'
   const url = `http://${host}/course/a.html`;
   expect(at(`${url}?seed=1#top`, false, PUBLIC)).toMatchObject({ mayHaveLocalServer: false, linkUrl: url, schemaBaseUrl: url });
   expect(at(url, true)).toMatchObject({ linkUrl: url, schemaBaseUrl: undefined, sharesLocks: true });
+});
+
+test.each(['example.org', 'localhost'])('the single file at %s shares no address that has a token', (host) => {
+  const url = `http://${host}/f.html`;
+  expect(at(`${url}?seed=1&token=abc`, true)).toMatchObject({ place: 'private', linkUrl: undefined });
+  expect(at(`${url}?abc`, true, PUBLIC).linkUrl).toBe(PUBLIC);
+  for (const name of [...CONTENT_PARAMS, 'seed', 'unsafe', 'utm_source']) expect(at(`${url}?${name}=1`, true).linkUrl).toBe(url);
+});
+
+test("the user's own navigation keeps the token", () => {
+  expect(withHostParams('?file=a#b', '?lesson=L01&sig=a%20b~')).toBe('?sig=a%20b~&file=a#b');
 });

@@ -1,5 +1,8 @@
 /** The entry point of the single file: unpacks the payload, and starts the page or shows a document. */
+import { withHostParams } from '../../core/hostQuery.ts';
 import type { Payload } from './payload.ts';
+
+showStatus('loading');
 
 // The loader precedes the payload, so that it can report a truncated file.
 document.addEventListener('DOMContentLoaded', () => {
@@ -7,8 +10,9 @@ document.addEventListener('DOMContentLoaded', () => {
   const status = document.getElementById('opening');
   if (status === null) return;
   const packed = document.getElementById('payload')?.textContent ?? '';
-  unpack(packed).then(
-    (payload) => {
+  Promise.all([unpack(packed), canRun()]).then(
+    ([payload, isAllowed]) => {
+      if (!isAllowed) return showStatus('blocked');
       status.remove();
       open(payload, packed);
     },
@@ -17,6 +21,23 @@ document.addEventListener('DOMContentLoaded', () => {
     },
   );
 });
+
+/** The HTML shows `blocked`, because a sandbox or the host's Content Security Policy may keep this script from running at all. */
+function showStatus(status: 'loading' | 'blocked'): void {
+  const [loading, blocked] = document.querySelectorAll('#opening > span');
+  loading?.toggleAttribute('hidden', status !== 'loading');
+  blocked?.toggleAttribute('hidden', status !== 'blocked');
+}
+
+/** Whether the host's policy allows inline styles, and workers from blobs. */
+async function canRun(): Promise<boolean> {
+  if (document.querySelector('style')?.sheet === null) return false;
+  return await new Promise<boolean>((resolve) => {
+    const worker = new Worker(URL.createObjectURL(new Blob(['postMessage(0); close()'], { type: 'text/javascript' })));
+    worker.onmessage = () => resolve(true);
+    worker.onerror = () => resolve(false);
+  }).catch(() => false);
+}
 
 async function unpack(base64: string): Promise<Payload> {
   const binary = atob(base64);
@@ -30,6 +51,8 @@ function open({ shell, script, style, documents }: Payload, packed: string): voi
   const html = Object.entries(documents).find(([name]) => name === path)?.[1];
   if (html !== undefined) {
     document.documentElement.replaceWith(new DOMParser().parseFromString(html, 'text/html').documentElement);
+    for (const link of document.querySelectorAll('a[href^="?"]'))
+      link.setAttribute('href', withHostParams(link.getAttribute('href') ?? '', location.search));
     document.getElementById(decodeURIComponent(location.hash.slice(1)))?.scrollIntoView();
     return;
   }

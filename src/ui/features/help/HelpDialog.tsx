@@ -13,6 +13,7 @@ import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatSpeed } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { withHostParams } from '../../core/hostQuery.ts';
 import { SHORTCUTS } from '../../core/shortcutTable.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
 import styles from './HelpDialog.module.css';
@@ -101,7 +102,7 @@ function Reference() {
 }
 
 function documentUrl(path: string): string {
-  return thisCopy().isSite ? path : `?file=${path}`;
+  return thisCopy().isSite ? path : withHostParams(`?file=${path}`, window.location.search);
 }
 
 /** Suggests a first action to new users, with a button that stops the leader. */

@@ -1,9 +1,11 @@
 /** The image export dialog: previews the current state as an image for a slide, then saves it as PNG or SVG, or copies it. */
+
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { imageExportMessages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
+import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
 import type { DisplayList } from '../../components/image/displayList.ts';
 import { type ImageType, toImageFile } from '../../components/image/imageFile.ts';
 import { rasterize } from '../../components/image/png.ts';
@@ -110,6 +112,7 @@ export function ImageExportDialog() {
           name={`${layout}-${timeForFileName(frozenRun.playhead())}`}
         />
       )}
+      <FrameDownloadNote />
     </Dialog>
   );
 }

@@ -1,10 +1,12 @@
 /** The "Saved runs" dialog: saves the current run under a name, lists saved and recent runs, and imports dropped files. */
+
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { formatRunReadError, savedRunsMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
+import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
 import { UpdatePrompt } from '../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -63,6 +65,7 @@ export function SavedRunsDialog() {
           <span className={styles.drop}>{messages.drop}</span>
         </footer>
       </div>
+      <FrameDownloadNote />
     </Dialog>
   );
 }

@@ -1,4 +1,5 @@
 /** The share dialog: offers the current state of the run as a file and, if this copy makes links, as a link and a QR code. */
+
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { formatRunReadError, shareMessages } from '../../../i18n/index.ts';
 import { playingChallenge } from '../../../lessons/index.ts';
@@ -6,6 +7,7 @@ import { loadRunFormat, type Run, type RunReadError, type SavedRun, switchesOf }
 import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
+import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useRun } from '../../core/hooks.ts';
@@ -51,7 +53,8 @@ export function ShareDialog() {
   const [chosenUrl, chooseUrl] = useState<string>();
   const networkUrl = chosenUrl ?? networkUrls?.[0];
   const pageUrl = networkUrl ?? thisCopy().linkUrl;
-  const noLinkReason = pageUrl === undefined ? messages.fileOnly : link === 'tooLong' ? messages.tooLong : undefined;
+  const fileOnly = thisCopy().place === 'private' ? messages.privateUrl : messages.fileOnly;
+  const noLinkReason = pageUrl === undefined ? fileOnly : link === 'tooLong' ? messages.tooLong : undefined;
   const shownLink = noLinkReason === undefined ? link : undefined;
   useEffect(() => void fetchNetworkUrls().then(setNetworkUrls), []);
   const close = () => overlay.getState().close('share');
@@ -100,6 +103,7 @@ export function ShareDialog() {
           </div>
         </div>
       )}
+      <FrameDownloadNote />
     </Dialog>
   );
 }

@@ -1,4 +1,5 @@
 /** Offers an assignment or a submission as a file and, if this copy makes links, as a link. */
+
 import { useMemo, useRef, useState } from 'react';
 import {
   type Assignment,
@@ -7,11 +8,13 @@ import {
   type Submission,
   writeDocumentFile,
 } from '../../../assignments/index.ts';
+import { utf8Decode } from '../../../base/index.ts';
 import { assignmentMessages, formatDocumentError, shareMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
+import { isInFrame } from '../../core/sandboxedFrame.ts';
 import { download } from '../../core/stores/downloadFile.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
 import { safeFileName } from '../../persistence/importExport/runFile.ts';
@@ -26,10 +29,11 @@ export function DocumentExport({ content }: { readonly content: Assignment | Sub
   const texts = assignmentMessages(messages);
   const share = shareMessages(messages);
   const pageUrl = usePageUrl();
-  const { linkUrl, hasLocalLinks } = thisCopy();
+  const { place, linkUrl, hasLocalLinks } = thisCopy();
   const field = useRef<HTMLInputElement>(null);
   const fragment = useMemo(() => encodeDocumentLink(content), [content]);
   const [error, setError] = useState<DocumentError>();
+  const [hasSaved, setHasSaved] = useState(false);
   const link = fragment.ok && pageUrl !== undefined ? pageUrl + fragment.value : undefined;
   const isSubmission = 'name' in content;
 
@@ -37,6 +41,7 @@ export function DocumentExport({ content }: { readonly content: Assignment | Sub
     const file = writeDocumentFile(content);
     const name = safeFileName(isSubmission ? `${content.name} ${content.title}` : content.title) || 'etcdscope';
     if (file.ok) download(`${name}.${isSubmission ? 'submission' : 'assignment'}.json`, file.value);
+    setHasSaved(true);
     setError(file.ok ? undefined : file.error);
   }
 
@@ -58,6 +63,8 @@ export function DocumentExport({ content }: { readonly content: Assignment | Sub
         )}
         <Button onClick={save}>{texts.saveFile}</Button>
       </div>
+      {hasSaved && isInFrame() && <FileText content={content} />}
+      {place === 'private' && pageUrl === undefined && <p className={styles.note}>{share.privateUrl}</p>}
       {!fragment.ok && pageUrl !== undefined && <p className={styles.warning}>{texts.onlyFile}</p>}
       {link !== undefined && link.length > LONG_LINK && <p className={styles.note}>{texts.longLink(link.length)}</p>}
       {link !== undefined && !isSubmission && hasLocalLinks && pageUrl === linkUrl && <p className={styles.note}>{share.local}</p>}
@@ -66,6 +73,26 @@ export function DocumentExport({ content }: { readonly content: Assignment | Sub
           {formatDocumentError(messages, error)}
         </p>
       )}
+    </>
+  );
+}
+
+/** The file as text to copy, for a frame that blocks downloads. */
+function FileText({ content }: { readonly content: Assignment | Submission }) {
+  const { inFrame, copied } = shareMessages(useMessages());
+  const field = useRef<HTMLTextAreaElement>(null);
+  const file = writeDocumentFile(content);
+  if (!file.ok) return undefined;
+  const text = utf8Decode(file.value);
+  return (
+    <>
+      <p className={styles.warning} role="alert">
+        {inFrame.copyInstead}
+      </p>
+      <div className={styles.export}>
+        <textarea ref={field} className={controls.field} aria-label={inFrame.text} readOnly value={text} />
+        <CopyButton field={field} text={text} labels={{ copy: inFrame.copy, copied }} />
+      </div>
     </>
   );
 }

@@ -1,4 +1,5 @@
 /** A practice item: asks for the student's name, then shows the exercises that are drawn from it, one at a time. */
+
 import { useState } from 'react';
 import { exercisesOf, type PracticeItem } from '../../../assignments/index.ts';
 import { assignmentMessages, practiceMessages } from '../../../i18n/index.ts';
@@ -6,6 +7,7 @@ import type { ExerciseId } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useMessages } from '../../core/appContext.tsx';
+import { submitForm } from '../../core/sandboxedFrame.ts';
 import { ExerciseCard } from '../practice/ExerciseCard.tsx';
 import { useExercise } from '../practice/useExercise.tsx';
 import styles from './Assignments.module.css';
@@ -43,7 +45,7 @@ function NameForm({ session, onBack }: ExercisesTaskProps) {
           {texts.backToTasks}
         </Button>
         <span />
-        <Button kind="primary" onClick={(event) => event.currentTarget.form?.requestSubmit()}>
+        <Button kind="primary" onClick={(event) => submitForm(event.currentTarget.form)}>
           {texts.fixName}
         </Button>
       </footer>

@@ -1,4 +1,5 @@
 /** The "Grade submissions" dialog: takes files and links, and shows the progress and the results. */
+
 import { type FormEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { printable, type Rejected, writeCsv } from '../../../../assignments/index.ts';
@@ -10,6 +11,7 @@ import { chooseFiles, chooseFolder } from '../../../components/chooseFile.ts';
 import controls from '../../../components/controls.module.css';
 import { Dialog } from '../../../components/Dialog.tsx';
 import content from '../../../components/dialogContent.module.css';
+import { FrameDownloadNote } from '../../../components/FrameDownloadNote.tsx';
 import { UpdatePrompt } from '../../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useLanguage } from '../../../core/hooks.ts';
@@ -28,7 +30,7 @@ export function GradingDialog() {
   const language = useLanguage();
   const session = gradingSessionOf(app);
   const state = useStore(session.store);
-  const { received, chosen, graded, rejected, skipped, progress, failure } = state;
+  const { received, chosen, assignmentSource, graded, rejected, skipped, progress, failure } = state;
   const close = () => app.overlay.getState().close('grading');
 
   function downloadCsv(): void {
@@ -44,6 +46,7 @@ export function GradingDialog() {
         <p className={content.intro}>{texts.lead}</p>
         <Inputs session={session} />
         <AssignmentChoice session={session} state={state} />
+        {assignmentSource !== undefined && <p className={styles.note}>{texts.assignmentSource(printable(assignmentSource))}</p>}
         <div className={styles.row}>
           <Status session={session} state={state} />
           {received.length > 0 && (
@@ -57,6 +60,7 @@ export function GradingDialog() {
             </Button>
           )}
         </div>
+        <FrameDownloadNote />
         {chosen !== undefined && graded.length > 0 && <ResultsTable assignment={chosen.assignment} graded={graded} />}
         <NamedInputs id="not-graded" title={texts.notGraded} inputs={rejected} />
         <NamedInputs id="skipped-inputs" title={texts.skipped} inputs={skipped} />
