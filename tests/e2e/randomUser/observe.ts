@@ -93,8 +93,11 @@ export async function observe({ frameCount, speed, marker, maxRuns }: ObserveOpt
   const playedRun = speed === undefined ? undefined : window.etcdscope?.run();
   const chosenSpeed = playedRun?.state().speed;
   if (speed !== undefined) playedRun?.setSpeed(speed);
+  const tick = () => window.tick(() => work.startedRuns > maxRuns);
   // A new page defers some of its start by a few frames.
-  for (let frame = 0; frame < frameCount || performance.now() < 800; frame++) await window.tick(() => work.startedRuns > maxRuns);
+  for (let frame = 0; frame < frameCount || performance.now() < 800; frame++) await tick();
+  // The page recovers a lost focus in the next frame.
+  if (document.activeElement === document.body) await tick();
   if (chosenSpeed !== undefined && playedRun?.state().speed === speed) playedRun?.setSpeed(chosenSpeed);
 
   const run = window.etcdscope?.run();
