@@ -1,5 +1,5 @@
 /** The etcdctl console: one pane of sessions, or two side by side. Collapsed or on a phone, it shows only the active pane. */
-import { type KeyboardEvent, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
@@ -54,10 +54,10 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false }: ConsolePa
     wasTyping.current = false;
   }, [active]);
 
-  const collapse = useCallback(() => {
+  const collapse = (): void => {
     store.getState().setOpen(false);
     activeInput()?.blur();
-  }, [store, activeInput]);
+  };
 
   useLayoutEffect(() => {
     if (isAlwaysOpen && !open) store.getState().setOpen(true);
@@ -65,9 +65,10 @@ export function ConsolePane({ isAlwaysOpen = false, isSheet = false }: ConsolePa
 
   // On a phone the open console covers the stage, which the Cut a link tool needs.
   const needsStage = useStageTool((tool) => phone && tool.mode !== 'none');
+  const onStageNeeded = useEffectEvent(collapse);
   useEffect(() => {
-    if (needsStage) collapse();
-  }, [needsStage, collapse]);
+    if (needsStage) onStageNeeded();
+  }, [needsStage]);
 
   /** Renders the change at once, so that the next key press already goes to the new active pane. */
   const changePanes = (change: () => void): void => {
