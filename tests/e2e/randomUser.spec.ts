@@ -5,7 +5,7 @@ import { randomSteps, URLS_BY_KIND } from './randomUser/chooseSteps.ts';
 import { serveBuild } from './randomUser/serveBuild.ts';
 import { describeFindings, visit } from './randomUser/visit.ts';
 
-const STEP_COUNT = scaled(35);
+const STEP_COUNT = scaled(40);
 
 const test = base.extend<{ buildUrl: string }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern

@@ -1,7 +1,7 @@
 /** Draws the random user's steps from a seed and from what is visible. */
 import { readFileSync } from 'node:fs';
 import { below, chance, createPrng, type Prng, pick } from '../../../src/base/index.ts';
-import { DRILLS, LESSONS, SCENES } from '../../../src/lessons/index.ts';
+import catalog from '../../../src/lessons/compiled/heads.json' with { type: 'json' };
 import { UNSAFE_SWITCHES } from '../../../src/sim/run/unsafeSwitches.ts';
 import type { Observation } from './observe.ts';
 import type { Step } from './steps.ts';
@@ -16,9 +16,9 @@ function releasedLinks(file: string): readonly string[] {
 /** Consecutive seeds start with consecutive kinds. `?live` and `?notes=` need a real etcd or a second window. */
 export const URLS_BY_KIND: readonly (readonly string[])[] = [
   [''],
-  LESSONS.map(({ id }) => `?lesson=${id}`),
-  DRILLS.map(({ id }) => `?drill=${id}`),
-  SCENES.map(({ id }) => `?scene=${id}`),
+  catalog.lessons.map(({ id }) => `?lesson=${id}`),
+  catalog.drills.map(({ id }) => `?drill=${id}`),
+  catalog.scenes.map(({ id }) => `?scene=${id}`),
   [...UNSAFE_SWITCHES, 'mystery', 'mystery-3', 'unknown'].map((name) => `?lab=${name}`),
   ['?seed=7', '?preset=paper', '?quota=4194304'],
   ['?practice=7', '?logs=1,1,2/1,1/1,3'],
