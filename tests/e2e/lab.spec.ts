@@ -41,6 +41,13 @@ test('asks for the verdict first, excludes conflicting switches, and starts the 
   await row.getByRole('button', { name: 'Harmless' }).click();
   await expect(row).toContainText(/No, the answer is stuck.*refuse each other/);
 
+  await test.step('states the premise of a verdict before the answer', async () => {
+    const kept = page.getByRole('region', { name: 'etcd’s heartbeats' }).locator('[data-switch="keep-match-index"]');
+    await kept.getByRole('button', { name: 'Predict' }).click();
+    await expect(kept).toContainText(/Premise: Unlike in Figure 2.*without a log check.*What is the worst/);
+    await expect(row).not.toContainText('Premise');
+  });
+
   await conflicting.check();
   await row.getByRole('checkbox').check();
   await expect(conflicting).not.toBeChecked();

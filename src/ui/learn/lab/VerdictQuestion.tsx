@@ -12,12 +12,18 @@ const VERDICTS: readonly SwitchVerdict[] = ['unsafe', 'stuck', 'harmless'];
 export function VerdictQuestion({ name, onShowRun }: { readonly name: UnsafeSwitch; readonly onShowRun: () => void }) {
   const texts = labMessages(useMessages());
   const [answer, setAnswer] = useState<SwitchVerdict>();
-  const { rule, purpose } = texts.switches[name];
+  const { rule, premise, purpose } = texts.switches[name];
   const verdict = switchVerdictOf(name);
   return (
     <div className={styles.question}>
       <p>{rule}</p>
       <ChangedLine name={name} />
+      {premise !== '' && (
+        <p>
+          <b>{texts.premise}</b>
+          {premise}
+        </p>
+      )}
       <fieldset>
         <legend>{texts.question}</legend>
         {VERDICTS.map((each) => (

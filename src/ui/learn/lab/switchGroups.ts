@@ -2,7 +2,7 @@
 import type { UnsafeSwitch } from '../../../workers/index.ts';
 
 interface SwitchGroup {
-  readonly id: 'state' | 'requestVote' | 'appendEntries' | 'allServers' | 'candidates' | 'leaders' | 'beyond';
+  readonly id: 'state' | 'requestVote' | 'appendEntries' | 'allServers' | 'candidates' | 'leaders' | 'etcdReplication' | 'beyond';
   readonly names: readonly UnsafeSwitch[];
 }
 
@@ -23,19 +23,13 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
   { id: 'allServers', names: ['keep-vote', 'never-step-down'] },
   {
     id: 'candidates',
-    names: ['count-only-own-vote', 'half-is-quorum', 'count-stale-votes', 'next-index-from-1', 'keep-match-index'],
+    names: ['count-only-own-vote', 'half-is-quorum', 'count-stale-votes', 'next-index-from-1'],
   },
   {
     id: 'leaders',
-    names: [
-      'raw-heartbeat-commit',
-      'answer-before-commit',
-      'match-from-log-length',
-      'ignore-rejection-hint',
-      'commit-old-term-entries',
-      'commit-scan-stops',
-    ],
+    names: ['answer-before-commit', 'match-from-log-length', 'commit-old-term-entries', 'commit-scan-stops'],
   },
+  { id: 'etcdReplication', names: ['keep-match-index', 'raw-heartbeat-commit', 'ignore-rejection-hint'] },
   {
     id: 'beyond',
     names: [
