@@ -1,6 +1,6 @@
 /** One visit of the random user, in a new browser context: performs steps, and checks the page after each until one finds a defect. */
 import type { Browser, Page } from '@playwright/test';
-import { chooseInlineMembers, makeTransparent } from '../fixtures.ts';
+import { chooseInlineMembers, makeTransparent, whileVisible } from '../fixtures.ts';
 import { ignoreFontDeadlines } from '../realTime.ts';
 import { MARKER, type StepSource } from './chooseSteps.ts';
 import { type Observation, observe } from './observe.ts';
@@ -49,7 +49,7 @@ export async function visit(
   let marker: string | undefined;
   const watchdog = setTimeout(() => void page.close({ reason: 'the page does not become idle' }), STEP_TIMEOUT_MS);
   try {
-    if (screenshot === undefined) await page.addInitScript(makeTransparent);
+    await page.addInitScript(makeTransparent);
     for (let step = nextStep(seen); step !== undefined && findings.length === 0; step = nextStep(seen)) {
       watchdog.refresh();
       steps.push(step);
@@ -64,7 +64,7 @@ export async function visit(
       positions.push(seen.position);
       for (const finding of check(step, before, seen)) report(finding);
     }
-    if (screenshot !== undefined) await page.screenshot({ path: screenshot });
+    if (screenshot !== undefined) await whileVisible(page, () => page.screenshot({ path: screenshot }));
   } catch (error) {
     findings.push(`step failed: ${error}`);
   }
