@@ -36,9 +36,9 @@ export const UNDETECTED: readonly Mutant[] = [
   mutant(
     '9.2/4',
     'a shorter or repeated append truncates',
-    'rules.ts',
-    'appendFrom: (_entries, conflict) => conflict,',
-    'appendFrom: (entries, conflict) => (conflict === 0 && entries.length > 0 ? (entries[entries.length - 1] as Entry).index : conflict),',
+    'follower.ts',
+    'findConflict(log, entries);',
+    'findConflict(log, entries) || (entries.at(-1)?.index ?? 0);',
   ),
   mutant(
     '9.2/5',
@@ -279,8 +279,8 @@ export const UNDETECTED: readonly Mutant[] = [
     '9.2/24c',
     'a new leader takes reads before its first commit',
     'rules.ts',
-    'mayTakeReads: (termAtCommitted, term) => termAtCommitted === term',
-    'mayTakeReads: (termAtCommitted, term) => termAtCommitted !== term || term > 0',
+    'return termAtCommitted === term',
+    'return termAtCommitted !== term || term > 0',
   ),
   mutant('9.2/24d', 'postponed reads are never served', 'leader.ts', '    releasePostponedReads(raft);\n', ''),
   mutant(

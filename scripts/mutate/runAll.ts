@@ -152,7 +152,9 @@ function copyTree(): string {
 }
 
 function engineSources(): ReadonlyMap<string, string> {
-  const files = readdirSync(ENGINE).filter((name) => name.endsWith('.ts') && name !== 'index.ts' && name !== 'types.ts');
+  const files = readdirSync(ENGINE).filter(
+    (name) => name.endsWith('.ts') && !['index.ts', 'types.ts', 'labHooks.ts'].includes(name),
+  );
   return new Map(files.sort().map((name) => [`${ENGINE}/${name}`, original(`${ENGINE}/${name}`)]));
 }
 

@@ -49,7 +49,11 @@ function rulesReplacedBy(name: UnsafeSwitch): readonly string[] {
   const rules = rulesOf(name === 'no-check-quorum' ? [] : [name]);
   return (['raft', 'server'] as const).flatMap((layer) => {
     const original = new Map(Object.entries(ETCD_RULES[layer]));
-    return Object.entries(rules[layer]).flatMap(([key, rule]) => (rule === original.get(key) ? [] : `${layer}.${key}`));
+    const { lab, ...own } = rules[layer];
+    const replaced = Object.entries(own).flatMap(([key, rule]) => (rule === original.get(key) ? [] : key));
+    // `blocksCommit` overrides the answer of `mayCommit`.
+    const hooks = Object.keys(lab).map((key) => (key === 'blocksCommit' ? 'mayCommit' : key));
+    return [...replaced, ...hooks].map((key) => `${layer}.${key}`);
   });
 }
 

@@ -83,8 +83,9 @@ export function stepCandidate(raft: Raft, message: Message): StepError | undefin
 }
 
 /**
- * The paper's follower redirects the client; forwarding lets a client use any member. Without a leader the proposal is dropped and
- * not queued, or it could be committed long after its caller has given up.
+ * The paper's follower redirects the client; forwarding lets a client use any member. Without a leader there is nobody to forward
+ * to, so the driver holds proposals until one is known (etcd-io/raft:node.go; `src/engine/server/calls/writes.ts`). A proposal that
+ * has been forwarded can still be committed after its caller has given up.
  */
 function forwardProposal(raft: Raft, message: Message): StepError | undefined {
   if (raft.lead === ZERO_ID) {
@@ -110,7 +111,7 @@ function forgetLeaderNow(raft: Raft): void {
 }
 
 function handleFromLeader(raft: Raft, message: Message): void {
-  raft.vote = raft.rules.voteAfterAppend(raft.vote);
+  if (raft.rules.lab.voteAfterAppend) raft.vote = raft.rules.lab.voteAfterAppend();
   if (message.type === 'MsgApp') handleAppend(raft, message);
   else if (message.type === 'MsgHeartbeat') handleHeartbeat(raft, message);
   else handleSnapshot(raft, message);
@@ -160,7 +161,10 @@ function appendMatching(raft: Raft, message: Message): LogIndex {
   // The logs are known to match only up to here. Later entries may be a deposed leader's, so they are neither committed nor
   // acknowledged.
   const lastNew = message.index + entries.length;
-  const from = raft.rules.appendFrom(entries, findConflict(log, entries));
+  // Only a conflict may truncate the log. A delayed append would otherwise remove later entries that this member has acknowledged,
+  // and that the leader may have counted toward a commit.
+  let from = findConflict(log, entries);
+  if (raft.rules.lab.appendFrom) from = raft.rules.lab.appendFrom(entries);
   if (from !== 0) {
     // Leader Completeness rules this out. If it happens anyway, stopping is better than replacing an entry that may have been
     // applied.

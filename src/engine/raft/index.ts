@@ -15,6 +15,7 @@ export { configError, type RaftConfig, raftConfig } from './config.ts';
 export * from './describe.ts';
 export { makeEntry, payloadSize } from './entry.ts';
 export { assertRaftInvariants } from './invariants.ts';
+export { labAcceptsOlderTerm } from './labHooks.ts';
 export { describeConfig, formatLogLine, LOG_LEVELS, type LogLevel, type LogLine } from './logLines.ts';
 export { createMessage, isLocalMessage, isLocalTarget, isResponseMessage } from './message.ts';
 export { RaftPanic } from './panic.ts';

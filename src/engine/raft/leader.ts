@@ -85,14 +85,15 @@ function checkQuorum(raft: Raft): void {
   for (const peer of raft.tracker.progress) if (peer.id !== raft.id) peer.recentActive = false;
 }
 
-/** Handles a rejected append by moving `nextIndex` back, skipping whole terms. Raft §5.3. */
+/** Handles a rejected append by moving `nextIndex` back (Raft §5.3). One entry at a time would do; the hint saves round trips. */
 function handleRejection(raft: Raft, peer: Progress, message: Message): void {
   writeLine(raft.lines, DEBUG, 'appendRefused', [raft.id, message.rejectHint, message.logTerm, message.from, message.index]);
   let hint = message.rejectHint;
   // The follower's hint skips its own later terms. Leader entries with a term above the hint's cannot match either. Term 0 means
   // that the follower knows no term there, and would skip the whole log.
   if (message.logTerm > 0) hint = findConflictByTerm(raft.log, message.rejectHint, message.logTerm).index;
-  if (!maybeDecrease(peer, message.index, raft.rules.retryIndex(hint, message.index))) return;
+  if (raft.rules.lab.retryIndex) hint = raft.rules.lab.retryIndex(message.index);
+  if (!maybeDecrease(peer, message.index, hint)) return;
   if (isEnabled(raft.lines, DEBUG)) writeLine(raft.lines, DEBUG, 'decreasedProgress', [raft.id, peer.id, describeProgress(peer)]);
   if (peer.state === 'StateReplicate') becomeProbe(peer);
   sendAppend(raft, peer, true);
@@ -100,7 +101,9 @@ function handleRejection(raft: Raft, peer: Progress, message: Message): void {
 
 /** Handles a successful append: the peer's log matches up to the message's index. Raft §5.3. */
 function handleAcknowledgement(raft: Raft, peer: Progress, message: Message): void {
-  const index = peer.id === raft.id ? message.index : raft.rules.acknowledgedIndex(message.index, lastIndex(raft.log));
+  // Not the leader's last index: its log may have grown since the append.
+  let { index } = message;
+  if (raft.rules.lab.acknowledgedIndex && peer.id !== raft.id) index = raft.rules.lab.acknowledgedIndex(lastIndex(raft.log));
   // A response that does not advance `matchIndex` still ends probing. A peer with the whole log would otherwise be probed at every
   // heartbeat.
   const isUpdated = maybeUpdate(peer, index) || (peer.matchIndex === index && peer.state === 'StateProbe');

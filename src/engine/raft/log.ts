@@ -206,7 +206,8 @@ export function findConflict(log: RaftLog, entries: readonly Entry[]): LogIndex 
 
 /**
  * Estimates where two logs match: the greatest index up to `index` whose term is at most `term`. Terms never decrease along a
- * log, so an entry with a later term than the other log's entry at that index cannot be in it. Raft §5.3 (end).
+ * log, so an entry with a later term than the other log's entry at that index cannot be in it. This hint is etcd's own. The
+ * one at the end of Raft §5.3 has the same purpose, but names the conflicting term and the follower's first index of that term.
  *
  * Follower and leader both use this, each with the other's index and term. Member 1 leads term 5; member 3 led terms 2 and 4,
  * but never replicated its entries:

@@ -57,7 +57,7 @@ export function proposalOf(entry: Entry): Message {
  * Replaces each conf change that is not allowed now with an empty entry. A joint configuration must be left before the next change,
  * and only one change may be pending: two changes of one voter each could leave members two voters apart, with majorities that do
  * not overlap (`maySwitchInOneStep`). The check must come before the append, because a committed change that is invalid makes every
- * member panic. Thesis §4.1, Raft §6.
+ * member panic. Thesis §4.1 (see `maySwitchInOneStep` for its erratum), Raft §6.
  */
 function admitConfChanges(raft: Raft, entries: readonly Entry[]): readonly Entry[] {
   let admitted: Entry[] | undefined;

@@ -1,4 +1,4 @@
-/** Commit index and vote result for majority and joint quorums (etcd-io/raft:quorum). Raft §5.2, §5.4.2; joint consensus: §6. */
+/** Commit index and vote result for majority and joint quorums (etcd-io/raft:quorum). Raft §5.2, §5.3; joint consensus: §6. */
 import type { RaftRules, VoteResult } from './rules.ts';
 import type { LogIndex, MemberId } from './types.ts';
 
@@ -59,7 +59,7 @@ export function voteResult(rules: RaftRules, voters: readonly MemberId[], votes:
     if (vote === undefined) missing++;
     else if (vote) yes++;
   }
-  return rules.electionResult(yes, missing, voters.length, rules.quorumSize(voters.length));
+  return rules.electionResult(yes, missing, rules.quorumSize(voters.length));
 }
 
 /** The vote result in a joint configuration: won if both halves are won, lost if either is lost. */

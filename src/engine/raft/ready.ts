@@ -50,7 +50,7 @@ export function ready(raft: Raft): Ready {
   const messages = raft.messages.length > 0 ? raft.messages.slice() : [];
   const readStates = raft.readStates.length > 0 ? raft.readStates : NO_READ_STATES;
   const mustSync = rules.mustSync(entries.length, hardState ?? raft.acceptedHardState, raft.acceptedHardState);
-  const durable = hardState === undefined ? undefined : rules.durableHardState(hardState);
+  const durable = hardState && (rules.lab.durableHardState?.(hardState) ?? hardState);
 
   if (raft.config.asyncStorageWrites) {
     pushStorageMessages(raft, messages, entries, durable, snapshot, committedEntries);

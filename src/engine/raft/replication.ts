@@ -51,9 +51,8 @@ export function shrinkUncommitted(raft: Raft, entries: readonly Entry[]): void {
 export function maybeCommit(raft: Raft): boolean {
   const index = trackerQuorumIndex(raft.rules, raft.tracker);
   const { committed } = raft.log;
-  const term = termAt(raft.log, index);
-  const firstTerm = index > committed + 1 ? termAt(raft.log, committed + 1) : term;
-  if (!raft.rules.mayCommit(index, committed, term, raft.term, firstTerm)) return false;
+  if (!raft.rules.mayCommit(index, committed, termAt(raft.log, index), raft.term)) return false;
+  if (raft.rules.lab.blocksCommit?.(termAt(raft.log, committed + 1), raft.term)) return false;
   commitTo(raft.log, index);
   return true;
 }

@@ -62,14 +62,13 @@ export function becomeLeader(raft: Raft): void {
   writeLine(raft.lines, INFO, 'becameLeader', [raft.id, raft.term]);
 }
 
-export function adoptTerm(raft: Raft, term: Term): void {
-  raft.term = term;
-  raft.vote = raft.rules.voteInNewTerm(raft.vote);
-}
-
 function reset(raft: Raft, term: Term): void {
-  // The vote outlasts a change of role. If stepping down cleared it, a member could vote twice in one term.
-  if (term !== raft.term) adoptTerm(raft, term);
+  const { lab } = raft.rules;
+  // Only a new term frees the vote. If stepping down cleared it, a member could vote twice in one term.
+  if (term !== raft.term) {
+    raft.term = term;
+    raft.vote = lab.voteInNewTerm?.(raft.vote) ?? ZERO_ID;
+  }
   raft.lead = ZERO_ID;
   raft.electionElapsed = 0;
   raft.heartbeatElapsed = 0;
@@ -77,9 +76,11 @@ function reset(raft: Raft, term: Term): void {
   raft.leadTransferee = ZERO_ID;
   raft.tracker.votes.clear();
   const last = lastIndex(raft.log);
+  // What a peer acknowledged earlier may have been overwritten since. nextIndex is only a guess, which the consistency check
+  // corrects. Raft §5.3, Figure 2.
   for (const peer of raft.tracker.progress) {
-    const matchIndex = peer.id === raft.id ? last : raft.rules.initialMatchIndex(peer.matchIndex, last);
-    restartProgress(peer, matchIndex, Math.max(raft.rules.initialNextIndex(last), matchIndex + 1));
+    const matchIndex = peer.id === raft.id ? last : (lab.initialMatchIndex?.(peer.matchIndex, last) ?? 0);
+    restartProgress(peer, matchIndex, lab.initialNextIndex?.(matchIndex) ?? last + 1);
   }
   raft.pendingConfIndex = 0;
   raft.uncommittedSize = 0;

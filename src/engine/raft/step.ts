@@ -1,18 +1,19 @@
 /**
  * Processes one message: compares terms, handles the types common to all roles, then dispatches by role (etcd-io/raft:raft.go,
- * Step).
+ * Step). Whatever is named `lab…` is off in a correct member, and can be skipped (`labHooks.ts`).
  */
 import { ZERO_ID } from '../../base/index.ts';
 import { handleVoteRequest, startCampaign, voteLine } from './election.ts';
 import { encodedSize } from './entry.ts';
 import { stepCandidate, stepFollower } from './follower.ts';
 import { assertRaftInvariants } from './invariants.ts';
+import { labAcceptsOlderTerm, labAdoptTermInRole } from './labHooks.ts';
 import { stepLeader } from './leader.ts';
 import { INFO, writeLine } from './lineSink.ts';
 import { createMessage } from './message.ts';
 import { appliedTo } from './proposals.ts';
 import { shrinkUncommitted } from './replication.ts';
-import { adoptTerm, becomeFollower } from './roles.ts';
+import { becomeFollower } from './roles.ts';
 import { send } from './send.ts';
 import { type Raft, TRANSFER_CONTEXT } from './state.ts';
 import type { Message, Snapshot, StepError } from './types.ts';
@@ -32,10 +33,14 @@ export function stepCore(raft: Raft, message: Message): StepError | undefined {
 /** Applies the term rules of Raft §5.1. @returns false if the message needs no further handling */
 function settleTerms(raft: Raft, message: Message): boolean {
   if (message.term === 0 || message.term === raft.term) return true; // term 0: local, or a forwarded request
+  if (labAcceptsOlderTerm(raft.rules.lab, raft, message)) return true;
   return message.term > raft.term ? handleHigherTerm(raft, message) : answerLowerTerm(raft, message);
 }
 
-/** Adopts the term and steps down, except where the message is no evidence that the current leader's term is over. */
+/**
+ * Adopts the term and steps down, or a leader would lead a term that it never won. The exceptions are messages that are no evidence
+ * that the current leader's term is over.
+ */
 function handleHigherTerm(raft: Raft, message: Message): boolean {
   const { type } = message;
   const isRequest = type === 'MsgVote' || type === 'MsgPreVote';
@@ -52,21 +57,20 @@ function handleHigherTerm(raft: Raft, message: Message): boolean {
   // prevent. A rejection carries the voter's real term.
   if (type === 'MsgPreVote' || (type === 'MsgPreVoteResp' && !message.reject)) return true;
   writeLine(raft.lines, INFO, 'higherTerm', [raft.id, raft.term, type, message.from, message.term]);
+  if (labAdoptTermInRole(raft.rules.lab, raft, message.term)) return true;
   // Only a leader sends these. A candidate must not be taken for one: `isVoteFree` would then refuse its own request.
   const isFromLeader = type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap';
-  if (raft.rules.stepsDown(raft.role)) becomeFollower(raft, message.term, isFromLeader ? message.from : ZERO_ID);
-  else adoptTerm(raft, message.term);
+  becomeFollower(raft, message.term, isFromLeader ? message.from : ZERO_ID);
   return true;
 }
 
 /**
- * A peer's message of an older term changes no state: its sender may be a deposed leader, and a response may be about a log that
- * has changed since. Figure 2 answers every such request; here, only those where silence could leave a member stuck.
+ * A peer's message of an older term changes no state: its sender may be a deposed leader, a voter may since have voted for a
+ * rival, and a response may be about a log that has changed. Figure 2 answers every such request; here, only those where
+ * silence could leave a member stuck.
  */
 function answerLowerTerm(raft: Raft, message: Message): boolean {
   const { type } = message;
-  if (type === 'MsgApp' && raft.rules.acceptsOlderAppend(raft.role)) return true;
-  if (type === 'MsgVoteResp' && !message.reject && raft.rules.countsOlderVote(raft.role)) return true;
   if ((raft.config.checkQuorum || raft.config.preVote) && (type === 'MsgHeartbeat' || type === 'MsgApp')) {
     // This member's term is above the leader's, and with either option its campaigns may never spread that term. It could be left
     // out for good. The response deposes the leader, and the next election is in a term that this member accepts.

@@ -78,7 +78,7 @@ export function confStateOfConfig(config: TrackerConfig): ConfState {
 // Scratch array with one index per voter, filled and read within one call. It never shrinks, which avoids allocations.
 const acks: LogIndex[] = [];
 
-/** The highest index that a quorum, or both of them, holds; `enterJoint` has an example. Raft §5.4.2, §6. */
+/** The highest index that a quorum, or both of them, holds; `enterJoint` has an example. Raft §5.3, §6. */
 export function trackerQuorumIndex(rules: RaftRules, tracker: Tracker): LogIndex {
   const incoming = halfIndex(rules, tracker.incoming);
   return tracker.outgoing.length === 0 ? incoming : Math.min(incoming, halfIndex(rules, tracker.outgoing));

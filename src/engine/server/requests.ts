@@ -230,9 +230,10 @@ function defersAuth(request: IncomingRequest['request']): boolean {
   }
 }
 
+/** A linearizable read waits for ReadIndex even on the leader, which may have been replaced without knowing it. Raft §8. */
 function read(member: Member, pending: PendingRead, isLinearizable: boolean): undefined {
-  const isLeader = member.raft.role === 'StateLeader';
-  if (isLinearizable && member.config.serverRules.needsReadIndex({ isLeader })) beginRead(member, pending);
+  if (member.config.serverRules.lab.skipsReadIndex?.(member.raft.role)) answerRead(member, pending);
+  else if (isLinearizable) beginRead(member, pending);
   else answerRead(member, pending);
 }
 

@@ -3,7 +3,14 @@
  * state), and the compared values from the state before the step.
  */
 import { ZERO_ID } from '../../base/index.ts';
-import { type MemberId, type Message, raftTermAt, type StepError, trackerQuorumIndex } from '../../engine/raft/index.ts';
+import {
+  labAcceptsOlderTerm,
+  type MemberId,
+  type Message,
+  raftTermAt,
+  type StepError,
+  trackerQuorumIndex,
+} from '../../engine/raft/index.ts';
 import { virtualTime } from '../environment/machine.ts';
 import { clockOf, type Host, ordinalOf, tickLengthOf } from '../host/index.ts';
 import type { Check, LogPosition, ProgressMark, VoteCheck } from './checks.ts';
@@ -46,7 +53,7 @@ export function stepStartOf(host: Host, message: Message): StepStart {
   const isCounted =
     (message.type === 'MsgVoteResp' &&
       raft.role === 'StateCandidate' &&
-      (message.term === raft.term || isOlderHandled(host, message, raft))) ||
+      (message.term === raft.term || labAcceptsOlderTerm(raft.rules.lab, raft, message))) ||
     (message.type === 'MsgPreVoteResp' &&
       raft.role === 'StatePreCandidate' &&
       (message.reject ? message.term === raft.term : message.term >= raft.term));
@@ -64,14 +71,6 @@ export function stepStartOf(host: Host, message: Message): StepStart {
     postponedReads: raft.postponedReads.length,
     readStates: raft.readStates.length,
   };
-}
-
-/** Whether the message is of an older term, and a switch makes the member handle it. */
-export function isOlderHandled(host: Host, message: Message, { term, role }: Pick<RaftState, 'term' | 'role'>): boolean {
-  const { rules } = host.member.raft;
-  if (message.term >= term) return false;
-  if (message.type === 'MsgApp') return rules.acceptsOlderAppend(role);
-  return message.type === 'MsgVoteResp' && !message.reject && rules.countsOlderVote(role);
 }
 
 function progressMarkOf({ member: { raft } }: Host, id: MemberId): ProgressMark | undefined {
@@ -109,7 +108,8 @@ export function checkOf(host: Host, message: Message, start: StepStart, result: 
   const { state: before } = start;
   const { type, term } = message;
   if (type === 'MsgVote' || type === 'MsgPreVote') return voteCheckOf(host, message, start);
-  if (term !== 0 && term < before.term && !isOlderHandled(host, message, before)) return { type: 'staleTerm' };
+  if (term !== 0 && term < before.term && !labAcceptsOlderTerm(host.member.raft.rules.lab, before, message))
+    return { type: 'staleTerm' };
   const wrongRole: Check = { type: 'wrongRole' };
   const isNewTerm = term > before.term && !(type === 'MsgPreVoteResp' && !message.reject);
   switch (type) {
@@ -172,8 +172,7 @@ function leaderCheck(host: Host, message: Message, start: StepStart, before: Pro
     const isUnchanged = after.nextIndex === before.nextIndex && after.state === before.state && result.replies.length === 0;
     if (isUnchanged) return { type: 'staleRejection', progress: before };
     const hint = { term: message.logTerm, index: message.rejectHint };
-    // etcd's rule returns whatever hint it is given.
-    const ignoresHint = raft.rules.retryIndex(index, index) !== index;
+    const ignoresHint = raft.rules.lab.retryIndex !== undefined;
     return { type: 'backedOff', rejectedIndex: index, hint, before, after, ...(ignoresHint && { ignoresHint }) };
   }
   if (after.matchIndex === before.matchIndex && after.state === before.state)

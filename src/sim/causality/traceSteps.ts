@@ -4,6 +4,7 @@ import {
   type Entry,
   isLocalMessage,
   isQuorumActive,
+  labAcceptsOlderTerm,
   type Message,
   raftTermAt,
   type StepError,
@@ -14,7 +15,7 @@ import { ROLE_CODE } from '../run/trace.ts';
 import type { EventRef } from './eventRef.ts';
 import type { RoleReason, RoleState } from './events.ts';
 import { arrivalOf, currentCause, emit, lastMarkedEvent, lastRoleOf, type MemberTrace, mark, triggerOf } from './memberTrace.ts';
-import { checkOf, isOlderHandled, type StepStart, stepStartOf, voteCheckOf } from './messageCheck.ts';
+import { checkOf, type StepStart, stepStartOf, voteCheckOf } from './messageCheck.ts';
 import { configurationOf, ordinalsOf, type RaftState, raftStateOf, tallyOf } from './raftState.ts';
 import { amend } from './recording.ts';
 import {
@@ -125,7 +126,7 @@ function endStep(trace: MemberTrace, message: Message, step: Step, error: StepEr
   const { state: before, ref } = step;
   const after = raftStateOf(host);
   const cause = () => ref ?? localCause(trace, message);
-  const isHandled = message.term === after.term || isOlderHandled(host, message, before);
+  const isHandled = message.term === after.term || labAcceptsOlderTerm(raft.rules.lab, before, message);
   const isFromLeader = after.role === 'StateFollower' && isHandled && LEADER_TYPES.includes(message.type);
   const decision = traceElection(trace, message, step, after, cause);
   if (raft.timeoutDraws !== step.timeoutDraws && message.type !== 'MsgHup') mark(trace, 'reset', decision ?? cause());
@@ -215,7 +216,7 @@ function traceElection(
 }
 
 function voteInNewTerm({ host }: MemberTrace, { vote }: Step): number {
-  return ordinalOf(host, host.member.raft.rules.voteInNewTerm(vote));
+  return ordinalOf(host, host.member.raft.rules.lab.voteInNewTerm?.(vote) ?? ZERO_ID);
 }
 
 export function roleStateOf({ role, term, vote, lead }: RaftState): RoleState {

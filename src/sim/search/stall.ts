@@ -75,7 +75,7 @@ function mutualRefusal(first: RunningMember, second: RunningMember): StallCause 
 }
 
 function keepsOtherVote({ raft }: RunningMember, candidate: RunningMember): boolean {
-  return ![ZERO_ID, candidate.raft.id].includes(raft.rules.voteInNewTerm(raft.vote));
+  return ![ZERO_ID, candidate.raft.id].includes(raft.rules.lab.voteInNewTerm?.(raft.vote) ?? ZERO_ID);
 }
 
 function refusesLog({ raft, end }: RunningMember, candidate: RunningMember): boolean {

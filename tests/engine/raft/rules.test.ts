@@ -65,7 +65,7 @@ describe('rules', () => {
   });
 
   test('forget the vote on disk', () => {
-    const result = both({ durableHardState: (state) => ({ ...state, vote: ZERO_ID }) }, (rules) => {
+    const result = both({ lab: { durableHardState: (state) => ({ ...state, vote: ZERO_ID }) } }, (rules) => {
       const raft = member(1, { rules });
       step(raft, message('MsgVote', 2, 1, { term: 1 }));
       settle(raft);
@@ -144,7 +144,7 @@ describe('rules', () => {
   });
 
   test('always truncate on append', () => {
-    const result = both({ appendFrom: (entries) => entries[0]?.index ?? 0 }, (rules) => {
+    const result = both({ lab: { appendFrom: (entries) => entries[0]?.index ?? 0 } }, (rules) => {
       const raft = member(1, { rules, terms: [1, 1, 1], term: 1, commit: 1 });
       step(raft, message('MsgApp', 2, 1, { term: 1, index: 1, logTerm: 1, entries: [entry(1, 2)] }));
       return logOf(raft);

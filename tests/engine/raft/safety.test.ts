@@ -119,7 +119,7 @@ const injectedBugs: readonly InjectedBug[] = [
   {
     name: 'a vote is not on disk',
     broken: /votes once in a term/,
-    rules: { durableHardState: (state) => ({ ...state, vote: ZERO_ID }) },
+    rules: { lab: { durableHardState: (state) => ({ ...state, vote: ZERO_ID }) } },
   },
   { name: 'answers are sent before they are on disk', broken: /quorum of disks|votes once/, rules: { waitsForDisk: () => false } },
   {
@@ -138,7 +138,7 @@ const injectedBugs: readonly InjectedBug[] = [
   {
     name: 'every append cuts the log',
     broken: /quorum of disks|out of range/,
-    rules: { appendFrom: (entries) => entries[0]?.index ?? 0 },
+    rules: { lab: { appendFrom: (entries) => entries[0]?.index ?? 0 } },
   },
   {
     name: 'heartbeats carry the leader’s own commit index',

@@ -131,7 +131,7 @@ export function tickLessor(member: Member): void {
 /** Queues expired leases for revocation. A lease is removed only when its revocation is applied. */
 function revokeExpired(member: Member): void {
   const { lessor, now, raft } = member;
-  if (!lessor.isPrimary || !member.config.serverRules.mayRevokeExpired({ isLeader: raft.role === 'StateLeader' })) return;
+  if (!lessor.isPrimary || !member.config.serverRules.mayRevokeExpired(raft.role)) return;
   const due = [...lessor.endsAt].filter(([id, at]) => at <= now && (lessor.revoking.get(id) ?? 0) <= now);
   lessor.due = due
     .sort((a, b) => byNumber(a[1], b[1]))

@@ -25,7 +25,8 @@ type CompletionData = Pick<PendingWrite, 'refusal' | 'login'>;
 const NO_CALL: CallId = 0;
 
 /**
- * Starts a write. It is proposed now, or as soon as this member knows a leader.
+ * Starts a write. It is proposed now, or as soon as this member knows a leader. It succeeds only when its entry has been committed
+ * and applied here: then a quorum has it on disk. Raft §5.3.
  *
  * @param auth the requesting user
  * @param extra data needed when the write completes
@@ -67,8 +68,7 @@ function enqueueWrite(
   const write: PendingWrite = { requestId, call, request, startedAt: member.now, ...extra };
   member.writes.pending.set(requestId, write);
   queueProposal(member, { requestId, call, data });
-  if (member.config.serverRules.mayAnswerWrite({ applied: false, isLeader: member.raft.role === 'StateLeader' }))
-    answerEarly(member, write);
+  if (member.config.serverRules.lab.answersBeforeCommit?.(member.raft.role)) labAnswerEarly(member, write);
   return ok(requestId);
 }
 
@@ -84,8 +84,8 @@ function recordInternalOutcome(
   member.writes.internalOutcomes = [...member.writes.internalOutcomes, { requestId, request, startedAt, error }];
 }
 
-/** Responds before the write is committed. Only reached with a broken `mayAnswerWrite` rule. */
-function answerEarly(member: Member, { requestId, request }: PendingWrite): void {
+/** Responds before the write is committed. A correct member never does. */
+function labAnswerEarly(member: Member, { requestId, request }: PendingWrite): void {
   const header = { ...headerOf(member), revision: currentRevision(member.kv) + 1 };
   if (request.type === 'put') answerWrite(member, requestId, { type: 'put', header, prevKv: undefined });
   else if (request.type === 'deleteRange') answerWrite(member, requestId, { type: 'deleteRange', header, deleted: 0, prevKvs: [] });

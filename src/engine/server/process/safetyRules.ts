@@ -1,23 +1,26 @@
-/** The server's safety rules, as pure functions injected at boot so that they can be replaced. Raft's are in `engine/raft`. */
+/** The server's replaceable rule and lab hooks, injected at boot. Raft's are in `engine/raft`. */
+import type { RaftRole } from '../../raft/index.ts';
+
+/**
+ * May the primary lessor revoke expired leases? Only while Raft still leads: a stalled disk delays the lessor's demotion.
+ * etcd: ensureLeadership.
+ */
+function mayRevokeExpired(role: RaftRole): boolean {
+  return role === 'StateLeader';
+}
+
+/** Not part of etcd: a correct member has none of these (see `src/engine/raft/labHooks.ts`). */
+interface ServerLabHooks {
+  /** Whether a write is answered as soon as it is proposed. */
+  readonly answersBeforeCommit?: (role: RaftRole) => boolean;
+  /** Whether a linearizable read is answered without ReadIndex. */
+  readonly skipsReadIndex?: (role: RaftRole) => boolean;
+}
 
 export interface ServerRules {
-  /**
-   * May the client of a write be answered? Only when its entry was committed and applied here: then a quorum has it on disk.
-   * Raft §8, "the leader … returns the result of that execution to the client".
-   */
-  readonly mayAnswerWrite: (write: { readonly applied: boolean; readonly isLeader: boolean }) => boolean;
-  /** Must a linearizable read wait for ReadIndex? Always, because a leader may have been replaced without knowing it. Raft §8. */
-  readonly needsReadIndex: (member: { readonly isLeader: boolean }) => boolean;
-  /**
-   * May the primary lessor revoke expired leases? Only while Raft still leads: a stalled disk delays the lessor's demotion.
-   * etcd: ensureLeadership.
-   */
-  readonly mayRevokeExpired: (member: { readonly isLeader: boolean }) => boolean;
+  readonly mayRevokeExpired: typeof mayRevokeExpired;
+  readonly lab: ServerLabHooks;
 }
 
 /** etcd's rules. */
-export const etcdServerRules: ServerRules = {
-  mayAnswerWrite: ({ applied }) => applied,
-  needsReadIndex: () => true,
-  mayRevokeExpired: ({ isLeader }) => isLeader,
-};
+export const etcdServerRules: ServerRules = { mayRevokeExpired, lab: {} };
