@@ -44,6 +44,8 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run build:single
+        env:
+          ETCDSCOPE_PUBLISHED: ${{ vars.ETCDSCOPE_PUBLISHED }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

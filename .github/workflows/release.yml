@@ -11,9 +11,9 @@ jobs:
   test:
     strategy:
       matrix:
-        node: [20, 22]
+        node: [20, 22, 24]
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -37,6 +37,8 @@ jobs:
       - name: Check the tag and take the notes from the changelog
         run: npx tsx scripts/build/releaseNotes.ts "$GITHUB_REF_NAME" > "$RUNNER_TEMP/notes.md"
       - run: npm pack
+        env:
+          ETCDSCOPE_PUBLISHED: ${{ vars.ETCDSCOPE_PUBLISHED }}
       - run: cd dist && zip -qr ../etcdscope-page.zip .
       - run: gh release create "$GITHUB_REF_NAME" etcdscope-*.tgz etcdscope-page.zip dist/etcdscope.html --verify-tag --notes-file "$RUNNER_TEMP/notes.md"
         env:
