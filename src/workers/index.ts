@@ -1,4 +1,7 @@
-/** Public API of `workers` for the main thread. */
+/**
+ * Public API of `workers` for the main thread. It also re-exports the types, constants and pure functions that `ui` needs from
+ * `runs`, `sim` and `engine/server`. Nothing that creates or advances a simulation belongs among those: the page uses `Run`.
+ */
 export type { RestoreOptions } from '../engine/server/index.ts';
 export { readRestoreOptions } from '../engine/server/index.ts';
 export type {
