@@ -12,6 +12,10 @@ export const CHAPTERS: readonly BilingualText[] = [
   { en: 'Membership and snapshots', zh: '成员变更与快照' },
 ];
 
+/** The catalog's topics, in the same order: a topic has the lessons of one chapter. */
+export const TOPIC_IDS = ['replication', 'elections', 'logSafety', 'partitions', 'dataModel', 'operations'] as const;
+export type TopicId = (typeof TOPIC_IDS)[number];
+
 export const PATH_IDS = ['beginners', 'raftCourse', 'operators', 'class'] as const;
 export type PathId = (typeof PATH_IDS)[number];
 

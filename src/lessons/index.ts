@@ -15,7 +15,7 @@ export { type ConditionError, describeUnknown } from './conditions/errors.ts';
 export { type ConditionEnvironment, describeActual, type Expression, holds, type Value } from './conditions/evaluate.ts';
 export { compileGoal } from './conditions/goal.ts';
 export { compileCondition, type Scope, type Signature } from './conditions/typeCheck.ts';
-export { CHAPTERS, PATH_IDS, PATHS, type PathId } from './course.ts';
+export { CHAPTERS, PATH_IDS, PATHS, type PathId, TOPIC_IDS, type TopicId } from './course.ts';
 export type { CompiledDrill, CompiledLesson } from './load.ts';
 export type { BilingualText, Catalog, Challenge, Lesson, LessonSummary } from './types.ts';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { DRILLS, LESSONS, lessonAfter, lessonNumber, lessonsOf, PATH_IDS, PATHS, SCENES } from '../../src/lessons/index.ts';
-import { UNSAFE_SWITCHES } from '../../src/sim/index.ts';
+import { ETCD_SWITCHES, PAPER_SWITCHES } from '../../src/sim/index.ts';
 import { CLUSTER_PRESETS } from '../../src/sim/run/clusterKind.ts';
 
 const read = (doc: string) => readFileSync(new URL(`../../docs/${doc}`, import.meta.url), 'utf8');
@@ -25,7 +25,9 @@ it('lists the lessons, the drills, the scenes and the switches', () => {
     DRILLS.map(({ id, title, minutes }) => [linkTo('drill', id, title.en), title.zh, `${minutes}`]),
   );
   expect(PAGE.match(/(?<=^- ).*/gm)).toEqual(SCENES.map(({ id, title }) => linkTo('scene', id, title.en)));
-  expect(SWITCHES_PAGE.match(/(?<=^\| )\[\S+/gm)).toEqual(UNSAFE_SWITCHES.map((id) => linkTo('lab', id, `\`${id}\``)));
+  expect(SWITCHES_PAGE.match(/(?<=^\| )\[\S+/gm)).toEqual(
+    [...ETCD_SWITCHES, ...PAPER_SWITCHES].map((id) => linkTo('lab', id, `\`${id}\``)),
+  );
 });
 
 it('lists each path with its lessons and minutes', () => {

@@ -32,7 +32,7 @@ import {
   type UnsafeSwitch,
   withSwitches,
 } from '../../src/sim/index.ts';
-import { SWITCH_GROUPS } from '../../src/ui/learn/lab/switchGroups.ts';
+import { listSwitches, SWITCH_GROUPS } from '../../src/ui/components/unsafe/switchTable.ts';
 
 /** The invariants that each run is meant to violate, and those that it violates as a consequence. */
 const VIOLATED: Readonly<Record<UnsafeSwitch, { readonly shown: readonly Invariant[]; readonly also?: readonly Invariant[] }>> = {
@@ -119,7 +119,7 @@ describe.each(UNSAFE_SWITCHES)('%s', (name) => {
 });
 
 it('lists every switch in the lab, once', () => {
-  expect(SWITCH_GROUPS.flatMap(({ names }) => names).sort()).toEqual([...UNSAFE_SWITCHES].sort());
+  expect(SWITCH_GROUPS.flatMap((id) => listSwitches(({ group }) => group === id)).sort()).toEqual([...UNSAFE_SWITCHES].sort());
 });
 
 describe.each(UNSAFE_SWITCHES.filter((name) => switchVerdictOf(name) === 'stuck'))('%s is stuck', (name) => {

@@ -1,48 +1,57 @@
-/** The names of the unsafe switches, and how a scenario holds them. Their effects are in `sim/unsafe`. */
+/** The table of unsafe switches, and how a scenario holds them. Their effects are in `sim/unsafe`. */
 
-/** Each removes one rule of Raft or etcd, and is shown on an etcd cluster. */
-export const ETCD_SWITCHES = [
-  'count-only-own-vote',
-  'skip-up-to-date-check',
-  'commit-old-term-entries',
-  'forget-vote',
-  'no-fsync',
-  'half-is-quorum',
-  'local-read',
-  'answer-before-commit',
-  'lease-read',
-  'no-joint-consensus',
-  'skip-prev-log-check',
-  'raw-heartbeat-commit',
-  'always-truncate',
-  'applied-index-without-data',
-  'read-before-first-commit',
-  'no-check-quorum',
-  'revoke-without-quorum',
-] as const;
+/** The worst that a switch can cause: a violated invariant, no commit although a majority is connected, or only extra work. */
+export type SwitchVerdict = 'unsafe' | 'stuck' | 'harmless';
 
-/** Mistakes in implementing Figure 2. They run on the Raft paper's cluster, because PreVote and CheckQuorum hide some of them. */
-export const PAPER_SWITCHES = [
-  'longest-log-wins',
-  'last-term-only',
-  'never-step-down',
-  'match-from-log-length',
-  'keep-match-index',
-  'obey-old-leader',
-  'append-clears-vote',
-  'count-stale-votes',
-  'strictly-newer-log',
-  'keep-vote',
-  'commit-scan-stops',
-  'term-and-length',
-  'next-index-from-1',
-  'ignore-rejection-hint',
-] as const;
+interface SwitchDefinition {
+  readonly verdict: SwitchVerdict;
+  /** The cluster that it runs on. The Raft paper's has no PreVote or CheckQuorum, which hide some mistakes. */
+  readonly cluster: 'etcd' | 'paper';
+  /** The rule that it replaces, if another switch replaces it too. Such switches exclude each other. */
+  readonly sharedRule: 'isUpToDate' | 'mayCommit' | undefined;
+}
 
-/** All switches. Files and flags call them `unsafe`, whatever their {@link switchVerdictOf} is. */
-export const UNSAFE_SWITCHES = [...ETCD_SWITCHES, ...PAPER_SWITCHES] as const;
+/** Files, links and `sim --list` have this order, so a new switch goes at the end. */
+const SWITCHES = {
+  'count-only-own-vote': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'skip-up-to-date-check': { verdict: 'unsafe', cluster: 'etcd', sharedRule: 'isUpToDate' },
+  'commit-old-term-entries': { verdict: 'unsafe', cluster: 'etcd', sharedRule: 'mayCommit' },
+  'forget-vote': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'no-fsync': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'half-is-quorum': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'local-read': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'answer-before-commit': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'lease-read': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'no-joint-consensus': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'skip-prev-log-check': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'raw-heartbeat-commit': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'always-truncate': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'applied-index-without-data': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'read-before-first-commit': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'no-check-quorum': { verdict: 'stuck', cluster: 'etcd', sharedRule: undefined },
+  'revoke-without-quorum': { verdict: 'unsafe', cluster: 'etcd', sharedRule: undefined },
+  'longest-log-wins': { verdict: 'unsafe', cluster: 'paper', sharedRule: 'isUpToDate' },
+  'last-term-only': { verdict: 'unsafe', cluster: 'paper', sharedRule: 'isUpToDate' },
+  'never-step-down': { verdict: 'unsafe', cluster: 'paper', sharedRule: undefined },
+  'match-from-log-length': { verdict: 'unsafe', cluster: 'paper', sharedRule: undefined },
+  'keep-match-index': { verdict: 'unsafe', cluster: 'paper', sharedRule: undefined },
+  'obey-old-leader': { verdict: 'unsafe', cluster: 'paper', sharedRule: undefined },
+  'append-clears-vote': { verdict: 'unsafe', cluster: 'paper', sharedRule: undefined },
+  'count-stale-votes': { verdict: 'unsafe', cluster: 'paper', sharedRule: undefined },
+  'strictly-newer-log': { verdict: 'stuck', cluster: 'paper', sharedRule: 'isUpToDate' },
+  'keep-vote': { verdict: 'stuck', cluster: 'paper', sharedRule: undefined },
+  'commit-scan-stops': { verdict: 'stuck', cluster: 'paper', sharedRule: 'mayCommit' },
+  'term-and-length': { verdict: 'stuck', cluster: 'paper', sharedRule: 'isUpToDate' },
+  'next-index-from-1': { verdict: 'harmless', cluster: 'paper', sharedRule: undefined },
+  'ignore-rejection-hint': { verdict: 'harmless', cluster: 'paper', sharedRule: undefined },
+} satisfies Record<string, SwitchDefinition>;
 
-export type UnsafeSwitch = (typeof UNSAFE_SWITCHES)[number];
+export type UnsafeSwitch = keyof typeof SWITCHES;
+
+/** All switches. Files and flags call them `unsafe`, whatever their verdict is. */
+export const UNSAFE_SWITCHES: readonly UnsafeSwitch[] = Object.keys(SWITCHES).filter(isUnsafeSwitch);
+export const ETCD_SWITCHES: readonly UnsafeSwitch[] = UNSAFE_SWITCHES.filter((name) => SWITCHES[name].cluster === 'etcd');
+export const PAPER_SWITCHES: readonly UnsafeSwitch[] = UNSAFE_SWITCHES.filter((name) => SWITCHES[name].cluster === 'paper');
 
 /** The switches in a scenario's list. `no-check-quorum` is its setting `checkQuorum`. */
 export type ListedSwitch = Exclude<UnsafeSwitch, 'no-check-quorum'>;
@@ -54,48 +63,31 @@ export interface SwitchFields {
   readonly unsafe?: readonly ListedSwitch[];
 }
 
-/** The worst that a switch can cause: a violated invariant, no commit although a majority is connected, or only extra work. */
-export type SwitchVerdict = 'unsafe' | 'stuck' | 'harmless';
-
-const SAFE_VERDICTS: Readonly<Partial<Record<UnsafeSwitch, SwitchVerdict>>> = {
-  'no-check-quorum': 'stuck',
-  'strictly-newer-log': 'stuck',
-  'keep-vote': 'stuck',
-  'commit-scan-stops': 'stuck',
-  'term-and-length': 'stuck',
-  'next-index-from-1': 'harmless',
-  'ignore-rejection-hint': 'harmless',
-};
-
 export function switchVerdictOf(name: UnsafeSwitch): SwitchVerdict {
-  return SAFE_VERDICTS[name] ?? 'unsafe';
+  return SWITCHES[name].verdict;
 }
 
-/** Whether any of these switches can violate an invariant. */
-export function hasUnsafeSwitch(names: readonly UnsafeSwitch[] = []): boolean {
-  return names.some((name) => switchVerdictOf(name) === 'unsafe');
+/** Whether any of these switches can violate an invariant. A stored name that this release does not know counts as unsafe. */
+export function hasUnsafeSwitch(names: readonly string[] = []): boolean {
+  return names.some((name) => !isUnsafeSwitch(name) || switchVerdictOf(name) === 'unsafe');
 }
 
 export function needsPaperCluster(names: readonly UnsafeSwitch[]): boolean {
   return PAPER_SWITCHES.some((name) => names.includes(name));
 }
 
-const SAME_RULE: readonly (readonly UnsafeSwitch[])[] = [
-  ['skip-up-to-date-check', 'longest-log-wins', 'last-term-only', 'strictly-newer-log', 'term-and-length'],
-  ['commit-old-term-entries', 'commit-scan-stops'],
-];
-
 /** Two of these switches that replace the same rule, and so exclude each other; undefined if all can be combined. */
 export function conflictingSwitches(names: readonly UnsafeSwitch[]): readonly [UnsafeSwitch, UnsafeSwitch] | undefined {
-  for (const group of SAME_RULE) {
-    const [first, second] = group.filter((name) => names.includes(name));
-    if (first !== undefined && second !== undefined) return [first, second];
+  const sharing = UNSAFE_SWITCHES.filter((name) => names.includes(name) && SWITCHES[name].sharedRule !== undefined);
+  for (const first of sharing) {
+    const second = sharing.find((name) => name !== first && SWITCHES[name].sharedRule === SWITCHES[first].sharedRule);
+    if (second !== undefined) return [first, second];
   }
   return undefined;
 }
 
 export function isUnsafeSwitch(name: string): name is UnsafeSwitch {
-  return UNSAFE_SWITCHES.some((known) => known === name);
+  return Object.hasOwn(SWITCHES, name);
 }
 
 /** The switches that are on, in the order of {@link UNSAFE_SWITCHES}. Empty if the run follows all of etcd's rules. */

@@ -13,10 +13,10 @@ export {
   DEPARTURE_IDS,
   DEPARTURES,
   paperSectionsOf,
-  REMOVED_BY,
   RULE_IDS,
   RULE_SECTIONS,
   type RuleId,
   type RuleSection,
+  rulesRemovedBy,
 } from './ruleTable.ts';
 export { refusalUse } from './uses.ts';

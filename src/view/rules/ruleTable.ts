@@ -1,5 +1,6 @@
 /** The rules of the Raft paper's Figure 2 and Figure 13 (InstallSnapshot), where etcd departs from them, and their citations. */
 import type { UnsafeSwitch } from '../../sim/index.ts';
+import { SWITCH_EFFECTS } from '../frame/switchEffects.ts';
 
 /** The rules by section, in the figures' order. */
 export const RULE_SECTIONS = {
@@ -129,32 +130,6 @@ export function paperSectionsOf(section: RuleSection): readonly string[] {
 }
 
 /** The rules and departures that a switch removes or weakens. */
-export const REMOVED_BY: Readonly<Partial<Record<UnsafeSwitch, readonly AnyRule[]>>> = {
-  'count-only-own-vote': ['winElection'],
-  'skip-up-to-date-check': ['voteUpToDate'],
-  'commit-old-term-entries': ['leaderCommit'],
-  'forget-vote': ['persist'],
-  'no-fsync': ['persist'],
-  'half-is-quorum': ['winElection', 'leaderCommit'],
-  'local-read': ['readIndex'],
-  'answer-before-commit': ['clientCommand'],
-  'lease-read': ['readIndex'],
-  'skip-prev-log-check': ['appendPrev'],
-  'raw-heartbeat-commit': ['separateHeartbeats'],
-  'always-truncate': ['appendConflict'],
-  'read-before-first-commit': ['readIndex'],
-  'longest-log-wins': ['voteUpToDate'],
-  'last-term-only': ['voteUpToDate'],
-  'never-step-down': ['higherTerm'],
-  'match-from-log-length': ['appendSucceeded'],
-  'keep-match-index': ['winElection'],
-  'obey-old-leader': ['appendTerm'],
-  'append-clears-vote': ['voteOnce'],
-  'count-stale-votes': ['winElection'],
-  'strictly-newer-log': ['voteUpToDate'],
-  'keep-vote': ['higherTerm'],
-  'commit-scan-stops': ['leaderCommit'],
-  'term-and-length': ['voteUpToDate'],
-  'next-index-from-1': ['winElection'],
-  'ignore-rejection-hint': ['rejectionHints'],
-};
+export function rulesRemovedBy(name: UnsafeSwitch): readonly AnyRule[] {
+  return SWITCH_EFFECTS[name].rules;
+}

@@ -1,11 +1,11 @@
 /** The catalog's topics, and where Start or Continue leads. */
 import { expect, test } from 'vitest';
-import { DRILLS, LESSONS, lessonsOf, SCENES } from '../../../src/lessons/index.ts';
+import { DRILLS, LESSONS, lessonsOf, SCENES, TOPIC_IDS } from '../../../src/lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../src/practice/index.ts';
 import { UNSAFE_SWITCHES } from '../../../src/sim/index.ts';
 import { EXHIBITS } from '../../../src/ui/core/stores/overlay.ts';
 import { nextLesson } from '../../../src/ui/learn/catalog/nextLesson.ts';
-import { contentOfTopic, TOPIC_IDS } from '../../../src/ui/learn/catalog/topics.ts';
+import { contentOfTopic } from '../../../src/ui/learn/catalog/topics.ts';
 
 const idsOf = (items: readonly (string | { readonly id: string })[] = []) =>
   items.map((item) => (typeof item === 'string' ? item : item.id));

@@ -6,8 +6,9 @@ import { zh } from '../../../src/i18n/zh/index.ts';
 import { loadLabRun } from '../../../src/lessons/index.ts';
 import type { SavedRun } from '../../../src/runs/index.ts';
 import { createHistory, eventLogOf, replayHistory } from '../../../src/sim/index.ts';
+import { SWITCH_TABLE } from '../../../src/ui/components/unsafe/switchTable.ts';
 import { MYSTERIES } from '../../../src/ui/learn/lab/mystery/mysteries.ts';
-import { brokenUse, type Decision, decisionOf, firstBrokenDecision, nextStep, REMOVED_BY } from '../../../src/view/index.ts';
+import { brokenUse, type Decision, decisionOf, firstBrokenDecision, nextStep, rulesRemovedBy } from '../../../src/view/index.ts';
 
 const nameOf = (member: number) => `n${member}`;
 
@@ -18,6 +19,26 @@ function replay({ scenario, journal, end }: SavedRun) {
   return { log, decisions: [...log.between(0, end)].flatMap((event) => decisionOf(event, log) ?? []) };
 }
 
+test('the numbers have no gap or duplicate, and released links keep their switch', () => {
+  expect(MYSTERIES.map((name) => SWITCH_TABLE[name].listing.mystery)).toEqual(MYSTERIES.map((_, i) => i + 1));
+  expect(MYSTERIES.slice(0, 14)).toEqual([
+    'last-term-only',
+    'never-step-down',
+    'match-from-log-length',
+    'keep-vote',
+    'obey-old-leader',
+    'strictly-newer-log',
+    'count-stale-votes',
+    'commit-scan-stops',
+    'longest-log-wins',
+    'always-truncate',
+    'term-and-length',
+    'skip-prev-log-check',
+    'commit-old-term-entries',
+    'skip-up-to-date-check',
+  ]);
+});
+
 describe.each(MYSTERIES)('%s', async (name) => {
   const { run } = await loadLabRun(name);
 
@@ -27,7 +48,7 @@ describe.each(MYSTERIES)('%s', async (name) => {
     expect(restored.filter(brokenUse)).toEqual([]);
     const parting = decisions.find((decision, i) => JSON.stringify(decision) !== JSON.stringify(restored[i]));
     expect(firstBrokenDecision(log, run.end)).toEqual(parting);
-    expect([...new Set(decisions.flatMap((decision) => brokenUse(decision)?.rule ?? []))]).toEqual(REMOVED_BY[name]);
+    expect([...new Set(decisions.flatMap((decision) => brokenUse(decision)?.rule ?? []))]).toEqual(rulesRemovedBy(name));
   });
 
   test('stepping reaches a right pick', () => {

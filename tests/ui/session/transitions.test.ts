@@ -10,7 +10,6 @@ import { gradedOf, judgeSubmission } from '../../../src/assignments/index.ts';
 import { DRILLS, SCENES } from '../../../src/lessons/index.ts';
 import { generateExercise } from '../../../src/practice/index.ts';
 import { readRunFile } from '../../../src/runs/index.ts';
-import { UNSAFE_SWITCHES } from '../../../src/sim/index.ts';
 import { resumeActivity, resumeRestoredActivities } from '../../../src/ui/app/resumeActivity.ts';
 import type { AppServices } from '../../../src/ui/core/appContext.tsx';
 import { whenStarted } from '../../../src/ui/core/stores/runs.ts';
@@ -155,7 +154,7 @@ async function reload(old: AppServices): Promise<AppServices> {
 describe('a reload', () => {
   const STARTS: Readonly<Record<string, (app: AppServices) => unknown>> = {
     ...Object.fromEntries(Object.keys(ACTIVITIES).map((name) => [name, (app: AppServices) => open(app, name)])),
-    'run of the lab': (app) => openContent(app, { kind: 'lab', id: UNSAFE_SWITCHES[0] }),
+    'run of the lab': (app) => openContent(app, { kind: 'lab', id: 'count-only-own-vote' }),
     demonstration: (app) => openRow(app, 1 + ROWS.findIndex(({ opens }) => opens.type === 'page' && opens.exhibit), ''),
     'challenge of a lesson': (app) => lessonPlayerOf(app).open('L01', { step: Infinity }).then(lessonPlayerOf(app).startChallenge),
   };

@@ -3,11 +3,11 @@ import { labMessages } from '../../../i18n/index.ts';
 import type { UnsafeSwitch } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './ChangedLine.module.css';
-import { CHANGED_LINES } from './changedLines.ts';
+import { SWITCH_TABLE } from './switchTable.ts';
 
 export function ChangedLine({ name }: { readonly name: UnsafeSwitch }) {
   const texts = labMessages(useMessages());
-  const [original, changed] = CHANGED_LINES[name];
+  const [original, changed] = SWITCH_TABLE[name].code;
   return (
     <dl className={styles.lines}>
       <dt>{texts.original}</dt>

@@ -1,7 +1,9 @@
 /** Names a run's unsafe switches in a list of runs, a comparison or an exported image. Renders nothing if it has none. */
+
+import { hasUnsafeSwitch } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './UnsafeLabel.module.css';
-import { breaksSafety, switchesLabel, unsafeNotice } from './unsafeNotice.ts';
+import { switchesLabel, unsafeNotice } from './unsafeNotice.ts';
 
 interface UnsafeLabelProps {
   /** Undefined in the records of earlier releases. */
@@ -16,7 +18,7 @@ export function UnsafeLabel({ names: switches = [], isExplained = false }: Unsaf
   const names = switches.filter((name) => name !== 'no-check-quorum');
   if (names.length === 0) return undefined;
   return (
-    <span className={styles.label} data-unsafe={names.some(breaksSafety)}>
+    <span className={styles.label} data-unsafe={hasUnsafeSwitch(names)}>
       {isExplained ? unsafeNotice(messages, names) : switchesLabel(messages, names)}
     </span>
   );

@@ -1,16 +1,11 @@
 /** The words that mark a run with switches. Only those that can violate an invariant are called unsafe. */
 import type { Messages } from '../../../i18n/index.ts';
-import { isUnsafeSwitch, switchVerdictOf } from '../../../workers/index.ts';
-
-/** A stored name that this release does not know counts as unsafe. */
-export function breaksSafety(name: string): boolean {
-  return !isUnsafeSwitch(name) || switchVerdictOf(name) === 'unsafe';
-}
+import { hasUnsafeSwitch } from '../../../workers/index.ts';
 
 /** '' if there are no switches. */
 export function switchesLabel({ topbar }: Messages, names: readonly string[]): string {
-  const unsafe = names.filter(breaksSafety).join(', ');
-  const safe = names.filter((name) => !breaksSafety(name)).join(', ');
+  const unsafe = names.filter((name) => hasUnsafeSwitch([name])).join(', ');
+  const safe = names.filter((name) => !hasUnsafeSwitch([name])).join(', ');
   return [unsafe && topbar.unsafe.label(unsafe), safe && topbar.unsafe.changed(safe)].filter(Boolean).join(' · ');
 }
 

@@ -1,7 +1,7 @@
 /** The Learn dialog: Start or Continue, and then the content of one topic, of the chosen path, or the student's homework. */
 import { useRef, useState } from 'react';
 import { catalogMessages, helpMessages, mysteryMessages } from '../../../i18n/index.ts';
-import { lessonsOf } from '../../../lessons/index.ts';
+import { lessonsOf, TOPIC_IDS, type TopicId } from '../../../lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';
@@ -22,7 +22,7 @@ import styles from './CatalogDialog.module.css';
 import { catalogSections } from './catalogSections.ts';
 import { nextLesson, resumeStep } from './nextLesson.ts';
 import { RowList } from './RowList.tsx';
-import { type CatalogContent, contentOfPath, contentOfTopic, TOPIC_IDS, type TopicId } from './topics.ts';
+import { type CatalogContent, contentOfPath, contentOfTopic } from './topics.ts';
 
 const Homework = lazyComponent(
   () => import('../assignments/StoredAssignmentList.tsx').then((m) => m.StoredAssignmentList),

@@ -16,6 +16,7 @@ import {
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import content from '../../components/dialogContent.module.css';
+import { listSwitches, SWITCH_GROUPS } from '../../components/unsafe/switchTable.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { useShownSwitches } from '../../core/useShownSwitches.ts';
@@ -25,7 +26,6 @@ import { openContent } from '../openContent.ts';
 import styles from './LabDialog.module.css';
 import { SwitchRow } from './SwitchRow.tsx';
 import { CounterexampleSearch } from './search/CounterexampleSearch.tsx';
-import { SWITCH_GROUPS } from './switchGroups.ts';
 
 export function LabDialog() {
   const app = useApp();
@@ -60,11 +60,11 @@ export function LabDialog() {
   return (
     <Dialog title={texts.title} size="page" onClose={close}>
       <p className={content.intro}>{texts.about(UNSAFE_SWITCHES.length)}</p>
-      {SWITCH_GROUPS.map(({ id, names }) => (
+      {SWITCH_GROUPS.map((id) => (
         <section key={id} className={styles.group} aria-labelledby={`lab-${id}`}>
           <h3 id={`lab-${id}`}>{texts.groups[id]}</h3>
           <ul>
-            {names.map((name) => (
+            {listSwitches(({ group }) => group === id).map((name) => (
               <SwitchRow key={name} name={name} isSelected={selected.includes(name)} onSelect={select} onShowRun={openRun} />
             ))}
           </ul>

@@ -1,7 +1,7 @@
 /** The banner of *Find the bug*: the task, and afterwards the switch. */
 
 import { mysteryMessages, ruleName } from '../../../i18n/index.ts';
-import { REMOVED_BY } from '../../../view/index.ts';
+import { rulesRemovedBy } from '../../../view/index.ts';
 import { switchVerdictOf } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -22,7 +22,9 @@ export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
   const { number, status } = mystery;
   const name = MYSTERIES[number - 1];
   if (name === undefined) return undefined;
-  const rule = (REMOVED_BY[name] ?? []).map((each) => ruleName(messages, each)).join(', ');
+  const rule = rulesRemovedBy(name)
+    .map((each) => ruleName(messages, each))
+    .join(', ');
   const open = (id: string) => void openContent(app, { kind: 'lab', id });
 
   async function giveUp(): Promise<void> {

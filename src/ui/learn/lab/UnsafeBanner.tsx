@@ -1,5 +1,6 @@
 /** Marks a run with unsafe switches, so that it is not mistaken for etcd: in a banner above the page, and in the document's title. */
-import { breaksSafety, switchesLabel } from '../../components/unsafe/unsafeNotice.ts';
+import { hasUnsafeSwitch } from '../../../workers/index.ts';
+import { switchesLabel } from '../../components/unsafe/unsafeNotice.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
@@ -16,7 +17,7 @@ export function UnsafeBanner({ hasLab }: { readonly hasLab: boolean }) {
   if (label === '') return undefined;
   return (
     <section className={styles.bar} aria-label={label} data-region="unsafe">
-      <p className={styles.notice} data-safe={!names.some(breaksSafety)}>
+      <p className={styles.notice} data-safe={!hasUnsafeSwitch(names)}>
         <span title={label}>
           <b>{label}</b> · {topbar.unsafe.notEtcd}
         </span>

@@ -4,13 +4,15 @@ import {
   DEPARTURE_IDS,
   DEPARTURES,
   type Decision,
-  REMOVED_BY,
   RULE_SECTIONS,
   type RuleSection,
   type RuleUse,
+  rulesRemovedBy,
+  type UnsafeSwitch,
 } from '../../../../view/index.ts';
+import { SWITCH_TABLE } from '../../../components/unsafe/switchTable.ts';
 
-export type Switches = readonly (keyof typeof REMOVED_BY)[];
+export type Switches = readonly UnsafeSwitch[];
 
 export interface RuleRow {
   readonly rule: AnyRule;
@@ -21,11 +23,8 @@ export interface RuleRow {
   readonly removedBy: Switches;
 }
 
-/** These change only what a new leader starts with, so the rule by which it is elected still holds. */
-const AFTER_ELECTION: Switches = ['next-index-from-1', 'keep-match-index'];
-
 export function isStruckOut(removedBy: Switches): boolean {
-  return removedBy.some((name) => !AFTER_ELECTION.includes(name));
+  return removedBy.some((name) => SWITCH_TABLE[name].strikesOutRule);
 }
 
 /** A section's rules, each followed by its departures. Without `showsDepartures`, only by those that have decided or are removed. */
@@ -37,7 +36,7 @@ export function ruleRows(
 ): RuleRow[] {
   const rowOf = (rule: AnyRule): RuleRow => {
     const use = decision?.uses.find((each) => each.rule === rule);
-    const removedBy = unsafe.filter((name) => REMOVED_BY[name]?.includes(rule));
+    const removedBy = unsafe.filter((name) => rulesRemovedBy(name).includes(rule));
     const outcome = use?.outcome === 'passed' && removedBy.length > 0 ? undefined : use?.outcome;
     return { rule, isDeparture: rule in DEPARTURES, use, outcome, removedBy };
   };
