@@ -19,7 +19,7 @@ interface Replacement {
   readonly server?: Partial<ServerRules>;
 }
 
-/** Switches that replace the same rule are listed in `SAME_RULE` (`../run/unsafeSwitches.ts`). */
+/** Switches that replace the same rule have the same `sharedRule` (`../run/unsafeSwitches.ts`). */
 const REPLACEMENTS: Readonly<Record<ListedSwitch, Replacement>> = {
   'count-only-own-vote': { raft: { electionResult: (yes) => (yes > 0 ? 'VoteWon' : 'VotePending') } },
   'skip-up-to-date-check': { raft: { isUpToDate: () => true } },
