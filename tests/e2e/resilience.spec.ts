@@ -48,6 +48,9 @@ test('a translated page follows the run as the original does', async ({ page }) 
     await expect(panel(page, 'keys')).toContainText('colour');
     await expect(panel(page, 'keys').locator('font').first()).toBeAttached();
     await expect(page.locator('font', { hasText: /^(colour|purple|OK|etcdctl .*)$/ })).toHaveCount(0);
+    const labels = page.locator('[data-region="stage"] text', { hasText: /colour|purple/ });
+    await expect(labels.first()).toBeAttached();
+    await expect(labels.and(page.locator(':not([translate="no"])'))).toHaveCount(0);
   });
 
   await test.step('a lesson advances, and the title names it in the language of the page', async () => {

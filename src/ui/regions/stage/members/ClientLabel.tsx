@@ -128,12 +128,20 @@ function ClientCard({ view, name, position, layout }: ClientLabelProps & { reado
       {...(hasInspector && view.id !== 0 ? button : { 'aria-hidden': true })}
     >
       <rect className={styles.card} x={-2 - PADDING} width={round(width + 4 + 2 * PADDING)} height={round(2 * line)} rx={4} />
-      <FittedText className={styles.request} y={round(size * 0.92)} text={request} maxWidth={width} layout={layout} />
+      <FittedText
+        className={styles.request}
+        translate="no"
+        y={round(size * 0.92)}
+        text={request}
+        maxWidth={width}
+        layout={layout}
+      />
       <g transform={`translate(1 ${round(line + size * 0.1)}) scale(${round(size / 16)})`}>
         <ClientMark state={view.state === 'event' ? 'ok' : view.state} />
       </g>
       <FittedText
         className={styles.result}
+        translate="no"
         x={round(indent)}
         y={round(line + size * 0.92)}
         text={result}

@@ -9,6 +9,7 @@ interface FittedTextProps extends SVGProps<SVGTextElement> {
   readonly text: string;
   readonly maxWidth: number;
   readonly layout: StageLayout;
+  readonly translate?: 'no';
 }
 
 export function FittedText({ text, maxWidth, layout, children = text, ...attributes }: FittedTextProps) {

@@ -62,6 +62,7 @@ export function MemberLabel({ view, layout, rect }: MemberLabelProps) {
         <FittedText
           className={styles.value}
           text={parts.join('')}
+          translate="no"
           data-member-value
           data-old={view.isValueOld && view.pendingValue === undefined}
           {...row(rows.value)}
