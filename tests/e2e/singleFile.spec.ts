@@ -108,4 +108,18 @@ test("homework in a course site's frame works, or says to download the file", as
   await expect(frame.getByText('may contain an access token')).toBeVisible();
   await click('Save as file');
   await expect(frame.getByRole('textbox', { name: 'Text of the file' })).toHaveValue(/etcdscope submission.*张三/s);
+
+  await test.step('the sequence diagram and the log editor say that a download may be blocked', async () => {
+    await page.keyboard.press('Escape');
+    await frame.locator('[data-region="assignment"] button').last().click();
+    await frame.locator('[data-action="showViews"]').click();
+    await frame.locator('[data-dock-tab="sequence"]').click();
+    await expect(frame.locator('[data-region="sequence"] canvas[width]').first()).toBeVisible();
+    await frame.locator('[data-menu="sequenceExport"] > button').click();
+    await frame.locator('[data-choice="mermaid"]').click();
+    await expect(frame.locator('[data-tone]', { hasText: 'may block downloads' })).toBeVisible();
+    await frame.locator('[data-menu="teach"] > button').click();
+    await frame.locator('[data-choice="logEditor"]').click();
+    await expect(frame.getByRole('dialog').getByRole('group').getByText('may block downloads')).toBeVisible();
+  });
 });

@@ -14,6 +14,7 @@ import {
 } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';
+import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
 import { createMeasure, drawFigure } from '../../components/figure/drawFigure.ts';
 import { type ImageType, toImageFile } from '../../components/image/imageFile.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -132,6 +133,7 @@ function ExportImage({ figure, verdict }: ExamToolsProps) {
         </Button>
       ))}
       {hasFailed && <span role="alert">{texts.notSaved}</span>}
+      <FrameDownloadNote />
     </div>
   );
 }

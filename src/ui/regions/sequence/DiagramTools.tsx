@@ -1,5 +1,5 @@
 /** The diagram's controls: zoom, following, the filter and the exports. */
-import { eventMessages, type Messages, mermaidLabels, sequenceMessages } from '../../../i18n/index.ts';
+import { eventMessages, type Messages, mermaidLabels, sequenceMessages, shareMessages } from '../../../i18n/index.ts';
 import { MERMAID_MAX_TEXT_SIZE, mermaidText, type TimeRange } from '../../../view/index.ts';
 import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -8,6 +8,7 @@ import { unsafeNotice } from '../../components/unsafe/unsafeNotice.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useSequenceView } from '../../core/hooks.ts';
+import { isInFrame } from '../../core/sandboxedFrame.ts';
 import { downloadBlob } from '../../core/stores/downloadFile.ts';
 import type { FollowMode } from '../../core/stores/sequence.ts';
 import type { DiagramController } from './controller.ts';
@@ -61,12 +62,17 @@ function ExportMenu({ controller }: { readonly controller: DiagramController }) 
   const report = (tone: 'done' | 'refused', text: (messages: Messages) => string) =>
     toasts.getState().show({ text, tone, undo: undefined });
 
+  function save(name: string, data: Blob): void {
+    downloadBlob(name, data);
+    if (isInFrame()) report('done', (all) => shareMessages(all).inFrame.note);
+  }
+
   async function saveImage(format: ImageFormat): Promise<void> {
     const input = controller.painted()?.input;
     if (input === undefined) return;
     const { exportImage } = await import('./exportDiagram.ts');
     const title = texts.title(formatClock(input.range.from), formatClock(input.range.to));
-    downloadBlob(fileName(input.range, format.type), await exportImage(input, format, tokens, title, notice()));
+    save(fileName(input.range, format.type), await exportImage(input, format, tokens, title, notice()));
   }
 
   async function exportMermaid(isCopy: boolean): Promise<void> {
@@ -74,7 +80,7 @@ function ExportMenu({ controller }: { readonly controller: DiagramController }) 
     if (input === undefined) return;
     const title = notice() === '' ? '' : `  title ${notice()}\n`;
     const text = mermaidText(input.index, input.range, input.filter, mermaidLabels(messages)) + title;
-    if (!isCopy) downloadBlob(fileName(input.range, 'mmd'), new Blob([text], { type: 'text/plain' }));
+    if (!isCopy) save(fileName(input.range, 'mmd'), new Blob([text], { type: 'text/plain' }));
     if (isCopy && !(await copyTextToClipboard(text))) report('refused', (all) => eventMessages(all).list.notCopied);
     else if (text.length > MERMAID_MAX_TEXT_SIZE)
       report('refused', (all) => eventMessages(all).mermaidTooLarge(text.length, MERMAID_MAX_TEXT_SIZE));
