@@ -33,6 +33,7 @@ import {
   openLinkedContent,
   openLinksOnHashChange,
   removeUrlParams,
+  returnToAssignment,
 } from './startup.ts';
 import { readUrlParams, resumesStoredRun } from './urlParams.ts';
 
@@ -82,7 +83,11 @@ else if (canStart) {
     // A frame shares its history with the page around it.
     const history =
       embed === undefined && window.parent === window
-        ? createBrowserHistory(app, (link) => openLinkedContent(app, link))
+        ? createBrowserHistory(
+            app,
+            (link) => openLinkedContent(app, link),
+            (digest) => returnToAssignment(app, digest),
+          )
         : undefined;
     if (embed === undefined) recordReplacedRuns(app, history);
     resumeRestoredActivities(app);

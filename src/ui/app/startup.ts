@@ -81,6 +81,13 @@ export async function openAssignments(app: AppServices, homework?: string): Prom
   }
 }
 
+/** Enters the assignment of a history entry. Never rejects. */
+export async function returnToAssignment(app: AppServices, digest: string): Promise<void> {
+  await import('../learn/assignments/openDocument.ts')
+    .then(({ enterStoredAssignment }) => enterStoredAssignment(app, digest))
+    .catch(app.actions.reportChunkError);
+}
+
 /** Opens a URL's lesson, scene, logs or practice, and removes the parameter, so that a reload continues instead of starting over. */
 export async function openLinkedContent(app: AppServices, link: UrlLink): Promise<void> {
   const [open] = await Promise.all([loadOpener(link), whenStarted(app.runs.getState().run)]);

@@ -5,9 +5,10 @@
 import { deepEqual } from '../../base/index.ts';
 import type { Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
-import { tutorialRowOf } from '../core/stores/activity.ts';
+import { originOf, tutorialRowOf } from '../core/stores/activity.ts';
 import type { ContentLink } from '../core/stores/overlay.ts';
 import type { Runs } from '../core/stores/runs.ts';
+import { WEB_STORAGE } from '../persistence/storage.ts';
 import { activityToRestore } from './replaceRun.ts';
 
 export interface BrowserHistory {
@@ -28,7 +29,12 @@ interface HistoryEntry {
   readonly link?: ContentLink | undefined;
   /** Practice is a dialog over the run. */
   readonly isPractice?: boolean;
+  /** The digest of the assignment that was open with a guided run. Work on a task is recorded only while it is open. */
+  readonly assignment?: string | undefined;
 }
+
+/** These show the run that they were opened with. */
+const RUN_DIALOGS = ['share', 'imageExport', 'goCode'] as const;
 
 /** Only this file gives an entry a state. */
 function currentEntry(): HistoryEntry {
@@ -40,6 +46,10 @@ function linkOf({ activity, isInAssignment }: Runs): ContentLink | undefined {
   return activity.type === 'scene' && activity.task !== undefined ? { kind: 'scene', id: activity.task } : undefined;
 }
 
+function assignmentOf({ activity, isInAssignment }: Runs): string | undefined {
+  return isInAssignment && originOf(activity) === 'guided' ? WEB_STORAGE.openAssignment.read() : undefined;
+}
+
 /** Back may be pressed while the tab's run is still being read. */
 const RUN_ID_AT_LOAD = currentEntry().runId;
 
@@ -47,7 +57,11 @@ function isLoadedByTraversal(): boolean {
   return performance.getEntriesByType('navigation').some((entry) => 'type' in entry && entry.type === 'back_forward');
 }
 
-export function createBrowserHistory(app: AppServices, openLink: (link: ContentLink) => Promise<void>): BrowserHistory {
+export function createBrowserHistory(
+  app: AppServices,
+  openLink: (link: ContentLink) => Promise<void>,
+  enterAssignment: (digest: string) => Promise<void>,
+): BrowserHistory {
   const { overlay, recent, runs } = app;
   const isPracticeOpen = () => overlay.getState().opened.practice !== undefined;
   const currentId = () => recent.getState().infoOf(runs.getState().run).id;
@@ -56,7 +70,12 @@ export function createBrowserHistory(app: AppServices, openLink: (link: ContentL
   let hasTraversed = isLoadedByTraversal() || currentEntry().runId !== RUN_ID_AT_LOAD;
 
   function write(method: 'pushState' | 'replaceState'): void {
-    const entry: HistoryEntry = { runId: currentId(), link: linkOf(runs.getState()), isPractice: isPracticeOpen() };
+    const entry: HistoryEntry = {
+      runId: currentId(),
+      link: linkOf(runs.getState()),
+      isPractice: isPracticeOpen(),
+      assignment: assignmentOf(runs.getState()),
+    };
     try {
       window.history[method](entry, '');
     } catch {
@@ -71,10 +90,13 @@ export function createBrowserHistory(app: AppServices, openLink: (link: ContentL
   }
 
   async function showEntry(): Promise<void> {
-    const { runId: id, link, isPractice } = currentEntry();
+    const { runId: id, link, isPractice, assignment } = currentEntry();
     if (id === undefined) return;
     if (isPractice) overlay.getState().open('practice');
     else overlay.getState().close('practice');
+    if (id !== currentId()) for (const dialog of RUN_DIALOGS) overlay.getState().close(dialog);
+    if (assignment !== undefined) await enterAssignment(assignment);
+    if (currentEntry().runId !== id) return;
     await (await recent.getState().loadManager())?.revisit(id, link && (() => reopen(link)));
     // If its run is no longer stored, the entry stands for the one on the page.
     if (currentEntry().runId === id) write('replaceState');

@@ -11,6 +11,7 @@ import { DRILLS, SCENES } from '../../../src/lessons/index.ts';
 import { generateExercise } from '../../../src/practice/index.ts';
 import { readRunFile } from '../../../src/runs/index.ts';
 import { resumeActivity, resumeRestoredActivities } from '../../../src/ui/app/resumeActivity.ts';
+import { returnToAssignment } from '../../../src/ui/app/startup.ts';
 import type { AppServices } from '../../../src/ui/core/appContext.tsx';
 import { whenStarted } from '../../../src/ui/core/stores/runs.ts';
 import { enterAssignment, leaveAssignment } from '../../../src/ui/learn/assignments/currentAssignment.ts';
@@ -68,7 +69,13 @@ async function openPage(isPhone: boolean, hasHistory = false): Promise<AppServic
   const app = createInlineApp(isPhone);
   const branches = createBranchManager(app);
   app.branches.setState({ loadManager: async () => branches });
-  const history = hasHistory ? createBrowserHistory(app, (link) => openContent(app, link)) : undefined;
+  const history = hasHistory
+    ? createBrowserHistory(
+        app,
+        (link) => openContent(app, link),
+        (digest) => returnToAssignment(app, digest),
+      )
+    : undefined;
   recordReplacedRuns(app, history);
   resumeRestoredActivities(app);
   await history?.start();
@@ -303,6 +310,27 @@ describe('Back and Forward', () => {
     }
     return { app, entries, goTo };
   }
+
+  it.each(['lesson', 'challenge'])('reopen an assignment that was left in its %s', async (type) => {
+    const { app, goTo } = await openWithHistory();
+    await openTask(
+      app,
+      ASSIGNMENT.items.findIndex((item) => item.type === type),
+    );
+    const task = openedIn(app);
+    await leaveAssignment(app);
+    await goTo(1);
+    expect(app.runs.getState().isInAssignment).toBe(true);
+    expect(openedIn(app)).toEqual(task);
+  });
+
+  it('close a dialog that would share the replaced run', async () => {
+    const { app, goTo } = await openWithHistory();
+    await open(app, 'scene');
+    app.overlay.getState().open('share');
+    await goTo(0);
+    expect(app.overlay.getState().opened.share).toBeUndefined();
+  });
 
   it('restore every activity with its run, and list only the edited run', async () => {
     const { app, entries, goTo } = await openWithHistory();

@@ -9,7 +9,7 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { GUIDED_RUN } from '../../core/stores/activity.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { storeAssignment } from '../../persistence/storedAssignments.ts';
-import { closeGuidedRun, leaveGuidedRuns } from '../../session/replaceRun.ts';
+import { closeGuidedRun, leaveGuidedRuns, suspendActivity } from '../../session/replaceRun.ts';
 import { type Continuation, challengeSessionOf } from '../challenge/challengeSession.ts';
 import { openChallenge } from '../challenge/openChallenge.ts';
 import type { AssignedLesson } from '../lessons/assignedLesson.ts';
@@ -255,7 +255,7 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
       unsubscribeProgress();
       progress.close();
       detachChallenge();
-      if (isInLesson()) closeGuidedRun(app);
+      if (isInLesson()) suspendActivity(app);
       player.setAssigned([]);
       runs.getState().setInAssignment(false);
       WEB_STORAGE.openAssignment.write(undefined);

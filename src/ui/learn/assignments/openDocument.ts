@@ -37,11 +37,16 @@ async function openHomework(app: AppServices, json: string): Promise<void> {
     await openAssignment(app, read.value.assignment);
 }
 
+/** @returns whether the assignment is stored */
+export async function enterStoredAssignment(app: AppServices, digest: string): Promise<boolean> {
+  const assignment = loadAssignment(digest);
+  if (assignment !== undefined) await enterAssignment(app, assignment);
+  return assignment !== undefined;
+}
+
 /** @param hash the link that the page was opened with, if any @param homework the JSON in a homework file */
 export async function resumeAssignment(app: AppServices, hash: string | undefined, homework?: string): Promise<void> {
-  const assignment = loadAssignment(WEB_STORAGE.openAssignment.read() ?? '');
-  if (assignment === undefined) WEB_STORAGE.openAssignment.write(undefined);
-  else await enterAssignment(app, assignment);
+  if (!(await enterStoredAssignment(app, WEB_STORAGE.openAssignment.read() ?? ''))) WEB_STORAGE.openAssignment.write(undefined);
   if (hash !== undefined) await openDocumentLink(app, hash);
   else if (homework !== undefined) await openHomework(app, homework);
 }
