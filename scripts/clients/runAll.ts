@@ -16,7 +16,7 @@ import { text } from 'node:stream/consumers';
 import { build } from 'vite';
 import { type Server, startServer } from '../../src/cli/serve/server.ts';
 import { exampleGoProgram } from '../../src/console/index.ts';
-import { ENGLISH, exhibitMessages } from '../../src/i18n/index.ts';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { buildGo, buildOthers, type Client } from './buildTestClients.ts';
 import { addressesFrom } from './loopbackEndpoints.ts';
 import { startTab } from './openClusterInTab.ts';
@@ -101,7 +101,7 @@ async function runPrograms(clients: readonly Client[], server: Pick<Server, 'end
 /** Compiles and runs the commented program that the page shows. It exits with 0 once it has watched its lease expire. */
 async function runGoExample(endpoints: readonly string[]): Promise<void> {
   const file = join(folder, 'example.go');
-  writeFileSync(file, exampleGoProgram(exhibitMessages(ENGLISH).goProgram.comments, endpoints));
+  writeFileSync(file, exampleGoProgram(ENGLISH.exhibits.goProgram.comments, endpoints));
   const env = { ...process.env, NO_PROXY: '127.0.0.1' };
   const [code] = await once(spawn('go', ['run', file], { cwd: 'scripts/clients/go', env, stdio: 'inherit' }), 'exit');
   count(`${code === 0 ? 'ok' : 'FAIL'} the page's Go example\n`, /^ok /gm, /^FAIL /gm);

@@ -1,11 +1,10 @@
 /** Looks up the translated `--help` text of an etcdctl command or flag. */
 import type { HelpKey } from '../console/index.ts';
-import { etcdctlHelpMessages } from './en/etcdctlHelp.ts';
 import type { Messages } from './en/messages.ts';
 
 /** Falls back to the name of the command or flag if it has no description. */
 export function describeHelp(messages: Messages, key: HelpKey): string {
-  const { commands, descriptions, examples, flags, remarks } = etcdctlHelpMessages(messages);
+  const { commands, descriptions, examples, flags, remarks } = messages.etcdctlHelp;
   switch (key.kind) {
     case 'command':
       return commands[key.command] ?? key.command;

@@ -10,7 +10,6 @@ import {
   type TermStep,
 } from '../figures/index.ts';
 import { MAX_ANSWERS, type QuestionOption } from '../runs/index.ts';
-import { examMessages } from './en/exams.ts';
 import type { Messages } from './en/messages.ts';
 import { describeStep, describeVerdict } from './formatFigure.ts';
 
@@ -24,7 +23,7 @@ export function namesOf({ logs, names }: QuestionFigure): readonly string[] {
 }
 
 export function describeLogs(messages: Messages, figure: Figure): string {
-  const texts = examMessages(messages);
+  const texts = messages.exams;
   const logs = namesOf(figure).map((name, i) =>
     figure.unknown?.[i] ? texts.unknownLog(name) : texts.log(name, figure.logs[i] ?? []),
   );
@@ -33,7 +32,7 @@ export function describeLogs(messages: Messages, figure: Figure): string {
 
 /** The paragraphs below an exported figure. */
 export function describeSolution(messages: Messages, figure: Figure, verdict: FigureVerdict): readonly string[] {
-  const texts = examMessages(messages);
+  const texts = messages.exams;
   const occurrence = describeOccurrence(messages, figure, verdict);
   if (verdict.safety === undefined)
     return verdict.possible === false && verdict.rule.cells.length > 0 ? [...occurrence, texts.brokenCells] : occurrence;
@@ -95,7 +94,7 @@ interface Option {
 
 /** The question, followed by its assumptions. */
 export function questionLines(messages: Messages, topic: FigureTopic, { term }: Figure): readonly string[] {
-  const texts = examMessages(messages);
+  const texts = messages.exams;
   const assumptions = {
     occur: [texts.rules, term === undefined ? texts.anyTerm : texts.byTerm(term)],
     win: [texts.winAssumption],
@@ -117,19 +116,19 @@ function describeOccurrence(messages: Messages, figure: Figure, verdict: FigureV
 function describeVotes(messages: Messages, figure: Figure, { ballots }: FullVerdict['candidacies'][number]): string {
   const names = namesOf(figure);
   const voters = names.filter((_, i) => ballots.some(({ voter, isGranted }) => isGranted && voter === i + 1));
-  return examMessages(messages).votes(voters, names.length);
+  return messages.exams.votes(voters, names.length);
 }
 
 function describeLosses(messages: Messages, figure: Figure, { safety }: FullVerdict): readonly string[] {
   return safety.losses.flatMap(({ index, term, future }) => [
-    examMessages(messages).loss(index, term),
+    messages.exams.loss(index, term),
     ...describeSteps(messages, figure, future),
   ]);
 }
 
 function occurOptions(figure: Figure, verdict: FigureVerdict): readonly Option[] {
   return [true, false].map((possible) => ({
-    text: (messages) => examMessages(messages)[possible ? 'yes' : 'no'],
+    text: (messages) => messages.exams[possible ? 'yes' : 'no'],
     isRight: possible === verdict.possible,
     why: possible === verdict.possible ? (messages) => describeOccurrence(messages, figure, verdict).join('\n') : undefined,
   }));
@@ -145,15 +144,15 @@ function winOptions(figure: Figure, { candidacies }: FullVerdict): readonly Opti
     }),
   );
   // A question needs two answers.
-  return options.length > 1 ? options : [...options, { text: (messages) => examMessages(messages).nobody, isRight: false }];
+  return options.length > 1 ? options : [...options, { text: (messages) => messages.exams.nobody, isRight: false }];
 }
 
 function safeOptions(figure: Figure, verdict: FullVerdict): readonly Option[] {
   const safeIndex = verdict.safety.prefix.length;
   const why: Wording = (messages) =>
-    describeLosses(messages, figure, verdict).join('\n') || (safeIndex > 0 ? examMessages(messages).allSafe : '');
+    describeLosses(messages, figure, verdict).join('\n') || (safeIndex > 0 ? messages.exams.allSafe : '');
   return offeredIndexes(figure, safeIndex).map((index) => ({
-    text: (messages) => (index === 0 ? examMessages(messages).noSafeEntry : String(index)),
+    text: (messages) => (index === 0 ? messages.exams.noSafeEntry : String(index)),
     isRight: index === safeIndex,
     why: index === safeIndex ? why : undefined,
   }));

@@ -1,7 +1,7 @@
 /** Formats a `SequenceEvent` as a sentence (event list, tooltips, screen readers) and as the short label of an arrow or note. */
 import { replaceControlChars, unreachable } from '../base/index.ts';
 import { type FlightKind, type MermaidLabels, refusalUse, type SequenceEvent } from '../view/index.ts';
-import { eventMessages, type events } from './en/events.ts';
+import type { events } from './en/events.ts';
 import type { Messages } from './en/messages.ts';
 import { formatAction } from './formatAction.ts';
 import { explainUse } from './formatRule.ts';
@@ -40,7 +40,7 @@ const nameOf = (member: number) => `n${member || '?'}`;
 /** One sentence; a message that a fault has affected has more. */
 export function formatEvent(messages: Messages, event: SequenceEvent): string {
   if (event.type === 'refusal') return explainUse(messages, event.member, refusalUse(event.refusal, event.candidate), nameOf).full;
-  const texts = eventMessages(messages);
+  const texts = messages.events;
   const parts = [clauseOf(messages, event)];
   if (event.type === 'message' && event.effect !== undefined) parts.push(texts.effects[event.effect]);
   if ((event.type === 'message' || event.type === 'request') && event.loss !== undefined)
@@ -49,11 +49,11 @@ export function formatEvent(messages: Messages, event: SequenceEvent): string {
 }
 
 export function mermaidLabels(messages: Messages): MermaidLabels {
-  return { client: eventMessages(messages).client, event: (event) => labelOf(messages, event) };
+  return { client: messages.events.client, event: (event) => labelOf(messages, event) };
 }
 
 function clauseOf(messages: Messages, event: Exclude<SequenceEvent, EventOf<'refusal'>>): string {
-  const texts = eventMessages(messages);
+  const texts = messages.events;
   switch (event.type) {
     case 'message': {
       const { message, index, count, carriesRead, term } = event;
@@ -121,14 +121,14 @@ function faultOf(messages: Messages, { fault, description }: EventOf<'fault'>): 
     const isAcross = ([from, to]: readonly [number, number]) =>
       (first.includes(from) && second.includes(to)) || (second.includes(from) && first.includes(to));
     if (fault.links.length > 0 && fault.links.length === 2 * first.length * second.length && fault.links.every(isAcross))
-      return eventMessages(messages).withDetails(done, [[first, second].map((side) => side.map(nameOf).join(', ')).join(' | ')]);
+      return messages.events.withDetails(done, [[first, second].map((side) => side.map(nameOf).join(', ')).join(' | ')]);
   }
   return done;
 }
 
 /** An arrow's ends already name its sender and receiver. Frequent marks have etcd's words in every language. */
 function labelOf(messages: Messages, event: SequenceEvent): string {
-  const texts = eventMessages(messages);
+  const texts = messages.events;
   const { label } = texts;
   switch (event.type) {
     case 'message':

@@ -2,21 +2,18 @@
 import { unreachable } from '../base/index.ts';
 import { majorityOf, type Terms } from '../figures/index.ts';
 import type { Exercise, Mistakes, RaftExercise, Unchanged } from '../practice/index.ts';
-import { examMessages } from './en/exams.ts';
 import type { Messages } from './en/messages.ts';
-import { practiceMessages } from './en/practice.ts';
-import { rulesMessages } from './en/rules.ts';
 import { namesOf, questionLines } from './figureQuestions.ts';
 import { explainUse } from './formatRule.ts';
 
 const TOPICS = { possible: 'occur', electable: 'win', safe: 'safe' } as const;
 
 export function describeExercise(messages: Messages, exercise: Exercise): { question: string; assumptions: string } {
-  const texts = practiceMessages(messages);
+  const texts = messages.practice;
   const [question = '', ...assumptions] =
     'verdict' in exercise
       ? questionLines(messages, TOPICS[exercise.kind], exercise.question)
-      : [texts.questions[exercise.kind], texts.followFigure2, examMessages(messages).boxes];
+      : [texts.questions[exercise.kind], texts.followFigure2, messages.exams.boxes];
   return { question, assumptions: texts.sentences(assumptions) };
 }
 
@@ -28,8 +25,8 @@ export interface OptionWording {
 }
 
 export function describeOptions(messages: Messages, exercise: Exercise): readonly OptionWording[] {
-  const texts = practiceMessages(messages);
-  const exams = examMessages(messages);
+  const texts = messages.practice;
+  const exams = messages.exams;
   switch (exercise.kind) {
     case 'vote':
       return exercise.options.map(({ isGranted }) => ({ text: isGranted ? texts.grant : texts.deny }));
@@ -66,9 +63,9 @@ export function describeMistakes(
   exercise: Exercise,
   { rules, unchanged }: Mistakes,
 ): readonly MistakeWording[] {
-  const texts = practiceMessages(messages);
+  const texts = messages.practice;
   const missed = rules.map((rule) => {
-    const [name, text] = rulesMessages(messages).table[rule];
+    const [name, text] = messages.rules.table[rule];
     if ('verdict' in exercise) return { title: texts.relevantRule(name), text };
     const { member, uses } = exercise.decision;
     const use = uses.find((each) => each.rule === rule);
@@ -78,7 +75,7 @@ export function describeMistakes(
 }
 
 function describeUnchanged(messages: Messages, { question: { state, message } }: RaftExercise, what: Unchanged): MistakeWording {
-  const { unchanged: texts, arrives } = practiceMessages(messages);
+  const { unchanged: texts, arrives } = messages.practice;
   const { currentTerm, votes = [] } = state;
   const sender = `n${message.from}`;
   const arrived = arrives[message.type](sender);

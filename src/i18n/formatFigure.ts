@@ -1,7 +1,6 @@
 /** Formats the verdicts about a figure of logs, and the errors in its text. */
 import { truncate, unreachable } from '../base/index.ts';
 import type { Ballot, BrokenRule, Figure, FigureError, FigureVerdict, TermStep } from '../figures/index.ts';
-import { figureMessages } from './en/figures.ts';
 import type { Messages } from './en/messages.ts';
 
 /** A member's name by its number, from 1. */
@@ -11,16 +10,16 @@ const MAX_QUOTED_LENGTH = 40;
 
 /** Whether the logs can occur, and in a cluster of what size. */
 export function describeVerdict(messages: Messages, figure: Figure, verdict: FigureVerdict): string {
-  return figureMessages(messages).sentences([describeReason(messages, verdict), describeClusterSize(messages, figure)]);
+  return messages.figures.sentences([describeReason(messages, verdict), describeClusterSize(messages, figure)]);
 }
 
 export function describeClusterSize(messages: Messages, { logs, unknown = [] }: Figure): string {
-  return figureMessages(messages).clusterSize(logs.length, unknown.filter((isUnknown) => isUnknown).length);
+  return messages.figures.clusterSize(logs.length, unknown.filter((isUnknown) => isUnknown).length);
 }
 
 /** What the number of members and the unknown logs mean for a verdict, if anything. */
 export function describeVerdictLimits(messages: Messages, verdict: FigureVerdict): string | undefined {
-  const texts = figureMessages(messages);
+  const texts = messages.figures;
   if (verdict.possible === false) return ['noMajority', 'noHistory'].includes(verdict.rule.type) ? texts.moreMembers : undefined;
   if (verdict.possible === undefined || verdict.safety !== undefined) return undefined;
   return texts.sentences([...(verdict.history.length > 0 ? [texts.exampleLogs] : []), texts.needsEveryLog]);
@@ -28,14 +27,14 @@ export function describeVerdictLimits(messages: Messages, verdict: FigureVerdict
 
 /** Whether the logs can occur, and if not, why. */
 export function describeReason(messages: Messages, verdict: FigureVerdict): string {
-  const texts = figureMessages(messages);
+  const texts = messages.figures;
   if (verdict.possible === undefined) return texts.undecided;
   if (!verdict.possible) return texts.impossible(describeBrokenRule(messages, verdict.rule));
   return verdict.needsLaterTerm ? texts.possibleLater : texts.possible;
 }
 
 export function describeBrokenRule(messages: Messages, rule: BrokenRule): string {
-  const texts = figureMessages(messages);
+  const texts = messages.figures;
   switch (rule.type) {
     case 'termsDecrease':
     case 'aboveCurrentTerm':
@@ -52,7 +51,7 @@ export function describeBrokenRule(messages: Messages, rule: BrokenRule): string
 }
 
 export function describeStep(messages: Messages, step: TermStep, nameOf: NameOf): string {
-  const texts = figureMessages(messages);
+  const texts = messages.figures;
   const indexes = [...new Set(step.replicated.map(({ upTo }) => upTo))].sort((a, b) => b - a);
   const receiversOf = (index: number) => step.replicated.filter(({ upTo }) => upTo === index).map(({ member }) => nameOf(member));
   return texts.sentences([
@@ -67,10 +66,10 @@ export function describeStep(messages: Messages, step: TermStep, nameOf: NameOf)
 }
 
 export function describeBallot(messages: Messages, ballot: Ballot, nameOf: NameOf): string {
-  return figureMessages(messages).ballots[ballot.reason](nameOf(ballot.voter));
+  return messages.figures.ballots[ballot.reason](nameOf(ballot.voter));
 }
 
 export function describeFigureError(messages: Messages, { code, row, text = '' }: FigureError): string {
-  const texts = figureMessages(messages);
+  const texts = messages.figures;
   return texts.inRow(row, texts.errors[code](truncate(text, MAX_QUOTED_LENGTH)));
 }

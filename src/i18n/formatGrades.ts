@@ -12,15 +12,13 @@ import {
   type RejectionCause,
   type Score,
 } from '../assignments/index.ts';
-import { challengeMessages } from './en/challenge.ts';
-import { gradingMessages } from './en/grading.ts';
 import type { Messages } from './en/messages.ts';
 import { formatRunReadError } from './formatRunReadError.ts';
 
 type Language = 'en' | 'zh';
 
 export function formatDocumentError(messages: Messages, cause: RejectionCause): string {
-  const { errors, untitled } = gradingMessages(messages);
+  const { errors, untitled } = messages.grading;
   switch (cause.code) {
     case 'empty':
     case 'foreign':
@@ -73,7 +71,7 @@ const NAMES_SHOWN = 3;
 
 /** The warnings on a graded submission: a shared name, or identical work. */
 export function formatFlags(messages: Messages, { hasSharedName, identicalTo }: Graded): readonly string[] {
-  const texts = gradingMessages(messages);
+  const texts = messages.grading;
   const names = identicalTo.slice(0, NAMES_SHOWN);
   return [
     ...(hasSharedName ? [texts.sharedName] : []),
@@ -86,7 +84,7 @@ export function formatTooSlow(messages: Messages, graded: readonly Graded[]): re
   const names = graded
     .filter(({ items }) => items.some((item) => item.type === 'challenge' && item.verdict?.outcome === 'tooSlow'))
     .map(({ submission }) => printable(submission.name));
-  return names.length === 0 ? [] : [gradingMessages(messages).tooSlow(names)];
+  return names.length === 0 ? [] : [messages.grading.tooSlow(names)];
 }
 
 /** For example `2. Why 2N+1?`. @param index from 0 */
@@ -96,7 +94,7 @@ export function formatItem(messages: Messages, item: Item, index: number, langua
 
 /** Questions about figures share their texts, so such a question is named by its first line and its logs. */
 export function formatItemTitle(messages: Messages, item: Item, language: Language): string {
-  if (item.type === 'practice') return gradingMessages(messages).exercises(item.count);
+  if (item.type === 'practice') return messages.grading.exercises(item.count);
   const title = item.type === 'question' ? item.text : item.title;
   const text = typeof title === 'string' ? title : title[language];
   if (item.type !== 'question' || item.figure === undefined) return text;
@@ -111,7 +109,7 @@ export function formatMarkedItem(messages: Messages, item: Item, index: number, 
 
 /** Distinguishes a lesson from its challenge, which has the same title. */
 export function formatItemType(messages: Messages, { type }: Item): string | undefined {
-  return type === 'lesson' || type === 'challenge' ? gradingMessages(messages).itemTypes[type] : undefined;
+  return type === 'lesson' || type === 'challenge' ? messages.grading.itemTypes[type] : undefined;
 }
 
 export function formatScore({ count, of }: Score): string {
@@ -120,10 +118,10 @@ export function formatScore({ count, of }: Score): string {
 
 export function formatItemResult(messages: Messages, result: ItemResult): string {
   if (result.type === 'questions') return formatScore(result.right);
-  const texts = gradingMessages(messages);
+  const texts = messages.grading;
   if (result.verdict === undefined) return texts.noAttempt;
   const { outcome, kind } = result.verdict;
-  return kind === undefined ? texts.outcomes[outcome] : texts.forbidden(challengeMessages(messages).kinds[kind]);
+  return kind === undefined ? texts.outcomes[outcome] : texts.forbidden(messages.challenge.kinds[kind]);
 }
 
 /** A letter for each chosen position, such as `B` or `AC`. */
@@ -138,7 +136,7 @@ export function csvRows(
   assignment: Assignment,
   graded: readonly Graded[],
 ): readonly CsvCell[][] {
-  const texts = gradingMessages(messages);
+  const texts = messages.grading;
   const { columns } = texts;
   const { items } = assignment;
   const challengeCount = items.filter(({ type }) => type === 'challenge').length;

@@ -1,15 +1,14 @@
 /** Formats the console's structured hints (`Hint`) as translated sentences. */
 import type { Failure, Hint } from '../console/index.ts';
-import { consoleHintMessages } from './en/consoleHints.ts';
-import type { LazyMessages, Messages } from './en/messages.ts';
+import type { Messages } from './en/messages.ts';
 import { formatDiagnosis } from './formatDiagnosis.ts';
 
-/** The console's lazy-loaded advice, merged with the member diagnoses that the rest of the page also uses. */
-type Hints = LazyMessages['consoleHints'] & Messages['diagnoses'];
+/** The console's advice, merged with the member diagnoses that the rest of the page also uses. */
+type Hints = Messages['consoleHints'] & Messages['diagnoses'];
 
 /** Returns the one or two sentences shown beside an error or an empty result. */
 export function formatHint(messages: Messages, hint: Hint): string {
-  const hints: Hints = { ...consoleHintMessages(messages), ...messages.diagnoses };
+  const hints: Hints = { ...messages.consoleHints, ...messages.diagnoses };
   switch (hint.code) {
     case 'noTls':
     case 'uncheckedTls':

@@ -1,14 +1,12 @@
 /** Says whether a decision is the bug of a mystery, and why. */
 import { brokenUse, DEPARTURES, type Decision, mainUse } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
-import { mysteryMessages } from './en/mystery.ts';
-import { rulesMessages } from './en/rules.ts';
 import type { NameOf } from './en/ruleUseParts.ts';
 import { explainUse } from './formatRule.ts';
 
 export function explainPick({ hidesSwitches: _hides, ...messages }: Messages, decision: Decision, nameOf: NameOf): string {
-  const texts = mysteryMessages(messages);
-  const { table } = rulesMessages(messages);
+  const texts = messages.mystery;
+  const { table } = messages.rules;
   const broken = brokenUse(decision);
   const use = broken ?? mainUse(decision);
   if (use === undefined) return '';

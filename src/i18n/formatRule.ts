@@ -1,12 +1,11 @@
 /** The name of a rule, its citation, and the sentences about one of its uses. */
 import { type AnyRule, CITATIONS, type Citation, type RuleUse } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
-import { rulesMessages } from './en/rules.ts';
 import type { NameOf, UseNames, UseSentences } from './en/ruleUseParts.ts';
 
 /** A short name that needs no section around it, such as "One vote per term". */
 export function ruleName(messages: Messages, rule: AnyRule): string {
-  return rulesMessages(messages).table[rule][0];
+  return messages.rules.table[rule][0];
 }
 
 export interface CitationText {
@@ -17,7 +16,7 @@ export interface CitationText {
 }
 
 export function formatCitation(messages: Messages, { source, sections }: Citation): CitationText {
-  const [name, title] = rulesMessages(messages).sources[source];
+  const [name, title] = messages.rules.sources[source];
   return { label: `${name} ${sections.map((section) => `§${section}`).join(', ')}`.trim(), title };
 }
 
@@ -32,8 +31,8 @@ export interface UseExplanation {
 /** @param who the member that has used the rule, or the members of a step that have used it alike */
 export function explainUse(messages: Messages, who: number | readonly number[], use: RuleUse, nameOf: NameOf): UseExplanation {
   const members = [who].flat();
-  const self = rulesMessages(messages).members(members.map(nameOf));
-  const { uses, neutralUses } = rulesMessages(messages);
+  const self = messages.rules.members(members.map(nameOf));
+  const { uses, neutralUses } = messages.rules;
   const neutral = messages.hidesSwitches ? neutralUses[use.rule] : undefined;
   // Each rule's function takes that rule's use, which the type checker cannot correlate.
   const format = (neutral ?? uses[use.rule]) as (use: RuleUse, names: UseNames) => UseSentences;

@@ -1,8 +1,7 @@
 /** Formats the parse and validation errors of a run file or link as translated text. */
 import { asciiOf, codePointName, isInvisible, unreachable } from '../base/index.ts';
 import type { Problem, RunReadError } from '../runs/index.ts';
-import type { LazyMessages, Messages } from './en/messages.ts';
-import { runReadErrorMessages } from './en/runReadErrors.ts';
+import type { Messages } from './en/messages.ts';
 
 export interface FormattedRunReadError {
   readonly why: string;
@@ -11,7 +10,7 @@ export interface FormattedRunReadError {
 }
 
 export function formatRunReadError(messages: Messages, refusal: RunReadError): FormattedRunReadError {
-  const texts = runReadErrorMessages(messages);
+  const texts = messages.runReadErrors;
   switch (refusal.code) {
     case 'encoding': {
       const { encoding, line, byte } = refusal.problem;
@@ -40,7 +39,7 @@ export function formatRunReadError(messages: Messages, refusal: RunReadError): F
 }
 
 /** Names a character that cannot be seen or looks like another, and says what to write instead. */
-function formatUnexpected(texts: LazyMessages['runReadErrors'], found: string): string {
+function formatUnexpected(texts: Messages['runReadErrors'], found: string): string {
   if (found === '') return texts.unexpectedEnd;
   if (/[ -~]/.test(found)) return texts.syntax(found);
   // Outside a string, these are white space.
@@ -51,7 +50,7 @@ function formatUnexpected(texts: LazyMessages['runReadErrors'], found: string): 
   return texts.nonAscii(found, code, asciiOf(found) === found ? undefined : asciiOf(found));
 }
 
-function formatProblem(texts: LazyMessages['runReadErrors'], problem: Problem): string {
+function formatProblem(texts: Messages['runReadErrors'], problem: Problem): string {
   switch (problem.code) {
     case 'unknown':
       return problem.suggestion === undefined ? texts.unknown : texts.misspelled(problem.suggestion);

@@ -2,7 +2,6 @@
 import type { PlaybackStep, StepSubject } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import type { NameOf } from './en/ruleUseParts.ts';
-import { whyMessages } from './en/why.ts';
 import { explainUse } from './formatRule.ts';
 import { formatWhy } from './formatWhy.ts';
 
@@ -12,7 +11,7 @@ import { formatWhy } from './formatWhy.ts';
  * @param clock formats a virtual time, ending with its milliseconds
  */
 export function formatStep(messages: Messages, step: PlaybackStep, nameOf: NameOf, clock: (time: number) => string): string {
-  const [texts, { name, summary }] = [whyMessages(messages), formatWhy(messages, nameOf, clock)];
+  const [texts, { name, summary }] = [messages.why, formatWhy(messages, nameOf, clock)];
   function sentenceOf(subject: StepSubject): string {
     if (subject.type === 'event') return summary(subject.reason);
     const { members, use, received } = subject;

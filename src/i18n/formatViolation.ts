@@ -2,7 +2,7 @@
 import { replaceControlChars, truncate } from '../base/index.ts';
 import type { Fact, Invariant, Violation } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
-import { type FactWording, violationMessages } from './en/violations.ts';
+import type { FactWording } from './en/violations.ts';
 
 const MAX_TEXT_LENGTH = 32;
 
@@ -20,7 +20,7 @@ export function formatViolation(
   name: (member: number) => string,
   clock: (time: number) => string,
 ): ViolationTexts {
-  const { rules, cases, facts, risks, consequences } = violationMessages(messages);
+  const { rules, cases, facts, risks, consequences } = messages.violations;
   const wording: FactWording = { name, clock, text: shorten };
   return {
     title({ rule, facts: cited }) {

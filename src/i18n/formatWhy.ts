@@ -1,8 +1,7 @@
 /** Formats the facts of `view/why` as questions and sentences. */
 import type { Citation, OptionEffect, Reason, WhyQuestion, WhyStatement } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
-import { rulesMessages } from './en/rules.ts';
-import { type why, whyMessages } from './en/why.ts';
+import type { why } from './en/why.ts';
 import type { Sentences, Wording } from './en/whyWording.ts';
 import { formatAction } from './formatAction.ts';
 import { type CitationText, explainUse, formatCitation } from './formatRule.ts';
@@ -29,7 +28,7 @@ const EFFECTS_BY_OPTION = [
 
 /** @param clock formats a virtual time */
 export function formatWhy(messages: Messages, nameOf: (member: number) => string, clock: (time: number) => string): WhyTexts {
-  const texts = whyMessages(messages);
+  const texts = messages.why;
   const name = (member: number) => (member === 0 ? texts.unknownMember : nameOf(member));
   const wording: Wording = {
     name,
@@ -54,7 +53,7 @@ export function formatWhy(messages: Messages, nameOf: (member: number) => string
     },
     rule: (citation) => formatCitation(messages, citation),
     optionEffects(effects) {
-      const rules = rulesMessages(messages);
+      const rules = messages.rules;
       const contrast = (type: OptionEffect['type']): string[] => {
         const members = new Set(effects.filter((effect) => effect.type === type).map(({ member }) => name(member)));
         return members.size === 0 ? [] : [texts.inFigure2[type](rules.members([...members]))];

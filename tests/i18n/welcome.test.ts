@@ -1,6 +1,6 @@
 /** The welcome strip describes the tutorial as the tutorial does itself. */
 import { expect, test } from 'vitest';
-import { loadMessages, tutorialMessages } from '../../src/i18n/index.ts';
+import { loadMessages } from '../../src/i18n/index.ts';
 
 test.each([
   ['en', /follows .*article/i],
@@ -8,5 +8,5 @@ test.each([
 ] as const)('the tutorial follows an article (%s)', async (language, article) => {
   const messages = await loadMessages(language);
   expect(messages.topbar.welcome.text).toMatch(article);
-  expect(tutorialMessages(messages).lead).toMatch(article);
+  expect(messages.tutorial.lead).toMatch(article);
 });

@@ -4,7 +4,7 @@
  */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { diagnoseHint, settledIndexOf, type UnknownOutcomeHint, withSettledIndex } from '../../src/console/index.ts';
-import { ENGLISH, formatHint, type Messages, progressMessages } from '../../src/i18n/index.ts';
+import { ENGLISH, formatHint, type Messages } from '../../src/i18n/index.ts';
 import { AppProvider, type AppServices, MessagesProvider } from '../../src/ui/core/appContext.tsx';
 import { createSelection } from '../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../src/ui/core/stores/settings.ts';
@@ -48,7 +48,7 @@ const PLACES = {
   repair: (frame: Frame, messages: Messages) =>
     frame.members.flatMap(({ ordinal, name, progress }) =>
       progress.flatMap((peer, at) => {
-        const wording = peer?.repair && describeRepair(progressMessages(messages), frame, ordinal, at + 1);
+        const wording = peer?.repair && describeRepair(messages.progress, frame, ordinal, at + 1);
         return wording === undefined ? [] : `At ${name}: ${wording}`;
       }),
     ),

@@ -1,6 +1,6 @@
 /** The log's progress markers: whose they are, the range that shows them, and Figure 7's repair step by step. */
 import { expect, it } from 'vitest';
-import { ENGLISH, progressMessages } from '../../src/i18n/index.ts';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { loadScene } from '../../src/lessons/index.ts';
 import { advanceInline, createInlineRun, packRows } from '../../src/sim/index.ts';
 import { describeRepair } from '../../src/ui/regions/log/describeRepair.ts';
@@ -32,7 +32,7 @@ it('Step stops at every rejection and retry of Figure 7, and the caption compare
     const released = advanceInline(run, Math.min(until + 1, run.kernel.now + 10_000_000), stop);
     record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
     frame = project(frameBuilder, run.kernel.now - 1);
-    captions.add(describeRepair(progressMessages(ENGLISH), frame, 1, 0));
+    captions.add(describeRepair(ENGLISH.progress, frame, 1, 0));
     expect(followedKey(frame)).toBeUndefined();
   }
   const captionsFor = (name: string) => [...captions].filter((caption) => caption?.includes(name));

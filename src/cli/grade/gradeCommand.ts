@@ -3,7 +3,7 @@ import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { collect, gradeClass, printable, type Received, type Rejected, writeCsv } from '../../assignments/index.ts';
-import { csvRows, formatDocumentError, formatTooSlow, gradingMessages, loadMessages } from '../../i18n/index.ts';
+import { csvRows, formatDocumentError, formatTooSlow, loadMessages } from '../../i18n/index.ts';
 import { integerOption, type KnownOptions, type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
 import { judgeInProcesses } from './judgeInProcesses.ts';
 import { readAssignment, readOperand, readOperands } from './readOperands.ts';
@@ -49,7 +49,7 @@ export async function gradeCommand(args: ParsedArgs): Promise<GradeOutput> {
   const lines = args.flags.has('json') ? [jsonReport(report)] : tableLines(report);
   const describe = ({ source, cause }: Rejected) => printable(`${source}: ${formatDocumentError(messages, cause)}`);
   const notGraded = [...rejected.map(describe), ...formatTooSlow(messages, graded)];
-  const problems = [...notGraded, ...skipped.map((each) => gradingMessages(messages).skippedLine(describe(each)))];
+  const problems = [...notGraded, ...skipped.map((each) => messages.grading.skippedLine(describe(each)))];
   try {
     if (csv !== undefined) writeFileSync(csv, writeCsv(csvRows(messages, language, assignment, graded)), 'latin1');
   } catch (error) {

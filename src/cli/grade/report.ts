@@ -8,7 +8,6 @@ import {
   formatItemType,
   formatMarkedItem,
   formatScore,
-  gradingMessages,
   type Language,
   type Messages,
 } from '../../i18n/index.ts';
@@ -25,7 +24,7 @@ export interface GradeReport {
 
 /** The items are listed above the table, whose columns have their numbers. */
 export function tableLines({ messages, language, assignment, graded, rejected }: GradeReport): readonly string[] {
-  const texts = gradingMessages(messages);
+  const texts = messages.grading;
   const { title, items } = assignment;
   const numbers = items.map(({ type }, i) => `${i + 1}${type === 'challenge' ? '' : '*'}`);
   const rows = graded.map((each) => [

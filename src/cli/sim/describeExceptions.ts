@@ -1,5 +1,5 @@
 /** Formats excused damage and undecided checks for the output of `etcdscope sim`. */
-import { ENGLISH, invariantMessages } from '../../i18n/index.ts';
+import { ENGLISH } from '../../i18n/index.ts';
 import type { ExcusedDamage, Invariant, InvariantReport } from '../../sim/index.ts';
 import { factLines } from './describeViolation.ts';
 
@@ -23,7 +23,7 @@ export function describeExceptions(runs: readonly Exceptions[]): string {
     undecided.set(invariant, (undecided.get(invariant) ?? 0) + count);
   return [
     ...new Set(runs.flatMap(({ excused }) => excused.map(describeDamage))),
-    ...[...undecided].map(([invariant, count]) => invariantMessages(ENGLISH).undecidedChecks(count, names[invariant])),
+    ...[...undecided].map(([invariant, count]) => ENGLISH.invariants.undecidedChecks(count, names[invariant])),
   ].join('; ');
 }
 
@@ -33,5 +33,5 @@ export function excusedLines(damage: ExcusedDamage): readonly string[] {
 }
 
 function describeDamage(damage: ExcusedDamage): string {
-  return invariantMessages(ENGLISH).damage(damage, `n${damage.member}`, ENGLISH.panels.invariants.names[damage.invariant]);
+  return ENGLISH.invariants.damage(damage, `n${damage.member}`, ENGLISH.panels.invariants.names[damage.invariant]);
 }

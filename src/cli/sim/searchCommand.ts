@@ -1,6 +1,6 @@
 /** `etcdscope sim --search`: searches for a counterexample in child processes, and writes it as a run file. */
 import { availableParallelism } from 'node:os';
-import { counterexampleSearchMessages, ENGLISH } from '../../i18n/index.ts';
+import { ENGLISH } from '../../i18n/index.ts';
 import { runOfCounterexample, writeRunFile } from '../../runs/index.ts';
 import {
   CLUSTER_PRESETS,
@@ -99,7 +99,7 @@ export async function searchAndPrint(config: SearchConfig): Promise<number> {
   }
   const { found, counterexample, isShrunk } = state;
   const { scenario, journal, violation, stall } = counterexample;
-  const explain = counterexampleSearchMessages(ENGLISH).stuck;
+  const explain = ENGLISH.counterexampleSearch.stuck;
   const file = writeRunFile(runOfCounterexample(counterexample, `Counterexample: ${subject}`, explain));
   const failure = config.out === undefined ? undefined : saveRun(config.out, Buffer.from(file, 'latin1'));
   const out = failure === undefined ? config.out : undefined;

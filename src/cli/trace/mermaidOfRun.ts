@@ -1,5 +1,5 @@
 /** Replays a run into the page's sequence model, and writes a range of it as Mermaid text. */
-import { ENGLISH, eventMessages, mermaidLabels } from '../../i18n/index.ts';
+import { ENGLISH, mermaidLabels } from '../../i18n/index.ts';
 import type { SavedRun } from '../../runs/index.ts';
 import {
   advanceInline,
@@ -50,5 +50,5 @@ export function* mermaidOfRun(
     length += line.length + 1;
     yield line;
   }
-  if (length > MERMAID_MAX_TEXT_SIZE) warn(eventMessages(ENGLISH).mermaidTooLarge(length, MERMAID_MAX_TEXT_SIZE));
+  if (length > MERMAID_MAX_TEXT_SIZE) warn(ENGLISH.events.mermaidTooLarge(length, MERMAID_MAX_TEXT_SIZE));
 }

@@ -1,5 +1,4 @@
 /** Messages for annotations (captions and questions) and their editor. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const annotations = {
   row: 'Notes and questions',
@@ -29,5 +28,3 @@ export const annotations = {
   moved: (from: string, to: string) => `Moved from ${from} to ${to}`,
   removed: (clock: string) => `Deleted the note at ${clock}`,
 };
-
-export const annotationMessages = lazyGroup('annotations', annotations);

@@ -1,5 +1,4 @@
 /** Messages for making an assignment, working on it and handing it in. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const assignments = {
   assignments: 'Assignments',
@@ -120,5 +119,3 @@ export const assignments = {
   sendToTeacher: (hasLink: boolean) =>
     `${hasLink ? 'Send your teacher the link or the file' : 'Save your answers as a file, and send that to your teacher'}; the page sends nothing. If you continue afterwards, hand in again.`,
 };
-
-export const assignmentMessages = lazyGroup('assignments', assignments);

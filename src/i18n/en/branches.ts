@@ -1,5 +1,4 @@
 /** Messages for a run's branches: generated names and branch commands. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const branches = {
   tree: 'Branches of this run',
@@ -14,5 +13,3 @@ export const branches = {
   delete: 'Delete',
   deleted: (name: string) => `Deleted: ${name}`,
 };
-
-export const branchMessages = lazyGroup('branches', branches);

@@ -1,5 +1,4 @@
 /** Messages of the Learn dialog. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const catalog = {
   start: (title: string) => `Start: ${title}`,
@@ -40,5 +39,3 @@ export const catalog = {
   acrossTopics: 'Across topics',
   mixed: 'Mixed exercises',
 };
-
-export const catalogMessages = lazyGroup('catalog', catalog);

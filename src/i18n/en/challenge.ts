@@ -1,5 +1,4 @@
 /** Messages of a challenge's bar. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const challenge = {
   region: 'Challenge',
@@ -59,5 +58,3 @@ export const challenge = {
   didNotHold: (condition: string, time: string) => `${condition} must hold throughout, and did not at ${time}.`,
   actedBefore: (time: string) => `This branch begins before the challenge, which starts at ${time}.`,
 };
-
-export const challengeMessages = lazyGroup('challenge', challenge);

@@ -1,5 +1,4 @@
 /** Messages for Chaos: random faults from a seed. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const chaos = {
   title: 'Chaos',
@@ -17,5 +16,3 @@ export const chaos = {
   faultsRemain: 'Chaos has stopped, but faults are still active.',
   heal: 'Heal all faults',
 };
-
-export const chaosMessages = lazyGroup('chaos', chaos);

@@ -1,5 +1,4 @@
 /** Messages of classroom mode: the presenter notes window and the projected page. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const classroom = {
   title: 'Class mode',
@@ -48,5 +47,3 @@ export const classroom = {
   reopen: 'Reopen',
   keys: 'Keys: → next, ← back, Enter reveal',
 };
-
-export const classroomMessages = lazyGroup('classroom', classroom);

@@ -1,6 +1,5 @@
 /** Messages of the client history. Operations and times arrive formatted. */
 
-import { lazyGroup } from './lazyGroup.ts';
 import { plural } from './lists.ts';
 
 export const clientHistory = {
@@ -60,5 +59,3 @@ export const clientHistory = {
     partOfViolation: 'It is part of the violation.',
   },
 };
-
-export const clientHistoryMessages = lazyGroup('clientHistory', clientHistory);

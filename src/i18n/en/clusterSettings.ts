@@ -1,6 +1,5 @@
 /** Messages of the cluster settings dialog. */
 import type { ClusterKind, ClusterPreset, NetworkPreset, SettingError, SettingFlag } from '../../runs/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 
 const fields: Readonly<Record<SettingFlag, { readonly label: string; readonly note: string }>> = {
   members: { label: 'Members', note: 'A quorum is more than half of them.' },
@@ -72,5 +71,3 @@ export const clusterSettings = {
   /** @param changes from the defaults; may be '' */
   started: (cluster: string, changes: string) => (changes === '' ? cluster : `${cluster}: ${changes}`),
 };
-
-export const clusterSettingsMessages = lazyGroup('clusterSettings', clusterSettings);

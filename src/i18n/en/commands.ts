@@ -1,5 +1,4 @@
 /** Messages of the menus and the command palette. A command that is also a button elsewhere uses that button's label. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const commands = {
   groups: {
@@ -53,5 +52,3 @@ export const commands = {
     unavailable: (command: string) => `No longer possible: ${command}`,
   },
 };
-
-export const commandMessages = lazyGroup('commands', commands);

@@ -1,6 +1,5 @@
 /** Messages of the side-by-side comparison of two runs. */
 import type { ActionOutcome } from '../../view/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 import { duration } from './whyWording.ts';
 
 const RESULTS = { ok: 'succeeds', error: 'returns an error', timeout: 'times out', canceled: 'is canceled', open: 'keeps waiting' };
@@ -52,5 +51,3 @@ export const compare = {
   singleMessage: 'An action on a single message has no effect where that message does not exist.',
   extended: 'In a partition, the additional members are on the largest side.',
 };
-
-export const compareMessages = lazyGroup('compare', compare);

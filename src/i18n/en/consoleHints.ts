@@ -1,5 +1,4 @@
 /** Console hints shown beside an error or an empty result: the cause and what to try, in one or two short sentences. */
-import { lazyGroup } from './lazyGroup.ts';
 
 /** Alternatives to shell constructs that the console does not support. */
 const ALTERNATIVES: Readonly<Record<string, string>> = {
@@ -208,5 +207,3 @@ export const consoleHints = {
     other: 'The member rejected the request.',
   },
 };
-
-export const consoleHintMessages = lazyGroup('consoleHints', consoleHints);

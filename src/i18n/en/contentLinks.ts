@@ -1,5 +1,4 @@
 /** Messages of a scene's task, and of links that name a lesson or scene. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const contentLinks = {
   task: 'Scene task',
@@ -14,5 +13,3 @@ export const contentLinks = {
   },
   choose: 'The link may be mistyped or out of date. Choose from this list, or later from Learn.',
 };
-
-export const contentLinkMessages = lazyGroup('contentLinks', contentLinks);

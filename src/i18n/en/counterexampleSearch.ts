@@ -1,6 +1,5 @@
 /** Messages for the counterexample search in the lab. */
 import type { Stall, StallCause } from '../../runs/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 import { list } from './lists.ts';
 
 const schedules = (count: number) => `${count.toLocaleString('en')} ${count === 1 ? 'schedule' : 'schedules'}`;
@@ -43,5 +42,3 @@ export const counterexampleSearch = {
   failed: (error: string) => `The search stopped because of a bug in etcdscope: ${error}`,
   runTitle: 'Counterexample',
 };
-
-export const counterexampleSearchMessages = lazyGroup('counterexampleSearch', counterexampleSearch);

@@ -2,7 +2,6 @@
  * Descriptions for etcdctl's help, written for this project. Layout, names, flags and defaults are etcdctl's own. A flag is looked
  * up as `command --flag` first, then as `--flag`.
  */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const etcdctlHelp = {
   commands: {
@@ -163,5 +162,3 @@ export const etcdctlHelp = {
     '--listen': 'observe only',
   } as Readonly<Record<string, string>>,
 };
-
-export const etcdctlHelpMessages = lazyGroup('etcdctlHelp', etcdctlHelp);

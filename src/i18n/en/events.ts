@@ -1,6 +1,5 @@
 /** The sentences and short labels of sequence events, and the event list's controls. */
 import { type FlightKind, type Role, WORKLOAD_CLIENT } from '../../view/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 import { list } from './lists.ts';
 
 /** A message between members. `index` is the last entry that it carries, or the index that it accepts or rejects. */
@@ -151,5 +150,3 @@ export const events = {
     notCopied: 'The browser did not allow copying',
   },
 };
-
-export const eventMessages = lazyGroup('events', events);

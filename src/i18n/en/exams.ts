@@ -1,5 +1,4 @@
 /** Messages for figures of logs in exams and homework: the picture, its solution, and the three questions. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const exams = {
   index: 'Index',
@@ -47,5 +46,3 @@ export const exams = {
   allSafe: 'Every entry is safe.',
   loss: (index: number, term: number) => `The entry of term ${term} at index ${index} can be lost, with all after it:`,
 };
-
-export const examMessages = lazyGroup('exams', exams);

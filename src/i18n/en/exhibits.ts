@@ -1,5 +1,4 @@
 /** Messages of the exhibits: the interactive demonstrations that the tutorial opens. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const exhibits = {
   simulating: 'Simulating…',
@@ -126,5 +125,3 @@ export const exhibits = {
     },
   },
 };
-
-export const exhibitMessages = lazyGroup('exhibits', exhibits);

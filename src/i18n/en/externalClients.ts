@@ -1,10 +1,7 @@
 /** Messages of the menu item that opens ports for external clients. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const externalClients = {
   open: 'Connect real clients',
   openNote: 'Use this cluster from a real etcdctl or your own program.',
   noServer: 'The local server is not responding: start or restart the etcdscope program',
 };
-
-export const externalClientsMessages = lazyGroup('externalClients', externalClients);

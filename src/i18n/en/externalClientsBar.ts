@@ -1,5 +1,4 @@
 /** Messages of the status bar shown while ports are open for external clients. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const externalClientsBar = {
   title: 'Real clients',
@@ -30,5 +29,3 @@ export const externalClientsBar = {
   /** @param start the command that restarts the server at this page's address */
   lost: (start: string) => `The local server has stopped, and the ports are closed. Run ${start}, then reload this page.`,
 };
-
-export const externalClientsBarMessages = lazyGroup('externalClientsBar', externalClientsBar);

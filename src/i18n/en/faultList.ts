@@ -1,5 +1,4 @@
 /** The list of active faults in the Faults popup. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const faultList = {
   active: 'Active faults',
@@ -10,5 +9,3 @@ export const faultList = {
   pending: 'Ends on Play',
   inPast: 'These were active at the playhead. Undoing one starts a new branch there.',
 };
-
-export const faultListMessages = lazyGroup('faultList', faultList);

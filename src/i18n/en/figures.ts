@@ -1,6 +1,5 @@
 /** The verdicts about a figure of logs and the errors in its text, for the page and the command line. */
 import { type Ballot, type FigureErrorCode, MAX_INDEX, MAX_MEMBERS, MAX_TERM } from '../../figures/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 import { list, plural } from './lists.ts';
 
 const ballots: Readonly<Record<Ballot['reason'], (voter: string) => string>> = {
@@ -62,5 +61,3 @@ export const figures = {
   inRow: (row: number, cause: string) =>
     `Row ${row}: ${cause} A row looks like S1: 1 1 2(x=3); the name and commands are optional.`,
 };
-
-export const figureMessages = lazyGroup('figures', figures);

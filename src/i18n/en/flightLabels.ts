@@ -1,5 +1,4 @@
 /** The labels of messages on the stage. The reasons for refusals are in ruleUses.ts. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const flightLabels = {
   term: (term: number) => `term ${term}`,
@@ -22,5 +21,3 @@ export const flightLabels = {
   title: 'Messages in flight',
   route: (from: string, to: string, label: string) => `${from} to ${to}: ${label}`,
 };
-
-export const flightLabelMessages = lazyGroup('flightLabels', flightLabels);

@@ -1,5 +1,4 @@
 /** Messages of the dialog that shows the last console command as Go code. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const goCode = {
   title: 'Go code',
@@ -11,5 +10,3 @@ export const goCode = {
   noRequest: 'Run a command first. The last request is shown here as a Go program.',
   noProgram: (line: string) => `${line} has no short Go equivalent.`,
 };
-
-export const goCodeMessages = lazyGroup('goCode', goCode);

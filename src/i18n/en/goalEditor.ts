@@ -1,5 +1,4 @@
 /** Messages of the goal editor. The errors in conditions are in `src/lessons/conditions/errors.ts`. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const goalEditor = {
   title: 'Set a goal',
@@ -39,5 +38,3 @@ export const goalEditor = {
   },
   functions: 'All functions:',
 };
-
-export const goalEditorMessages = lazyGroup('goalEditor', goalEditor);

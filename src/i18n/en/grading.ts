@@ -1,5 +1,4 @@
 /** Messages of grading, for the page and for `etcdscope grade`, and the errors of assignment and submission files. */
-import { lazyGroup } from './lazyGroup.ts';
 
 const formatCount = (count: number, one: string, many: string) => `${count} ${count === 1 ? one : many}`;
 
@@ -128,5 +127,3 @@ export const grading = {
     duplicate: (source: string) => `This is a duplicate of ${source}.`,
   },
 };
-
-export const gradingMessages = lazyGroup('grading', grading);

@@ -1,5 +1,4 @@
 /** Messages of the help dialog. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const help = {
   title: 'etcd and Raft, reimplemented in this tab',
@@ -43,5 +42,3 @@ export const help = {
   },
   glossary: 'Glossary',
 };
-
-export const helpMessages = lazyGroup('help', help);

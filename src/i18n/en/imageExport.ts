@@ -1,5 +1,4 @@
 /** Messages of the image export dialog. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const imageExport = {
   part: 'Content',
@@ -23,5 +22,3 @@ export const imageExport = {
   failed: 'This browser cannot create an image of that size.',
   notCaptured: 'The image could not be created. Reload the page and try again.',
 };
-
-export const imageExportMessages = lazyGroup('imageExport', imageExport);

@@ -1,6 +1,5 @@
 /** Messages of the inspector: its overview, and its views of a message, member, event, link, partition and revision. */
 import type { CausalEvent, EventFieldName, FieldMeaning } from '../../view/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 
 type Texts<Key extends string> = Readonly<Record<Key, string>>;
 
@@ -246,5 +245,3 @@ export const inspector = {
     unknown: 'No log entry has produced this revision up to the playhead.',
   },
 };
-
-export const inspectorMessages = lazyGroup('inspector', inspector);

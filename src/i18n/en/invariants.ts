@@ -1,6 +1,5 @@
 /** Messages of the invariants panel, and of the comparison with the rules restored. The invariants' names are in `panels.ts`. */
 import type { Baseline, ExcusedDamage, Invariant, LostEntries } from '../../view/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 import { duration, entries } from './whyWording.ts';
 
 const statements: Readonly<Record<Invariant, string>> = {
@@ -114,5 +113,3 @@ export const invariants = {
   },
   sentenceSeparator: ' ',
 };
-
-export const invariantMessages = lazyGroup('invariants', invariants);

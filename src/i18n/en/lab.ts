@@ -1,6 +1,5 @@
 /** Messages of the lab, where rules are removed or changed. */
 import type { UnsafeSwitch } from '../../runs/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 
 interface SwitchTexts {
   /** The cluster's behaviour with the switch on. */
@@ -246,5 +245,3 @@ export const lab = {
   start: 'Start a new cluster',
   switches,
 };
-
-export const labMessages = lazyGroup('lab', lab);

@@ -1,5 +1,4 @@
 /** Messages of the legend in the help dialog. Each row is a name and its explanation. */
-import { lazyGroup } from './lazyGroup.ts';
 
 const row = (name: string, text: string): readonly [name: string, text: string] => [name, text];
 
@@ -161,5 +160,3 @@ export const legend = {
     other: row('Other entry', 'For example, a member’s attributes or the cluster version.'),
   },
 };
-
-export const legendMessages = lazyGroup('legend', legend);

@@ -1,5 +1,4 @@
 /** Messages of the lesson player. The lessons' own text is in `src/lessons/`. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const lessons = {
   region: (number: number, title: string) => `Lesson ${number}: ${title}`,
@@ -23,5 +22,3 @@ export const lessons = {
   nextLesson: (title: string) => `Next: ${title}`,
   last: 'That was the last lesson on this path. Open Learn for other paths, exercises and drills.',
 };
-
-export const lessonMessages = lazyGroup('lessons', lessons);

@@ -1,5 +1,4 @@
 /** Messages of the live page, which shows a real etcd cluster. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const live = {
   title: 'etcdscope: live',
@@ -95,5 +94,3 @@ export const live = {
     empty: 'Type an etcdctl command. It runs against the real cluster.',
   },
 };
-
-export const liveMessages = lazyGroup('live', live);

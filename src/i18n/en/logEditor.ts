@@ -1,5 +1,4 @@
 /** Messages of the log editor. Those of its verdicts, which the command line shares, are in figures.ts. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const logEditor = {
   title: 'Log editor',
@@ -78,5 +77,3 @@ export const logEditor = {
   runTitle: 'From the log editor',
   started: 'Started from your logs. Press Play, or click a member and trigger its election timeout.',
 };
-
-export const logEditorMessages = lazyGroup('logEditor', logEditor);

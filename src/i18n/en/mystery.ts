@@ -1,5 +1,4 @@
 /** *Find the bug* in the lab. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const mystery = {
   title: 'Find the bug',
@@ -19,5 +18,3 @@ export const mystery = {
   isCorrect: (decision: string, departures: readonly string[]) =>
     `Not the bug: in this state, a correct member does the same. ${decision}${departures.length > 0 ? ` etcd’s own departures here: ${departures.join(', ')}.` : ''}`,
 };
-
-export const mysteryMessages = lazyGroup('mystery', mystery);

@@ -1,4 +1,4 @@
-/** Messages about saving, opening and sharing runs that belong in the main bundle, such as menu items and toasts. */
+/** Menu items and toasts about saving, opening and sharing runs. */
 export const persistence = {
   openRun: 'Open a run',
   exportImage: 'Export image',

@@ -1,6 +1,5 @@
 /** Messages of practice exercises. The questions about figures of logs are in exams.ts. */
 import type { ExerciseKind, RaftKind, Rpc } from '../../practice/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 
 const kinds: Readonly<Record<ExerciseKind, string>> = {
   vote: 'Granting a vote',
@@ -82,5 +81,3 @@ export const practice = {
   noCheckQuorum: 'As in Figure 2, this run has no CheckQuorum.',
   back: 'Back to practice',
 };
-
-export const practiceMessages = lazyGroup('practice', practice);

@@ -1,7 +1,6 @@
 /** Messages of the log's nextIndex and matchIndex markers. */
 
 import type { LogRepair, PeerProgress } from '../../view/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 import { plural } from './lists.ts';
 
 interface Names {
@@ -40,5 +39,3 @@ export const progress = {
       : `${result} Decrementing by one would have taken ${paperRetries}.`;
   },
 };
-
-export const progressMessages = lazyGroup('progress', progress);

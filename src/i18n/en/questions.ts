@@ -1,5 +1,4 @@
 /** Messages of multiple-choice questions, wherever they are asked. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const questions = {
   answers: 'Answers',
@@ -12,5 +11,3 @@ export const questions = {
   /** Follows the option's text. */
   optionVerdict: (isRight: boolean): string => (isRight ? ' (right answer)' : ' (wrong answer)'),
 };
-
-export const questionMessages = lazyGroup('questions', questions);

@@ -1,6 +1,5 @@
 /** Messages of the notice that shows how to recover from a wipe or a forced new cluster. */
 import type { Recovery } from '../../view/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 
 type Texts = Readonly<Record<Recovery['problem'], (recovery: Recovery) => string>>;
 
@@ -32,5 +31,3 @@ export const recovery = {
   startOld: (name: string) => `Start ${name} with its old data`,
   dismiss: 'Dismiss',
 };
-
-export const recoveryMessages = lazyGroup('recovery', recovery);

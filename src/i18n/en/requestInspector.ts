@@ -1,6 +1,5 @@
 /** Messages of the inspector's views of a log entry and of a client request. */
 import { foundByCompare } from './compareResults.ts';
-import { lazyGroup } from './lazyGroup.ts';
 
 export const requestInspector = {
   entry: {
@@ -121,5 +120,3 @@ export const requestInspector = {
     copied: 'Copied',
   },
 };
-
-export const requestInspectorMessages = lazyGroup('requestInspector', requestInspector);

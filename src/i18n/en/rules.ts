@@ -1,7 +1,6 @@
 /** The Rules panel: the rules of Figure 2 and Figure 13 in our own words, and etcd's departures from them. */
 import type { KindFields } from '../../runs/index.ts';
 import type { AnyRule, Citation, RuleSection } from '../../view/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 import { list } from './lists.ts';
 import { neutralUses } from './neutralUses.ts';
 import { ruleUses } from './ruleUses.ts';
@@ -131,5 +130,3 @@ export const rules = {
       `A crash of ${member} now loses ${lost.length === 0 ? 'only' : `${lost.join(', ')} and`} volatile state.`,
   },
 };
-
-export const rulesMessages = lazyGroup('rules', rules);

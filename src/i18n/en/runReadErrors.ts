@@ -1,5 +1,4 @@
 /** Error messages for invalid run files and links. Field paths and the format's keywords are not translated. */
-import { lazyGroup } from './lazyGroup.ts';
 
 const CHARACTER_NAMES: Readonly<Record<string, string>> = {
   'U+00A0': 'no-break space',
@@ -66,5 +65,3 @@ export const runReadErrors = {
   snapshot: 'A cluster cannot be restored from this snapshot.',
   answer: 'No answer is marked as correct.',
 };
-
-export const runReadErrorMessages = lazyGroup('runReadErrors', runReadErrors);

@@ -1,5 +1,4 @@
 /** Messages of the dialog that lists the runs saved in this browser. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const savedRuns = {
   lead: 'Save the current run',
@@ -46,5 +45,3 @@ export const savedRuns = {
   autosaveResumed: 'Autosave resumed',
   notFound: (name: string) => `${name} no longer exists: another tab may have deleted it.`,
 };
-
-export const savedRunsMessages = lazyGroup('savedRuns', savedRuns);

@@ -1,5 +1,4 @@
 /** Messages of the sequence diagram. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const sequence = {
   hint: 'Select an arrow or a mark to see its causal past and future. Drag to pan; scroll or pinch to zoom.',
@@ -82,5 +81,3 @@ export const sequence = {
     canceled: 'cancelled',
   },
 };
-
-export const sequenceMessages = lazyGroup('sequence', sequence);

@@ -1,5 +1,4 @@
 /** Messages of the dialogs that share a run and open a shared one. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const share = {
   opening: 'Replaying the run to its saved position',
@@ -62,5 +61,3 @@ export const share = {
   refused: (file: string) => `${file} cannot be opened`,
   unchanged: 'Your current run is not affected.',
 };
-
-export const shareMessages = lazyGroup('share', share);

@@ -1,6 +1,5 @@
 /** Messages of a watch's events, expired leases, locks and elections, and a key's link to its log entry. */
 import type { PastLock } from '../../view/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 
 export const storeHistory = {
   entryColumn: 'entry',
@@ -31,5 +30,3 @@ export const storeHistory = {
     more: (count: number) => `${count} more waiting`,
   },
 };
-
-export const storeHistoryMessages = lazyGroup('storeHistory', storeHistory);

@@ -1,5 +1,4 @@
 /** Messages of the tutorial checklist. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const tutorial = {
   title: 'Tutorial',
@@ -27,5 +26,3 @@ export const tutorial = {
   next: 'Next topic',
   leave: 'Leave the tutorial',
 };
-
-export const tutorialMessages = lazyGroup('tutorial', tutorial);

@@ -1,7 +1,6 @@
 /** The sentences of an invariant violation, for the page and the command line: what happened, its two facts, and why it is bad. */
 import { type Bytes, utf8Decode } from '../../base/index.ts';
 import type { CheckedInvariant, EntrySummary, Fact, FactOf, Invariant, ResponseDetail, StoreSummary } from '../../view/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 import { list } from './lists.ts';
 
 export interface FactWording {
@@ -158,5 +157,3 @@ const facts: FactSentences = {
 const cases = { stale: 'A later request saw older data', sameRevision: 'Two writes got the same revision' };
 
 export const violations = { rules, cases, consequences, risks, facts, entry };
-
-export const violationMessages = lazyGroup('violations', violations);

@@ -1,7 +1,6 @@
 /** Messages of the explanations: their questions and labels. The sentences are in the other `why` files. */
 import { unreachable } from '../../base/index.ts';
 import type { Reason, ReasonOf, WhyQuestion } from '../../view/index.ts';
-import { lazyGroup } from './lazyGroup.ts';
 import { messageName, whyEvents } from './whyEvents.ts';
 import { whyStates } from './whyStates.ts';
 import { type SentenceTable, voteNoun, type Wording } from './whyWording.ts';
@@ -38,8 +37,6 @@ export const why = {
   question,
   reasons,
 };
-
-export const whyMessages = lazyGroup('why', why);
 
 const MEMBER_STATES = {
   StateLeader: 'the leader',

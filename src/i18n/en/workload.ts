@@ -1,5 +1,4 @@
 /** Messages for the background workload: its dialog and its chart. */
-import { lazyGroup } from './lazyGroup.ts';
 
 export const workload = {
   title: 'Background workload',
@@ -24,5 +23,3 @@ export const workload = {
   table: 'Requests that ended in each second before the playhead',
   columns: ['Time', 'OK', 'Errors', 'Mean latency', 'Highest latency'],
 };
-
-export const workloadMessages = lazyGroup('workload', workload);

@@ -1,6 +1,6 @@
 import type { Messages } from '../en/messages.ts';
 
-export const flightLabels: NonNullable<Messages['flightLabels']> = {
+export const flightLabels: Messages['flightLabels'] = {
   term: (term) => `任期 ${term}`,
   commit: (index) => `提交到 ${index}`,
   noEntries: '不带条目',

@@ -1,7 +1,6 @@
 /** The dialog that opens a link of another copy of etcdscope in this one. */
 
 import { type FormEvent, useRef, useState } from 'react';
-import { shareMessages } from '../../i18n/index.ts';
 import { DEFAULT_RUN, PRESET_FIELDS } from '../../workers/index.ts';
 import controls from '../components/controls.module.css';
 import { Dialog } from '../components/Dialog.tsx';
@@ -15,7 +14,7 @@ import { openLinkedContent } from './startup.ts';
 
 export function OpenLinkDialog() {
   const app = useApp();
-  const messages = shareMessages(useMessages());
+  const messages = useMessages().share;
   const texts = messages.openLink;
   const field = useRef<HTMLInputElement>(null);
   const [isUnknown, setUnknown] = useState(false);

@@ -1,6 +1,5 @@
 /** The layout of a drill until it is revealed: the task, the console and the server logs. No other region is mounted. */
 import { useEffect, useLayoutEffect } from 'react';
-import { challengeMessages } from '../../i18n/index.ts';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
 import { Toasts } from '../components/Toasts.tsx';
 import { useApp, useMessages } from '../core/appContext.tsx';
@@ -107,7 +106,7 @@ function Task({ isStarting }: { readonly isStarting: boolean }) {
     <header className={`${headline.headline} ${styles.task}`}>
       {isStarting ? <h2 className={headline.statement}>{messages.chrome.starting}</h2> : <ActivityHeader />}
       <p className={styles.tools}>
-        {challengeMessages(messages).operatorTools} <code translate="no">curl n1:2379/metrics</code> ·{' '}
+        {messages.challenge.operatorTools} <code translate="no">curl n1:2379/metrics</code> ·{' '}
         <code translate="no">fault stop 2</code> · <code translate="no">fault start 2</code>
       </p>
       <FailureAlerts />

@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import type { Assignment } from '../../assignments/index.ts';
 import { utf8Decode } from '../../base/index.ts';
-import { shareMessages } from '../../i18n/index.ts';
 import { useMessages } from '../core/appContext.tsx';
 import { downloadBlob } from '../core/stores/downloadFile.ts';
 import { singleFileSource } from '../core/thisCopy.ts';
@@ -16,7 +15,7 @@ interface SingleFileOfferProps {
 }
 
 export function SingleFileOffer({ name, assignment }: SingleFileOfferProps) {
-  const texts = shareMessages(useMessages()).singleFile;
+  const texts = useMessages().share.singleFile;
   const [status, setStatus] = useState<'idle' | 'loading' | 'failed'>('idle');
   const source = singleFileSource();
   if (source === undefined) return undefined;

@@ -1,6 +1,5 @@
 /** Offers to update the page beside an error about a link or file from a newer version. Renders nothing for other errors. */
 import { useState } from 'react';
-import { runReadErrorMessages } from '../../i18n/index.ts';
 import { useMessages } from '../core/appContext.tsx';
 import { thisCopy } from '../core/thisCopy.ts';
 import { updatePage } from '../core/updatePage.ts';
@@ -9,7 +8,7 @@ import styles from './dialogContent.module.css';
 
 export function UpdatePrompt({ errors }: { readonly errors: readonly { readonly code: string }[] }) {
   const messages = useMessages();
-  const texts = runReadErrorMessages(messages);
+  const texts = messages.runReadErrors;
   const [isUpdating, setUpdating] = useState(false);
   if (!thisCopy().isSite || !errors.some(({ code }) => code === 'newer' || code === 'newerGenerator')) return null;
 

@@ -29,7 +29,7 @@ export interface Shortcut {
   /** Whether it runs before the focused element, which then never sees the key. Default: after it, unless it used the key. */
   readonly capture?: (press: KeyPress) => boolean;
   /** The keys separated by spaces, and the name of their description. */
-  readonly help?: readonly [keys: string, text: keyof Required<Messages>['help']['shortcuts']];
+  readonly help?: readonly [keys: string, text: keyof Messages['help']['shortcuts']];
   /** Returning false passes the key on to the next row. */
   readonly run?: ComponentShortcut | ((app: AppServices, press: KeyPress) => unknown);
 }

@@ -2,7 +2,7 @@
  * Warns the user while writes to IndexedDB keep failing: with a banner and a prompt on unload if work is at risk.
  * A conflict with another release shows the banner at once, because only the user can resolve it.
  */
-import { type Messages, savedRunsMessages } from '../../i18n/index.ts';
+import type { Messages } from '../../i18n/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { versionConflict } from './openDatabase.ts';
 
@@ -11,7 +11,7 @@ type Source = 'run' | 'branches';
 /** Edits are polled, as in autosave. */
 const POLL_INTERVAL_MS = 400;
 
-const resumedText = (messages: Messages) => savedRunsMessages(messages).autosaveResumed;
+const resumedText = (messages: Messages) => messages.savedRuns.autosaveResumed;
 
 const failures = new WeakMap<AppServices, { readonly sources: Set<Source>; readonly stopWarning: () => void }>();
 
@@ -50,7 +50,7 @@ function startWarning({ overlay, recent, runs, toasts }: AppServices, isStored: 
   const { current, dismiss } = toasts.getState();
   if (current?.text === resumedText) dismiss(current.id);
   if (!isStored && !isShown)
-    toasts.getState().show({ text: (messages) => savedRunsMessages(messages).nothingStored, undo: undefined, tone: 'refused' });
+    toasts.getState().show({ text: (messages) => messages.savedRuns.nothingStored, undo: undefined, tone: 'refused' });
   return () => {
     clearInterval(timer);
     window.removeEventListener('beforeunload', confirmUnload);

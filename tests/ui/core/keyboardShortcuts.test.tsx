@@ -2,7 +2,7 @@
 /** Key presses reach components' shortcuts in the order of the table, whatever the order in which the components were mounted. */
 import { act, type ReactNode } from 'react';
 import { expect, it } from 'vitest';
-import { ENGLISH, helpMessages } from '../../../src/i18n/index.ts';
+import { ENGLISH } from '../../../src/i18n/index.ts';
 import { useShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
 import { type ComponentShortcut, SHORTCUTS } from '../../../src/ui/core/shortcutTable.ts';
 import { createTestRoot } from '../testRoot.ts';
@@ -65,5 +65,5 @@ it('matches a letter with Caps Lock and on a non-Latin layout', () => {
 });
 
 it('lists each description of the help once', () => {
-  expect(SHORTCUTS.flatMap(({ help }) => help?.[1] ?? [])).toEqual(Object.keys(helpMessages(ENGLISH).shortcuts));
+  expect(SHORTCUTS.flatMap(({ help }) => help?.[1] ?? [])).toEqual(Object.keys(ENGLISH.help.shortcuts));
 });

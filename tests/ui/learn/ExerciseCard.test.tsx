@@ -1,15 +1,7 @@
 /** What an exercise's card shows before and after the answer, in both languages. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import {
-  describeMistakes,
-  describeOptions,
-  ENGLISH,
-  explainUse,
-  type Messages,
-  questionMessages,
-  ruleName,
-} from '../../../src/i18n/index.ts';
+import { describeMistakes, describeOptions, ENGLISH, explainUse, type Messages, ruleName } from '../../../src/i18n/index.ts';
 import { zh } from '../../../src/i18n/zh/index.ts';
 import {
   type Choice,
@@ -52,7 +44,7 @@ test('every choice gets its verdict, and a wrong one the missed rules with the n
       const { member, uses: all } = 'decision' in exercise ? exercise.decision : { member: 0, uses: [] };
       const uses = all.filter(({ rule }) => missed.some((each) => each === rule));
       const expected = [
-        questionMessages(messages).verdict(isRightAnswer(exercise, choice)),
+        messages.questions.verdict(isRightAnswer(exercise, choice)),
         ...missed.map((rule) => ruleName(messages, rule)),
         ...uses.map((use) => explainUse(messages, member, use, (each) => `n${each}`).full),
       ];

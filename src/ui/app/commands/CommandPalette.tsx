@@ -1,7 +1,7 @@
 /** The command palette: a dialog that searches the command table in all languages and runs the chosen command. */
 import { Autocomplete } from '@base-ui/react/autocomplete';
 import { useMemo, useRef } from 'react';
-import { commandMessages, LANGUAGES, type Language, loadMessages } from '../../../i18n/index.ts';
+import { LANGUAGES, type Language, loadMessages } from '../../../i18n/index.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -23,7 +23,7 @@ function loadOtherLanguages(shown: Language) {
 export function CommandPalette({ query }: OverlayProps['palette']) {
   const app = useApp();
   const messages = useMessages();
-  const text = commandMessages(messages).palette;
+  const text = messages.commands.palette;
   const language = useLanguage();
   const translations = useLazyValue(language, loadOtherLanguages, []);
   const input = useRef<HTMLInputElement>(null);

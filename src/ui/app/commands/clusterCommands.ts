@@ -1,5 +1,4 @@
 /** The commands that act on the current cluster, taken from the quick actions and from the menus of members and links. */
-import { commandMessages } from '../../../i18n/index.ts';
 import { frameAfter, isPresent, type MemberFrame } from '../../../view/index.ts';
 import { labelOf, press } from '../../regions/headline/ActionBar.tsx';
 import { actionBarItems } from '../../regions/headline/actionBarItems.ts';
@@ -66,7 +65,7 @@ function commandOf({ messages }: PageCommandContext, item: StageMenuItem, member
   const names = members.map(({ name }) => name);
   const offered = item.choice?.members ?? [];
   const offer = item.choice?.actionFor(offered.map(({ ordinal }) => ordinal));
-  const { withSubject } = commandMessages(messages);
+  const { withSubject } = messages.commands;
   return {
     id: [item.id, ...names].join('-'),
     text: names.every((name) => item.text.includes(name)) ? item.text : withSubject(names.join(' – '), item.text),

@@ -3,14 +3,7 @@
  * after the first paint. paletteEntries.ts adds the groups that have no menu.
  */
 
-import {
-  chaosMessages,
-  clusterSettingsMessages,
-  commandMessages,
-  externalClientsMessages,
-  LANGUAGES,
-  workloadMessages,
-} from '../../../i18n/index.ts';
+import { LANGUAGES } from '../../../i18n/index.ts';
 import { reconfigAllowedAt } from '../../../view/index.ts';
 import { CLUSTER_PRESETS, clusterKindOf, defaultScenario, PRESET_FIELDS } from '../../../workers/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
@@ -37,12 +30,12 @@ const cluster: CommandGroup = (context) => {
   const { app, messages } = context;
   const { actions } = app;
   const { chrome, stage } = messages;
-  const text = commandMessages(messages);
+  const text = messages.commands;
   const { run } = app.runs.getState();
   const { members } = run.scenario;
   const allowedAt = reconfigAllowedAt(run.frame(), { type: 'add' });
   const note = allowedAt === undefined ? undefined : stage.notBefore(formatClock(allowedAt));
-  const { kind } = clusterSettingsMessages(messages);
+  const { kind } = messages.clusterSettings;
   return [
     ...section(
       kind.title,
@@ -68,7 +61,7 @@ const cluster: CommandGroup = (context) => {
       { id: 'reset', text: chrome.reset, run: () => resetCluster(app, members) },
       {
         id: 'clusterSettings',
-        text: clusterSettingsMessages(messages).open,
+        text: messages.clusterSettings.open,
         note: describeSettings(messages, run.scenario, { ...defaultScenario(run.scenario.seed), members }) || undefined,
         run: () => app.overlay.getState().open('clusterSettings'),
       },
@@ -89,7 +82,7 @@ const cluster: CommandGroup = (context) => {
 
 const teach: CommandGroup = ({ app, messages }) => {
   const { chrome } = messages;
-  const text = commandMessages(messages);
+  const text = messages.commands;
   const { open } = app.overlay.getState();
   const { isPresentationMode, setPresentationMode } = app.settings.getState();
   return [
@@ -114,7 +107,7 @@ const teach: CommandGroup = ({ app, messages }) => {
 
 const runs: CommandGroup = ({ app, messages }) => {
   const { persistence } = messages;
-  const text = commandMessages(messages);
+  const text = messages.commands;
   const { open } = app.overlay.getState();
   const { run, previousRun } = app.runs.getState();
   const { tree, loadManager } = app.branches.getState();
@@ -177,7 +170,7 @@ const view: CommandGroup = (context) => {
   return [
     {
       id: 'messageLabels',
-      text: commandMessages(messages).messageLabels,
+      text: messages.commands.messageLabels,
       chosen: showsMessageLabels,
       isToggle: true,
       run: () => setShowsMessageLabels(!showsMessageLabels),
@@ -199,12 +192,12 @@ const view: CommandGroup = (context) => {
       chrome.language,
       LANGUAGES.map(({ language: id, name }) => ({ id, text: name, chosen: id === language, run: () => setLanguage(id) })),
     ),
-    ...section(commandMessages(messages).layout, isPhone(app) ? [] : layout(context)),
+    ...section(messages.commands.layout, isPhone(app) ? [] : layout(context)),
   ];
 };
 
 const layout: CommandGroup = ({ app, messages }) => {
-  const text = commandMessages(messages);
+  const text = messages.commands;
   const workbench = app.workbench.getState();
   const split = app.pageState.getState().prompt?.split;
   const hasPanel = app.panels.getState().open.length > 0;
@@ -290,19 +283,19 @@ function openFile(app: AppServices): void {
 }
 
 function chaos({ app, messages }: PageCommandContext): PageCommand {
-  const { command, commandNote } = chaosMessages(messages);
+  const { command, commandNote } = messages.chaos;
   return { id: 'chaos', text: command, note: commandNote, run: () => app.overlay.getState().open('chaos') };
 }
 
 function workload({ app, messages }: PageCommandContext): PageCommand {
-  const { command, commandNote } = workloadMessages(messages);
+  const { command, commandNote } = messages.workload;
   return { id: 'workload', text: command, note: commandNote, run: () => app.overlay.getState().open('workload') };
 }
 
 /** A hosted page has no local server to open ports, so there the item explains what is needed. */
 function realClients({ app, messages }: PageCommandContext): PageCommand {
-  const { open, openNote } = externalClientsMessages(messages);
-  const { needsLocalServer } = commandMessages(messages);
+  const { open, openNote } = messages.externalClients;
+  const { needsLocalServer } = messages.commands;
   const { portBridge } = app.pageState.getState();
   const item = { id: 'outside', text: open, chosen: portBridge !== undefined, isToggle: true };
   if (!thisCopy().mayHaveLocalServer) return { ...item, note: needsLocalServer, run: () => app.actions.refuse(needsLocalServer) };

@@ -1,5 +1,5 @@
 /** Lists everything that the palette finds: the menus' commands and the groups that have no menu, with their texts in all languages. */
-import { commandMessages, exhibitMessages, type Messages, tutorialMessages } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import { LESSONS, SCENES } from '../../../lessons/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';
 import { stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
@@ -33,7 +33,7 @@ const playback: CommandGroup = ({ app, messages }) => {
     { id: 'play', text: playing ? chrome.pause : chrome.play, keys: chrome.space, run: () => togglePlayback(app) },
     { id: 'step', text: chrome.step, keys: '→', run: () => stepForward(app, { shiftKey: false }) },
     { id: 'stepBack', text: chrome.stepBack, keys: '←', run: () => stepBack(app) },
-    { id: 'event', text: commandMessages(messages).stepEvent, keys: 'Shift →', run: () => stepForward(app, { shiftKey: true }) },
+    { id: 'event', text: messages.commands.stepEvent, keys: 'Shift →', run: () => stepForward(app, { shiftKey: true }) },
     !atLive && { id: 'live', text: chrome.backToLive, keys: 'L', run: () => run.backToLive() },
     !atLive && {
       id: 'branch',
@@ -55,12 +55,12 @@ const panels: CommandGroup = ({ app, messages }) =>
   }));
 
 const learn: CommandGroup = ({ app, language, messages }) => [
-  { id: 'catalog', text: commandMessages(messages).catalog, run: () => app.overlay.getState().open('catalog') },
+  { id: 'catalog', text: messages.commands.catalog, run: () => app.overlay.getState().open('catalog') },
   { id: 'tutorial', text: messages.persistence.tutorial, run: () => app.overlay.getState().open('tutorial') },
   {
     id: 'practice',
-    text: commandMessages(messages).practice,
-    note: commandMessages(messages).practiceNote,
+    text: messages.commands.practice,
+    note: messages.commands.practiceNote,
     run: () => app.overlay.getState().open('practice'),
   },
   {
@@ -70,7 +70,7 @@ const learn: CommandGroup = ({ app, language, messages }) => [
   },
   ...SCENES.map((scene) => ({
     id: scene.id,
-    section: commandMessages(messages).scenes,
+    section: messages.commands.scenes,
     text: scene.title[language],
     note: scene.text[language].replaceAll('`', ''),
     run: async () => (await import('../../learn/openContent.ts')).openContent(app, { kind: 'scene', id: scene.id }),
@@ -85,14 +85,14 @@ const tutorial: CommandGroup = ({ app, language, messages }) =>
     id: String(i + 1),
     text: `${i + 1}. ${localize(language, claim)}`,
     note: rowActionsOf(opens).commands?.[0]?.line ?? localize(language, task),
-    run: () => openRow(app, i + 1, tutorialMessages(messages).run(i + 1)),
+    run: () => openRow(app, i + 1, messages.tutorial.run(i + 1)),
   }));
 
 const exhibits: CommandGroup = ({ app, messages }) =>
   EXHIBITS.map((exhibit) => ({
     id: exhibit,
-    text: exhibitMessages(messages)[exhibit].title,
-    note: exhibitMessages(messages)[exhibit].summary,
+    text: messages.exhibits[exhibit].title,
+    note: messages.exhibits[exhibit].summary,
     run: () => app.overlay.getState().open('exhibit', { exhibit }),
   }));
 
@@ -104,7 +104,7 @@ const glossary: CommandGroup = ({ language }) =>
 /** With their names, in the order of an empty search, which also decides between equally good matches. */
 function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: string, rows: CommandGroup]>> {
   const { topbar, chrome } = messages;
-  const { groups } = commandMessages(messages);
+  const { groups } = messages.commands;
   return {
     learn: [topbar.learn, learn],
     quickActions: [groups.quickActions, quickActionCommands],

@@ -1,6 +1,6 @@
 /** Draws a figure of logs as in the Raft paper: terms only, black on white. */
 import { cellVerdictOf, type Figure, type FigureVerdict } from '../../../figures/index.ts';
-import { describeLogs, describeSolution, examMessages, type Messages, namesOf } from '../../../i18n/index.ts';
+import { describeLogs, describeSolution, type Messages, namesOf } from '../../../i18n/index.ts';
 import { boxPath, type DisplayList, type Font, IDENTITY, type ShapeItem, type TextItem } from '../image/displayList.ts';
 
 /** An installed font, so that the SVG looks the same in a word processor. */
@@ -25,7 +25,7 @@ export function createMeasure(): Measure {
 
 /** @param verdict adds the solution */
 export function drawFigure(messages: Messages, measure: Measure, figure: Figure, verdict?: FigureVerdict): DisplayList {
-  const texts = examMessages(messages);
+  const texts = messages.exams;
   const { logs, term } = figure;
   const names = namesOf(figure);
   const length = Math.max(1, ...logs.map((log) => log.length));

@@ -1,6 +1,5 @@
 /** Lists a question's answers for reading, with their verdicts and explanations. */
 import type { ReactNode } from 'react';
-import { questionMessages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { Icon } from '../Icon.tsx';
 import styles from './Question.module.css';
@@ -14,7 +13,7 @@ interface BadgeProps {
 type ListedAnswer = BadgeProps & { readonly text: string; readonly why?: ReactNode };
 
 export function AnswerList({ answers }: { readonly answers: readonly ListedAnswer[] }) {
-  const messages = questionMessages(useMessages());
+  const messages = useMessages().questions;
   return (
     <ul className={styles.list}>
       {[...answers.entries()].map(([position, { letter, isRight, text, why }]) => (

@@ -1,6 +1,5 @@
 /** Asks a multiple-choice question: a toggle button for each option, its letter key, and its verdict as an icon and in words. */
 import { type ReactNode, useRef } from 'react';
-import { questionMessages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { Button } from '../Button.tsx';
@@ -39,7 +38,7 @@ interface MultipleChoiceProps {
 
 export function MultipleChoice(props: MultipleChoiceProps) {
   const { labelledBy, children, options, chosen, chooseAll = false, isFinal = false, status, onChoose, onSubmit } = props;
-  const messages = questionMessages(useMessages());
+  const messages = useMessages().questions;
   const group = useRef<HTMLFieldSetElement>(null);
   const texts = options.map(({ text }) => text);
   const [letters, keys] = [lettersOf(texts), keysOf(texts)];

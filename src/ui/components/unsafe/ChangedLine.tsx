@@ -1,12 +1,11 @@
 /** A switch as pseudo-code: the original line above the changed one. */
-import { labMessages } from '../../../i18n/index.ts';
 import type { UnsafeSwitch } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './ChangedLine.module.css';
 import { SWITCH_TABLE } from './switchTable.ts';
 
 export function ChangedLine({ name }: { readonly name: UnsafeSwitch }) {
-  const texts = labMessages(useMessages());
+  const texts = useMessages().lab;
   const [original, changed] = SWITCH_TABLE[name].code;
   return (
     <dl className={styles.lines}>

@@ -1,6 +1,5 @@
 /** Names the kind of cluster above the stage, and opens the list of its departures from Figure 2. */
 import { useState } from 'react';
-import { clusterSettingsMessages } from '../../../i18n/index.ts';
 import { clusterKindOf } from '../../../workers/index.ts';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { Icon } from '../../components/Icon.tsx';
@@ -13,7 +12,7 @@ import styles from './KindLabel.module.css';
 const KindPopup = lazyComponent(() => import('./KindPopup.tsx').then((module) => module.KindPopup), ChunkError);
 
 export function KindLabel() {
-  const texts = clusterSettingsMessages(useMessages()).kind;
+  const texts = useMessages().clusterSettings.kind;
   const kind = clusterKindOf(useRun().scenario);
   const [anchor, setAnchor] = useState<HTMLElement>();
 

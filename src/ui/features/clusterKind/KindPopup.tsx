@@ -1,6 +1,5 @@
 /** The popup of the kind's label: how the cluster is set up, and what still differs from Figure 2. */
 import { Fragment } from 'react';
-import { clusterSettingsMessages, rulesMessages } from '../../../i18n/index.ts';
 import { clusterKindOf } from '../../../workers/index.ts';
 import { Popover } from '../../components/popups/Popover.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -10,8 +9,8 @@ import { mainDepartures } from './mainDepartures.ts';
 
 export function KindPopup({ anchor, onClose }: { readonly anchor: HTMLElement; readonly onClose: () => void }) {
   const messages = useMessages();
-  const { names } = clusterSettingsMessages(messages).kind;
-  const texts = rulesMessages(messages).kind;
+  const { names } = messages.clusterSettings.kind;
+  const texts = messages.rules.kind;
   const { scenario } = useRun();
   return (
     <Popover anchor={anchor} side="bottom" label={names[clusterKindOf(scenario)]} onClose={onClose}>

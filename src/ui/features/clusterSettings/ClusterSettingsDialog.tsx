@@ -1,7 +1,6 @@
 /** The cluster settings dialog: starts a new cluster with the settings, or replays the current run's actions under them. */
 
 import { useRef, useState } from 'react';
-import { clusterSettingsMessages } from '../../../i18n/index.ts';
 import {
   applySettings,
   CUSTOM_NETWORK,
@@ -28,7 +27,7 @@ import { SettingField } from './SettingField.tsx';
 
 export function ClusterSettingsDialog() {
   const app = useApp();
-  const texts = clusterSettingsMessages(useMessages());
+  const texts = useMessages().clusterSettings;
   const { scenario: current } = useRun();
   const defaults = defaultScenario(current.seed);
   const [values, setValues] = useState(() => settingsOf(current));
@@ -68,10 +67,7 @@ export function ClusterSettingsDialog() {
       // Chosen settings are the user's work, so the run is kept among the recent ones when it is replaced.
       info: { isEdited: changedSettings(scenario, plain).length > 0 },
       toast: (messages) =>
-        clusterSettingsMessages(messages).started(
-          messages.chrome.newCluster(scenario.members),
-          describeSettings(messages, scenario, plain),
-        ),
+        messages.clusterSettings.started(messages.chrome.newCluster(scenario.members), describeSettings(messages, scenario, plain)),
     });
   }
 

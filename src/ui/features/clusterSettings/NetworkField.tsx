@@ -1,5 +1,4 @@
 /** The choice of a network preset, with its latencies and the members in each zone. */
-import { clusterSettingsMessages } from '../../../i18n/index.ts';
 import { CUSTOM_NETWORK, NETWORK_NAMES, NETWORK_PRESETS, zoneOf } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './ClusterSettingsDialog.module.css';
@@ -13,7 +12,7 @@ interface NetworkFieldProps {
 }
 
 export function NetworkField({ value, members, hasCustom, onChange }: NetworkFieldProps) {
-  const texts = clusterSettingsMessages(useMessages());
+  const texts = useMessages().clusterSettings;
   const name = NETWORK_NAMES.find((each) => each === value);
   const preset = name && NETWORK_PRESETS[name];
   const ordinals = Array.from({ length: members }, (_, i) => i + 1);

@@ -1,5 +1,4 @@
 /** One row of the cluster settings: a checkbox or a number, with etcd's flag, an explanation and the reason for a refusal. */
-import { clusterSettingsMessages } from '../../../i18n/index.ts';
 import type { Setting, SettingError } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './ClusterSettingsDialog.module.css';
@@ -12,7 +11,7 @@ interface SettingFieldProps {
 }
 
 export function SettingField({ setting: { flag, domain, isEtcdFlag }, value, error, onChange }: SettingFieldProps) {
-  const texts = clusterSettingsMessages(useMessages());
+  const texts = useMessages().clusterSettings;
   const { label, note } = texts.fields[flag];
   const id = `setting-${flag}`;
   const shared = { id, name: flag, 'aria-describedby': `${id}-note` };

@@ -1,6 +1,6 @@
 /** Dialog that compares two runs side by side (stacked on a phone), with a shared playhead and their first difference marked. */
 import { type KeyboardEvent, useEffect, useRef, useSyncExternalStore } from 'react';
-import { compareMessages } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
@@ -18,7 +18,7 @@ import { type Comparison, useComparison } from './useComparison.ts';
 
 export function CompareDialog({ pair, sameActions, violation }: OverlayProps['compare']) {
   const allMessages = useMessages();
-  const messages = compareMessages(allMessages);
+  const messages = allMessages.compare;
   const { overlay } = useApp();
   const comparison = useComparison(
     pair,
@@ -76,7 +76,7 @@ function handlePlaybackKey(event: KeyboardEvent, playback: SyncedPlayback): void
 }
 
 function LoadingProgress({ progress }: { readonly progress: number | undefined }) {
-  const messages = compareMessages(useMessages());
+  const messages = useMessages().compare;
   if (progress === undefined) return <p role="alert">{messages.failed}</p>;
   return (
     <label className={styles.progress}>
@@ -87,7 +87,7 @@ function LoadingProgress({ progress }: { readonly progress: number | undefined }
 }
 
 function describeDifferences(
-  messages: ReturnType<typeof compareMessages>,
+  messages: Messages['compare'],
   { members, linksDiffer, callsDiffer }: FrameDifferences,
   hasDiverged: boolean,
 ): string {
@@ -98,7 +98,7 @@ function describeDifferences(
 
 function PlaybackControls({ comparison: { playback, firstDifferenceAt, outcomes } }: { readonly comparison: Comparison }) {
   const allMessages = useMessages();
-  const messages = compareMessages(allMessages);
+  const messages = allMessages.compare;
   const now = useSyncExternalStore(playback.subscribe, playback.now);
   const isPlaying = useSyncExternalStore(playback.subscribe, playback.isPlaying);
   const [left, right] = playback.runs;

@@ -1,5 +1,5 @@
 /** Above a comparison of settings: the first action whose outcome differs, and how the actions were adapted to the other cluster. */
-import { compareMessages, formatAction } from '../../../i18n/index.ts';
+import { formatAction } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import type { SameActions } from '../../core/stores/branches.ts';
 import styles from './CompareDialog.module.css';
@@ -12,7 +12,7 @@ interface OutcomeSummaryProps {
 
 export function OutcomeSummary({ comparison: { outcomes, playback }, adjustments }: OutcomeSummaryProps) {
   const allMessages = useMessages();
-  const messages = compareMessages(allMessages);
+  const messages = allMessages.compare;
   if (outcomes === undefined) return undefined;
   const { difference, firstLeaders } = outcomes;
   const nameOf = (ordinal: number) => `${playback.runs[0].scenario.naming === 'explorer' ? 'n' : 'm'}${ordinal}`;

@@ -1,5 +1,5 @@
 /** Above a comparison with the rules restored: the violation on the left, and what happens in its place on the right. */
-import { formatViolation, invariantMessages, violationMessages } from '../../../i18n/index.ts';
+import { formatViolation } from '../../../i18n/index.ts';
 import { invariantCaveatAt, latestViolation, type Violation } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -14,7 +14,7 @@ interface RestoredSummaryProps {
 
 export function RestoredSummary({ comparison: { playback, restored }, violation }: RestoredSummaryProps) {
   const messages = useMessages();
-  const { instead, sentenceSeparator } = invariantMessages(messages);
+  const { instead, sentenceSeparator } = messages.invariants;
   const [unsafe, safe] = playback.runs;
   const nameOf = (member: number) => (member === 0 ? '' : (unsafe.frame().members[member - 1]?.name ?? `n${member}`));
   const sentences = formatViolation(messages, nameOf, formatClock);
@@ -28,7 +28,7 @@ export function RestoredSummary({ comparison: { playback, restored }, violation 
       case 'committed':
         return fact.entry === undefined
           ? instead.uncommitted(fact.index)
-          : instead.committed(fact.index, violationMessages(messages).entry(fact.entry, sentences.wording));
+          : instead.committed(fact.index, messages.violations.entry(fact.entry, sentences.wording));
       case 'neverCommitted':
         return instead.neverCommitted(fact.entry.index, fact.entry.term);
       case 'call':

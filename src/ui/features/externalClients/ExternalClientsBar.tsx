@@ -1,7 +1,6 @@
 /** Status bar shown while ports are open for external clients: their endpoints, the connection state and waiting requests. */
 import { useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { externalClientsBarMessages } from '../../../i18n/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -11,7 +10,7 @@ import styles from './ExternalClientsBar.module.css';
 import { restartFromSnapshot } from './restartFromSnapshot.ts';
 
 export function ExternalClientsBar() {
-  const messages = externalClientsBarMessages(useMessages());
+  const messages = useMessages().externalClientsBar;
   const bridge = usePageState((state) => state.portBridge);
   if (bridge === undefined) return undefined;
   return (
@@ -34,7 +33,7 @@ function StatusText({
 }: {
   readonly bridge: PortBridge;
 }) {
-  const messages = externalClientsBarMessages(useMessages());
+  const messages = useMessages().externalClientsBar;
   const atLive = useRunState((state) => state.atLive && !state.playing);
   if (isDisconnected) return messages.lost(`etcdscope --port ${window.location.port}`);
   if (ports.length === 0) return messages.opening;
@@ -46,7 +45,7 @@ function StatusText({
 }
 
 function RestartButton() {
-  const messages = externalClientsBarMessages(useMessages());
+  const messages = useMessages().externalClientsBar;
   const services = useApp();
   return (
     <Button
@@ -62,7 +61,7 @@ function RestartButton() {
 
 /** Toggles slow playback, because requests are too fast to see at the speed that clients need. */
 function SlowPlaybackToggle({ bridge: { speed, setSlowMotion } }: { readonly bridge: PortBridge }) {
-  const messages = externalClientsBarMessages(useMessages());
+  const messages = useMessages().externalClientsBar;
   const isSlowMotion = speed === 'auto';
   return (
     <Button
@@ -77,7 +76,7 @@ function SlowPlaybackToggle({ bridge: { speed, setSlowMotion } }: { readonly bri
 
 /** A copyable `export ETCDCTL_ENDPOINTS=…` command with the current voters and learners. */
 function EndpointsCommand({ ports }: { readonly ports: readonly number[] }) {
-  const messages = externalClientsBarMessages(useMessages());
+  const messages = useMessages().externalClientsBar;
   const field = useRef<HTMLInputElement>(null);
   const members = useFrame(
     (frame) => frame.members.filter(({ isVoter, isLearner }) => isVoter || isLearner).map(({ ordinal }) => ordinal),

@@ -1,6 +1,5 @@
 /** Opens the members' ports for external clients through the local server, and connects them to whichever run is current. */
 
-import { externalClientsMessages } from '../../../i18n/index.ts';
 import { loadExternalClients, loadLocalServer } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { isReadOnly } from '../../core/stores/activity.ts';
@@ -12,7 +11,7 @@ export async function openPortBridge({ runs, overlay, pageState, scheduler, toas
   const [{ connectLocalServer }, { openClientBridge }] = await Promise.all([loadLocalServer(), loadExternalClients()]);
   const channel = await connectLocalServer();
   if (channel === undefined) {
-    toasts.getState().show({ text: (messages) => externalClientsMessages(messages).noServer, undo: undefined, tone: 'refused' });
+    toasts.getState().show({ text: (messages) => messages.externalClients.noServer, undo: undefined, tone: 'refused' });
     return;
   }
   const setSlowMotion = (isSlowMotion: boolean) => bridge.setSlowMotion(isSlowMotion);

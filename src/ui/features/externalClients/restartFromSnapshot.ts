@@ -1,6 +1,5 @@
 /** Replaces a run that has used up its request budget with one restored from its snapshot (keys, leases, users). Undoable. */
 
-import { externalClientsBarMessages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { tutorialOrFree } from '../../core/stores/activity.ts';
@@ -17,14 +16,14 @@ export async function restartFromSnapshot(app: AppServices): Promise<void> {
   const snapshot = await takeSnapshot(run);
   if (runs.getState().run !== run) return; // the run was replaced in the meantime
   if (snapshot === undefined) {
-    toasts.getState().show({ text: (messages) => externalClientsBarMessages(messages).noLeader, undo: undefined, tone: 'refused' });
+    toasts.getState().show({ text: (messages) => messages.externalClientsBar.noLeader, undo: undefined, tone: 'refused' });
     return;
   }
   const { start, activity } = runs.getState();
   replaceRun(app, {
     run: start(run.scenario.members, { snapshot, options: { bumpRevision: 0, markCompacted: false } }),
     activity: tutorialOrFree(activity),
-    toast: (messages) => externalClientsBarMessages(messages).continued,
+    toast: (messages) => messages.externalClientsBar.continued,
   });
 }
 

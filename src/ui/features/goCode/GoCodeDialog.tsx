@@ -2,7 +2,6 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { goProgram } from '../../../console/index.ts';
-import { goCodeMessages } from '../../../i18n/index.ts';
 import { callLabel } from '../../../view/index.ts';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -23,7 +22,7 @@ interface GoProgramFieldProps {
 }
 
 export function GoCodeDialog() {
-  const messages = goCodeMessages(useMessages());
+  const messages = useMessages().goCode;
   const { overlay, sessions } = useApp();
   const run = useRun();
   // Captured once, because playback may continue behind the dialog.
@@ -46,7 +45,7 @@ export function GoCodeDialog() {
 
 /** A program in a field, with a button that copies it. */
 export function GoProgramField({ text, firstLine, children }: GoProgramFieldProps) {
-  const messages = goCodeMessages(useMessages());
+  const messages = useMessages().goCode;
   const field = useRef<HTMLTextAreaElement>(null);
   const first = useRef<HTMLButtonElement>(null);
   const lineCount = text.trimEnd().split('\n').length;

@@ -1,7 +1,6 @@
 /** The help dialog: introduction, first steps, the legend, available actions, keyboard shortcuts and the glossary. */
 
 import { type ReactNode, useDeferredValue } from 'react';
-import { helpMessages, legendMessages } from '../../../i18n/index.ts';
 import { autoSpeedOf, highestTermLeader } from '../../../view/index.ts';
 import type { Scenario } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
@@ -23,8 +22,8 @@ const LISTED_SHORTCUTS = SHORTCUTS.flatMap(({ help }) => (help === undefined ? [
 
 export function HelpDialog() {
   const messages = useMessages();
-  const help = helpMessages(messages);
-  const { guide, guideUrl } = legendMessages(messages);
+  const help = messages.help;
+  const { guide, guideUrl } = messages.legend;
   const { overlay } = useApp();
   const run = useRun();
   const close = () => overlay.getState().close('help');
@@ -52,8 +51,8 @@ export function HelpDialog() {
 /** The legend, controls, shortcuts and glossary. They are most of the dialog, so they render after its first paint. */
 function Reference() {
   const messages = useMessages();
-  const help = helpMessages(messages);
-  const { licences } = legendMessages(messages);
+  const help = messages.help;
+  const { licences } = messages.legend;
   const isMounted = useDeferredValue(true, false);
   if (!isMounted) return <div className={styles.placeholder} />;
   return (
@@ -108,7 +107,7 @@ function documentUrl(path: string): string {
 /** Suggests a first action to new users, with a button that stops the leader. */
 function FirstStep() {
   const messages = useMessages();
-  const help = helpMessages(messages);
+  const help = messages.help;
   const { actions, overlay, scheduler } = useApp();
   const run = useRun();
   const leader = useFrame((frame) => highestTermLeader(frame)?.ordinal);

@@ -1,6 +1,5 @@
 /** The legend of every shape on the stage, in the log and in the sequence diagram. A row without a sample or a text is a type error. */
 import { type ReactNode, useState } from 'react';
-import { legendMessages } from '../../../i18n/index.ts';
 import type { EntryKind, Fill } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import type { GlyphKind } from '../../regions/sequence/layout/primitives.ts';
@@ -11,7 +10,7 @@ import { SEQUENCE_SAMPLES } from './sequenceSamples.tsx';
 import { DELIVERY_SAMPLES, GlyphSample, MarkSample, MEMBER_SAMPLES, NETWORK_SAMPLES } from './stageSamples.tsx';
 
 export function LegendSections() {
-  const legend = legendMessages(useMessages());
+  const legend = useMessages().legend;
   return (
     <>
       <Section name="members" title={legend.sections.members}>

@@ -1,7 +1,6 @@
 /** The image export dialog: previews the current state as an image for a slide, then saves it as PNG or SVG, or copies it. */
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { imageExportMessages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -26,7 +25,7 @@ const WIDTHS = [1920, 2560, 3840] as const;
 
 export function ImageExportDialog() {
   const allMessages = useMessages();
-  const messages = imageExportMessages(allMessages);
+  const messages = allMessages.imageExport;
   const title = allMessages.persistence.exportImage;
   const { overlay } = useApp();
   const run = useRun();
@@ -178,7 +177,7 @@ interface ExportButtonsProps {
 }
 
 function ExportButtons({ displayList, isStale, outputWidth, name }: ExportButtonsProps) {
-  const messages = imageExportMessages(useMessages());
+  const messages = useMessages().imageExport;
   const [outcome, setOutcome] = useState<'copied' | 'failed'>();
   const file = (type: ImageType) => toImageFile(displayList, type, outputWidth);
   const attempt = (work: () => Promise<'copied' | undefined>) => () => void work().then(setOutcome, () => setOutcome('failed'));

@@ -1,6 +1,5 @@
 /** The two fields of the export dialog that choose the log's first and last index. */
 import { useId } from 'react';
-import { imageExportMessages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './ImageExportDialog.module.css';
 
@@ -19,7 +18,7 @@ interface RangeFieldsProps {
 }
 
 export function RangeFields({ text, newest, error, onChange }: RangeFieldsProps) {
-  const messages = imageExportMessages(useMessages()).range;
+  const messages = useMessages().imageExport.range;
   const errorId = useId();
   return (
     <fieldset className={styles.choice}>

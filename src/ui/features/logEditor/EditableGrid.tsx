@@ -1,7 +1,6 @@
 /** The figure as a grid of inputs with one tab stop. Each row ends in an empty cell that appends an entry, or is one cell with `?`. */
 import { type KeyboardEvent, useState } from 'react';
 import { type Cell, type Figure, MAX_INDEX } from '../../../figures/index.ts';
-import { logEditorMessages } from '../../../i18n/index.ts';
 import { CloseButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { parseWholeNumber } from '../../core/format/parseWholeNumber.ts';
@@ -28,7 +27,7 @@ interface EditableGridProps {
 }
 
 export function EditableGrid({ figure, names, showsCommands, markOf, editor }: EditableGridProps) {
-  const texts = logEditorMessages(useMessages());
+  const texts = useMessages().logEditor;
   const [focused, setFocused] = useState<Cell>({ member: 1, index: 1 });
   const { logs, commands } = figure;
   const lastCellOf = (member: number) => Math.min(MAX_INDEX, (logs[member - 1]?.length ?? 0) + 1);

@@ -2,16 +2,7 @@
 import { type ReactNode, useId, useState } from 'react';
 import { writeDocumentFile } from '../../../assignments/index.ts';
 import { type Figure, type FigureVerdict, hasUnknownLog } from '../../../figures/index.ts';
-import {
-  assignmentMessages,
-  ENGLISH,
-  examMessages,
-  FIGURE_TOPICS,
-  type FigureTopic,
-  figureQuestions,
-  loadMessages,
-  topicsOf,
-} from '../../../i18n/index.ts';
+import { ENGLISH, FIGURE_TOPICS, type FigureTopic, figureQuestions, loadMessages, topicsOf } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
@@ -44,7 +35,7 @@ export function ExamTools(props: ExamToolsProps) {
 function AddToAssignment({ figure, verdict }: ExamToolsProps) {
   const { overlay } = useApp();
   const messages = useMessages();
-  const texts = examMessages(messages);
+  const texts = messages.exams;
   const heading = useId();
   const [wanted, setWanted] = useState<readonly FigureTopic[]>(FIGURE_TOPICS);
   const [report, setReport] = useState<{ readonly figure: Figure; readonly message: ReactNode }>();
@@ -63,7 +54,7 @@ function AddToAssignment({ figure, verdict }: ExamToolsProps) {
     if (files.length < questions.length) return texts.notAdded;
     const all = [...new Set([...loadDraft().figureQuestions, ...files])];
     saveDraft({ figureQuestions: all });
-    return isDraftStored() ? texts.added(all.length) : `${texts.added(all.length)} ${assignmentMessages(messages).draftNotStored}`;
+    return isDraftStored() ? texts.added(all.length) : `${texts.added(all.length)} ${messages.assignments.draftNotStored}`;
   }
 
   return (
@@ -103,7 +94,7 @@ function AddToAssignment({ figure, verdict }: ExamToolsProps) {
 
 function ExportImage({ figure, verdict }: ExamToolsProps) {
   const messages = useMessages();
-  const texts = examMessages(messages);
+  const texts = messages.exams;
   const heading = useId();
   const [hasSolution, setHasSolution] = useState(false);
   const [hasFailed, setHasFailed] = useState(false);

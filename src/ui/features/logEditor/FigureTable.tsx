@@ -1,7 +1,7 @@
 /** The figure of a question: its logs as a table of terms, and its current term. */
 import type { QuestionFigure } from '../../../assignments/index.ts';
 import { cellVerdictOf, type FigureVerdict } from '../../../figures/index.ts';
-import { examMessages, logEditorMessages, namesOf } from '../../../i18n/index.ts';
+import { namesOf } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { Entry, LogTable } from './LogTable.tsx';
 
@@ -14,7 +14,7 @@ export function FigureTable({
   readonly verdict?: FigureVerdict | undefined;
 }) {
   const messages = useMessages();
-  const texts = examMessages(messages);
+  const texts = messages.exams;
   return (
     <>
       {figure.term !== undefined && <p>{texts.currentTerm(figure.term)}</p>}
@@ -29,7 +29,7 @@ export function FigureTable({
             term && (
               <Entry term={term} mark={mark}>
                 {term}
-                {mark && <span className="visually-hidden">, {logEditorMessages(messages).marks[mark]}</span>}
+                {mark && <span className="visually-hidden">, {messages.logEditor.marks[mark]}</span>}
               </Entry>
             )
           );

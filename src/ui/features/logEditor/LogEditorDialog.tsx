@@ -11,7 +11,7 @@ import {
   MAX_MEMBERS,
   parseFigure,
 } from '../../../figures/index.ts';
-import { describeFigureError, logEditorMessages, namesOf } from '../../../i18n/index.ts';
+import { describeFigureError, namesOf } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -33,7 +33,7 @@ import { Verdicts } from './Verdicts.tsx';
 
 export function LogEditorDialog() {
   const { overlay } = useApp();
-  const texts = logEditorMessages(useMessages());
+  const texts = useMessages().logEditor;
   // The menus do not offer the editor in these cases, but a link can still open it.
   const isInAssignment = useRuns((runs) => runs.isInAssignment);
   const isInDrill = useIsOperatorView();
@@ -49,7 +49,7 @@ export function LogEditorDialog() {
 function LogEditor() {
   const app = useApp();
   const messages = useMessages();
-  const texts = logEditorMessages(messages);
+  const texts = messages.logEditor;
   const draft = useStore(draftOf(app));
   const parsed = useMemo(() => parseFigure(draft.text), [draft.text]);
   const figure = parsed.ok ? parsed.value : undefined;

@@ -1,7 +1,6 @@
 /** Logs as a table with a row for each member and a column for each index. The editable grid and the steps of a history share it. */
 import type { ComponentProps, CSSProperties, ReactNode } from 'react';
 import type { Cell } from '../../../figures/index.ts';
-import { logEditorMessages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { termHue } from '../../core/theme/termHue.ts';
 import styles from './LogTable.module.css';
@@ -19,7 +18,7 @@ interface LogTableProps extends ComponentProps<'table'> {
 }
 
 export function LogTable({ names, columns, renderCell, renderMember, ...table }: LogTableProps) {
-  const texts = logEditorMessages(useMessages());
+  const texts = useMessages().logEditor;
   const indexes = Array.from({ length: columns }, (_, i) => i + 1);
   const members = names.map((name, i) => ({ name, member: i + 1 }));
   return (
@@ -77,7 +76,7 @@ function Sign({ mark }: { readonly mark: CellMark }) {
 }
 
 export function MarkLegend({ marks }: { readonly marks: readonly CellMark[] }) {
-  const texts = logEditorMessages(useMessages());
+  const texts = useMessages().logEditor;
   return (
     <p className={styles.legend} aria-hidden="true">
       {marks.map((mark) => (

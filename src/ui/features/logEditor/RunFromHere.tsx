@@ -1,6 +1,6 @@
 /** The button that starts the engine with a figure's logs, beside what to know before pressing it. */
 import type { Figure, FigureVerdict } from '../../../figures/index.ts';
-import { describeBrokenRule, logEditorMessages } from '../../../i18n/index.ts';
+import { describeBrokenRule } from '../../../i18n/index.ts';
 import { MAX_PRESET_TERM, openSavedRun } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -16,7 +16,7 @@ export function RunFromHere({
 }) {
   const app = useApp();
   const messages = useMessages();
-  const texts = logEditorMessages(messages);
+  const texts = messages.logEditor;
   const { seed } = useRun().scenario;
   const scenario = analysis && scenarioOfFigure(analysis.figure, analysis.verdict, seed);
 
@@ -34,7 +34,7 @@ export function RunFromHere({
     if (!scenario?.ok) return;
     app.overlay.getState().close('logEditor');
     const run = openSavedRun(unstartedRun(scenario.value, texts.runTitle));
-    replaceRun(app, { run, toast: (current) => logEditorMessages(current).started });
+    replaceRun(app, { run, toast: (current) => current.logEditor.started });
   }
 
   return (

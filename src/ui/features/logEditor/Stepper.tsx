@@ -1,7 +1,7 @@
 /** Steps through a history or a future, one term at a time, like the panels of the Raft paper's Figure 8. */
 import { useEffect, useRef, useState } from 'react';
 import type { Cell, TermStep, Terms } from '../../../figures/index.ts';
-import { describeStep, logEditorMessages } from '../../../i18n/index.ts';
+import { describeStep } from '../../../i18n/index.ts';
 import { IconButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { type CellMark, Entry, LogTable, MarkLegend } from './LogTable.tsx';
@@ -29,7 +29,7 @@ export function Stepper(props: StepperProps) {
 
 function Panel({ title, names, start, steps, watched }: StepperProps) {
   const messages = useMessages();
-  const texts = logEditorMessages(messages);
+  const texts = messages.logEditor;
   const [position, setPosition] = useState(0);
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => {

@@ -1,12 +1,6 @@
 /** The answers to the three questions about a figure, each with its evidence. */
 import type { Candidacy, Figure, FigureVerdict, Safety } from '../../../figures/index.ts';
-import {
-  describeBallot,
-  describeClusterSize,
-  describeVerdict,
-  describeVerdictLimits,
-  logEditorMessages,
-} from '../../../i18n/index.ts';
+import { describeBallot, describeClusterSize, describeVerdict, describeVerdictLimits } from '../../../i18n/index.ts';
 import type { FigureKind } from '../../../practice/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { Stepper } from './Stepper.tsx';
@@ -66,7 +60,7 @@ export function SingleVerdict({ kind, analysis, expanded }: SingleVerdictProps) 
 
 function Occurrence({ analysis, placeholder, note }: VerdictsProps & { readonly note?: string | undefined }) {
   const messages = useMessages();
-  const texts = logEditorMessages(messages);
+  const texts = messages.logEditor;
   const verdict = analysis?.verdict;
   return (
     <section>
@@ -94,7 +88,7 @@ interface ElectionProps extends FigureProps {
 
 function Election({ names, candidacies, expanded }: ElectionProps) {
   const messages = useMessages();
-  const texts = logEditorMessages(messages);
+  const texts = messages.logEditor;
   return (
     <section>
       <h3>{texts.wins}</h3>
@@ -120,7 +114,7 @@ function Election({ names, candidacies, expanded }: ElectionProps) {
 }
 
 function SafeEntries({ figure, names, safety }: FigureProps & { readonly safety: Safety }) {
-  const texts = logEditorMessages(useMessages());
+  const texts = useMessages().logEditor;
   return (
     <section>
       <h3>{texts.safe}</h3>

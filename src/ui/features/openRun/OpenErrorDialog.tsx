@@ -1,6 +1,6 @@
 /** The dialog that explains why a run link or file could not be opened. */
 
-import { formatRunReadError, shareMessages } from '../../../i18n/index.ts';
+import { formatRunReadError } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -12,7 +12,7 @@ import type { OverlayProps } from '../../core/stores/overlay.ts';
 
 export function OpenErrorDialog({ name, error }: OverlayProps['openError']) {
   const messages = useMessages();
-  const text = shareMessages(messages);
+  const text = messages.share;
   const { openFiles } = useSlots();
   const app = useApp();
   const close = () => app.overlay.getState().close('openError');

@@ -1,7 +1,6 @@
 /** A progress bar with a cancel button, shown while a stored or shared run replays to its opening time. */
 
 import { useEffect, useState } from 'react';
-import { shareMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -14,7 +13,7 @@ const SHOW_AFTER_MS = 700;
 const POLL_INTERVAL_MS = 100;
 
 export function ReplayProgress() {
-  const messages = shareMessages(useMessages());
+  const messages = useMessages().share;
   const app = useApp();
   const pendingBranch = useBranches((branches) => branches.pending);
   const shown = useRun();

@@ -1,5 +1,4 @@
 /** Lists the edited runs that were replaced or whose tab was closed. One click opens one. */
-import { savedRunsMessages } from '../../../i18n/index.ts';
 import { IconButton } from '../../components/Button.tsx';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -13,7 +12,7 @@ import type { SavedRuns } from './useSavedRuns.ts';
 
 export function RecentRunList({ library }: { readonly library: SavedRuns }) {
   const all = useMessages();
-  const messages = savedRunsMessages(all);
+  const messages = all.savedRuns;
   const language = useLanguage();
   const hasUnsavedWork = useOverlay(({ opened }) => 'unsavedWork' in opened);
   if (library.recent.length === 0) return undefined;

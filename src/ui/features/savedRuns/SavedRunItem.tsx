@@ -1,6 +1,5 @@
 /** A row in the list of saved runs: a click opens the run, and its menu has the other operations. A deleted row shows Undo. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { savedRunsMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../components/popups/Menu.tsx';
@@ -19,7 +18,7 @@ interface SavedRunProps {
 }
 
 export function SavedRunItem({ summary, library }: SavedRunProps) {
-  const messages = savedRunsMessages(useMessages());
+  const messages = useMessages().savedRuns;
   const language = useLanguage();
   const [isRenaming, setRenaming] = useState(false);
   const opener = useRef<HTMLButtonElement>(null);
@@ -81,7 +80,7 @@ interface RenameProps {
 
 /** Enter and blur commit the name; Esc cancels. */
 function Rename({ summary, onDone }: RenameProps) {
-  const messages = savedRunsMessages(useMessages());
+  const messages = useMessages().savedRuns;
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     // `select()` does not focus the field in every browser.
@@ -113,7 +112,7 @@ function Rename({ summary, onDone }: RenameProps) {
 }
 
 function Deleted({ name, onUndo }: { readonly name: string; readonly onUndo: () => void }) {
-  const messages = savedRunsMessages(useMessages());
+  const messages = useMessages().savedRuns;
   const undo = useRef<HTMLButtonElement>(null);
   // The focused menu button has been removed.
   useEffect(() => undo.current?.focus(), []);

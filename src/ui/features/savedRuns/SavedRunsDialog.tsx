@@ -1,7 +1,7 @@
 /** The "Saved runs" dialog: saves the current run under a name, lists saved and recent runs, and imports dropped files. */
 
 import { type FormEvent, useEffect, useRef, useState } from 'react';
-import { formatRunReadError, savedRunsMessages } from '../../../i18n/index.ts';
+import { formatRunReadError } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
@@ -21,7 +21,7 @@ import { type SavedRuns as Saved, type SavedRunsError, useSavedRuns } from './us
 export function SavedRunsDialog() {
   const app = useApp();
   const title = useMessages().persistence.savedRuns;
-  const messages = savedRunsMessages(useMessages());
+  const messages = useMessages().savedRuns;
   const library = useSavedRuns(app);
   const { summaries, add, close } = library;
   const content = useDrop(add);
@@ -73,7 +73,7 @@ export function SavedRunsDialog() {
 /** The form that saves the current run. The name defaults to its title, or to its size and time. */
 function SaveForm({ library }: { readonly library: Saved }) {
   const all = useMessages();
-  const messages = savedRunsMessages(all);
+  const messages = all.savedRuns;
   const run = useRun();
   const [name, setName] = useState(() => {
     const { members } = run.scenario;
@@ -123,7 +123,7 @@ function SaveForm({ library }: { readonly library: Saved }) {
 
 function ErrorMessage({ failure }: { readonly failure: SavedRunsError }) {
   const messages = useMessages();
-  const text = savedRunsMessages(messages);
+  const text = messages.savedRuns;
   if (failure.kind === 'full')
     return (
       <p className={styles.error} role="alert">

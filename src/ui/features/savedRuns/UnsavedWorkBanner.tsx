@@ -1,12 +1,11 @@
 /** The banner shown for as long as autosave fails and work is at risk. Its button opens "Saved runs", which exports the work as files. */
-import { savedRunsMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { versionConflict } from '../../persistence/openDatabase.ts';
 import styles from './UnsavedWorkBanner.module.css';
 
 export function UnsavedWorkBanner() {
-  const messages = savedRunsMessages(useMessages());
+  const messages = useMessages().savedRuns;
   const { overlay } = useApp();
   const conflict = versionConflict();
   return (

@@ -2,7 +2,6 @@
 
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Bytes } from '../../../base/index.ts';
-import { savedRunsMessages } from '../../../i18n/index.ts';
 import { loadRunFormat, type RunReadError, switchesOf } from '../../../workers/index.ts';
 import { type AppServices, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
@@ -161,7 +160,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     const savedRun = await readTree(key);
     const stored = savedRun?.left.get(savedRun.tree.present);
     if (savedRun === undefined || stored === undefined)
-      return setFailure({ kind: 'missing', name: title || savedRunsMessages(messages).unnamed });
+      return setFailure({ kind: 'missing', name: title || messages.savedRuns.unnamed });
     const whole = exportSerializedRun(stored, messages);
     const file = await encodeRunFile(whole);
     if (!file.ok) return setFailure({ kind: 'refused', readError: file.error });
@@ -294,13 +293,13 @@ export function useSavedRuns(app: AppServices): SavedRuns {
       const names = gone.map(({ name }) => name).join(', ');
       const undo = () => {
         const offerAgain = () =>
-          toasts.getState().show({ text: (messages) => savedRunsMessages(messages).notRestored(names), undo, tone: 'refused' });
+          toasts.getState().show({ text: (messages) => messages.savedRuns.notRestored(names), undo, tone: 'refused' });
         for (const summary of gone) {
           void store.current?.put(summary, deleted.get(summary.id) ?? '').catch(offerAgain);
           void setTemporary(savedKey(summary.id), false);
         }
       };
-      toasts.getState().show({ text: (messages) => savedRunsMessages(messages).deleted(names), undo, tone: 'done' });
+      toasts.getState().show({ text: (messages) => messages.savedRuns.deleted(names), undo, tone: 'done' });
     },
   };
 }

@@ -1,7 +1,7 @@
 /** The share dialog: offers the current state of the run as a file and, if this copy makes links, as a link and a QR code. */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { formatRunReadError, shareMessages } from '../../../i18n/index.ts';
+import { formatRunReadError } from '../../../i18n/index.ts';
 import { playingChallenge } from '../../../lessons/index.ts';
 import { loadRunFormat, type Run, type RunReadError, type SavedRun, switchesOf } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
@@ -139,7 +139,7 @@ function SaveFileButton({ sharedRun }: { readonly sharedRun: SavedRun }) {
 }
 
 function useShareMessages() {
-  return shareMessages(useMessages());
+  return useMessages().share;
 }
 
 /** Notice for a page that other machines cannot reach. */

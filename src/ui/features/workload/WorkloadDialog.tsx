@@ -1,6 +1,5 @@
 /** The dialog that starts, changes and stops the background workload. */
 import { type FormEvent, useState } from 'react';
-import { workloadMessages } from '../../../i18n/index.ts';
 import {
   DEFAULT_WORKLOAD,
   MAX_WORKLOAD_KEYS,
@@ -26,7 +25,7 @@ const FIELDS = [
 ] as const;
 
 export function WorkloadDialog() {
-  const messages = workloadMessages(useMessages());
+  const messages = useMessages().workload;
   const { actions, overlay } = useApp();
   const run = useRun();
   // While playback is paused, the latest settings may not have been executed yet.

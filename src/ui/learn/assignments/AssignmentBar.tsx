@@ -1,5 +1,4 @@
 /** The banner of an open assignment: its title, how many tasks are done, and a button for the task list. */
-import { assignmentMessages } from '../../../i18n/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
@@ -15,7 +14,7 @@ export function AssignmentBar() {
 
 function Bar({ session }: { readonly session: AssignmentSession }) {
   const app = useApp();
-  const texts = assignmentMessages(useMessages());
+  const texts = useMessages().assignments;
   const { progress, isStored } = useAssignmentState(session);
   const { title, items } = session.assignment;
   useTitlePart('assignment', title || texts.assignment);

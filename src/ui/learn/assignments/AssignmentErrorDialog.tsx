@@ -1,5 +1,5 @@
 /** The dialog that explains why the link of an assignment could not be opened. */
-import { assignmentMessages, formatDocumentError } from '../../../i18n/index.ts';
+import { formatDocumentError } from '../../../i18n/index.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import styles from '../../components/dialogContent.module.css';
 import { UpdatePrompt } from '../../components/UpdatePrompt.tsx';
@@ -8,7 +8,7 @@ import type { OverlayProps } from '../../core/stores/overlay.ts';
 
 export function AssignmentErrorDialog({ error }: OverlayProps['assignmentError']) {
   const messages = useMessages();
-  const texts = assignmentMessages(messages);
+  const texts = messages.assignments;
   const { overlay } = useApp();
   const close = () => overlay.getState().close('assignmentError');
   return (

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { type Assignment, MAX_EXERCISES, MAX_ITEMS } from '../../../assignments/index.ts';
-import { assignmentMessages, LANGUAGES } from '../../../i18n/index.ts';
+import { LANGUAGES } from '../../../i18n/index.ts';
 import { MAX_TITLE_LENGTH } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';
@@ -16,7 +16,7 @@ import { buildAssignment, practiceFromDraft, questionFromDraft, sizeOf } from '.
 import { BuiltInTasks, Exercises, FigureQuestions, OwnChallenges, OwnQuestions } from './DraftSections.tsx';
 
 export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: Assignment) => void }) {
-  const texts = assignmentMessages(useMessages());
+  const texts = useMessages().assignments;
   const [draft, setDraft] = useState(loadDraft);
   const [cleared, setCleared] = useState<AssignmentDraft>();
   const [error, setError] = useState<ReactNode>();

@@ -1,7 +1,6 @@
 /** The teacher's dialog: the assignments in this browser, the form for a new one, and the link and file of one that is made. */
 import { useState } from 'react';
 import type { Assignment } from '../../../assignments/index.ts';
-import { assignmentMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import content from '../../components/dialogContent.module.css';
@@ -18,7 +17,7 @@ import { StoredAssignmentList } from './StoredAssignmentList.tsx';
 
 export function AssignmentsDialog() {
   const app = useApp();
-  const texts = assignmentMessages(useMessages());
+  const texts = useMessages().assignments;
   const [created, setCreated] = useState<{ readonly assignment: Assignment; readonly isStored: boolean }>();
   const close = () => app.overlay.getState().close('assignments');
   const show = (assignment: Assignment) => setCreated({ assignment, isStored: storeAssignment(assignment, true) });

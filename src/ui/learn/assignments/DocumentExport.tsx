@@ -9,7 +9,7 @@ import {
   writeDocumentFile,
 } from '../../../assignments/index.ts';
 import { utf8Decode } from '../../../base/index.ts';
-import { assignmentMessages, formatDocumentError, shareMessages } from '../../../i18n/index.ts';
+import { formatDocumentError } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import controls from '../../components/controls.module.css';
@@ -26,8 +26,8 @@ const LONG_LINK = 2_000;
 
 export function DocumentExport({ content }: { readonly content: Assignment | Submission }) {
   const messages = useMessages();
-  const texts = assignmentMessages(messages);
-  const share = shareMessages(messages);
+  const texts = messages.assignments;
+  const share = messages.share;
   const pageUrl = usePageUrl();
   const { place, linkUrl, hasLocalLinks } = thisCopy();
   const field = useRef<HTMLInputElement>(null);
@@ -79,7 +79,7 @@ export function DocumentExport({ content }: { readonly content: Assignment | Sub
 
 /** The file as text to copy, for a frame that blocks downloads. */
 function FileText({ content }: { readonly content: Assignment | Submission }) {
-  const { inFrame, copied } = shareMessages(useMessages());
+  const { inFrame, copied } = useMessages().share;
   const field = useRef<HTMLTextAreaElement>(null);
   const file = writeDocumentFile(content);
   if (!file.ok) return undefined;

@@ -1,13 +1,6 @@
 /** The sections of the assignment form: built-in lessons and drills, the teacher's own challenges and questions, questions about figures, and exercises. */
 import { type ReactNode, useMemo, useState } from 'react';
-import {
-  annotationMessages,
-  assignmentMessages,
-  catalogMessages,
-  formatItemTitle,
-  practiceMessages,
-  questionMessages,
-} from '../../../i18n/index.ts';
+import { formatItemTitle } from '../../../i18n/index.ts';
 import { challengeOf, DRILLS, LESSONS } from '../../../lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../practice/index.ts';
 import { MAX_ANSWERS } from '../../../workers/index.ts';
@@ -31,7 +24,7 @@ interface SectionProps {
 
 /** @param count how many of its tasks or kinds are in the draft; it starts open if there are any */
 function Section({ name, count, children }: { readonly name: string; readonly count: number; readonly children: ReactNode }) {
-  const texts = assignmentMessages(useMessages());
+  const texts = useMessages().assignments;
   const [startsOpen] = useState(count > 0);
   return (
     <details className={styles.section} open={startsOpen}>
@@ -45,8 +38,8 @@ function Section({ name, count, children }: { readonly name: string; readonly co
 
 export function BuiltInTasks({ draft: { picks }, onChange }: SectionProps) {
   const messages = useMessages();
-  const texts = assignmentMessages(messages);
-  const duration = catalogMessages(messages).minutes;
+  const texts = messages.assignments;
+  const duration = messages.catalog.minutes;
   const language = useLanguage();
   const checkbox = (type: PickType, id: string, label: ReactNode, name?: string) => {
     const others = picks[type].filter((other) => other !== id);
@@ -88,7 +81,7 @@ export function BuiltInTasks({ draft: { picks }, onChange }: SectionProps) {
 }
 
 export function OwnChallenges({ draft: { challenges }, onChange }: SectionProps) {
-  const texts = assignmentMessages(useMessages());
+  const texts = useMessages().assignments;
   const language = useLanguage();
   const { scenario } = useRun();
   const annotations = useRunState((state) => state.annotations);
@@ -121,8 +114,8 @@ export function OwnChallenges({ draft: { challenges }, onChange }: SectionProps)
 
 export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
   const messages = useMessages();
-  const texts = assignmentMessages(messages);
-  const labels = annotationMessages(messages);
+  const texts = messages.assignments;
+  const labels = messages.annotations;
   const language = useLanguage();
   // Text in the other language must stay visible, also after the page's language has changed.
   const [showsBothLanguages, setShowsBothLanguages] = useState(() =>
@@ -158,7 +151,7 @@ export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
                   checked={question.chooseAll === true}
                   onChange={(event) => change({ chooseAll: event.currentTarget.checked })}
                 />
-                {questionMessages(messages).chooseAll}
+                {messages.questions.chooseAll}
               </label>
               <span className={styles.note}>{question.chooseAll ? texts.checkAllRight : texts.checkRight}</span>
             </p>
@@ -186,7 +179,7 @@ export function FigureQuestions({ draft: { figureQuestions }, onChange }: Sectio
   const { overlay } = useApp();
   const isInAssignment = useRuns((runs) => runs.isInAssignment);
   const messages = useMessages();
-  const texts = assignmentMessages(messages);
+  const texts = messages.assignments;
   const language = useLanguage();
   const questions = useMemo(
     () => figureQuestions.flatMap((file) => itemsIn(file).flatMap((item) => (item.type === 'question' ? { file, item } : []))),
@@ -218,7 +211,7 @@ export function FigureQuestions({ draft: { figureQuestions }, onChange }: Sectio
 
 export function Exercises({ draft: { exerciseKinds, exerciseCount }, onChange }: SectionProps) {
   const messages = useMessages();
-  const texts = assignmentMessages(messages);
+  const texts = messages.assignments;
   return (
     <Section name={texts.exercises} count={exerciseKinds.length}>
       <p className={styles.note}>{texts.exercisesNote}</p>
@@ -231,7 +224,7 @@ export function Exercises({ draft: { exerciseKinds, exerciseCount }, onChange }:
               onChange({ exerciseKinds: EXERCISE_KINDS.filter((each) => exerciseKinds.includes(each) !== (each === kind)) })
             }
           />
-          {practiceMessages(messages).kinds[kind]}
+          {messages.practice.kinds[kind]}
         </label>
       ))}
       <label className={styles.choice}>

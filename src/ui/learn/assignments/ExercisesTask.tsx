@@ -2,7 +2,6 @@
 
 import { useState } from 'react';
 import { exercisesOf, type PracticeItem } from '../../../assignments/index.ts';
-import { assignmentMessages, practiceMessages } from '../../../i18n/index.ts';
 import type { ExerciseId } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
 import content from '../../components/dialogContent.module.css';
@@ -29,7 +28,7 @@ export function ExercisesTask(props: ExercisesTaskProps) {
 }
 
 function NameForm({ session, onBack }: ExercisesTaskProps) {
-  const texts = assignmentMessages(useMessages());
+  const texts = useMessages().assignments;
   const { name } = useAssignmentState(session).progress;
   return (
     <form
@@ -55,7 +54,7 @@ function NameForm({ session, onBack }: ExercisesTaskProps) {
 
 function Exercises({ session, item, index, onBack }: ExercisesTaskProps) {
   const messages = useMessages();
-  const texts = assignmentMessages(messages);
+  const texts = messages.assignments;
   const { name, items } = useAssignmentState(session).progress;
   const answers = items[index]?.answers ?? [];
   const [position, setPosition] = useState(Math.max(0, answers.indexOf(undefined)));
@@ -83,7 +82,7 @@ function Exercises({ session, item, index, onBack }: ExercisesTaskProps) {
           onAnswer={(choice) => session.answerExercise(name, index, position, choice)}
         >
           <Button kind="primary" onClick={isLast ? onBack : () => setPosition(position + 1)}>
-            {isLast ? texts.backToTasks : practiceMessages(messages).next}
+            {isLast ? texts.backToTasks : messages.practice.next}
           </Button>
         </ExerciseCard>
       )}

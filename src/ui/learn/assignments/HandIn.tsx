@@ -1,5 +1,4 @@
 /** Handing in: lists what is still open, asks for the student's name, and offers the submission as a file and a link. */
-import { assignmentMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useMessages } from '../../core/appContext.tsx';
@@ -14,7 +13,7 @@ import { SubmissionExport } from './SubmissionExport.tsx';
 
 export function HandIn({ session, onBack }: { readonly session: AssignmentSession; readonly onBack: () => void }) {
   const messages = useMessages();
-  const texts = assignmentMessages(messages);
+  const texts = messages.assignments;
   const language = useLanguage();
   const { progress, selected } = useAssignmentState(session);
   const { assignment } = session;

@@ -1,7 +1,6 @@
 /** The student's name, which all tabs share. It is read-only once exercises have been drawn from it. */
 import { useId } from 'react';
 import { MAX_NAME_LENGTH } from '../../../assignments/index.ts';
-import { assignmentMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './Assignments.module.css';
@@ -9,7 +8,7 @@ import type { AssignmentSession } from './assignmentSession.ts';
 import { useAssignmentState } from './currentAssignment.ts';
 
 export function NameField({ session }: { readonly session: AssignmentSession }) {
-  const texts = assignmentMessages(useMessages());
+  const texts = useMessages().assignments;
   const { name, isNameFixed } = useAssignmentState(session).progress;
   const id = useId();
   return (

@@ -1,7 +1,6 @@
 /** A teacher's question in the task list. The right answer and the explanations are rendered only after the student has committed. */
 import { useId } from 'react';
 import { type Choice, indexesOf, isRightChoice, type QuestionItem } from '../../../assignments/index.ts';
-import { assignmentMessages, questionMessages } from '../../../i18n/index.ts';
 import { AnswerList } from '../../components/question/AnswerList.tsx';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -35,7 +34,7 @@ export function QuestionTask({ question, selected, committed, onSelect, onCommit
   }));
   const explanations = explained.map((i) => {
     const { text = '', why = '', isRight = false } = answers[i] ?? {};
-    const applies = chooseAll ? `${assignmentMessages(messages).applies(isRight, chosen.includes(i))} ` : '';
+    const applies = chooseAll ? `${messages.assignments.applies(isRight, chosen.includes(i))} ` : '';
     return { text: localize(language, text), isRight, why: applies + localize(language, why) };
   });
   return (
@@ -46,7 +45,7 @@ export function QuestionTask({ question, selected, committed, onSelect, onCommit
         chosen={chosen}
         chooseAll={chooseAll}
         isFinal={isCommitted}
-        status={isCommitted && <b>{questionMessages(messages).verdict(isRightChoice(question, committed))}</b>}
+        status={isCommitted && <b>{messages.questions.verdict(isRightChoice(question, committed))}</b>}
         onChoose={(i, toggled) => onSelect(!chooseAll ? i : toggled.length > 0 ? toggled : undefined)}
         onSubmit={() => selected !== undefined && onCommit(selected)}
       >

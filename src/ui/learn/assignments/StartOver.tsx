@@ -1,5 +1,4 @@
 /** The confirmation before a student's name and work are discarded. It offers the submission so far. */
-import { assignmentMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './Assignments.module.css';
@@ -7,7 +6,7 @@ import type { AssignmentSession } from './assignmentSession.ts';
 import { SubmissionExport } from './SubmissionExport.tsx';
 
 export function StartOver({ session, onBack }: { readonly session: AssignmentSession; readonly onBack: () => void }) {
-  const texts = assignmentMessages(useMessages());
+  const texts = useMessages().assignments;
   const confirm = () => {
     session.startOver();
     onBack();

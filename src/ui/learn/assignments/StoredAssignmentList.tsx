@@ -1,7 +1,6 @@
 /** Lists the assignments that were made or opened in this browser. */
 import { useState } from 'react';
 import type { Assignment } from '../../../assignments/index.ts';
-import { assignmentMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -20,7 +19,7 @@ interface TeacherActions {
 /** @param teacher omitted: only the assignments that were received */
 export function StoredAssignmentList({ teacher }: { readonly teacher?: TeacherActions }) {
   const app = useApp();
-  const texts = assignmentMessages(useMessages());
+  const texts = useMessages().assignments;
   const dates = new Intl.DateTimeFormat(useLanguage(), { dateStyle: 'medium', timeStyle: 'short' });
   const read = () => storedAssignments().filter(({ isOwn }) => teacher !== undefined || !isOwn);
   const [all, setAll] = useState(read);

@@ -1,6 +1,5 @@
 /** Asks for the student's name, and offers the work so far as a submission. */
 import { useMemo } from 'react';
-import { assignmentMessages } from '../../../i18n/index.ts';
 import content from '../../components/dialogContent.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import type { AssignmentSession } from './assignmentSession.ts';
@@ -10,7 +9,7 @@ import { NameField } from './NameField.tsx';
 import { submissionOf } from './progress.ts';
 
 export function SubmissionExport({ session, instruction }: { readonly session: AssignmentSession; readonly instruction: string }) {
-  const texts = assignmentMessages(useMessages());
+  const texts = useMessages().assignments;
   const { progress } = useAssignmentState(session);
   const submission = useMemo(() => submissionOf(session.digest, session.assignment.title, progress), [session, progress]);
   return (

@@ -1,7 +1,6 @@
 /** The student's view of an assignment: the list of tasks, its exercises, and handing in. */
 import { useState } from 'react';
 import type { Item, QuestionItem } from '../../../assignments/index.ts';
-import { assignmentMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import content from '../../components/dialogContent.module.css';
@@ -26,7 +25,7 @@ export function TaskListDialog() {
 
 function TaskList({ session }: { readonly session: AssignmentSession }) {
   const { overlay } = useApp();
-  const texts = assignmentMessages(useMessages());
+  const texts = useMessages().assignments;
   const { progress, isStored, challengeAt, selected } = useAssignmentState(session);
   // A number is the index of a practice item.
   const [view, setView] = useState<'tasks' | 'handIn' | 'startOver' | number>('tasks');
@@ -115,7 +114,7 @@ interface TaskRowProps {
 
 function TaskRow({ item, progress, isCurrent, isNext, onOpen }: TaskRowProps) {
   const messages = useMessages();
-  const texts = assignmentMessages(messages);
+  const texts = messages.assignments;
   const language = useLanguage();
   const status = statusOf(item, progress);
   const retry = item.type === 'challenge' ? texts.tryAgain : texts.resume;

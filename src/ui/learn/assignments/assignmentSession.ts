@@ -2,7 +2,6 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type Assignment, attemptOf, type Choice, digestOf, indexesOf } from '../../../assignments/index.ts';
-import { assignmentMessages } from '../../../i18n/index.ts';
 import type { Challenge, Outcome } from '../../../lessons/index.ts';
 import type { JournalEntry, Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -92,7 +91,7 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
 
   const backToTasks: Continuation = {
     id: 'backToTasks',
-    label: (messages) => assignmentMessages(messages).backToTasks,
+    label: (messages) => messages.assignments.backToTasks,
     run: showTasks,
   };
 

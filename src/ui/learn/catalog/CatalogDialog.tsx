@@ -1,6 +1,5 @@
 /** The Learn dialog: Start or Continue, and then the content of one topic, of the chosen path, or the student's homework. */
 import { useRef, useState } from 'react';
-import { catalogMessages, helpMessages, mysteryMessages } from '../../../i18n/index.ts';
 import { lessonsOf, TOPIC_IDS, type TopicId } from '../../../lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
@@ -37,7 +36,7 @@ const lastChoiceOf = perApp((): { tab?: CatalogTab } => ({}));
 export function CatalogDialog() {
   const app = useApp();
   const messages = useMessages();
-  const texts = catalogMessages(messages);
+  const texts = messages.catalog;
   const { paths, wholeCourse } = texts;
   const language = useLanguage();
   const pageUrl = usePageUrl();
@@ -117,7 +116,7 @@ export function CatalogDialog() {
         <section key={tab} className={styles.content} aria-label={shown?.name}>
           {tab === TOPIC_IDS[0] && Object.keys(progress).length === 0 && (
             <p>
-              <GlossaryText>{helpMessages(messages).etcd}</GlossaryText>
+              <GlossaryText>{messages.help.etcd}</GlossaryText>
             </p>
           )}
           {shown?.about && <p>{shown.about}</p>}
@@ -139,7 +138,7 @@ export function CatalogDialog() {
           </button>
           {/* A topic would give away the rule that a mystery breaks. */}
           <button type="button" data-item="mystery" onClick={openMysteries}>
-            {mysteryMessages(messages).title}
+            {messages.mystery.title}
           </button>
           <button type="button" data-item="lab" onClick={() => open('lab')}>
             {messages.topbar.labCommand.text}

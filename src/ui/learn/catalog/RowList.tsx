@@ -1,5 +1,4 @@
 /** A list of content to open. A row may have buttons to start over and to copy its link. */
-import { catalogMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { CopyLinkButton } from '../lessons/CopyLinkButton.tsx';
@@ -15,7 +14,7 @@ interface RowListProps {
 }
 
 export function RowList({ rows, pageUrl, onClose }: RowListProps) {
-  const texts = catalogMessages(useMessages());
+  const texts = useMessages().catalog;
   function run(action: () => void): void {
     onClose();
     action();

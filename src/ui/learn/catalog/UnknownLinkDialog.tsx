@@ -1,5 +1,4 @@
 /** Says that a link names no known lesson, drill, scene or switch, and lists those that exist with their ids. */
-import { contentLinkMessages, labMessages } from '../../../i18n/index.ts';
 import { DRILLS, LESSONS, SCENES } from '../../../lessons/index.ts';
 import { UNSAFE_SWITCHES } from '../../../workers/index.ts';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -13,8 +12,8 @@ import { RowList } from './RowList.tsx';
 const MAX_ID_LENGTH = 30;
 
 export function UnknownLinkDialog({ kind, id: requestedId }: OverlayProps['unknownLink']) {
-  const messages = contentLinkMessages(useMessages());
-  const { switches } = labMessages(useMessages());
+  const messages = useMessages().contentLinks;
+  const { switches } = useMessages().lab;
   const language = useLanguage();
   const app = useApp();
   const close = () => app.overlay.getState().close('unknownLink');

@@ -1,12 +1,5 @@
 /** Turns the content of a topic or path into rows, one section for each kind, with their texts, progress and actions. */
-import {
-  catalogMessages,
-  exhibitMessages,
-  type Language,
-  labMessages,
-  type Messages,
-  practiceMessages,
-} from '../../../i18n/index.ts';
+import type { Language, Messages } from '../../../i18n/index.ts';
 import { CHAPTERS, lessonNumber, SCENES } from '../../../lessons/index.ts';
 import type { ExerciseKind } from '../../../practice/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -44,8 +37,8 @@ export function catalogSections(
   content: CatalogContent,
 ): readonly CatalogSection[] {
   const { chapter = 0, lessons, drills = [], exercises = [], scenes = [], exhibits = [], switches } = content;
-  const texts = catalogMessages(messages);
-  const practice = practiceMessages(messages);
+  const texts = messages.catalog;
+  const practice = messages.practice;
   const { minutes } = texts;
   const progress = readProgress();
   const chapterTitle = CHAPTERS[chapter - 1]?.[language];
@@ -100,11 +93,11 @@ export function catalogSections(
       ...texts.exhibits,
       rows: exhibits.map((exhibit) => ({
         id: exhibit,
-        title: exhibitMessages(messages)[exhibit].title,
+        title: messages.exhibits[exhibit].title,
         open: () => app.overlay.getState().open('exhibit', { exhibit }),
       })),
     },
-    { ...texts.labRuns, rows: switches.map((id) => ({ ...linked('lab', id), title: labMessages(messages).switches[id].title })) },
+    { ...texts.labRuns, rows: switches.map((id) => ({ ...linked('lab', id), title: messages.lab.switches[id].title })) },
   ];
   return sections.filter(({ rows }) => rows.length > 0);
 }

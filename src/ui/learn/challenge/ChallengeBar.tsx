@@ -1,7 +1,6 @@
 /** The current run's challenge, above the headline: its task and rules, hints on request, feedback and the verdict. */
 
 import { useEffect, useRef, useSyncExternalStore } from 'react';
-import { challengeMessages } from '../../../i18n/index.ts';
 import { type Challenge, isPassed } from '../../../lessons/index.ts';
 import { ACTION_KINDS } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
@@ -21,7 +20,7 @@ import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
 
 export function ChallengeBar() {
   const app = useApp();
-  const texts = challengeMessages(useMessages());
+  const texts = useMessages().challenge;
   const language = useLanguage();
   const session = challengeSessionOf(app);
   const state = useSyncExternalStore(session.store.subscribe, session.store.getState);
@@ -121,12 +120,12 @@ function leave({ runs, toasts }: AppServices): void {
   const { challenge } = run.state().annotations;
   const set = (next: typeof challenge) => run.setAnnotations({ ...run.state().annotations, challenge: next });
   set(undefined);
-  toasts.getState().show({ text: (messages) => challengeMessages(messages).left, undo: () => set(challenge), tone: 'done' });
+  toasts.getState().show({ text: (messages) => messages.challenge.left, undo: () => set(challenge), tone: 'done' });
 }
 
 /** The time left at the playhead, and the shorter of the lists of allowed and forbidden actions. */
 function Rules({ challenge, isWaiting }: { readonly challenge: Challenge; readonly isWaiting: boolean }) {
-  const texts = challengeMessages(useMessages());
+  const texts = useMessages().challenge;
   const { allowed, limit, run } = challenge;
   const seconds = useFrameValue(({ time }) => Math.ceil(Math.max(0, Math.min(limit, run.end + limit - time)) / 1e6));
   const forbidden = ACTION_KINDS.filter((kind) => !allowed.includes(kind));
@@ -144,7 +143,7 @@ function Rules({ challenge, isWaiting }: { readonly challenge: Challenge; readon
 }
 
 function Result({ challenge, verdict, miss }: ChallengeState & { readonly challenge: Challenge }) {
-  const texts = challengeMessages(useMessages());
+  const texts = useMessages().challenge;
   const language = useLanguage();
   const feedback = challenge.missed[(verdict === undefined ? miss : verdict.miss) ?? -1]?.text[language];
   if (verdict === undefined) return feedback && <InlineMarkup>{feedback}</InlineMarkup>;

@@ -1,12 +1,11 @@
 /** Names the challenge or drill in the document's title, also on a phone's tabs that do not show its task. */
-import { challengeMessages } from '../../../i18n/index.ts';
 import { DRILLS } from '../../../lessons/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage, useRunState } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 
 export function ChallengeTitle(): undefined {
-  const texts = challengeMessages(useMessages());
+  const texts = useMessages().challenge;
   const language = useLanguage();
   // The run keeps its title in the language in which it was opened.
   const runTitle = useRunState(({ annotations }) => annotations.title);

@@ -6,7 +6,7 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { deepEqual } from '../../../base/index.ts';
-import { challengeMessages, type Language, type Messages } from '../../../i18n/index.ts';
+import type { Language, Messages } from '../../../i18n/index.ts';
 import {
   type Challenge,
   type ChallengeVerdict,
@@ -110,7 +110,7 @@ function createChallengeSession(app: AppServices): ChallengeSession {
     const now = judgedOf(run);
     const kind = now === undefined || now.judge.verdict !== undefined ? undefined : forbiddenKind(now.challenge.allowed, actions);
     if (kind === undefined) return true;
-    const text = (messages: Messages) => challengeMessages(messages).notAllowed(challengeMessages(messages).kinds[kind]);
+    const text = (messages: Messages) => messages.challenge.notAllowed(messages.challenge.kinds[kind]);
     toasts.getState().show({ text, undo: undefined, tone: 'refused' });
     return false;
   }

@@ -1,7 +1,7 @@
 /** The presenter notes: the correct answer and its explanation, the next annotation, the time left, and the class controls. */
 
 import { useEffect } from 'react';
-import { classroomMessages, ENGLISH, type Language } from '../../../i18n/index.ts';
+import { ENGLISH, type Language } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { AnswerList } from '../../components/question/AnswerList.tsx';
@@ -31,7 +31,7 @@ export function PresenterNotes({ name }: { readonly name: string }) {
 }
 
 function Page({ projector: { state, hasEnded, press } }: { readonly projector: ProjectorConnection }) {
-  const messages = classroomMessages(useMessages());
+  const messages = useMessages().classroom;
   useShortcut('classNext', () => press({ type: 'next' }));
   useShortcut('classBack', () => press({ type: 'back' }));
   useShortcut('notesReveal', () => press({ type: 'reveal' }));
@@ -69,7 +69,7 @@ interface PartProps {
 }
 
 function CurrentAnnotations({ projectorState, press }: PartProps) {
-  const messages = classroomMessages(useMessages());
+  const messages = useMessages().classroom;
   const { current, isPlaying, next, language, isAway, nextLesson } = projectorState;
   if (isAway) return <p className={styles.muted}>{messages.leftLesson}</p>;
   if (nextLesson !== undefined) return <p className={styles.muted}>{messages.lessonComplete}</p>;
@@ -87,7 +87,7 @@ function CurrentAnnotations({ projectorState, press }: PartProps) {
 }
 
 function Question({ question, projectorState, press }: PartProps & { readonly question: QuestionMark }) {
-  const messages = classroomMessages(useMessages());
+  const messages = useMessages().classroom;
   const { language, rounds, isAnswered } = projectorState;
   const { answers } = question;
   return (
@@ -124,7 +124,7 @@ function listed({ answers }: QuestionMark, language: Language, rightAnswer?: str
 }
 
 function Next({ projectorState }: Omit<PartProps, 'press'>) {
-  const messages = classroomMessages(useMessages());
+  const messages = useMessages().classroom;
   const { next, language, nextLesson, isAway } = projectorState;
   if (isAway) return undefined;
   if (nextLesson !== undefined && nextLesson !== 'none') return <p>{messages.nextLesson(plainText(language, nextLesson))}</p>;
@@ -139,7 +139,7 @@ function Next({ projectorState }: Omit<PartProps, 'press'>) {
 }
 
 function Buttons({ projectorState, press }: PartProps) {
-  const messages = classroomMessages(useMessages());
+  const messages = useMessages().classroom;
   const isQuestionOpen = projectorState.current.some((mark) => mark.type === 'question') && !projectorState.isAnswered;
   const button = (type: 'next' | 'back' | 'reveal' | 'end', text: string, kind?: 'primary' | 'quiet') => (
     <Button

@@ -3,7 +3,6 @@
  */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { classroomMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -37,7 +36,7 @@ export function ProjectorView() {
 }
 
 function Overlays({ controller }: { readonly controller: ClassroomController }) {
-  const messages = classroomMessages(useMessages());
+  const messages = useMessages().classroom;
   const { projectorState, hasNotes } = useStore(controller.store);
   useShortcut('classNext', () => controller.execute({ type: 'next' }));
   useShortcut('classBack', () => controller.execute({ type: 'back' }));
@@ -80,7 +79,7 @@ function Overlays({ controller }: { readonly controller: ClassroomController }) 
 
 /** The vote field for a teacher with only one screen. */
 function VoteEntry({ controller, question }: { readonly controller: ClassroomController; readonly question: Question }) {
-  const messages = classroomMessages(useMessages());
+  const messages = useMessages().classroom;
   const counted = useStore(controller.store, ({ projectorState }) => projectorState?.rounds.length ?? 0);
   const round = Math.min(counted, messages.voteLabels.length - 1);
   return (

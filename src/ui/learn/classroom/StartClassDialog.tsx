@@ -1,6 +1,5 @@
 /** The dialog that explains classroom mode, asks for the duration, and opens the presenter notes. */
 import { useState } from 'react';
-import { classroomMessages } from '../../../i18n/index.ts';
 import { lessonsOf } from '../../../lessons/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -17,7 +16,7 @@ import styles from './StartClassDialog.module.css';
 const DEFAULT_MINUTES = 45;
 
 export function StartClassDialog() {
-  const messages = classroomMessages(useMessages());
+  const messages = useMessages().classroom;
   const app = useApp();
   const [minutes, setMinutes] = useState(String(DEFAULT_MINUTES));
   const [blocked, setBlocked] = useState<string>();

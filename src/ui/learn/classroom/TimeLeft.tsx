@@ -1,6 +1,5 @@
 /** The clock and the remaining class time in the presenter notes. */
 import { useEffect, useState } from 'react';
-import { classroomMessages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import type { PresenterCommand, ProjectorState } from './channelProtocol.ts';
 import { MAX_MINUTES, minutesOf, parseMinutes } from './classDuration.ts';
@@ -15,7 +14,7 @@ interface TimeLeftProps {
 const REFRESH_INTERVAL_MS = 5_000;
 
 export function TimeLeft({ projectorState, press }: TimeLeftProps) {
-  const messages = classroomMessages(useMessages());
+  const messages = useMessages().classroom;
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {
     const timer = setInterval(() => setNow(Date.now()), REFRESH_INTERVAL_MS);

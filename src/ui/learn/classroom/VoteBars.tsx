@@ -1,5 +1,4 @@
 /** A bar chart of the votes, with one bar per answer and round, which shows how a discussion changed them. */
-import { classroomMessages, questionMessages } from '../../../i18n/index.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { AnswerBadge } from '../../components/question/AnswerList.tsx';
 import { answerLetter, lettersOf } from '../../components/question/answerLetters.ts';
@@ -15,8 +14,8 @@ interface BarsProps {
 }
 
 export function VoteBars({ answers, correctAnswer, rounds }: BarsProps) {
-  const messages = classroomMessages(useMessages());
-  const { optionVerdict } = questionMessages(useMessages());
+  const messages = useMessages().classroom;
+  const { optionVerdict } = useMessages().questions;
   return (
     <figure className={styles.bars} aria-label={messages.votes}>
       <ul>

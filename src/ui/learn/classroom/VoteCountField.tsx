@@ -1,6 +1,5 @@
 /** The field in which the teacher enters or corrects the counts of a show of hands. */
 import { type FormEvent, useId, useState } from 'react';
-import { classroomMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './PresenterNotes.module.css';
@@ -16,7 +15,7 @@ interface VoteCountFieldProps {
 }
 
 export function VoteCountField({ label, answers, votes, onCount }: VoteCountFieldProps) {
-  const messages = classroomMessages(useMessages());
+  const messages = useMessages().classroom;
   const [text, setText] = useState(votes?.join(' ') ?? '');
   const [error, setError] = useState<VoteCountsError>();
   const id = useId();

@@ -1,7 +1,6 @@
 /** The frame of all exhibits: a dialog with the title and summary. Each exhibit has its own chunk. */
 
 import { type ComponentType, createElement } from 'react';
-import { exhibitMessages } from '../../../i18n/index.ts';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import content from '../../components/dialogContent.module.css';
@@ -24,7 +23,7 @@ const BODIES: Readonly<Record<ExhibitId, ComponentType>> = {
 
 export function ExhibitDialog({ exhibit }: OverlayProps['exhibit']) {
   const { overlay } = useApp();
-  const texts = exhibitMessages(useMessages());
+  const texts = useMessages().exhibits;
   const isInTutorial = useActivity((activity) => tutorialRowOf(activity) !== undefined);
   const close = () => overlay.getState().close('exhibit');
   return (

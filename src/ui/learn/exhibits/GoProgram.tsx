@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { exampleGoProgram } from '../../../console/index.ts';
-import { exhibitMessages, externalClientsMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState } from '../../core/hooks.ts';
@@ -13,7 +12,7 @@ import shared from './Exhibit.module.css';
 import styles from './GoProgram.module.css';
 
 export function GoProgram() {
-  const texts = exhibitMessages(useMessages()).goProgram;
+  const texts = useMessages().exhibits.goProgram;
   const ports = usePageState(({ portBridge }) => (portBridge?.isDisconnected === false ? portBridge.ports : undefined));
   const voters = useFrame((frame) => frame.members.filter(({ isVoter }) => isVoter).map(({ ordinal }) => ordinal), shallow);
   const endpoints = voters.flatMap((ordinal) => ports?.[ordinal - 1] ?? []).map((port) => `127.0.0.1:${port}`);
@@ -48,7 +47,7 @@ export function GoProgram() {
 function PortsStep({ isOpen }: { readonly isOpen: boolean }) {
   const app = useApp();
   const messages = useMessages();
-  const texts = exhibitMessages(messages).goProgram;
+  const texts = messages.exhibits.goProgram;
   const [hasFailed, setFailed] = useState(false);
 
   async function connect(): Promise<void> {
@@ -69,9 +68,9 @@ function PortsStep({ isOpen }: { readonly isOpen: boolean }) {
     <>
       {texts.portsStep}{' '}
       <Button aria-disabled={isOpen} onClick={isOpen ? undefined : () => void connect()}>
-        {externalClientsMessages(messages).open}
+        {messages.externalClients.open}
       </Button>{' '}
-      <b role="status">{isOpen ? texts.portsOpen : hasFailed && externalClientsMessages(messages).noServer}</b>
+      <b role="status">{isOpen ? texts.portsOpen : hasFailed && messages.externalClients.noServer}</b>
     </>
   );
 }

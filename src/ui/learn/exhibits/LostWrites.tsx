@@ -1,6 +1,5 @@
 /** A single server, asynchronous replication and etcd after the same crash, whose moment the user chooses. */
 import { useMemo, useState } from 'react';
-import { exhibitMessages } from '../../../i18n/index.ts';
 import { type CrashOutcome, WRITE_PLAN, type WriteDurability } from '../../../workers/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -20,7 +19,7 @@ const FATES = Object.keys(MARKS) as WriteDurability[];
 const US_PER_MS = 1_000;
 
 export function LostWrites() {
-  const texts = exhibitMessages(useMessages()).lostWrites;
+  const texts = useMessages().exhibits.lostWrites;
   const [crashMs, setCrashMs] = useState(WRITE_PLAN.lastCrash / US_PER_MS / 2);
   const { done, status } = useSimulation(useMemo(() => ({ type: 'lostWrites', crashAt: crashMs * US_PER_MS }) as const, [crashMs]));
   return (
@@ -55,7 +54,7 @@ export function LostWrites() {
 }
 
 function Store({ outcome: { kind, members, unsafe, fates, meanLatency } }: { readonly outcome: CrashOutcome }) {
-  const texts = exhibitMessages(useMessages()).lostWrites;
+  const texts = useMessages().exhibits.lostWrites;
   const count = (wanted: WriteDurability) => fates.filter((fate) => fate === wanted).length;
   return (
     <section className={styles.store} data-store={kind} aria-label={texts.stores[kind].name}>

@@ -1,6 +1,5 @@
 /** The user picks two groups of members, and sees which members they share. */
 import { useState } from 'react';
-import { exhibitMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { Choice } from './Choice.tsx';
@@ -22,7 +21,7 @@ function startingPicks(members: number): Picks {
 }
 
 export function Majorities() {
-  const texts = exhibitMessages(useMessages()).majorities;
+  const texts = useMessages().exhibits.majorities;
   const [{ members, groups }, setPicks] = useState(() => startingPicks(5));
   const overlap = groupOverlap(members, groups);
   const ordinals = ordinalsOf(2 ** members - 1);
@@ -80,7 +79,7 @@ export function Majorities() {
 }
 
 function Verdict({ members, overlap }: { readonly members: number; readonly overlap: GroupOverlap }) {
-  const texts = exhibitMessages(useMessages()).majorities;
+  const texts = useMessages().exhibits.majorities;
   const { sizes, areMajorities, choices, disjointChoices } = overlap;
   if (sizes.includes(0)) return <b>{texts.task}</b>;
   const names = overlap.shared.map((ordinal) => `n${ordinal}`);

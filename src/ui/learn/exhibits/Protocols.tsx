@@ -1,7 +1,6 @@
 /** One put or get and its response, as HTTP with JSON and as gRPC. The user edits the key and the value. */
 import { useMemo, useState } from 'react';
 import { base64Encode, truncate, utf8Encode } from '../../../base/index.ts';
-import { exhibitMessages, requestInspectorMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import { GrpcFields } from '../../regions/panels/inspector/request/RequestFormSections.tsx';
@@ -17,7 +16,7 @@ const MAX_INPUT_LENGTH = 500;
 const MAX_QUOTE_LENGTH = 40;
 
 export function Protocols() {
-  const texts = exhibitMessages(useMessages()).protocols;
+  const texts = useMessages().exhibits.protocols;
   const [method, setMethod] = useState<(typeof METHODS)[number]>('put');
   const [pair, setPair] = useState({ key: 'name', value: 'etcd' });
   const task = useMemo(() => ({ type: 'putAndGet', key: utf8Encode(pair.key), value: utf8Encode(pair.value) }) as const, [pair]);
@@ -50,7 +49,7 @@ export function Protocols() {
 
 function Comparison({ forms: { paths, request, response } }: { readonly forms: WireForms }) {
   const messages = useMessages();
-  const texts = exhibitMessages(messages).protocols;
+  const texts = messages.exhibits.protocols;
   const names = new Set([...request.grpc.fields, ...response.grpc.fields].map(({ name }) => name));
   const total = (protocol: 'json' | 'grpc') => request.sizes[protocol] + response.sizes[protocol];
   return (
@@ -60,7 +59,7 @@ function Comparison({ forms: { paths, request, response } }: { readonly forms: W
       </p>
       <Message title={texts.request} message={request} paths={paths} />
       <Message title={texts.response} message={response} />
-      <p className={shared.note}>{requestInspectorMessages(messages).request.tagNote}</p>
+      <p className={shared.note}>{messages.requestInspector.request.tagNote}</p>
       <h3>{texts.fieldsTitle}</h3>
       <dl className={styles.fields}>
         {Object.entries(texts.fields)
@@ -85,7 +84,7 @@ interface MessageProps {
 }
 
 function Message({ title, message: { json, grpc, sizes }, paths }: MessageProps) {
-  const texts = exhibitMessages(useMessages()).protocols;
+  const texts = useMessages().exhibits.protocols;
   return (
     <section className={styles.message} aria-label={title}>
       {(['json', 'grpc'] as const).map((protocol) => (

@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import { readableBytes } from '../../../base/index.ts';
 import { type CallOutcome, describeApiError, etcdctlCommand, type UnaryRequest } from '../../../console/index.ts';
-import { exhibitMessages, requestInspectorMessages } from '../../../i18n/index.ts';
 import { txnReport } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -28,7 +27,7 @@ interface Attempt {
 
 export function Transaction() {
   const { actions } = useApp();
-  const texts = exhibitMessages(useMessages()).transaction;
+  const texts = useMessages().exhibits.transaction;
   const [attempts, setAttempts] = useState<Partial<Record<ClientName, Attempt>>>({});
   const isWaiting = Object.values(attempts).some(({ outcome }) => outcome === undefined);
 
@@ -87,7 +86,7 @@ export function Transaction() {
 }
 
 function Booking({ name, attempt }: { readonly name: string; readonly attempt: Attempt | undefined }) {
-  const messages = requestInspectorMessages(useMessages()).txn;
+  const messages = useMessages().requestInspector.txn;
   const answered = attempt?.outcome?.ok ? attempt.call : undefined;
   const run = useRun();
   // Queries at live, because the response can arrive before the playhead has reached it.
@@ -100,7 +99,7 @@ function Booking({ name, attempt }: { readonly name: string; readonly attempt: A
 }
 
 function Response({ attempt }: { readonly attempt: Attempt | undefined }) {
-  const texts = exhibitMessages(useMessages()).transaction;
+  const texts = useMessages().exhibits.transaction;
 
   function describe(outcome: CallOutcome | undefined): string {
     if (outcome === undefined) return texts.waiting;

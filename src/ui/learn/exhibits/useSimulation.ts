@@ -1,7 +1,6 @@
 /** Simulates an exhibit's task in a worker, which ends when the component unmounts. */
 
 import { createElement, type ReactNode, useEffect, useRef, useState } from 'react';
-import { exhibitMessages } from '../../../i18n/index.ts';
 import { type ExhibitClient, type ExhibitResults, type ExhibitTask, startExhibitClient } from '../../../workers/index.ts';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -24,6 +23,6 @@ export function useSimulation<Task extends ExhibitTask>(task: Task): Simulation<
     return client.current.dispose;
   }, []);
   useEffect(() => client.current?.run(task), [task]);
-  if (failure === undefined) return { done, status: exhibitMessages(messages).simulating };
+  if (failure === undefined) return { done, status: messages.exhibits.simulating };
   return { done: undefined, status: failure.isMissing ? createElement(ChunkError) : failure.failure };
 }

@@ -1,7 +1,6 @@
 /** The lab: lists the unsafe switches with their rules, asks for their verdicts, and starts a cluster with the selected ones. */
 
 import { useState } from 'react';
-import { labMessages } from '../../../i18n/index.ts';
 import {
   conflictingSwitches,
   defaultScenario,
@@ -29,7 +28,7 @@ import { CounterexampleSearch } from './search/CounterexampleSearch.tsx';
 
 export function LabDialog() {
   const app = useApp();
-  const texts = labMessages(useMessages());
+  const texts = useMessages().lab;
   const { scenario: current } = useRun();
   const [selected, setSelected] = useState(useShownSwitches(switchesOf(current)));
   const [conflict, setConflict] = useState('');

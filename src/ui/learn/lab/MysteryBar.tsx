@@ -1,6 +1,6 @@
 /** The banner of *Find the bug*: the task, and afterwards the switch. */
 
-import { mysteryMessages, ruleName } from '../../../i18n/index.ts';
+import { ruleName } from '../../../i18n/index.ts';
 import { rulesRemovedBy } from '../../../view/index.ts';
 import { switchVerdictOf } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
@@ -17,7 +17,7 @@ export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
   const app = useApp();
   const run = useRun();
   const messages = useMessages();
-  const texts = mysteryMessages(messages);
+  const texts = messages.mystery;
   useTitlePart('activity', texts.title);
   const { number, status } = mystery;
   const name = MYSTERIES[number - 1];

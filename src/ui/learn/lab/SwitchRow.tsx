@@ -1,6 +1,5 @@
 /** One switch in the lab's list: its checkbox, and the question that leads to its prepared run. */
 import { useState } from 'react';
-import { labMessages } from '../../../i18n/index.ts';
 import type { UnsafeSwitch } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -15,7 +14,7 @@ interface SwitchRowProps {
 }
 
 export function SwitchRow({ name, isSelected, onSelect, onShowRun }: SwitchRowProps) {
-  const texts = labMessages(useMessages());
+  const texts = useMessages().lab;
   const [isOpen, setIsOpen] = useState(false);
   const { title } = texts.switches[name];
   return (

@@ -1,6 +1,5 @@
 /** Asks whether a switch is unsafe, stuck or harmless, and gives the reason only after the answer. */
 import { useState } from 'react';
-import { labMessages } from '../../../i18n/index.ts';
 import { type SwitchVerdict, switchVerdictOf, type UnsafeSwitch } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { ChangedLine } from '../../components/unsafe/ChangedLine.tsx';
@@ -10,7 +9,7 @@ import styles from './LabDialog.module.css';
 const VERDICTS: readonly SwitchVerdict[] = ['unsafe', 'stuck', 'harmless'];
 
 export function VerdictQuestion({ name, onShowRun }: { readonly name: UnsafeSwitch; readonly onShowRun: () => void }) {
-  const texts = labMessages(useMessages());
+  const texts = useMessages().lab;
   const [answer, setAnswer] = useState<SwitchVerdict>();
   const { rule, premise, purpose } = texts.switches[name];
   const verdict = switchVerdictOf(name);

@@ -1,6 +1,5 @@
 /** A button that copies the link to a lesson or scene. If the browser refuses, it shows the link for copying by hand. */
 import { useEffect, useRef, useState } from 'react';
-import { contentLinkMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { copyFieldToClipboard } from '../../components/copyToClipboard.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -16,7 +15,7 @@ export function usePageUrl(): string | undefined {
 }
 
 export function CopyLinkButton({ link, isIconOnly }: { readonly link: string; readonly isIconOnly?: boolean }) {
-  const messages = contentLinkMessages(useMessages());
+  const messages = useMessages().contentLinks;
   const field = useRef<HTMLInputElement>(null);
   const button = useRef<HTMLButtonElement>(null);
   const [status, setStatus] = useState<'idle' | 'copied' | 'failed'>('idle');

@@ -1,6 +1,5 @@
 /** The last step of a lesson: offers its challenge and the next lesson. */
 
-import { lessonMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
@@ -14,7 +13,7 @@ import { nextLessonAfter } from './storedPath.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
 export function LessonEnd({ current: { lesson, assigned } }: { readonly current: LessonState }) {
-  const messages = lessonMessages(useMessages());
+  const messages = useMessages().lessons;
   const language = useLanguage();
   const player = useLessonPlayer();
   if (lesson.challenge === undefined)

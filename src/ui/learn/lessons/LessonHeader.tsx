@@ -1,6 +1,5 @@
 /** The lesson header: title, progress dots and navigation buttons. */
 import { useEffect, useRef } from 'react';
-import { lessonMessages } from '../../../i18n/index.ts';
 import { lessonNumber } from '../../../lessons/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -30,7 +29,7 @@ export function LessonTitle(): undefined {
 
 function HeaderContent({ current }: { readonly current: LessonState }) {
   const allMessages = useMessages();
-  const messages = lessonMessages(allMessages);
+  const messages = allMessages.lessons;
   const language = useLanguage();
   const player = useLessonPlayer();
   const { lesson, where } = current;
@@ -102,7 +101,7 @@ function useAutoplay({ isAutoplay, where, at, steps }: LessonState, stepText: st
 }
 
 function NavigationButtons({ current }: { readonly current: LessonState }) {
-  const messages = lessonMessages(useMessages());
+  const messages = useMessages().lessons;
   const player = useLessonPlayer();
   const { at, steps, where, isAutoplay, chosen } = current;
   const step = steps[at];
@@ -146,7 +145,7 @@ function NavigationButtons({ current }: { readonly current: LessonState }) {
 
 /** A dot for each step. */
 function Progress({ current: { at, steps } }: { readonly current: LessonState }) {
-  const messages = lessonMessages(useMessages());
+  const messages = useMessages().lessons;
   return (
     <span className={styles.dots} role="img" aria-label={messages.step(at + 1, steps.length)}>
       {steps.map((step, i) => (
@@ -159,7 +158,7 @@ function Progress({ current: { at, steps } }: { readonly current: LessonState })
 
 /** Shows the user's prediction while its result plays. */
 function Prediction({ current: { steps, at, chosen } }: { readonly current: LessonState }) {
-  const messages = lessonMessages(useMessages());
+  const messages = useMessages().lessons;
   const language = useLanguage();
   const step = steps[at];
   const answer = step?.type === 'ask' ? step.mark.answers[chosen.get(at) ?? -1] : undefined;

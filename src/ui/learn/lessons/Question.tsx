@@ -1,7 +1,6 @@
 /** A lesson question: the user locks in an answer, playback shows the result, and only then is it explained. */
 
 import { useRef } from 'react';
-import { lessonMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { AnswerList } from '../../components/question/AnswerList.tsx';
 import { lettersOf } from '../../components/question/answerLetters.ts';
@@ -22,7 +21,7 @@ interface QuestionProps {
 }
 
 export function AnswerChoices({ current, question }: QuestionProps) {
-  const messages = lessonMessages(useMessages());
+  const messages = useMessages().lessons;
   const language = useLanguage();
   const player = useLessonPlayer();
   const container = useRef<HTMLDivElement>(null);

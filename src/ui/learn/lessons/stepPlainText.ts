@@ -1,6 +1,6 @@
 /** The text of a lesson step as one string, for screen readers and for estimating reading time. */
 import { unreachable } from '../../../base/index.ts';
-import { type Language, lessonMessages, type Messages, questionMessages } from '../../../i18n/index.ts';
+import type { Language, Messages } from '../../../i18n/index.ts';
 import { lettersOf } from '../../components/question/answerLetters.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { answerAt, answersToExplain, type LessonState } from './lessonState.ts';
@@ -29,12 +29,12 @@ export function stepPlainText(
       return answersToExplain(answers, chosen)
         .map((i) => {
           const { text = '', why = '', isRight = false } = answers[i] ?? {};
-          return `${i !== chosen ? `${translate(text)}.` : questionMessages(messages).verdict(isRight)} ${translate(why)}`;
+          return `${i !== chosen ? `${translate(text)}.` : messages.questions.verdict(isRight)} ${translate(why)}`;
         })
         .join(' ');
     }
     case 'end':
-      return lessonMessages(messages).ended(translate(current.lesson.title));
+      return messages.lessons.ended(translate(current.lesson.title));
     default:
       return unreachable(step);
   }

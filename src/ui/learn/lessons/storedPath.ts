@@ -1,6 +1,5 @@
 /** Persists the chosen path through the course in localStorage. */
 
-import { lessonMessages } from '../../../i18n/index.ts';
 import { type LessonSummary, lessonAfter, PATH_IDS, type PathId } from '../../../lessons/index.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import type { Continuation } from '../challenge/challengeSession.ts';
@@ -37,8 +36,7 @@ export function nextLessonAfter(id: string, open: (next: string) => Promise<void
   const next = nextOnPath(id);
   return {
     id: 'nextLesson',
-    label: (messages, language) =>
-      next === undefined ? lessonMessages(messages).last : lessonMessages(messages).nextLesson(next.title[language]),
+    label: (messages, language) => (next === undefined ? messages.lessons.last : messages.lessons.nextLesson(next.title[language])),
     run: next && (() => void open(next.id)),
   };
 }

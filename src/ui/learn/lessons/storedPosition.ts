@@ -1,6 +1,5 @@
 /** Persists the tab's position in a lesson in sessionStorage, so that a reload resumes there. */
 
-import { lessonMessages } from '../../../i18n/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { LessonPlace } from '../../core/stores/activity.ts';
 import { saveProgress } from '../../persistence/courseProgress.ts';
@@ -49,7 +48,7 @@ export function offerReturnToLesson({ toasts }: AppServices, reopen: () => void)
   show({
     text: current?.text ?? ((messages) => messages.persistence.opened('', [])),
     undo: reopen,
-    button: (messages) => lessonMessages(messages).backToLesson,
+    button: (messages) => messages.lessons.backToLesson,
     tone: 'done',
   });
 }

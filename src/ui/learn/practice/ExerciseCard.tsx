@@ -1,7 +1,7 @@
 /** One exercise: what is given, the options, and after the first answer the verdict with its explanation. */
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { indexesOf } from '../../../assignments/index.ts';
-import { describeExercise, describeMistakes, describeOptions, practiceMessages, questionMessages } from '../../../i18n/index.ts';
+import { describeExercise, describeMistakes, describeOptions } from '../../../i18n/index.ts';
 import { type Choice, type Exercise, isRightAnswer, mistakesOf } from '../../../practice/index.ts';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -105,14 +105,14 @@ function Options({ exercise, choice, onAnswer, labelledBy }: ExerciseCardProps &
 
 function Verdict({ exercise, choice }: { readonly exercise: Exercise; readonly choice: Choice }) {
   const messages = useMessages();
-  const texts = practiceMessages(messages);
+  const texts = messages.practice;
   const isRight = isRightAnswer(exercise, choice);
   const options = describeOptions(messages, exercise);
   const textsOf = (each: Choice) => indexesOf(each).map((i) => options[i]?.text ?? '');
   return (
     <>
       <p>
-        <b>{questionMessages(messages).verdict(isRight)}</b> {!isRight && texts.rightAnswer(textsOf(exercise.answer))}{' '}
+        <b>{messages.questions.verdict(isRight)}</b> {!isRight && texts.rightAnswer(textsOf(exercise.answer))}{' '}
         {!isRight && exercise.kind === 'electable' && texts.yourAnswer(textsOf(choice))}
       </p>
       {describeMistakes(messages, exercise, mistakesOf(exercise, choice)).map(({ title, text, values }) => (

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { unreachable } from '../../../base/index.ts';
 import type { Terms } from '../../../figures/index.ts';
-import { practiceMessages } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import type { Exercise, ExerciseMember, FigureExercise, Rpc } from '../../../practice/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { FigureTable } from '../../features/logEditor/FigureTable.tsx';
@@ -13,7 +13,7 @@ type Variables = Readonly<Record<string, ReactNode>>;
 
 export function Given({ exercise, isAnswered }: { readonly exercise: Exercise; readonly isAnswered: boolean }) {
   const messages = useMessages();
-  const texts = practiceMessages(messages);
+  const texts = messages.practice;
   if ('verdict' in exercise) return <GivenFigure exercise={exercise} isAnswered={isAnswered} />;
   const { state, message } = exercise.question;
   const sent = message.type === 'appendEntries' && message.entries.length > 0 ? message : undefined;
@@ -54,7 +54,7 @@ function nameOf(member: number): string {
   return `n${member}`;
 }
 
-function stateVariables(state: ExerciseMember, texts: ReturnType<typeof practiceMessages>): Variables {
+function stateVariables(state: ExerciseMember, texts: Messages['practice']): Variables {
   const { currentTerm, votedFor, commitIndex, log, votes, matchIndex } = state;
   return {
     currentTerm,
@@ -68,7 +68,7 @@ function stateVariables(state: ExerciseMember, texts: ReturnType<typeof practice
   };
 }
 
-function messageVariables(message: Rpc, texts: ReturnType<typeof practiceMessages>): Variables {
+function messageVariables(message: Rpc, texts: Messages['practice']): Variables {
   const { term, from } = message;
   switch (message.type) {
     case 'requestVote':
@@ -122,7 +122,7 @@ interface LogRowProps {
 function LogRow({ name, first, terms, columns }: LogRowProps) {
   return (
     <LogTable
-      aria-label={practiceMessages(useMessages()).termsOf(name)}
+      aria-label={useMessages().practice.termsOf(name)}
       names={[name]}
       columns={columns}
       renderCell={({ index }) => {

@@ -1,6 +1,5 @@
 /** The banner above an exercise's run, with the way back to practice. */
 import { useEffect, useRef } from 'react';
-import { practiceMessages } from '../../../i18n/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
@@ -10,7 +9,7 @@ import styles from '../scenes/SceneTaskBar.module.css';
 
 export function PracticeBar() {
   const { overlay, runs } = useApp();
-  const texts = practiceMessages(useMessages());
+  const texts = useMessages().practice;
   const run = useRun();
   useTitlePart('activity', texts.title);
   const back = useRef<HTMLButtonElement>(null);

@@ -2,7 +2,6 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { truncate } from '../../../base/index.ts';
-import { practiceMessages } from '../../../i18n/index.ts';
 import { EXERCISE_KINDS, isRightAnswer, type RaftExercise } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -19,7 +18,7 @@ const MAX_QUOTED_LENGTH = 30;
 
 export function PracticeDialog() {
   const app = useApp();
-  const texts = practiceMessages(useMessages());
+  const texts = useMessages().practice;
   const practice = useStore(practiceOf(app));
   const { kinds, current, choice, results, badSeed } = practice;
   const { exercise, placeholder } = useExercise(current);

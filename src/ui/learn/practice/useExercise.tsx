@@ -1,6 +1,5 @@
 /** Loads an exercise from the generator's worker, which ends when the component unmounts. */
 import { type ReactNode, useEffect, useState } from 'react';
-import { practiceMessages } from '../../../i18n/index.ts';
 import type { Exercise, ExerciseId } from '../../../practice/index.ts';
 import { createRequestClient, type RequestOutcome } from '../../../workers/index.ts';
 import { ChunkError } from '../../components/ChunkError.tsx';
@@ -14,7 +13,7 @@ interface LoadedExercise {
 }
 
 export function useExercise({ kind, seed }: ExerciseId): LoadedExercise {
-  const texts = practiceMessages(useMessages());
+  const texts = useMessages().practice;
   const [client] = useState(() => createRequestClient('exercise'));
   const [latest, setLatest] = useState<ExerciseId & { readonly outcome: RequestOutcome<'exercise'> }>();
   useEffect(() => client.stop, [client]);

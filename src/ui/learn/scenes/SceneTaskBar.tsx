@@ -1,6 +1,5 @@
 /** The banner with the current scene's task. Hiding it is remembered with the run. */
 
-import { contentLinkMessages } from '../../../i18n/index.ts';
 import { SCENES } from '../../../lessons/index.ts';
 import { CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -12,7 +11,7 @@ import { CopyLinkButton, usePageUrl } from '../lessons/CopyLinkButton.tsx';
 import styles from './SceneTaskBar.module.css';
 
 export function SceneTaskBar({ id }: { readonly id: string }) {
-  const messages = contentLinkMessages(useMessages());
+  const messages = useMessages().contentLinks;
   const language = useLanguage();
   const { runs } = useApp();
   const pageUrl = usePageUrl();

@@ -1,6 +1,5 @@
 /** The tutorial bar's button that runs the row's next command. After the last one, it starts the row over. */
 import { useEffect } from 'react';
-import { tutorialMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../core/hooks.ts';
@@ -10,7 +9,7 @@ import type { RowActions } from './rows/row.ts';
 import styles from './TutorialBar.module.css';
 
 export function RunButton({ rowActions, onRestart }: { readonly rowActions: RowActions; readonly onRestart: () => void }) {
-  const messages = tutorialMessages(useMessages());
+  const messages = useMessages().tutorial;
   const app = useApp();
   const isPhone = useMedia(PHONE);
   const { store, consoles } = useConsoles();

@@ -1,6 +1,5 @@
 /** The banner shown during the tutorial: the current row's title and task, its action, and buttons for the previous and the next row. */
 
-import { tutorialMessages } from '../../../i18n/index.ts';
 import { LESSONS } from '../../../lessons/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -22,7 +21,7 @@ export function TutorialBar({ isInExhibit = false }: { readonly isInExhibit?: bo
   const number = opening?.row ?? openRowNumber ?? 0;
   const isOpening = opening !== undefined;
   const isCovered = useOverlay(({ opened }) => opened.exhibit !== undefined) && !isInExhibit;
-  const messages = tutorialMessages(useMessages());
+  const messages = useMessages().tutorial;
   const language = useLanguage();
   const app = useApp();
   const row = ROWS[number - 1];

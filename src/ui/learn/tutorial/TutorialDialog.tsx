@@ -1,6 +1,5 @@
 /** The dialog with the searchable list of tutorial rows. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { tutorialMessages } from '../../../i18n/index.ts';
 import { LESSONS, SCENES } from '../../../lessons/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -16,7 +15,7 @@ import { readProgress } from './storedProgress.ts';
 import styles from './TutorialDialog.module.css';
 
 export function TutorialDialog() {
-  const messages = tutorialMessages(useMessages());
+  const messages = useMessages().tutorial;
   const language = useLanguage();
   const app = useApp();
   const [{ visited, last }] = useState(() => readProgress(ROWS.length));
@@ -95,7 +94,7 @@ interface RowButtonProps {
 }
 
 function RowButton({ row, isVisited, onOpen }: RowButtonProps) {
-  const messages = tutorialMessages(useMessages());
+  const messages = useMessages().tutorial;
   const language = useLanguage();
   const number = numberOf(row);
   const { claim, correction, opens } = row;

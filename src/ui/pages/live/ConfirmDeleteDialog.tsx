@@ -1,7 +1,6 @@
 /** Confirmation dialog for a bulk delete on the real cluster, showing how many keys are affected. */
 import { useRef } from 'react';
 import { useStore } from 'zustand/react';
-import { liveMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -9,7 +8,7 @@ import styles from './LivePage.module.css';
 import type { LiveClusterProps } from './liveCluster.ts';
 
 export function ConfirmDeleteDialog({ live }: LiveClusterProps) {
-  const messages = liveMessages(useMessages()).confirmDelete;
+  const messages = useMessages().live.confirmDelete;
   const cancel = useRef<HTMLButtonElement>(null);
   const question = useStore(live.state, (state) => state.confirmation);
   if (question === undefined) return undefined;

@@ -3,7 +3,6 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand/react';
 import { type Bytes, utf8Encode } from '../../../base/index.ts';
 import { type KeyValue, keyRange, rangeRequest } from '../../../console/index.ts';
-import { liveMessages } from '../../../i18n/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { formatValue } from './formatValue.ts';
@@ -28,7 +27,7 @@ interface KeyListing {
 }
 
 export function KeysTab({ live, onWatch }: KeysProps) {
-  const messages = liveMessages(useMessages()).keys;
+  const messages = useMessages().live.keys;
   const [prefix, setPrefix] = useState('');
   const [chosen, choose] = useState<Bytes | undefined>(undefined);
   const found = useKeyListing(live, prefix);
@@ -122,7 +121,7 @@ interface HistoryProps extends KeysProps {
 }
 
 function History({ live: { connection, target }, keyBytes, onWatch, onClose }: HistoryProps) {
-  const messages = liveMessages(useMessages()).keys;
+  const messages = useMessages().live.keys;
   const [history, setHistory] = useState<LiveKeyHistory | undefined>(undefined);
   const key = formatValue(keyBytes);
   const read = (before: readonly KeyValue[]) =>

@@ -2,7 +2,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand/react';
 import type { Bytes } from '../../../base/index.ts';
-import { liveMessages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { formatValue } from './formatValue.ts';
 import styles from './LivePage.module.css';
@@ -27,7 +26,7 @@ interface LeaseListing {
 }
 
 export function LeasesTab({ live }: LiveClusterProps) {
-  const messages = liveMessages(useMessages()).leases;
+  const messages = useMessages().live.leases;
   const listing = useLeases(live);
   if (listing === undefined) return undefined;
   if (listing.errorText !== '') return <p className={styles.error}>{listing.errorText}</p>;

@@ -15,7 +15,7 @@ import {
   type SessionState,
   withMultilineInput,
 } from '../../../console/index.ts';
-import { describeHelp, liveMessages, type Messages } from '../../../i18n/index.ts';
+import { describeHelp, type Messages } from '../../../i18n/index.ts';
 import { createScripts } from '../../../shell/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { download } from '../../core/stores/downloadFile.ts';
@@ -64,7 +64,7 @@ const FOLLOW_THRESHOLD_PX = 24;
 
 export function LiveConsole({ live }: LiveClusterProps) {
   const allMessages = useMessages();
-  const messages = liveMessages(allMessages).prompt;
+  const messages = allMessages.live.prompt;
   const { shell, session, begun } = useShell(live, allMessages);
   const input = useRef<HTMLInputElement>(null);
   const log = useRef<HTMLDivElement>(null);
@@ -92,7 +92,7 @@ export function LiveConsole({ live }: LiveClusterProps) {
   return (
     <section
       className={styles.console}
-      aria-label={liveMessages(allMessages).parts.console}
+      aria-label={allMessages.live.parts.console}
       data-typing={isTyping || undefined}
       onFocus={({ target }) => setTyping(target instanceof HTMLInputElement)}
       onBlur={() => setTyping(false)}

@@ -3,7 +3,7 @@
 import { type KeyboardEvent, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand/react';
 import type { Bytes } from '../../../base/index.ts';
-import { LANGUAGES, type Language, liveMessages, type Messages } from '../../../i18n/index.ts';
+import { LANGUAGES, type Language, type Messages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
@@ -28,7 +28,7 @@ export function LivePage({ live, language: chosen, initialMessages }: LiveProps)
   const messages = useLoadedMessages(language, initialMessages);
   useEffect(() => {
     live.setMessages(messages);
-    document.title = liveMessages(messages).title;
+    document.title = messages.live.title;
   }, [live, messages]);
   const state = useStore(live.connection, (connection) => connection.state);
   const hasCluster = useStore(live.connection, (connection) => connection.info !== undefined);
@@ -59,7 +59,7 @@ interface HeaderProps extends LiveClusterProps {
 }
 
 function Header({ live, language, onLanguage }: HeaderProps) {
-  const messages = liveMessages(useMessages());
+  const messages = useMessages().live;
   const info = useStore(live.connection, (connection) => connection.info);
   const mayWrite = useStore(live.state, (liveState) => liveState.mayWrite);
   const other = LANGUAGES.find((each) => each.language !== language);
@@ -98,7 +98,7 @@ function Header({ live, language, onLanguage }: HeaderProps) {
 }
 
 function NoCluster({ isConnecting }: { readonly isConnecting: boolean }) {
-  const messages = liveMessages(useMessages());
+  const messages = useMessages().live;
   return (
     <main className={styles.noCluster} role="status">
       <p>{isConnecting ? messages.connecting : messages.none}</p>
@@ -112,7 +112,7 @@ const ALL_TABS = ['members', 'console', ...STORE_TABS] as const;
 type Tab = (typeof ALL_TABS)[number];
 
 function ClusterView({ live }: LiveClusterProps) {
-  const messages = liveMessages(useMessages());
+  const messages = useMessages().live;
   const phone = usePhone();
   const id = useId();
   const [chosen, choose] = useState<Tab>('members');

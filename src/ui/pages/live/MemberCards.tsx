@@ -1,6 +1,5 @@
 /** The live page's member cards, built from each member's Status response. Values that the API does not give show as unknown. */
 import { useStore } from 'zustand/react';
-import { liveMessages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { formatSize } from '../../core/format/formatSize.ts';
 import { RoleGlyph } from '../../regions/console/endpoint/RoleGlyph.tsx';
@@ -9,7 +8,7 @@ import styles from './LivePage.module.css';
 import type { LiveClusterProps } from './liveCluster.ts';
 
 export function MemberCards({ live }: LiveClusterProps) {
-  const messages = liveMessages(useMessages());
+  const messages = useMessages().live;
   const members = useStore(live.state, ({ cluster }) => cluster?.members);
   return (
     <section className={styles.members} aria-label={messages.parts.members}>
@@ -26,7 +25,7 @@ export function MemberCards({ live }: LiveClusterProps) {
 }
 
 function MemberCard({ member }: { readonly member: MemberStatus }) {
-  const messages = liveMessages(useMessages()).member;
+  const messages = useMessages().live.member;
   const { id, name, status, isLearner, lag, errorText } = member;
   const isLeader = status?.leader === id;
   const hasNoLeader = status !== undefined && /^0*$/.test(status.leader);

@@ -3,7 +3,6 @@ import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand/react';
 import { type Bytes, utf8Encode } from '../../../base/index.ts';
 import { keyRange } from '../../../console/index.ts';
-import { liveMessages } from '../../../i18n/index.ts';
 import { CloseButton } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
@@ -62,7 +61,7 @@ interface WatchesProps extends LiveClusterProps {
 }
 
 export function WatchesTab({ live, watches }: WatchesProps) {
-  const messages = liveMessages(useMessages()).watches;
+  const messages = useMessages().live.watches;
   const consoleWatches = useStore(live.consoleWatches);
   const [key, setKey] = useState('');
   const [isPrefix, setPrefix] = useState(false);
@@ -128,7 +127,7 @@ export function WatchesTab({ live, watches }: WatchesProps) {
 
 function WatchItem({ item }: { readonly item: WatchChange | WatchGap }) {
   const all = useMessages();
-  const messages = liveMessages(all).watches;
+  const messages = all.live.watches;
   if (item.kind === 'gap') {
     const { from, to, missed, compacted } = item;
     return (

@@ -3,7 +3,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { prefixEnd } from '../../../base/index.ts';
 import type { ConsoleTarget } from '../../../console/index.ts';
-import { liveMessages, type Messages } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import { type ClusterStatus, fetchClusterStatus } from './clusterStatus.ts';
 import { type ClusterConnection, openConnection } from './connection.ts';
 import { type ConsoleWatch, trackWatches } from './consoleWatches.ts';
@@ -49,7 +49,7 @@ const POLL_INTERVAL_MS = 2_000;
 
 export function createLiveCluster(initialMessages: Messages): LiveCluster {
   const connection = openConnection();
-  let messages = liveMessages(initialMessages);
+  let messages = initialMessages.live;
   const store = createStore<LiveState>()(() => ({ cluster: undefined, pollCount: 0, mayWrite: false, confirmation: undefined }));
   const policy: WritePolicy = {
     mayWrite: () => store.getState().mayWrite,
@@ -92,12 +92,12 @@ export function createLiveCluster(initialMessages: Messages): LiveCluster {
     consoleTarget: trackWatches(target, consoleWatches),
     consoleWatches,
     setMessages(next) {
-      messages = liveMessages(next);
+      messages = next.live;
     },
   };
 }
 
-function describeDeletion({ confirmDelete: texts }: ReturnType<typeof liveMessages>, removal: DeleteRequest): string {
+function describeDeletion({ confirmDelete: texts }: Messages['live'], removal: DeleteRequest): string {
   if (removal.type === 'leaseRevoke') return texts.lease(removal.id.replace(/^0+/, ''));
   const { key, rangeEnd } = removal;
   const name = formatValue(key);

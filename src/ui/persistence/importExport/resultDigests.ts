@@ -2,7 +2,6 @@
  * Result digests at a run's annotations and at its end are saved with it, so that a later release can warn if it replays the run
  * differently.
  */
-import { shareMessages } from '../../../i18n/index.ts';
 import type { Run, RunHistory, SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -66,5 +65,5 @@ export async function warnIfReplayDiffers({ runs, toasts }: AppServices, run: Ru
   const time = await lastMatchingTime(run, reached).catch(() => undefined);
   if (time === undefined || runs.getState().run !== run) return;
   const clock = time === 0 ? '' : formatClock(time);
-  toasts.getState().show({ text: (messages) => shareMessages(messages).diverges(clock), undo: undefined, tone: 'done' });
+  toasts.getState().show({ text: (messages) => messages.share.diverges(clock), undo: undefined, tone: 'done' });
 }

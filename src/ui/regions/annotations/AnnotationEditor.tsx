@@ -1,6 +1,5 @@
 /** Editor for a caption or question. It appears inline, where the annotation will be shown, so that the stage stays visible. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { annotationMessages } from '../../../i18n/index.ts';
 import { MAX_ANSWERS, type Mark } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { answerLetter } from '../../components/question/answerLetters.ts';
@@ -21,7 +20,7 @@ import { withAnnotation } from './annotationHelpers.ts';
 import { BilingualField } from './BilingualField.tsx';
 
 export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
-  const messages = annotationMessages(useMessages());
+  const messages = useMessages().annotations;
   const language = useLanguage();
   const { actions, pageState } = useApp();
   const run = useRun();
@@ -46,14 +45,14 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
     if (typeof written === 'string') return setError(written);
     const [clock, before] = [formatClock(at), mark === 'new' ? undefined : mark];
     actions.setAnnotations(
-      (allMessages) => annotationMessages(allMessages)[before === undefined ? 'saved' : 'changed'](clock),
+      (allMessages) => allMessages.annotations[before === undefined ? 'saved' : 'changed'](clock),
       withAnnotation(marks, { ...written, ...(before?.show && { show: before.show }) }, before),
     );
     close();
   };
   const remove = () => {
     actions.setAnnotations(
-      (allMessages) => annotationMessages(allMessages).removed(formatClock(at)),
+      (allMessages) => allMessages.annotations.removed(formatClock(at)),
       marks.filter((other) => other !== mark),
     );
     close();
@@ -119,7 +118,7 @@ interface AnswerFieldsProps {
 }
 
 export function AnswerFields({ draft, showsBothLanguages, onChange }: AnswerFieldsProps) {
-  const messages = annotationMessages(useMessages());
+  const messages = useMessages().annotations;
   const { answers } = draft;
   const change = (id: number, changes: Partial<DraftAnswer>) =>
     onChange({ ...draft, answers: answers.map((answer) => (answer.id === id ? { ...answer, ...changes } : answer)) });

@@ -1,6 +1,5 @@
 /** The question of an annotation, which may be answered again. Hides the page's explanations until a correct answer is chosen. */
 import { useRef } from 'react';
-import { annotationMessages, questionMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -20,7 +19,7 @@ export function AnnotationQuestion({ question }: { readonly question: Extract<Ma
   useHideExplanation(container, tried.some((i) => answers[i]?.isRight) ? undefined : 'marks');
   const feedback = last && (
     <>
-      <b>{questionMessages(messages).verdict(last.isRight)}</b> {localize(language, last.why)}
+      <b>{messages.questions.verdict(last.isRight)}</b> {localize(language, last.why)}
     </>
   );
   return (
@@ -28,7 +27,7 @@ export function AnnotationQuestion({ question }: { readonly question: Extract<Ma
       <MultipleChoice
         options={answers.map(({ text, isRight }, i) => ({ text: localize(language, text), ...(tried.includes(i) && { isRight }) }))}
         chosen={tried.slice(-1)}
-        status={feedback ?? annotationMessages(messages).choose}
+        status={feedback ?? messages.annotations.choose}
         onChoose={(i) => pageState.getState().answer(question, i)}
       />
     </div>

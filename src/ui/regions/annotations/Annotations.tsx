@@ -1,7 +1,6 @@
 /** Shows the annotations at the playhead, or their editor, in place of the headline, which continues below in smaller type. */
 
 import { type ReactNode, useEffect } from 'react';
-import { annotationMessages } from '../../../i18n/index.ts';
 import { type Mark, switchesOf } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -86,7 +85,7 @@ function useCanContinue(after: number): boolean {
 }
 
 function ContinueButton() {
-  const messages = annotationMessages(useMessages());
+  const messages = useMessages().annotations;
   const { scheduler } = useApp();
   const run = useRun();
   return (
@@ -104,7 +103,7 @@ function ContinueButton() {
 }
 
 function EditButton() {
-  const messages = annotationMessages(useMessages());
+  const messages = useMessages().annotations;
   const { actions } = useApp();
   if (useRuns((runs) => runs.isInAssignment)) return undefined;
   return (

@@ -1,5 +1,4 @@
 /** The Events tab: the sequence diagram's events as sentences, with filters and a copy button. */
-import { eventMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
@@ -14,7 +13,7 @@ import { isComplete, matchesAsText } from './eventSearch.ts';
 import { useEventSearch } from './useEventSearch.ts';
 
 export function EventList() {
-  const texts = eventMessages(useMessages()).list;
+  const texts = useMessages().events.list;
   const { sequence, toasts } = useApp();
   const filter = useSequenceView((view) => view.filter);
   const { member, text } = useSequenceView((view) => view.listFilter);
@@ -27,7 +26,7 @@ export function EventList() {
   async function copy(): Promise<void> {
     const isCopied = await copyTextToClipboard(matchesAsText(search));
     toasts.getState().show({
-      text: (messages) => (isCopied ? eventMessages(messages).list.copied(count) : eventMessages(messages).list.notCopied),
+      text: (messages) => (isCopied ? messages.events.list.copied(count) : messages.events.list.notCopied),
       undo: undefined,
       tone: isCopied ? 'done' : 'refused',
     });

@@ -1,6 +1,6 @@
 /** The rows of the event list, as a listbox that follows the playhead and shares the page's selection. */
 import { type KeyboardEvent, memo, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { eventMessages, formatEvent } from '../../../i18n/index.ts';
+import { formatEvent } from '../../../i18n/index.ts';
 import { type SequenceEvent, sequenceEventAt } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -18,7 +18,7 @@ const PAGE_SIZE = 10;
 export function EventRows({ search, current }: { readonly search: EventSearch; readonly current: number }) {
   const { index, ids } = search;
   const messages = useMessages();
-  const texts = eventMessages(messages).list;
+  const texts = messages.events.list;
   const { showDetails, scheduler, selection } = useApp();
   const run = useRun();
   const listId = useId();

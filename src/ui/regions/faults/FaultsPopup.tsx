@@ -1,6 +1,6 @@
 /** The popup of the Faults button: the faults that are active at the playhead, each with its undo, the workload and chaos. */
 import { useRef } from 'react';
-import { chaosMessages, faultListMessages, formatAction, workloadMessages } from '../../../i18n/index.ts';
+import { formatAction } from '../../../i18n/index.ts';
 import { type ActiveFault, activeFaultsOf } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/popups/Popover.tsx';
@@ -33,7 +33,7 @@ export function FaultsPopup({ anchor, onClose }: FaultsPopupProps) {
 
 function ActiveFaults() {
   const messages = useMessages();
-  const texts = faultListMessages(messages);
+  const texts = messages.faultList;
   const { actions } = useApp();
   const run = useRun();
   const faults = useFrame(activeFaultsOf, (a, b) => keyOf(a) === keyOf(b));
@@ -45,7 +45,7 @@ function ActiveFaults() {
   const undoable = faults.filter((fault) => fault.undo.length > 0 && !isPending(fault));
   // The workload outlasts “Undo all”, so that its chart shows the recovery.
   const harmful = undoable.filter((fault) => !isWorkload(fault));
-  const workload = workloadMessages(messages);
+  const workload = messages.workload;
 
   function undoAll(chosen: readonly ActiveFault[]): void {
     const [first, ...others] = chosen.flatMap(({ undo }) => undo);
@@ -102,7 +102,7 @@ function keyOf(value: object): string {
 
 /** The section of the Faults popup that leads to the workload's dialog. */
 function WorkloadSection({ close }: { readonly close: () => void }) {
-  const { command, commandNote } = workloadMessages(useMessages());
+  const { command, commandNote } = useMessages().workload;
   const { overlay } = useApp();
   function open(): void {
     close();
@@ -119,7 +119,7 @@ function WorkloadSection({ close }: { readonly close: () => void }) {
 function ChaosSection({ close }: { readonly close: () => void }) {
   return (
     <>
-      <h2>{chaosMessages(useMessages()).title}</h2>
+      <h2>{useMessages().chaos.title}</h2>
       <ChaosControls close={close} />
     </>
   );

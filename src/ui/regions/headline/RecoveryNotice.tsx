@@ -1,7 +1,6 @@
 /** The notice below the headline after a wipe, a forced new cluster or a panic: what happened, etcd's last log line, and how to recover. */
 import { type ReactNode, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
-import { recoveryMessages } from '../../../i18n/index.ts';
 import { exitErrorOf, nameMembers, type Recovery, reconfigAllowedAt, recoveryOf } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
@@ -13,7 +12,7 @@ import { usePageFlag } from '../../core/usePageFlag.ts';
 import styles from './RecoveryNotice.module.css';
 
 export function RecoveryNotice() {
-  const texts = recoveryMessages(useMessages());
+  const texts = useMessages().recovery;
   const recovery = useFrame(recoveryOf, deepEqual);
   const [dismissed, dismiss] = useState('');
   const key = `${recovery?.member} ${recovery?.problem} ${recovery?.since}`;
@@ -56,7 +55,7 @@ function ExitLine({ recovery: { member, since } }: { readonly recovery: Recovery
 
 function Steps({ recovery: { member, name, problem, step } }: { readonly recovery: Recovery }) {
   const messages = useMessages();
-  const texts = recoveryMessages(messages);
+  const texts = messages.recovery;
   const { actions } = useApp();
   const allowedAt = useFrameValue((frame) =>
     reconfigAllowedAt(frame, step === 'remove' ? { type: 'remove', member } : { type: 'add' }),

@@ -3,7 +3,6 @@
 import { useCallback, useId, useMemo, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { firstWhere } from '../../../base/index.ts';
-import { clientHistoryMessages, sequenceMessages } from '../../../i18n/index.ts';
 import { type HistoryOperation, isStale } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
@@ -25,7 +24,7 @@ export function ClientHistory() {
   const app = useApp();
   const run = useRun();
   const messages = useMessages();
-  const historyMessages = clientHistoryMessages(messages);
+  const historyMessages = messages.clientHistory;
   const names = useFrame((frame) => frame.members.map(({ name }) => name), shallow);
   const texts = useMemo(() => historyTexts(messages, names), [messages, names]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run starts with a new viewport
@@ -132,7 +131,7 @@ export function ClientHistory() {
         )}
         {fillsWindow && selected !== undefined && (
           <Button className={diagram.inspect} onClick={() => app.inspect()}>
-            {sequenceMessages(messages).inspect}
+            {messages.sequence.inspect}
           </Button>
         )}
       </div>

@@ -1,6 +1,6 @@
 /** The client history's texts: the labels of the bars, and sentences about an operation or a violation. */
 import { truncate } from '../../../base/index.ts';
-import { clientHistoryMessages, type Messages, sequenceMessages } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import {
   conflictReason,
   type HistoryConflict,
@@ -30,7 +30,7 @@ const MAX_RESULT_LENGTH = 16;
 
 /** @param names of the members, by ordinal - 1 */
 export function historyTexts(messages: Messages, names: readonly string[]): HistoryTexts {
-  const texts = clientHistoryMessages(messages);
+  const texts = messages.clientHistory;
   const { lane } = diagramLabels(messages, names);
   const nameOf = (clientId: number) => lane(clientId)[0] ?? '';
   const commandOf = (operation: HistoryOperation) => truncate(operationCommand(operation), MAX_COMMAND_LENGTH);
@@ -78,14 +78,14 @@ export function historyTexts(messages: Messages, names: readonly string[]): Hist
       const { first, second } = reason;
       return texts.conflict[reason.type](quoted(first.operation), quoted(second.operation), first.revision, second.revision);
     },
-    playhead: sequenceMessages(messages).playhead,
+    playhead: messages.sequence.playhead,
     earlier: texts.earlier,
     later: texts.later,
   };
 }
 
 function resultText(messages: Messages, operation: HistoryOperation): string {
-  const { results } = clientHistoryMessages(messages);
+  const { results } = messages.clientHistory;
   const result = operationResult(operation);
   if (result === undefined) return results[operation.status];
   switch (result.type) {

@@ -1,6 +1,5 @@
 /** The legend of the log's progress markers, the choice between several leaders, and the latest step of a log repair. */
 import { deepEqual } from '../../../base/index.ts';
-import { progressMessages } from '../../../i18n/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRunState } from '../../core/hooks.ts';
 import { describeRepair, simultaneousRepairs } from './describeRepair.ts';
@@ -14,7 +13,7 @@ interface ProgressCaptionProps {
 }
 
 export function ProgressCaption({ leader, selected }: ProgressCaptionProps) {
-  const text = progressMessages(useMessages());
+  const text = useMessages().progress;
   const { selection } = useApp();
   const isPlaying = useRunState((state) => state.playing);
   const leaders = useFrame(

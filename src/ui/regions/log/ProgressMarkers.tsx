@@ -1,7 +1,6 @@
 /** A leader's nextIndex and matchIndex for one follower, drawn below that follower's row of the log. */
 import { useEffect, useRef } from 'react';
 import { deepEqual } from '../../../base/index.ts';
-import { progressMessages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
 import { describedFollower } from './describeRepair.ts';
@@ -20,7 +19,7 @@ interface ProgressMarkersProps {
 const MARKERS = ['match', 'next'] as const;
 
 export function ProgressMarkers({ leader, member, selected, layout }: ProgressMarkersProps) {
-  const text = progressMessages(useMessages());
+  const text = useMessages().progress;
   const name = useFrame((frame) => frame.members[leader - 1]?.name ?? '');
   const progress = useFrame((frame) => frame.members[leader - 1]?.progress[member - 1], deepEqual);
   const isDescribed = useFrame(({ members }) => {

@@ -1,5 +1,5 @@
 /** Describes the latest step of a log repair, and compares etcd's jump with the paper's decrement. Raft §5.3. */
-import type { progressMessages } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import { committedTerm, type Frame, guarantees, latestRepair, logTerm, type MemberFrame } from '../../../view/index.ts';
 
 /** The follower that the caption describes: the selected one if its log is under repair, or else the one with the latest step. */
@@ -23,12 +23,7 @@ export function simultaneousRepairs(
 }
 
 /** @param ordinal the leader; `selected` is the selected member, or 0 */
-export function describeRepair(
-  text: ReturnType<typeof progressMessages>,
-  frame: Frame,
-  ordinal: number,
-  selected: number,
-): string | undefined {
+export function describeRepair(text: Messages['progress'], frame: Frame, ordinal: number, selected: number): string | undefined {
   const leader = frame.members[ordinal - 1];
   if (leader === undefined) return undefined;
   const member = describedFollower(leader, selected);

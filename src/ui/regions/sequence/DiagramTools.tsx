@@ -1,5 +1,5 @@
 /** The diagram's controls: zoom, following, the filter and the exports. */
-import { eventMessages, type Messages, mermaidLabels, sequenceMessages, shareMessages } from '../../../i18n/index.ts';
+import { type Messages, mermaidLabels } from '../../../i18n/index.ts';
 import { MERMAID_MAX_TEXT_SIZE, mermaidText, type TimeRange } from '../../../view/index.ts';
 import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -20,7 +20,7 @@ import { ZoomButtons } from './ZoomButtons.tsx';
 const FOLLOW_MODES: readonly FollowMode[] = ['activity', 'playhead', 'off'];
 
 export function DiagramTools({ controller }: { readonly controller: DiagramController }) {
-  const texts = sequenceMessages(useMessages());
+  const texts = useMessages().sequence;
   const follow = useSequenceView((view) => view.follow);
   return (
     <div className={styles.tools}>
@@ -56,7 +56,7 @@ const FORMATS: readonly ImageFormat[] = [false, true].flatMap((isPrint) =>
 
 function ExportMenu({ controller }: { readonly controller: DiagramController }) {
   const messages = useMessages();
-  const texts = sequenceMessages(messages).export;
+  const texts = messages.sequence.export;
   const { runs, toasts, tokens } = useApp();
   const notice = () => unsafeNotice(messages, runs.getState().run.scenario.unsafe ?? []);
   const report = (tone: 'done' | 'refused', text: (messages: Messages) => string) =>
@@ -64,7 +64,7 @@ function ExportMenu({ controller }: { readonly controller: DiagramController }) 
 
   function save(name: string, data: Blob): void {
     downloadBlob(name, data);
-    if (isInFrame()) report('done', (all) => shareMessages(all).inFrame.note);
+    if (isInFrame()) report('done', (all) => all.share.inFrame.note);
   }
 
   async function saveImage(format: ImageFormat): Promise<void> {
@@ -81,17 +81,17 @@ function ExportMenu({ controller }: { readonly controller: DiagramController }) 
     const title = notice() === '' ? '' : `  title ${notice()}\n`;
     const text = mermaidText(input.index, input.range, input.filter, mermaidLabels(messages)) + title;
     if (!isCopy) save(fileName(input.range, 'mmd'), new Blob([text], { type: 'text/plain' }));
-    if (isCopy && !(await copyTextToClipboard(text))) report('refused', (all) => eventMessages(all).list.notCopied);
+    if (isCopy && !(await copyTextToClipboard(text))) report('refused', (all) => all.events.list.notCopied);
     else if (text.length > MERMAID_MAX_TEXT_SIZE)
-      report('refused', (all) => eventMessages(all).mermaidTooLarge(text.length, MERMAID_MAX_TEXT_SIZE));
-    else if (isCopy) report('done', (all) => sequenceMessages(all).export.copied);
+      report('refused', (all) => all.events.mermaidTooLarge(text.length, MERMAID_MAX_TEXT_SIZE));
+    else if (isCopy) report('done', (all) => all.sequence.export.copied);
   }
 
   const item = (id: string, text: string, work: () => Promise<void>) => ({
     id,
     text,
     chosen: undefined,
-    choose: () => void work().catch(() => report('refused', (all) => sequenceMessages(all).export.failed)),
+    choose: () => void work().catch(() => report('refused', (all) => all.sequence.export.failed)),
   });
   return (
     <Menu

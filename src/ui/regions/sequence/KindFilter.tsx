@@ -1,5 +1,4 @@
 /** The menu that shows and hides kinds of events, in the diagram and in the event list. */
-import { sequenceMessages } from '../../../i18n/index.ts';
 import { SEQUENCE_KINDS, type SequenceKind } from '../../../view/index.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { Menu } from '../../components/popups/Menu.tsx';
@@ -7,7 +6,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useSequenceView } from '../../core/hooks.ts';
 
 export function KindFilter() {
-  const texts = sequenceMessages(useMessages());
+  const texts = useMessages().sequence;
   const { sequence } = useApp();
   const { hidden } = useSequenceView((view) => view.filter);
   const headings: Partial<Record<SequenceKind, string>> = { client: texts.filter.messages, role: texts.filter.others };

@@ -1,7 +1,7 @@
 /** The Sequence diagram tab: a canvas with its controls, and a caption that describes the selected event. */
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { formatEvent, sequenceMessages } from '../../../i18n/index.ts';
+import { formatEvent } from '../../../i18n/index.ts';
 import type { SequenceEvent } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -16,7 +16,7 @@ import { useDiagramSurface } from './useDiagramSurface.ts';
 export function SequenceDiagram() {
   const app = useApp();
   const messages = useMessages();
-  const texts = sequenceMessages(messages);
+  const texts = messages.sequence;
   const controller = useMemo(() => createController(app), [app]);
   const names = useFrame((frame) => frame.members.map(({ name }) => name), shallow);
   const labels = useMemo(() => diagramLabels(messages, names), [messages, names]);

@@ -1,5 +1,4 @@
 /** A diagram's buttons for zooming out, zooming in and showing everything. */
-import { sequenceMessages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
@@ -11,7 +10,7 @@ interface ZoomButtonsProps {
 }
 
 export function ZoomButtons({ controller, showAllLabel }: ZoomButtonsProps) {
-  const texts = sequenceMessages(useMessages());
+  const texts = useMessages().sequence;
   const zoomButtons = [
     { label: texts.zoomOut, path: 'M3.5 8h9', run: () => controller.zoom(ZOOM_STEP) },
     { label: texts.zoomIn, path: 'M3.5 8h9M8 3.5v9', run: () => controller.zoom(1 / ZOOM_STEP) },

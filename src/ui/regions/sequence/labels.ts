@@ -1,6 +1,6 @@
 /** The translated labels of the diagram's lanes, arrows and marks. Each list goes from the longest text to the shortest. */
 import { replaceControlChars, truncate } from '../../../base/index.ts';
-import { eventMessages, formatAction, type Messages, sequenceMessages } from '../../../i18n/index.ts';
+import { formatAction, type Messages } from '../../../i18n/index.ts';
 import { type FlightKind, type SequenceEvent, WORKLOAD_CLIENT } from '../../../view/index.ts';
 import type { DiagramLabels } from './layout/primitives.ts';
 
@@ -15,12 +15,12 @@ const MESSAGE_NAMES: Partial<Record<FlightKind, string>> = {
 };
 
 export function diagramLabels(messages: Messages, names: readonly string[]): DiagramLabels {
-  const texts = sequenceMessages(messages);
+  const texts = messages.sequence;
   const nameOf = (member: number) => names[member - 1] ?? `n${member}`;
   return {
     lane: (lane) => (lane > 0 ? [nameOf(lane)] : -lane === WORKLOAD_CLIENT ? texts.workload : [texts.client(-lane), `c${-lane}`]),
     moreClients: texts.clients,
-    term: eventMessages(messages).term,
+    term: messages.events.term,
     role: (role) => texts.roles[role],
     action: (description) => formatAction(messages, description, nameOf).label,
     event: (event) => eventLabels(messages, event, nameOf),
@@ -32,19 +32,19 @@ export function diagramLabels(messages: Messages, names: readonly string[]): Dia
 }
 
 function eventLabels(messages: Messages, event: SequenceEvent, nameOf: (member: number) => string): readonly string[] {
-  const { marks } = sequenceMessages(messages);
+  const { marks } = messages.sequence;
   switch (event.type) {
     case 'message': {
       const names = messageLabels(messages, event);
       if (event.effect === undefined || event.loss !== undefined) return names;
-      const { withDetails, label } = eventMessages(messages);
+      const { withDetails, label } = messages.events;
       const effect = label.effects[event.effect];
       return [...names.map((name) => withDetails(name, [effect])), effect];
     }
     case 'request':
       return commandLabels(event.text);
     case 'response':
-      return [eventMessages(messages).label.response[event.outcome]];
+      return [messages.events.label.response[event.outcome]];
     case 'abort':
       return [marks[event.outcome]];
     case 'refusal':
@@ -72,8 +72,8 @@ function eventLabels(messages: Messages, event: SequenceEvent, nameOf: (member: 
 }
 
 function messageLabels(messages: Messages, event: Extract<SequenceEvent, { readonly type: 'message' }>): readonly string[] {
-  const { arrows } = sequenceMessages(messages);
-  const { label } = eventMessages(messages);
+  const { arrows } = messages.sequence;
+  const { label } = messages.events;
   const { message, index, count } = event;
   const entries = `[${indexRange(index - count + 1, index)}]`;
   switch (message) {

@@ -1,6 +1,5 @@
 /** The row of annotations above the timeline's lanes. A click seeks to an annotation, and a drag moves it in time. */
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
-import { annotationMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -33,7 +32,7 @@ interface Drag {
 }
 
 export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
-  const labels = annotationMessages(useMessages());
+  const labels = useMessages().annotations;
   const language = useLanguage();
   const { actions, pageState, scheduler } = useApp();
   const run = useRun();
@@ -75,7 +74,7 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
     if (to === undefined) return;
     const [before, after] = [formatClock(mark.at), formatClock(to)];
     actions.setAnnotations(
-      (messages) => annotationMessages(messages).moved(before, after),
+      (messages) => messages.annotations.moved(before, after),
       withAnnotation(marks, { ...mark, at: to }, mark),
     );
   };

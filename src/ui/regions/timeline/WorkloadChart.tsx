@@ -3,7 +3,6 @@
  * second before the playhead, and a table repeats the chart for screen readers.
  */
 import { type RefObject, useEffect, useRef } from 'react';
-import { workloadMessages } from '../../../i18n/index.ts';
 import { meanLatency, type WorkloadSample, workloadSamples } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun } from '../../core/hooks.ts';
@@ -17,7 +16,7 @@ const MAX_TABLE_ROWS = 30;
 
 /** @param onPlot receives the callback that the timeline calls whenever it paints */
 export function WorkloadChart({ onPlot }: { readonly onPlot: RefObject<((plot: Plot) => void) | undefined> }) {
-  const messages = workloadMessages(useMessages());
+  const messages = useMessages().workload;
   const { overlay, scheduler, tokens } = useApp();
   const run = useRun();
   const canvas = useRef<HTMLCanvasElement>(null);

@@ -3,7 +3,6 @@
  * serializes the old one. The old run stays on screen until the new one has replayed to the same moment.
  */
 
-import { branchMessages, compareMessages } from '../../../i18n/index.ts';
 import type { Checkpoint, JournalEntry, Run, SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { wouldRevealDrill } from '../../core/operatorView.ts';
@@ -203,12 +202,12 @@ export function createBranchManager(app: AppServices): BranchManager {
 
   function compareWith(run: SavedRun, name: string): void {
     if (wouldRevealDrill(app, run)) {
-      app.toasts.getState().show({ text: (messages) => compareMessages(messages).hiddenDrill, undo: undefined, tone: 'refused' });
+      app.toasts.getState().show({ text: (messages) => messages.compare.hiddenDrill, undo: undefined, tone: 'refused' });
       return;
     }
     const examples = { exampleCalls: 0, planned: [] };
     void compare(
-      (messages) => compareMessages(messages).currentRun,
+      (messages) => messages.compare.currentRun,
       () => ({ name: () => name, run, examples }),
     );
   }
@@ -238,7 +237,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     const { tree } = branchSetOf(runs.getState().run);
     change(() => removeBranch(tree, id));
     const undo = () => change(({ present }) => ({ ...tree, present }));
-    toasts.getState().show({ text: (messages) => branchMessages(messages).deleted(name), undo, tone: 'done' });
+    toasts.getState().show({ text: (messages) => messages.branches.deleted(name), undo, tone: 'done' });
   }
 
   return {

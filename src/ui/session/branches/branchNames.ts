@@ -1,6 +1,6 @@
 /** Names a branch: by the user's name for it, or by the action that distinguishes it. */
 import { truncate } from '../../../base/index.ts';
-import { branchMessages, formatAction, type Messages } from '../../../i18n/index.ts';
+import { formatAction, type Messages } from '../../../i18n/index.ts';
 import type { Branch } from '../../core/stores/branches.ts';
 
 export function branchName(
@@ -8,7 +8,7 @@ export function branchName(
   { name, difference, forkAt }: Pick<Branch, 'name' | 'difference' | 'forkAt'>,
 ): string {
   if (name !== '') return name;
-  const text = branchMessages(messages);
+  const text = messages.branches;
   if (difference === undefined) return text.same(secondsOf(forkAt));
   const { done, isLeftOut } = difference;
   const action = formatAction(messages, { ...done, text: truncate(done.text, MAX_COMMAND_LENGTH) }, (member) => `n${member}`);

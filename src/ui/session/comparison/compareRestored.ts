@@ -1,5 +1,4 @@
 /** Opens the comparison of an unsafe run with a replay of its actions under all rules, at a violation. */
-import { compareMessages, invariantMessages } from '../../../i18n/index.ts';
 import type { Violation } from '../../../view/index.ts';
 import { withSwitches } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -10,8 +9,8 @@ export async function compareRestored({ runs, overlay }: AppServices, violation:
   const { scenario } = run;
   // CheckQuorum is a setting that no invariant depends on, so it stays as it is.
   const { pair } = await sameActionsPair(run, withSwitches(scenario, scenario.checkQuorum ? [] : ['no-check-quorum']), [
-    (messages) => compareMessages(messages).currentRun,
-    (messages) => invariantMessages(messages).restored,
+    (messages) => messages.compare.currentRun,
+    (messages) => messages.invariants.restored,
   ]);
   overlay.getState().open('compare', { pair, violation });
 }

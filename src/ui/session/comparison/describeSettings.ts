@@ -1,10 +1,10 @@
 /** Names a scenario by the settings in which it differs from another. */
-import { clusterSettingsMessages, type Messages } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import { changedSettings, type Scenario } from '../../../workers/index.ts';
 
 /** Such as "PreVote off, Election timeout 500 ms"; '' if they do not differ. */
 export function describeSettings(messages: Messages, scenario: Scenario, other: Scenario): string {
-  const texts = clusterSettingsMessages(messages);
+  const texts = messages.clusterSettings;
   const parts = changedSettings(scenario, other).map(({ flag, domain, read }) => {
     if (flag === 'members') return messages.chrome.scene(scenario.members);
     const value = read(scenario);

@@ -1,6 +1,6 @@
 /** Persists every edited run when another run replaces it, and reopens it with its branches and consoles. */
 
-import { type Messages, savedRunsMessages } from '../../../i18n/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { type Activity, originOf } from '../../core/stores/activity.ts';
@@ -67,7 +67,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
   function reportDropped(): void {
     const shown = toasts.getState().current;
     if (shown?.id === extendedToastId) return;
-    const message = (messages: Messages) => savedRunsMessages(messages).dropped(shown?.text(messages) ?? '', RECENT_LIMIT);
+    const message = (messages: Messages) => messages.savedRuns.dropped(shown?.text(messages) ?? '', RECENT_LIMIT);
     toasts.getState().show({ undo: undefined, tone: 'done', ...shown, text: message });
     extendedToastId = toasts.getState().current?.id ?? 0;
   }
@@ -139,7 +139,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
   }
 
   function reportUnreadable(): void {
-    toasts.getState().show({ text: (messages) => savedRunsMessages(messages).unreadable, undo: undefined, tone: 'refused' });
+    toasts.getState().show({ text: (messages) => messages.savedRuns.unreadable, undo: undefined, tone: 'refused' });
     scheduleRefresh();
   }
 

@@ -6,7 +6,7 @@
 import { describe, expect, test } from 'vitest';
 import { hexEncode, utf8Encode } from '../../../../src/base/index.ts';
 import { exampleGoProgram } from '../../../../src/console/index.ts';
-import { exhibitMessages, loadMessages } from '../../../../src/i18n/index.ts';
+import { loadMessages } from '../../../../src/i18n/index.ts';
 import { scenarioOf, sendAndWait, startRun } from '../../../../src/sim/exhibits/shortRun.ts';
 import { MILLISECOND, simulateLostWrites, simulatePutAndGet, WRITE_PLAN, type WriteDurability } from '../../../../src/sim/index.ts';
 import { groupOverlap, majorityOf, oppositeGroups } from '../../../../src/ui/learn/exhibits/groupOverlap.ts';
@@ -72,7 +72,7 @@ describe('protocols', () => {
     const { json, grpc } = forms.value.response;
     expect(JSON.parse(json).kvs).toMatchObject([{ key: '5ZCN5a2X', value: '5YC8' }]);
     expect(grpc.fields.map(({ prefix, payload }) => prefix + payload).join('')).toBe(grpc.framed.slice(5));
-    const { fields } = exhibitMessages(await loadMessages('en')).protocols;
+    const { fields } = (await loadMessages('en')).exhibits.protocols;
     expect(grpc.fields.map(({ name }) => name).sort()).toEqual(Object.keys(fields).sort());
   });
 
@@ -91,7 +91,7 @@ test('only the first booking of a free seat succeeds', () => {
 });
 
 test.each(['en', 'zh'] as const)('the Go program has the endpoints and every comment in %s', async (language) => {
-  const { comments } = exhibitMessages(await loadMessages(language)).goProgram;
+  const { comments } = (await loadMessages(language)).exhibits.goProgram;
   const program = exampleGoProgram(comments, ['127.0.0.1:40001', '127.0.0.1:40002']);
   expect(program).toContain('[]string{"127.0.0.1:40001", "127.0.0.1:40002"}');
   for (const comment of Object.values(comments)) expect(program).toContain(`// ${comment}\n`);

@@ -4,7 +4,7 @@ import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { printable } from '../../../../assignments/index.ts';
 import { digestOf } from '../../../../base/index.ts';
-import { formatItem, formatItemResult, gradingMessages } from '../../../../i18n/index.ts';
+import { formatItem, formatItemResult } from '../../../../i18n/index.ts';
 import { Button, CloseButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useLanguage } from '../../../core/hooks.ts';
@@ -16,7 +16,7 @@ import { gradingSessionOf } from './openGrading.ts';
 export function GradingBar({ submission, item: index }: { readonly submission: string; readonly item: number }) {
   const app = useApp();
   const messages = useMessages();
-  const texts = gradingMessages(messages);
+  const texts = messages.grading;
   const language = useLanguage();
   const { chosen, graded } = useStore(gradingSessionOf(app).store);
   useTitlePart('activity', texts.title);

@@ -3,7 +3,7 @@
 import { type FormEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { printable, type Rejected, writeCsv } from '../../../../assignments/index.ts';
-import { csvRows, formatDocumentError, formatTooSlow, gradingMessages } from '../../../../i18n/index.ts';
+import { csvRows, formatDocumentError, formatTooSlow } from '../../../../i18n/index.ts';
 import { isChunkError } from '../../../../workers/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { ChunkError } from '../../../components/ChunkError.tsx';
@@ -26,7 +26,7 @@ import { ResultsTable } from './ResultsTable.tsx';
 export function GradingDialog() {
   const app = useApp();
   const messages = useMessages();
-  const texts = gradingMessages(messages);
+  const texts = messages.grading;
   const language = useLanguage();
   const session = gradingSessionOf(app);
   const state = useStore(session.store);
@@ -97,7 +97,7 @@ function NamedInputs({ id, title, inputs }: NamedInputsProps) {
 function Inputs({ session }: { readonly session: GradingSession }) {
   const app = useApp();
   const messages = useMessages();
-  const texts = gradingMessages(messages);
+  const texts = messages.grading;
   const [links, setLinks] = useState('');
   const [hasNoLinks, setHasNoLinks] = useState(false);
 
@@ -139,7 +139,7 @@ interface StateProps {
 }
 
 function AssignmentChoice({ session, state: { candidates, chosen } }: StateProps) {
-  const texts = gradingMessages(useMessages());
+  const texts = useMessages().grading;
   if (chosen === undefined) return undefined;
   const choose = (digest: string) => session.choose((candidates.find((each) => each.digest === digest) ?? chosen).assignment);
   return (
@@ -158,7 +158,7 @@ function AssignmentChoice({ session, state: { candidates, chosen } }: StateProps
 
 function Status({ session, state: { received, chosen, graded, rejected, reading, progress, failure } }: StateProps) {
   const messages = useMessages();
-  const texts = gradingMessages(messages);
+  const texts = messages.grading;
   const submissions = received.flatMap(({ read }) => (read.ok && read.value.type === 'submission' ? read.value.submission : []));
   const [first] = submissions;
   let text = '';

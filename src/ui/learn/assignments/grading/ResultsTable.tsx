@@ -2,14 +2,7 @@
 import { type KeyboardEvent, memo, useEffect, useRef } from 'react';
 import { type Assignment, type Graded, printable } from '../../../../assignments/index.ts';
 import { digestOf } from '../../../../base/index.ts';
-import {
-  formatFlags,
-  formatItemResult,
-  formatItemType,
-  formatMarkedItem,
-  formatScore,
-  gradingMessages,
-} from '../../../../i18n/index.ts';
+import { formatFlags, formatItemResult, formatItemType, formatMarkedItem, formatScore } from '../../../../i18n/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useLanguage } from '../../../core/hooks.ts';
@@ -24,7 +17,7 @@ interface ResultsProps {
 export const ResultsTable = memo(function ResultsTable({ assignment, graded }: ResultsProps) {
   const app = useApp();
   const messages = useMessages();
-  const texts = gradingMessages(messages);
+  const texts = messages.grading;
   const language = useLanguage();
   const body = useRef<HTMLTableSectionElement>(null);
   const labels = assignment.items.map((item, i) => formatMarkedItem(messages, item, i, language));

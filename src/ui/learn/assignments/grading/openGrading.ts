@@ -2,7 +2,7 @@
 
 import type { Assignment, Received } from '../../../../assignments/index.ts';
 import { inputOfText, readInputs } from '../../../../assignments/inputs/index.ts';
-import { ENGLISH, gradingMessages, loadMessages, type Messages } from '../../../../i18n/index.ts';
+import { ENGLISH, loadMessages, type Messages } from '../../../../i18n/index.ts';
 import { loadGraders } from '../../../../workers/index.ts';
 import type { AppServices } from '../../../core/appContext.tsx';
 import { perApp } from '../../../core/perApp.ts';
@@ -47,7 +47,7 @@ export async function openGrading(app: AppServices, input: GradingInput = {}): P
 
 /** A link has no file name. It is named after its student or, if it is damaged, after its end, which a search finds in the mail. */
 export async function readLinks({ store }: GradingSession, text: string, messages: Messages): Promise<readonly Received[]> {
-  const texts = gradingMessages(messages);
+  const texts = messages.grading;
   const received = await readInputs([inputOfText(texts.pasted, text)]);
   let number = store.getState().received.filter(({ isLink }) => isLink).length;
   return received.map((each) => {

@@ -1,6 +1,5 @@
 /** The goal editor: makes a challenge that starts at the playhead, or changes the current run's, and opens it to be tried or shared. */
 import { type FormEvent, useEffect, useRef, useState } from 'react';
-import { challengeMessages, goalEditorMessages } from '../../../../i18n/index.ts';
 import { CLUSTER_FUNCTIONS } from '../../../../lessons/index.ts';
 import { ACTION_KINDS, type Run } from '../../../../workers/index.ts';
 import { Button } from '../../../components/Button.tsx';
@@ -24,7 +23,7 @@ const drafts = new WeakMap<Run, GoalDraft>();
 export function GoalDialog() {
   const app = useApp();
   const messages = useMessages();
-  const texts = goalEditorMessages(messages);
+  const texts = messages.goalEditor;
   const language = useLanguage();
   const run = useRun();
   const form = useRef<HTMLFormElement>(null);
@@ -129,7 +128,7 @@ export function GoalDialog() {
                   change({ allowed: target.checked ? [...draft.allowed, kind] : draft.allowed.filter((other) => other !== kind) })
                 }
               />
-              {challengeMessages(messages).kinds[kind]}
+              {messages.challenge.kinds[kind]}
             </label>
           ))}
         </fieldset>
@@ -158,7 +157,7 @@ interface TemplateChoiceProps {
 }
 
 function TemplateChoice({ draft, start, onChange }: TemplateChoiceProps) {
-  const texts = goalEditorMessages(useMessages());
+  const texts = useMessages().goalEditor;
   const ids = templatesFor(start.frame);
   const chosen = draft.template;
   const template = chosen && templateOf(chosen.id);
@@ -201,7 +200,7 @@ function TemplateChoice({ draft, start, onChange }: TemplateChoiceProps) {
 
 /** Examples with their meaning, and the names of all functions. */
 function ConditionHelp() {
-  const texts = goalEditorMessages(useMessages());
+  const texts = useMessages().goalEditor;
   return (
     <details className={styles.help}>
       <summary>{texts.help}</summary>

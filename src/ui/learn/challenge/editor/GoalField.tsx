@@ -1,6 +1,5 @@
 /** A labelled text field of the goal editor, with its note or its error below it. */
 import { useId } from 'react';
-import { goalEditorMessages } from '../../../../i18n/index.ts';
 import { MAX_CONDITION_LENGTH, MAX_HINTS } from '../../../../workers/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useLanguage } from '../../../core/hooks.ts';
@@ -20,7 +19,7 @@ interface GoalFieldProps {
 }
 
 export function GoalField({ label, kind, value, problem, placeholder, onChange }: GoalFieldProps) {
-  const texts = goalEditorMessages(useMessages());
+  const texts = useMessages().goalEditor;
   const language = useLanguage();
   const id = useId();
   const shared = { id, value, placeholder, 'aria-invalid': problem !== undefined, 'aria-describedby': `${id}-problem` };

@@ -1,7 +1,7 @@
 /** The lab's search for a counterexample: starts and cancels it, shows its progress, and opens the result as a run. */
 
 import { type ReactNode, useRef } from 'react';
-import { counterexampleSearchMessages } from '../../../../i18n/index.ts';
+import type { Messages } from '../../../../i18n/index.ts';
 import { needsPaperCluster, type SavedRun, type UnsafeSwitch } from '../../../../workers/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { ChunkError } from '../../../components/ChunkError.tsx';
@@ -17,7 +17,7 @@ interface Props {
   readonly onOpen: () => void;
 }
 
-type SearchMessages = ReturnType<typeof counterexampleSearchMessages>;
+type SearchMessages = Messages['counterexampleSearch'];
 
 /** A change of the switches ends the search and discards its result. */
 export function CounterexampleSearch(props: Props) {
@@ -25,7 +25,7 @@ export function CounterexampleSearch(props: Props) {
 }
 
 function SearchControls({ unsafe, onOpen }: Props) {
-  const messages = counterexampleSearchMessages(useMessages());
+  const messages = useMessages().counterexampleSearch;
   const app = useApp();
   const { status, start, cancel } = useSearch(unsafe, messages.stuck);
   const mainButton = useRef<HTMLButtonElement>(null);

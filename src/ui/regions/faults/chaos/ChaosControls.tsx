@@ -1,6 +1,5 @@
 /** Starts and stops Chaos, in the Faults popup and in its dialog. After Stop it offers to heal the faults that remain. */
 import { type FormEvent, useId, useRef, useState } from 'react';
-import { chaosMessages } from '../../../../i18n/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -15,7 +14,7 @@ const FIELDS = [
 ] as const;
 
 export function ChaosControls({ close }: { readonly close: () => void }) {
-  const messages = chaosMessages(useMessages());
+  const messages = useMessages().chaos;
   const app = useApp();
   const run = useRun();
   const id = useId();
@@ -47,7 +46,7 @@ export function ChaosControls({ close }: { readonly close: () => void }) {
           app.scheduler.wake();
           return true;
         },
-        (all) => chaosMessages(all).started(seed, duration),
+        (all) => all.chaos.started(seed, duration),
       );
     }
   }

@@ -1,11 +1,10 @@
 /** The dialog that the Chaos command opens. */
-import { chaosMessages } from '../../../../i18n/index.ts';
 import { Dialog } from '../../../components/Dialog.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { ChaosControls } from './ChaosControls.tsx';
 
 export function ChaosDialog() {
-  const messages = chaosMessages(useMessages());
+  const messages = useMessages().chaos;
   const { overlay } = useApp();
   const close = () => overlay.getState().close('chaos');
   return (

@@ -1,6 +1,5 @@
 /** The invariants panel: the latest violation, exceptions, the state of each invariant at the playhead, availability, and discarded data. */
 import { useState } from 'react';
-import { invariantMessages } from '../../../../i18n/index.ts';
 import { type FirstViolation, firstViolations, type InvariantStatus } from '../../../../view/index.ts';
 import { hasUnsafeSwitch } from '../../../../workers/index.ts';
 import { Button } from '../../../components/Button.tsx';
@@ -25,7 +24,7 @@ const RAFT_PROPERTIES = 5;
 const MARKS = { holds: '✓', excused: '!', undecided: '?' };
 
 export function InvariantsPanel() {
-  const texts = invariantMessages(useMessages());
+  const texts = useMessages().invariants;
   const { overlay } = useApp();
   const run = useRun();
   const showHistory = useShowHistory();
@@ -108,7 +107,7 @@ interface InvariantRowProps {
 
 function InvariantRow({ status: { invariant, checks, undecided, violations }, hasException, onShow }: InvariantRowProps) {
   const messages = useMessages();
-  const texts = invariantMessages(messages);
+  const texts = messages.invariants;
   const { names, state } = messages.panels.invariants;
   const firsts = firstViolations(violations);
   const holds = firsts.length === 0;

@@ -1,5 +1,4 @@
 /** The parts of the invariants panel that are never violations: exceptions, availability, discarded data, and members' panics. */
-import { invariantMessages } from '../../../../i18n/index.ts';
 import type { InvariantReport } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
@@ -9,7 +8,7 @@ import styles from './Invariants.module.css';
 import { useViolationTexts } from './useViolationTexts.ts';
 
 export function Availability({ availability, time }: Pick<InvariantReport, 'availability'> & { readonly time: number }) {
-  const texts = invariantMessages(useMessages());
+  const texts = useMessages().invariants;
   const { leaderlessFor, leaderlessTotal, leaderlessLongest, oldestWaiting } = availability;
   return (
     <section data-availability>
@@ -30,7 +29,7 @@ export function Availability({ availability, time }: Pick<InvariantReport, 'avai
 /** Lists the excused damage with its facts, and the undecided checks. */
 export function Exceptions({ excused, invariants }: Pick<InvariantReport, 'excused' | 'invariants'>) {
   const messages = useMessages();
-  const texts = invariantMessages(messages);
+  const texts = messages.invariants;
   const { names } = messages.panels.invariants;
   const { fact, wording } = useViolationTexts();
   const undecided = invariants.filter((status) => status.undecided > 0);
@@ -67,7 +66,7 @@ export function Exceptions({ excused, invariants }: Pick<InvariantReport, 'excus
 }
 
 export function Baselines({ baselines }: Pick<InvariantReport, 'baselines'>) {
-  const texts = invariantMessages(useMessages());
+  const texts = useMessages().invariants;
   const { wording } = useViolationTexts();
   if (baselines.length === 0) return undefined;
   return (
@@ -90,7 +89,7 @@ export function Baselines({ baselines }: Pick<InvariantReport, 'baselines'>) {
 }
 
 export function Panics({ panics }: Pick<InvariantReport, 'panics'>) {
-  const texts = invariantMessages(useMessages());
+  const texts = useMessages().invariants;
   const { name } = useViolationTexts().wording;
   const follow = useFollowCause();
   if (panics.length === 0) return undefined;

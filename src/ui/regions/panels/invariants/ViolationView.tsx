@@ -1,7 +1,6 @@
 /** A violation: its two facts side by side, the rules that are off, a comparison with those rules restored, and why it is bad. */
 
 import { useEffect, useRef } from 'react';
-import { invariantMessages, labMessages } from '../../../../i18n/index.ts';
 import type { Fact, FirstViolation } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -18,7 +17,7 @@ import { useViolationTexts } from './useViolationTexts.ts';
 
 export function ViolationView({ first: { invariant, isRisk, violation } }: { readonly first: FirstViolation }) {
   const messages = useMessages();
-  const texts = invariantMessages(messages);
+  const texts = messages.invariants;
   const { names, verdict } = messages.panels.invariants;
   const sentences = useViolationTexts();
   const app = useApp();
@@ -51,7 +50,7 @@ export function ViolationView({ first: { invariant, isRisk, violation } }: { rea
         </div>
       )}
       {unsafe.map((name) => {
-        const { rule, purpose } = labMessages(messages).switches[name];
+        const { rule, purpose } = messages.lab.switches[name];
         return (
           <p key={name}>
             <b>{texts.ruleOff(unsafe.length > 1 ? name : undefined)}</b> {[rule, purpose].join(texts.sentenceSeparator)}
@@ -78,7 +77,7 @@ export function ViolationView({ first: { invariant, isRisk, violation } }: { rea
 }
 
 function FactCard({ fact }: { readonly fact: Fact }) {
-  const texts = invariantMessages(useMessages());
+  const texts = useMessages().invariants;
   const sentence = useViolationTexts().fact(fact);
   const follow = useFollowCause();
   return (

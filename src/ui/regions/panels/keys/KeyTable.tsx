@@ -1,5 +1,4 @@
 /** The table of keys, values and revisions in a member's store at one revision. */
-import { storeHistoryMessages } from '../../../../i18n/index.ts';
 import type { KeyRow } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import shared from '../shared/List.module.css';
@@ -19,7 +18,7 @@ interface KeyTableProps {
 
 export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTableProps) {
   const messages = useMessages().panels.keys;
-  const { showEntry, entryColumn } = storeHistoryMessages(useMessages());
+  const { showEntry, entryColumn } = useMessages().storeHistory;
   const { selection, inspect } = useApp();
   const entries = useRevisionEntries(rows.map((row) => row.version.modRevision));
   const highlightOf = useRevisionHighlight();

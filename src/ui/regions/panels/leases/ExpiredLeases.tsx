@@ -1,6 +1,5 @@
 /** The leases that have expired lately, each with the keys that went with it, its log entry and the reason. */
 import { useState } from 'react';
-import { storeHistoryMessages } from '../../../../i18n/index.ts';
 import { type ExpiredLease, expiredLeases } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
@@ -21,7 +20,7 @@ export function useExpiredLeases(): readonly ExpiredLease[] {
 }
 
 export function ExpiredLeases({ leases }: { readonly leases: readonly ExpiredLease[] }) {
-  const text = storeHistoryMessages(useMessages()).expired;
+  const text = useMessages().storeHistory.expired;
   if (leases.length === 0) return undefined;
   return (
     <>
@@ -36,7 +35,7 @@ export function ExpiredLeases({ leases }: { readonly leases: readonly ExpiredLea
 }
 
 function ExpiredLeaseItem({ lease: { id, term, index, at, keys, keyCount } }: { readonly lease: ExpiredLease }) {
-  const text = storeHistoryMessages(useMessages()).expired;
+  const text = useMessages().storeHistory.expired;
   const follow = useFollowCause();
   const [isExplained, setExplained] = useState(false);
   return (

@@ -1,6 +1,5 @@
 /** The locks and elections in a member's store: who holds each, and who waits in which order. The keys and leases panels show it. */
 import { replaceControlChars } from '../../../../base/index.ts';
-import { storeHistoryMessages } from '../../../../i18n/index.ts';
 import type { PastLock } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
@@ -12,7 +11,7 @@ import styles from './LockQueues.module.css';
 
 /** Renders nothing if there are none. */
 export function LockQueues({ member }: { readonly member: number }) {
-  const text = storeHistoryMessages(useMessages()).locks;
+  const text = useMessages().storeHistory.locks;
   const applied = useFrame((frame) => frame.members[member - 1]?.appliedIndex);
   const locks = useHistoryQuery(`${member} ${applied}`, (run, time) => run.query('locks', time, member));
   if (locks === undefined || locks.length === 0) return undefined;
@@ -26,7 +25,7 @@ export function LockQueues({ member }: { readonly member: number }) {
 }
 
 function LockQueue({ lock: { name, kind, contenders, count } }: { readonly lock: PastLock }) {
-  const text = storeHistoryMessages(useMessages()).locks;
+  const text = useMessages().storeHistory.locks;
   const entries = useRevisionEntries(contenders.map(({ createRevision }) => createRevision));
   const highlightOf = useRevisionHighlight();
   return (

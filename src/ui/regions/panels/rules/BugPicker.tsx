@@ -1,6 +1,6 @@
 /** In *Find the bug*, picks the decision that the Rules panel shows, and explains why it is or is not the bug. */
 import { useState } from 'react';
-import { explainPick, mysteryMessages } from '../../../../i18n/index.ts';
+import { explainPick } from '../../../../i18n/index.ts';
 import { brokenUse, type Decision } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -27,7 +27,7 @@ export function BugPicker({ decision }: { readonly decision: Decision | undefine
   return (
     <div className={styles.picker}>
       <Button aria-disabled={decision === undefined} onClick={pick}>
-        {mysteryMessages(messages).pick}
+        {messages.mystery.pick}
       </Button>
       <p aria-live="polite" data-pick>
         {isExplained && explainPick(messages, decision, nameOf)}

@@ -1,5 +1,5 @@
 /** The variables of Figure 2's State box on one member, and what a crash would lose. Its height does not depend on the values. */
-import { formatRange, rulesMessages } from '../../../../i18n/index.ts';
+import { formatRange } from '../../../../i18n/index.ts';
 import type { Figure2State } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useFrameValue } from '../../../core/hooks.ts';
@@ -13,7 +13,7 @@ import styles from './MemberState.module.css';
 const PEERS_PER_TABLE = 4;
 
 export function MemberState({ member: requested }: { readonly member: number }) {
-  const texts = rulesMessages(useMessages()).state;
+  const texts = useMessages().rules.state;
   const nameOf = useMemberName();
   const playhead = useFrameValue((frame) => frame.time);
   const answer = useHistoryQuery(`${requested} ${playhead}`, (run, time) => run.query('figure2State', time, requested));
@@ -80,7 +80,7 @@ function Variables({ title, values }: { readonly title: string; readonly values:
 
 /** Has a column for every other member, also while this one is not the leader. */
 function PeerIndexes({ member, peers }: Pick<Figure2State, 'member' | 'peers'>) {
-  const texts = rulesMessages(useMessages()).state;
+  const texts = useMessages().rules.state;
   const nameOf = useMemberName();
   const count = useFrame((frame) => frame.members.length);
   const others = Array.from({ length: count }, (_, i) => i + 1).filter((other) => other !== member);

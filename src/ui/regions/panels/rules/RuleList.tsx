@@ -1,6 +1,5 @@
 /** Figure 2 as boxes of rules, with a decision marked in them. It reads no run, so practice shows a decision's rules too. */
 import type { ComponentProps, KeyboardEvent, ReactNode } from 'react';
-import { rulesMessages } from '../../../../i18n/index.ts';
 import { type AnyRule, DEPARTURES, type Decision, paperSectionsOf, type RuleSection } from '../../../../view/index.ts';
 import { hasUnsafeSwitch } from '../../../../workers/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
@@ -35,7 +34,7 @@ interface RuleListProps {
 }
 
 export function RuleList({ decision, showsDepartures, unsafe, nameOf, state, onChoose }: RuleListProps) {
-  const texts = rulesMessages(useMessages());
+  const texts = useMessages().rules;
   const columns = COLUMNS.map((column) =>
     column.map((section) => ({ section, rows: ruleRows(section, decision, unsafe, showsDepartures) })),
   );
@@ -89,7 +88,7 @@ export function DecisionSteps({ decision }: { readonly decision: Decision }) {
   return (
     <div className={styles.list}>
       <div className={styles.box}>
-        <h3>{rulesMessages(useMessages()).steps}</h3>
+        <h3>{useMessages().rules.steps}</h3>
         <ol>
           {decision.uses.map((use) => {
             const row = { rule: use.rule, isDeparture: use.rule in DEPARTURES, use, outcome: use.outcome, removedBy: [] };
@@ -111,7 +110,7 @@ interface RuleProps {
 
 function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, member, button }: RuleProps) {
   const messages = useMessages();
-  const texts = rulesMessages(messages);
+  const texts = messages.rules;
   const [name, text] = texts.table[rule];
   const Text = isStruckOut(removedBy) ? 's' : 'span';
   const isUnsafe = hasUnsafeSwitch(removedBy);

@@ -1,7 +1,7 @@
 /** The Rules panel: Figure 2 of the Raft paper, with the rule that has just decided and a member's state. */
 
 import { useEffect, useRef } from 'react';
-import { explainUse, ruleName, rulesMessages } from '../../../../i18n/index.ts';
+import { explainUse, ruleName } from '../../../../i18n/index.ts';
 import { decidingRules } from '../../../../view/index.ts';
 import { IconButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -19,7 +19,7 @@ import { useDecision } from './useDecision.ts';
 
 export function RulesPanel() {
   const messages = useMessages();
-  const texts = rulesMessages(messages);
+  const texts = messages.rules;
   const { panels } = useApp();
   const unsafe = useShownSwitches(useRun().scenario.unsafe);
   const nameOf = useMemberName();

@@ -1,7 +1,6 @@
 /** The events that one watch has received. Selecting one highlights its revision and explains why it was sent. */
 import { useState } from 'react';
 import { replaceControlChars } from '../../../../base/index.ts';
-import { storeHistoryMessages } from '../../../../i18n/index.ts';
 import type { PastWatchEvent, PastWatchEvents } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
@@ -17,7 +16,7 @@ const COLLAPSED_EVENTS = 4;
 const idOf = ({ revision, key }: PastWatchEvent) => `${revision} ${key}`;
 
 export function WatchEvents({ received: { call, events, count } }: { readonly received: PastWatchEvents }) {
-  const text = storeHistoryMessages(useMessages()).events;
+  const text = useMessages().storeHistory.events;
   const { selection } = useApp();
   const highlightOf = useRevisionHighlight();
   const [isExpanded, setExpanded] = useState(false);

@@ -1,6 +1,5 @@
 /** Computes the labels of messages for the canvas, and lists them for screen readers. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { flightLabelMessages } from '../../../../i18n/index.ts';
 import type { FlightKind } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
@@ -62,7 +61,7 @@ function Labels({ onChange, explain, ...stage }: FlightLabelsProps & { readonly 
   // Also a layout effect, so that it runs before a replacement of this component sends its labels.
   useLayoutEffect(() => () => onChange([]), [onChange]);
 
-  const texts = flightLabelMessages(messages);
+  const texts = messages.flightLabels;
   const { members } = run.frame();
   const names = (ordinals: readonly number[]) =>
     members.flatMap(({ ordinal, name }) => (ordinals.includes(ordinal) ? name : [])).join(messages.stage.comma);

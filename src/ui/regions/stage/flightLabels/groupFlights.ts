@@ -1,5 +1,5 @@
 /** Chooses the messages that get a label, and groups those that share one. */
-import { flightLabelMessages, type Messages } from '../../../../i18n/index.ts';
+import type { Messages } from '../../../../i18n/index.ts';
 import { type Flight, type Frame, summarizeFlights, topicOf } from '../../../../view/index.ts';
 import { isReply } from '../canvas/messageMarks.ts';
 import type { FlightPosition } from '../geometry/flightPosition.ts';
@@ -51,7 +51,7 @@ export function groupFlights(
   for (const group of groups.values()) {
     const alive = group.flights.filter((flight) => fateOf(flight) !== 'dead');
     if (alive.length > 0) moving.push({ ...group, flights: alive });
-    else lost.push({ ...group, key: `${group.key}|lost`, text: [flightLabelMessages(messages).lost(group.text[0])] });
+    else lost.push({ ...group, key: `${group.key}|lost`, text: [messages.flightLabels.lost(group.text[0])] });
   }
   return [...moving, ...lost];
 }

@@ -1,5 +1,5 @@
 /** Words the label of a message, in the names of the Raft paper. */
-import { type explainUse, flightLabelMessages, formatRange, type Messages } from '../../../../i18n/index.ts';
+import { type explainUse, formatRange, type Messages } from '../../../../i18n/index.ts';
 import { type FlightSummary, formatCallFrame } from '../../../../view/index.ts';
 import { cellText } from '../../log/cellText.ts';
 
@@ -13,7 +13,7 @@ export type ExplainUse = typeof explainUse | undefined;
 const MAX_CHARS = 16;
 
 export function flightText({ flight, entries, refusal, call }: FlightSummary, messages: Messages, explain: ExplainUse): FlightText {
-  const texts = flightLabelMessages(messages);
+  const texts = messages.flightLabels;
   const { kind, term, index, count, commitIndex } = flight;
   // The short form names no member.
   if (refusal !== undefined && explain !== undefined) return [explain(messages, flight.from, refusal, String).short];

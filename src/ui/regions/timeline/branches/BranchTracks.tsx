@@ -2,7 +2,6 @@
  * Draws the branch tree above the timeline, at the same scale: one track per branch, starting at its fork. A click switches to it.
  */
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react';
-import { branchMessages } from '../../../../i18n/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -33,7 +32,7 @@ export function BranchTracks({
   readonly tall: boolean;
 }) {
   const all = useMessages();
-  const messages = branchMessages(all);
+  const messages = all.branches;
   const { scheduler } = useApp();
   const tree = useBranches((branches) => branches.tree);
   const list = useRef<HTMLUListElement>(null);
@@ -95,7 +94,7 @@ interface TrackProps {
 }
 
 function Track({ row: { branch, rowsToParent }, isCurrent, name, currentName }: TrackProps) {
-  const messages = branchMessages(useMessages());
+  const messages = useMessages().branches;
   const { branches } = useApp();
   const [isRenaming, setRenaming] = useState(false);
   const withManager = (act: (manager: BranchManager) => void) =>
@@ -151,7 +150,7 @@ function Track({ row: { branch, rowsToParent }, isCurrent, name, currentName }: 
 
 /** Enter and blur commit the name; Esc cancels. */
 function Rename({ name, onDone }: { readonly name: string; readonly onDone: (typed: string | undefined) => void }) {
-  const messages = branchMessages(useMessages());
+  const messages = useMessages().branches;
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.select(), []);
   const press = (event: KeyboardEvent<HTMLInputElement>) => {

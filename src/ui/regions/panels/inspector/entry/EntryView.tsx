@@ -2,7 +2,7 @@
 
 import { deepEqual, truncate } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
-import { requestInspectorMessages, workloadMessages } from '../../../../../i18n/index.ts';
+import type { Messages } from '../../../../../i18n/index.ts';
 import { callLabel, type EntryContent, type EntryReport, entryText, isWorkloadCall } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { formatSize } from '../../../../core/format/formatSize.ts';
@@ -16,13 +16,13 @@ import { Why } from '../why/Why.tsx';
 import { conflictingTerms, type EntryId, type EntryStatus, entryStatus } from './entryStatus.ts';
 import { Holders } from './Holders.tsx';
 
-type EntryMessages = ReturnType<typeof requestInspectorMessages>['entry'];
+type EntryMessages = Messages['requestInspector']['entry'];
 
 /** Characters of a command that a link shows. */
 const MAX_LINK_LENGTH = 80;
 
 export function EntryView({ term, index }: EntryId) {
-  const messages = requestInspectorMessages(useMessages());
+  const messages = useMessages().requestInspector;
   const status = useFrame((frame) => entryStatus(frame, { term, index }), deepEqual);
   const conflicts = useFrame((frame) => conflictingTerms(frame, { term, index }), deepEqual);
   const result = useHistoryQuery(JSON.stringify([status, conflicts]), async (run, time) => ({
@@ -70,7 +70,7 @@ function Content({
   const action = useRun()
     .journal()
     .findLast((entry) => entry.action.type === 'call' && entry.action.call === call)?.action;
-  const workload = workloadMessages(useMessages());
+  const workload = useMessages().workload;
   const proposer = action?.type === 'call' ? callLabel(action) : isWorkloadCall(call) ? workload.request : undefined;
   const explanation = explain(content, messages);
   return (
@@ -114,7 +114,7 @@ function explain(content: EntryContent, { kinds, changes }: EntryMessages): stri
 
 function OtherEntry({ term, index }: EntryId) {
   const messages = useMessages();
-  const { entry } = requestInspectorMessages(messages);
+  const { entry } = messages.requestInspector;
   const state = useFrame((frame) => entryStatus(frame, { term, index }).state);
   const text = useFrame((frame) => entryText(frame.texts, term, index));
   return (

@@ -1,11 +1,10 @@
 /** A table of how far an entry has come on each member. */
-import { requestInspectorMessages } from '../../../../../i18n/index.ts';
 import type { EntryHolder } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { InspectLink, Note, Section, Table } from '../parts/parts.tsx';
 
 export function Holders({ holders, index }: { readonly holders: readonly EntryHolder[]; readonly index: number }) {
-  const messages = requestInspectorMessages(useMessages()).entry;
+  const messages = useMessages().requestInspector.entry;
   const mark = (isSet: boolean) => (
     <td>
       <span role="img" aria-label={isSet ? messages.yes : messages.no}>

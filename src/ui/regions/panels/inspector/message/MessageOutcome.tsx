@@ -1,6 +1,6 @@
 /** A message's status at the playhead: unsent, in flight, or handled, with the deciding rules and the replies. `Why` explains a loss. */
 
-import type { inspectorMessages } from '../../../../../i18n/index.ts';
+import type { Messages } from '../../../../../i18n/index.ts';
 import { isPaused, type MessageDetails, type MessageFate, type MessageName } from '../../../../../view/index.ts';
 import { useApp } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
@@ -12,7 +12,7 @@ import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts'
 import styles from '../parts/views.module.css';
 import { useFollowCause } from '../why/useFollowCause.ts';
 
-type MessageTexts = ReturnType<typeof inspectorMessages>['message'];
+type MessageTexts = Messages['inspector']['message'];
 
 interface OutcomeProps {
   readonly message: MessageDetails;

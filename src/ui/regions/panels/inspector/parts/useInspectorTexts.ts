@@ -1,10 +1,9 @@
 /** The inspector's messages in the user's language, and the names of members. */
-import { inspectorMessages } from '../../../../../i18n/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useRun } from '../../../../core/hooks.ts';
 
 export function useInspectorTexts() {
-  return inspectorMessages(useMessages());
+  return useMessages().inspector;
 }
 
 /** A member's name by its ordinal. Names never change, so this does not subscribe to the frame. */

@@ -2,7 +2,6 @@
 import { memo, useState } from 'react';
 import { type Bytes, hexEncode } from '../../../../../base/index.ts';
 import { type GrpcMessage, requestForms } from '../../../../../console/index.ts';
-import { requestInspectorMessages } from '../../../../../i18n/index.ts';
 import { copyTextToClipboard } from '../../../../components/copyToClipboard.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import type { Call } from '../../../console/lastRequest.ts';
@@ -21,7 +20,7 @@ export const RequestFormSections = memo(function RequestFormSections({
   readonly action: Call;
   readonly urls: string;
 }) {
-  const messages = requestInspectorMessages(useMessages()).request;
+  const messages = useMessages().requestInspector.request;
   const { etcdctl, json, grpc, hidesPassword } = requestForms(
     action.request,
     urls === '' ? [] : urls.split(','),
@@ -47,7 +46,7 @@ export const RequestFormSections = memo(function RequestFormSections({
 });
 
 function GrpcBytes({ path, message }: { readonly path: string; readonly message: GrpcMessage }) {
-  const messages = requestInspectorMessages(useMessages()).request;
+  const messages = useMessages().requestInspector.request;
   return (
     <>
       <div className={styles.block}>
@@ -63,7 +62,7 @@ function GrpcBytes({ path, message }: { readonly path: string; readonly message:
 
 /** The bytes of a message beside the fields that they encode. */
 export function GrpcFields({ message: { framed, fields } }: { readonly message: GrpcMessage }) {
-  const messages = requestInspectorMessages(useMessages()).request;
+  const messages = useMessages().requestInspector.request;
   const size = framed.length - 5;
   return (
     <>
@@ -100,7 +99,7 @@ function spacedHex(bytes: Bytes): string {
 }
 
 function CodeBlock({ name, text }: { readonly name: string; readonly text: string }) {
-  const messages = requestInspectorMessages(useMessages()).request;
+  const messages = useMessages().requestInspector.request;
   const isLong = text.length > MAX_TEXT_LENGTH;
   return (
     <>
@@ -116,7 +115,7 @@ function CodeBlock({ name, text }: { readonly name: string; readonly text: strin
 }
 
 function Copy({ name, text }: { readonly name: string; readonly text: () => string }) {
-  const messages = requestInspectorMessages(useMessages()).request;
+  const messages = useMessages().requestInspector.request;
   const [isCopied, setCopied] = useState(false);
   return (
     <button

@@ -3,7 +3,6 @@
 import { useMemo, useRef } from 'react';
 import { truncate } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
-import { requestInspectorMessages } from '../../../../../i18n/index.ts';
 import { callLabel } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
@@ -19,7 +18,7 @@ import { formatDuration, TimeSection } from './TimeSection.tsx';
 const MAX_TITLE_LENGTH = 80;
 
 export function RequestView({ call }: { readonly call: number }) {
-  const { request: messages, entry: entryMessages } = requestInspectorMessages(useMessages());
+  const { request: messages, entry: entryMessages } = useMessages().requestInspector;
   const run = useRun();
   /** When the call ended, once that is known. Later, only its entry's fate can change the report. */
   const endedAt = useRef(Number.POSITIVE_INFINITY);

@@ -1,7 +1,6 @@
 /** A request's time as a bar and a table of the same numbered parts. Each row links to the event that ended its part. */
 import type { ReactNode } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { requestInspectorMessages } from '../../../../../i18n/index.ts';
 import type { RequestReport } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame } from '../../../../core/hooks.ts';
@@ -18,7 +17,7 @@ export function formatDuration(time: number): string {
 }
 
 export function TimeSection({ report, children }: { readonly report: RequestReport; readonly children: ReactNode }) {
-  const messages = requestInspectorMessages(useMessages()).request;
+  const messages = useMessages().requestInspector.request;
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const follow = useFollowCause();
   const { total, attempts } = report;

@@ -1,15 +1,15 @@
 /** A transaction in the three parts that etcdctl prompts for, with the result of each compare and the branch that it took. */
 import { formatOperation } from '../../../../../console/index.ts';
-import { requestInspectorMessages } from '../../../../../i18n/index.ts';
+import type { Messages } from '../../../../../i18n/index.ts';
 import type { CompareReport, TxnReport, TxnStep } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { Code, Section } from '../parts/parts.tsx';
 import styles from './TxnSection.module.css';
 
-type TxnMessages = ReturnType<typeof requestInspectorMessages>['txn'];
+type TxnMessages = Messages['requestInspector']['txn'];
 
 export function TxnSection({ txn }: { readonly txn: TxnReport }) {
-  const messages = requestInspectorMessages(useMessages()).txn;
+  const messages = useMessages().requestInspector.txn;
   return (
     <Section title={messages.title}>
       <p data-branch={txn.succeeded === undefined ? 'none' : txn.succeeded ? 'then' : 'else'}>{summarize(txn, messages)}</p>
