@@ -47,4 +47,12 @@ test('a student picks wrongly, solves a mystery, and gives up on the next', asyn
   await page.keyboard.press('Escape');
   await openFromCatalog(page, 'mystery');
   await expect(bar).toContainText('1 of 14');
+
+  await test.step('on a narrow phone, the buttons wrap and stay in the window', async () => {
+    await bar.getByRole('button', { name: 'Give up' }).click();
+    await expect(verdict).toBeVisible();
+    await page.setViewportSize({ width: 280, height: 653 });
+    await expect(bar.getByRole('button')).toHaveCount(3);
+    for (const button of await bar.getByRole('button').all()) await expect(button).toBeInViewport({ ratio: 0.99 });
+  });
 });

@@ -3,7 +3,6 @@ import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
 import '../components/styles/tokens.css';
 import '../components/styles/base.css';
-import '../components/styles/banner.css';
 import '../components/styles/subject.css';
 import { ENGLISH, loadMessages } from '../../i18n/index.ts';
 import type { Run } from '../../workers/index.ts';

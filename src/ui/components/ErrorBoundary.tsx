@@ -2,6 +2,7 @@
 import { Component, createContext, type ReactNode, useContext, useState } from 'react';
 import type { Messages } from '../../i18n/index.ts';
 import { useMessages } from '../core/appContext.tsx';
+import { Banner, BannerText } from './Banner.tsx';
 import { Button } from './Button.tsx';
 import styles from './errorNotice.module.css';
 
@@ -34,12 +35,22 @@ function ErrorNotice({ isBanner, onClose, onRetry }: ErrorBoundaryProps & { read
   const texts = messages.chrome.regionError;
   const saveRun = useContext(SaveRunContext);
   const [hasSaveFailed, setSaveFailed] = useState(false);
-  return (
-    <div className={isBanner ? styles.banner : styles.region} role="alert" data-failure="region">
-      {hasSaveFailed ? texts.saveFailed : texts.failed}
+  const text = hasSaveFailed ? texts.saveFailed : texts.failed;
+  const buttons = (
+    <>
       <Button onClick={onRetry}>{texts.retry}</Button>
       {saveRun && <Button onClick={async () => setSaveFailed(!(await saveRun(messages)))}>{texts.save}</Button>}
       {onClose && <Button onClick={onClose}>{texts.close}</Button>}
+    </>
+  );
+  return isBanner ? (
+    <Banner role="alert" data-failure="region" buttons={buttons}>
+      <BannerText>{text}</BannerText>
+    </Banner>
+  ) : (
+    <div className={styles.region} role="alert" data-failure="region">
+      {text}
+      {buttons}
     </div>
   );
 }

@@ -4,12 +4,12 @@
  */
 
 import { prestartBus } from '../../../workers/index.ts';
+import banner from '../../components/Banner.module.css';
 import { type DockView, parseSettings } from '../../core/stores/settings.ts';
 import { applyRegionSizes, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { termHue } from '../../core/theme/termHue.ts';
-import welcome from '../../learn/welcome/WelcomeBar.module.css';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import dock from '../../regions/dock/Dock.module.css';
 import headline from '../../regions/headline/Headline.module.css';
@@ -71,7 +71,7 @@ function draw(root: HTMLElement, members: readonly MemberView[]): void {
   const placeholder = document.createElement('div');
   placeholder.id = 'opening';
   placeholder.ariaHidden = 'true';
-  if (showsWelcome(window.location, visits)) placeholder.append(element(<div className={welcome.bar} />));
+  if (showsWelcome(window.location, visits)) placeholder.append(element(<div className={banner.welcome} />));
   const isPhone = matchMedia(PHONE).matches;
   const container = element(<div className={isPhone ? app.cluster : app.area} />);
   const header = <HeadlinePlaceholder />;

@@ -1,30 +1,37 @@
 /** Status bar shown while ports are open for external clients: their endpoints, the connection state and waiting requests. */
 import { useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { Button, CloseButton } from '../../components/Button.tsx';
+import styles from '../../components/Banner.module.css';
+import { Banner, BannerText } from '../../components/Banner.tsx';
+import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
+import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../core/hooks.ts';
 import type { PortBridge } from '../../core/stores/pageState.ts';
-import styles from './ExternalClientsBar.module.css';
 import { restartFromSnapshot } from './restartFromSnapshot.ts';
 
 export function ExternalClientsBar() {
   const messages = useMessages().externalClientsBar;
   const bridge = usePageState((state) => state.portBridge);
   if (bridge === undefined) return undefined;
+  const hasPorts = bridge.ports.length > 0 && !bridge.isDisconnected;
+  const isBlocked = bridge.waiting > 0 || bridge.budgetLevel === 'none';
   return (
-    <section className={styles.bar} aria-label={messages.title} data-region="outside">
-      <b className={styles.title}>{messages.title}</b>
-      {bridge.ports.length > 0 && !bridge.isDisconnected && <EndpointsCommand ports={bridge.ports} />}
-      <p className={styles.state} role="status" data-waiting={bridge.waiting > 0 || bridge.budgetLevel === 'none' || undefined}>
-        <StatusText bridge={bridge} />
-      </p>
-      {bridge.ports.length > 0 &&
-        !bridge.isDisconnected &&
-        (bridge.budgetLevel === 'none' ? <RestartButton /> : <SlowPlaybackToggle bridge={bridge} />)}
-      <CloseButton label={messages.close} title={messages.close} onClick={bridge.close} />
-    </section>
+    <Banner
+      aria-label={messages.title}
+      data-region="outside"
+      buttons={hasPorts && (bridge.budgetLevel === 'none' ? <RestartButton /> : <SlowPlaybackToggle bridge={bridge} />)}
+      close={{ label: messages.close, onClick: bridge.close }}
+    >
+      <BannerText>
+        <b>{messages.title}</b>{' '}
+        <span className={isBlocked ? styles.task : styles.secondary} role="status">
+          <StatusText bridge={bridge} />
+        </span>
+      </BannerText>
+      {hasPorts && <EndpointsCommand ports={bridge.ports} />}
+    </Banner>
   );
 }
 
@@ -48,12 +55,7 @@ function RestartButton() {
   const messages = useMessages().externalClientsBar;
   const services = useApp();
   return (
-    <Button
-      className={styles.slowMotion}
-      kind="primary"
-      title={messages.continueNote}
-      onClick={() => void restartFromSnapshot(services)}
-    >
+    <Button kind="primary" title={messages.continueNote} onClick={() => void restartFromSnapshot(services)}>
       {messages.continueInNewCluster}
     </Button>
   );
@@ -64,11 +66,7 @@ function SlowPlaybackToggle({ bridge: { speed, setSlowMotion } }: { readonly bri
   const messages = useMessages().externalClientsBar;
   const isSlowMotion = speed === 'auto';
   return (
-    <Button
-      className={styles.slowMotion}
-      title={isSlowMotion ? undefined : messages.slowMotionNote}
-      onClick={() => setSlowMotion(!isSlowMotion)}
-    >
+    <Button title={isSlowMotion ? undefined : messages.slowMotionNote} onClick={() => setSlowMotion(!isSlowMotion)}>
       {isSlowMotion ? messages.backToRealTime : messages.slowMotion}
     </Button>
   );
@@ -85,10 +83,10 @@ function EndpointsCommand({ ports }: { readonly ports: readonly number[] }) {
   const endpoints = members.map((member) => `127.0.0.1:${ports[member - 1]}`);
   const command = `export ETCDCTL_ENDPOINTS=${endpoints.join(',')}`;
   return (
-    <span className={styles.usage}>
+    <span className={styles.wideCommand}>
       <input
         ref={field}
-        className={styles.line}
+        className={controls.field}
         aria-label={messages.line}
         title={messages.line}
         readOnly

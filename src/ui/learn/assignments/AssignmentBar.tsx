@@ -1,8 +1,9 @@
 /** The banner of an open assignment: its title, how many tasks are done, and a button for the task list. */
-import { Button, CloseButton } from '../../components/Button.tsx';
+import styles from '../../components/Banner.module.css';
+import { Banner, BannerText } from '../../components/Banner.tsx';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
-import styles from './AssignmentBar.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
 import { leaveAssignment, useAssignmentSession, useAssignmentState } from './currentAssignment.ts';
 import { unfinishedItems } from './progress.ts';
@@ -20,19 +21,23 @@ function Bar({ session }: { readonly session: AssignmentSession }) {
   useTitlePart('assignment', title || texts.assignment);
   const doneCount = items.length - unfinishedItems(session.assignment, progress).length;
   return (
-    <section className={styles.bar} aria-label={texts.assignment} data-region="assignment">
-      <b className={styles.title}>{title || texts.assignment}</b>
-      <span className={styles.count} role="status">
-        {isStored ? texts.doneCount(doneCount, items.length) : texts.notStoredShort}
-      </span>
-      <Button data-action="tasks" onClick={session.showTasks}>
-        {texts.tasks}
-      </Button>
-      <CloseButton
-        label={texts.leave}
-        title={texts.leave}
-        onClick={() => (isStored || window.confirm(texts.confirmLeave)) && void leaveAssignment(app)}
-      />
-    </section>
+    <Banner
+      variant="compact"
+      aria-label={texts.assignment}
+      data-region="assignment"
+      buttons={
+        <Button data-action="tasks" onClick={session.showTasks}>
+          {texts.tasks}
+        </Button>
+      }
+      close={{ label: texts.leave, onClick: () => (isStored || window.confirm(texts.confirmLeave)) && void leaveAssignment(app) }}
+    >
+      <BannerText>
+        <b className={styles.truncated}>{title || texts.assignment}</b>
+        <span className={styles.secondary} role="status">
+          {isStored ? texts.doneCount(doneCount, items.length) : texts.notStoredShort}
+        </span>
+      </BannerText>
+    </Banner>
   );
 }

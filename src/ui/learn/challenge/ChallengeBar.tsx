@@ -3,6 +3,8 @@
 import { useEffect, useRef, useSyncExternalStore } from 'react';
 import { type Challenge, isPassed } from '../../../lessons/index.ts';
 import { ACTION_KINDS } from '../../../workers/index.ts';
+import styles from '../../components/Banner.module.css';
+import { Banner } from '../../components/Banner.tsx';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
@@ -14,7 +16,6 @@ import { usePageFlag } from '../../core/usePageFlag.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { openView } from '../../regions/annotations/showSubject.ts';
 import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
-import styles from './ChallengeBar.module.css';
 import { ContinueButton } from './ContinueButton.tsx';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
 
@@ -48,69 +49,78 @@ export function ChallengeBar() {
   const { hints } = challenge;
   const hasPassed = verdict !== undefined && isPassed(verdict);
   const shownHint = hasPassed ? undefined : hints[hint];
-  return (
-    <section
-      ref={container}
-      className={styles.bar}
-      aria-label={texts.region}
-      tabIndex={-1}
-      data-challenge={verdict?.outcome ?? 'open'}
-    >
+  const header = (
+    <>
       {/* A hint takes the story's room. */}
       {challenge.story && !hasPassed && shownHint === undefined && (
-        <p className={styles.description}>
+        <p className={styles.story}>
           <InlineMarkup>{challenge.story[language]}</InlineMarkup>
         </p>
       )}
       <p className={styles.task}>
         <InlineMarkup>{challenge.text[language]}</InlineMarkup>
       </p>
-      <div className={styles.row}>
-        <div className={styles.status}>
-          {verdict === undefined && <Rules challenge={challenge} isWaiting={isWaiting} />}
-          <p className={styles.result} role="status">
-            <Result {...state} challenge={challenge} />
-          </p>
-        </div>
-        <div className={styles.buttons}>
-          {hints.length > 0 && !hasPassed && (
-            <Button data-action="hint" onClick={session.nextHint}>
-              {hint < 0 ? texts.showHint : hint + 1 < hints.length ? texts.nextHint : texts.hideHint}
-            </Button>
-          )}
-          {isUnrevealed && (
-            <Button
-              data-action="revealChallenge"
-              title={challenge.story ? texts.revealDrill : texts.revealChallenge}
-              onClick={() => {
-                reveal(app);
-                takeFocus(container.current);
-              }}
-            >
-              {texts.reveal}
-            </Button>
-          )}
-          <Button
-            kind={verdict !== undefined && !hasPassed ? 'primary' : miss === undefined || hasPassed ? 'quiet' : undefined}
-            data-action={isWaiting ? 'startClock' : 'beginAgain'}
-            onClick={isWaiting ? () => app.runs.getState().run.play() : session.tryAgain}
-          >
-            {isWaiting ? texts.startClock : texts.tryAgain}
-          </Button>
-          {hasPassed && owner?.next && <ContinueButton next={owner.next} />}
-          {owner?.next === undefined && (
-            <CloseButton data-action="leaveChallenge" label={texts.leave} title={texts.leave} onClick={() => leave(app)} />
-          )}
-        </div>
+    </>
+  );
+  const buttons = (
+    <>
+      {hints.length > 0 && !hasPassed && (
+        <Button data-action="hint" onClick={session.nextHint}>
+          {hint < 0 ? texts.showHint : hint + 1 < hints.length ? texts.nextHint : texts.hideHint}
+        </Button>
+      )}
+      {isUnrevealed && (
+        <Button
+          data-action="revealChallenge"
+          title={challenge.story ? texts.revealDrill : texts.revealChallenge}
+          onClick={() => {
+            reveal(app);
+            takeFocus(container.current);
+          }}
+        >
+          {texts.reveal}
+        </Button>
+      )}
+      <Button
+        kind={verdict !== undefined && !hasPassed ? 'primary' : miss === undefined || hasPassed ? 'quiet' : undefined}
+        data-action={isWaiting ? 'startClock' : 'beginAgain'}
+        onClick={isWaiting ? () => app.runs.getState().run.play() : session.tryAgain}
+      >
+        {isWaiting ? texts.startClock : texts.tryAgain}
+      </Button>
+      {hasPassed && owner?.next && <ContinueButton next={owner.next} />}
+      {owner?.next === undefined && (
+        <CloseButton data-action="leaveChallenge" label={texts.leave} title={texts.leave} onClick={() => leave(app)} />
+      )}
+    </>
+  );
+  const footer = (
+    <p ref={hintElement} className={styles.hint} aria-live="polite">
+      {shownHint && (
+        <>
+          <b>{texts.hint(hint + 1, hints.length)}</b> <InlineMarkup>{shownHint[language]}</InlineMarkup>
+        </>
+      )}
+    </p>
+  );
+  return (
+    <Banner
+      ref={container}
+      variant="challenge"
+      aria-label={texts.region}
+      tabIndex={-1}
+      data-challenge={verdict?.outcome ?? 'open'}
+      header={header}
+      buttons={buttons}
+      footer={footer}
+    >
+      <div className={styles.text}>
+        {verdict === undefined && <Rules challenge={challenge} isWaiting={isWaiting} />}
+        <p role="status">
+          <Result {...state} challenge={challenge} />
+        </p>
       </div>
-      <p ref={hintElement} className={styles.hint} aria-live="polite">
-        {shownHint && (
-          <>
-            <b>{texts.hint(hint + 1, hints.length)}</b> <InlineMarkup>{shownHint[language]}</InlineMarkup>
-          </>
-        )}
-      </p>
-    </section>
+    </Banner>
   );
 }
 
@@ -131,7 +141,7 @@ function Rules({ challenge, isWaiting }: { readonly challenge: Challenge; readon
   const forbidden = ACTION_KINDS.filter((kind) => !allowed.includes(kind));
   const names = (kinds: typeof allowed) => kinds.map((kind) => texts.kinds[kind]);
   return (
-    <p className={styles.rules}>
+    <p className={styles.secondary}>
       <span title={texts.timeLeftTitle}>
         {(isWaiting ? texts.timeLeftAtStart : texts.timeLeft)(formatClock(seconds * 1e6).slice(0, -4))}
       </span>

@@ -3,14 +3,14 @@
 import { ruleName } from '../../../i18n/index.ts';
 import { rulesRemovedBy } from '../../../view/index.ts';
 import { switchVerdictOf } from '../../../workers/index.ts';
-import { Button, CloseButton } from '../../components/Button.tsx';
+import { Banner, BannerText } from '../../components/Banner.tsx';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { type MysteryActivity, SCENE } from '../../core/stores/activity.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { openContent } from '../openContent.ts';
-import styles from './MysteryBar.module.css';
 import { MYSTERIES } from './mystery/mysteries.ts';
 
 export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
@@ -41,21 +41,26 @@ export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
   }
 
   return (
-    <section className={styles.bar} aria-label={texts.title} data-region="mystery">
-      <p className={styles.text} role="status">
+    <Banner
+      aria-label={texts.title}
+      data-region="mystery"
+      buttons={
+        <>
+          {status === 'open' && <Button onClick={() => app.showPanel('rules')}>{texts.showRules}</Button>}
+          {status === 'open' ? (
+            <Button onClick={() => void giveUp().catch(app.actions.reportChunkError)}>{texts.giveUp}</Button>
+          ) : (
+            <Button onClick={() => open(name)}>{texts.replay}</Button>
+          )}
+          <Button onClick={() => open(`mystery-${(number % MYSTERIES.length) + 1}`)}>{texts.next}</Button>
+        </>
+      }
+      close={status === 'open' ? undefined : { label: texts.close, onClick: () => app.runs.getState().setActivity(SCENE) }}
+    >
+      <BannerText role="status">
         <b>{texts.numbered(number, MYSTERIES.length)}</b>{' '}
         {status === 'open' ? texts.task(switchVerdictOf(name) === 'stuck') : texts[status](name, rule)}
-      </p>
-      {status === 'open' && <Button onClick={() => app.showPanel('rules')}>{texts.showRules}</Button>}
-      {status === 'open' ? (
-        <Button onClick={() => void giveUp().catch(app.actions.reportChunkError)}>{texts.giveUp}</Button>
-      ) : (
-        <Button onClick={() => open(name)}>{texts.replay}</Button>
-      )}
-      <Button onClick={() => open(`mystery-${(number % MYSTERIES.length) + 1}`)}>{texts.next}</Button>
-      {status !== 'open' && (
-        <CloseButton label={texts.close} title={texts.close} onClick={() => app.runs.getState().setActivity(SCENE)} />
-      )}
-    </section>
+      </BannerText>
+    </Banner>
   );
 }

@@ -1,10 +1,11 @@
 /** Marks a run with unsafe switches, so that it is not mistaken for etcd: in a banner above the page, and in the document's title. */
 import { hasUnsafeSwitch } from '../../../workers/index.ts';
+import styles from '../../components/Banner.module.css';
+import { Banner, BannerText } from '../../components/Banner.tsx';
 import { switchesLabel } from '../../components/unsafe/unsafeNotice.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
-import styles from './UnsafeBanner.module.css';
 
 /** @param hasLab false in an embed, which has no dialogs */
 export function UnsafeBanner({ hasLab }: { readonly hasLab: boolean }) {
@@ -16,17 +17,24 @@ export function UnsafeBanner({ hasLab }: { readonly hasLab: boolean }) {
   useTitlePart('switches', label);
   if (label === '') return undefined;
   return (
-    <section className={styles.bar} aria-label={label} data-region="unsafe">
-      <p className={styles.notice} data-safe={!hasUnsafeSwitch(names)}>
-        <span title={label}>
-          <b>{label}</b> · {topbar.unsafe.notEtcd}
-        </span>
-        {hasLab && (
-          <button type="button" onClick={() => overlay.getState().open('lab')}>
+    <Banner
+      variant="unsafe"
+      aria-label={label}
+      data-region="unsafe"
+      data-safe={!hasUnsafeSwitch(names)}
+      buttons={
+        hasLab && (
+          <button type="button" className={styles.link} onClick={() => overlay.getState().open('lab')}>
             {topbar.unsafe.lab}
           </button>
-        )}
-      </p>
-    </section>
+        )
+      }
+    >
+      <BannerText>
+        <span className={styles.truncated} title={label}>
+          <b>{label}</b> · {topbar.unsafe.notEtcd}
+        </span>
+      </BannerText>
+    </Banner>
   );
 }

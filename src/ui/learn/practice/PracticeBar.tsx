@@ -1,11 +1,11 @@
 /** The banner above an exercise's run, with the way back to practice. */
 import { useEffect, useRef } from 'react';
-import { Button, CloseButton } from '../../components/Button.tsx';
+import { Banner, BannerText } from '../../components/Banner.tsx';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { SCENE } from '../../core/stores/activity.ts';
-import styles from '../scenes/SceneTaskBar.module.css';
 
 export function PracticeBar() {
   const { overlay, runs } = useApp();
@@ -16,14 +16,19 @@ export function PracticeBar() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each run is opened from the dialog, whose button had the focus
   useEffect(() => back.current?.focus(), [run]);
   return (
-    <section className={styles.bar} aria-label={texts.title} data-region="practice">
-      <p className={styles.text}>
+    <Banner
+      aria-label={texts.title}
+      data-region="practice"
+      buttons={
+        <Button ref={back} onClick={() => overlay.getState().open('practice')}>
+          {texts.back}
+        </Button>
+      }
+      close={{ label: texts.close, onClick: () => runs.getState().setActivity(SCENE) }}
+    >
+      <BannerText>
         <b>{texts.runTitle}</b> {!run.scenario.checkQuorum && texts.noCheckQuorum}
-      </p>
-      <Button ref={back} onClick={() => overlay.getState().open('practice')}>
-        {texts.back}
-      </Button>
-      <CloseButton label={texts.close} title={texts.close} onClick={() => runs.getState().setActivity(SCENE)} />
-    </section>
+      </BannerText>
+    </Banner>
   );
 }

@@ -1,14 +1,14 @@
 /** The banner with the current scene's task. Hiding it is remembered with the run. */
 
 import { SCENES } from '../../../lessons/index.ts';
-import { CloseButton } from '../../components/Button.tsx';
+import styles from '../../components/Banner.module.css';
+import { Banner, BannerText } from '../../components/Banner.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { SCENE } from '../../core/stores/activity.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { CopyLinkButton, usePageUrl } from '../lessons/CopyLinkButton.tsx';
-import styles from './SceneTaskBar.module.css';
 
 export function SceneTaskBar({ id }: { readonly id: string }) {
   const messages = useMessages().contentLinks;
@@ -20,12 +20,17 @@ export function SceneTaskBar({ id }: { readonly id: string }) {
   if (scene === undefined) return undefined;
 
   return (
-    <section className={styles.bar} aria-label={messages.task} data-region="sceneTask">
-      <p className={styles.text}>
+    <Banner
+      aria-label={messages.task}
+      data-region="sceneTask"
+      buttons={
+        <span className={styles.desktopOnly}>{pageUrl !== undefined && <CopyLinkButton link={`${pageUrl}?scene=${id}`} />}</span>
+      }
+      close={{ label: messages.hideTask, onClick: () => runs.getState().setActivity(SCENE) }}
+    >
+      <BannerText>
         <b>{scene.title[language]}</b> <InlineMarkup>{scene.text[language]}</InlineMarkup>
-      </p>
-      <span className={styles.link}>{pageUrl !== undefined && <CopyLinkButton link={`${pageUrl}?scene=${id}`} />}</span>
-      <CloseButton label={messages.hideTask} title={messages.hideTask} onClick={() => runs.getState().setActivity(SCENE)} />
-    </section>
+      </BannerText>
+    </Banner>
   );
 }

@@ -1,12 +1,12 @@
 /** The tutorial bar's button that runs the row's next command. After the last one, it starts the row over. */
 import { useEffect } from 'react';
+import styles from '../../components/Banner.module.css';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../core/hooks.ts';
 import { useConsoles } from '../../regions/console/useConsoles.ts';
 import { enteredCount, offerCommand, runCommand } from './rowCommands.ts';
 import type { RowActions } from './rows/row.ts';
-import styles from './TutorialBar.module.css';
 
 export function RunButton({ rowActions, onRestart }: { readonly rowActions: RowActions; readonly onRestart: () => void }) {
   const messages = useMessages().tutorial;
@@ -25,7 +25,7 @@ export function RunButton({ rowActions, onRestart }: { readonly rowActions: RowA
   }, [app, store, rowActions, next, isPhone]);
   const label = commands.length === 1 ? messages.runCommand : messages.runStep(count + 1, commands.length);
   return (
-    <span className={styles.action}>
+    <span className={styles.command}>
       {isPhone && next !== undefined && <code translate="no">{next.line}</code>}
       <Button
         kind={next && 'primary'}

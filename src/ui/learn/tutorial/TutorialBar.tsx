@@ -1,7 +1,9 @@
 /** The banner shown during the tutorial: the current row's title and task, its action, and buttons for the previous and the next row. */
 
 import { LESSONS } from '../../../lessons/index.ts';
-import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
+import styles from '../../components/Banner.module.css';
+import { Banner, BannerText } from '../../components/Banner.tsx';
+import { Button, IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useLanguage, useOverlay, usePageState } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
@@ -12,7 +14,6 @@ import { endTutorial, openRow } from './openRow.ts';
 import { RunButton } from './RunButton.tsx';
 import { lesson, rowActionsOf } from './rows/row.ts';
 import { ROWS } from './rows/table.ts';
-import styles from './TutorialBar.module.css';
 
 /** @param isInExhibit the page's own bar is inert behind an exhibit's dialog, which therefore has a copy */
 export function TutorialBar({ isInExhibit = false }: { readonly isInExhibit?: boolean }) {
@@ -46,35 +47,41 @@ export function TutorialBar({ isInExhibit = false }: { readonly isInExhibit?: bo
     />
   );
   return (
-    <section
-      className={styles.bar}
+    <Banner
+      variant="tutorial"
       aria-label={messages.title}
       data-region={isCovered ? undefined : 'tutorial'}
       aria-busy={isOpening}
       inert={isCovered}
       aria-hidden={isCovered || undefined}
+      buttons={
+        <>
+          {navButton(number - 1, messages.previous, 'previous')}
+          {navButton(number + 1, messages.next, 'next')}
+        </>
+      }
+      close={{ label: messages.leave, onClick: () => endTutorial(app) }}
     >
       <Button kind="quiet" title={messages.list} onClick={() => app.overlay.getState().open('tutorial')}>
         {messages.at(number, ROWS.length)}
       </Button>
-      <p className={styles.text} aria-live="polite">
-        <b>{localize(language, row.claim)}</b>{' '}
-        {!isInRelatedLesson && <span className={styles.task}>{localize(language, row.task)}</span>}{' '}
-        {row.correction !== undefined && <span>{localize(language, row.correction)}</span>}{' '}
+      <BannerText aria-live="polite">
+        <b>{localize(language, row.claim)}</b> {!isInRelatedLesson && <span>{localize(language, row.task)}</span>}{' '}
+        {row.correction !== undefined && <span className={styles.secondary}>{localize(language, row.correction)}</span>}{' '}
         {related !== undefined && !isInRelatedLesson && (
           <button
             type="button"
-            className={styles.related}
+            className={styles.link}
             onClick={() => void openRow(app, number, messages.run(number), lesson(related.id, ''))}
           >
             {messages.lesson(localize(language, related.title))}
           </button>
         )}
-      </p>
-      {isOpening && <span className={styles.action}>{messages.opening}</span>}
+      </BannerText>
+      {isOpening && <span className={styles.command}>{messages.opening}</span>}
       {commands !== undefined && !isOpening && !isInRelatedLesson && <RunButton rowActions={rowActions} onRestart={restart} />}
       {!isOpening && !isInExhibit && (isInRelatedLesson || exhibit !== undefined) && (
-        <span className={styles.action}>
+        <span className={styles.command}>
           <Button
             onClick={() =>
               isInRelatedLesson || exhibit === undefined ? restart() : app.overlay.getState().open('exhibit', { exhibit })
@@ -84,11 +91,6 @@ export function TutorialBar({ isInExhibit = false }: { readonly isInExhibit?: bo
           </Button>
         </span>
       )}
-      <span className={styles.actions}>
-        {navButton(number - 1, messages.previous, 'previous')}
-        {navButton(number + 1, messages.next, 'next')}
-        <CloseButton label={messages.leave} title={messages.leave} onClick={() => endTutorial(app)} />
-      </span>
-    </section>
+    </Banner>
   );
 }

@@ -1,11 +1,11 @@
 /** The first visit's banner: what the page is, and three ways to start. The first paint reserves its height. */
 
 import { useEffect } from 'react';
+import { Banner, BannerText } from '../../components/Banner.tsx';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useClusterKey, usePageState, useSettings } from '../../core/hooks.ts';
 import { openLesson } from '../lessons/openLesson.ts';
-import styles from './WelcomeBar.module.css';
 
 export function WelcomeBar() {
   const messages = useMessages().topbar.welcome;
@@ -25,9 +25,11 @@ export function WelcomeBar() {
     explore: () => undefined,
   };
   return (
-    <section className={styles.bar} aria-label={messages.label} data-region="welcome">
-      <p className={styles.text}>{messages.text}</p>
-      {(['lesson', 'tutorial', 'explore'] as const).map((start) => (
+    <Banner
+      variant="welcome"
+      aria-label={messages.label}
+      data-region="welcome"
+      buttons={(['lesson', 'tutorial', 'explore'] as const).map((start) => (
         <Button
           key={start}
           data-start={start}
@@ -39,6 +41,8 @@ export function WelcomeBar() {
           {messages[start]}
         </Button>
       ))}
-    </section>
+    >
+      <BannerText>{messages.text}</BannerText>
+    </Banner>
   );
 }

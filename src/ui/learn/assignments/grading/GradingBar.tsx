@@ -5,12 +5,13 @@ import { useStore } from 'zustand';
 import { printable } from '../../../../assignments/index.ts';
 import { digestOf } from '../../../../base/index.ts';
 import { formatItem, formatItemResult } from '../../../../i18n/index.ts';
-import { Button, CloseButton } from '../../../components/Button.tsx';
+import styles from '../../../components/Banner.module.css';
+import { Banner, BannerText } from '../../../components/Banner.tsx';
+import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useLanguage } from '../../../core/hooks.ts';
 import { useTitlePart } from '../../../core/rendering/useTitlePart.ts';
 import { SCENE } from '../../../core/stores/activity.ts';
-import styles from './Grading.module.css';
 import { gradingSessionOf } from './openGrading.ts';
 
 export function GradingBar({ submission, item: index }: { readonly submission: string; readonly item: number }) {
@@ -28,20 +29,28 @@ export function GradingBar({ submission, item: index }: { readonly submission: s
   const student = useMemo(() => graded.find((each) => digestOf(each.submission) === submission), [graded, submission]);
   const result = student?.items[index];
   return (
-    <section className={styles.bar} aria-label={texts.title} data-region="gradingBar">
-      <p>
-        {student !== undefined && item !== undefined && result !== undefined
-          ? texts.viewing(
-              printable(student.submission.name),
-              formatItem(messages, item, index, language),
-              formatItemResult(messages, result),
-            )
-          : texts.title}
-      </p>
-      <Button ref={back} onClick={() => app.overlay.getState().open('grading')}>
-        {texts.back}
-      </Button>
-      <CloseButton label={texts.close} onClick={() => app.runs.getState().setActivity(SCENE)} />
-    </section>
+    <Banner
+      variant="compact"
+      aria-label={texts.title}
+      data-region="gradingBar"
+      buttons={
+        <Button ref={back} onClick={() => app.overlay.getState().open('grading')}>
+          {texts.back}
+        </Button>
+      }
+      close={{ label: texts.close, onClick: () => app.runs.getState().setActivity(SCENE) }}
+    >
+      <BannerText>
+        <span className={styles.truncated}>
+          {student !== undefined && item !== undefined && result !== undefined
+            ? texts.viewing(
+                printable(student.submission.name),
+                formatItem(messages, item, index, language),
+                formatItemResult(messages, result),
+              )
+            : texts.title}
+        </span>
+      </BannerText>
+    </Banner>
   );
 }
