@@ -26,16 +26,29 @@ test('with core.autocrlf, sources are checked out with LF and test inputs unchan
   for (const [file, text] of files) expect(readFileSync(join(cwd, 'copy', file), 'utf8')).toBe(text);
 });
 
+/** Runs a step's script with `gh` replaced by a shell function. */
+function runStep(script: string, gh: string): readonly [status: number | null, outputs: string] {
+  const file = join(temporaryFolder(), 'output');
+  writeFileSync(file, '');
+  const { status } = spawnSync('sh', ['-ec', `gh() { ${gh}; }\n${script}`], { env: { GITHUB_OUTPUT: file } });
+  return [status, readFileSync(file, 'utf8')];
+}
+
 test.each([
   ['echo workflow', 0, 'source=workflow\n'],
   ['echo legacy', 0, 'source=legacy\n'],
   ['echo "gh: Not Found (HTTP 404)" >&2; return 1', 0, 'source=none\n'],
   ['echo "gh: HTTP 500" >&2; return 1', 1, ''],
 ])('the Pages check, when gh does `%s`, exits with %i', (gh, status, output) => {
-  const { settings, build } = parse(readFileSync('.github/workflows/pages.yml', 'utf8')).jobs;
-  const file = join(temporaryFolder(), 'output');
-  writeFileSync(file, '');
-  const result = spawnSync('sh', ['-ec', `gh() { ${gh}; }\n${settings.steps[0].run}`], { env: { GITHUB_OUTPUT: file } });
-  expect([result.status, readFileSync(file, 'utf8')]).toEqual([status, output]);
-  expect(build.if).toBe("needs.settings.outputs.source == 'workflow'");
+  const { settings } = parse(readFileSync('.github/workflows/pages.yml', 'utf8')).jobs;
+  expect(runStep(settings.steps[0].run, gh)).toEqual([status, output]);
+});
+
+test('the condition of the Pages build reads an output that the check sets', () => {
+  const { jobs } = parse(readFileSync('.github/workflows/pages.yml', 'utf8'));
+  const [, job = '', output = '', wanted] = /^needs\.(\w+)\.outputs\.(\w+) == '(\w+)'$/.exec(jobs.build.if) ?? [];
+  expect([jobs.build.needs].flat()).toContain(job);
+  const [, stepId, name] = /steps\.(\w+)\.outputs\.(\w+)/.exec(jobs[job].outputs[output]) ?? [];
+  const step = jobs[job].steps.find(({ id }: { id?: string }) => id === stepId);
+  expect(runStep(step.run, 'echo workflow')).toEqual([0, `${name}=${wanted}\n`]);
 });

@@ -27,7 +27,10 @@ test('messages in flight have the entries, commit index and refusals of the real
         frame,
         frame.flights.filter(({ id }) => id === event.flight),
       );
-      if (summary === undefined) continue;
+      if (summary === undefined) {
+        problems.push(`seed ${seed}: no summary of ${JSON.stringify(event)}`);
+        continue;
+      }
       const { kind, entryTerm, commitIndex = 0, index } = summary.flight;
       const check = (isRight: boolean) => {
         checked.add(kind);

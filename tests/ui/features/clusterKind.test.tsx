@@ -34,9 +34,9 @@ function openApp(kind: KindFields) {
     app,
     chosen: () => items().flatMap(({ id, chosen }) => (chosen === true ? id : [])),
     choose(id: string) {
-      items()
-        .find((item) => item.id === id)
-        ?.choose?.();
+      const item = items().find((each) => each.id === id);
+      if (item?.choose === undefined) throw new Error(`the menu has no item to choose for ${id}`);
+      item.choose();
       return app.runs.getState().run.scenario;
     },
   };
