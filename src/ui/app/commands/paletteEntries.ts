@@ -9,7 +9,7 @@ import { openLesson } from '../../learn/lessons/openLesson.ts';
 import { openRow } from '../../learn/tutorial/openRow.ts';
 import { rowActionsOf } from '../../learn/tutorial/rows/row.ts';
 import { ROWS } from '../../learn/tutorial/rows/table.ts';
-import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import { localize, plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { linkCommands, memberCommands, quickActionCommands } from './clusterCommands.ts';
 import type { CommandGroup, PageCommand, PageCommandContext } from './command.ts';
 import { MENUS } from './commandTable.ts';
@@ -72,7 +72,7 @@ const learn: CommandGroup = ({ app, language, messages }) => [
     id: scene.id,
     section: messages.commands.scenes,
     text: scene.title[language],
-    note: scene.text[language].replaceAll('`', ''),
+    note: plainText(language, scene.text),
     run: async () => (await import('../../learn/openContent.ts')).openContent(app, { kind: 'scene', id: scene.id }),
   })),
 ];

@@ -122,7 +122,7 @@ export function CatalogDialog() {
           {shown?.about && <p>{shown.about}</p>}
           {tab === 'homework' && <Homework />}
           {shown?.content &&
-            catalogSections(app, messages, language, shown.content).map(({ title, about, rows }) => (
+            catalogSections(app, messages, language, shown.content, progress).map(({ title, about, rows }) => (
               <div key={title}>
                 <h3>
                   {title} <small>{about}</small>

@@ -4,10 +4,11 @@ import { CHAPTERS, lessonNumber, SCENES } from '../../../lessons/index.ts';
 import type { ExerciseKind } from '../../../practice/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { ContentLink } from '../../core/stores/overlay.ts';
-import { readProgress } from '../../persistence/courseProgress.ts';
+import type { ProgressByLesson } from '../../persistence/courseProgress.ts';
+import { plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { openContent } from '../openContent.ts';
-import { openPractice, practiceOf } from '../practice/practiceStore.ts';
+import { openPractice, practiceOf, scoreOf } from '../practice/practiceStore.ts';
 import { resumeStep } from './nextLesson.ts';
 import type { CatalogContent } from './topics.ts';
 
@@ -35,12 +36,12 @@ export function catalogSections(
   messages: Messages,
   language: Language,
   content: CatalogContent,
+  progress: ProgressByLesson,
 ): readonly CatalogSection[] {
   const { chapter = 0, lessons, drills = [], exercises = [], scenes = [], exhibits = [], switches } = content;
   const texts = messages.catalog;
   const practice = messages.practice;
   const { minutes } = texts;
-  const progress = readProgress();
   const chapterTitle = CHAPTERS[chapter - 1]?.[language];
   const linked = (kind: ContentLink['kind'], id: string) => ({
     id,
@@ -65,7 +66,7 @@ export function catalogSections(
   function exerciseRow(kind: ExerciseKind): CatalogRow {
     const { results } = practiceOf(app).getState();
     const answers = results.filter((result) => result.kind === kind);
-    const score = answers.length > 0 && practice.score(answers.filter(({ isRight }) => isRight).length, answers.length);
+    const score = answers.length > 0 && practice.score(...scoreOf(answers));
     return { id: kind, title: practice.kinds[kind], details: [score], open: () => openPractice(app, [kind]) };
   }
   const mixedRow: CatalogRow = { id: 'mixed', title: texts.mixedInTopic, open: () => openPractice(app, exercises) };
@@ -86,7 +87,7 @@ export function catalogSections(
       rows: SCENES.filter(({ id }) => scenes.includes(id)).map(({ id, title, text }) => ({
         ...linked('scene', id),
         title: title[language],
-        description: text[language].replaceAll('`', ''),
+        description: plainText(language, text),
       })),
     },
     {

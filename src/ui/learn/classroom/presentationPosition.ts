@@ -1,9 +1,7 @@
 /** Computes the current and the next annotation for the presenter notes, from a run or a lesson. */
-import type { Language } from '../../../i18n/index.ts';
 import type { LessonSummary } from '../../../lessons/index.ts';
-import type { Mark, MarkText } from '../../../workers/index.ts';
+import type { Mark } from '../../../workers/index.ts';
 import { annotationsAt } from '../../core/run/annotationNavigation.ts';
-import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import type { LessonState } from '../lessons/lessonState.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import type { ProjectorState } from './channelProtocol.ts';
@@ -48,11 +46,6 @@ export function positionInLesson(
     total: steps.length,
     isAnswered: current.length > 0 && step?.type === 'explain',
   };
-}
-
-/** Localizes a text and removes its backticks. */
-export function plainText(language: Language, text: MarkText): string {
-  return localize(language, text).replaceAll('`', '');
 }
 
 /** The key for a question's votes. Object identity would not survive a reload. */

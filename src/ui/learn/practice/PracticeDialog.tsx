@@ -10,7 +10,7 @@ import { unstartedRun } from '../../features/logEditor/runs.ts';
 import { openSaved } from '../../session/importRun.ts';
 import { ExerciseCard } from './ExerciseCard.tsx';
 import styles from './Practice.module.css';
-import { MAX_SEED_DIGITS, practiceOf } from './practiceStore.ts';
+import { MAX_SEED_DIGITS, practiceOf, scoreOf } from './practiceStore.ts';
 import { showDecision } from './showDecision.ts';
 import { useExercise } from './useExercise.tsx';
 
@@ -38,9 +38,7 @@ export function PracticeDialog() {
         <div className={styles.settings}>
           <p>{kinds.length === EXERCISE_KINDS.length ? texts.allKinds : kinds.map((kind) => texts.kinds[kind]).join(' · ')}</p>
           <Button onClick={() => app.overlay.getState().open('catalog')}>{texts.otherKinds}</Button>
-          {results.length > 0 && (
-            <p className={styles.score}>{texts.score(results.filter(({ isRight }) => isRight).length, results.length)}</p>
-          )}
+          {results.length > 0 && <p className={styles.score}>{texts.score(...scoreOf(results))}</p>}
         </div>
         {exercise === undefined ? (
           placeholder

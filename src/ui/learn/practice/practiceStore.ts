@@ -37,6 +37,10 @@ interface Practice extends Position {
   chooseKinds(kinds: readonly ExerciseKind[]): void;
 }
 
+export function scoreOf(results: readonly ExerciseResult[]): readonly [right: number, answered: number] {
+  return [results.filter(({ isRight }) => isRight).length, results.length];
+}
+
 /** @param freshSeed is used if nothing is stored */
 export function createPractice(storage: Pick<StorageItem, 'read' | 'write'>, freshSeed: number): StoreApi<Practice> {
   return createStore<Practice>()((set, get) => {

@@ -6,6 +6,11 @@ export function localize(language: Language, text: MarkText): string {
   return typeof text === 'string' ? text : text[language];
 }
 
+/** Localizes a text and removes its backticks. */
+export function plainText(language: Language, text: MarkText): string {
+  return localize(language, text).replaceAll('`', '');
+}
+
 /** Inserts `mark` in time order, after any others at the same time. Replaces `before`, if given. */
 export function withAnnotation(marks: readonly Mark[], mark: Mark, before?: Mark): readonly Mark[] {
   if (before?.at === mark.at) return marks.map((other) => (other === before ? mark : other));
