@@ -33,9 +33,9 @@ export function explainUse(messages: Messages, who: number | readonly number[], 
   const members = [who].flat();
   const self = messages.rules.members(members.map(nameOf));
   const { uses, neutralUses } = messages.rules;
-  const neutral = messages.hidesSwitches ? neutralUses[use.rule] : undefined;
+  const neutral: Partial<typeof uses> = messages.hidesSwitches ? neutralUses : {};
   // Each rule's function takes that rule's use, which the type checker cannot correlate.
-  const format = (neutral ?? uses[use.rule]) as (use: RuleUse, names: UseNames) => UseSentences;
+  const format = (neutral[use.rule] ?? uses[use.rule]) as (use: RuleUse, names: UseNames) => UseSentences;
   const [short, full] = format(use, { member: members[0] ?? 0, self, isPlural: members.length > 1, name: nameOf });
   return { short, full, citation: formatCitation(messages, CITATIONS[use.rule]) };
 }

@@ -20,7 +20,8 @@ export function formatViolation(
   name: (member: number) => string,
   clock: (time: number) => string,
 ): ViolationTexts {
-  const { rules, cases, facts, risks, consequences } = messages.violations;
+  const { rules, cases, facts, consequences } = messages.violations;
+  const risks: Readonly<Record<string, string>> = messages.violations.risks;
   const wording: FactWording = { name, clock, text: shorten };
   return {
     title({ rule, facts: cited }) {

@@ -15,7 +15,7 @@ const fields: Readonly<Record<SettingFlag, { readonly label: string; readonly no
   network: { label: 'Network', note: 'The latencies that the current run started with.' },
 };
 
-const networks: Readonly<Record<string, string>> = {
+const networks = {
   uniform: 'Uniform network',
   'one-rack': 'One rack',
   'three-zones': 'Three zones',

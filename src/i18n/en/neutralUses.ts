@@ -3,7 +3,7 @@ import { formatMatchIndexes, formatRange, type RuleUseTexts } from './ruleUsePar
 import { count, entries, its, own, rejected, ruleUses } from './ruleUses.ts';
 import { position, voteNoun } from './whyWording.ts';
 
-export const neutralUses: Partial<RuleUseTexts> = {
+const texts = {
   voteUpToDate: ({ candidate, candidateLast, ownLast, isGranted, isPreVote }, names) => [
     isGranted ? 'yes' : 'no: compared logs',
     `${isGranted ? `${names.self} granted ${names.name(candidate)} ${own(names, voteNoun(isPreVote))}` : rejected(candidate, names)}: ${names.name(candidate)}’s log ends at ${position(candidateLast)} and ${its(names)} own at ${position(ownLast)}.`,
@@ -43,4 +43,6 @@ export const neutralUses: Partial<RuleUseTexts> = {
       `${names.self} ${after > before ? 'committed up to entry' : 'kept its commitIndex at'} ${after}: matchIndex is ${formatMatchIndexes(use, names.name)}, entry ${quorumAt.index} is of term ${quorumAt.term}, and currentTerm is ${use.currentTerm}.`,
     ];
   },
-};
+} satisfies Partial<RuleUseTexts>;
+
+export const neutralUses: Pick<RuleUseTexts, keyof typeof texts> = texts;

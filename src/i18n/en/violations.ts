@@ -64,11 +64,11 @@ const consequences: Readonly<Record<Invariant, string>> = {
 };
 
 /** For the rules whose violation has done no damage yet. */
-const risks: Partial<Record<CheckedInvariant, string>> = {
+const risks = {
   oneVote: 'Any two majorities share a voter. If that voter votes twice, both candidates can win the same term.',
   quorumCommit: 'A majority without this entry can elect a leader that overwrites it, although it counts as committed.',
   durability: 'The leader counted this copy towards a majority. An entry may now be committed, but on too few disks to survive.',
-};
+} satisfies Partial<Record<CheckedInvariant, string>>;
 
 /** An entry's command, as a noun phrase; undefined if only its index and term are known. */
 function content({ kind, key, value }: EntrySummary, { text }: FactWording): string | undefined {

@@ -1,9 +1,10 @@
 /** The Chinese sentences of *Find the bug*, which do not say whether a decision was right. */
-import { formatMatchIndexes, formatRange, type RuleUseTexts } from '../en/ruleUseParts.ts';
+import type { neutralUses as english } from '../en/neutralUses.ts';
+import { formatMatchIndexes, formatRange } from '../en/ruleUseParts.ts';
 import { count, entries, it, rejected, ruleUses } from './ruleUses.ts';
 import { position, voteNoun } from './whyWording.ts';
 
-export const neutralUses: Partial<RuleUseTexts> = {
+export const neutralUses: typeof english = {
   voteUpToDate: ({ candidate, candidateLast, ownLast, isGranted, isPreVote }, names) => [
     isGranted ? '同意' : '比较日志后拒绝',
     `${isGranted ? `${names.self} 把${voteNoun(isPreVote)}投给了 ${names.name(candidate)}` : rejected(candidate, names)}：对方的最后一个条目是${position(candidateLast)}，自己的是${position(ownLast)}。`,

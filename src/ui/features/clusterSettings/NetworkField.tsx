@@ -23,7 +23,7 @@ export function NetworkField({ value, members, hasCustom, onChange }: NetworkFie
   return (
     <fieldset className={styles.network} aria-describedby="setting-network-note">
       <legend>{texts.fields.network.label}</legend>
-      {[...NETWORK_NAMES, ...(hasCustom ? [CUSTOM_NETWORK] : [])].map((each) => (
+      {[...NETWORK_NAMES, ...(hasCustom ? ([CUSTOM_NETWORK] as const) : [])].map((each) => (
         <label key={each}>
           <input type="radio" name="network" value={each} checked={each === value} onChange={() => onChange(each)} />
           {texts.networks[each]}
