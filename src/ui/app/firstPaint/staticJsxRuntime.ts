@@ -5,16 +5,12 @@
 type Child = Node | string | number | boolean | null | undefined | readonly Child[];
 type Props = Readonly<Record<string, unknown>> & { readonly children?: Child };
 
-const SVG_TAGS = ['svg', 'g', 'circle', 'path', 'text'];
-
 export function jsx(type: string | ((props: Props) => Child), props: Props): Child {
   if (typeof type !== 'string') return type(props);
-  const element = SVG_TAGS.includes(type)
-    ? document.createElementNS('http://www.w3.org/2000/svg', type)
-    : document.createElement(type);
+  const element = createElement(type);
   const { children, ...attributes } = props;
   for (const [name, value] of Object.entries(attributes)) {
-    if (value !== undefined) element.setAttribute(attributeOf(name), String(value));
+    if (value !== undefined) element.setAttribute(attributeOf(element, name), String(value));
   }
   append(element, children);
   return element;
@@ -26,15 +22,20 @@ export function Fragment({ children }: Props): Child {
   return children;
 }
 
+/** A tag that HTML does not know is SVG's. Those that both have, such as `a` and `title`, are created as HTML. */
+function createElement(tag: string): HTMLElement | SVGElement {
+  const element = document.createElement(tag);
+  return element instanceof HTMLUnknownElement ? document.createElementNS('http://www.w3.org/2000/svg', tag) : element;
+}
+
 function append(parent: Element, child: Child): void {
   if (Array.isArray(child)) for (const each of child) append(parent, each);
   else if (child instanceof Node || typeof child === 'string') parent.append(child);
   else if (typeof child === 'number') parent.append(String(child));
 }
 
-/** Converts React's camelCase prop names to SVG's hyphenated attribute names. */
-function attributeOf(name: string): string {
-  return name === 'className'
-    ? 'class'
-    : name.replace(/^(stroke|font|text)([A-Z])/, (_, a: string, b: string) => `${a}-${b.toLowerCase()}`);
+/** SVG's presentation attributes are hyphenated like their CSS properties. Others, such as `viewBox`, keep React's spelling. */
+function attributeOf(element: HTMLElement | SVGElement, name: string): string {
+  if (name === 'className') return 'class';
+  return name in element.style && !(name in element) ? name.replace(/[A-Z]/g, '-$&').toLowerCase() : name;
 }
