@@ -6,43 +6,51 @@ import type { Violation } from '../../../view/index.ts';
 import type { RunReadError, SnapshotReadError, SnapshotSummary } from '../../../workers/index.ts';
 import type { ComparedRun, SameActions } from './branches.ts';
 
-/** The dialogs that a button or menu opens. Opening one closes the others; all other overlays stay open. */
-const EXCLUSIVE_DIALOGS = [
-  'share',
-  'openLink',
-  'savedRuns',
-  'catalog',
-  'imageExport',
-  'goCode',
-  'workload',
-  'chaos',
-  'lab',
-  'logEditor',
-  'practice',
-  'exhibit',
-  'grading',
-  'goal',
-  'assignments',
-  'assignmentTasks',
-  'startClass',
-  'tutorial',
-  'clusterSettings',
-  'help',
-  'palette',
-] as const;
+/**
+ * Every overlay. A dialog that a button or menu opens is exclusive: opening it closes the other exclusive ones. An independent
+ * overlay, such as a banner or an error, closes nothing and stays open.
+ */
+const OVERLAY_KINDS = {
+  share: 'exclusive',
+  openLink: 'exclusive',
+  savedRuns: 'exclusive',
+  catalog: 'exclusive',
+  imageExport: 'exclusive',
+  goCode: 'exclusive',
+  workload: 'exclusive',
+  chaos: 'exclusive',
+  lab: 'exclusive',
+  logEditor: 'exclusive',
+  practice: 'exclusive',
+  exhibit: 'exclusive',
+  grading: 'exclusive',
+  goal: 'exclusive',
+  assignments: 'exclusive',
+  assignmentTasks: 'exclusive',
+  startClass: 'exclusive',
+  tutorial: 'exclusive',
+  clusterSettings: 'exclusive',
+  help: 'exclusive',
+  palette: 'exclusive',
+  replayProgress: 'independent',
+  unsavedWork: 'independent',
+  assignmentError: 'independent',
+  externalClientsBar: 'independent',
+  projector: 'independent',
+  compare: 'independent',
+  openError: 'independent',
+  unknownLink: 'independent',
+  restore: 'independent',
+} satisfies Record<string, 'exclusive' | 'independent'>;
+
+export type OverlayId = keyof typeof OVERLAY_KINDS;
+
+const EXCLUSIVE_IDS = Object.entries(OVERLAY_KINDS).flatMap(([id, kind]) => (kind === 'exclusive' ? id : []));
 
 export const EXHIBITS = ['lostWrites', 'majorities', 'protocols', 'transaction', 'goProgram'] as const;
 export type ExhibitId = (typeof EXHIBITS)[number];
 
-type OverlayWithoutProps =
-  | Exclude<(typeof EXCLUSIVE_DIALOGS)[number], 'exhibit' | 'palette'>
-  | 'projector'
-  | 'externalClientsBar'
-  | 'unsavedWork'
-  | 'replayProgress';
-
-/** The props of each overlay's component. */
-export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, object>> {
+interface OverlaysWithProps {
   readonly exhibit: { readonly exhibit: ExhibitId };
   /** `query` is the text of its search field. */
   readonly palette: { readonly query: string };
@@ -59,7 +67,10 @@ export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, objec
   readonly restore: { readonly file: SnapshotFile };
 }
 
-export type OverlayId = keyof OverlayProps;
+type OverlayWithoutProps = Exclude<OverlayId, keyof OverlaysWithProps>;
+
+/** The props of each overlay's component. */
+export interface OverlayProps extends OverlaysWithProps, Readonly<Record<OverlayWithoutProps, object>> {}
 
 /** The lesson, scene or lab run that a URL names, with its id as given. */
 export interface ContentLink {
@@ -103,8 +114,7 @@ export function createOverlayStore(): OverlayStore {
     return {
       opened: {},
       open(id: OverlayId, props: object = {}) {
-        const isExclusive = EXCLUSIVE_DIALOGS.some((dialog) => dialog === id);
-        set({ opened: { ...without(isExclusive ? EXCLUSIVE_DIALOGS : []), [id]: props } });
+        set({ opened: { ...without(EXCLUSIVE_IDS.includes(id) ? EXCLUSIVE_IDS : []), [id]: props } });
       },
       close(id) {
         if (id in get().opened) set({ opened: without([id]) });
