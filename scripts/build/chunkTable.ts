@@ -34,7 +34,6 @@ export const PAGE_CHUNKS: readonly Tier[] = [
           'learn/openContent.ts',
           'learn/scenes/SceneTaskBar.tsx',
           'regions/annotations/Annotations.tsx',
-          'regions/log/progressChunk.ts',
           'regions/timeline/AnnotationRow.tsx',
         ),
         'src/lessons/load.ts',
@@ -69,8 +68,7 @@ export const WORKER_CHUNKS: readonly Tier[] = [
     groups: {
       bus: ['src/workers/bus/bus.ts'],
       member: ['src/workers/member/member.ts'],
-      historian: ['src/workers/historian/historian.ts', 'src/workers/historian/eventLogChunk.ts'],
+      historian: ['src/workers/historian/historian.ts'],
     },
   },
-  { groups: { monitor: ['src/workers/historian/monitorChunk.ts'] } },
 ];

@@ -22,16 +22,16 @@ interface Budget extends Visit {
 }
 
 /** The chunks that load without any action of the user. */
-const FIRST_VIEW = ['bus', 'autosave', 'console', 'popups', 'historian', 'monitor', 'member'];
+const FIRST_VIEW = ['bus', 'autosave', 'console', 'popups', 'historian', 'member'];
 
 /** Alarms for accidental growth. CONTRIBUTING.md says when to raise one. */
 export const BUDGETS = {
-  'the cluster runs': { chunks: ['bus'], maxSize: 515_000, maxRequests: 13 },
-  'a lesson opens': { chunks: ['bus', 'lessons', 'L05'], maxSize: 700_000, maxRequests: 18 },
-  'the first view': { chunks: FIRST_VIEW, maxSize: 860_000, maxRequests: 28 },
-  'the first view with fonts': { chunks: FIRST_VIEW, hasFonts: true, maxSize: 960_000, maxRequests: 30 },
-  'a lesson plays': { chunks: [...FIRST_VIEW, 'lessons', 'L05'], maxSize: 940_000, maxRequests: 32 },
-  'a pipe': { chunks: [...FIRST_VIEW, 'lazyEntry'], maxSize: 1_320_000, maxRequests: 30 },
+  'the cluster runs': { chunks: ['bus'], maxSize: 600_000, maxRequests: 13 },
+  'a lesson opens': { chunks: ['bus', 'lessons', 'L05'], maxSize: 775_000, maxRequests: 18 },
+  'the first view': { chunks: FIRST_VIEW, maxSize: 950_000, maxRequests: 23 },
+  'the first view with fonts': { chunks: FIRST_VIEW, hasFonts: true, maxSize: 1_050_000, maxRequests: 26 },
+  'a lesson plays': { chunks: [...FIRST_VIEW, 'lessons', 'L05'], maxSize: 1_025_000, maxRequests: 27 },
+  'a pipe': { chunks: [...FIRST_VIEW, 'lazyEntry'], maxSize: 1_410_000, maxRequests: 25 },
 } satisfies Record<string, Budget>;
 
 /** The bytes sent for each file of a visit, in discovery order. Throws if a file or a chunk is missing. */

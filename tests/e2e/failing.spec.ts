@@ -68,7 +68,7 @@ for (const [language, part] of [
   ['en', 'entry'],
   ['zh', 'bus'],
   ['en', 'historian'],
-  ['zh', 'monitor'],
+  ['zh', 'historian'],
 ] as const) {
   test(`a page whose ${part} cannot be loaded says so, in ${language}`, async ({ page }) => {
     const site = await openSite();
@@ -97,7 +97,7 @@ for (const [language, part] of [
   });
 }
 
-test('a missing chunk of a query or of a dialog’s worker is reported in place, and the run continues', async ({ page }) => {
+test('a missing chunk of a panel or of a dialog’s worker is reported in place, and the run continues', async ({ page }) => {
   const site = await openSite();
   await openUnseeded(page, site.url);
   await expect(invariantBadge(page)).toHaveAttribute('data-invariants', 'hold'); // although the run has never played
@@ -106,7 +106,7 @@ test('a missing chunk of a query or of a dialog’s worker is reported in place,
     await expect(alert.getByRole('button', { name: ENGLISH.chrome.reload })).toBeVisible();
     await expect(within.getByText(ENGLISH.panels.loading)).toHaveCount(0);
   };
-  site.missing = ['whyChunk', 'searchWorker', 'exhibitWorker', 'graderWorker'];
+  site.missing = ['inspector', 'searchWorker', 'exhibitWorker', 'graderWorker'];
   await advanceUntilAnswered(page);
   await page.getByRole('button', { name: 'Why?' }).first().click();
   await expectReported(panel(page, 'inspector'));
@@ -188,21 +188,20 @@ test('members whose chunk cannot be loaded run in the bus worker, also after a r
   site.close();
 });
 
-for (const chunk of ['overlayTable', 'HelpDialog'])
-  test(`a dialog whose chunk is missing (${chunk}) is reported and closes`, async ({ page }) => {
-    const site = await openSite();
-    site.missing = [chunk];
-    await page.goto(site.url);
-    await pauseWhenReady(page);
-    await page.keyboard.press('?');
-    await expect(page.getByText(ENGLISH.panels.missing).first()).toBeVisible();
-    // The toast appears again only if the help was closed after the first attempt.
-    await page.getByRole('button', { name: ENGLISH.chrome.dismiss }).click();
-    await expect(page.getByText(ENGLISH.panels.missing)).toHaveCount(0);
-    await page.keyboard.press('?');
-    await expect(page.getByText(ENGLISH.panels.missing).first()).toBeVisible();
-    site.close();
-  });
+test('a dialog whose chunk is missing is reported and closes', async ({ page }) => {
+  const site = await openSite();
+  site.missing = ['HelpDialog'];
+  await page.goto(site.url);
+  await pauseWhenReady(page);
+  await page.keyboard.press('?');
+  await expect(page.getByText(ENGLISH.panels.missing).first()).toBeVisible();
+  // The toast appears again only if the help was closed after the first attempt.
+  await page.getByRole('button', { name: ENGLISH.chrome.dismiss }).click();
+  await expect(page.getByText(ENGLISH.panels.missing)).toHaveCount(0);
+  await page.keyboard.press('?');
+  await expect(page.getByText(ENGLISH.panels.missing).first()).toBeVisible();
+  site.close();
+});
 
 test('a rejection inside a worker reaches the page', async ({ page }) => {
   const site = await openSite();

@@ -1,10 +1,8 @@
-/** Renders the open dialogs and banners. Lazy-loads their table when the first one opens. */
+/** Renders the open dialogs and banners. */
 import { useEffect } from 'react';
 import { useApp } from '../core/appContext.tsx';
 import { useBranches, useOverlay, useRun, useRunState } from '../core/hooks.ts';
-import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
-
-const OpenOverlays = lazyComponent(() => import('./overlayTable.tsx').then((module) => module.OpenOverlays), TableLoadFailed);
+import { OpenOverlays } from './overlayTable.tsx';
 
 /** A run that opens later than this may take long to replay, and gets a progress bar. Virtual µs. */
 const LONG_REPLAY = 10_000_000;
@@ -25,14 +23,4 @@ function useReplayProgress(): void {
     overlay.getState().open('replayProgress');
     return () => overlay.getState().close('replayProgress');
   }, [overlay, isReplaying]);
-}
-
-/** No overlay can be shown without the table, so all of them close. */
-function TableLoadFailed() {
-  const { actions, overlay } = useApp();
-  useEffect(() => {
-    overlay.setState({ opened: {} });
-    actions.reportChunkError();
-  }, [actions, overlay]);
-  return undefined;
 }

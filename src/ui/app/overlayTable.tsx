@@ -1,4 +1,4 @@
-/** The table of overlays. Each has its own chunk, and the table with its lists of chunks is itself kept out of the first view. */
+/** The table of overlays. Each is lazy-loaded when it first opens. */
 import { type ComponentType, createElement, useEffect } from 'react';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
 import { useApp } from '../core/appContext.tsx';

@@ -1,4 +1,4 @@
-/** The page's standard buttons. They use no hooks, so the first paint can render them. */
+/** The page's standard buttons. */
 import type { ComponentProps } from 'react';
 import controls from './controls.module.css';
 import { Icon, type IconName } from './Icon.tsx';

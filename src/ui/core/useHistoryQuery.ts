@@ -1,8 +1,7 @@
 /** Queries the historian at the playhead, throttled and with one request in flight at a time. */
 import { useEffect, useRef, useState } from 'react';
 import { deepEqual } from '../../base/index.ts';
-import { isChunkError, type RunHistory } from '../../workers/index.ts';
-import { useApp } from './appContext.tsx';
+import type { RunHistory } from '../../workers/index.ts';
 import { useRun, useRunState } from './hooks.ts';
 
 /** Minimum real time between two queries of one panel. */
@@ -16,7 +15,6 @@ const THROTTLE_MS = 200;
  * @returns undefined until the first result
  */
 export function useHistoryQuery<T>(key: string, query: (run: RunHistory, time: number) => Promise<T>): T | undefined {
-  const { actions } = useApp();
   const run = useRun();
   const phase = useRunState((state) => state.phase);
   const [result, setResult] = useState<T | undefined>(undefined);
@@ -25,16 +23,8 @@ export function useHistoryQuery<T>(key: string, query: (run: RunHistory, time: n
   const throttle = useRef<QueryThrottle | undefined>(undefined);
 
   useEffect(() => {
-    let hasReported = false;
     const created = createQueryThrottle(async () => {
-      const next = await latestQuery.current(run, run.playhead() + 1).catch((error: unknown) => {
-        // A failed run reports itself.
-        if (isChunkError(error) && run.state().phase === 'ready' && !hasReported) {
-          hasReported = true;
-          actions.reportChunkError();
-        }
-        throw error;
-      });
+      const next = await latestQuery.current(run, run.playhead() + 1);
       return () => setResult((before) => (deepEqual(before, next) ? before : next));
     });
     throttle.current = created;
@@ -42,7 +32,7 @@ export function useHistoryQuery<T>(key: string, query: (run: RunHistory, time: n
       throttle.current = undefined;
       created.dispose();
     };
-  }, [run, actions]);
+  }, [run]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: queries again for each key, and for each run's new throttle
   useEffect(() => {
@@ -72,7 +62,7 @@ export function createQueryThrottle(query: () => Promise<() => void>): QueryThro
     isBusy = true;
     query().then(
       (apply) => settle(apply),
-      // The run has ended, or the failure has been reported.
+      // The run has ended, or has failed and reports that itself.
       () => settle(undefined),
     );
     timer = setTimeout(runQuery, THROTTLE_MS);

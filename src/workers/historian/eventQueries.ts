@@ -1,5 +1,5 @@
-/** The historian's queries of the causal event log (`sim/causality`). The log's code is lazy-loaded with the first of them. */
-import type { CausalEvent, EventLog, EventRef, History, SimTime } from '../../sim/index.ts';
+/** The historian's queries of the causal event log (`sim/causality`). */
+import { type CausalEvent, type EventLog, type EventRef, eventLogOf, type History, type SimTime } from '../../sim/index.ts';
 
 /** The part of `QueryContext` that the log needs. */
 export interface LogContext {
@@ -12,7 +12,7 @@ const MAX_EVENTS = 5_000;
 
 /** The run's event log. A cause may lie anywhere in the past, so it waits for the whole history. */
 export async function loadEventLog({ history, whenBackfilled }: LogContext): Promise<EventLog> {
-  const [{ eventLogOf }] = await Promise.all([import('./eventLogChunk.ts'), whenBackfilled()]);
+  await whenBackfilled();
   return eventLogOf(history);
 }
 

@@ -15,7 +15,7 @@ import type { HistorianControl, WorkerInit } from '../shared/protocol.ts';
 import { validateTime } from '../shared/validateMessages.ts';
 import { type CheckpointWriter, createCheckpointWriter, prependEarlierHistory } from './checkpointWriter.ts';
 import { createDigestTracker, type DigestTracker } from './digestTracker.ts';
-import { type InvariantTracker, loadInvariantTracker } from './invariantTracker.ts';
+import { createInvariantTracker, type InvariantTracker } from './invariantTracker.ts';
 import { runQuery } from './queries.ts';
 
 /** Exposes the historian's RPC interface on the control port. */
@@ -32,18 +32,16 @@ export function startHistorian(init: WorkerInit): void {
   /** A second history with debug-level log lines, created on the first request for them. */
   let cachedDebugHistory: History | undefined;
   let digests: DigestTracker = createDigestTracker();
-  /** Loaded before anything is replayed from time 0. */
+  /** Created before anything is replayed from time 0. */
   let tracker: InvariantTracker | undefined;
-  let trackerLoaded: Promise<InvariantTracker> | undefined;
 
   function startedWriter(): CheckpointWriter {
     if (writer === undefined) throw new Error('the historian has not been started');
     return writer;
   }
 
-  async function loadedTracker(): Promise<InvariantTracker> {
-    trackerLoaded ??= loadInvariantTracker((earlier ?? startedWriter()).history.run);
-    tracker = await trackerLoaded;
+  function startedTracker(): InvariantTracker {
+    tracker ??= createInvariantTracker((earlier ?? startedWriter()).history.run);
     return tracker;
   }
 
@@ -72,7 +70,6 @@ export function startHistorian(init: WorkerInit): void {
     start(scenario, from, maxRows) {
       digests = createDigestTracker();
       tracker = undefined;
-      trackerLoaded = undefined;
       bufferedEvents = [];
       writer = createCheckpointWriter(
         scenario,
@@ -95,14 +92,14 @@ export function startHistorian(init: WorkerInit): void {
       cachedDebugHistory = undefined;
     },
     async replay(entries, until) {
-      const invariants = await loadedTracker();
+      const invariants = startedTracker();
       const { history } = startedWriter();
       const problem = validateTime(until);
       if (problem !== undefined) throw new Error(problem);
       return { hash: replayHistory(history, entries, until), update: invariants.takeUpdate() };
     },
     async backfill(entries, until) {
-      const invariants = await loadedTracker();
+      const invariants = startedTracker();
       if (earlier === undefined) throw new Error('there is nothing to backfill');
       const hash = replayHistory(earlier.history, entries, until);
       const rows = packRows(backfilledRows);
@@ -123,7 +120,12 @@ export function startHistorian(init: WorkerInit): void {
     },
     async query(name, time, args) {
       const { history, stateAt } = await writerCovering(time);
-      return runQuery({ history, stateAt, digests, whenBackfilled, debugHistory, invariants: loadedTracker }, name, time, args);
+      return runQuery(
+        { history, stateAt, digests, whenBackfilled, debugHistory, monitor: startedTracker().monitor },
+        name,
+        time,
+        args,
+      );
     },
   };
   expose(control, init.control);

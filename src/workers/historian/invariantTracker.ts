@@ -4,22 +4,21 @@
  */
 import {
   advanceInline,
+  checkReleased,
   cloneInlineRun,
+  createMonitor,
+  firstExceptions,
   type InlineRun,
   loadJournal,
   type Monitor,
   type ReleasedOutput,
   SECOND,
+  watchRun,
 } from '../../sim/index.ts';
 import type { MonitorUpdate } from '../shared/protocol.ts';
 
-type MonitorCode = typeof import('./monitorChunk.ts');
-
 export interface InvariantTracker {
   readonly monitor: Monitor;
-  readonly invariantReport: MonitorCode['invariantReport'];
-  readonly clientHistoryAt: MonitorCode['clientHistoryAt'];
-  readonly writesAfterSnapshot: MonitorCode['writesAfterSnapshot'];
   check(released: ReleasedOutput): void;
   /** Continues from the end of the backfill to the time of `current`, and follows `current` from then on. */
   catchUp(backfilled: InlineRun, current: InlineRun): void;
@@ -27,10 +26,8 @@ export interface InvariantTracker {
   takeUpdate(): MonitorUpdate;
 }
 
-/** @param run must stay at time 0 until this resolves */
-export async function loadInvariantTracker(run: InlineRun): Promise<InvariantTracker> {
-  const { checkReleased, clientHistoryAt, createMonitor, firstExceptions, invariantReport, watchRun, writesAfterSnapshot } =
-    await import('./monitorChunk.ts');
+/** @param run must be at time 0 */
+export function createInvariantTracker(run: InlineRun): InvariantTracker {
   const monitor = createMonitor(run);
   const findings = () => ({
     violations: monitor.findings.violations,
@@ -40,9 +37,6 @@ export async function loadInvariantTracker(run: InlineRun): Promise<InvariantTra
   let sent = findings();
   return {
     monitor,
-    invariantReport,
-    clientHistoryAt,
-    writesAfterSnapshot,
     check: (released) => checkReleased(monitor, released),
     catchUp(backfilled, current) {
       const copy = cloneInlineRun(backfilled);

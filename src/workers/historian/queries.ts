@@ -6,14 +6,17 @@ import { type Bytes, formatHex, utf8Decode, utf8Encode, ZERO_ID } from '../../ba
 import type { CompletionData } from '../../console/index.ts';
 import type { WatchRequest } from '../../engine/server/index.ts';
 import {
+  clientHistoryAt,
   digestsAt,
   type History,
   type HistoryPage,
   type HistoryWindow,
   type InvariantReport,
+  invariantReport,
   type LaterWrites,
   leasesAt,
   linesAt,
+  type Monitor,
   memberAt,
   memberNames,
   namesAt,
@@ -21,8 +24,11 @@ import {
   type SimTime,
   storeAt,
   watchesAt,
+  writesAfterSnapshot,
 } from '../../sim/index.ts';
 import {
+  answerWhy,
+  clusterOptionEffects,
   entryReport,
   type FoldedHistory,
   type LineFilter,
@@ -39,11 +45,11 @@ import {
   requestReport,
   type WhyAnswer,
   type WhySubject,
+  whySourceOf,
 } from '../../view/index.ts';
 import { locksOf, watchEventsOf } from './coordinationQueries.ts';
 import type { DigestTracker } from './digestTracker.ts';
 import { EVENT_QUERIES, loadEventLog } from './eventQueries.ts';
-import type { InvariantTracker } from './invariantTracker.ts';
 import { RULE_QUERIES } from './ruleQueries.ts';
 
 /** Limit on the keys in a response; the user finds others by prefix. */
@@ -66,7 +72,7 @@ export interface QueryContext {
   /** The same run replayed with --log-level debug. Needs a backfilled history. */
   debugHistory(): History;
   /** The invariant monitor. It covers the whole history once that is backfilled. */
-  invariants(): Promise<InvariantTracker>;
+  readonly monitor: Monitor;
 }
 
 /** Reports the state just before `time`. Its further arguments and its result must survive structured cloning. */
@@ -173,18 +179,18 @@ const QUERIES = {
     return requestReport(history, time, call);
   },
   /** The state of each invariant, availability, baselines and panics. */
-  async invariants({ history, whenBackfilled, invariants }, time): Promise<InvariantReport> {
-    const [{ monitor, invariantReport }] = await Promise.all([invariants(), whenBackfilled()]);
+  async invariants({ history, whenBackfilled, monitor }, time): Promise<InvariantReport> {
+    await whenBackfilled();
     return invariantReport(monitor, runAt(history, time));
   },
   /** A window of the clients' operations, with their linearization points or the first set that has no valid order. */
-  async clientHistory({ whenBackfilled, invariants }, time, window: HistoryWindow): Promise<HistoryPage> {
-    const [{ monitor, clientHistoryAt }] = await Promise.all([invariants(), whenBackfilled()]);
+  async clientHistory({ whenBackfilled, monitor }, time, window: HistoryWindow): Promise<HistoryPage> {
+    await whenBackfilled();
     return clientHistoryAt(monitor.clients, time, window);
   },
   /** The acknowledged writes that a snapshot file lacks; undefined if this cluster has not saved it. */
-  async writesAfterSnapshot({ whenBackfilled, invariants }, time, fileId: string): Promise<LaterWrites | undefined> {
-    const [{ monitor, writesAfterSnapshot }] = await Promise.all([invariants(), whenBackfilled()]);
+  async writesAfterSnapshot({ whenBackfilled, monitor }, time, fileId: string): Promise<LaterWrites | undefined> {
+    await whenBackfilled();
     return writesAfterSnapshot(monitor.clients, time, fileId);
   },
   /** Each member's state digest, by ordinal - 1; '' for a stopped one. */
@@ -194,14 +200,14 @@ const QUERIES = {
     await whenBackfilled();
     return digests.at(history, time);
   },
-  /** The answer to a question about the run; undefined if its subject does not exist yet. The code is lazy-loaded. */
+  /** The answer to a question about the run; undefined if its subject does not exist yet. */
   async why({ history, stateAt, whenBackfilled }, time, subject: WhySubject, wholeChain: boolean): Promise<WhyAnswer | undefined> {
-    const [{ answerWhy, whySourceOf }] = await Promise.all([import('./whyChunk.ts'), whenBackfilled()]);
+    await whenBackfilled();
     return answerWhy(whySourceOf({ history, stateAt }), time, subject, wholeChain);
   },
   /** Where PreVote or CheckQuorum makes the members behave unlike Figure 2. */
   async optionEffects({ history, stateAt, whenBackfilled }, time): Promise<readonly OptionEffect[]> {
-    const [{ clusterOptionEffects, whySourceOf }] = await Promise.all([import('./whyChunk.ts'), whenBackfilled()]);
+    await whenBackfilled();
     return clusterOptionEffects(whySourceOf({ history, stateAt }), time);
   },
 } satisfies Record<string, Query>;

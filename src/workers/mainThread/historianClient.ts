@@ -8,7 +8,7 @@ import type { QueryArgs, QueryName, QueryResult } from '../historian/queries.ts'
 import type { Checkpoint } from '../shared/checkpoint.ts';
 import type { Batch, HistorianControl, MonitorUpdate, WorkerFailure, WorkerInit } from '../shared/protocol.ts';
 import type { RunSetup } from '../shared/runSetup.ts';
-import { errorOf, failureOf, failureOfEvent, isChunkError } from '../shared/workerFailure.ts';
+import { errorOf, failureOf, failureOfEvent } from '../shared/workerFailure.ts';
 import type { Run, RunState } from './runInterface.ts';
 
 /** Real time between two syncs with the historian, ms. */
@@ -47,15 +47,13 @@ interface Listener {
   /** Called after each replay, with the monitor's lists that it has changed. */
   onChecked(update: MonitorUpdate): void;
   onFailure(failure: WorkerFailure): void;
-  /** Called when a query's chunk has failed to load. The replay and the other queries continue. */
-  onChunkMissing(): void;
 }
 
 /** @param startWorker starts the historian; called lazily, so that the members' workers load first */
 export function createHistorianClient(
   { scenario, maxRows = MAX_RUN_ROWS }: Pick<RunSetup, 'scenario' | 'maxRows'>,
   startWorker: () => Worker,
-  { onCompared, onChecked, onFailure, onChunkMissing }: Listener,
+  { onCompared, onChecked, onFailure }: Listener,
 ): HistorianClient {
   /** The historian's starting checkpoint, if any. The run counts as verified only after the part before it has been replayed. */
   let from: Checkpoint | undefined;
@@ -136,9 +134,7 @@ export function createHistorianClient(
   /** Syncs, then sends a request for `time`, clamped to the time that the historian has reached. */
   async function requestAt<T>(time: number, send: (control: Remote<HistorianControl>, time: number) => Promise<T>): Promise<T> {
     await sync();
-    const response = send(historian().control, Math.min(time, replayedUntil));
-    response.catch((error: unknown) => isChunkError(error) && onChunkMissing());
-    return unlessFailed(response);
+    return unlessFailed(send(historian().control, Math.min(time, replayedUntil)));
   }
 
   return {

@@ -81,7 +81,6 @@ export function openPageRun(
   const historian = createHistorianClient(setup, () => startWorker('historian'), {
     onCompared: (replayCheck) => update({ replayCheck }),
     onChecked: trace.applyFindings,
-    onChunkMissing: () => update({ isPartMissing: true }),
     onFailure: fail,
   });
   const isExampleOpen = () => frameBuilder.frame.calls.some((call) => call.id <= setup.exampleCalls && call.state === 'open');

@@ -1,4 +1,7 @@
-/** Publishes run state to subscribers, throttled to 10 Hz during playback, and to 4 Hz while the run changes constantly. */
+/**
+ * Publishes run state to subscribers, throttled to 10 Hz during playback, and to 4 Hz while the run changes constantly.
+ * `src/workers/README.md` has a timing diagram.
+ */
 import type { Frame } from '../../view/index.ts';
 import type { RunState } from './runInterface.ts';
 

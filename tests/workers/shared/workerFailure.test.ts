@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { errorOf, failureOf } from '../../../src/workers/shared/workerFailure.ts';
 
 test.each([
-  ['Failed to fetch dynamically imported module: https://example.org/assets/whyChunk-1.js', true],
-  ['error loading dynamically imported module: https://example.org/assets/whyChunk-1.js', true],
+  ['Failed to fetch dynamically imported module: https://example.org/assets/historian-1.js', true],
+  ['error loading dynamically imported module: https://example.org/assets/historian-1.js', true],
   ['Importing a module script failed.', true],
   ["'text/html' is not a valid JavaScript MIME type.", true],
   ["Cannot read properties of undefined (reading 'term')", false],

@@ -1,6 +1,7 @@
 /**
- * The page's only `requestAnimationFrame` loop. Each frame advances the run's clock and, if something may have changed, calls the
+ * The animation loop of the current run. Each frame advances the run's clock and, if something may have changed, calls the
  * painters: callbacks that draw outside React. No frames are requested while the run is paused and nothing is dirty.
+ * `src/workers/README.md` has a timing diagram.
  */
 import type { Run } from '../../../workers/index.ts';
 

@@ -20,12 +20,10 @@ import {
   markedLeader,
   needsRepair,
 } from '../../../view/index.ts';
-import { ChunkError } from '../../components/ChunkError.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { PHONE, useFrame, useMedia, useRun, useSelection, useWorkbench } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
-import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { shownPanels } from '../../core/stores/panels.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
@@ -37,15 +35,11 @@ import { ZoomIcon } from './icons.tsx';
 import { LogScrollbar } from './LogScrollbar.tsx';
 import { boundaryAfter, GAP, labelStep } from './layout.ts';
 import { MemberRow, type MemberRowProps } from './MemberRow.tsx';
+import { ProgressCaption } from './ProgressCaption.tsx';
+import { ProgressMarkers } from './ProgressMarkers.tsx';
 import styles from './ReplicatedLog.module.css';
 import { useKeyOffset } from './useKeyOffset.ts';
 import { type LogScroll, useLogLayout } from './useLogLayout.ts';
-
-const LazyProgressCaption = lazyComponent(() => import('./progressChunk.ts').then((module) => module.ProgressCaption), ChunkError);
-const LazyProgressMarkers = lazyComponent(
-  () => import('./progressChunk.ts').then((module) => module.ProgressMarkers),
-  () => undefined,
-);
 
 /** @param range shows exactly these indexes, without controls, as in an exported image */
 export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
@@ -295,9 +289,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
                   highlighted={highlighted}
                   selected={selected}
                   markers={
-                    marked > 0 && (
-                      <LazyProgressMarkers leader={marked} member={row.member} selected={selectedMember} layout={layout} />
-                    )
+                    marked > 0 && <ProgressMarkers leader={marked} member={row.member} selected={selectedMember} layout={layout} />
                   }
                 />
               ))}
@@ -305,7 +297,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
           ))}
         </table>
       </div>
-      {showsProgress && <LazyProgressCaption leader={marked} selected={selectedMember} />}
+      {showsProgress && <ProgressCaption leader={marked} selected={selectedMember} />}
       {tip !== undefined && <CellTooltip tip={tip} rows={rows} />}
     </section>
   );

@@ -16,7 +16,7 @@ export interface RunState {
   readonly phase: 'starting' | 'ready' | 'failed';
   /** The worker's error message if the run failed; otherwise ''. */
   readonly failure: string;
-  /** A worker's chunk could not be loaded; reloading the page helps. The run has failed, unless only a query needs the chunk. */
+  /** The run has failed because a worker's chunk could not be loaded; reloading the page helps. */
   readonly isPartMissing: boolean;
   /** Set once the run has reached a limit. It then neither advances nor accepts actions; its past can be shown and branched. */
   readonly limit?: RunLimit | undefined;

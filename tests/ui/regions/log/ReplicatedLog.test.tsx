@@ -1,9 +1,8 @@
 // @vitest-environment happy-dom
 /** The replicated log rendered in a DOM: cell attributes, arrow-key navigation and linked highlighting. */
 import { act } from 'react';
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import { afterFirstPaint } from '../../../../src/ui/core/lazy/afterFirstPaint.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { GAP } from '../../../../src/ui/regions/log/layout.ts';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
@@ -130,11 +129,6 @@ it('marks nextIndex and matchIndex on demand, and says which of two leaders keep
   const { highestCommitIndex } = app.runs.getState().run.frame();
   expect(headerOf(5)).not.toContain('nextIndex');
   await click('[aria-label="nextIndex and matchIndex"]');
-  // Waits for the lazy chunk.
-  await act(async () => {
-    await Promise.all([afterFirstPaint(), import('../../../../src/ui/regions/log/progressChunk.ts')]);
-    await vi.dynamicImportSettled();
-  });
   // The entry after the commit index is in flight.
   expect(headerOf(5)).toContain(
     `At leader n4: nextIndex ${highestCommitIndex + 2}, matchIndex ${highestCommitIndex}, state replicate`,

@@ -1,6 +1,6 @@
 /** The labels of messages in real runs: their words, when they show, and where they are while their messages move. */
 import { describe, expect, test } from 'vitest';
-import { ENGLISH, explainUse, type Messages } from '../../../../src/i18n/index.ts';
+import { ENGLISH, type Messages } from '../../../../src/i18n/index.ts';
 import { zh } from '../../../../src/i18n/zh/index.ts';
 import { labelRectAt } from '../../../../src/ui/regions/stage/canvas/paintLabels.ts';
 import { groupFlights, readableFlights } from '../../../../src/ui/regions/stage/flightLabels/groupFlights.ts';
@@ -33,7 +33,7 @@ const FRAMES = framesOf([
 ]);
 
 const textsOf = (frame: Frame, messages: Messages = ENGLISH) =>
-  groupFlights(frame, frame.flights, () => 'inFlight', messages, explainUse).map(({ text }) => text.join(' '));
+  groupFlights(frame, frame.flights, () => 'inFlight', messages).map(({ text }) => text.join(' '));
 const frameWith = (...flights: readonly Partial<Flight>[]) =>
   quietFrame(5, 1, { flights: flights.map((flight, id) => flightOf({ id: id + 1, ...flight })) });
 
@@ -95,7 +95,7 @@ describe.for([
   ['a phone in Chinese', layoutStage(5, { width: 390, height: 330 }, 42), zh],
 ] as const)('on %s', ([, layout, messages]) => {
   test.for([0, SLOW])('labels at speed %d cover no member and no other label', (speed) => {
-    const labeller = createLabeller(layout, [], messages, explainUse);
+    const labeller = createLabeller(layout, [], messages);
     const problems: string[] = [];
     const placements = new Map<string, unknown>();
     let shown = 0;

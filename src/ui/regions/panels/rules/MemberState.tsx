@@ -51,7 +51,7 @@ export function MemberState({ member: requested }: { readonly member: number }) 
       <PeerIndexes member={member} peers={state?.peers ?? []} />
       <p className={styles.crash} data-loses={lost.length > 0 || undefined}>
         {answer === undefined ? (
-          <QueryPending needsChunk />
+          <QueryPending />
         ) : state === undefined ? (
           texts.down(nameOf(member))
         ) : (

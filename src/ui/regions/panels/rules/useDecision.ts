@@ -1,7 +1,7 @@
 /** The decision that the Rules panel shows, and navigation to the uses of a rule. */
 import { useEffect, useRef, useState } from 'react';
 import { type AnyRule, type Decision, decidingRules } from '../../../../view/index.ts';
-import { currentStep, isChunkError, previousStepTime, type RunHistory } from '../../../../workers/index.ts';
+import { currentStep, previousStepTime, type RunHistory } from '../../../../workers/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { useFrameValue, usePanels, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
@@ -32,7 +32,7 @@ interface ShownDecision {
 }
 
 export function useDecision(): ShownDecision {
-  const { actions, panels } = useApp();
+  const { panels } = useApp();
   const run = useRun();
   const isPlaying = useRunState((state) => state.playing);
   // Undefined during playback, so that the list stays still.
@@ -76,12 +76,8 @@ export function useDecision(): ShownDecision {
     setLatest({ ...started, playhead: found.at, decision: found, status: 'found' });
   }
 
-  const goToUse = (rule: AnyRule, direction: Direction) =>
-    void find(rule, direction).catch((error: unknown) => {
-      setLatest(undefined);
-      // A failed run reports itself.
-      if (isChunkError(error)) actions.reportChunkError();
-    });
+  // A failed run reports itself.
+  const goToUse = (rule: AnyRule, direction: Direction) => void find(rule, direction).catch(() => setLatest(undefined));
 
   function chooseMember(member: number): void {
     setLatest(undefined);

@@ -4,12 +4,11 @@ import { useMessages } from '../../../core/appContext.tsx';
 import { useRunState } from '../../../core/hooks.ts';
 import styles from './List.module.css';
 
-/** @param needsChunk the query lazy-loads code in the historian, which may be missing while the run continues */
-export function QueryPending({ needsChunk = false }: { readonly needsChunk?: boolean }) {
+export function QueryPending() {
   const { chrome, panels } = useMessages();
   const hasFailed = useRunState((state) => state.phase === 'failed');
   const isPartMissing = useRunState((state) => state.isPartMissing);
-  if (isPartMissing && (hasFailed || needsChunk)) return <ChunkError />;
+  if (isPartMissing) return <ChunkError />;
   return hasFailed ? chrome.runFailed : panels.loading;
 }
 

@@ -1,38 +1,17 @@
 /** Computes the labels of messages for the canvas, and lists them for screen readers. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { FlightKind } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useFrame, usePainter, useRun } from '../../../core/hooks.ts';
-import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
+import { usePainter, useRun } from '../../../core/hooks.ts';
 import type { FlightLabel } from '../canvas/paintLabels.ts';
 import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';
 import { createLabeller, type LabelledGroup } from './labeller.ts';
-import type { ExplainUse } from './labelText.ts';
 
 interface FlightLabelsProps extends FaultLabelsProps {
   readonly onChange: (labels: readonly FlightLabel[]) => void;
 }
 
-const REFUSALS: readonly FlightKind[] = ['reject', 'preVoteRefused', 'voteRefused'];
-
-const ExplainedLabels = lazyComponent<FlightLabelsProps>(
-  () =>
-    import('./explanationChunk.ts').then(({ explainUse }) => (props: FlightLabelsProps) => (
-      <Labels {...props} explain={explainUse} />
-    )),
-  Labels,
-  Labels,
-);
-
-/** The rules' explanations load at the first refusal, which keeps them out of the first view. */
-export function FlightLabels(props: FlightLabelsProps) {
-  const hadRefusal = useRef(false);
-  hadRefusal.current = useFrame(({ flights }) => hadRefusal.current || flights.some(({ kind }) => REFUSALS.includes(kind)));
-  return hadRefusal.current ? <ExplainedLabels {...props} /> : <Labels {...props} />;
-}
-
-function Labels({ onChange, explain, ...stage }: FlightLabelsProps & { readonly explain?: ExplainUse }) {
+export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
   const messages = useMessages();
   const run = useRun();
   const { layout, occupied } = stage;
@@ -40,10 +19,7 @@ function Labels({ onChange, explain, ...stage }: FlightLabelsProps & { readonly 
   // By content, since the partition's views are rebuilt whenever a member changes.
   const obstacles = JSON.stringify([occupied, faults]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: see `obstacles`; another run has other messages with the same ids
-  const labeller = useMemo(
-    () => createLabeller(layout, [...occupied, ...faults], messages, explain),
-    [layout, obstacles, messages, explain, run],
-  );
+  const labeller = useMemo(() => createLabeller(layout, [...occupied, ...faults], messages), [layout, obstacles, messages, run]);
   const [groups, setGroups] = useState<readonly LabelledGroup[]>([]);
   const sent = useRef(groups);
   function update(shown: Run): void {

@@ -3,7 +3,7 @@ import type { Messages } from '../../../../i18n/index.ts';
 import { type Flight, type Frame, summarizeFlights, topicOf } from '../../../../view/index.ts';
 import { isReply } from '../canvas/messageMarks.ts';
 import type { FlightPosition } from '../geometry/flightPosition.ts';
-import { type ExplainUse, type FlightText, flightText } from './labelText.ts';
+import { type FlightText, flightText } from './labelText.ts';
 
 /** Requests of one sender, or replies to one receiver, that say the same. */
 export interface FlightGroup {
@@ -34,13 +34,12 @@ export function groupFlights(
   flights: readonly Flight[],
   fateOf: (flight: Flight) => FlightPosition['fate'] | undefined,
   messages: Messages,
-  explain: ExplainUse,
 ): readonly FlightGroup[] {
   const groups = new Map<string, FlightGroup & { readonly flights: Flight[] }>();
   const visible = flights.filter((flight) => fateOf(flight) !== undefined);
   for (const summary of summarizeFlights(frame, visible)) {
     const { flight } = summary;
-    const text = flightText(summary, messages, explain);
+    const text = flightText(summary, messages);
     const key = [isReply(flight.kind) ? flight.to : flight.from, flight.kind, ...text].join('|');
     const group = groups.get(key) ?? { key, text, flights: [] };
     group.flights.push(flight);

@@ -1,22 +1,19 @@
 /** Words the label of a message, in the names of the Raft paper. */
-import { type explainUse, formatRange, type Messages } from '../../../../i18n/index.ts';
+import { explainUse, formatRange, type Messages } from '../../../../i18n/index.ts';
 import { type FlightSummary, formatCallFrame } from '../../../../view/index.ts';
 import { cellText } from '../../log/cellText.ts';
 
 /** The kind of message, and what it carries. The second part is dropped where space is short. */
 export type FlightText = readonly [name: string, detail?: string];
 
-/** Lazy-loaded. Until then, a refusal's label gives no reason. */
-export type ExplainUse = typeof explainUse | undefined;
-
 /** Characters of an entry or a forwarded request. */
 const MAX_CHARS = 16;
 
-export function flightText({ flight, entries, refusal, call }: FlightSummary, messages: Messages, explain: ExplainUse): FlightText {
+export function flightText({ flight, entries, refusal, call }: FlightSummary, messages: Messages): FlightText {
   const texts = messages.flightLabels;
   const { kind, term, index, count, commitIndex } = flight;
   // The short form names no member.
-  if (refusal !== undefined && explain !== undefined) return [explain(messages, flight.from, refusal, String).short];
+  if (refusal !== undefined) return [explainUse(messages, flight.from, refusal, String).short];
   switch (kind) {
     case 'append': {
       const cells = entries.map((entry) => cellText(messages, entry, MAX_CHARS)).filter((text) => text !== '');

@@ -5,7 +5,6 @@ import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Rect } from '../geometry/primitives.ts';
 import { type FlightGroup, groupFlights, readableFlights } from './groupFlights.ts';
-import type { ExplainUse } from './labelText.ts';
 import { type PlacedFlightLabel, placeFlightLabel } from './placeFlightLabel.ts';
 
 export interface LabelledGroup extends FlightGroup {
@@ -24,7 +23,7 @@ const MAX_GROUPS = 8;
 type Labeller = (frame: Frame, time: number, speed: number) => readonly LabelledGroup[];
 
 /** @param occupied the labels of walls, islands and faults */
-export function createLabeller(layout: StageLayout, occupied: readonly Rect[], messages: Messages, explain: ExplainUse): Labeller {
+export function createLabeller(layout: StageLayout, occupied: readonly Rect[], messages: Messages): Labeller {
   let groups: readonly LabelledGroup[] = [];
   let last: { readonly flights: readonly Flight[]; readonly time: number; readonly isPlaying: boolean } | undefined;
   return (frame, time, speed) => {
@@ -39,7 +38,7 @@ export function createLabeller(layout: StageLayout, occupied: readonly Rect[], m
       // While playing, a lost message fades before a new label could be read.
       return isPlaying && fate === 'dead' ? undefined : fate;
     };
-    const wanted = groupFlights(frame, readableFlights(frame, speed), fateOf, messages, explain).slice(0, MAX_GROUPS);
+    const wanted = groupFlights(frame, readableFlights(frame, speed), fateOf, messages).slice(0, MAX_GROUPS);
     const before = new Map(groups.map((group) => [group.key, group]));
     const kept = wanted.map((group) => (isContinued ? keep(before.get(group.key), group) : undefined));
     const placed = kept.flatMap((group) => group?.label ?? []);

@@ -5,5 +5,5 @@ import styles from './views.module.css';
 
 export function Pending({ isMissing }: { readonly isMissing: boolean }) {
   const texts = useInspectorTexts();
-  return <p className={styles.note}>{isMissing ? texts.missing : <QueryPending needsChunk />}</p>;
+  return <p className={styles.note}>{isMissing ? texts.missing : <QueryPending />}</p>;
 }

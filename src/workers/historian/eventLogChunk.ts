@@ -1,2 +1,0 @@
-/** The entry of the event log's lazy chunk. */
-export { eventLogOf } from '../../sim/index.ts';

@@ -1,2 +1,0 @@
-/** The entry of the explanations' lazy chunk. */
-export { answerWhy, clusterOptionEffects, whySourceOf } from '../../view/index.ts';
