@@ -180,6 +180,7 @@ describe('a reload', () => {
     const before = shownIn(old);
     const app = await reload(old);
     await resumeLesson(app, false);
+    await whenStarted(app.runs.getState().run);
     expect(shownIn(app)).toEqual(before);
   });
 
