@@ -26,7 +26,7 @@ export function ExternalClientsBar() {
     >
       <BannerText>
         <b>{messages.title}</b>{' '}
-        <span className={isBlocked ? styles.task : styles.secondary} role="status">
+        <span className={isBlocked ? styles.urgent : styles.secondary} role="status">
           <StatusText bridge={bridge} />
         </span>
       </BannerText>
