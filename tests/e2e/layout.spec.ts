@@ -38,6 +38,7 @@ import {
   openTimeline,
   openTutorialRow,
   pressShortcut,
+  switchLanguage,
   timeline,
 } from './navigation.ts';
 
@@ -376,6 +377,21 @@ test('a toast covers no text of the conflict card, and not the clock of a phone'
   for (const size of phones) await expectClear(size, region(page, 'transport'), sides, page.getByRole('tablist').last());
   await sides.click();
   for (const size of phones) await expectClear(size, region(page, 'transport'), page.getByRole('main'));
+
+  await test.step('the collapsed console keeps its input and its buttons at every width', async () => {
+    await resize(page, LAPTOP);
+    await typeLine(page, 'watch a-key-with-a-long-name');
+    await closeConsole(page);
+    for (const language of ['zh', 'en'] as const) {
+      await switchLanguage(page, language);
+      for (const width of [320, 720, 820, 1024, 1366]) {
+        await resize(page, { width, height: 900 });
+        const where = `${language}, ${width} px`;
+        expect((await boxOf(prompt(page))).width, where).toBeGreaterThan(40);
+        expect(await region(page, 'prompt').evaluate((box) => box.scrollWidth - box.clientWidth), where).toBe(0);
+      }
+    }
+  });
 });
 
 test('a lesson’s Next button follows the text and keeps its place', BUNDLED_FONTS, async ({ page }) => {

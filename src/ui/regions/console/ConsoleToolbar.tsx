@@ -24,7 +24,8 @@ export function ConsoleToolbar({ open, isSplit, onOpenSides, hasSides, onToggleS
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
   const sides = onOpenSides && (
     <button type="button" className={styles.sides} data-action="side-consoles" onClick={onOpenSides}>
-      {phone ? messages.sidesShort : messages.sides}
+      <span className={styles.longLabel}>{phone ? messages.sidesShort : messages.sides}</span>
+      <span className={styles.shortLabel}>{messages.sidesShort}</span>
     </button>
   );
   if (phone && open)
