@@ -27,6 +27,9 @@ export interface Observation {
   readonly openRuns: number;
   /** Executed and pending requests that contain the marker. */
   readonly requestCount: number;
+  readonly isRequestPending: boolean;
+  /** The latest virtual time, in microseconds. */
+  readonly live: number;
   /** The page has said why a command was not sent, or has left it in the prompt. */
   readonly isRefused: boolean;
   readonly isPromptBusy: boolean;
@@ -119,6 +122,8 @@ export async function observe({ frameCount, speed, marker, maxRuns }: ObserveOpt
     startedRuns,
     openRuns,
     requestCount: actions.filter((action) => hasMarker(JSON.stringify(action))).length,
+    isRequestPending: hasMarker(JSON.stringify(run?.pendingActions())),
+    live: run?.live() ?? 0,
     isRefused:
       hasMarker(prompt?.value) ||
       lines.slice(0, -1).some((line) => hasMarker(line.textContent)) ||

@@ -114,6 +114,12 @@ export function trackWorkers(): void {
 
   window.Worker = new Proxy(Worker, {
     construct(RealWorker, [url, options]) {
+      // The single file starts once a worker without a name has answered.
+      if (options === undefined) {
+        const probe = new RealWorker(url);
+        void work.track(new Promise((resolve) => probe.addEventListener('message', resolve)), 'probe');
+        return probe;
+      }
       // These two follow the wall clock, and never start: the page paints the stage itself, and a search lasts until it is stopped.
       if (/^(painter|search)/.test(options.name)) return Object.assign(new EventTarget(), { postMessage() {}, terminate() {} });
       const worker = new RealWorker(url, options);

@@ -12,7 +12,7 @@ export type Step =
   | readonly ['press', key: string]
   | readonly ['wait' | 'back' | 'forward' | 'reload'];
 
-export async function perform(page: Page, step: Step, controls: readonly Control[]): Promise<unknown> {
+export async function perform(page: Page, pageUrl: string, step: Step, controls: readonly Control[]): Promise<unknown> {
   const { keyboard, mouse } = page;
   function find(name: string): Control {
     const control = controls.find((each) => each.name === name);
@@ -28,7 +28,7 @@ export async function perform(page: Page, step: Step, controls: readonly Control
 
   switch (step[0]) {
     case 'open':
-      return page.goto(`./${step[1]}`);
+      return page.goto(new URL(step[1], pageUrl).href);
     case 'resize':
       return page.setViewportSize({ width: step[1], height: step[2] });
     case 'click':

@@ -29,11 +29,11 @@ interface VisitOptions {
 
 export async function visit(
   browser: Browser,
-  baseURL: string,
+  pageUrl: string,
   nextStep: StepSource,
   { screenshot, ignore }: VisitOptions = {},
 ): Promise<Visit> {
-  const page = await openTab(browser, baseURL);
+  const page = await openTab(browser);
   const steps: Step[] = [];
   const positions: string[] = [];
   const findings: string[] = [];
@@ -53,7 +53,7 @@ export async function visit(
     for (let step = nextStep(seen); step !== undefined && findings.length === 0; step = nextStep(seen)) {
       watchdog.refresh();
       steps.push(step);
-      await perform(page, step, seen?.controls ?? []);
+      await perform(page, pageUrl, step, seen?.controls ?? []);
       if (page.url() === 'about:blank') continue;
       // A click or a key may run a command again on purpose.
       if (step[0] === 'type') marker = MARKER.exec(step[1])?.[0];
@@ -82,15 +82,16 @@ function* check(step: Step, before: Observation | undefined, after: Observation)
   if (after.requestCount > 1) yield `repeated command: ${after.requestCount} requests`;
   const mustSend = step[0] === 'type' && MARKER.test(step[1]) && !before?.isPromptBusy;
   if (mustSend && after.requestCount === 0 && !after.isRefused) yield 'lost command';
+  if (step[0] === 'wait' && before?.isRequestPending && after.isRequestPending && after.live > before.live + 1_000_000)
+    yield 'lost command: still pending after a virtual second';
   // Tab may leave the page, and Escape leaves the prompt so that shortcuts work.
   const mayLeave = step[1] === 'Tab' || (step[1] === 'Escape' && before?.focus === 'prompt');
   const mustKeepFocus = step[0] === 'enter' || step[0] === 'type' || (step[0] === 'press' && before?.focus !== '' && !mayLeave);
   if (mustKeepFocus && after.focus === '') yield `lost focus: ${step[0] === 'press' ? before?.focus : step[1]}`;
 }
 
-async function openTab(browser: Browser, baseURL: string): Promise<Page> {
+async function openTab(browser: Browser): Promise<Page> {
   const context = await browser.newContext({
-    baseURL,
     locale: 'en-GB',
     timezoneId: 'UTC',
     reducedMotion: 'reduce',
