@@ -113,6 +113,8 @@ export function formatHint(messages: Messages, hint: Hint): string {
     }
     case 'notLeader':
       return hints.notLeader(hint.leader);
+    case 'watchCompacted':
+      return hints.watchCompacted;
     case 'compacted':
       return hints.compacted;
     case 'futureRevision':

@@ -62,7 +62,7 @@ export {
 export { formatCallFrame } from './formatCall.ts';
 export { alarmAt, nextSpaceRecoveryStep } from './frame/alarms.ts';
 export type { CallPhase } from './frame/callPhase.ts';
-export { entryText } from './frame/entryTexts.ts';
+export { entryText, isLeaseRevoke, isRequestOrInternalWrite } from './frame/entryTexts.ts';
 export { isPaused, linkDelayOf } from './frame/faultSelectors.ts';
 export type { MessageActionName } from './frame/faultTypes.ts';
 export { type ActionDescription, type ActiveFault, NO_FAULTS } from './frame/faultTypes.ts';
@@ -116,6 +116,7 @@ export { cannotBeCommitted, committedTerm, finalFateOf } from './selectors/entry
 export type { LeaderMarkStyle, LogCell, LogGrid, LogRow } from './selectors/logGrid.ts';
 export { fillAt, leaderMarkOf, logGrid, logWindow, newestIndex, type TermRun, termRuns } from './selectors/logGrid.ts';
 export { type WriteOutcome, writeOutcomeOf } from './selectors/requestState.ts';
+export { storeLagOf } from './selectors/storeLag.ts';
 export * from './sequence/index.ts';
 export * from './serverLogPanelData.ts';
 export * from './stageSelectors.ts';

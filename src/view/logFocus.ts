@@ -1,6 +1,6 @@
 /** Selects the log indexes that deserve the screen: the range to keep in view, and the writes whose values matter most. */
 import { explain } from './explainHeadline.ts';
-import { entryText, entryTextOn } from './frame/entryTexts.ts';
+import { entryText, entryTextOn, isRequestOrInternalWrite } from './frame/entryTexts.ts';
 import type { EntryKind, EntryText, Frame, MemberFrame } from './frame/frame.ts';
 import { highestTermLeader, logEnd, logTerm, matchingIndex } from './frame/lookup.ts';
 import { isPresent } from './frame/membership.ts';
@@ -66,13 +66,13 @@ export function entriesAt(frame: Frame, index: number): readonly EntryText[] {
 }
 
 /**
- * Up to `limit` indexes of the requested entries whose text matters most, in that order: the one that the headline names, each member's
+ * Up to `limit` indexes of the writes whose text matters most, in that order: the one that the headline names, each member's
  * newest, those of waiting requests, the first at which the logs differ, and the one before the newest.
  */
 export function importantIndexes(frame: Frame, limit: number): readonly number[] {
   const newestOn = ({ log }: MemberFrame, upTo = logEnd(log)): number => {
     for (let index = upTo; index > Math.max(0, upTo - LOOKBACK); index--)
-      if ((entryText(frame.texts, logTerm(log, index), index)?.call ?? 0) > 0) return index;
+      if (isRequestOrInternalWrite(entryText(frame.texts, logTerm(log, index), index))) return index;
     return 0;
   };
   const descending = (indexes: number[]) => indexes.sort((a, b) => b - a);
@@ -83,7 +83,7 @@ export function importantIndexes(frame: Frame, limit: number): readonly number[]
   const indexes = new Set([headlineIndex(frame) ?? 0, ...newest, ...waiting, agreedUpTo(frame) + 1, previous]);
   const important: number[] = [];
   for (const index of indexes)
-    if (important.length < limit && index > 0 && entriesAt(frame, index).some(({ call }) => call > 0)) important.push(index);
+    if (important.length < limit && index > 0 && entriesAt(frame, index).some(isRequestOrInternalWrite)) important.push(index);
   return important;
 }
 

@@ -14,6 +14,7 @@ import { refusalsOf } from './frame/recentVoteRefusals.ts';
 import { catchUp } from './selectors/catchUp.ts';
 import { isResponseObsolete } from './selectors/election.ts';
 import { fillAt, isCompacted, leaderMarkOf, newestIndex } from './selectors/logGrid.ts';
+import { highestAppliedIndex } from './selectors/storeLag.ts';
 
 /** The label next to a member, as a message key. An ordinary follower has none. */
 export type RoleLabel =
@@ -188,8 +189,7 @@ export function appliedValue(frame: Frame, member: MemberFrame, key: string): Ap
 /** Whether another member has applied a later write of the key, even one of the same value. */
 export function isOutdated(frame: Frame, member: MemberFrame, key: string): boolean {
   if (member.former !== undefined) return false;
-  const applied = Math.max(...frame.members.map((other) => (other.former === undefined ? other.appliedIndex : 0)));
-  return valueAtIndex(frame, member, applied, key).index > appliedValue(frame, member, key).index;
+  return valueAtIndex(frame, member, highestAppliedIndex(frame), key).index > appliedValue(frame, member, key).index;
 }
 
 /** The value of the latest put of a key in the part of a member's log that it does not know to be committed. */

@@ -1,4 +1,5 @@
 /** Data for the watches panel: each watch's key range, its position, its events, and the changes that it has yet to receive. */
+import type { StoreLag } from './selectors/storeLag.ts';
 
 /** A watch's request, decoded for display. */
 export interface PastWatch {
@@ -75,6 +76,8 @@ export interface PastWatchEvents {
 export type WatchPosition =
   /** Everything up to the store's revision was sent. */
   | { readonly type: 'synced'; readonly revision: number }
+  /** It has all that its member has, but the member is behind the cluster. */
+  | ({ readonly type: 'memberBehind' } & StoreLag)
   /** Its start revision is in the future. */
   | { readonly type: 'ahead'; readonly start: number; readonly revision: number }
   /** It reads history: everything up to `at` was sent. */
@@ -82,9 +85,10 @@ export type WatchPosition =
   /** Its stream is full, so the changes after `at` are delayed. */
   | { readonly type: 'heldUp'; readonly at: number; readonly revision: number; readonly missed: number };
 
-export function watchPosition({ state, revision, minRevision, startRevision, missed }: MemberWatch): WatchPosition {
+export function watchPosition({ state, revision, minRevision, startRevision, missed }: MemberWatch, lag?: StoreLag): WatchPosition {
   const at = Math.max(0, minRevision - 1);
   if (state !== 'synced') return { type: state === 'victim' ? 'heldUp' : 'catchingUp', at, revision, missed };
+  if (lag !== undefined && startRevision <= lag.clusterRevision) return { type: 'memberBehind', ...lag };
   if (startRevision > revision) return { type: 'ahead', start: startRevision, revision };
   return { type: 'synced', revision };
 }

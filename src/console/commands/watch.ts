@@ -264,8 +264,8 @@ function watchRequest({ args, flags }: WatchArgs): Result<WatchRequest, Bytes> {
 function* hintAtEnd(client: ClientConfig, { startRevision }: WatchRequest, event: StreamEvent): Steps<void> {
   const error: ApiError | undefined = event.type === 'end' ? event.error : undefined;
   if (error !== undefined) yield* emitErrorHint(client, 'watch', error, undefined, { revision: startRevision });
-  else if (toResponse(event).compactRevision > 0 || startRevision < 0)
-    yield* emitHint({ code: 'compacted', revision: startRevision });
+  else if (toResponse(event).compactRevision > 0) yield* emitHint({ code: 'watchCompacted' });
+  else if (startRevision < 0) yield* emitHint({ code: 'compacted', revision: startRevision });
 }
 
 /** Returns the client library's message for a cancelled watch. Without a reason, it reports a compacted or future revision. */

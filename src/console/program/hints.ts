@@ -140,6 +140,8 @@ export type Hint =
       /** As seen from the first endpoint; undefined if unknown. */
       readonly apart?: UnreachableVoters | undefined;
     }
+  /** A watch was cancelled, because revisions that it had yet to receive have been compacted. */
+  | { readonly code: 'watchCompacted' }
   /** The requested revision has been compacted. */
   | { readonly code: 'compacted'; readonly revision: number | undefined }
   /** The requested revision does not exist yet. */

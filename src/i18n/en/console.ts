@@ -27,6 +27,7 @@ export const console = {
   close: (name: string) => `Close ${name}`,
   endpoint: (member: string) => `Connected to ${member}: change endpoint`,
   endpoints: 'Endpoint of this session',
+  clientName: (client: number) => `client ${client}`,
   client: (client: number) => `This session is client ${client}`,
   clientFaults: {
     pauseClient: 'Pause this client',

@@ -160,6 +160,8 @@ export const consoleHints = {
         ...(cut.length === 0 ? [] : [`The link to ${cut.join(' and ')} was cut.`]),
       ].join(' '),
   },
+  watchCompacted:
+    'The history that this watch needs was compacted, so events may be lost. Read the keys again with get -w json, then watch with --rev set to that read’s revision + 1.',
   compacted: 'That revision has been compacted and can no longer be read.',
   futureRevision: 'That revision does not exist yet.',
   watchWithoutLeader: (endpoint: string) => `${endpoint} has had no leader for too long and cancelled the watch.`,

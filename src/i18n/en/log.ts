@@ -23,7 +23,7 @@ export const log = {
   shownRange: (from: number, to: number, newest: number) => `${from}–${to} of ${newest}`,
   latest: 'Latest',
   /** Second line of a cell that has no key; at most 7 characters. */
-  short: { noop: 'no-op', txn: 'txn', lease: 'lease', conf: 'config', compact: 'compact', other: '' },
+  short: { noop: 'no-op', txn: 'txn', lease: 'lease', revoke: 'revoke', conf: 'config', compact: 'compact', other: '' },
   /** Cell labels for etcd's internal entries, by entry kind. */
   internalEntries: { memberAttributes: 'attrs', clusterVersion: 'version' },
   roles: {
@@ -41,6 +41,7 @@ export const log = {
     delete: (key: string) => `delete ${key}`,
     txn: 'transaction',
     lease: 'lease',
+    revoke: (lease: string) => `revoke lease ${lease}`,
     conf: 'membership change',
     compact: 'compaction',
     other: 'entry',

@@ -103,7 +103,10 @@ export const panels = {
     emptyWhy: 'A watch streams every change to a key.',
     emptyAction: (key: string) => `Watch ${key}`,
     synced: 'Synced',
-    syncedWhy: (revision: number) => `up to date at revision ${revision}`,
+    syncedWhy: (name: string, revision: number) => `with ${name}, at revision ${revision}`,
+    behind: 'Behind',
+    behindWhy: (name: string, revision: number, clusterRevision: number) =>
+      `${name} is at revision ${revision}, the cluster at ${clusterRevision}`,
     catchingUp: 'Catching up',
     catchingUpWhy: (at: number, revision: number, missed: string) =>
       `at revision ${at} of ${revision}, reading history; pending: ${missed}`,
@@ -117,11 +120,11 @@ export const panels = {
     disconnectedWhy: (next: number) =>
       next === 0 ? 'the client is reconnecting' : `the client is reconnecting, to resume from revision ${next}`,
     cancelled: 'Cancelled',
-    compactedWhy: (from: number) => `compacted: restart from revision ${from}`,
+    compactedWhy: (revision: number) =>
+      `compacted to revision ${revision}, so events may be lost: read the keys again, then watch from that read’s revision + 1`,
     ended: 'Ended',
     endedWhy: 'by the client',
     eventInFlight: 'event in flight',
-    tab: (client: number) => `client ${client}`,
     range: (watch: Pick<MemberWatch, 'key' | 'range' | 'rangeEnd'>) => {
       switch (watch.range) {
         case 'key':

@@ -56,7 +56,6 @@ export const sequence = {
   causalFuture: 'causal future',
   /** The lane's label, and a shorter one. */
   workload: ['workload', 'load'],
-  client: (client: number) => `client ${client}`,
   clients: (count: number) => `${count} clients`,
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', preCandidate: 'pre-candidate', stopped: 'stopped' },
   arrows: {

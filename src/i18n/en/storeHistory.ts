@@ -24,7 +24,6 @@ export const storeHistory = {
     order: 'lowest create_revision first',
     holds: (kind: PastLock['kind']): string => (kind === 'lock' ? 'holder' : 'elected'),
     waits: (position: number) => `waiter ${position}`,
-    client: (client: number) => `client ${client}`,
     otherKey: (key: string) => `key ${key}`,
     lease: (id: string) => `lease ${id}`,
     more: (count: number) => `${count} more waiting`,

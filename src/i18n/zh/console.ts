@@ -26,6 +26,7 @@ export const console: typeof english = {
   close: (name) => `关闭 ${name}`,
   endpoint: (member) => `已连接 ${member}，点击切换节点`,
   endpoints: '当前终端连接的节点',
+  clientName: (client) => `客户端 ${client}`,
   client: (client) => `当前终端是客户端 ${client}`,
   clientFaults: {
     pauseClient: '暂停此客户端',

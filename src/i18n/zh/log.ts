@@ -21,7 +21,7 @@ export const log: typeof english = {
   scrollValue: (from, to, newest) => `第 ${from} 到 ${to} 条，共 ${newest} 条`,
   shownRange: (from, to, newest) => `${from}–${to}，共 ${newest} 条`,
   latest: '最新',
-  short: { noop: 'no-op', txn: '事务', lease: '租约', conf: '成员变更', compact: '压缩', other: '' },
+  short: { noop: 'no-op', txn: '事务', lease: '租约', revoke: '撤销租约', conf: '成员变更', compact: '压缩', other: '' },
   internalEntries: { memberAttributes: '节点信息', clusterVersion: '集群版本' },
   roles: {
     leader: 'Leader',
@@ -38,6 +38,7 @@ export const log: typeof english = {
     delete: (key) => `删除 ${key}`,
     txn: '事务',
     lease: '租约',
+    revoke: (lease) => `撤销租约 ${lease}`,
     conf: '成员变更',
     compact: '历史压缩',
     other: '日志条目',

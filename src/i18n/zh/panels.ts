@@ -97,8 +97,10 @@ export const panels: typeof english = {
     emptyTitle: '暂无 watch',
     emptyWhy: 'watch 会实时推送 key 的每次变更。',
     emptyAction: (key) => `watch ${key}`,
-    synced: '最新',
-    syncedWhy: (revision) => `已同步到 revision ${revision}`,
+    synced: '已同步',
+    syncedWhy: (name, revision) => `与 ${name} 一致，revision ${revision}`,
+    behind: '节点落后',
+    behindWhy: (name, revision, clusterRevision) => `${name} 还在 revision ${revision}，集群已到 ${clusterRevision}`,
     catchingUp: '追赶中',
     catchingUpWhy: (at, revision, missed) => `已同步到 revision ${at}，最新为 ${revision}；正在读取历史，待发送：${missed}`,
     blocked: '阻塞',
@@ -109,11 +111,11 @@ export const panels: typeof english = {
     disconnected: '连接中断',
     disconnectedWhy: (next) => (next === 0 ? '客户端正在重连' : `客户端正在重连，将从 revision ${next} 续传`),
     cancelled: '已取消',
-    compactedWhy: (from) => `历史已压缩，请从 revision ${from} 重新开始`,
+    compactedWhy: (revision) =>
+      `历史已压缩到 revision ${revision}，可能漏掉了事件：请重新读取 key，再从该次读取的 revision + 1 开始 watch`,
     ended: '已结束',
     endedWhy: '由客户端结束',
     eventInFlight: '事件推送中',
-    tab: (client) => `客户端 ${client}`,
     range: (watch) => {
       switch (watch.range) {
         case 'key':

@@ -55,7 +55,6 @@ export const sequence: typeof english = {
   causalPast: '因果上在先',
   causalFuture: '因果上在后',
   workload: ['后台负载', '负载'],
-  client: (client) => `客户端 ${client}`,
   clients: (count) => `${count} 个客户端`,
   roles: { leader: 'Leader', follower: 'Follower', candidate: 'Candidate', preCandidate: 'PreCandidate', stopped: '未运行' },
   arrows: {

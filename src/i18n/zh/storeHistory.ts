@@ -24,7 +24,6 @@ export const storeHistory: typeof english = {
     order: '按 create_revision 排队',
     holds: (kind) => (kind === 'lock' ? '持有' : '当选'),
     waits: (position) => `等待第 ${position} 位`,
-    client: (client) => `客户端 ${client}`,
     otherKey: (key) => `key ${key}`,
     lease: (id) => `租约 ${id}`,
     more: (count) => `另有 ${count} 个在等待`,

@@ -27,9 +27,18 @@ export function entryTextOn(
   return Array.from({ length: MAX_MEMBERS }, (_, i) => rivalOf(i + 1)).some(Boolean) ? rivalOf(member) : first;
 }
 
+export function isLeaseRevoke({ kind, value }: Pick<EntryText, 'kind' | 'value'>): boolean {
+  return kind === 'lease' && value === 'leaseRevoke';
+}
+
 /** Whether the entry revokes a lease at the leader's own request. Its `key` is the lease's id. */
-export function isLeaseExpiry({ kind, value, call }: EntryText): boolean {
-  return kind === 'lease' && value === 'leaseRevoke' && call === 0;
+export function isLeaseExpiry(entry: EntryText): boolean {
+  return isLeaseRevoke(entry) && entry.call === 0;
+}
+
+/** Whether a client requested the entry, or etcd changes the store with it: a lease's expiry, or an automatic compaction. */
+export function isRequestOrInternalWrite(entry: EntryText | undefined): boolean {
+  return entry !== undefined && (entry.call > 0 || entry.kind === 'compact' || isLeaseRevoke(entry));
 }
 
 /** Adds entries' texts. */

@@ -275,7 +275,7 @@ describe('the end of a watch', () => {
     expect(result.stderr).toBe(record.stderr);
     const ids = record.stdout.replace('<CLUSTER:dec>', '14841639068965178418').replace('<MEMBER1:dec>', '10276657743932975437');
     expect(result.stdout).toBe(ids);
-    expect(result.hints).toEqual([{ code: 'compacted', revision: 5 }]);
+    expect(result.hints).toEqual([{ code: 'watchCompacted' }]);
   });
 
   test('refused for a negative revision (recorded: random_0202)', () => {

@@ -10,7 +10,7 @@ import { EndpointMenu } from './endpoint/EndpointMenu.tsx';
 import { type MemberSummary, RoleGlyph } from './endpoint/RoleGlyph.tsx';
 
 export function SessionTabs({ store, tabs, active, summaries, panel, canClose, onFocus, onPick }: SessionTabsProps) {
-  const { console: messages, panels } = useMessages();
+  const messages = useMessages().console;
   const atLive = useRunState((state) => state.atLive);
   const phone = useMedia(PHONE);
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
@@ -59,7 +59,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
               {summary?.side !== undefined && (
                 <span className={styles.side}>{phone ? summary.side : messages.side(summary.side)}</span>
               )}
-              {!phone && !isPresenting && <span className={styles.client}>{panels.watches.tab(tab.client)}</span>}
+              {(!phone || isBlocked(tab)) && <span className={styles.client}>{messages.clientName(tab.client)}</span>}
               <ClientFaults client={tab.client} />
               {atLive && tab.session.nextLine > tab.seen && (
                 <span className={styles.unread}>

@@ -3,7 +3,7 @@ import { m } from 'framer-motion';
 import { memo, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
-import type { LogCell as Cell } from '../../../view/index.ts';
+import { type LogCell as Cell, isLeaseRevoke } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { termHue } from '../../core/theme/termHue.ts';
 import { CHANGE_TRANSITION } from '../../core/useAnimatesChanges.ts';
@@ -179,6 +179,8 @@ export function describeEntry(
       return entry.noop(term);
     case 'other':
       return isInternal(key) ? entry[key](value) : entry.other;
+    case 'lease':
+      return isLeaseRevoke({ kind, value }) ? entry.revoke(key) : entry.lease;
     default:
       return entry[kind];
   }

@@ -1,7 +1,7 @@
 /** The line of text in a log cell, and the truncation of keys and values. */
 import { replaceControlChars } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
-import type { LogCell } from '../../../view/index.ts';
+import { isLeaseRevoke, type LogCell } from '../../../view/index.ts';
 
 /** Characters in a cell outside the grid. */
 export const BADGE_CHARS = 6;
@@ -12,6 +12,7 @@ export function cellText({ log }: Messages, entry: Pick<LogCell, 'kind' | 'key' 
   const { kind, key, value } = entry;
   if (isPlaceholder(entry)) return '';
   if (kind === 'other') return isInternal(key) ? log.internalEntries[key] : log.short.other;
+  if (isLeaseRevoke(entry)) return log.short.revoke;
   if (kind === 'put' && value !== '') return keyAndValue(key, value, maxWidth);
   if (kind === 'delete') {
     const fits = maxWidth > BADGE_CHARS || textWidth([...(DELETE + key)]) <= maxWidth;

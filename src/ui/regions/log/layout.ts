@@ -1,6 +1,14 @@
 /** Sizes the log's columns by importance: the writes that matter show key and value, and all other entries their term. */
 import type { Messages } from '../../../i18n/index.ts';
-import { type EntryText, entriesAt, type Frame, highestTerm, type IndexRange, importantIndexes } from '../../../view/index.ts';
+import {
+  type EntryText,
+  entriesAt,
+  type Frame,
+  highestTerm,
+  type IndexRange,
+  importantIndexes,
+  isRequestOrInternalWrite,
+} from '../../../view/index.ts';
 import { cellText, isPlaceholder, textWidth } from './cellText.ts';
 
 /** Width of a row's header in em: name and crown, or on a phone with the role below. */
@@ -146,7 +154,7 @@ export function rowWidth(frame: Frame, messages: Messages, font: number, range: 
 }
 
 function isWrite(entry: EntryText): boolean {
-  return entry.call > 0 || (entry.kind === 'put' && !isPlaceholder(entry));
+  return isRequestOrInternalWrite(entry) || (entry.kind === 'put' && !isPlaceholder(entry));
 }
 
 /** The characters that the longest text at `index` needs, or the note on a conflict between its entries. */

@@ -26,6 +26,7 @@ export function LockQueues({ member }: { readonly member: number }) {
 
 function LockQueue({ lock: { name, kind, contenders, count } }: { readonly lock: PastLock }) {
   const text = useMessages().storeHistory.locks;
+  const { clientName } = useMessages().console;
   const entries = useRevisionEntries(contenders.map(({ createRevision }) => createRevision));
   const highlightOf = useRevisionHighlight();
   return (
@@ -42,7 +43,7 @@ function LockQueue({ lock: { name, kind, contenders, count } }: { readonly lock:
           <li key={key} className={styles.contender} data-holds={position === 0 || undefined} title={key}>
             <span className={styles.status}>{position === 0 ? text.holds(kind) : text.waits(position)}</span>
             <span className={styles.owner}>
-              {client === 0 ? text.otherKey(replaceControlChars(key)) : text.client(client)}{' '}
+              {client === 0 ? text.otherKey(replaceControlChars(key)) : clientName(client)}{' '}
               {value !== '' && <code translate="no">{replaceControlChars(value)}</code>}
             </span>
             {lease !== '' && <span className={shared.note}>{text.lease(`…${lease.slice(-4)}`)}</span>}

@@ -9,6 +9,7 @@ import {
   type MemberWatch,
   type PastEndedWatch,
   type PastWatch,
+  storeLagOf,
   watchCoversKey,
   watchPosition,
 } from '../../../../view/index.ts';
@@ -120,8 +121,9 @@ function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWa
   const messages = useMessages();
   const t = messages.panels.watches;
   const { selection } = useApp();
-  const position = watchPosition(watch);
-  const [title, why] = describePosition(messages, position);
+  const lag = useFrame((frame) => storeLagOf(frame, watch.member), deepEqual);
+  const position = watchPosition(watch, lag);
+  const [title, why] = describePosition(messages, position, name);
   /** All events up to this revision have been sent. */
   const at = 'at' in position ? position.at : position.revision;
   const term = useFrame((frame) => entryOfRevision(frame, at)?.term ?? 0);
@@ -136,13 +138,13 @@ function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWa
       onPointerOver={() => selection.getState().hover({ type: 'call', call: watch.call })}
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
-      <WatchIcon state={watch.state === 'synced' ? 'synced' : 'behind'} />
+      <WatchIcon state={position.type === 'synced' || position.type === 'ahead' ? 'synced' : 'behind'} />
       <div className={shared.text}>
         <p className={shared.first}>
           <b className={shared.name} translate="no">
             {t.range(watch)}
           </b>
-          <span className={shared.note}>{`${name} · ${t.tab(watch.client)}`}</span>
+          <span className={shared.note}>{`${name} · ${messages.console.clientName(watch.client)}`}</span>
         </p>
         <p>
           <b>{title}</b> <span className={shared.why}>{why}</span>
@@ -188,7 +190,8 @@ interface DetachedWatchItemProps extends WatchItemProps<PastWatch> {
 
 /** A watch that is not registered at any member. */
 function DetachedWatchItem({ watch, state, mark, highlighted, title, why, events }: DetachedWatchItemProps) {
-  const t = useMessages().panels.watches;
+  const messages = useMessages();
+  const t = messages.panels.watches;
   const { selection } = useApp();
   return (
     <li
@@ -205,7 +208,7 @@ function DetachedWatchItem({ watch, state, mark, highlighted, title, why, events
           <b className={shared.name} translate="no">
             {t.range(watch)}
           </b>
-          <span className={shared.note}>{t.tab(watch.client)}</span>
+          <span className={shared.note}>{messages.console.clientName(watch.client)}</span>
         </p>
         <p>
           <b>{title}</b> <span className={shared.why}>{why}</span>
@@ -216,11 +219,13 @@ function DetachedWatchItem({ watch, state, mark, highlighted, title, why, events
   );
 }
 
-function describePosition(messages: Messages, position: ReturnType<typeof watchPosition>): readonly [string, string] {
+function describePosition(messages: Messages, position: ReturnType<typeof watchPosition>, name: string): readonly [string, string] {
   const t = messages.panels.watches;
   switch (position.type) {
     case 'synced':
-      return [t.synced, t.syncedWhy(position.revision)];
+      return [t.synced, t.syncedWhy(name, position.revision)];
+    case 'memberBehind':
+      return [t.behind, t.behindWhy(name, position.revision, position.clusterRevision)];
     case 'ahead':
       return [t.ahead, t.aheadWhy(position.start, position.revision)];
     case 'catchingUp':

@@ -1,0 +1,29 @@
+/** Compares a member's store with the cluster's. A watch gets only what its own member has applied. */
+import type { Frame } from '../frame/frame.ts';
+
+export interface StoreLag {
+  readonly revision: number;
+  readonly clusterRevision: number;
+}
+
+/** The highest index that a member of the current cluster has applied. */
+export function highestAppliedIndex({ members }: Frame): number {
+  return Math.max(0, ...members.map(({ former, appliedIndex }) => (former === undefined ? appliedIndex : 0)));
+}
+
+/** Undefined if the member lacks no revision, or only for the moment that ordinary replication takes. */
+export function storeLagOf(frame: Frame, ordinal: number): StoreLag | undefined {
+  const member = frame.members[ordinal - 1];
+  if (member?.health !== 'up' || member.former !== undefined) return undefined;
+  const { revisionAt, flights, timing } = frame;
+  let [first, last] = [member.appliedIndex + 1, highestAppliedIndex(frame)];
+  while (first <= last && !revisionAt.has(first)) first++;
+  while (last > first && !revisionAt.has(last)) last--;
+  const [missing, clusterRevision] = [revisionAt.get(first), revisionAt.get(last)];
+  if (first > last || missing === undefined || clusterRevision === undefined) return undefined;
+  const isReplicating = flights.some(
+    ({ kind, to, sentAt, arrivesAt, lostAt }) =>
+      to === ordinal && (kind === 'append' || kind === 'commit') && lostAt === undefined && arrivesAt - sentAt < timing.heartbeat,
+  );
+  return isReplicating ? undefined : { revision: missing - 1, clusterRevision };
+}
