@@ -8,6 +8,7 @@ import { collect } from '../../src/assignments/index.ts';
 import { type Input, readInputs } from '../../src/assignments/inputs/index.ts';
 import { type Bytes, utf8Encode } from '../../src/base/index.ts';
 import { soleAssignment } from '../../src/ui/learn/assignments/grading/openDocuments.ts';
+import { scriptOf } from '../cli/support.ts';
 import { scaled } from '../scale.ts';
 import { attachment, bufferOf, linkOf, mail, mailbox, multipart, pack, part, wrap, zip } from './containers.ts';
 import { ASSIGNMENT, bytesOf, pathOf, submissionFile } from './support.ts';
@@ -327,15 +328,7 @@ it('refuses archives that unpack to gigabytes, under a heap of 200 MB', { timeou
     understated: zip({ small: { ...zeros, size: 100 } }),
   };
   for (const [name, file] of Object.entries(bombs)) writeFileSync(join(directory, name), file, 'latin1');
-  const args = [
-    '--max-old-space-size=200',
-    '--import',
-    'tsx',
-    'src/cli/grade.ts',
-    pathOf('assignment-1.json'),
-    directory,
-    '--json',
-  ];
+  const args = ['--max-old-space-size=200', scriptOf('grade'), pathOf('assignment-1.json'), directory, '--json'];
   const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect(JSON.parse(stdout).rejected).toMatchObject([
     { cause: 'limit' },

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
-type Command = 'bench' | 'logs' | 'serve' | 'shell' | 'sim' | 'trace' | 'transcript';
+type Command = 'bench' | 'grade' | 'logs' | 'serve' | 'shell' | 'sim' | 'trace' | 'transcript';
 
 export interface CliResult {
   readonly code: number | null;
