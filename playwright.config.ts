@@ -11,9 +11,13 @@ process.env.CHROME = chromium.path;
 /** A page lives for a few seconds, in which V8's optimizing compilers cost more than they save. */
 const NO_OPTIMIZER = '--js-flags=--no-maglev --no-turbofan';
 
+/** A navigation keeps its frame and compositor instead of creating new ones. This replaces Playwright's flag, so it repeats those features. */
+const REUSE_FRAMES =
+  '--enable-features=RenderDocument:level/crashed-frame,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies';
+
 const launchOptions = {
   executablePath: chromium.path,
-  args: [...CHROMIUM_ARGS, NO_OPTIMIZER],
+  args: [...CHROMIUM_ARGS, NO_OPTIMIZER, REUSE_FRAMES],
   // Outside `outputDir`, which Playwright empties at startup.
   env: { ...withoutUndefined(process.env), ...writeTestFontConfig('test-results/fonts') },
 };
