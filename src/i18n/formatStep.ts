@@ -9,11 +9,18 @@ import { formatWhy } from './formatWhy.ts';
  * A step that repeats the one before, such as another timeout of an isolated member, begins with its time.
  *
  * @param clock formats a virtual time, ending with its milliseconds
+ * @param resultOf the sentence of a call's result, if it has one
  */
-export function formatStep(messages: Messages, step: PlaybackStep, nameOf: NameOf, clock: (time: number) => string): string {
+export function formatStep(
+  messages: Messages,
+  step: PlaybackStep,
+  nameOf: NameOf,
+  clock: (time: number) => string,
+  resultOf?: (call: number) => string | undefined,
+): string {
   const [texts, { name, summary }] = [messages.why, formatWhy(messages, nameOf, clock)];
   function sentenceOf(subject: StepSubject): string {
-    if (subject.type === 'event') return summary(subject.reason);
+    if (subject.type === 'event') return resultOf?.(subject.endedCall ?? 0) ?? summary(subject.reason);
     const { members, use, received } = subject;
     const { full } = explainUse(messages, members, use, name);
     // A sentence that names the sender already says what has arrived.

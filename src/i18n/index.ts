@@ -15,6 +15,7 @@ export * from './formatFigure.ts';
 export * from './formatGrades.ts';
 export { formatHint } from './formatHint.ts';
 export { explainPick } from './formatPick.ts';
+export { formatResult, type ResultTexts } from './formatResult.ts';
 export { explainUse, ruleName } from './formatRule.ts';
 export { formatRunReadError } from './formatRunReadError.ts';
 export { formatStep } from './formatStep.ts';

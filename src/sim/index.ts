@@ -3,6 +3,7 @@
 export * from './causality/index.ts';
 export * from './chaos/randomFaults.ts';
 export { drawLinks, drawPartition, shuffled } from './chaos/targets.ts';
+export { isRefusal } from './checkers/clients/historyQuery.ts';
 export * from './checkers/index.ts';
 export { type Caller, type Callers, createCallers } from './consoleClients.ts';
 export * from './driver/inlineDriver.ts';

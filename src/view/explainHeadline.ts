@@ -24,7 +24,7 @@ import {
   reachesQuorum,
   sourceOfNewerTerm,
 } from './availability/index.ts';
-import { explainClientRequest, explainFirstEntry, explainRecentWrite, waitingActivity } from './explain/clientRequests.ts';
+import { explainClientRequest, explainFirstEntry, waitingActivity } from './explain/clientRequests.ts';
 import { explainElection, explainUnelectable } from './explain/election.ts';
 import type { Explanation, Finding, LeaderStatus, Rationale } from './explain/explanation.ts';
 import { explainCommitDelay, explainObstacle, explainSyncingVoters } from './explain/faults.ts';
@@ -41,6 +41,7 @@ import {
   explainTransfer,
 } from './explain/members.ts';
 import { timeSinceQuorumContact } from './explain/quorumContact.ts';
+import { explainInternalWrite } from './explain/storeChanges.ts';
 import { withUnsafeSwitches } from './explain/unsafeRuns.ts';
 import { explainFailedCampaign, mainVoteRejection } from './explain/voteRejections.ts';
 import { alarmAt } from './frame/alarms.ts';
@@ -53,7 +54,6 @@ export type {
   ClientOperation,
   ClusterActivity,
   Explanation,
-  KeyChanges,
   LeaderStatus,
   Rationale,
   VoteRejection,
@@ -201,7 +201,7 @@ function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, '
     explainPendingTransfer(frame, leader) ??
     explainAlarm(frame, leader) ??
     explainClientRequest(frame, leader) ??
-    explainRecentWrite(frame, leader) ??
+    explainInternalWrite(frame, leader) ??
     explainRemovedLeader(leader) ??
     election ??
     explainFirstEntry(frame, leader) ??

@@ -126,6 +126,8 @@ function foldLink(fold: Fold, row: Row): void {
 function foldAction(fold: Fold, row: Row, context: FoldContext): void {
   const action = context.actions.get(row.ref);
   if (action === undefined) return;
-  if (isFault(action)) foldFault(fold, action, row.time);
-  else if (action.type === 'call') beginCall(fold, action, row.time);
+  if (isFault(action)) {
+    foldFault(fold, action, row.time);
+    fold.lastFaultOrElectionAt = row.time;
+  } else if (action.type === 'call') beginCall(fold, action, row.time);
 }

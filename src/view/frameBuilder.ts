@@ -71,6 +71,7 @@ export function createFrameBuilder(recording: Recording, names: readonly string[
       stores: recording.stores,
       statuses: recording.statuses,
       entryOfCall: recording.entryOfCall,
+      callIndex: recording.callIndex,
       initialStore: recording.initialStore,
     },
     versions: [],
@@ -193,6 +194,7 @@ function refresh(frameBuilder: FrameBuilder): void {
         : cloneChunks(fold.committed),
     lastLeader: fold.led.member,
     lastLedTerm: fold.led.term,
+    lastFaultOrElectionAt: fold.lastFaultOrElectionAt,
     islands,
     quorum: quorumOf(config),
     config,
@@ -211,6 +213,7 @@ function refresh(frameBuilder: FrameBuilder): void {
     stores: frameBuilder.recording.stores,
     statuses: frameBuilder.recording.statuses,
     entryOfCall: frameBuilder.recording.entryOfCall,
+    callIndex: recording.callIndex,
     initialStore: frameBuilder.recording.initialStore,
   };
 }

@@ -49,7 +49,7 @@ export { type FlightSummary, summarizeFlights, topicOf } from './flightSummaries
 export { repairOf } from './fold/faults/messages.ts';
 export { activeFaultsOf, describeAction, describeFault, undoFault } from './fold/faults/table.ts';
 export { STOP_WORKLOAD } from './fold/faults/workload.ts';
-export { type ReadResult, type WatchResult, watchResultAt } from './fold/readResults.ts';
+export { type WatchResult, watchResultAt } from './fold/readResults.ts';
 export { recordedRow } from './fold/rowStore.ts';
 export {
   countRowsWithoutPhases,
@@ -109,6 +109,7 @@ export { type Recovery, recoveryOf } from './recovery.ts';
 export * from './requests/index.ts';
 export { BACKUP_FILE, membersToRestore, restoreFaults } from './restoreFaults.ts';
 export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
+export * from './results/index.ts';
 export * from './rules/index.ts';
 export { catchUp } from './selectors/catchUp.ts';
 export { betterEndpoint, type RequestRequirement, reconfigAllowedAt } from './selectors/chooseEndpoint.ts';

@@ -1,12 +1,14 @@
 /** Restores a recording from a view checkpoint, and later backfills the rows before it. */
+
 import { assert, chunkAt, chunkSlice } from '../base/index.ts';
 import { type JournalEntry, type RowBatch, rowAt } from '../sim/index.ts';
 import { addRevision } from './fold/logTables.ts';
 import { appendRows, createRowStore, prependRows, type RowStore } from './fold/rowStore.ts';
 import { createFold, type Fold } from './fold/state.ts';
-import { record } from './fold/traceRecording.ts';
+import { recordLogged } from './fold/traceRecording.ts';
 import { foldRow } from './foldTrace.ts';
 import { addKeyframeIfDue, type FrameBuilder, resetFrameBuilder, settleIfDue } from './frameBuilder.ts';
+import { cloneCallLog } from './results/callLog.ts';
 import { restoreTimeline, type TimelineBuilder } from './timelineBuilder.ts';
 import { timelineRows, type ViewCheckpoint } from './viewCheckpoint.ts';
 
@@ -31,7 +33,8 @@ export function restoreRecording(
     if (index > 0) addRevision(recording, revision, index);
   }
   recording.first = recording.count = fold.position;
-  record(
+  recording.callIndex.log = cloneCallLog(checkpoint.calls);
+  recordLogged(
     recording,
     {
       rows: NO_ROWS,

@@ -232,26 +232,26 @@ export function recentlyHeard(
     });
 }
 
-/** How long the stage shows a result if its client sends no other request, µs. */
-const RESULT_DURATION = 30_000_000;
-
 /**
- * One call for each client of a member: its newest, which may have ended, or an older one that is still open. Requests come before
+ * One call for each client of a member: its open one, or else the one that ended last. Requests come before
  * watches and the workload, open ones before ended ones, and newer before older.
  *
  * @param exampleCalls the number of initial calls that the page made itself, whose results do not stay
  */
 export function clientCalls(frame: Frame, ordinal: number, exampleCalls: number): readonly CallFrame[] {
   const ended = Object.values(frame.lastCalls ?? {}).flatMap((call) =>
-    call !== undefined && call.id > exampleCalls && frame.time < call.endedAt + RESULT_DURATION ? [call] : [],
+    call !== undefined && call.id > exampleCalls ? [call] : [],
   );
   const calls = [...ended, ...frame.calls];
   const rankOf = ({ id, kind, state }: CallFrame) => (isWorkloadCall(id) ? 3 : kind === 'watch' ? 2 : state === 'open' ? 0 : 1);
+  const isLater = (a: CallFrame, b: CallFrame) => (a.state === 'open' ? a.id > b.id : (a.endedAt - b.endedAt || a.id - b.id) > 0);
   const isReplaced = (call: CallFrame) =>
-    call.state !== 'open' && !isWorkloadCall(call.id) && calls.some(({ client, id }) => client === call.client && id > call.id);
+    call.state !== 'open' &&
+    !isWorkloadCall(call.id) &&
+    calls.some((other) => other.client === call.client && isLater(other, call));
   const byClient = new Map<number, CallFrame>();
   const own = calls.filter((call) => call.member === ordinal && !isReplaced(call));
-  for (const call of own.sort((a, b) => rankOf(a) - rankOf(b) || b.id - a.id))
+  for (const call of own.sort((a, b) => rankOf(a) - rankOf(b) || b.endedAt - a.endedAt || b.id - a.id))
     if (!byClient.has(call.client)) byClient.set(call.client, call);
   return [...byClient.values()];
 }

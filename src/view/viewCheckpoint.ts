@@ -2,6 +2,7 @@
  * The view's part of a checkpoint: the folded state, plus what is needed to show the whole timeline, entry texts and key changes
  * without the earlier rows. It is updated as the run proceeds, and clones share their structure.
  */
+
 import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../base/index.ts';
 import {
   type Action,
@@ -24,9 +25,11 @@ import type { EntryText } from './frame/frame.ts';
 import type { WorkloadSample } from './frame/timeline.ts';
 import { sampleWorkload } from './frame/workload.ts';
 import { settleIfDue } from './frameBuilder.ts';
+import { type CallLog, cloneCallLog, createCallLog, logCalls } from './results/callLog.ts';
 
 export interface ViewCheckpoint {
   readonly fold: Fold;
+  readonly calls: CallLog;
   /** The boot, stop and role rows. With the user actions, they make up the timeline. Also the applies after generation 0. */
   readonly turns: Chunks<Row>;
   readonly workload: WorkloadSample[];
@@ -57,6 +60,7 @@ export function createViewCheckpointContext(
 export function createViewCheckpoint(members: number): ViewCheckpoint {
   return {
     fold: createFold(members),
+    calls: createCallLog(),
     turns: createChunks(),
     workload: [],
     entries: createChunks(),
@@ -69,6 +73,7 @@ export function createViewCheckpoint(members: number): ViewCheckpoint {
 
 export function cloneViewCheckpoint({
   fold,
+  calls,
   turns,
   workload,
   entries,
@@ -79,6 +84,7 @@ export function cloneViewCheckpoint({
 }: ViewCheckpoint): ViewCheckpoint {
   return {
     fold: cloneFold(fold),
+    calls: cloneCallLog(calls),
     turns: cloneChunks(turns),
     workload: workload.slice(),
     entries: cloneChunks(entries),
@@ -90,12 +96,10 @@ export function cloneViewCheckpoint({
 }
 
 /** Applies newly released output. */
-export function updateViewCheckpoint(
-  checkpoint: ViewCheckpoint,
-  { rows, entries, changes, stores, statuses }: Pick<ReleasedOutput, 'rows' | 'entries' | 'changes' | 'stores' | 'statuses'>,
-  context: ViewCheckpointContext,
-): void {
+export function updateViewCheckpoint(checkpoint: ViewCheckpoint, released: ReleasedOutput, context: ViewCheckpointContext): void {
   const { fold } = checkpoint;
+  const { rows, entries, changes, stores, statuses } = released;
+  logCalls(checkpoint.calls, released, rows);
   addEntryTexts(context.texts, entries);
   for (const entry of entries) chunkPush(checkpoint.entries, entry);
   for (const change of changes) chunkPush(checkpoint.changes, change);

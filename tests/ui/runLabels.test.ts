@@ -6,8 +6,8 @@ import type { ApiRequest, RangeRequest } from '../../src/engine/server/index.ts'
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { loadLabRun } from '../../src/lessons/index.ts';
 import { type Action, callLabel, callText, freshScenario, SECOND, withSwitches } from '../../src/sim/index.ts';
+import { describeCallState } from '../../src/ui/core/format/describeCall.ts';
 import { firstDifference, frameDifferences } from '../../src/ui/features/compare/runDifferences.ts';
-import { describeCallState } from '../../src/ui/regions/stage/members/ClientLabel.tsx';
 import {
   bandLeaderAt,
   clientCalls,
@@ -42,9 +42,9 @@ it.each([
   [get('/c', { serializable: true }), 'get /c --consistency=s', 'no key'],
   [get('/', PREFIX), 'get / --prefix', '2 keys'],
   [get('/', { ...PREFIX, countOnly: true }), 'get / --prefix --count-only', '2 keys'],
-  [get('/', { ...PREFIX, limit: 1, sortOrder: 'descend' }), 'get / --prefix --limit=1 --order=DESCEND', '/b=x'],
+  [get('/', { ...PREFIX, limit: 1, sortOrder: 'descend' }), 'get / --prefix --limit=1 --order=DESCEND', '1 of 2 keys'],
   [get('/a', { rangeEnd: '/ab', keysOnly: true }), 'get /a /ab --keys-only', '1 key'],
-  [{ type: 'deleteRange', key: '/a', rangeEnd: '\0', prevKv: false }, 'del /a --from-key', 'OK'],
+  [{ type: 'deleteRange', key: '/a', rangeEnd: '\0', prevKv: false }, 'del /a --from-key', '2 deleted'],
 ] satisfies [ApiRequest, string, string][])('labels a call with its flags and its result: %#', (request, label, result) => {
   const call = { ...put(4, 1, '', ''), request, text: callText(request) } as Action; // `put` returns a call
   const actions = [put(1, 1, '/a', 'old'), put(2, 1, '/a', 'new'), put(3, 1, '/b', 'x'), call];
@@ -54,7 +54,7 @@ it.each([
   const shown = frame.calls.filter(({ id }) => id === 4);
   expect(shown.map((each) => formatCallFrame(each))).toEqual([label]);
   expect(run.timeline().events.at(-1)?.text).toBe(label);
-  expect(shown.map((each) => describeCallState(frame, each, ENGLISH.stage, run.recording().reads.get(4)))).toEqual([result]);
+  expect(shown.map((each) => describeCallState(frame, each, ENGLISH))).toEqual([result]);
 });
 
 it('shows a client on each side of a partition, and tells an old and an uncommitted value from the newest', () => {
@@ -79,7 +79,7 @@ it('shows a client on each side of a partition, and tells an old and an uncommit
   expect(frame.members.filter((member) => isOutdated(frame, member, 'name')).map(({ ordinal }) => ordinal)).toEqual([cutOff]);
   expect(frame.members.flatMap((member) => uncommittedPut(frame, member, 'name') ?? [])).toEqual(['lost']);
   expect(clientsAt(frameAt(13))).toEqual([['2 timeout'], [], ['4 ok']]);
-  expect(clientsAt(frameAt(43))).toEqual([[], [], []]);
+  expect(clientsAt(frameAt(43))).toEqual([['2 timeout'], [], ['4 ok']]);
 });
 
 it('keeps a text that was given to a call', () => {

@@ -1,6 +1,8 @@
 /** Small frames for tests: a log is written as its terms, '1 1 2' holds three entries. */
+
 import { type Chunks, chunkPush, createChunks } from '../../src/base/index.ts';
 import { type ChangeNote, linkTable } from '../../src/sim/index.ts';
+import { createRecording } from '../../src/view/fold/traceRecording.ts';
 import { extendCommitted } from '../../src/view/frame/lookup.ts';
 import {
   type CallFrame,
@@ -94,6 +96,7 @@ export function frameOf(members: readonly MemberFrame[], more: Partial<Frame> = 
     stores: [],
     statuses: [],
     entryOfCall: new Map(),
+    callIndex: createRecording(1).callIndex,
     initialStore: { index: 0, values: new Map() },
     ...more,
   };

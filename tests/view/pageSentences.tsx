@@ -6,13 +6,13 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { diagnoseHint, settledIndexOf, type UnknownOutcomeHint, withSettledIndex } from '../../src/console/index.ts';
 import { ENGLISH, formatHint, type Messages } from '../../src/i18n/index.ts';
 import { AppProvider, type AppServices, MessagesProvider } from '../../src/ui/core/appContext.tsx';
+import { describeCallState } from '../../src/ui/core/format/describeCall.ts';
 import { createSelection } from '../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../src/ui/core/stores/settings.ts';
 import { describeRepair } from '../../src/ui/regions/log/describeRepair.ts';
 import { describeCell } from '../../src/ui/regions/log/LogCell.tsx';
 import { FactCard } from '../../src/ui/regions/quorum/QuorumStatus.tsx';
 import { quorumMessagesFor } from '../../src/ui/regions/quorum/unsafeMessages.ts';
-import { describeCallState } from '../../src/ui/regions/stage/members/ClientLabel.tsx';
 import { memberView, roleLabel } from '../../src/ui/regions/stage/members/memberView.ts';
 import { type MemberMenuContext, memberMenuItems } from '../../src/ui/regions/stage/menus/menuItems.ts';
 import { StageA11y } from '../../src/ui/regions/stage/StageA11y.tsx';
@@ -66,7 +66,7 @@ const PLACES = {
     textsIn(renderToStaticMarkup(<StageTexts frame={frame} messages={messages} />), /<li[ >].*?<\/li>/g),
   call: (frame: Frame, messages: Messages) =>
     frame.calls.flatMap((call) =>
-      call.answer === undefined ? [] : `Call ${call.id}: ${describeCallState(frame, call, messages.stage)}`,
+      call.answer === undefined ? [] : `Call ${call.id}: ${describeCallState(frame, call, messages)}`,
     ),
   menu: (frame: Frame, messages: Messages) => frame.members.filter(isPresent).flatMap((member) => menuOf(frame, messages, member)),
   refusal: (frame: Frame, messages: Messages) =>

@@ -21,6 +21,7 @@ export function createLatestFrame(scenario: Scenario, members: number, names: re
     const increment = {
       rows: packRows(advances.flatMap(({ rows }) => rows)),
       actions: advances.flatMap(({ actions }) => actions),
+      notifications: advances.flatMap(({ notifications }) => notifications),
       entries: advances.flatMap(({ entries }) => entries),
       changes: advances.flatMap(({ changes }) => changes),
       stores: advances.flatMap(({ stores }) => stores),

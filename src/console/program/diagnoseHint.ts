@@ -2,12 +2,11 @@
 import {
   type CallFrame,
   diagnoseRequest,
-  entryText,
   type Frame,
-  finalFateOf,
   isPresent,
   type MemberFrame,
   nextSpaceRecoveryStep,
+  settledFateOf,
   unreachableVoters,
   writeOutcomeOf,
 } from '../../view/index.ts';
@@ -84,10 +83,7 @@ export function isUnknownOutcomeHint(hint: Hint): hint is UnknownOutcomeHint {
 export function settledIndexOf(frame: Frame, { open }: UnknownOutcomeHint): number | undefined {
   const entry = frame.entryOfCall.get(open.call);
   if (entry === undefined) return undefined;
-  // A forced new cluster reuses terms and indexes, so its log says nothing about a later entry of the old one.
-  const isReused = entry.index > (frame.newCluster?.index ?? entry.index);
-  if (isReused && entryText(frame.texts, entry.term, entry.index)?.call !== open.call) return undefined;
-  const end = finalFateOf(frame, entry.term, entry.index);
+  const end = settledFateOf(frame, entry);
   return end === 'committed' ? entry.index : end === 'lost' ? 0 : undefined;
 }
 

@@ -1,7 +1,5 @@
 /** Messages of the client history. Operations and times arrive formatted. */
 
-import { plural } from './lists.ts';
-
 export const clientHistory = {
   hint:
     'Each bar is an operation, from call to return. Its dot is its linearization point, the instant at which it took effect; ' +
@@ -18,36 +16,16 @@ export const clientHistory = {
   earlier: 'earlier operations',
   later: 'later operations',
 
-  results: {
-    notFound: 'not found',
-    keys: (count: number) => plural(count, 'key'),
-    deleted: (count: number) => `${count} deleted`,
-    written: (revision: number) => `rev ${revision}`,
-    txn: (succeeded: boolean): string => (succeeded ? 'SUCCESS' : 'FAILURE'),
-    ok: 'OK',
-    failed: 'failed',
-    unknown: 'unknown',
-    open: 'waiting',
-  },
   serializable: 'serializable',
-  staleAllowed: 'stale, allowed',
   stale: 'stale',
 
   quote: (operation: string) => `“${operation}”`,
   sentences: (parts: readonly string[]) => parts.join(' '),
   called: (client: string, operation: string, at: string) => `${operation} by ${client}, called at ${at}.`,
   returned: (member: string, at: string) => `${member} answered at ${at}.`,
-  failed: (at: string) => `It failed at ${at} and had no effect.`,
-  unknown: (at: string) => `It ended at ${at} without a result, so the client cannot tell whether it takes effect.`,
+  ended: (at: string) => `It ended at ${at}.`,
   linearized: (at: string, revision: number) => `It took effect at ${at}, at revision ${revision}.`,
-  current: 'A serializable read skips the quorum and may be stale; this one was not.',
-  allowed: (client: string, read: string) =>
-    `${read} by ${client} is stale, which is allowed: a serializable read skips the quorum.`,
-  behind: (member: string, revision: number, count: number) =>
-    `${member} was at revision ${revision}, ${plural(count, 'revision')} behind.`,
-  missed: (write: string, ago: string) => `The read missed ${write}, which returned ${ago} earlier.`,
-  missedUnnamed: 'The read missed a write that had already returned.',
-  missedNothing: 'No acknowledged write of its keys is missing.',
+  allowed: 'That is allowed: a serializable read skips the quorum.',
 
   conflict: {
     title: 'Not linearizable.',

@@ -4,7 +4,6 @@ import { durationText, unreachable } from '../../base/index.ts';
 import type {
   ClusterActivity,
   Explanation,
-  KeyChanges,
   LeaderStatus,
   Rationale,
   SafetyBreach,
@@ -14,6 +13,7 @@ import { describeFaults } from './activeFaults.ts';
 import { machineReason } from './headlineMachines.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 import { describeRequest } from './requestStates.ts';
+import { describeChanges, describeCompaction, results } from './results.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
@@ -83,8 +83,7 @@ function describeActivity(activity: ClusterActivity): string {
     case 'committed':
       return `A ${activity.operation} is committed.`;
     case 'answered':
-      if (activity.result === 'compareFailed') return 'A txn’s compare failed.';
-      return `A ${activity.operation} ${activity.result === 'ok' ? 'succeeded' : 'returned an error'}.`;
+      return `A ${activity.operation} is answered.`;
     case 'waits':
       return `A ${activity.operation} is waiting.`;
     case 'leaseExpired':
@@ -181,16 +180,14 @@ function why(reason: Rationale): string {
       return `${reason.leader} confirms with a majority that it is still the leader, so the read cannot be stale.`;
     case 'onMajority':
       return onMajority(reason);
-    case 'compareFailed':
-      return `Entry ${reason.index} is committed, but a compare was false, so the failure branch ran. ${describeChanges(reason.changes)}`;
-    case 'compareHeld':
-      return `No compare in entry ${reason.index} was false, so the success branch ran. ${describeChanges(reason.changes)}`;
+    case 'result':
+      return results.describe(reason.result, reason.member)[1];
     case 'revoked':
       return reason.changes === undefined
         ? `Entry ${reason.index} revokes lease ${reason.lease} if it is committed. Its keys stay until the entry is applied.`
-        : `Entry ${reason.index} revoked lease ${reason.lease}. ${describeChanges(reason.changes)}`;
+        : `Entry ${reason.index} revoked lease ${reason.lease}. It ${describeChanges(reason.changes)}.`;
     case 'compacted':
-      return `Revisions before ${reason.revision} can no longer be read or watched. Current values are unaffected.`;
+      return describeCompaction(reason.revision);
     case 'stepsDown': {
       if (reason.sinceQuorumContact === 0) return `${reason.old} does not know that a majority elected ${reason.current}.`;
       const silent = `${reason.old} has not heard from a majority for ${seconds(reason.sinceQuorumContact)}`;
@@ -267,15 +264,6 @@ function describeBreach(breach: SafetyBreach): readonly [string, string] {
   return type === 'lacks'
     ? [`${member} lacks committed entry ${index}.`, `${committed}, but is not in ${member}’s log.`]
     : [`Different entries are committed at index ${index}.`, `${committed}, but ${member} has committed another one.`];
-}
-
-function describeChanges(changes: KeyChanges): string {
-  const parts = (['put', 'deleted'] as const).flatMap((verb) => {
-    const { names, more } = changes[verb];
-    const noun = names.length === 1 ? 'key' : 'keys';
-    return names.length === 0 ? [] : `${verb} ${noun} ${list(more === 0 ? names : [...names, `${more} more`])}`;
-  });
-  return `It ${parts.join(', and ') || 'changed no key'}.`;
 }
 
 function tooFew({ needed, members, reached, side }: Reason<'tooFew'>): string {

@@ -83,7 +83,7 @@ export const stage = {
   earlierCalls: (count: number) => (count === 1 ? '1 earlier request' : `${count} earlier requests`),
   flights: (count: number) => (count === 1 ? '1 message in flight' : `${count} messages in flight`),
   call: (text: string, name: string, state: string) => `${text}, at ${name}: ${state}`,
-  callState: { open: 'waiting', ok: 'completed', error: 'failed', timeout: 'timed out', canceled: 'cancelled' },
+  callState: { open: 'waiting', ended: 'ended' },
 
   linkOpen: (a: string, b: string) => `Link ${a}–${b}, connected. Press to cut`,
   linkCut: (a: string, b: string) => `Link ${a}–${b}, cut. Press to heal`,
@@ -177,7 +177,7 @@ export const stage = {
   /** Shown below a request that the page sent as an example. */
   example: 'example data',
   workload: 'workload',
-  result: { watching: 'watching', keys: (count: number) => (count === 0 ? 'no key' : plural(count, 'key')) },
+  watching: 'watching',
   /** After a member's value, if a later write of the key has been committed. */
   oldValue: 'old',
   noValue: 'not set',

@@ -49,6 +49,7 @@ export { questions } from './questions.ts';
 export { quorum } from './quorum.ts';
 export { recovery } from './recovery.ts';
 export { requestInspector } from './requestInspector.ts';
+export { results } from './results.ts';
 export { rules } from './rules.ts';
 export { runReadErrors } from './runReadErrors.ts';
 export { savedRuns } from './savedRuns.ts';

@@ -5,7 +5,6 @@ import type {
   ClientOperation,
   ClusterActivity,
   Explanation,
-  KeyChanges,
   LeaderStatus,
   Rationale,
   SafetyBreach,
@@ -15,6 +14,7 @@ import type { headline as english } from '../en/headline.ts';
 import { describeFaults } from './activeFaults.ts';
 import { machineReason } from './headlineMachines.ts';
 import { describeRequest } from './requestStates.ts';
+import { describeChanges, describeCompaction, results } from './results.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
@@ -87,8 +87,7 @@ function describeActivity(activity: ClusterActivity): string {
     case 'committed':
       return `${OPERATIONS[activity.operation]}已提交`;
     case 'answered':
-      if (activity.result === 'compareFailed') return '事务的比较条件不成立';
-      return `${OPERATIONS[activity.operation]}${activity.result === 'ok' ? '成功' : '返回错误'}`;
+      return `${OPERATIONS[activity.operation]}请求已响应`;
     case 'waits':
       return `${OPERATIONS[activity.operation]}请求等待中`;
     case 'leaseExpired':
@@ -185,16 +184,14 @@ function why(reason: Rationale): string {
       return `${reason.leader} 先向多数派确认自己仍是 Leader，避免读到旧数据。`;
     case 'onMajority':
       return onMajority(reason);
-    case 'compareFailed':
-      return `条目 ${reason.index} 照常提交，但 compare 为假，执行的是 failure 分支，${describeChanges(reason.changes)}。`;
-    case 'compareHeld':
-      return `条目 ${reason.index} 的 compare 全部成立，执行 success 分支，${describeChanges(reason.changes)}。`;
+    case 'result':
+      return results.describe(reason.result, reason.member)[1];
     case 'revoked':
       return reason.changes === undefined
         ? `条目 ${reason.index} 提交后才会撤销租约 ${reason.lease}。这个条目应用之前，绑定的 key 仍然存在。`
         : `条目 ${reason.index} 撤销了租约 ${reason.lease}，${describeChanges(reason.changes)}。`;
     case 'compacted':
-      return `revision ${reason.revision} 之前的历史已无法读取或 watch，各 key 的当前值不受影响。`;
+      return describeCompaction(reason.revision);
     case 'stepsDown': {
       if (reason.sinceQuorumContact === 0) return `${reason.old} 还不知道多数派已选出 ${reason.current}。`;
       const silent = `${reason.old} 已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
@@ -267,12 +264,6 @@ function describeBreach(breach: SafetyBreach): readonly [string, string] {
   return type === 'lacks'
     ? [`${member} 缺少已提交的条目 ${index}`, `${committed}，但 ${member} 没有这个条目。`]
     : [`索引 ${index} 上提交了不同的日志`, `${committed}，但 ${member} 提交的是另一条。`];
-}
-
-function describeChanges({ put, deleted }: KeyChanges): string {
-  const describe = (verb: string, { names, more }: KeyChanges['put']) =>
-    names.length === 0 ? [] : [`${verb} ${list(names)}${more === 0 ? '' : ` 等 ${names.length + more} 个 key`}`];
-  return [...describe('写入了', put), ...describe('删除了', deleted)].join('，') || '没有修改任何 key';
 }
 
 function majorityOf(side: Reason<'tooFew'>['side']): string {

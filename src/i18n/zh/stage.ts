@@ -69,7 +69,7 @@ export const stage: typeof english = {
   earlierCalls: (count) => `更早的 ${count} 个请求`,
   flights: (count) => `${count} 条消息传输中`,
   call: (text, name, state) => `${text}，在 ${name}：${state}`,
-  callState: { open: '等待中', ok: '已完成', error: '失败', timeout: '已超时', canceled: '已取消' },
+  callState: { open: '等待中', ended: '已结束' },
 
   linkOpen: (a, b) => `链路 ${a}–${b}，正常。按下可切断`,
   linkCut: (a, b) => `链路 ${a}–${b}，已切断。按下可修复`,
@@ -155,7 +155,7 @@ export const stage: typeof english = {
 
   example: '示例数据',
   workload: '后台负载',
-  result: { watching: '监听中', keys: (count) => (count === 0 ? '没有查到 key' : `${count} 个 key`) },
+  watching: '监听中',
   oldValue: '旧值',
   noValue: '不存在',
 

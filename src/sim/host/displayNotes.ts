@@ -27,7 +27,8 @@ export function noteChanges(
   notes: ChangeNote[],
 ): void {
   for (const { key, version, value } of changes) {
-    const note = { index, key: utf8Decode(key), value: version === 0 ? undefined : utf8Decode(value.slice(0, MAX_VALUE_BYTES)) };
+    const text = version === 0 ? undefined : utf8Decode(value.slice(0, MAX_VALUE_BYTES));
+    const note = { index, key: utf8Decode(key), bytes: key, version, value: text };
     notes.push(note);
     if (config.unsafe !== undefined) notes.push({ ...note, applied: { member: config.ordinal, time } });
   }

@@ -108,6 +108,9 @@ export interface ChangeNote {
   readonly applied?: { readonly member: number; readonly time: SimTime };
   readonly index: number;
   readonly key: string;
+  /** The key's bytes, which give its order. Omitted for a restored key, like `version`. */
+  readonly bytes?: string;
+  readonly version?: number;
   /** The start of the value; undefined = the key was deleted. */
   readonly value: string | undefined;
   /** See `KernelMember.generation`. Omitted: 0. */

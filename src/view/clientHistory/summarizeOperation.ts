@@ -2,15 +2,6 @@
 import { replaceControlChars, utf8Decode } from '../../base/index.ts';
 import { callLabel, type HistoryOperation, type HistoryPage } from '../../sim/index.ts';
 
-/** The part of a successful response that a bar shows. */
-export type OperationResult =
-  | { readonly type: 'value'; readonly value: string }
-  | { readonly type: 'notFound' }
-  | { readonly type: 'keys' | 'deleted'; readonly count: number }
-  | { readonly type: 'written'; readonly revision: number }
-  | { readonly type: 'txn'; readonly succeeded: boolean }
-  | { readonly type: 'ok' };
-
 /** Bytes; longer values are not decoded. */
 const MAX_VALUE_SIZE = 200;
 
@@ -24,34 +15,8 @@ export function operationCommand({ request }: HistoryOperation): string {
   return callLabel({ request: request.type === 'range' ? { ...request, serializable: false } : request });
 }
 
-/** Undefined unless the operation succeeded. */
-export function operationResult({ request, outcome }: HistoryOperation): OperationResult | undefined {
-  if (outcome?.type !== 'ok') return undefined;
-  const { response } = outcome;
-  switch (response.type) {
-    case 'put':
-      return { type: 'written', revision: response.header.revision };
-    case 'deleteRange':
-      return { type: 'deleted', count: response.deleted };
-    case 'txn':
-      return { type: 'txn', succeeded: response.succeeded };
-    case 'range': {
-      const [found] = response.kvs;
-      const hasOneValue = request.type === 'range' && request.rangeEnd === '' && !request.keysOnly && !request.countOnly;
-      if (!hasOneValue) return { type: 'keys', count: response.count };
-      return found === undefined ? { type: 'notFound' } : { type: 'value', value: readable(found.value) || '""' };
-    }
-    default:
-      return { type: 'ok' };
-  }
-}
-
 function readable(bytes: string): string {
   return replaceControlChars(utf8Decode(bytes.slice(0, MAX_VALUE_SIZE)));
-}
-
-export function isStale({ staleness }: HistoryOperation): boolean {
-  return staleness !== undefined && staleness.revision < staleness.newest;
 }
 
 export type HistoryConflict = NonNullable<HistoryPage['conflict']>;

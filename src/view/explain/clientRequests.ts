@@ -1,6 +1,7 @@
 /** Explains the progress of the latest client request, and of a new leader's no-op entry. */
 
 import { chunkAt } from '../../base/index.ts';
+import { isWorkloadCall } from '../../sim/index.ts';
 import {
   canServe,
   claimCatchUp,
@@ -26,7 +27,6 @@ import type { ClientOperation, ClusterActivity, Finding, Rationale } from './exp
 import { explainCommitDelay, explainObstacle } from './faults.ts';
 import { explainTolerance } from './faultTolerance.ts';
 import { explainSyncing } from './machines.ts';
-import { explainEffect, explainInternalWrite } from './storeChanges.ts';
 
 export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding | undefined {
   const call = callInProgress(frame);
@@ -35,10 +35,8 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
   const endpoint = frame.members[call.member - 1];
   if (call.state === 'ok' || call.answer !== undefined) {
     const isCommitted = call.index > 0 && callFateOf(frame, call) === 'committed';
-    const why = isCommitted
-      ? (explainEffect(frame, call) ?? explainCommitted(frame, leader, call))
-      : explainTolerance(frame, leader);
-    return { activity: answeredActivity(call, operation), why };
+    const why = isCommitted ? explainCommitted(frame, leader, call) : explainTolerance(frame, leader);
+    return { activity: { type: 'answered', operation }, why };
   }
   if (endpoint !== undefined && frame.time < call.arrivesAt)
     return { activity: { type: 'asked', operation }, why: { type: 'sent', member: endpoint.name } };
@@ -72,23 +70,6 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
   return {
     activity: { type: 'confirmingRead' },
     why: claims.length > 0 ? { type: 'readChecks', leader: leader.name, claims } : (obstacle ?? { type: 'request', state }),
-  };
-}
-
-/** The latest write, for a moment after it has completed, if it was a txn, a compaction or a lease expiry. */
-export function explainRecentWrite(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const call = latestWrite(frame);
-  const internal = explainInternalWrite(frame, leader, call?.index ?? 0);
-  if (internal !== undefined || call === undefined) return internal;
-  const [operation, why] = [operationOf(call), explainEffect(frame, call)];
-  return operation && why && { activity: answeredActivity(call, operation), why };
-}
-
-function answeredActivity({ answer }: CallFrame, operation: ClientOperation): ClusterActivity {
-  return {
-    type: 'answered',
-    operation,
-    result: answer?.ok === false ? 'error' : answer?.isCompareFailed === true ? 'compareFailed' : 'ok',
   };
 }
 
@@ -132,21 +113,22 @@ export function waitingActivity(frame: Frame): ClusterActivity | undefined {
 /** The request that an activity describes; undefined if it describes none. */
 export function describedCall(frame: Frame, activity: ClusterActivity | undefined): CallFrame | undefined {
   if (activity === undefined || !('operation' in activity || activity.type === 'confirmingRead')) return undefined;
-  return activity.type === 'waits' ? latestOpenCall(frame) : (callInProgress(frame) ?? latestWrite(frame));
+  return activity.type === 'waits' ? latestOpenCall(frame) : callInProgress(frame);
 }
 
 function callInProgress(frame: Frame): CallFrame | undefined {
   // The leader of a forced new cluster has no part in a request to the old one.
   const isCurrent = ({ member }: CallFrame) => frame.members[member - 1]?.former === undefined;
-  return frame.calls.findLast((call) => operationOf(call) !== undefined && isInProgress(call, frame.time) && isCurrent(call));
+  return latestCall(frame, (call) => operationOf(call) !== undefined && isInProgress(call, frame.time) && isCurrent(call));
 }
 
-function latestWrite({ calls }: Frame): CallFrame | undefined {
-  return calls.findLast(({ index, state }) => index > 0 && state === 'ok');
+/** A user's call takes precedence over the workload's. */
+function latestCall({ calls }: Frame, matches: (call: CallFrame) => boolean): CallFrame | undefined {
+  return calls.findLast((call) => !isWorkloadCall(call.id) && matches(call)) ?? calls.findLast(matches);
 }
 
-function latestOpenCall({ calls }: Frame): CallFrame | undefined {
-  return calls.findLast((call) => call.state === 'open' && operationOf(call) !== undefined);
+function latestOpenCall(frame: Frame): CallFrame | undefined {
+  return latestCall(frame, (call) => call.state === 'open' && operationOf(call) !== undefined);
 }
 
 function operationOf(call: CallFrame): ClientOperation | undefined {

@@ -7,13 +7,11 @@ import type { UnsafeSwitch } from '../../sim/index.ts';
 import type { Claim, Prospect, VoterCount } from '../availability/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
+import type { CommandResult, KeyChanges } from '../results/types.ts';
 import type { RequestState } from '../selectors/requestState.ts';
 import type { SafetyBreach } from '../selectors/safetyBreach.ts';
 
 export type ClientOperation = 'put' | 'delete' | 'read' | 'txn' | 'compaction';
-
-/** The keys that an entry changed. Of many keys the first is named, and the rest counted in `more`. */
-export type KeyChanges = Readonly<Record<'put' | 'deleted', { readonly names: readonly string[]; readonly more: number }>>;
 
 /** Why a voter did not vote for a candidate. `ago`: virtual µs before the request arrived. */
 export type VoteRejection =
@@ -95,7 +93,7 @@ export type ClusterActivity =
   | ({ readonly type: 'replicating'; readonly operation: ClientOperation } & Prospect)
   | { readonly type: 'confirmingRead' }
   | { readonly type: 'committed'; readonly operation: ClientOperation }
-  | { readonly type: 'answered'; readonly operation: ClientOperation; readonly result: 'ok' | 'error' | 'compareFailed' }
+  | { readonly type: 'answered'; readonly operation: ClientOperation }
   | { readonly type: 'waits'; readonly operation: ClientOperation }
   | { readonly type: 'leaseExpired' }
   | { readonly type: 'autoCompacted' }
@@ -252,8 +250,8 @@ export type Rationale =
       readonly needed: number;
       readonly sinceQuorumContact: number;
     }
-  /** A txn was committed and applied, and took its success or its failure branch. */
-  | { readonly type: 'compareHeld' | 'compareFailed'; readonly index: number; readonly changes: KeyChanges }
+  /** What the latest command did; `member` is the one that it asked. */
+  | { readonly type: 'result'; readonly result: CommandResult; readonly member: string }
   /** The leader has appended the revocation of an expired lease. `changes`: undefined until it has applied it. */
   | { readonly type: 'revoked'; readonly lease: string; readonly index: number; readonly changes: KeyChanges | undefined }
   /** The key-value store is compacted. */

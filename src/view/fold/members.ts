@@ -202,6 +202,7 @@ function foldRole(fold: Fold, member: FoldedMember, row: Row): void {
   member.vote = RoleRow.vote(row);
   member.leader = leader;
   if (!isNew) return;
+  if (role === 'leader') fold.lastFaultOrElectionAt = row.time;
   if (role === 'leader' && row.term >= fold.led.term && !isFormer(fold, member)) fold.led = { term: row.term, member: row.a };
   else if (role !== 'leader') clearLeader(fold, row.a);
   // With a switch, a leader keeps its role and its followers' progress in a later term.

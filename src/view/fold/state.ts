@@ -85,6 +85,7 @@ export interface Fold {
   readonly committed: Chunks<number>;
   internalWrites: readonly InternalWrite[];
   lastPutKey?: string;
+  lastFaultOrElectionAt?: number;
   /** The latest term that had a leader, and that leader (`lastLedTerm` and `lastLeader` in `Frame`). */
   led: { readonly term: number; readonly member: number };
   /** The messages that a later row of the same instant may complete; see `completeSent`. */

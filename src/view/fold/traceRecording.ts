@@ -1,4 +1,5 @@
 /** The main thread's append-only store of the trace: all rows, user actions, entry texts and key changes. */
+
 import { firstWhere } from '../../base/index.ts';
 import { electionTicks, tickIntervalOf } from '../../engine/server/index.ts';
 import type {
@@ -14,8 +15,9 @@ import type {
 } from '../../sim/index.ts';
 import { freshScenario, ROW_KIND, rowAt } from '../../sim/index.ts';
 import type { EntryText, Environment, RaftTiming } from '../frame/frame.ts';
+import { type CallIndex, createCallIndex, indexCalls, logCalls } from '../results/callLog.ts';
 import { addToTables, createLogTables, type Generations } from './logTables.ts';
-import { addReadResults, addWatchResults, type ReadResult, type WatchResult } from './readResults.ts';
+import { addWatchResults, type WatchResult } from './readResults.ts';
 import { appendRows, createRowStore, type RowStore, recordedTime } from './rowStore.ts';
 
 /** The output of one advance. */
@@ -40,8 +42,7 @@ export interface Recording extends Generations, RowStore {
   readonly statuses: StatusNote[];
   /** The latest log entry of each call. */
   readonly entryOfCall: Map<number, EntryText>;
-  /** By call. Absent for the workload's gets, and for those before a checkpoint. */
-  readonly reads: Map<number, ReadResult>;
+  readonly callIndex: CallIndex;
   /** By call, in time order. Absent for the events before a checkpoint. */
   readonly watches: Map<number, WatchResult[]>;
 }
@@ -50,6 +51,7 @@ export interface Recording extends Generations, RowStore {
 export function createRecording(members: number, scenario: Scenario = freshScenario(members, 1)): Recording {
   const { options, latency, jitter, uneven, diskSync, bandwidth, quotaBytes = 0, checkQuorum, preVote } = scenario;
   const heartbeat = tickIntervalOf(options);
+  const tables: Generations = { ...createLogTables(), later: [], ownChanges: new Map() };
   return {
     members,
     timing: {
@@ -65,28 +67,28 @@ export function createRecording(members: number, scenario: Scenario = freshScena
     ...createRowStore(),
     live: 0,
     actions: new Map(),
-    ...createLogTables(),
-    later: [],
-    ownChanges: new Map(),
+    ...tables,
     stores: [],
     statuses: [],
     entryOfCall: new Map(),
-    reads: new Map(),
+    callIndex: createCallIndex(tables),
     watches: new Map(),
   };
 }
 
-/** Appends the output of an advance that ended at `live`. @param rows those that the log tables are built from */
-export function record(
-  recording: Recording,
-  increment: Increment,
-  live: number,
-  rows: readonly Row[] = tableRows(increment.rows),
-): void {
+/** Appends the output of an advance that ended at `live`. */
+export function record(recording: Recording, increment: Increment, live: number): void {
+  const rows = tableRows(increment.rows);
+  logCalls(recording.callIndex.log, increment, rows);
+  recordLogged(recording, increment, live, rows);
+}
+
+/** Appends output that the call log already has. @param rows those that the log tables are built from */
+export function recordLogged(recording: Recording, increment: Increment, live: number, rows: readonly Row[]): void {
   for (const entry of increment.actions) recording.actions.set(entry.order, entry.action);
   addToTables(recording, increment.entries, increment.changes, rows);
   for (const entry of increment.entries) if (entry.call > 0) recording.entryOfCall.set(entry.call, entry);
-  addReadResults(recording.reads, increment.notifications ?? []);
+  indexCalls(recording.callIndex, increment.entries);
   addWatchResults(recording.watches, increment.notifications ?? []);
   recording.stores.push(...increment.stores);
   recording.statuses.push(...increment.statuses);
@@ -105,10 +107,13 @@ export function rowsUpTo(recording: Recording, time: number): number {
   return first + firstWhere(count - first, (i) => recordedTime(recording, first + i) > time);
 }
 
-/** The rows that the log tables are built from. */
+/** The rows that the log tables and the call log are built from. */
 function tableRows(rows: RowBatch): Row[] {
   const found: Row[] = [];
-  for (let i = 0; i < rows.count; i++)
-    if (rows.kind[i] === ROW_KIND.apply || rows.kind[i] === ROW_KIND.boot) found.push(rowAt(rows, i));
+  for (let i = 0; i < rows.count; i++) {
+    const kind = rows.kind[i];
+    if (kind === ROW_KIND.apply || kind === ROW_KIND.boot || kind === ROW_KIND.commit || kind === ROW_KIND.call)
+      found.push(rowAt(rows, i));
+  }
   return found;
 }

@@ -2,6 +2,7 @@
  * Defines `Frame`, the readonly state of the whole cluster at one playhead. It is derived from the trace, and the UI
  * renders from it. Members are identified by ordinal (1, 2, …; 0 = none); times are virtual µs.
  */
+
 import type { Chunks } from '../../base/index.ts';
 import type {
   ChangeNote,
@@ -13,6 +14,7 @@ import type {
   StoreNote,
   UnsafeSwitch,
 } from '../../sim/index.ts';
+import type { CallIndex } from '../results/callLog.ts';
 import type { CallPhase } from './callPhase.ts';
 import type { ActiveFaults } from './faultTypes.ts';
 import type { FlightCourse } from './flightProgress.ts';
@@ -349,7 +351,7 @@ export interface Frame {
   readonly calls: readonly CallFrame[];
   /** By client: its latest failed call that has left `calls`. A hint may be made a whole advance after the failure. */
   readonly failedCalls?: Readonly<Partial<Record<number, CallFrame>>> | undefined;
-  /** By client, except the workload: its latest call that has left `calls`. */
+  /** By client, except the workload: the call that ended last of those that have left `calls`. */
   readonly lastCalls?: Readonly<Partial<Record<number, CallFrame>>> | undefined;
   /** The highest commit index that any member ever knew, up to the playhead. */
   readonly highestCommitIndex: number;
@@ -359,6 +361,7 @@ export interface Frame {
   readonly lastLeader: number;
   /** The latest term that had a leader; 0 = none. */
   readonly lastLedTerm: number;
+  readonly lastFaultOrElectionAt?: number | undefined;
   readonly islands: readonly Island[];
   /** Voters needed by every quorum: ⌊voters/2⌋ + 1, the higher of the two in a joint configuration. */
   readonly quorum: number;
@@ -392,6 +395,8 @@ export interface Frame {
   readonly statuses: readonly StatusNote[];
   /** The latest log entry of each call. Grows; shared by all frames. */
   readonly entryOfCall: ReadonlyMap<number, EntryText>;
+  /** Read with `resultOf`. Grows; shared by all frames. */
+  readonly callIndex: CallIndex;
   /** The members' initial store: empty, unless they were restored from a snapshot. */
   readonly initialStore: InitialStore;
 }

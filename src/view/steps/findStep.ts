@@ -25,7 +25,8 @@ export type StepSubject =
       readonly use: RuleUse;
       readonly received: Receipt | undefined;
     }
-  | { readonly type: 'event'; readonly reason: EventReason };
+  /** `endedCall`: the call whose client gets its result. */
+  | { readonly type: 'event'; readonly reason: EventReason; readonly endedCall?: number };
 
 interface Receipt {
   readonly from: number;
@@ -125,6 +126,7 @@ function subjectOf(log: EventLog, items: readonly StepItem[]): StepSubject {
   const main = items.reduce((best, item) => (rank(item) < rank(best) ? item : best));
   const deciders = decidersOf(items);
   const [first] = deciders;
+  if (main.event.kind === 'end') return { type: 'event', reason: reasonOf(log, main.event), endedCall: main.event.call };
   if (first === undefined || SUBJECT_ORDER[rank(main)] !== 'decision') return { type: 'event', reason: reasonOf(log, main.event) };
   const members = deciders.filter(({ key }) => key === first.key).map(({ decision }) => decision.member);
   return { type: 'decision', members, use: first.use, received: first.received };

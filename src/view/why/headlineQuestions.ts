@@ -63,6 +63,13 @@ const request: Topic = ({ frame, activity, why }) => {
   return [...(activity?.type === 'committed' ? entry : []), { type: 'call', call: id }];
 };
 
+const result: Topic = ({ why }) => {
+  if (why.type !== 'result') return undefined;
+  const { type, call, entry } = why.result;
+  const entries: WhySubject[] = entry === undefined ? [] : [{ type: 'entry', ...entry }];
+  return [{ type: type === 'failed' ? 'call' : 'response', call }, ...entries];
+};
+
 const lastEntry: Topic = ({ leader }) => leader && entryOf(leader, logEnd(leader.log));
 
 const configEntry: Topic = ({ leader, frame: { config } }) => leader && config.index > 0 && entryOf(leader, config.index);
@@ -115,6 +122,7 @@ const TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]>>> = {
   transfer: [transferAction],
   transferTimeout: [transferAction],
 
+  result: [result, faults],
   revoked: [expiry],
   overwrites: [conflict],
   alarm: [alarm],

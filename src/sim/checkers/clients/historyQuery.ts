@@ -98,7 +98,7 @@ function statusOf({ action, point }: Operation, outcome: OperationOutcome | unde
 const REFUSAL_CODES = ['InvalidArgument', 'NotFound', 'OutOfRange', 'FailedPrecondition', 'PermissionDenied', 'Unauthenticated'];
 const REFUSALS: readonly ApiError['code'][] = ['noLeader', 'proposalDropped', 'tooManyRequests', 'corrupt', 'receivedTooLarge'];
 
-function isRefusal(error: ApiError): boolean {
+export function isRefusal(error: ApiError): boolean {
   return REFUSALS.includes(error.code) || REFUSAL_CODES.includes(describeApiError(error).grpc);
 }
 

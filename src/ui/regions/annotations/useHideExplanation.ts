@@ -1,5 +1,21 @@
 /** Sets `data-question-open` on the root to hide the explanations while a question or a challenge is open, because they would give away the answer. */
-import { type RefObject, useLayoutEffect } from 'react';
+import { type RefObject, useLayoutEffect, useSyncExternalStore } from 'react';
+
+const listeners = new Set<() => void>();
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
+
+/** For a text that is reworded instead of hidden. */
+export function useIsQuestionOpen(): boolean {
+  return useSyncExternalStore(
+    subscribe,
+    () => document.documentElement.dataset.questionOpen !== undefined,
+    () => false,
+  );
+}
 
 /**
  * @param element any element of the page, used to find its document (image export renders into an iframe)
@@ -14,8 +30,10 @@ export function useHideExplanation(
     const root = element.current?.ownerDocument.documentElement;
     if (questionSource === undefined || root === undefined) return;
     root.dataset.questionOpen = questionSource;
+    for (const listener of listeners) listener();
     return () => {
       delete root.dataset.questionOpen;
+      for (const listener of listeners) listener();
     };
   }, [element, questionSource]);
 }

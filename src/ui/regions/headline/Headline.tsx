@@ -166,7 +166,7 @@ export function Headline() {
       </p>
       {/* `data-mode` hides it in a challenge, like the line that it repeats. */}
       <p className="visually-hidden" aria-live="polite" data-mode="none" data-step-announcement>
-        {showsDefault && (stepCaption ?? (explanation.why.type === 'overwrites' && rationale))}
+        {showsDefault && (stepCaption ?? (['overwrites', 'result'].includes(explanation.why.type) && rationale))}
       </p>
     </header>
   );

@@ -1,6 +1,6 @@
 /** The facts behind the headline at the playhead. */
 import { useCallback, useLayoutEffect, useRef, useState } from 'react';
-import { type Explanation, explain, withTimersDue } from '../../../view/index.ts';
+import { type Explanation, explainWithResult, withTimersDue } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { hasVisibleFrame, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 
@@ -30,7 +30,7 @@ export function useExplanation(): Explanation {
 }
 
 function explainRun(run: Run): Explanation {
-  return explain(withTimersDue(run.frame(), run.state().waiting));
+  return explainWithResult(withTimersDue(run.frame(), run.state().waiting), run.exampleCalls);
 }
 
 function stampOf(run: Run): string {

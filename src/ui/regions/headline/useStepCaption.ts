@@ -1,7 +1,9 @@
 /** The caption of the step at the playhead. */
+
 import { formatStep } from '../../../i18n/index.ts';
 import { currentStep } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { describeResult } from '../../core/format/describeCall.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 
@@ -13,5 +15,5 @@ export function useStepCaption(): string | undefined {
   const time = useFrame((frame) => (hasStepped && !run.state().playing ? frame.time : -1));
   const step = useRunState((state) => currentStep(state, time));
   const nameOf = (member: number) => run.publishedFrame().members[member - 1]?.name ?? `n${member}`;
-  return step && formatStep(messages, step, nameOf, formatClock);
+  return step && formatStep(messages, step, nameOf, formatClock, (call) => describeResult(run.frame(), call, messages)?.full);
 }

@@ -1,13 +1,13 @@
 /** The Client history tab: operations as bars on a canvas, which is a listbox for screen readers, with controls and a caption. */
 
 import { useCallback, useId, useMemo, useRef, useState } from 'react';
-import { shallow } from 'zustand/vanilla/shallow';
 import { firstWhere } from '../../../base/index.ts';
-import { type HistoryOperation, isStale } from '../../../view/index.ts';
+import { type HistoryOperation, latestResult } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useFrameValue, usePainter, useRun, useSelection, useSequenceView } from '../../core/hooks.ts';
+import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';
 import { QueryPending } from '../panels/shared/QueryPending.tsx';
 import diagram from '../sequence/SequenceDiagram.module.css';
 import { useDiagramSurface } from '../sequence/useDiagramSurface.ts';
@@ -25,8 +25,10 @@ export function ClientHistory() {
   const run = useRun();
   const messages = useMessages();
   const historyMessages = messages.clientHistory;
-  const names = useFrame((frame) => frame.members.map(({ name }) => name), shallow);
-  const texts = useMemo(() => historyTexts(messages, names), [messages, names]);
+  const isQuestionOpen = useIsQuestionOpen();
+  const resultsKey = useFrame((frame) => `${frame.members.length} ${frame.lastLedTerm} ${JSON.stringify(latestResult(frame))}`);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: new texts lay out the chart again, so not every frame makes them
+  const texts = useMemo(() => historyTexts(messages, run.frame(), isQuestionOpen), [messages, run, resultsKey, isQuestionOpen]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run starts with a new viewport
   const controller = useMemo(() => createHistoryController(app), [app, run]);
   const [centre, setCentre] = useState<number>();
@@ -34,7 +36,7 @@ export function ClientHistory() {
   const key = useSequenceView((view) => view.historyKey);
   const canvas = useRef<HTMLCanvasElement>(null);
   const id = useId();
-  const tooltipOf = useCallback((operation?: HistoryOperation) => (operation ? texts.describe(operation, []) : ''), [texts]);
+  const tooltipOf = useCallback((operation?: HistoryOperation) => (operation ? texts.describe(operation) : ''), [texts]);
   const { surface, size, fillsWindow, onKeyDown } = useDiagramSurface(controller, tooltipOf);
   usePainter(() => {
     if (canvas.current !== null && shown !== undefined) controller.paint(canvas.current, size.current, shown, texts);
@@ -50,12 +52,12 @@ export function ClientHistory() {
   const isConflicting = ({ call }: HistoryOperation) => conflict?.calls.includes(call) === true;
   const describe = (operation: HistoryOperation) =>
     historyMessages.sentences([
-      texts.describe(operation, operations),
+      texts.describe(operation),
       ...(isConflicting(operation) ? [historyMessages.conflict.partOfViolation] : []),
     ]);
   const showsConflict = conflict !== undefined && (selected === undefined || isConflicting(selected));
   const latest = operations[calledCount - 1];
-  const captioned = selected ?? (latest !== undefined && isStale(latest) ? latest : undefined);
+  const captioned = selected ?? (latest !== undefined && texts.isStale(latest) ? latest : undefined);
 
   return (
     <section className={`${diagram.diagram} ${styles.history}`} data-region="history" aria-label={messages.workbench.tabs.history}>

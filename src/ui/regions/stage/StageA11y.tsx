@@ -18,6 +18,8 @@ import {
   voteMarks,
 } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { describeCallState } from '../../core/format/describeCall.ts';
+import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';
 import { memberPairs } from './geometry/layout.ts';
 import { describeLink } from './links/linkView.ts';
 import { describeMachine } from './members/memberView.ts';
@@ -34,7 +36,9 @@ interface StageA11yProps {
 const MAX_CALLS = 6;
 
 export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
-  const messages = useMessages().stage;
+  const allMessages = useMessages();
+  const messages = allMessages.stage;
+  const isQuestionOpen = useIsQuestionOpen();
   const name = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
   return (
     <div className="visually-hidden">
@@ -87,7 +91,7 @@ export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
         {frame.calls.slice(-MAX_CALLS).map((call, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: under load calls change constantly, so elements are reused by position
           <li key={at} data-call={call.id} data-state={call.state} data-at={call.member}>
-            {messages.call(formatCallFrame(call), name(call.member), messages.callState[call.state])}
+            {messages.call(formatCallFrame(call), name(call.member), describeCallState(frame, call, allMessages, isQuestionOpen))}
           </li>
         ))}
         <li>{messages.flights(frame.flights.length)}</li>

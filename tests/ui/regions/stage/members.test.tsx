@@ -138,7 +138,7 @@ it.each([
   const run = open(3, steps, 6_000);
   const resultAt = (seconds: number) => {
     run.seek(seconds * SECOND);
-    return clientView(run.frame(), 1, run, ENGLISH.stage)?.result;
+    return clientView(run.frame(), 1, run, ENGLISH)?.result;
   };
   expect([2.5, 3.5, 4.5, 5.005, 5.5].map(resultAt)).toEqual([...results, 'waiting', 'OK']);
 });

@@ -12,14 +12,16 @@ import {
   type Frame,
   formatCallFrame,
   isWorkloadCall,
-  type ReadResult,
+  resultOf,
   type WatchResult,
   watchResultAt,
 } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { describeCallState } from '../../../core/format/describeCall.ts';
 import { useFrame, useRun } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { useIsQuestionOpen } from '../../annotations/useHideExplanation.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { labelRects, labelRows, lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
@@ -44,14 +46,13 @@ interface ClientView {
   readonly result: string;
   /** When the watch event was received, if the result is one. */
   readonly eventAt?: number;
-  /** The number of the member's other clients. */
-  readonly others: number;
 }
 
 export const ClientLabel = memo(function ClientLabel({ position, layout }: ClientLabelProps) {
-  const messages = useMessages().stage;
+  const messages = useMessages();
+  const isQuestionOpen = useIsQuestionOpen();
   const run = useRun();
-  const view = useFrame((frame) => clientView(frame, position.ordinal, run, messages), shallow);
+  const view = useFrame((frame) => clientView(frame, position.ordinal, run, messages, isQuestionOpen), shallow);
   const name = useFrame((frame) => frame.members[position.ordinal - 1]?.name ?? '');
   return (
     <AnimatedChange value={view?.eventAt} keyframes={{ scale: [0.6, 1.12, 1], opacity: [0, 1, 1] }}>
@@ -61,14 +62,19 @@ export const ClientLabel = memo(function ClientLabel({ position, layout }: Clien
 });
 
 /** The call that a member's label shows. A watch event replaces an ended request that began before it. Exported for tests. */
-export function clientView(frame: Frame, ordinal: number, run: Run, messages: Messages['stage']): ClientView | undefined {
+export function clientView(
+  frame: Frame,
+  ordinal: number,
+  run: Run,
+  messages: Messages,
+  isQuestionOpen = false,
+): ClientView | undefined {
   const calls = clientCalls(frame, ordinal, run.exampleCalls);
   const [call] = calls;
   if (call === undefined) return undefined;
-  const { reads, watches } = run.recording();
-  const others = calls.length - 1;
+  const { watches } = run.recording();
   // A workload's requests change too fast to read.
-  if (isWorkloadCall(call.id)) return { id: 0, state: 'open', request: messages.workload, result: '', others };
+  if (isWorkloadCall(call.id)) return { id: 0, state: 'open', request: messages.stage.workload, result: '' };
   const [latest] = calls
     .flatMap((watch) => {
       const event = watch.state === 'open' ? watchResultAt(watches.get(watch.id) ?? [], frame.time) : undefined;
@@ -79,11 +85,13 @@ export function clientView(frame: Frame, ordinal: number, run: Run, messages: Me
   if (latest !== undefined && !isWaiting && latest.event.time >= call.begunAt) {
     const { watch, event } = latest;
     const result = describeWatchEvent(event, watch.key);
-    return { id: watch.id, state: 'event', request: formatCallFrame(watch), result, eventAt: event.time, others };
+    return { id: watch.id, state: 'event', request: formatCallFrame(watch), result, eventAt: event.time };
   }
   const isExample = call.id <= run.exampleCalls && call.state === 'open';
-  const result = isExample ? messages.example : describeCallState(frame, call, messages, reads.get(call.id));
-  return { id: call.id, state: call.state, request: formatCallFrame(call), result, others };
+  const result = isExample ? messages.stage.example : describeCallState(frame, call, messages, isQuestionOpen);
+  // etcd reports a missing lease in a successful response.
+  const state = resultOf(frame, call.id)?.type === 'leaseMissing' ? 'error' : call.state;
+  return { id: call.id, state, request: formatCallFrame(call), result };
 }
 
 /** With etcdctl's names of the types. The part of the key that the request already shows is left out. */
@@ -104,8 +112,7 @@ function ClientCard({ view, name, position, layout }: ClientLabelProps & { reado
   const indent = size * 1.35;
   const request = shorten([view.request], rect.width, layout);
   const named = view.state === 'event' ? view.result : view.result === '' ? name : `${name}: ${view.result}`;
-  const more = view.others > 0 ? ` +${view.others}` : '';
-  const result = shorten([named, view.result], rect.width - indent - textWidth(more, layout), layout) + more;
+  const result = shorten([named, view.result], rect.width - indent, layout);
   const width = Math.min(rect.width - 2 * PADDING, Math.max(textWidth(request, layout), indent + textWidth(result, layout)));
   const open = () => inspect({ type: 'call', call: view.id });
   const button = {
@@ -162,19 +169,4 @@ export function ClientMark({ state }: { readonly state: CallFrame['state'] }) {
       <path d={sign} />
     </g>
   );
-}
-
-/** The call's state or result, as its client sees it. Exported for tests. */
-export function describeCallState(frame: Frame, call: CallFrame, messages: Messages['stage'], read?: ReadResult): string {
-  const { result } = messages;
-  if (call.state === 'open') {
-    if (frame.faults.pausedClients.includes(call.client)) return messages.paused;
-    return call.kind === 'watch' ? result.watching : messages.callState.open;
-  }
-  if (call.state !== 'ok') return messages.callState[call.state];
-  if (call.answer?.isCompareFailed === true) return 'FAILURE';
-  if (call.kind !== 'get') return call.kind === 'txn' ? 'SUCCESS' : 'OK';
-  if (read === undefined) return messages.callState.ok;
-  if (read.pair === undefined) return result.keys(call.flags?.includes('--count-only') === true ? read.count : read.returned);
-  return read.pair.startsWith(`${call.key}=`) ? read.pair.slice(call.key.length + 1) || '""' : read.pair;
 }

@@ -1,0 +1,15 @@
+/** Puts a command's result into words. No view has a wording of its own. */
+import type { CommandResult, Frame } from '../view/index.ts';
+import type { Messages } from './en/messages.ts';
+
+export interface ResultTexts {
+  /** A label beside the command. */
+  readonly short: string;
+  /** Stands alone. */
+  readonly full: string;
+}
+
+export function formatResult(messages: Messages, result: CommandResult, { members }: Pick<Frame, 'members'>): ResultTexts {
+  const [short, full] = messages.results.describe(result, members[result.member - 1]?.name ?? `n${result.member}`);
+  return { short, full };
+}

@@ -1,0 +1,119 @@
+/** Chinese wording of what a command did. */
+import { unreachable } from '../../base/index.ts';
+import type { CommandResult, KeyChanges, MissedChange } from '../../view/index.ts';
+import { type results as english, RESULT_COMMANDS, type ResultOfType, type ResultWording } from '../en/results.ts';
+
+export const results: typeof english = { describe };
+
+function describe(result: CommandResult, member: string): ResultWording {
+  const { revision } = result;
+  const entry = result.entry === undefined ? '' : `（条目 ${result.entry.index}）`;
+  switch (result.type) {
+    case 'put': {
+      const value = result.value === undefined ? '的值不变' : `= ${result.value}`;
+      const version = result.version === undefined ? '' : `，version ${result.version}`;
+      return [`rev ${revision}`, `${result.key} ${value}：revision ${revision}${version}${entry}。`];
+    }
+    case 'get':
+      return orStale(describeGet(result), result.stale, member, revision);
+    case 'delete':
+      return [
+        `删除 ${result.count} 个`,
+        result.count === 0
+          ? `没有匹配的 key，revision 仍是 ${revision}。`
+          : `删除了 ${result.count} 个 key：revision ${revision}${entry}。`,
+      ];
+    case 'txn': {
+      const branch = result.succeeded ? 'compare 全部成立，执行 success' : 'compare 不成立，执行 failure';
+      const full = `${branch} 分支${describeEffect(result.changes, revision, entry)}`;
+      return orStale([result.succeeded ? 'SUCCESS' : 'FAILURE', full], result.stale, member, revision);
+    }
+    case 'compaction':
+      return [`已压缩到 ${revision}`, describeCompaction(revision)];
+    case 'leaseGranted':
+      return [`TTL ${result.ttl} 秒`, `已创建租约 ${result.lease}，TTL ${result.ttl} 秒${entry}。`];
+    case 'leaseRenewed':
+      return [`已续约 ${result.ttl} 秒`, `租约 ${result.lease} 已续约，TTL 重置为 ${result.ttl} 秒。`];
+    case 'leaseRemaining':
+      return [`剩余 ${result.ttl} 秒`, `查询时租约 ${result.lease} 还剩 ${result.ttl} 秒。`];
+    case 'leaseRevoked':
+      return ['已撤销', `已撤销租约 ${result.lease}${describeEffect(result.changes, revision, entry)}`];
+    case 'leaseList':
+      return [`${result.count} 个租约`, `${member} 返回了 ${result.count} 个租约。`];
+    case 'leaseMissing': {
+      const state = { expired: '已过期', revoked: '已被撤销', missing: '不存在' }[result.cause ?? 'missing'];
+      return [`租约${state}`, `租约 ${result.lease} ${state}${result.request === 'put' ? '，这次 put 没有写入' : ''}。`];
+    }
+    case 'compacted':
+      return result.request === 'compaction'
+        ? ['此前已压缩', `此前已压缩到 revision ${result.compactedTo ?? `${revision} 或之后`}。`]
+        : ['已被压缩', `revision ${revision} 已被压缩，无法再读取。`];
+    case 'futureRevision':
+      if (result.isBehind) return [`还没有 rev ${revision}`, `集群已有 revision ${revision}，但 ${member} 当时还没同步到。`];
+      return [`还没有 rev ${revision}`, `当时还没有 revision ${revision}，无法${result.request === 'range' ? '读取' : '压缩'}。`];
+    case 'failed':
+      return describeFailure(result);
+    case 'ok':
+      return ['OK', '请求成功。'];
+    default:
+      return unreachable(result);
+  }
+}
+
+function describeGet({ count, returned, pair, range, revision }: ResultOfType<'get'>): ResultWording {
+  const [keys, at] = [`${count} 个 key`, `在 revision ${revision}`];
+  if (count === 0) return ['没有查到 key', `${at} 没有匹配的 key。`];
+  if (returned === undefined) return [keys, `${at} 共匹配 ${keys}。`];
+  if (returned < count) return [`${count} 个中的 ${returned} 个`, `${at} 共匹配 ${keys}，返回了其中 ${returned} 个。`];
+  if (pair === undefined) return [keys, `${at} 读到 ${keys}。`];
+  const { key, value, version } = pair;
+  return [range?.rangeEnd === '' ? value : `${key}=${value}`, `${at} 读到 ${key} = ${value}（version ${version}）。`];
+}
+
+function orStale(wording: ResultWording, stale: MissedChange | undefined, member: string, revision: number): ResultWording {
+  if (stale === undefined) return wording;
+  return [
+    `${wording[0]}（旧数据）`,
+    `读到旧数据：${member} 返回的是 revision ${revision} 的数据，而 ${stale.key} 已在 revision ${stale.revision} 被修改。`,
+  ];
+}
+
+function describeFailure({ request, cause, error, effect, revision, entry }: ResultOfType<'failed'>): ResultWording {
+  const [short, verb] = FAILURES[cause];
+  const failure = `${RESULT_COMMANDS[request] ?? ''} 请求${verb}${cause === 'error' ? `（${error}）` : ''}`.trimStart();
+  switch (effect) {
+    case 'none':
+      return [short, `${failure}。`];
+    case 'unknown':
+      return [short, `${failure}，客户端无法判断它是否生效。`];
+    case 'applied':
+      return [`实际已生效，rev ${revision}`, `${failure}，但已在 revision ${revision} 生效。`];
+    case 'committed':
+      return [short, `${failure}。对应的条目 ${entry?.index} 已提交，没有修改任何 key。`];
+    case 'lost':
+      return [short, `${failure}，对应的条目已不可能提交。`];
+  }
+}
+
+const FAILURES = {
+  timeout: ['已超时', '超时'],
+  canceled: ['已取消', '被取消'],
+  connection: ['连接断开', '的连接断开'],
+  error: ['失败', '返回错误'],
+} as const;
+
+function describeEffect(changes: KeyChanges | undefined, revision: number, entry: string): string {
+  if (changes === undefined) return `：revision ${revision}${entry}。`;
+  const isWritten = changes.put.names.length + changes.deleted.names.length > 0;
+  return `，${describeChanges(changes)}：revision ${isWritten ? '' : '仍是 '}${revision}${entry}。`;
+}
+
+export function describeChanges({ put, deleted }: KeyChanges): string {
+  const phrase = (verb: string, { names, more }: KeyChanges['put']) =>
+    names.length === 0 ? [] : [`${verb} ${names.join('、')}${more === 0 ? '' : ` 等 ${names.length + more} 个 key`}`];
+  return [...phrase('写入了', put), ...phrase('删除了', deleted)].join('，') || '没有修改任何 key';
+}
+
+export function describeCompaction(revision: number): string {
+  return `revision ${revision} 之前的历史已无法读取或 watch，各 key 的当前值不受影响。`;
+}

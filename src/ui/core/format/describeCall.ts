@@ -1,0 +1,16 @@
+/** The words for a call at a frame: its result, or that it is still open. */
+import { formatResult, type Messages, type ResultTexts } from '../../../i18n/index.ts';
+import { asSeenByClient, type CallFrame, type Frame, resultOf } from '../../../view/index.ts';
+
+/** @param isQuestionOpen leaves out what the client cannot know */
+export function describeResult(frame: Frame, call: number, messages: Messages, isQuestionOpen = false): ResultTexts | undefined {
+  const result = resultOf(frame, call);
+  return result && formatResult(messages, isQuestionOpen ? asSeenByClient(frame, result) : result, frame);
+}
+
+export function describeCallState(frame: Frame, call: CallFrame, messages: Messages, isQuestionOpen = false): string {
+  const { stage } = messages;
+  if (call.state !== 'open') return describeResult(frame, call.id, messages, isQuestionOpen)?.short ?? stage.callState.ended;
+  if (frame.faults.pausedClients.includes(call.client)) return stage.paused;
+  return call.kind === 'watch' ? stage.watching : stage.callState.open;
+}

@@ -1,0 +1,121 @@
+/** Reduces a request and its outcome to the result that its client knows. It holds no long value, so checkpoints can keep it. */
+import { type Bytes, formatHex, readableKey, replaceControlChars, truncate, utf8Decode } from '../../base/index.ts';
+import type { KeyRange } from '../../engine/kv/index.ts';
+import {
+  type ApiError,
+  type ApiRequest,
+  describeApiError,
+  stripStatusPrefix,
+  type UnaryResponse,
+} from '../../engine/server/index.ts';
+import { type HistoryOperation, isRefusal } from '../../sim/index.ts';
+import { shortKey } from '../explain/storeChanges.ts';
+import type { CommandResult, ResultContext, ResultFacts } from './types.ts';
+
+type Outcome = NonNullable<HistoryOperation['outcome']>;
+
+export interface BegunCall extends Pick<ResultContext, 'call' | 'client' | 'member' | 'begunAt'> {
+  readonly request: ApiRequest;
+  /** Of its member; see `KernelMember.generation`. */
+  readonly generation: number;
+}
+
+export interface EndedCall {
+  readonly result: CommandResult;
+  readonly generation: number;
+  /** The ranges that a get or a read-only txn has read at its member's current revision. */
+  readonly reads: readonly KeyRange[];
+}
+
+/** Characters. */
+const MAX_VALUE_LENGTH = 24;
+
+export function endCall(
+  { call, client, member, begunAt, request, generation }: BegunCall,
+  outcome: Outcome,
+  at: number,
+): EndedCall {
+  const response = outcome.type === 'ok' ? outcome.response : undefined;
+  const range = 'key' in request ? { key: request.key, rangeEnd: 'rangeEnd' in request ? request.rangeEnd : '' } : undefined;
+  const isAsked = request.type === 'compaction' || (request.type === 'range' && request.revision > 0);
+  const revision = isAsked ? request.revision : (response?.header.revision ?? 0);
+  const facts = outcome.type === 'ok' ? responseFacts(request, outcome.response) : failureFacts(request, outcome);
+  return {
+    result: { call, client, member, request: request.type, begunAt, at, range, revision, entry: undefined, ...facts },
+    generation,
+    reads: currentReads(request, response).map(({ key, rangeEnd }) => ({ key, rangeEnd })),
+  };
+}
+
+function currentReads(request: ApiRequest, response: UnaryResponse | undefined): readonly KeyRange[] {
+  if (request.type === 'range') return request.revision > 0 ? [] : [request];
+  if (request.type !== 'txn' || response?.type !== 'txn' || isWrite(request)) return [];
+  const branch = response.succeeded ? request.success : request.failure;
+  return [...request.compare, ...branch.flatMap((each) => (each.type === 'range' ? currentReads(each, undefined) : []))];
+}
+
+function responseFacts(request: ApiRequest, response: UnaryResponse): ResultFacts {
+  if (request.type === 'put')
+    return { type: 'put', key: keyText(request.key), value: request.ignoreValue ? undefined : valueText(request.value) };
+  if (request.type === 'leaseRevoke') return { type: 'leaseRevoked', lease: formatHex(request.id) };
+  if (request.type === 'range' && response.type === 'range') {
+    const { kvs, count } = response;
+    const only = kvs.length === 1 && !request.keysOnly ? kvs[0] : undefined;
+    const pair = only && { key: keyText(only.key), value: valueText(only.value), version: only.version };
+    return { type: 'get', count, returned: request.countOnly ? undefined : kvs.length, pair };
+  }
+  switch (response.type) {
+    case 'deleteRange':
+      return { type: 'delete', count: response.deleted };
+    case 'txn':
+      return { type: 'txn', succeeded: response.succeeded };
+    case 'compaction':
+      return { type: 'compaction' };
+    case 'leaseGrant':
+      return { type: 'leaseGranted', lease: formatHex(response.id), ttl: response.ttl };
+    case 'leaseKeepAlive': {
+      const lease = formatHex(response.id);
+      return response.ttl > 0 ? { type: 'leaseRenewed', lease, ttl: response.ttl } : { type: 'leaseMissing', lease };
+    }
+    case 'leaseTimeToLive': {
+      const [lease, ttl] = [formatHex(response.id), Math.max(0, response.ttl)];
+      return response.grantedTtl > 0 ? { type: 'leaseRemaining', lease, ttl } : { type: 'leaseMissing', lease };
+    }
+    case 'leaseLeases':
+      return { type: 'leaseList', count: response.leases.length };
+    default:
+      return { type: 'ok' };
+  }
+}
+
+function failureFacts(request: ApiRequest, outcome: Exclude<Outcome, { type: 'ok' }>): ResultFacts {
+  const effect = isWrite(request) ? 'unknown' : 'none';
+  if (outcome.type !== 'error') return { type: 'failed', cause: outcome.type, effect };
+  const { error } = outcome;
+  const hasRevision = request.type === 'range' || request.type === 'compaction';
+  if (hasRevision && (error.code === 'compacted' || error.code === 'futureRevision')) return { type: error.code };
+  const lease = request.type === 'put' ? request.lease : request.type === 'leaseRevoke' ? request.id : undefined;
+  if (error.code === 'leaseNotFound' && lease !== undefined) return { type: 'leaseMissing', lease: formatHex(lease) };
+  const text = stripStatusPrefix(describeApiError(error).text).replace('etcdserver: ', '');
+  return { type: 'failed', cause: causeOf(error), error: text, effect: isRefusal(error) ? 'none' : effect };
+}
+
+function causeOf(error: ApiError): 'timeout' | 'connection' | 'error' {
+  if (error.code.startsWith('timeout') || error.code === 'deadlineExceeded') return 'timeout';
+  return error.code === 'connectionLost' || error.code === 'connectionSilent' ? 'connection' : 'error';
+}
+
+/** Whether it changes keys or leases through the log. */
+function isWrite(request: ApiRequest): boolean {
+  if (request.type === 'txn') return [...request.success, ...request.failure].some(({ type }) => type !== 'range');
+  return ['put', 'deleteRange', 'compaction', 'leaseGrant', 'leaseRevoke'].includes(request.type);
+}
+
+function keyText(key: Bytes): string {
+  return shortKey(readableKey(key));
+}
+
+function valueText(value: Bytes): string {
+  // A character has at most four bytes.
+  return truncate(replaceControlChars(utf8Decode(value.slice(0, 4 * (MAX_VALUE_LENGTH + 1)))), MAX_VALUE_LENGTH) || '""';
+}

@@ -1,0 +1,129 @@
+/** Selects results at a frame, and adds the facts that a response lacks: entry, version, staleness, and the effect of a failed write. */
+import { firstWhere } from '../../base/index.ts';
+import type { EntryRecord, HistoryOperation } from '../../sim/index.ts';
+import { keyChanges } from '../explain/storeChanges.ts';
+import { tablesOf } from '../fold/logTables.ts';
+import { entryText, isLeaseExpiry } from '../frame/entryTexts.ts';
+import type { EntryText, Frame } from '../frame/frame.ts';
+import { finalFateOf } from '../selectors/entryFate.ts';
+import { type EndedCall, endCall } from './endedCall.ts';
+import { missedChange, timeOf } from './staleness.ts';
+import type { CommandResult } from './types.ts';
+
+/** Of the writes with an unknown effect, this many of the latest can still become the latest result. */
+const MAX_UNKNOWN_WRITES = 8;
+
+/** Undefined until the call has ended, and for the workload's calls. */
+export function resultOf(frame: Frame, call: number): CommandResult | undefined {
+  const ended = frame.callIndex.byCall.get(call);
+  return ended !== undefined && ended.result.at <= frame.time ? withClusterFacts(frame, ended) : undefined;
+}
+
+/** The result of an operation of the client history, which may be the workload's, or end after the playhead. */
+export function operationResult(frame: Frame, operation: HistoryOperation): CommandResult | undefined {
+  const { call, client, member, request, called: begunAt, returned, outcome } = operation;
+  if (outcome === undefined || returned === undefined) return undefined;
+  const { byCall, log } = frame.callIndex;
+  const ended = byCall.get(call);
+  if (ended !== undefined) return withClusterFacts(frame, ended);
+  const unlogged = endCall({ call, client, member, request, begunAt, generation: 0 }, outcome, returned);
+  // The history does not say which generation has answered.
+  return log.appliedAt.length > 1 ? unlogged.result : withClusterFacts(frame, unlogged);
+}
+
+/** The result of the command that ended or took effect last. Keep-alives and the workload do not count. */
+export function latestResult(frame: Frame): CommandResult | undefined {
+  const lastOf = (calls: readonly EndedCall[], count: number) => {
+    const end = firstWhere(calls.length, (i) => (calls[i]?.result.at ?? 0) > frame.time);
+    return calls.slice(Math.max(0, end - count), end);
+  };
+  return [...lastOf(frame.callIndex.unknownWrites, MAX_UNKNOWN_WRITES), ...lastOf(frame.callIndex.commands, 1)]
+    .map((call) => withClusterFacts(frame, call))
+    .sort((a, b) => a.at - b.at)
+    .at(-1);
+}
+
+/** The result without what its client cannot know, which may be the answer to an open question. */
+export function asSeenByClient(frame: Frame, result: CommandResult): CommandResult {
+  return frame.callIndex.byCall.get(result.call)?.result ?? result;
+}
+
+export function isStale(result: CommandResult | undefined): boolean {
+  return result !== undefined && 'stale' in result && result.stale !== undefined;
+}
+
+function withClusterFacts(frame: Frame, call: EndedCall): CommandResult {
+  const { callIndex } = frame;
+  const { result, generation } = call;
+  const tables = tablesOf(callIndex.tables, generation);
+  const appliedAt = (index: number | undefined) => timeOf(callIndex.log.appliedAt, generation, index);
+  const stale = () => missedChange(callIndex, call, Math.max(frame.time, result.at));
+  const logged = frame.entryOfCall.get(result.call);
+  const entry = logged && { term: logged.term, index: logged.index };
+  const written = entry && tables.revisionAt.get(entry.index);
+  // With an unsafe switch, members can apply different entries at one index, and the tables have only one of them.
+  const isKnown = entry !== undefined && (written ?? result.revision) === result.revision && !hasRival(frame, entry);
+  const changes = () => (isKnown ? keyChanges(tables, entry.index) : undefined);
+  switch (result.type) {
+    case 'put':
+      return { ...result, entry, version: isKnown ? tables.changesAt.get(entry.index)?.[0]?.version : undefined };
+    case 'get':
+      return { ...result, stale: stale() };
+    case 'txn':
+      return { ...result, entry, changes: changes(), stale: stale() };
+    case 'leaseRevoked':
+      return { ...result, entry, changes: changes() };
+    case 'leaseMissing': {
+      const earlier = (callIndex.leaseEntries.get(result.lease) ?? []).filter((each) => tookEffectBefore(frame, each, call));
+      const grant = earlier.findLastIndex(({ value }) => value === 'leaseGrant');
+      const end = grant < 0 ? earlier.find(isLeaseExpiry) : earlier[grant + 1];
+      return { ...result, entry, cause: end && (isLeaseExpiry(end) ? 'expired' : 'revoked') };
+    }
+    case 'compacted': {
+      if (entry === undefined) return result;
+      const compactedTo = callIndex.compactions
+        .filter(
+          (each) => (tables.revisions.get(Number(each.key)) ?? each.index) < each.index && tookEffectBefore(frame, each, call),
+        )
+        .reduce((highest, { key }) => Math.max(highest, Number(key)), 0);
+      return { ...result, entry, compactedTo: compactedTo >= Math.max(1, result.revision) ? compactedTo : undefined };
+    }
+    case 'futureRevision':
+      return { ...result, entry, isBehind: entry === undefined && appliedAt(tables.revisions.get(result.revision)) <= result.at };
+    case 'failed': {
+      const fate = logged && result.effect === 'unknown' ? settledFateOf(frame, logged) : undefined;
+      if (fate === 'lost') return { ...result, effect: 'lost' };
+      if (fate === undefined || appliedAt(entry?.index) > frame.time) return result;
+      const at = Math.max(result.at, appliedAt(entry?.index));
+      return {
+        ...result,
+        entry,
+        at,
+        revision: written ?? result.revision,
+        effect: written === undefined ? 'committed' : 'applied',
+      };
+    }
+    default:
+      return { ...result, entry };
+  }
+}
+
+function hasRival(frame: Frame, { term, index }: NonNullable<CommandResult['entry']>): boolean {
+  return frame.unsafe.length > 0 && finalFateOf(frame, term, index) !== 'committed';
+}
+
+/** Like `finalFateOf`. A forced new cluster reuses terms and indexes, so its log says nothing about a later entry of the old one. */
+export function settledFateOf(frame: Frame, { term, index, call }: EntryText): 'committed' | 'lost' | undefined {
+  const isReused = index > (frame.newCluster?.index ?? index);
+  return isReused && entryText(frame.texts, term, index)?.call !== call ? undefined : finalFateOf(frame, term, index);
+}
+
+/** Whether an entry was applied before a call was answered, and is not known to have been refused. */
+function tookEffectBefore(frame: Frame, entry: EntryRecord, { result, generation }: EndedCall): boolean {
+  const { byCall, log } = frame.callIndex;
+  const own = byCall.get(entry.call)?.result;
+  const isRefused = own?.type === 'leaseMissing' || (own?.type === 'failed' && own.effect === 'none');
+  const isEarlier = entry.index < (frame.entryOfCall.get(result.call)?.index ?? Number.POSITIVE_INFINITY);
+  const isApplied = timeOf(log.appliedAt, generation, entry.index) <= result.at;
+  return isEarlier && isApplied && !isRefused && settledFateOf(frame, entry) === 'committed';
+}

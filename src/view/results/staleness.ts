@@ -1,0 +1,38 @@
+/** Decides whether a read is stale: one of its keys was changed by a write that was committed before the read began. */
+import { type Bytes, type Chunks, chunkAt } from '../../base/index.ts';
+import type { KeyRange } from '../../engine/kv/index.ts';
+import { shortKey } from '../explain/storeChanges.ts';
+import { tablesOf } from '../fold/logTables.ts';
+import type { CallIndex } from './callLog.ts';
+import type { EndedCall } from './endedCall.ts';
+import type { MissedChange } from './types.ts';
+
+/** Where the search of each read has stopped. A member may be thousands of revisions behind, and every frame asks. */
+const searchedTo = new WeakMap<EndedCall, number>();
+
+/** @param time a write's keys are known once any member has applied it, by this time */
+export function missedChange({ log, tables }: CallIndex, call: EndedCall, time: number): MissedChange | undefined {
+  const { result, reads, generation } = call;
+  if (reads.length === 0) return undefined;
+  const { revisions, changesAt } = tablesOf(tables, generation);
+  for (let revision = searchedTo.get(call) ?? result.revision + 1; ; revision++) {
+    const index = revisions.get(revision);
+    const isMissed =
+      timeOf(log.committedAt, generation, index) < result.begunAt && timeOf(log.appliedAt, generation, index) <= time;
+    const changes = isMissed ? changesAt.get(index ?? 0) : undefined;
+    const change = changes?.find(({ key, bytes = key }) => reads.some((range) => contains(range, bytes)));
+    if (isMissed && change === undefined) continue;
+    searchedTo.set(call, revision);
+    return change && { key: shortKey(change.key), revision };
+  }
+}
+
+/** Reads a table of the call log. Infinity: it has not happened. */
+export function timeOf(byGeneration: readonly Chunks<number>[], generation: number, index: number | undefined): number {
+  const times = byGeneration[generation];
+  return (times && index !== undefined ? chunkAt(times, index) : undefined) ?? Number.POSITIVE_INFINITY;
+}
+
+function contains({ key, rangeEnd }: KeyRange, other: Bytes): boolean {
+  return rangeEnd === '' ? other === key : other >= key && (rangeEnd === '\0' || other < rangeEnd);
+}
