@@ -20,12 +20,13 @@ import {
   isActive,
   isHeardByQuorum,
   mayCommitInTerm,
+  membersIgnoring,
   modelOf,
   reachesQuorum,
   sourceOfNewerTerm,
 } from './availability/index.ts';
 import { explainClientRequest, explainFirstEntry, waitingActivity } from './explain/clientRequests.ts';
-import { explainElection, explainUnelectable } from './explain/election.ts';
+import { explainElection, explainLostVotes, explainStepDown, explainUnelectable } from './explain/election.ts';
 import type { Explanation, Finding, LeaderStatus, Rationale } from './explain/explanation.ts';
 import { explainCommitDelay, explainObstacle, explainSyncingVoters } from './explain/faults.ts';
 import { explainTolerance } from './explain/faultTolerance.ts';
@@ -125,10 +126,12 @@ function explainNoLeader(frame: Frame): Explanation {
   return { leaderStatus, activity, why: explainUnelectable(frame, frame.members) ?? why };
 }
 
-/** Why a quorum is missing, if the stage shows neither a stopped member nor a cut for it. */
+/** Why a quorum is missing, where a count of connected members does not explain it. */
 function explainHiddenAbsence(frame: Frame): Rationale | undefined {
   return (
-    explainSyncingVoters(frame, absentMembers(frame, 'blocked')) ?? explainObstacle(frame, (model) => canAnyCommit(model) !== 'no')
+    explainSyncingVoters(frame, absentMembers(frame, 'blocked')) ??
+    explainObstacle(frame, (model) => canAnyCommit(model) !== 'no') ??
+    explainLostVotes(frame, frame.members)
   );
 }
 
@@ -159,6 +162,7 @@ function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame,
     old: old.name,
     sinceQuorumContact,
     isImminent,
+    ignoredBy: membersIgnoring(model, old).map(({ name }) => name),
     current: current.name,
     claims: isImminent ? claims : [],
   };
@@ -192,10 +196,11 @@ function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, '
   // A candidate that cannot reach a quorum campaigns forever, so client requests take precedence over it.
   const mayWin = frame.members.some((member) => isCampaigning(frame, member) && reachesQuorum(frame, member));
   const lag = explainLag(frame, leader);
+  const stepDown = explainStepDown(frame, leader);
   return (
     explainLogConflict(frame, leader) ??
     (mayWin ? election : undefined) ??
-    explainFailedCampaign(frame, leader) ??
+    (stepDown === undefined ? explainFailedCampaign(frame, leader) : undefined) ??
     explainTransfer(frame, leader) ??
     explainShutdown(frame, leader) ??
     explainPendingTransfer(frame, leader) ??
@@ -208,6 +213,7 @@ function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, '
     explainJoint(frame) ??
     // A snapshot is rare and brief, so it takes precedence over a lasting fault.
     (lag?.why.type === 'snapshot' ? lag : undefined) ??
+    stepDown ??
     explainBlocked(frame) ??
     explainFaults(frame, leader) ??
     lag ??

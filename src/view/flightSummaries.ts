@@ -86,7 +86,7 @@ function refusalIn({ members }: Frame, { kind, from, to, term, index, entryTerm,
   if (kind === 'ack' && index === 0 && leader.term < term)
     return decided({ rule: 'appendTerm', from: to, term: leader.term, currentTerm: term, isAnswered: true });
   const prev = { index, term: logTerm(leader.log, index) };
-  if (kind !== 'reject' || entryTerm === undefined || (entryTerm > 0 && entryTerm === prev.term)) return undefined;
+  if (kind !== 'reject' || entryTerm === undefined) return undefined;
   const lastIndex = Math.min(index - 1, (members[from - 1]?.log.end ?? 1) - 1);
   return decided({ rule: 'appendPrev', prev, ownTerm: entryTerm || undefined, lastIndex, isAccepted: false });
 }

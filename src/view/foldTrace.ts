@@ -19,7 +19,8 @@ import { dropReceived, foldPhase, foldRefusedConnection, loseForwarded } from '.
 import { beginCall, callState, settleCalls, updateCall } from './fold/calls.ts';
 import { foldFaultySync } from './fold/faults/machine.ts';
 import { foldFault } from './fold/faults/table.ts';
-import { completeSent, flightOf, foldMessageFault, foldSend, settleFlights } from './fold/flights.ts';
+import { attachCommitIndex, attachRefusal } from './fold/flightContents.ts';
+import { flightOf, foldMessageFault, foldSend, loseFlight, settleFlights } from './fold/flights.ts';
 import { foldRejection } from './fold/logRepair.ts';
 import { foldMember, foldRefusal, resetVote } from './fold/members.ts';
 import type { Fold, FoldContext } from './fold/state.ts';
@@ -38,9 +39,9 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       foldLink(fold, row);
       break;
     case ROW_KIND.send:
+      if (SendRow.code(row) === MESSAGE_CODE.preVote || SendRow.code(row) === MESSAGE_CODE.vote) resetVote(fold, row.a, row.b);
       foldSend(fold, row);
       if (SendRow.code(row) === MESSAGE_CODE.reject) foldRejection(fold, row);
-      if (SendRow.code(row) === MESSAGE_CODE.preVote || SendRow.code(row) === MESSAGE_CODE.vote) resetVote(fold, row.a, row.b);
       return;
     case ROW_KIND.copy:
       fold.flights.set(row.ref, flightOf(row));
@@ -50,7 +51,7 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       break;
     case ROW_KIND.lost: {
       const flight = fold.flights.get(row.ref);
-      if (flight !== undefined) fold.flights.set(row.ref, { ...flight, lostAt: row.time });
+      if (flight !== undefined) loseFlight(fold, { ...flight, lostAt: row.time });
       loseForwarded(fold, row.ref);
       break;
     }
@@ -59,7 +60,7 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       break;
     case ROW_KIND.refusal:
       foldRefusal(fold, row);
-      completeSent(fold, row);
+      attachRefusal(fold, row);
       break;
     case ROW_KIND.call:
       updateCall(fold, row.ref, {
@@ -93,7 +94,7 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       if (member === undefined) return;
       foldMember(fold, member, row, context);
       member.version++;
-      if (row.kind === ROW_KIND.commit) completeSent(fold, row);
+      if (row.kind === ROW_KIND.commit) attachCommitIndex(fold, row);
       if (row.kind === ROW_KIND.stop) dropReceived(fold, row);
       if (row.kind === ROW_KIND.timer) return;
   }

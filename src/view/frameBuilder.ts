@@ -265,6 +265,8 @@ function memberFrame(member: FoldedMember, ordinal: number, name: string, fold: 
     timerAt: member.timerAt,
     votes: member.votes.slice(),
     refusals: member.refusals,
+    lostVotes: member.lostVotes,
+    deposedAt: member.deposedAt,
     progress: member.progress.slice(),
     heardAt: member.heardAt.slice(),
     lastForwarded: member.lastForwarded,

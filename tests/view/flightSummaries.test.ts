@@ -13,7 +13,8 @@ import { rulesRun } from './rules/rulesRun.ts';
 test('messages in flight have the entries, commit index and refusals of the real ones', () => {
   const problems: string[] = [];
   const checked = new Set<string>();
-  for (let seed = 1; seed <= scaled(3); seed++) {
+  // In seeds 8 and 9, senders change their logs and terms while their messages wait for an fsync.
+  for (const seed of new Set([8, 9, ...Array.from({ length: scaled(3) }, (_, i) => i + 1)])) {
     const history = rulesRun(seed);
     const { scenario, journal, now } = history.run.kernel;
     const run = openInlineRun(scenario, journal, now);
@@ -42,6 +43,7 @@ test('messages in flight have the entries, commit index and refusals of the real
         check(together.some(({ message }) => message.commit === commitIndex));
       }
       if (kind === 'reject' || kind.endsWith('oteRefused')) check(summary.refusal !== undefined);
+      if (kind.endsWith('oteRefused')) check(summary.flight.refusal?.at === event.origin.at);
     }
     run.dispose();
   }

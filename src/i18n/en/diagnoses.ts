@@ -81,6 +81,8 @@ export const diagnoses = {
   /** By the outcome of a write whose client still waits. */
   pendingWrite: {
     open: 'The write may still be committed or lost.',
+    safe: 'No election can lose the write.',
+    safeButBlocked: 'No election can lose the write, but it commits only after a repair or a new election.',
     lost: 'The write can no longer be committed.',
     committed: '',
     none: '',

@@ -68,6 +68,8 @@ function describeActivity(activity: ClusterActivity): string {
       return `${list(activity.candidates)} are candidates in term ${activity.term}.`;
     case 'noWinner':
       return `Split vote in term ${activity.term}.`;
+    case 'steppedDown':
+      return `${activity.member} has stepped down.`;
     case 'notElected':
       return `${activity.candidate} was not elected.`;
     case 'awaitingTimeout':
@@ -164,6 +166,10 @@ function why(reason: Rationale): string {
       return votes(reason);
     case 'refused':
       return refused(reason.refused);
+    case 'votesLost':
+      return votesLost(reason);
+    case 'sawLaterTerm':
+      return `${reason.old} still led an older term, and became a follower when it saw a later one.`;
     case 'splitVotes':
       return splitVotes(reason);
     case 'firstEntry':
@@ -189,6 +195,8 @@ function why(reason: Rationale): string {
     case 'compacted':
       return describeCompaction(reason.revision);
     case 'stepsDown': {
+      if (reason.ignoredBy.length > 0)
+        return `${listWithVerb(reason.ignoredBy, 'ignores', 'ignore')} ${reason.old}’s older term. This departs from Figure 2, where a reply makes ${reason.old} step down.`;
       if (reason.sinceQuorumContact === 0) return `${reason.old} does not know that a majority elected ${reason.current}.`;
       const silent = `${reason.old} has not heard from a majority for ${seconds(reason.sinceQuorumContact)}`;
       return `${silent}${reason.isImminent ? ' and is about to step down' : ''}. A majority elected ${reason.current}.`;
@@ -340,6 +348,16 @@ function votes({ candidate, needed, granted, votesInFlight, unaware }: Reason<'v
   const inFlight = votesInFlight.length === 0 ? '' : `; ${listWithVerb(senders, 'is', 'are')} in flight`;
   const behind = unaware.length === 0 ? '' : ` ${listWithVerb(unaware, 'has', 'have')} not seen this term yet.`;
   return `${candidate} needs ${plural(needed, 'vote')} and ${has}${inFlight}.${behind}`;
+}
+
+function votesLost({ losses: { candidate, isPreVote, grants, requests } }: Reason<'votesLost'>): string {
+  const vote = isPreVote ? 'pre-vote' : 'vote';
+  const lost = (noun: string, route: string, { length }: readonly string[]) =>
+    length === 0 ? [] : [length === 1 ? `The ${noun} ${route} was lost.` : `The ${noun}s ${route} were lost.`];
+  return [
+    ...lost(vote, `of ${list(grants)} for ${candidate}`, grants),
+    ...lost(`${vote} request`, `from ${candidate} to ${list(requests)}`, requests),
+  ].join(' ');
 }
 
 function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>): string {

@@ -31,6 +31,8 @@ export const quorum = {
     granted: 'granted',
     grantSent: 'granting',
     refusalSent: 'rejecting',
+    grantLost: 'vote lost',
+    requestLost: 'dropped',
     asked: 'requested',
     writing: 'writing',
     unasked: 'not asked',
@@ -87,6 +89,7 @@ export const quorum = {
   newerLogs: (names: readonly string[], candidate: string) =>
     `${listWithVerb(names, 'has a more up-to-date log', 'have more up-to-date logs')} than ${candidate}.`,
   votesWhy: 'A member votes once per term, and only for a candidate whose log is at least as up to date as its own.',
+  savingVoteWhy: 'Its own vote counts once it is on disk. Then it asks for the others.',
   preVoteWhy: (term: number) => `It asks who would vote for it in term ${term}, without raising its term.`,
   cannotWin: (name: string, term: number) => `${name} cannot win term ${term}.`,
   tooFewPreVotes: (name: string) => `${name} cannot get enough pre-votes.`,

@@ -66,6 +66,8 @@ export const stage = {
   votes: (have: number, need: number) => `${have} of ${need} votes needed`,
   /** Beside a candidate. A joint configuration has two quorums, so only the granted votes are counted. */
   tally: {
+    saving: 'saving its vote',
+    savingShort: 'saving',
     full: (have: number, need: number, isPreVote: boolean) => `${have} of ${plural(need, isPreVote ? 'pre-vote' : 'vote')}`,
     short: (have: number, need: number) => `${have} of ${need}`,
     joint: (have: number, isPreVote: boolean) => plural(have, isPreVote ? 'pre-vote' : 'vote'),

@@ -34,9 +34,12 @@ export const whyStates: SentenceTable<StateReason> = {
     `${name(member)}’s election timer has run since ${clock(resetAt)} and is due at ${clock(dueAt)}${next === undefined ? '' : `; the next is ${name(next.member)}’s, at ${clock(next.dueAt)}`}.`,
     'Timeouts are normally randomized, so that one candidate usually wins before another starts.',
   ],
-  laterTerm: ({ member, term, ahead, accepting }, w) => [
+  laterTerm: ({ member, term, ahead, accepting, isUnanswered }, w) => [
     `${w.name(member)} leads term ${term}, but ${listWithVerb(ahead.map(w.name), 'is in a later term and ignores', 'are in a later term and ignore')} its entries.`,
-    `That leaves it ${counted(accepting, 'voter', w)}, and ${quorum(accepting)}.`,
+    `That leaves it ${counted(accepting, 'voter', w)}, and ${quorum(accepting)}.` +
+      (isUnanswered
+        ? ` Without PreVote and CheckQuorum, etcd sends no reply. Figure 2 replies, and ${w.name(member)} would step down.`
+        : ''),
   ],
   noQuorum({ member, reached, isOneWay }, w) {
     const isAlone = reached.members.every((voter) => voter === member);

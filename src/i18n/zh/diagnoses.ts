@@ -63,6 +63,13 @@ export const diagnoses: typeof english = {
     if (!isPast) return isAtOnce ? '请重新发送。' : '请重新发送，可能要试几次。';
     return isAtOnce ? `当时 ${member} 已重新连上 Leader 和多数派，请重试。` : `当时 ${member} 能连通多数派，请重试，可能要试几次。`;
   },
-  pendingWrite: { open: '这次写入可能提交，也可能丢失。', lost: '这次写入已不可能提交。', committed: '', none: '' },
+  pendingWrite: {
+    open: '这次写入可能提交，也可能丢失。',
+    safe: '无论谁当选，这次写入都不会丢失。',
+    safeButBlocked: '无论谁当选，这次写入都不会丢失，但要等故障恢复或重新选举后才能提交。',
+    lost: '这次写入已不可能提交。',
+    committed: '',
+    none: '',
+  },
   afterRead: '线性一致读依赖 Leader 和多数派；加 --consistency=s 可直接读节点的本地存储。',
 };

@@ -70,6 +70,8 @@ function describeActivity(activity: ClusterActivity): string {
       return `${list(activity.candidates)} 同时竞选（任期 ${activity.term}）`;
     case 'noWinner':
       return `任期 ${activity.term} 选票被瓜分`;
+    case 'steppedDown':
+      return `${activity.member} 已退为 Follower`;
     case 'notElected':
       return `${activity.candidate} 竞选失败`;
     case 'awaitingTimeout':
@@ -168,6 +170,10 @@ function why(reason: Rationale): string {
       return votes(reason);
     case 'refused':
       return refused(reason.refused);
+    case 'votesLost':
+      return votesLost(reason);
+    case 'sawLaterTerm':
+      return `${reason.old} 此前还是旧任期的 Leader，发现更高的任期后随即退位。`;
     case 'splitVotes':
       return splitVotes(reason);
     case 'firstEntry':
@@ -193,6 +199,8 @@ function why(reason: Rationale): string {
     case 'compacted':
       return describeCompaction(reason.revision);
     case 'stepsDown': {
+      if (reason.ignoredBy.length > 0)
+        return `${list(reason.ignoredBy)} 不响应 ${reason.old} 的旧任期消息。这与图 2 不同：按图 2 应当响应，${reason.old} 就会退位。`;
       if (reason.sinceQuorumContact === 0) return `${reason.old} 还不知道多数派已选出 ${reason.current}。`;
       const silent = `${reason.old} 已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
       return `${silent}${reason.isImminent ? '，即将退为 Follower' : ''}。多数派已选出 ${reason.current}。`;
@@ -336,6 +344,14 @@ function votes({ candidate, needed, granted, votesInFlight, unaware }: Reason<'v
   const inFlight = votesInFlight.length === 0 ? '' : `，${list(votesInFlight)} 的票还在路上`;
   const behind = unaware.length === 0 ? '' : `${list(unaware)} 还不知道新任期。`;
   return `${candidate} 需要 ${needed} 票，${has}${inFlight}。${behind}`;
+}
+
+function votesLost({ losses: { candidate, isPreVote, grants, requests } }: Reason<'votesLost'>): string {
+  const lostGrants =
+    grants.length === 0 ? '' : `${list(grants)} 投给 ${candidate} 的${isPreVote ? ' PreVote ' : ''}票在途中丢失了。`;
+  const lostRequests =
+    requests.length === 0 ? '' : `${candidate} 发给 ${list(requests)} 的${isPreVote ? ' PreVote ' : '投票'}请求丢失了。`;
+  return lostGrants + lostRequests;
 }
 
 function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>): string {

@@ -56,6 +56,8 @@ export const stage: typeof english = {
   catchingUp: '追赶中',
   votes: (have, need) => `需要 ${need} 票，已有 ${have} 票`,
   tally: {
+    saving: '自己的票落盘中',
+    savingShort: '落盘中',
     full: (have, need, isPreVote) => `${isPreVote ? 'PreVote' : '已得'} ${have}/${need} 票`,
     short: (have, need) => `${have}/${need} 票`,
     joint: (have, isPreVote) => `${isPreVote ? 'PreVote' : '已得'} ${have} 票`,

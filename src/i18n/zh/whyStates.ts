@@ -25,9 +25,10 @@ export const whyStates: SentenceTable<StateReason> = {
     `${name(member)} 的选举计时器从 ${clock(resetAt)} 开始计时，${clock(dueAt)} 到期${next === undefined ? '' : `；其次是 ${name(next.member)}，${clock(next.dueAt)} 到期`}。`,
     '选举超时默认是随机的，这样通常在其他节点参选之前就已有 Candidate 当选。',
   ],
-  laterTerm: ({ member, term, ahead, accepting }, w) => [
+  laterTerm: ({ member, term, ahead, accepting, isUnanswered }, w) => [
     `${w.name(member)} 是任期 ${term} 的 Leader，但 ${names(ahead, w)} 已进入更高的任期，会忽略它发来的日志。`,
-    `它只剩 ${counted(accepting, '个投票节点', w)}，而${quorum(accepting)}。`,
+    `它只剩 ${counted(accepting, '个投票节点', w)}，而${quorum(accepting)}。` +
+      (isUnanswered ? `未启用 PreVote 和 CheckQuorum 时，etcd 不作响应；按图 2 应当响应，${w.name(member)} 就会退位。` : ''),
   ],
   noQuorum({ member, reached, isOneWay }, w) {
     const isAlone = reached.members.every((voter) => voter === member);

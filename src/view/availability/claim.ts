@@ -128,9 +128,9 @@ export function prospectOfCampaign(model: Model, candidate: MemberFrame): Prospe
   return { completes, claims: claimIf(completes !== 'uncertain', claim) };
 }
 
-export function claimTolerance({ voters, tolerated, critical }: Tolerance): readonly Claim[] {
+export function claimTolerance({ voters, tolerated, critical, isServing }: Tolerance): readonly Claim[] {
   return [
-    { type: 'tolerates', count: tolerated, members: ordinalsOf(voters) },
+    ...claimIf(isServing, { type: 'tolerates', count: tolerated, members: ordinalsOf(voters) }),
     ...claimIf(critical.length > 0, { type: 'critical', members: ordinalsOf(critical) }),
   ];
 }

@@ -8,6 +8,7 @@ export {
   catchesUp,
   isInFlight,
   mayCommitInTerm,
+  membersIgnoring,
   replicates,
   sourceOfNewerTerm,
   stepsDown,
@@ -16,7 +17,7 @@ export { canPersist, canRun, configOf, hasCut, statusOf } from './members.ts';
 export { blockingRule, carries, delivers, exchanges, type RaftRequest } from './messages.ts';
 export { type Answer, HORIZON, HORIZON_WITHOUT_PRE_VOTE, type Model, modelAfter, modelOf } from './model.ts';
 export { memberFaultsOf, obstaclesTo } from './obstacles.ts';
-export { campaignTerm, commitsEntry, isCounted, newerVoters, winsCampaign } from './progress.ts';
+export { campaignTerm, commitsEntry, isCounted, lostVoteOf, newerVoters, winsCampaign } from './progress.ts';
 export * from './reach.ts';
 export { type Remedy, remediesOf, type Starts } from './remedy.ts';
 export {

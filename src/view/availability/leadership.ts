@@ -305,6 +305,19 @@ export function sourceOfNewerTerm(model: Model, old: MemberFrame): MemberFrame |
   );
 }
 
+/** The members of a later term whose reply would depose this leader. Unlike Figure 2, etcd sends it only with PreVote or CheckQuorum. */
+export function membersIgnoring(model: Model, old: MemberFrame): Group {
+  const { members, timing } = model.frame;
+  if (timing.preVote || timing.checkQuorum || !guarantees(model, 'termCheck') || !guarantees(model, 'stepDown')) return [];
+  return members.filter(
+    (member) =>
+      member.term > old.term &&
+      isMemberOf(configOf(model, member), old) &&
+      isMemberOf(configOf(model, old), member) &&
+      exchanges(model, 'MsgHeartbeat', old, member) !== 'no',
+  );
+}
+
 /** Whether a leader gives up its present term: for a newer one, or because it hears no quorum. Thesis §6.2. */
 export function stepsDown(model: Model, leader: MemberFrame): Answer {
   if (isStable(model, leader)) return 'no';

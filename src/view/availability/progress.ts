@@ -1,5 +1,5 @@
 /** Questions about what is under way: whether an entry in the leader's log is committed, and whether a campaign is won. */
-import type { Flight, MemberFrame } from '../frame/frame.ts';
+import type { Flight, LostVote, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, matchingIndex } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { groupOf, hasPendingChange, isQuorum } from './groups.ts';
@@ -53,6 +53,17 @@ export function campaignTerm({ role, term }: MemberFrame): number {
   return role === 'preCandidate' ? term + 1 : term;
 }
 
+/** The latest message of the candidate's present campaign that was lost on its way to or from the voter. */
+export function lostVoteOf(candidate: MemberFrame, { ordinal }: MemberFrame): LostVote | undefined {
+  return candidate.lostVotes?.findLast(
+    ({ voter, term, isPreVote, sentAt }) =>
+      voter === ordinal &&
+      term === campaignTerm(candidate) &&
+      // Successive rounds of PreVote share their term.
+      (isPreVote ? candidate.role === 'preCandidate' && sentAt >= candidate.timerFrom : candidate.role === 'candidate'),
+  );
+}
+
 /** The running voters that reject the candidate because of its log. Raft §5.4.1. */
 export function newerVoters(model: Model, candidate: MemberFrame): readonly MemberFrame[] {
   const voters = groupOf(model, candidate).filter((member) => isVoterIn(configOf(model, candidate), member));
@@ -80,10 +91,13 @@ export function winsCampaign(model: Model, candidate: MemberFrame): Answer {
       (isInFlight(model, refusal, voter, candidate) || candidate.refusals.some((each) => each.voter === voter.ordinal));
     const responds = delivers(model, isPreVote ? 'MsgPreVoteResp' : 'MsgVoteResp', voter, candidate);
     if (received === 'refused' || responds === 'no' || (hasRefused && !isAsked)) return 'no';
+    const lost = lostVoteOf(candidate, voter);
+    if (lost?.isGrant) return isAsked || mayHaveUnread(model, voter) ? 'uncertain' : 'no';
     if (voter.term === term && voter.vote === candidate.ordinal) return isPreVote ? 'uncertain' : 'yes';
     if (voter === candidate) return 'yes';
     const hasVoted = voter.term === term && voter.vote !== 0 && guarantees(model, 'safety');
-    const isLost = !isAsked && delivers(model, isPreVote ? 'MsgPreVote' : 'MsgVote', candidate, voter) === 'no';
+    const isLost =
+      !isAsked && (lost !== undefined || delivers(model, isPreVote ? 'MsgPreVote' : 'MsgVote', candidate, voter) === 'no');
     if (mayHaveUnread(model, voter)) return 'uncertain';
     if (isLost || hasVoted || voter.term > term || newer.includes(voter)) return 'no';
     return (isAsked || (isUnsent && !isPreVote)) && !hasRefused && voter.term < term && !mayHearLeader(model, voter)

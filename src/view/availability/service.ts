@@ -126,6 +126,8 @@ export interface Tolerance {
   readonly tolerated: number;
   /** If `tolerated` is 0, those without which nothing can be committed. */
   readonly critical: readonly MemberFrame[];
+  /** The cluster certainly serves writes now. Otherwise only `critical` is certain, and `tolerated` is 0. */
+  readonly isServing: boolean;
 }
 
 /** With more voters, modelling every set of crashes takes longer than a frame, so the tolerance is left uncertain. */
@@ -135,13 +137,16 @@ const tolerances = new WeakMap<Model, Tolerance | undefined>();
 
 /** Undefined if it is uncertain, or if the cluster is not available even now. */
 export function toleranceOf(model: Model): Tolerance | undefined {
-  if (!tolerances.has(model)) tolerances.set(model, isAvailable(model) === 'yes' ? findTolerance(model) : undefined);
+  if (!tolerances.has(model)) tolerances.set(model, findTolerance(model));
   return tolerances.get(model);
 }
 
 function findTolerance(model: Model): Tolerance | undefined {
+  const availability = isAvailable(model);
+  if (availability === 'no') return undefined;
+  const isServing = availability === 'yes';
   const voters = model.frame.members.filter((member) => member.isVoter && canRun(model, member) !== 'no');
-  const uniform = groupsOf(model).find((group) => isUniform(model, group));
+  const uniform = groupsOf(model).find((group) => isServing && isUniform(model, group));
   if (uniform === undefined && voters.length > MAX_ENUMERATED_VOTERS) return undefined;
   const without = (lost: Group): Answer => {
     const remains = (member: MemberFrame) => !lost.includes(member);
@@ -153,12 +158,14 @@ function findTolerance(model: Model): Tolerance | undefined {
       ),
     );
   };
-  let tolerated = Math.max(0, voters.length - model.frame.quorum);
+  let tolerated = isServing ? Math.max(0, voters.length - model.frame.quorum) : 0;
   while (tolerated > 0 && !subsets(voters, tolerated).every((lost) => without(lost) === 'yes')) tolerated--;
   if (tolerated > 0)
-    return subsets(voters, tolerated + 1).some((lost) => without(lost) === 'no') ? { voters, tolerated, critical: [] } : undefined;
+    return subsets(voters, tolerated + 1).some((lost) => without(lost) === 'no')
+      ? { voters, tolerated, critical: [], isServing }
+      : undefined;
   const critical = voters.filter((member) => without([member]) === 'no');
-  return critical.length > 0 ? { voters, tolerated, critical } : undefined;
+  return critical.length > 0 ? { voters, tolerated, critical, isServing } : undefined;
 }
 
 /** Whether every quorum of the group's members elects a leader, so that counting replaces up to 126 models of crashes. */

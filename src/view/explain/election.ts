@@ -1,9 +1,9 @@
 /** Explains an election in progress: PreVote, vote requests, split votes and rejections. */
 
-import { canBeElected, hears, isInFlight, modelOf, ownConfig } from '../availability/index.ts';
+import { canBeElected, hears, isActive, isInFlight, modelOf, ownConfig } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumOf } from '../frame/quorum.ts';
-import { canSucceed, frontRunner, isCampaigning, splitVote } from '../selectors/election.ts';
+import { canSucceed, frontRunner, isCampaigning, splitVote, voteLossesOf } from '../selectors/election.ts';
 import type { ClusterActivity, Finding, Rationale } from './explanation.ts';
 import { explainObstacle } from './faults.ts';
 import { mainVoteRejection } from './voteRejections.ts';
@@ -56,7 +56,7 @@ function explainCampaign(frame: Frame, candidate: MemberFrame, rivals: readonly 
     votesInFlight: frame.members.filter(isVoteInFlight).map(({ name }) => name),
     unaware: unaware.map((member) => member.name),
   };
-  return { activity, why: explainUnelectable(frame, [candidate]) ?? why };
+  return { activity, why: explainUnelectable(frame, [candidate]) ?? explainLostVotes(frame, [candidate]) ?? why };
 }
 
 function explainPreVote(frame: Frame, first: MemberFrame, rivals: readonly MemberFrame[]): Finding {
@@ -65,18 +65,37 @@ function explainPreVote(frame: Frame, first: MemberFrame, rivals: readonly Membe
   if (refused !== undefined) return { activity, why: { type: 'refused', refused } };
   return {
     activity,
-    why: explainUnelectable(frame, [first]) ?? {
-      type: 'preVote',
-      candidate: first.name,
-      granted: grantedTo(first),
-      needed: quorumOf(ownConfig(frame, first)),
-    },
+    why: explainUnelectable(frame, [first]) ??
+      explainLostVotes(frame, [first]) ?? {
+        type: 'preVote',
+        candidate: first.name,
+        granted: grantedTo(first),
+        needed: quorumOf(ownConfig(frame, first)),
+      },
   };
 }
 
 /** The faults that keep all of these members from being elected; undefined if there are none. */
 export function explainUnelectable(frame: Frame, members: readonly MemberFrame[]): Rationale | undefined {
   return explainObstacle(frame, (model) => members.some((member) => canBeElected(model, member) !== 'no'));
+}
+
+/** The lost messages of the first of these members that has some and cannot win its campaign. */
+export function explainLostVotes(frame: Frame, members: readonly MemberFrame[]): Rationale | undefined {
+  for (const member of members) {
+    const losses = isCampaigning(frame, member) ? voteLossesOf(frame, member) : undefined;
+    if (losses !== undefined && !canSucceed(frame, member)) return { type: 'votesLost', losses };
+  }
+  return undefined;
+}
+
+/** A leader of an earlier term has learned of the present one within the last heartbeat interval. Raft §5.1. */
+export function explainStepDown(frame: Frame, leader: MemberFrame): Finding | undefined {
+  const since = Math.max(leader.changedAt, frame.time - frame.timing.heartbeat);
+  const old = frame.members.find(
+    (member) => (member.deposedAt ?? 0) > since && member.term === leader.term && isActive(frame, member),
+  );
+  return old && { activity: { type: 'steppedDown', member: old.name }, why: { type: 'sawLaterTerm', old: old.name } };
 }
 
 function grantedTo(member: MemberFrame): number {

@@ -8,6 +8,7 @@ import type { Claim, Prospect, VoterCount } from '../availability/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { CommandResult, KeyChanges } from '../results/types.ts';
+import type { VoteLosses } from '../selectors/election.ts';
 import type { RequestState } from '../selectors/requestState.ts';
 import type { SafetyBreach } from '../selectors/safetyBreach.ts';
 
@@ -87,6 +88,7 @@ export type ClusterActivity =
   /** The candidate was rejected. */
   | { readonly type: 'notElected'; readonly candidate: string }
   | { readonly type: 'awaitingTimeout' }
+  | { readonly type: 'steppedDown'; readonly member: string }
   /** A new leader's no-op entry is not committed yet. */
   | ({ readonly type: 'firstEntry' } & Prospect)
   | { readonly type: 'asked'; readonly operation: ClientOperation }
@@ -195,6 +197,8 @@ export type Rationale =
       readonly unaware: readonly string[];
     }
   | { readonly type: 'refused'; readonly refused: VoteRejection }
+  | { readonly type: 'votesLost'; readonly losses: VoteLosses }
+  | { readonly type: 'sawLaterTerm'; readonly old: string }
   /** `isOver`: no candidate can win any more. `next`: the member whose timer will start the next term, if known. */
   | {
       readonly type: 'splitVotes';
@@ -229,6 +233,8 @@ export type Rationale =
       readonly old: string;
       readonly sinceQuorumContact: number;
       readonly isImminent: boolean;
+      /** See `membersIgnoring`. */
+      readonly ignoredBy: readonly string[];
       readonly claims: readonly Claim[];
       readonly current: string;
     }

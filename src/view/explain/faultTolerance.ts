@@ -16,8 +16,7 @@ export function explainTolerance(frame: Frame, leader: MemberFrame): Rationale {
   const tolerance = toleranceOf(modelOf(frame));
   // Nothing else on the page explains a stalled disk or a message rule, so they take precedence over a count.
   const named = explainStalledVoter(frame) ?? (frame.faults.rules.length > 0 ? explainActiveFaults(frame) : undefined);
-  if (named !== undefined || tolerance === undefined)
-    return named ?? explainActiveFaults(frame) ?? { type: 'heartbeats', heartbeat };
+  if (named !== undefined || !tolerance?.isServing) return named ?? explainActiveFaults(frame) ?? { type: 'heartbeats', heartbeat };
   const { tolerated, critical } = tolerance;
   const running = tolerance.voters.length;
   const learners = frame.members.filter((member) => member.isLearner);

@@ -2,8 +2,8 @@
 import { isLossEffect, MESSAGE_CODE, MessageFaultRow, type Row, rulesAfterDropNext, SendRow } from '../../sim/index.ts';
 import { progressOf } from '../frame/flightProgress.ts';
 import type { Flight, FlightKind } from '../frame/frame.ts';
-import { logTerm } from '../frame/lookup.ts';
 import { loseForwarded } from './callPhases.ts';
+import { withContents } from './flightContents.ts';
 import type { Fold, FoldContext } from './state.ts';
 
 /** How long a lost message may stay visible, virtual µs. */
@@ -16,35 +16,21 @@ export function foldSend(fold: Fold, row: Row): void {
     from.lastForwarded = { id: flight.id, to: flight.to, sentAt: flight.sentAt, arrivesAt: flight.arrivesAt };
     from.version++;
   }
-  if (flight.kind === 'commit' || isVoteRefusal(flight))
-    fold.justSent = [...(fold.justSent ?? []).filter(({ sentAt }) => sentAt === row.time), flight];
-  fold.flights.set(flight.id, flight);
+  if (flight.lostAt === undefined) fold.flights.set(flight.id, flight);
+  else loseFlight(fold, flight);
   if (!HEARTBEAT_KINDS.has(flight.kind) || flight.carriesRead) fold.revision++;
 }
 
-/** Adds what the row does not carry, from the state of the members. */
-function withContents({ members }: Fold, flight: Flight): Flight {
-  const { kind, from, to, index } = flight;
-  const sender = members[from - 1];
-  if (sender === undefined) return flight;
-  // A leader's row for its new entries follows the rows that send them.
-  if (kind === 'append') return { ...flight, entryTerm: logTerm(sender.log, index) || flight.term };
-  if (kind === 'reject') return { ...flight, entryTerm: logTerm(sender.log, index) };
-  if (kind === 'commit') return { ...flight, commitIndex: sender.commitIndex };
-  if (!isVoteRefusal(flight)) return flight;
-  return { ...flight, refusal: members[to - 1]?.refusals.find(({ voter }) => voter === from) };
-}
-
-function isVoteRefusal({ kind }: Flight): boolean {
-  return kind === 'voteRefused' || kind === 'preVoteRefused';
-}
-
-/** Call it after a commit or refusal row, which follows the rows of the messages that were sent in the same step. */
-export function completeSent(fold: Fold, { a: sender, time }: Row): void {
-  for (const { id, from, sentAt } of fold.justSent ?? []) {
-    const flight = from === sender && sentAt === time ? fold.flights.get(id) : undefined;
-    if (flight !== undefined) fold.flights.set(id, withContents(fold, flight));
-  }
+/** A candidate keeps its lost requests and votes, because nothing sends them again in that campaign. */
+export function loseFlight(fold: Fold, flight: Flight): void {
+  const { id, kind, from, to, term, sentAt } = flight;
+  fold.flights.set(id, flight);
+  const isGrant = kind === 'voteGranted' || kind === 'preVoteGranted';
+  const candidate = fold.members[(isGrant ? to : from) - 1];
+  if (candidate === undefined || !(isGrant || kind === 'vote' || kind === 'preVote')) return;
+  const lost = { id, sentAt, term, voter: isGrant ? from : to, isGrant, isPreVote: kind.startsWith('preVote') };
+  candidate.lostVotes = [...(candidate.lostVotes ?? []), lost];
+  candidate.version++;
 }
 
 /** Where a held message waits, as a fraction of its link: short of the middle, so that the two directions are apart. */
@@ -60,7 +46,7 @@ export function foldMessageFault(fold: Fold, row: Row, { actions }: FoldContext)
   const flight = fold.flights.get(ref);
   if (flight === undefined || fault === 'absent') return;
   const start = progressOf(flight, time);
-  if (isLossEffect(fault)) fold.flights.set(ref, { ...flight, fault, lostAt: flight.lostAt ?? time });
+  if (isLossEffect(fault)) loseFlight(fold, { ...flight, fault, lostAt: flight.lostAt ?? time });
   else if (fault === 'held') {
     const end = Math.max(start, HOLD_POINT);
     const course = { since: time, start, until: time + (end - start) * (flight.arrivesAt - flight.sentAt), end };

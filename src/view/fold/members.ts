@@ -1,5 +1,5 @@
 /** Folds the rows that change a member's state or the cluster's configuration. */
-import { chunkDrop, chunkPush, chunkTruncate, createChunks } from '../../base/index.ts';
+import { chunkDrop, chunkPush, chunkTruncate, cloneChunks, createChunks } from '../../base/index.ts';
 import {
   AppendRow,
   BootRow,
@@ -18,7 +18,7 @@ import {
   TimerRow,
 } from '../../sim/index.ts';
 import type { ConfigFrame, PeerProgress, PeerProgressState, Refusal, Role, Vote } from '../frame/frame.ts';
-import { extendCommitted } from '../frame/lookup.ts';
+import { extendCommitted, logEnd } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { linkCalls } from './calls.ts';
 import { foldInternalWrites } from './internalWrites.ts';
@@ -34,6 +34,8 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
       : { ...baseContext, texts: (baseContext.later?.[member.generation - 1] ?? baseContext).texts };
   // What a member of a replaced cluster commits is no part of the frame's committed log.
   const isCurrent = member.generation === (fold.newCluster?.generation ?? 0);
+  if (row.kind === ROW_KIND.truncate || row.kind === ROW_KIND.snapshot)
+    member.highestRemovedIndex = Math.max(member.highestRemovedIndex ?? 0, logEnd(member.log));
   switch (row.kind) {
     case ROW_KIND.wipe:
       wipeMember(member);
@@ -43,6 +45,9 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, baseConte
       member.role = 'follower';
       member.refusals = [];
       member.termIncreasedAt = undefined;
+      member.lostVotes = undefined;
+      member.unsentRefusals = undefined;
+      member.elected = undefined;
       member.log = emptyLog();
       member.commitIndex = BootRow.commitIndex(row);
       if (isCurrent) fold.highestCommitIndex = Math.max(fold.highestCommitIndex, member.commitIndex);
@@ -197,12 +202,14 @@ function foldRole(fold: Fold, member: FoldedMember, row: Row): void {
     member.refusals = member.refusals.filter((refusal) => refusal.type === 'laterTerm');
   if (isNew || leader !== member.leader) member.changedAt = row.time;
   if (row.term > member.term && row.time > member.since) member.termIncreasedAt = row.time;
+  if (wasLeader && role === 'follower' && row.term > member.term) member.deposedAt = row.time;
   member.role = role;
   member.term = row.term;
   member.vote = RoleRow.vote(row);
   member.leader = leader;
   if (!isNew) return;
   if (role === 'leader') fold.lastFaultOrElectionAt = row.time;
+  if (role === 'leader') member.elected = { term: row.term, log: cloneChunks(member.log) };
   if (role === 'leader' && row.term >= fold.led.term && !isFormer(fold, member)) fold.led = { term: row.term, member: row.a };
   else if (role !== 'leader') clearLeader(fold, row.a);
   // With a switch, a leader keeps its role and its followers' progress in a later term.
@@ -254,6 +261,7 @@ export function resetVote(fold: Fold, candidate: number, voter: number): void {
   const member = fold.members[candidate - 1];
   if (member === undefined) return;
   member.refusals = member.refusals.filter((refusal) => refusal.voter !== voter);
+  member.lostVotes = member.lostVotes?.filter((lost) => lost.voter !== voter);
   if (member.votes.length > 0) member.votes[voter - 1] = 'waiting';
   member.version++;
 }

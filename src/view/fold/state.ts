@@ -39,6 +39,14 @@ export interface FoldedMember {
   timerAt: number;
   votes: Vote[];
   refusals: readonly Refusal[];
+  lostVotes?: MemberFrame['lostVotes'];
+  deposedAt?: number;
+  /** The votes that it has rejected, while the responses wait for an fsync. Oldest first. */
+  unsentRefusals?: readonly { readonly candidate: number; readonly refusal: Refusal }[] | undefined;
+  /** The latest term that this process has won, and its log at that time. */
+  elected?: { readonly term: number; readonly log: Chunks<number> } | undefined;
+  /** The highest index at which a conflict or a snapshot has removed an entry. */
+  highestRemovedIndex?: number;
   progress: (PeerProgress | undefined)[];
   heardAt: number[];
   configAt?: number;
@@ -88,7 +96,7 @@ export interface Fold {
   lastFaultOrElectionAt?: number;
   /** The latest term that had a leader, and that leader (`lastLedTerm` and `lastLeader` in `Frame`). */
   led: { readonly term: number; readonly member: number };
-  /** The messages that a later row of the same instant may complete; see `completeSent`. */
+  /** The messages that a later row of the same instant may complete; see flightContents.ts. */
   justSent?: readonly Flight[];
   /** Counts visible changes, except heartbeats and timers. */
   revision: number;

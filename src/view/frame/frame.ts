@@ -54,6 +54,13 @@ export type Refusal = { readonly voter: number; readonly at: number; readonly is
   | { readonly type: 'laterTerm'; readonly term: number; readonly asked: number }
 );
 
+/** A lost message of a campaign: the request to `voter`, or with `isGrant` its vote. */
+export interface LostVote extends Pick<Flight, 'id' | 'term' | 'sentAt'> {
+  readonly voter: number;
+  readonly isGrant: boolean;
+  readonly isPreVote: boolean;
+}
+
 export interface PeerProgress {
   readonly match: number;
   readonly next: number;
@@ -130,6 +137,10 @@ export interface MemberFrame {
   readonly votes: readonly Vote[];
   /** The refusals of its last campaign; kept until it campaigns again or has a leader. */
   readonly refusals: readonly Refusal[];
+  /** Since its latest request to each voter. Read with `lostVoteOf`. */
+  readonly lostVotes?: readonly LostVote[] | undefined;
+  /** When a later term last ended its leadership. */
+  readonly deposedAt?: number | undefined;
   /** Leaders: the replication progress of each peer, by ordinal - 1 (undefined for itself). Empty otherwise. */
   readonly progress: readonly (PeerProgress | undefined)[];
   /** Leaders: when it last heard each peer, by ordinal - 1; 0 = not in this term. */
@@ -206,7 +217,7 @@ export interface Flight {
   readonly lostAt: number | undefined;
   /** True for ReadIndex heartbeats and their responses. */
   readonly carriesRead: boolean;
-  /** Appends and their rejections: the term of the sender's entry at `index` when it was sent; 0 = it had none. */
+  /** Appends and their rejections: the term of the sender's entry at `index` when it created the message; 0 = it had none. */
   readonly entryTerm?: number;
   /** Appends without entries: the sender's commit index, which the last of the appends that it sent together carries. */
   readonly commitIndex?: number;

@@ -6,9 +6,11 @@ import { logEnd, logTerm } from './lookup.ts';
 const DISPLAY_TIME = 60_000;
 
 /** A candidate's refusals: all of them while it knows no leader, and afterwards the recent ones that still apply. */
-export function refusalsOf(frame: Pick<Frame, 'time'>, candidate: MemberFrame): readonly Refusal[] {
+export function refusalsOf(frame: Pick<Frame, 'time' | 'timing'>, candidate: MemberFrame): readonly Refusal[] {
   if (candidate.leader === 0) return candidate.refusals;
-  return candidate.refusals.filter((refusal) => isRecent(frame, refusal) && stillApplies(candidate, refusal));
+  // After a pause or a held link, a voter refuses the requests of campaigns that ended long ago.
+  const isTimely = ({ at }: Refusal) => at - candidate.changedAt < frame.timing.electionTimeout;
+  return candidate.refusals.filter((refusal) => isRecent(frame, refusal) && isTimely(refusal) && stillApplies(candidate, refusal));
 }
 
 /** A `newerLog` refusal no longer applies once a leader has extended the candidate's log. */

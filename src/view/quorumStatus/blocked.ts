@@ -10,18 +10,20 @@ import {
   claimStepDown,
   countVoters,
   firstTimer,
+  guarantees,
   isActive,
   isAvailable,
   leaderWithQuorum,
   memberFaultsOf,
   modelOf,
+  prospectOfEntry,
   remediesOf,
 } from '../availability/index.ts';
 import { diagnoseRequest } from '../diagnosis/index.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { votersOf } from '../frame/membership.ts';
-import { type CallEntry, callFateOf, committedTerm } from '../selectors/entryFate.ts';
+import { type CallEntry, callFateOf, committedTerm, isOnEveryElectable } from '../selectors/entryFate.ts';
 import { pendingWriteOutcomeOf, type RequestState, requestStateOf } from '../selectors/requestState.ts';
 import type { QuorumStatusData, StuckCall } from './types.ts';
 
@@ -68,17 +70,34 @@ export function blockedCallStatus(frame: Frame): QuorumStatusData | undefined {
     const awaitsEntry = state.type === 'readApply' && canServe(model, member, kind) !== 'yes';
     if (failure.length === 0 && !awaitsEntry && !isUndelivered(state)) continue;
     const diagnosis = diagnoseRequest(frame, member, kind, { call });
-    const claims = [...failure, ...diagnosis.claims];
+    const write = pendingWriteStatus(frame, call);
+    const claims = [...failure, ...diagnosis.claims, ...write.claims];
     return {
       type: 'stuck',
       call: stuckCall(call),
       diagnosis,
       fails: failure.length > 0,
-      outcome: pendingWriteOutcomeOf(frame, call),
+      outcome: write.outcome,
       claims,
     };
   }
   return undefined;
+}
+
+function pendingWriteStatus(
+  frame: Frame,
+  call: CallFrame,
+): Pick<Extract<QuorumStatusData, { type: 'stuck' }>, 'outcome' | 'claims'> {
+  const { term, index } = call;
+  const outcome = pendingWriteOutcomeOf(frame, call);
+  const isSafe = outcome === 'open' && index > 0 && guarantees({ frame }, 'safety') && isOnEveryElectable(frame, term, index);
+  if (!isSafe) return { outcome, claims: [] };
+  const prospects = frame.members
+    .filter(({ role, log }) => role === 'leader' && logTerm(log, index) === term)
+    .map((leader) => prospectOfEntry(modelOf(frame), leader, index));
+  return prospects.every(({ completes }) => completes === 'no')
+    ? { outcome: 'safeButBlocked', claims: prospects.flatMap(({ claims }) => claims) }
+    : { outcome: 'safe', claims: [] };
 }
 
 function isUndelivered(state: RequestState): boolean {

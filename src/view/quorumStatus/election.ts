@@ -14,7 +14,7 @@ import {
 import { mainVoteRejection } from '../explain/voteRejections.ts';
 import type { Frame } from '../frame/frame.ts';
 import { votersOf } from '../frame/membership.ts';
-import { type BallotState, ballotState, frontRunner, isCampaigning, splitVote } from '../selectors/election.ts';
+import { type BallotState, ballotState, frontRunner, isCampaigning, splitVote, voteLossesOf } from '../selectors/election.ts';
 import { limitingHalf } from './nextCommit.ts';
 import type { QuorumStatusData } from './types.ts';
 import { halvesOf } from './voterLists.ts';
@@ -27,6 +27,8 @@ const BALLOT_ORDER: readonly BallotState[] = [
   'asked',
   'unasked',
   'waiting',
+  'grantLost',
+  'requestLost',
   'refusalSent',
   'refused',
   'ignored',
@@ -64,6 +66,7 @@ export function electionStatus(frame: Frame): QuorumStatusData | undefined {
     newer: isLost ? newerVoters(model, candidate).map(({ name }) => name) : [],
     faults: obstaclesTo(model, (repaired) => winsCampaign(repaired, candidate) !== 'no'),
     refused: isLost ? mainVoteRejection(frame, candidate) : undefined,
+    losses: voteLossesOf(frame, candidate),
     otherCandidates: campaigning
       .filter((member) => member !== candidate && member.role === candidate.role && member.term === candidate.term)
       .map((member) => member.name),

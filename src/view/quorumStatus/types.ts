@@ -6,7 +6,7 @@ import type { VoteRejection } from '../explain/explanation.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { CallFrame, EntryText, Fill } from '../frame/frame.ts';
 import type { QuorumHalf } from '../frame/membership.ts';
-import type { BallotState } from '../selectors/election.ts';
+import type { BallotState, VoteLosses } from '../selectors/election.ts';
 import type { EntryFate } from '../selectors/entryFate.ts';
 import type { WriteOutcome } from '../selectors/requestState.ts';
 
@@ -115,6 +115,7 @@ export type QuorumStatusData =
       /** If it cannot win: the voters with a more up-to-date log, and the faults that block it. */
       readonly newer: readonly string[];
       readonly faults: readonly ActionDescription[];
+      readonly losses: VoteLosses | undefined;
       /** The main reason for refusals, if the candidate cannot win. */
       readonly refused: VoteRejection | undefined;
       /** Names of the other current candidates. */
@@ -170,7 +171,8 @@ export type QuorumStatusData =
       readonly diagnosis: Diagnosis;
       /** The member certainly serves no such request. */
       readonly fails: boolean;
-      readonly outcome: WriteOutcome;
+      /** `safe`: not committed, but every member that can be elected has it. `safeButBlocked`: and no present leader can commit it. */
+      readonly outcome: WriteOutcome | 'safe' | 'safeButBlocked';
       readonly claims: readonly Claim[];
     }
   /**

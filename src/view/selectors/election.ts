@@ -8,6 +8,7 @@ import {
   guarantees,
   isActive,
   leaderWithQuorum,
+  lostVoteOf,
   modelOf,
   reaches,
   winsCampaign,
@@ -24,6 +25,8 @@ export type BallotState =
   /** The voter is persisting its vote before it responds. Raft §5.2, Figure 2. */
   | 'writing'
   | 'refusalSent'
+  | 'grantLost'
+  | 'requestLost'
   /** The request is in flight. */
   | 'asked'
   /** The candidate is still persisting its own vote, and sends no requests until then. */
@@ -52,6 +55,8 @@ export function ballotState(frame: Frame, candidate: MemberFrame, member: Member
   // A response in flight arrives even if its sender has stopped since.
   if (responses.some((flight) => flight.kind === (isPreVote ? 'preVoteGranted' : 'voteGranted'))) return 'grantSent';
   if (responses.some((flight) => flight.kind === (isPreVote ? 'preVoteRefused' : 'voteRefused'))) return 'refusalSent';
+  const lost = lostVoteOf(candidate, member);
+  if (lost?.isGrant) return 'grantLost';
   const absence = absenceOf(frame, member);
   if (absence !== undefined) return absence;
   if (candidate.refusals.some(({ voter, isAnswered }) => voter === member.ordinal && !isAnswered)) return 'ignored';
@@ -62,7 +67,25 @@ export function ballotState(frame: Frame, candidate: MemberFrame, member: Member
   );
   if (asked) return 'asked';
   if (!isPreVote && member.term === candidate.term && member.vote === candidate.ordinal) return 'writing';
+  if (lost !== undefined) return 'requestLost';
   return candidate.votes[candidate.ordinal - 1] === 'granted' ? 'waiting' : 'unasked';
+}
+
+/** The voters, by name, whose vote a candidate lacks because the vote or the request for it was lost. */
+export interface VoteLosses {
+  readonly candidate: string;
+  readonly isPreVote: boolean;
+  readonly grants: readonly string[];
+  readonly requests: readonly string[];
+}
+
+/** Undefined if there are none. */
+export function voteLossesOf(frame: Frame, candidate: MemberFrame): VoteLosses | undefined {
+  const namesIn = (state: BallotState) =>
+    frame.members.filter((member) => ballotState(frame, candidate, member) === state).map(({ name }) => name);
+  const [grants, requests] = [namesIn('grantLost'), namesIn('requestLost')];
+  if (grants.length + requests.length === 0) return undefined;
+  return { candidate: candidate.name, isPreVote: candidate.role === 'preCandidate', grants, requests };
 }
 
 /** Whether the candidate can still reach a majority of votes or pre-votes. */
@@ -84,7 +107,9 @@ export function isResponseObsolete(frame: Frame, voter: MemberFrame, candidate: 
   return frame.members.some((other) => {
     if (other === candidate || !isCampaigning(frame, other)) return false;
     const state = ballotState(frame, other, voter);
-    return GRANTED.includes(state) || (campaignTerm(other) > campaignTerm(candidate) && REFUSED.includes(state));
+    return (
+      GRANTED.includes(state) || state === 'grantLost' || (campaignTerm(other) > campaignTerm(candidate) && REFUSED.includes(state))
+    );
   });
 }
 

@@ -38,13 +38,15 @@ const STEP_EVENTS: readonly EventKind[] = ['action', 'boot', 'stop', 'response',
 export function stepContents(log: EventLog, from: SimTime, to: SimTime): Map<SimTime, StepItem[]> {
   const steps = new Map<SimTime, StepItem[]>();
   const [delayOf, isIdleHeartbeat] = [createDelays(log), createHeartbeatFilter(log)];
+  const isFirstIgnored = createIgnoredRequestFilter();
   let lastActivity = Number.NEGATIVE_INFINITY;
   for (const event of log.between(Math.max(0, from - LOOKBACK), to)) {
     const at = event.at + delayOf(event);
     const decision = decisionOf(event, log);
     const isActivity = STEP_EVENTS.includes(event.kind) || (decision?.uses.some((use) => isNotable(use, decision)) ?? false);
     if (isActivity) lastActivity = event.at;
-    const isShown = isIdleHeartbeat(event, event.at - lastActivity >= QUIET_TIME) || isActivity;
+    const isHeartbeat = isIdleHeartbeat(event, event.at - lastActivity >= QUIET_TIME);
+    const isShown = isFirstIgnored(event, decision) || isHeartbeat || isActivity;
     if (isShown && at >= from) steps.set(at, [...(steps.get(at) ?? []), { event, decision }]);
   }
   return steps;
@@ -109,6 +111,20 @@ function createDelays(log: EventLog): (event: CausalEvent) => SimTime {
     if (origin === undefined || origin.delay <= 0 || at - origin.receivedAt > MAX_EFFECT_DELAY) return 0;
     delayed.set(id, origin);
     return origin.delay;
+  };
+}
+
+/**
+ * Returns a function to call with each event in order: whether a member ignores an old leader's request, for the first time in that
+ * second or after a gap. That departs from Figure 2 and can last forever, so steps neither hide it nor stop at every heartbeat.
+ */
+function createIgnoredRequestFilter(): (event: CausalEvent, decision: Decision | undefined) => boolean {
+  let lastAt = Number.NEGATIVE_INFINITY;
+  return ({ at }, decision) => {
+    if (!decision?.uses.some((use) => use.rule === 'appendTerm' && !use.isAnswered)) return false;
+    const isFirst = Math.floor(at / SECOND) > Math.floor(lastAt / SECOND) || at - lastAt > MAX_HEARTBEAT_AGE;
+    lastAt = at;
+    return isFirst;
   };
 }
 

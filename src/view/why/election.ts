@@ -1,10 +1,10 @@
 /** Explains a member's role and term, and why one member won an election and another did not. */
 
 import { type CausalEvent, type EventOf, type MemberRaftState, memberRef, type VoteCheck } from '../../sim/index.ts';
-import { expiringTimers, guarantees } from '../availability/index.ts';
+import { expiringTimers, guarantees, lostVoteOf } from '../availability/index.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd, logTerm } from '../frame/lookup.ts';
-import { votesCastFor } from '../selectors/election.ts';
+import { ballotState, votesCastFor } from '../selectors/election.ts';
 import { type ClusterState, clusterStateAt, countQuorum, type WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
 import { countAmong, inactivity, missingQuorum, peersOf, requestFaults, withSlowDisk } from './obstacles.ts';
@@ -56,6 +56,11 @@ export function explainRole(context: WhyContext, member: number): PartialAnswer 
     const cast = countAmong(state, isPreVote ? [] : votesCastFor(frame, own));
     const waiting: Reason = { type: 'campaigning', member, isPreVote, granted, cast };
     reasons.push(...(missingQuorum(cluster, state)?.reasons ?? [waiting]));
+    for (const voter of frame.members) {
+      const lost = ['grantLost', 'requestLost'].includes(ballotState(frame, own, voter)) ? lostVoteOf(own, voter) : undefined;
+      const loss = lost && log.flightOf(lost.id, lost.sentAt)?.loss;
+      if (loss !== undefined) reasons.push(reasonOf(log, loss));
+    }
   } else if (state.role === 'StateLeader') reasons.push(...(missingQuorum(cluster, state)?.reasons ?? []));
   return finding(state.role, {
     ...withSlowDisk(cluster, [member], { reasons, cause: null }),

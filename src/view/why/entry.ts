@@ -4,7 +4,7 @@ import type { CausalEvent, EventLog, EventOf, LogPosition, MemberRaftState } fro
 import { guarantees } from '../availability/index.ts';
 import { type ClusterState, clusterStateAt, countQuorum, type StatusReasons, termAt, type WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
-import { inactivity, missingQuorum, withSlowDisk } from './obstacles.ts';
+import { inactivity, missingQuorum, peersOf, withSlowDisk } from './obstacles.ts';
 import type { Reason, ReasonOf } from './reasons.ts';
 import type { PartialAnswer } from './subject.ts';
 
@@ -56,11 +56,39 @@ export function uncommittedStatus(
   if (!guarantees(cluster.model, 'olderEntries') && firstTerm < top.term)
     return status({ type: 'commitStuck', leader: top.member, leaderTerm: top.term, index: top.commit + 1, term: firstTerm });
   const missing = top.progress.filter((peer) => peer.matchIndex < index).map((peer) => peer.member);
-  if (top.term === term) return withSlowDisk(cluster, missing, status(awaitsAcks(top, index)));
+  if (top.term === term) {
+    const losses = obstacle === undefined && appended !== null ? lostMessages(log, cluster, top, index, appended.at) : [];
+    const waiting = status(awaitsAcks(top, index), ...losses.map((loss) => reasonOf(log, loss)));
+    return withSlowDisk(cluster, missing, { ...waiting, cause: losses[0] ?? waiting.cause });
+  }
   let ownIndex = index;
   while (ownIndex <= top.lastIndex && termAt(cluster, top.member, ownIndex) < top.term) ownIndex++;
   const older: Reason = { type: 'olderTerm', leader: top.member, leaderTerm: top.term, index, term, ownIndex };
   return obstacle === undefined && ownIndex <= top.lastIndex ? status(older, awaitsAcks(top, ownIndex)) : status(older);
+}
+
+/** For each reachable follower that the leader waits for, the latest lost AppendEntries with the entry, or ack of it. */
+function lostMessages(
+  log: EventLog,
+  cluster: ClusterState,
+  leader: MemberRaftState,
+  index: number,
+  since: number,
+): EventOf<'loss'>[] {
+  const latest = new Map<number, EventOf<'loss'>>();
+  // Older losses explain nothing, because the leader retries after each heartbeat.
+  const from = Math.max(since, cluster.time - cluster.model.frame.timing.electionTimeout);
+  for (const event of log.between(from, cluster.time)) {
+    if (event.kind !== 'loss') continue;
+    const sent = log.get(event.sent);
+    if (sent?.kind !== 'message' || sent.message.term !== leader.term) continue;
+    const { message } = sent;
+    if (message.type === 'MsgApp' && message.entries.some((entry) => entry.index === index)) latest.set(event.to, event);
+    if (message.type === 'MsgAppResp' && !message.reject && message.index >= index) latest.set(event.from, event);
+  }
+  return peersOf(cluster, leader.member)
+    .filter(({ ordinal }) => leader.progress.some((peer) => peer.member === ordinal && peer.matchIndex < index))
+    .flatMap(({ ordinal }) => latest.get(ordinal) ?? []);
 }
 
 /** The cause of the former leader's missing quorum, or else its latest role change after the append. */

@@ -70,6 +70,8 @@ const result: Topic = ({ why }) => {
   return [{ type: type === 'failed' ? 'call' : 'response', call }, ...entries];
 };
 
+const termChange: Topic = ({ mentioned: [member] }) => member && { type: 'term', member: member.ordinal };
+
 const lastEntry: Topic = ({ leader }) => leader && entryOf(leader, logEnd(leader.log));
 
 const configEntry: Topic = ({ leader, frame: { config } }) => leader && config.index > 0 && entryOf(leader, config.index);
@@ -118,6 +120,8 @@ const TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]>>> = {
   votes: [candidates],
   splitVotes: [candidates, timer],
   refused: [candidates],
+  votesLost: [candidates],
+  sawLaterTerm: [termChange],
   firstEntry: [lastEntry],
   transfer: [transferAction],
   transferTimeout: [transferAction],

@@ -10,6 +10,7 @@ import {
   hears,
   type Model,
   mayCommitInTerm,
+  membersIgnoring,
   type RaftRequest,
   reaches,
   reachesUnlessBlocked,
@@ -121,7 +122,8 @@ export function missingQuorum(
   );
   if (own.role === 'leader' && !accepting.isMet && guarantees(cluster.model, 'termCheck') && !mayCommitInTerm(cluster.model, own)) {
     const ahead = reached.members.filter((voter) => !accepting.members.includes(voter));
-    return { reasons: [{ type: 'laterTerm', member, term: own.term, ahead, accepting }], cause: causeOfMissing() };
+    const isUnanswered = membersIgnoring(cluster.model, own).length > 0;
+    return { reasons: [{ type: 'laterTerm', member, term: own.term, ahead, accepting, isUnanswered }], cause: causeOfMissing() };
   }
   const responding = voters.filter((voter) => responds(cluster.model, request, member, voter) === 'yes');
   return countQuorum(config, responding).isMet ? undefined : requestFaults(cluster, request, member, reached.members);

@@ -36,7 +36,6 @@ const RULES: Readonly<Partial<Record<Reason['type'], AnyRule | CitedTopic>>> = {
   needsSnapshot: 'snapshotSend',
   alarm: 'etcd',
   firstTimer: 'followerTimeout',
-  laterTerm: 'appendTerm',
   compared: 'etcd',
   timedOutLater: 'followerTimeout',
   logBehind: 'voteUpToDate',
@@ -68,10 +67,12 @@ export function citationOf(reason: Reason): Citation | undefined {
 }
 
 function ruleOf(reason: Reason): AnyRule | CitedTopic | undefined {
-  if ('use' in reason) return reason.use?.rule;
+  if ('use' in reason) return reason.use?.rule === 'appendTerm' && !reason.use.isAnswered ? 'etcd' : reason.use?.rule;
   switch (reason.type) {
     case 'lost':
       return reason.how === 'stopped' || reason.how === 'absent' ? 'crashes' : 'majority';
+    case 'laterTerm':
+      return reason.isUnanswered ? 'etcd' : 'appendTerm';
     case 'response':
       return ({ apply: 'clientCommand', readIndex: 'readIndex', local: 'etcd' } as const)[reason.after];
     case 'campaigning':

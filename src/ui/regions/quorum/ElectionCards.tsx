@@ -12,14 +12,19 @@ export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
   const missing = needed - have;
   const { headline, diagnoses } = useMessages();
   let bold = (completes === 'yes' && missing > 0 ? messages.moreVotes : messages.missingVotes)(missing, candidate, isPreVote);
-  let why = isPreVote ? messages.preVoteWhy(term) : messages.votesWhy;
+  const losses = fact.losses && headline.why({ type: 'votesLost', losses: fact.losses });
+  const isSaving = fact.voters.some(({ name, state }) => name === candidate && state === 'writing');
+  let why = losses ?? (isPreVote ? messages.preVoteWhy(term) : isSaving ? messages.savingVoteWhy : messages.votesWhy);
   if (completes === 'no') {
     bold = isPreVote ? messages.tooFewPreVotes(candidate) : messages.cannotWin(candidate, term);
     const cause =
       (fact.refused !== undefined && headline.refused(fact.refused)) ||
       messages.faults(fact.faults, true) ||
       (fact.newer.length > 0 && messages.newerLogs(fact.newer, candidate));
-    why = [cause, isPreVote && messages.asksAgain].filter(Boolean).join(diagnoses.sentenceSeparator) || messages.cannotWinWhy;
+    why =
+      [cause || losses, (isPreVote || (!cause && losses)) && messages.asksAgain]
+        .filter(Boolean)
+        .join(diagnoses.sentenceSeparator) || messages.cannotWinWhy;
   } else if (quorumSize === undefined) bold = messages.jointBold;
   return (
     <QuorumCard
@@ -87,6 +92,8 @@ const BALLOT_STYLES = {
   grantSent: 'tint',
   writing: 'dashed',
   refusalSent: 'open',
+  grantLost: 'off',
+  requestLost: 'off',
   asked: 'open',
   unasked: 'open',
   waiting: 'open',

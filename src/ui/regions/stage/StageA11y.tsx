@@ -123,7 +123,9 @@ function describeMember(frame: Frame, member: MemberFrame, followedKey: string, 
   parts.push(...describeMachine(frame, member.ordinal, messages));
   if (catchUp(frame, member) !== undefined) parts.push(messages.catchingUp);
   const votes = health === 'up' ? voteMarks(frame, member) : [];
-  if (votes.length > 0) parts.push(messages.votes(votes.filter((vote) => vote === 'granted').length, frame.quorum));
+  const granted = votes.filter((vote) => vote === 'granted').length;
+  if (votes.length > 0)
+    parts.push(granted === 0 && member.role === 'candidate' ? messages.tally.saving : messages.votes(granted, frame.quorum));
   if (health === 'up' && followedKey !== '')
     parts.push(messages.memberValue(followedKey, appliedValue(frame, member, followedKey).value));
   return parts;

@@ -141,6 +141,7 @@ export function describeVotes({ votes, needed, role }: MemberView, { tally }: St
   if (votes.length < 2) return [];
   const granted = votes.filter((vote) => vote === 'granted').length;
   const isPreVote = role === 'preCandidate';
+  if (granted === 0 && !isPreVote) return [tally.saving, tally.savingShort];
   if (needed === undefined) return [tally.joint(granted, isPreVote)];
   return [tally.full(granted, needed, isPreVote), tally.short(granted, needed)];
 }

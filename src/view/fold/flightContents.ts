@@ -1,0 +1,54 @@
+/**
+ * Derives what a send row does not carry. A message may wait for an fsync while its sender handles others, so the sender's state at
+ * the send row can be later than the one that produced the message.
+ */
+import type { Row } from '../../sim/index.ts';
+import type { Flight } from '../frame/frame.ts';
+import { logTerm } from '../frame/lookup.ts';
+import { refusalOf } from './members.ts';
+import type { Fold, FoldedMember } from './state.ts';
+
+export function withContents(fold: Fold, flight: Flight): Flight {
+  const { kind, from, to, index } = flight;
+  const [sender, receiver] = [fold.members[from - 1], fold.members[to - 1]];
+  if (sender === undefined || receiver === undefined) return flight;
+  if (kind === 'append') return { ...flight, entryTerm: leaderEntryTerm(sender, flight) };
+  if (kind === 'reject') {
+    const entryTerm = logTerm(sender.log, index);
+    if (entryTerm !== leaderEntryTerm(receiver, flight)) return { ...flight, entryTerm };
+    // The entry has arrived since the rejection. If it may have replaced another, the reason is unknown.
+    return index > (sender.highestRemovedIndex ?? 0) ? { ...flight, entryTerm: 0 } : flight;
+  }
+  if (kind !== 'commit' && kind !== 'voteRefused' && kind !== 'preVoteRefused') return flight;
+  fold.justSent = [...(fold.justSent ?? []).filter(({ sentAt }) => sentAt === flight.sentAt), flight];
+  if (kind === 'commit') return { ...flight, commitIndex: sender.commitIndex };
+  const oldest = sender.unsentRefusals?.find(({ candidate }) => candidate === to);
+  sender.unsentRefusals = sender.unsentRefusals?.filter((each) => each !== oldest);
+  return { ...flight, refusal: oldest?.refusal };
+}
+
+/** The term of the entry at `index` while the member led `term`. A leader only appends, and only entries of its own term. Raft §5.3. */
+function leaderEntryTerm({ elected, log }: FoldedMember, { term, index }: Flight): number {
+  return logTerm(elected?.term === term ? elected.log : log, index) || term;
+}
+
+/** A commit or refusal row follows the rows of the messages that were sent in the same step. */
+function sentBefore(fold: Fold, { a: sender, time }: Row): readonly Flight[] {
+  return (fold.justSent ?? []).flatMap(
+    ({ id, from, sentAt }) => (from === sender && sentAt === time && fold.flights.get(id)) || [],
+  );
+}
+
+export function attachCommitIndex(fold: Fold, row: Row): void {
+  for (const flight of sentBefore(fold, row))
+    if (flight.kind === 'commit') fold.flights.set(flight.id, { ...flight, commitIndex: row.index });
+}
+
+/** Adds the reason to its response, or queues it until that is sent. */
+export function attachRefusal(fold: Fold, row: Row): void {
+  const [voter, refusal] = [fold.members[row.a - 1], refusalOf(row)];
+  if (voter === undefined || row.b === 0 || !refusal?.isAnswered) return;
+  const flight = sentBefore(fold, row).find((each) => each.kind !== 'commit' && each.to === row.b && each.refusal === undefined);
+  if (flight === undefined) voter.unsentRefusals = [...(voter.unsentRefusals ?? []), { candidate: row.b, refusal }];
+  else fold.flights.set(flight.id, { ...flight, refusal });
+}
