@@ -32,6 +32,8 @@ export interface Observation {
   readonly live: number;
   /** The page has said why a command was not sent, or has left it in the prompt. */
   readonly isRefused: boolean;
+  /** The command has started, and so is in the scrollback. */
+  readonly isEchoed: boolean;
   readonly isPromptBusy: boolean;
   readonly canGoBack: boolean;
   readonly canGoForward: boolean;
@@ -128,6 +130,7 @@ export async function observe({ frameCount, speed, marker, maxRuns }: ObserveOpt
       hasMarker(prompt?.value) ||
       lines.slice(0, -1).some((line) => hasMarker(line.textContent)) ||
       document.querySelector('[data-tone="refused"]') !== null,
+    isEchoed: lines.some((line) => hasMarker(line.textContent)),
     isPromptBusy: prompt?.dataset.waiting !== undefined,
     canGoBack,
     canGoForward,

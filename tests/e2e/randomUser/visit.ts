@@ -80,7 +80,9 @@ function* check(step: Step, before: Observation | undefined, after: Observation)
     yield `runs multiply: ${after.startedRuns} started, ${after.openRuns} open`;
   if (after.overflowPx > 0) yield `sideways scrolling: ${after.overflowPx} px`;
   if (after.requestCount > 1) yield `repeated command: ${after.requestCount} requests`;
-  const mustSend = step[0] === 'type' && MARKER.test(step[1]) && !before?.isPromptBusy;
+  // In the past, a line queues behind the command that was running then.
+  const isQueued = before?.isPromptBusy || (after.isPromptBusy && !after.isEchoed);
+  const mustSend = step[0] === 'type' && MARKER.test(step[1]) && !isQueued;
   if (mustSend && after.requestCount === 0 && !after.isRefused) yield 'lost command';
   if (step[0] === 'wait' && before?.isRequestPending && after.isRequestPending && after.live > before.live + 1_000_000)
     yield 'lost command: still pending after a virtual second';
