@@ -16,7 +16,7 @@ function quorumSize(voterCount: number): number {
   return Math.floor(voterCount / 2) + 1;
 }
 
-/** The result of a vote tally in one majority configuration with at least one voter. Raft §5.2. */
+/** The result of a vote tally among one or more voters, of which `missing` have not answered yet. Raft §5.2. */
 function electionResult(yes: number, missing: number, quorum: number): VoteResult {
   return yes >= quorum ? 'VoteWon' : yes + missing >= quorum ? 'VotePending' : 'VoteLost';
 }
@@ -40,8 +40,9 @@ function isUpToDate(logTerm: Term, index: LogIndex, lastTerm: Term, lastIndex: L
 }
 
 /**
- * Does a live leader's lease require ignoring a vote request? Otherwise one member that cannot hear the leader, such as a removed
- * one, could depose it at every timeout. This needs CheckQuorum: without it, a leader that can send but not receive would never
+ * Does a live leader's lease require ignoring a vote request? That lease lasts for the minimum election timeout after the leader's
+ * last message, and is unrelated to the leases of keys. Without it, one member that cannot hear the leader, such as a removed
+ * one, could depose it at every timeout. This needs CheckQuorum: without that, a leader that can send but not receive would never
  * step down, and its heartbeats would block every election. Thesis §4.2.3.
  */
 function isLeaseHeld(checkQuorum: boolean, lead: MemberId, electionElapsed: number, electionTicks: number): boolean {
@@ -49,8 +50,8 @@ function isLeaseHeld(checkQuorum: boolean, lead: MemberId, electionElapsed: numb
 }
 
 /**
- * May a leader commit up to an index that a quorum has? Only through an entry of its own term. Raft §5.4.2; its Figure 8 is
- * this with five members:
+ * May a leader commit up to an index that a quorum has? Only through an entry of its own term. Raft §5.4.2. Here is its
+ * Figure 8, reduced to three members:
  *
  *     index        1 2 3
  *     member 1     1 2 4     leads term 4; entry 2 is from when it led term 2
@@ -100,7 +101,7 @@ function mustSync(entryCount: number, now: HardState, before: HardState): boolea
 }
 
 /**
- * May a leader serve reads: has it committed an entry of its own term? It has every committed entry from the start, but until
+ * May a leader serve reads: has it committed an entry of its own term? It has every committed entry when elected, but until
  * then its commit index may be behind its predecessor's, and a read at that index would miss an acknowledged write. Raft §8.
  */
 function mayTakeReads(termAtCommitted: Term | undefined, term: Term): boolean {

@@ -1,6 +1,9 @@
 /**
  * Processes one message: compares terms, handles the types common to all roles, then dispatches by role (etcd-io/raft:raft.go,
  * Step). Whatever is named `lab…` is off in a correct member, and can be skipped (`labHooks.ts`).
+ *
+ * In the paper's terms, `MsgVote` is RequestVote, `MsgApp` and `MsgHeartbeat` are AppendEntries, and `MsgSnap` is InstallSnapshot.
+ * `MsgHup` (the election timeout) and `MsgStorage…` (the member's own disk and state machine) never cross the network.
  */
 import { ZERO_ID } from '../../base/index.ts';
 import { handleVoteRequest, startCampaign, voteLine } from './election.ts';
@@ -66,8 +69,8 @@ function handleHigherTerm(raft: Raft, message: Message): boolean {
 
 /**
  * A peer's message of an older term changes no state: its sender may be a deposed leader, a voter may since have voted for a
- * rival, and a response may be about a log that has changed. Figure 2 answers every such request; here, only those where
- * silence could leave a member stuck.
+ * rival, and a response may be about a log that has changed. Figure 2 rejects every such request with the current term. etcd
+ * ignores them, except where silence could leave a member stuck.
  */
 function answerLowerTerm(raft: Raft, message: Message): boolean {
   const { type } = message;
