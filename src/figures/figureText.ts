@@ -51,7 +51,7 @@ function formatRows({ logs, unknown, names, commands, term }: Figure, declaresLo
       const command = escapeText(commands?.[member]?.[i] ?? '', '\\()');
       return command === '' ? `${entryTerm}` : `${entryTerm}(${command})`;
     });
-    const name = escapeText(names?.[member] ?? '', declaresLogs ? '\\():/|;" ,\t' : '\\():/|');
+    const name = escapeText(names?.[member] ?? '', declaresLogs ? '\\():/|;"*`_ ,\t' : '\\():/|');
     const prefix = declaresLogs && /^[^\\]/.test(name) ? '\\' : '';
     return `${prefix}${name}${declaresLogs || name !== '' ? ': ' : ''}${entries.join(' ') || (unknown?.[member] ? '?' : '-')}`;
   });

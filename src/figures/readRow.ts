@@ -33,6 +33,8 @@ const NAME =
   /^(?:[^:]*:|[^=]+=(?= *[[{])|\p{L}+\d+ *=|\(_*\)|(?!t\d+[\s,]+t\d)(?:\p{L}+\d+(?: \(_*\)(?=[\s,]+\S))?(?=[\s,]|$)|\p{L}[^\t,]*(?=\t)|\p{L}+(?: \d+(?=,\S))?(?=,)))/iu;
 /** In `1 1 2: 3` or `S1 1 S2: 1`, the text before the colon is more likely entries than a name. */
 const ENTRIES_IN_NAME = /(?:^|[\s,])\d+[\s,]+[^\s:=]/;
+/** One number between two words, as in `Node 2 after the crash`, is part of the name. */
+const NUMBER_IN_NAME = /(?<=\p{L}{2} +)\d+(?=,? +(?:- +)?(?:\p{L}{2,}|的)(?![\p{L}\d]))/gu;
 
 export function refuse({ number, source }: TextRow, code: FigureErrorCode, part = source): Result<never, FigureError> {
   return fail({ code, row: number, text: trim(part).text });
@@ -64,7 +66,10 @@ function readLog(row: TextRow): Result<TypedLog, FigureError> {
   if (/^[\s,]*$/.test(source.syntax)) return refuse(row, 'emptyRow');
   if (/\((?!_*\))/.test(source.syntax)) return refuse(row, 'unclosedCommand');
   const label = slice(source, 0, isEmptyLog(trim(source)) ? 0 : (NAME.exec(source.syntax)?.[0].length ?? 0));
-  if (ENTRIES_IN_NAME.test(label.syntax.replace(/\(_*\)/g, '')) || /^\([^\p{L}]*\p{N}/u.test(normalize(label.text)))
+  if (
+    ENTRIES_IN_NAME.test(label.syntax.replace(/\(_*\)/g, '').replace(NUMBER_IN_NAME, '')) ||
+    /^\([^\p{L}]*\p{N}/u.test(normalize(label.text))
+  )
     return refuse(row, 'notATerm', label);
   const hasColon = /[:=]$/.test(label.syntax);
   let name = trim(hasColon ? slice(label, 0, -1) : label);

@@ -1,6 +1,7 @@
 /** Strips the decoration from a figure's text and splits it into rows, in which tabs stand for the separators of any table. */
 
-import { FINAL_ROLE } from './rowWords.ts';
+import { withoutInlineMarkdown } from './inlineMarkdown.ts';
+import { CURRENT_TERM, FINAL_ROLE, INDEX_LABEL } from './rowWords.ts';
 import { normalize, overwrite, type Source, slice, sourceOf, split, trim } from './textSource.ts';
 
 export interface TextRow {
@@ -21,7 +22,9 @@ const LINE_BREAK = /\r\n|[\n\r\u2028\u2029]/g;
 /** A slash, or a semicolon between a log and a name. */
 const ROW_SEPARATOR = /\/|;(?<=[^;\s] *;)(?= *(?!t\d+ *(?:;|$))[\p{L}(][^;]*[:= ])/giu;
 const COMMENT = /^\s*(?:\/\/+|#+(?= \p{L}))/u;
-const BULLET = /^\s*(?:[*•]|[-+](?= +(?:[\p{L}*]|\(_*\)\s*\S)))(?= )/u;
+const QUOTE = /^(?: *>)+ ?/;
+const DASH = /^ *-(?= +\S)/;
+const BULLET = /^\s*(?:[*•+]|\d[.)]|-(?= +(?:[\p{L}*]|\(_*\)\s*\S)))(?= )/u;
 const FENCE = /^(?:```|~~~)\w*$/;
 const RULE = /^(?=.*(?:[-=_*~─-╿]{3}|--[|+]|[|+]--))[-=_*~+|:─-╿\s]+$/;
 const MARKDOWN_RULE = /^(?=.*\|)\|?(?: *:?-+:? *(?:\||$))+$/;
@@ -31,7 +34,8 @@ const LIST_OF_LISTS = /^\s*\[(?:\s*(?:\[[^[\]()]*\]|null)\s*(?:,|\]\s*$))+(?<!,)
 const LIST = /(?<![\p{L}\d])t?\d+[\s,]+t?\d/iu;
 
 export function splitRows(text: string): TextRow[] {
-  const lines = split(withoutOuterList(sourceOf(text)), LINE_BREAK);
+  const lines = split(withoutOuterList(sourceOf(text)), LINE_BREAK).map((line) => withoutPrefix(line, QUOTE));
+  const bullet = isDashList(lines) ? DASH : BULLET;
   const secondOfTable = lines.findIndex(({ syntax }) => syntax.includes('|')) + 1;
   const isMultiline = lines.filter(({ syntax }) => syntax.trim() !== '').length > 1;
   const rows = lines.flatMap((typed, i): Omit<TextRow, 'number'>[] => {
@@ -39,13 +43,20 @@ export function splitRows(text: string): TextRow[] {
     const common = { source: trim(line), indent: 0, isComment: line.text !== typed.text, line: i };
     const type = typeOf(line, i > 0 && i === secondOfTable);
     if (type !== 'content') return [{ ...common, type }];
-    return split(line, ROW_SEPARATOR).map((part, position) => {
-      const row = withTabs(withoutPrefix(part, BULLET), isMultiline);
+    return split(withoutInlineMarkdown(line), ROW_SEPARATOR).map((part, position) => {
+      const row = withTabs(withoutPrefix(withoutInlineMarkdown(part), bullet), isMultiline);
       const indent = position > 0 ? 0 : (/^\s*/.exec(row.syntax)?.[0].replaceAll('\t', ' '.repeat(TAB_WIDTH)).length ?? 0);
       return { ...common, type, source: withoutRole(row), indent };
     });
   });
   return rows.map((row, i) => ({ ...row, number: i + 1 }));
+}
+
+/** A dash before a term may be a missing entry. It is a bullet if there are several, and every row with terms has one. */
+function isDashList(lines: readonly Source[]): boolean {
+  const rows = lines.flatMap((line) => split(withoutInlineMarkdown(line), ROW_SEPARATOR)).map(({ syntax }) => syntax.trim());
+  const hasTerms = (row: string) => /\d[^:]*$/.test(row) && !CURRENT_TERM.test(row) && !INDEX_LABEL.test(row);
+  return rows.filter((row) => DASH.test(row)).length > 1 && rows.filter(hasTerms).every((row) => DASH.test(row));
 }
 
 function typeOf(line: Source, isSecondOfTable: boolean): TextRow['type'] {

@@ -1,5 +1,7 @@
 /** The `logs` command, as a process. */
 import { expect, it } from 'vitest';
+import { jsonReport, textReport } from '../../src/cli/logs/report.ts';
+import { analyzeFigure } from '../../src/figures/index.ts';
 import { runCli } from './support.ts';
 
 it('prints the verdicts as JSON', { tags: 'long' }, () => {
@@ -46,4 +48,12 @@ it('names the row and the cause of bad input', { tags: 'long' }, () => {
     stdout: '',
     stderr: expect.stringContaining('Row 2: “x” is not a term'),
   });
+});
+
+it('prints the commands, in which logs of equal terms may differ', () => {
+  const commands = [['', 'a'], ['', 'b'], ['x=1']];
+  const figure = { logs: [[1, 2], [1, 2], [1]], commands };
+  const verdict = analyzeFigure(figure);
+  expect(textReport(figure, verdict)).toContain('n1: 1 2(a) (2 entries)\nn2: 1 2(b) (2 entries)\nn3: 1(x=1) (1 entry)\n');
+  expect(jsonReport(figure, verdict)).toMatchObject({ possible: false, commands });
 });

@@ -46,6 +46,29 @@ it.each<[string, Figure]>([
   ['[null, [1], null]', { logs: [[], [1], []], unknown: [true, false, true] }],
   ['Ann: 1 2\nBo: 1\n1 1', { logs: [[1, 2], [1], [1, 1]], names: ['Ann', 'Bo', ''] }],
   ['\\Total: 1 2(leader)', { logs: [[1, 2]], names: ['Total'], commands: [['', 'leader']] }],
+  [
+    '- 1 1 4\n- 1 1',
+    {
+      logs: [
+        [1, 1, 4],
+        [1, 1],
+      ],
+    },
+  ],
+  ['Case 1:\n- `[1, 1, 2]`\n- `1`\n- `-`\nterm=3', { logs, term: 3 }],
+  ['1. 1 1 2\n2. 1\n3. -', { logs }],
+  ['`1 1 2` / `1` / `-`', { logs }],
+  ['`1 1 2/1/-`', { logs }],
+  ['> **S1:** 1 1 **2**\n>\n> - __S2__: *1*\n>> **`S3`**: `-`', { logs, names }],
+  ['> | **Server** | 1 | 2 | 3 |\n> |-|-|-|-|\n> | **S1** | `1` | `1` | `2` |\n> | S2 | 1 |\n> | S3 | - |', { logs, names }],
+  ['`my_old_node: 1(*p*) 2(_x_)`', { logs: [[1, 2]], names: ['my_old_node'], commands: [['*p*', '_x_']] }],
+  ...[
+    ['Leader for term 8', 'Node 2 after the crash', 'the slow one'],
+    ['Term 2 leader', 'Rack 1 node 2', 'Server 3 - follower'],
+    ['Leader of the current term', 'Follower with a committed entry', 'Server A'],
+    ['old leader', 'New York server', 'Follower 2 log'],
+    ['任期 2 的 Leader', '节点 2 的日志', '旧 Leader'],
+  ].map((names): [string, Figure] => [`${names[0]}: 1 1 2\n${names[1]}: 1\n${names[2]}: -`, { logs, names }]),
 ])('reads %j', (text, figure) => {
   expect(parseFigure(text)).toEqual({ ok: true, value: figure });
 });
@@ -115,6 +138,14 @@ it.each([
   ['1,,2', 'missingEntry', 1],
   ['1\t\t2', 'missingEntry', 1],
   ['1 - 2', 'missingEntry', 1],
+  ['1 1 4\n- 1 4\n- 1', 'missingEntry', 2],
+  ['- - 4\n- 1 4', 'missingEntry', 1],
+  ['**1**2', 'notATerm', 1],
+  ['`1``2`', 'notATerm', 1],
+  ['`1 1`, `1`', 'notATerm', 1],
+  ['1 2* 3*', 'notATerm', 1],
+  ['Server 1, Server 2: 1', 'severalMembers', 1],
+  ['Node 1 through 3: 1', 'severalMembers', 1],
   ['1(x 2', 'unclosedCommand', 1],
   ['term: 1 1 2', 'badCurrentTerm', 1],
   ['1/term=2/term=3', 'badCurrentTerm', 3],
@@ -134,7 +165,7 @@ it('reads back what it writes, with any names and commands', () => {
     'a\nb',
     'term',
     'index',
-    ...';="#*',
+    ...';="#*`_>',
     'total',
     'leader',
     '//',

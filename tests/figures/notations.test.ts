@@ -11,6 +11,8 @@ const NAMES: readonly ((member: number) => string)[] = [
   (member) => `Server ${member} (follower): `,
   (member) => `节点${member}：`,
   (member) => `- S${member}: `,
+  (member) => `**S${member}:** `,
+  (member) => `Node ${member} at restart: `,
 ];
 
 const ENTRIES: readonly ((log: Terms) => string)[] = [

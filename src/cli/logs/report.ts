@@ -1,5 +1,5 @@
 /** The output of `logs`, as text and as JSON. */
-import type { Figure, FigureVerdict, TermStep } from '../../figures/index.ts';
+import type { Figure, FigureVerdict, TermStep, Terms } from '../../figures/index.ts';
 import {
   describeBallot,
   describeReason,
@@ -12,7 +12,13 @@ import {
 
 export function jsonReport(figure: Figure, verdict: FigureVerdict): object {
   const logs = figure.logs.map((log, i) => (figure.unknown?.[i] ? null : log));
-  const head = { possible: verdict.possible ?? null, reason: describeReason(ENGLISH, verdict), members: logs.length, logs };
+  const head = {
+    possible: verdict.possible ?? null,
+    reason: describeReason(ENGLISH, verdict),
+    members: logs.length,
+    logs,
+    ...(figure.commands && { commands: figure.commands }),
+  };
   if (verdict.possible === undefined) return head;
   if (!verdict.possible) return { ...head, rule: verdict.rule };
   const { history, needsLaterTerm } = verdict;
@@ -30,10 +36,12 @@ export function textReport(figure: Figure, verdict: FigureVerdict): string {
       `    ${step.logs.map((log) => log.join(' ') || '-').join(' / ')}`,
     ]);
   // The logs as they were read: `111 4` has two entries, and `1 1 2` without quotes is three logs.
+  const describeEntry = (term: number, command: string | undefined) => (command ? `${term}(${command})` : term);
+  const describeLog = (log: Terms, i: number) => log.map((term, at) => describeEntry(term, figure.commands?.[i]?.[at])).join(' ');
   const logs = figure.logs.map((log, i) =>
     figure.unknown?.[i]
       ? `${nameOf(i + 1)}: ? (unknown)`
-      : `${nameOf(i + 1)}: ${log.join(' ') || '-'} (${plural(log.length, 'entry', 'entries')})`,
+      : `${nameOf(i + 1)}: ${describeLog(log, i) || '-'} (${plural(log.length, 'entry', 'entries')})`,
   );
   const lines = [...logs, '', describeVerdict(ENGLISH, figure, verdict)];
   if (verdict.possible === false && verdict.rule.cells.length > 0) {
