@@ -20,6 +20,7 @@ export { unclosedQuoteIn } from './parse/detectContinuation.ts';
 export { endlessCommand } from './parse/endlessCommands.ts';
 export { type ReleaseStep, releaseStepOf, serverArgumentsOf } from './parse/etcdRelease.ts';
 export { escapeFaultOperators } from './parse/faultOperators.ts';
+export { goQuote } from './parse/goText.ts';
 export type { HelpKey } from './parse/help.ts';
 export { formatMissingProgram, hintForFailedProgram, hintForProgram, isHostProgram } from './parse/hostPrograms.ts';
 export { keyOfLine } from './parse/keyOfLine.ts';

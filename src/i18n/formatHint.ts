@@ -47,6 +47,12 @@ export function formatHint(messages: Messages, hint: Hint): string {
       return hints.usage(hint.command);
     case 'memberId':
       return hints.memberId(hint.typed);
+    case 'decimalId':
+      return hints.decimalId(hint.hex);
+    case 'noTimeLimit':
+      return hints.noTimeLimit(hint.command, hint.line);
+    case 'endsByInterrupt':
+      return hints.endsByInterrupt[hint.command];
     case 'unclosedQuote':
       return hints.unclosedQuote(hint.quote);
     case 'trailingBackslash':

@@ -281,3 +281,36 @@ test('Tab replaces a member name with its id', async () => {
       hint: expect.stringMatching(/Tab after n2 /),
     });
 });
+
+test('a name, flag or ID from another tool gets the spelling that etcdctl takes', async () => {
+  const enter = openPrompt();
+  const txn = (compare: string) => `etcdctl txn <<'EOF'\n${compare}\n\n\n\nEOF`;
+  for (const [line, hint] of [
+    [txn('create_revision("a") = "0"'), 'Did you mean: create("a") = "0"'],
+    [txn('mod-rev("b") > 3'), 'Did you mean: mod("b") > "3"'],
+    ['lock job --timeout=1s', ': timeout 1 etcdctl lock job'],
+    ['watch --timeout 500ms a', ': timeout 0.5 etcdctl watch a'],
+    ['elect e me --wait', ': timeout SECONDS etcdctl elect e me'],
+    ['get a --timeout=1s', '--command-timeout'],
+    ['unlock job', 'To release a lock, press Ctrl-C'],
+    ['etcdctl resign e', 'To resign, press Ctrl-C'],
+    ['get a --revision=3', 'Did you mean --rev?'],
+    ['get a --min_mod_revision 3', 'Did you mean --min-mod-rev?'],
+    ['get a --value-only', 'Did you mean --print-value-only?'],
+    ['lease ttl 1f --keys', ': lease timetolive 1f --keys'],
+    ['lease keepalive 1f', ': lease keep-alive 1f'],
+    ['-w table member ls', ': -w table member list'],
+    ['endpoint helth', ': endpoint health'],
+    ['lease grant --ttl=10', ': lease grant 10'],
+    ['compaction --revision 3', ': compaction 3'],
+    ['member remove 10276657743932975437', 'hexadecimal: 8e9e05c52164694d'],
+  ] as const)
+    expect.soft((await enter(line)).hint, line).toContain(hint);
+  for (const line of ['lease', 'lease banana']) expect((await enter(line)).hints).toEqual([]);
+
+  const decimal = /"ID":(\d+)/.exec((await enter('lease grant 600 -w json')).out)?.[1];
+  for (const command of ['put a 1 --lease=', 'lease revoke ']) {
+    const hex = (await enter(command + decimal)).hint.split('hexadecimal: ')[1];
+    expect((await enter(command + hex)).out).toMatch(/OK|revoked/);
+  }
+});

@@ -1,5 +1,5 @@
 /** Helpers shared by all commands: client setup from flags and environment variables, authentication, errors and output. */
-import { type Bytes, byText, fail, ok, type Result, utf8Decode, utf8Encode } from '../../base/index.ts';
+import { type Bytes, byText, fail, ok, type Result, utf8Encode } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { UnaryRequest } from '../../engine/server/api/index.ts';
 import { GLOBAL, GLOBAL_FLAGS } from '../parse/commandTable.ts';
@@ -59,6 +59,8 @@ export interface CommandOptions {
   readonly timestampOf?: ((at: number) => string) | undefined;
   /** Standard input is a file or pipe: passwords cannot be hidden, and an interrupt reaches only etcdctl, not its child. */
   readonly isPiped?: boolean | undefined;
+  /** The caller runs the command of `lock`. So `lock` prints that command's variables as JSON, and holds until an interrupt. */
+  readonly hasExternalChild?: boolean | undefined;
   /** Whether `etcd` is a command. */
   readonly canStartMember?: boolean | undefined;
   /** Converts an argument to bytes; defaults to UTF-8. */
@@ -98,13 +100,6 @@ export function* exitWithError(code: ExitCode, text: Bytes): Steps<ExitCode> {
 export function* exitWithUsage(context: Pick<CommandContext, 'name'>, text: Bytes, code: ExitCode = EXIT.badArgs): Steps<ExitCode> {
   const exit = yield* exitWithError(code, text);
   yield* emitHint({ code: 'usage', command: context.name });
-  return exit;
-}
-
-/** Prints the error for an argument that is not a member ID, with a hint. */
-export function* exitWithoutId(typed: Bytes, text: Bytes): Steps<ExitCode> {
-  const exit = yield* exitWithError(EXIT.badArgs, text);
-  yield* emitHint({ code: 'memberId', typed: utf8Decode(typed) });
   return exit;
 }
 

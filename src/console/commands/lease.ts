@@ -18,6 +18,7 @@ import {
   exitWithUsage,
   openClient,
 } from './commandHelpers.ts';
+import { exitWithoutId } from './invalidId.ts';
 
 /** `lease grant TTL`. */
 export function* leaseGrant(context: CommandContext): Steps<ExitCode> {
@@ -119,7 +120,9 @@ function* leaseArgument(context: CommandContext, usageMessage: Bytes): Steps<Res
   const lease = parseGoInt(typed, 16);
   if (lease.ok) return ok(toId64(BigInt.asUintN(64, lease.value)));
   const parseError = `strconv.ParseInt: parsing ${goQuote(typed)}: ${lease.error}`;
-  return fail(yield* exitWithUsage(context, `bad lease ID arg (${parseError}), expecting ID in Hex`));
+  return fail(
+    yield* exitWithoutId(typed, `bad lease ID arg (${parseError}), expecting ID in Hex`, { code: 'usage', command: context.name }),
+  );
 }
 
 function describeTimeToLive({ id, ttl, grantedTtl, keys }: LeaseTimeToLiveResponse, withKeys: boolean): Bytes {

@@ -4,7 +4,7 @@
  *
  * @see etcd-io/etcd:client/v3/concurrency/mutex.go, election.go
  */
-import { assert, type Bytes, fail, formatHex, ok, type Result, utf8Decode, ZERO_ID } from '../../base/index.ts';
+import { assert, type Bytes, fail, formatHex, ok, type Result, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { KeyValue, RangeRequest, RangeResponse, ResponseHeader, TxnRequest } from '../../engine/server/api/index.ts';
 import { ELECT, GLOBAL, LOCK } from '../parse/commandTable.ts';
@@ -17,6 +17,7 @@ import {
   type Interrupted,
   now,
   type Program,
+  print,
   printError,
   type Steps,
 } from '../program/effects.ts';
@@ -72,6 +73,11 @@ export function* lock(context: CommandContext): Steps<ExitCode> {
   const held = yield* acquire(keeper, prefix);
   if (!held.ok) return yield* exitForFailure(client, held.error);
   if (command.length > 0) return yield* runHolding(context, keeper, held.value, command);
+  if (context.options.hasExternalChild === true) {
+    yield* print(utf8Encode(JSON.stringify(childVariables(held.value))));
+    while ((yield* nextKeeperEvent(keeper)).type !== 'interrupted');
+    return yield* release(client, keeper, held.value.key);
+  }
   const exit = yield* showKey(client, keeper, held.value.key, 'lock lost on init');
   if (exit !== undefined) return exit;
   if (!(yield* hold(keeper))) return yield* exitWithError(EXIT.error, 'session expired');
@@ -207,12 +213,15 @@ function* withdraw(keeper: LeaseKeeper, key: Bytes, reason: AcquireFailure): Ste
   return fail(reason);
 }
 
-/** Runs a command while the lock is held. */
+function childVariables({ key, header }: Candidate): Record<string, string> {
+  return { ETCD_LOCK_KEY: utf8Decode(key), ETCD_LOCK_REV: String(header.revision) };
+}
+
+/** Runs a command, then releases the lock. As in etcdctl, nothing stops or warns the command if the session is lost meanwhile. */
 function* runHolding(context: CommandContext, keeper: LeaseKeeper, held: Candidate, command: readonly Bytes[]): Steps<ExitCode> {
-  const own = { ETCD_LOCK_KEY: utf8Decode(held.key), ETCD_LOCK_REV: String(held.header.revision) };
   const result: { error: Bytes | undefined; code: ExitCode } = { error: 'signal: interrupt', code: -1 };
   function* child(): Program {
-    const execResult = yield* execute(command, { ...context.options.env, ...own }, context.etcdctl);
+    const execResult = yield* execute(command, { ...context.options.env, ...childVariables(held) }, context.etcdctl);
     result.error = execResult.error;
     result.code = execResult.code;
     return execResult.code;

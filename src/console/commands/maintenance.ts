@@ -19,13 +19,13 @@ import {
   emitErrorHint,
   exitForError,
   exitWithError,
-  exitWithoutId,
   exitWithUsage,
   logInOrExit,
   openClient,
   timestamp,
 } from './commandHelpers.ts';
 import { endpointsOf } from './endpoint.ts';
+import { exitWithoutId } from './invalidId.ts';
 import { panic } from './txn.ts';
 
 /** `alarm list`. */

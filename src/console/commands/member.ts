@@ -12,10 +12,10 @@ import {
   display,
   EXIT,
   exitWithError,
-  exitWithoutId,
   exitWithUsage,
   openClient,
 } from './commandHelpers.ts';
+import { exitWithoutId } from './invalidId.ts';
 
 /** `member list`; arguments are ignored. */
 export function* memberList(context: CommandContext): Steps<ExitCode> {

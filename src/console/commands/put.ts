@@ -7,6 +7,7 @@ import { goQuote, parseGoInt } from '../parse/goText.ts';
 import { type ExitCode, readInput, type Steps } from '../program/effects.ts';
 import { callAndDisplay } from './callAndDisplay.ts';
 import { type CommandContext, exitWithUsage } from './commandHelpers.ts';
+import { exitWithoutId } from './invalidId.ts';
 
 const NEEDS_ARGUMENTS = 'put command needs 1 argument and input from stdin or 2 arguments';
 
@@ -37,7 +38,12 @@ export function* putRequest(
   const lease = parseGoInt(leaseText, 16);
   if (!lease.ok) {
     const parseError = `strconv.ParseInt: parsing ${goQuote(leaseText)}: ${lease.error}`;
-    return fail(yield* exitWithUsage(context, `bad lease ID (${parseError}), expecting ID in Hex`));
+    return fail(
+      yield* exitWithoutId(leaseText, `bad lease ID (${parseError}), expecting ID in Hex`, {
+        code: 'usage',
+        command: context.name,
+      }),
+    );
   }
   return ok({
     type: 'put',

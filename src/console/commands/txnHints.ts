@@ -5,14 +5,15 @@ import { type Lookalike, lookalikeIn } from '../parse/lookalikeCharacters.ts';
 import type { Hint } from '../program/hints.ts';
 import { parseCompare } from './txnParser.ts';
 
-/** Comparison targets by their common spellings, in lower case. */
+/** Comparison targets by their common spellings, in lower case and without underscores. */
 const TARGETS: Readonly<Record<string, string>> = {
   ver: 'version',
   version: 'version',
   c: 'create',
   create: 'create',
   createrevision: 'create',
-  create_revision: 'create',
+  createrev: 'create',
+  created: 'create',
   createindex: 'create',
   m: 'mod',
   mod: 'mod',
@@ -21,10 +22,12 @@ const TARGETS: Readonly<Record<string, string>> = {
   revision: 'mod',
   rev: 'mod',
   modrevision: 'mod',
-  mod_revision: 'mod',
+  modrev: 'mod',
   val: 'value',
   value: 'value',
 };
+/** The spellings that etcdctl accepts. */
+const VALID_TARGET = /^(?:ver|version|c|create|m|mod|val|value)$/;
 const OPERATORS: Readonly<Record<string, string>> = {
   '=': '=',
   '==': '=',
@@ -48,23 +51,24 @@ const OPERATIONS: Readonly<Record<string, string>> = {
 };
 /** A quoted or bare word. */
 const WORD = `("(?:[^"\\\\]|\\\\.)*"|'[^']*'|[^\\s"'()]+)`;
-const COMPARE = new RegExp(`^(\\w+)\\s*\\(\\s*${WORD}\\s*\\)\\s*([=!<>]+)\\s*${WORD}$`);
+const COMPARE = new RegExp(`^([\\w-]+)\\s*\\(\\s*${WORD}\\s*\\)\\s*([=!<>]+)\\s*${WORD}$`);
 const EXAMPLE = 'mod("key") > "0"';
 
 /** @param line a line that is not a valid comparison */
 export function hintForCompare(line: string): Hint {
   if (operationOf(line) !== undefined || callsEtcdctl(line)) return { code: 'txnEmptyLine', before: line };
-  const [, target] = /^(\w+)\s*\(/.exec(toAscii(line)) ?? [];
-  if (target !== undefined && lookUp(TARGETS, target.toLowerCase()) === undefined) return { code: 'txnTarget' };
-  return { code: 'txnCompare', instead: suggestCompare(line) ?? EXAMPLE };
+  const [, target] = /^([\w-]+)\s*\(/.exec(toAscii(line)) ?? [];
+  const suggestion = suggestCompare(line);
+  if (target === undefined || VALID_TARGET.test(target)) return { code: 'txnCompare', instead: suggestion ?? EXAMPLE };
+  return suggestion === undefined ? { code: 'txnTarget' } : { code: 'meant', line: suggestion };
 }
 
 /** Returns the comparison that the line probably intends, or undefined if there is no good guess. */
 export function suggestCompare(line: string): string | undefined {
   const [, target = '', key = '', operator = '', value = ''] = COMPARE.exec(toAscii(line)) ?? [];
-  const [known, sign] = [lookUp(TARGETS, target.toLowerCase()), lookUp(OPERATORS, operator)];
+  const [known, sign] = [lookUp(TARGETS, target.toLowerCase().replace(/[_-]/g, '')), lookUp(OPERATORS, operator)];
   if (known === undefined || sign === undefined) return undefined;
-  const suggestionText = `${target in TARGETS ? target : known}(${inQuotes(key)}) ${sign} ${inQuotes(value)}`;
+  const suggestionText = `${VALID_TARGET.test(target) ? target : known}(${inQuotes(key)}) ${sign} ${inQuotes(value)}`;
   return parseCompare(utf8Encode(suggestionText)).ok ? suggestionText : undefined;
 }
 

@@ -8,6 +8,8 @@ export interface FoundCommand {
   readonly path: readonly CommandSpec[];
   /** The words without the command's own names, flags included. */
   readonly words: readonly Bytes[];
+  /** The first of them that is neither a flag nor its value. After a group, it is an unknown subcommand. */
+  readonly firstArgument: Bytes | undefined;
 }
 
 export interface UnknownCommand {
@@ -36,7 +38,7 @@ export function findCommandBelow(root: CommandSpec, words: readonly Bytes[]): Re
     const child = typed === undefined ? undefined : childNamed(current, typed);
     if (typed === undefined || child === undefined) {
       if (typed !== undefined && current === root) return fail({ typed, suggestions: suggestionsFor(typed) });
-      return ok({ path, words: rest });
+      return ok({ path, words: rest, firstArgument: typed });
     }
     path.push(child);
     rest = withoutFirst(rest, typed, specs);

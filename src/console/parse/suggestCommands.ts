@@ -1,6 +1,7 @@
 /** Hints that give the line which was probably meant, for the mistakes that people bring from other tools. */
 import type { Hint } from '../program/hints.ts';
-import { COMMAND_NAMES } from './commandTable.ts';
+import { COMMAND_NAMES, type CommandSpec } from './commandTable.ts';
+import { nearest } from './findCommand.ts';
 import { quoteFlag, replacementCommand, replacementFlag } from './legacyCommands.ts';
 
 /** The names of etcdctl's commands in other key-value stores and shells. */
@@ -15,18 +16,64 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ['health', 'endpoint health'],
   ['keys', 'get "" --prefix --keys-only'],
   ['list', 'get "" --prefix --keys-only'],
+  ['leases', 'lease list'],
+  ['ttl', 'lease timetolive'],
+  ['keepalive', 'lease keep-alive'],
+  ['keep-alive', 'lease keep-alive'],
+  ['campaign', 'elect'],
 ]);
+
+/** Calls of the client libraries, and the command that makes them when it is interrupted. */
+const ENDED_COMMANDS: ReadonlyMap<string, 'lock' | 'elect' | 'watch'> = new Map([
+  ['unlock', 'lock'],
+  ['release', 'lock'],
+  ['resign', 'elect'],
+  ['unwatch', 'watch'],
+]);
+
+/** Each list has names for the same subcommand. A group has at most one of them. */
+const SUBCOMMAND_SYNONYMS: readonly (readonly string[])[] = [
+  ['timetolive', 'get', 'status', 'ttl', 'info', 'show'],
+  ['keep-alive', 'renew', 'refresh'],
+  ['grant', 'add', 'save', 'create', 'new'],
+  ['revoke', 'remove', 'delete', 'disarm', 'del', 'rm', 'clear'],
+  ['list', 'ls'],
+  ['passwd', 'password'],
+];
+
+/** `--command-timeout` does not end these commands. */
+const WITHOUT_TIME_LIMIT = /^(?:lock|elect|watch|make-mirror|lease keep-alive)$/;
+/** A command, and a flag for what it takes as an argument. */
+const ARGUMENT_AS_FLAG = /^(?:lease grant --ttl|compaction --rev(?:ision)?|lease (?:revoke|timetolive|keep-alive) --(?:id|lease))$/;
 
 /** A command in capitals, or by another name. @param words the command and its arguments */
 export function hintForCommand([typed = '', ...rest]: readonly string[]): Hint | undefined {
   const lower = typed.toLowerCase();
+  const ended = ENDED_COMMANDS.get(lower);
+  if (ended !== undefined) return { code: 'endsByInterrupt', command: ended };
   const command = COMMAND_NAMES.includes(lower) ? lower : SYNONYMS.get(lower);
   if (command === undefined || command === typed) return undefined;
   return { code: 'meant', line: command.includes('""') ? command : `${command} ${lineOf(rest)}`.trim() };
 }
 
+/** A misspelled subcommand, or one by another name. @param words all arguments, including `typed` */
+export function hintForSubcommand(group: CommandSpec, words: readonly string[], typed: string): Hint | undefined {
+  const names = group.children.map(({ name }) => name);
+  const synonyms = SUBCOMMAND_SYNONYMS.find((list) => list.includes(typed.toLowerCase()));
+  const meant = synonyms === undefined ? suggestName(typed, names) : names.find((name) => synonyms.includes(name));
+  return meant === undefined ? undefined : { code: 'meant', line: lineOf(words.toSpliced(words.indexOf(typed), 1, meant)) };
+}
+
+/** The flag or subcommand that is spelled almost like this, or the only one that contains it. */
+export function suggestName(typed: string, names: readonly string[]): string | undefined {
+  const simplify = (name: string) => name.toLowerCase().replace(/[_-]/g, '').replace('revision', 'rev');
+  const wanted = simplify(typed);
+  const containing = names.filter((name) => wanted.length > 3 && simplify(name).includes(wanted));
+  return names.find((name) => simplify(name) === wanted) ?? (containing.length === 1 ? containing[0] : nearest(typed, names));
+}
+
 /**
- * A long flag with one dash, `--version`, `del --recursive` or `put --ttl`.
+ * A long flag with one dash, `--version`, `del --recursive`, `lock --timeout`, `lease grant --ttl` or `put --ttl`.
  *
  * @param flags the names of the command's flags
  */
@@ -36,12 +83,23 @@ export function hintForFlag(command: string, words: readonly string[], typed: st
     return { code: 'oldApi', typed, today: replacementCommand(['rm', ...words.slice(1)]) };
   const isLong = (word: string) => flags.includes(/^-([^-=][^=]+)/.exec(word)?.[1] ?? '');
   if (isLong(typed)) return { code: 'meant', line: lineOf(words.map((word) => (isLong(word) ? `-${word}` : word))) };
-  const at = words.findIndex((word) => /^--?ttl(?:=|$)/.test(word));
-  if (command !== 'put' || at < 0) return undefined;
-  const joined = words[at]?.split('=')[1];
-  const seconds = /^(\d+)s?$/.exec(joined ?? words[at + 1] ?? '')?.[1];
-  const put = lineOf(words.toSpliced(at, joined === undefined && seconds !== undefined ? 2 : 1));
-  return { code: 'ttl', seconds: seconds ?? 'SECONDS', put };
+  const flag = typed.replace(/=.*/s, '');
+  const at = words.findIndex((word) => word === flag || word.startsWith(`${flag}=`));
+  const joined = words[at]?.split('=').slice(1) ?? [];
+  if (ARGUMENT_AS_FLAG.test(`${command} ${flag}`)) return { code: 'meant', line: lineOf(words.toSpliced(at, 1, ...joined)) };
+  const seconds = secondsIn(joined[0] ?? words[at + 1] ?? '');
+  const rest = lineOf(words.toSpliced(at, joined.length === 0 && seconds !== undefined ? 2 : 1));
+  if (command === 'put' && /^--?ttl$/.test(flag))
+    return { code: 'ttl', seconds: seconds === undefined ? 'SECONDS' : String(Math.ceil(seconds)), put: rest };
+  if (WITHOUT_TIME_LIMIT.test(command) && /^--?(?:(?:total-|wait-|lock-)?timeout|wait|deadline|max-time)$/.test(flag))
+    return { code: 'noTimeLimit', command, line: `timeout ${seconds || 'SECONDS'} etcdctl ${rest}` };
+  return undefined;
+}
+
+function secondsIn(duration: string): number | undefined {
+  const [, amount, unit] = /^(\d+(?:\.\d+)?)(ms|s|m|h)?$/.exec(duration) ?? [];
+  if (amount === undefined) return undefined;
+  return unit === 'ms' ? Number(amount) / 1000 : Number(amount) * (unit === 'h' ? 3600 : unit === 'm' ? 60 : 1);
 }
 
 /** `put KEY` or `put KEY=VALUE`. */

@@ -42,6 +42,12 @@ export type Hint =
   | { readonly code: 'usage'; readonly command: string }
   /** A member name was given where a member ID is required. */
   | { readonly code: 'memberId'; readonly typed: string }
+  /** A lease or member ID was given in decimal. */
+  | { readonly code: 'decimalId'; readonly hex: string }
+  /** A time limit for a command that has none. `line` runs the command under timeout(1). */
+  | { readonly code: 'noTimeLimit'; readonly command: string; readonly line: string }
+  /** A command such as `unlock`, meant to end `command`. */
+  | { readonly code: 'endsByInterrupt'; readonly command: 'lock' | 'elect' | 'watch' }
   /** The line ended inside a quote that began at column `at` (0-based). */
   | { readonly code: 'unclosedQuote'; readonly quote: "'" | '"'; readonly at: number }
   /** The line ends in a backslash at column `at`. */

@@ -42,14 +42,14 @@ import { watch } from '../commands/watch.ts';
 import { type CommandSpec, HELP_FLAG, ROOT } from '../parse/commandTable.ts';
 import { serverArgumentsOf } from '../parse/etcdRelease.ts';
 import { escapeFaultOperators } from '../parse/faultOperators.ts';
-import { commandName, findCommand, nearest, visibleFlags } from '../parse/findCommand.ts';
+import { commandName, findCommand, visibleFlags } from '../parse/findCommand.ts';
 import { boolFlag, type FlagError, parseFlags } from '../parse/flags.ts';
 import { goBackquote, goQuote } from '../parse/goText.ts';
 import { API_VERSION, ETCDCTL_VERSION, fallbackHelpTexts, renderHelp } from '../parse/help.ts';
 import { formatMissingProgram, hintForProgram, isHostProgram } from '../parse/hostPrograms.ts';
 import { replacementCommand, replacementFlag, toEtcdutlCommand } from '../parse/legacyCommands.ts';
 import { stripWrappers } from '../parse/normalizeInvocation.ts';
-import { hintForCommand, hintForFlag } from '../parse/suggestCommands.ts';
+import { hintForCommand, hintForFlag, hintForSubcommand, suggestName } from '../parse/suggestCommands.ts';
 import { tokenize } from '../parse/tokenize.ts';
 import { changeVariables } from '../parse/variables.ts';
 import { type ExitCode, emitHint, type Program, print, printError, type Steps } from '../program/effects.ts';
@@ -172,25 +172,28 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
     );
     return EXIT.error;
   }
-  const { path } = found.value;
+  const { path, firstArgument } = found.value;
   const name = commandName(path);
   const spec = path.at(-1) ?? ROOT; // a path is never empty
   const help = options.helpTexts ?? fallbackHelpTexts;
   const flags = parseFlags([...visibleFlags(path), HELP_FLAG], found.value.words);
   const etcdutlCommand = name === 'snapshot' ? toEtcdutlCommand(args) : undefined;
-  const etcdutlHint = etcdutlCommand === undefined ? undefined : oldApi(`snapshot ${etcdutlCommand.command}`, etcdutlCommand.today);
+  let subcommandHint: Hint | undefined;
+  if (etcdutlCommand !== undefined) subcommandHint = oldApi(`snapshot ${etcdutlCommand.command}`, etcdutlCommand.today);
+  else if (firstArgument !== undefined && spec.children.length > 0)
+    subcommandHint = hintForSubcommand(spec, args, utf8Decode(firstArgument));
   if (!flags.ok) {
     const names = visibleFlags(path).map((flag) => flag.name);
     return yield* reportFlagError(
       path,
       flags.error,
       help,
-      etcdutlHint ?? hintForFlag(name, args, flags.error.unknown ?? '', names),
+      subcommandHint ?? hintForFlag(name, args, flags.error.unknown ?? '', names),
     );
   }
   if (boolFlag(flags.value, HELP_FLAG) || spec.children.length > 0) {
     yield* print(utf8Encode(renderHelp(path, help)));
-    yield* emitHint(etcdutlHint);
+    yield* emitHint(subcommandHint);
     return EXIT.success;
   }
   if (name === 'help') return yield* helpCommand(flags.value.args, help);
@@ -281,7 +284,7 @@ function* reportFlagError(
   else if (replacement !== undefined) yield* emitHint(oldApi(typed.replace(/=[\s\S]*$/, ''), replacement));
   else if (!typed.startsWith('--') && path.at(-1)?.children.length === 0) yield* emitHint({ code: 'dashValue', command, typed });
   else {
-    const suggestion = nearest(
+    const suggestion = suggestName(
       typed,
       visibleFlags(path).map((flag) => `--${flag.name}`),
     );

@@ -25,6 +25,14 @@ export const consoleHints = {
   usage: (command: string) => `${command} --help shows its usage.`,
   memberId: (typed: string) =>
     `etcdctl expects a member ID here. Press Tab after ${typed} to replace it with the ID, or run member list.`,
+  decimalId: (hex: string) => `This ID looks decimal, as in JSON output. etcdctl takes it in hexadecimal: ${hex}`,
+  noTimeLimit: (command: string, line: string) =>
+    `${command} has no time limit of its own. To end it after a set time, use: ${line}`,
+  endsByInterrupt: {
+    lock: 'To release a lock, press Ctrl-C in the console that runs lock, or kill its background job.',
+    elect: 'To resign, press Ctrl-C in the console that runs elect, or kill its background job.',
+    watch: 'To end a watch, press Ctrl-C in the console that runs it, or kill its background job.',
+  },
   unclosedQuote: (quote: string) => `Close it with another ${quote}, or escape it: \\${quote}`,
   trailingBackslash: 'Remove it, or double it for a literal backslash.',
   unsupportedShell: (construct: string) =>

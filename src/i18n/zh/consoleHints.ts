@@ -21,6 +21,13 @@ export const consoleHints: typeof english = {
   dashValue: (typed) => `以短横线开头的参数会被解析为选项，请在前面加 --：-- ${typed}`,
   usage: (command) => `用 ${command} --help 查看用法。`,
   memberId: (typed) => `这里需要成员 ID。在 ${typed} 后按 Tab 可替换为 ID，也可用 member list 查看。`,
+  decimalId: (hex) => `这个 ID 像是十进制的（JSON 输出用十进制），etcdctl 需要十六进制：${hex}`,
+  noTimeLimit: (command, line) => `${command} 本身不会超时。要让它到时退出，请用：${line}`,
+  endsByInterrupt: {
+    lock: '要释放锁，请在运行 lock 的终端按 Ctrl-C，或 kill 对应的后台任务。',
+    elect: '要退出选举，请在运行 elect 的终端按 Ctrl-C，或 kill 对应的后台任务。',
+    watch: '要结束 watch，请在运行它的终端按 Ctrl-C，或 kill 对应的后台任务。',
+  },
   unclosedQuote: (quote) => `请补上配对的 ${quote}，或用反斜杠转义：\\${quote}`,
   trailingBackslash: '请删掉行尾的反斜杠；要输入反斜杠本身，请写两个。',
   unsupportedShell: (construct) =>

@@ -24,12 +24,17 @@ interface StartedProgram {
   readonly exit: Promise<ProgramExit>;
 }
 
-/** Starts a program. Its output goes to `print`, and to the terminal if `print` returns false. */
+/**
+ * Starts a program. Its output goes to `print`, and to the terminal if `print` returns false.
+ *
+ * @param child given if the caller runs the program's command. While that runs, it alone reports what the script waits for
+ */
 export function startConsoleProgram(
   host: ShellHost,
   words: readonly string[],
   context: Context,
   print: (to: 'stdout' | 'stderr', data: Bytes) => boolean,
+  child?: { readonly isRunning: boolean },
 ): StartedProgram {
   const streams = host.streamsOf(context);
   const stdin = stdinBytes(context.stdin, streams);
@@ -38,6 +43,7 @@ export function startConsoleProgram(
     ...host.script.options,
     env: variablesIn(context),
     isPiped,
+    hasExternalChild: child !== undefined,
     encode: toBytes,
   };
   // bash drops NUL bytes from arguments.
@@ -69,6 +75,7 @@ export function startConsoleProgram(
     },
     // Do not prompt the user for input that comes from a pipe.
     waiting: (waiting) => {
+      if (child?.isRunning) return;
       const isForInput = waiting?.for === 'input' || (waiting?.for === 'stream' && waiting.input);
       if (!isPiped || !isForInput) host.io.waiting?.(waiting);
     },

@@ -1,5 +1,6 @@
 /** Buffers the output of a streaming command and hands it out in batches, for the loop that {@link rewriteStream} generates. */
 import type { ExecResult } from 'just-bash/browser';
+import { utf8Decode } from '../../base/index.ts';
 import type { ProgramExit, RunningProgram } from '../../console/index.ts';
 import { stdinBytes } from '../rewrite/trackRedirections.ts';
 import { type Context, never, type ShellHost } from '../session/scriptHostInterface.ts';
@@ -11,17 +12,25 @@ export class OutputStream {
   readonly #program: RunningProgram;
   /** Output that has not been handed out yet. */
   #lines = '';
+  #errors = '';
+  /** Set if the command was killed by {@link end}. */
+  #endCode: number | undefined;
   #exit: ProgramExit | undefined;
   #wake = (): void => {};
   /** The downstream `while` loop has read the whole batch. */
   isDrained = true;
   /** The number of lines that a downstream `head` has passed. */
   headCount = 0;
+  /** A downstream `grep` has matched in some batch. */
+  hasMatched = false;
 
-  constructor(host: ShellHost, words: readonly string[], context: Context) {
+  /** @param mergesErrors stderr goes wherever stdout does */
+  constructor(host: ShellHost, words: readonly string[], context: Context, mergesErrors: boolean) {
+    const capturesErrors = host.streamsOf(context).includes('e');
     const { program, exit } = startConsoleProgram(host, words, context, (to, data) => {
-      if (to === 'stderr') return false;
-      this.#lines += data;
+      if (to === 'stdout' || mergesErrors) this.#lines += data;
+      else if (capturesErrors) this.#errors += data;
+      else return false;
       this.#wake();
       return true;
     });
@@ -33,7 +42,7 @@ export class OutputStream {
     host.onStop(() => program.kill());
   }
 
-  /** Waits for a complete line. Fails once the stream has ended. */
+  /** Waits for a complete line, and passes on the redirected stderr so far. Fails once the stream has ended. */
   async waitForOutput(host: ShellHost, isLoop: boolean): Promise<ExecResult> {
     if (isLoop && !this.isDrained) this.end();
     while (!this.#lines.includes('\n') && this.#exit === undefined) {
@@ -47,7 +56,16 @@ export class OutputStream {
       });
     }
     if (host.propagateInterrupt(this.#program, this.#exit)) return await never();
-    return exitWith(this.#lines === '' ? 1 : 0);
+    const stderr = utf8Decode(this.#errors);
+    this.#errors = '';
+    return { ...exitWith(this.#lines === '' ? 1 : 0), stderr };
+  }
+
+  /** The exit code of the whole pipeline. @param reader `file`, `grep` or '' @param batchCode the exit code of the last batch */
+  exitCode(reader: string, batchCode: number, { env }: Context): number {
+    const readerCode = reader === 'grep' ? Number(!this.hasMatched) : batchCode;
+    const countsCommand = reader === 'file' || env.get('SHELLOPTS')?.includes('pipefail') === true;
+    return readerCode === 0 && countsCommand ? (this.#endCode ?? this.#exit?.code ?? 0) : readerCode;
   }
 
   /** Takes all complete lines, and the remainder once the command has exited. */
@@ -68,8 +86,9 @@ export class OutputStream {
     return toText(passed.join(''));
   }
 
-  /** Kills the command, because the reader has finished. */
-  end(): void {
+  /** Kills the command, because the reader has finished or a watch's command has failed. */
+  end(code = 0): void {
+    this.#endCode ??= code;
     this.#lines = '';
     this.#program.kill();
   }

@@ -291,8 +291,8 @@ export function commandsOf(
       });
       return { ...exitWith(0), stdout: copy };
     }),
-    define(INTERNAL_COMMANDS.beginStream, async (words, context) => {
-      outputStream = new OutputStream(host, words, context);
+    define(INTERNAL_COMMANDS.beginStream, async ([errors, ...words], context) => {
+      outputStream = new OutputStream(host, words, context, errors === 'merged');
       return exitWith(0);
     }),
     define(INTERNAL_COMMANDS.more, async ([reader]) => (await outputStream?.waitForOutput(host, reader === 'loop')) ?? exitWith(1)),
@@ -304,11 +304,19 @@ export function commandsOf(
     define(INTERNAL_COMMANDS.head, async ([count], context) => {
       return host.show({ ...exitWith(0), stdout: outputStream?.head(context, Number(count)) ?? '' }, host.streamsOf(context));
     }),
-    define(INTERNAL_COMMANDS.execForEvents, (words, context) => runForEvents(host, words, context)),
-    define(INTERNAL_COMMANDS.stop, async () => {
-      outputStream?.end();
+    define(INTERNAL_COMMANDS.execForEvents, async (words, context) => {
+      const result = await runForEvents(host, words, stdinBytes(context.stdin, host.streamsOf(context)), context);
+      if (result.exitCode !== 0) outputStream?.end(result.exitCode);
+      return result;
+    }),
+    define(INTERNAL_COMMANDS.matched, async ([next]) => {
+      if (outputStream !== undefined) outputStream.hasMatched = true;
+      if (next === 'stop') outputStream?.end();
       return exitWith(0);
     }),
+    define(INTERNAL_COMMANDS.endStream, async ([batchCode, reader = ''], context) =>
+      exitWith(outputStream?.exitCode(reader, Number(batchCode), context) ?? 0),
+    ),
   ];
 }
 

@@ -2,8 +2,8 @@
  * bash suspends `set -e` inside functions and groups whose status is tested, and in substitutions. just-bash does so only in
  * conditions, so these are rewritten into conditions.
  */
-import type { PipelineNode, StatementNode, WordNode } from 'just-bash';
-import { command, isNode, literalOf, pipeline, statement, type TreeNode, wordsOf } from './syntaxTree.ts';
+import type { PipelineNode, StatementNode } from 'just-bash';
+import { command, isNode, lastStatus, literalOf, pipeline, statement, type TreeNode, wordsOf } from './syntaxTree.ts';
 
 /** Whether a script or its prelude turns on `set -e`. */
 export function setsErrexit(node: unknown): boolean {
@@ -48,8 +48,7 @@ export function suspendErrexit(
 
 /** `if P; then :; else __begin $? && :; fi`. */
 function asCondition(tested: PipelineNode, statusCommand: string): PipelineNode {
-  const status: WordNode = { type: 'Word', parts: [{ type: 'ParameterExpansion', parameter: '?', operation: null }] };
-  const saveStatus = statement([pipeline({ ...command(statusCommand), args: [status] }), pipeline(command(':'))], ['&&']);
+  const saveStatus = statement([pipeline({ ...command(statusCommand), args: [lastStatus()] }), pipeline(command(':'))], ['&&']);
   const clause = { condition: [statement({ ...tested, negated: false })], body: [statement(pipeline(command(':')))] };
   return { ...pipeline({ type: 'If', clauses: [clause], elseBody: [saveStatus], redirections: [] }), negated: tested.negated };
 }

@@ -181,7 +181,7 @@ export function rewrite(script: ScriptNode, context: AnalysisContext, jobs: Stat
     for (const each of node.commands) if (each.type === 'SimpleCommand') normalizeInvocation(each);
     // Drop the later stages: a grep would fail on the empty output.
     if (outerLine !== undefined && isUnneeded(node.commands[0])) node.commands.length = 1;
-    const streamLoop = rewriteStream(node.commands, streams.output, (name) => defined.has(name) || context.knows(name));
+    const streamLoop = rewriteStream(node, streams.output, (name) => defined.has(name) || context.knows(name));
     if (streamLoop !== undefined) Object.assign(node, { commands: [streamLoop], pipeStderr: [] });
     const { commands, pipeStderr = [] } = node;
     for (const [at, command] of commands.entries()) {

@@ -2,11 +2,11 @@
  * Rewrites pipelines such as `watch k | grep x`. A just-bash pipe passes output on only after its command has exited, so the
  * rewritten script starts the streaming command and runs the rest of the pipeline for each batch of lines.
  */
-import type { CommandNode, SimpleCommandNode, StatementNode } from 'just-bash';
+import type { CommandNode, PipelineNode, SimpleCommandNode, StatementNode } from 'just-bash';
 import { endlessCommand } from '../../console/index.ts';
 import { isWatchUtility } from './disambiguateWatch.ts';
 import { findExecCommand } from './execCommand.ts';
-import { command, pipeline, type Redirection, statement, word, wordsOf } from './syntaxTree.ts';
+import { command, lastStatus, literalOf, pipeline, type Redirection, statement, word, wordsOf } from './syntaxTree.ts';
 import { linesOfHead } from './trackRedirections.ts';
 import { PRINT_EVENT_ARGS } from './watchEventVariables.ts';
 
@@ -20,7 +20,10 @@ export const STREAM_COMMANDS = {
   head: '__head',
   /** Runs a watch's command for each event. */
   execForEvents: '__react',
-  stop: '__enough',
+  /** The downstream `grep` has matched. */
+  matched: '__matched',
+  /** Exits with the code of the whole pipeline. */
+  endStream: '__end_stream',
 } as const;
 
 /** The name of a command that runs until it is interrupted; undefined for any other. */
@@ -42,7 +45,7 @@ export function streamingCommandName(command: SimpleCommandNode): string | undef
  * @param isKnown see {@link findExecCommand}
  */
 export function rewriteStream(
-  commands: readonly CommandNode[],
+  { commands, pipeStderr }: PipelineNode,
   isCaptured: boolean,
   isKnown: (name: string) => boolean,
 ): CommandNode | undefined {
@@ -61,26 +64,47 @@ export function rewriteStream(
   if (isCaptured && lines === undefined && !stopsAtMatch) return undefined;
   if (lines !== undefined) downstream.splice(-1, 1, command(STREAM_COMMANDS.head, String(lines)));
 
-  const truncations = downstream.flatMap(appendOnly);
   const isLoop = last.type === 'While';
+  const isGrep = last.type === 'SimpleCommand' && /^[ef]?grep$/.test(literalOf(last.name) ?? '');
+  const isMerged = pipeStderr?.[0] === true || mergesErrors(first.redirections);
+  const errors = first.redirections.filter(({ fd }) => fd === 2);
+  const more = { ...command(STREAM_COMMANDS.more, isLoop ? 'loop' : ''), redirections: errors };
+  const truncations = [more, ...downstream].flatMap(appendOnly);
   if (isLoop) reportEndOfBatch(last.condition);
   const words = first.name === null ? first.args : [first.name, ...first.args];
   const dashes = execSeparatorIndex(first, isKnown);
-  const execStage = dashes === undefined ? [] : [{ ...command(STREAM_COMMANDS.execForEvents), args: words.slice(dashes + 1) }];
+  const execStage =
+    dashes === undefined
+      ? []
+      : [{ ...command(STREAM_COMMANDS.execForEvents), args: words.slice(dashes + 1), redirections: errors }];
   const batch = pipeline(command(STREAM_COMMANDS.lines), ...execStage, ...downstream);
   const source: SimpleCommandNode = {
     ...first,
     name: command(STREAM_COMMANDS.begin).name,
-    args: dashes === undefined ? words : [...words.slice(0, dashes), ...PRINT_EVENT_ARGS.map((each) => word(each))],
+    args: [
+      word(isMerged ? 'merged' : 'separate'),
+      ...words.slice(0, dashes),
+      ...(dashes === undefined ? [] : PRINT_EVENT_ARGS.map(word)),
+    ],
     redirections: first.redirections.filter((each) => !isOutput(each)),
   };
+  const matched = pipeline(command(STREAM_COMMANDS.matched, stopsAtMatch ? 'stop' : ''));
   const loop: CommandNode = {
     type: 'While',
-    condition: [statement(pipeline(command(STREAM_COMMANDS.more, isLoop ? 'loop' : '')))],
-    body: [stopsAtMatch ? statement([batch, pipeline(command(STREAM_COMMANDS.stop))], ['&&']) : statement(batch)],
+    condition: [statement(pipeline(more))],
+    body: [isGrep ? statement([batch, matched, pipeline(command(':'))], ['&&', '||']) : statement(batch)],
     redirections: [],
   };
-  return { type: 'Subshell', body: [...truncations, statement(pipeline(source)), statement(pipeline(loop))], redirections: [] };
+  const reader = intoFile.length > 0 ? 'file' : isGrep ? 'grep' : '';
+  const end = { ...command(STREAM_COMMANDS.endStream), args: [lastStatus(), word(reader)] };
+  const body = [...truncations, ...[source, loop, end].map((each) => statement(pipeline(each)))];
+  return { type: 'Subshell', body, redirections: [] };
+}
+
+/** Whether `2>&1` follows all other redirections of stdout and stderr. */
+function mergesErrors(redirections: readonly Redirection[]): boolean {
+  const last = redirections.filter((each) => each.fd === 2 || isOutput(each)).at(-1);
+  return last?.operator === '>&' && last.target.type === 'Word' && literalOf(last.target) === '1';
 }
 
 /** The position of `--` in `watch k -- CMD`, if CMD needs the shell. */
@@ -142,7 +166,7 @@ function appendOnly(writer: CommandNode): StatementNode[] {
     truncations.push(statement(pipeline(noOp)));
   };
   for (const each of writer.redirections)
-    if (isOutput(each) && each.operator !== '>>') {
+    if (each.operator === '>' || each.operator === '>|') {
       truncate(each.target);
       each.operator = '>>';
     }

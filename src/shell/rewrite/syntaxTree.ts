@@ -45,6 +45,11 @@ export function word(value: string): WordNode {
   return { type: 'Word', parts: [{ type: 'Literal', value }] };
 }
 
+/** `$?`. */
+export function lastStatus(): WordNode {
+  return { type: 'Word', parts: [{ type: 'ParameterExpansion', parameter: '?', operation: null }] };
+}
+
 export function command(name: string, ...args: readonly string[]): SimpleCommandNode {
   return { type: 'SimpleCommand', assignments: [], name: word(name), args: args.map(word), redirections: [] };
 }
