@@ -1,7 +1,9 @@
 /** Formats the console's structured hints (`Hint`) as translated sentences. */
+
 import type { Failure, Hint } from '../console/index.ts';
 import type { Messages } from './en/messages.ts';
 import { formatDiagnosis } from './formatDiagnosis.ts';
+import { formatResult } from './formatResult.ts';
 
 /** The console's advice, merged with the member diagnoses that the rest of the page also uses. */
 type Hints = Messages['consoleHints'] & Messages['diagnoses'];
@@ -122,9 +124,8 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'watchCompacted':
       return hints.watchCompacted;
     case 'compacted':
-      return hints.compacted;
     case 'futureRevision':
-      return hints.futureRevision;
+      return hint.result === undefined ? hints[hint.code] : formatResult(messages, hint.result).full;
     case 'watchWithoutLeader':
       return formatCause(messages, hints, hint) || hints.watchWithoutLeader(memberNames(hint.endpoints));
     case 'refused': {

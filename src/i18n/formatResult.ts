@@ -9,7 +9,7 @@ export interface ResultTexts {
   readonly full: string;
 }
 
-export function formatResult(messages: Messages, result: CommandResult, { members }: Pick<Frame, 'members'>): ResultTexts {
-  const [short, full] = messages.results.describe(result, members[result.member - 1]?.name ?? `n${result.member}`);
+export function formatResult(messages: Messages, result: CommandResult, frame?: Pick<Frame, 'members'>): ResultTexts {
+  const [short, full] = messages.results.describe(result, frame?.members[result.member - 1]?.name ?? `n${result.member}`);
   return { short, full };
 }

@@ -1,12 +1,23 @@
 /** What the stage, the timeline and the comparison say about a run. */
+
 import { expect, it, onTestFinished } from 'vitest';
 import { prefixEnd } from '../../src/base/index.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../src/engine/kv/index.ts';
 import type { ApiRequest, RangeRequest } from '../../src/engine/server/index.ts';
-import { ENGLISH } from '../../src/i18n/index.ts';
+import { ENGLISH, formatStep } from '../../src/i18n/index.ts';
 import { loadLabRun } from '../../src/lessons/index.ts';
-import { type Action, callLabel, callText, freshScenario, SECOND, withSwitches } from '../../src/sim/index.ts';
-import { describeCallState } from '../../src/ui/core/format/describeCall.ts';
+import {
+  type Action,
+  callLabel,
+  callText,
+  createHistory,
+  eventLogOf,
+  freshScenario,
+  replayHistory,
+  SECOND,
+  withSwitches,
+} from '../../src/sim/index.ts';
+import { describeCallState, describeResult } from '../../src/ui/core/format/describeCall.ts';
 import { firstDifference, frameDifferences } from '../../src/ui/features/compare/runDifferences.ts';
 import {
   bandLeaderAt,
@@ -15,9 +26,12 @@ import {
   formatCallFrame,
   isOutdated,
   logEnd,
+  resultOf,
   uncommittedPut,
 } from '../../src/view/index.ts';
+import { nextStep } from '../../src/view/steps/findStep.ts';
 import { savedRunSetup } from '../../src/workers/shared/runSetup.ts';
+import { askAt } from '../view/observedRun.ts';
 import { createSceneRun, openInlineRun, put } from './inlineRun.ts';
 
 function open(...args: Parameters<typeof openInlineRun>) {
@@ -80,6 +94,18 @@ it('shows a client on each side of a partition, and tells an old and an uncommit
   expect(frame.members.flatMap((member) => uncommittedPut(frame, member, 'name') ?? [])).toEqual(['lost']);
   expect(clientsAt(frameAt(13))).toEqual([['2 timeout'], [], ['4 ok']]);
   expect(clientsAt(frameAt(43))).toEqual([['2 timeout'], [], ['4 ok']]);
+});
+
+it('captions the last step of a txn with the branch that ran', () => {
+  const compare = [{ key: 'a', rangeEnd: '', target: 'version', result: 'equal', version: 1 }] as const;
+  const action = askAt(1, 1, { type: 'txn', compare, success: [], failure: [get('a')] });
+  const [scenario, journal, end] = [freshScenario(1, 1), [{ at: 3 * SECOND, order: 0, action }], 4 * SECOND];
+  const history = createHistory(scenario);
+  replayHistory(history, journal, end);
+  const frame = open(scenario, journal, end).frame();
+  const step = nextStep(eventLogOf(history), (resultOf(frame, 1)?.at ?? 0) - 1, end);
+  const caption = step && formatStep(ENGLISH, step, String, String, (call) => describeResult(frame, call, ENGLISH)?.full);
+  expect(caption).toBe('A compare was false, so the failure branch ran at revision 1.');
 });
 
 it('keeps a text that was given to a call', () => {

@@ -33,5 +33,5 @@ export function getX(client: number, span: Span, value: string, revision: number
 /** @param appliedMs when it took effect, if it did */
 export function timedOut(operation: HistoryOperation, appliedMs?: number): HistoryOperation {
   const point = appliedMs === undefined ? undefined : { at: appliedMs * 1_000, revision: operation.point?.revision ?? 0 };
-  return { ...operation, status: 'unknown', outcome: undefined, member: 0, point };
+  return { ...operation, status: 'unknown', outcome: { type: 'timeout' }, member: 0, point };
 }

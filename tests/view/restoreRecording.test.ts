@@ -23,6 +23,7 @@ import {
   project,
   record,
   restoreRecording,
+  resultOf,
   updateTimeline,
   updateViewCheckpoint,
   type ViewCheckpoint,
@@ -38,7 +39,13 @@ function createView() {
 
 /** A frame's content without its change counters. */
 function summaryOf(frame: Frame): unknown {
-  return { ...frame, committed: frame.committed.end, members: frame.members.map((member) => ({ ...member, log: member.log.end })) };
+  const results = [...frame.callIndex.byCall.keys()].map((call) => resultOf(frame, call));
+  return {
+    ...frame,
+    callIndex: results,
+    committed: frame.committed.end,
+    members: frame.members.map((member) => ({ ...member, log: member.log.end })),
+  };
 }
 
 test('a view checkpoint replaces all rows before it', () => {

@@ -6,6 +6,7 @@ import {
   isPresent,
   type MemberFrame,
   nextSpaceRecoveryStep,
+  resultOf,
   settledFateOf,
   unreachableVoters,
   writeOutcomeOf,
@@ -44,6 +45,11 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
         ...failure(call?.kind === 'get' ? 'range' : 'put', call),
         ...(recoveryStep !== undefined && { room: recoveryStep }),
       };
+    }
+    case 'compacted':
+    case 'futureRevision': {
+      const result = call && resultOf(frame, call.id);
+      return result?.type === hint.code && result.revision === hint.revision ? { ...hint, result } : hint;
     }
     case 'unhealthy':
       return tried[0] === undefined ? hint : { ...hint, apart: unreachableVoters(frame, tried[0]) };

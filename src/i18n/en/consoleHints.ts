@@ -170,8 +170,8 @@ export const consoleHints = {
   },
   watchCompacted:
     'The history that this watch needs was compacted, so events may be lost. Read the keys again with get -w json, then watch with --rev set to that read’s revision + 1.',
-  compacted: 'That revision has been compacted and can no longer be read.',
-  futureRevision: 'That revision does not exist yet.',
+  compacted: 'That revision has already been compacted.',
+  futureRevision: 'The member that answered has not reached that revision.',
   watchWithoutLeader: (endpoint: string) => `${endpoint} has had no leader for too long and cancelled the watch.`,
   /** Keyed by the next step needed to free space. */
   noSpace: {

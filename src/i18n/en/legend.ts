@@ -39,10 +39,7 @@ export const legend = {
     timer: row('Election timer', 'The outer arc is the time left until the election timeout.'),
     contact: row('The leader’s arcs', 'One per other voter: solid if it was heard within an election timeout, otherwise dashed.'),
     tally: row('Quorum dots', 'As many dots as a quorum needs. The filled ones have been counted.'),
-    client: row(
-      'Client',
-      'Beside its member: the request, and below it the result or a watch’s latest event. +1 is another client.',
-    ),
+    client: row('Client', 'Beside its member: the request, and below it the result or a watch’s latest event.'),
     oldValue: row(
       'Old value',
       'A member shows the value that it has applied. Another member has applied a later write of this key.',

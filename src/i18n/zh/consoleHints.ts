@@ -140,8 +140,8 @@ export const consoleHints: typeof english = {
   },
   watchCompacted:
     '这个 watch 需要的历史已被压缩，可能漏掉了事件。请先用 get -w json 重新读取 key，再把 --rev 设为该次读取的 revision + 1 重新 watch。',
-  compacted: '该 revision 已被压缩，无法再读取。',
-  futureRevision: '该 revision 还不存在。',
+  compacted: '该 revision 已被压缩。',
+  futureRevision: '响应的节点上还没有该 revision。',
   watchWithoutLeader: (endpoint) => `${endpoint} 长时间没有 Leader，已取消 watch。`,
   noSpace: {
     compaction:

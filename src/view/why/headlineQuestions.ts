@@ -126,7 +126,7 @@ const TOPICS: Readonly<Partial<Record<Rationale['type'], readonly Topic[]>>> = {
   transfer: [transferAction],
   transferTimeout: [transferAction],
 
-  result: [result, faults],
+  result: [result],
   revoked: [expiry],
   overwrites: [conflict],
   alarm: [alarm],

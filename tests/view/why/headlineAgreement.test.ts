@@ -8,7 +8,14 @@
 import { expect, it } from 'vitest';
 import { drawPlan, momentsOf } from '../../../src/cli/sim/claims/moments.ts';
 import { ENGLISH } from '../../../src/i18n/index.ts';
-import { answerWhy, type Explanation, explain, headlineQuestions, type Reason, type WhyAnswer } from '../../../src/view/index.ts';
+import {
+  answerWhy,
+  type Explanation,
+  explainWithResult,
+  headlineQuestions,
+  type Reason,
+  type WhyAnswer,
+} from '../../../src/view/index.ts';
 import { scaled } from '../../scale.ts';
 import { sourceOf } from './answerLines.ts';
 import { TEXTS } from './texts.ts';
@@ -25,12 +32,12 @@ function isRepetition({ why }: Explanation, { question }: WhyAnswer, { type }: R
 }
 
 function questionAgrees({ leaderStatus, activity, why }: Explanation, { question }: WhyAnswer): boolean {
-  const result = activity?.type === 'answered' ? activity.result : undefined;
+  const result = why.type === 'result' ? why.result : undefined;
   switch (question.type) {
     case 'call':
-      return question.state === (result ?? 'waiting');
+      return (question.state !== 'waiting') === (result !== undefined || activity?.type === 'answered');
     case 'compare':
-      return result === (question.holds ? 'ok' : 'compareFailed');
+      return result?.type === 'txn' ? result.succeeded === question.holds : activity?.type === 'answered';
     case 'entry':
       if (activity?.type === 'committed' || why.type === 'onMajority') return question.state === 'committed';
       return activity?.type !== 'firstEntry' || question.state === 'uncommitted';
@@ -93,7 +100,7 @@ it('answers each question about a headline, in agreement with it and with more t
   // Seed 23 has a split vote that names no timer.
   for (const seed of new Set([23, ...Array.from({ length: scaled(9) }, (_, i) => i + 1)]))
     for (const { run, frame } of momentsOf(drawPlan(seed), 12)) {
-      const explanation = explain(frame);
+      const explanation = explainWithResult(frame, 0);
       const { now, journal } = run.kernel;
       const headline = `${ENGLISH.headline.statement(explanation)} ${ENGLISH.headline.why(explanation.why)}`;
       for (const subject of headlineQuestions(frame, explanation, journal)) {

@@ -258,7 +258,14 @@ function shownLines(session: SessionState, until: number): readonly SessionLine[
 }
 
 /** The hints that say why the cluster failed a request, which etcdctl cannot know. The others are about the command line. */
-const DIAGNOSES: ReadonlySet<Hint['code']> = new Set(['deadline', 'refused', 'unhealthy', 'notLeader', 'watchWithoutLeader']);
+const DIAGNOSES: ReadonlySet<Hint['code']> = new Set([
+  'deadline',
+  'refused',
+  'unhealthy',
+  'notLeader',
+  'watchWithoutLeader',
+  'futureRevision',
+]);
 
 /** A file or a link has only the texts of its hints, so all of those count. @param notice the one other text of that kind */
 function mayDiagnose(line: SessionLine, notice: string): boolean {

@@ -1,13 +1,18 @@
 /** The client history's drawing and sentences, without a browser. */
+
 import { describe, expect, it } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
+import { freshScenario, SECOND } from '../../../../src/sim/index.ts';
 import { historyTexts } from '../../../../src/ui/regions/history/historyTexts.ts';
 import { barAtPoint, layoutHistory } from '../../../../src/ui/regions/history/layoutHistory.ts';
 import { PRINT_PALETTE } from '../../../../src/ui/regions/sequence/paint.ts';
 import { chartHistory, type HistoryOperation } from '../../../../src/view/index.ts';
 import { getX, putX, timedOut } from '../../../view/clientHistoryBuilders.ts';
+import { openInlineRun, put } from '../../inlineRun.ts';
 
-const texts = historyTexts(ENGLISH, []);
+const journal = ['old', 'new'].map((value, order) => ({ at: (2 + order) * SECOND, order, action: put(order + 1, 1, 'x', value) }));
+const frame = openInlineRun(freshScenario(1, 1), journal, 4 * SECOND).frame();
+const texts = historyTexts(ENGLISH, frame);
 const write = putX(1, [1_000, 1_030], 'new', 3);
 const oldRead = getX(2, [3_530, 3_532], 'old', 2);
 const staleRead = { ...oldRead, point: undefined, staleness: { revision: 2, newest: 3, missed: write.call } };
@@ -27,7 +32,7 @@ describe('the client history', () => {
   const labelsAt = (zoom: number) => diagramOf(operations, zoom).clipped.flatMap((each) => (each.type === 'text' ? each.text : []));
 
   it('labels each bar with its result, and more briefly when zoomed out', () => {
-    expect(labelsAt(1)).toEqual(['put x new → rev 3', 'get x → old (stale, allowed)', 'put x lost → unknown']);
+    expect(labelsAt(1)).toEqual(['put x new → rev 3', 'get x → old (stale)', 'put x lost → timed out']);
     expect(labelsAt(0.7)).toEqual(['put x new', 'get x (stale)', 'put x lost']);
   });
 
@@ -43,14 +48,13 @@ describe('the client history', () => {
   });
 
   it('says how stale a serializable read is, and why that is allowed', () => {
-    expect(texts.describe(staleRead, operations)).toMatch(
-      /is stale, which is allowed.* revision 2, 1 revision behind.* missed “put x new”, which returned 2\.5 s earlier/,
-    );
+    expect(texts.describe(staleRead)).toMatch(/Stale: n1 answered from revision 2; x changed at 3\. That is allowed/);
+    expect(texts.describe(oldRead)).not.toContain('allowed');
   });
 
   it('argues from real time only if one operation returned before the other was called', () => {
     const sentence = (read: HistoryOperation) => texts.conflict({ rule: 'linearizability', operations: [read, write] });
-    expect(sentence(oldRead)).toMatch(/^“put x new → rev 3” returned before “get x → old” was called/);
+    expect(sentence(oldRead)).toMatch(/^“put x new → rev 3” returned before “get x → old \(stale\)” was called/);
     expect(sentence(getX(2, [1_030, 1_040], 'old', 2))).toMatch(/^No order of the operations explains/);
   });
 });

@@ -140,7 +140,7 @@ it.each([
     run.seek(seconds * SECOND);
     return clientView(run.frame(), 1, run, ENGLISH)?.result;
   };
-  expect([2.5, 3.5, 4.5, 5.005, 5.5].map(resultAt)).toEqual([...results, 'waiting', 'OK']);
+  expect([2.5, 3.5, 4.5, 5.005, 5.5].map(resultAt)).toEqual([...results, 'waiting', expect.stringMatching(/^rev \d$/)]);
 });
 
 it('counts every voter of a side for screen readers', () => {

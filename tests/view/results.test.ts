@@ -1,0 +1,255 @@
+/** What each command did, on the page's first cluster: n3 leads, the revision is 4, and the log ends at entry 15. */
+import { describe, expect, it } from 'vitest';
+import { type Id64, pack, prefixEnd, toId64, unpack, ZERO_ID } from '../../src/base/index.ts';
+import { diagnoseHint } from '../../src/console/index.ts';
+import { defaultDelete, defaultPut, rangeRequest } from '../../src/console/program/defaultRequests.ts';
+import type { ApiRequest, RangeRequest } from '../../src/engine/server/index.ts';
+import { ENGLISH, formatHint, formatResult, loadMessages } from '../../src/i18n/index.ts';
+import {
+  type Action,
+  actInline,
+  advanceInline,
+  createInlineRun,
+  freshScenario,
+  MILLISECOND,
+  PRESET_FIELDS,
+  packRows,
+} from '../../src/sim/index.ts';
+import { describeResult } from '../../src/ui/core/format/describeCall.ts';
+import {
+  clientCalls,
+  createFrameBuilder,
+  createRecording,
+  createTimelineBuilder,
+  createViewCheckpoint,
+  createViewCheckpointContext,
+  explainWithResult,
+  type Frame,
+  latestResult,
+  project,
+  record,
+  restoreRecording,
+  updateViewCheckpoint,
+  type ViewCheckpoint,
+} from '../../src/view/index.ts';
+import { freshRunSetup } from '../../src/workers/shared/runSetup.ts';
+import { askAt } from './observedRun.ts';
+
+const CHINESE = await loadMessages('zh');
+const LEASE = toId64(0xabcn);
+const put = (key: string, value: string, lease: Id64 = ZERO_ID) => defaultPut(key, value, lease);
+const get = (key: string, options: Partial<RangeRequest> = {}) => ({ ...rangeRequest(key, ''), ...options });
+const localGet = (key: string, options: Partial<RangeRequest> = {}) => get(key, { serializable: true, ...options });
+const compact = (revision: number): ApiRequest => ({ type: 'compaction', revision, physical: false });
+const txn = (version: number): ApiRequest => ({
+  type: 'txn',
+  compare: [{ key: 'a', rangeEnd: '', target: 'version', result: 'equal', version }],
+  success: [put('a', '1'), put('b', '2'), defaultDelete('color')],
+  failure: [get('a')],
+});
+const isolate = (member: number): Action => ({
+  type: 'cut',
+  cause: 'wall:1',
+  links: [1, 2, 3, 4, 5].flatMap((other) => (other === member ? [] : [[member, other] as const, [other, member] as const])),
+});
+const HOLD: Action = { type: 'hold', message: 'MsgApp', links: [[3, 1]] };
+const PAPER = { ...freshRunSetup(3, 11), scenario: { ...freshScenario(3, 11), ...PRESET_FIELDS.paper }, journal: [] };
+const PREFIX = { rangeEnd: prefixEnd('/a/') };
+
+function start({ scenario, journal, exampleCalls, nextCall } = freshRunSetup(5, 7)) {
+  const run = createInlineRun(scenario, { journal });
+  const createBuilder = () => createFrameBuilder(createRecording(scenario.members, scenario), ['n1', 'n2', 'n3', 'n4', 'n5']);
+  const [builder, checkpoint] = [createBuilder(), createViewCheckpoint(scenario.members)];
+  const context = createViewCheckpointContext(checkpoint, (order) => builder.recording.actions.get(order));
+  let call = nextCall - 1;
+  const frame = (time = run.kernel.now - 1) => project(builder, time);
+  const line = (shown: Frame = frame()) => ENGLISH.headline.why(explainWithResult(shown, exampleCalls).why);
+  /** Returns the line below the headline, as `act` and `ask` do. */
+  function wait(ms: number): string {
+    const released = advanceInline(run, run.kernel.now + ms * MILLISECOND);
+    record(builder.recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
+    updateViewCheckpoint(checkpoint, released, context);
+    const result = latestResult(frame());
+    if (result !== undefined) {
+      const numbers = [ENGLISH, CHINESE].map((each) =>
+        formatResult(each, result, frame())
+          .full.match(/\d+|undefined/g)
+          ?.sort(),
+      );
+      expect(numbers[1]).toEqual(numbers[0]);
+    }
+    return line();
+  }
+  function act(action: Action, ms = 100): string {
+    actInline(run, action);
+    return wait(ms);
+  }
+  function restored(): Frame {
+    const other = createBuilder();
+    const stored = unpack(pack([checkpoint]))(0) as ViewCheckpoint; // as packed
+    restoreRecording(other, createTimelineBuilder(scenario.members), stored, [], run.kernel.now);
+    return project(other, run.kernel.now);
+  }
+  wait(4_500);
+  return {
+    ...{ frame, line, wait, act, restored },
+    ask: (request: ApiRequest, member = 1, ms = 100) => act(askAt(member, ++call, request), ms),
+    label: (isQuestionOpen = false) => describeResult(frame(), call, ENGLISH, isQuestionOpen)?.short,
+    hint: (code: 'compacted' | 'futureRevision', revision: number) =>
+      formatHint(ENGLISH, diagnoseHint(frame(), { code, revision }, undefined, 1)),
+  };
+}
+
+describe('a result', () => {
+  it('gives a write’s revision, version and entry, and the revision of a read', () => {
+    const { ask, frame } = start();
+    expect(ask(put('color', 'blue'))).toBe('color = blue: revision 5, version 3 (entry 16).');
+    expect(ask(defaultDelete('nope'))).toBe('No key matched, so the revision stays 5.');
+    expect(ask(defaultDelete('color'))).toBe('Deleted 1 key: revision 6 (entry 18).');
+    expect(ask(put('color', ''))).toBe('color = "": revision 7, version 1 (entry 19).');
+    expect(ask(get('color', { revision: 6 }))).toBe('No key matched at revision 6.');
+    expect(ask(get('color', { revision: 5 }), 2)).toBe('Read color = blue at revision 5 (version 3).');
+    expect(latestResult(frame())).toMatchObject({ range: { key: 'color', rangeEnd: '' }, revision: 5, member: 2 });
+    expect(ask(put('', 'x'))).toBe('The put returned an error (key is not provided).');
+  });
+
+  it('tells the keys that were returned from those in the range', () => {
+    const { ask, label } = start();
+    for (const key of ['/a/1', '/a/2', '/a/3']) ask(put(key, 'v'));
+    expect([ask(get('/a/', { ...PREFIX, limit: 1 })), label()]).toEqual(['Read 1 of 3 keys at revision 7.', '1 of 3 keys']);
+    expect(ask(get('/a/', { ...PREFIX, minModRevision: 6 }))).toBe('Read 2 of 3 keys at revision 7.');
+    expect(ask(get('/a/', { ...PREFIX, countOnly: true }))).toBe('Counted 3 keys at revision 7.');
+  });
+
+  it('names the branch of the latest txn', () => {
+    const { ask } = start();
+    expect(ask(txn(0))).toBe(
+      'No compare was false, so the success branch ran and put keys a and b, and deleted key color: revision 5 (entry 16).',
+    );
+    expect(ask(txn(0))).toBe('A compare was false, so the failure branch ran and changed no key: the revision stays 5 (entry 17).');
+  });
+
+  it('says why a compaction or a read of the past was refused', () => {
+    const { ask, hint } = start();
+    expect(ask(compact(4))).toMatch(/^Revisions before 4 can no longer be read/);
+    expect(ask(compact(99))).toBe('The store had not reached revision 99, so nothing was compacted.');
+    for (const revision of [4, 2])
+      for (const text of [ask(compact(revision)), hint('compacted', revision)])
+        expect(text).toBe('The store is already compacted to revision 4.');
+    expect(ask(get('color', { revision: 3 }))).toBe('Revision 3 has been compacted and can no longer be read.');
+  });
+
+  it('tells an expired lease from a revoked and an unknown one', () => {
+    const { ask, wait, label } = start();
+    const [grant, keepAlive] = [
+      { type: 'leaseGrant', id: LEASE, ttl: 3 },
+      { type: 'leaseKeepAlive', id: LEASE },
+    ] as const;
+    const timeToLive = { type: 'leaseTimeToLive', id: LEASE, keys: false } as const;
+    expect(ask(keepAlive)).toBe('Lease abc was not found.');
+    expect(ask(grant)).toBe('Lease abc was granted for 3 s (entry 16).');
+    expect(ask(timeToLive)).toBe('Lease abc had 2 s left.');
+    expect(wait(5_000)).not.toContain('left');
+    expect([ask(keepAlive), label()]).toEqual(['Lease abc has expired.', 'lease expired']);
+    expect(ask(put('k', 'v', LEASE))).toBe('Lease abc has expired, so the put wrote nothing.');
+    ask(grant);
+    ask(put('k', 'v', LEASE));
+    expect(ask({ type: 'leaseRevoke', id: LEASE })).toBe('The command revoked lease abc and deleted key k: revision 6 (entry 21).');
+    expect(ask(timeToLive)).toBe('Lease abc has been revoked.');
+  });
+});
+
+describe('a read', () => {
+  it('is stale after a write that timed out but took effect, which an open question hides', () => {
+    const { ask, act, label } = start();
+    act(HOLD);
+    expect(ask(put('color', 'blue'), 1, 5_100)).toBe('The put timed out, but took effect at revision 5.');
+    expect([label(), label(true)]).toEqual(['took effect, rev 5', 'timed out']);
+    expect(ask(localGet('color'))).toBe('Stale: n1 answered from revision 4; color changed at 5.');
+    expect([label(), label(true)]).toEqual(['green (stale)', 'green']);
+  });
+
+  it('is stale only if its own keys changed before it began', () => {
+    const { ask, act, hint } = start();
+    act(isolate(1));
+    ask(put('/a/\xff', 'v'), 3, 2);
+    expect(ask(localGet('/a/', PREFIX), 1, 4)).toBe('No key matched at revision 4.');
+    expect(ask(localGet('color'), 1, 100)).toMatch(/revision 5, version 1/);
+    expect(ask(localGet('color'))).toMatch(/^Read color = green/);
+    expect(ask(localGet('/a/\xfe'))).toMatch(/^No key/);
+    expect(ask(localGet('/a/', PREFIX))).toMatch(/^Stale: .* changed at 5/);
+    ask(defaultDelete('color'), 2);
+    expect(ask({ type: 'txn', compare: [], success: [localGet('color')], failure: [] })).toMatch(/^Stale: .* color changed at 6/);
+    expect(ask(localGet('color', { revision: 3 }))).toMatch(/^Read color = \w+ at revision 3/);
+    for (const text of [ask(localGet('color', { revision: 5 })), hint('futureRevision', 5)])
+      expect(text).toBe('Revision 5 exists, but was not yet on n1.');
+    expect(ask(localGet('color', { revision: 7 }))).toBe('The store had not reached revision 7, so nothing was read.');
+  });
+
+  it('does not become stale when a concurrent write commits', () => {
+    const { ask, label } = start();
+    ask(put('color', 'blue'), 3, 2);
+    ask(localGet('color'));
+    expect(label()).toBe('green');
+  });
+});
+
+describe('a write whose leader fails', () => {
+  it.each([
+    [put('x', '1'), 'The put lost its connection, but took effect at revision 2.'],
+    [defaultDelete('x'), 'The del lost its connection. Its entry 2 was committed, and changed no key.'],
+  ])('is reported when the next leader commits it: %#', (request, sentence) => {
+    const { ask, act, wait, frame } = start(PAPER);
+    ask(request, 3, 5);
+    act({ type: 'crash', member: 3 });
+    const { time } = frame();
+    expect(wait(5_000)).toBe(sentence);
+    expect(latestResult(frame(time))).toMatchObject({ effect: 'unknown', entry: undefined });
+  });
+
+  it('does not take the revision of the entry that replaces its own', () => {
+    const { ask, act, wait, frame } = start();
+    act(isolate(3));
+    ask(put('x', 'first'), 3, 1);
+    ask(put('x', 'second'), 3, 4_000);
+    expect(ask(put('x', 'new'))).toContain('(entry 17)');
+    expect(wait(1_000)).toBe('The put timed out, and its entry can no longer be committed.');
+    expect(clientCalls(frame(), 3, 0)).toMatchObject([{ value: 'second' }]);
+  });
+});
+
+describe('the latest result', () => {
+  it('outlasts heartbeats, keep-alives and a workload, but not a fault', () => {
+    const { ask, act, wait, line } = start();
+    expect(line()).toContain('heartbeat');
+    act({ type: 'workload', rate: 50, reads: 0, keys: 10 });
+    ask({ type: 'leaseGrant', id: LEASE, ttl: 60 });
+    const sentence = ask(put('x', '1'));
+    expect(sentence).toMatch(/^x = 1/);
+    expect(ask({ type: 'leaseKeepAlive', id: LEASE })).toBe(sentence);
+    for (let i = 0; i < 40; i++) expect(wait(23)).toBe(sentence);
+    expect(act({ type: 'crash', member: 5 })).not.toBe(sentence);
+  });
+
+  it('gives way to the next command and to an election', () => {
+    const { ask, act, wait } = start();
+    ask(put('x', '1'));
+    expect(ask(put('x', '2'), 1, 3)).toContain('forwards the request');
+    wait(100);
+    act({ type: 'crash', member: 3 });
+    expect(ask(localGet('x'))).toMatch(/^Read x = 2/);
+    expect(wait(4_000)).toMatch(/^A quorum is/);
+  });
+
+  it('is the same after a rewind and from a checkpoint', () => {
+    const { ask, act, frame, line, restored } = start();
+    act(HOLD);
+    const seen = [put('color', 'blue'), localGet('color'), txn(0)].map((request) => {
+      const sentence = ask(request, 1, 5_100);
+      expect(latestResult(restored())).toEqual(latestResult(frame()));
+      expect(line(restored())).toBe(sentence);
+      return { sentence, time: frame().time };
+    });
+    for (const { sentence, time } of seen) expect(line(frame(time))).toBe(sentence);
+  });
+});
