@@ -106,7 +106,7 @@ export const ruleUses: RuleUseTexts = {
       names,
       use.isAnswered
         ? `rejected ${names.name(use.from)}’s request`
-        : `ignored ${names.name(use.from)}’s request, as etcd does here (Figure 2’s reply would depose it)`,
+        : `ignored ${names.name(use.from)}’s request, as etcd does here (Figure 2’s reply would depose ${names.name(use.from)})`,
     ),
   appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }, names) => {
     const did = `${names.self} ${isAccepted ? 'accepted' : 'rejected'} the AppendEntries`;

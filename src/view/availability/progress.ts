@@ -1,7 +1,8 @@
 /** Questions about what is under way: whether an entry in the leader's log is committed, and whether a campaign is won. */
-import type { Flight, LostVote, MemberFrame } from '../frame/frame.ts';
+import type { Flight, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, matchingIndex } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
+import type { LostVote } from '../frame/missingVotes.ts';
 import { groupOf, hasPendingChange, isQuorum } from './groups.ts';
 import { isInFlight, isStable, mayBeMiscounted, mayHaveQuorum } from './leadership.ts';
 import { canPersist, canRun, configOf, isVoterIn } from './members.ts';

@@ -1,7 +1,8 @@
 /** Explains why a candidate's vote request was rejected or ignored, with the names and numbers that decided it. */
 
 import { guarantees, isActive } from '../availability/index.ts';
-import type { Frame, MemberFrame, Refusal } from '../frame/frame.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import type { Refusal } from '../frame/missingVotes.ts';
 import { refusalsOf } from '../frame/recentVoteRefusals.ts';
 import type { Finding, VoteRejection } from './explanation.ts';
 

@@ -17,9 +17,10 @@ import {
   TallyRow,
   TimerRow,
 } from '../../sim/index.ts';
-import type { ConfigFrame, PeerProgress, PeerProgressState, Refusal, Role, Vote } from '../frame/frame.ts';
+import type { ConfigFrame, PeerProgress, PeerProgressState, Role, Vote } from '../frame/frame.ts';
 import { extendCommitted, logEnd } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
+import type { Refusal } from '../frame/missingVotes.ts';
 import { linkCalls } from './calls.ts';
 import { foldInternalWrites } from './internalWrites.ts';
 import { withRepair } from './logRepair.ts';

@@ -12,11 +12,11 @@ import type {
   MemberFrame,
   NewCluster,
   PeerProgress,
-  Refusal,
   Role,
   Vote,
   WallFrame,
 } from '../frame/frame.ts';
+import type { Refusal } from '../frame/missingVotes.ts';
 import { initialConfig } from '../frame/quorum.ts';
 
 export interface FoldedMember {

@@ -18,6 +18,7 @@ import type { CallIndex } from '../results/callLog.ts';
 import type { CallPhase } from './callPhase.ts';
 import type { ActiveFaults } from './faultTypes.ts';
 import type { FlightCourse } from './flightProgress.ts';
+import type { LostVote, Refusal } from './missingVotes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
@@ -32,34 +33,6 @@ export type PeerProgressState = 'probe' | 'replicate' | 'snapshot';
 
 /** An entry's state at one member: in memory, on its disk, known to be committed, or applied. */
 export type Fill = 'memory' | 'disk' | 'committed' | 'applied';
-
-/** Why a voter (an ordinal) did not vote for a candidate. `isAnswered`: it rejected the request; otherwise it ignored it. */
-export type Refusal = { readonly voter: number; readonly at: number; readonly isAnswered: boolean } & (
-  | {
-      /** The voter's last entry, by term and index, is newer than the candidate's. Raft §5.4.1. */
-      readonly type: 'newerLog';
-      readonly term: number;
-      readonly index: number;
-      readonly candidateTerm: number;
-      readonly candidateIndex: number;
-    }
-  /** It has already voted in that term. */
-  | { readonly type: 'voted'; readonly term: number; readonly vote: number }
-  /**
-   * It had heard from a leader `ago` µs earlier; the leader may be itself. Thesis §4.2.3. `wasBlocked`: it was waiting for an fsync
-   * on a faulty disk, and so did not tick.
-   */
-  | { readonly type: 'hearsLeader'; readonly leader: number; readonly ago: number; readonly wasBlocked?: boolean }
-  /** It was in `term` when the candidate campaigned for an earlier one. */
-  | { readonly type: 'laterTerm'; readonly term: number; readonly asked: number }
-);
-
-/** A lost message of a campaign: the request to `voter`, or with `isGrant` its vote. */
-export interface LostVote extends Pick<Flight, 'id' | 'term' | 'sentAt'> {
-  readonly voter: number;
-  readonly isGrant: boolean;
-  readonly isPreVote: boolean;
-}
 
 export interface PeerProgress {
   readonly match: number;

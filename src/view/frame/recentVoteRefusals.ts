@@ -1,6 +1,7 @@
 /** Selects the vote refusals that are recent enough to be shown. */
-import type { Frame, MemberFrame, Refusal } from './frame.ts';
+import type { Frame, MemberFrame } from './frame.ts';
 import { logEnd, logTerm } from './lookup.ts';
+import type { Refusal } from './missingVotes.ts';
 
 /** How long a refusal stays visible, virtual µs: three real seconds at the slowest automatic speed. */
 const DISPLAY_TIME = 60_000;

@@ -1,6 +1,6 @@
 /** Constructors of rule uses and their values. */
 import type { Configuration, LogPosition, RecordedProgress } from '../../sim/index.ts';
-import type { Refusal } from '../frame/frame.ts';
+import type { Refusal } from '../frame/missingVotes.ts';
 import type { IndexRange, RuleUse, RuleValues } from './decision.ts';
 
 export function decided(values: RuleValues): RuleUse {

@@ -1,7 +1,8 @@
 /** The events of the sequence diagram and the event list, as plain records. Times are virtual µs; members and clients are ordinals. */
 import type { Fault, LossEffect, MessageFaultEffect, Row, StopReason } from '../../sim/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
-import type { FlightKind, Refusal, Role } from '../frame/frame.ts';
+import type { FlightKind, Role } from '../frame/frame.ts';
+import type { Refusal } from '../frame/missingVotes.ts';
 
 /** The groups of events that a filter shows or hides. `peer` is etcd's peer HTTP calls, and `log` appends and truncations. */
 export const SEQUENCE_KINDS = [

@@ -62,7 +62,13 @@ async function advanceToNext({ trace, query, canAdvance, releaseAndAdvance }: St
     if (step !== undefined && step.at < live) return show(trace, step, step.at === live - 1 ? live : step.at);
     if (live >= limit || !canAdvance() || publisher.state().stoppedAt !== stoppedAt) return;
     after = live - 1;
-    const candidate = Math.min(step?.at ?? limit, ...arrivals.filter((at) => at >= live));
+    // A message of an older term may be ignored, which is a step without a row.
+    const { flights, members } = trace.frameBuilder.frame;
+    const outdated = flights.filter(({ to, term, lostAt }) => lostAt === undefined && term < (members[to - 1]?.term ?? 0));
+    const candidate = Math.min(
+      step?.at ?? limit,
+      ...[...arrivals, ...outdated.map(({ arrivesAt }) => arrivesAt)].filter((at) => at >= live),
+    );
     await releaseAndAdvance(Math.min(limit, candidate + 1), 'activity');
   }
 }

@@ -22,9 +22,7 @@ export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
       messages.faults(fact.faults, true) ||
       (fact.newer.length > 0 && messages.newerLogs(fact.newer, candidate));
     why =
-      [cause || losses, (isPreVote || (!cause && losses)) && messages.asksAgain]
-        .filter(Boolean)
-        .join(diagnoses.sentenceSeparator) || messages.cannotWinWhy;
+      [cause || losses, isPreVote && messages.asksAgain].filter(Boolean).join(diagnoses.sentenceSeparator) || messages.cannotWinWhy;
   } else if (quorumSize === undefined) bold = messages.jointBold;
   return (
     <QuorumCard

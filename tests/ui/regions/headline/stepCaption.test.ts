@@ -218,6 +218,25 @@ describe('the steps of', () => {
     await expectSameStepsInThePast(run, steps);
   });
 
+  it('an old leader whose heartbeats are ignored', async () => {
+    const action: Action = {
+      type: 'cut',
+      cause: 'hand',
+      links: [
+        [1, 4],
+        [4, 1],
+      ],
+    };
+    const run = openInlineRun(
+      { ...SCENARIO, preVote: false, checkQuorum: false },
+      [{ at: 3 * SECOND, order: 0, action }],
+      5.9 * SECOND,
+    );
+    const steps = await stepUntil(run, (all) => all.length === 2);
+    for (const caption of captionsOf(steps)) expect(caption).toMatch(/ignored n1’s request.*Figure 2’s reply would depose n1/);
+    await expectSameStepsInThePast(run, steps);
+  });
+
   it('a lone member, whose timeouts differ only in their time', async () => {
     const run = openWith(...[1, 2, 3, 5].map((member) => ({ type: 'crash', member }) as const));
     const steps = await stepUntil(run, (all) => all.length === 8);
