@@ -95,19 +95,38 @@ export function trackWorkers(): void {
 
   /** Comlink's calls have an id. Advances have none, and are sent one at a time. */
   function trackRequests(endpoint: Worker | MessagePort, role: string, terminated: AbortSignal): void {
+    /** The time of the historian's checkpoint, until its last backfill is requested. */
+    let backfillEnd: number | undefined;
+    /** Ids of the unanswered requests that may be waiting for the backfill. */
+    const deferred = new Set<string>();
+    function awaitResponse(token: unknown, description: string): void {
+      work.pending.set(token, `${role} ${description}`);
+      terminated.addEventListener('abort', () => work.pending.delete(token));
+    }
     endpoint.postMessage = new Proxy(endpoint.postMessage, {
       apply(post, _, [message, transfer = []]) {
-        if (!terminated.aborted && (message.type === 'APPLY' || 'until' in message)) {
-          const token = message.id ?? endpoint;
-          work.pending.set(token, `${role} ${message.path ?? 'advance'}`);
-          terminated.addEventListener('abort', () => work.pending.delete(token));
-        }
         for (const port of transfer.map((each: object) => otherPorts.get(each))) if (port) trackRequests(port, role, terminated);
         Reflect.apply(post, endpoint, [message, transfer]);
+        if (terminated.aborted || !(message.type === 'APPLY' || 'until' in message)) return;
+        const method = String(message.path ?? 'advance');
+        const secondArgument = message.argumentList?.[1]?.value;
+        if (role === 'historian' && method === 'start') backfillEnd = secondArgument?.at;
+        if (method === 'backfill' && secondArgument === backfillEnd) {
+          backfillEnd = undefined;
+          for (const id of deferred) awaitResponse(id, 'deferred request');
+        }
+        if (backfillEnd === undefined) return awaitResponse(message.id ?? endpoint, method);
+        // The backfill needs the page's timers, so wait only until the worker has read the request and answered a ping.
+        const ping = { id: `ping ${message.id}`, type: 'GET', path: ['ping'] };
+        deferred.add(message.id);
+        awaitResponse(ping.id, method);
+        Reflect.apply(post, endpoint, [ping]);
       },
     });
     endpoint.addEventListener('message', (event) => {
-      work.pending.delete(Reflect.get(event, 'data').id ?? endpoint);
+      const { id } = Reflect.get(event, 'data');
+      deferred.delete(id);
+      work.pending.delete(id ?? endpoint);
       work.eventCount++;
     });
   }
