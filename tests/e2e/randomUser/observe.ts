@@ -109,6 +109,7 @@ export async function observe({ frameCount, speed, marker, maxRuns }: ObserveOpt
   const actions = run ? [...run.journal().map(({ action }) => action), ...run.pendingActions()] : [];
   const hasMarker = (text: string | null | undefined) => marker !== undefined && text?.includes(marker) === true;
   const prompt = document.querySelector<HTMLInputElement>(`${PANE} input`);
+  const client = Number(document.querySelector<HTMLElement>(`${PANE} [data-client][aria-selected="true"]`)?.dataset.client);
   const lines = [...document.querySelectorAll(`${PANE} [role="log"] [data-kind]`)];
   const { activeElement, body, documentElement } = document;
   const { canGoBack, canGoForward } = Reflect.get(window, 'navigation');
@@ -128,6 +129,7 @@ export async function observe({ frameCount, speed, marker, maxRuns }: ObserveOpt
     live: run?.live() ?? 0,
     isRefused:
       hasMarker(prompt?.value) ||
+      run?.frame().faults.pausedClients.includes(client) ||
       lines.slice(0, -1).some((line) => hasMarker(line.textContent)) ||
       document.querySelector('[data-tone="refused"]') !== null,
     isEchoed: lines.some((line) => hasMarker(line.textContent)),
