@@ -293,7 +293,7 @@ test('a name, flag or ID from another tool gets the spelling that etcdctl takes'
     ['elect e me --wait', ': timeout SECONDS etcdctl elect e me'],
     ['get a --timeout=1s', '--command-timeout'],
     ['unlock job', 'To release a lock, press Ctrl-C'],
-    ['etcdctl resign e', 'To resign, press Ctrl-C'],
+    ['etcdctl resign e', 'To step down, press Ctrl-C'],
     ['get a --revision=3', 'Did you mean --rev?'],
     ['get a --min_mod_revision 3', 'Did you mean --min-mod-rev?'],
     ['get a --value-only', 'Did you mean --print-value-only?'],

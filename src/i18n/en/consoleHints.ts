@@ -30,7 +30,7 @@ export const consoleHints = {
     `${command} has no time limit of its own. To end it after a set time, use: ${line}`,
   endsByInterrupt: {
     lock: 'To release a lock, press Ctrl-C in the console that runs lock, or kill its background job.',
-    elect: 'To resign, press Ctrl-C in the console that runs elect, or kill its background job.',
+    elect: 'To step down, press Ctrl-C in the console that runs elect, or kill its background job.',
     watch: 'To end a watch, press Ctrl-C in the console that runs it, or kill its background job.',
   },
   unclosedQuote: (quote: string) => `Close it with another ${quote}, or escape it: \\${quote}`,

@@ -92,7 +92,7 @@ export const ruleUses: RuleUseTexts = {
       names,
       use.isAnswered
         ? `拒绝了 ${names.name(use.from)} 的请求`
-        : `忽略了 ${names.name(use.from)} 的请求（此配置下 etcd 不作响应；按图 2 响应则对方会退位）`,
+        : `忽略了 ${names.name(use.from)} 的请求（此配置下 etcd 不作响应；按图 2 响应则对方会转为 Follower）`,
     ),
   appendPrev: ({ prev, ownTerm, lastIndex, isAccepted }, names) => {
     const { self } = names;
