@@ -21,6 +21,7 @@ import { foldFaultySync } from './fold/faults/machine.ts';
 import { foldFault } from './fold/faults/table.ts';
 import { attachCommitIndex, attachRefusal } from './fold/flightContents.ts';
 import { flightOf, foldMessageFault, foldSend, loseFlight, settleFlights } from './fold/flights.ts';
+import { beginLockCall, endLockCall, pauseLockSessions } from './fold/lockSessions.ts';
 import { foldRejection } from './fold/logRepair.ts';
 import { foldMember, foldRefusal, resetVote } from './fold/members.ts';
 import type { Fold, FoldContext } from './fold/state.ts';
@@ -89,6 +90,7 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       break;
     case ROW_KIND.end:
       updateCall(fold, row.ref, { state: callState(EndRow.outcomeCode(row)), endedAt: row.time });
+      endLockCall(fold, fold.calls.get(row.ref));
       break;
     default:
       if (member === undefined) return;
@@ -127,8 +129,13 @@ function foldLink(fold: Fold, row: Row): void {
 function foldAction(fold: Fold, row: Row, context: FoldContext): void {
   const action = context.actions.get(row.ref);
   if (action === undefined) return;
+  if (action.type === 'pauseClient') pauseLockSessions(fold, action.client, row.time);
   if (isFault(action)) {
     foldFault(fold, action, row.time);
     fold.lastFaultOrElectionAt = row.time;
-  } else if (action.type === 'call') beginCall(fold, action, row.time);
+  } else if (action.type === 'call') {
+    beginCall(fold, action, row.time);
+    const partOf = beginLockCall(fold, action, row.time);
+    if (partOf !== undefined) updateCall(fold, action.call, { partOf });
+  }
 }

@@ -202,6 +202,7 @@ function refresh(frameBuilder: FrameBuilder): void {
     timing: frame.timing,
     environment: frame.environment,
     unsafe: frame.unsafe,
+    lockSessions: fold.lockSessions,
     lastPutKey: fold.lastPutKey,
     internalWrites: fold.internalWrites,
     texts: tables.texts,

@@ -242,8 +242,9 @@ export function clientCalls(frame: Frame, ordinal: number, exampleCalls: number)
   const ended = Object.values(frame.lastCalls ?? {}).flatMap((call) =>
     call !== undefined && call.id > exampleCalls ? [call] : [],
   );
-  const calls = [...ended, ...frame.calls];
-  const rankOf = ({ id, kind, state }: CallFrame) => (isWorkloadCall(id) ? 3 : kind === 'watch' ? 2 : state === 'open' ? 0 : 1);
+  const calls = [...ended, ...frame.calls.filter(({ partOf }) => partOf?.step !== 'keepAlive')];
+  const rankOf = ({ id, kind, state, partOf }: CallFrame) =>
+    isWorkloadCall(id) ? 3 : partOf?.step === 'wait' ? 1 : kind === 'watch' ? 2 : state === 'open' ? 0 : 1;
   const isLater = (a: CallFrame, b: CallFrame) => (a.state === 'open' ? a.id > b.id : (a.endedAt - b.endedAt || a.id - b.id) > 0);
   const isReplaced = (call: CallFrame) =>
     call.state !== 'open' &&
@@ -251,7 +252,9 @@ export function clientCalls(frame: Frame, ordinal: number, exampleCalls: number)
     calls.some((other) => other.client === call.client && isLater(other, call));
   const byClient = new Map<number, CallFrame>();
   const own = calls.filter((call) => call.member === ordinal && !isReplaced(call));
-  for (const call of own.sort((a, b) => rankOf(a) - rankOf(b) || b.endedAt - a.endedAt || b.id - a.id))
+  for (const call of own.sort(
+    (a, b) => rankOf(a) - rankOf(b) || (b.endedAt || b.begunAt) - (a.endedAt || a.begunAt) || b.id - a.id,
+  ))
     if (!byClient.has(call.client)) byClient.set(call.client, call);
   return [...byClient.values()];
 }

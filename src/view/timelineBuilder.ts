@@ -6,6 +6,7 @@ import { describeAction, isHarmful } from './fold/faults/table.ts';
 import { ROLES } from './fold/members.ts';
 import { recordedRow } from './fold/rowStore.ts';
 import type { Recording } from './fold/traceRecording.ts';
+import { contenderOf, type LockContender, type LockStep, nextStepOf } from './frame/lockContenders.ts';
 import type { LaneSegment, TermBand, Timeline, TimelineEvent, WorkloadSample } from './frame/timeline.ts';
 import { sampleWorkload } from './frame/workload.ts';
 
@@ -20,6 +21,8 @@ export interface TimelineBuilder {
   /** The members of the latest generation, whose terms make the bands from `firstBand` on; undefined in the first generation. */
   newCluster: { readonly generation: number; readonly firstBand: number; readonly members: Set<number> } | undefined;
   readonly events: TimelineEvent[];
+  /** The `lock` and `elect` commands that have not released their key. */
+  readonly contenders: Set<LockContender & { step: LockStep }>;
   workload: WorkloadSample[] | undefined;
   timeline: Timeline;
 }
@@ -33,6 +36,7 @@ export function createTimelineBuilder(members: number): TimelineBuilder {
     bands: [],
     newCluster: undefined,
     events: [],
+    contenders: new Set(),
     workload: undefined,
     timeline: { live: 0, segments: [], bands: [], events: [] },
   };
@@ -67,7 +71,7 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
   switch (row.kind) {
     case ROW_KIND.action: {
       const action = recording.actions.get(row.ref);
-      const event = action === undefined ? undefined : eventOf(action, row.time);
+      const event = action === undefined ? undefined : eventOf(asTyped(state, action), row.time);
       if (event !== undefined) state.events.push(event);
       if (action?.type === 'workload' && action.rate > 0) state.workload ??= [];
       if (action?.type === 'crash') state.crashed.add(action.member);
@@ -105,6 +109,24 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
     default:
       return;
   }
+}
+
+/** Names the calls that begin and end a `lock` or `elect` after that command, and leaves those in between unlabelled. */
+function asTyped({ contenders }: TimelineBuilder, action: Action): Action {
+  if (action.type !== 'call' || action.text === '') return action;
+  const added = contenderOf(action);
+  if (added !== undefined) {
+    contenders.add({ ...added, step: 'enqueue' });
+    return { ...action, text: added.command };
+  }
+  for (const contender of contenders) {
+    const step = nextStepOf(contender, action);
+    if (step === undefined) continue;
+    if (step === 'release') contenders.delete(contender);
+    else if (step !== 'keepAlive') contender.step = step;
+    return { ...action, text: step === 'release' ? contender.command : '' };
+  }
+  return action;
 }
 
 /** The action's message was not in flight. */

@@ -1,6 +1,7 @@
 /** What a command did: a short label and a full sentence, side by side. */
 import { unreachable } from '../../base/index.ts';
 import type { CommandResult, KeyChanges, MissedChange } from '../../view/index.ts';
+import { describeBlocking } from './blockingResults.ts';
 import { list, plural } from './lists.ts';
 
 export type ResultWording = readonly [short: string, full: string];
@@ -73,6 +74,10 @@ function describe(result: CommandResult, member: string): ResultWording {
       ];
     case 'failed':
       return describeFailure(result);
+    case 'lock':
+    case 'watchBehind':
+    case 'watchCompacted':
+      return describeBlocking(result, member);
     case 'ok':
       return ['OK', 'The request succeeded.'];
     default:

@@ -19,6 +19,9 @@ import { describeChanges, describeCompaction, results } from './results.ts';
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
 const OPERATIONS: Readonly<Record<ClientOperation, string>> = {
+  'lock request': '加锁',
+  'request to elect': '参选',
+  release: '释放',
   put: '写入',
   delete: '删除',
   read: '读取',
@@ -83,7 +86,7 @@ function describeActivity(activity: ClusterActivity): string {
     case 'replicating':
       if (activity.completes !== 'yes')
         return `${OPERATIONS[activity.operation]}${activity.completes === 'no' ? '无法' : '尚未'}提交`;
-      return `正在复制一条${OPERATIONS[activity.operation]}${activity.operation === 'compaction' ? '请求' : ''}`;
+      return `正在复制一条${OPERATIONS[activity.operation]}${['put', 'delete', 'txn'].includes(activity.operation) ? '' : '请求'}`;
     case 'confirmingRead':
       return '读请求在等 ReadIndex';
     case 'committed':

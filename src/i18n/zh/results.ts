@@ -2,6 +2,7 @@
 import { unreachable } from '../../base/index.ts';
 import type { CommandResult, KeyChanges, MissedChange } from '../../view/index.ts';
 import { type results as english, RESULT_COMMANDS, type ResultOfType, type ResultWording } from '../en/results.ts';
+import { describeBlocking } from './blockingResults.ts';
 
 export const results: typeof english = { describe };
 
@@ -53,6 +54,10 @@ function describe(result: CommandResult, member: string): ResultWording {
       return [`还没有 rev ${revision}`, `当时还没有 revision ${revision}，无法${result.request === 'range' ? '读取' : '压缩'}。`];
     case 'failed':
       return describeFailure(result);
+    case 'lock':
+    case 'watchBehind':
+    case 'watchCompacted':
+      return describeBlocking(result, member);
     case 'ok':
       return ['OK', '请求成功。'];
     default:

@@ -132,6 +132,8 @@ function latestOpenCall(frame: Frame): CallFrame | undefined {
 }
 
 function operationOf(call: CallFrame): ClientOperation | undefined {
+  if (call.partOf?.step === 'enqueue') return call.partOf.contender.kind === 'lock' ? 'lock request' : 'request to elect';
+  if (call.partOf !== undefined) return call.partOf.step === 'release' ? 'release' : undefined;
   switch (call.kind) {
     case 'put':
     case 'delete':

@@ -12,7 +12,7 @@ import type { VoteLosses } from '../selectors/election.ts';
 import type { RequestState } from '../selectors/requestState.ts';
 import type { SafetyBreach } from '../selectors/safetyBreach.ts';
 
-export type ClientOperation = 'put' | 'delete' | 'read' | 'txn' | 'compaction';
+export type ClientOperation = 'put' | 'delete' | 'read' | 'txn' | 'compaction' | 'lock request' | 'request to elect' | 'release';
 
 /** Why a voter did not vote for a candidate. `ago`: virtual µs before the request arrived. */
 export type VoteRejection =

@@ -66,7 +66,11 @@ export function settleCalls(fold: Fold, time: number): void {
     if (call.state === 'open' || time < call.endedAt + CALL_LINGER_TIME) continue;
     fold.calls.delete(call.id);
     if (call.state === 'error' || call.state === 'timeout') fold.failedCalls = { ...fold.failedCalls, [call.client]: call };
-    if (!isWorkloadCall(call.id) && call.endedAt >= (fold.lastCalls?.[call.client]?.endedAt ?? 0))
+    if (
+      !isWorkloadCall(call.id) &&
+      call.partOf?.step !== 'keepAlive' &&
+      call.endedAt >= (fold.lastCalls?.[call.client]?.endedAt ?? 0)
+    )
       fold.lastCalls = { ...fold.lastCalls, [call.client]: call };
     fold.revision++;
   }

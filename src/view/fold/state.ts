@@ -16,6 +16,7 @@ import type {
   Vote,
   WallFrame,
 } from '../frame/frame.ts';
+import type { LockSession } from '../frame/lockContenders.ts';
 import type { Refusal } from '../frame/missingVotes.ts';
 import { initialConfig } from '../frame/quorum.ts';
 
@@ -94,6 +95,9 @@ export interface Fold {
   internalWrites: readonly InternalWrite[];
   lastPutKey?: string;
   lastFaultOrElectionAt?: number;
+  lockSessions: readonly LockSession[];
+  /** By client: the TTL of its latest lease grant, µs. */
+  requestedTtls?: Readonly<Partial<Record<number, number>>>;
   /** The latest term that had a leader, and that leader (`lastLedTerm` and `lastLeader` in `Frame`). */
   led: { readonly term: number; readonly member: number };
   /** The messages that a later row of the same instant may complete; see flightContents.ts. */
@@ -166,6 +170,7 @@ export function createFold(members: number): Fold {
     highestCommitIndex: 0,
     committed: emptyLog(),
     internalWrites: [],
+    lockSessions: [],
     led: { term: 0, member: 0 },
     revision: 0,
     topology: 0,

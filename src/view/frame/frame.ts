@@ -18,6 +18,7 @@ import type { CallIndex } from '../results/callLog.ts';
 import type { CallPhase } from './callPhase.ts';
 import type { ActiveFaults } from './faultTypes.ts';
 import type { FlightCourse } from './flightProgress.ts';
+import type { LockContender, LockSession, LockStep } from './lockContenders.ts';
 import type { LostVote, Refusal } from './missingVotes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
@@ -219,6 +220,8 @@ export interface CallFrame {
   readonly flags?: readonly string[];
   /** Set if it requests a membership change or a leadership transfer. */
   readonly changes?: 'members' | 'leader';
+  /** Set if a `lock` or `elect` command made it. */
+  readonly partOf?: { readonly contender: LockContender; readonly step: LockStep };
   /** When the client started the call; `sentAt` is that of the latest attempt. */
   readonly begunAt: number;
   readonly sentAt: number;
@@ -357,6 +360,8 @@ export interface Frame {
   readonly environment: Environment;
   /** The scenario's unsafe switches. */
   readonly unsafe: readonly UnsafeSwitch[];
+  /** The latest `lock` and `elect` commands, oldest first. */
+  readonly lockSessions?: readonly LockSession[] | undefined;
   /** The key of the latest put that a leader appended for a client other than the workload. */
   readonly lastPutKey?: string | undefined;
   /** The latest few, oldest first. */

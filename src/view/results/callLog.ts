@@ -72,6 +72,8 @@ export function logCalls(
   }
   for (const each of notifications) {
     const call = open.get(each.call);
+    if (call !== undefined && each.type === 'message' && each.response.type === 'watch' && each.response.compactRevision > 0)
+      open.set(each.call, { ...call, compactedTo: each.response.compactRevision });
     if (each.type !== 'end' || call === undefined) continue;
     open.delete(each.call);
     chunkPush(log.ended, endCall(call, each.outcome, each.time));

@@ -18,6 +18,8 @@ export interface BegunCall extends Pick<ResultContext, 'call' | 'client' | 'memb
   readonly request: ApiRequest;
   /** Of its member; see `KernelMember.generation`. */
   readonly generation: number;
+  /** Set if its member has cancelled a watch because of a compaction. */
+  readonly compactedTo?: number;
 }
 
 export interface EndedCall {
@@ -31,7 +33,7 @@ export interface EndedCall {
 const MAX_VALUE_LENGTH = 24;
 
 export function endCall(
-  { call, client, member, begunAt, request, generation }: BegunCall,
+  { call, client, member, begunAt, request, generation, compactedTo }: BegunCall,
   outcome: Outcome,
   at: number,
 ): EndedCall {
@@ -39,7 +41,12 @@ export function endCall(
   const range = 'key' in request ? { key: request.key, rangeEnd: 'rangeEnd' in request ? request.rangeEnd : '' } : undefined;
   const isAsked = request.type === 'compaction' || (request.type === 'range' && request.revision > 0);
   const revision = isAsked ? request.revision : (response?.header.revision ?? 0);
-  const facts = outcome.type === 'ok' ? responseFacts(request, outcome.response) : failureFacts(request, outcome);
+  const facts: ResultFacts =
+    compactedTo !== undefined
+      ? { type: 'watchCompacted', compactedTo }
+      : outcome.type === 'ok'
+        ? responseFacts(request, outcome.response)
+        : failureFacts(request, outcome);
   return {
     result: { call, client, member, request: request.type, begunAt, at, range, revision, entry: undefined, ...facts },
     generation,

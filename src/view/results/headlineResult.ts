@@ -16,7 +16,8 @@ const STORE_REQUEST = /^(?:put|range|deleteRange|txn|compaction|lease)/;
 export function explainWithResult(frame: Frame, exampleCalls: number): Explanation {
   const explanation = explain(frame);
   const result = latestResult(frame);
-  if (result === undefined || result.call <= exampleCalls || !STORE_REQUEST.test(result.request)) return explanation;
+  if (result === undefined || result.call <= exampleCalls) return explanation;
+  if (!STORE_REQUEST.test(result.request) && result.type !== 'watchCompacted') return explanation;
   if (hasNewer(frame, explanation, result) || isMoreImportant(explanation, result)) return explanation;
   const { leaderStatus, activity, why } = explanation;
   const isOtherWork = describedCall(frame, activity) !== undefined || why.type === 'revoked' || why.type === 'compacted';

@@ -6,6 +6,7 @@ import { tablesOf } from '../fold/logTables.ts';
 import { entryText, isLeaseExpiry } from '../frame/entryTexts.ts';
 import type { EntryText, Frame } from '../frame/frame.ts';
 import { finalFateOf } from '../selectors/entryFate.ts';
+import { blockingResultOf, expiryResults } from './blockingResults.ts';
 import { type EndedCall, endCall } from './endedCall.ts';
 import { missedChange, timeOf } from './staleness.ts';
 import type { CommandResult } from './types.ts';
@@ -13,8 +14,10 @@ import type { CommandResult } from './types.ts';
 /** Of the writes with an unknown effect, this many of the latest can still become the latest result. */
 const MAX_UNKNOWN_WRITES = 8;
 
-/** Undefined until the call has ended, and for the workload's calls. */
+/** Undefined while there is nothing to say about an open call, and for the workload's calls. */
 export function resultOf(frame: Frame, call: number): CommandResult | undefined {
+  const blocking = blockingResultOf(frame, call);
+  if (blocking !== undefined) return blocking;
   const ended = frame.callIndex.byCall.get(call);
   return ended !== undefined && ended.result.at <= frame.time ? withClusterFacts(frame, ended) : undefined;
 }
@@ -38,7 +41,8 @@ export function latestResult(frame: Frame): CommandResult | undefined {
     return calls.slice(Math.max(0, end - count), end);
   };
   return [...lastOf(frame.callIndex.unknownWrites, MAX_UNKNOWN_WRITES), ...lastOf(frame.callIndex.commands, 1)]
-    .map((call) => withClusterFacts(frame, call))
+    .map((call) => blockingResultOf(frame, call.result.call) ?? withClusterFacts(frame, call))
+    .concat(expiryResults(frame))
     .sort((a, b) => a.at - b.at)
     .at(-1);
 }

@@ -1,6 +1,7 @@
 /** What a command did, as data. `src/i18n/formatResult.ts` puts it into words. Times are virtual µs. */
 import type { KeyRange } from '../../engine/kv/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
+import type { LockStatus } from '../frame/lockTypes.ts';
 
 export type CommandResult = ResultContext & ResultFacts;
 
@@ -62,6 +63,11 @@ export type ResultFacts =
        */
       readonly effect: 'none' | 'unknown' | 'applied' | 'committed' | 'lost';
     }
+  /** Of any call of a `lock` or `elect` command. `revision` is the one that created its key. */
+  | { readonly type: 'lock'; readonly status: LockStatus }
+  /** An open watch, whose member is at `revision`. */
+  | { readonly type: 'watchBehind'; readonly clusterRevision: number }
+  | { readonly type: 'watchCompacted'; readonly compactedTo: number }
   /** Any other request has succeeded. */
   | { readonly type: 'ok' };
 

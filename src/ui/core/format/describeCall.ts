@@ -5,12 +5,15 @@ import { asSeenByClient, type CallFrame, type Frame, resultOf } from '../../../v
 /** @param isQuestionOpen leaves out what the client cannot know */
 export function describeResult(frame: Frame, call: number, messages: Messages, isQuestionOpen = false): ResultTexts | undefined {
   const result = resultOf(frame, call);
+  if (isQuestionOpen && (result?.type === 'lock' || result?.type === 'watchBehind')) return undefined;
   return result && formatResult(messages, isQuestionOpen ? asSeenByClient(frame, result) : result, frame);
 }
 
 export function describeCallState(frame: Frame, call: CallFrame, messages: Messages, isQuestionOpen = false): string {
   const { stage } = messages;
-  if (call.state !== 'open') return describeResult(frame, call.id, messages, isQuestionOpen)?.short ?? stage.callState.ended;
+  if (isQuestionOpen && call.partOf !== undefined) return '';
+  const result = describeResult(frame, call.id, messages, isQuestionOpen);
+  if (result !== undefined || call.state !== 'open') return result?.short ?? stage.callState.ended;
   if (frame.faults.pausedClients.includes(call.client)) return stage.paused;
   return call.kind === 'watch' ? stage.watching : stage.callState.open;
 }

@@ -8,6 +8,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import type { Messages } from '../../../../i18n/index.ts';
 import {
   type CallFrame,
+  type CommandResult,
   clientCalls,
   type Frame,
   formatCallFrame,
@@ -44,6 +45,8 @@ interface ClientView {
   readonly state: CallFrame['state'] | 'event';
   readonly request: string;
   readonly result: string;
+  /** The client's name, if the result is about the client and not a member's response. */
+  readonly client?: string;
   /** When the watch event was received, if the result is one. */
   readonly eventAt?: number;
 }
@@ -77,7 +80,9 @@ export function clientView(
   if (isWorkloadCall(call.id)) return { id: 0, state: 'open', request: messages.stage.workload, result: '' };
   const [latest] = calls
     .flatMap((watch) => {
-      const event = watch.state === 'open' ? watchResultAt(watches.get(watch.id) ?? [], frame.time) : undefined;
+      const isCurrent =
+        watch.state === 'open' && watch.partOf === undefined && (isQuestionOpen || resultOf(frame, watch.id) === undefined);
+      const event = isCurrent ? watchResultAt(watches.get(watch.id) ?? [], frame.time) : undefined;
       return event === undefined || frame.faults.pausedClients.includes(watch.client) ? [] : [{ watch, event }];
     })
     .sort((a, b) => b.event.time - a.event.time);
@@ -89,9 +94,15 @@ export function clientView(
   }
   const isExample = call.id <= run.exampleCalls && call.state === 'open';
   const result = isExample ? messages.stage.example : describeCallState(frame, call, messages, isQuestionOpen);
-  // etcd reports a missing lease in a successful response.
-  const state = resultOf(frame, call.id)?.type === 'leaseMissing' ? 'error' : call.state;
-  return { id: call.id, state, request: formatCallFrame(call), result };
+  const state = isLoss(resultOf(frame, call.id), isQuestionOpen) ? 'error' : call.state;
+  const client = call.partOf && { client: messages.console.clientName(call.client) };
+  return { id: call.id, state, request: formatCallFrame(call), result, ...client };
+}
+
+/** A lease or lock can be gone although the last response was successful. */
+function isLoss(result: CommandResult | undefined, isQuestionOpen: boolean): boolean {
+  if (result?.type !== 'lock') return result?.type === 'leaseMissing';
+  return !isQuestionOpen && result.status.state === 'left' && result.status.departure.cause !== 'released';
 }
 
 /** With etcdctl's names of the types. The part of the key that the request already shows is left out. */
@@ -110,8 +121,9 @@ function ClientCard({ view, name, position, layout }: ClientLabelProps & { reado
   if (rect === undefined || rows?.client === undefined) return undefined;
   const [line, size] = [lineHeight(layout), layout.fontSize];
   const indent = size * 1.35;
-  const request = shorten([view.request], rect.width, layout);
-  const named = view.state === 'event' ? view.result : view.result === '' ? name : `${name}: ${view.result}`;
+  const request = shorten([view.client === undefined ? view.request : `${view.client}: ${view.request}`], rect.width, layout);
+  const named =
+    view.state === 'event' || view.client !== undefined ? view.result : view.result === '' ? name : `${name}: ${view.result}`;
   const result = shorten([named, view.result], rect.width - indent, layout);
   const width = Math.min(rect.width - 2 * PADDING, Math.max(textWidth(request, layout), indent + textWidth(result, layout)));
   const open = () => inspect({ type: 'call', call: view.id });

@@ -1,0 +1,72 @@
+/**
+ * Recognizes the requests that make up a `lock` or `elect` command. The journal has only the requests, so this goes by their shape,
+ * which is that of etcd's client library (`src/console/commands/lock.ts`). Unlike a typed get, del or txn, they have no timeout.
+ */
+import { type Bytes, formatHex, type Id64, readableKey } from '../../base/index.ts';
+import type { CallAction } from '../../sim/index.ts';
+
+/** A client's attempt to acquire a lock or win an election. */
+export interface LockContender {
+  readonly client: number;
+  readonly kind: 'lock' | 'election';
+  readonly name: Bytes;
+  /** Such as `lock job` or `elect db alice`. */
+  readonly command: string;
+  /** `NAME/LEASE_ID`. */
+  readonly key: Bytes;
+  readonly lease: Id64;
+}
+
+/** The purpose of a request: to put the key, wait for older keys, read the key back, delete it, or renew its lease. */
+export type LockStep = 'enqueue' | 'wait' | 'confirm' | 'release' | 'keepAlive';
+
+/** A contender with its client's progress. Times are virtual µs. */
+export interface LockSession extends LockContender {
+  /** Its latest step other than a keep-alive, and the calls of all such steps. */
+  readonly step: LockStep;
+  readonly calls: readonly number[];
+  /** As requested; 0 = unknown. */
+  readonly ttl: number;
+  /** The last keep-alive that was answered, when its response arrived, and the highest commit index then. */
+  readonly renewalCall?: number;
+  readonly renewedAt: number;
+  readonly renewedIndex: number;
+  /** When its client was last paused. */
+  readonly pausedAt: number;
+}
+
+/** The contender that the call enqueues, if any. */
+export function contenderOf({ client, request, timeout }: CallAction): LockContender | undefined {
+  if (request.type !== 'txn' || timeout !== undefined) return undefined;
+  const [[compare], [put, ownerQuery]] = [request.compare, request.success];
+  if (compare?.target !== 'create' || put?.type !== 'put' || put.key !== compare.key) return undefined;
+  const { key, lease, value } = put;
+  if (!key.endsWith(`/${formatHex(lease)}`)) return undefined;
+  const name = key.slice(0, key.lastIndexOf('/'));
+  return ownerQuery === undefined
+    ? { client, kind: 'election', name, command: `elect ${readableKey(name)} ${readableKey(value)}`, key, lease }
+    : { client, kind: 'lock', name, command: `lock ${readableKey(name)}`, key, lease };
+}
+
+/** What a later call does for a contender whose latest step was `step`; undefined if it is not one of its calls. */
+export function nextStepOf(
+  { client, name, key, lease, step }: LockContender & { readonly step: LockStep },
+  { request, ...call }: CallAction,
+): LockStep | undefined {
+  if (call.client !== client || call.timeout !== undefined || step === 'release') return undefined;
+  switch (request.type) {
+    case 'leaseKeepAlive':
+      return request.id === lease ? 'keepAlive' : undefined;
+    case 'range':
+      if (request.key === key) return 'confirm';
+      return step !== 'confirm' && request.key === `${name}/` && request.maxCreateRevision > 0 ? 'wait' : undefined;
+    case 'watch':
+      return step === 'wait' && request.key.startsWith(`${name}/`) && request.rangeEnd === '' ? 'wait' : undefined;
+    case 'deleteRange':
+      return request.key === key ? 'release' : undefined;
+    case 'txn':
+      return request.success.some((op) => op.type === 'deleteRange' && op.key === key) ? 'release' : undefined;
+    default:
+      return undefined;
+  }
+}

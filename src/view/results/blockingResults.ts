@@ -1,0 +1,61 @@
+/** The results of commands that keep running, which change with the playhead: `lock`, `elect` and `watch`. */
+import { utf8Decode } from '../../base/index.ts';
+import type { Frame } from '../frame/frame.ts';
+import type { LockSession } from '../frame/lockContenders.ts';
+import { lockStatusOf } from '../selectors/lockStatus.ts';
+import { storeLagOf } from '../selectors/storeLag.ts';
+import { timeOf } from './staleness.ts';
+import type { CommandResult } from './types.ts';
+
+/** The state of the command that a call belongs to. Undefined if the call's own result says all there is. */
+export function blockingResultOf(frame: Frame, call: number): CommandResult | undefined {
+  const session = frame.lockSessions?.find(({ calls, renewalCall }) => renewalCall === call || calls.includes(call));
+  return session === undefined ? watchResult(frame, call) : lockResult(frame, session, call);
+}
+
+/** The results of the contenders that lost their key in the latest lease expiry, which no response may have reported. */
+export function expiryResults(frame: Frame): readonly CommandResult[] {
+  const changes = frame.changesAt.get(frame.internalWrites.at(-1)?.entry.index ?? 0) ?? [];
+  return (frame.lockSessions ?? []).flatMap((session) => {
+    const ownKey = utf8Decode(session.key);
+    return (changes.some(({ key }) => key === ownKey) && lockResult(frame, session, session.calls[0] ?? 0)) || [];
+  });
+}
+
+function lockResult(frame: Frame, session: LockSession, call: number): CommandResult | undefined {
+  const endOf = (id: number | undefined) => {
+    const result = frame.callIndex.byCall.get(id ?? 0)?.result;
+    return result !== undefined && result.at <= frame.time ? result : undefined;
+  };
+  const [first, last] = [endOf(session.calls[0]), endOf(session.calls.at(-1))];
+  // A waiter cancels its own watch when the key before it is deleted.
+  const hasFailed = last?.type === 'failed' && last.cause !== 'canceled';
+  if (first?.type !== 'txn' || hasFailed || (session.step === 'release' && call === session.calls.at(-1) && !last))
+    return undefined;
+  const status = lockStatusOf(frame, session);
+  if (status === undefined) return undefined;
+  const generation = frame.newCluster?.generation ?? 0;
+  const leftAt = status.state === 'left' ? timeOf(frame.callIndex.log.appliedAt, generation, status.departure.index) : 0;
+  const { client, member, request, begunAt, range, revision, entry } = first;
+  const at = Math.max((endOf(call) ?? first).at, Math.min(leftAt, frame.time));
+  return { type: 'lock', status, call, client, member, request, begunAt, at, range, revision, entry };
+}
+
+function watchResult(frame: Frame, call: number): CommandResult | undefined {
+  const watch = frame.calls.find(({ id, kind, state }) => id === call && kind === 'watch' && state === 'open');
+  const lag = watch?.answer && storeLagOf(frame, watch.member);
+  if (watch === undefined || lag === undefined) return undefined;
+  const { client, member, begunAt } = watch;
+  return {
+    type: 'watchBehind',
+    ...lag,
+    call,
+    client,
+    member,
+    request: 'watch',
+    begunAt,
+    at: begunAt,
+    range: undefined,
+    entry: undefined,
+  };
+}

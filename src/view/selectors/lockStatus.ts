@@ -1,0 +1,94 @@
+/**
+ * Derives who holds a lock or has won an election, and how it changed hands. Of the keys below `NAME/`, the oldest holds it. The
+ * store decides this, so a client may not know yet.
+ */
+import { readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
+import { entryText, isLeaseRevoke } from '../frame/entryTexts.ts';
+import type { Frame } from '../frame/frame.ts';
+import type { LockContender, LockSession } from '../frame/lockContenders.ts';
+import type { LockDeparture, LockOwner, LockStatus } from '../frame/lockTypes.ts';
+import { committedTerm } from './entryFate.ts';
+import { highestAppliedIndex } from './storeLag.ts';
+
+/** The indexes of the entries that created and deleted a key; `deleted` is Infinity while it exists. */
+interface KeyLifetime {
+  readonly key: string;
+  readonly created: number;
+  deleted: number;
+}
+
+/** Undefined until the contender's key is in the store. */
+export function lockStatusOf(frame: Frame, contender: LockContender): LockStatus | undefined {
+  const lifetimes = keyLifetimes(frame, utf8Decode(`${contender.name}/`));
+  const ownKey = utf8Decode(contender.key);
+  const at = lifetimes.findLastIndex(({ key }) => key === ownKey);
+  const own = lifetimes[at];
+  if (own === undefined) return undefined;
+  const subject = { kind: contender.kind, name: readableKey(contender.name), client: contender.client };
+  const [older, newer] = [lifetimes.slice(0, at), lifetimes.slice(at + 1)];
+  const ahead = older.filter(({ deleted }) => deleted >= own.deleted);
+  const [holder] = ahead;
+  if (Number.isFinite(own.deleted)) {
+    const wasHolder = holder === undefined;
+    const next = wasHolder ? newer.find(({ created, deleted }) => created <= own.deleted && deleted > own.deleted) : undefined;
+    return { ...subject, state: 'left', departure: departureOf(frame, own), wasHolder, successor: next && ownerOf(frame, next) };
+  }
+  if (holder !== undefined) return { ...subject, state: 'waiting', holder: ownerOf(frame, holder), position: ahead.length };
+  const freedAt = older.reduce((last, { deleted }) => Math.max(last, deleted), 0);
+  const before = older.find(({ deleted }) => deleted === freedAt);
+  const previous = before && departureOf(frame, before);
+  const hasWaited = freedAt > own.created;
+  return {
+    ...subject,
+    state: 'holding',
+    waiters: newer.filter(({ deleted }) => !Number.isFinite(deleted)).map((each) => ownerOf(frame, each)),
+    previous: hasWaited || previous?.isUnaware === true ? previous : undefined,
+    isUnaware: hasWaited && sessionOf(frame, ownKey)?.step === 'wait',
+  };
+}
+
+/** Of the keys with a prefix, up to the playhead, oldest first. */
+function keyLifetimes(frame: Frame, prefix: string): readonly KeyLifetime[] {
+  const applied = highestAppliedIndex(frame);
+  const initial = frame.initialStore.values;
+  const lifetimes: KeyLifetime[] = [];
+  for (const key of new Set([...initial.keys(), ...frame.changes.keys()].filter((each) => each.startsWith(prefix)))) {
+    let current: KeyLifetime | undefined;
+    for (const { index, value } of [{ index: 0, value: initial.get(key) }, ...(frame.changes.get(key) ?? [])]) {
+      if (index > applied) break;
+      if (value !== undefined && current === undefined) {
+        current = { key, created: index, deleted: Number.POSITIVE_INFINITY };
+        lifetimes.push(current);
+      } else if (value === undefined && current !== undefined) {
+        current.deleted = index;
+        current = undefined;
+      }
+    }
+  }
+  return lifetimes.sort((a, b) => a.created - b.created);
+}
+
+function sessionOf({ lockSessions }: Frame, key: string): LockSession | undefined {
+  return lockSessions?.find((session) => utf8Decode(session.key) === key);
+}
+
+function ownerOf(frame: Frame, { key }: KeyLifetime): LockOwner {
+  return { client: sessionOf(frame, key)?.client ?? 0, key: replaceControlChars(key) };
+}
+
+function departureOf(frame: Frame, lifetime: KeyLifetime): LockDeparture {
+  const index = lifetime.deleted;
+  const session = sessionOf(frame, lifetime.key);
+  const entry = entryText(frame.texts, committedTerm(frame, index), index);
+  const isRevoked = entry !== undefined && isLeaseRevoke(entry);
+  const isReleased = session?.step === 'release' && session.calls.at(-1) === entry?.call;
+  const cause = isRevoked ? (entry.call === 0 ? 'expired' : 'revoked') : isReleased ? 'released' : 'deleted';
+  // A keep-alive reports that the lease is gone, but not that only the key is.
+  const isUnaware = session !== undefined && isRunning(frame, session) && !(isRevoked && session.renewedIndex >= index);
+  return { ...ownerOf(frame, lifetime), cause, index, isUnaware };
+}
+
+/** The client library gives up one TTL after the last response to a keep-alive, but not while its process is paused. */
+function isRunning({ time, faults }: Frame, { client, step, renewedAt, ttl, pausedAt }: LockSession): boolean {
+  return step !== 'release' && (faults.pausedClients.includes(client) ? pausedAt : time) < renewedAt + ttl;
+}

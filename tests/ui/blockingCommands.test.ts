@@ -1,0 +1,148 @@
+/** What the page says about `lock`, `elect` and `watch`, typed into real consoles. Client N is connected to member N; n3 leads. */
+import { expect, test } from 'vitest';
+import { ENGLISH, type Messages } from '../../src/i18n/index.ts';
+import * as CHINESE from '../../src/i18n/zh/groups.ts';
+import { freshScenario, SECOND } from '../../src/sim/index.ts';
+import { createConsoles } from '../../src/ui/core/stores/consoles.ts';
+import { cellText } from '../../src/ui/regions/log/cellText.ts';
+import { clientView } from '../../src/ui/regions/stage/members/ClientLabel.tsx';
+import { entriesAt, explainWithResult, importantIndexes } from '../../src/view/index.ts';
+import { openInlineRun } from './inlineRun.ts';
+
+function openConsoles() {
+  const run = openInlineRun({ ...freshScenario(3, 7), electionTimeouts: { 1: [19], 2: [19], 3: [10] } }, [], 2 * SECOND);
+  const ignore = () => '';
+  const options = {
+    followKey: ignore,
+    wake: ignore,
+    runInNewBranch: ignore,
+    save: ignore,
+    helpText: ignore,
+    shellResetText: ignore,
+  };
+  const store = createConsoles(run, { ...options, canSplit: () => true, firstClient: 1 });
+  while (store.getState().tabs.length < 3) store.getState().add();
+  for (const client of [1, 2, 3]) store.getState().setMember(client, client);
+  const wait = async (seconds: number) => {
+    for (const end = run.live() + seconds * SECOND; run.live() < end; ) await run.advanceTo(run.live() + SECOND / 50);
+  };
+  return {
+    run,
+    wait,
+    async type(client: number, line: string) {
+      const shell = store.getState().shell(client);
+      if (line === '^C') shell?.interrupt();
+      else shell?.enter(line);
+      await wait(0.3);
+    },
+    isRunning: (client: number) => store.getState().tabs.find((tab) => tab.client === client)?.session.running !== undefined,
+    firstKey: () => [...run.frame().changes.keys()][0] ?? '',
+    headline: (messages: Messages = ENGLISH) => messages.headline.why(explainWithResult(run.frame(), 0).why),
+    label(member: number, isQuestionOpen = false) {
+      const view = clientView(run.frame(), member, run, ENGLISH, isQuestionOpen);
+      return `${view?.request} → ${view?.result}`;
+    },
+  };
+}
+
+test('a paused holder loses its lock without knowing, and a rewind shows the earlier queue', async () => {
+  const { run, type, wait, headline, label, isRunning } = openConsoles();
+  await type(1, 'lock job --ttl=2');
+  expect(headline()).toBe('Client 1 holds lock job.');
+  await type(2, 'lock job --ttl=2');
+  await wait(2);
+  const before = run.live() - 1;
+  const queue = ['Client 2 waits: client 1 holds lock job.', 'lock job → holds the lock', 'lock job → waits for client 1'];
+  expect([headline(), label(1), label(2)]).toEqual(queue);
+  run.act({ type: 'pauseClient', client: 1 });
+  await wait(6);
+  expect(headline()).toBe('Client 2 holds lock job: client 1’s lease expired (entry 6), and client 1 does not know.');
+  expect(headline(CHINESE)).toBe('客户端 2 持有锁 job：客户端 1 的租约已过期（条目 6），而客户端 1 还不知道。');
+  expect([label(1), label(2), label(1, true)]).toEqual(['lock job → lost it, unaware', 'lock job → holds the lock', 'lock job → ']);
+  expect(importantIndexes(run.frame(), 1)).toEqual([6]);
+  expect(entriesAt(run.frame(), 6).map((entry) => cellText(ENGLISH, entry, 8))).toEqual(['revoke']);
+  const calls = run.timeline().events.filter(({ kind }) => kind === 'call');
+  expect(calls.map(({ text }) => text)).toEqual(['lease grant', 'lock job', 'lease grant', 'lock job']);
+  run.act({ type: 'resumeClient', client: 1 });
+  await wait(0.1);
+  run.act({ type: 'pauseClient', client: 1 });
+  expect([label(1), isRunning(1)]).toEqual(['lock job → lost it', false]);
+  run.seek(before);
+  expect([headline(), label(1), label(2)]).toEqual(queue);
+});
+
+test('a holder that is cut off gives up by itself, with nobody waiting', async () => {
+  const { run, type, wait, headline, isRunning } = openConsoles();
+  await type(1, 'lock 任务 --ttl=2');
+  run.act({ type: 'isolateClient', client: 1 });
+  await wait(4);
+  expect([headline(), isRunning(1)]).toEqual(['Client 1 lost lock 任务: its lease expired (entry 4).', false]);
+});
+
+test('an election passes to the next candidate that still waits', async () => {
+  const { type, headline, label } = openConsoles();
+  for (const client of [1, 2, 3]) await type(client, `elect db v${client}`);
+  expect(headline()).toBe('Client 3 waits: client 1 has won election db. It is waiter 2.');
+  await type(2, '^C');
+  await type(1, '^C');
+  expect(headline()).toBe('Client 3 has won election db: client 1 resigned.');
+  expect([label(1), label(2), label(3)]).toEqual(['elect db v1 → resigned', 'elect db v2 → gave up', 'elect db v3 → elected']);
+});
+
+test.each([
+  ['lease was revoked', (key: string) => `lease revoke ${key.slice('job/'.length)}`, 'lost it', false],
+  ['key was deleted', (key: string) => `del ${key}`, 'lost it, unaware', true],
+])('a holder whose %s learns only what a keep-alive tells it', async (cause, command, later, staysRunning) => {
+  const { type, wait, headline, label, firstKey, isRunning } = openConsoles();
+  await type(1, 'lock job');
+  await type(2, 'lock job');
+  await type(3, command(firstKey()));
+  expect(headline()).toBe(`Client 2 holds lock job: client 1’s ${cause} (entry 6), and client 1 does not know.`);
+  await wait(4);
+  expect([label(1), isRunning(1)]).toEqual([`lock job → ${later}`, staysRunning]);
+  expect(headline()).toContain(`${cause} (entry 6)`);
+});
+
+test('an ordinary key below the name blocks a lock, and a paused waiter does not learn of its turn', async () => {
+  const { run, type, label, headline } = openConsoles();
+  await type(1, 'put job/x 1');
+  await type(2, 'lock job');
+  expect(headline()).toBe('Client 2 waits: key job/x holds lock job.');
+  run.act({ type: 'pauseClient', client: 2 });
+  await type(1, 'del job/x');
+  expect([label(1), label(2)]).toEqual(['del job/x → 1 deleted', 'lock job → not told yet']);
+});
+
+test('a lock around a command is released when that ends', async () => {
+  const { type, headline } = openConsoles();
+  await type(1, 'lock job etcdctl put a 1');
+  expect(headline()).toBe('Client 1 released lock job.');
+});
+
+test('a watch says that its member is behind, also after an earlier event, but not for an entry without a revision', async () => {
+  const { run, type, wait, label } = openConsoles();
+  await type(1, 'watch a');
+  await type(2, 'put a 1');
+  run.act({ type: 'cut', cause: 'hand', links: [[3, 1]] });
+  await type(2, 'del nope');
+  expect(label(1)).toBe('watch a → PUT 1');
+  await type(2, 'put a 2');
+  await type(2, 'put b 1');
+  expect([label(1), label(1, true)]).toEqual(['watch a → behind: 2 of 4', 'watch a → PUT 1']);
+  run.act({ type: 'heal', cause: 'hand', links: [[3, 1]] });
+  await wait(1);
+  expect(label(1)).toBe('watch a → PUT 2');
+});
+
+test('a compaction may cost a watch events, at its start or when it reconnects', async () => {
+  const { run, type, wait, label, headline } = openConsoles();
+  await type(3, 'watch a');
+  run.act({ type: 'isolateClient', client: 3 });
+  for (const line of ['put a 1', 'put a 2', 'put a 3', 'compaction 4']) await type(2, line);
+  await type(1, 'watch a --rev=2');
+  expect(label(1)).toBe('watch a --rev=2 → may miss events');
+  expect(headline()).toMatch(/^Compacted to revision 4, so the watch may have lost events/);
+  run.act({ type: 'rejoinClient', client: 3 });
+  await wait(20);
+  expect(label(3)).toBe('watch a → may miss events');
+});
