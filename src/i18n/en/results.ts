@@ -112,7 +112,7 @@ function describeFailure({ request, cause, error, effect, revision, entry }: Res
     case 'unknown':
       return [short, `${failure}, so its client cannot tell whether it takes effect.`];
     case 'applied':
-      return [`took effect, rev ${revision}`, `${failure}, but took effect at revision ${revision}.`];
+      return ['took effect', `${failure}, but took effect at revision ${revision}.`];
     case 'committed':
       return [short, `${failure}. Its entry ${entry?.index} was committed, and changed no key.`];
     case 'lost':

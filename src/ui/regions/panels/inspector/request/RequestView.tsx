@@ -63,8 +63,13 @@ export function RequestView({ call }: { readonly call: number }) {
             {report.error !== undefined && ` · ${describeApiError(report.error).text}`}
           </span>
         )}
+        {sentence !== undefined && (
+          <>
+            <br />
+            <span data-result>{sentence}</span>
+          </>
+        )}
       </ViewHeader>
-      {sentence !== undefined && <p data-result>{sentence}</p>}
       {report !== undefined && report.state !== 'ok' && report.state !== 'streaming' && <Why subject={{ type: 'call', call }} />}
       {report?.txn !== undefined && <TxnSection txn={report.txn} />}
       {report !== undefined && (
