@@ -6,7 +6,7 @@ import { SECOND } from '../sim/index.ts';
 import { invocationOf } from './shared/installation.ts';
 import { decodeText, integerOption, quotaOption, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
 import { runRepl } from './shell/repl.ts';
-import { type CommandResult, Terminal } from './shell/terminal.ts';
+import { type CommandOutput, Terminal } from './shell/terminal.ts';
 
 const HELP = `usage: ${invocationOf('shell')} [--help] [--members N] [--quota BYTES] [--json] [--wait SECONDS]
 
@@ -30,7 +30,7 @@ process.exitCode = runCommand({ name: 'shell', help: HELP, known }, process.argv
   if (extra !== undefined) throw new UsageError(`${extra} is not an option: commands are read from standard input`);
   const members = integerOption(args, 'members', 1, 1, 9);
   const timeout = integerOption(args, 'wait', 2, 1, 86_400) * SECOND;
-  const hintText = (hint: CommandResult['hints'][number]) => formatHint(ENGLISH, hint);
+  const hintText = (hint: CommandOutput['hints'][number]) => formatHint(ENGLISH, hint);
   const isJson = args.flags.has('json');
   const terminal = new Terminal({
     members,

@@ -1,6 +1,7 @@
 /** Summarizes what each message in flight says, and ranks the messages by how much they matter now. */
 import { entryTextOn } from './frame/entryTexts.ts';
-import type { CallFrame, EntryText, Flight, FlightKind, Frame } from './frame/frame.ts';
+import type { CallFrame, Flight, FlightKind, Frame } from './frame/frame.ts';
+import type { EntryText } from './frame/logTypes.ts';
 import { logTerm } from './frame/lookup.ts';
 import { quorumStatusOf } from './quorumStatus/index.ts';
 import type { QuorumStatusData } from './quorumStatus/types.ts';

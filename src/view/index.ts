@@ -70,6 +70,7 @@ export { progressOf } from './frame/flightProgress.ts';
 export type * from './frame/frame.ts';
 export { type CutState, cutPairs, cutState, isCut, isLinked, isWalled } from './frame/links.ts';
 export type { LockDeparture, LockOwner, LockStatus } from './frame/lockTypes.ts';
+export type { EntryKind, EntryText } from './frame/logTypes.ts';
 export { highestTerm, highestTermLeader, logEnd, logTerm } from './frame/lookup.ts';
 export { clockRateOf, syncTimeOf, timingOf, wallClockErrorOf } from './frame/machineSelectors.ts';
 export {
@@ -91,6 +92,7 @@ export { meanLatency, workloadSamples } from './frame/workload.ts';
 export { frameAfter } from './frameAfter.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
 export { type IslandAbility, islandAbility } from './groupLabels.ts';
+export { explainWithResult } from './headlineResult.ts';
 export * from './inspect/index.ts';
 export { singleMessageFault, timeOnLink } from './inspect/messageTarget.ts';
 export * from './keysPanelData.ts';

@@ -1,7 +1,8 @@
 /** Selects the log indexes that deserve the screen: the range to keep in view, and the writes whose values matter most. */
 import { explain } from './explainHeadline.ts';
 import { entryText, entryTextOn, isRequestOrInternalWrite } from './frame/entryTexts.ts';
-import type { EntryKind, EntryText, Frame, MemberFrame } from './frame/frame.ts';
+import type { Frame, MemberFrame } from './frame/frame.ts';
+import type { EntryKind, EntryText } from './frame/logTypes.ts';
 import { highestTermLeader, logEnd, logTerm, matchingIndex } from './frame/lookup.ts';
 import { isPresent } from './frame/membership.ts';
 import type { IndexRange } from './rules/decision.ts';

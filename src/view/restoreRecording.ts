@@ -2,13 +2,13 @@
 
 import { assert, chunkAt, chunkSlice } from '../base/index.ts';
 import { type JournalEntry, type RowBatch, rowAt } from '../sim/index.ts';
+import { cloneCallLog } from './fold/callLog.ts';
 import { addRevision } from './fold/logTables.ts';
 import { appendRows, createRowStore, prependRows, type RowStore } from './fold/rowStore.ts';
 import { createFold, type Fold } from './fold/state.ts';
 import { recordLogged } from './fold/traceRecording.ts';
 import { foldRow } from './foldTrace.ts';
 import { addKeyframeIfDue, type FrameBuilder, resetFrameBuilder, settleIfDue } from './frameBuilder.ts';
-import { cloneCallLog } from './results/callLog.ts';
 import { restoreTimeline, type TimelineBuilder } from './timelineBuilder.ts';
 import { timelineRows, type ViewCheckpoint } from './viewCheckpoint.ts';
 

@@ -18,14 +18,15 @@ import {
   type StatusNote,
   type StoreNote,
 } from '../sim/index.ts';
+import { cloneCallLog, createCallLog, logCalls } from './fold/callLog.ts';
 import { cloneFold, createFold, type Fold } from './fold/state.ts';
 import { foldRow } from './foldTrace.ts';
+import type { CallLog } from './frame/callIndex.ts';
 import { addEntryTexts } from './frame/entryTexts.ts';
-import type { EntryText } from './frame/frame.ts';
+import type { EntryText } from './frame/logTypes.ts';
 import type { WorkloadSample } from './frame/timeline.ts';
 import { sampleWorkload } from './frame/workload.ts';
 import { settleIfDue } from './frameBuilder.ts';
-import { type CallLog, cloneCallLog, createCallLog, logCalls } from './results/callLog.ts';
 
 export interface ViewCheckpoint {
   readonly fold: Fold;

@@ -73,7 +73,7 @@ export function loadSession(file: string): RecordedSession {
 }
 
 /** A command's result in the format of the recordings. */
-export interface CommandResult {
+export interface CommandOutput {
   readonly stdout: string;
   readonly stderr: string;
   readonly exit: number | null;
@@ -116,7 +116,7 @@ export function run(
   args: readonly string[],
   target: ConsoleTarget,
   setting: { readonly stdin?: string; readonly env?: CommandOptions['env'] } = {},
-): CommandResult {
+): CommandOutput {
   const program = etcdctl(args, { env: setting.env ?? {}, endpoints: ['127.0.0.1:2379'] });
   const collected = collectRun(program, target, utf8Encode(setting.stdin ?? ''), false);
   collected.running.interrupt();

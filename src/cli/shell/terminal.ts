@@ -34,7 +34,7 @@ import { createInlineDriver, type InlineDriver } from '../transcript/inlineDrive
 import { createLatestFrame, type LatestFrame } from './latestFrame.ts';
 
 /** The result of one complete input; a whole loop is one input. */
-export interface CommandResult {
+export interface CommandOutput {
   readonly line: string;
   readonly stdout: Bytes;
   readonly stderr: Bytes;
@@ -50,7 +50,7 @@ export interface TerminalOptions {
   /** Receives output as it is written. */
   readonly onOutput?: (to: 'stdout' | 'stderr', data: Bytes) => void;
   readonly onHint?: (hint: Hint) => void;
-  readonly onDone?: (done: CommandResult) => void;
+  readonly onDone?: (done: CommandOutput) => void;
 }
 
 const NAMES = Array.from({ length: 9 }, (_, i) => `n${i + 1}`);

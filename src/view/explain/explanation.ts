@@ -6,8 +6,8 @@
 import type { UnsafeSwitch } from '../../sim/index.ts';
 import type { Claim, Prospect, VoterCount } from '../availability/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
+import type { CommandResult, KeyChanges } from '../frame/commandResult.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
-import type { CommandResult, KeyChanges } from '../results/types.ts';
 import type { VoteLosses } from '../selectors/election.ts';
 import type { RequestState } from '../selectors/requestState.ts';
 import type { SafetyBreach } from '../selectors/safetyBreach.ts';

@@ -1,16 +1,13 @@
 /** Explains what an entry that no client requested did to the key-value store: a lease's expiry, or an automatic compaction. */
 
-import { replaceControlChars } from '../../base/index.ts';
 import { entryText, isLeaseExpiry } from '../frame/entryTexts.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { keyChanges } from '../frame/keyChanges.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
-import type { KeyChanges } from '../results/types.ts';
 import type { Finding } from './explanation.ts';
 
 /** How long the headline reports an internal write after its commit, virtual µs. */
 const LINGER_TIME = 1_000_000;
-/** A longer key is cut to its last characters. */
-const MAX_KEY_LENGTH = 28;
 
 /** A lease expiry that is being replicated, or else the latest expiry or automatic compaction. */
 export function explainInternalWrite(frame: Frame, leader: MemberFrame): Finding | undefined {
@@ -25,18 +22,4 @@ export function explainInternalWrite(frame: Frame, leader: MemberFrame): Finding
     return isApplied ? { activity: { type: 'autoCompacted' }, why: { type: 'compacted', revision: Number(key) } } : undefined;
   const changes = isApplied ? keyChanges(frame, index) : undefined;
   return { activity: { type: 'leaseExpired' }, why: { type: 'revoked', lease: key, index, changes } };
-}
-
-export function keyChanges({ changesAt }: Pick<Frame, 'changesAt'>, index: number): KeyChanges {
-  const keysOf = (isDeleted: boolean) => {
-    const all = (changesAt.get(index) ?? []).filter(({ value }) => (value === undefined) === isDeleted);
-    const names = all.slice(0, all.length > 2 ? 1 : 2).map(({ key }) => shortKey(key));
-    return { names, more: all.length - names.length };
-  };
-  return { put: keysOf(false), deleted: keysOf(true) };
-}
-
-export function shortKey(key: string): string {
-  const characters = [...replaceControlChars(key)];
-  return characters.length > MAX_KEY_LENGTH ? `…${characters.slice(1 - MAX_KEY_LENGTH).join('')}` : characters.join('');
 }

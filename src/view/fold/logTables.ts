@@ -2,28 +2,10 @@
  * The lookup tables for the contents of the log. There is one set per generation (`KernelMember.generation`), because a forced new
  * cluster uses terms, indexes and revisions again for other entries.
  */
+
 import { ApplyRow, BootRow, type ChangeNote, type EntryRecord, ROW_KIND, type Row } from '../../sim/index.ts';
 import { addEntryTexts } from '../frame/entryTexts.ts';
-import type { EntryText } from '../frame/frame.ts';
-
-export interface LogTables {
-  readonly texts: Map<string, EntryText>;
-  /** Index of the entry that created each revision of the store; the same on every member. */
-  readonly revisions: Map<number, number>;
-  /** The inverse of `revisions`: the revision that the entry at an index created. */
-  readonly revisionAt: Map<number, number>;
-  /** The changes of each key, by ascending index. */
-  readonly changes: Map<string, ChangeNote[]>;
-  /** The same changes by the index of their entry. */
-  readonly changesAt: Map<number, ChangeNote[]>;
-}
-
-/** The tables of generation 0, and those of the later ones. */
-export interface Generations extends LogTables {
-  readonly later: LogTables[];
-  /** See `Frame.ownChanges`. */
-  readonly ownChanges: Map<string, ChangeNote[]>;
-}
+import type { Generations, LogTables } from '../frame/logTypes.ts';
 
 export function createLogTables(): LogTables {
   return { texts: new Map(), revisions: new Map(), revisionAt: new Map(), changes: new Map(), changesAt: new Map() };

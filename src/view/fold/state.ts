@@ -5,7 +5,6 @@ import { type ActiveFaults, NO_FAULTS } from '../frame/faultTypes.ts';
 import type {
   CallFrame,
   ConfigFrame,
-  EntryText,
   Flight,
   Health,
   InternalWrite,
@@ -17,6 +16,7 @@ import type {
   WallFrame,
 } from '../frame/frame.ts';
 import type { LockSession } from '../frame/lockContenders.ts';
+import type { EntryText } from '../frame/logTypes.ts';
 import type { Refusal } from '../frame/missingVotes.ts';
 import { initialConfig } from '../frame/quorum.ts';
 

@@ -14,9 +14,11 @@ import type {
   UnsafeSwitch,
 } from '../../sim/index.ts';
 import { freshScenario, ROW_KIND, rowAt } from '../../sim/index.ts';
-import type { EntryText, Environment, RaftTiming } from '../frame/frame.ts';
-import { type CallIndex, createCallIndex, indexCalls, logCalls } from '../results/callLog.ts';
-import { addToTables, createLogTables, type Generations } from './logTables.ts';
+import type { CallIndex } from '../frame/callIndex.ts';
+import type { Environment, RaftTiming } from '../frame/frame.ts';
+import type { EntryText, Generations } from '../frame/logTypes.ts';
+import { createCallIndex, indexCalls, logCalls } from './callLog.ts';
+import { addToTables, createLogTables } from './logTables.ts';
 import { addWatchResults, type WatchResult } from './readResults.ts';
 import { appendRows, createRowStore, type RowStore, recordedTime } from './rowStore.ts';
 

@@ -1,6 +1,6 @@
 /** Stores and looks up the display text of log entries by term and index. */
 import { type EntryRecord, MAX_MEMBERS } from '../../sim/index.ts';
-import type { EntryText } from './frame.ts';
+import type { EntryText } from './logTypes.ts';
 
 /** Identifies an entry: in a correct cluster no two entries share term and index. Raft §5.3. */
 export function entryKey(term: number, index: number): string {

@@ -14,11 +14,12 @@ import type {
   StoreNote,
   UnsafeSwitch,
 } from '../../sim/index.ts';
-import type { CallIndex } from '../results/callLog.ts';
+import type { CallIndex } from './callIndex.ts';
 import type { CallPhase } from './callPhase.ts';
 import type { ActiveFaults } from './faultTypes.ts';
 import type { FlightCourse } from './flightProgress.ts';
 import type { LockContender, LockSession, LockStep } from './lockContenders.ts';
+import type { EntryText } from './logTypes.ts';
 import type { LostVote, Refusal } from './missingVotes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
@@ -240,21 +241,6 @@ export interface CallFrame {
   readonly endedAt: number;
   /** When the client times out; 0 = never. */
   readonly deadline: number;
-}
-
-export type EntryKind = 'noop' | 'put' | 'delete' | 'txn' | 'lease' | 'conf' | 'compact' | 'other';
-
-/** An entry's content, decoded for display. It is determined by (term, index). */
-export interface EntryText {
-  readonly term: number;
-  readonly index: number;
-  readonly kind: EntryKind;
-  readonly key: string;
-  readonly value: string;
-  /** Call that caused it; 0 = none. */
-  readonly call: number;
-  /** See `EntryRecord`. */
-  readonly leader?: number;
 }
 
 /** A committed entry that etcd proposed by itself: the revocation of an expired lease, or an automatic compaction. */

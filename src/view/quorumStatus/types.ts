@@ -4,7 +4,8 @@ import type { Absence, Answer, Claim, Remedy, VoterCount } from '../availability
 import type { Diagnosis } from '../diagnosis/index.ts';
 import type { VoteRejection } from '../explain/explanation.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
-import type { CallFrame, EntryText, Fill } from '../frame/frame.ts';
+import type { CallFrame, Fill } from '../frame/frame.ts';
+import type { EntryText } from '../frame/logTypes.ts';
 import type { QuorumHalf } from '../frame/membership.ts';
 import type { BallotState, VoteLosses } from '../selectors/election.ts';
 import type { EntryFate } from '../selectors/entryFate.ts';

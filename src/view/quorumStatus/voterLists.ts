@@ -2,7 +2,8 @@
 
 import { ownConfig } from '../availability/index.ts';
 import { entryText } from '../frame/entryTexts.ts';
-import type { EntryText, Frame, MemberFrame } from '../frame/frame.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import type { EntryText } from '../frame/logTypes.ts';
 import { quorumHalves } from '../frame/membership.ts';
 import type { Half, Voter } from './types.ts';
 

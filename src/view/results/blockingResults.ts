@@ -1,11 +1,11 @@
 /** The results of commands that keep running, which change with the playhead: `lock`, `elect` and `watch`. */
 import { utf8Decode } from '../../base/index.ts';
+import type { CommandResult } from '../frame/commandResult.ts';
 import type { Frame } from '../frame/frame.ts';
 import type { LockSession } from '../frame/lockContenders.ts';
 import { lockStatusOf } from '../selectors/lockStatus.ts';
 import { storeLagOf } from '../selectors/storeLag.ts';
 import { timeOf } from './staleness.ts';
-import type { CommandResult } from './types.ts';
 
 /** The state of the command that a call belongs to. Undefined if the call's own result says all there is. */
 export function blockingResultOf(frame: Frame, call: number): CommandResult | undefined {

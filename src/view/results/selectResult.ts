@@ -1,15 +1,17 @@
 /** Selects results at a frame, and adds the facts that a response lacks: entry, version, staleness, and the effect of a failed write. */
 import { firstWhere } from '../../base/index.ts';
 import type { EntryRecord, HistoryOperation } from '../../sim/index.ts';
-import { keyChanges } from '../explain/storeChanges.ts';
+import { endCall } from '../fold/endedCall.ts';
 import { tablesOf } from '../fold/logTables.ts';
+import type { EndedCall } from '../frame/callIndex.ts';
+import type { CommandResult } from '../frame/commandResult.ts';
 import { entryText, isLeaseExpiry } from '../frame/entryTexts.ts';
-import type { EntryText, Frame } from '../frame/frame.ts';
+import type { Frame } from '../frame/frame.ts';
+import { keyChanges } from '../frame/keyChanges.ts';
+import type { EntryText } from '../frame/logTypes.ts';
 import { finalFateOf } from '../selectors/entryFate.ts';
 import { blockingResultOf, expiryResults } from './blockingResults.ts';
-import { type EndedCall, endCall } from './endedCall.ts';
 import { missedChange, timeOf } from './staleness.ts';
-import type { CommandResult } from './types.ts';
 
 /** Of the writes with an unknown effect, this many of the latest can still become the latest result. */
 const MAX_UNKNOWN_WRITES = 8;

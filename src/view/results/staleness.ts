@@ -1,11 +1,10 @@
 /** Decides whether a read is stale: one of its keys was changed by a write that was committed before the read began. */
 import { type Bytes, type Chunks, chunkAt } from '../../base/index.ts';
 import type { KeyRange } from '../../engine/kv/index.ts';
-import { shortKey } from '../explain/storeChanges.ts';
 import { tablesOf } from '../fold/logTables.ts';
-import type { CallIndex } from './callLog.ts';
-import type { EndedCall } from './endedCall.ts';
-import type { MissedChange } from './types.ts';
+import type { CallIndex, EndedCall } from '../frame/callIndex.ts';
+import type { MissedChange } from '../frame/commandResult.ts';
+import { shortKey } from '../frame/keyChanges.ts';
 
 /** Where the search of each read has stopped. A member may be thousands of revisions behind, and every frame asks. */
 const searchedTo = new WeakMap<EndedCall, number>();

@@ -4,9 +4,10 @@
  */
 import type { Chunks } from '../../base/index.ts';
 import { entryTextOn } from '../frame/entryTexts.ts';
-import type { EntryKind, Fill, Frame, Health, MemberFrame, Role } from '../frame/frame.ts';
+import type { Fill, Frame, Health, MemberFrame, Role } from '../frame/frame.ts';
 import { islandOf } from '../frame/islands.ts';
 import { isLinked } from '../frame/links.ts';
+import type { EntryKind } from '../frame/logTypes.ts';
 import { highestTermLeader, logEnd, logTerm } from '../frame/lookup.ts';
 import { isPresent, type MembershipStatus, membershipStatusOf } from '../frame/membership.ts';
 import { catchUp } from './catchUp.ts';

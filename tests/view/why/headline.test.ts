@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Compare, UnaryRequest } from '../../../src/engine/server/index.ts';
 import { ENGLISH } from '../../../src/i18n/index.ts';
 import { type Action, MILLISECOND, type Scenario, SECOND } from '../../../src/sim/index.ts';
-import { answerWhy, explain, headlineQuestions } from '../../../src/view/index.ts';
+import { answerWhy, explainWithResult, headlineQuestions } from '../../../src/view/index.ts';
 import { clusterStateAt } from '../../../src/view/why/clusterState.ts';
 import { act, ask, type Cluster, createCluster, createLedCluster, get, healAll, isolate, pass, put } from '../../sim/support.ts';
 import { sourceOf, why } from './answerLines.ts';
@@ -18,7 +18,7 @@ function headlineOf(cluster: Cluster, language: keyof typeof TEXTS = 'en'): { te
   const { now, journal } = cluster.run.kernel;
   const unnamed = clusterStateAt(sourceOf(cluster), now).model.frame;
   const frame = { ...unnamed, members: unnamed.members.map((member) => ({ ...member, name: `n${member.ordinal}` })) };
-  const explanation = explain(frame);
+  const explanation = explainWithResult(frame, 0);
   return {
     text: `${ENGLISH.headline.statement(explanation)} ${ENGLISH.headline.why(explanation.why)}`,
     answers: headlineQuestions(frame, explanation, journal).map((subject) => why(cluster, subject, language)),
@@ -188,7 +188,7 @@ it.each([
 ])('gives the compares that chose the branch of a txn, and the values found: %#', (compare, en, zh) => {
   const txn = { type: 'txn', compare, success: [put('a', '2')], failure: [put('a', '3')] } as UnaryRequest; // puts are operations
   const cluster = play(5, { boot: 'etcd' }, put('a', '1'), 0.3, txn, 0.32);
-  expectAnswer(cluster, /A txn/, en, zh);
+  expectAnswer(cluster, /txn/, en, zh);
   expect(why(cluster, { type: 'call', call: 2 }).join('\n')).toMatch(en);
 });
 

@@ -1,4 +1,5 @@
 /** Reduces a request and its outcome to the result that its client knows. It holds no long value, so checkpoints can keep it. */
+
 import { type Bytes, formatHex, readableKey, replaceControlChars, truncate, utf8Decode } from '../../base/index.ts';
 import type { KeyRange } from '../../engine/kv/index.ts';
 import {
@@ -9,25 +10,11 @@ import {
   type UnaryResponse,
 } from '../../engine/server/index.ts';
 import { type HistoryOperation, isRefusal } from '../../sim/index.ts';
-import { shortKey } from '../explain/storeChanges.ts';
-import type { CommandResult, ResultContext, ResultFacts } from './types.ts';
+import type { BegunCall, EndedCall } from '../frame/callIndex.ts';
+import type { ResultFacts } from '../frame/commandResult.ts';
+import { shortKey } from '../frame/keyChanges.ts';
 
 type Outcome = NonNullable<HistoryOperation['outcome']>;
-
-export interface BegunCall extends Pick<ResultContext, 'call' | 'client' | 'member' | 'begunAt'> {
-  readonly request: ApiRequest;
-  /** Of its member; see `KernelMember.generation`. */
-  readonly generation: number;
-  /** Set if its member has cancelled a watch because of a compaction. */
-  readonly compactedTo?: number;
-}
-
-export interface EndedCall {
-  readonly result: CommandResult;
-  readonly generation: number;
-  /** The ranges that a get or a read-only txn has read at its member's current revision. */
-  readonly reads: readonly KeyRange[];
-}
 
 /** Characters. */
 const MAX_VALUE_LENGTH = 24;

@@ -2,36 +2,13 @@
  * Records what results are derived from: the ended calls, except the workload's, and when each entry was first committed and applied.
  * The log is plain data, and part of a checkpoint. The index is rebuilt from it.
  */
+
 import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../../base/index.ts';
 import { BootRow, type EntryRecord, type ReleasedOutput, ROW_KIND, type Row } from '../../sim/index.ts';
-import type { Generations } from '../fold/logTables.ts';
-import { type BegunCall, type EndedCall, endCall } from './endedCall.ts';
-import type { CommandResult } from './types.ts';
-
-export interface CallLog {
-  readonly open: Map<number, BegunCall>;
-  /** In the order in which they ended. */
-  readonly ended: Chunks<EndedCall>;
-  /** Of each member, by ordinal - 1. */
-  readonly generations: number[];
-  /** By generation, then by log index. */
-  readonly committedAt: Chunks<number>[];
-  readonly appliedAt: Chunks<number>[];
-}
-
-export interface CallIndex {
-  log: CallLog;
-  /** The number of the log's ended calls that are indexed. */
-  count: number;
-  readonly byCall: Map<number, EndedCall>;
-  /** The calls that are not routine, and the writes whose clients do not know their effect; in the order in which they ended. */
-  readonly commands: EndedCall[];
-  readonly unknownWrites: EndedCall[];
-  /** The grants and revocations of each lease, committed or not. */
-  readonly leaseEntries: Map<string, EntryRecord[]>;
-  readonly compactions: EntryRecord[];
-  readonly tables: Generations;
-}
+import type { CallIndex, CallLog } from '../frame/callIndex.ts';
+import type { CommandResult } from '../frame/commandResult.ts';
+import type { Generations } from '../frame/logTypes.ts';
+import { endCall } from './endedCall.ts';
 
 export function createCallLog(): CallLog {
   return { open: new Map(), ended: createChunks(), generations: [], committedAt: [], appliedAt: [] };

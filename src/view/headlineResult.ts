@@ -1,13 +1,13 @@
 /** Puts the latest result into the line below the headline, until there is something newer to say. */
-import { isWorkloadCall } from '../../sim/index.ts';
-import { reachesQuorum } from '../availability/index.ts';
-import { describedCall } from '../explain/clientRequests.ts';
-import type { Explanation } from '../explain/explanation.ts';
-import { explain } from '../explainHeadline.ts';
-import type { Frame } from '../frame/frame.ts';
-import { isCampaigning } from '../selectors/election.ts';
-import { latestResult } from './selectResult.ts';
-import type { CommandResult } from './types.ts';
+import { isWorkloadCall } from '../sim/index.ts';
+import { reachesQuorum } from './availability/index.ts';
+import { describedCall } from './explain/clientRequests.ts';
+import type { Explanation } from './explain/explanation.ts';
+import { explain } from './explainHeadline.ts';
+import type { CommandResult } from './frame/commandResult.ts';
+import type { Frame } from './frame/frame.ts';
+import { latestResult } from './results/selectResult.ts';
+import { isCampaigning } from './selectors/election.ts';
 
 /** Any other command only ends the previous result, because the headline describes what it does to the cluster. */
 const STORE_REQUEST = /^(?:put|range|deleteRange|txn|compaction|lease)/;

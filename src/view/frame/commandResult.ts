@@ -1,7 +1,7 @@
 /** What a command did, as data. `src/i18n/formatResult.ts` puts it into words. Times are virtual µs. */
 import type { KeyRange } from '../../engine/kv/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
-import type { LockStatus } from '../frame/lockTypes.ts';
+import type { LockStatus } from './lockTypes.ts';
 
 export type CommandResult = ResultContext & ResultFacts;
 

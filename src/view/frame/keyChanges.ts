@@ -1,0 +1,21 @@
+/** The keys that an entry changed, shortened for a sentence. */
+import { replaceControlChars } from '../../base/index.ts';
+import type { KeyChanges } from './commandResult.ts';
+import type { Frame } from './frame.ts';
+
+/** A longer key is cut to its last characters. */
+const MAX_KEY_LENGTH = 28;
+
+export function keyChanges({ changesAt }: Pick<Frame, 'changesAt'>, index: number): KeyChanges {
+  const keysOf = (isDeleted: boolean) => {
+    const all = (changesAt.get(index) ?? []).filter(({ value }) => (value === undefined) === isDeleted);
+    const names = all.slice(0, all.length > 2 ? 1 : 2).map(({ key }) => shortKey(key));
+    return { names, more: all.length - names.length };
+  };
+  return { put: keysOf(false), deleted: keysOf(true) };
+}
+
+export function shortKey(key: string): string {
+  const characters = [...replaceControlChars(key)];
+  return characters.length > MAX_KEY_LENGTH ? `…${characters.slice(1 - MAX_KEY_LENGTH).join('')}` : characters.join('');
+}
