@@ -73,7 +73,7 @@ export function loadSession(file: string): RecordedSession {
 }
 
 /** A command's result in the format of the recordings. */
-export interface CommandOutput {
+export interface CommandResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly exit: number | null;
@@ -116,7 +116,7 @@ export function run(
   args: readonly string[],
   target: ConsoleTarget,
   setting: { readonly stdin?: string; readonly env?: CommandOptions['env'] } = {},
-): CommandOutput {
+): CommandResult {
   const program = etcdctl(args, { env: setting.env ?? {}, endpoints: ['127.0.0.1:2379'] });
   const collected = collectRun(program, target, utf8Encode(setting.stdin ?? ''), false);
   collected.running.interrupt();

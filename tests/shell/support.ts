@@ -4,7 +4,7 @@ import { utf8Decode } from '../../src/base/index.ts';
 import { Terminal } from '../../src/cli/shell/terminal.ts';
 import { SECOND } from '../../src/sim/index.ts';
 
-export interface CommandOutput {
+export interface CommandResult {
   readonly line: string;
   readonly out: string;
   readonly err: string;
@@ -15,13 +15,13 @@ export interface CommandOutput {
 export interface Prompt {
   readonly terminal: Terminal;
   /** Pastes, and waits for the end of it all. */
-  paste(text: string, seconds?: number): Promise<CommandOutput[]>;
+  paste(text: string, seconds?: number): Promise<CommandResult[]>;
   /** All keys with their values. */
   store(): Promise<Record<string, string>>;
 }
 
 export function openPrompt(members = 1): Prompt {
-  let entered: CommandOutput[] = [];
+  let entered: CommandResult[] = [];
   const terminal = new Terminal({
     members,
     onDone: ({ line, stdout, stderr, hints, exit }) =>

@@ -1,7 +1,7 @@
 /** Hints that explain a command's error or empty result to a student. They are plain data; src/i18n has their texts. */
 
 import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
-import type { CommandOutput, Diagnosis, UnreachableVoters, WriteOutcome } from '../../view/index.ts';
+import type { CommandResult, Diagnosis, UnreachableVoters, WriteOutcome } from '../../view/index.ts';
 
 /** Discriminated by `code`. Run files store a hint's text, but autosave stores this data, so codes and fields keep their spelling. */
 export type Hint =
@@ -150,9 +150,9 @@ export type Hint =
   /** A watch was cancelled, because revisions that it had yet to receive have been compacted. */
   | { readonly code: 'watchCompacted' }
   /** The requested revision has been compacted. */
-  | { readonly code: 'compacted'; readonly revision: number | undefined; readonly result?: CommandOutput }
+  | { readonly code: 'compacted'; readonly revision: number | undefined; readonly result?: CommandResult }
   /** The requested revision does not exist yet. */
-  | { readonly code: 'futureRevision'; readonly revision: number | undefined; readonly result?: CommandOutput }
+  | { readonly code: 'futureRevision'; readonly revision: number | undefined; readonly result?: CommandResult }
   /** The watch ended because its member has had no leader for too long. */
   | ({ readonly code: 'watchWithoutLeader'; readonly endpoints: readonly string[] } & Failure)
   /** `move-leader` got no endpoint of the leader. `leader` is undefined if it is unknown. */

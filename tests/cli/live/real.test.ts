@@ -49,14 +49,14 @@ function open(endpoints: readonly string[], security?: TlsConfig, login?: { name
   return cluster;
 }
 
-interface CommandOutput {
+interface CommandResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly code: number | undefined;
 }
 
 /** Runs a command until it exits or has printed enough lines. Drops the client library's log lines, which contain timestamps. */
-function run(target: ConsoleTarget, line: readonly string[], { stdin = '', lines = 0 } = {}): Promise<CommandOutput> {
+function run(target: ConsoleTarget, line: readonly string[], { stdin = '', lines = 0 } = {}): Promise<CommandResult> {
   return new Promise((fulfil) => {
     let pollTimer: NodeJS.Timeout | undefined;
     const program = etcdctl(line, { env: {}, endpoints: server.endpoints, isPiped: true });
@@ -112,7 +112,7 @@ describe('etcdctl', () => {
       ['del a --prefix --prev-kv'],
       ['put'],
     ];
-    const printed: CommandOutput[] = [];
+    const printed: CommandResult[] = [];
     for (const [line, runOptions] of commands) {
       const words = line.split(' ');
       const [one, other] = await Promise.all([run(real, words, runOptions), run(simulated, words, runOptions)]);

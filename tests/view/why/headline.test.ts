@@ -188,7 +188,7 @@ it.each([
 ])('gives the compares that chose the branch of a txn, and the values found: %#', (compare, en, zh) => {
   const txn = { type: 'txn', compare, success: [put('a', '2')], failure: [put('a', '3')] } as UnaryRequest; // puts are operations
   const cluster = play(5, { boot: 'etcd' }, put('a', '1'), 0.3, txn, 0.32);
-  expectAnswer(cluster, /txn/, en, zh);
+  expectAnswer(cluster, /branch ran/, en, zh);
   expect(why(cluster, { type: 'call', call: 2 }).join('\n')).toMatch(en);
 });
 
