@@ -45,7 +45,8 @@ export async function restoreTab(previousName: string | undefined): Promise<Rest
   try {
     const db = await openDb(() => acquireTabName(previousName));
     const stored = previousName === undefined ? undefined : await db.read(previousName);
-    if (previousName === undefined || stored === undefined) return { storedRun: undefined, start: (app) => startAutosave(app, db) };
+    if (previousName === undefined || stored === undefined)
+      return { storedRun: undefined, start: (app) => void startAutosave(app, db) };
     const treeKey = WEB_STORAGE.branchTreeKey.read();
     const tree = treeKey === undefined ? undefined : await readTree(treeKey);
     const { info, keys, activity } = historyOf(previousName, stored, true);
@@ -60,7 +61,7 @@ export async function restoreTab(previousName: string | undefined): Promise<Rest
         app.recent.setState({ keys });
         const { loadManager } = app.branches.getState();
         if (tree !== undefined) void loadManager().then((manager) => manager?.attach(opened.run, tree));
-        startAutosave(app, db, { isRestored: true });
+        void startAutosave(app, db, { isRestored: true });
         if (stored.meant !== undefined && isOtherEngine(stored.meant))
           void warnIfReplayDiffers(app, opened.run, stored.meant.digests);
         // Reopen the ports that were open before the reload: external clients will reconnect.
@@ -77,7 +78,7 @@ export async function restoreTab(previousName: string | undefined): Promise<Rest
 
 /**
  * Starts autosave on a page that does not continue a stored run. If the tab has one (`?seed=`, or the database could not be read at
- * startup), it becomes a recent run. Retries until the database opens.
+ * startup), it becomes a recent run. Retries until the database opens. Resolves once the runs of earlier pages can be reopened.
  *
  * @param isNewTab offers the run of a closed tab
  */
@@ -107,13 +108,12 @@ async function keepStoredRun(app: AppServices, tab: string, run: TabRun): Promis
 }
 
 /** Also adds the runs of closed tabs to the recent runs. If that fails, they stay where they are until the next visit. */
-function startAutosave(app: AppServices, db: AutosaveDb, { isRestored = false, isNewTab = false } = {}): void {
+async function startAutosave(app: AppServices, db: AutosaveDb, { isRestored = false, isNewTab = false } = {}): Promise<void> {
   autosave(app, db, isRestored);
-  void loadRecentManager(app).then(async (manager) => {
-    if (manager === undefined) return;
-    await archiveClosedTabs(db, manager)
-      .then(() => (isNewTab ? offerClosedTab(app, db, manager) : undefined))
-      .catch(() => undefined);
-    manager.refresh();
-  });
+  const manager = await loadRecentManager(app);
+  if (manager === undefined) return;
+  await archiveClosedTabs(db, manager)
+    .then(() => (isNewTab ? offerClosedTab(app, db, manager) : undefined))
+    .catch(() => undefined);
+  manager.refresh();
 }
