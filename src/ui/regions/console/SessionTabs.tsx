@@ -1,5 +1,5 @@
 /** The session tabs of one pane, each with its member or watch command and an indicator of unread output. */
-import type { KeyboardEvent } from 'react';
+import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRunState, useSettings } from '../../core/hooks.ts';
@@ -16,6 +16,19 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
   const isFirstVisit = useSettings((settings) => settings.visits <= 1);
   const hasMenu = store.getState().open || !isFirstVisit || tabs.some(isUsed);
+  const strip = useRef<HTMLDivElement>(null);
+  // Keeps the active tab in view as the tabs' names change. `scrollIntoView` would also scroll an embedding page.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: they determine the elements to observe
+  useEffect(() => {
+    const element = strip.current;
+    if (element === null) return;
+    const observer = new ResizeObserver(() => {
+      const [outer, tab] = [element.getBoundingClientRect(), element.querySelector('[data-active]')?.getBoundingClientRect()];
+      if (tab !== undefined) element.scrollLeft += Math.min(tab.left - outer.left, Math.max(0, tab.right - outer.right));
+    });
+    for (const each of [element, ...element.children]) observer.observe(each);
+    return () => observer.disconnect();
+  }, [active, tabs.length]);
   const onKeyDown = (event: KeyboardEvent) => {
     const at = tabs.findIndex((tab) => tab.client === active);
     const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: tabs.length - 1 }[event.key];
@@ -27,7 +40,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only observes the focus of the buttons in it
-    <div className={styles.tabs} onFocus={onFocus}>
+    <div ref={strip} className={styles.tabs} onFocus={onFocus}>
       {/* A tablist may contain only tabs, so it owns them by id and the menu and close buttons stay outside it. */}
       <div role="tablist" aria-label={messages.sessions} aria-owns={tabs.map((tab) => `${panel}-${tab.client}`).join(' ')} />
       {tabs.map((tab) => {
@@ -35,7 +48,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
         const isActive = tab.client === active;
         const name = tabName(tab, summary, phone);
         return (
-          <div key={tab.client} className={styles.tab} data-active={isActive || undefined}>
+          <div key={tab.client} className={styles.tab} data-active={isActive || undefined} data-blocked={isBlocked(tab) || undefined}>
             <button
               type="button"
               role="tab"
