@@ -15,7 +15,7 @@ import type {
 import type { FailedAttempt } from './environment/client/state.ts';
 import type { ClientNotification } from './kernel/index.ts';
 import type { Action, JournalEntry } from './run/action.ts';
-import { callText } from './run/callText.ts';
+import { callTextWithin } from './run/callText.ts';
 import type { SimTime } from './run/scenario.ts';
 
 /** Endpoints and credentials, as in the `call` action. */
@@ -25,6 +25,7 @@ interface CallOptions {
   readonly token: Bytes | undefined;
   readonly login?: { readonly name: Bytes; readonly password: Bytes } | undefined;
   readonly once?: boolean | undefined;
+  readonly command?: string | undefined;
 }
 
 /** An attempt that failed, with the address that the client is, or was, connected to. */
@@ -142,14 +143,14 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
    */
   function begin(
     client: number,
-    { endpoints, token, login, once }: CallOptions,
+    { endpoints, token, login, once, command }: CallOptions,
     spec: { readonly request: ApiRequest; readonly timeout: SimTime | undefined; readonly requireLeader: boolean },
     onNotification: (notifications: ResponseNotification) => void,
     onFailed: ((failed: AttemptFailure) => void) | undefined,
   ): Handle | undefined {
     const known = resuming?.client === client ? resuming.calls.shift() : undefined;
     const call = known ?? nextCall++;
-    const text = callText(spec.request);
+    const text = callTextWithin(command, spec.request);
     const ordinals = endpoints.map(ordinalOf);
     const isStarted =
       known !== undefined || act({ type: 'call', client, call, text, endpoints: ordinals, ...spec, token, login, once });

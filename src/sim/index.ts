@@ -68,7 +68,7 @@ export {
   runAt,
 } from './replayHistory.ts';
 export * from './run/action.ts';
-export { callFlags, callLabel, callText } from './run/callText.ts';
+export { callFlags, callLabel, callText, enclosingCommand } from './run/callText.ts';
 export * from './run/clusterKind.ts';
 export { exitErrorOf } from './run/exitError.ts';
 export * from './run/initialCluster.ts';

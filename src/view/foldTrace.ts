@@ -136,6 +136,6 @@ function foldAction(fold: Fold, row: Row, context: FoldContext): void {
   } else if (action.type === 'call') {
     beginCall(fold, action, row.time);
     const partOf = beginLockCall(fold, action, row.time);
-    if (partOf !== undefined) updateCall(fold, action.call, { partOf });
+    if (partOf !== undefined) updateCall(fold, action.call, { partOf, isBackground: partOf.step === 'keepAlive' });
   }
 }

@@ -8,7 +8,8 @@ import type { CallFrame } from './frame/frame.ts';
  * @param maxLength a longer key or value is truncated with an ellipsis
  */
 export function formatCallFrame(call: CallFrame, maxLength = 18): string {
-  if (call.partOf !== undefined && call.partOf.step !== 'keepAlive') return truncate(call.partOf.contender.command, 2 * maxLength);
+  const command = call.isBackground ? undefined : (call.partOf?.contender.command ?? call.command);
+  if (command !== undefined) return truncate(command, 2 * maxLength);
   return [
     commandOf(call, maxLength),
     ...(call.flags ?? []).map((word) => (word.startsWith('--') ? word : truncate(word, maxLength))),

@@ -242,7 +242,7 @@ export function clientCalls(frame: Frame, ordinal: number, exampleCalls: number)
   const ended = Object.values(frame.lastCalls ?? {}).flatMap((call) =>
     call !== undefined && call.id > exampleCalls ? [call] : [],
   );
-  const calls = [...ended, ...frame.calls.filter(({ partOf }) => partOf?.step !== 'keepAlive')];
+  const calls = [...ended, ...frame.calls.filter(({ isBackground }) => !isBackground)];
   const rankOf = ({ id, kind, state, partOf }: CallFrame) =>
     isWorkloadCall(id) ? 3 : partOf?.step === 'wait' ? 1 : kind === 'watch' ? 2 : state === 'open' ? 0 : 1;
   const isLater = (a: CallFrame, b: CallFrame) => (a.state === 'open' ? a.id > b.id : (a.endedAt - b.endedAt || a.id - b.id) > 0);

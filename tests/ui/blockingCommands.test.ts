@@ -4,9 +4,11 @@ import { ENGLISH, type Messages } from '../../src/i18n/index.ts';
 import * as CHINESE from '../../src/i18n/zh/groups.ts';
 import { freshScenario, SECOND } from '../../src/sim/index.ts';
 import { createConsoles } from '../../src/ui/core/stores/consoles.ts';
+import { historyTexts } from '../../src/ui/regions/history/historyTexts.ts';
 import { cellText } from '../../src/ui/regions/log/cellText.ts';
 import { clientView } from '../../src/ui/regions/stage/members/ClientLabel.tsx';
-import { entriesAt, explainWithResult, importantIndexes } from '../../src/view/index.ts';
+import { entriesAt, explainWithResult, type HistoryOperation, importantIndexes } from '../../src/view/index.ts';
+import { putX } from '../view/clientHistoryBuilders.ts';
 import { openInlineRun } from './inlineRun.ts';
 
 function openConsoles() {
@@ -62,7 +64,7 @@ test('a paused holder loses its lock without knowing, and a rewind shows the ear
   expect(importantIndexes(run.frame(), 1)).toEqual([6]);
   expect(entriesAt(run.frame(), 6).map((entry) => cellText(ENGLISH, entry, 8))).toEqual(['revoke']);
   const calls = run.timeline().events.filter(({ kind }) => kind === 'call');
-  expect(calls.map(({ text }) => text)).toEqual(['lease grant', 'lock job', 'lease grant', 'lock job']);
+  expect(calls.map(({ text }) => text)).toEqual(['lock job: lease grant', 'lock job', 'lock job: lease grant', 'lock job']);
   run.act({ type: 'resumeClient', client: 1 });
   await wait(0.1);
   run.act({ type: 'pauseClient', client: 1 });
@@ -111,6 +113,52 @@ test('an ordinary key below the name blocks a lock, and a paused waiter does not
   run.act({ type: 'pauseClient', client: 2 });
   await type(1, 'del job/x');
   expect([label(1), label(2)]).toEqual(['del job/x → 1 deleted', 'lock job → not told yet']);
+});
+
+test('a lock speaks as typed from its first request on, also without a quorum', async () => {
+  const { run, type, label, headline } = openConsoles();
+  await type(1, 'lock job');
+  run.seek((run.frame().callIndex.commands[0]?.result.at ?? 0) + 1);
+  expect([label(1), headline()]).toEqual(['lock job → starting', 'Client 1 starts “lock job” with a lease of 10 s (entry 2).']);
+  const other = openConsoles();
+  for (const member of [2, 3]) other.run.act({ type: 'crash', member });
+  await other.type(1, 'elect db v');
+  expect(other.label(1)).toBe(`elect db v → ${ENGLISH.stage.callState.open}`);
+  await other.type(1, '^C');
+  expect(other.label(1)).toBe('elect db v → cancelled');
+});
+
+test('an observer of an election stays one through keep-alives and a new winner, until it is interrupted', async () => {
+  const { type, wait, label, headline } = openConsoles();
+  await type(1, 'elect -l db');
+  expect([label(1), headline()]).toEqual(['elect -l db → observing', 'Client 1 observes election db.']);
+  await type(2, 'elect db v');
+  expect(headline()).toBe('Client 2 has won election db.');
+  await type(3, 'elect --listen db');
+  await wait(21);
+  expect([label(1), headline()]).toEqual(['elect -l db → observing', 'Client 3 observes election db, which client 2 has won.']);
+  await type(3, '^C');
+  expect(label(3)).toBe('elect -l db → cancelled');
+  expect(headline()).not.toContain('observes');
+});
+
+test('the client history names the lock, and does not call a blocked client successful, also after a rewind', async () => {
+  const { run, type } = openConsoles();
+  for (const client of [1, 2]) await type(client, 'lock job');
+  const operations = run.journal().flatMap(({ action }) => {
+    if (action.type !== 'call' || action.client !== 2 || !['txn', 'range'].includes(action.request.type)) return [];
+    return { ...putX(2, [1, 2], '', 0), call: action.call, request: action.request } as HistoryOperation; // a txn or a range
+  });
+  for (const time of [run.live() - 1, SECOND]) {
+    run.seek(time);
+    const texts = historyTexts(ENGLISH, run.frame());
+    expect(operations.map((each) => texts.bar(each)[0])).toEqual([
+      'lock job: txn → queued',
+      expect.stringMatching(/^lock job: get/),
+    ]);
+    expect(operations.map(texts.describe).join()).not.toMatch(/succe/i);
+    expect(texts.client(2)).toEqual(['client 2']);
+  }
 });
 
 test('a lock around a command is released when that ends', async () => {

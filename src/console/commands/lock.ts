@@ -4,7 +4,18 @@
  *
  * @see etcd-io/etcd:client/v3/concurrency/mutex.go, election.go
  */
-import { assert, type Bytes, fail, formatHex, ok, type Result, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import {
+  assert,
+  type Bytes,
+  fail,
+  formatHex,
+  ok,
+  type Result,
+  readableKey,
+  utf8Decode,
+  utf8Encode,
+  ZERO_ID,
+} from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/api/errors.ts';
 import type { KeyValue, RangeRequest, RangeResponse, ResponseHeader, TxnRequest } from '../../engine/server/api/index.ts';
 import { ELECT, GLOBAL, LOCK } from '../parse/commandTable.ts';
@@ -66,7 +77,7 @@ export function* lock(context: CommandContext): Steps<ExitCode> {
   const [name, ...command] = context.args;
   if (name === undefined)
     return yield* exitWithUsage(context, 'lock takes a lock name argument and an optional command to execute');
-  const session = yield* openSession(context, intFlag(context.flags, LOCK.ttl));
+  const session = yield* openSession(context, `lock ${name}`, intFlag(context.flags, LOCK.ttl));
   if (!session.ok) return session.error;
   const { client, keeper } = session.value;
   const prefix = `${name}/`;
@@ -92,7 +103,7 @@ export function* elect(context: CommandContext): Steps<ExitCode> {
   const listens = boolFlag(context.flags, ELECT.listen);
   if (listens && proposal !== undefined) return yield* exitWithUsage(context, 'proposal given but -l is set');
   if (!listens && proposal === undefined) return yield* exitWithUsage(context, 'no proposal argument but -l not set');
-  const session = yield* openSession(context, ELECT_TTL);
+  const session = yield* openSession(context, listens ? `elect -l ${name}` : `elect ${name} ${proposal}`, ELECT_TTL);
   if (!session.ok) return session.error;
   const { client, keeper } = session.value;
   const prefix = `${name}/`;
@@ -115,17 +126,19 @@ function* logInvalidTtl(context: CommandContext): Steps<void> {
 /** Opens a client, grants a lease and starts keeping it alive. The lease is never revoked; it expires after the command exits. */
 function* openSession(
   context: CommandContext,
+  command: Bytes,
   ttl: number,
 ): Steps<Result<{ readonly client: ClientConfig; readonly keeper: LeaseKeeper }, ExitCode>> {
-  const client = yield* openClient(context);
-  if (!client.ok) return client;
+  const opened = yield* openClient(context);
+  if (!opened.ok) return opened;
+  const client = { ...opened.value, command: readableKey(command) };
   if (ttl <= 0) yield* logInvalidTtl(context);
   const request = { type: 'leaseGrant', id: ZERO_ID, ttl: ttl > 0 ? ttl : DEFAULT_TTL } as const;
-  const granted = yield* call(client.value, request, undefined);
-  if (!granted.ok) return fail(yield* exitForError(client.value, 'leaseGrant', granted.error, undefined));
+  const granted = yield* call(client, request, undefined);
+  if (!granted.ok) return fail(yield* exitForError(client, 'leaseGrant', granted.error, undefined));
   yield { type: 'catchInterrupt' };
-  const dialTimeout = durationFlag(client.value.flags, GLOBAL.dialTimeout);
-  return ok({ client: client.value, keeper: createLeaseKeeper(client.value, granted.response.id, dialTimeout, yield* now()) });
+  const dialTimeout = durationFlag(client.flags, GLOBAL.dialTimeout);
+  return ok({ client, keeper: createLeaseKeeper(client, granted.response.id, dialTimeout, yield* now()) });
 }
 
 /** Puts the candidate's key and waits until it is the oldest. */

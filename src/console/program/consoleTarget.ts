@@ -22,6 +22,8 @@ export interface TargetCall {
   readonly login?: Login | undefined;
   /** Try each endpoint at most once: errors are not retried, and a member that is down yields `connectionRefused`. */
   readonly once?: boolean | undefined;
+  /** The `lock` or `elect` command that makes the call, such as `lock job`. */
+  readonly command?: string | undefined;
 }
 
 /** A stream to open. */
@@ -35,6 +37,7 @@ export interface TargetStream {
   readonly login?: Login | undefined;
   /** As in {@link TargetCall}. The stream is not resumed either; it ends with `connectionLost`. */
   readonly once?: boolean | undefined;
+  readonly command?: string | undefined;
 }
 
 /** A handle to a pending call, stream or timer. No callback fires after `cancel`. */

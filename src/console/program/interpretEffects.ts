@@ -236,11 +236,11 @@ class Runner implements RunningProgram {
         return;
       case 'open': {
         const { stream, connection, request, requireLeader } = effect;
-        const { token, login, once } = connection;
+        const { token, login, once, command } = connection;
         const endpoints = dialEndpoints(connection);
         assert(!this.#streams.has(stream), 'a stream number is used once', { stream });
         const handle = this.#target.openStream(
-          { endpoints, request, requireLeader, token, login, once },
+          { endpoints, request, requireLeader, token, login, once, command },
           (event) => {
             if (this.#ended) return;
             this.#events.push({ type: 'event', stream, event });
@@ -278,9 +278,11 @@ class Runner implements RunningProgram {
   /** Sends a request and logs each failed attempt. */
   #request(effect: Extract<Effect, { type: 'call' | 'begin' }>, onReply: (outcome: CallOutcome) => void): TargetHandle {
     const { connection, request, timeout } = effect;
-    const { token, login, once } = connection;
-    return this.#target.request({ endpoints: dialEndpoints(connection), request, timeout, token, login, once }, onReply, (failed) =>
-      this.#log(connection, request.type, failed),
+    const { token, login, once, command } = connection;
+    return this.#target.request(
+      { endpoints: dialEndpoints(connection), request, timeout, token, login, once, command },
+      onReply,
+      (failed) => this.#log(connection, request.type, failed),
     );
   }
 

@@ -1,7 +1,7 @@
 /** The results of `lock`, `elect` and `watch`. An election's winner is never called the leader, which is Raft's word on this page. */
 import type { CommandResult, LockDeparture, LockOwner, LockStatus } from '../../view/index.ts';
 
-export type BlockingResult = Extract<CommandResult, { type: 'lock' | 'watchBehind' | 'watchCompacted' }>;
+export type BlockingResult = Extract<CommandResult, { type: 'lock' | 'observer' | 'watchBehind' | 'watchCompacted' }>;
 type Wording = readonly [short: string, full: string];
 
 const LOSSES = { expired: 'lease expired', revoked: 'lease was revoked', deleted: 'key was deleted' };
@@ -10,6 +10,10 @@ export function describeBlocking(result: BlockingResult, member: string): Wordin
   switch (result.type) {
     case 'lock':
       return describeLock(result.status);
+    case 'observer': {
+      const winner = result.winner === undefined ? '' : `, which ${ownerName(result.winner)} has won`;
+      return ['observing', `Client ${result.client} observes election ${result.name}${winner}.`];
+    }
     case 'watchBehind':
       return [
         `behind: ${result.revision} of ${result.clusterRevision}`,

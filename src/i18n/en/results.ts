@@ -41,6 +41,11 @@ function describe(result: CommandResult, member: string): ResultWording {
           : `Deleted ${plural(result.count, 'key')}: revision ${revision}${entry}.`,
       ];
     case 'txn': {
+      if (result.isEnqueue)
+        return [
+          'queued',
+          `“${result.command}” has its key in the queue at revision ${revision}${entry}. The oldest key goes first.`,
+        ];
       const branch = result.succeeded ? 'No compare was false, so the success' : 'A compare was false, so the failure';
       const full = `${branch} branch ran${describeEffect(result.changes, revision, entry)}`;
       return orStale([result.succeeded ? 'SUCCESS' : 'FAILURE', full], result.stale, member, revision);
@@ -48,6 +53,8 @@ function describe(result: CommandResult, member: string): ResultWording {
     case 'compaction':
       return [`compacted to ${revision}`, describeCompaction(revision)];
     case 'leaseGranted':
+      if (result.command !== undefined)
+        return ['starting', `Client ${result.client} starts “${result.command}” with a lease of ${result.ttl} s${entry}.`];
       return [`TTL ${result.ttl} s`, `Lease ${result.lease} was granted for ${result.ttl} s${entry}.`];
     case 'leaseRenewed':
       return [`renewed, ${result.ttl} s`, `Lease ${result.lease} was renewed for ${result.ttl} s.`];
@@ -75,6 +82,7 @@ function describe(result: CommandResult, member: string): ResultWording {
     case 'failed':
       return describeFailure(result);
     case 'lock':
+    case 'observer':
     case 'watchBehind':
     case 'watchCompacted':
       return describeBlocking(result, member);
@@ -103,9 +111,10 @@ function orStale(wording: ResultWording, stale: MissedChange | undefined, member
   ];
 }
 
-function describeFailure({ request, cause, error, effect, revision, entry }: ResultOfType<'failed'>): ResultWording {
+function describeFailure({ request, command, cause, error, effect, revision, entry }: ResultOfType<'failed'>): ResultWording {
   const [short, verb] = FAILURES[cause];
-  const failure = `The ${RESULT_COMMANDS[request] ?? 'request'} ${verb}${cause === 'error' ? ` (${error})` : ''}`;
+  const within = command === undefined ? '' : ` of “${command}”`;
+  const failure = `The ${RESULT_COMMANDS[request] ?? 'request'}${within} ${verb}${cause === 'error' ? ` (${error})` : ''}`;
   switch (effect) {
     case 'none':
       return [short, `${failure}.`];

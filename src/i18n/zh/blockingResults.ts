@@ -9,6 +9,10 @@ export function describeBlocking(result: BlockingResult, member: string): Result
   switch (result.type) {
     case 'lock':
       return describeLock(result.status);
+    case 'observer': {
+      const winner = result.winner === undefined ? '' : `：${ownerName(result.winner)} 已当选`;
+      return ['监听中', `客户端 ${result.client} 正在监听选主 ${result.name}${winner}。`];
+    }
     case 'watchBehind':
       return [
         `落后：${result.revision}/${result.clusterRevision}`,

@@ -25,6 +25,8 @@ function describe(result: CommandResult, member: string): ResultWording {
           : `删除了 ${result.count} 个 key：revision ${revision}${entry}。`,
       ];
     case 'txn': {
+      if (result.isEnqueue)
+        return ['已排队', `“${result.command}”的 key 已在队列中：revision ${revision}${entry}。先创建的 key 排在前面。`];
       const branch = result.succeeded ? 'compare 全部成立，执行 success' : 'compare 不成立，执行 failure';
       const full = `${branch} 分支${describeEffect(result.changes, revision, entry)}`;
       return orStale([result.succeeded ? 'SUCCESS' : 'FAILURE', full], result.stale, member, revision);
@@ -32,6 +34,8 @@ function describe(result: CommandResult, member: string): ResultWording {
     case 'compaction':
       return [`已压缩到 ${revision}`, describeCompaction(revision)];
     case 'leaseGranted':
+      if (result.command !== undefined)
+        return ['准备中', `客户端 ${result.client} 已为“${result.command}”申请到 ${result.ttl} 秒的租约${entry}。`];
       return [`TTL ${result.ttl} 秒`, `已创建租约 ${result.lease}，TTL ${result.ttl} 秒${entry}。`];
     case 'leaseRenewed':
       return [`已续约 ${result.ttl} 秒`, `租约 ${result.lease} 已续约，TTL 重置为 ${result.ttl} 秒。`];
@@ -55,6 +59,7 @@ function describe(result: CommandResult, member: string): ResultWording {
     case 'failed':
       return describeFailure(result);
     case 'lock':
+    case 'observer':
     case 'watchBehind':
     case 'watchCompacted':
       return describeBlocking(result, member);
@@ -83,9 +88,10 @@ function orStale(wording: ResultWording, stale: MissedChange | undefined, member
   ];
 }
 
-function describeFailure({ request, cause, error, effect, revision, entry }: ResultOfType<'failed'>): ResultWording {
+function describeFailure({ request, command, cause, error, effect, revision, entry }: ResultOfType<'failed'>): ResultWording {
   const [short, verb] = FAILURES[cause];
-  const failure = `${RESULT_COMMANDS[request] ?? ''} 请求${verb}${cause === 'error' ? `（${error}）` : ''}`.trimStart();
+  const within = command === undefined ? '' : `“${command}”的 `;
+  const failure = `${within}${RESULT_COMMANDS[request] ?? ''} 请求${verb}${cause === 'error' ? `（${error}）` : ''}`.trimStart();
   switch (effect) {
     case 'none':
       return [short, `${failure}。`];

@@ -1,5 +1,14 @@
 /** Formats a request as a short etcdctl command. */
-import { type Bytes, prefixEnd, readableKey, replaceControlChars, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import {
+  type Bytes,
+  prefixEnd,
+  readableKey,
+  replaceControlChars,
+  truncate,
+  utf8Decode,
+  utf8Encode,
+  ZERO_ID,
+} from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 
 /** The text that the journal records for a call. It has no flags, as in released runs: show `callLabel` instead. */
@@ -16,6 +25,22 @@ export function callText(request: ApiRequest): string {
     default:
       return COMMAND_NAMES[request.type];
   }
+}
+
+/** Characters. */
+const MAX_COMMAND_LENGTH = 60;
+
+/** Names a request after the `lock` or `elect` command that makes it, if any: `lock job: lease grant`. Keep-alives are too many. */
+export function callTextWithin(command: string | undefined, request: ApiRequest): string {
+  const text = callText(request);
+  return command === undefined || request.type === 'leaseKeepAlive' ? text : `${truncate(command, MAX_COMMAND_LENGTH)}: ${text}`;
+}
+
+/** The command that `callTextWithin` has put into a call's text. */
+export function enclosingCommand({ request, text }: { readonly request: ApiRequest; readonly text: string }): string | undefined {
+  if (!/^(?:lock|elect) /.test(text)) return undefined;
+  const suffix = `: ${callText(request)}`;
+  return text.endsWith(suffix) ? text.slice(0, -suffix.length) : undefined;
 }
 
 /** A call as the page names it: the command with its flags, unless the call was given a text of its own. */

@@ -21,6 +21,7 @@ import {
 } from '../availability/index.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
+import { observedElection } from '../frame/lockContenders.ts';
 import { callFateOf } from '../selectors/entryFate.ts';
 import { requestStateOf } from '../selectors/requestState.ts';
 import type { ClientOperation, ClusterActivity, Finding, Rationale } from './explanation.ts';
@@ -134,6 +135,8 @@ function latestOpenCall(frame: Frame): CallFrame | undefined {
 function operationOf(call: CallFrame): ClientOperation | undefined {
   if (call.partOf?.step === 'enqueue') return call.partOf.contender.kind === 'lock' ? 'lock request' : 'request to elect';
   if (call.partOf !== undefined) return call.partOf.step === 'release' ? 'release' : undefined;
+  if (call.command?.startsWith('lock')) return 'lock request';
+  if (call.command !== undefined && observedElection(call.command) === undefined) return 'request to elect';
   switch (call.kind) {
     case 'put':
     case 'delete':

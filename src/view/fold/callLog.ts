@@ -4,9 +4,10 @@
  */
 
 import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../../base/index.ts';
-import { BootRow, type EntryRecord, type ReleasedOutput, ROW_KIND, type Row } from '../../sim/index.ts';
+import { BootRow, type EntryRecord, enclosingCommand, type ReleasedOutput, ROW_KIND, type Row } from '../../sim/index.ts';
 import type { CallIndex, CallLog } from '../frame/callIndex.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
+import { contenderOf } from '../frame/lockContenders.ts';
 import type { Generations } from '../frame/logTypes.ts';
 import { endCall } from './endedCall.ts';
 
@@ -34,7 +35,8 @@ export function logCalls(
   for (const { at: begunAt, action } of actions) {
     if (action.type !== 'call') continue;
     const { call, client, request } = action;
-    open.set(call, { call, client, request, begunAt, member: 0, generation: 0 });
+    const command = enclosingCommand(action) ?? contenderOf(action)?.command;
+    open.set(call, { call, client, request, ...(command && { command }), begunAt, member: 0, generation: 0 });
   }
   for (const row of rows) {
     if (row.kind === ROW_KIND.commit) noteTime(log.committedAt, generations[row.a - 1] ?? 0, row);

@@ -1,6 +1,6 @@
 /** Folds client calls, from the action that starts one until shortly after its end. */
 import { readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
-import { type Action, AppendRow, callFlags, isWorkloadCall, OUTCOME_CODE, type Row } from '../../sim/index.ts';
+import { type Action, AppendRow, callFlags, enclosingCommand, isWorkloadCall, OUTCOME_CODE, type Row } from '../../sim/index.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame } from '../frame/frame.ts';
 import type { Fold, FoldContext } from './state.ts';
@@ -23,6 +23,8 @@ export function beginCall(
 ): void {
   const [kind, value] = kindAndValueOf(request);
   const changes = CLUSTER_CHANGES[request.type];
+  const command = enclosingCommand({ request, text });
+  const isBackground = request.type === 'leaseKeepAlive' && [...fold.calls.values()].some((each) => each.client === client && each.command !== undefined && each.state === 'open');
   fold.calls.set(call, {
     id: call,
     client,
@@ -32,6 +34,8 @@ export function beginCall(
     value,
     flags: callFlags(request),
     ...(changes && { changes }),
+    ...(command && { command }),
+    ...(isBackground && { isBackground }),
     begunAt: time,
     sentAt: time,
     arrivesAt: time,
@@ -68,7 +72,7 @@ export function settleCalls(fold: Fold, time: number): void {
     if (call.state === 'error' || call.state === 'timeout') fold.failedCalls = { ...fold.failedCalls, [call.client]: call };
     if (
       !isWorkloadCall(call.id) &&
-      call.partOf?.step !== 'keepAlive' &&
+      !call.isBackground &&
       call.endedAt >= (fold.lastCalls?.[call.client]?.endedAt ?? 0)
     )
       fold.lastCalls = { ...fold.lastCalls, [call.client]: call };

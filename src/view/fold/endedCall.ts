@@ -20,7 +20,7 @@ type Outcome = NonNullable<HistoryOperation['outcome']>;
 const MAX_VALUE_LENGTH = 24;
 
 export function endCall(
-  { call, client, member, begunAt, request, generation, compactedTo }: BegunCall,
+  { call, client, member, begunAt, request, generation, compactedTo, command }: BegunCall,
   outcome: Outcome,
   at: number,
 ): EndedCall {
@@ -34,8 +34,10 @@ export function endCall(
       : outcome.type === 'ok'
         ? responseFacts(request, outcome.response)
         : failureFacts(request, outcome);
+  const isEnqueue = request.type === 'txn' && request.success[0]?.type === 'put';
+  const partOf = command && { command, ...(isEnqueue && { isEnqueue }) };
   return {
-    result: { call, client, member, request: request.type, begunAt, at, range, revision, entry: undefined, ...facts },
+    result: { call, client, member, request: request.type, begunAt, at, range, revision, entry: undefined, ...facts, ...partOf },
     generation,
     reads: currentReads(request, response).map(({ key, rangeEnd }) => ({ key, rangeEnd })),
   };

@@ -6,7 +6,7 @@ import type { EntryRecord } from '../../sim/index.ts';
 import type { CommandResult, ResultContext } from './commandResult.ts';
 import type { Generations } from './logTypes.ts';
 
-export interface BegunCall extends Pick<ResultContext, 'call' | 'client' | 'member' | 'begunAt'> {
+export interface BegunCall extends Pick<ResultContext, 'call' | 'client' | 'member' | 'begunAt' | 'command'> {
   readonly request: ApiRequest;
   /** Of its member; see `KernelMember.generation`. */
   readonly generation: number;

@@ -1,7 +1,7 @@
 /** What a command did, as data. `src/i18n/formatResult.ts` puts it into words. Times are virtual µs. */
 import type { KeyRange } from '../../engine/kv/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
-import type { LockStatus } from './lockTypes.ts';
+import type { LockOwner, LockStatus } from './lockTypes.ts';
 
 export type CommandResult = ResultContext & ResultFacts;
 
@@ -11,6 +11,8 @@ export interface ResultContext {
   /** Ordinal of the member that was asked last; 0 = none. */
   readonly member: number;
   readonly request: ApiRequest['type'];
+  /** The `lock` or `elect` command that makes the call, such as `lock job`. */
+  readonly command?: string | undefined;
   readonly begunAt: number;
   /** When the call ended, or when its entry was applied if that is later. */
   readonly at: number;
@@ -40,6 +42,8 @@ export type ResultFacts =
   | {
       readonly type: 'txn';
       readonly succeeded: boolean;
+      /** It puts the key of a `lock` or `elect` command, which says nothing about who holds it. */
+      readonly isEnqueue?: boolean;
       readonly changes?: KeyChanges | undefined;
       readonly stale?: MissedChange | undefined;
     }
@@ -65,6 +69,8 @@ export type ResultFacts =
     }
   /** Of any call of a `lock` or `elect` command. `revision` is the one that created its key. */
   | { readonly type: 'lock'; readonly status: LockStatus }
+  /** Of a running `elect -l`. `winner` is the store's, and undefined if none is known. */
+  | { readonly type: 'observer'; readonly name: string; readonly winner: LockOwner | undefined }
   /** An open watch, whose member is at `revision`. */
   | { readonly type: 'watchBehind'; readonly clusterRevision: number }
   | { readonly type: 'watchCompacted'; readonly compactedTo: number }

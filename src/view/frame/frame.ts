@@ -223,6 +223,10 @@ export interface CallFrame {
   readonly changes?: 'members' | 'leader';
   /** Set if a `lock` or `elect` command made it. */
   readonly partOf?: { readonly contender: LockContender; readonly step: LockStep };
+  /** The `lock` or `elect` command that its text names, even if that has no contender. */
+  readonly command?: string;
+  /** A keep-alive that such a command sends by itself. No label shows it. */
+  readonly isBackground?: boolean;
   /** When the client started the call; `sentAt` is that of the latest attempt. */
   readonly begunAt: number;
   readonly sentAt: number;

@@ -48,6 +48,11 @@ export function contenderOf({ client, request, timeout }: CallAction): LockConte
     : { client, kind: 'lock', name, command: `lock ${readableKey(name)}`, key, lease };
 }
 
+/** The NAME of `elect -l NAME`; undefined for any other command. */
+export function observedElection(command: string | undefined): string | undefined {
+  return command?.match(/^elect -l (.*)/)?.[1];
+}
+
 /** What a later call does for a contender whose latest step was `step`; undefined if it is not one of its calls. */
 export function nextStepOf(
   { client, name, key, lease, step }: LockContender & { readonly step: LockStep },

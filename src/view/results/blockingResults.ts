@@ -2,15 +2,15 @@
 import { utf8Decode } from '../../base/index.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
 import type { Frame } from '../frame/frame.ts';
-import type { LockSession } from '../frame/lockContenders.ts';
-import { lockStatusOf } from '../selectors/lockStatus.ts';
+import { type LockSession, observedElection } from '../frame/lockContenders.ts';
+import { holderOf, lockStatusOf } from '../selectors/lockStatus.ts';
 import { storeLagOf } from '../selectors/storeLag.ts';
 import { timeOf } from './staleness.ts';
 
 /** The state of the command that a call belongs to. Undefined if the call's own result says all there is. */
 export function blockingResultOf(frame: Frame, call: number): CommandResult | undefined {
   const session = frame.lockSessions?.find(({ calls, renewalCall }) => renewalCall === call || calls.includes(call));
-  return session === undefined ? watchResult(frame, call) : lockResult(frame, session, call);
+  return session === undefined ? (watchResult(frame, call) ?? observerResult(frame, call)) : lockResult(frame, session, call);
 }
 
 /** The results of the contenders that lost their key in the latest lease expiry, which no response may have reported. */
@@ -39,6 +39,20 @@ function lockResult(frame: Frame, session: LockSession, call: number): CommandRe
   const { client, member, request, begunAt, range, revision, entry } = first;
   const at = Math.max((endOf(call) ?? first).at, Math.min(leftAt, frame.time));
   return { type: 'lock', status, call, client, member, request, begunAt, at, range, revision, entry };
+}
+
+function observerResult(frame: Frame, call: number): CommandResult | undefined {
+  const logged = frame.callIndex.byCall.get(call)?.result;
+  const ended = logged !== undefined && logged.at <= frame.time ? logged : undefined;
+  const own = ended ?? frame.calls.find(({ id, kind }) => id === call && kind === 'watch');
+  const name = observedElection(own?.command);
+  if (own === undefined || name === undefined || ended?.type === 'leaseGranted') return undefined;
+  const { client, member, begunAt, command } = own;
+  // It cancels its own watch whenever the winner changes.
+  const isRunning = frame.calls.some((each) => each.client === client && each.command === command && each.state === 'open');
+  if (!isRunning && ended?.type !== 'get') return undefined;
+  const context = { call, client, member, begunAt, at: ended?.at ?? begunAt, range: undefined, revision: 0, entry: undefined };
+  return { type: 'observer', name, winner: holderOf(frame, name), request: 'range', ...context };
 }
 
 function watchResult(frame: Frame, call: number): CommandResult | undefined {

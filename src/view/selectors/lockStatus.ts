@@ -47,6 +47,11 @@ export function lockStatusOf(frame: Frame, contender: LockContender): LockStatus
   };
 }
 
+export function holderOf(frame: Frame, name: string): LockOwner | undefined {
+  const oldest = keyLifetimes(frame, `${name}/`).find(({ deleted }) => !Number.isFinite(deleted));
+  return oldest && ownerOf(frame, oldest);
+}
+
 /** Of the keys with a prefix, up to the playhead, oldest first. */
 function keyLifetimes(frame: Frame, prefix: string): readonly KeyLifetime[] {
   const applied = highestAppliedIndex(frame);

@@ -5,7 +5,8 @@ import { asSeenByClient, type CallFrame, type Frame, resultOf } from '../../../v
 /** @param isQuestionOpen leaves out what the client cannot know */
 export function describeResult(frame: Frame, call: number, messages: Messages, isQuestionOpen = false): ResultTexts | undefined {
   const result = resultOf(frame, call);
-  if (isQuestionOpen && (result?.type === 'lock' || result?.type === 'watchBehind')) return undefined;
+  if (isQuestionOpen && (result?.type === 'lock' || result?.type === 'observer' || result?.type === 'watchBehind'))
+    return undefined;
   return result && formatResult(messages, isQuestionOpen ? asSeenByClient(frame, result) : result, frame);
 }
 

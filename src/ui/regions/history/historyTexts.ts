@@ -38,7 +38,6 @@ export function historyTexts(messages: Messages, frame: Frame, isQuestionOpen = 
     frame.members.map(({ name }) => name),
   );
   const nameOf = (clientId: number) => lane(clientId)[0] ?? '';
-  const commandOf = (operation: HistoryOperation) => truncate(operationCommand(operation), MAX_COMMAND_LENGTH);
   // Every paint asks for the label of every bar.
   const results = new WeakMap<HistoryOperation, CommandResult | undefined>();
 
@@ -48,6 +47,15 @@ export function historyTexts(messages: Messages, frame: Frame, isQuestionOpen = 
       results.set(operation, result && isQuestionOpen ? asSeenByClient(frame, result) : result);
     }
     return results.get(operation);
+  }
+
+  /** A request of a `lock` or `elect` is named after that command: `lock job: txn`. */
+  function commandOf(operation: HistoryOperation): string {
+    const own = operationCommand(operation);
+    const { command } = resultOf(operation) ?? frame.callIndex.log.open.get(operation.call) ?? {};
+    return command === undefined
+      ? truncate(own, MAX_COMMAND_LENGTH)
+      : `${truncate(command, MAX_COMMAND_LENGTH)}: ${own.split(' ')[0]}`;
   }
 
   function labelOf(operation: HistoryOperation): string {

@@ -95,7 +95,7 @@ export function clientView(
   const isExample = call.id <= run.exampleCalls && call.state === 'open';
   const result = isExample ? messages.stage.example : describeCallState(frame, call, messages, isQuestionOpen);
   const state = isLoss(resultOf(frame, call.id), isQuestionOpen) ? 'error' : call.state;
-  const client = call.partOf && { client: messages.console.clientName(call.client) };
+  const client = (call.partOf ?? call.command) && { client: messages.console.clientName(call.client) };
   return { id: call.id, state, request: formatCallFrame(call), result, ...client };
 }
 
