@@ -182,6 +182,16 @@ test('a watch says that its member is behind, also after an earlier event, but n
   expect(label(1)).toBe('watch a → PUT 2');
 });
 
+test('a new watch ends the previous result, and says if its member is behind', async () => {
+  const { run, type, headline } = openConsoles();
+  run.act({ type: 'hold', message: 'MsgApp', links: [[3, 1]] });
+  await type(2, 'put a 1');
+  await type(2, 'watch a');
+  expect(headline()).not.toContain('a = 1');
+  await type(1, 'watch a');
+  expect(headline()).toBe('This watch may be late: n1 is at revision 1, the cluster at 2.');
+});
+
 test('a compaction may cost a watch events, at its start or when it reconnects', async () => {
   const { run, type, wait, label, headline } = openConsoles();
   await type(3, 'watch a');

@@ -149,7 +149,7 @@ describe('a result', () => {
     expect(ask(keepAlive)).toBe('Lease abc was not found.');
     expect(ask(grant)).toBe('Lease abc was granted for 3 s (entry 16).');
     expect(ask(timeToLive)).toBe('Lease abc had 2 s left.');
-    expect(wait(5_000)).not.toContain('left');
+    expect(wait(5_000)).toBe('Entry 17 revoked lease abc. It changed no key.');
     expect([ask(keepAlive), label()]).toEqual(['Lease abc has expired.', 'lease expired']);
     expect(ask(put('k', 'v', LEASE))).toBe('Lease abc has expired, so the put wrote nothing.');
     ask(grant);

@@ -24,7 +24,9 @@ export function beginCall(
   const [kind, value] = kindAndValueOf(request);
   const changes = CLUSTER_CHANGES[request.type];
   const command = enclosingCommand({ request, text });
-  const isBackground = request.type === 'leaseKeepAlive' && [...fold.calls.values()].some((each) => each.client === client && each.command !== undefined && each.state === 'open');
+  const isBackground =
+    request.type === 'leaseKeepAlive' &&
+    [...fold.calls.values()].some((each) => each.client === client && each.command !== undefined && each.state === 'open');
   fold.calls.set(call, {
     id: call,
     client,
@@ -70,11 +72,7 @@ export function settleCalls(fold: Fold, time: number): void {
     if (call.state === 'open' || time < call.endedAt + CALL_LINGER_TIME) continue;
     fold.calls.delete(call.id);
     if (call.state === 'error' || call.state === 'timeout') fold.failedCalls = { ...fold.failedCalls, [call.client]: call };
-    if (
-      !isWorkloadCall(call.id) &&
-      !call.isBackground &&
-      call.endedAt >= (fold.lastCalls?.[call.client]?.endedAt ?? 0)
-    )
+    if (!isWorkloadCall(call.id) && !call.isBackground && call.endedAt >= (fold.lastCalls?.[call.client]?.endedAt ?? 0))
       fold.lastCalls = { ...fold.lastCalls, [call.client]: call };
     fold.revision++;
   }

@@ -48,7 +48,12 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
         const isActive = tab.client === active;
         const name = tabName(tab, summary, phone);
         return (
-          <div key={tab.client} className={styles.tab} data-active={isActive || undefined} data-blocked={isBlocked(tab) || undefined}>
+          <div
+            key={tab.client}
+            className={styles.tab}
+            data-active={isActive || undefined}
+            data-blocked={isBlocked(tab) || undefined}
+          >
             <button
               type="button"
               role="tab"
