@@ -5,8 +5,7 @@ import { isChildProcess } from './shared/childProcesses.ts';
 import { invocationOf } from './shared/installation.ts';
 import { type ParsedArgs, runCommand, UsageError } from './shared/parseArguments.ts';
 import { checkRunFile } from './sim/checkRunFile.ts';
-import { checkSeed } from './sim/claims/checkSeed.ts';
-import { checkClaimsAndPrint, readClaimsConfig } from './sim/claims/claimsCommand.ts';
+import { checkClaimsAndPrint, checkClaimsAndResults, readClaimsConfig } from './sim/claims/claimsCommand.ts';
 import { describeExceptions } from './sim/describeExceptions.ts';
 import { violationLines } from './sim/describeViolation.ts';
 import { MAX_LISTED_RUNS, readSimConfig, SIM_OPTIONS, type SimConfig } from './sim/parseSimArguments.ts';
@@ -51,10 +50,11 @@ same counterexample. It takes --unsafe, --seed, --json, --jobs (default: one for
   --out FILE         write the counterexample as a run file; nothing is written if none is found
 
 With --claims, it tests the page's predictions and advice ("retry", "any 2 may fail", "cannot commit") on copies of random runs. The
-seed chooses the settings, faults and membership changes. It takes --seed, --seeds, --jobs, --json and these:
+seed chooses the settings, faults and membership changes. It also compares what the page says about random commands (revision, stale
+or not, lock holder) with an independent model. It takes --seed, --seeds, --jobs, --json and these:
 
   --claims           test about 20 claims for each seed: --claims --seeds 1..100
-  --out FILE         write the run up to the first false claim as a run file; nothing is written if none is false
+  --out FILE         write the run up to the first false claim or result as a run file; nothing is written if none is false
 
 Exit code: 0 all invariants held, 1 one was violated, a run was stuck or a claim was false, 2 invalid arguments,
 an invalid file or a run above --max-rows.
@@ -92,7 +92,7 @@ process.exitCode = runCommand({ name: 'sim', help: HELP, known: SIM_OPTIONS }, p
 function main(args: ParsedArgs): number {
   if (args.flags.has('claims')) {
     const claims = readClaimsConfig(args);
-    if (isChildProcess()) serveSeeds(checkSeed);
+    if (isChildProcess()) serveSeeds(checkClaimsAndResults);
     else void checkClaimsAndPrint(claims).then(setExitCode);
     return 0;
   }

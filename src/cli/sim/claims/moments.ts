@@ -10,6 +10,7 @@ import {
   MILLISECOND,
   ordinalsUpTo,
   packRows,
+  type ReleasedOutput,
   type Scenario,
   SECOND,
   type SimTime,
@@ -18,6 +19,8 @@ import { createFrameBuilder, createRecording, type Frame, project, record } from
 import { drawScenario } from './drawScenario.ts';
 import { drawDisturbances, drawSteps, END, START } from './drawSteps.ts';
 import { electionTimeoutOf, MAX_ROWS } from './fork.ts';
+
+export const MEMBER_NAMES: readonly string[] = ordinalsUpTo(MAX_MEMBERS).map((ordinal) => `n${ordinal}`);
 
 /** Both are valid until the next moment. The run has no scheduled actions, so a fork of it keeps its faults. */
 export interface Moment {
@@ -56,14 +59,14 @@ export function* momentsOf({ scenario, disturbances }: ClaimsPlan, count: number
 }
 
 /** Returns a function that advances the run to a time, and returns the frame just before it. */
-export function followRun(run: InlineRun): (until: SimTime) => Frame {
+export function followRun(run: InlineRun, onReleased?: (released: ReleasedOutput) => void): (until: SimTime) => Frame {
   const { scenario } = run.kernel;
   const recording = createRecording(scenario.members, scenario);
-  const names = ordinalsUpTo(MAX_MEMBERS).map((ordinal) => `n${ordinal}`);
-  const frameBuilder = createFrameBuilder(recording, names);
+  const frameBuilder = createFrameBuilder(recording, MEMBER_NAMES);
   return (until) => {
     const released = advanceInline(run, until);
     record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
+    onReleased?.(released);
     return project(frameBuilder, run.kernel.now - 1);
   };
 }
