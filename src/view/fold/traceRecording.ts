@@ -15,6 +15,7 @@ import type {
 } from '../../sim/index.ts';
 import { freshScenario, ROW_KIND, rowAt } from '../../sim/index.ts';
 import type { CallIndex } from '../frame/callIndex.ts';
+import { isAlarm } from '../frame/entryTexts.ts';
 import type { Environment, RaftTiming } from '../frame/frame.ts';
 import type { EntryText, Generations } from '../frame/logTypes.ts';
 import { createCallIndex, indexCalls, logCalls } from './callLog.ts';
@@ -89,7 +90,10 @@ export function record(recording: Recording, increment: Increment, live: number)
 export function recordLogged(recording: Recording, increment: Increment, live: number, rows: readonly Row[]): void {
   for (const entry of increment.actions) recording.actions.set(entry.order, entry.action);
   addToTables(recording, increment.entries, increment.changes, rows);
-  for (const entry of increment.entries) if (entry.call > 0) recording.entryOfCall.set(entry.call, entry);
+  for (const entry of increment.entries) {
+    const followsWrite = isAlarm(entry) && recording.entryOfCall.has(entry.call);
+    if (entry.call > 0 && !followsWrite) recording.entryOfCall.set(entry.call, entry);
+  }
   indexCalls(recording.callIndex, increment.entries);
   addWatchResults(recording.watches, increment.notifications ?? []);
   recording.stores.push(...increment.stores);

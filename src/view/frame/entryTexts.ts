@@ -49,3 +49,8 @@ export function addEntryTexts(texts: Map<string, EntryText>, records: readonly E
     texts.set(isRival ? `${key}/${record.leader}` : key, record);
   }
 }
+
+/** A write that exceeds the quota raises an alarm, whose entry has the write's call number. */
+export function isAlarm({ kind, key }: EntryText): boolean {
+  return kind === 'other' && key === 'alarm';
+}

@@ -5,7 +5,7 @@ import { endCall } from '../fold/endedCall.ts';
 import { tablesOf } from '../fold/logTables.ts';
 import type { EndedCall } from '../frame/callIndex.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
-import { entryText, isLeaseExpiry } from '../frame/entryTexts.ts';
+import { entryText, isAlarm, isLeaseExpiry } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import { keyChanges } from '../frame/keyChanges.ts';
 import type { EntryText } from '../frame/logTypes.ts';
@@ -97,6 +97,7 @@ function withClusterFacts(frame: Frame, call: EndedCall): CommandResult {
     case 'futureRevision':
       return { ...result, entry, isBehind: entry === undefined && appliedAt(tables.revisions.get(result.revision)) <= result.at };
     case 'failed': {
+      if (logged !== undefined && isAlarm(logged)) return { ...result, effect: 'none' };
       const fate = logged && result.effect === 'unknown' ? settledFateOf(frame, logged) : undefined;
       if (fate === 'lost') return { ...result, effect: 'lost' };
       if (fate === undefined || appliedAt(entry?.index) > frame.time) return result;
