@@ -39,14 +39,10 @@ function firstFalse({ falseClaims, falseResults }: SeedReport): FalseClaim | Fal
 /** @returns the exit code */
 export async function checkClaimsAndPrint(config: ClaimsConfig): Promise<number> {
   const results: SeedReport[] = [];
-  await runSeeds(
-    config,
-    checkClaimsAndResults,
-    (result) => {
-      results.push(result);
-      if (!config.isJson && firstFalse(result) !== undefined) process.stdout.write(`${falseClaimLines(result).join('\n')}\n`);
-    },
-  );
+  await runSeeds(config, checkClaimsAndResults, (result) => {
+    results.push(result);
+    if (!config.isJson && firstFalse(result) !== undefined) process.stdout.write(`${falseClaimLines(result).join('\n')}\n`);
+  });
   const summary = summarize(results);
   process.stdout.write(`${config.isJson ? JSON.stringify(summary) : summaryLines(summary).join('\n')}\n`);
   const failed = results.find(firstFalse);
@@ -55,7 +51,12 @@ export async function checkClaimsAndPrint(config: ClaimsConfig): Promise<number>
   return summary.ok ? 0 : 1;
 }
 
-export function falseClaimLines({ seed, settings, falseClaims, falseResults = [] }: SeedResult & Partial<CheckedResults>): readonly string[] {
+export function falseClaimLines({
+  seed,
+  settings,
+  falseClaims,
+  falseResults = [],
+}: SeedResult & Partial<CheckedResults>): readonly string[] {
   return [
     `seed ${seed}: ${settings.join(', ') || 'default settings'}`,
     ...falseClaims.flatMap(({ time, claim, source, activeFaults, tried }) => [
@@ -110,7 +111,10 @@ function summaryLines({
 }: ReturnType<typeof summarize>): readonly string[] {
   const share = (count: number) => `${((100 * count) / Math.max(1, moments)).toFixed(1)} %`;
   const total = (counts: typeof claims) => Object.values(counts).reduce((sum, count) => sum + count, 0);
-  const list = (counts: typeof claims) => Object.entries(counts).map(([kind, count]) => `${count} ${kind}`).join(', ');
+  const list = (counts: typeof claims) =>
+    Object.entries(counts)
+      .map(([kind, count]) => `${count} ${kind}`)
+      .join(', ');
   return [
     `facts: ${list(facts)}`,
     `results: ${total(facts)} facts compared, ${undecidedResults} results undecided, ${falseResults.length} false`,

@@ -1,0 +1,45 @@
+/**
+ * The part of `sim --claims` that compares command results with the checkers' model.
+ *
+ * @module-tag long
+ */
+import { expect, it } from 'vitest';
+import { checkResults } from '../../../src/cli/sim/claims/checkResults.ts';
+import { drawPlan } from '../../../src/cli/sim/claims/moments.ts';
+import { freshScenario, ordinalsUpTo } from '../../../src/sim/index.ts';
+import { type CommandResult, resultOf } from '../../../src/view/index.ts';
+import { scaled } from '../../scale.ts';
+
+const PLAN = { scenario: freshScenario(3, 1), disturbances: ['isolate', 'partition'] };
+
+it('no result is false', () => {
+  const plans = [PLAN, ...ordinalsUpTo(scaled(3)).map((seed) => drawPlan(seed))];
+  expect(plans.flatMap((plan) => checkResults(plan).falseResults)).toEqual([]);
+});
+
+it.each([[20, 'a put is applied and then raises the NOSPACE alarm']])('no result is false in seed %i, where %s', (seed) => {
+  expect(checkResults(drawPlan(seed)).falseResults).toEqual([]);
+});
+
+it.each<[string, (result: CommandResult) => CommandResult]>([
+  ['revision', (result) => (result.type === 'put' ? { ...result, revision: result.revision + 1 } : result)],
+  ['version', (result) => (result.type === 'put' ? { ...result, version: 1 } : result)],
+  ['count', (result) => (result.type === 'delete' ? { ...result, count: 0 } : result)],
+  ['notStale', (result) => (result.type === 'get' ? { ...result, stale: undefined } : result)],
+  ['tookEffect', (result) => (result.type === 'failed' ? { ...result, revision: result.revision + 1 } : result)],
+  ['noEffect', (result) => (result.type === 'failed' ? { ...result, effect: 'none' } : result)],
+  [
+    'holder',
+    (result) =>
+      result.type === 'lock' && result.status.state === 'waiting'
+        ? { ...result, status: { ...result.status, holder: { client: result.client + 10, key: '' } } }
+        : result,
+  ],
+  ['watchBehind', (result) => (result.type === 'watchBehind' ? { ...result, revision: result.revision - 1 } : result)],
+])('catches a planted error in %s', (kind, falsify) => {
+  const { falseResults } = checkResults(PLAN, (frame, call) => {
+    const result = resultOf(frame, call);
+    return result && falsify(result);
+  });
+  expect(new Set(falseResults.map(({ fact }) => fact))).toEqual(new Set([kind]));
+});
