@@ -10,6 +10,9 @@ type Checker = Monitor['clients'];
 type LockResult = Extract<CommandResult, { readonly type: 'lock' }>;
 type StatedDeparture = Extract<LockResult['status'], { readonly state: 'left' }>['departure'];
 
+/** What etcdctl prints when it notices that its key is gone. */
+const LOSS_ERROR = /session (?:is )?expired|lock lost/;
+
 /** Undefined for the result of any other command. */
 export function blockingFacts(
   { clients }: Monitor,
@@ -56,8 +59,8 @@ function* departureFacts(checker: Checker, consoles: RandomConsoles, stated: Sta
   const cause = deleter === undefined ? 'expired' : deleter.client === owner?.action.client ? 'released' : requested;
   const index = chunkAt(store.revisions, revision)?.entry.index;
   yield ['handOver', [stated.client, stated.cause, stated.index], [owner?.action.client, cause, index]];
-  // It exits once it knows.
-  if (stated.isUnaware) yield ['unaware', undefined, commandAt(consoles, stated.client, owner?.called ?? 0)?.exit];
+  const stderr = commandAt(consoles, stated.client, owner?.called ?? 0)?.stderr;
+  if (stated.isUnaware) yield ['unaware', undefined, stderr?.match(LOSS_ERROR)?.[0]];
 }
 
 function writerOf({ model, byCall }: Checker, revision: number) {

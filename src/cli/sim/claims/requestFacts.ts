@@ -28,7 +28,7 @@ export function* requestFacts(monitor: Monitor, { call, request }: CallAction, r
   const entries = chunkSlice(model.entries, model.entries.start, model.entries.end).filter((each) => each.call === call);
   if (result.type === 'failed') return yield* failureFacts(model, entries, result);
   if (result.type === 'leaseMissing') return yield* leaseEndFacts(monitor, result);
-  if (result.type === 'compacted')
+  if (result.type === 'compacted' || result.type === 'watchCompacted')
     return yield ['compacted', true, (result.compactedTo ?? result.revision) <= model.compactRevision];
   const operation = byCall.get(call);
   if (operation?.outcome?.type !== 'ok' || request.type === 'leaseKeepAlive') return;
