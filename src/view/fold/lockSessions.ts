@@ -23,10 +23,7 @@ export function beginLockCall(fold: Fold, action: CallAction, time: number): Cal
         1,
       );
     const ttl = fold.requestedTtls?.[client] ?? 0;
-    fold.lockSessions = [
-      ...others,
-      { ...contender, step: 'enqueue', calls: [call], ttl, renewedAt: time, renewedIndex: 0, pausedAt: 0 },
-    ];
+    fold.lockSessions = [...others, { ...contender, step: 'enqueue', calls: [call], ttl, renewedAt: time, pausedAt: 0 }];
     return { contender, step: 'enqueue' };
   }
   for (const session of fold.lockSessions) {
@@ -45,7 +42,7 @@ export function beginLockCall(fold: Fold, action: CallAction, time: number): Cal
 export function endLockCall(fold: Fold, call: CallFrame | undefined): void {
   if (call?.partOf?.step !== 'keepAlive' || call.state !== 'ok' || fold.faults.pausedClients.includes(call.client)) return;
   const { key } = call.partOf.contender;
-  const renewal = { renewalCall: call.id, renewedAt: call.endedAt, renewedIndex: fold.highestCommitIndex };
+  const renewal = { renewalCall: call.id, renewedAt: call.endedAt };
   fold.lockSessions = fold.lockSessions.map((each) => (each.key === key ? { ...each, ...renewal } : each));
 }
 

@@ -27,10 +27,9 @@ export interface LockSession extends LockContender {
   readonly calls: readonly number[];
   /** As requested; 0 = unknown. */
   readonly ttl: number;
-  /** The last keep-alive that was answered, when its response arrived, and the highest commit index then. */
+  /** The last keep-alive that was answered, and when its response arrived. */
   readonly renewalCall?: number;
   readonly renewedAt: number;
-  readonly renewedIndex: number;
   /** When its client was last paused. */
   readonly pausedAt: number;
 }

@@ -2,13 +2,16 @@
  * Derives who holds a lock or has won an election, and how it changed hands. Of the keys below `NAME/`, the oldest holds it. The
  * store decides this, so a client may not know yet.
  */
-import { readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
+import { formatHex, readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
 import { entryText, isLeaseRevoke } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import type { LockContender, LockSession } from '../frame/lockContenders.ts';
 import type { LockDeparture, LockOwner, LockStatus } from '../frame/lockTypes.ts';
 import { committedTerm } from './entryFate.ts';
 import { highestAppliedIndex } from './storeLag.ts';
+
+/** etcdctl's default dial timeout plus a second, in µs. */
+const FIRST_KEEP_ALIVE_TIMEOUT = 3_000_000;
 
 /** The indexes of the entries that created and deleted a key; `deleted` is Infinity while it exists. */
 interface KeyLifetime {
@@ -88,12 +91,22 @@ function departureOf(frame: Frame, lifetime: KeyLifetime): LockDeparture {
   const isRevoked = entry !== undefined && isLeaseRevoke(entry);
   const isReleased = session?.step === 'release' && session.calls.at(-1) === entry?.call;
   const cause = isRevoked ? (entry.call === 0 ? 'expired' : 'revoked') : isReleased ? 'released' : 'deleted';
-  // A keep-alive reports that the lease is gone, but not that only the key is.
-  const isUnaware = session !== undefined && isRunning(frame, session) && !(isRevoked && session.renewedIndex >= index);
+  const isUnaware = session !== undefined && isRunning(frame, session);
   return { ...ownerOf(frame, lifetime), cause, index, isUnaware };
 }
 
-/** The client library gives up one TTL after the last response to a keep-alive, but not while its process is paused. */
-function isRunning({ time, faults }: Frame, { client, step, renewedAt, ttl, pausedAt }: LockSession): boolean {
-  return step !== 'release' && (faults.pausedClients.includes(client) ? pausedAt : time) < renewedAt + ttl;
+/**
+ * Whether the command certainly still runs. It ends on a response that lacks its key or lease, or one TTL after the last response
+ * to a keep-alive. A paused process notices neither.
+ */
+function isRunning({ time, faults, callIndex }: Frame, session: LockSession): boolean {
+  const { client, step, calls, renewalCall, renewedAt, ttl, pausedAt } = session;
+  const now = faults.pausedClients.includes(client) ? pausedAt : time;
+  const timeout = renewalCall === undefined ? Math.min(ttl, FIRST_KEEP_ALIVE_TIMEOUT) : ttl;
+  if (step === 'release' || now >= renewedAt + timeout) return false;
+  return !callIndex.commands.some(({ result }) => {
+    if (result.client !== client || result.at > now) return false;
+    if (result.type === 'leaseMissing') return result.lease === formatHex(session.lease);
+    return step === 'confirm' && result.call === calls.at(-1) && (result.type !== 'get' || result.count === 0);
+  });
 }

@@ -17,7 +17,11 @@ it('no result is false', () => {
   expect(plans.flatMap((plan) => checkResults(plan).falseResults)).toEqual([]);
 });
 
-it.each([[20, 'a put is applied and then raises the NOSPACE alarm']])('no result is false in seed %i, where %s', (seed) => {
+it.each([
+  [20, 'a put is applied and then raises the NOSPACE alarm'],
+  [26, 'a waiter finds its key gone after the wait'],
+  [46, 'a holder finds its key gone when it reads it back'],
+])('no result is false in seed %i, where %s', (seed) => {
   expect(checkResults(drawPlan(seed)).falseResults).toEqual([]);
 });
 
