@@ -1,4 +1,5 @@
 /** Compares a member's store with the cluster's. A watch gets only what its own member has applied. */
+import { chunkAt } from '../../base/index.ts';
 import type { Frame } from '../frame/frame.ts';
 
 export interface StoreLag {
@@ -6,9 +7,12 @@ export interface StoreLag {
   readonly clusterRevision: number;
 }
 
-/** The highest index that a member of the current cluster has applied. */
-export function highestAppliedIndex({ members }: Frame): number {
-  return Math.max(0, ...members.map(({ former, appliedIndex }) => (former === undefined ? appliedIndex : 0)));
+/** The highest index that a member of the current cluster has applied, even if it has since lost it in a restart. */
+export function highestAppliedIndex({ members, callIndex, newCluster, time }: Frame): number {
+  const appliedAt = callIndex.log.appliedAt[newCluster?.generation ?? 0];
+  let index = Math.max(0, ...members.map(({ former, appliedIndex }) => (former === undefined ? appliedIndex : 0)));
+  while (appliedAt !== undefined && (chunkAt(appliedAt, index + 1) ?? Number.POSITIVE_INFINITY) <= time) index++;
+  return index;
 }
 
 /** Undefined if the member lacks no revision, or only for the moment that ordinary replication takes. */

@@ -10,10 +10,12 @@ import { freshScenario, ordinalsUpTo } from '../../../src/sim/index.ts';
 import { type CommandResult, resultOf } from '../../../src/view/index.ts';
 import { scaled } from '../../scale.ts';
 
-const PLAN = { scenario: freshScenario(3, 1), disturbances: ['isolate', 'partition'] };
+/** The first has a waiter for a lock. The second has stale reads, failed writes that took effect, and a watch that is behind. */
+const LOCK_PLAN = { scenario: freshScenario(3, 1), disturbances: ['isolate', 'partition'] };
+const PLAN = drawPlan(502);
 
 it('no result is false', () => {
-  const plans = [PLAN, ...ordinalsUpTo(scaled(3)).map((seed) => drawPlan(seed))];
+  const plans = [LOCK_PLAN, PLAN, ...ordinalsUpTo(scaled(3)).map((seed) => drawPlan(seed))];
   expect(plans.flatMap((plan) => checkResults(plan).falseResults)).toEqual([]);
 });
 
@@ -21,6 +23,7 @@ it.each([
   [20, 'a put is applied and then raises the NOSPACE alarm'],
   [26, 'a waiter finds its key gone after the wait'],
   [46, 'a holder finds its key gone when it reads it back'],
+  [212, 'the applied indexes fall below the deletion of a lock’s key'],
 ])('no result is false in seed %i, where %s', (seed) => {
   expect(checkResults(drawPlan(seed)).falseResults).toEqual([]);
 });
@@ -41,7 +44,7 @@ it.each<[string, (result: CommandResult) => CommandResult]>([
   ],
   ['watchBehind', (result) => (result.type === 'watchBehind' ? { ...result, revision: result.revision - 1 } : result)],
 ])('catches a planted error in %s', (kind, falsify) => {
-  const { falseResults } = checkResults(PLAN, (frame, call) => {
+  const { falseResults } = checkResults(kind === 'holder' ? LOCK_PLAN : PLAN, (frame, call) => {
     const result = resultOf(frame, call);
     return result && falsify(result);
   });
