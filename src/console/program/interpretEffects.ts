@@ -279,11 +279,8 @@ class Runner implements RunningProgram {
   #request(effect: Extract<Effect, { type: 'call' | 'begin' }>, onReply: (outcome: CallOutcome) => void): TargetHandle {
     const { connection, request, timeout } = effect;
     const { token, login, once, command } = connection;
-    return this.#target.request(
-      { endpoints: dialEndpoints(connection), request, timeout, token, login, once, command },
-      onReply,
-      (failed) => this.#log(connection, request.type, failed),
-    );
+    const call = { endpoints: dialEndpoints(connection), request, timeout, token, login, once, command };
+    return this.#target.request(call, onReply, (failed) => this.#log(connection, request.type, failed));
   }
 
   #log(connection: Connection, request: ApiRequest['type'], failed: RetryWarning): void {
