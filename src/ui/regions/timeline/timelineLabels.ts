@@ -30,6 +30,6 @@ export function violationMarkers(messages: Messages, violations: readonly Violat
 
 /** Labels for a command, from longest to shortest: the whole line, its first two words, its first word. */
 function shortened(text: string): readonly string[] {
-  const words = text.split(' ');
+  const words = text.split(/:? /); // a request of a lock reads `lock job: txn`
   return [truncate(text, 28), truncate(words.slice(0, 2).join(' '), 16), words[0] ?? ''];
 }
