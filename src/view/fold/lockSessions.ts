@@ -1,7 +1,7 @@
 /** Folds the progress of `lock` and `elect` commands, as their clients know it. */
 import { type CallAction, SECOND } from '../../sim/index.ts';
 import type { CallFrame } from '../frame/frame.ts';
-import { contenderOf, nextStepOf } from '../frame/lockContenders.ts';
+import { contenderOf, keepAliveDeadline, nextStepOf } from '../frame/lockContenders.ts';
 import type { Fold } from './state.ts';
 
 /** Beyond this number the oldest is dropped, a released one if possible. */
@@ -42,8 +42,12 @@ export function beginLockCall(fold: Fold, action: CallAction, time: number): Cal
 export function endLockCall(fold: Fold, call: CallFrame | undefined): void {
   if (call?.partOf?.step !== 'keepAlive' || call.state !== 'ok' || fold.faults.pausedClients.includes(call.client)) return;
   const { key } = call.partOf.contender;
-  const renewal = { renewalCall: call.id, renewedAt: call.endedAt };
-  fold.lockSessions = fold.lockSessions.map((each) => (each.key === key ? { ...each, ...renewal } : each));
+  fold.lockSessions = fold.lockSessions.map((each) => {
+    if (each.key !== key) return each;
+    // A late response does not revive a session that the client has given up. A later request shows that it has not.
+    const deadline = keepAliveDeadline(each);
+    return call.begunAt <= deadline && call.endedAt >= deadline ? each : { ...each, renewalCall: call.id, renewedAt: call.endedAt };
+  });
 }
 
 /** Call it before the client is added to `pausedClients`. */

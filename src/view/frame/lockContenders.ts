@@ -34,6 +34,14 @@ export interface LockSession extends LockContender {
   readonly pausedAt: number;
 }
 
+/** etcdctl's default dial timeout plus a second, in µs. */
+const FIRST_KEEP_ALIVE_TIMEOUT = 3_000_000;
+
+/** From this time on, a client without a further response may have given up its session. */
+export function keepAliveDeadline({ renewalCall, renewedAt, ttl }: LockSession): number {
+  return renewedAt + (renewalCall === undefined ? Math.min(ttl, FIRST_KEEP_ALIVE_TIMEOUT) : ttl);
+}
+
 /** The contender that the call enqueues, if any. */
 export function contenderOf({ client, request, timeout }: CallAction): LockContender | undefined {
   if (request.type !== 'txn' || timeout !== undefined) return undefined;

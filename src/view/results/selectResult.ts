@@ -72,7 +72,8 @@ function withClusterFacts(frame: Frame, call: EndedCall): CommandResult {
   const changes = () => (isKnown ? keyChanges(tables, entry.index) : undefined);
   switch (result.type) {
     case 'put':
-      return { ...result, entry, version: isKnown ? tables.changesAt.get(entry.index)?.[0]?.version : undefined };
+      // A put that was answered before its commit may report a revision that its entry did not create.
+      return isKnown ? { ...result, entry, version: tables.changesAt.get(entry.index)?.[0]?.version } : result;
     case 'get':
       return { ...result, stale: stale() };
     case 'txn':

@@ -5,13 +5,10 @@
 import { formatHex, readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
 import { entryText, isLeaseRevoke } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
-import type { LockContender, LockSession } from '../frame/lockContenders.ts';
+import { keepAliveDeadline, type LockContender, type LockSession } from '../frame/lockContenders.ts';
 import type { LockDeparture, LockOwner, LockStatus } from '../frame/lockTypes.ts';
 import { committedTerm } from './entryFate.ts';
 import { highestAppliedIndex } from './storeLag.ts';
-
-/** etcdctl's default dial timeout plus a second, in µs. */
-const FIRST_KEEP_ALIVE_TIMEOUT = 3_000_000;
 
 /** The indexes of the entries that created and deleted a key; `deleted` is Infinity while it exists. */
 interface KeyLifetime {
@@ -100,10 +97,9 @@ function departureOf(frame: Frame, lifetime: KeyLifetime): LockDeparture {
  * to a keep-alive. A paused process notices neither.
  */
 function isRunning({ time, faults, callIndex }: Frame, session: LockSession): boolean {
-  const { client, step, calls, renewalCall, renewedAt, ttl, pausedAt } = session;
+  const { client, step, calls, pausedAt } = session;
   const now = faults.pausedClients.includes(client) ? pausedAt : time;
-  const timeout = renewalCall === undefined ? Math.min(ttl, FIRST_KEEP_ALIVE_TIMEOUT) : ttl;
-  if (step === 'release' || now >= renewedAt + timeout) return false;
+  if (step === 'release' || now >= keepAliveDeadline(session)) return false;
   return !callIndex.commands.some(({ result }) => {
     if (result.client !== client || result.at > now) return false;
     if (result.type === 'leaseMissing') return result.lease === formatHex(session.lease);

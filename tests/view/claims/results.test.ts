@@ -24,6 +24,8 @@ it.each([
   [26, 'a waiter finds its key gone after the wait'],
   [46, 'a holder finds its key gone when it reads it back'],
   [212, 'the applied indexes fall below the deletion of a lock’s key'],
+  [413, 'a keep-alive is answered after its client has given up'],
+  [837, 'a put is answered before its entry is committed'],
 ])('no result is false in seed %i, where %s', (seed) => {
   expect(checkResults(drawPlan(seed)).falseResults).toEqual([]);
 });
