@@ -73,7 +73,8 @@ function withClusterFacts(frame: Frame, call: EndedCall): CommandResult {
   switch (result.type) {
     case 'put':
       // A put that was answered before its commit may report a revision that its entry did not create.
-      return isKnown ? { ...result, entry, version: tables.changesAt.get(entry.index)?.[0]?.version } : result;
+      if (!isKnown || written === undefined) return result;
+      return { ...result, entry, version: tables.changesAt.get(entry.index)?.[0]?.version };
     case 'get':
       return { ...result, stale: stale() };
     case 'txn':
