@@ -34,7 +34,7 @@ function openConsoles() {
     async type(client: number, line: string) {
       const shell = store.getState().shell(client);
       if (line === '^C') shell?.interrupt();
-      else shell?.enter(line);
+      else void shell?.enter(line);
       await wait(0.3);
     },
     isRunning: (client: number) => store.getState().tabs.find((tab) => tab.client === client)?.session.running !== undefined,

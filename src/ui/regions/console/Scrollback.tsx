@@ -172,8 +172,7 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
         const target = targetOf(tab.session, line);
         const isDiagnostic = line.kind === 'stderr' && isLogOrProgressLine(line.text);
         return (
-          // biome-ignore lint/a11y/useKeyWithClickEvents: the scrollback handles the arrow keys and Enter for its lines
-          // biome-ignore lint/a11y/noStaticElementInteractions: as above
+          // The scrollback handles the arrow keys and Enter for its lines.
           <div
             key={line.number}
             className={styles.line}
