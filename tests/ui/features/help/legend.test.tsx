@@ -55,7 +55,7 @@ it.for([
       ...glyphs.map((kind) => `glyph:${kind}`),
       ...literalsOf('src/ui/regions/stage/canvas/messageMarks.ts', 'MarkKind').map((mark) => `message:${mark}`),
       ...literalsOf(frame, 'Fill').map((fill) => `fill:${fill}`),
-      ...literalsOf(frame, 'EntryKind').map((kind) => `kind:${kind}`),
+      ...literalsOf('src/view/frame/logTypes.ts', 'EntryKind').map((kind) => `kind:${kind}`),
     ]),
   );
   for (const row of rows) {
