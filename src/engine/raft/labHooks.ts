@@ -28,7 +28,7 @@ export interface LabHooks {
   readonly appendFrom?: (entries: readonly Entry[]) => LogIndex;
   /** Whether the leader withholds a commit that `mayCommit` allows. */
   readonly blocksCommit?: (firstUncommittedTerm: Term | undefined, term: Term) => boolean;
-  /** What is persisted in place of the hard state. */
+  /** The hard state to persist instead of the real one. */
   readonly durableHardState?: (hardState: HardState) => HardState;
 }
 

@@ -6,7 +6,7 @@ interface SwitchTexts {
   readonly title: string;
   /** etcd's behaviour. */
   readonly rule: string;
-  /** What the verdict assumes besides the rule, shown before the question; '' if nothing. */
+  /** The premise of the verdict besides the rule, shown before the question; '' if nothing. */
   readonly premise: string;
   /** The damage that the rule prevents, or why the change is harmless. It gives the verdict away. */
   readonly purpose: string;

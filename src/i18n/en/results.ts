@@ -1,4 +1,4 @@
-/** What a command did: a short label and a full sentence, side by side. */
+/** The wording of each command result: a short label and a full sentence, side by side. */
 import { unreachable } from '../../base/index.ts';
 import type { CommandResult, KeyChanges, MissedChange } from '../../view/index.ts';
 import { describeBlocking } from './blockingResults.ts';

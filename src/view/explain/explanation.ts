@@ -256,7 +256,7 @@ export type Rationale =
       readonly needed: number;
       readonly sinceQuorumContact: number;
     }
-  /** What the latest command did; `member` is the one that it asked. */
+  /** The result of the latest command; `member` is the one that it asked. */
   | { readonly type: 'result'; readonly result: CommandResult; readonly member: string }
   /** The leader has appended the revocation of an expired lease. `changes`: undefined until it has applied it. */
   | { readonly type: 'revoked'; readonly lease: string; readonly index: number; readonly changes: KeyChanges | undefined }

@@ -1,4 +1,4 @@
-/** What a command did, as data. `src/i18n/formatResult.ts` puts it into words. Times are virtual µs. */
+/** The result of a command, as data. `src/i18n/formatResult.ts` puts it into words. Times are virtual µs. */
 import type { KeyRange } from '../../engine/kv/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import type { LockOwner, LockStatus } from './lockTypes.ts';

@@ -10,7 +10,7 @@ type Checker = Monitor['clients'];
 type LockResult = Extract<CommandResult, { readonly type: 'lock' }>;
 type StatedDeparture = Extract<LockResult['status'], { readonly state: 'left' }>['departure'];
 
-/** What etcdctl prints when it notices that its key is gone. */
+/** The error that etcdctl prints when it notices that its key is gone. */
 const LOSS_ERROR = /session (?:is )?expired|lock lost/;
 
 /** Undefined for the result of any other command. */
