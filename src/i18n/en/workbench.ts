@@ -2,6 +2,7 @@
 export const workbench = {
   dock: 'Dock',
   quorumCard: 'Quorum',
+  store: 'Store',
   tabs: { console: 'Console', timeline: 'Timeline', sequence: 'Sequence diagram', events: 'Events', history: 'Client history' },
   /** Where the full names would leave no room for the prompt. */
   moreViews: 'More views',

@@ -4,6 +4,7 @@ import type { workbench as english } from '../en/workbench.ts';
 export const workbench: typeof english = {
   dock: '底部面板',
   quorumCard: '多数派',
+  store: '存储',
   tabs: { console: '终端', timeline: '时间线', sequence: '时序图', events: '事件', history: '客户端历史' },
   moreViews: '更多视图',
   shortTabs: { sequence: '时序图', history: '历史' },

@@ -18,6 +18,7 @@ import { createSelection, type Selectable, type SelectionStore } from './stores/
 import { createSequenceStore, type SequenceStore } from './stores/sequence.ts';
 import type { SettingsStore } from './stores/settings.ts';
 import { createStageToolStore, type StageToolStore } from './stores/stageTool.ts';
+import { createStoreView, type StoreViewStore } from './stores/storeView.ts';
 import { createToasts, type ToastStore } from './stores/toasts.ts';
 import { createWorkbench, type WorkbenchStore } from './stores/workbench.ts';
 import { createTokens, type Tokens } from './theme/cssTokens.ts';
@@ -49,6 +50,10 @@ export interface AppServices {
   readonly overlay: OverlayStore;
   /** Which panels are open, and which member they show. */
   readonly panels: PanelStore;
+  /** Whether the Store replaces the log, and what is chosen in it. */
+  readonly storeView: StoreViewStore;
+  /** Shows the Store or the log, which share a place, or its tab on a phone. */
+  readonly showRegion: (region: 'log' | 'store') => void;
   /** The workbench store: the active dock tab and the maximized region. */
   readonly workbench: WorkbenchStore;
   /** Opens a panel, or its tab on a phone. */
@@ -74,6 +79,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   runs.subscribe(({ run }, before) => run !== before.run && scheduler.attach(run));
   const selection = createSelection();
   const panels = createPanels();
+  const storeView = createStoreView();
   const sequence = createSequenceStore();
   runs.subscribe((now, before) => {
     if (now.run === before.run) return;
@@ -88,6 +94,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     sequence.getState().setListFilter({ member: 0, text: '' });
     stageTool.getState().leave();
     panels.getState().showMember(0);
+    storeView.getState().clearChoices();
     pageState.getState().setEditedAnnotation(undefined);
     // Its Undo would apply to the wrong run.
     const toast = toasts.getState().current;
@@ -112,6 +119,9 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     if (!media(PHONE).matches) return panels.getState().show(panel);
     if (!hasOwnTab(panel)) panels.getState().inspect(panel);
     pageState.getState().setTab(hasOwnTab(panel) ? panel : 'inspect');
+  };
+  const showRegion = (region: 'log' | 'store') => {
+    storeView.getState().setShown(region === 'store');
   };
   const inspect = (item?: Selectable) => {
     if (item !== undefined) selection.getState().select(item);
@@ -146,6 +156,8 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     recent,
     overlay: createOverlayStore(),
     panels,
+    storeView,
+    showRegion,
     workbench,
     sequence,
     showPanel,

@@ -18,6 +18,7 @@ import type { Selection } from './stores/selection.ts';
 import type { SequenceView } from './stores/sequence.ts';
 import type { Settings } from './stores/settings.ts';
 import type { StageToolState } from './stores/stageTool.ts';
+import type { StoreView } from './stores/storeView.ts';
 import type { Toasts } from './stores/toasts.ts';
 import type { Workbench } from './stores/workbench.ts';
 
@@ -113,6 +114,10 @@ export function useBranches<T>(select: (branches: Branches) => T, equal?: Equal<
 
 export function usePanels<T>(select: (panels: Panels) => T, equal?: Equal<T>): T {
   return useStore(useApp().panels, select, equal);
+}
+
+export function useStoreView<T>(select: (storeView: StoreView) => T, equal?: Equal<T>): T {
+  return useStore(useApp().storeView, select, equal);
 }
 
 export function useSequenceView<T>(select: (view: SequenceView) => T, equal?: Equal<T>): T {
