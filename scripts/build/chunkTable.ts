@@ -5,6 +5,7 @@ const ui = (...files: readonly string[]) => files.map((file) => `src/ui/${file}`
 
 export const PAGE_CHUNKS: readonly Tier[] = [
   { groups: { page: ['index.html'] } },
+  { shared: 'page', groups: { en: ['src/i18n/en/index.ts'], zh: ['src/i18n/zh/index.ts'] } },
   // Loaded after the first paint, or for a link.
   {
     shared: 'common',

@@ -21,13 +21,13 @@ interface Budget extends Visit {
   readonly maxRequests: number;
 }
 
-/** The chunks that load without any action of the user. */
-const FIRST_VIEW = ['bus', 'autosave', 'console', 'popups', 'historian', 'member'];
+/** The chunks that load without any action of the user. Chinese is the larger language. */
+const FIRST_VIEW = ['zh', 'bus', 'autosave', 'console', 'popups', 'historian', 'member'];
 
 /** Alarms for accidental growth. CONTRIBUTING.md says when to raise one. */
 export const BUDGETS = {
-  'the cluster runs': { chunks: ['bus'], maxSize: 600_000, maxRequests: 13 },
-  'a lesson opens': { chunks: ['bus', 'lessons', 'L05'], maxSize: 775_000, maxRequests: 18 },
+  'the cluster runs': { chunks: ['zh', 'bus'], maxSize: 600_000, maxRequests: 13 },
+  'a lesson opens': { chunks: ['zh', 'bus', 'lessons', 'L05'], maxSize: 775_000, maxRequests: 18 },
   'the first view': { chunks: FIRST_VIEW, maxSize: 950_000, maxRequests: 23 },
   'the first view with fonts': { chunks: FIRST_VIEW, hasFonts: true, maxSize: 1_050_000, maxRequests: 26 },
   'a lesson plays': { chunks: [...FIRST_VIEW, 'lessons', 'L05'], maxSize: 1_025_000, maxRequests: 27 },

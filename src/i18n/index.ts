@@ -1,9 +1,10 @@
-/** Typed translations. English is in the main bundle; every other language is a lazy-loaded chunk. */
-import { en } from './en/index.ts';
+/** Typed translations. Each language is a lazy-loaded chunk. */
 import type { Messages } from './en/messages.ts';
 
 export type Language = 'en' | 'zh';
 export { describeHelp } from './describeHelp.ts';
+/** For the command line. A chunk of the page that imports it loads English in any language. */
+export { en as ENGLISH } from './en/index.ts';
 export { plural } from './en/lists.ts';
 export { formatRange } from './en/ruleUseParts.ts';
 export * from './figureQuestions.ts';
@@ -23,9 +24,6 @@ export { formatViolation, type ViolationTexts } from './formatViolation.ts';
 export { formatWhy, type WhyTexts } from './formatWhy.ts';
 export type { Messages };
 
-/** Available synchronously. */
-export const ENGLISH: Messages = en;
-
 /** The supported languages with their native names. */
 export const LANGUAGES: readonly { readonly language: Language; readonly name: string }[] = [
   { language: 'en', name: 'English' },
@@ -34,5 +32,5 @@ export const LANGUAGES: readonly { readonly language: Language; readonly name: s
 
 /** Loads a language's messages. Rejects if its chunk fails to load. */
 export async function loadMessages(language: Language): Promise<Messages> {
-  return language === 'en' ? en : (await import('./zh/index.ts')).zh;
+  return language === 'en' ? (await import('./en/index.ts')).en : (await import('./zh/index.ts')).zh;
 }

@@ -97,6 +97,25 @@ for (const [language, part] of [
   });
 }
 
+test('a page loads only its language, falls back to English, and says so if that is missing too', async ({ page }) => {
+  const site = await openSite();
+  const languages: string[] = [];
+  page.on('request', (request) => languages.push(...(request.url().match(/(?<=assets\/)(en|zh)(?=-)/g) ?? [])));
+  await page.addInitScript(() => localStorage.setItem('etcdscope.settings', JSON.stringify({ language: 'zh' })));
+  site.missing = ['zh', 'en'];
+  await page.goto(site.url);
+  await expect(page.getByRole('alert')).toContainText('部分页面加载失败');
+  site.missing = ['zh'];
+  await page.reload();
+  await expect(page.getByRole('button', { name: 'Share' })).toBeVisible();
+  site.missing = [];
+  languages.length = 0;
+  await page.reload();
+  await expect(page.getByRole('button', { name: '分享' })).toBeVisible();
+  expect(new Set(languages)).toEqual(new Set(['zh']));
+  site.close();
+});
+
 test('a missing chunk of a panel or of a dialog’s worker is reported in place, and the run continues', async ({ page }) => {
   const site = await openSite();
   await openUnseeded(page, site.url);

@@ -1,10 +1,12 @@
 /** React roots for component tests. */
-import { act } from 'react';
+import { act, createElement } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { onTestFinished, vi } from 'vitest';
+import { ENGLISH } from '../../src/i18n/index.ts';
+import { MessagesProvider } from '../../src/ui/core/appContext.tsx';
 
 /**
- * Creates a root that is unmounted, and its container removed, when the test ends or fails.
+ * Creates a root in English that is unmounted, and its container removed, when the test ends or fails.
  * @param options `usesAct: false` if updates arrive outside `act`, as query results do
  */
 export function createTestRoot(container: Element, { usesAct = true } = {}): Root {
@@ -15,5 +17,8 @@ export function createTestRoot(container: Element, { usesAct = true } = {}): Roo
     await act(async () => root.unmount());
     container.remove();
   });
-  return root;
+  return {
+    render: (children) => root.render(createElement(MessagesProvider, { messages: ENGLISH }, children)),
+    unmount: () => root.unmount(),
+  };
 }

@@ -1,4 +1,4 @@
-/** All English messages. They are in the main bundle. */
+/** All English messages. */
 import * as groups from './groups.ts';
 
 export const en = { ...groups };

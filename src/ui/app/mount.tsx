@@ -4,7 +4,7 @@ import { createRoot, type Root } from 'react-dom/client';
 import '../components/styles/tokens.css';
 import '../components/styles/base.css';
 import '../components/styles/subject.css';
-import { ENGLISH, loadMessages } from '../../i18n/index.ts';
+import { loadMessages } from '../../i18n/index.ts';
 import type { Run } from '../../workers/index.ts';
 import { type AppServices, createAppServices } from '../core/appContext.tsx';
 import { lazyService } from '../core/lazy/lazyService.ts';
@@ -39,7 +39,9 @@ export function mount(
   const root = createRoot(element);
   // Apply language, theme and sizes before the first render, so that nothing flashes.
   const initialSettings = settings.getState();
-  const messages = loadMessages(initialSettings.language).catch(() => ENGLISH);
+  const messages = loadMessages(initialSettings.language).catch(() => loadMessages('en'));
+  // Without any language the app cannot render, so `public/begin.js` shows the error.
+  messages.catch(reportError);
   const rendered = Promise.all([messages, readyToRender]).then(([messages]) => {
     applyLanguage(page, initialSettings.language);
     applyTheme(page, initialSettings, app.tokens);

@@ -1,7 +1,7 @@
 /** The app's stores and services, created once per page and passed down by React context. None of them is a module singleton. */
 import { createContext, type ReactNode, useContext } from 'react';
 import { assert } from '../../base/index.ts';
-import { ENGLISH, type Messages } from '../../i18n/index.ts';
+import type { Messages } from '../../i18n/index.ts';
 import type { Run } from '../../workers/index.ts';
 import { type AppActions, createAppActions } from './actions/appActions.ts';
 import { createScheduler, type Scheduler } from './rendering/frameScheduler.ts';
@@ -168,13 +168,13 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
 }
 
 const AppContext = createContext<AppServices | undefined>(undefined);
-const MessagesContext = createContext<Messages>(ENGLISH);
+const MessagesContext = createContext<Messages | undefined>(undefined);
 
 export function AppProvider({ app, children }: { readonly app: AppServices; readonly children: ReactNode }) {
   return <AppContext value={app}>{children}</AppContext>;
 }
 
-export function MessagesProvider({ messages, children }: { readonly messages: Messages; readonly children: ReactNode }) {
+export function MessagesProvider({ messages, children }: { readonly messages: Messages; readonly children?: ReactNode }) {
   return <MessagesContext value={messages}>{children}</MessagesContext>;
 }
 
@@ -186,5 +186,7 @@ export function useApp(): AppServices {
 
 /** The translations in the user's language: `useMessages().stage.leader`. */
 export function useMessages(): Messages {
-  return useContext(MessagesContext);
+  const messages = useContext(MessagesContext);
+  assert(messages !== undefined, 'components are rendered inside the messages provider', {});
+  return messages;
 }

@@ -2,7 +2,7 @@
 import { type ReactNode, useId, useState } from 'react';
 import { writeDocumentFile } from '../../../assignments/index.ts';
 import { type Figure, type FigureVerdict, hasUnknownLog } from '../../../figures/index.ts';
-import { ENGLISH, FIGURE_TOPICS, type FigureTopic, figureQuestions, loadMessages, topicsOf } from '../../../i18n/index.ts';
+import { FIGURE_TOPICS, type FigureTopic, figureQuestions, loadMessages, topicsOf } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
@@ -47,7 +47,7 @@ function AddToAssignment({ figure, verdict }: ExamToolsProps) {
   /** @returns what to tell the user */
   async function add(figure: Figure, verdict: FigureVerdict): Promise<ReactNode> {
     if (topics.length === 0) return texts.chooseTopic;
-    const questions = figureQuestions(figure, verdict, topics, { en: ENGLISH, zh: await loadMessages('zh') });
+    const questions = figureQuestions(figure, verdict, topics, { en: await loadMessages('en'), zh: await loadMessages('zh') });
     const files = questions
       .map((item) => writeDocumentFile({ title: '', items: [item] }))
       .flatMap((file) => (file.ok ? file.value : []));

@@ -1,7 +1,7 @@
 /** The presenter notes: the correct answer and its explanation, the next annotation, the time left, and the class controls. */
 
 import { useEffect } from 'react';
-import { ENGLISH, type Language } from '../../../i18n/index.ts';
+import type { Language } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { AnswerList } from '../../components/question/AnswerList.tsx';
@@ -24,7 +24,7 @@ type SendCommand = (command: PresenterCommand) => void;
 export function PresenterNotes({ name }: { readonly name: string }) {
   const projector = useProjector(name);
   return (
-    <MessagesProvider messages={useLoadedMessages(projector.state?.language, ENGLISH)}>
+    <MessagesProvider messages={useLoadedMessages(projector.state?.language, useMessages())}>
       <Page projector={projector} />
     </MessagesProvider>
   );

@@ -2,7 +2,9 @@
 import { createRoot } from 'react-dom/client';
 import '../../components/styles/tokens.css';
 import '../../components/styles/base.css';
+import { ENGLISH } from '../../../i18n/index.ts';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
+import { MessagesProvider } from '../../core/appContext.tsx';
 import { loadFontFaces } from '../../core/fonts/loadFontFaces.ts';
 import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
 import { parseSettings } from '../../core/stores/settings.ts';
@@ -19,8 +21,10 @@ export function mountPresenterNotes(element: HTMLElement, name: string): void {
   applyLanguage(page, language);
   void loadFontFaces(WEB_FONTS).then((faces) => faces.forEach((face) => void document.fonts.add(face)));
   createRoot(element).render(
-    <ErrorBoundary>
-      <PresenterNotes name={name} />
-    </ErrorBoundary>,
+    <MessagesProvider messages={ENGLISH}>
+      <ErrorBoundary>
+        <PresenterNotes name={name} />
+      </ErrorBoundary>
+    </MessagesProvider>,
   );
 }

@@ -7,7 +7,7 @@ import {
   settledIndexOf,
   withSettledIndex,
 } from '../../../console/index.ts';
-import { ENGLISH, formatHint, type Messages } from '../../../i18n/index.ts';
+import { formatHint, type Messages } from '../../../i18n/index.ts';
 import type { Run, SavedConsoleTab, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
@@ -24,15 +24,24 @@ const FILE_BUDGET = { lines: MAX_TABS * MAX_LINES, characters: 5_000_000, width:
  *
  * @param messages the language in which console hints are stored
  */
-export function exportToPlayhead(run: Run, sessions: Sessions | undefined, messages: Messages = ENGLISH): SavedRun {
-  const { atLive } = run.state();
-  // The frame at the playhead includes the events at that instant.
-  const end = atLive ? run.live() : Math.min(run.live(), run.playhead() + 1);
+export function exportToPlayhead(run: Run, sessions: Sessions | undefined, messages: Messages): SavedRun {
+  const end = endAtPlayhead(run);
   return exportUpTo(end, end, dataOf(run), sessions, hintFormatterOf(run, messages));
 }
 
+/** Like {@link exportToPlayhead}, without the consoles. */
+export function exportActionsToPlayhead(run: Run): SavedRun {
+  const end = endAtPlayhead(run);
+  return exportUpTo(end, end, dataOf(run), undefined, () => '');
+}
+
+/** The frame at the playhead includes the events at that instant. */
+function endAtPlayhead(run: Run): number {
+  return run.state().atLive ? run.live() : Math.min(run.live(), run.playhead() + 1);
+}
+
 /** The whole run, which opens at the current playhead. @param messages see {@link exportToPlayhead} */
-export function exportWholeRun(run: Run, sessions: Sessions | undefined, messages: Messages = ENGLISH): SavedRun {
+export function exportWholeRun(run: Run, sessions: Sessions | undefined, messages: Messages): SavedRun {
   return exportUpTo(run.live(), run.playhead(), dataOf(run), sessions, hintFormatterOf(run, messages));
 }
 

@@ -3,7 +3,7 @@ import { commandAt } from '../../../console/index.ts';
 import type { JournalEntry, Run, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
-import { exportToPlayhead } from '../../persistence/importExport/exportRun.ts';
+import { exportActionsToPlayhead } from '../../persistence/importExport/exportRun.ts';
 
 export function serializeBranch(run: Run, sessions: Sessions | undefined): SerializedRun {
   return {
@@ -35,7 +35,7 @@ export function toSavedRun({ about, scenario, journal, live, undone }: Serialize
 
 /** The run truncated at the playhead. */
 export function serializeToPlayhead(run: Run, sessions: Sessions | undefined): SerializedRun {
-  const { marks, journal, end } = exportToPlayhead(run, undefined);
+  const { marks, journal, end } = exportActionsToPlayhead(run);
   const calls = new Set(journal.map(({ action }) => (action.type === 'call' ? action.call : 0)));
   return {
     ...serializeBranch(run, undefined),

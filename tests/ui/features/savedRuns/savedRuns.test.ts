@@ -6,6 +6,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { utf8Encode } from '../../../../src/base/index.ts';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { readRunFile, toRunFile, writeRunFile } from '../../../../src/runs/index.ts';
 import { thumbnailDataOf } from '../../../../src/ui/core/stores/thumbnailData.ts';
 import { exportWholeRun } from '../../../../src/ui/persistence/importExport/exportRun.ts';
@@ -84,7 +85,7 @@ describe('a record', () => {
 describe('a saved run', () => {
   it('includes everything after the playhead, and opens at the playhead', () => {
     const run = createSceneRun('past');
-    const { end, place } = exportWholeRun(run, undefined);
+    const { end, place } = exportWholeRun(run, undefined, ENGLISH);
     expect(end).toBe(run.live());
     expect(place.at).toBe(run.playhead());
     expect(place.at).toBeLessThan(end);

@@ -183,7 +183,7 @@ test('the installation is pasted without errors, and ./etcd starts a member with
     await paste(`${start}\n./etcdctl put name new\n./etcdctl member list -w fields --hex`);
     // The ids are those that etcd 3.6.14 prints with its default peer URL.
     expect(printed(app)).toMatch(/^OK\n"ClusterID" : cdf818194e3a8c32\n"MemberID" : 8e9e05c52164694d\n/);
-    const saved = exportWholeRun(app.runs.getState().run, undefined);
+    const saved = exportWholeRun(app.runs.getState().run, undefined, ENGLISH);
     expect(writeRun(saved)).toMatchObject({ format: 'etcdscope run 2' });
     expect(readRun(writeRun(saved))).toMatchObject({
       value: { run: { scenario: { firstMemberUrls: saved.scenario.firstMemberUrls } } },

@@ -82,34 +82,34 @@ function displayedLines(tab: ConsoleTab | undefined) {
 }
 
 test('a file has all scrollback, and the calls of each command', () => {
-  const restored = throughFile(exportToPlayhead(runAt(LIVE), SESSIONS));
+  const restored = throughFile(exportToPlayhead(runAt(LIVE), SESSIONS, ENGLISH));
   expect(displayedLines(restored)).toEqual(displayedLines(TAB));
   expect(restored?.session.finished).toEqual(SESSION.finished);
   expect(restored?.session.lines.filter((line) => 'revision' in line)).toHaveLength(3);
   // It also survives being saved again.
-  expect(displayedLines(throughFile(exportToPlayhead(runAt(LIVE), restored && { ...SESSIONS, tabs: [restored] })))).toEqual(
-    displayedLines(TAB),
-  );
+  expect(
+    displayedLines(throughFile(exportToPlayhead(runAt(LIVE), restored && { ...SESSIONS, tabs: [restored] }, ENGLISH))),
+  ).toEqual(displayedLines(TAB));
 });
 
 test('a password that was typed is in no file', () => {
-  const file = writeRunFile(exportWholeRun(runAt(LIVE), SESSIONS));
+  const file = writeRunFile(exportWholeRun(runAt(LIVE), SESSIONS, ENGLISH));
   expect(file).toContain('User bob created');
   expect(file).not.toContain('hunter2');
 });
 
 test('an export to the playhead omits later lines; a whole run includes them', () => {
   const times = (run: SavedRun) => throughFile(run)?.session.lines.map(({ at }) => at);
-  expect(times(exportToPlayhead(runAt(199), SESSIONS))).toEqual([100]);
-  expect(times(exportToPlayhead(runAt(200), SESSIONS))).toEqual([100, 200, 200, 200]);
-  expect(times(exportWholeRun(runAt(200), SESSIONS))).toEqual(SESSION.lines.map(({ at }) => at));
+  expect(times(exportToPlayhead(runAt(199), SESSIONS, ENGLISH))).toEqual([100]);
+  expect(times(exportToPlayhead(runAt(200), SESSIONS, ENGLISH))).toEqual([100, 200, 200, 200]);
+  expect(times(exportWholeRun(runAt(200), SESSIONS, ENGLISH))).toEqual(SESSION.lines.map(({ at }) => at));
 });
 
 test('omits the lines of a command that will be resumed', () => {
   const watching = play([type('watch b', 600), { type: 'started', id: 8 }, print('stdout', 'PUT\nb\n2\n', 700)], SESSION);
   const call = { type: 'call', client: 1, call: 8 } as never; // no other field is read
   const run = { ...runAt(LIVE), journal: () => [{ at: 600, order: 0, action: call }] };
-  const [tab] = exportToPlayhead(run, { ...SESSIONS, tabs: [{ ...TAB, session: watching }] }).consoles.tabs;
+  const [tab] = exportToPlayhead(run, { ...SESSIONS, tabs: [{ ...TAB, session: watching }] }, ENGLISH).consoles.tabs;
   expect(tab?.running).toEqual({ line: 'watch b', calls: [8] });
   expect(tab?.lines.every(({ at }) => at < 600)).toBe(true);
 });
@@ -130,7 +130,7 @@ test('a link has the newest lines, and none of the logs that a client writes', (
   const session = play([...puts.flat(), ...failing], SESSION);
   const link = buildShareLink(
     { encodeRunLink },
-    exportToPlayhead(runAt(LIVE), { ...SESSIONS, tabs: [{ ...TAB, session }] }),
+    exportToPlayhead(runAt(LIVE), { ...SESSIONS, tabs: [{ ...TAB, session }] }, ENGLISH),
     (address) => address,
   );
   const read = decodeRunLink(link ?? '');
@@ -145,7 +145,7 @@ test('a link has the newest lines, and none of the logs that a client writes', (
 });
 
 test('lines never make a link too long for a QR code', () => {
-  const run = exportToPlayhead(runAt(LIVE), SESSIONS);
+  const run = exportToPlayhead(runAt(LIVE), SESSIONS, ENGLISH);
   const bare = { ...run, consoles: { ...run.consoles, tabs: run.consoles.tabs.map((tab) => ({ ...tab, lines: [] })) } };
   const address = encodeRunLink(bare);
   // The page's own URL leaves just this much space.

@@ -1,6 +1,8 @@
 /** A shared run contains everything up to the playhead, and nothing later. */
+
 import { expect, test } from 'vitest';
 import { createSession, type SessionState } from '../../../../src/console/index.ts';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
 import type { Sessions } from '../../../../src/ui/core/stores/consoles.ts';
 import { exportToPlayhead } from '../../../../src/ui/persistence/importExport/exportRun.ts';
 import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
@@ -35,14 +37,14 @@ const tab = { client: 2, member: 2, session: SESSION, begun: '', asked: [], seen
 const SESSIONS: Sessions = { tabs: [{ ...tab, client: 1 }, tab], active: 2, open: true };
 
 test('at the live edge it includes pending actions', { tags: 'long' }, () => {
-  const { journal, end, place } = exportToPlayhead(runAt(90, true), undefined);
+  const { journal, end, place } = exportToPlayhead(runAt(90, true), undefined, ENGLISH);
   expect(journal.map(({ at, order }) => [at, order])).toEqual([10, 20, 50, 60, 90].map((at, order) => [at, order]));
   expect(journal.at(-1)?.action).toEqual(stop(3));
   expect([end, place]).toEqual([90, { at: 90, isPlaying: false }]);
 });
 
 test('in the past it ends at the playhead, with the command that was running', { tags: 'long' }, () => {
-  const { journal, end, consoles } = exportToPlayhead(runAt(50, false), SESSIONS);
+  const { journal, end, consoles } = exportToPlayhead(runAt(50, false), SESSIONS, ENGLISH);
   expect([journal.length, end]).toEqual([3, 51]);
   expect(consoles.front).toBe(1);
   expect(consoles.tabs[1]).toMatchObject({
@@ -51,19 +53,19 @@ test('in the past it ends at the playhead, with the command that was running', {
     history: SESSION.history,
     running: { line: 'watch a', calls: [4, 5] },
   });
-  expect(exportToPlayhead(runAt(20, false), SESSIONS).consoles.tabs[1]?.running?.calls).toEqual([4]);
+  expect(exportToPlayhead(runAt(20, false), SESSIONS, ENGLISH).consoles.tabs[1]?.running?.calls).toEqual([4]);
 });
 
 test('a running script is omitted, because it cannot be resumed', () => {
   const calls = Array.from({ length: 1_001 }, (_, i) => i + 1);
   const run = { ...runAt(90, true), journal: () => calls.map((number, order) => entry(10, order, call(number))) };
   const script = { ...tab, session: { ...SESSION, running: { command: 2, line: 'for …', since: 10, waiting: undefined, calls } } };
-  const { consoles } = exportToPlayhead(run, { tabs: [script], active: 2, open: true });
+  const { consoles } = exportToPlayhead(run, { tabs: [script], active: 2, open: true }, ENGLISH);
   expect(consoles.tabs).toEqual([{ client: 2, member: 2, history: SESSION.history, lines: [] }]);
 });
 
 test('sessions are restored with their history and the active tab', () => {
-  const sessions = importSessions(exportToPlayhead(runAt(50, false), SESSIONS).consoles);
+  const sessions = importSessions(exportToPlayhead(runAt(50, false), SESSIONS, ENGLISH).consoles);
   expect([sessions?.active, sessions?.tabs.map(({ client }) => client)]).toEqual([2, [1, 2]]);
   expect(sessions?.tabs[1]?.session).toMatchObject({ history: SESSION.history, running: { line: 'watch a', calls: [4, 5] } });
   expect(importSessions({ tabs: [], front: 0 })).toBeUndefined();

@@ -2,7 +2,7 @@
 
 import type { Assignment, Received } from '../../../../assignments/index.ts';
 import { inputOfText, readInputs } from '../../../../assignments/inputs/index.ts';
-import { ENGLISH, loadMessages, type Messages } from '../../../../i18n/index.ts';
+import { loadMessages, type Messages } from '../../../../i18n/index.ts';
 import { loadGraders } from '../../../../workers/index.ts';
 import type { AppServices } from '../../../core/appContext.tsx';
 import { perApp } from '../../../core/perApp.ts';
@@ -31,7 +31,7 @@ export async function openGrading(app: AppServices, input: GradingInput = {}): P
   const session = gradingSessionOf(app);
   const received = [...(input.received ?? [])];
   if (link !== undefined) {
-    const messages = await loadMessages(app.settings.getState().language).catch(() => ENGLISH);
+    const messages = await loadMessages(app.settings.getState().language).catch(() => loadMessages('en'));
     received.push(...(await readLinks(session, link, messages)));
   }
   if (assignment !== undefined) session.choose(assignment);

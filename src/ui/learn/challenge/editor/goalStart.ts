@@ -2,7 +2,7 @@
 import type { RunPoint } from '../../../../lessons/index.ts';
 import { createFrameBuilder, project } from '../../../../view/index.ts';
 import type { Run, SavedRun } from '../../../../workers/index.ts';
-import { exportToPlayhead } from '../../../persistence/importExport/exportRun.ts';
+import { exportActionsToPlayhead } from '../../../persistence/importExport/exportRun.ts';
 import { challengeOfRun } from '../../../session/challengeOfRun.ts';
 
 export interface GoalStart extends RunPoint {
@@ -11,7 +11,7 @@ export interface GoalStart extends RunPoint {
 }
 
 export function startAtPlayhead(run: Run): GoalStart {
-  const { challenge: _, ...saved } = exportToPlayhead(run, undefined);
+  const { challenge: _, ...saved } = exportActionsToPlayhead(run);
   const journal = saved.journal.filter(({ at }) => at < saved.end);
   return { run: { ...saved, journal }, journal, frame: run.frame() };
 }
