@@ -29,6 +29,8 @@ export const help = {
     moveWall: 'on a partition’s label: move it, and confirm with Enter',
     focusConsole: 'focus the console',
     otherConsole: 'in the console: open a second console, or switch between the two',
+    toggleStore: 'switch between the Raft log and the Store',
+    toggleStoreDetails: 'open or close the Store’s keys, watches or leases',
     togglePanel: 'open or close a side panel',
     backToLive: 'back to live',
     undo: 'undo the last action',

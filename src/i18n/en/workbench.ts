@@ -3,6 +3,8 @@ export const workbench = {
   dock: 'Dock',
   quorumCard: 'Quorum',
   store: 'Store',
+  regionSwitch: 'Choose a view',
+  showInStore: 'Show in Store',
   tabs: { console: 'Console', timeline: 'Timeline', sequence: 'Sequence diagram', events: 'Events', history: 'Client history' },
   /** Where the full names would leave no room for the prompt. */
   moreViews: 'More views',
@@ -11,6 +13,7 @@ export const workbench = {
   maximize: {
     stage: 'Maximize the cluster diagram',
     log: 'Maximize the Raft log',
+    store: 'Maximize the Store',
     quorum: 'Maximize the quorum card',
     panel: 'Maximize the panel',
     dock: 'Maximize the dock',

@@ -28,6 +28,8 @@ export const help: typeof english = {
     moveWall: '选中分区标签时移动分区线，按 Enter 确认',
     focusConsole: '聚焦终端',
     otherConsole: '在终端中：打开第二个终端，或在两个终端之间切换',
+    toggleStore: '在 Raft 日志和存储之间切换',
+    toggleStoreDetails: '打开、关闭存储中的 key、watch 或租约列表',
     togglePanel: '打开、关闭侧边面板',
     backToLive: '回到最新',
     undo: '撤销上一个操作',

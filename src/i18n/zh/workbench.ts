@@ -5,6 +5,8 @@ export const workbench: typeof english = {
   dock: '底部面板',
   quorumCard: '多数派',
   store: '存储',
+  regionSwitch: '选择视图',
+  showInStore: '在存储中查看',
   tabs: { console: '终端', timeline: '时间线', sequence: '时序图', events: '事件', history: '客户端历史' },
   moreViews: '更多视图',
   shortTabs: { sequence: '时序图', history: '历史' },
@@ -12,6 +14,7 @@ export const workbench: typeof english = {
   maximize: {
     stage: '最大化集群图',
     log: '最大化 Raft 日志',
+    store: '最大化存储视图',
     quorum: '最大化多数派卡片',
     panel: '最大化面板',
     dock: '最大化底部面板',

@@ -111,7 +111,7 @@ export type Mark = Caption | Question;
 export const TOPICS = [
   ...(['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8', 'n9'] as const),
   ...(['stage', 'log', 'needed', 'console', 'timeline'] as const),
-  ...(['keys', 'watches', 'leases', 'memberLog'] as const),
+  ...(['keys', 'watches', 'leases', 'memberLog', 'store'] as const),
 ] as const;
 export type Topic = (typeof TOPICS)[number];
 

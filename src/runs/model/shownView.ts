@@ -1,15 +1,16 @@
 /** The view of the page that a caption or a question opens. */
 import type { SimTime } from '../../sim/index.ts';
 
-/** The panels, then the tabs of the dock. */
+/** The Store and its tables, the panels, and the tabs of the dock. */
 export const VIEW_NAMES = [
-  ...(['inspector', 'keys', 'watches', 'leases', 'memberLog', 'invariants'] as const),
+  ...(['store', 'keys', 'watches', 'leases'] as const),
+  ...(['inspector', 'memberLog', 'invariants'] as const),
   ...(['console', 'timeline', 'sequence', 'events', 'history'] as const),
 ] as const;
 
 export interface ShownView {
   readonly view: (typeof VIEW_NAMES)[number];
-  /** The member whose state a panel shows. Default: the leader. */
+  /** The member whose state the Store or a panel shows. */
   readonly member?: number | undefined;
   /** The server log highlights its last line that contains this text. */
   readonly line?: string | undefined;

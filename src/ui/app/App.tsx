@@ -6,6 +6,7 @@ import type { Messages } from '../../i18n/index.ts';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary, SaveRunContext } from '../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../components/MaximizeButton.tsx';
+import { RegionSwitch } from '../components/RegionSwitch.tsx';
 import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
 import { Toasts } from '../components/Toasts.tsx';
 import { AppProvider, type AppServices, MessagesProvider, useApp } from '../core/appContext.tsx';
@@ -21,6 +22,7 @@ import {
   useRun,
   useRunState,
   useSettings,
+  useStoreView,
   useWorkbench,
 } from '../core/hooks.ts';
 import { HasInspector } from '../core/inspectorContext.ts';
@@ -52,6 +54,7 @@ import { Sidebar } from '../regions/panels/sidebar/Sidebar.tsx';
 import { PhoneTabBar, PhoneTransport } from '../regions/phone/PhoneBars.tsx';
 import { QuorumStatus } from '../regions/quorum/QuorumStatus.tsx';
 import { Stage } from '../regions/stage/Stage.tsx';
+import { LazyStore } from '../regions/store/LazyStore.tsx';
 import { TimelineBar } from '../regions/timeline/TimelineBar.tsx';
 import { SharedTimelineScale } from '../regions/timeline/timelineScale.tsx';
 import { TopBar } from '../regions/topbar/TopBar.tsx';
@@ -160,6 +163,8 @@ const Desktop = memo(function Desktop() {
   const starting = useStarting();
   const maximized = useWorkbench((state) => state.maximized);
   const hasRail = useHasRail();
+  const showsStore = useStoreView((view) => view.isShown);
+  const hasPanel = usePanels(({ open }) => open.length > 0);
   const isColumnTall = useTallColumn() && maximized === undefined;
   return (
     <SharedTimelineScale>
@@ -167,6 +172,7 @@ const Desktop = memo(function Desktop() {
         className={styles.desktop}
         data-starting={starting}
         data-has-rail={hasRail || undefined}
+        data-store={showsStore ? (hasPanel ? 'besidePanel' : 'alone') : undefined}
         data-maximized={maximized}
         data-tall-column={isColumnTall || undefined}
       >
@@ -185,6 +191,7 @@ const Desktop = memo(function Desktop() {
               </ErrorBoundary>
               <MaximizeButton region="stage" />
             </div>
+            {showsStore && <StoreColumn />}
             <ErrorBoundary>
               <Sidebar />
             </ErrorBoundary>
@@ -206,6 +213,20 @@ const Desktop = memo(function Desktop() {
     </SharedTimelineScale>
   );
 });
+
+/** The log is below the Store while a step speaks of both. */
+function StoreColumn() {
+  const needsLog = usePageState(({ subject }) => subject?.region === 'store' && subject.needsLog);
+  return (
+    <div className={styles.store} data-maximizable="store">
+      <ErrorBoundary>
+        <LazyStore regionSwitch={<RegionSwitch current="store" />} />
+        {needsLog && <ReplicatedLog />}
+      </ErrorBoundary>
+      <MaximizeButton region="store" />
+    </div>
+  );
+}
 
 /**
  * Whether the right column extends beside the dock, if the dock can spare the width: while a panel below the log has much text, or
@@ -266,7 +287,12 @@ const Phone = memo(function Phone() {
               <PhoneTimeTab />
             </ErrorBoundary>
           )}
-          {(tab === 'keys' || tab === 'invariants') && <LazyPanel key={tab} panel={tab} />}
+          {tab === 'store' && (
+            <ErrorBoundary>
+              <LazyStore />
+            </ErrorBoundary>
+          )}
+          {tab === 'invariants' && <LazyPanel panel={tab} />}
           {tab === 'inspect' && (
             <ErrorBoundary>
               <InspectTab />

@@ -11,6 +11,7 @@ import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../regions/panels/LazyPanel.tsx';
 import tabs from '../regions/panels/PhoneTabs.module.css';
 import { QuorumStatus } from '../regions/quorum/QuorumStatus.tsx';
+import { LazyStore } from '../regions/store/LazyStore.tsx';
 import { TimelineBar } from '../regions/timeline/TimelineBar.tsx';
 import styles from './InlineView.module.css';
 
@@ -21,14 +22,7 @@ export function InlineView({ view, cluster }: { readonly view: InlineViewId; rea
   const [isClusterChosen, setClusterChosen] = useState(false);
   // The Cut a link tool acts on the diagram.
   const showsCluster = useStageTool(({ mode }) => mode !== 'none') || isClusterChosen;
-  const name =
-    view === 'log'
-      ? log.title
-      : view === 'needed'
-        ? workbench.quorumCard
-        : isPanel(view)
-          ? panels.names[view]
-          : workbench.tabs[view];
+  const name = { ...panels.names, ...workbench.tabs, log: log.title, store: workbench.store, needed: workbench.quorumCard }[view];
   return (
     <div className={`${tabs.inspect} ${styles.inline}`}>
       <fieldset className={tabs.choice} aria-label={panels.inspect}>
@@ -53,6 +47,7 @@ export function InlineView({ view, cluster }: { readonly view: InlineViewId; rea
 
 function contentOf(view: InlineViewId): ReactNode {
   if (view === 'log') return <ReplicatedLog />;
+  if (view === 'store') return <LazyStore />;
   if (view === 'needed') return <QuorumStatus />;
   if (view === 'console') return <InlineConsole />;
   if (isPanel(view)) return <LazyPanel panel={view} />;

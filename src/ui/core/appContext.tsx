@@ -102,7 +102,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   });
   const workbench = createWorkbench(settings);
   const branches = createBranches();
-  revealOpenedContent(workbench, { runs, panels, pageState, branches });
+  revealOpenedContent(workbench, { runs, panels, storeView, pageState, branches });
   const runInNewBranch = (act: () => void) =>
     void branches
       .getState()
@@ -121,7 +121,9 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     pageState.getState().setTab(hasOwnTab(panel) ? panel : 'inspect');
   };
   const showRegion = (region: 'log' | 'store') => {
+    if (media(PHONE).matches) return pageState.getState().setTab(region);
     storeView.getState().setShown(region === 'store');
+    if (workbench.getState().maximized !== region) workbench.getState().restore();
   };
   const inspect = (item?: Selectable) => {
     if (item !== undefined) selection.getState().select(item);

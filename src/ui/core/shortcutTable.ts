@@ -3,7 +3,9 @@
 import type { Messages } from '../../i18n/index.ts';
 import type { AppServices } from './appContext.tsx';
 import { goToAnnotation } from './run/annotationNavigation.ts';
+import { STORE_DETAILS } from './stores/storeView.ts';
 import { MAXIMIZABLE_REGIONS } from './stores/workbench.ts';
+import { PHONE } from './theme/mediaQueries.ts';
 
 export interface KeyPress {
   /** See `shortcutKeyOf`. */
@@ -62,7 +64,9 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { help: ['← ↑ ↓ →', 'moveWall'] },
   { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: focusConsole },
   { help: ['Ctrl \\', 'otherConsole'] },
-  { key: /^\d$/, help: ['1 – 6', 'togglePanel'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
+  { key: /^s$/, help: ['S', 'toggleStore'], run: toggleStore },
+  { key: /^[1-3]$/, help: ['1 – 3', 'toggleStoreDetails'], run: toggleStoreDetails },
+  { key: /^\d$/, help: ['4 – 6', 'togglePanel'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
   { key: /^l$/, help: ['L', 'backToLive'], run: (app) => app.runs.getState().run.backToLive() },
   { key: /^z$/, ctrl: true, when: isUndoFree, help: ['Ctrl Z', 'undo'], run: (app) => app.actions.undo() },
   { key: /^i$/, help: ['I', 'toggleInspector'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
@@ -143,6 +147,22 @@ function toggleMaximized({ workbench }: AppServices, { target, isKeyboardFocus }
   const focused = isKeyboardFocus ? target?.closest('[data-maximizable]') : undefined;
   const name = (focused ?? document.querySelector('[data-maximizable]:hover'))?.getAttribute('data-maximizable');
   workbench.getState().toggleMaximized(MAXIMIZABLE_REGIONS.find((region) => region === name) ?? 'stage');
+}
+
+export function isStoreVisible({ media, pageState, storeView, workbench }: AppServices): boolean {
+  if (media(PHONE).matches) return pageState.getState().tab === 'store';
+  return storeView.getState().isShown && (workbench.getState().maximized ?? 'store') === 'store';
+}
+
+export function toggleStore(app: AppServices): void {
+  app.showRegion(isStoreVisible(app) ? 'log' : 'store');
+}
+
+function toggleStoreDetails(app: AppServices, { key }: KeyPress): void {
+  const { details, setDetails } = app.storeView.getState();
+  const chosen = STORE_DETAILS[Number(key) - 1];
+  setDetails(isStoreVisible(app) && details === chosen ? undefined : chosen);
+  app.showRegion('store');
 }
 
 /** In the console, Ctrl-K deletes such text as in a shell. */

@@ -10,6 +10,7 @@ import { chooseFile } from '../../components/chooseFile.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
+import { isStoreVisible, toggleStore } from '../../core/shortcutTable.ts';
 import { PANEL_KEYS } from '../../core/stores/panels.ts';
 import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
 import { DOCK_TABS, isDockTabVisible, MAXIMIZABLE_REGIONS } from '../../core/stores/workbench.ts';
@@ -169,6 +170,14 @@ const view: CommandGroup = (context) => {
   const { showsProgress, setShowsProgress } = app.workbench.getState();
   return [
     {
+      id: 'store',
+      text: messages.workbench.store,
+      keys: 'S',
+      chosen: isStoreVisible(app),
+      isToggle: true,
+      run: () => toggleStore(app),
+    },
+    {
       id: 'messageLabels',
       text: messages.commands.messageLabels,
       chosen: showsMessageLabels,
@@ -303,7 +312,8 @@ function realClients({ app, messages }: PageCommandContext): PageCommand {
   return { ...item, note: openNote, run: portBridge?.close ?? connect };
 }
 
-function resetLayout({ panels, settings, workbench }: AppServices): void {
+function resetLayout({ panels, settings, storeView, workbench }: AppServices): void {
+  storeView.setState({ isShown: false, details: undefined });
   for (const region of RESIZABLE_REGIONS) settings.getState().resize(region, undefined);
   for (const panel of panels.getState().open) panels.getState().close(panel);
   workbench.getState().restore();

@@ -7,7 +7,7 @@ import type { ActionKind, ClientBridgeState, Mark } from '../../../workers/index
 import type { Subject } from './subject.ts';
 
 /** The region that a phone shows. */
-export type PhoneTab = 'stage' | 'log' | 'time' | 'keys' | 'inspect' | 'invariants';
+export type PhoneTab = 'stage' | 'log' | 'store' | 'time' | 'inspect' | 'invariants';
 
 export type PlaybackControl = 'back' | 'next' | 'play';
 

@@ -11,9 +11,9 @@ export function isPanel(name: string): name is PanelId {
   return PANELS.some((panel) => panel === name);
 }
 
-/** On a phone, these panels have a tab of their own. The others share the `inspect` tab, with a button each. */
-export function hasOwnTab(panel: PanelId): panel is 'keys' | 'invariants' {
-  return panel === 'keys' || panel === 'invariants';
+/** On a phone, this panel has a tab of its own. The others share the `inspect` tab, with a button each. */
+export function hasOwnTab(panel: PanelId): panel is 'invariants' {
+  return panel === 'invariants';
 }
 
 /** The keyboard shortcut of each panel. */

@@ -5,6 +5,10 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 export const STORE_DETAILS = ['keys', 'watches', 'leases'] as const;
 export type StoreDetailsId = (typeof STORE_DETAILS)[number];
 
+export function isStoreDetails(name: string | undefined): name is StoreDetailsId {
+  return STORE_DETAILS.some((details) => details === name);
+}
+
 /** One version of a key, which the chart draws as a bar. */
 export interface SelectedBar {
   readonly key: string;

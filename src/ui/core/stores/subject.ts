@@ -1,11 +1,14 @@
 /** The subject of a lesson step, a tutorial row or a caption: the part of the page that its text speaks of. Pure. */
 import type { Mark, ShownView } from '../../../workers/index.ts';
+import { isStoreDetails, type StoreDetailsId } from './storeView.ts';
 
 /** `needed` is the quorum card. */
-export type SubjectRegion = ShownView['view'] | 'stage' | 'log' | 'needed';
+export type SubjectRegion = Exclude<ShownView['view'], StoreDetailsId> | 'stage' | 'log' | 'needed';
 
 export interface Subject {
   readonly region: SubjectRegion;
+  /** The table of the Store that the text names. */
+  readonly details?: StoreDetailsId;
   /** Ordinal of the member that is outlined on the stage. */
   readonly member: number | undefined;
   /** The text also speaks of the Raft log, so a panel must not take its place. */
@@ -16,8 +19,10 @@ export interface Subject {
 
 /** The view in `show` comes before a region in `of`. Undefined if there is neither. */
 export function subjectOf({ of, show }: { readonly of?: Mark['of']; readonly show?: ShownView | undefined }): Subject | undefined {
-  const region = show?.view ?? (isMember(of) ? 'stage' : of);
-  return region && { region, member: isMember(of) ? Number(of.slice(1)) : undefined, needsLog: of === 'log', show };
+  const name = show?.view ?? (isMember(of) ? 'stage' : of);
+  if (name === undefined) return undefined;
+  const place = isStoreDetails(name) ? { region: 'store' as const, details: name } : { region: name };
+  return { ...place, member: isMember(of) ? Number(of.slice(1)) : undefined, needsLog: of === 'log', show };
 }
 
 function isMember(topic: Mark['of']): topic is Extract<Mark['of'], `n${number}`> {

@@ -5,7 +5,7 @@ import { DOCK_VIEWS, type DockView, type SettingsStore } from './settings.ts';
 export const DOCK_TABS = ['console', ...DOCK_VIEWS] as const;
 export type DockTab = (typeof DOCK_TABS)[number];
 
-export const MAXIMIZABLE_REGIONS = ['stage', 'log', 'quorum', 'panel', 'dock'] as const;
+export const MAXIMIZABLE_REGIONS = ['stage', 'log', 'store', 'quorum', 'panel', 'dock'] as const;
 export type MaximizableRegion = (typeof MAXIMIZABLE_REGIONS)[number];
 
 export interface Workbench {

@@ -5,7 +5,7 @@ import { PHONE } from '../../core/hooks.ts';
 import { isPanel } from '../../core/stores/panels.ts';
 import { openView, showSubject } from '../../regions/annotations/showSubject.ts';
 import type { LessonState, LessonStore } from './lessonState.ts';
-import { lastDataPanel, subjectAt } from './steps.ts';
+import { subjectAt, usesStore } from './steps.ts';
 
 type Stores = Parameters<typeof showSubject>[0];
 
@@ -15,9 +15,9 @@ export function followStepViews(app: Stores, store: LessonStore): void {
     if (current?.where === before?.where && current?.at === before?.at && current?.lesson === before?.lesson) return;
     app.pageState.setState({ lessonActions: current && actionsOf(current) });
     if (current?.where === 'between' || current?.where === 'branch') {
-      // A panel stays open during playback and while the user experiments. A phone shows the cluster instead.
+      // The Store or a panel stays open during playback and while the user experiments. A phone shows the cluster instead.
       const region = app.pageState.getState().subject?.region ?? '';
-      const keepsRoom = current.where === 'between' && isPanel(region) && !app.media(PHONE).matches;
+      const keepsRoom = current.where === 'between' && (region === 'store' || isPanel(region)) && !app.media(PHONE).matches;
       if (!keepsRoom) app.pageState.setState({ subject: undefined });
       return;
     }
@@ -29,10 +29,9 @@ export function followStepViews(app: Stores, store: LessonStore): void {
 function show(app: Stores, { where, lesson, steps, at }: LessonState): (() => void) | undefined {
   const subject = where === 'step' ? subjectAt(steps, at) : undefined;
   if (subject !== undefined) return showSubject(app, subject);
-  // The ending and the challenge keep the panel that the lesson has used, unless the challenge names its own view.
-  const keepsPanel = where === 'challenge' ? lesson.challenge?.show === undefined : steps[at]?.type === 'end';
-  const panel = keepsPanel ? lastDataPanel(steps) : undefined;
-  return panel === undefined || app.media(PHONE).matches ? undefined : openView(app, panel);
+  // The ending and the challenge keep the Store if the lesson has used it, unless the challenge names its own view.
+  const keepsStore = where === 'challenge' ? lesson.challenge?.show === undefined : steps[at]?.type === 'end';
+  return keepsStore && usesStore(steps) && !app.media(PHONE).matches ? openView(app, 'store') : undefined;
 }
 
 /** The kinds of action in the current scene, writes, and repairs. Undefined in a branch or a challenge. */

@@ -36,6 +36,13 @@ import { stepAfter, stepAt, stepBefore } from './steps.ts';
 import { nextLessonAfter } from './storedPath.ts';
 import { loadLessonPosition, offerReturnToLesson, saveLessonPosition, saveLessonState } from './storedPosition.ts';
 
+interface OpenViews {
+  readonly panels: readonly PanelId[];
+  readonly showsStore: boolean;
+}
+
+const NO_VIEWS: OpenViews = { panels: [], showsStore: false };
+
 export interface LessonPlayer {
   readonly store: LessonStore;
   /** Replaces the current run. */
@@ -62,11 +69,16 @@ export interface LessonPlayer {
 export const lessonPlayerOf = perApp(createLessonPlayer);
 
 function createLessonPlayer(app: AppServices): LessonPlayer {
-  const { actions, branches, pageState, panels, runs, scheduler, settings } = app;
+  const { actions, branches, pageState, panels, runs, scheduler, settings, storeView } = app;
   const store = createLessonStore();
   const library = createLessonLibrary(actions.reportChunkError);
-  /** The panels that were open before the first lesson. */
-  let panelsBefore: readonly PanelId[] = [];
+  /** The views that were open before the first lesson. */
+  let viewsBefore = NO_VIEWS;
+  const openViews = (): OpenViews => ({ panels: panels.getState().open, showsStore: storeView.getState().isShown });
+  const setViews = (views: OpenViews): void => {
+    panels.setState({ open: views.panels, focusTarget: undefined });
+    storeView.getState().setShown(views.showsStore);
+  };
   let unsubscribe = (): void => {};
   let detachChallenge = (): void => {};
   /** Counts requests to open a run; only the latest one is carried out. */
@@ -185,9 +197,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const { run: saved, examples } = sceneUpTo(current.assigned ? withoutTexts(scene, current.lesson) : scene, from);
     const run = openSavedRun({ ...saved, title: '' }, examples);
     if (!(await waitForStart(run, token))) return;
-    if (lessonState() === undefined) panelsBefore = panels.getState().open;
+    if (lessonState() === undefined) viewsBefore = openViews();
     // Each step opens the panel that it refers to. Another lesson's panels could cover this one's text.
-    if (lessonState()?.lesson.id !== current.lesson.id) panels.setState({ open: [], focusTarget: undefined });
+    if (lessonState()?.lesson.id !== current.lesson.id) setViews(NO_VIEWS);
     makeCurrent(
       { ...current, at: to, where: 'between' },
       run,
@@ -226,7 +238,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     // Starting an assignment over moves its lessons back to their first question.
     const isCurrent = scene !== undefined && state.at === position?.step && (playedRuns.has(run) || isUnmodifiedScene(run, scene));
     if (isReadOnly(activity) && !isCurrent) return openScene(state, state.at);
-    panelsBefore = panels.getState().open;
+    viewsBefore = openViews();
     enter({ ...state, where: activity.where });
   }
 
@@ -360,8 +372,8 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     detachChallenge();
     closed = lessonState();
     store.setState({ current: undefined });
-    panels.setState({ open: panelsBefore, focusTarget: undefined });
-    panelsBefore = [];
+    setViews(viewsBefore);
+    viewsBefore = NO_VIEWS;
     saveLessonPosition(undefined);
   }
 

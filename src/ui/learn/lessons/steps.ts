@@ -42,11 +42,8 @@ export function subjectAt(steps: readonly PlayerStep[], at: number): Subject | u
   return subjectOf({ of, show: nextView ?? show });
 }
 
-/** The panel of keys, watches or leases that the steps show last. */
-export function lastDataPanel(steps: readonly PlayerStep[]): 'keys' | 'watches' | 'leases' | undefined {
-  return steps
-    .map((_, at) => subjectAt(steps, at)?.region)
-    .findLast((region) => region === 'keys' || region === 'watches' || region === 'leases');
+export function usesStore(steps: readonly PlayerStep[]): boolean {
+  return steps.some((_, at) => subjectAt(steps, at)?.region === 'store');
 }
 
 /** Shuffles the answers by the scene's seed, so that the order is the same for all users, who refer to answers by letter. */

@@ -135,11 +135,12 @@ async function loadRun(target: SceneTarget | PageTarget, title: string): Promise
 
 /** Removes whatever the previous row, or the user in it, has left on the page. */
 function clearPage(app: AppServices): void {
-  const { overlay, panels, toasts, workbench } = app;
+  const { overlay, panels, storeView, toasts, workbench } = app;
   hideView(stateOf(app));
   suspendActivity(app);
   overlay.getState().close('exhibit');
   panels.setState({ open: [], focusTarget: undefined });
+  storeView.setState({ isShown: false, details: undefined });
   workbench.setState({ dockView: undefined, maximized: undefined });
   toasts.setState({ current: undefined });
 }

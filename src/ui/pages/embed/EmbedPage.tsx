@@ -18,6 +18,7 @@ import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
 import { useViolationTexts } from '../../regions/panels/invariants/useViolationTexts.ts';
 import { QuorumStatus } from '../../regions/quorum/QuorumStatus.tsx';
 import { Stage } from '../../regions/stage/Stage.tsx';
+import { LazyStore } from '../../regions/store/LazyStore.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
 import { Clock, PlaybackButtons } from '../../regions/topbar/PlaybackControls.tsx';
 import styles from './EmbedPage.module.css';
@@ -27,6 +28,7 @@ import { useEmbedBehaviour } from './useEmbedBehaviour.ts';
 const PARTS: Readonly<Record<EmbedPart, (props: { readonly parts: readonly EmbedPart[] }) => ReactNode>> = {
   statement: Headline,
   stage: ({ parts }) => <Stage hasMiniLogs={!parts.includes('log')} />,
+  store: () => <LazyStore />,
   log: () => <ReplicatedLog />,
   needed: QuorumStatus,
   timeline: () => <TimelineBar />,
@@ -43,7 +45,8 @@ export function EmbedPage({ embed }: { readonly embed: EmbedOptions }) {
       <main
         className={styles.content}
         data-has-stage={parts.includes('stage') || undefined}
-        data-has-column={parts.includes('log') || parts.includes('needed') || undefined}
+        data-has-store={parts.includes('store') || undefined}
+        data-has-column={parts.some((part) => ['store', 'log', 'needed'].includes(part)) || undefined}
         {...embedProps}
       >
         {parts.map((part) => {

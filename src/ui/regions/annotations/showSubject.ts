@@ -4,10 +4,11 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { PHONE } from '../../core/hooks.ts';
 import { isPanel, type PanelId } from '../../core/stores/panels.ts';
 import { isSameSelectable, type Selectable } from '../../core/stores/selection.ts';
-import { isTallView, type Subject, type SubjectRegion } from '../../core/stores/subject.ts';
+import { isStoreDetails, type StoreView } from '../../core/stores/storeView.ts';
+import { isTallView, type Subject } from '../../core/stores/subject.ts';
 import type { DockTab } from '../../core/stores/workbench.ts';
 
-type Stores = Pick<AppServices, 'pageState' | 'panels' | 'selection' | 'sequence' | 'workbench'> & {
+type Stores = Pick<AppServices, 'pageState' | 'panels' | 'selection' | 'sequence' | 'storeView' | 'workbench'> & {
   readonly media: (query: string) => { readonly matches: boolean };
 };
 
@@ -31,11 +32,14 @@ export function showSubject(app: Stores, subject: Subject): () => void {
   panels.setState({ member, highlightedLine: show?.line });
   if (region === 'sequence') sequence.getState().setRange(undefined, 'activity');
   pageState.setState({ subject, tab: 'stage' });
-  const close = app.media(PHONE).matches ? undefined : open(app, region);
+  const storeChoices = { member, details: undefined, revision: undefined, selectedBar: undefined };
+  const resetStore = region === 'store' ? setStoreView(app, storeChoices) : undefined;
+  const close = app.media(PHONE).matches ? undefined : open(app, subject);
   const undo = () => {
     if (currentUndo.get(pageState) !== undo) return;
     currentUndo.delete(pageState);
     close?.();
+    resetStore?.();
     pageState.setState({ subject: undefined });
     panels.setState((now) => ({ member: now.member === member ? memberBefore : now.member, highlightedLine: undefined }));
     if (isSameSelectable(selection.getState().selected, selected)) selection.getState().select(undefined);
@@ -44,19 +48,42 @@ export function showSubject(app: Stores, subject: Subject): () => void {
   return undo;
 }
 
-function open(app: Stores, region: SubjectRegion): (() => void) | undefined {
+function open(app: Stores, { region, details, needsLog }: Subject): (() => void) | undefined {
   const { maximized, restore } = app.workbench.getState();
   if (maximized !== region) restore();
-  if (region === 'stage' || region === 'log') return undefined;
-  // A panel would take their place in the right column.
-  return region === 'needed' || isTallView(region) ? setPanels(app, []) : openView(app, region);
+  if (region === 'stage') return undefined;
+  if (region === 'log') return setStoreView(app, { isShown: false });
+  // The Store or a panel would take their place in the right column.
+  if (region === 'needed' || isTallView(region)) return undoAll(setStoreView(app, { isShown: false }), setPanels(app, []));
+  return openView(app, needsLog ? region : (details ?? region));
 }
 
-/** Opens a panel or a tab of the dock. @returns a function that closes it, unless the user has changed them since */
+/** Opens the Store, a panel or a tab of the dock. @returns a function that closes it, unless the user has changed them since */
 export function openView(app: Stores, view: ShownView['view']): () => void {
+  if (view === 'store' || isStoreDetails(view)) {
+    const { isConsoleOpen, canStack } = app.workbench.getState();
+    // A table must leave the chart its height.
+    const details = view === 'store' || (isConsoleOpen && !canStack) ? undefined : view;
+    return undoAll(setStoreView(app, { isShown: true, details }), setPanels(app, []));
+  }
   if (!isPanel(view)) return openDockTab(app, view);
   const { open, maxShown } = app.panels.getState();
   return setPanels(app, [...open.filter((other) => other !== view), view].slice(-maxShown));
+}
+
+function undoAll(...undos: readonly (() => void)[]): () => void {
+  return () => {
+    for (const undo of undos) undo();
+  };
+}
+
+function setStoreView({ storeView }: Stores, change: Partial<StoreView>): () => void {
+  const before = storeView.getState();
+  storeView.setState(change);
+  return () => {
+    const fields = Object.keys(change) as (keyof StoreView)[]; // `change` has no other keys
+    for (const field of fields) if (storeView.getState()[field] === change[field]) storeView.setState({ [field]: before[field] });
+  };
 }
 
 function setPanels({ panels }: Stores, open: readonly PanelId[]): () => void {

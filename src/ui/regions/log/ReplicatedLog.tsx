@@ -4,6 +4,7 @@ import {
   type FocusEvent,
   type KeyboardEvent,
   type PointerEvent,
+  type ReactNode,
   useCallback,
   useEffect,
   useId,
@@ -41,8 +42,11 @@ import styles from './ReplicatedLog.module.css';
 import { useKeyOffset } from './useKeyOffset.ts';
 import { type LogScroll, useLogLayout } from './useLogLayout.ts';
 
-/** @param range shows exactly these indexes, without controls, as in an exported image */
-export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
+/**
+ * @param range shows exactly these indexes, without controls, as in an exported image
+ * @param regionSwitch is shown instead of the title
+ */
+export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexRange; readonly regionSwitch?: ReactNode }) {
   const messages = useMessages();
   const { selection, panels, inspect, workbench } = useApp();
   const hasInspector = useHasInspector();
@@ -189,9 +193,10 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
       data-progress={showsProgress || undefined}
     >
       <header className={styles.header}>
-        <h2 id={titleId} className={styles.title}>
+        <h2 id={titleId} className={regionSwitch ? 'visually-hidden' : styles.title}>
           {messages.log.title}
         </h2>
+        {regionSwitch}
         {hasScrollbar ? (
           <LogScrollbar
             first={grid.first}

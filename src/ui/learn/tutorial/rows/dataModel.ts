@@ -41,7 +41,7 @@ export const DATA_MODEL: readonly Section[] = [
           ['job10', 'a'],
         ],
         commands: inFirstSession('get job --prefix --keys-only'),
-        show: { view: 'keys' },
+        show: { view: 'store' },
         readsOutput: true,
       }),
     },
@@ -81,7 +81,7 @@ export const DATA_MODEL: readonly Section[] = [
       opens: page({
         puts: THREE_VERSIONS,
         commands: inFirstSession('get name --rev=3'),
-        show: { view: 'keys' },
+        show: { view: 'store' },
         readsOutput: true,
       }),
       related: 'L17',
@@ -92,7 +92,7 @@ export const DATA_MODEL: readonly Section[] = [
         'Run the watch: it replays all three writes, then waits for more.',
         '执行 watch：它先推送 3 次历史写入，再等待新事件。',
       ),
-      opens: page({ puts: THREE_VERSIONS, commands: inFirstSession('watch name --rev=2'), show: { view: 'watches' } }),
+      opens: page({ puts: THREE_VERSIONS, commands: inFirstSession('watch name --rev=2'), show: { view: 'store' } }),
     },
     {
       claim: bilingual('A lease is granted, attached to keys, and kept alive', '租约：创建、绑定 key、续约、过期'),
@@ -103,7 +103,7 @@ export const DATA_MODEL: readonly Section[] = [
       opens: page({
         commands: inFirstSession(GRANT_AND_PUT, 'lease keep-alive --once $ID', 'watch /session'),
         follows: '/session',
-        show: { view: 'leases' },
+        show: { view: 'store' },
         isRealTime: true,
       }),
     },

@@ -28,7 +28,7 @@ export const INTRODUCTION: readonly Section[] = [
       opens: page({
         watches: 'name',
         commands: inFirstSession('put name etcd', 'put name raft', 'del name'),
-        show: { view: 'watches' },
+        show: { view: 'store' },
       }),
     },
     {
@@ -79,7 +79,7 @@ export const INTRODUCTION: readonly Section[] = [
           ['/registry/pods/default/web-1', 'Running'],
         ],
         commands: [...inSecondSession(CONTROLLER), ...inFirstSession('del /registry/pods/default/web-1')],
-        show: { view: 'keys' },
+        show: { view: 'store' },
       }),
     },
     {
@@ -95,7 +95,7 @@ export const INTRODUCTION: readonly Section[] = [
       opens: page({
         puts: [['/routes/blog', '10.0.0.5:8080']],
         commands: inFirstSession('put /routes/shop 10.0.0.7:8080', 'get /routes/ --prefix --endpoints=n2:2379'),
-        show: { view: 'keys' },
+        show: { view: 'store' },
         readsOutput: true,
       }),
     },
@@ -143,10 +143,10 @@ export const INTRODUCTION: readonly Section[] = [
     {
       claim: bilingual('etcd is a distributed key-value store', 'etcd 是分布式 KV 存储'),
       task: bilingual(
-        'Run the commands. The Keys panel shows the key with each of its versions.',
-        '依次执行命令，“键值”面板会显示这个 key 及其各个版本。',
+        'Run the commands. The Store shows the key with each of its versions.',
+        '依次执行命令，“存储”视图会显示这个 key 及其各个版本。',
       ),
-      opens: page({ commands: inFirstSession('put name etcd', 'put name raft'), show: { view: 'keys' } }),
+      opens: page({ commands: inFirstSession('put name etcd', 'put name raft'), show: { view: 'store' } }),
     },
     {
       claim: bilingual('etcd replicates its keys with Raft', 'etcd 用 Raft 同步 KV'),

@@ -125,20 +125,20 @@ export const USAGE: readonly Section[] = [
       ),
       opens: page({
         commands: inFirstSession('put name etcd', 'get name', 'del name', 'get name'),
-        show: { view: 'keys' },
+        show: { view: 'store' },
         readsOutput: true,
       }),
     },
     {
       claim: bilingual('Two jobs under /cron/jobs', '在 /cron/jobs 下放两个 job'),
       task: bilingual(
-        'Run the commands: the two keys sort next to each other in the Keys panel.',
-        '依次执行命令，两个 key 在“键值”面板中排在一起。',
+        'Run the commands: the two keys sort next to each other in the Store.',
+        '依次执行命令，两个 key 在“存储”视图中排在一起。',
       ),
       opens: page({
         commands: inFirstSession(...JOBS.map(([key, value]) => `put ${key} "${value}"`)),
         follows: '/cron/jobs/job1',
-        show: { view: 'keys' },
+        show: { view: 'store' },
       }),
     },
     {
@@ -147,7 +147,7 @@ export const USAGE: readonly Section[] = [
         'Run the get: both jobs exist, but no key has exactly this name.',
         '执行 get：两个 job 都在，但没有 key 恰好叫这个名字。',
       ),
-      opens: page({ puts: JOBS, commands: inFirstSession('get /cron/jobs'), show: { view: 'keys' }, readsOutput: true }),
+      opens: page({ puts: JOBS, commands: inFirstSession('get /cron/jobs'), show: { view: 'store' }, readsOutput: true }),
     },
     {
       claim: bilingual('get --prefix lists both', 'get --prefix 列出两个 job'),
@@ -162,7 +162,7 @@ export const USAGE: readonly Section[] = [
       opens: page({
         puts: [...JOBS, ['/cron/jobs2/x', '?']],
         commands: inFirstSession('get /cron/jobs --prefix', 'get /cron/jobs/ --prefix'),
-        show: { view: 'keys' },
+        show: { view: 'store' },
         readsOutput: true,
       }),
     },
@@ -172,7 +172,7 @@ export const USAGE: readonly Section[] = [
         'Run the watch in the second session. It prints nothing yet, and waits for changes.',
         '在第二个终端中执行 watch。它暂时没有输出，一直等待变化。',
       ),
-      opens: page({ puts: JOBS, commands: inSecondSession('watch /cron/jobs/ --prefix'), show: { view: 'watches' } }),
+      opens: page({ puts: JOBS, commands: inSecondSession('watch /cron/jobs/ --prefix'), show: { view: 'store' } }),
     },
     {
       claim: bilingual('Writes in the first terminal appear in the second', '第一个终端的修改出现在第二个里'),
@@ -184,7 +184,7 @@ export const USAGE: readonly Section[] = [
         puts: JOBS,
         watches: '/cron/jobs/',
         commands: inFirstSession('put /cron/jobs/job2 {111}', 'del /cron/jobs/job2'),
-        show: { view: 'watches' },
+        show: { view: 'store' },
       }),
     },
     {

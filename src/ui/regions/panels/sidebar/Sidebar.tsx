@@ -1,11 +1,15 @@
-/** The right column: the log above, and the quorum card or the open panel below. In a wide window, panels get their own column. */
+/**
+ * The right column: the log above, and the quorum card or the open panel below. In a wide window, panels get their own column.
+ * Beside the Store it has only the panels.
+ */
 import { type CSSProperties, useLayoutEffect } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
+import { RegionSwitch } from '../../../components/RegionSwitch.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
 import { useApp } from '../../../core/appContext.tsx';
-import { useFrame, useMedia, usePageState, usePanels, useSettings, useWorkbench } from '../../../core/hooks.ts';
+import { useFrame, useMedia, usePageState, usePanels, useSettings, useStoreView, useWorkbench } from '../../../core/hooks.ts';
 import { useAfterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
 import { shownPanels } from '../../../core/stores/panels.ts';
 import { isTallView } from '../../../core/stores/subject.ts';
@@ -25,8 +29,10 @@ export function Sidebar() {
   const rows = useFrame((frame) => frame.members.length);
   const showsProgress = useWorkbench((state) => state.showsProgress);
   const isAfterFirstPaint = useAfterFirstPaint();
-  const place = shown.length === 0 ? undefined : isWide ? 'beside' : 'below';
   const subject = usePageState((page) => page.subject);
+  const showsStore = useStoreView((view) => view.isShown);
+  if (showsStore && shown.length === 0) return undefined;
+  const place = shown.length === 0 ? undefined : isWide && !showsStore ? 'beside' : 'below';
   const region = subject?.region;
   const tallView = shown.length === 0 && isTallView(region) ? region : undefined;
   const isPanelSubject = place === 'below' && shown[0] === region && !subject?.needsLog;
@@ -55,12 +61,14 @@ export function Sidebar() {
         )}
         {isAfterFirstPaint && tallView === undefined && (
           <>
-            <div className={styles.log} data-maximizable="log" data-tall={showsProgress || undefined}>
-              <ErrorBoundary>
-                <ReplicatedLog />
-              </ErrorBoundary>
-              <MaximizeButton region="log" />
-            </div>
+            {!showsStore && (
+              <div className={styles.log} data-maximizable="log" data-tall={showsProgress || undefined}>
+                <ErrorBoundary>
+                  <ReplicatedLog regionSwitch={<RegionSwitch current="log" />} />
+                </ErrorBoundary>
+                <MaximizeButton region="log" />
+              </div>
+            )}
             {place === 'below' ? (
               panels
             ) : (
