@@ -173,7 +173,11 @@ export function watchEventsAt(
  * The leases just before `time`, sorted by id. They come from the leader, whose clock expires them, or without a leader from the
  * running member with the highest applied index.
  */
-export function leasesAt(history: History, time: SimTime): { readonly clock: number; readonly leases: readonly HistoricLease[] } {
+export function leasesAt(
+  history: History,
+  time: SimTime,
+  isWanted: (id: Id64) => boolean = () => true,
+): { readonly clock: number; readonly leases: readonly HistoricLease[] } {
   let best: Host | undefined;
   for (const [, host] of [...runAt(history, time).hosts].sort(([a], [b]) => a - b)) {
     if (best === undefined || isBetterLeaseSource(host, best)) best = host;
@@ -182,7 +186,7 @@ export function leasesAt(history: History, time: SimTime): { readonly clock: num
   const { leases, lessor } = best.member;
   const clock = clockOf(best);
   const expiryOf = (reading: number | undefined) => (reading === undefined ? 0 : virtualTime(clock, reading));
-  const known = [...leases.byId.values()].sort((a, b) => byText(a.id, b.id));
+  const known = [...leases.byId.values()].filter(({ id }) => isWanted(id)).sort((a, b) => byText(a.id, b.id));
   return {
     clock: lessor.isPrimary ? best.config.ordinal : 0,
     leases: known.map(({ id, ttl, keys }) => ({

@@ -26,6 +26,8 @@ export interface History {
   readonly endedWatches: EndedWatch[];
   /** The events that each watch's client has received since the history's start, by call number. */
   readonly watchEvents: Map<number, ReceivedEvent[]>;
+  /** When each watch's client learned of its creation, and the first revision that it covers; also since the history's start. */
+  readonly watchStarts: Map<number, { readonly time: SimTime; readonly revision: number }>;
   readonly observer: HistoryObserver | undefined;
 }
 
@@ -71,7 +73,15 @@ export function historyFrom(
   observer?: HistoryObserver,
 ): History {
   observer?.onCheckpoint(run.kernel.now);
-  return { run, checkpoints: [cloneInlineRun(run)], watchCalls, endedWatches, watchEvents: new Map(), observer };
+  return {
+    run,
+    checkpoints: [cloneInlineRun(run)],
+    watchCalls,
+    endedWatches,
+    watchEvents: new Map(),
+    watchStarts: new Map(),
+    observer,
+  };
 }
 
 /**
@@ -79,11 +89,12 @@ export function historyFrom(
  *
  * @param earlier a history that has been replayed up to that start
  */
-export function prependHistory({ run, checkpoints, watchEvents }: History, earlier: History): void {
+export function prependHistory({ run, checkpoints, watchEvents, watchStarts }: History, earlier: History): void {
   const { now, done, journal } = earlier.run.kernel;
   assert(checkpoints[0]?.kernel.now === now, 'the prepended history ends at the first checkpoint', { end: now });
   checkpoints.unshift(...earlier.checkpoints);
   for (const [call, events] of earlier.watchEvents) watchEvents.set(call, events.concat(watchEvents.get(call) ?? []));
+  for (const [call, start] of earlier.watchStarts) watchStarts.set(call, start);
   for (let order = 0; order < done; order++) run.kernel.journal[order] = journal[order] as JournalEntry; // order < done
 }
 
@@ -134,6 +145,8 @@ function recordWatchNotification(history: History, notifications: ClientNotifica
   if (notifications.type === 'message') {
     const { response } = notifications;
     if (response.type !== 'watch') return;
+    if (response.created && !response.canceled)
+      history.watchStarts.set(call, { time, revision: origin.request.startRevision || response.header.revision + 1 });
     const received = history.watchEvents.get(call) ?? [];
     for (const event of response.events) received.push({ time, event });
     history.watchEvents.set(call, received);
@@ -150,9 +163,18 @@ function addEndedWatch(history: History, watch: EndedWatch): void {
   if (history.endedWatches.length > MAX_ENDED_WATCHES) history.endedWatches.shift();
 }
 
+/** The last copy that `runAt` made. During playback each query is a little later than the one before, and replays from there. */
+const lastCopies = new WeakMap<History, InlineRun>();
+
 /** The run at `time`, for reading only: the history's own run if `time` is its end, otherwise a copy. */
 export function runAt(history: History, time: SimTime): InlineRun {
-  return time === history.run.kernel.now ? history.run : copyAt(history, time).run;
+  if (time === history.run.kernel.now) return history.run;
+  const last = lastCopies.get(history);
+  if (last?.kernel.now === time) return last;
+  const checkpoints = [...history.checkpoints, ...(last === undefined ? [] : [last])].sort((a, b) => a.kernel.now - b.kernel.now);
+  const { run } = copyAt({ ...history, checkpoints }, time);
+  lastCopies.set(history, run);
+  return run;
 }
 
 /** A copy of the run at `time`, with the output released since the preceding checkpoint. */

@@ -125,7 +125,7 @@ export * from './sequence/index.ts';
 export * from './serverLogPanelData.ts';
 export * from './stageSelectors.ts';
 export { nextStep, type PlaybackStep, previousStep, type StepSubject } from './steps/findStep.ts';
-export type * from './store/storeChart.ts';
+export * from './store/index.ts';
 export { createTimelineBuilder, type TimelineBuilder, updateTimeline } from './timelineBuilder.ts';
 export {
   cloneViewCheckpoint,

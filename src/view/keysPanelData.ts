@@ -3,7 +3,7 @@
  */
 
 import { entryText } from './frame/entryTexts.ts';
-import type { Frame } from './frame/frame.ts';
+import type { Frame, MemberFrame } from './frame/frame.ts';
 import { highestTermLeader } from './frame/lookup.ts';
 import { committedTerm } from './selectors/entryFate.ts';
 
@@ -69,15 +69,12 @@ export interface KeyRow {
   readonly isDeleted: boolean;
 }
 
-/** Ordinal of the member whose store is shown by default: the leader, or else the running member that has applied most. */
+/** Ordinal of the running member that has applied most. Among equals it is the leader, which also applies the next entry first. */
 export function defaultStoreMember(frame: Frame): number {
-  const leader = highestTermLeader(frame);
-  if (leader !== undefined) return leader.ordinal;
-  let best = frame.members[0];
-  for (const member of frame.members) {
-    const isBetter = best === undefined || best.health !== 'up' || member.appliedIndex > best.appliedIndex;
-    if (member.health === 'up' && isBetter) best = member;
-  }
+  const rankOf = ({ health, former, appliedIndex }: MemberFrame) =>
+    health !== 'up' ? -2 : former === undefined ? appliedIndex : -1;
+  let best = highestTermLeader(frame);
+  for (const member of frame.members) if (best === undefined || rankOf(member) > rankOf(best)) best = member;
   return best?.ordinal ?? 0;
 }
 

@@ -5,7 +5,17 @@
 
 export { compact, compactStep } from './compaction.ts';
 export { hashKv } from './hashKv.ts';
-export { type KeyHistory, keyHistories, missedChanges, newestChanges } from './keyHistory.ts';
+export {
+  type KeyHistory,
+  keyHistories,
+  missedChanges,
+  newestChanges,
+  storedKeys,
+  type VersionSpan,
+  versionSpans,
+  visitChanges,
+} from './keyHistory.ts';
+export { intervalOf, rangeContains } from './keyInterval.ts';
 export { checkRevision, DEFAULT_RANGE_OPTIONS, range } from './range.ts';
 export { installSnapshot, type KvSnapshot, restoreKv, snapshotKv } from './snapshot.ts';
 export type { Kv, WatcherState } from './state.ts';

@@ -1,10 +1,10 @@
 /** Read-only inspection of key histories and watcher backlogs, for the UI. Not part of etcd's API. */
-import type { Bytes } from '../../base/index.ts';
+import { type Bytes, firstWhere } from '../../base/index.ts';
 import { intervalOf } from './keyInterval.ts';
-import { visitNewest } from './keyTree.ts';
+import { findNewest, visitNewest } from './keyTree.ts';
 import type { Kv, Watcher } from './state.ts';
 import type { KeyRange, KeyValue } from './types.ts';
-import { isTombstone, newestVersions, type Version, versionAt, visitVersionsFrom } from './versionLog.ts';
+import { isTombstone, newestVersions, type Version, versionAt, versionAtRevision, visitVersionsFrom } from './versionLog.ts';
 
 /** The readable versions of one key. */
 export interface KeyHistory {
@@ -36,6 +36,48 @@ export function keyHistories(
     if (++keyCount <= maxKeys) histories.push(historyOf(kv, newest, maxVersions));
   });
   return { histories, keyCount };
+}
+
+/** The keys that have a version which survives the latest compaction, in byte order. Costs O(keys). */
+export function storedKeys(kv: Kv): readonly Bytes[] {
+  const keys: Bytes[] = [];
+  visitNewest(kv.keys, '\0', undefined, (newest) => {
+    if (!isTombstone(newest) || newest.kv.modRevision >= kv.compactRevision) keys.push(newest.kv.key);
+  });
+  return keys;
+}
+
+/** A version or deletion of a key, and the change that ended it. */
+export interface VersionSpan {
+  readonly pair: KeyValue;
+  readonly next: KeyValue | undefined;
+}
+
+/** A key's uncompacted versions that were current at some revision in `from` … `to`, oldest first. It skips the others. */
+export function versionSpans(kv: Kv, key: Bytes, from: number, to: number): readonly VersionSpan[] {
+  const newest = findNewest(kv.keys, key);
+  if (newest === undefined) return [];
+  const at = (revision: number) => versionAtRevision(kv.log, newest, revision)?.kv;
+  const last = Math.max(to, kv.compactRevision);
+  let pair = at(last);
+  // Versions link only backwards.
+  let next = pair === newest.kv ? undefined : at(last + firstWhere(newest.kv.modRevision - last, (i) => at(last + i) !== pair));
+  const spans: VersionSpan[] = [];
+  while (pair !== undefined && pair.modRevision <= to && (pair.version > 0 || pair.modRevision >= kv.compactRevision)) {
+    spans.push({ pair, next });
+    next = pair;
+    pair = pair.modRevision > Math.max(from, kv.compactRevision) ? at(pair.modRevision - 1) : undefined;
+  }
+  return spans.reverse();
+}
+
+/** Visits the changes of the uncompacted revisions in `from` … `to`, in order. */
+export function visitChanges(kv: Kv, from: number, to: number, visit: (change: KeyValue) => void): void {
+  visitVersionsFrom(kv.log, Math.max(from, kv.compactRevision), (version) => {
+    if (version.kv.modRevision > to) return false;
+    visit(version.kv);
+    return true;
+  });
 }
 
 /** The changes of the newest revision, in order; a deletion has version 0. Call it before a compaction can remove them. */

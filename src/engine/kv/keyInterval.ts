@@ -13,3 +13,9 @@ export function intervalOf(range: KeyRange): KeyInterval {
   if (range.rangeEnd === '') return { start: range.key, end: `${range.key}\0` };
   return { start: range.key, end: range.rangeEnd === '\0' ? undefined : range.rangeEnd };
 }
+
+export function rangeContains(range: KeyRange, key: Bytes): boolean {
+  if (range.rangeEnd === '') return key === range.key;
+  const { start, end } = intervalOf(range);
+  return key >= start && (end === undefined || key < end);
+}

@@ -44,7 +44,7 @@ function resultOf({ compare, holds, pairs }: Evaluation): CompareReport['result'
   return { holds, exists: pairs.length > 0, witness };
 }
 
-function formatOperand(target: Compare['target'], fields: Partial<KeyValue>): string {
+export function formatOperand(target: Compare['target'], fields: Partial<KeyValue>): string {
   const { value = '', lease = ZERO_ID, version = 0, createRevision = 0, modRevision = 0 } = fields;
   if (target === 'value') return readableBytes(value);
   if (target === 'lease') return formatHex(lease);

@@ -1,6 +1,6 @@
 /** Decides whether a read is stale: one of its keys was changed by a write that was committed before the read began. */
-import { type Bytes, type Chunks, chunkAt } from '../../base/index.ts';
-import type { KeyRange } from '../../engine/kv/index.ts';
+import { type Chunks, chunkAt } from '../../base/index.ts';
+import { rangeContains } from '../../engine/kv/index.ts';
 import { tablesOf } from '../fold/logTables.ts';
 import type { CallIndex, EndedCall } from '../frame/callIndex.ts';
 import type { MissedChange } from '../frame/commandResult.ts';
@@ -19,7 +19,7 @@ export function missedChange({ log, tables }: CallIndex, call: EndedCall, time: 
     const isMissed =
       timeOf(log.committedAt, generation, index) < result.begunAt && timeOf(log.appliedAt, generation, index) <= time;
     const changes = isMissed ? changesAt.get(index ?? 0) : undefined;
-    const change = changes?.find(({ key, bytes = key }) => reads.some((range) => contains(range, bytes)));
+    const change = changes?.find(({ key, bytes = key }) => reads.some((range) => rangeContains(range, bytes)));
     if (isMissed && change === undefined) continue;
     searchedTo.set(call, revision);
     return change && { key: shortKey(change.key), revision };
@@ -30,8 +30,4 @@ export function missedChange({ log, tables }: CallIndex, call: EndedCall, time: 
 export function timeOf(byGeneration: readonly Chunks<number>[], generation: number, index: number | undefined): number {
   const times = byGeneration[generation];
   return (times && index !== undefined ? chunkAt(times, index) : undefined) ?? Number.POSITIVE_INFINITY;
-}
-
-function contains({ key, rangeEnd }: KeyRange, other: Bytes): boolean {
-  return rangeEnd === '' ? other === key : other >= key && (rangeEnd === '\0' || other < rangeEnd);
 }

@@ -2,7 +2,7 @@
  * The table of history queries. The historian dispatches to it by name, and `RunHistory.query` takes its types from it, so a new
  * query is one new entry. The main thread imports only the types.
  */
-import { type Bytes, formatHex, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import { formatHex, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import type { CompletionData } from '../../console/index.ts';
 import type { WatchRequest } from '../../engine/server/index.ts';
 import {
@@ -14,7 +14,6 @@ import {
   type InvariantReport,
   invariantReport,
   type LaterWrites,
-  leasesAt,
   linesAt,
   type Monitor,
   memberAt,
@@ -32,6 +31,7 @@ import {
   entryReport,
   type FoldedHistory,
   type LineFilter,
+  leasesOf,
   type MessageDetails,
   messageDetails,
   type OptionEffect,
@@ -42,7 +42,9 @@ import {
   type PastWatch,
   type PastWatches,
   passesFilter,
+  rangeKind,
   requestReport,
+  storeChartAt,
   type WhyAnswer,
   type WhySubject,
   whySourceOf,
@@ -58,7 +60,6 @@ const MAX_VERSIONS = 400;
 /** Values are truncated to this length; a `get` returns the whole value. */
 const MAX_VALUE_LENGTH = 400;
 
-const MAX_LEASE_KEYS = 20;
 const MAX_LINES = 300;
 
 /** The historian's state, as queries read it. */
@@ -82,6 +83,7 @@ const QUERIES = {
   ...EVENT_QUERIES,
   ...RULE_QUERIES,
   message: queryMessage,
+  storeChart: storeChartAt,
   /** A member's keys and its state digest. */
   member({ history }, time, member: number): PastMember {
     const { isUp, revision, pairs, digest } = memberAt(history, member, time);
@@ -132,21 +134,7 @@ const QUERIES = {
     return locksOf(history, time, member);
   },
   /** The leases, by the leader's clock. */
-  leases({ history }, time): PastLeases {
-    const { clock, leases } = leasesAt(history, time);
-    return {
-      clock,
-      leases: leases.map(({ id, ttl, endsAt, rate, isExtended, keys }) => ({
-        id: formatHex(id),
-        ttl,
-        endsAt,
-        ...(rate !== 1 && { rate }),
-        isExtended,
-        keys: keys.slice(0, MAX_LEASE_KEYS).map(utf8Decode),
-        keyCount: keys.length,
-      })),
-    };
-  },
+  leases: ({ history }, time): PastLeases => leasesOf(history, time),
   /** The keys that start with `prefix`, leases, members, users and roles that a member knows. */
   names({ history }, time, member: number, prefix: string): PastNames {
     const { keys, leases, members, users, roles } = namesAt(history, member, time, utf8Encode(prefix), MAX_KEYS);
@@ -255,7 +243,7 @@ function displayWatch<W extends { readonly request: WatchRequest }>({
   return {
     ...watch,
     key: utf8Decode(key),
-    range: rangeKind(key, rangeEnd),
+    range: rangeKind(request),
     rangeEnd: utf8Decode(rangeEnd),
     startRevision,
     noPut,
@@ -265,15 +253,6 @@ function displayWatch<W extends { readonly request: WatchRequest }>({
 }
 
 type WatchDisplayFields = Pick<PastWatch, 'key' | 'range' | 'rangeEnd' | 'startRevision' | 'noPut' | 'noDelete' | 'prevKv'>;
-
-/** Classifies a range as etcdctl's flags express it; etcd itself only has a key and a range end. */
-function rangeKind(key: Bytes, rangeEnd: Bytes): PastWatch['range'] {
-  if (rangeEnd === '') return 'key';
-  if (rangeEnd === '\0') return key === '\0' || key === '' ? 'all' : 'from';
-  const last = key.length - 1;
-  const isPrefix = key !== '' && rangeEnd === key.slice(0, last) + String.fromCharCode(key.charCodeAt(last) + 1);
-  return isPrefix ? 'prefix' : 'range';
-}
 
 /** Undefined if the run has no such message, as when it was selected in another branch. */
 async function queryMessage(

@@ -1,0 +1,56 @@
+/** Queries the chart's data at the playhead, for the chosen member and the selected or latest request. */
+import { useRef } from 'react';
+import {
+  asSeenByClient,
+  entryText,
+  type Frame,
+  revisionOfEntry,
+  type StoreChartData,
+  type StoreWindow,
+  storeSubject,
+  withTraceFacts,
+} from '../../../view/index.ts';
+import { useFrameValue, useRun, useRunState, useSelection, useStoreView } from '../../core/hooks.ts';
+import type { Selectable } from '../../core/stores/selection.ts';
+import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
+import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';
+
+/** Undefined until the first result. Each result is of one instant, and stays until the next has arrived. */
+export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
+  const run = useRun();
+  const member = useStoreView((view) => view.member);
+  const selected = useSelection((selection) => selection.selected);
+  const isQuestionOpen = useIsQuestionOpen();
+  // Changes when a resumed run has been backfilled.
+  const replayCheck = useRunState((state) => state.replayCheck);
+  const hasLeases = useRef(false);
+  const subjectAt = (frame: Frame) => storeSubject(frame, member, callOf(frame, selected));
+  const state = useFrameValue((frame) => {
+    const subject = subjectAt(frame);
+    const stores = frame.members.map(({ health, since, appliedIndex }) => [health, since, appliedIndex]);
+    // The frame does not record lease renewals, the arrival of watch events, or the workload's responses.
+    const dependsOnTime = hasLeases.current || subject.watches.length > 0 || subject.request?.state === 'waiting';
+    return JSON.stringify([subject, stores, dependsOnTime && frame.time]);
+  });
+  return useHistoryQuery(JSON.stringify([state, window, selected, isQuestionOpen, replayCheck]), async (_, time) => {
+    const frame = run.frame();
+    const subject = subjectAt(frame);
+    const revision = selected?.type === 'entry' ? revisionOfEntry(frame, selected.term, selected.index) : 0;
+    const reveal = window.reveal ?? (revision > 0 ? { revision } : undefined);
+    // Following the workload's newest change would scroll the rows several times a second.
+    const staysAtTop = frame.faults.workload !== undefined && subject.request === undefined && reveal === undefined;
+    const firstRow = window.firstRow ?? (staysAtTop ? 0 : undefined);
+    const chart = withTraceFacts(frame, await run.query('storeChart', time, subject, { ...window, reveal, firstRow }));
+    hasLeases.current = chart.leases.length > 0;
+    const { request } = chart;
+    return isQuestionOpen && request?.result
+      ? { ...chart, request: { ...request, result: asSeenByClient(frame, request.result) } }
+      : chart;
+  });
+}
+
+/** 0 for an entry that no client requested. */
+function callOf(frame: Frame, selected: Selectable | undefined): number | undefined {
+  if (selected?.type === 'entry') return entryText(frame.texts, selected.term, selected.index)?.call ?? 0;
+  return selected?.type === 'call' ? selected.call : undefined;
+}

@@ -1,0 +1,158 @@
+/** Builds the chart's data from an MVCC store. It needs no cluster. It lists all keys once, and reads versions only in the window. */
+import { type Bytes, formatHex, truncate, ZERO_ID } from '../../base/index.ts';
+import {
+  compactRevision,
+  currentRevision,
+  type Kv,
+  storedKeys,
+  type VersionSpan,
+  versionSpans,
+  visitChanges,
+} from '../../engine/kv/index.ts';
+import { drawRequest, type PlacedRequest, type RequestDescription } from './drawRequest.ts';
+import { drawWatch, type WatchDescription } from './drawWatch.ts';
+import { type ContenderDescription, lockRoles } from './lockRoles.ts';
+import type { DrawnRequest, RowRange, StoreBar, StoreChartData, StoreWindow, WatchLane } from './storeChart.ts';
+import { escapeBytes, rowOfKey } from './storeRows.ts';
+
+/** Characters. */
+const MAX_VALUE_LENGTH = 400;
+
+/** What is drawn on the store. */
+export interface StoreOverlays {
+  readonly request?: RequestDescription | undefined;
+  readonly watches?: readonly WatchDescription[];
+  readonly contenders?: readonly ContenderDescription[];
+  /** Further keys to keep in view, such as those of the request's lease or lock. */
+  readonly relatedKeys?: readonly Bytes[];
+}
+
+export function buildStoreChart(kv: Kv, window: StoreWindow, overlays: StoreOverlays = {}): StoreChartData {
+  const keys = storedKeys(kv);
+  const revision = currentRevision(kv);
+  const request = overlays.request && drawRequest(kv, keys, overlays.request);
+  const watches = (overlays.watches ?? []).map((watch) => drawWatch(kv, keys, watch));
+  const lanes = watches.map(({ lane }) => lane);
+  const roleOf = lockRoles(kv, keys, overlays.contenders ?? []);
+
+  // Revision 1 is the empty store, and has a column only if there is no other, or a request has read it.
+  const reads = [...(request?.drawn.operations ?? []), ...(request?.drawn.compares ?? [])];
+  const minRevision = revision === 1 || reads.some((each) => each.revision === 1) ? 1 : 2;
+  const revisions = wantedRevisions(kv, window, request?.drawn, lanes);
+  const first = windowStarts(minRevision, revision, window.columns, window.firstRevision, revisions).highest;
+  const last = Math.min(revision, first + window.columns - 1);
+  const rows = wantedRows(kv, keys, window, overlays.relatedKeys, request, lanes);
+  const firstRow = windowStarts(0, keys.length - 1, window.rows, window.firstRow, rows).lowest;
+
+  function barOf(span: VersionSpan): StoreBar {
+    const { pair, next } = span;
+    return {
+      kind: pair.version === 0 ? 'deleted' : 'value',
+      from: pair.modRevision,
+      to: next?.modRevision ?? revision + 1,
+      isCurrent: next === undefined,
+      // A character has at most four bytes.
+      value: truncate(escapeBytes(pair.value.slice(0, 4 * (MAX_VALUE_LENGTH + 1))), MAX_VALUE_LENGTH),
+      createRevision: pair.createRevision,
+      version: pair.version,
+      lease: pair.lease === ZERO_ID ? '' : formatHex(pair.lease),
+      emphasis: request?.emphasisOf(span),
+      lock: roleOf(pair),
+      dots: watches.flatMap((watch) => watch.dotOf(pair) ?? []),
+    };
+  }
+
+  return {
+    member: 0,
+    isUp: true,
+    revision,
+    compactRevision: Math.max(0, compactRevision(kv)),
+    minRevision,
+    rowCount: keys.length,
+    firstRow,
+    rows: keys
+      .slice(firstRow, firstRow + window.rows)
+      .map((bytes) => ({ bytes, key: escapeBytes(bytes), bars: versionSpans(kv, bytes, first, last).map(barOf) })),
+    columns: Array.from({ length: last - first + 1 }, (_, i) => ({ revision: first + i })),
+    request: request?.drawn,
+    watches: lanes,
+    watchCount: lanes.length,
+    leases: [],
+  };
+}
+
+/** The starts of a window within `min` … `max`. Unless one is `chosen`, it includes each wanted position that fits with those before. */
+function windowStarts(
+  min: number,
+  max: number,
+  length: number,
+  chosen: number | undefined,
+  wanted: readonly number[],
+): { readonly lowest: number; readonly highest: number } {
+  let [lowest, highest] = [min, Math.max(min, max - length + 1)];
+  if (chosen !== undefined) lowest = highest = Math.max(lowest, Math.min(highest, chosen));
+  for (const each of wanted) {
+    const position = Math.max(min, Math.min(max, each));
+    if (position < lowest || position >= highest + length) continue;
+    lowest = Math.max(lowest, position - length + 1);
+    highest = Math.min(highest, position);
+  }
+  return { lowest, highest };
+}
+
+/** The most important first. */
+function wantedRevisions(
+  kv: Kv,
+  { reveal }: StoreWindow,
+  request: DrawnRequest | undefined,
+  lanes: readonly WatchLane[],
+): readonly number[] {
+  const { writeRevision = 0, compaction = 0, operations = [], compares = [] } = request ?? {};
+  const lane = lanes.find(({ call }) => call === request?.call);
+  const compactedTo = lane?.end?.cause === 'compacted' ? lane.end.to : compaction;
+  const read = [...operations, ...compares].map(({ revision }) => revision);
+  return [
+    reveal?.revision ?? 0,
+    // The column before shows what was replaced, deleted or compacted.
+    ...[writeRevision, compactedTo].flatMap((revision) => [revision, revision - 1]),
+    ...read,
+    ...(lane === undefined ? [] : [lane.pendingFrom, lane.deliveredTo, lane.from]),
+    currentRevision(kv),
+    ...read.map((revision) => revision - 1),
+  ].filter((revision) => revision > 0);
+}
+
+/** The most important first. */
+function wantedRows(
+  kv: Kv,
+  keys: readonly Bytes[],
+  { reveal, rows }: StoreWindow,
+  relatedKeys: readonly Bytes[] | undefined,
+  request: PlacedRequest | undefined,
+  lanes: readonly WatchLane[],
+): readonly number[] {
+  const rowsOf = (some: readonly Bytes[] = []) => some.slice(0, rows).map((key) => rowOfKey(keys, key));
+  const changedAt = (revision: number, range?: RowRange) => {
+    const changed: Bytes[] = [];
+    visitChanges(kv, revision, revision, ({ key }) => changed.push(key));
+    return rowsOf(changed).filter((row) => range === undefined || (row >= range.firstRow && row < range.endRow));
+  };
+  const edgesOf = ({ firstRow, endRow }: RowRange) => [firstRow, endRow - 1];
+  const { call, writeRevision = 0, operations = [], compares = [] } = request?.drawn ?? {};
+  const ownLanes = lanes.filter((lane) => lane.call === call);
+  const ranges = [...compares, ...operations, ...ownLanes].map(({ range }) => range);
+  return [
+    ...(reveal === undefined ? [] : reveal.key === undefined ? changedAt(reveal.revision) : rowsOf([reveal.key])),
+    ...changedAt(writeRevision),
+    ...compares.flatMap(({ found }) => (typeof found === 'object' ? found.row : [])),
+    ...rowsOf(request?.returnedKeys),
+    ...rowsOf(relatedKeys),
+    ...ownLanes.flatMap((lane) => changedAt(lane.pendingFrom || lane.deliveredTo, lane.range)),
+    ...ranges.flatMap(edgesOf),
+    // A range that does not fit fills the window from its first row.
+    ...ranges.map(({ firstRow, endRow }) => Math.min(endRow, firstRow + rows) - 1),
+    ...(ranges.length === 0 ? changedAt(currentRevision(kv)) : []),
+    ...lanes.flatMap(({ range }) => edgesOf(range)),
+    ...ranges.flatMap(({ firstRow, endRow }) => [endRow, firstRow - 1]),
+  ];
+}

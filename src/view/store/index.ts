@@ -1,0 +1,7 @@
+/** Public API of the Store view's data. */
+export { buildStoreChart, type StoreOverlays } from './buildStoreChart.ts';
+export { leasesOf } from './leasesQuery.ts';
+export type * from './storeChart.ts';
+export { storeChartAt } from './storeChartQuery.ts';
+export { rangeKind } from './storeRows.ts';
+export { storeSubject, withTraceFacts } from './storeSubject.ts';

@@ -1,0 +1,136 @@
+/** The page's part of the chart: chooses the member, request and watches at a frame, and adds what only the trace knows. */
+import type { Bytes } from '../../base/index.ts';
+import { isWorkloadCall, SECOND } from '../../sim/index.ts';
+import { entryText, isLeaseExpiry, isLeaseRevoke } from '../frame/entryTexts.ts';
+import type { CallFrame, Frame } from '../frame/frame.ts';
+import { defaultStoreMember, entryOfRevision, revisionOfEntry } from '../keysPanelData.ts';
+import { latestResult, resultOf } from '../results/selectResult.ts';
+import { timeOf } from '../results/staleness.ts';
+import { highestAppliedIndex } from '../selectors/storeLag.ts';
+import type { ContenderDescription } from './lockRoles.ts';
+import type { DrawnRequest, StoreBar, StoreChartData } from './storeChart.ts';
+
+const MAX_LANES = 4;
+/** How long an ended watch keeps its lane, unless its client makes another call. */
+const ENDED_WATCH_TIME = 60 * SECOND;
+/** Under a workload, the chart returns to the newest revisions this long after a result. */
+const RESULT_TIME_UNDER_LOAD = 5 * SECOND;
+
+/** What the historian is asked to draw. */
+export interface StoreSubject {
+  readonly member: number;
+  readonly request: SubjectRequest | undefined;
+  readonly watches: readonly { readonly call: number; readonly member: number; readonly isClientPaused: boolean }[];
+  readonly watchCount: number;
+  readonly contenders: readonly ContenderDescription[];
+}
+
+export interface SubjectRequest extends Pick<DrawnRequest, 'call' | 'state'> {
+  readonly appliedRevision: number;
+  /** Set if a whole `lock` or `elect` command is drawn instead of the call: its own key, then those of its rivals. */
+  readonly lock: { readonly command: string; readonly keys: readonly Bytes[] } | undefined;
+}
+
+/**
+ * @param chosenMember 0 = the default
+ * @param selectedCall undefined = the latest; 0 = none
+ */
+export function storeSubject(frame: Frame, chosenMember: number, selectedCall: number | undefined): StoreSubject {
+  const member = frame.members[chosenMember - 1] === undefined ? defaultStoreMember(frame) : chosenMember;
+  const isDrawable = (call: number) => frame.members[member - 1]?.former === undefined && isOfCurrentCluster(frame, call);
+  const call = selectedCall ?? latestCall(frame);
+  const request = call !== 0 && isDrawable(call) ? subjectRequest(frame, call, selectedCall !== undefined) : undefined;
+  const watches = watchCalls(frame, request?.lock === undefined ? call : 0).filter(({ id }) => isDrawable(id));
+  return {
+    member,
+    request,
+    watches: watches
+      .slice(0, MAX_LANES)
+      .map(({ id, member, client }) => ({ call: id, member, isClientPaused: frame.faults.pausedClients.includes(client) }))
+      .sort((a, b) => a.call - b.call),
+    watchCount: watches.length,
+    contenders: (frame.lockSessions ?? []).map(({ client, kind, name, key }) => ({ client, kind, name, key })),
+  };
+}
+
+/** Adds the log entries, the causes of deletions and the request's result. `frame` must be the one that gave the subject. */
+export function withTraceFacts(frame: Frame, chart: StoreChartData): StoreChartData {
+  if (frame.members[chart.member - 1]?.former !== undefined) return chart;
+  const withCause = (bar: StoreBar): StoreBar => {
+    const origin = bar.kind === 'deleted' ? entryOfRevision(frame, bar.from) : undefined;
+    const entry = origin && entryText(frame.texts, origin.term, origin.index);
+    return entry !== undefined && isLeaseRevoke(entry) ? { ...bar, kind: isLeaseExpiry(entry) ? 'expired' : 'revoked' } : bar;
+  };
+  return {
+    ...chart,
+    columns: chart.columns.map(({ revision }) => ({ revision, entry: entryOfRevision(frame, revision) })),
+    rows: chart.rows.map((row) => ({ ...row, bars: row.bars.map(withCause) })),
+    request: chart.request && { ...chart.request, result: resultOf(frame, chart.request.call) },
+  };
+}
+
+/** The command that began or ended last; 0 = none, or a lease's expiry or the workload has changed the store since. */
+function latestCall(frame: Frame): number {
+  const result = latestResult(frame);
+  const open = frame.calls.findLast((call) => call.state === 'open' && isCommand(frame, call));
+  const isOpenNewer =
+    open !== undefined && (result === undefined || open.begunAt >= result.at || (open.kind !== 'watch' && open.id > result.call));
+  if (isOpenNewer) return open.id;
+  if (result === undefined) return 0;
+  const hasExpired = frame.internalWrites.some(
+    ({ entry, at }) => at > result.at && isLeaseExpiry(entry) && frame.revisionAt.has(entry.index),
+  );
+  const isOld = frame.time - result.at > RESULT_TIME_UNDER_LOAD || (frame.lastFaultOrElectionAt ?? 0) > result.at;
+  return hasExpired || (isOld && frame.faults.workload !== undefined) ? 0 : result.call;
+}
+
+function isCommand({ callIndex }: Frame, { id }: CallFrame): boolean {
+  const type = callIndex.byCall.get(id)?.result.request ?? callIndex.log.open.get(id)?.request.type;
+  return !isWorkloadCall(id) && type !== 'leaseKeepAlive' && type !== 'watchProgress';
+}
+
+/** A cluster that replaces another uses its revisions again, so a call of one says nothing about the other's store. */
+function isOfCurrentCluster({ newCluster, callIndex: { byCall, log } }: Frame, call: number): boolean {
+  if (newCluster === undefined) return true;
+  const [ended, open] = [byCall.get(call), log.open.get(call)];
+  const begunAt = (ended?.result ?? open)?.begunAt ?? 0;
+  return (ended ?? open)?.generation === newCluster.generation && begunAt >= timeOf(log.appliedAt, newCluster.generation, 0);
+}
+
+function subjectRequest(frame: Frame, call: number, isSelected: boolean): SubjectRequest {
+  const result = resultOf(frame, call);
+  const sessions = frame.lockSessions ?? [];
+  const session = isSelected ? undefined : sessions.find(({ calls, renewalCall }) => renewalCall === call || calls.includes(call));
+  const state = result === undefined ? 'waiting' : result.type === 'failed' ? 'failed' : 'ok';
+  if (session !== undefined) {
+    const rivals = sessions.filter((each) => each !== session && each.name === session.name).reverse();
+    return {
+      call,
+      state,
+      appliedRevision: 0,
+      lock: { command: session.command, keys: [session, ...rivals].map(({ key }) => key) },
+    };
+  }
+  const entry = frame.entryOfCall.get(call);
+  const isApplied = entry !== undefined && entry.index <= highestAppliedIndex(frame);
+  return { call, state, appliedRevision: isApplied ? revisionOfEntry(frame, entry.term, entry.index) : 0, lock: undefined };
+}
+
+/** The drawn call if it is a watch, then the open watches and those that have just ended, newest first. A lock's are left out. */
+function watchCalls(frame: Frame, drawnCall: number): readonly Pick<CallFrame, 'id' | 'client' | 'member'>[] {
+  const calls = [...Object.values(frame.lastCalls ?? {}).flatMap((call) => call ?? []), ...frame.calls];
+  const watches = calls.filter(({ kind, id, partOf }) => kind === 'watch' && id !== drawnCall && partOf === undefined).reverse();
+  const hasJustEnded = ({ state, client, endedAt }: CallFrame) =>
+    state !== 'open' &&
+    frame.time - endedAt < ENDED_WATCH_TIME &&
+    !calls.some((each) => each.client === client && each.begunAt >= endedAt);
+  const ended = frame.callIndex.byCall.get(drawnCall)?.result;
+  const drawn =
+    calls.find(({ kind, id }) => kind === 'watch' && id === drawnCall) ??
+    (ended?.request === 'watch' && ended.at <= frame.time ? { ...ended, id: drawnCall } : undefined);
+  return [
+    ...(drawn === undefined ? [] : [drawn]),
+    ...watches.filter(({ state }) => state === 'open'),
+    ...watches.filter(hasJustEnded),
+  ];
+}
