@@ -96,7 +96,15 @@ export { explainWithResult } from './headlineResult.ts';
 export * from './inspect/index.ts';
 export { singleMessageFault, timeOnLink } from './inspect/messageTarget.ts';
 export * from './keysPanelData.ts';
-export { type ExpiredLease, expiredLeases, leaseClock, type PastLease, type PastLeases, type PastLock } from './leasesPanelData.ts';
+export {
+  type ExpiredLease,
+  expiredLeases,
+  type LeaseClock,
+  leaseClock,
+  type PastLease,
+  type PastLeases,
+  type PastLock,
+} from './leasesPanelData.ts';
 export {
   entriesAt,
   followedRange,

@@ -57,6 +57,7 @@ export { sequence } from './sequence.ts';
 export { share } from './share.ts';
 export { snapshotRestore } from './snapshotRestore.ts';
 export { stage } from './stage.ts';
+export { storeChart } from './storeChart.ts';
 export { storeHistory } from './storeHistory.ts';
 export { topbar } from './topbar.ts';
 export { tutorial } from './tutorial.ts';

@@ -1,6 +1,7 @@
 /** The Store: a heading, the chart of keys by revisions, and the details. */
 import type { ReactNode } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
+import { LiveStoreChart } from './LiveStoreChart.tsx';
 import styles from './StoreRegion.module.css';
 
 /** @param regionSwitch is shown instead of the title */
@@ -14,7 +15,9 @@ export function StoreRegion({ regionSwitch }: { readonly regionSwitch?: ReactNod
         {/* The member's menu and the buttons of the details. */}
       </header>
       <div className={styles.body}>
-        <div className={styles.chart}>{/* The chart. */}</div>
+        <div className={styles.chart}>
+          <LiveStoreChart />
+        </div>
         {/* The details. */}
       </div>
     </section>

@@ -1,0 +1,64 @@
+/** Messages of the Store view's chart. */
+import type { LockRole } from '../../view/index.ts';
+import { plural } from './lists.ts';
+
+const LOCK_STATES = { holds: 'holds', waits: 'waits', held: 'held it', waited: 'waited' };
+const ELECTION_STATES = { ...LOCK_STATES, holds: 'has won', held: 'had won' };
+
+export const storeChart = {
+  table: 'Versions of each key',
+  revision: 'revision',
+  raftIndex: 'Raft index',
+  now: 'now',
+  ruler: 'Revision to show',
+  rulerHint: 'Drag to see an earlier revision',
+  rulerValue: (revision: number, newest: number) => (revision === newest ? `${revision}, the latest` : `${revision} of ${newest}`),
+  earlier: 'Earlier revisions',
+  later: (newest: number) => `Later revisions, now ${newest}`,
+  keysAbove: (count: number) => `${plural(count, 'key')} above`,
+  keysBelow: (count: number) => `${plural(count, 'key')} below`,
+  empty: 'No keys yet. Type this in the console:',
+  stopped: (member: string) => `${member} is not running, so its store cannot be read.`,
+  compacted: 'compacted',
+  gaps: { deleted: 'deleted', expired: 'expired', revoked: 'revoked' },
+  longGaps: { deleted: 'deleted', expired: 'deleted: lease expired', revoked: 'deleted: lease revoked' },
+  notch: (isSingleKey: boolean): string => (isSingleKey ? 'no such key' : 'no key in this range'),
+  /** Below a key: its part in the request. */
+  roles: {
+    read: 'returned',
+    written: 'written',
+    deleted: 'deleted',
+    absent: 'absent',
+    counted: 'counted',
+    omitted: 'left out',
+    compared: 'compared',
+    watched: 'watched',
+  },
+  inRange: (role: string | undefined) => (role === undefined ? 'in range' : `in range, ${role}`),
+  client: (client: number) => `client ${client}`,
+  lockState: ({ kind, state }: LockRole) => (kind === 'lock' ? LOCK_STATES : ELECTION_STATES)[state],
+  since: (revision: number) => `since revision ${revision}`,
+  position: (position: number) => `number ${position} in the queue`,
+  lease: (id: string) => `lease ${id}`,
+  secondsLeft: (seconds: number) => `${seconds} s left`,
+  leaseStates: { paused: 'no leader', ended: 'expiring' },
+  request: {
+    waiting: 'no response yet',
+    read: (revision: number) => `read at revision ${revision}`,
+    readFrom: (member: string, revision: number) => `${member} was still at revision ${revision}`,
+    unchanged: 'no new revision',
+    expected: (expected: string) => `expected ${expected}`,
+    found: (actual: string) => `found ${actual}`,
+    verdict: (holds: boolean): string => (holds ? 'true' : 'false'),
+  },
+  watch: {
+    name: (member: string | undefined) => (member === undefined ? 'watch' : `watch on ${member}`),
+    from: (revision: number) => (revision === 0 ? 'starting' : `from revision ${revision}`),
+    delivered: (count: number) => `${plural(count, 'event')} received`,
+    pending: (count: number) => `${count} still to come`,
+    canceled: 'ended: cancelled',
+    compacted: (revision: number) => `ended: compacted to revision ${revision}`,
+    failed: (message: string) => `ended: ${message}`,
+    more: (count: number) => `${count} more in Watches`,
+  },
+};

@@ -1,0 +1,62 @@
+/** Chinese messages of the Store view's chart. */
+import type { storeChart as english } from '../en/storeChart.ts';
+
+const LOCK_STATES = { holds: '持有锁', waits: '等待中', held: '曾持有', waited: '曾等待' };
+const ELECTION_STATES = { ...LOCK_STATES, holds: '已当选', held: '曾当选' };
+
+export const storeChart: typeof english = {
+  table: '各 key 的历史版本',
+  revision: 'revision',
+  raftIndex: 'Raft index',
+  now: '最新',
+  ruler: '要查看的 revision',
+  rulerHint: '拖动查看历史 revision',
+  rulerValue: (revision, newest) => (revision === newest ? `${revision}，最新` : `${revision}，最新 ${newest}`),
+  earlier: '更早的 revision',
+  later: (newest) => `之后的 revision，最新 ${newest}`,
+  keysAbove: (count) => `上方还有 ${count} 个 key`,
+  keysBelow: (count) => `下方还有 ${count} 个 key`,
+  empty: '还没有 key。在终端输入：',
+  stopped: (member) => `${member} 未运行，无法读取它的存储。`,
+  compacted: '已压缩',
+  gaps: { deleted: '已删除', expired: '已过期', revoked: '已撤销' },
+  longGaps: { deleted: '已删除', expired: '租约过期，已删除', revoked: '租约撤销，已删除' },
+  notch: (isSingleKey) => (isSingleKey ? '没有这个 key' : '范围内没有 key'),
+  roles: {
+    read: '已返回',
+    written: '已写入',
+    deleted: '已删除',
+    absent: '不存在',
+    counted: '已计数',
+    omitted: '未返回',
+    compared: '参与比较',
+    watched: 'watch 范围内',
+  },
+  inRange: (role) => (role === undefined ? '范围内' : `范围内，${role}`),
+  client: (client) => `客户端 ${client}`,
+  lockState: ({ kind, state }) => (kind === 'lock' ? LOCK_STATES : ELECTION_STATES)[state],
+  since: (revision) => `自 revision ${revision} 起`,
+  position: (position) => `排第 ${position} 位`,
+  lease: (id) => `租约 ${id}`,
+  secondsLeft: (seconds) => `剩 ${seconds} 秒`,
+  leaseStates: { paused: '无 Leader', ended: '已到期' },
+  request: {
+    waiting: '尚未收到响应',
+    read: (revision) => `读取 revision ${revision}`,
+    readFrom: (member, revision) => `${member} 当时还在 revision ${revision}`,
+    unchanged: 'revision 不变',
+    expected: (expected) => `期望 ${expected}`,
+    found: (actual) => `实际为 ${actual}`,
+    verdict: (holds) => (holds ? '成立' : '不成立'),
+  },
+  watch: {
+    name: (member) => (member === undefined ? 'watch' : `${member} 上的 watch`),
+    from: (revision) => (revision === 0 ? '正在创建' : `从 revision ${revision} 开始`),
+    delivered: (count) => `已收到 ${count} 个事件`,
+    pending: (count) => `${count} 个尚未收到`,
+    canceled: '已取消',
+    compacted: (revision) => `已结束：已压缩到 revision ${revision}`,
+    failed: (message) => `已结束：${message}`,
+    more: (count) => `另有 ${count} 个 watch`,
+  },
+};

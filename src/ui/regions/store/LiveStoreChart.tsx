@@ -1,0 +1,63 @@
+/** Connects the chart to the run: queries the window that fits, and follows the request and the selection. */
+import { useEffect, useRef, useState } from 'react';
+import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/index.ts';
+import { useFrameValue, useRun, useSelection, useStoreView } from '../../core/hooks.ts';
+import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
+import { useHighlight } from '../log/highlight.ts';
+import type { ChartCapacity } from './chart/chartLayout.ts';
+import { StoreChart } from './chart/StoreChart.tsx';
+import { useStoreChart } from './useStoreChart.ts';
+
+const FOLLOW_REQUEST = {};
+
+export function LiveStoreChart() {
+  const run = useRun();
+  const { selectedBar, revision, selectBar, setRevision } = useStoreView((view) => view);
+  const [capacity, setCapacity] = useState<ChartCapacity>({ rows: 6, columns: 7 });
+  const [position, setPosition] = useState<Omit<StoreWindow, keyof ChartCapacity>>(FOLLOW_REQUEST);
+  const data = useStoreChart({ ...capacity, ...position });
+
+  const call = data && (data.request?.call ?? 0);
+  const previousCall = useRef(call);
+  useEffect(() => {
+    if (previousCall.current !== undefined) setPosition(FOLLOW_REQUEST);
+    previousCall.current = call;
+  }, [call]);
+
+  // The query reveals a selected entry, unless the window has been scrolled.
+  const entry = useSelection(({ selected }) => (selected?.type === 'entry' ? selected : undefined));
+  useEffect(() => entry && setPosition(FOLLOW_REQUEST), [entry]);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs when a bar is selected and when its details take rows away, not on scrolling
+  useEffect(() => {
+    if (selectedBar === undefined) return;
+    const { key, modRevision } = selectedBar;
+    const isInView = data?.rows.some(({ bytes, bars }) => bytes === key && bars.some(({ from }) => from === modRevision));
+    if (!isInView) setPosition({ reveal: { key, revision: modRevision } });
+  }, [selectedBar, data?.rows.length]);
+
+  // Renders when a countdown shows another second.
+  useFrameValue(({ time }) =>
+    data?.leases
+      .map((lease) => leaseClock(lease, time))
+      .map((clock) => (clock.type === 'running' ? clock.seconds : clock.type))
+      .join(),
+  );
+  return (
+    <StoreChart
+      data={data}
+      scroll={position}
+      now={run.playhead()}
+      selectedBar={selectedBar}
+      chosenRevision={revision}
+      highlightedRevisions={useHighlight().revisions}
+      animates={useAnimatesChanges()}
+      entryOf={(written) => entryOfRevision(run.publishedFrame(), written)}
+      nameOf={(member) => run.publishedFrame().members[member - 1]?.name ?? `n${member}`}
+      onCapacity={setCapacity}
+      onScroll={setPosition}
+      onSelectBar={selectBar}
+      onChooseRevision={setRevision}
+    />
+  );
+}

@@ -1,0 +1,62 @@
+/** What lies behind the bars: the columns, the hatching of compacted revisions, brackets, notches and the request's line. */
+import type { StoreChartData } from '../../../../view/index.ts';
+import { useMessages } from '../../../core/appContext.tsx';
+import { keyEnds } from '../../log/cellText.ts';
+import { bracketOf, columnCentre, columnSpan, inEm, markedRanges, rangeId, type StoreChartLayout } from './chartLayout.ts';
+import styles from './StoreChart.module.css';
+
+interface ChartMarksProps {
+  readonly data: StoreChartData;
+  readonly layout: StoreChartLayout;
+  readonly marked: number;
+  readonly highlighted: readonly (number | undefined)[];
+}
+
+export function ChartMarks({ data, layout, marked, highlighted }: ChartMarksProps) {
+  const messages = useMessages().storeChart;
+  const compacted = columnSpan(layout, 0, data.compactRevision);
+  const lineX = columnCentre(layout, marked);
+  return (
+    <>
+      {markedRanges(data).map((range) => {
+        const bracket = bracketOf(layout, range);
+        return (
+          bracket && (
+            <i
+              key={rangeId(range)}
+              className={styles.bracket}
+              style={inEm({ top: bracket.top, height: bracket.height })}
+              data-open-above={bracket.isOpenAbove || undefined}
+              data-open-below={bracket.isOpenBelow || undefined}
+            />
+          )
+        );
+      })}
+      {data.columns.map(({ revision }, at) => (
+        <i
+          // biome-ignore lint/suspicious/noArrayIndexKey: the lines stay in place when the revisions scroll
+          key={at}
+          className={styles.column}
+          style={inEm(columnSpan(layout, revision, revision + 1))}
+          data-highlighted={highlighted.includes(revision) ? revision : undefined}
+        />
+      ))}
+      {compacted.width > 0 && <i className={styles.hatching} style={inEm(compacted)} />}
+      {lineX !== undefined && <i className={styles.line} style={{ transform: `translateX(${lineX}em)` }} data-line={marked} />}
+      {compacted.width > 0 && (
+        <span className={styles.hatchingLabel} style={inEm({ left: compacted.left })}>
+          {messages.compacted}
+        </span>
+      )}
+      {layout.notches.map(({ range, top, height }) => (
+        <p key={rangeId(range)} className={styles.notch} style={inEm({ top, height })}>
+          <code translate="no" style={inEm({ width: layout.keyWidth })}>
+            {keyEnds(range.key, layout.keyChars)}
+          </code>
+          <b>{messages.notch(range.kind === 'key')}</b>
+          <i />
+        </p>
+      ))}
+    </>
+  );
+}

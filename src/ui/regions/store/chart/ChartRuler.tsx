@@ -1,0 +1,74 @@
+/** The revisions with their Raft indexes, above the rows. It is also the slider that chooses an earlier revision. */
+import type { KeyboardEvent, PointerEvent } from 'react';
+import type { StoreChartData } from '../../../../view/index.ts';
+import { useMessages } from '../../../core/appContext.tsx';
+import { type ChartColumns, clamp, inEm, RULER_HEIGHT, revisionAtX } from './chartLayout.ts';
+import styles from './StoreChart.module.css';
+
+interface ChartRulerProps {
+  readonly data: StoreChartData;
+  readonly columns: ChartColumns;
+  /** The size of an em, px. */
+  readonly font: number;
+  /** The revision of the request's line. */
+  readonly marked: number;
+  readonly chosen: number | undefined;
+  readonly onChoose: (revision: number) => void;
+}
+
+export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: ChartRulerProps) {
+  const messages = useMessages().storeChart;
+  const newest = data.revision;
+  const oldest = Math.min(newest, Math.max(data.minRevision, data.compactRevision));
+  const value = clamp(chosen ?? newest, oldest, newest);
+  const xOf = (event: PointerEvent) => (event.clientX - event.currentTarget.getBoundingClientRect().left) / font;
+  const drag = (event: PointerEvent) => onChoose(clamp(revisionAtX(columns, xOf(event)), oldest, newest));
+  const onKeyDown = (event: KeyboardEvent) => {
+    const step = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, PageDown: -10, PageUp: 10, Home: -newest, End: newest }[
+      event.key
+    ];
+    if (step === undefined) return;
+    event.preventDefault();
+    onChoose(clamp(value + step, oldest, newest));
+  };
+  // "now" is left out where a long number needs the whole column.
+  const fitsNow = String(newest).length * 0.75 + 3.2 < columns.columnWidth;
+  return (
+    <div
+      className={styles.ruler}
+      style={inEm({ height: RULER_HEIGHT })}
+      role="slider"
+      tabIndex={0}
+      data-arrows="own"
+      title={messages.rulerHint}
+      aria-label={messages.ruler}
+      aria-valuemin={oldest}
+      aria-valuemax={newest}
+      aria-valuenow={value}
+      aria-valuetext={messages.rulerValue(value, newest)}
+      onPointerDown={(event) => {
+        if (event.button !== 0 || xOf(event) < columns.keyWidth) return;
+        event.currentTarget.setPointerCapture(event.pointerId);
+        drag(event);
+      }}
+      onPointerMove={(event) => {
+        if (event.currentTarget.hasPointerCapture(event.pointerId)) drag(event);
+      }}
+      onKeyDown={onKeyDown}
+    >
+      <div className={styles.axisNames} style={inEm({ width: columns.keyWidth })}>
+        <b>{messages.revision}</b>
+        {data.member > 0 && messages.raftIndex}
+      </div>
+      {data.columns.map(({ revision, entry }) => (
+        <div key={revision} className={styles.tick} style={inEm({ width: columns.columnWidth })} data-column={revision}>
+          <b data-marked={revision === marked || undefined} data-chosen={revision === chosen || undefined}>
+            {revision}
+            {revision === newest && fitsNow && <small> {messages.now}</small>}
+          </b>
+          {entry?.index}
+        </div>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,107 @@
+/** Draws a window of an MVCC store, keys down and revisions across, with a request and the watches. It needs no run. */
+import { useEffect, useRef } from 'react';
+import type { StoreChartData } from '../../../../view/index.ts';
+import { useMessages } from '../../../core/appContext.tsx';
+import { ChartMarks } from './ChartMarks.tsx';
+import { ChartRuler } from './ChartRuler.tsx';
+import {
+  type ChartCapacity,
+  type ChartScroll,
+  chartCapacity,
+  columnCentre,
+  inEm,
+  layoutChart,
+  STRIP_HEIGHT,
+} from './chartLayout.ts';
+import { scrollBy, scrollToCursor } from './chartNavigation.ts';
+import { requestRevision } from './chartTexts.ts';
+import { RequestLabel } from './RequestLabel.tsx';
+import { ScrollButtons } from './ScrollButtons.tsx';
+import styles from './StoreChart.module.css';
+import { useChartSpace } from './useChartSpace.ts';
+import { useScrollGestures } from './useScrollGestures.ts';
+import { VersionGrid, type VersionGridOptions } from './VersionGrid.tsx';
+import { WatchLanes } from './WatchLanes.tsx';
+
+interface StoreChartProps extends VersionGridOptions {
+  /** Undefined while it is being queried. */
+  readonly data: StoreChartData | undefined;
+  /** The last position passed to `onScroll`, which the data may not have reached yet. */
+  readonly scroll?: ChartScroll;
+  /** The revision chosen on the ruler; undefined is the latest. */
+  readonly chosenRevision?: number | undefined;
+  readonly highlightedRevisions?: readonly number[];
+  readonly animates?: boolean;
+  readonly nameOf?: (member: number) => string;
+  readonly onChooseRevision?: (revision: number | undefined) => void;
+  /** Reports the size of the window that fits. */
+  readonly onCapacity?: (capacity: ChartCapacity) => void;
+}
+
+export function StoreChart(props: StoreChartProps) {
+  const {
+    data,
+    scroll = {},
+    chosenRevision,
+    highlightedRevisions = [],
+    animates = false,
+    nameOf = (member) => `n${member}`,
+  } = props;
+  const { onScroll, onChooseRevision, onCapacity } = props;
+  const messages = useMessages().storeChart;
+  const box = useRef<HTMLDivElement>(null);
+  const footer = useRef<HTMLDivElement>(null);
+  const space = useChartSpace(box, footer);
+  const { rows, columns } = chartCapacity(space, data);
+  useEffect(() => onCapacity?.({ rows, columns }), [onCapacity, rows, columns]);
+  const step = (down: number, right: number) => data && onScroll?.(scrollBy(data, scroll, down, right));
+  const gestures = useScrollGestures(space.font, step);
+
+  const layout = data?.isUp ? layoutChart(data, space) : undefined;
+  // A watch is drawn as its lane.
+  const request = data?.watches.some(({ call }) => call === data.request?.call) ? undefined : data?.request;
+  const marked = request === undefined ? 0 : requestRevision(request);
+  return (
+    <div
+      ref={box}
+      className={styles.chart}
+      style={{ fontSize: space.font }}
+      data-chart={data?.revision}
+      data-animates={animates || undefined}
+    >
+      {data?.isUp === false && <p className={styles.empty}>{messages.stopped(nameOf(data.member))}</p>}
+      {data && layout && (
+        <>
+          <ChartRuler
+            data={data}
+            columns={layout}
+            font={space.font}
+            marked={marked}
+            chosen={chosenRevision}
+            onChoose={(revision) => {
+              onChooseRevision?.(revision === data.revision ? undefined : revision);
+              const to = scrollToCursor(data, { row: data.firstRow, revision });
+              if (to !== undefined) onScroll?.(to);
+            }}
+          />
+          <div className={styles.plot} style={inEm({ height: layout.height + STRIP_HEIGHT })} {...gestures}>
+            <ChartMarks data={data} layout={layout} marked={marked} highlighted={[...highlightedRevisions, chosenRevision]} />
+            {data.rowCount > 0 && <VersionGrid {...props} data={data} layout={layout} marked={marked} animates={animates} />}
+            <ScrollButtons data={data} columns={layout} onStep={step} />
+          </div>
+        </>
+      )}
+      <div ref={footer} className={styles.footer}>
+        {layout && request && (
+          <RequestLabel request={request} share={(columnCentre(layout, marked) ?? 0) / space.width} nameOf={nameOf} />
+        )}
+        {data && layout && <WatchLanes data={data} columns={layout} maxLanes={space.maxLanes} nameOf={nameOf} />}
+      </div>
+      {data?.isUp && data.rowCount === 0 && (
+        <p className={styles.empty}>
+          {messages.empty} <code translate="no">put color blue</code>
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,65 @@
+/** One version of a key, or the gap after its deletion, as a cell of the chart's table. */
+import type { StoreBar } from '../../../../view/index.ts';
+import { useMessages } from '../../../core/appContext.tsx';
+import { termHue } from '../../../core/theme/termHue.ts';
+import { type ChartColumns, columnCentre, columnSpan, inEm } from './chartLayout.ts';
+import { type BarContext, barDetail, barTitle, joinParts } from './chartTexts.ts';
+import styles from './VersionGrid.module.css';
+import { EventDot } from './WatchLanes.tsx';
+
+interface VersionBarProps extends BarContext {
+  readonly id: string | undefined;
+  readonly bar: StoreBar;
+  readonly columns: ChartColumns;
+  /** The log entry that wrote it, if known. */
+  readonly entry: { readonly term: number; readonly index: number } | undefined;
+  /** The revision of the request's line. */
+  readonly marked: number;
+  readonly isSelected: boolean;
+  readonly isNew: boolean;
+  readonly onClick: () => void;
+}
+
+export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew, onClick, ...context }: VersionBarProps) {
+  const messages = useMessages().storeChart;
+  const { left, width } = columnSpan(columns, bar.from, bar.to);
+  const isCut = bar.from < columns.first;
+  const lineX = bar.emphasis === 'read' && marked > bar.from && marked < bar.to ? columnCentre(columns, marked) : undefined;
+  const pending = bar.dots.filter(({ isDelivered }) => !isDelivered).length;
+  const label = joinParts([
+    barTitle(messages, bar, Number.POSITIVE_INFINITY),
+    barDetail(messages, bar, context, Number.POSITIVE_INFINITY),
+    `${messages.revision} ${bar.from}`,
+    entry && `${messages.raftIndex} ${entry.index}`,
+    bar.emphasis && messages.roles[bar.emphasis],
+    bar.dots.length > 0 && `watch: ${pending > 0 ? messages.watch.pending(pending) : messages.watch.delivered(bar.dots.length)}`,
+  ]);
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents lint/a11y/useAriaPropsSupportedByRole: a cell of a grid, which handles the keys
+    <td
+      id={id}
+      className={styles.bar}
+      style={inEm({ left, width: width - 0.15 })}
+      title={label}
+      aria-label={label}
+      aria-selected={isSelected}
+      data-bar={bar.from}
+      data-gap={bar.kind !== 'value' || undefined}
+      data-hue={termHue(entry?.term ?? 0)}
+      data-emphasis={bar.emphasis}
+      data-lock={bar.lock?.state}
+      data-compared={context.compare !== undefined || undefined}
+      data-cut={isCut || undefined}
+      data-new={isNew || undefined}
+      onClick={onClick}
+    >
+      {lineX !== undefined && <i className={styles.crossing} style={inEm({ left: lineX - left })} />}
+      <span className={styles.texts}>
+        <b translate="no">{barTitle(messages, bar, width)}</b>
+        <span>{barDetail(messages, bar, context, width)}</span>
+      </span>
+      {context.clock?.type === 'running' && <i className={styles.timeLeft} style={{ width: `${context.clock.share * 100}%` }} />}
+      {bar.dots.length > 0 && !isCut && <EventDot isDelivered={pending === 0} />}
+    </td>
+  );
+}

@@ -1,0 +1,133 @@
+/** The keys and their bars. It is a table for screen readers, and one tab stop whose arrow keys select bars. */
+import { type KeyboardEvent, useEffect, useId, useMemo, useState } from 'react';
+import { leaseClock, type StoreChartData, type StoreColumn } from '../../../../view/index.ts';
+import { useMessages } from '../../../core/appContext.tsx';
+import type { SelectedBar } from '../../../core/stores/storeView.ts';
+import { type ChartScroll, inEm, type StoreChartLayout } from './chartLayout.ts';
+import { barNear, type ChartCursor, moveCursor, scrollToCursor } from './chartNavigation.ts';
+import { keyCaption } from './chartTexts.ts';
+import { shortenKeys } from './shortenKeys.ts';
+import { VersionBar } from './VersionBar.tsx';
+import styles from './VersionGrid.module.css';
+
+export interface VersionGridOptions {
+  /** The time for the leases' countdowns, virtual µs. */
+  readonly now?: number;
+  readonly selectedBar?: SelectedBar | undefined;
+  readonly entryOf?: (revision: number) => StoreColumn['entry'];
+  readonly onSelectBar?: (bar: SelectedBar | undefined) => void;
+  readonly onScroll?: (scroll: ChartScroll) => void;
+}
+
+interface VersionGridProps extends VersionGridOptions {
+  readonly data: StoreChartData;
+  readonly layout: StoreChartLayout;
+  readonly marked: number;
+  readonly animates: boolean;
+}
+
+export function VersionGrid(props: VersionGridProps) {
+  const { data, layout, marked, animates, now = 0, selectedBar, entryOf, onSelectBar } = props;
+  const messages = useMessages().storeChart;
+  const activeId = useId();
+  const [cursor, moveTo] = useCursor(props);
+  const activeRow = data.rows[cursor.row - data.firstRow];
+  const activeBar = barNear(activeRow, cursor.revision);
+  const newAfter = useAnimatedRevisions(data.revision, animates);
+  const keys = useMemo(
+    () =>
+      shortenKeys(
+        data.rows.map(({ key }) => key),
+        layout.keyChars,
+      ),
+    [data.rows, layout.keyChars],
+  );
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key === 'Escape') onSelectBar?.(undefined);
+    const next = event.altKey || event.metaKey ? undefined : moveCursor(data, cursor, event.key);
+    if (next === undefined) return;
+    event.preventDefault();
+    moveTo(next);
+  };
+  return (
+    <table
+      className={styles.grid}
+      style={inEm({ height: layout.height })}
+      // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: ARIA's grid pattern
+      role="grid"
+      tabIndex={0}
+      aria-label={messages.table}
+      aria-rowcount={data.rowCount}
+      aria-activedescendant={activeRow && activeId}
+      onKeyDown={onKeyDown}
+    >
+      <tbody>
+        {layout.rows.map(({ row, index, top, height }, at) => {
+          const caption = keyCaption(messages, data, row, index);
+          return (
+            <tr key={row.bytes} className={styles.row} style={inEm({ top, height })} aria-rowindex={index + 1}>
+              <th
+                id={row === activeRow && activeBar === undefined ? activeId : undefined}
+                scope="row"
+                className={styles.key}
+                style={inEm({ width: layout.keyWidth })}
+                title={row.key}
+              >
+                <code translate="no">{keys[at]}</code> <span>{caption}</span>
+              </th>
+              {row.bars.map((bar) => {
+                const lease = bar.isCurrent ? data.leases.find(({ id }) => id === bar.lease) : undefined;
+                const isSelected = selectedBar?.key === row.bytes && selectedBar.modRevision === bar.from;
+                return (
+                  <VersionBar
+                    key={bar.from}
+                    id={bar === activeBar ? activeId : undefined}
+                    bar={bar}
+                    columns={layout}
+                    entry={entryOf?.(bar.from)}
+                    marked={marked}
+                    clock={lease && leaseClock(lease, now)}
+                    compare={data.request?.compares.find(
+                      ({ found }) => typeof found === 'object' && found.row === index && found.from === bar.from,
+                    )}
+                    isSelected={isSelected}
+                    isNew={bar.from > newAfter}
+                    onClick={() =>
+                      isSelected ? onSelectBar?.(undefined) : moveTo({ row: index, revision: Math.max(bar.from, layout.first) })
+                    }
+                  />
+                );
+              })}
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}
+
+/** A move scrolls to the cursor, and selects its bar once that has been queried. A cursor that is scrolled out of view starts anew. */
+function useCursor({ data, layout, onScroll, onSelectBar }: VersionGridProps): [ChartCursor, (to: ChartCursor) => void] {
+  const [state, setState] = useState<{ readonly cursor: ChartCursor; readonly isPending: boolean }>();
+  const isInView = state !== undefined && scrollToCursor(data, state.cursor) === undefined;
+  useEffect(() => {
+    if (!state?.isPending || !isInView) return;
+    const row = data.rows[state.cursor.row - data.firstRow];
+    const bar = barNear(row, state.cursor.revision);
+    onSelectBar?.(row && bar && { key: row.bytes, modRevision: bar.from });
+    setState({ ...state, isPending: false });
+  }, [state, isInView, data, onSelectBar]);
+  const moveTo = (cursor: ChartCursor) => {
+    setState({ cursor, isPending: true });
+    const scroll = scrollToCursor(data, cursor);
+    if (scroll !== undefined) onScroll?.(scroll);
+  };
+  return [isInView || state?.isPending ? state.cursor : { row: data.firstRow, revision: layout.end - 1 }, moveTo];
+}
+
+/** The revision after which bars slide in. Opening the chart and seeking move nothing. */
+function useAnimatedRevisions(revision: number, animates: boolean): number {
+  const [seen, setSeen] = useState({ revision, after: revision });
+  if (seen.revision !== revision) setSeen({ revision, after: animates ? seen.revision : revision });
+  return seen.after;
+}

@@ -1,0 +1,55 @@
+/** Where keys and scrolling move the chart's cursor and window. */
+import type { StoreBar, StoreChartData, StoreRow } from '../../../../view/index.ts';
+import { type ChartScroll, clamp } from './chartLayout.ts';
+
+/** A position rather than a bar, because it may move to rows and revisions that have not been queried yet. */
+export interface ChartCursor {
+  readonly row: number;
+  readonly revision: number;
+}
+
+/** The bar at a revision, or the first one after it. */
+export function barNear(row: StoreRow | undefined, revision: number): StoreBar | undefined {
+  return row?.bars.find(({ to }) => revision < to);
+}
+
+/** Undefined for a key that does not move the cursor. */
+export function moveCursor(data: StoreChartData, cursor: ChartCursor, key: string): ChartCursor | undefined {
+  const { row, revision } = cursor;
+  const bar = barNear(data.rows[row - data.firstRow], revision);
+  const move: Partial<ChartCursor> | undefined = {
+    ArrowUp: { row: row - 1 },
+    ArrowDown: { row: row + 1 },
+    PageUp: { row: row - data.rows.length },
+    PageDown: { row: row + data.rows.length },
+    ArrowLeft: { revision: Math.min(revision, bar?.from ?? revision) - 1 },
+    ArrowRight: { revision: bar?.to ?? revision + data.columns.length },
+    Home: { revision: data.minRevision },
+    End: { revision: data.revision },
+    Enter: {},
+  }[key];
+  return (
+    move && {
+      row: clamp(move.row ?? row, 0, data.rowCount - 1),
+      revision: clamp(move.revision ?? revision, data.minRevision, data.revision),
+    }
+  );
+}
+
+/** Moves the window from `from`, which may be ahead of the data. At the newest revision, it keeps following the store. */
+export function scrollBy(data: StoreChartData, from: ChartScroll, rows: number, columns: number): ChartScroll {
+  const lastStart = data.revision - data.columns.length + 1;
+  const start = Math.min(lastStart, from.firstRevision ?? data.columns[0]?.revision ?? lastStart) + columns;
+  return {
+    firstRow: clamp((from.firstRow ?? data.firstRow) + rows, 0, data.rowCount - data.rows.length),
+    firstRevision: start >= lastStart ? Number.MAX_SAFE_INTEGER : Math.max(data.minRevision, start),
+  };
+}
+
+/** The nearest window that contains the cursor; undefined if the current one does. */
+export function scrollToCursor(data: StoreChartData, { row, revision }: ChartCursor): ChartScroll | undefined {
+  const first = data.columns[0]?.revision ?? revision;
+  const rows = row - clamp(row, data.firstRow, data.firstRow + data.rows.length - 1);
+  const columns = revision - clamp(revision, first, first + data.columns.length - 1);
+  return rows === 0 && columns === 0 ? undefined : scrollBy(data, {}, rows, columns);
+}

@@ -1,0 +1,110 @@
+/** The words on the chart: on a bar, below a key, and on the request's line. */
+import { formatResult, type Messages } from '../../../../i18n/index.ts';
+import type {
+  DrawnCompare,
+  DrawnOperation,
+  DrawnRequest,
+  LeaseClock,
+  StoreBar,
+  StoreChartData,
+  StoreRow,
+} from '../../../../view/index.ts';
+import { estimateTextWidth } from '../../../core/format/estimateTextWidth.ts';
+import { hasRow } from './chartLayout.ts';
+
+type ChartMessages = Messages['storeChart'];
+
+/** In em. */
+const CHAR_WIDTH = 0.52;
+const BAR_PADDING = 1;
+
+export function joinParts(parts: readonly (string | false | undefined)[], separator = ' · '): string {
+  return parts.filter(Boolean).join(separator);
+}
+
+/** The first text that fits a bar of `width` em, or else the last. */
+function firstFitting(width: number, ...texts: readonly string[]): string {
+  return texts.find((text) => estimateTextWidth(text) * CHAR_WIDTH <= width - BAR_PADDING) ?? texts.at(-1) ?? '';
+}
+
+function shortId(id: string): string {
+  return id.length > 5 ? `…${id.slice(-4)}` : id;
+}
+
+export interface BarContext {
+  readonly clock: LeaseClock | undefined;
+  readonly compare: DrawnCompare | undefined;
+}
+
+/** A bar's first line: its value, its owner's place in a lock's queue, or why the key is gone. */
+export function barTitle(messages: ChartMessages, { kind, value, lock, from }: StoreBar, width: number): string {
+  if (kind !== 'value') return firstFitting(width, messages.longGaps[kind], messages.gaps[kind]);
+  if (lock === undefined) return value === '' ? '""' : value;
+  const state = messages.lockState(lock);
+  const owner = joinParts([lock.client > 0 && messages.client(lock.client), state], ' ');
+  const place = lock.position > 0 ? messages.position(lock.position) : lock.since > from && messages.since(lock.since);
+  return firstFitting(width, joinParts([owner, value, place]), joinParts([owner, value]), owner, state);
+}
+
+/** A bar's second line: its version, then as much of its lease and its compare as fits. */
+export function barDetail(messages: ChartMessages, bar: StoreBar, { clock, compare }: BarContext, width: number): string {
+  if (bar.kind !== 'value') return '';
+  const version = `version ${bar.version}`;
+  const lease = bar.lease !== '' && messages.lease(shortId(bar.lease));
+  const left = clock && (clock.type === 'running' ? messages.secondsLeft(clock.seconds) : messages.leaseStates[clock.type]);
+  const expected = compare && messages.request.expected(compare.expected);
+  return firstFitting(
+    width,
+    joinParts([version, lease, left, expected, compare && describeFound(messages, compare)]),
+    joinParts([version, left, expected]),
+    joinParts([version, left]),
+    ...(left === undefined ? [bar.version < 10 ? version : `ver. ${bar.version}`] : [left]),
+  );
+}
+
+export function describeFound(messages: ChartMessages, { found, range }: DrawnCompare): string | undefined {
+  return found === 'absent' ? messages.notch(range.kind === 'key') : found && messages.request.found(found.actual);
+}
+
+/** The caption below a key: its part in the request, or else its owner, its lease or that it is watched. */
+export function keyCaption(messages: ChartMessages, data: StoreChartData, row: StoreRow, index: number): string {
+  const { roles } = messages;
+  const newest = row.bars.filter(({ kind }) => kind === 'value').at(-1);
+  if (newest?.lock !== undefined && newest.lock.client > 0) return messages.client(newest.lock.client);
+  const operation = data.request?.operations.find(({ range }) => hasRow(range, index));
+  const role = row.bars.find(({ emphasis }) => emphasis)?.emphasis ?? (operation && whyNotReturned(data, row, operation));
+  if (operation !== undefined && operation.range.kind !== 'key') return messages.inRange(role && roles[role]);
+  if (role !== undefined) return roles[role];
+  if (data.request?.compares.some(({ range }) => hasRow(range, index))) return roles.compared;
+  if (newest !== undefined && newest.lease !== '') return messages.lease(shortId(newest.lease));
+  return data.watches.some(({ range, end }) => end === undefined && hasRow(range, index)) ? roles.watched : '';
+}
+
+/** Undefined where the window cannot tell. A txn's read may precede or follow its writes. */
+function whyNotReturned(data: StoreChartData, row: StoreRow, operation: DrawnOperation) {
+  const { type, revision, count, returned } = operation;
+  const isKnown = revision >= data.compactRevision && data.columns.some((column) => column.revision === revision);
+  if (type !== 'get' || count === undefined || !isKnown || revision === data.request?.writeRevision) return undefined;
+  if (!row.bars.some(({ kind, from, to }) => kind === 'value' && from <= revision && revision < to)) return 'absent';
+  return returned === undefined ? 'counted' : returned < count ? 'omitted' : undefined;
+}
+
+/** The revision at which the request's line stands; 0 = none. */
+export function requestRevision({ writeRevision, compaction, operations, compares }: DrawnRequest): number {
+  return writeRevision || compaction || ([...operations, ...compares].find(({ revision }) => revision > 0)?.revision ?? 0);
+}
+
+/** What came back, and the revision that it concerns. */
+export function describeOutcome(messages: Messages, request: DrawnRequest, nameOf: (member: number) => string): string {
+  const { request: words, revision: revisionWord } = messages.storeChart;
+  const { state, result, writeRevision, operations } = request;
+  if (state === 'waiting' && result === undefined) return words.waiting;
+  const texts = result && formatResult(messages, result);
+  if (state === 'failed' || result?.type === 'lock') return texts?.full ?? '';
+  const short = result?.type === 'put' ? 'OK' : texts?.short;
+  if (writeRevision > 0) return joinParts([short, `${revisionWord} ${writeRevision}`]);
+  if (result !== undefined && 'stale' in result && result.stale !== undefined)
+    return joinParts([short, words.readFrom(nameOf(result.member), result.revision)]);
+  if (request.succeeded !== undefined || operations[0]?.type === 'delete') return joinParts([short, words.unchanged]);
+  return joinParts([short, operations[0]?.type === 'get' && words.read(requestRevision(request))]);
+}

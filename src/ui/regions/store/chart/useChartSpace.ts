@@ -1,0 +1,35 @@
+/** Measures the chart's box and its footer, and chooses the font size. */
+import { type RefObject, useLayoutEffect, useState } from 'react';
+import { deepEqual } from '../../../../base/index.ts';
+import { type ChartSpace, chartFontSize } from './chartLayout.ts';
+
+export interface MeasuredSpace extends ChartSpace {
+  /** The size of an em, px. */
+  readonly font: number;
+  readonly maxLanes: number;
+}
+
+/** The chart's height for each watch lane that it shows, em. */
+const HEIGHT_PER_LANE = 9;
+
+export function useChartSpace(box: RefObject<HTMLElement | null>, footer: RefObject<HTMLElement | null>): MeasuredSpace {
+  const [space, setSpace] = useState<MeasuredSpace>({ width: 52, height: 20, font: 12, maxLanes: 2 });
+  useLayoutEffect(() => {
+    const [outer, lower] = [box.current, footer.current];
+    if (outer === null || lower === null) return;
+    const measure = () => {
+      const { clientWidth: width, clientHeight: height } = outer;
+      if (width === 0) return; // not laid out (yet)
+      const font = chartFontSize(width, height, Number.parseFloat(getComputedStyle(outer).getPropertyValue('--fs-0')) || 12);
+      const maxLanes = Math.max(1, Math.floor(height / font / HEIGHT_PER_LANE));
+      const next = { width: width / font, height: (height - lower.offsetHeight) / font, font, maxLanes };
+      setSpace((before) => (deepEqual(before, next) ? before : next));
+    };
+    const observer = new ResizeObserver(measure);
+    observer.observe(outer);
+    observer.observe(lower);
+    measure();
+    return () => observer.disconnect();
+  }, [box, footer]);
+  return space;
+}
