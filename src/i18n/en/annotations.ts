@@ -16,6 +16,7 @@ export const annotations = {
   explanation: (letter: string) => `Explanation for ${letter}`,
   removeAnswer: (letter: string) => `Remove ${letter}`,
   add: 'Add an answer',
+  opensStore: 'Show the Store',
   bilingual: 'In English and 中文',
   save: 'Save',
   cancel: 'Cancel',

@@ -14,6 +14,7 @@ export const stage = {
   members: 'Members',
   links: 'Links between members',
   term: (term: number) => `term ${term}`,
+  revision: (revision: number) => `rev ${revision}`,
   role: ROLES,
   leader: 'leader',
   staleLeader: 'stale leader',

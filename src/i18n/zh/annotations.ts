@@ -17,6 +17,7 @@ export const annotations: typeof english = {
   explanation: (letter) => `选项 ${letter} 的解析`,
   removeAnswer: (letter) => `删除选项 ${letter}`,
   add: '添加选项',
+  opensStore: '显示存储视图',
   bilingual: '同时填写中英文',
   save: '保存',
   cancel: '取消',

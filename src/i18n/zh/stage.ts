@@ -6,6 +6,7 @@ export const stage: typeof english = {
   members: '节点',
   links: '节点之间的链路',
   term: (term) => `任期 ${term}`,
+  revision: (revision) => `rev ${revision}`,
   role: { follower: 'Follower', preCandidate: 'PreCandidate', candidate: 'Candidate', leader: 'Leader' },
   leader: 'Leader',
   staleLeader: '旧 Leader',

@@ -37,7 +37,6 @@ export const ANSWERS: Shape<readonly QuestionOption[]> = {
     ANSWER_LIST.check(json, context) ??
     (ANSWER_LIST.read(json).some(({ isRight }) => isRight) ? undefined : errorAt(context, { code: 'answer' })),
 };
-const TOPIC_FIELD = optional(word(...TOPICS), 'The member or part of the page to point at');
 
 const NUMBER = integer(0, Number.MAX_SAFE_INTEGER);
 const SHOWN_VIEW = record<ShownView>(
@@ -59,17 +58,19 @@ interface MarkFields {
 }
 
 function markShape(version: FormatVersion): Shape<Mark> {
+  const topics = TOPICS.filter((topic) => version > 1 || topic !== 'store');
+  const topic = optional(word(...topics), 'The member or part of the page to point at');
   const shown = { show: optional(SHOWN_VIEW, 'The view to open') };
   const added = (version === 1 ? {} : shown) as typeof shown; // an optional field may be missing
   const caption = record<MarkFields & { readonly say: MarkText }>(
-    { at: required(MOMENT), say: required(LOCALIZED_TEXT, 'A caption'), of: TOPIC_FIELD, ...added },
+    { at: required(MOMENT), say: required(LOCALIZED_TEXT, 'A caption'), of: topic, ...added },
     'ignored',
   );
   const question = record<MarkFields & { readonly ask: MarkText; readonly answers: readonly QuestionOption[] }>(
     {
       at: required(MOMENT),
       ask: required(LOCALIZED_TEXT, 'A question; playback pauses at it'),
-      of: TOPIC_FIELD,
+      of: topic,
       ...added,
       answers: required(ANSWERS),
     },

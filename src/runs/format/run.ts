@@ -109,7 +109,7 @@ export type FormatError =
 
 /** The oldest version that can express the run. */
 export function formatVersionOf(run: Pick<SavedRun, 'scenario' | 'journal' | 'end' | 'marks' | 'challenge'>): FormatVersion {
-  if (run.marks.some(({ show }) => show !== undefined)) return 2;
+  if (run.marks.some(({ of, show }) => show !== undefined || of === 'store')) return 2;
   return scenarioVersionOf(run.scenario) === 1 && writtenChallenge(run) === undefined ? journalVersionOf(run.journal) : 2;
 }
 

@@ -187,7 +187,7 @@ const Desktop = memo(function Desktop() {
             <div className={styles.area} data-maximizable="stage" inert={starting}>
               <StageKindLabel />
               <ErrorBoundary>
-                <Stage hasMiniLogs={maximized === 'stage'} />
+                <Stage hasMiniLogs={maximized === 'stage'} hasRevisions={showsStore && maximized !== 'stage'} />
               </ErrorBoundary>
               <MaximizeButton region="stage" />
             </div>
@@ -325,7 +325,7 @@ function PhoneStageTab() {
           </ErrorBoundary>
         ) : (
           <ErrorBoundary key={view}>
-            <InlineView view={view} cluster={<Stage hasMiniLogs />} />
+            <InlineView view={view} cluster={<Stage hasMiniLogs hasRevisions={view === 'store'} />} />
           </ErrorBoundary>
         )}
       </div>

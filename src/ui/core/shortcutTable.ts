@@ -5,7 +5,7 @@ import type { AppServices } from './appContext.tsx';
 import { goToAnnotation } from './run/annotationNavigation.ts';
 import { STORE_DETAILS } from './stores/storeView.ts';
 import { MAXIMIZABLE_REGIONS } from './stores/workbench.ts';
-import { PHONE } from './theme/mediaQueries.ts';
+import { isStoreVisible, toggleStore } from './storeVisibility.ts';
 
 export interface KeyPress {
   /** See `shortcutKeyOf`. */
@@ -147,15 +147,6 @@ function toggleMaximized({ workbench }: AppServices, { target, isKeyboardFocus }
   const focused = isKeyboardFocus ? target?.closest('[data-maximizable]') : undefined;
   const name = (focused ?? document.querySelector('[data-maximizable]:hover'))?.getAttribute('data-maximizable');
   workbench.getState().toggleMaximized(MAXIMIZABLE_REGIONS.find((region) => region === name) ?? 'stage');
-}
-
-export function isStoreVisible({ media, pageState, storeView, workbench }: AppServices): boolean {
-  if (media(PHONE).matches) return pageState.getState().tab === 'store';
-  return storeView.getState().isShown && (workbench.getState().maximized ?? 'store') === 'store';
-}
-
-export function toggleStore(app: AppServices): void {
-  app.showRegion(isStoreVisible(app) ? 'log' : 'store');
 }
 
 function toggleStoreDetails(app: AppServices, { key }: KeyPress): void {

@@ -7,6 +7,13 @@ import { useRun, useRunState } from './hooks.ts';
 /** Minimum real time between two queries of one panel. */
 const THROTTLE_MS = 200;
 
+const mountedQueries = new Map<QueryThrottle, RunHistory>();
+
+/** Whether a component is still waiting for a result about this run. */
+export function hasPendingQuery(run: RunHistory): boolean {
+  return [...mountedQueries].some(([throttle, queried]) => queried === run && throttle.isPending());
+}
+
 /**
  * Repeats the query whenever `key` changes, at most five times a second. A result that equals the previous one keeps its identity.
  *
@@ -28,7 +35,9 @@ export function useHistoryQuery<T>(key: string, query: (run: RunHistory, time: n
       return () => setResult((before) => (deepEqual(before, next) ? before : next));
     });
     throttle.current = created;
+    mountedQueries.set(created, run);
     return () => {
+      mountedQueries.delete(created);
       throttle.current = undefined;
       created.dispose();
     };
@@ -44,6 +53,7 @@ export function useHistoryQuery<T>(key: string, query: (run: RunHistory, time: n
 interface QueryThrottle {
   /** Runs the query now, or as soon as the throttle allows. */
   request(): void;
+  isPending(): boolean;
   /** Stops querying and discards a pending result. */
   dispose(): void;
 }
@@ -80,6 +90,7 @@ export function createQueryThrottle(query: () => Promise<() => void>): QueryThro
       isRequested = true;
       if (timer === undefined) runQuery();
     },
+    isPending: () => isRequested || isBusy,
     dispose() {
       isDisposed = true;
       clearTimeout(timer);

@@ -1,6 +1,6 @@
 /** Compares a member's store with the cluster's. A watch gets only what its own member has applied. */
 import { chunkAt } from '../../base/index.ts';
-import type { Frame } from '../frame/frame.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
 
 export interface StoreLag {
   readonly revision: number;
@@ -30,4 +30,12 @@ export function storeLagOf(frame: Frame, ordinal: number): StoreLag | undefined 
       to === ordinal && (kind === 'append' || kind === 'commit') && lostAt === undefined && arrivesAt - sentAt < timing.heartbeat,
   );
   return isReplicating ? undefined : { revision: missing - 1, clusterRevision };
+}
+
+/** Undefined if it is down, or the trace does not tell: in a restored store before its first write, and where stores can diverge. */
+export function memberRevision(frame: Frame, member: MemberFrame): number | undefined {
+  if (member.health !== 'up' || frame.ownChanges.size > 0) return undefined;
+  const { revisionAt } = member.former ?? frame;
+  for (let index = member.appliedIndex; index > 0; index--) if (revisionAt.has(index)) return revisionAt.get(index);
+  return frame.initialStore.index === 0 && frame.newCluster === undefined ? 1 : undefined;
 }

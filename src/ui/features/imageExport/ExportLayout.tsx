@@ -12,13 +12,14 @@ import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
 import { QuorumStatus } from '../../regions/quorum/QuorumStatus.tsx';
 import type { Box } from '../../regions/stage/geometry/primitives.ts';
 import { Stage } from '../../regions/stage/Stage.tsx';
+import { LazyStore } from '../../regions/store/LazyStore.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
 import { AnnotationLabel } from './AnnotationLabel.tsx';
 import styles from './ExportLayout.module.css';
 import { LOG_WIDTHS, logWidth } from './logRange.ts';
 import { timelineExcerpt } from './timelineExcerpt.ts';
 
-export const IMAGE_LAYOUTS = ['whole', 'stage', 'log', 'timeline'] as const;
+export const IMAGE_LAYOUTS = ['whole', 'stage', 'log', 'store', 'timeline'] as const;
 export type ImageLayout = (typeof IMAGE_LAYOUTS)[number];
 
 /**
@@ -29,6 +30,7 @@ const VIEWPORT_SIZES: Readonly<Record<ImageLayout, Box>> = {
   whole: { width: 1152, height: 648 },
   stage: { width: 1024, height: 576 },
   log: { width: 720, height: 640 },
+  store: { width: 1024, height: 576 },
   timeline: { width: 1024, height: 640 },
 };
 
@@ -72,6 +74,15 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
         </div>
       )}
       {layout === 'log' && <ReplicatedLog range={range} />}
+      {layout === 'store' && (
+        <div className={styles.left}>
+          <Headline />
+          <div className={styles.besideStore}>
+            <Stage hasRevisions />
+            <LazyStore />
+          </div>
+        </div>
+      )}
       {(layout === 'whole' || layout === 'timeline') && (
         <div className={styles.time}>
           <AnnotationLabel brief={layout === 'whole'} />

@@ -12,6 +12,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useLanguage, useRun, useWorkbench } from '../../core/hooks.ts';
 import { downloadBlob } from '../../core/stores/downloadFile.ts';
+import { isStoreVisible } from '../../core/storeVisibility.ts';
 import { IMAGE_LAYOUTS, type ImageLayout } from './ExportLayout.tsx';
 import styles from './ImageExportDialog.module.css';
 import { defaultRange, lastExportable, MAX_INDEXES, parseRange } from './logRange.ts';
@@ -27,12 +28,12 @@ export function ImageExportDialog() {
   const allMessages = useMessages();
   const messages = allMessages.imageExport;
   const title = allMessages.persistence.exportImage;
-  const { overlay } = useApp();
+  const app = useApp();
   const run = useRun();
   // Frozen, because playback may continue while the dialog is open.
   const [frozenRun] = useState(() => freezeRun(run));
   const language = useLanguage();
-  const [layout, setLayout] = useState<ImageLayout>('whole');
+  const [layout, setLayout] = useState<ImageLayout>(isStoreVisible(app) ? 'store' : 'whole');
   const [theme, setTheme] = useState<ImageTheme>(() => themeOf(document.documentElement));
   const [outputWidth, setOutputWidth] = useState<number>(WIDTHS[0]);
   const [captured, setCaptured] = useState<{ readonly options: string; readonly displayList: DisplayList | undefined }>();
@@ -50,7 +51,7 @@ export function ImageExportDialog() {
   };
   const isValid = typeof range !== 'string';
   const options = JSON.stringify([layout, range, theme, language]);
-  const close = () => overlay.getState().close('imageExport');
+  const close = () => app.overlay.getState().close('imageExport');
   const heightAt = (width: number) => Math.round(displayList === undefined ? 0 : (displayList.height / displayList.width) * width);
   return (
     <Dialog title={title} size="page" onClose={close}>

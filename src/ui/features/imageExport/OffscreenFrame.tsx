@@ -13,6 +13,7 @@ import { AppProvider, type AppServices, createAppServices, useApp, useMessages }
 import { isComponentLoading } from '../../core/lazy/lazyComponent.tsx';
 import { createSettings } from '../../core/stores/settings.ts';
 import { applyFontWidth, applyLanguage, applyTheme } from '../../core/theme/applyTheme.ts';
+import { hasPendingQuery } from '../../core/useHistoryQuery.ts';
 import { type CaptureContext, captureDom } from './captureDom.ts';
 import styles from './ExportLayout.module.css';
 import { ExportLayout, type ImageLayout, viewportSize } from './ExportLayout.tsx';
@@ -47,7 +48,15 @@ function copyProgressMarkers(page: AppServices, image: AppServices, run: Run): v
     image.selection.getState().select(selected);
 }
 
-/** Animation frames to wait before capturing, after any lazy component has loaded, so that components can measure their layout and redraw. */
+/** The image shows the same member's store and the same request as the page. */
+function copyStoreChoices(page: AppServices, image: AppServices): void {
+  const { member, revision } = page.storeView.getState();
+  image.storeView.setState({ member, revision });
+  const { selected } = page.selection.getState();
+  if (selected?.type !== 'member') image.selection.getState().select(selected);
+}
+
+/** Animation frames to wait before capturing, after any lazy component or query has loaded, so that components can measure their layout and redraw. */
 const SETTLE_FRAMES = 4;
 
 /** Captures one image per mount. Change its React `key` to capture another. */
@@ -83,6 +92,7 @@ export function OffscreenFrame({ run, layout, range, theme, language, onCaptured
     const settings = createSettings(undefined, { theme, language, messageLabels, visits: 9, chipsDone: ['cut', 'split'] });
     const app = createAppServices(root, settings, run, () => run);
     copyProgressMarkers(page, app, run);
+    if (layout === 'store') copyStoreChoices(page, app);
     applyLanguage(root, language);
     applyTheme(root, settings.getState(), app.tokens);
     applyFontWidth(root, app.tokens);
@@ -114,14 +124,14 @@ export function OffscreenFrame({ run, layout, range, theme, language, onCaptured
   );
 }
 
-async function settle(): Promise<void> {
-  for (let i = 0; i < SETTLE_FRAMES; i = isComponentLoading() ? 0 : i + 1)
+async function settle(run: Run): Promise<void> {
+  for (let i = 0; i < SETTLE_FRAMES; i = isComponentLoading() || hasPendingQuery(run) ? 0 : i + 1)
     await new Promise((resolve) => requestAnimationFrame(resolve));
 }
 
-async function capture({ view, ...context }: PreparedFrame): Promise<DisplayList> {
+async function capture({ app, view, ...context }: PreparedFrame): Promise<DisplayList> {
   // A lazy component adds its style sheet to the page when it loads.
-  do await settle();
+  do await settle(app.runs.getState().run);
   while (await copyStyles(view));
   const { body } = view.document;
   const scene = body.firstElementChild;

@@ -27,7 +27,7 @@ import { useEmbedBehaviour } from './useEmbedBehaviour.ts';
 
 const PARTS: Readonly<Record<EmbedPart, (props: { readonly parts: readonly EmbedPart[] }) => ReactNode>> = {
   statement: Headline,
-  stage: ({ parts }) => <Stage hasMiniLogs={!parts.includes('log')} />,
+  stage: ({ parts }) => <Stage hasMiniLogs={!parts.includes('log')} hasRevisions={parts.includes('store')} />,
   store: () => <LazyStore />,
   log: () => <ReplicatedLog />,
   needed: QuorumStatus,

@@ -15,6 +15,7 @@ import {
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrameValue, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
+import { subjectOf } from '../../core/stores/subject.ts';
 import styles from './AnnotationEditor.module.css';
 import { withAnnotation } from './annotationHelpers.ts';
 import { BilingualField } from './BilingualField.tsx';
@@ -22,11 +23,14 @@ import { BilingualField } from './BilingualField.tsx';
 export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const messages = useMessages().annotations;
   const language = useLanguage();
-  const { actions, pageState } = useApp();
+  const { actions, pageState, storeView } = useApp();
   const run = useRun();
   const marks = useRunState((state) => state.annotations.marks);
   const [draft, setDraft] = useState(() => draftOf(mark, language));
   const [showsBothLanguages, setShowsBothLanguages] = useState(() => isBilingual(draft));
+  const view = mark === 'new' ? undefined : mark.show;
+  const openedStore = subjectOf({ show: view })?.region === 'store';
+  const [opensStore, setOpensStore] = useState(mark === 'new' ? storeView.getState().isShown : openedStore);
   const [error, setError] = useState<DraftError>();
   const playhead = useFrameValue(() => run.playhead());
   const [chosen, setChosen] = useState(mark === 'new' ? undefined : mark.at);
@@ -44,9 +48,10 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
     const written = annotationFromDraft(draft, at);
     if (typeof written === 'string') return setError(written);
     const [clock, before] = [formatClock(at), mark === 'new' ? undefined : mark];
+    const show = opensStore === openedStore ? view : opensStore ? ({ view: 'store' } as const) : undefined;
     actions.setAnnotations(
       (allMessages) => allMessages.annotations[before === undefined ? 'saved' : 'changed'](clock),
-      withAnnotation(marks, { ...written, ...(before?.show && { show: before.show }) }, before),
+      withAnnotation(marks, { ...written, ...(before?.of && { of: before.of }), ...(show && { show }) }, before),
     );
     close();
   };
@@ -87,6 +92,9 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
         </Checkbox>
         <Checkbox isOn={showsBothLanguages} onChange={setShowsBothLanguages}>
           {messages.bilingual}
+        </Checkbox>
+        <Checkbox isOn={opensStore} onChange={setOpensStore}>
+          {messages.opensStore}
         </Checkbox>
         {isQuestion && draft.answers.length < MAX_ANSWERS && (
           <Button onClick={() => change(withAnswer(draft))}>{messages.add}</Button>

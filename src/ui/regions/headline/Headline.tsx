@@ -19,6 +19,7 @@ import {
   useRun,
   useRunState,
   useStageTool,
+  useStoreView,
 } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
@@ -77,8 +78,10 @@ export function Headline() {
   const lessonAt = useActivity((activity) => (activity.type === 'lesson' ? activity.where : undefined));
   const showsDefault =
     isDrawn && !isEditingAnnotation && (lessonAt === undefined ? currentAnnotations.length === 0 : lessonAt !== 'step');
+  const offersStore = useOffersStore() && showsDefault && mode === 'none' && stepCaption === undefined && !hasChallenge;
+  const storeCall = offersStore && explanation.why.type === 'result' ? explanation.why.result.call : undefined;
   useFitText(headline, showsDefault ? sentence : '', 0.7);
-  useFitText(reason, showsDefault ? why : '', 0.89);
+  useFitText(reason, showsDefault ? why + (storeCall === undefined ? '' : messages.workbench.showInStore) : '', 0.89);
   if (phase === 'starting' && !isDrawn) {
     return (
       <header className={styles.headline} data-region="statement" data-headline="starting" data-summary-first>
@@ -128,6 +131,7 @@ export function Headline() {
           </m.h2>
         </div>
         <div className={styles.secondLine}>
+          {storeCall !== undefined && <ShowInStoreButton call={storeCall} />}
           <p
             ref={reason}
             className={styles.why}
@@ -192,6 +196,27 @@ function WhyButton({ explanation }: { readonly explanation: Explanation }) {
   return (
     <button type="button" className={styles.whyButton} title={messages.whyTitle} onClick={() => app.inspect({ type: 'headline' })}>
       {messages.why}
+    </button>
+  );
+}
+
+/** A phone has no room for the link, and its tab bar leads to the Store. */
+function useOffersStore(): boolean {
+  const isShown = useStoreView((view) => view.isShown);
+  const phone = useMedia(PHONE);
+  return useHasInspector() && !isShown && !phone;
+}
+
+function ShowInStoreButton({ call }: { readonly call: number }) {
+  const { selection, showRegion, storeView } = useApp();
+  const show = () => {
+    storeView.getState().clearChoices();
+    selection.getState().select({ type: 'call', call });
+    showRegion('store');
+  };
+  return (
+    <button type="button" className={`${styles.whyButton} ${styles.storeButton}`} data-action="showInStore" onClick={show}>
+      {useMessages().workbench.showInStore}
     </button>
   );
 }

@@ -32,15 +32,19 @@ const FlightLabels = lazyComponent(() => import('./flightLabels/FlightLabels.tsx
 interface StageProps {
   /** The Raft log is not on screen, so members show their latest entries where there is room. */
   readonly hasMiniLogs?: boolean;
+  /** The Store is beside it, so members show their revision instead of their term. */
+  readonly hasRevisions?: boolean;
 }
 
 /** Fills its container. Draws nothing until the container has been measured. */
-export function Stage({ hasMiniLogs = false }: StageProps) {
+export function Stage({ hasMiniLogs = false, hasRevisions = false }: StageProps) {
   const element = useRef<HTMLElement>(null);
   const box = useBox(element);
   return (
     <section ref={element} className={styles.stage} data-region="stage" aria-label={useMessages().stage.title}>
-      {box !== undefined && box.width > 40 && box.height > 40 && <Cluster box={box} hasMiniLogs={hasMiniLogs} />}
+      {box !== undefined && box.width > 40 && box.height > 40 && (
+        <Cluster box={box} hasMiniLogs={hasMiniLogs} hasRevisions={hasRevisions} />
+      )}
     </section>
   );
 }
@@ -49,7 +53,7 @@ export function Stage({ hasMiniLogs = false }: StageProps) {
  * Subscribes only to state that rarely changes: membership, walls and menus. Each layer subscribes to per-message state itself, so
  * that ten updates a second do not re-render the whole stage.
  */
-function Cluster({ box, hasMiniLogs }: Required<StageProps> & { readonly box: Box }) {
+function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { readonly box: Box }) {
   const { actions } = useApp();
   const messages = useMessages().stage;
   const atLive = useRunState((state) => state.atLive);
@@ -57,7 +61,7 @@ function Cluster({ box, hasMiniLogs }: Required<StageProps> & { readonly box: Bo
   const mode = useStageTool((state) => state.mode);
   const selected = useSelection((state) => state.selected);
   const showsLabels = useSettings((settings) => settings.showsMessageLabels);
-  const layout = useLayout(box, hasMiniLogs);
+  const layout = useLayout(box, hasMiniLogs, hasRevisions);
   const partitions = usePartitionViews(layout);
   const menus = useMenus(layout);
   const wall = useWallDrag(layout, partitions.walls);
@@ -116,7 +120,13 @@ function Cluster({ box, hasMiniLogs }: Required<StageProps> & { readonly box: Bo
           {draft !== undefined && <DraftWall segment={draft} state="drawn" />}
           <PendingWalls layout={layout} />
           <Walls walls={partitions.walls} onRemove={actions.removeWall} onKey={wall.press} onBlur={wall.leave} />
-          <MemberLayer className={styles.members} layout={layout} menus={menus} shaded={partitions.shadedMembers} />
+          <MemberLayer
+            className={styles.members}
+            layout={layout}
+            menus={menus}
+            hasRevisions={hasRevisions}
+            shaded={partitions.shadedMembers}
+          />
           <g className={styles.members}>
             {layout.members.map((position) => (
               <ClientLabel key={position.ordinal} position={position} layout={layout} />

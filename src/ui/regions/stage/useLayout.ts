@@ -36,7 +36,7 @@ function firstPaintBox(): Box | undefined {
   return placeholder === null ? undefined : { width: placeholder.width.baseVal.value, height: placeholder.height.baseVal.value };
 }
 
-export function useLayout(box: Box, hasMiniLogs: boolean): StageLayout {
+export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean): StageLayout {
   const { tokens } = useApp();
   const ordinalsKey = useFrame((frame) => presentOrdinals(frame).join(' '));
   const tokenVersion = tokens.version();
@@ -49,8 +49,9 @@ export function useLayout(box: Box, hasMiniLogs: boolean): StageLayout {
         tokens.px('--member-radius') || 56,
         tokens.fontWidthFactor(),
         hasMiniLogs,
+        hasRevisions,
       ),
-    [ordinalsKey, box, hasMiniLogs, tokens, tokenVersion],
+    [ordinalsKey, box, hasMiniLogs, hasRevisions, tokens, tokenVersion],
   );
   const frame = useFrame(
     (current) => current,

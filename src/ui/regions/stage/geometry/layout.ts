@@ -20,6 +20,7 @@ export interface StageLayout extends RingLayout {
  * @param base member radius in a cluster of three to five: the token `--member-radius`, 56 px on a desktop, 42 on a phone, 84 in
  * presentation mode
  * @param hasMiniLogs whether labels get a mini log if there is room
+ * @param hasRevisions whether every member needs room for its revision
  */
 export function layoutStage(
   membership: number | readonly number[],
@@ -27,8 +28,9 @@ export function layoutStage(
   base = 56,
   charWidth = 1,
   hasMiniLogs = false,
+  hasRevisions = false,
 ): StageLayout {
-  const ring = fitRing(ordinalsOf(membership), box, base, hasMiniLogs);
+  const ring = fitRing(ordinalsOf(membership), box, base, hasMiniLogs, hasRevisions);
   return { ...ring, charWidth, scissors: placeScissors(ring) };
 }
 

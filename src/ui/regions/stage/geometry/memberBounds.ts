@@ -6,7 +6,7 @@ import { type Box, corners, distanceTo, type Point, polar, type Rect, rectsOverl
 export const MINI_LOG = { cells: 6, width: 16, height: 12, gap: 3, total: 6 * 16 + 5 * 3 } as const;
 
 /** Radii at scale 1 below which a member has its term in its label instead of inside it, and is `small`. */
-const MIN_TERM_RADIUS = 23;
+export const MIN_TERM_RADIUS = 23;
 const MIN_TIMER_RADIUS = 20;
 
 export function memberSizes(radius: number, scale: number, detail: LabelDetail): MemberSizes {
@@ -31,6 +31,7 @@ const ROWS: Readonly<Record<LabelDetail, readonly LabelRow[]>> = {
   client: ['value', 'client'],
   value: ['value', 'role'],
   term: ['role'],
+  revision: ['role'],
   none: [],
 };
 
@@ -48,7 +49,7 @@ function heightOf(sizes: MemberSizes, rows: readonly LabelRow[]): number {
 export function labelSize(sizes: MemberSizes): Box {
   const { detail, fontSize } = sizes;
   return {
-    width: Math.round(fontSize * (detail === 'full' || detail === 'role' ? 9.4 : 7.8)),
+    width: Math.round(fontSize * (detail === 'full' || detail === 'role' ? 9.4 : detail === 'revision' ? 3.4 : 7.8)),
     height: heightOf(sizes, ROWS[detail]),
   };
 }

@@ -4,7 +4,7 @@
  */
 import { EDGE } from './labelPlacer.ts';
 import type { LabelDetail, MemberPosition, MemberSizes, RingLayout } from './layoutTypes.ts';
-import { labelSize, leaderMarkRect, memberSizes, reachOf } from './memberBounds.ts';
+import { labelSize, leaderMarkRect, MIN_TERM_RADIUS, memberSizes, reachOf } from './memberBounds.ts';
 import { memberLabeller } from './memberLabels.ts';
 import { type Box, distanceToSegment, type Point, polar } from './primitives.ts';
 
@@ -25,6 +25,13 @@ const RADII: readonly (readonly [LabelDetail, number, number])[] = [
   ['term', 20, 10],
 ];
 const RADII_WITHOUT_MINI_LOGS: typeof RADII = RADII.map(([detail, ...radii]) => [detail === 'full' ? 'role' : detail, ...radii]);
+/** Beside the Store, labels give way before the revision inside a member does. */
+const RADII_WITH_REVISIONS: typeof RADII = [
+  ['role', Number.POSITIVE_INFINITY, 26],
+  ['client', 26, MIN_TERM_RADIUS],
+  ['none', 34, MIN_TERM_RADIUS],
+  ['revision', 20, 9],
+];
 const MIN_RADIUS = 9;
 
 /** The corners of a regular polygon on the unit circle, clockwise from the top. One member is centred, and two are side by side. */
@@ -37,10 +44,17 @@ export function ringPoints(count: number): readonly Point[] {
 }
 
 /** See `layoutStage`. Presentation mode has no mini logs, which cannot be read from a distance. */
-export function fitRing(ordinals: readonly number[], box: Box, base: number, hasMiniLogs: boolean): RingLayout {
+export function fitRing(
+  ordinals: readonly number[],
+  box: Box,
+  base: number,
+  hasMiniLogs: boolean,
+  hasRevisions = false,
+): RingLayout {
   const scale = base > 64 ? base / 56 : 1;
   const preferred = preferredRadius(ordinals.length, box, base);
-  for (const [detail, largest, smallest] of hasMiniLogs && scale === 1 ? RADII : RADII_WITHOUT_MINI_LOGS) {
+  const radii = hasRevisions ? RADII_WITH_REVISIONS : hasMiniLogs && scale === 1 ? RADII : RADII_WITHOUT_MINI_LOGS;
+  for (const [detail, largest, smallest] of radii) {
     const from = Math.min(preferred, largest * scale);
     for (const radius of descending(from, Math.min(from, smallest * scale), 3 * scale)) {
       const ring = placeWithLabels({ ordinals, box, base, sizes: memberSizes(radius, scale, detail) });
@@ -79,7 +93,7 @@ interface RingParams {
 function placeWithLabels(params: RingParams): RingLayout | undefined {
   const { box, sizes } = params;
   const widest = box.width / 2 - reachOf(sizes) - EDGE.x - 2;
-  for (const share of [1, 0.75, 0.5, 0.25, 0]) {
+  for (const share of sizes.detail === 'none' ? [0] : [1, 0.75, 0.5, 0.25, 0]) {
     for (const margins of marginChoices(params)) {
       const members = placeOnEllipse(params, widest - share * labelSize(sizes).width, margins);
       const ring =

@@ -82,6 +82,7 @@ export function MemberLabel({ view, layout, rect }: MemberLabelProps) {
  * term and the role of a leader or a candidate are condensed rather than cut.
  */
 function roleLine(view: MemberView, votes: readonly string[], messages: StageMessages, width: number, layout: StageLayout): string {
+  if (layout.detail === 'revision') return view.revision === undefined ? '' : messages.revision(view.revision);
   const downText = view.membership === 'joining' ? messages.joining : messages.stopped;
   const role = view.roleText || (view.health === 'up' ? '' : downText);
   const withRole = (text: string) => role + messages.comma + text;

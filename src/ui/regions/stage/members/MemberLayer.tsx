@@ -22,11 +22,12 @@ interface MemberLayerProps {
   readonly className: string | undefined;
   readonly layout: StageLayout;
   readonly menus: Menus;
+  readonly hasRevisions: boolean;
   /** Members in islands without a quorum, whose background is shaded. */
   readonly shaded: ReadonlySet<number>;
 }
 
-export function MemberLayer({ className, layout, menus, shaded }: MemberLayerProps) {
+export function MemberLayer({ className, layout, menus, hasRevisions, shaded }: MemberLayerProps) {
   const { selection } = useApp();
   const messages = useMessages().stage;
   const followedKey = useShownKey();
@@ -38,6 +39,7 @@ export function MemberLayer({ className, layout, menus, shaded }: MemberLayerPro
       memberView(frame, member, {
         key: followedKey,
         window,
+        hasRevisions,
         shaded: shaded.has(member.ordinal),
         roleText: (word) =>
           describePendingAction(waiting, member.ordinal, messages) ??
@@ -75,6 +77,7 @@ export function MemberLayer({ className, layout, menus, shaded }: MemberLayerPro
               ...(view.disk === undefined ? [] : [messages.machine[view.disk]]),
               ...(view.isClockWrong === true ? [messages.machine.wrongClock] : []),
               messages.term(view.term),
+              ...(view.revision === undefined ? [] : [messages.revision(view.revision)]),
             ].join(messages.comma)}
             buttonRef={roving.refFor(String(view.ordinal))}
             onSelect={openMember}

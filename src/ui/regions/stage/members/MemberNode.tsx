@@ -12,8 +12,8 @@ import { MemberLabel } from './MemberLabel.tsx';
 import styles from './MemberNode.module.css';
 import { MemberShape } from './MemberShape.tsx';
 import { type MemberView, sameView } from './memberView.ts';
+import { NumberText } from './NumberText.tsx';
 import { SubjectCorners } from './SubjectCorners.tsx';
-import { TermText } from './TermText.tsx';
 
 interface MemberNodeProps {
   readonly view: MemberView;
@@ -81,7 +81,9 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       </AnimatedChange>
       <MemberShape view={view} layout={layout} />
       <Name view={view} layout={layout} />
-      {view.showsTerm && hasTermInside(layout) && <TermText term={view.term} layout={layout} />}
+      {view.showsTerm && hasTermInside(layout) && (
+        <NumberText kind={view.revision === undefined ? 'term' : 'revision'} value={view.revision ?? view.term} layout={layout} />
+      )}
       {place.label !== undefined && <CentredBounds label={place.label} />}
       {place.label !== undefined && <MemberLabel view={view} layout={layout} rect={place.label} />}
     </g>

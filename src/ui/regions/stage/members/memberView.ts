@@ -13,6 +13,7 @@ import {
   type MemberFrame,
   type MembershipStatus,
   type MiniCell,
+  memberRevision,
   membershipStatusOf,
   miniCells,
   type Role,
@@ -41,6 +42,8 @@ export interface MemberView {
   readonly term: number;
   /** False if it is down and has no term on its disk, or may have crashed before its term was synced. */
   readonly showsTerm: boolean;
+  /** Of its store. If present, it is drawn instead of the term. */
+  readonly revision?: number | undefined;
   readonly leaderMark: 'none' | 'current' | 'stale';
   /** The translated role name; '' = none. */
   readonly roleText: string;
@@ -64,6 +67,7 @@ export interface MemberView {
 interface MemberViewOptions {
   readonly key: string;
   readonly window: readonly number[];
+  readonly hasRevisions?: boolean;
   readonly shaded: boolean;
   readonly roleText: (word: RoleLabel | undefined) => string;
 }
@@ -79,6 +83,7 @@ export function memberView(frame: Frame, member: MemberFrame, options: MemberVie
     role: member.role,
     term: member.term,
     showsTerm: member.health === 'up' || hasPersistedTerm(frame, member),
+    revision: options.hasRevisions ? memberRevision(frame, member) : undefined,
     leaderMark: leaderMarkOf(frame, member),
     roleText: options.roleText(roleLabelOf(frame, member)),
     votes: member.health === 'up' ? voteMarks(frame, member) : [],
