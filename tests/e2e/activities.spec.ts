@@ -33,7 +33,7 @@ for (const [device, viewport] of [
     await openUnseeded(page);
     await whenAutosaving(page);
     await inPage(page, (run) => run.act({ type: 'crash', member: 5 }));
-    if (device === 'phone') await phoneTab(page, 'Keys').click();
+    if (device === 'phone') await phoneTab(page, 'Store').click();
     for (const name of ['lesson', 'scene', 'tutorial', 'lesson', 'file'] as const)
       await test.step(name, async () => {
         const old = await page.evaluateHandle(() => window.etcdscope?.run());

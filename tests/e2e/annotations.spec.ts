@@ -1,5 +1,6 @@
 /** Notes and questions on a run: added by keyboard, shared in a link and kept after a reload. Playback pauses at each of them. */
 import { readFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { resetBrowser, test } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, ready, SECOND, storedValue } from './helpers.ts';
@@ -52,6 +53,22 @@ test('a question is added by keyboard, shared in a link, and answered in another
   await page.keyboard.press('b');
   await expect(page.getByText('Correct.', { exact: true })).toBeVisible();
   await expect(needed).toBeVisible();
+
+  await test.step('a note opens the Store, and an image has its chart', async () => {
+    await advanceBy(page, SECOND / 4);
+    await page.getByRole('button', { name: 'Add a note or question' }).click();
+    await page.getByRole('textbox', { name: 'Note' }).fill('Two keys.');
+    await page.getByRole('checkbox', { name: 'Show the Store' }).check();
+    await page.getByRole('button', { name: 'Save' }).click();
+    await expect(page.locator('[data-region="store"]')).toBeVisible();
+    await openShare(page);
+    await page.getByRole('button', { name: 'Export image' }).click();
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save as SVG' }).click(),
+    ]);
+    expect(await readFile(await download.path(), 'utf8')).toMatch(/>Raft index<.*>version 1</s);
+  });
 });
 
 test('playback pauses at a note, also after a reload; notes can be moved and deleted, with Undo', async ({ page }) => {

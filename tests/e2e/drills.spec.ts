@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, pauseWhenReady, prompt, runLine, SECOND, typeLine } from './helpers.ts';
-import { linkField } from './navigation.ts';
+import { linkField, pressShortcut } from './navigation.ts';
 
 const OTHER_REGIONS =
-  '[data-region]:is([data-region="statement"], [data-region="stage"], [data-region="needed"], [data-region="timeline"])';
+  '[data-region]:is([data-region="statement"], [data-region="stage"], [data-region="store"], [data-region="needed"], [data-region="timeline"])';
 
 async function openDrill(page: Page, id: string): Promise<void> {
   await openUnseeded(page, `./?drill=${id}`);
@@ -17,6 +17,7 @@ async function openDrill(page: Page, id: string): Promise<void> {
 test('a drill hides its cause, also in the console, until Reveal', async ({ page }) => {
   await openDrill(page, 'wipedMember');
   await expect(page.locator('[data-panel="memberLog"] li').first()).toBeAttached();
+  await pressShortcut(page, '1');
   await runLine(page, 'get a --endpoints=n3:2379 --command-timeout=1s');
   await expect(page.locator(`${OTHER_REGIONS}, [data-kind="hint"], [data-look]`)).toHaveCount(0);
   await page.getByRole('button', { name: 'Reveal' }).click();

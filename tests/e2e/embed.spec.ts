@@ -20,7 +20,7 @@ async function openSlide(page: Page, baseURL: string | undefined, count: number,
   const frame = (query: string) => `<iframe src="${baseURL}?embed=${query}" width="800" height="420"></iframe>`;
   const content = [
     frame(`stage,log&theme=dark${hash}`),
-    frame('statement,stage&language=zh'),
+    frame('statement,stage,store&language=zh'),
     `<div style="height: 2000px"></div>${frame('stage')}`,
   ];
   const slide = `<!doctype html><h1 tabindex="0">Consensus</h1>${content.slice(0, count).join('')}
@@ -47,6 +47,7 @@ test('embedded frames show their regions, leave keys to the host page, and pause
   await expect(first.locator('[data-region="statement"], [data-region="prompt"]')).toHaveCount(0);
   await expect(first.locator('html')).toHaveAttribute('data-theme', 'dark');
   await expect(second.locator('html')).toHaveAttribute('lang', 'zh-CN');
+  await expect(second.locator('[data-region="store"]')).toContainText('color');
   await expect.poll(() => isPlaying(third)).toBe(false);
 
   await page.locator('h1').click();

@@ -55,7 +55,7 @@ test('a first visit has at most 25 controls; others appear once used, stay, and 
       // The log's rows begin with a member.
       .filter((name) => !/^n\d(leader)?$/.test(name)),
   );
-  expect(controls).toContain('Put a key');
+  expect(controls).toEqual(expect.arrayContaining(['Put a key', 'Store']));
   expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(25);
 
   const actions = page.getByRole('toolbar').locator('[data-is-extra="false"], [data-action="faults"]');
@@ -69,15 +69,15 @@ test('a first visit has at most 25 controls; others appear once used, stay, and 
     expect(await boxes(), `after ${action}`).toEqual(before);
   }
 
-  const [keys, events] = [page.locator('[data-region="rail"] [data-panel="keys"]'), page.locator('[data-dock-tab="events"]')];
+  const [rules, events] = [page.locator('[data-region="rail"] [data-panel="rules"]'), page.locator('[data-dock-tab="events"]')];
   await page.getByRole('button', { name: 'More views' }).click();
   await expect(page.locator('[data-dock-tab="console"]')).toBeFocused();
   await page.reload();
   await expect(events).toBeVisible();
   await expect(page.locator('[data-action="faults"]')).toBeVisible();
-  await expect(keys).toBeHidden();
-  await page.keyboard.press('2');
-  await expect(keys).toBeVisible();
+  await expect(rules).toBeHidden();
+  await page.keyboard.press('4');
+  await expect(rules).toBeVisible();
   await page.reload();
-  await expect(keys).toBeVisible();
+  await expect(rules).toBeVisible();
 });

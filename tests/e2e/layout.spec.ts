@@ -104,7 +104,7 @@ async function expectLayoutAt(
 
 async function expectPhoneTabs(page: Page): Promise<void> {
   await resize(page, PHONE);
-  for (const tab of ['log', 'time', 'invariants', 'stage']) {
+  for (const tab of ['log', 'store', 'time', 'invariants', 'stage']) {
     await page.locator(`[role="tab"][data-tab="${tab}"]`).click();
     await expectLayoutAt(page, `the tab ${tab}`, [PHONE]);
   }
@@ -120,7 +120,7 @@ for (const language of ['en', 'zh'] as const) {
     await openConsole(page);
     await expectLayoutAt(page, 'the console', [SHORT, LAPTOP]);
     await openTimeline(page);
-    await openPanel(page, 'keys');
+    await openPanel(page, 'memberLog');
     await expectLayoutAt(page, 'the timeline and a panel', [DESKTOP, LARGE]);
     await expectPhoneTabs(page);
   });
@@ -144,6 +144,20 @@ test('in presentation mode', async ({ page }) => {
   await pressShortcut(page, 't');
   await expect(page.getByRole('log'), 'the console stays above the timeline').toBeVisible();
   await expectLayoutAt(page, 'the console and the timeline', [LARGE]);
+
+  await test.step('the Store takes two thirds of the width, and the switch keeps the focus', async () => {
+    await pressShortcut(page, 't');
+    await page.getByRole('button', { name: 'Store', exact: true }).press('Enter');
+    await expect(region(page, 'store').getByRole('button', { name: 'Store', exact: true, pressed: true })).toBeFocused();
+    await expect(region(page, 'log').or(region(page, 'needed'))).toHaveCount(0);
+    await expect(page.locator('[data-stage-member]')).toContainText(Array(5).fill(/rev \d/));
+    await expectLayoutAt(page, 'the Store', [DESKTOP]);
+    const store = await boxOf(region(page, 'store'));
+    expect(store.width / DESKTOP.width).toBeCloseTo(2 / 3, 1);
+    expect(store.height).toBeGreaterThanOrEqual(400);
+    await page.keyboard.press('s');
+    await expect(page.getByRole('button', { name: 'Raft log', pressed: true })).toBeFocused();
+  });
 });
 
 test('seven and nine members', BUNDLED_FONTS, async ({ page }) => {
@@ -291,7 +305,7 @@ test(
     await expectLayoutAt(page, 'the narrowest column', [DESKTOP]);
     await edge('column').press('End');
     await expectSize('column', 536);
-    await openPanel(page, 'keys');
+    await openPanel(page, 'memberLog');
     await expect(region(page, 'panel'), 'the panel has loaded and taken the focus').toBeFocused();
     await expectSize('panels', 500);
 
@@ -343,7 +357,7 @@ test('each region is maximized and restored, and a new branch shows its track', 
   await maximizeButton(page, 'log').click();
   await maximizeButton(page, 'quorum').click();
   await expectMaximized('quorum', 'log');
-  await openPanel(page, 'keys');
+  await openPanel(page, 'memberLog');
   await expect(region(page, 'stage'), 'an opened panel restores the layout').toBeVisible();
   await maximizeButton(page, 'panel').click();
   await expectMaximized('panel', 'log');

@@ -168,7 +168,7 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
 test('a lesson exposes its name, progress and text to screen readers', async ({ page }) => {
   await openUnseeded(page);
   await openPanel(page, 'keys');
-  const keys = page.locator('[data-region="panel"][data-panel="keys"]');
+  const keys = page.locator('[data-region="store"]');
   await expect(keys).toBeVisible();
   await openFromCatalog(page, 'L01');
   const lesson = page.getByRole('region', { name: 'Lesson 1: One write, two phases' });

@@ -57,8 +57,8 @@ test('partitioned members keep their places, and stay a ring with each region op
   await expect(page.locator('[data-view="timeline"]')).toBeVisible();
   await expectRing(page, 'timeline', { walls: 1 });
   await openConsole(page);
-  await openPanel(page, 'keys');
-  await expect(panel(page, 'keys'), 'its chunk has loaded').toBeFocused();
+  await openPanel(page, 'memberLog');
+  await expect(panel(page, 'memberLog'), 'its chunk has loaded').toBeFocused();
   await expectRing(page, 'console and panel', { walls: 1 });
   await pressShortcut(page, 'm');
   await expect(page.locator('[data-region="writer"]')).toBeVisible();

@@ -129,7 +129,7 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
 
     test('lesson steps show their subjects', async ({ page }) => {
       const lessons = LESSONS.map(({ id }) => loadLesson(id));
-      if (screen === 'phone') await phoneTab(page, 'Keys').click();
+      if (screen === 'phone') await phoneTab(page, 'Store').click();
       let open: Lesson | undefined;
       for (const { lesson, at, name, subject } of chosen(lessons.flatMap(casesOf).filter((each) => each.subject !== undefined))) {
         if (lesson !== open) await openFromCatalog(page, lesson.id);

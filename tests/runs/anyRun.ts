@@ -12,6 +12,8 @@ import {
 } from '../../src/sim/index.ts';
 import { anyBytes, anyRequest, anyText } from './anyRequest.ts';
 
+const VERSION_1_TOPICS = TOPICS.filter((topic) => topic !== 'store');
+
 const member = fc.integer({ min: 1, max: 9 });
 const moment = fc.integer({ min: 0, max: 600 * SECOND });
 const delay = fc.oneof(fc.constantFrom(10_000, 5_000_000), fc.integer({ min: 10_000, max: 10 * SECOND }));
@@ -141,7 +143,7 @@ const anyScenario = fc
   });
 
 const anyMarkText: fc.Arbitrary<MarkText> = fc.oneof(anyText, fc.record({ en: anyText, zh: anyText }));
-const of = fc.constantFrom(...TOPICS);
+const of = fc.constantFrom(...VERSION_1_TOPICS);
 const anyMark: fc.Arbitrary<Mark> = fc.oneof(
   fc.record({ type: fc.constant('caption' as const), at: moment, text: anyMarkText, of }, { requiredKeys: ['type', 'at', 'text'] }),
   fc.record(

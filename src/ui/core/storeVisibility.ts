@@ -1,4 +1,5 @@
-/** Whether the Store is on screen, in the desktop's layout or the phone's. */
+/** Shows and hides the Store, in the desktop's layout or the phone's. */
+import { isWorkloadCall } from '../../view/index.ts';
 import type { AppServices } from './appContext.tsx';
 import { PHONE } from './theme/mediaQueries.ts';
 
@@ -9,4 +10,20 @@ export function isStoreVisible({ media, pageState, storeView, workbench }: AppSe
 
 export function toggleStore(app: AppServices): void {
   app.showRegion(isStoreVisible(app) ? 'log' : 'store');
+}
+
+/** The request stays selected only until the next one is sent, so that the chart goes on to draw that. */
+export function showCallInStore({ runs, selection, showRegion, storeView }: AppServices, call: number): void {
+  const { run } = runs.getState();
+  storeView.getState().clearChoices();
+  selection.getState().select({ type: 'call', call });
+  showRegion('store');
+  const { selected } = selection.getState();
+  const newestCall = () => run.publishedFrame().calls.findLast(({ id }) => !isWorkloadCall(id))?.id;
+  const before = newestCall();
+  const unsubscribe = run.subscribe(() => {
+    if (newestCall() === before) return;
+    unsubscribe();
+    if (selection.getState().selected === selected) selection.getState().select(undefined);
+  });
 }

@@ -465,7 +465,7 @@ describe('keyboard shortcuts', () => {
     const timeline = document.body.appendChild(document.createElement('footer'));
     timeline.dataset.region = 'timeline';
     run.seek(run.live() - 1_000);
-    app.panels.getState().toggle('keys');
+    app.panels.getState().toggle('memberLog');
     handleShortcut(app, key('Escape', timeline));
     expect([run.state().atLive, app.panels.getState().open.length]).toEqual([true, 1]);
     run.seek(run.live() - 1_000);

@@ -88,7 +88,7 @@ async function openPage(isPhone: boolean, hasHistory = false): Promise<AppServic
 
 async function open(app: AppServices, name: string, isPhone = false): Promise<void> {
   const [start, activity] = ACTIVITIES[name] ?? [];
-  app.pageState.getState().setTab('keys');
+  app.pageState.getState().setTab('store');
   await start?.(app);
   const isLesson = activity?.type === 'lesson';
   // On a phone, practice opens the Rules panel's tab.
@@ -232,12 +232,14 @@ it('the previous cluster returns with its own lesson, not under the header of th
 
 it('a lesson that Undo has brought back reopens the panels when it ends', async () => {
   const app = await openPage(false);
-  app.panels.setState({ open: ['keys'] });
+  app.panels.setState({ open: ['memberLog'] });
+  app.storeView.getState().setShown(true);
   await open(app, 'lesson');
   await open(app, 'file');
   await swap(app);
   await lessonPlayerOf(app).leave();
-  expect(app.panels.getState().open).toEqual(['keys']);
+  expect(app.panels.getState().open).toEqual(['memberLog']);
+  expect(app.storeView.getState().isShown).toBe(true);
 });
 
 const openedIn = ({ runs, recent }: AppServices) => ({

@@ -24,6 +24,7 @@ import {
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useSlots } from '../../core/slots.ts';
+import { showCallInStore } from '../../core/storeVisibility.ts';
 import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
 import { useHideExplanation } from '../annotations/useHideExplanation.ts';
 import { ActionBar } from './ActionBar.tsx';
@@ -208,14 +209,14 @@ function useOffersStore(): boolean {
 }
 
 function ShowInStoreButton({ call }: { readonly call: number }) {
-  const { selection, showRegion, storeView } = useApp();
-  const show = () => {
-    storeView.getState().clearChoices();
-    selection.getState().select({ type: 'call', call });
-    showRegion('store');
-  };
+  const app = useApp();
   return (
-    <button type="button" className={`${styles.whyButton} ${styles.storeButton}`} data-action="showInStore" onClick={show}>
+    <button
+      type="button"
+      className={`${styles.whyButton} ${styles.storeButton}`}
+      data-action="showInStore"
+      onClick={() => showCallInStore(app, call)}
+    >
       {useMessages().workbench.showInStore}
     </button>
   );

@@ -7,6 +7,7 @@ import { createPanels } from '../../../../src/ui/core/stores/panels.ts';
 import { createSelection } from '../../../../src/ui/core/stores/selection.ts';
 import { createSequenceStore } from '../../../../src/ui/core/stores/sequence.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { createStoreView } from '../../../../src/ui/core/stores/storeView.ts';
 import { createWorkbench, visibleDockView } from '../../../../src/ui/core/stores/workbench.ts';
 import { followFirstKey } from '../../../../src/ui/learn/lessons/followFirstKey.ts';
 import { followStepViews } from '../../../../src/ui/learn/lessons/followStepViews.ts';
@@ -19,6 +20,7 @@ async function playerOf(id: string, isPhone = false) {
     pageState: createPageState(),
     panels: createPanels(),
     selection: createSelection(),
+    storeView: createStoreView(),
     sequence: createSequenceStore(),
   };
   const app = { ...stores, workbench: createWorkbench(createSettings(undefined)), media: () => ({ matches: isPhone }) };
@@ -52,27 +54,42 @@ it('puts a dock view in place of the console, which returns after the lesson', a
 it('shows the view beside the text on a phone, and the cluster during playback', async () => {
   const { pageState, go } = await playerOf('L17', true);
   go(0);
-  expect(pageState.getState()).toMatchObject({ tab: 'stage', subject: { region: 'keys' } });
+  expect(pageState.getState()).toMatchObject({ tab: 'stage', subject: { region: 'store' } });
   go(0, 'between');
   expect(pageState.getState().subject?.region).toBeUndefined();
 });
 
 it.each([
-  ['L17', 'keys'],
+  ['L17', 'store'],
   ['L10', 'log'],
 ])('keeps the view of %s when a caption of the replaced run closes its own', async (id, region) => {
   const player = await playerOf(id, true);
-  const closeCaption = showSubject(player, { region: 'keys', member: undefined, needsLog: false, show: undefined });
+  const closeCaption = showSubject(player, { region: 'store', member: undefined, needsLog: false, show: undefined });
   player.go(0);
   closeCaption();
   expect(player.pageState.getState().subject?.region).toBe(region);
 });
 
-it('keeps the panel of the lesson open after its last step', async () => {
-  const { panels, steps, go } = await playerOf('L17');
+it('keeps the Store open after the lesson’s last step', async () => {
+  const { storeView, steps, go } = await playerOf('L17');
   go(0);
   go(steps.length - 1);
-  expect(panels.getState().open).toEqual(['keys']);
+  expect(storeView.getState().isShown).toBe(true);
+});
+
+it('shows the store of the member that a step names, and the log again afterwards', async () => {
+  const { storeView, steps, go, leave } = await playerOf('L23');
+  go(steps.findIndex((_, at) => subjectAt(steps, at)?.region === 'store'));
+  expect(storeView.getState()).toMatchObject({ isShown: true, member: 3 });
+  leave();
+  expect(storeView.getState()).toMatchObject({ isShown: false, member: 0, details: undefined });
+});
+
+it('shows the log for a step about it, even if the user has switched to the Store', async () => {
+  const { storeView, go } = await playerOf('L10');
+  storeView.getState().setShown(true);
+  go(0);
+  expect(storeView.getState().isShown).toBe(false);
 });
 
 it('offers the kinds of action of the scene, and all of them in a branch', async () => {

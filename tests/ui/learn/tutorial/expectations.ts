@@ -9,7 +9,7 @@ export interface Expectation {
   /** Holds when the row opens. */
   readonly opens: string;
   /** A panel, the Raft log, or an exhibit. Omitted: only the cluster. */
-  readonly view?: PanelId | 'log' | 'sequence' | 'timeline' | ExhibitId;
+  readonly view?: PanelId | 'log' | 'store' | 'sequence' | 'timeline' | ExhibitId;
   /** Part of the marked line of the server log, in its JSON form. */
   readonly line?: RegExp;
   /** Holds after the row's commands, or after Play. */
@@ -35,7 +35,7 @@ const lesson = (opens: string, more: More = {}): Expectation => playing(opens, {
 /** By row number. */
 export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
   1: lesson(EMPTY),
-  2: playing(EMPTY, { view: 'watches', prints: /PUT\nname\netcd\nPUT\nname\nraft\nDELETE\nname/ }),
+  2: playing(EMPTY, { view: 'store', prints: /PUT\nname\netcd\nPUT\nname\nraft\nDELETE\nname/ }),
   3: playing(NAMED, { ends: 'role(n3) == stopped && all(n => kv(n, name) == raft)', prints: /OK$/ }),
   4: playing(`${NAMED} && did(cut) == 1`, {
     ends: 'leader() == 0 && kv(n2, name) == raft',
@@ -43,15 +43,15 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
     seconds: 6,
   }),
   5: playing("keys(n1, '/registry/pods/') == 2", {
-    view: 'keys',
+    view: 'store',
     ends: "all(n => kv(n, '/registry/pods/default/web-1') == Running)",
     prints: /^1\nrecreating \/registry\/pods\/default\/web-1\nOK$/,
   }),
-  6: playing(HAS_LEADER, { view: 'keys', prints: /blog\n.*\n\/routes\/shop\n10.0.0.7:8080$/ }),
+  6: playing(HAS_LEADER, { view: 'store', prints: /blog\n.*\n\/routes\/shop\n10.0.0.7:8080$/ }),
   7: playing(HAS_LEADER, { view: 'lostWrites' }),
   8: playing(HAS_LEADER, { members: 5, view: 'majorities' }),
   9: playing(EMPTY, { view: 'log', ends: 'all(n => last(n) == 3 && kv(n, name) == raft)' }),
-  10: playing(EMPTY, { view: 'keys', ends: 'all(n => kv(n, name) == raft)' }),
+  10: playing(EMPTY, { view: 'store', ends: 'all(n => kv(n, name) == raft)' }),
   11: playing(EMPTY, { view: 'log', ends: `${NAMED} && all(n => applied(n) == 2)` }),
   12: lesson(EMPTY),
   13: playing(EMPTY, { ends: NAMED }),
@@ -85,14 +85,14 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
   32: playing(`${EMPTY} && did(cut) == 1`, { ends: `${NAMED} && did(heal) == 1`, seconds: 1 }),
   33: playing(HAS_LEADER, { view: 'protocols' }),
   34: playing(HAS_LEADER, { view: 'protocols' }),
-  35: playing('keys(n1, job) == 2', { view: 'keys', prints: /^job10\n\njob2\n$/ }),
-  36: lesson(JOBS, { view: 'keys' }),
+  35: playing('keys(n1, job) == 2', { view: 'store', prints: /^job10\n\njob2\n$/ }),
+  36: lesson(JOBS, { view: 'store' }),
   37: playing(HAS_LEADER, { view: 'transaction' }),
-  38: lesson("all(n => kv(n, '/svc/a') == up)", { view: 'leases' }),
-  39: playing(THREE_VERSIONS, { view: 'keys', prints: /^name\ntwo$/ }),
-  40: playing(THREE_VERSIONS, { view: 'watches', prints: /^PUT\nname\none\nPUT\nname\ntwo\nPUT\nname\nthree$/ }),
+  38: lesson("all(n => kv(n, '/svc/a') == up)", { view: 'store' }),
+  39: playing(THREE_VERSIONS, { view: 'store', prints: /^name\ntwo$/ }),
+  40: playing(THREE_VERSIONS, { view: 'store', prints: /^PUT\nname\none\nPUT\nname\ntwo\nPUT\nname\nthree$/ }),
   41: playing(EMPTY, {
-    view: 'leases',
+    view: 'store',
     ends: EMPTY,
     prints: /^OK\nlease \w+ keepalived with TTL\(20\)\nDELETE\n\/session\n$/,
     seconds: 21,
@@ -123,12 +123,12 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
     line: /insecurely.*"0.0.0.0:2379"/,
     prints: /^Authentication Status: false/,
   }),
-  49: playing(EMPTY, { view: 'keys', prints: /^OK\nname\netcd\n1$/ }),
-  50: playing(EMPTY, { view: 'keys', ends: JOBS }),
-  51: playing(JOBS, { view: 'keys', prints: /^$/ }),
-  52: playing(JOBS, { view: 'keys', prints: /jobs2\/x\n\?\n\/cron\/jobs\/job1\n.*\n\/cron\/jobs\/job2\n.*$/ }),
-  53: playing(JOBS, { view: 'watches', prints: /^$/ }),
-  54: playing(JOBS, { view: 'watches', prints: /PUT\n\/cron\/jobs\/job2\n\{111\}\nDELETE\n\/cron\/jobs\/job2/ }),
-  55: lesson('count(n => true) == 3', { view: 'watches' }),
+  49: playing(EMPTY, { view: 'store', prints: /^OK\nname\netcd\n1$/ }),
+  50: playing(EMPTY, { view: 'store', ends: JOBS }),
+  51: playing(JOBS, { view: 'store', prints: /^$/ }),
+  52: playing(JOBS, { view: 'store', prints: /jobs2\/x\n\?\n\/cron\/jobs\/job1\n.*\n\/cron\/jobs\/job2\n.*$/ }),
+  53: playing(JOBS, { view: 'store', prints: /^$/ }),
+  54: playing(JOBS, { view: 'store', prints: /PUT\n\/cron\/jobs\/job2\n\{111\}\nDELETE\n\/cron\/jobs\/job2/ }),
+  55: lesson('count(n => true) == 3', { view: 'store' }),
   56: playing(HAS_LEADER, { view: 'goProgram' }),
 };

@@ -31,11 +31,11 @@ function isTrue(app: AppServices, condition: string): boolean {
 }
 
 /** Everything that is in view besides the cluster. A laptop always shows the Raft log, so the phone's state stands for it. */
-function viewsOf({ overlay, pageState, panels, workbench }: AppServices, isPhone: boolean): readonly string[] {
+function viewsOf({ overlay, pageState, panels, storeView, workbench }: AppServices, isPhone: boolean): readonly string[] {
   const { tab, subject } = pageState.getState();
   const inlineView = subject?.region === 'console' ? undefined : inlineViewOf(subject);
   const { dockView, maximized } = workbench.getState();
-  const inColumn = inlineView === 'log' || isTallView(inlineView) ? inlineView : undefined;
+  const inColumn = storeView.getState().isShown ? 'store' : inlineView === 'log' || isTallView(inlineView) ? inlineView : undefined;
   const shown = isPhone ? [inlineView] : [...panels.getState().open, dockView, maximized, inColumn];
   return [...shown, tab === 'stage' ? undefined : tab, overlay.getState().opened.exhibit?.exhibit].filter(
     (view) => view !== undefined,

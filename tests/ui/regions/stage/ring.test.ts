@@ -10,7 +10,7 @@ import {
   type StageLayout,
   scissorsPosition,
 } from '../../../../src/ui/regions/stage/geometry/layout.ts';
-import { coversMember, labelRects, leaderMarkRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
+import { coversMember, hasTermInside, labelRects, leaderMarkRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import {
   along,
   distanceTo,
@@ -235,4 +235,19 @@ describe('a partition', { tags: 'long' }, () => {
       expect(nearest?.ordinal).toBe(member);
     }
   });
+});
+
+test.each<Stage>([
+  [436, 300, 56],
+  [310, 370, 56],
+  [426, 400, 70],
+  [640, 600, 84],
+])('beside the Store, 3 to 9 members have room for their revisions in %i×%i', (width, height, base) => {
+  for (let count = 3; count <= 9; count++) {
+    const layout = layoutStage(count, { width, height }, base, 1, false, true);
+    expect(hasTermInside(layout) || layout.detail === 'revision', `${count} members`).toBe(true);
+    for (const member of layout.members)
+      for (const label of labelRects(member))
+        expect(layout.members.filter((other) => other !== member && coversMember(layout, other, label))).toEqual([]);
+  }
 });

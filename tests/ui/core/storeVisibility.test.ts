@@ -1,0 +1,66 @@
+// @vitest-environment happy-dom
+/** The ways into the Store, and the revisions that the members show beside it. */
+import { expect, it } from 'vitest';
+import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
+import { isStoreVisible, showCallInStore } from '../../../src/ui/core/storeVisibility.ts';
+import { openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
+import { runCommand } from '../../../src/ui/learn/tutorial/rowCommands.ts';
+import { memberRevision } from '../../../src/view/index.ts';
+import { consolesOf, createInlineApp, pass } from '../learn/tutorial/inlineApp.ts';
+
+it.each([false, true])('keys 1 to 3 toggle its details, and S switches to the log (phone: %s)', (isPhone) => {
+  const app = createInlineApp(isPhone);
+  const press = (key: string) => {
+    handleShortcut(app, { key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, target: document.body });
+    return isStoreVisible(app) ? (app.storeView.getState().details ?? 'chart') : 'hidden';
+  };
+  expect([...'912s233'].map(press)).toEqual(['hidden', 'keys', 'watches', 'hidden', 'watches', 'leases', 'chart']);
+});
+
+it('shares a maximized place with the log, and is never hidden behind another region', () => {
+  const { workbench, showRegion, storeView } = createInlineApp(false);
+  workbench.getState().toggleMaximized('log');
+  showRegion('store');
+  expect(workbench.getState().maximized).toBe('store');
+  workbench.getState().toggleMaximized('quorum');
+  expect(storeView.getState().isShown).toBe(false);
+  showRegion('store');
+  expect([workbench.getState().maximized, storeView.getState().isShown]).toEqual([undefined, true]);
+});
+
+/** An empty cluster of the tutorial, and a function that runs a line at its prompt. */
+async function openCluster() {
+  const app = createInlineApp(false);
+  await openRow(app, 10);
+  const enter = async (line: string) => {
+    runCommand(app, consolesOf(app), {}, { line, session: 1 });
+    await pass(app, 0.3);
+  };
+  await pass(app, 0.1);
+  return { app, enter, run: app.runs.getState().run };
+}
+
+it('keeps the request of "Show in Store" selected until the next one', { tags: 'long' }, async () => {
+  const { app, enter, run } = await openCluster();
+  await enter('put a 1');
+  const call = run.frame().calls.at(-1)?.id ?? 0;
+  showCallInStore(app, call);
+  await pass(app, 0.3);
+  expect(app.selection.getState().selected).toEqual({ type: 'call', call });
+  await enter('get a');
+  expect(app.selection.getState().selected).toBeUndefined();
+});
+
+it('gives each running member the revision of its own store', { tags: 'long' }, async () => {
+  const { enter, run } = await openCluster();
+  const revisions = () => run.frame().members.map((member) => memberRevision(run.frame(), member));
+  expect(revisions()).toEqual([1, 1, 1]);
+  await enter('put a 1');
+  run.act({ type: 'pause', member: 3 });
+  await enter('put a 2');
+  await enter('del missing');
+  expect(revisions()).toEqual([3, 3, 2]);
+  run.act({ type: 'crash', member: 3 });
+  await enter('get a');
+  expect(revisions()).toEqual([3, 3, undefined]);
+});
