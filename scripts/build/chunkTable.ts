@@ -47,13 +47,7 @@ export const PAGE_CHUNKS: readonly Tier[] = [
     shared: 'inspection',
     groups: {
       inspector: ui('regions/panels/inspector/InspectorPanel.tsx'),
-      panels: ui(
-        'regions/panels/invariants/InvariantsPanel.tsx',
-        'regions/panels/keys/KeysPanel.tsx',
-        'regions/panels/leases/LeasesPanel.tsx',
-        'regions/panels/serverLog/ServerLogPanel.tsx',
-        'regions/panels/watches/WatchesPanel.tsx',
-      ),
+      panels: ui('regions/panels/invariants/InvariantsPanel.tsx', 'regions/panels/serverLog/ServerLogPanel.tsx'),
       rules: ui('regions/panels/rules/RulesPanel.tsx'),
       diagram: ui('regions/events/EventList.tsx', 'regions/sequence/SequenceDiagram.tsx'),
     },

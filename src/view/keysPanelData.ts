@@ -1,6 +1,4 @@
-/**
- * Data for the keys panel: each key's versions as a ribbon over revisions, and the store at any revision, from one member's store.
- */
+/** A member's keys with their versions, whose store is shown by default, and which log entry created which revision. */
 
 import { entryText } from './frame/entryTexts.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
@@ -46,29 +44,6 @@ export interface RevisionOrigin {
   readonly call: number;
 }
 
-/** One segment of a ribbon: the revisions during which a value was current, or the key was deleted. */
-export interface RibbonBar {
-  readonly kind: 'value' | 'deleted';
-  /** Revision that made it. */
-  readonly from: number;
-  /** The revision that ended it; the store's revision + 1 for the current one. */
-  readonly to: number;
-  readonly isCurrent: boolean;
-  readonly version: PastVersion;
-}
-
-export interface KeyRibbon {
-  readonly key: string;
-  readonly bars: readonly RibbonBar[];
-}
-
-/** One key at a given revision. */
-export interface KeyRow {
-  readonly key: string;
-  readonly version: PastVersion;
-  readonly isDeleted: boolean;
-}
-
 /** Ordinal of the running member that has applied most. Among equals it is the leader, which also applies the next entry first. */
 export function defaultStoreMember(frame: Frame): number {
   const rankOf = ({ health, former, appliedIndex }: MemberFrame) =>
@@ -76,41 +51,6 @@ export function defaultStoreMember(frame: Frame): number {
   let best = highestTermLeader(frame);
   for (const member of frame.members) if (best === undefined || rankOf(member) > rankOf(best)) best = member;
   return best?.ordinal ?? 0;
-}
-
-/** The version that was current at `revision`, which may be a deletion. Undefined if the key did not exist yet. */
-export function versionAt({ versions }: PastKey, revision: number): PastVersion | undefined {
-  return versions.findLast((version) => version.modRevision <= revision);
-}
-
-/** The oldest revision for which all listed keys are known; never below the compact revision. */
-export function oldestReadable(store: PastStore): number {
-  let oldest = Math.max(1, store.compactRevision);
-  for (const { versions, isCut } of store.keys) if (isCut) oldest = Math.max(oldest, versions[0]?.modRevision ?? 0);
-  return oldest;
-}
-
-/** A key's segments that overlap the revisions `from` … `to`. */
-export function keyRibbon({ key, versions }: PastKey, store: PastStore, from: number, to: number): KeyRibbon {
-  const bars: RibbonBar[] = [];
-  versions.forEach((version, at) => {
-    const next = versions[at + 1];
-    const end = next?.modRevision ?? store.revision + 1;
-    if (end <= from || version.modRevision > to) return;
-    const kind = version.version === 0 ? 'deleted' : 'value';
-    bars.push({ kind, from: version.modRevision, to: end, isCurrent: next === undefined, version });
-  });
-  return { key, bars };
-}
-
-/** The store at a revision, in byte order. Keys deleted by then are marked; keys created later are omitted. */
-export function keyRows(store: PastStore, revision: number): readonly KeyRow[] {
-  const rows: KeyRow[] = [];
-  for (const key of store.keys) {
-    const version = versionAt(key, revision);
-    if (version !== undefined) rows.push({ key: key.key, version, isDeleted: version.version === 0 });
-  }
-  return rows;
 }
 
 /** The entry that created a revision; undefined if the trace does not contain it. */

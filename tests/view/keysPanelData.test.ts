@@ -1,22 +1,14 @@
-/**
- * Panel data for keys, watches, leases and log lines. The store at any revision and its ribbons are checked against a naive list of
- * all writes.
- */
+/** The data of keys, watches, leases and log lines. */
 import { describe, expect, it } from 'vitest';
 import {
   defaultStoreMember,
   type EntryText,
   entryOfRevision,
   jsonLine,
-  keyRibbon,
-  keyRows,
   leaseClock,
   type MemberWatch,
   nameMembers,
-  oldestReadable,
-  type PastKey,
   type PastLine,
-  type PastStore,
   passesFilter,
   revisionOfEntry,
   watchCoversKey,
@@ -24,48 +16,7 @@ import {
 } from '../../src/view/index.ts';
 import { frameOf, memberOf } from './buildFrame.ts';
 
-/** color: red 2, blue 4, deleted 5, green 7 (a new life); name: etcd 3. */
-const COLOR: PastKey = {
-  key: 'color',
-  isCut: false,
-  versions: [
-    { createRevision: 2, modRevision: 2, version: 1, value: 'red', lease: '' },
-    { createRevision: 2, modRevision: 4, version: 2, value: 'blue', lease: '' },
-    { createRevision: 0, modRevision: 5, version: 0, value: '', lease: '' },
-    { createRevision: 7, modRevision: 7, version: 1, value: 'green', lease: '' },
-  ],
-};
-const NAME: PastKey = {
-  key: 'name',
-  isCut: false,
-  versions: [{ createRevision: 3, modRevision: 3, version: 1, value: 'etcd', lease: '' }],
-};
-const STORE: PastStore = { isUp: true, revision: 8, compactRevision: -1, keys: [COLOR, NAME], keyCount: 2 };
-
 describe('keys', () => {
-  it('shows the store as it was at each revision', () => {
-    const at = (revision: number) => keyRows(STORE, revision).map((row) => `${row.key}=${row.isDeleted ? '-' : row.version.value}`);
-    expect(at(1)).toEqual([]);
-    expect(at(2)).toEqual(['color=red']);
-    expect(at(3)).toEqual(['color=red', 'name=etcd']);
-    expect(at(6)).toEqual(['color=-', 'name=etcd']);
-    expect(at(8)).toEqual(['color=green', 'name=etcd']);
-  });
-
-  it('has a bar for each version that the window touches, and a gap after a deletion', () => {
-    const bars = (from: number, to: number) =>
-      keyRibbon(COLOR, STORE, from, to).bars.map((bar) => `${bar.kind} ${bar.from}-${bar.to}${bar.isCurrent ? '*' : ''}`);
-    expect(bars(1, 8)).toEqual(['value 2-4', 'value 4-5', 'deleted 5-7', 'value 7-9*']);
-    expect(bars(4, 6)).toEqual(['value 4-5', 'deleted 5-7']);
-    expect(bars(8, 8)).toEqual(['value 7-9*']);
-  });
-
-  it('goes back to the compaction, and not beyond what is listed', () => {
-    expect(oldestReadable(STORE)).toBe(1);
-    expect(oldestReadable({ ...STORE, compactRevision: 4 })).toBe(4);
-    expect(oldestReadable({ ...STORE, keys: [{ ...COLOR, isCut: true }, NAME] })).toBe(2);
-  });
-
   it('is the leader’s store; without a leader that of the running member that has applied most', () => {
     const members = [memberOf(1, '1 1', 2), memberOf(2, '1 1', 1, { role: 'leader' }), memberOf(3, '1 1', 2)];
     expect(defaultStoreMember(frameOf(members))).toBe(2);

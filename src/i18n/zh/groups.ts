@@ -58,7 +58,7 @@ export { share } from './share.ts';
 export { snapshotRestore } from './snapshotRestore.ts';
 export { stage } from './stage.ts';
 export { storeChart } from './storeChart.ts';
-export { storeHistory } from './storeHistory.ts';
+export { storeDetails } from './storeDetails.ts';
 export { topbar } from './topbar.ts';
 export { tutorial } from './tutorial.ts';
 export { violations } from './violations.ts';

@@ -1,18 +1,15 @@
-/** Chinese messages of the side panels: keys, watches, leases and server log. */
+/** Chinese messages of the side panels, their rail and the server log. */
 import type { panels as english } from '../en/panels.ts';
 
 export const panels: typeof english = {
   rail: '面板',
   names: {
     inspector: '检查器',
-    keys: '键值',
-    watches: 'Watch',
-    leases: '租约',
     memberLog: '服务日志',
     invariants: '安全检查',
     rules: '规则',
   },
-  short: { inspector: '检查器', keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志', rules: '规则' },
+  short: { inspector: '检查器', memberLog: '服务日志', rules: '规则' },
   inspect: '详情',
   invariants: {
     hold: '安全检查\u200b通过',
@@ -46,111 +43,6 @@ export const panels: typeof english = {
   member: (name, role) => (role === '' ? name : `${name}，${role}`),
   loading: '加载中…',
   missing: '部分页面加载失败，请刷新页面重试。',
-  stopped: (name) => `${name} 未运行`,
-  stoppedWhy: (name) =>
-    `节点无法处理读请求，因此不显示 key。数据和日志仍在磁盘上：${name} 重启后会加载存储，并继续应用已提交的条目。`,
-  joining: (name) => `${name} 尚未启动`,
-  joiningWhy: '该节点还没有数据，启动后会从 Leader 同步。',
-  showOther: (name) => `查看 ${name}`,
-  keys: {
-    at: (revision) => `revision ${revision}`,
-    colourLegend: '颜色：写入时的任期',
-    find: 'key 前缀',
-    findShort: '前缀',
-    more: (shown, all) => `共 ${all} 个 key，已显示 ${shown} 个，其余可按前缀筛选。`,
-    versionHistory: '所有 key 的历史版本',
-    keyVersions: (key) => `${key} 的历史版本`,
-    value: (key, value, version, revision, term) =>
-      `${key} = ${value}，version ${version}，revision ${revision}${term === 0 ? '' : `，任期 ${term}`}`,
-    deletion: (key, revision, term) => `${key} 在 revision ${revision} 被删除${term === 0 ? '' : `，任期 ${term}`}`,
-    version: (version, term) => (term === 0 ? `v${version}` : `v${version} · 任期 ${term}`),
-    versionShort: (version) => `v${version}`,
-    deleted: '已删除',
-    revision: 'revision',
-    compacted: (revision) => `已压缩到 ${revision}`,
-    ruler: '要查看的 revision',
-    rulerValue: (revision, newest) => (revision === newest ? `${revision}，最新` : `${revision}，最新 ${newest}`),
-    storeAtRevision: '历史 revision',
-    ofNewest: (newest) => `最新 ${newest}`,
-    drag: '拖动查看历史',
-    newest: '最新',
-    columns: {
-      key: 'key',
-      value: 'value',
-      valueAt: (revision) => `${revision} 时的值`,
-      version: 'version',
-      created: 'create_revision',
-      modified: 'mod_revision',
-      lease: '租约',
-    },
-    deletedAt: (revision) => `于 ${revision} 删除`,
-    select: (revision) => `选中 revision ${revision}`,
-    follow: (key) => `在各节点下方显示 ${key}`,
-    emptyTitle: '暂无 key',
-    emptyWhy: '写入的 key 及其历史版本会显示在这里。',
-    emptyAction: '写入 key',
-    noMatches: (prefix) => `没有以 ${prefix} 开头的 key。`,
-    notYet: (revision) => `revision ${revision} 时还没有 key。`,
-  },
-  watches: {
-    note: (open) => `${open} 个进行中`,
-    emptyTitle: '暂无 watch',
-    emptyWhy: 'watch 会实时推送 key 的每次变更。',
-    emptyAction: (key) => `watch ${key}`,
-    synced: '已同步',
-    syncedWhy: (name, revision) => `与 ${name} 一致，revision ${revision}`,
-    behind: '节点落后',
-    behindWhy: (name, revision, clusterRevision) => `${name} 还在 revision ${revision}，集群已到 ${clusterRevision}`,
-    catchingUp: '追赶中',
-    catchingUpWhy: (at, revision, missed) => `已同步到 revision ${at}，最新为 ${revision}；正在读取历史，待发送：${missed}`,
-    blocked: '阻塞',
-    blockedWhy: (at, revision, missed) => `已同步到 revision ${at}，最新为 ${revision}；发送缓冲已满，待发送：${missed}`,
-    missed: (count) => (count >= 1000 ? '至少 1000 个事件' : `${count} 个事件`),
-    ahead: '等待中',
-    aheadWhy: (start, revision) => `等待 revision ${start}，最新为 ${revision}`,
-    disconnected: '连接中断',
-    disconnectedWhy: (next) => (next === 0 ? '客户端正在重连' : `客户端正在重连，将从 revision ${next} 续传`),
-    cancelled: '已取消',
-    compactedWhy: (revision) =>
-      `历史已压缩到 revision ${revision}，可能漏掉了事件：请重新读取 key，再从该次读取的 revision + 1 开始 watch`,
-    ended: '已结束',
-    endedWhy: '由客户端结束',
-    eventInFlight: '事件推送中',
-    range: (watch) => {
-      switch (watch.range) {
-        case 'key':
-          return watch.key;
-        case 'prefix':
-          return `${watch.key}…`;
-        case 'from':
-          return `从 ${watch.key} 起`;
-        case 'all':
-          return '所有 key';
-        case 'range':
-          return `${watch.key} 到 ${watch.rangeEnd} 之前`;
-      }
-    },
-    from: (revision) => (revision === 0 ? '只接收创建之后的事件' : `从 revision ${revision} 起`),
-    only: { put: '仅 PUT', delete: '仅 DELETE' },
-    withPrevious: '附带 prev_kv',
-    open: '进行中',
-    endedHeading: '已结束',
-  },
-  leases: {
-    emptyTitle: '暂无租约',
-    emptyWhy: '租约带有存活时间（TTL），过期后绑定的 key 会被删除。',
-    emptyAction: '创建 60 秒的租约',
-    remaining: (seconds, ttl) => `共 ${ttl} 秒，剩余 ${seconds} 秒`,
-    remainingWhy: (leader) => `以 Leader ${leader} 的时钟为准`,
-    remainingAfterReset: (seconds) => `剩余 ${seconds} 秒`,
-    remainingAfterResetWhy: (leader) => `新 Leader ${leader} 重置了 TTL，并加上一个选举超时`,
-    paused: '暂停',
-    pausedWhy: '没有 Leader 时租约不会过期',
-    expired: '已过期',
-    expiredWhy: '正在通过 Raft 日志撤销',
-    keys: (count) => (count === 0 ? '没有 key' : `${count} 个 key`),
-    note: (count) => `${count} 个租约`,
-  },
   memberLog: {
     level: '最低级别',
     find: '筛选日志',

@@ -19,6 +19,7 @@ import { createSequenceStore, type SequenceStore } from './stores/sequence.ts';
 import type { SettingsStore } from './stores/settings.ts';
 import { createStageToolStore, type StageToolStore } from './stores/stageTool.ts';
 import { createStoreView, type StoreViewStore } from './stores/storeView.ts';
+import { syncSelectedBar } from './stores/syncSelectedBar.ts';
 import { createToasts, type ToastStore } from './stores/toasts.ts';
 import { createWorkbench, type WorkbenchStore } from './stores/workbench.ts';
 import { createTokens, type Tokens } from './theme/cssTokens.ts';
@@ -80,6 +81,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   const selection = createSelection();
   const panels = createPanels();
   const storeView = createStoreView();
+  syncSelectedBar(storeView, selection, runs);
   const sequence = createSequenceStore();
   runs.subscribe((now, before) => {
     if (now.run === before.run) return;

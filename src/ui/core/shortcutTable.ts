@@ -83,7 +83,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   // Before the console and a panel, which would close on Esc.
   { key: ESCAPE, when: isEscapeFree, capture: isInDockOrPanel, run: (app) => app.workbench.getState().restore() },
   { key: ESCAPE, help: ['Esc', 'leave'], run: returnToLive },
-  { key: ESCAPE, run: (app) => app.panels.getState().closeNewest() },
+  { key: ESCAPE, run: closePanelOrDetails },
 
   { key: /^\?$/, help: ['?', 'help'], run: (app) => app.overlay.getState().open('help') },
 
@@ -150,10 +150,16 @@ function toggleMaximized({ workbench }: AppServices, { target, isKeyboardFocus }
 }
 
 function toggleStoreDetails(app: AppServices, { key }: KeyPress): void {
-  const { details, setDetails } = app.storeView.getState();
+  const { details, setDetails, openDetails } = app.storeView.getState();
   const chosen = STORE_DETAILS[Number(key) - 1];
-  setDetails(isStoreVisible(app) && details === chosen ? undefined : chosen);
+  if (chosen === undefined || (isStoreVisible(app) && details === chosen)) setDetails(undefined);
+  else openDetails(chosen);
   app.showRegion('store');
+}
+
+function closePanelOrDetails({ panels, storeView }: AppServices): void {
+  if (panels.getState().open.length > 0) panels.getState().closeNewest();
+  else storeView.getState().setDetails(undefined);
 }
 
 /** In the console, Ctrl-K deletes such text as in a shell. */

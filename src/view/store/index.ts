@@ -1,5 +1,6 @@
 /** Public API of the Store view's data. */
 export { buildStoreChart, type StoreOverlays } from './buildStoreChart.ts';
+export { findVersion, type KeyListing, type KeyListingOptions, listKeys } from './keyListing.ts';
 export { leasesOf } from './leasesQuery.ts';
 export type * from './storeChart.ts';
 export { storeChartAt } from './storeChartQuery.ts';

@@ -2,7 +2,7 @@
  * The table of history queries. The historian dispatches to it by name, and `RunHistory.query` takes its types from it, so a new
  * query is one new entry. The main thread imports only the types.
  */
-import { formatHex, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import { type Bytes, formatHex, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import type { CompletionData } from '../../console/index.ts';
 import type { WatchRequest } from '../../engine/server/index.ts';
 import {
@@ -30,8 +30,12 @@ import {
   clusterOptionEffects,
   entryReport,
   type FoldedHistory,
+  findVersion,
+  type KeyListing,
+  type KeyListingOptions,
   type LineFilter,
   leasesOf,
+  listKeys,
   type MessageDetails,
   messageDetails,
   type OptionEffect,
@@ -84,6 +88,14 @@ const QUERIES = {
   ...RULE_QUERIES,
   message: queryMessage,
   storeChart: storeChartAt,
+  keyListing({ history }, time, member: number, options: KeyListingOptions): KeyListing | 'down' {
+    const kv = runAt(history, time).hosts.get(member)?.member.kv;
+    return kv === undefined ? 'down' : listKeys(kv, options);
+  },
+  keyVersion({ history }, time, member: number, revision: number, key: Bytes | undefined) {
+    const kv = runAt(history, time).hosts.get(member)?.member.kv;
+    return kv && findVersion(kv, revision, key);
+  },
   /** A member's keys and its state digest. */
   member({ history }, time, member: number): PastMember {
     const { isUp, revision, pairs, digest } = memberAt(history, member, time);
@@ -99,7 +111,7 @@ const QUERIES = {
       })),
     };
   },
-  /** A member's keys that start with `prefix`, with their uncompacted versions. */
+  /** A member's keys that start with `prefix`, with their uncompacted versions. For scripts. */
   store({ history }, time, member: number, prefix: string): PastStore {
     const limits = { prefix: utf8Encode(prefix), maxKeys: MAX_KEYS, maxVersions: MAX_VERSIONS };
     const { histories, ...store } = storeAt(history, member, time, limits);

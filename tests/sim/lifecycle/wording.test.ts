@@ -10,12 +10,12 @@ import { playCase } from './playCase.ts';
 test('texts without the exit reason do not say that a member crashed', async () => {
   const down = { health: 'stopped', ending: 'shutdown' } as const;
   const explanation = explain(frameOf([memberOf(1, '1', 1, { role: 'leader' }), memberOf(2, '1', 1), memberOf(3, '1', 1, down)]));
-  for (const { log, quorum, chrome, panels, headline } of [ENGLISH, await loadMessages('zh')]) {
+  for (const { log, quorum, chrome, storeDetails, headline } of [ENGLISH, await loadMessages('zh')]) {
     const texts = [
       log.roles.stopped,
       quorum.propagation.stopped,
       chrome.roles.stopped,
-      panels.stopped('n3'),
+      storeDetails.stopped('n3'),
       headline.statement(explanation),
     ];
     expect(texts.join()).not.toMatch(/crash|宕机/);

@@ -5,6 +5,7 @@ import { glossarySections } from '../../components/glossary/glossary.ts';
 import { stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
 import { EXHIBITS } from '../../core/stores/overlay.ts';
 import { PANEL_KEYS, PANELS } from '../../core/stores/panels.ts';
+import { STORE_DETAILS } from '../../core/stores/storeView.ts';
 import { openLesson } from '../../learn/lessons/openLesson.ts';
 import { openRow } from '../../learn/tutorial/openRow.ts';
 import { rowActionsOf } from '../../learn/tutorial/rows/row.ts';
@@ -44,15 +45,26 @@ const playback: CommandGroup = ({ app, messages }) => {
   ];
 };
 
-/** The Rules panel is a row of the Teach menu. */
-const panels: CommandGroup = ({ app, messages }) =>
-  PANELS.filter((id) => id !== 'rules').map((id) => ({
+/** The Store's details and the panels. The Rules panel is a row of the Teach menu. */
+const panels: CommandGroup = ({ app, messages }) => [
+  ...STORE_DETAILS.map((id, at) => ({
+    id,
+    text: messages.storeDetails.names[id],
+    note: messages.workbench.store,
+    keys: String(at + 1),
+    run: () => {
+      app.storeView.getState().openDetails(id);
+      app.showRegion('store');
+    },
+  })),
+  ...PANELS.filter((id) => id !== 'rules').map((id) => ({
     id,
     text: messages.panels.names[id],
     ...(id === 'inspector' && { note: messages.panels.why }),
     keys: PANEL_KEYS[id],
     run: () => app.showPanel(id),
-  }));
+  })),
+];
 
 const learn: CommandGroup = ({ app, language, messages }) => [
   { id: 'catalog', text: messages.commands.catalog, run: () => app.overlay.getState().open('catalog') },

@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
 /** In the order of the rail. */
-export const PANELS = ['inspector', 'keys', 'watches', 'leases', 'memberLog', 'invariants', 'rules'] as const;
+export const PANELS = ['inspector', 'memberLog', 'invariants', 'rules'] as const;
 
 /** The type checker requires a row in `regions/panels/panelTable.ts` and labels in the translations for each id. */
 export type PanelId = (typeof PANELS)[number];
@@ -19,9 +19,6 @@ export function hasOwnTab(panel: PanelId): panel is 'invariants' {
 /** The keyboard shortcut of each panel. */
 export const PANEL_KEYS: Readonly<Record<PanelId, string>> = {
   inspector: 'I',
-  keys: '1',
-  watches: '2',
-  leases: '3',
   memberLog: '4',
   invariants: '5',
   rules: '6',

@@ -1,7 +1,7 @@
 /** The state of the Store view: whether it replaces the log, which details are open, and what is chosen in it. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
-/** The tables below the chart, in the order of their shortcuts, 1 to 3. */
+/** The tables beside or below the chart, in the order of their shortcuts, 1 to 3. */
 export const STORE_DETAILS = ['keys', 'watches', 'leases'] as const;
 export type StoreDetailsId = (typeof STORE_DETAILS)[number];
 
@@ -24,8 +24,13 @@ export interface StoreView {
   /** The revision at which the keys are listed. Undefined follows the latest. */
   readonly revision: number | undefined;
   readonly selectedBar: SelectedBar | undefined;
+  /** What takes the focus once it is rendered: the details, the selected bar, or the selected entry of the log. */
+  readonly focusTarget: 'details' | 'bar' | 'entry' | undefined;
   setShown(isShown: boolean): void;
   setDetails(details: StoreDetailsId | undefined): void;
+  /** Also gives them the focus. */
+  openDetails(details: StoreDetailsId): void;
+  setFocusTarget(target: StoreView['focusTarget']): void;
   setMember(member: number): void;
   setRevision(revision: number | undefined): void;
   selectBar(bar: SelectedBar | undefined): void;
@@ -35,7 +40,7 @@ export interface StoreView {
 
 export type StoreViewStore = StoreApi<StoreView>;
 
-const NO_CHOICES = { member: 0, revision: undefined, selectedBar: undefined };
+const NO_CHOICES = { member: 0, revision: undefined, selectedBar: undefined, focusTarget: undefined };
 
 export function createStoreView(): StoreViewStore {
   return createStore<StoreView>()((set) => ({
@@ -44,6 +49,8 @@ export function createStoreView(): StoreViewStore {
     ...NO_CHOICES,
     setShown: (isShown) => set({ isShown }),
     setDetails: (details) => set({ details }),
+    openDetails: (details) => set({ details, focusTarget: 'details' }),
+    setFocusTarget: (focusTarget) => set({ focusTarget }),
     setMember: (member) => set({ member }),
     setRevision: (revision) => set({ revision }),
     selectBar: (selectedBar) => set({ selectedBar }),

@@ -23,12 +23,13 @@ import {
 } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
-import { PHONE, useFrame, useMedia, useRun, useSelection, useWorkbench } from '../../core/hooks.ts';
+import { PHONE, useFrame, useMedia, useRun, useSelection, useStoreView, useWorkbench } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { shownPanels } from '../../core/stores/panels.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
 import { useIsUsed } from '../../core/useIsUsed.ts';
+import { BackToStore } from './BackToStore.tsx';
 import { EntryTooltip, type TooltipAnchor, tooltipBoxOf } from './EntryTooltip.tsx';
 import { activeCell, type CellPosition, moveCell } from './gridNavigation.ts';
 import { useHighlight } from './highlight.ts';
@@ -48,7 +49,7 @@ import { type LogScroll, useLogLayout } from './useLogLayout.ts';
  */
 export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexRange; readonly regionSwitch?: ReactNode }) {
   const messages = useMessages();
-  const { selection, panels, inspect, workbench } = useApp();
+  const { selection, panels, inspect, storeView, workbench } = useApp();
   const hasInspector = useHasInspector();
   const run = useRun();
   const phone = useMedia(PHONE);
@@ -110,6 +111,18 @@ export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexR
     const target = body.current?.querySelector(`td[data-member="${tabbable.member}"][data-index="${tabbable.index}"]`);
     if (target instanceof HTMLElement) target.focus({ preventScroll: hasLostFocus });
   });
+
+  // Scrolls to an entry that was selected from the Store, and focuses it in a row that has it.
+  const revealsEntry = useStoreView((view) => view.focusTarget === 'entry');
+  useEffect(() => {
+    if (!revealsEntry || selected === undefined) return;
+    storeView.getState().setFocusTarget(undefined);
+    const { index } = selected;
+    const holder = run.frame().members.find((member) => member.appliedIndex >= index);
+    wantsFocus.current = true;
+    setActive({ member: holder?.ordinal ?? 1, index });
+    setScroll({ edge: 'first', index });
+  }, [revealsEntry, selected, storeView, run]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a tooltip's position is stale once the cells have been resized
   useEffect(() => setTip(undefined), [boundaryAfter(columns, layout)]);
@@ -302,6 +315,7 @@ export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexR
           ))}
         </table>
       </div>
+      {range === undefined && selected !== undefined && <BackToStore term={selected.term} index={selected.index} />}
       {showsProgress && <ProgressCaption leader={marked} selected={selectedMember} />}
       {tip !== undefined && <CellTooltip tip={tip} rows={rows} />}
     </section>

@@ -15,18 +15,6 @@ export const PANEL_TABLE: Readonly<Record<PanelId, PanelDefinition>> = {
     icon: 'M14.5 8.7a5.8 5.8 0 1 1-11.6 0a5.8 5.8 0 0 1 11.6 0M13 13l4.5 4.5M6.2 7.2h5M6.2 10.2h3',
     load: async () => (await import('./inspector/InspectorPanel.tsx')).InspectorPanel,
   },
-  keys: {
-    icon: 'M2.5 6h9M14.5 6h3M2.5 14h4M9.5 14h8M14.6 6a1.6 1.6 0 1 1-3.2 0a1.6 1.6 0 0 1 3.2 0M9.6 14a1.6 1.6 0 1 1-3.2 0a1.6 1.6 0 0 1 3.2 0',
-    load: async () => (await import('./keys/KeysPanel.tsx')).KeysPanel,
-  },
-  watches: {
-    icon: 'M1.8 10C5.6 4.4 14.4 4.4 18.2 10C14.4 15.6 5.6 15.6 1.8 10ZM12.4 10a2.4 2.4 0 1 1-4.8 0a2.4 2.4 0 0 1 4.8 0',
-    load: async () => (await import('./watches/WatchesPanel.tsx')).WatchesPanel,
-  },
-  leases: {
-    icon: 'M5.5 2.5h9M5.5 17.5h9M6.4 2.8c0 4.8 7.2 8.8 7.2 14.4M13.6 2.8c0 4.8-7.2 8.8-7.2 14.4',
-    load: async () => (await import('./leases/LeasesPanel.tsx')).LeasesPanel,
-  },
   memberLog: {
     icon: 'M2.5 4.5h4M9 4.5h8.5M2.5 10h4M9 10h6M2.5 15.5h4M9 15.5h7.5',
     load: async () => (await import('./serverLog/ServerLogPanel.tsx')).ServerLogPanel,

@@ -1,6 +1,7 @@
 /** Connects the chart to the run: queries the window that fits, and follows the request and the selection. */
 import { useEffect, useRef, useState } from 'react';
 import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/index.ts';
+import { useApp } from '../../core/appContext.tsx';
 import { useFrameValue, useRun, useSelection, useStoreView } from '../../core/hooks.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
 import { useHighlight } from '../log/highlight.ts';
@@ -12,7 +13,8 @@ const FOLLOW_REQUEST = {};
 
 export function LiveStoreChart() {
   const run = useRun();
-  const { selectedBar, revision, selectBar, setRevision } = useStoreView((view) => view);
+  const { hover } = useApp().selection.getState();
+  const { selectedBar, revision, focusTarget, setFocusTarget, selectBar, setRevision } = useStoreView((view) => view);
   const [capacity, setCapacity] = useState<ChartCapacity>({ rows: 6, columns: 7 });
   const [position, setPosition] = useState<Omit<StoreWindow, keyof ChartCapacity>>(FOLLOW_REQUEST);
   const data = useStoreChart({ ...capacity, ...position });
@@ -43,6 +45,11 @@ export function LiveStoreChart() {
       .map((clock) => (clock.type === 'running' ? clock.seconds : clock.type))
       .join(),
   );
+  const takeFocus = (grid: HTMLElement | null) => {
+    if (grid === null) return;
+    grid.focus({ preventScroll: true });
+    setFocusTarget(undefined);
+  };
   return (
     <StoreChart
       data={data}
@@ -56,6 +63,8 @@ export function LiveStoreChart() {
       nameOf={(member) => run.publishedFrame().members[member - 1]?.name ?? `n${member}`}
       onCapacity={setCapacity}
       onScroll={setPosition}
+      gridRef={focusTarget === 'bar' ? takeFocus : undefined}
+      onHoverRevision={(hovered) => hover(hovered === undefined ? undefined : { type: 'revision', revision: hovered })}
       onSelectBar={selectBar}
       onChooseRevision={setRevision}
     />

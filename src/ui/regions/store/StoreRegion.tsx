@@ -1,24 +1,31 @@
 /** The Store: a heading, the chart of keys by revisions, and the details. */
 import type { ReactNode } from 'react';
+import { defaultStoreMember } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useFrame, useStoreView } from '../../core/hooks.ts';
+import { SelectedVersion } from './details/SelectedVersion.tsx';
+import { StoreControls, StoreDetails } from './details/StoreDetails.tsx';
 import { LiveStoreChart } from './LiveStoreChart.tsx';
 import styles from './StoreRegion.module.css';
 
 /** @param regionSwitch is shown instead of the title */
 export function StoreRegion({ regionSwitch }: { readonly regionSwitch?: ReactNode }) {
   const { store } = useMessages().workbench;
+  const chosen = useStoreView((view) => view.member);
+  const member = useFrame((frame) => frame.members[chosen - 1]?.ordinal ?? defaultStoreMember(frame));
   return (
     <section className={styles.store} aria-label={store} data-region="store">
       <header className={styles.header}>
         <h2 className={regionSwitch ? 'visually-hidden' : styles.title}>{store}</h2>
         {regionSwitch}
-        {/* The member's menu and the buttons of the details. */}
+        <StoreControls member={member} />
       </header>
       <div className={styles.body}>
         <div className={styles.chart}>
           <LiveStoreChart />
+          <SelectedVersion member={member} />
         </div>
-        {/* The details. */}
+        <StoreDetails member={member} />
       </div>
     </section>
   );

@@ -6,42 +6,7 @@ import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import { createPanels } from '../../../../src/ui/core/stores/panels.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { createQueryThrottle } from '../../../../src/ui/core/useHistoryQuery.ts';
-import { revisionAt, revisionScale, rulerTicks, slotAt } from '../../../../src/ui/regions/panels/keys/revisionScale.ts';
 import { createSceneRun } from '../../inlineRun.ts';
-
-describe('revision scale', () => {
-  const chart = { width: 412, keyChars: 5 };
-
-  it('widens the key column for long keys, up to about half of the chart', () => {
-    expect([5, 15, 90].map((keyChars) => revisionScale({ width: 400, keyChars }, 2, 3, undefined, 3).left)).toEqual([
-      72,
-      118,
-      expect.closeTo(220),
-    ]);
-  });
-
-  it('shows all revisions if they fit, otherwise the newest', () => {
-    expect(revisionScale(chart, 2, 11, undefined, 11)).toMatchObject({ first: 2, last: 11, slot: 34 });
-    expect(revisionScale(chart, 2, 3, undefined, 3).slot).toBe(96);
-    expect(revisionScale(chart, 2, 500, undefined, 500)).toMatchObject({ first: 480, last: 500 });
-  });
-
-  it('keeps the handle inside the window, and finds the revision under the pointer', () => {
-    const scale = revisionScale(chart, 2, 500, undefined, 100);
-    expect(scale.first).toBe(100);
-    for (const revision of [100, 107, 120]) expect(revisionAt(scale, slotAt(scale, revision) + 1)).toBe(revision);
-    expect(revisionAt(scale, -500)).toBe(99); // a drag past the edge scrolls by one
-    expect(revisionAt(scale, 5000)).toBe(121);
-  });
-
-  it('labels round revisions without overlap', () => {
-    const scale = revisionScale(chart, 2, 5000, undefined, 5000);
-    const marks = rulerTicks(scale);
-    expect(marks.length).toBeGreaterThan(2);
-    for (let i = 1; i < marks.length; i++)
-      expect(slotAt(scale, marks[i] ?? 0) - slotAt(scale, marks[i - 1] ?? 0)).toBeGreaterThan(35);
-  });
-});
 
 describe('query throttle', () => {
   // Animation frames are not faked: a page opened by another test keeps requesting them.
@@ -93,30 +58,30 @@ describe('panels', () => {
     const press = (key: string) =>
       handleShortcut(app, { key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, target: document.body });
     expect(app.panels.getState().open).toEqual([]);
-    expect(press('1')).toBe(true);
-    expect(press('2')).toBe(true);
+    expect(press('4')).toBe(true);
+    expect(press('5')).toBe(true);
     expect(press('9')).toBe(false);
-    expect(app.panels.getState().open).toEqual(['keys', 'watches']);
+    expect(app.panels.getState().open).toEqual(['memberLog', 'invariants']);
     app.selection.getState().select({ type: 'member', member: 1 });
     press('Escape');
     expect(app.panels.getState().open).toHaveLength(2);
     press('Escape');
-    expect(app.panels.getState().open).toEqual(['keys']);
-    press('1');
+    expect(app.panels.getState().open).toEqual(['memberLog']);
+    press('4');
     expect(app.panels.getState().open).toEqual([]);
     run.dispose();
   });
 
   it('are limited to two, or one in a narrow window', () => {
     const panels = createPanels();
-    for (const panel of ['keys', 'watches', 'leases'] as const) panels.getState().toggle(panel);
-    expect(panels.getState().open).toEqual(['watches', 'leases']);
-    expect(panels.getState().focusTarget).toBe('leases');
+    for (const panel of ['memberLog', 'invariants', 'rules'] as const) panels.getState().toggle(panel);
+    expect(panels.getState().open).toEqual(['invariants', 'rules']);
+    expect(panels.getState().focusTarget).toBe('rules');
     // A narrow window shows one. Toggling the hidden panel brings it to the front instead of closing it.
     panels.getState().setWide(false);
-    panels.getState().toggle('watches');
-    expect(panels.getState().open).toEqual(['watches']);
-    panels.getState().toggle('watches');
+    panels.getState().toggle('invariants');
+    expect(panels.getState().open).toEqual(['invariants']);
+    panels.getState().toggle('invariants');
     expect(panels.getState().open).toEqual([]);
   });
 });

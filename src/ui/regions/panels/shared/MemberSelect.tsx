@@ -1,7 +1,7 @@
-/** The menu that selects which member a panel shows. Defaults to the leader and follows the selection on the stage. */
+/** The menu that selects which member a view shows. In a panel it defaults to the leader and follows the selection on the stage. */
 
 import { useEffect } from 'react';
-import { defaultStoreMember } from '../../../../view/index.ts';
+import { defaultStoreMember, highestTermLeader } from '../../../../view/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -14,41 +14,67 @@ import styles from './MemberSelect.module.css';
 /** Ordinal of the member that panels show. @param preferred replaces the leader as the default */
 export function usePanelMember(preferred?: number): number {
   const chosen = usePanels((state) => state.member);
-  return useFrame((frame) => (frame.members[chosen - 1] === undefined ? (preferred ?? defaultStoreMember(frame)) : chosen));
+  return useFrame((frame) =>
+    frame.members[chosen - 1] === undefined
+      ? (preferred ?? highestTermLeader(frame)?.ordinal ?? defaultStoreMember(frame))
+      : chosen,
+  );
 }
 
 /** @param defaultText the label of the default, if that is not the leader */
 export function MemberSelect({ member, defaultText }: { readonly member: number; readonly defaultText?: string }) {
-  const messages = useMessages();
-  const { panels } = useApp();
+  const { followLeader } = useMessages().panels;
+  const { showMember } = useApp().panels.getState();
   const chosen = usePanels((state) => state.member);
   const selected = useSelection(({ selected: target }) => (target?.type === 'member' ? target.member : 0));
   useEffect(() => {
-    if (selected > 0) panels.getState().showMember(selected);
-  }, [selected, panels]);
+    if (selected > 0) showMember(selected);
+  }, [selected, showMember]);
+  return (
+    <MemberMenu
+      name="panelMember"
+      member={member}
+      chosen={chosen}
+      defaultText={defaultText ?? followLeader}
+      onChoose={showMember}
+    />
+  );
+}
+
+interface MemberMenuProps {
+  readonly name: string;
+  /** Ordinals of the member that is shown, and of the one that the user chose; 0 = the default. */
+  readonly member: number;
+  readonly chosen: number;
+  readonly defaultText: string;
+  readonly onChoose: (member: number) => void;
+}
+
+export function MemberMenu({ name, member, chosen, defaultText, onChoose }: MemberMenuProps) {
+  const messages = useMessages();
   const isOperatorView = useIsOperatorView();
   const statuses = useMemberSummaries();
   const shown = statuses[member - 1];
   if (shown === undefined) return undefined;
   const choices = [
     {
-      id: 'leader',
-      text: defaultText ?? messages.panels.followLeader,
+      id: 'default',
+      text: defaultText,
       chosen: chosen === 0,
-      choose: () => panels.getState().showMember(0),
+      choose: () => onChoose(0),
     },
     ...statuses.map(
       (status, at): MenuItem => ({
         id: status.name,
         text: memberTitle(messages, status),
         chosen: chosen === at + 1,
-        choose: () => panels.getState().showMember(at + 1),
+        choose: () => onChoose(at + 1),
       }),
     ),
   ];
   return (
     <Menu
-      name="panelMember"
+      name={name}
       label={messages.panels.memberPicker}
       button={
         <span className={styles.current} data-member={member}>

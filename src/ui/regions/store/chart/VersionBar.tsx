@@ -18,9 +18,10 @@ interface VersionBarProps extends BarContext {
   readonly isSelected: boolean;
   readonly isNew: boolean;
   readonly onClick: () => void;
+  readonly onHover: ((revision: number | undefined) => void) | undefined;
 }
 
-export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew, onClick, ...context }: VersionBarProps) {
+export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew, onClick, onHover, ...context }: VersionBarProps) {
   const messages = useMessages().storeChart;
   const { left, width } = columnSpan(columns, bar.from, bar.to);
   const isCut = bar.from < columns.first;
@@ -52,6 +53,8 @@ export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew,
       data-cut={isCut || undefined}
       data-new={isNew || undefined}
       onClick={onClick}
+      onPointerEnter={() => onHover?.(bar.from)}
+      onPointerLeave={() => onHover?.(undefined)}
     >
       {lineX !== undefined && <i className={styles.crossing} style={inEm({ left: lineX - left })} />}
       <span className={styles.texts}>

@@ -1,5 +1,5 @@
 /** The keys and their bars. It is a table for screen readers, and one tab stop whose arrow keys select bars. */
-import { type KeyboardEvent, useEffect, useId, useMemo, useState } from 'react';
+import { type KeyboardEvent, type Ref, useEffect, useId, useMemo, useState } from 'react';
 import { leaseClock, type StoreChartData, type StoreColumn } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import type { SelectedBar } from '../../../core/stores/storeView.ts';
@@ -16,6 +16,8 @@ export interface VersionGridOptions {
   readonly selectedBar?: SelectedBar | undefined;
   readonly entryOf?: (revision: number) => StoreColumn['entry'];
   readonly onSelectBar?: (bar: SelectedBar | undefined) => void;
+  readonly onHoverRevision?: (revision: number | undefined) => void;
+  readonly gridRef?: Ref<HTMLTableElement> | undefined;
   readonly onScroll?: (scroll: ChartScroll) => void;
 }
 
@@ -43,7 +45,10 @@ export function VersionGrid(props: VersionGridProps) {
     [data.rows, layout.keyChars],
   );
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key === 'Escape') onSelectBar?.(undefined);
+    if (event.key === 'Escape' && selectedBar !== undefined) {
+      event.preventDefault(); // suppresses the global Esc shortcut
+      onSelectBar?.(undefined);
+    }
     const next = event.altKey || event.metaKey ? undefined : moveCursor(data, cursor, event.key);
     if (next === undefined) return;
     event.preventDefault();
@@ -51,6 +56,7 @@ export function VersionGrid(props: VersionGridProps) {
   };
   return (
     <table
+      ref={props.gridRef}
       className={styles.grid}
       style={inEm({ height: layout.height })}
       // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: ARIA's grid pattern
@@ -91,6 +97,7 @@ export function VersionGrid(props: VersionGridProps) {
                       ({ found }) => typeof found === 'object' && found.row === index && found.from === bar.from,
                     )}
                     isSelected={isSelected}
+                    onHover={props.onHoverRevision}
                     isNew={bar.from > newAfter}
                     onClick={() =>
                       isSelected ? onSelectBar?.(undefined) : moveTo({ row: index, revision: Math.max(bar.from, layout.first) })
@@ -107,7 +114,13 @@ export function VersionGrid(props: VersionGridProps) {
 }
 
 /** A move scrolls to the cursor, and selects its bar once that has been queried. A cursor that is scrolled out of view starts anew. */
-function useCursor({ data, layout, onScroll, onSelectBar }: VersionGridProps): [ChartCursor, (to: ChartCursor) => void] {
+function useCursor({
+  data,
+  layout,
+  selectedBar,
+  onScroll,
+  onSelectBar,
+}: VersionGridProps): [ChartCursor, (to: ChartCursor) => void] {
   const [state, setState] = useState<{ readonly cursor: ChartCursor; readonly isPending: boolean }>();
   const isInView = state !== undefined && scrollToCursor(data, state.cursor) === undefined;
   useEffect(() => {
@@ -122,7 +135,13 @@ function useCursor({ data, layout, onScroll, onSelectBar }: VersionGridProps): [
     const scroll = scrollToCursor(data, cursor);
     if (scroll !== undefined) onScroll?.(scroll);
   };
-  return [isInView || state?.isPending ? state.cursor : { row: data.firstRow, revision: layout.end - 1 }, moveTo];
+  if (state?.isPending) return [state.cursor, moveTo];
+  const cursor = isInView ? state.cursor : { row: data.firstRow, revision: layout.end - 1 };
+  // A bar that was selected elsewhere takes the cursor.
+  const at = data.rows.findIndex(({ bytes }) => bytes === selectedBar?.key);
+  const bar = data.rows[at]?.bars.find(({ from }) => from === selectedBar?.modRevision);
+  if (bar === undefined || bar === barNear(data.rows[cursor.row - data.firstRow], cursor.revision)) return [cursor, moveTo];
+  return [{ row: data.firstRow + at, revision: Math.max(bar.from, layout.first) }, moveTo];
 }
 
 /** The revision after which bars slide in. Opening the chart and seeking move nothing. */

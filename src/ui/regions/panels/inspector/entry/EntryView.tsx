@@ -11,6 +11,7 @@ import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { describeEntry } from '../../../log/LogCell.tsx';
 import { QueryPending } from '../../shared/QueryPending.tsx';
 import { Code, Field, Fields, InspectLink, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { RevisionLink } from '../parts/RevisionLink.tsx';
 import { TxnSection } from '../txn/TxnSection.tsx';
 import { Why } from '../why/Why.tsx';
 import { conflictingTerms, type EntryId, type EntryStatus, entryStatus } from './entryStatus.ts';
@@ -88,7 +89,7 @@ function Content({
         ))}
         <Field name={messages.size}>{formatSize(report.size)}</Field>
         <Field name={messages.revision}>
-          {revision > 0 ? <Code>{revision}</Code> : isApplied ? messages.noRevision : messages.notApplied}
+          {revision > 0 ? <RevisionLink revision={revision} /> : isApplied ? messages.noRevision : messages.notApplied}
         </Field>
         {error !== undefined && <Field name={messages.error}>{describeApiError(error).text}</Field>}
         {proposer !== undefined && (

@@ -148,6 +148,7 @@ export function RevisionView({ revision }: { readonly revision: number }) {
         ) : (
           <Fields>
             <ValueField name={fields.entries} value={entriesValue([origin])} />
+            <ValueField name={fields.revision} value={{ type: 'revision', value: revision }} />
             {origin.call !== 0 && <ValueField name={fields.request} value={{ type: 'call', value: origin.call }} />}
           </Fields>
         )}

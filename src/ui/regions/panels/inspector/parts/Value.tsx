@@ -8,6 +8,7 @@ import { useFrame } from '../../../../core/hooks.ts';
 import { termHue } from '../../../../core/theme/termHue.ts';
 import { describeEntry } from '../../../log/LogCell.tsx';
 import { Code, Field, InspectLink, TermBadge } from './parts.tsx';
+import { RevisionLink } from './RevisionLink.tsx';
 import { formatMs, useInspectorTexts, useMemberName } from './useInspectorTexts.ts';
 import styles from './Value.module.css';
 
@@ -30,7 +31,7 @@ export function Value({ value }: { readonly value: FieldValue }): ReactNode {
     case 'call':
       return <InspectLink item={{ type: 'call', call: value.value }}>{texts.showRequest}</InspectLink>;
     case 'revision':
-      return <InspectLink item={{ type: 'revision', revision: value.value }}>{value.value}</InspectLink>;
+      return <RevisionLink revision={value.value} />;
     case 'members':
       if (value.value.length === 0) return texts.none;
       return (

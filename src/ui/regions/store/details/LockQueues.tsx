@@ -1,19 +1,17 @@
-/** The locks and elections in a member's store: who holds each, and who waits in which order. The keys and leases panels show it. */
-import { replaceControlChars } from '../../../../base/index.ts';
+/** The locks and elections in a member's store: who holds each, and who waits in which order. Shown above the keys and the leases. */
+import { replaceControlChars, utf8Encode } from '../../../../base/index.ts';
 import type { PastLock } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useFrame } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
-import shared from '../shared/List.module.css';
-import { RevisionButton } from '../shared/RevisionButton.tsx';
-import { useRevisionEntries, useRevisionHighlight } from '../shared/revisionHooks.ts';
+import shared from '../../panels/shared/List.module.css';
 import styles from './LockQueues.module.css';
+import { RevisionButton } from './RevisionButton.tsx';
+import { useRevisionEntries, useRevisionHighlight, useStoreQueryKey } from './revisionHooks.ts';
 
 /** Renders nothing if there are none. */
 export function LockQueues({ member }: { readonly member: number }) {
-  const text = useMessages().storeHistory.locks;
-  const applied = useFrame((frame) => frame.members[member - 1]?.appliedIndex);
-  const locks = useHistoryQuery(`${member} ${applied}`, (run, time) => run.query('locks', time, member));
+  const text = useMessages().storeDetails.locks;
+  const locks = useHistoryQuery(useStoreQueryKey(member), (run, time) => run.query('locks', time, member));
   if (locks === undefined || locks.length === 0) return undefined;
   return (
     <section className={styles.locks} aria-label={text.region}>
@@ -25,7 +23,7 @@ export function LockQueues({ member }: { readonly member: number }) {
 }
 
 function LockQueue({ lock: { name, kind, contenders, count } }: { readonly lock: PastLock }) {
-  const text = useMessages().storeHistory.locks;
+  const text = useMessages().storeDetails.locks;
   const { clientName } = useMessages().console;
   const entries = useRevisionEntries(contenders.map(({ createRevision }) => createRevision));
   const highlightOf = useRevisionHighlight();
@@ -48,6 +46,7 @@ function LockQueue({ lock: { name, kind, contenders, count } }: { readonly lock:
             </span>
             {lease !== '' && <span className={shared.note}>{text.lease(`…${lease.slice(-4)}`)}</span>}
             <RevisionButton
+              storeKey={utf8Encode(key)}
               revision={createRevision}
               term={entries.get(createRevision)?.term ?? 0}
               selected={highlightOf(createRevision) === 'selected'}

@@ -1,4 +1,4 @@
-/** The watches panel: each watch's key range, member, progress and events, including reconnecting and recently ended watches. */
+/** The Store's watches: each watch's key range, member, progress and events, including reconnecting and recently ended watches. */
 
 import type { ReactNode } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
@@ -18,18 +18,19 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { useHighlight } from '../../log/highlight.ts';
-import shared from '../shared/List.module.css';
-import { EmptyState, Panel } from '../shared/Panel.tsx';
-import { PanelPending } from '../shared/QueryPending.tsx';
-import { RevisionButton } from '../shared/RevisionButton.tsx';
-import { useRevisionHighlight } from '../shared/revisionHooks.ts';
+import shared from '../../panels/shared/List.module.css';
+import { EmptyState } from '../../panels/shared/Panel.tsx';
+import { PanelPending } from '../../panels/shared/QueryPending.tsx';
+import { DetailsSection } from './DetailsSection.tsx';
+import { RevisionButton } from './RevisionButton.tsx';
+import { useRevisionHighlight } from './revisionHooks.ts';
 import { WatchEvents } from './WatchEvents.tsx';
 import styles from './Watches.module.css';
 
 /** Only the most recently ended watches are listed. */
 const MAX_ENDED = 5;
 
-export function WatchesPanel() {
+export function WatchList() {
   const messages = useMessages();
   const { actions } = useApp();
   const followed = usePageState((state) => state.followedKey);
@@ -50,53 +51,51 @@ export function WatchesPanel() {
   const received = useHistoryQuery(`${revision} ${calls.join()}`, (run, time) => run.query('watchEvents', time, calls));
   if (watches === undefined) {
     return (
-      <Panel panel="watches">
+      <DetailsSection id="watches">
         <PanelPending />
-      </Panel>
+      </DetailsSection>
     );
   }
   const eventsOf = (watch: PastWatch, isEnded = false) => {
     const found = received?.find(({ call }) => call === watch.call);
     return found === undefined || (isEnded && found.count === 0) ? undefined : <WatchEvents received={found} />;
   };
-  const t = messages.panels.watches;
+  const t = messages.storeDetails.watches;
   return (
-    <Panel panel="watches" note={<span data-open-watches={watches.open.length}>{t.note(watches.open.length)}</span>}>
-      <div className={shared.body}>
-        {watches.open.length + watches.away.length === 0 && (
-          <EmptyState
-            title={t.emptyTitle}
-            why={t.emptyWhy}
-            act={<Button onClick={() => actions.runCommand(`watch ${followed}`)}>{t.emptyAction(followed)}</Button>}
+    <DetailsSection id="watches" note={t.note(watches.open.length)}>
+      {watches.open.length + watches.away.length === 0 && (
+        <EmptyState
+          title={t.emptyTitle}
+          why={t.emptyWhy}
+          act={<Button onClick={() => actions.runCommand(`watch ${followed}`)}>{t.emptyAction(followed)}</Button>}
+        />
+      )}
+      <ul>
+        {watches.open.map((watch) => (
+          <OpenWatchItem
+            key={`${watch.member} ${watch.call}`}
+            watch={watch}
+            name={names[watch.member - 1] ?? ''}
+            isReceiving={receiving.includes(watch.call)}
+            highlighted={isHighlighted(watch)}
+            events={eventsOf(watch)}
           />
-        )}
-        <ul>
-          {watches.open.map((watch) => (
-            <OpenWatchItem
-              key={`${watch.member} ${watch.call}`}
-              watch={watch}
-              name={names[watch.member - 1] ?? ''}
-              isReceiving={receiving.includes(watch.call)}
-              highlighted={isHighlighted(watch)}
-              events={eventsOf(watch)}
-            />
-          ))}
-          {watches.away.map((watch) => (
-            <ReconnectingWatchItem key={watch.call} watch={watch} highlighted={isHighlighted(watch)} events={eventsOf(watch)} />
-          ))}
-        </ul>
-        {ended.length > 0 && (
-          <>
-            <h3 className={shared.heading}>{t.endedHeading}</h3>
-            <ul>
-              {ended.map((watch) => (
-                <EndedWatchItem key={watch.call} watch={watch} highlighted={isHighlighted(watch)} events={eventsOf(watch, true)} />
-              ))}
-            </ul>
-          </>
-        )}
-      </div>
-    </Panel>
+        ))}
+        {watches.away.map((watch) => (
+          <ReconnectingWatchItem key={watch.call} watch={watch} highlighted={isHighlighted(watch)} events={eventsOf(watch)} />
+        ))}
+      </ul>
+      {ended.length > 0 && (
+        <>
+          <h3 className={shared.heading}>{t.endedHeading}</h3>
+          <ul>
+            {ended.map((watch) => (
+              <EndedWatchItem key={watch.call} watch={watch} highlighted={isHighlighted(watch)} events={eventsOf(watch, true)} />
+            ))}
+          </ul>
+        </>
+      )}
+    </DetailsSection>
   );
 }
 
@@ -119,7 +118,7 @@ interface OpenWatchItemProps extends WatchItemProps<MemberWatch> {
 
 function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWatchItemProps) {
   const messages = useMessages();
-  const t = messages.panels.watches;
+  const t = messages.storeDetails.watches;
   const { selection } = useApp();
   const lag = useFrame((frame) => storeLagOf(frame, watch.member), deepEqual);
   const position = watchPosition(watch, lag);
@@ -160,7 +159,7 @@ function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWa
 
 /** A watch whose client is reconnecting. */
 function ReconnectingWatchItem({ watch, ...item }: WatchItemProps<DetachedWatch>) {
-  const t = useMessages().panels.watches;
+  const t = useMessages().storeDetails.watches;
   return (
     <DetachedWatchItem
       watch={watch}
@@ -174,7 +173,7 @@ function ReconnectingWatchItem({ watch, ...item }: WatchItemProps<DetachedWatch>
 }
 
 function EndedWatchItem({ watch, ...item }: WatchItemProps<PastEndedWatch>) {
-  const t = useMessages().panels.watches;
+  const t = useMessages().storeDetails.watches;
   const isByServer = watch.compactRevision > 0 || watch.reason !== '';
   const why = watch.compactRevision > 0 ? t.compactedWhy(watch.compactRevision) : watch.reason !== '' ? watch.reason : t.endedWhy;
   const [state, title] = isByServer ? (['cancelled', t.cancelled] as const) : (['ended', t.ended] as const);
@@ -191,7 +190,7 @@ interface DetachedWatchItemProps extends WatchItemProps<PastWatch> {
 /** A watch that is not registered at any member. */
 function DetachedWatchItem({ watch, state, mark, highlighted, title, why, events }: DetachedWatchItemProps) {
   const messages = useMessages();
-  const t = messages.panels.watches;
+  const t = messages.storeDetails.watches;
   const { selection } = useApp();
   return (
     <li
@@ -220,7 +219,7 @@ function DetachedWatchItem({ watch, state, mark, highlighted, title, why, events
 }
 
 function describePosition(messages: Messages, position: ReturnType<typeof watchPosition>, name: string): readonly [string, string] {
-  const t = messages.panels.watches;
+  const t = messages.storeDetails.watches;
   switch (position.type) {
     case 'synced':
       return [t.synced, t.syncedWhy(name, position.revision)];
@@ -236,7 +235,7 @@ function describePosition(messages: Messages, position: ReturnType<typeof watchP
 }
 
 function describeOptions(messages: Messages, watch: PastWatch): readonly string[] {
-  const t = messages.panels.watches;
+  const t = messages.storeDetails.watches;
   const options: string[] = [];
   if (watch.noDelete && !watch.noPut) options.push(t.only.put);
   if (watch.noPut && !watch.noDelete) options.push(t.only.delete);

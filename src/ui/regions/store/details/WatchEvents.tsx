@@ -1,12 +1,12 @@
 /** The events that one watch has received. Selecting one highlights its revision and explains why it was sent. */
 import { useState } from 'react';
-import { replaceControlChars } from '../../../../base/index.ts';
+import { replaceControlChars, utf8Encode } from '../../../../base/index.ts';
 import type { PastWatchEvent, PastWatchEvents } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
-import { ExpandedWhy } from '../explanation/ExpandedWhy.tsx';
-import shared from '../shared/List.module.css';
-import { useRevisionHighlight } from '../shared/revisionHooks.ts';
+import { ExpandedWhy } from '../../panels/explanation/ExpandedWhy.tsx';
+import shared from '../../panels/shared/List.module.css';
+import { useRevisionHighlight } from './revisionHooks.ts';
 import styles from './Watches.module.css';
 
 /** Events shown until the user asks for more. */
@@ -16,8 +16,8 @@ const COLLAPSED_EVENTS = 4;
 const idOf = ({ revision, key }: PastWatchEvent) => `${revision} ${key}`;
 
 export function WatchEvents({ received: { call, events, count } }: { readonly received: PastWatchEvents }) {
-  const text = useMessages().storeHistory.events;
-  const { selection } = useApp();
+  const text = useMessages().storeDetails.events;
+  const { selection, storeView } = useApp();
   const highlightOf = useRevisionHighlight();
   const [isExpanded, setExpanded] = useState(false);
   const [explained, setExplained] = useState<string>();
@@ -45,6 +45,7 @@ export function WatchEvents({ received: { call, events, count } }: { readonly re
                 onClick={() => {
                   setExplained(isExplained ? undefined : idOf(event));
                   selection.getState().select(isExplained ? undefined : { type: 'revision', revision });
+                  if (!isExplained) storeView.getState().selectBar({ key: utf8Encode(key), modRevision: revision });
                 }}
                 onPointerOver={(pointerEvent) => {
                   pointerEvent.stopPropagation(); // hovers the revision instead of the watch

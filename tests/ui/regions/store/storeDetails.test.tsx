@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** The watches and leases panels over a real run: a watch event and an expired lease each lead to their explanation. */
+/** The Store's details over a real run: a watch event and an expired lease each lead to their explanation. */
 import { act } from 'react';
 import { expect, it } from 'vitest';
 import { toId64 } from '../../../../src/base/index.ts';
@@ -7,8 +7,8 @@ import { defaultPut } from '../../../../src/console/program/defaultRequests.ts';
 import { SECOND } from '../../../../src/sim/index.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
-import { LeasesPanel } from '../../../../src/ui/regions/panels/leases/LeasesPanel.tsx';
-import { WatchesPanel } from '../../../../src/ui/regions/panels/watches/WatchesPanel.tsx';
+import { LeaseList } from '../../../../src/ui/regions/store/details/LeaseList.tsx';
+import { WatchList } from '../../../../src/ui/regions/store/details/WatchList.tsx';
 import { watch } from '../../../sim/support.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
@@ -43,8 +43,8 @@ it('explains a lease’s expiry, and each of the watch events that it caused', {
   await act(async () =>
     root.render(
       <AppProvider app={app}>
-        <WatchesPanel />
-        <LeasesPanel />
+        <WatchList />
+        <LeaseList member={1} />
       </AppProvider>,
     ),
   );

@@ -1,10 +1,18 @@
-/** Hooks that relate revisions to the log entries that created them and to the current highlight. */
+/** Hooks for the revisions of a store: when they change, the log entries that created them, and their highlight. */
 
 import { deepEqual } from '../../../../base/index.ts';
 import { entryOfRevision, type RevisionOrigin } from '../../../../view/index.ts';
 import { useFrame, useSelection } from '../../../core/hooks.ts';
 import type { Selectable, Selection } from '../../../core/stores/selection.ts';
 import { highlightFor } from '../../log/highlight.ts';
+
+/** A key for `useHistoryQuery` that changes with a member's store: when it stops, restarts or applies an entry. */
+export function useStoreQueryKey(member: number): string {
+  return useFrame((frame) => {
+    const found = frame.members[member - 1];
+    return `${member} ${found?.health} ${found?.since} ${found?.appliedIndex}`;
+  });
+}
 
 /** The log entry that created each revision, where the trace has it. @param revisions in a stable order */
 export function useRevisionEntries(revisions: readonly number[]): ReadonlyMap<number, RevisionOrigin> {

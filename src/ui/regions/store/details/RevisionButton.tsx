@@ -1,4 +1,5 @@
 /** A revision number as a button. Hovering or selecting it highlights the related items across the page. */
+import type { Bytes } from '../../../../base/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
 import styles from './RevisionButton.module.css';
@@ -8,11 +9,13 @@ interface RevisionButtonProps {
   /** Term of the entry that created it; 0 = unknown. */
   readonly term: number;
   readonly selected: boolean;
+  /** Also selects the bar of this key. */
+  readonly storeKey?: Bytes;
 }
 
-export function RevisionButton({ revision, term, selected }: RevisionButtonProps) {
-  const messages = useMessages().panels.keys;
-  const { selection } = useApp();
+export function RevisionButton({ revision, term, selected, storeKey }: RevisionButtonProps) {
+  const messages = useMessages().storeDetails.keys;
+  const { selection, storeView } = useApp();
   const target = { type: 'revision' as const, revision };
   return (
     <button
@@ -22,7 +25,10 @@ export function RevisionButton({ revision, term, selected }: RevisionButtonProps
       data-hue={termHue(term)}
       aria-label={messages.select(revision)}
       aria-pressed={selected}
-      onClick={() => selection.getState().select(selected ? undefined : target)}
+      onClick={() => {
+        selection.getState().select(selected ? undefined : target);
+        if (!selected && storeKey !== undefined) storeView.getState().selectBar({ key: storeKey, modRevision: revision });
+      }}
       onPointerOver={(event) => {
         event.stopPropagation(); // hovers the revision instead of the enclosing row
         selection.getState().hover(target);

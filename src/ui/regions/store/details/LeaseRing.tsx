@@ -8,7 +8,7 @@ import styles from './LeaseRing.module.css';
 /** Circumference of the ring in its 44-unit viewBox. */
 const CIRCUMFERENCE = 2 * Math.PI * 17;
 
-export function LeaseRing({ lease, size = 44 }: { readonly lease: PastLease; readonly size?: number }) {
+export function LeaseRing({ lease }: { readonly lease: PastLease }) {
   const ring = useRef<SVGSVGElement>(null);
   const remaining = useRef<SVGCircleElement>(null);
   const seconds = useRef<SVGTextElement>(null);
@@ -24,19 +24,10 @@ export function LeaseRing({ lease, size = 44 }: { readonly lease: PastLease; rea
     writeText(seconds.current, clock.type === 'running' ? shortSeconds(clock.seconds) : '');
   });
   return (
-    <svg
-      ref={ring}
-      className={styles.ring}
-      viewBox="-22 -22 44 44"
-      width={size}
-      height={size}
-      data-lease={lease.id}
-      data-size={size < 44 ? 'small' : 'large'}
-      aria-hidden="true"
-    >
+    <svg ref={ring} className={styles.ring} viewBox="-22 -22 44 44" width="44" height="44" data-lease={lease.id} aria-hidden="true">
       <circle className={styles.track} r="17" />
       <circle ref={remaining} className={styles.remaining} r="17" transform="rotate(-90)" />
-      <text ref={seconds} className={styles.seconds} y={size < 44 ? 8 : 4.5} textAnchor="middle" />
+      <text ref={seconds} className={styles.seconds} y="4.5" textAnchor="middle" />
       <path className={styles.pause} d="M-3.4 -5V5M3.4 -5V5" />
       <path className={styles.cross} d="M-6 -6L6 6M6 -6L-6 6" />
     </svg>

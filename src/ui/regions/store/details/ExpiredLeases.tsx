@@ -4,9 +4,9 @@ import { type ExpiredLease, expiredLeases } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { useFrameValue, useRun } from '../../../core/hooks.ts';
-import { ExpandedWhy } from '../explanation/ExpandedWhy.tsx';
-import { useFollowCause } from '../inspector/why/useFollowCause.ts';
-import shared from '../shared/List.module.css';
+import { ExpandedWhy } from '../../panels/explanation/ExpandedWhy.tsx';
+import { useFollowCause } from '../../panels/inspector/why/useFollowCause.ts';
+import shared from '../../panels/shared/List.module.css';
 import styles from './Leases.module.css';
 
 /** The list changes with time alone, so it cannot wait for the run to publish a frame. */
@@ -20,7 +20,7 @@ export function useExpiredLeases(): readonly ExpiredLease[] {
 }
 
 export function ExpiredLeases({ leases }: { readonly leases: readonly ExpiredLease[] }) {
-  const text = useMessages().storeHistory.expired;
+  const text = useMessages().storeDetails.expired;
   if (leases.length === 0) return undefined;
   return (
     <>
@@ -35,7 +35,7 @@ export function ExpiredLeases({ leases }: { readonly leases: readonly ExpiredLea
 }
 
 function ExpiredLeaseItem({ lease: { id, term, index, at, keys, keyCount } }: { readonly lease: ExpiredLease }) {
-  const text = useMessages().storeHistory.expired;
+  const text = useMessages().storeDetails.expired;
   const follow = useFollowCause();
   const [isExplained, setExplained] = useState(false);
   return (

@@ -1,62 +1,60 @@
 /**
- * The leases panel: each lease's remaining TTL by the leader's clock, and its attached keys, between the locks that they back and
+ * The Store's leases: each lease's remaining TTL by the leader's clock, and its attached keys, between the locks that they back and
  * the leases that have expired. Countdowns are updated outside React.
  */
 
 import { useRef } from 'react';
-import { defaultStoreMember, leaseClock, type PastLease } from '../../../../view/index.ts';
+import { leaseClock, type PastLease } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { writeAttribute, writeText } from '../../../core/rendering/domWrites.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
-import { LockQueues } from '../locks/LockQueues.tsx';
-import shared from '../shared/List.module.css';
-import { EmptyState, Panel } from '../shared/Panel.tsx';
-import { PanelPending } from '../shared/QueryPending.tsx';
+import shared from '../../panels/shared/List.module.css';
+import { EmptyState } from '../../panels/shared/Panel.tsx';
+import { PanelPending } from '../../panels/shared/QueryPending.tsx';
+import { DetailsSection } from './DetailsSection.tsx';
 import { ExpiredLeases, useExpiredLeases } from './ExpiredLeases.tsx';
 import { LeaseRing } from './LeaseRing.tsx';
 import styles from './Leases.module.css';
+import { LockQueues } from './LockQueues.tsx';
 
-export function LeasesPanel() {
-  const messages = useMessages().panels;
+export function LeaseList({ member }: { readonly member: number }) {
+  const messages = useMessages().storeDetails;
   const { actions } = useApp();
   const revision = useRunState((state) => state.revision);
   const leases = useHistoryQuery(`${revision}`, (run, time) => run.query('leases', time));
   const clockOwner = useFrame((frame) => frame.members[(leases?.clock ?? 0) - 1]?.name ?? '');
-  const member = useFrame(defaultStoreMember);
   const expired = useExpiredLeases();
   if (leases === undefined) {
     return (
-      <Panel panel="leases">
+      <DetailsSection id="leases">
         <PanelPending />
-      </Panel>
+      </DetailsSection>
     );
   }
   return (
-    <Panel panel="leases" note={<span data-leases={leases.leases.length}>{messages.leases.note(leases.leases.length)}</span>}>
-      <div className={shared.body}>
-        {leases.leases.length > 0 && <LockQueues member={member} />}
-        {leases.leases.length + expired.length === 0 && (
-          <EmptyState
-            title={messages.leases.emptyTitle}
-            why={messages.leases.emptyWhy}
-            act={<Button onClick={() => actions.runCommand('lease grant 60')}>{messages.leases.emptyAction}</Button>}
-          />
-        )}
-        <ul>
-          {leases.leases.map((lease) => (
-            <Lease key={lease.id} lease={lease} clockOwner={clockOwner} />
-          ))}
-        </ul>
-        <ExpiredLeases leases={expired} />
-      </div>
-    </Panel>
+    <DetailsSection id="leases" note={messages.leases.note(leases.leases.length)}>
+      {leases.leases.length > 0 && <LockQueues member={member} />}
+      {leases.leases.length + expired.length === 0 && (
+        <EmptyState
+          title={messages.leases.emptyTitle}
+          why={messages.leases.emptyWhy}
+          act={<Button onClick={() => actions.runCommand('lease grant 60')}>{messages.leases.emptyAction}</Button>}
+        />
+      )}
+      <ul>
+        {leases.leases.map((lease) => (
+          <Lease key={lease.id} lease={lease} clockOwner={clockOwner} />
+        ))}
+      </ul>
+      <ExpiredLeases leases={expired} />
+    </DetailsSection>
   );
 }
 
 function Lease({ lease, clockOwner }: { readonly lease: PastLease; readonly clockOwner: string }) {
-  const messages = useMessages().panels.leases;
+  const messages = useMessages().storeDetails.leases;
   const { pageState } = useApp();
   const run = useRun();
   const followed = usePageState((state) => state.followedKey);

@@ -1,0 +1,88 @@
+/** The fields of the selected bar under etcd's names, and a button to the log entry that wrote it. */
+import { useEffect } from 'react';
+import { type Bytes, deepEqual } from '../../../../base/index.ts';
+import { entryOfRevision } from '../../../../view/index.ts';
+import { Button, CloseButton } from '../../../components/Button.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { formatSize } from '../../../core/format/formatSize.ts';
+import { useFrame, useSelection, useStoreView } from '../../../core/hooks.ts';
+import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { showEntryInLog } from '../../../core/run/storeNavigation.ts';
+import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { useStoreQueryKey } from './revisionHooks.ts';
+import styles from './SelectedVersion.module.css';
+
+export function SelectedVersion({ member }: { readonly member: number }) {
+  const bar = useStoreView((view) => view.selectedBar);
+  const selected = useSelection(({ selected }) => (selected?.type === 'revision' ? selected.revision : undefined));
+  const revision = bar?.modRevision ?? selected;
+  return revision !== undefined && <VersionFields member={member} revision={revision} storeKey={bar?.key} />;
+}
+
+interface VersionFieldsProps {
+  readonly member: number;
+  readonly revision: number;
+  /** Undefined: only the revision is selected, so this selects its first bar. */
+  readonly storeKey: Bytes | undefined;
+}
+
+/** Renders nothing while the member's store lacks the version. */
+function VersionFields({ member, revision, storeKey }: VersionFieldsProps) {
+  const messages = useMessages();
+  const { version: text, keys } = messages.storeDetails;
+  const { selectBar, setFocusTarget } = useApp().storeView.getState();
+  const found = useHistoryQuery(JSON.stringify([useStoreQueryKey(member), revision, storeKey]), (run, time) =>
+    run.query('keyVersion', time, member, revision, storeKey),
+  );
+  useEffect(() => {
+    if (storeKey === undefined && found?.modRevision === revision) selectBar({ key: found.bytes, modRevision: revision });
+  }, [found, revision, storeKey, selectBar]);
+  if (found === undefined) return undefined;
+  const isDeleted = found.version === 0;
+  const fields = [
+    [keys.columns.created, found.createRevision],
+    [keys.columns.modified, found.modRevision],
+    [keys.columns.version, found.version],
+    [keys.columns.lease, found.lease || text.noLease],
+  ] as const;
+  return (
+    <section className={styles.version} aria-label={text.title}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long key or value scrolls, also by keyboard */}
+      <p className={styles.pair} tabIndex={0}>
+        <code translate="no">{isDeleted ? found.key : `${found.key} = ${found.value || '""'}`}</code>
+        {isDeleted && ` ${text.deleted(found.modRevision)}`}
+        {found.fullSize !== undefined && text.truncated(formatSize(found.fullSize))}
+      </p>
+      {!isDeleted && (
+        <dl className={styles.fields} translate="no">
+          {fields.map(([name, value]) => (
+            <div key={name}>
+              <dt>{name}</dt> <dd>{value}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+      <EntryButton revision={found.modRevision} />
+      <CloseButton
+        label={messages.panels.close(text.title)}
+        onClick={() => {
+          selectBar(undefined);
+          setFocusTarget('bar');
+        }}
+      />
+    </section>
+  );
+}
+
+function EntryButton({ revision }: { readonly revision: number }) {
+  const text = useMessages().storeDetails.version;
+  const app = useApp();
+  const isFullPage = useHasInspector();
+  const entry = useFrame((frame) => entryOfRevision(frame, revision), deepEqual);
+  if (entry === undefined || !isFullPage) return undefined;
+  return (
+    <Button title={text.toEntryTitle} onClick={() => showEntryInLog(app, entry)}>
+      {text.toEntry(entry.index)}
+    </Button>
+  );
+}

@@ -1,0 +1,50 @@
+/** The open details of the Store, and the controls in its heading that choose them and the member. */
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useStoreView } from '../../../core/hooks.ts';
+import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { STORE_DETAILS } from '../../../core/stores/storeView.ts';
+import { MemberMenu } from '../../panels/shared/MemberSelect.tsx';
+import styles from './Details.module.css';
+import { KeyList } from './KeyList.tsx';
+import { LeaseList } from './LeaseList.tsx';
+import { WatchList } from './WatchList.tsx';
+
+const LISTS = { keys: KeyList, watches: WatchList, leases: LeaseList };
+
+export function StoreDetails({ member }: { readonly member: number }) {
+  const details = useStoreView((view) => view.details);
+  // The lists link to the inspector.
+  if (!useHasInspector() || details === undefined) return undefined;
+  const List = LISTS[details];
+  return <List member={member} />;
+}
+
+export function StoreControls({ member }: { readonly member: number }) {
+  const text = useMessages().storeDetails;
+  const { setMember, setDetails, openDetails } = useApp().storeView.getState();
+  const chosen = useStoreView((view) => view.member);
+  const details = useStoreView((view) => view.details);
+  const hasDetails = useHasInspector();
+  return (
+    <>
+      <MemberMenu name="storeMember" member={member} chosen={chosen} defaultText={text.defaultMember} onChoose={setMember} />
+      {hasDetails && (
+        <div className={styles.buttons}>
+          <span>{text.label}</span>
+          {STORE_DETAILS.map((id, at) => (
+            <button
+              key={id}
+              type="button"
+              data-opens={id}
+              aria-expanded={id === details}
+              aria-keyshortcuts={String(at + 1)}
+              onClick={() => (id === details ? setDetails(undefined) : openDetails(id))}
+            >
+              {text.names[id]}
+            </button>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
