@@ -33,7 +33,7 @@ async function openCluster() {
   const app = createInlineApp(false);
   await openRow(app, 10);
   const enter = async (line: string) => {
-    runCommand(app, consolesOf(app), {}, { line, session: 1 });
+    runCommand(app, consolesOf(app), {}, { line, client: 1 });
     await pass(app, 0.3);
   };
   await pass(app, 0.1);
