@@ -19,10 +19,10 @@ export function showCallInStore({ runs, selection, showRegion, storeView }: AppS
   selection.getState().select({ type: 'call', call });
   showRegion('store');
   const { selected } = selection.getState();
-  const newestCall = () => run.publishedFrame().calls.findLast(({ id }) => !isWorkloadCall(id))?.id;
-  const before = newestCall();
+  const newestCall = () => run.publishedFrame().calls.findLast(({ id }) => !isWorkloadCall(id))?.id ?? 0;
+  const before = Math.max(call, newestCall());
   const unsubscribe = run.subscribe(() => {
-    if (newestCall() === before) return;
+    if (newestCall() <= before) return;
     unsubscribe();
     if (selection.getState().selected === selected) selection.getState().select(undefined);
   });
