@@ -15,7 +15,7 @@ const ZOOMS = [
 ] as const;
 
 /** Runs in the page. `frameWhen` resolves after the first frame in which the condition holds. */
-const HELPERS = `
+export const HELPERS = `
   globalThis.frameWhen = async (holds) => {
     const deadline = performance.now() + 30000;
     for (let isDone = false; !isDone; ) {

@@ -11,6 +11,7 @@ import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
 import { build } from 'vite';
 import type { BenchFigure } from '../../src/cli/bench/figure.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
+import { DEFAULT_WORKLOAD } from '../../src/sim/index.ts';
 import { BUDGETS, measureVisit, sum } from '../checks/checkSize.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
@@ -18,6 +19,7 @@ import { measureInputLatency } from './inputLatency.ts';
 import { countCalls, loadedScripts, measureDiagram, measureInspector } from './inspection.ts';
 import { measurePageLoad } from './pageLoad.ts';
 import { ETCDSCOPE, measureStartup } from './startupTime.ts';
+import { largeSnapshot, measureRegionFrameRates, measureStoreOpening } from './storeView.ts';
 
 /** The part of the scripting API (src/ui/app/scriptingApi.ts) that this benchmark uses. */
 interface ScriptingApi {
@@ -69,6 +71,7 @@ const PARTS: Readonly<Record<string, (browser: Browser, url: string) => BenchFig
   frames,
   seek: tenMinutes,
   inspection,
+  store,
 };
 
 async function main(names: readonly string[]): Promise<void> {
@@ -294,6 +297,26 @@ async function inspection(browser: Browser, url: string): Promise<BenchFigure[]>
     { id: 'ui/inspector/minutes=10/open-max', value: Math.max(...inspections), unit: 'ms' },
     { id: 'ui/diagram/open/calls', value: openCalls, unit: 'count' },
     { id: 'ui/diagram+inspector/closed/calls', value: closedCalls, unit: 'count' },
+  ];
+}
+
+/** The Store view with 10,000 keys and 100,000 revisions, and beside the log under a workload of 10 requests a second. */
+async function store(browser: Browser, url: string): Promise<BenchFigure[]> {
+  const large = await open(browser, url);
+  await openPlannedRun(large, { snapshot: largeSnapshot() }, workload(3 * SECOND, 4 * SECOND, 1), 4 * SECOND);
+  const [first = Number.NaN, ...later] = await measureStoreOpening(large);
+  await large.context().close();
+  const busy = await open(browser, url);
+  const action = { type: 'workload', ...DEFAULT_WORKLOAD, rate: 10 };
+  await openPlannedRun(busy, {}, [{ at: 3 * SECOND, order: 0, action }], 8 * SECOND);
+  const rates = await measureRegionFrameRates(busy);
+  await busy.context().close();
+  log(`frames a second: store ${rates.store.map(Math.round).join(' ')}, log ${rates.log.map(Math.round).join(' ')}`);
+  return [
+    { id: 'ui/store/keys=10000/first-open', value: first, unit: 'ms' },
+    { id: 'ui/store/keys=10000/open', value: median(later), unit: 'ms' },
+    { id: 'ui/store/requests=10/frame-rate', value: median(rates.store), unit: 'fps' },
+    { id: 'ui/log/requests=10/frame-rate', value: median(rates.log), unit: 'fps' },
   ];
 }
 

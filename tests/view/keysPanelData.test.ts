@@ -17,9 +17,10 @@ import {
 import { frameOf, memberOf } from './buildFrame.ts';
 
 describe('keys', () => {
-  it('is the leader’s store; without a leader that of the running member that has applied most', () => {
+  it('is the store of the running member that has applied most, and among equals the leader’s', () => {
     const members = [memberOf(1, '1 1', 2), memberOf(2, '1 1', 1, { role: 'leader' }), memberOf(3, '1 1', 2)];
-    expect(defaultStoreMember(frameOf(members))).toBe(2);
+    expect(defaultStoreMember(frameOf(members))).toBe(1);
+    expect(defaultStoreMember(frameOf(members.map((member) => ({ ...member, appliedIndex: 2 }))))).toBe(2);
     const leaderless = members.map((member) => ({ ...member, role: 'follower' as const }));
     expect(defaultStoreMember(frameOf(leaderless))).toBe(1);
     expect(defaultStoreMember(frameOf(leaderless.map((m, i) => (i === 0 ? { ...m, health: 'stopped' as const } : m))))).toBe(3);

@@ -70,7 +70,8 @@ export function drawRequest(kv: Kv, keys: readonly Bytes[], description: Request
     returnedKeys: exchanges.flatMap(({ response }) => (response?.type === 'range' ? response.kvs.map(({ key }) => key) : [])),
     emphasisOf({ pair, next }) {
       if (pair.version === 0) return undefined;
-      if (next?.version === 0 && next.modRevision === writeRevision && canChange(request, next)) return 'deleted';
+      // Version 1: a txn has deleted the key and put it again.
+      if (next?.modRevision === writeRevision && next.version <= 1 && canChange(request, { ...next, version: 0 })) return 'deleted';
       if (pair.modRevision === writeRevision && canChange(request, pair)) return 'written';
       return exchanges.some((each) => hasReturned(each, pair)) ? 'read' : undefined;
     },
@@ -101,7 +102,7 @@ function hasReturned({ request, response }: Exchange, pair: KeyValue): boolean {
   );
 }
 
-/** With an unsafe switch, the store may have another request's change at the same revision. */
+/** If the stores have diverged, this one may have another request's change at the same revision. */
 function canChange(request: Exchange['request'], change: KeyValue): boolean {
   if (request.type === 'txn') return [...request.success, ...request.failure].some((each) => canChange(each, change));
   if (change.version === 0)
