@@ -8,7 +8,7 @@ import { isStoreDetails, type StoreView } from '../../core/stores/storeView.ts';
 import { isTallView, type Subject } from '../../core/stores/subject.ts';
 import type { DockTab } from '../../core/stores/workbench.ts';
 
-type Stores = Pick<AppServices, 'pageState' | 'panels' | 'selection' | 'sequence' | 'storeView' | 'workbench'> & {
+type Stores = Pick<AppServices, 'pageState' | 'panels' | 'selection' | 'sequence' | 'settings' | 'storeView' | 'workbench'> & {
   readonly media: (query: string) => { readonly matches: boolean };
 };
 
@@ -49,26 +49,28 @@ export function showSubject(app: Stores, subject: Subject): () => void {
 }
 
 function open(app: Stores, { region, details, needsLog }: Subject): (() => void) | undefined {
-  const { maximized, restore } = app.workbench.getState();
+  const { maximized, restore, canStack, isConsoleOpen } = app.workbench.getState();
   if (maximized !== region) restore();
   if (region === 'stage') return undefined;
   if (region === 'log') return setStoreView(app, { isShown: false });
   // The Store or a panel would take their place in the right column.
   if (region === 'needed' || isTallView(region)) return undoAll(setStoreView(app, { isShown: false }), setPanels(app, []));
-  return openView(app, needsLog ? region : (details ?? region));
+  if (region !== 'store') return openView(app, region);
+  // A table must leave the chart its height.
+  const hasRoom = !needsLog && (canStack || !(isConsoleOpen || app.settings.getState().isPresentationMode));
+  return openStore(app, hasRoom ? details : undefined);
 }
 
 /** Opens the Store, a panel or a tab of the dock. @returns a function that closes it, unless the user has changed them since */
 export function openView(app: Stores, view: ShownView['view']): () => void {
-  if (view === 'store' || isStoreDetails(view)) {
-    const { isConsoleOpen, canStack } = app.workbench.getState();
-    // A table must leave the chart its height.
-    const details = view === 'store' || (isConsoleOpen && !canStack) ? undefined : view;
-    return undoAll(setStoreView(app, { isShown: true, details }), setPanels(app, []));
-  }
+  if (view === 'store' || isStoreDetails(view)) return openStore(app);
   if (!isPanel(view)) return openDockTab(app, view);
   const { open, maxShown } = app.panels.getState();
   return setPanels(app, [...open.filter((other) => other !== view), view].slice(-maxShown));
+}
+
+function openStore(app: Stores, details?: StoreView['details']): () => void {
+  return undoAll(setStoreView(app, { isShown: true, details }), setPanels(app, []));
 }
 
 function undoAll(...undos: readonly (() => void)[]): () => void {

@@ -20,10 +20,11 @@ async function playerOf(id: string, isPhone = false) {
     pageState: createPageState(),
     panels: createPanels(),
     selection: createSelection(),
+    settings: createSettings(undefined),
     storeView: createStoreView(),
     sequence: createSequenceStore(),
   };
-  const app = { ...stores, workbench: createWorkbench(createSettings(undefined)), media: () => ({ matches: isPhone }) };
+  const app = { ...stores, workbench: createWorkbench(stores.settings), media: () => ({ matches: isPhone }) };
   const store = createLessonStore();
   followStepViews(app, store);
   const lesson = await loadLesson(id);
@@ -83,6 +84,16 @@ it('shows the store of the member that a step names, and the log again afterward
   expect(storeView.getState()).toMatchObject({ isShown: true, member: 3 });
   leave();
   expect(storeView.getState()).toMatchObject({ isShown: false, member: 0, details: undefined });
+});
+
+it.each([
+  [false, 'leases'],
+  [true, undefined],
+])('opens the table that a step names only if the chart keeps its height (console: %s)', async (isConsoleOpen, details) => {
+  const { storeView, workbench, go } = await playerOf('L20');
+  workbench.getState().setConsoleOpen(isConsoleOpen);
+  go(0);
+  expect(storeView.getState()).toMatchObject({ isShown: true, details });
 });
 
 it('shows the log for a step about it, even if the user has switched to the Store', async () => {
