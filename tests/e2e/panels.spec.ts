@@ -1,13 +1,30 @@
-// The panels for keys, watches, leases and a member's log: their shortcuts, their past states, highlighting linked with the log, the
+// The Store's details and the panels: their shortcuts, their past states, highlighting linked with the log, the
 // stage and the console, and accessibility in each layout.
+import { readFileSync } from 'node:fs';
 import { expect, type Page, type Route } from '@playwright/test';
 import { expectAccessible, expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
+import {
+  advanceBy,
+  advanceUntil,
+  advanceUntilAnswered,
+  inPage,
+  logCell,
+  openPage,
+  prompt,
+  runLine,
+  SECOND,
+  stageMember,
+  typeLine,
+  waitForPrompt,
+} from './helpers.ts';
 import { openPanel, panel, panelButton, phoneTab, pressShortcut } from './navigation.ts';
 
-const bar = (page: Page, key: string, revision: number) =>
-  page.locator(`[data-key="${key}"] [data-bar][data-revision="${revision}"]`);
+const store = (page: Page) => page.locator('[data-region="store"]');
+const bar = (page: Page, revision: number) => store(page).locator(`[data-bar="${revision}"]`);
+const column = (page: Page, revision: number) => store(page).locator(`[data-highlighted="${revision}"]`);
+const selectedVersion = (page: Page) => page.getByRole('region', { name: 'Selected version' });
+const switchTo = (page: Page, region: 'log' | 'store') => page.locator(`[data-switch-to="${region}"]`).click();
 
 test('keys: every version, the store at earlier revisions, and one revision highlighted everywhere', async ({ page }) => {
   await openPage(page);
@@ -21,28 +38,58 @@ test('keys: every version, the store at earlier revisions, and one revision high
   await openPanel(page, 'keys');
   const keys = panel(page, 'keys');
   await expect(keys).toBeFocused();
-  await expect(keys.locator('[data-key="fruit"] [data-bar]')).toHaveCount(3);
-  await expect(bar(page, 'fruit', deletion)).toHaveAttribute('data-kind', 'deleted');
+  await expect(store(page).getByRole('grid').getByRole('row', { name: 'fruit' }).locator('[data-bar]')).toHaveCount(3);
+  await expect(bar(page, deletion)).toContainText('deleted');
   const row = keys.getByRole('row').filter({ hasText: 'fruit' });
   await expect(row).toContainText('pear');
 
-  const ruler = keys.getByRole('slider');
+  const ruler = store(page).getByRole('slider');
   await ruler.press('ArrowLeft');
   await expect(row).toContainText(`deleted at ${deletion}`);
   await ruler.press('ArrowLeft');
   await expect(row).toContainText('apple');
   await ruler.press('End');
 
-  await bar(page, 'fruit', apple).click();
-  await expect(bar(page, 'fruit', apple)).toHaveAttribute('data-related', 'selected');
-  await expect(page.locator('td[data-related][data-kind="put"]')).toHaveCount(5);
+  await bar(page, apple).click();
+  await expect(bar(page, apple)).toHaveAttribute('aria-selected', 'true');
+  await expect(selectedVersion(page)).toContainText('fruit = apple');
+  await expect(selectedVersion(page).locator('dl > div')).toHaveText([
+    `create_revision ${apple}`,
+    `mod_revision ${apple}`,
+    'version 1',
+    'lease none',
+  ]);
+  await expectAccessible(page, { within: '[data-region="store"]' });
+  const index = await inPage(page, (run, revision) => run.frame().revisions.get(revision) ?? 0, apple);
+  await test.step('from the bar to its log entry and back, by keyboard', async () => {
+    await page.mouse.move(2, 2);
+    await page.getByRole('button', { name: `Raft index ${index}` }).press('Enter');
+    await expect(logCell(page, 1, index)).toBeFocused();
+    await expect(logCell(page, 1, index)).toHaveAttribute('aria-selected', 'true');
+    await expect(page.locator('td[data-related][data-kind="put"]')).toHaveCount(5);
+    await page.getByRole('button', { name: `Back to revision ${apple}` }).press('Enter');
+    await expect(store(page).getByRole('grid')).toBeFocused();
+    await expect(bar(page, apple)).toHaveAttribute('aria-selected', 'true');
+    await page.keyboard.press('ArrowRight');
+    await expect(selectedVersion(page)).toContainText(`fruit deleted at revision ${deletion}`);
+  });
+  await test.step('from any entry to its bar, through the inspector', async () => {
+    await switchTo(page, 'log');
+    await logCell(page, 2, index).click();
+    await page.getByRole('button', { name: `${apple} (show in the Store)` }).click();
+    await expect(store(page).getByRole('grid')).toBeFocused();
+    await expect(bar(page, apple)).toHaveAttribute('aria-selected', 'true');
+    await page.getByRole('button', { name: 'Close Inspector' }).click();
+    await page.mouse.move(2, 2);
+  });
   await expect(page.getByRole('log').locator('[data-related]').first()).toContainText('put fruit apple');
   // Hovering over a console line highlights its revision.
   await page.getByRole('log').getByText('put fruit pear').hover();
-  await expect(bar(page, 'fruit', pear)).toHaveAttribute('data-related', 'related');
+  await expect(column(page, pear)).toBeVisible();
 
   await pressShortcut(page, 'Escape'); // the selection
-  await pressShortcut(page, 'Escape'); // the panel
+  await expect(selectedVersion(page)).toHaveCount(0);
+  await pressShortcut(page, 'Escape'); // the details
   await expect(keys).toHaveCount(0);
 });
 
@@ -64,7 +111,6 @@ test('a command, its log entry, its revision and its watch event are highlighted
     ((await run.storeAt(1, run.live(), 'fruit')).keys[0]?.versions ?? []).map((version) => version.modRevision),
   );
   const index = await inPage(page, (run, revision) => run.frame().revisions.get(revision) ?? 0, apple);
-  await openPanel(page, 'keys');
   await openPanel(page, 'watches');
 
   const lines = page.getByRole('log').locator('[data-line]');
@@ -75,33 +121,35 @@ test('a command, its log entry, its revision and its watch event are highlighted
   const asRow = panel(page, 'keys').locator(`tr[data-key="fruit"]`);
   const showTab = (client: number) => page.locator(`[role="tab"][data-client="${client}"]`).click();
 
-  const expectHighlighted = async (client: 1 | 2) => {
-    await expect(cell).toHaveAttribute('data-related', 'true');
-    await expect(bar(page, 'fruit', apple)).toHaveAttribute('data-related', /selected|related/);
-    await expect(bar(page, 'fruit', pear)).not.toHaveAttribute('data-related', /./);
-    await expect(watchItem).toHaveAttribute('data-related', 'true');
+  const expectHighlighted = async (client: 1 | 2, region: 'log' | 'store' = 'store') => {
+    if (region === 'log') await expect(cell).toHaveAttribute('data-related', 'true');
+    else {
+      await expect(column(page, apple)).toBeVisible();
+      await expect(column(page, pear)).toHaveCount(0);
+      await expect(watchItem).toHaveAttribute('data-related', 'true');
+    }
     if (client === 1) await expect(lines.and(page.locator('[data-related]'))).toHaveText(['PUT', 'fruit', 'apple']);
     else await expect(lines.and(page.locator('[data-related]'))).toHaveText([/put fruit apple$/, 'OK']);
   };
   const moveAway = async () => {
     await page.mouse.move(2, 2);
-    await expect(page.locator('td[data-related]')).toHaveCount(0);
+    await expect(page.locator('td[data-related], [data-region="store"] [data-highlighted]')).toHaveCount(0);
   };
 
   await test.step('by hovering over any of them', async () => {
-    await command.hover();
-    await expectHighlighted(2);
-    await moveAway();
-    await cell.hover();
-    await expectHighlighted(2);
-    await moveAway();
-    await bar(page, 'fruit', apple).hover();
-    await expectHighlighted(2);
-    await moveAway();
-    await showTab(1);
-    await event.hover();
-    await expectHighlighted(1);
-    await moveAway();
+    for (const region of ['log', 'store'] as const) {
+      await switchTo(page, region);
+      for (const [client, item] of [
+        [2, command],
+        [2, region === 'log' ? cell : bar(page, apple)],
+        [1, event],
+      ] as const) {
+        await showTab(client);
+        await item.hover();
+        await expectHighlighted(client, region);
+        await moveAway();
+      }
+    }
   });
 
   await test.step('a selection stays until Esc', async () => {
@@ -112,7 +160,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
       (line) => line.closest('[role="log"]') instanceof HTMLElement && line.closest<HTMLElement>('[role="log"]')?.focus(),
     );
     await page.keyboard.press('Escape');
-    await expect(page.locator('td[data-related]')).toHaveCount(0);
+    await expect(page.locator('td[data-related], [data-region="store"] [data-highlighted]')).toHaveCount(0);
     await expect(lines.first()).toBeVisible(); // the console is still open
   });
 
@@ -124,13 +172,14 @@ test('a command, its log entry, its revision and its watch event are highlighted
     await page.getByRole('log').blur();
     await expectHighlighted(1);
     await pressShortcut(page, 'Escape');
-    await expect(page.locator('td[data-related]')).toHaveCount(0);
+    await expect(page.locator('td[data-related], [data-region="store"] [data-highlighted]')).toHaveCount(0);
     // The watch's position is the store's latest revision.
     const position = watchItem.getByRole('button', { name: `Select revision ${pear}` });
     await position.hover();
-    await expect(bar(page, 'fruit', pear)).toHaveAttribute('data-related', 'related');
+    await expect(column(page, pear)).toBeVisible();
     await position.press('Enter');
-    await expect(bar(page, 'fruit', pear)).toHaveAttribute('data-related', 'selected');
+    await expect(bar(page, pear)).toHaveAttribute('aria-selected', 'true');
+    await openPanel(page, 'keys');
     await expect(asRow).toHaveAttribute('data-related', 'selected');
     await expect(lines.and(page.locator('[data-related]'))).toHaveText(['PUT', 'fruit', 'pear']);
   });
@@ -146,14 +195,48 @@ test('a stopped member has no store to show, but its earlier state is available'
   });
   await openPanel(page, 'keys');
   const keys = panel(page, 'keys');
-  await keys.getByRole('button', { name: 'Member to inspect' }).click();
+  await store(page).getByRole('button', { name: 'Member to inspect' }).click();
   await page.getByRole('menuitemradio', { name: `n${leader}, down` }).click();
   await expect(keys.locator('[data-empty]')).toContainText(`n${leader} is down`);
   await openPanel(page, 'memberLog');
+  await panel(page, 'memberLog').getByRole('button', { name: 'Member to inspect' }).click();
+  await page.getByRole('menuitemradio', { name: `n${leader}, down` }).click();
   await expect(panel(page, 'memberLog').getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
-  await openPanel(page, 'keys');
   await inPage(page, (run, time) => run.seek(time - 1_000), before);
-  await expect(keys.locator('[data-key="color"] [data-bar]').first()).toBeVisible();
+  await expect(keys.locator('[data-key="color"]')).toBeVisible();
+});
+
+test('the second demo of the teacher’s page: a watch lags with its member, and loses nothing', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, { firstVisit: true, presentation: true });
+  const guide = readFileSync('docs/guide/teach.md', 'utf8')
+    .split('## ')
+    .find((section) => section.startsWith('The second demo'));
+  const [watch = '', hold = '', putA = '', putB = '', release = ''] = (guide ?? '').split('`').filter((_, at) => at % 2 === 1);
+  const enter = async (line: string) => {
+    await typeLine(page, line);
+    await waitForPrompt(page);
+  };
+  const dots = (isDelivered: boolean) => store(page).locator(`[data-bar] [data-delivered="${isDelivered}"]`);
+  const printed = page.getByRole('log').first().locator('[data-kind="stdout"]');
+
+  await page.getByRole('button', { name: 'Store', exact: true }).click();
+  await typeLine(page, watch);
+  await advanceBy(page, SECOND);
+  await page.getByRole('button', { name: 'Open a second console' }).first().click();
+  await expect(page.getByRole('log')).toHaveCount(2);
+  for (const line of [hold, putA, putB]) await enter(line);
+  await advanceBy(page, 20 * SECOND); // the class discusses
+  await expect(dots(false)).toHaveCount(2);
+  const revision = Number(await store(page).locator('[data-chart]').getAttribute('data-chart'));
+  await expect(stageMember(page, 1)).toContainText(`rev ${revision - 2}`);
+  await expect(printed).toHaveCount(0);
+
+  await enter(release);
+  await advanceBy(page, SECOND);
+  await expect(dots(true)).toHaveCount(2);
+  await expect(stageMember(page, 1)).toContainText(`rev ${revision}`);
+  await expect(printed).toHaveText(['PUT', '/app/a', '1', 'PUT', '/app/b', '2']);
 });
 
 test('debug lines of Raft and the server are shown on request', async ({ page }) => {
@@ -184,7 +267,7 @@ test('each panel is accessible; watches and leases show their state, with and wi
   for (const id of ['keys', 'watches', 'leases', 'invariants', 'memberLog'] as const) {
     await openPanel(page, id);
     await expect(panel(page, id)).toBeVisible();
-    await expectAccessibleInBothThemes(page, '[data-region="panel"]');
+    await expectAccessibleInBothThemes(page, `[data-details="${id}"], [data-region="panel"]`);
   }
   // The rest of the page is the same beside each panel.
   await expectAccessible(page);
@@ -208,25 +291,35 @@ test('each panel is accessible; watches and leases show their state, with and wi
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  test('keys and invariants have their own tabs, and the other panels share one', async ({ page }) => {
+  test('the Store and the invariants have their own tabs, and the other panels share one', async ({ page }) => {
     await openPage(page);
-    await phoneTab(page, 'Keys').tap();
-    await expect(panel(page, 'keys').locator('[data-key="color"] [data-bar]').first()).toBeVisible();
+    await phoneTab(page, 'Store').tap();
+    await panelButton(page, 'keys').tap();
+    await expect(panel(page, 'keys').locator('[data-key="color"]')).toBeVisible();
     await expectAccessible(page);
+    for (const id of ['leases', 'watches'] as const) {
+      await panelButton(page, id).tap();
+      await expect(panel(page, id)).toBeVisible();
+      await expectAccessible(page, { within: '[data-details]' });
+    }
+    await test.step('a bar leads to the log’s tab and back', async () => {
+      await bar(page, 2).tap();
+      await page.getByRole('button', { name: 'Raft index' }).tap();
+      await page.getByRole('button', { name: 'Back to revision 2' }).tap();
+      await expect(selectedVersion(page)).toContainText('mod_revision 2');
+    });
     await test.step('the buttons keep their size while a panel loads', async () => {
       const requested = new Promise<Route>((resolve) => void page.route('**/inspector-*.js', resolve, { times: 1 }));
       await phoneTab(page, 'Inspect').tap();
       const chunk = await requested;
-      const whileLoading = await panelButton(page, 'leases').boundingBox();
+      const whileLoading = await panelButton(page, 'memberLog').boundingBox();
       await chunk.continue();
       await expect(panel(page, 'inspector')).toBeVisible();
-      expect((await panelButton(page, 'leases').boundingBox())?.height).toBe(whileLoading?.height);
+      expect((await panelButton(page, 'memberLog').boundingBox())?.height).toBe(whileLoading?.height);
     });
-    for (const id of ['leases', 'memberLog', 'watches'] as const) {
-      await panelButton(page, id).tap();
-      await expect(panel(page, id)).toBeVisible();
-      await expectAccessible(page, id === 'leases' ? {} : { within: '[data-region="panel"]' });
-    }
+    await panelButton(page, 'memberLog').tap();
+    await expect(panel(page, 'memberLog')).toBeVisible();
+    await expectAccessible(page);
     await phoneTab(page, 'Invariants').tap();
     await expect(panel(page, 'invariants').locator('[data-holds="true"]')).toHaveCount(10);
   });

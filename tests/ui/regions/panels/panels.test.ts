@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** The revision ruler's scale, the throttle of history queries, and opening and closing panels by keyboard. */
+/** The throttle of history queries, and opening and closing panels by keyboard. */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
