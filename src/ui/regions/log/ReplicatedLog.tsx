@@ -112,7 +112,7 @@ export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexR
     if (target instanceof HTMLElement) target.focus({ preventScroll: hasLostFocus });
   });
 
-  // Scrolls to an entry that was selected from the Store, and focuses it in a row that has it.
+  // Scrolls to an entry that was selected from the Store, shows its text, and focuses it in a row that has it.
   const revealsEntry = useStoreView((view) => view.focusTarget === 'entry');
   useEffect(() => {
     if (!revealsEntry || selected === undefined) return;
@@ -122,6 +122,7 @@ export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexR
     wantsFocus.current = true;
     setActive({ member: holder?.ordinal ?? 1, index });
     setScroll({ edge: 'first', index });
+    setZoomed(true);
   }, [revealsEntry, selected, storeView, run]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a tooltip's position is stale once the cells have been resized
@@ -237,7 +238,7 @@ export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexR
             nextIndex
           </button>
         )}
-        {range === undefined && (phone || hasUsedPanels) && (
+        {range === undefined && (phone || hasUsedPanels || isZoomed) && (
           <button
             type="button"
             className={styles.zoom}
