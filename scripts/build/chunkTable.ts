@@ -48,6 +48,7 @@ export const PAGE_CHUNKS: readonly Tier[] = [
     groups: {
       inspector: ui('regions/panels/inspector/InspectorPanel.tsx'),
       panels: ui('regions/panels/invariants/InvariantsPanel.tsx', 'regions/panels/serverLog/ServerLogPanel.tsx'),
+      store: ui('regions/store/StoreRegion.tsx'),
       rules: ui('regions/panels/rules/RulesPanel.tsx'),
       diagram: ui('regions/events/EventList.tsx', 'regions/sequence/SequenceDiagram.tsx'),
     },

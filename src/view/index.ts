@@ -95,7 +95,7 @@ export { type IslandAbility, islandAbility } from './groupLabels.ts';
 export { explainWithResult } from './headlineResult.ts';
 export * from './inspect/index.ts';
 export { singleMessageFault, timeOnLink } from './inspect/messageTarget.ts';
-export * from './keysPanelData.ts';
+export * from './keyData.ts';
 export {
   type ExpiredLease,
   expiredLeases,
@@ -104,7 +104,7 @@ export {
   type PastLease,
   type PastLeases,
   type PastLock,
-} from './leasesPanelData.ts';
+} from './leaseData.ts';
 export {
   entriesAt,
   followedRange,
@@ -143,7 +143,7 @@ export {
   type ViewCheckpoint,
 } from './viewCheckpoint.ts';
 export { type FirstViolation, firstViolations, invariantCaveatAt, latestViolation, violationTimes } from './violations.ts';
-export * from './watchesPanelData.ts';
+export * from './watchData.ts';
 export { answerWhy } from './why/answerWhy.ts';
 export type { WhySource } from './why/clusterState.ts';
 export { headlineQuestions } from './why/headlineQuestions.ts';

@@ -2,6 +2,7 @@
 // stage and the console, and accessibility in each layout.
 import { readFileSync } from 'node:fs';
 import { expect, type Page, type Route } from '@playwright/test';
+import { defaultPut } from '../../src/console/program/defaultRequests.ts';
 import { expectAccessible, expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import {
@@ -86,6 +87,43 @@ test('keys: every version, the store at earlier revisions, and one revision high
   // Hovering over a console line highlights its revision.
   await page.getByRole('log').getByText('put fruit pear').hover();
   await expect(column(page, pear)).toBeVisible();
+
+  await test.step('many keys are listed in parts, and an old entry is scrolled into view', async () => {
+    await inPage(
+      page,
+      (run, requests) => {
+        for (const [at, request] of requests.entries()) {
+          run.act({
+            type: 'call',
+            client: 2,
+            call: 1000 + at,
+            endpoints: [1],
+            request,
+            timeout: undefined,
+            requireLeader: false,
+            text: '',
+          });
+        }
+      },
+      Array.from({ length: 60 }, (_, at) => defaultPut(`a${at}`, 'x')),
+    );
+    await advanceBy(page, SECOND);
+    const rows = keys.locator('tr[data-key]');
+    await expect(rows).toHaveCount(50);
+    await keys.getByRole('button', { name: 'Show more' }).click();
+    await expect(row).toBeAttached();
+    await keys.getByRole('searchbox').fill('fr');
+    await expect(rows).toHaveCount(1);
+    await row.getByRole('button', { name: 'fruit', exact: true }).click();
+    await expect(row).toHaveAttribute('data-followed');
+    await row.getByRole('button', { name: `Select revision ${pear}` }).click();
+    await expect(bar(page, pear)).toHaveAttribute('aria-selected', 'true');
+    await page.getByRole('button', { name: `Raft index ${index + 2}` }).click();
+    await expect(logCell(page, 1, index + 2)).toBeFocused();
+    await expect(logCell(page, 1, index + 2)).toContainText('pear');
+    await page.getByRole('button', { name: `Back to revision ${pear}` }).click();
+    await expect(bar(page, pear)).toHaveAttribute('aria-selected', 'true');
+  });
 
   await pressShortcut(page, 'Escape'); // the selection
   await expect(selectedVersion(page)).toHaveCount(0);

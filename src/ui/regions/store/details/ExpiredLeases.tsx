@@ -4,9 +4,9 @@ import { type ExpiredLease, expiredLeases } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { useFrameValue, useRun } from '../../../core/hooks.ts';
-import { ExpandedWhy } from '../../panels/explanation/ExpandedWhy.tsx';
 import { useFollowCause } from '../../panels/inspector/why/useFollowCause.ts';
 import shared from '../../panels/shared/List.module.css';
+import { ExpandedWhy } from './ExpandedWhy.tsx';
 import styles from './Leases.module.css';
 
 /** The list changes with time alone, so it cannot wait for the run to publish a frame. */

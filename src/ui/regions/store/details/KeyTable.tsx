@@ -31,7 +31,11 @@ export function KeyTable({ listing: { rows, revision, isNewest } }: { readonly l
           <th scope="col" data-number>
             <FieldName name={messages.columns.modified} />
           </th>
-          {hasLeases && <th scope="col" data-lease>{messages.columns.lease}</th>}
+          {hasLeases && (
+            <th scope="col" data-lease>
+              {messages.columns.lease}
+            </th>
+          )}
           <th scope="col" data-number>
             {messages.columns.index}
           </th>
@@ -78,7 +82,11 @@ export function KeyTable({ listing: { rows, revision, isNewest } }: { readonly l
                   selected={highlighted === 'selected'}
                 />
               </td>
-              {hasLeases && <td data-lease title={version.lease}>{version.lease === '' ? '' : `…${version.lease.slice(-4)}`}</td>}
+              {hasLeases && (
+                <td data-lease title={version.lease}>
+                  {version.lease === '' ? '' : `…${version.lease.slice(-4)}`}
+                </td>
+              )}
               <td data-number>
                 {entry !== undefined && (
                   <button

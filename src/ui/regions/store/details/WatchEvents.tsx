@@ -4,8 +4,8 @@ import { replaceControlChars, utf8Encode } from '../../../../base/index.ts';
 import type { PastWatchEvent, PastWatchEvents } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
-import { ExpandedWhy } from '../../panels/explanation/ExpandedWhy.tsx';
 import shared from '../../panels/shared/List.module.css';
+import { ExpandedWhy } from './ExpandedWhy.tsx';
 import { useRevisionHighlight } from './revisionHooks.ts';
 import styles from './Watches.module.css';
 

@@ -1,10 +1,10 @@
 /** The explanation that a list item expands to. */
 import { useEffect, useRef } from 'react';
 import type { WhySubject } from '../../../../view/index.ts';
-import { Why } from '../inspector/why/Why.tsx';
-import styles from '../shared/List.module.css';
+import { Why } from '../../panels/inspector/why/Why.tsx';
+import styles from '../../panels/shared/List.module.css';
 
-/** Scrolls into view once, when the historian's answer has arrived, since the item may be at the bottom of its panel. */
+/** Scrolls into view once, when the historian's answer has arrived, since the item may be at the bottom of its list. */
 export function ExpandedWhy({ subject }: { readonly subject: WhySubject }) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {

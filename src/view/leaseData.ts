@@ -1,4 +1,4 @@
-/** Data for the leases panel: each lease's remaining time, the member whose clock expires it and its keys; expired leases; and locks. */
+/** Each lease's remaining time, the member whose clock expires it and its keys; expired leases; and locks. */
 import { isLeaseExpiry } from './frame/entryTexts.ts';
 import type { Frame } from './frame/frame.ts';
 

@@ -1,4 +1,4 @@
-/** Data for the watches panel: each watch's key range, its position, its events, and the changes that it has yet to receive. */
+/** Each watch's key range, its position, its events, and the changes that it has yet to receive. */
 import type { StoreLag } from './selectors/storeLag.ts';
 
 /** A watch's request, decoded for display. */
