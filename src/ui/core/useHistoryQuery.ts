@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { deepEqual } from '../../base/index.ts';
 import type { RunHistory } from '../../workers/index.ts';
+import { useApp } from './appContext.tsx';
 import { useRun, useRunState } from './hooks.ts';
 
 /** Minimum real time between two queries of one panel. */
@@ -19,9 +20,14 @@ export function hasPendingQuery(run: RunHistory): boolean {
  *
  * @param key the query's parameters, and the frame state on which its result depends
  * @param query is passed the time just after the playhead, so that the result includes events at the playhead
+ * @param frameKey a further key that is read whenever the run publishes its state. Its changes cause no render by themselves
  * @returns undefined until the first result
  */
-export function useHistoryQuery<T>(key: string, query: (run: RunHistory, time: number) => Promise<T>): T | undefined {
+export function useHistoryQuery<T>(
+  key: string,
+  query: (run: RunHistory, time: number) => Promise<T>,
+  frameKey?: (nowMs: number) => string,
+): T | undefined {
   const run = useRun();
   const phase = useRunState((state) => state.phase);
   const [result, setResult] = useState<T | undefined>(undefined);
@@ -47,6 +53,17 @@ export function useHistoryQuery<T>(key: string, query: (run: RunHistory, time: n
   useEffect(() => {
     if (phase === 'ready') throttle.current?.request();
   }, [key, phase, run]);
+
+  const { scheduler } = useApp();
+  useEffect(() => {
+    if (frameKey === undefined || phase !== 'ready') return;
+    let last: string | undefined;
+    return scheduler.register((_, nowMs) => {
+      const next = frameKey(nowMs);
+      if (next !== last) throttle.current?.request();
+      last = next;
+    }, 'publish');
+  }, [frameKey, phase, scheduler]);
   return result;
 }
 

@@ -1,5 +1,5 @@
 /** Queries the chart's data at the playhead, for the chosen member and the selected or latest request. */
-import { useRef } from 'react';
+import { useCallback, useRef } from 'react';
 import {
   asSeenByClient,
   entryText,
@@ -10,10 +10,13 @@ import {
   storeSubject,
   withTraceFacts,
 } from '../../../view/index.ts';
-import { useFrameValue, useRun, useRunState, useSelection, useStoreView } from '../../core/hooks.ts';
+import { useRun, useRunState, useSelection, useStoreView } from '../../core/hooks.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';
+
+/** Real time between two queries while a workload plays. Each of its writes moves every bar. */
+const WORKLOAD_INTERVAL_MS = 500;
 
 /** Undefined until the first result. Each result is of one instant, and stays until the next has arrived. */
 export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
@@ -24,17 +27,22 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
   // Changes when a resumed run has been backfilled.
   const replayCheck = useRunState((state) => state.replayCheck);
   const hasLeases = useRef(false);
-  const subjectAt = (frame: Frame) => storeSubject(frame, member, callOf(frame, selected));
-  const state = useFrameValue((frame) => {
-    const subject = subjectAt(frame);
-    const stores = frame.members.map(({ health, since, appliedIndex }) => [health, since, appliedIndex]);
-    // The frame does not record lease renewals, the arrival of watch events, or the workload's responses.
-    const dependsOnTime = hasLeases.current || subject.watches.length > 0 || subject.request?.state === 'waiting';
-    return JSON.stringify([subject, stores, dependsOnTime && frame.time]);
-  });
-  return useHistoryQuery(JSON.stringify([state, window, selected, isQuestionOpen, replayCheck]), async (_, time) => {
+  const frameKey = useCallback(
+    (nowMs: number) => {
+      const frame = run.frame();
+      if (run.state().playing && frame.faults.workload !== undefined) return `${Math.floor(nowMs / WORKLOAD_INTERVAL_MS)}`;
+      const subject = storeSubject(frame, member, callOf(frame, selected));
+      const stores = frame.members.map(({ health, since, appliedIndex }) => [health, since, appliedIndex]);
+      // The frame does not record lease renewals, the arrival of watch events, or the workload's responses.
+      const dependsOnTime = hasLeases.current || subject.watches.length > 0 || subject.request?.state === 'waiting';
+      return JSON.stringify([subject, stores, dependsOnTime && frame.time]);
+    },
+    [run, member, selected],
+  );
+
+  async function query(_: unknown, time: number): Promise<StoreChartData> {
     const frame = run.frame();
-    const subject = subjectAt(frame);
+    const subject = storeSubject(frame, member, callOf(frame, selected));
     const revision = selected?.type === 'entry' ? revisionOfEntry(frame, selected.term, selected.index) : 0;
     const reveal = window.reveal ?? (revision > 0 ? { revision } : undefined);
     // Following the workload's newest change would scroll the rows several times a second.
@@ -46,7 +54,8 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
     return isQuestionOpen && request?.result
       ? { ...chart, request: { ...request, result: asSeenByClient(frame, request.result) } }
       : chart;
-  });
+  }
+  return useHistoryQuery(JSON.stringify([member, window, selected, isQuestionOpen, replayCheck]), query, frameKey);
 }
 
 /** 0 for an entry that no client requested. */
