@@ -20,8 +20,7 @@ export const storeChart = {
   empty: 'No keys yet. Type this in the console:',
   stopped: (member: string) => `${member} is not running, so its store cannot be read.`,
   compacted: 'compacted',
-  gaps: { deleted: 'deleted', expired: 'expired', revoked: 'revoked' },
-  longGaps: { deleted: 'deleted', expired: 'deleted: lease expired', revoked: 'deleted: lease revoked' },
+  gaps: { deleted: 'deleted', expired: 'lease expired', revoked: 'lease revoked' },
   notch: (isSingleKey: boolean): string => (isSingleKey ? 'no such key' : 'no key in this range'),
   /** Below a key: its part in the request. */
   roles: {
@@ -40,12 +39,14 @@ export const storeChart = {
   since: (revision: number) => `since revision ${revision}`,
   position: (position: number) => `number ${position} in the queue`,
   lease: (id: string) => `lease ${id}`,
-  secondsLeft: (seconds: number) => `${seconds} s left`,
+  secondsLeft: (seconds: number) => `lease: ${seconds} s left`,
+  secondsLeftShort: (seconds: number) => `TTL ${seconds} s`,
   leaseStates: { paused: 'no leader', ended: 'expiring' },
   request: {
     waiting: 'no response yet',
     read: (revision: number) => `read at revision ${revision}`,
     readFrom: (member: string, revision: number) => `${member} was still at revision ${revision}`,
+    error: (reason: string) => `Error. ${reason}`,
     unchanged: 'no new revision',
     expected: (expected: string) => `expected ${expected}`,
     found: (actual: string) => `found ${actual}`,

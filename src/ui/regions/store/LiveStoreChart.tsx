@@ -1,8 +1,9 @@
 /** Connects the chart to the run: queries the window that fits, and follows the request and the selection. */
-import { useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/index.ts';
 import { useApp } from '../../core/appContext.tsx';
 import { useFrameValue, useRun, useSelection, useStoreView } from '../../core/hooks.ts';
+import type { SelectedBar } from '../../core/stores/storeView.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
 import { useHighlight } from '../log/highlight.ts';
 import type { ChartCapacity } from './chart/chartLayout.ts';
@@ -21,10 +22,15 @@ export function LiveStoreChart() {
 
   const call = data && (data.request?.call ?? 0);
   const previousCall = useRef(call);
+  /** A bar that was selected before the request began is not kept in view. */
+  const outdatedBar = useRef<SelectedBar>(undefined);
   useEffect(() => {
-    if (previousCall.current !== undefined) setPosition(FOLLOW_REQUEST);
+    if (previousCall.current !== undefined && previousCall.current !== call) {
+      setPosition(FOLLOW_REQUEST);
+      outdatedBar.current = selectedBar;
+    }
     previousCall.current = call;
-  }, [call]);
+  }, [call, selectedBar]);
 
   // The query reveals a selected entry, unless the window has been scrolled.
   const entry = useSelection(({ selected }) => (selected?.type === 'entry' ? selected : undefined));
@@ -32,14 +38,13 @@ export function LiveStoreChart() {
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when a bar is selected and when its details take rows away, not on scrolling
   useEffect(() => {
-    if (selectedBar === undefined) return;
+    if (selectedBar === undefined || selectedBar === outdatedBar.current) return;
     const { key, modRevision } = selectedBar;
     const isInView = data?.rows.some(({ bytes, bars }) => bytes === key && bars.some(({ from }) => from === modRevision));
     if (!isInView) setPosition({ reveal: { key, revision: modRevision } });
   }, [selectedBar, data?.rows.length]);
 
-  // Renders when a countdown shows another second.
-  useFrameValue(({ time }) =>
+  const countdowns = useFrameValue(({ time }) =>
     data?.leases
       .map((lease) => leaseClock(lease, time))
       .map((clock) => (clock.type === 'running' ? clock.seconds : clock.type))
@@ -50,17 +55,21 @@ export function LiveStoreChart() {
     grid.focus({ preventScroll: true });
     setFocusTarget(undefined);
   };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the time matters only when a countdown shows another second
+  const now = useMemo(() => run.playhead(), [run, data, countdowns]);
+  const entryOf = useCallback((written: number) => entryOfRevision(run.frame(), written), [run]);
+  const nameOf = useCallback((member: number) => run.frame().members[member - 1]?.name ?? `n${member}`, [run]);
   return (
     <StoreChart
       data={data}
       scroll={position}
-      now={run.playhead()}
+      now={now}
       selectedBar={selectedBar}
       chosenRevision={revision}
       highlightedRevisions={useHighlight().revisions}
       animates={useAnimatesChanges()}
-      entryOf={(written) => entryOfRevision(run.publishedFrame(), written)}
-      nameOf={(member) => run.publishedFrame().members[member - 1]?.name ?? `n${member}`}
+      entryOf={entryOf}
+      nameOf={nameOf}
       onCapacity={setCapacity}
       onScroll={setPosition}
       gridRef={focusTarget === 'bar' ? takeFocus : undefined}

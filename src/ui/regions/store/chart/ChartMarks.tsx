@@ -25,7 +25,7 @@ export function ChartMarks({ data, layout, marked, highlighted }: ChartMarksProp
             <i
               key={rangeId(range)}
               className={styles.bracket}
-              style={inEm({ top: bracket.top, height: bracket.height })}
+              style={inEm({ top: bracket.top, height: bracket.height, width: layout.keyWidth - 0.25 })}
               data-open-above={bracket.isOpenAbove || undefined}
               data-open-below={bracket.isOpenBelow || undefined}
             />

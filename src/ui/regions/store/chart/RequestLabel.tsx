@@ -19,14 +19,14 @@ interface RequestLabelProps {
 
 export function RequestLabel({ request, share, nameOf }: RequestLabelProps) {
   const messages = useMessages();
-  const { text, state, succeeded, compares, operations } = request;
+  const { text, state, succeeded, compares, operations, compaction } = request;
   const branch = operations.map(({ type, range }) => `${COMMANDS[type]} ${range.key}${range.kind === 'prefix' ? ' --prefix' : ''}`);
   // The first false compare decides, so it is always among those shown.
   const end = Math.max(MAX_COMPARES, compares.findIndex(({ holds }) => holds === false) + 1);
   const shown = compares.slice(end - MAX_COMPARES, end);
   const command =
     succeeded === undefined || branch.length === 0
-      ? keyEnds(text, MAX_CHARS)
+      ? keyEnds(compaction > 0 ? `compaction ${compaction}` : text, MAX_CHARS)
       : truncate(`${compares.length === 0 ? 'txn' : succeeded ? 'then' : 'else'} ${branch.join(', ')}`, MAX_CHARS);
   return (
     <div className={styles.requestRow}>

@@ -1,5 +1,5 @@
 /** Draws a window of an MVCC store, keys down and revisions across, with a request and the watches. It needs no run. */
-import { useEffect, useRef } from 'react';
+import { memo, useEffect, useRef } from 'react';
 import type { StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { ChartMarks } from './ChartMarks.tsx';
@@ -38,7 +38,7 @@ interface StoreChartProps extends VersionGridOptions {
   readonly onCapacity?: (capacity: ChartCapacity) => void;
 }
 
-export function StoreChart(props: StoreChartProps) {
+export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
   const {
     data,
     scroll = {},
@@ -84,7 +84,12 @@ export function StoreChart(props: StoreChartProps) {
               if (to !== undefined) onScroll?.(to);
             }}
           />
-          <div className={styles.plot} style={inEm({ height: layout.height + STRIP_HEIGHT })} {...gestures}>
+          <div
+            className={styles.plot}
+            style={inEm({ height: layout.height + STRIP_HEIGHT })}
+            data-scrolls={data.rowCount > data.rows.length || undefined}
+            {...gestures}
+          >
             <ChartMarks data={data} layout={layout} marked={marked} highlighted={[...highlightedRevisions, chosenRevision]} />
             {data.rowCount > 0 && <VersionGrid {...props} data={data} layout={layout} marked={marked} animates={animates} />}
             <ScrollButtons data={data} columns={layout} onStep={step} />
@@ -104,4 +109,4 @@ export function StoreChart(props: StoreChartProps) {
       )}
     </div>
   );
-}
+});

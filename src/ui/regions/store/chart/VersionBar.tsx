@@ -3,7 +3,7 @@ import type { StoreBar } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { type ChartColumns, columnCentre, columnSpan, inEm } from './chartLayout.ts';
-import { type BarContext, barDetail, barTitle, joinParts } from './chartTexts.ts';
+import { type BarContext, barDetail, barTitle, fitsLarge, joinParts } from './chartTexts.ts';
 import styles from './VersionGrid.module.css';
 import { EventDot } from './WatchLanes.tsx';
 
@@ -25,7 +25,8 @@ export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew,
   const messages = useMessages().storeChart;
   const { left, width } = columnSpan(columns, bar.from, bar.to);
   const isCut = bar.from < columns.first;
-  const lineX = bar.emphasis === 'read' && marked > bar.from && marked < bar.to ? columnCentre(columns, marked) : undefined;
+  const lineX = bar.kind === 'value' && marked > bar.from && marked < bar.to ? columnCentre(columns, marked) : undefined;
+  const title = barTitle(messages, bar, width);
   const pending = bar.dots.filter(({ isDelivered }) => !isDelivered).length;
   const label = joinParts([
     barTitle(messages, bar, Number.POSITIVE_INFINITY),
@@ -58,7 +59,9 @@ export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew,
     >
       {lineX !== undefined && <i className={styles.crossing} style={inEm({ left: lineX - left })} />}
       <span className={styles.texts}>
-        <b translate="no">{barTitle(messages, bar, width)}</b>
+        <b translate="no" data-large={(bar.kind === 'value' && fitsLarge(title, width)) || undefined}>
+          {title}
+        </b>
         <span>{barDetail(messages, bar, context, width)}</span>
       </span>
       {context.clock?.type === 'running' && <i className={styles.timeLeft} style={{ width: `${context.clock.share * 100}%` }} />}

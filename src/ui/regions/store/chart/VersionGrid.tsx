@@ -5,10 +5,13 @@ import { useMessages } from '../../../core/appContext.tsx';
 import type { SelectedBar } from '../../../core/stores/storeView.ts';
 import { type ChartScroll, inEm, type StoreChartLayout } from './chartLayout.ts';
 import { barNear, type ChartCursor, moveCursor, scrollToCursor } from './chartNavigation.ts';
-import { keyCaption } from './chartTexts.ts';
+import { keyCaption, keyText } from './chartTexts.ts';
 import { shortenKeys } from './shortenKeys.ts';
 import { VersionBar } from './VersionBar.tsx';
 import styles from './VersionGrid.module.css';
+
+/** From this height in em, a row has room for larger values. */
+const HIGH_ROW = 2.9;
 
 export interface VersionGridOptions {
   /** The time for the leases' countdowns, virtual µs. */
@@ -36,14 +39,7 @@ export function VersionGrid(props: VersionGridProps) {
   const activeRow = data.rows[cursor.row - data.firstRow];
   const activeBar = barNear(activeRow, cursor.revision);
   const newAfter = useAnimatedRevisions(data.revision, animates);
-  const keys = useMemo(
-    () =>
-      shortenKeys(
-        data.rows.map(({ key }) => key),
-        layout.keyChars,
-      ),
-    [data.rows, layout.keyChars],
-  );
+  const keys = useMemo(() => shortenKeys(data.rows.map(keyText), layout.keyChars), [data.rows, layout.keyChars]);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Escape' && selectedBar !== undefined) {
       event.preventDefault(); // suppresses the global Esc shortcut
@@ -71,7 +67,13 @@ export function VersionGrid(props: VersionGridProps) {
         {layout.rows.map(({ row, index, top, height }, at) => {
           const caption = keyCaption(messages, data, row, index);
           return (
-            <tr key={row.bytes} className={styles.row} style={inEm({ top, height })} aria-rowindex={index + 1}>
+            <tr
+              key={row.bytes}
+              className={styles.row}
+              style={inEm({ top, height })}
+              aria-rowindex={index + 1}
+              data-high={height >= HIGH_ROW || undefined}
+            >
               <th
                 id={row === activeRow && activeBar === undefined ? activeId : undefined}
                 scope="row"

@@ -53,7 +53,7 @@ export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps)
           <code translate="no">{keyEnds(lane.text, MAX_CHARS)}</code>
           {!lane.text.includes('--rev') && <span>{messages.from(from)}</span>}
           <b>
-            <EventDot isDelivered />
+            {lane.delivered > 0 && <EventDot isDelivered />}
             {messages.delivered(lane.delivered)}
           </b>
           {pending > 0 && (

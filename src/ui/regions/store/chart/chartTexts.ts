@@ -15,8 +15,9 @@ import { hasRow } from './chartLayout.ts';
 type ChartMessages = Messages['storeChart'];
 
 /** In em. */
-const CHAR_WIDTH = 0.52;
+const CHAR_WIDTH = 0.48;
 const BAR_PADDING = 1;
+const BOLD_FACTOR = 1.08;
 
 export function joinParts(parts: readonly (string | false | undefined)[], separator = ' · '): string {
   return parts.filter(Boolean).join(separator);
@@ -31,6 +32,17 @@ function shortId(id: string): string {
   return id.length > 5 ? `…${id.slice(-4)}` : id;
 }
 
+/** Whether a title also fits in the larger font of a high row, even with wide letters. */
+export function fitsLarge(title: string, width: number): boolean {
+  return estimateTextWidth(title) * 0.72 <= width - BAR_PADDING;
+}
+
+/** A lock's key ends in the id of its lease, which is shortened. */
+export function keyText({ key, bars }: StoreRow): string {
+  const lease = bars.find(({ lock }) => lock)?.lease;
+  return lease && key.endsWith(lease) ? key.slice(0, -lease.length) + shortId(lease) : key;
+}
+
 export interface BarContext {
   readonly clock: LeaseClock | undefined;
   readonly compare: DrawnCompare | undefined;
@@ -38,27 +50,27 @@ export interface BarContext {
 
 /** A bar's first line: its value, its owner's place in a lock's queue, or why the key is gone. */
 export function barTitle(messages: ChartMessages, { kind, value, lock, from }: StoreBar, width: number): string {
-  if (kind !== 'value') return firstFitting(width, messages.longGaps[kind], messages.gaps[kind]);
+  if (kind !== 'value') return messages.gaps[kind];
   if (lock === undefined) return value === '' ? '""' : value;
   const state = messages.lockState(lock);
   const owner = joinParts([lock.client > 0 && messages.client(lock.client), state], ' ');
   const place = lock.position > 0 ? messages.position(lock.position) : lock.since > from && messages.since(lock.since);
-  return firstFitting(width, joinParts([owner, value, place]), joinParts([owner, value]), owner, state);
+  return firstFitting(width / BOLD_FACTOR, joinParts([owner, value, place]), joinParts([owner, value]), owner, state);
 }
 
 /** A bar's second line: its version, then as much of its lease and its compare as fits. */
 export function barDetail(messages: ChartMessages, bar: StoreBar, { clock, compare }: BarContext, width: number): string {
   if (bar.kind !== 'value') return '';
   const version = `version ${bar.version}`;
-  const lease = bar.lease !== '' && messages.lease(shortId(bar.lease));
   const left = clock && (clock.type === 'running' ? messages.secondsLeft(clock.seconds) : messages.leaseStates[clock.type]);
   const expected = compare && messages.request.expected(compare.expected);
   return firstFitting(
     width,
-    joinParts([version, lease, left, expected, compare && describeFound(messages, compare)]),
+    joinParts([version, left, expected, compare && describeFound(messages, compare)]),
     joinParts([version, left, expected]),
-    joinParts([version, left]),
-    ...(left === undefined ? [bar.version < 10 ? version : `ver. ${bar.version}`] : [left]),
+    joinParts([version, left, compare && messages.roles.compared]),
+    left ?? version,
+    clock?.type === 'running' ? messages.secondsLeftShort(clock.seconds) : (left ?? `ver. ${bar.version}`),
   );
 }
 
@@ -100,7 +112,8 @@ export function describeOutcome(messages: Messages, request: DrawnRequest, nameO
   const { state, result, writeRevision, operations } = request;
   if (state === 'waiting' && result === undefined) return words.waiting;
   const texts = result && formatResult(messages, result);
-  if (state === 'failed' || result?.type === 'lock') return texts?.full ?? '';
+  if (result?.type === 'failed' || result?.type === 'lock' || result?.type === 'compaction') return texts?.full ?? '';
+  if (state === 'failed') return words.error(texts?.full ?? '');
   const short = result?.type === 'put' ? 'OK' : texts?.short;
   if (writeRevision > 0) return joinParts([short, `${revisionWord} ${writeRevision}`]);
   if (result !== undefined && 'stale' in result && result.stale !== undefined)

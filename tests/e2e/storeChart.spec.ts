@@ -1,0 +1,91 @@
+/** The Store's chart: what fits on a projector and a phone, and its use by keyboard, wheel and pointer. */
+import { expect, type Locator } from '@playwright/test';
+import { expectAccessibleInBothThemes } from './axe.ts';
+import { test } from './fixtures.ts';
+import { advanceBy, boxOf, openPage, runLine, SECOND, typeLine } from './helpers.ts';
+import { newSessionButton, phoneTab } from './navigation.ts';
+
+const JOBS = [1, 2, 3, 4].map((job) => `/cron/jobs/job${job}`);
+
+/** The texts that are smaller than `minSize` px, truncated, or outside the chart. */
+function unreadableTexts(chart: Locator, minSize: number): Promise<readonly (string | null)[]> {
+  return chart.evaluate((root, min) => {
+    const outer = root.getBoundingClientRect();
+    return [...root.querySelectorAll('*')]
+      .filter((element) => [...element.childNodes].some((node) => node.nodeValue?.trim()))
+      .filter((element) => {
+        const { right, bottom } = element.getBoundingClientRect();
+        const isCut = element.scrollWidth > element.clientWidth + 1 || right > outer.right + 1 || bottom > outer.bottom + 1;
+        return isCut || Number.parseFloat(getComputedStyle(element).fontSize) < min;
+      })
+      .map((element) => element.textContent);
+  }, minSize);
+}
+
+test('the Store’s chart is readable, and works by keyboard, wheel and pointer', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, { presentation: true });
+  await page.getByRole('button', { name: 'Store', exact: true }).click();
+  const chart = page.locator('[data-chart]');
+  const grid = chart.getByRole('grid', { name: 'Versions of each key' });
+  const ruler = chart.getByRole('slider');
+  const keys = grid.locator('th code');
+  const selected = grid.getByRole('gridcell', { selected: true });
+  const column = (revision: number) => chart.locator(`[data-column="${revision}"]`);
+
+  await test.step('four keys, six revisions and a watch are whole at 16 px', async () => {
+    for (const key of [...JOBS, 'zone']) await runLine(page, `put ${key} daily`);
+    await typeLine(page, 'watch /cron/jobs/ --prefix');
+    await advanceBy(page, SECOND / 10);
+    await newSessionButton(page).click();
+    await runLine(page, `put ${JOBS[0]} hourly`);
+    await runLine(page, 'get /cron/jobs/ --prefix --rev=6');
+    await expect(chart.locator('[data-request]')).toContainText('3 keys · read at revision 6');
+    await expect(chart.locator('[data-lane]')).toContainText('1 event received');
+    await expect(keys).toContainText(JOBS);
+    await expect(chart.locator('[data-column] b')).toContainText(['4', '5', '6', '7', '8', '9']);
+    await expect.poll(() => unreadableTexts(chart, 16)).toEqual([]);
+    await expectAccessibleInBothThemes(page, '[data-chart]');
+  });
+
+  await test.step('the arrow keys select bars, also beyond the window', async () => {
+    await grid.press('Enter');
+    await expect(selected).toHaveAccessibleName(/^hourly · version 2 · revision 9 · Raft index 20/);
+    await grid.press('ArrowLeft');
+    await expect(selected).toHaveAccessibleName('daily · version 1 · revision 4 · Raft index 15 · returned');
+    for (let row = 0; row < 6; row++) await grid.press('ArrowDown');
+    await expect(selected).toHaveAccessibleName(/revision 8/);
+    await expect(keys.last()).toHaveText('zone');
+  });
+
+  await test.step('a new request brings its rows back, and the wheel scrolls', async () => {
+    await runLine(page, `get ${JOBS[0]}`);
+    await expect(keys.first()).toHaveText(/job1/);
+    await grid.hover();
+    await page.mouse.wheel(0, 600);
+    await expect(keys.last()).toHaveText('zone');
+    await selected.click();
+    await expect(selected).toHaveCount(0);
+  });
+
+  await test.step('the ruler chooses an earlier revision', async () => {
+    await column(8).hover();
+    await page.mouse.down();
+    const { x, y } = await boxOf(column(5));
+    await page.mouse.move(x + 10, y);
+    await page.mouse.up();
+    await expect(ruler).toHaveAttribute('aria-valuetext', '5 of 9');
+    await ruler.press('Home');
+    await expect(chart.locator('[data-highlighted="2"]')).toBeVisible();
+    await ruler.press('End');
+    await expect(ruler).toHaveAttribute('aria-valuetext', '9, the latest');
+  });
+
+  await test.step('the keys stay whole on a phone', async () => {
+    await runLine(page, 'get /cron/jobs/ --prefix');
+    await page.setViewportSize({ width: 390, height: 664 });
+    await phoneTab(page, 'Store').click();
+    await expect(keys).toContainText(JOBS);
+    await expect.poll(() => unreadableTexts(chart, 12)).toEqual([]);
+  });
+});
