@@ -1,17 +1,18 @@
 /** The keys and their bars. It is a table for screen readers, and one tab stop whose arrow keys select bars. */
 import { type KeyboardEvent, type Ref, useEffect, useId, useMemo, useState } from 'react';
+import { deepEqual } from '../../../../base/index.ts';
 import { leaseClock, type StoreChartData, type StoreColumn } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import type { SelectedBar } from '../../../core/stores/storeView.ts';
 import { type ChartScroll, inEm, type StoreChartLayout } from './chartLayout.ts';
-import { barNear, type ChartCursor, moveCursor, scrollToCursor } from './chartNavigation.ts';
+import { barNear, type ChartCursor, clampCursor, initialCursor, moveCursor, scrollBy, scrollToCursor } from './chartNavigation.ts';
 import { keyCaption, keyText } from './chartTexts.ts';
 import { shortenKeys } from './shortenKeys.ts';
 import { VersionBar } from './VersionBar.tsx';
 import styles from './VersionGrid.module.css';
 
 /** From this height in em, a row has room for larger values. */
-const HIGH_ROW = 2.9;
+const HIGH_ROW = 3;
 
 export interface VersionGridOptions {
   /** The time for the leases' countdowns, virtual µs. */
@@ -115,35 +116,24 @@ export function VersionGrid(props: VersionGridProps) {
   );
 }
 
-/** A move scrolls to the cursor, and selects its bar once that has been queried. A cursor that is scrolled out of view starts anew. */
-function useCursor({
-  data,
-  layout,
-  selectedBar,
-  onScroll,
-  onSelectBar,
-}: VersionGridProps): [ChartCursor, (to: ChartCursor) => void] {
-  const [state, setState] = useState<{ readonly cursor: ChartCursor; readonly isPending: boolean }>();
-  const isInView = state !== undefined && scrollToCursor(data, state.cursor) === undefined;
+/** A move scrolls to the cursor, and selects its bar once that has been queried. Another selection starts a new cursor. */
+function useCursor({ data, selectedBar, onScroll, onSelectBar }: VersionGridProps): [ChartCursor, (to: ChartCursor) => void] {
+  const [state, setState] = useState<{ readonly cursor: ChartCursor; readonly bar: SelectedBar | 'pending' | undefined }>();
   useEffect(() => {
-    if (!state?.isPending || !isInView) return;
-    const row = data.rows[state.cursor.row - data.firstRow];
-    const bar = barNear(row, state.cursor.revision);
-    onSelectBar?.(row && bar && { key: row.bytes, modRevision: bar.from });
-    setState({ ...state, isPending: false });
-  }, [state, isInView, data, onSelectBar]);
-  const moveTo = (cursor: ChartCursor) => {
-    setState({ cursor, isPending: true });
+    if (state?.bar !== 'pending') return;
+    const cursor = clampCursor(data, state.cursor);
     const scroll = scrollToCursor(data, cursor);
-    if (scroll !== undefined) onScroll?.(scroll);
-  };
-  if (state?.isPending) return [state.cursor, moveTo];
-  const cursor = isInView ? state.cursor : { row: data.firstRow, revision: layout.end - 1 };
-  // A bar that was selected elsewhere takes the cursor.
-  const at = data.rows.findIndex(({ bytes }) => bytes === selectedBar?.key);
-  const bar = data.rows[at]?.bars.find(({ from }) => from === selectedBar?.modRevision);
-  if (bar === undefined || bar === barNear(data.rows[cursor.row - data.firstRow], cursor.revision)) return [cursor, moveTo];
-  return [{ row: data.firstRow + at, revision: Math.max(bar.from, layout.first) }, moveTo];
+    // Staying in place cancels an earlier move whose rows have not arrived yet.
+    onScroll?.(scroll ?? scrollBy(data, {}, 0, 0));
+    if (scroll !== undefined) return;
+    const row = data.rows[cursor.row - data.firstRow];
+    const found = barNear(row, cursor.revision);
+    const bar = row && found && { key: row.bytes, modRevision: found.from };
+    setState({ cursor, bar });
+    onSelectBar?.(bar);
+  }, [state, data, onScroll, onSelectBar]);
+  const isCurrent = state !== undefined && (state.bar === 'pending' || deepEqual(state.bar, selectedBar));
+  return [isCurrent ? state.cursor : initialCursor(data, selectedBar), (cursor) => setState({ cursor, bar: 'pending' })];
 }
 
 /** The revision after which bars slide in. Opening the chart and seeking move nothing. */

@@ -1,5 +1,6 @@
 /** Where keys and scrolling move the chart's cursor and window. */
 import type { StoreBar, StoreChartData, StoreRow } from '../../../../view/index.ts';
+import type { SelectedBar } from '../../../core/stores/storeView.ts';
 import { type ChartScroll, clamp } from './chartLayout.ts';
 
 /** A position rather than a bar, because it may move to rows and revisions that have not been queried yet. */
@@ -28,12 +29,21 @@ export function moveCursor(data: StoreChartData, cursor: ChartCursor, key: strin
     End: { revision: data.revision },
     Enter: {},
   }[key];
-  return (
-    move && {
-      row: clamp(move.row ?? row, 0, data.rowCount - 1),
-      revision: clamp(move.revision ?? revision, data.minRevision, data.revision),
-    }
-  );
+  return move && clampCursor(data, { ...cursor, ...move });
+}
+
+export function clampCursor(data: StoreChartData, { row, revision }: ChartCursor): ChartCursor {
+  return { row: clamp(row, 0, data.rowCount - 1), revision: clamp(revision, data.minRevision, data.revision) };
+}
+
+/** At the selected bar if its key is in view, or else at the top right. */
+export function initialCursor(
+  { rows, firstRow, columns, revision }: StoreChartData,
+  selected: SelectedBar | undefined,
+): ChartCursor {
+  const at = rows.findIndex(({ bytes }) => bytes === selected?.key);
+  if (selected === undefined || at < 0) return { row: firstRow, revision: columns.at(-1)?.revision ?? revision };
+  return { row: firstRow + at, revision: selected.modRevision };
 }
 
 /** Moves the window from `from`, which may be ahead of the data. At the newest revision, it keeps following the store. */

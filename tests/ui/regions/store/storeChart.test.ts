@@ -1,0 +1,120 @@
+/** The chart's geometry, navigation and words, over the data of real runs. */
+import { describe, expect, it } from 'vitest';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
+import { textWidth } from '../../../../src/ui/regions/log/cellText.ts';
+import {
+  bracketOf,
+  chartCapacity,
+  columnCentre,
+  columnSpan,
+  layoutChart,
+  markedRanges,
+  RULER_HEIGHT,
+  revisionAtX,
+  STRIP_HEIGHT,
+} from '../../../../src/ui/regions/store/chart/chartLayout.ts';
+import { moveCursor, scrollBy, scrollToCursor } from '../../../../src/ui/regions/store/chart/chartNavigation.ts';
+import { barDetail, describeOutcome, keyCaption } from '../../../../src/ui/regions/store/chart/chartTexts.ts';
+import { shortenKeys } from '../../../../src/ui/regions/store/chart/shortenKeys.ts';
+import { get, isolation, put, startChartedRun } from '../../../view/store/chartedRun.ts';
+
+const SPACE = { width: 51, height: 17 };
+
+/** Keys a to h at revisions 2 to 9, and b again at 10. */
+function startRun() {
+  const run = startChartedRun();
+  for (const key of 'abcdefghb') run.ask(put(key, 'v'));
+  return run;
+}
+
+describe('the layout', () => {
+  it('fits the window that it asks for, with a notch between its neighbours', () => {
+    const { ask, chart } = startRun();
+    ask(get('cc'));
+    for (let size = 12; size < 40; size += 0.7) {
+      const space = { width: size * 2, height: size };
+      const layout = layoutChart(chart({ ...chartCapacity(space, chart()), firstRow: 2 }), space);
+      const { left, width } = columnSpan(layout, 0, 99);
+      expect(left + width).toBeLessThan(space.width + 0.001);
+      expect(RULER_HEIGHT + layout.height + STRIP_HEIGHT).toBeLessThan(space.height + 0.001);
+      const bands = [...layout.rows, ...layout.notches].sort((a, b) => a.top - b.top);
+      expect(bands.map((band) => ('row' in band ? band.row.key : band.range.key)).join()).toContain('c,cc,d');
+      for (const [at, { top, height }] of bands.entries()) expect(top + height).toBeCloseTo(bands[at + 1]?.top ?? layout.height);
+    }
+  });
+
+  it('opens a bracket where its range leaves the window, and maps columns both ways', () => {
+    const { ask, chart } = startRun();
+    ask(get('a', { rangeEnd: 'e' }));
+    const data = chart({ firstRow: 2, rows: 3, firstRevision: 4, columns: 3 });
+    const layout = layoutChart(data, SPACE);
+    expect(markedRanges(data).map((range) => bracketOf(layout, range))).toEqual([
+      { top: 0, height: layout.rows[2]?.top, isOpenAbove: true, isOpenBelow: false },
+    ]);
+    expect([3, 7].map((revision) => columnCentre(layout, revision))).toEqual([undefined, undefined]);
+    expect([-99, columnCentre(layout, 5) ?? 0, 999].map((x) => revisionAtX(layout, x))).toEqual([3, 5, 7]);
+  });
+});
+
+it('moves by bars, scrolls no further than needed, and follows the store at its end', () => {
+  const { ask, chart } = startRun();
+  const data = chart({ firstRow: 0, rows: 3, firstRevision: 4, columns: 3 });
+  expect(['ArrowRight', 'ArrowLeft', 'PageUp', 'x'].map((key) => moveCursor(data, { row: 1, revision: 5 }, key))).toEqual([
+    { row: 1, revision: 10 },
+    { row: 1, revision: 2 },
+    { row: 0, revision: 5 },
+    undefined,
+  ]);
+  expect(scrollToCursor(data, { row: 2, revision: 6 })).toBeUndefined();
+  expect(scrollToCursor(data, { row: 3, revision: 3 })).toEqual({ firstRow: 1, firstRevision: 3 });
+  const atEnd = scrollBy(data, {}, 0, 4);
+  expect(scrollBy(data, atEnd, 99, -1)).toEqual({ firstRow: 5, firstRevision: 7 });
+  ask(put('a', 'w'));
+  expect(chart({ ...atEnd, columns: 3 }).columns.at(-1)?.revision).toBe(11);
+});
+
+describe('the words', () => {
+  it('say why a key in the range was not returned', () => {
+    const { ask, chart } = startRun();
+    ask(get('a', { rangeEnd: 'd', revision: 3, limit: 1 }));
+    const data = chart({ rows: 4, firstRow: 0 });
+    expect(data.rows.map((row, at) => keyCaption(ENGLISH.storeChart, data, row, at))).toEqual([
+      'in range, returned',
+      'in range, left out',
+      'in range, absent',
+      '',
+    ]);
+  });
+
+  it('name the member and the revision of a stale read', () => {
+    const { act, ask, chart } = startRun();
+    act(isolation('cut', 3));
+    ask(put('a', 'w'));
+    ask(get('a', { serializable: true }), { member: 3 });
+    const { request } = chart();
+    expect(request && describeOutcome(ENGLISH, request, (member) => `n${member}`)).toBe('v (stale) · n3 was still at revision 10');
+  });
+
+  it('keep the countdown on a narrow bar', () => {
+    const bar = startRun().chart().rows[0]?.bars[0];
+    const context = { clock: { type: 'running', seconds: 7, share: 0.7 }, compare: undefined } as const;
+    expect([20, 10, 5.5].map((width) => bar && barDetail(ENGLISH.storeChart, bar, context, width))).toEqual([
+      'version 1 · lease: 7 s left',
+      'lease: 7 s left',
+      'TTL 7 s',
+    ]);
+  });
+});
+
+it.each([
+  ['at the end', (part: string) => `/registry/pods/kube-system/${part}`],
+  ['in the middle', (part: string) => `${'x'.repeat(500)}${part}${'x'.repeat(500)}`],
+  ['in Chinese', (part: string) => `/配置/数据库/北京机房/${part}/主库/连接地址`],
+])('shortens keys that differ %s, and keeps the difference', (_, keyWith) => {
+  const parts = ['1', '2', '甲', '𠮷'];
+  for (const [at, key] of shortenKeys(parts.map(keyWith), 15).entries()) {
+    expect(key).toContain(parts[at]);
+    expect(key).toMatch(/^[/x].*…/);
+    expect(textWidth([...key])).toBeLessThanOrEqual(15);
+  }
+});
