@@ -81,7 +81,7 @@ test('Figure 7', async ({ page }) => {
 test('the writes on both sides of a partition can be read in full', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page, { presentation: true });
-  await expect(page.locator('[data-region="log"] header').locator('button, [role="slider"]')).toHaveCount(1);
+  await expect(page.locator('[data-region="log"] header').locator('button:not([data-switch-to]), [role="slider"]')).toHaveCount(1);
   await openConsole(page);
   for (const [members, language] of [
     [3, 'en'],
