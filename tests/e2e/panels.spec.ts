@@ -2,6 +2,7 @@
 // stage and the console, and accessibility in each layout.
 import { readFileSync } from 'node:fs';
 import { expect, type Page, type Route } from '@playwright/test';
+import { ZERO_ID } from '../../src/base/index.ts';
 import { defaultPut } from '../../src/console/program/defaultRequests.ts';
 import { expectAccessible, expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
@@ -105,7 +106,7 @@ test('keys: every version, the store at earlier revisions, and one revision high
           });
         }
       },
-      Array.from({ length: 60 }, (_, at) => defaultPut(`a${at}`, 'x')),
+      Array.from({ length: 60 }, (_, at) => defaultPut(`a${at}`, 'x', ZERO_ID)),
     );
     await advanceBy(page, SECOND);
     const rows = keys.locator('tr[data-key]');

@@ -2,7 +2,7 @@
 import { revisionOfEntry } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useStoreView } from '../../core/hooks.ts';
-import { showRevisionInStore } from '../../core/run/storeNavigation.ts';
+import { showRevisionInStore } from '../../core/storeNavigation.ts';
 import styles from './ReplicatedLog.module.css';
 
 export function BackToStore({ term, index }: { readonly term: number; readonly index: number }) {

@@ -45,7 +45,7 @@ export function KeyList({ member }: { readonly member: number }) {
   );
   return (
     <DetailsSection id="keys" note={note}>
-      {listing.isNewest && listing.rows.some(({ lease }) => lease !== '') && <LockQueues member={member} />}
+      {listing.isNewest && <LockQueues member={member} />}
       {(typed !== undefined || listing.count > FILTER_THRESHOLD) && (
         <input
           className={styles.search}

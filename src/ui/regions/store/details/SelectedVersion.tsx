@@ -7,7 +7,7 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatSize } from '../../../core/format/formatSize.ts';
 import { useFrame, useSelection, useStoreView } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
-import { showEntryInLog } from '../../../core/run/storeNavigation.ts';
+import { showEntryInLog } from '../../../core/storeNavigation.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { useStoreQueryKey } from './revisionHooks.ts';
 import styles from './SelectedVersion.module.css';

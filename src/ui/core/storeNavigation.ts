@@ -1,6 +1,6 @@
 /** Moves the selection and the focus between a revision in the Store and its entry in the log. */
-import type { RevisionOrigin } from '../../../view/index.ts';
-import type { AppServices } from '../appContext.tsx';
+import type { RevisionOrigin } from '../../view/index.ts';
+import type { AppServices } from './appContext.tsx';
 
 export function showEntryInLog(app: AppServices, { term, index }: RevisionOrigin): void {
   app.selection.getState().select({ type: 'entry', term, index });
