@@ -95,16 +95,6 @@ export { type IslandAbility, islandAbility } from './groupLabels.ts';
 export { explainWithResult } from './headlineResult.ts';
 export * from './inspect/index.ts';
 export { singleMessageFault, timeOnLink } from './inspect/messageTarget.ts';
-export * from './keyData.ts';
-export {
-  type ExpiredLease,
-  expiredLeases,
-  type LeaseClock,
-  leaseClock,
-  type PastLease,
-  type PastLeases,
-  type PastLock,
-} from './leaseData.ts';
 export {
   entriesAt,
   followedRange,
@@ -143,7 +133,6 @@ export {
   type ViewCheckpoint,
 } from './viewCheckpoint.ts';
 export { type FirstViolation, firstViolations, invariantCaveatAt, latestViolation, violationTimes } from './violations.ts';
-export * from './watchData.ts';
 export { answerWhy } from './why/answerWhy.ts';
 export type { WhySource } from './why/clusterState.ts';
 export { headlineQuestions } from './why/headlineQuestions.ts';

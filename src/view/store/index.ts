@@ -1,8 +1,11 @@
 /** Public API of the Store view's data. */
 export { buildStoreChart, type StoreOverlays } from './buildStoreChart.ts';
+export * from './keyData.ts';
 export { findVersion, type KeyListing, type KeyListingOptions, listKeys } from './keyListing.ts';
+export * from './leaseData.ts';
 export { leasesOf } from './leasesQuery.ts';
 export type * from './storeChart.ts';
 export { storeChartAt } from './storeChartQuery.ts';
 export { rangeKind } from './storeRows.ts';
 export { storeSubject, withTraceFacts } from './storeSubject.ts';
+export * from './watchData.ts';

@@ -9,7 +9,7 @@ import {
   versionSpans,
   visitChanges,
 } from '../../engine/kv/index.ts';
-import type { PastVersion } from '../keyData.ts';
+import type { PastVersion } from './keyData.ts';
 import { escapeBytes } from './storeRows.ts';
 
 /** Bytes of a value that are shown in the table, and for a selected version. */

@@ -1,7 +1,7 @@
 /** The history query of the leases, by the leader's clock. */
 import { formatHex, type Id64, utf8Decode } from '../../base/index.ts';
 import { type History, leasesAt, type SimTime } from '../../sim/index.ts';
-import type { PastLeases } from '../leaseData.ts';
+import type { PastLeases } from './leaseData.ts';
 
 const MAX_LEASE_KEYS = 20;
 

@@ -4,7 +4,7 @@
  */
 import type { Bytes } from '../../base/index.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
-import type { PastLease } from '../leaseData.ts';
+import type { PastLease } from './leaseData.ts';
 
 /** The part of a store to draw. A position is clamped; without one, the window follows the request, or else the newest change. */
 export interface StoreWindow {

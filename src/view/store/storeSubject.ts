@@ -3,10 +3,10 @@ import type { Bytes } from '../../base/index.ts';
 import { isWorkloadCall, SECOND } from '../../sim/index.ts';
 import { entryText, isLeaseExpiry, isLeaseRevoke } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
-import { defaultStoreMember, entryOfRevision, revisionOfEntry } from '../keyData.ts';
 import { latestResult, resultOf } from '../results/selectResult.ts';
 import { timeOf } from '../results/staleness.ts';
 import { highestAppliedIndex } from '../selectors/storeLag.ts';
+import { defaultStoreMember, entryOfRevision, revisionOfEntry } from './keyData.ts';
 import type { ContenderDescription } from './lockRoles.ts';
 import type { DrawnRequest, StoreBar, StoreChartData } from './storeChart.ts';
 

@@ -1,5 +1,5 @@
 /** Each watch's key range, its position, its events, and the changes that it has yet to receive. */
-import type { StoreLag } from './selectors/storeLag.ts';
+import type { StoreLag } from '../selectors/storeLag.ts';
 
 /** A watch's request, decoded for display. */
 export interface PastWatch {

@@ -1,6 +1,6 @@
 /** Each lease's remaining time, the member whose clock expires it and its keys; expired leases; and locks. */
-import { isLeaseExpiry } from './frame/entryTexts.ts';
-import type { Frame } from './frame/frame.ts';
+import { isLeaseExpiry } from '../frame/entryTexts.ts';
+import type { Frame } from '../frame/frame.ts';
 
 /** How long an expired lease stays listed, virtual µs. */
 const EXPIRED_LINGER_TIME = 60_000_000;
