@@ -11,7 +11,6 @@ import { perApp } from '../../core/perApp.ts';
 import { isReadOnly, tutorialRowOf } from '../../core/stores/activity.ts';
 import type { Sessions } from '../../core/stores/consoles.ts';
 import type { PlaybackControl } from '../../core/stores/pageState.ts';
-import type { PanelId } from '../../core/stores/panels.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
@@ -30,18 +29,12 @@ import {
   lastStepOf,
   lessonActivity,
 } from './lessonState.ts';
+import { NO_VIEWS, openViewsOf, setOpenViews } from './openViews.ts';
 import { isUnmodifiedScene, type QuestionMark, questionIn, sceneUpTo } from './sceneRun.ts';
 import { speedUpLongWaits } from './speedUp.ts';
 import { stepAfter, stepAt, stepBefore } from './steps.ts';
 import { nextLessonAfter } from './storedPath.ts';
 import { loadLessonPosition, offerReturnToLesson, saveLessonPosition, saveLessonState } from './storedPosition.ts';
-
-interface OpenViews {
-  readonly panels: readonly PanelId[];
-  readonly showsStore: boolean;
-}
-
-const NO_VIEWS: OpenViews = { panels: [], showsStore: false };
 
 export interface LessonPlayer {
   readonly store: LessonStore;
@@ -69,16 +62,11 @@ export interface LessonPlayer {
 export const lessonPlayerOf = perApp(createLessonPlayer);
 
 function createLessonPlayer(app: AppServices): LessonPlayer {
-  const { actions, branches, pageState, panels, runs, scheduler, settings, storeView } = app;
+  const { actions, branches, pageState, runs, scheduler, settings } = app;
   const store = createLessonStore();
   const library = createLessonLibrary(actions.reportChunkError);
   /** The views that were open before the first lesson. */
   let viewsBefore = NO_VIEWS;
-  const openViews = (): OpenViews => ({ panels: panels.getState().open, showsStore: storeView.getState().isShown });
-  const setViews = (views: OpenViews): void => {
-    panels.setState({ open: views.panels, focusTarget: undefined });
-    storeView.getState().setShown(views.showsStore);
-  };
   let unsubscribe = (): void => {};
   let detachChallenge = (): void => {};
   /** Counts requests to open a run; only the latest one is carried out. */
@@ -197,9 +185,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const { run: saved, examples } = sceneUpTo(current.assigned ? withoutTexts(scene, current.lesson) : scene, from);
     const run = openSavedRun({ ...saved, title: '' }, examples);
     if (!(await waitForStart(run, token))) return;
-    if (lessonState() === undefined) viewsBefore = openViews();
+    if (lessonState() === undefined) viewsBefore = openViewsOf(app);
     // Each step opens the panel that it refers to. Another lesson's panels could cover this one's text.
-    if (lessonState()?.lesson.id !== current.lesson.id) setViews(NO_VIEWS);
+    if (lessonState()?.lesson.id !== current.lesson.id) setOpenViews(app, NO_VIEWS);
     makeCurrent(
       { ...current, at: to, where: 'between' },
       run,
@@ -238,7 +226,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     // Starting an assignment over moves its lessons back to their first question.
     const isCurrent = scene !== undefined && state.at === position?.step && (playedRuns.has(run) || isUnmodifiedScene(run, scene));
     if (isReadOnly(activity) && !isCurrent) return openScene(state, state.at);
-    viewsBefore = openViews();
+    viewsBefore = openViewsOf(app);
     enter({ ...state, where: activity.where });
   }
 
@@ -372,7 +360,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     detachChallenge();
     closed = lessonState();
     store.setState({ current: undefined });
-    setViews(viewsBefore);
+    setOpenViews(app, viewsBefore);
     viewsBefore = NO_VIEWS;
     saveLessonPosition(undefined);
   }

@@ -15,8 +15,8 @@ const TABS: readonly { readonly tab: PhoneTab; readonly icon?: string }[] = [
     icon: 'M7.6 4.5a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0 -5.2 0 M2 14.5a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0 -5.2 0 M13 14.5a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0 -5.2 0',
   },
   { tab: 'log', icon: 'M2.5 4h4v4h-4z M8.5 4h4v4h-4z M14.5 4h3v4h-3z M2.5 12h4v4h-4z M8.5 12h4v4h-4z' },
-  { tab: 'store', icon: 'M2.5 4h6v4h-6z M10.5 4h7v4h-7z M6.5 12h11v4h-11z' },
   { tab: 'time', icon: 'M2 5h16M2 15h16M5 5l4 10M11 5l4 10' },
+  { tab: 'store', icon: 'M2.5 4h6v4h-6z M10.5 4h7v4h-7z M6.5 12h11v4h-11z' },
   { tab: 'inspect', icon: 'M3 5h14M3 10h14M3 15h9' },
   { tab: 'invariants' },
 ];
