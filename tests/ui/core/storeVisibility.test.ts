@@ -31,7 +31,7 @@ it('shares a maximized place with the log, and is never hidden behind another re
 /** An empty cluster of the tutorial, and a function that runs a line at its prompt. */
 async function openCluster() {
   const app = createInlineApp(false);
-  await openRow(app, 10);
+  await openRow(app, 10, 'topic 10');
   const enter = async (line: string) => {
     runCommand(app, consolesOf(app), {}, { line, client: 1 });
     await pass(app, 0.3);

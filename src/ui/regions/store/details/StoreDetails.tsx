@@ -29,7 +29,7 @@ export function StoreControls({ member }: { readonly member: number }) {
     <>
       <MemberMenu name="storeMember" member={member} chosen={chosen} defaultText={text.defaultMember} onChoose={setMember} />
       {hasDetails && (
-        <div className={styles.buttons} data-details-buttons>
+        <div className={styles.buttons}>
           <span>{text.label}</span>
           {STORE_DETAILS.map((id, at) => (
             <button
