@@ -18,6 +18,9 @@ export interface LessonSummary {
 export interface Lesson extends LessonSummary {
   /** A hint about where to look, shown from the start. It must not give an answer away. */
   readonly look?: BilingualText;
+  /** For the ending: what the user now knows, and things to try on the last scene's cluster. */
+  readonly summary?: BilingualText;
+  readonly try?: readonly BilingualText[];
   /** Played in order. Each is a separate run with marks, played from its `place` to its `end`. */
   readonly scenes: readonly SavedRun[];
   readonly challenge: Challenge;

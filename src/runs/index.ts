@@ -18,6 +18,7 @@ export * from './model/challenge.ts';
 export type * from './model/errors.ts';
 export * from './model/limits.ts';
 export { minRows, withinRowBudget } from './model/minRows.ts';
+export * from './model/pictureParts.ts';
 export * from './model/savedRun.ts';
 export { type ShownView, VIEW_NAMES } from './model/shownView.ts';
 export { MOMENT } from './notation/sharedShapes.ts';

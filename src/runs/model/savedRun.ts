@@ -1,6 +1,7 @@
 /** Types of a saved or shared run: scenario and journal, plus the playhead, consoles and marks. */
 import type { JournalEntry, Scenario, SimTime } from '../../sim/index.ts';
 import type { RunChallenge } from './challenge.ts';
+import type { PicturePart } from './pictureParts.ts';
 import type { ShownView } from './shownView.ts';
 
 /** A version is added when a release writes files that earlier releases cannot read. A run is written in the oldest that can express it. */
@@ -23,6 +24,14 @@ export interface SavedRun {
   /** Result digests at the marks and at the end, in time order, to detect a replay that differs. */
   readonly digests: readonly MomentDigest[];
   readonly challenge?: RunChallenge | undefined;
+  readonly clients?: readonly NamedClient[] | undefined;
+}
+
+/** A client that is drawn with a name. */
+export interface NamedClient {
+  /** Its number in the journal. */
+  readonly client: number;
+  readonly name: MarkText;
 }
 
 /** The playhead. */
@@ -115,23 +124,38 @@ export const TOPICS = [
 ] as const;
 export type Topic = (typeof TOPICS)[number];
 
-export interface Caption {
-  readonly type: 'caption';
+/** A moment at which playback pauses, and what the page shows there. */
+export interface MarkStop {
   readonly at: SimTime;
+  readonly of?: Topic | undefined;
+  readonly show?: ShownView | undefined;
+  /** All that is drawn at this stop; by default `DEFAULT_PARTS`. Earlier stops have no effect. */
+  readonly draw?: readonly PicturePart[] | undefined;
+}
+
+export interface ButtonStop extends MarkStop {
+  /** The label of the primary button. It names the first actions of the journal after this stop. */
+  readonly button?: MarkText | undefined;
+}
+
+export interface Caption extends ButtonStop {
+  readonly type: 'caption';
   readonly text: MarkText;
-  readonly of?: Topic;
-  readonly show?: ShownView;
 }
 
 /** The user's answer does not affect the run. */
-export interface Question {
+export interface Question extends MarkStop {
   readonly type: 'question';
-  readonly at: SimTime;
   readonly text: MarkText;
-  readonly of?: Topic;
-  readonly show?: ShownView;
+  /** Identifies the question when its lesson is edited. */
+  readonly id?: string | undefined;
   /** Two or more; at least one is correct. */
   readonly answers: readonly QuestionOption[];
+  /**
+   * The stop that explains the answers. Captions may come before it, but no other question. With neither `of` nor `show`, it keeps the
+   * question's subject. Without a reveal, the answers are explained at the next mark.
+   */
+  readonly reveal?: ButtonStop | undefined;
 }
 
 export interface QuestionOption {

@@ -1,0 +1,11 @@
+/** The parts of the picture that a stop of a lesson can leave out. Their names are stored. */
+
+/** What is drawn unless a stop has its own list. */
+export const DEFAULT_PARTS = [
+  ...(['links', 'roles', 'values', 'clients', 'log', 'internalEntries', 'commit'] as const),
+  ...(['appends', 'replies', 'heartbeats', 'timers', 'votes', 'terms', 'messageLabels'] as const),
+  ...(['card', 'headline', 'controls', 'storeDetails'] as const),
+] as const;
+
+export const PICTURE_PARTS = [...DEFAULT_PARTS, 'latencies', 'elapsed'] as const;
+export type PicturePart = (typeof PICTURE_PARTS)[number];
