@@ -4,7 +4,7 @@ import type { LessonPlace } from '../../core/stores/activity.ts';
 import type { AssignedLesson } from './assignedLesson.ts';
 import { type LessonState, stateAt } from './lessonState.ts';
 
-interface LessonLibrary {
+export interface LessonLibrary {
   setAssigned(lessons: readonly AssignedLesson[]): void;
   /** An assignment's lesson is unknown once that is no longer open. */
   has(id: string): boolean;

@@ -8,19 +8,20 @@ import { playingChallenge, runWithChallenge } from '../../../lessons/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { perApp } from '../../core/perApp.ts';
-import { isReadOnly, tutorialRowOf } from '../../core/stores/activity.ts';
+import { tutorialRowOf } from '../../core/stores/activity.ts';
 import type { Sessions } from '../../core/stores/consoles.ts';
 import type { PlaybackControl } from '../../core/stores/pageState.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { ORIGINAL_BRANCH } from '../../session/branches/branchTree.ts';
-import { closeGuidedRun, leaveGuidedRuns, replaceRun, suspendActivity } from '../../session/replaceRun.ts';
+import { leaveGuidedRuns, replaceRun, suspendActivity } from '../../session/replaceRun.ts';
 import { challengeSessionOf } from '../challenge/challengeSession.ts';
 import { type AssignedLesson, commitAnswer, committedAnswers, type PlayedLesson, withoutTexts } from './assignedLesson.ts';
 import { followFirstKey } from './followFirstKey.ts';
 import { followStepViews } from './followStepViews.ts';
 import { createLessonLibrary } from './lessonLibrary.ts';
+import { createLessonResumer, type LessonResumer } from './lessonResumer.ts';
 import {
   createLessonStore,
   type LessonStart,
@@ -30,22 +31,18 @@ import {
   lessonActivity,
 } from './lessonState.ts';
 import { NO_VIEWS, openViewsOf, setOpenViews } from './openViews.ts';
-import { isUnmodifiedScene, type QuestionMark, questionIn, sceneUpTo } from './sceneRun.ts';
+import { type QuestionMark, questionIn, sceneUpTo } from './sceneRun.ts';
 import { speedUpLongWaits } from './speedUp.ts';
 import { stepAfter, stepAt, stepBefore } from './steps.ts';
 import { nextLessonAfter } from './storedPath.ts';
-import { loadLessonPosition, offerReturnToLesson, saveLessonPosition, saveLessonState } from './storedPosition.ts';
+import { saveLessonPosition, saveLessonState } from './storedPosition.ts';
 
-export interface LessonPlayer {
+export interface LessonPlayer extends LessonResumer {
   readonly store: LessonStore;
   /** Replaces the current run. */
   open(id?: string, start?: LessonStart): Promise<void>;
   /** Sets the lessons of the open assignment. */
   setAssigned(lessons: readonly AssignedLesson[]): void;
-  /** Resumes the tab's lesson after a reload. If the page has opened another run, only offers to return to it. */
-  resume(hasLink: boolean): Promise<void>;
-  /** Continues the lesson that the activity of a restored run names, or closes it if that is not possible. */
-  restore(): Promise<void>;
   next(): void;
   back(): void;
   /** Locks in an answer and plays its result. */
@@ -75,14 +72,15 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   let isReplacing = false;
   /** Other runs come from storage, and may be of an earlier version of their lesson. */
   const playedRuns = new WeakSet<Run>();
-  /** The lesson that was open last. Its answers stay if one of its earlier runs is restored. */
-  let closed: LessonState | undefined;
   let isOpeningNextScene = false;
 
   const lessonState = () => store.getState().current;
   const currentRun = () => runs.getState().run;
-  const sceneOf = ({ lesson, steps, at }: LessonState) => lesson.scenes[steps[at]?.scene ?? 0];
   const currentRow = () => tutorialRowOf(runs.getState().activity);
+
+  function rememberViews(): void {
+    viewsBefore = openViewsOf(app);
+  }
 
   function change(part: Partial<LessonState>): void {
     const current = lessonState();
@@ -185,7 +183,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const { run: saved, examples } = sceneUpTo(current.assigned ? withoutTexts(scene, current.lesson) : scene, from);
     const run = openSavedRun({ ...saved, title: '' }, examples);
     if (!(await waitForStart(run, token))) return;
-    if (lessonState() === undefined) viewsBefore = openViewsOf(app);
+    if (lessonState() === undefined) rememberViews();
     // Each step opens the panel that it refers to. Another lesson's panels could cover this one's text.
     if (lessonState()?.lesson.id !== current.lesson.id) setOpenViews(app, NO_VIEWS);
     makeCurrent(
@@ -209,46 +207,6 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   async function open(id?: string, start: LessonStart = {}): Promise<void> {
     const loaded = await library.load({ id: library.resolve(id), step: start.step ?? 0, chosen: [] });
     if (loaded !== undefined) await openScene(loaded, loaded.at, start);
-  }
-
-  async function restore(): Promise<void> {
-    const { activity: restored, clusterKey } = runs.getState();
-    const position = restored.type === 'lesson' ? restored.position : undefined;
-    const later = closed?.lesson.id === position?.id ? (closed?.chosen ?? []) : [];
-    const state =
-      position && library.has(position.id)
-        ? await library.load({ ...position, chosen: [...later, ...position.chosen] })
-        : undefined;
-    const { run, activity, clusterKey: keyNow } = runs.getState();
-    if (keyNow !== clusterKey || activity.type !== 'lesson' || lessonState() !== undefined) return;
-    if (state === undefined) return closeGuidedRun(app);
-    const scene = sceneOf(state);
-    // Starting an assignment over moves its lessons back to their first question.
-    const isCurrent = scene !== undefined && state.at === position?.step && (playedRuns.has(run) || isUnmodifiedScene(run, scene));
-    if (isReadOnly(activity) && !isCurrent) return openScene(state, state.at);
-    viewsBefore = openViewsOf(app);
-    enter({ ...state, where: activity.where });
-  }
-
-  async function resume(hasLink: boolean): Promise<void> {
-    const position = loadLessonPosition();
-    if (position === undefined) return;
-    const { id, step, chosen, isAway } = position;
-    if (!library.has(id)) return saveLessonPosition(undefined);
-    const { clusterKey } = runs.getState();
-    const current = await library.load({ id, step: step === 'challenge' ? Number.POSITIVE_INFINITY : step, chosen });
-    if (current === undefined || clusterKey !== runs.getState().clusterKey) return;
-    const scene = sceneOf(current);
-    const isScene = step !== 'challenge' && scene !== undefined && isUnmodifiedScene(currentRun(), scene);
-    const { activity } = runs.getState();
-    const offer = () => offerReturnToLesson(app, () => void openScene(current, current.at));
-    if (hasLink) offer();
-    // A page with `?seed=` has a run of its own, but shares the tab's position.
-    else if (activity.type === 'lesson' && (activity.position?.id ?? id) !== id) await restore();
-    else if (activity.type === 'lesson' && !isReadOnly(activity)) enter({ ...current, where: activity.where });
-    else if (isScene) enter({ ...current, where: 'between' });
-    else if (isAway) offer();
-    else await openScene(current, current.at);
   }
 
   /** Continues a lesson in the run that is on the page. */
@@ -358,7 +316,6 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     requestCount++;
     unsubscribe();
     detachChallenge();
-    closed = lessonState();
     store.setState({ current: undefined });
     setOpenViews(app, viewsBefore);
     viewsBefore = NO_VIEWS;
@@ -371,8 +328,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   return {
     store,
     open,
-    resume,
-    restore,
+    ...createLessonResumer(app, { store, library, playedRuns, openScene, enter, rememberViews }),
     next,
     back,
     setAssigned: library.setAssigned,

@@ -1,7 +1,7 @@
 /** The lesson player's state: the current step, the chosen answers and the challenge's status. */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Mark } from '../../../workers/index.ts';
+import type { Mark, SavedRun } from '../../../workers/index.ts';
 import type { LessonActivity } from '../../core/stores/activity.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
 import { committedAnswers, lastAllowedStep } from './assignedLesson.ts';
@@ -38,6 +38,10 @@ export function createLessonStore(): LessonStore {
 
 export function lessonActivity({ lesson, at, chosen, where }: LessonState, tutorialRow: number | undefined): LessonActivity {
   return { type: 'lesson', where, tutorialRow, position: { id: lesson.id, step: at, chosen: [...chosen] } };
+}
+
+export function sceneOf({ lesson, steps, at }: LessonState): SavedRun | undefined {
+  return lesson.scenes[steps[at]?.scene ?? 0];
 }
 
 export function lastStepOf({ assigned, steps, chosen }: LessonState): number {

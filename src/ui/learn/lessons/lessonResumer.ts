@@ -1,0 +1,77 @@
+/** Continues a lesson from a stored position: after a reload, or when one of its runs is restored. */
+import type { Run } from '../../../workers/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import { isReadOnly } from '../../core/stores/activity.ts';
+import { closeGuidedRun } from '../../session/replaceRun.ts';
+import type { LessonLibrary } from './lessonLibrary.ts';
+import { type LessonState, type LessonStore, sceneOf } from './lessonState.ts';
+import { isUnmodifiedScene } from './sceneRun.ts';
+import { loadLessonPosition, offerReturnToLesson, saveLessonPosition } from './storedPosition.ts';
+
+export interface LessonResumer {
+  /** Resumes the tab's lesson after a reload. If the page has opened another run, only offers to return to it. */
+  resume(hasLink: boolean): Promise<void>;
+  /** Continues the lesson that the activity of a restored run names, or closes it if that is not possible. */
+  restore(): Promise<void>;
+}
+
+interface PlayerInternals {
+  readonly store: LessonStore;
+  readonly library: LessonLibrary;
+  readonly playedRuns: WeakSet<Run>;
+  openScene(state: LessonState, step: number): Promise<void>;
+  enter(state: LessonState): void;
+  rememberViews(): void;
+}
+
+export function createLessonResumer(app: AppServices, player: PlayerInternals): LessonResumer {
+  const { runs } = app;
+  const { store, library, playedRuns, openScene, enter, rememberViews } = player;
+  /** The lesson that was open last. Its answers stay if one of its earlier runs is restored. */
+  let closed: LessonState | undefined;
+  store.subscribe(({ current }, before) => {
+    if (current === undefined) closed = before.current;
+  });
+
+  async function restore(): Promise<void> {
+    const { activity: restored, clusterKey } = runs.getState();
+    const position = restored.type === 'lesson' ? restored.position : undefined;
+    const later = closed?.lesson.id === position?.id ? (closed?.chosen ?? []) : [];
+    const state =
+      position && library.has(position.id)
+        ? await library.load({ ...position, chosen: [...later, ...position.chosen] })
+        : undefined;
+    const { run, activity, clusterKey: keyNow } = runs.getState();
+    if (keyNow !== clusterKey || activity.type !== 'lesson' || store.getState().current !== undefined) return;
+    if (state === undefined) return closeGuidedRun(app);
+    const scene = sceneOf(state);
+    // Starting an assignment over moves its lessons back to their first question.
+    const isCurrent = scene !== undefined && state.at === position?.step && (playedRuns.has(run) || isUnmodifiedScene(run, scene));
+    if (isReadOnly(activity) && !isCurrent) return openScene(state, state.at);
+    rememberViews();
+    enter({ ...state, where: activity.where });
+  }
+
+  async function resume(hasLink: boolean): Promise<void> {
+    const position = loadLessonPosition();
+    if (position === undefined) return;
+    const { id, step, chosen, isAway } = position;
+    if (!library.has(id)) return saveLessonPosition(undefined);
+    const { clusterKey } = runs.getState();
+    const current = await library.load({ id, step: step === 'challenge' ? Number.POSITIVE_INFINITY : step, chosen });
+    if (current === undefined || clusterKey !== runs.getState().clusterKey) return;
+    const scene = sceneOf(current);
+    const isScene = step !== 'challenge' && scene !== undefined && isUnmodifiedScene(runs.getState().run, scene);
+    const { activity } = runs.getState();
+    const offer = () => offerReturnToLesson(app, () => void openScene(current, current.at));
+    if (hasLink) offer();
+    // A page with `?seed=` has a run of its own, but shares the tab's position.
+    else if (activity.type === 'lesson' && (activity.position?.id ?? id) !== id) await restore();
+    else if (activity.type === 'lesson' && !isReadOnly(activity)) enter({ ...current, where: activity.where });
+    else if (isScene) enter({ ...current, where: 'between' });
+    else if (isAway) offer();
+    else await openScene(current, current.at);
+  }
+
+  return { resume, restore };
+}
