@@ -2,6 +2,9 @@
 import type { UnsafeSwitch } from '../sim/index.ts';
 import type { BilingualText } from './types.ts';
 
+/** The id of the first lesson, which has no number and no challenge. */
+export const INTRO_ID = 'intro';
+
 /** The titles, from chapter 1 on. */
 export const CHAPTERS: readonly BilingualText[] = [
   { en: 'Replication and majorities', zh: '日志复制与多数派' },
@@ -31,7 +34,7 @@ export interface LearningPath {
 export const PATHS: Readonly<Record<PathId, LearningPath>> = {
   // In the order of the tutorial.
   beginners: {
-    lessons: ['L01', 'L02', 'L03', 'L08', 'L10', 'L11', 'L04', 'L17', 'L18', 'L16', 'L20'],
+    lessons: [INTRO_ID, 'L01', 'L02', 'L03', 'L08', 'L10', 'L11', 'L04', 'L17', 'L18', 'L16', 'L20'],
     switches: [],
     hasDrills: false,
   },

@@ -3,7 +3,7 @@ import type { SavedRun } from '../runs/index.ts';
 import type { UnsafeSwitch } from '../sim/index.ts';
 import catalogJson from './compiled/heads.json';
 import { PATHS, type PathId } from './course.ts';
-import type { Catalog, Drill, LabRun, Lesson, LessonSummary } from './types.ts';
+import type { BilingualText, Catalog, Drill, LabRun, Lesson, LessonSummary } from './types.ts';
 
 export { forbiddenKind, kindOf } from './challenges/actionKinds.ts';
 export { challengeOf, playingChallenge, runWithChallenge } from './challenges/challenge.ts';
@@ -15,18 +15,25 @@ export { type ConditionError, describeUnknown } from './conditions/errors.ts';
 export { type ConditionEnvironment, describeActual, type Expression, holds, type Value } from './conditions/evaluate.ts';
 export { compileGoal } from './conditions/goal.ts';
 export { compileCondition, type Scope, type Signature } from './conditions/typeCheck.ts';
-export { CHAPTERS, PATH_IDS, PATHS, type PathId, TOPIC_IDS, type TopicId } from './course.ts';
+export { CHAPTERS, INTRO_ID, PATH_IDS, PATHS, type PathId, TOPIC_IDS, type TopicId } from './course.ts';
 export type { CompiledDrill, CompiledLesson } from './load.ts';
 export type { BilingualText, Catalog, Challenge, Lesson, LessonSummary } from './types.ts';
 
 export const CATALOG: Catalog = catalogJson;
 
-/** The lessons are in the order of their chapters. */
+/** The introduction is the first lesson, and the others are in the order of their chapters. */
 export const { lessons: LESSONS, drills: DRILLS, scenes: SCENES } = CATALOG;
 
-/** A lesson's number in the whole course, from 1; 0 if it is not built in. */
+/** A lesson's number in the whole course, from 1; 0 for the introduction, and if it is not built in. */
 export function lessonNumber(id: string): number {
-  return 1 + LESSONS.findIndex((lesson) => lesson.id === id);
+  const index = LESSONS.findIndex((lesson) => lesson.id === id);
+  return Math.max(0, index);
+}
+
+/** A lesson's title in a list, after its number if it has one. */
+export function numberedTitle({ id, title }: Pick<LessonSummary, 'id' | 'title'>, language: keyof BilingualText): string {
+  const number = lessonNumber(id);
+  return number === 0 ? title[language] : `${number}. ${title[language]}`;
 }
 
 /** @param path undefined: the whole course */

@@ -8,7 +8,7 @@ import type { BilingualText, Challenge, Drill, LabRun, Lesson, LessonSummary } f
 export interface CompiledLesson extends LessonSummary {
   readonly look?: BilingualText;
   readonly scenes: readonly Json[];
-  readonly challenge: CompiledChallenge;
+  readonly challenge?: CompiledChallenge;
 }
 
 export interface CompiledDrill extends Omit<Drill, 'challenge'> {
@@ -41,7 +41,7 @@ export async function loadLabRun(name: UnsafeSwitch): Promise<LabRun> {
 
 /** Throws if one of its runs is invalid. */
 export function readLesson({ scenes, challenge, ...summary }: CompiledLesson): Lesson {
-  return { ...summary, scenes: scenes.map(runOf), challenge: { ...challenge, run: runOf(challenge.run) } };
+  return { ...summary, scenes: scenes.map(runOf), ...(challenge && { challenge: { ...challenge, run: runOf(challenge.run) } }) };
 }
 
 function runOf(json: Json): SavedRun {

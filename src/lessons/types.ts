@@ -23,7 +23,8 @@ export interface Lesson extends LessonSummary {
   readonly try?: readonly BilingualText[];
   /** Played in order. Each is a separate run with marks, played from its `place` to its `end`. */
   readonly scenes: readonly SavedRun[];
-  readonly challenge: Challenge;
+  /** Only the introduction has none. */
+  readonly challenge?: Challenge;
 }
 
 /** The catalog entry of an incident drill: a broken cluster to diagnose and repair. */

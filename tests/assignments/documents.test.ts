@@ -12,6 +12,7 @@ import {
 } from '../../src/assignments/index.ts';
 import { below, createPrng, ok, utf8Decode, utf8Encode } from '../../src/base/index.ts';
 import { DRILLS, LESSONS, loadDrill, loadLesson } from '../../src/lessons/index.ts';
+import { withChallenge } from '../lessons/withChallenge.ts';
 import { ASSIGNMENT, assignmentIn, bytesOf, readOne, submissionFile, submissionIn } from './support.ts';
 
 const SUBMISSION = submissionIn(bytesOf('submission-1.json'));
@@ -40,7 +41,7 @@ describe('an assignment', () => {
     const drills = await Promise.all(DRILLS.map(({ id }) => loadDrill(id)));
     const fullAssignment: Assignment = {
       title: 'All',
-      items: [...lessons.map(lessonItem), ...[...lessons, ...drills].map(challengeItem)],
+      items: [...lessons.map(lessonItem), ...[...lessons.slice(1).map(withChallenge), ...drills].map(challengeItem)],
     };
     const file = writeDocumentFile(fullAssignment);
     expect(file.ok && digestOf(assignmentIn(file.value))).toBe(digestOf(fullAssignment));

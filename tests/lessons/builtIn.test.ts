@@ -18,7 +18,7 @@ import {
 } from '../../src/cli/lesson/compileBuiltIn.ts';
 import type { SceneSource } from '../../src/cli/lesson/readLessonFile.ts';
 import type { ReportEntry } from '../../src/cli/lesson/report.ts';
-import { DRILLS, LESSONS, loadDrill, loadLesson, loadScene, SCENES } from '../../src/lessons/index.ts';
+import { DRILLS, INTRO_ID, LESSONS, loadDrill, loadLesson, loadScene, SCENES } from '../../src/lessons/index.ts';
 import { hashResponses, type ResponseHashes, resultDigest, type SavedRun } from '../../src/runs/index.ts';
 import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun, MILLISECOND, type SimTime } from '../../src/sim/index.ts';
 
@@ -79,12 +79,12 @@ describe.each(LESSONS)('$id', ({ id }) => {
     expectUpToDate(lessonFile(lesson));
     expect(failuresOf(compiled.report)).toEqual([]);
     const { solution = [], wrongSolution = [], hints = [] } = source.challenge ?? {};
-    expect([solution, wrongSolution, hints].map((list) => list.length > 0)).toEqual([true, true, true]);
+    expect([solution, wrongSolution, hints].map((list) => list.length > 0)).toEqual(Array(3).fill(id !== INTRO_ID));
     await expectTolerant(source.scenes);
   });
   it('plays to its digests, also after a step back', async () => {
     const { scenes: runs, challenge } = await loadLesson(id);
-    for (const run of [...runs, challenge.run]) playWithStepsBack(run);
+    for (const run of challenge ? [...runs, challenge.run] : runs) playWithStepsBack(run);
   });
 });
 

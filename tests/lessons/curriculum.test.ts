@@ -19,7 +19,7 @@ function rowsOf(heading: string): readonly (readonly string[])[] {
 
 it('lists the lessons, the drills, the scenes and the switches', () => {
   expect(rowsOf('Lessons')).toEqual(
-    LESSONS.map(({ id, title, minutes }) => [`${lessonNumber(id)}`, linkTo('lesson', id, title.en), title.zh, `${minutes}`]),
+    LESSONS.map(({ id, title, minutes }) => [`${lessonNumber(id) || id}`, linkTo('lesson', id, title.en), title.zh, `${minutes}`]),
   );
   expect(rowsOf('Incident drills').map((row) => row.slice(0, -1))).toEqual(
     DRILLS.map(({ id, title, minutes }) => [linkTo('drill', id, title.en), title.zh, `${minutes}`]),
@@ -33,7 +33,7 @@ it('lists the lessons, the drills, the scenes and the switches', () => {
 it('lists each path with its lessons and minutes', () => {
   expect(rowsOf('Paths').map(([, lessons, minutes]) => [lessons, minutes])).toEqual(
     PATH_IDS.map(lessonsOf).map((lessons) => [
-      lessons.map(({ id }) => lessonNumber(id)).join(', '),
+      lessons.map(({ id }) => lessonNumber(id) || id).join(', '),
       `${sum(lessons.map(({ minutes }) => minutes))}`,
     ]),
   );

@@ -34,7 +34,7 @@ describe.each(LESSONS)('$id', ({ id, title, minutes }) => {
   it('has every text in both languages, and has a question', async () => {
     const lesson = await loadLesson(id);
     expect(lesson).toMatchObject({ id, title, minutes });
-    const { text, why, hints, missed } = lesson.challenge;
+    const { text, why, hints = [], missed = [] } = lesson.challenge ?? {};
     for (const each of [title, lesson.look, text, why, ...hints, ...missed.map((miss) => miss.text)])
       if (each) expectBilingual(each);
     const marks = lesson.scenes.flatMap((scene) => scene.marks);

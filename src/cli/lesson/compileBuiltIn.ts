@@ -4,7 +4,7 @@
  */
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { Catalog, Challenge, CompiledDrill, CompiledLesson } from '../../lessons/index.ts';
+import { type Catalog, type Challenge, type CompiledDrill, type CompiledLesson, INTRO_ID } from '../../lessons/index.ts';
 import { writeRun } from '../../runs/index.ts';
 import type { UnsafeSwitch } from '../../sim/index.ts';
 import { readTextFile } from '../shared/parseArguments.ts';
@@ -35,7 +35,7 @@ export interface BuiltInChallenge {
   readonly file: CompiledFile;
 }
 
-/** Reads every source without playing it. Lessons are sorted by chapter, drills and scenes by `order`, and ties by id. */
+/** Reads every source without playing it. Lessons follow the introduction by chapter, drills and scenes by `order`, and ties by id. */
 export function readCatalog(): Catalog {
   const ids = readdirSync(join(FOLDER, 'sources'), { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.yaml'));
   const readFolder = <T>(folder: string, read: (text: string, file: string) => T) =>
@@ -52,7 +52,7 @@ export function readCatalog(): Catalog {
         minutes,
         title,
       }))
-      .sort((a, b) => a.chapter - b.chapter),
+      .sort((a, b) => Number(b.id === INTRO_ID) - Number(a.id === INTRO_ID) || a.chapter - b.chapter),
     drills: readFolder('drills', readDrill)
       .sort((a, b) => a.order - b.order)
       .map(({ id, minutes, title }) => ({ id, minutes, title })),
@@ -93,6 +93,7 @@ export function catalogFile(catalog: Catalog): CompiledFile {
 
 export function lessonFile({ id, source, compiled: { scenes, challenge } }: BuiltInLesson): CompiledFile {
   const { node, chapter, minutes, title, look } = source;
+  if (challenge === undefined && id !== INTRO_ID) node.fail('challenge is missing');
   const json: CompiledLesson = {
     id,
     chapter,
@@ -100,7 +101,7 @@ export function lessonFile({ id, source, compiled: { scenes, challenge } }: Buil
     title,
     ...(look === undefined ? {} : { look }),
     scenes: scenes.map((run) => writeRun(run)),
-    challenge: challenge === undefined ? node.fail('challenge is missing') : { ...challenge, run: writeRun(challenge.run) },
+    ...(challenge && { challenge: { ...challenge, run: writeRun(challenge.run) } }),
   };
   return jsonFile(`lessons/${id}`, json);
 }

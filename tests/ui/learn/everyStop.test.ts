@@ -5,7 +5,7 @@
  * @module-tag long
  */
 import { expect, test } from 'vitest';
-import { DRILLS, LESSONS, loadLesson, loadScene, SCENES } from '../../../src/lessons/index.ts';
+import { DRILLS, INTRO_ID, LESSONS, loadLesson, loadScene, SCENES } from '../../../src/lessons/index.ts';
 import type { AppServices } from '../../../src/ui/core/appContext.tsx';
 import { isReadOnly } from '../../../src/ui/core/stores/activity.ts';
 import { whenStarted } from '../../../src/ui/core/stores/runs.ts';
@@ -86,6 +86,7 @@ test.each(LESSONS.map(({ id }) => id))('every step of %s, and its challenge', as
     await expectSubmittedOnce(app, `step ${step}`);
     player.back();
   }
+  if (id === INTRO_ID) return;
   await player.startChallenge();
   await expectSubmittedOnce(app, 'challenge');
 });

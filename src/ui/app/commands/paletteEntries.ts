@@ -1,6 +1,6 @@
 /** Lists everything that the palette finds: the menus' commands and the groups that have no menu, with their texts in all languages. */
 import type { Messages } from '../../../i18n/index.ts';
-import { LESSONS, SCENES } from '../../../lessons/index.ts';
+import { LESSONS, numberedTitle, SCENES } from '../../../lessons/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';
 import { stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
 import { EXHIBITS } from '../../core/stores/overlay.ts';
@@ -90,7 +90,12 @@ const learn: CommandGroup = ({ app, language, messages }) => [
 ];
 
 const lessons: CommandGroup = ({ app, language }) =>
-  LESSONS.map(({ id, title }, i) => ({ id, text: `${i + 1}. ${title[language]}`, section: id, run: () => openLesson(app, id) }));
+  LESSONS.map(({ id, title }) => ({
+    id,
+    text: numberedTitle({ id, title }, language),
+    section: id,
+    run: () => openLesson(app, id),
+  }));
 
 const tutorial: CommandGroup = ({ app, language, messages }) =>
   ROWS.map(({ claim, task, opens }, i) => ({

@@ -1,7 +1,7 @@
 /** The sections of the assignment form: built-in lessons and drills, the teacher's own challenges and questions, questions about figures, and exercises. */
 import { type ReactNode, useMemo, useState } from 'react';
 import { formatItemTitle } from '../../../i18n/index.ts';
-import { challengeOf, DRILLS, LESSONS } from '../../../lessons/index.ts';
+import { challengeOf, DRILLS, INTRO_ID, LESSONS, numberedTitle } from '../../../lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../practice/index.ts';
 import { MAX_ANSWERS } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
@@ -64,10 +64,10 @@ export function BuiltInTasks({ draft: { picks }, onChange }: SectionProps) {
   return (
     <>
       <Section name={texts.lessons} count={picks.lesson.length + picks.challenge.length}>
-        {LESSONS.map(({ id, title, minutes }, i) => (
+        {LESSONS.map(({ id, title, minutes }) => (
           <div key={id} className={styles.pick}>
-            {checkbox('lesson', id, withMinutes(`${i + 1}. ${title[language]}`, minutes))}
-            {checkbox('challenge', id, texts.challenge, texts.types.challenge + title[language])}
+            {checkbox('lesson', id, withMinutes(numberedTitle({ id, title }, language), minutes))}
+            {id !== INTRO_ID && checkbox('challenge', id, texts.challenge, texts.types.challenge + title[language])}
           </div>
         ))}
       </Section>

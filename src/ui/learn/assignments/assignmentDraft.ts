@@ -86,7 +86,8 @@ export async function buildAssignment(draft: AssignmentDraft): Promise<Assignmen
     pickedTasks(draft).map(async ({ type, id }) => {
       if (type === 'drill') return challengeItem(await loadDrill(id));
       const lesson = await loadLesson(id);
-      if (type === 'challenge') return challengeItem(lesson);
+      const { challenge } = lesson;
+      if (type === 'challenge') return challenge ? challengeItem({ ...lesson, challenge }) : [];
       // Shuffled here and not by the player, so that the results name the letters that the students saw.
       return lessonItem({ ...lesson, scenes: lesson.scenes.map(withShuffledAnswers) });
     }),
@@ -96,7 +97,13 @@ export async function buildAssignment(draft: AssignmentDraft): Promise<Assignmen
   const practice = practiceFromDraft(draft);
   const assignment = {
     title: draft.title.trim(),
-    items: [...picked, ...challenges, ...questions, ...draft.figureQuestions.flatMap(itemsIn), ...(practice ? [practice] : [])],
+    items: [
+      ...picked.flat(),
+      ...challenges,
+      ...questions,
+      ...draft.figureQuestions.flatMap(itemsIn),
+      ...(practice ? [practice] : []),
+    ],
   };
   return draft.language === 'both' ? assignment : inLanguage(assignment, draft.language);
 }

@@ -1,6 +1,6 @@
 /** Turns the content of a topic or path into rows, one section for each kind, with their texts, progress and actions. */
 import type { Language, Messages } from '../../../i18n/index.ts';
-import { CHAPTERS, lessonNumber, SCENES } from '../../../lessons/index.ts';
+import { CHAPTERS, numberedTitle, SCENES } from '../../../lessons/index.ts';
 import type { ExerciseKind } from '../../../practice/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { ContentLink } from '../../core/stores/overlay.ts';
@@ -55,7 +55,7 @@ export function catalogSections(
     const step = resumeStep(progress[id]);
     return {
       id,
-      title: `${lessonNumber(id)}. ${lesson.title[language]}`,
+      title: numberedTitle(lesson, language),
       details: [isDone && texts.isDone, step > 0 && texts.inProgress, isMet && texts.challengeSolved, minutes(lesson.minutes)],
       link: { kind: 'lesson', id },
       open: () => void openLesson(app, id, { step }),

@@ -18,6 +18,7 @@ export async function saveCoursePass(run: Run): Promise<void> {
   const named = all.filter((each) => title.includes(each.title.en) || title.includes(each.title.zh));
   for (const { id, load, isDone } of new Set([...named, ...all])) {
     const loaded = await load(id).catch(() => undefined);
-    if (loaded !== undefined && matchesChallenge(run, loaded.challenge)) return saveProgress(id, { isDone, isMet: true });
+    if (loaded?.challenge !== undefined && matchesChallenge(run, loaded.challenge))
+      return saveProgress(id, { isDone, isMet: true });
   }
 }

@@ -21,6 +21,7 @@ import {
   loadDraft,
   saveDraft,
 } from '../../../../src/ui/persistence/storedDraft.ts';
+import { withChallenge } from '../../../lessons/withChallenge.ts';
 import { stubWebStorage } from '../../persistence/stubWebStorage.ts';
 
 const answers = [
@@ -43,7 +44,7 @@ test('an assignment stores the answers of a lesson in the order in which the pag
 test('a draft survives a reload, and builds the same assignment in the order of the course', async () => {
   const items = stubWebStorage('localStorage');
   vi.stubGlobal('window', new EventTarget());
-  const own = ownChallengeOf((await loadLesson('L01')).challenge, 'Mine');
+  const own = ownChallengeOf(withChallenge(await loadLesson('L01')).challenge, 'Mine');
   const draft: AssignmentDraft = {
     ...EMPTY_DRAFT,
     title: ' Week 3 ',

@@ -102,7 +102,7 @@ describe('the position in the presenter notes', () => {
     });
     expect(inLesson(2)).toMatchObject({ isAnswered: true, next: marks[2] });
     expect(inLesson(1, 'between').current).toEqual([]);
-    expect(inLesson(4)).toMatchObject({ current: [], next: undefined, nextLesson: LESSONS[1]?.title });
+    expect(inLesson(4)).toMatchObject({ current: [], next: undefined, nextLesson: LESSONS[2]?.title });
     expect(positionInLesson({ lesson: { id: LESSONS.at(-1)?.id ?? '' }, steps, at: 4, where: 'step' }, false).nextLesson).toBe(
       'none',
     );
