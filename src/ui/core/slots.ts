@@ -1,5 +1,5 @@
 /** The parts of the page that regions and features have room for, but that belong to a folder above them. `app` provides them. */
-import { type ComponentType, createContext, type ReactNode, useContext } from 'react';
+import { type ComponentType, createContext, useContext } from 'react';
 import type { Language, Messages } from '../../i18n/index.ts';
 import type { AppServices } from './appContext.tsx';
 import type { MenuItem } from './menuItem.ts';
@@ -14,8 +14,6 @@ export type MenuItemsOf = (
 export interface StepProps {
   /** The normal headline. */
   readonly page: string;
-  /** The action bar. */
-  readonly actionBar: ReactNode;
 }
 
 export interface Slots {

@@ -3,7 +3,7 @@
  * inverse for undo. In the past, or in a read-only run, an action starts a branch and is applied there.
  */
 
-import type { Mark } from '../../../workers/index.ts';
+import type { Action, Mark } from '../../../workers/index.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
 import { annotationsAt } from '../run/annotationNavigation.ts';
 import { isReadOnly } from '../stores/activity.ts';
@@ -14,6 +14,7 @@ import type { LocalizedText, ToastStore } from '../stores/toasts.ts';
 import { type ClusterRequests, createClusterRequests } from './clusterRequests.ts';
 import { createDispatcher, type Dispatcher } from './dispatcher.ts';
 import { createFaultActions, type FaultActions } from './faultActions.ts';
+import { type BranchingActions, matchersOf } from './stepAction.ts';
 import { createUndoStack, type UndoStack } from './undoStack.ts';
 
 interface AnnotationActions {
@@ -59,7 +60,12 @@ export function createAppActions({ runs, toasts, pageState, settings, scheduler,
     ...createFaultActions(dispatcher),
   };
   return {
-    ...wrapActions(branching, (act) => (isWritable() ? act() : runInNewBranch(act))),
+    ...wrapActions(branching, (act, isSameAs) => {
+      const { stepAction, navigateLesson } = pageState.getState();
+      if (isWritable()) act();
+      else if (stepAction !== undefined && isSameAs(stepAction)) navigateLesson('next');
+      else runInNewBranch(act);
+    }),
     ...annotationActions(dispatcher, runs, pageState, undoStack),
     announceReplacement(text, undo) {
       const { previousRun } = runs.getState();
@@ -80,13 +86,18 @@ export function createAppActions({ runs, toasts, pageState, settings, scheduler,
   };
 }
 
-type BranchingActions = ClusterRequests & FaultActions;
-
 /** Wraps every action, so that `perform` decides when it runs. */
-function wrapActions(branching: BranchingActions, perform: (act: () => void) => void): BranchingActions {
+function wrapActions(
+  branching: BranchingActions,
+  perform: (act: () => void, isSameAs: (other: Action) => boolean) => void,
+): BranchingActions {
   const wrapped = Object.entries(branching).map(([name, action]: [string, (...args: unknown[]) => void]) => [
     name,
-    (...args: unknown[]) => perform(() => action(...args)),
+    (...args: unknown[]) =>
+      perform(
+        () => action(...args),
+        (other) => Reflect.get(matchersOf(other), name)?.(...args) === true,
+      ),
   ]);
   return Object.fromEntries(wrapped) as BranchingActions; // each wrapper has the signature of its action
 }

@@ -60,6 +60,8 @@ export interface ConsoleOptions {
   readonly loadFaults?: NonNullable<ShellOptions['loadFaults']>;
   /** Whether commands start a branch even at the live edge. Default: false. */
   readonly isReadOnly?: (run: Run) => boolean;
+  /** Advances the lesson if this line is its next action. @returns whether it is */
+  readonly offerToLesson?: (line: string) => boolean;
   /** Whether the screen is wide enough for two panes. If not, only the active session is visible. */
   readonly canSplit: () => boolean;
   /** Starts a branch at the playhead and calls `act` with that branch's consoles. */
@@ -275,7 +277,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         if (isWritable()) shells.get(client)?.submit(text);
         else {
           shells.get(client)?.edit('');
-          options.runInNewBranch((consoles) => consoles.submit(client, text));
+          if (!options.offerToLesson?.(text)) options.runInNewBranch((consoles) => consoles.submit(client, text));
         }
         options.wake();
       },

@@ -3,7 +3,7 @@
  * lesson are controlled.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { ActionKind, ClientBridgeState, Mark } from '../../../workers/index.ts';
+import type { Action, ActionKind, ClientBridgeState, Mark } from '../../../workers/index.ts';
 import type { Subject } from './subject.ts';
 
 /** The region that a phone shows. */
@@ -37,8 +37,8 @@ export interface PageState {
   readonly tab: PhoneTab;
   /** The subject of the current lesson step, tutorial row or caption. */
   readonly subject: Subject | undefined;
-  /** The kinds of action that the action bar offers in a lesson's scene. Undefined: all. */
-  readonly lessonActions: readonly ActionKind[] | undefined;
+  /** The action that the lesson's primary button performs. Doing it in another way advances the lesson too. */
+  readonly stepAction: Action | undefined;
   /** The kinds of action that a challenge allows, until its verdict. Undefined: all. */
   readonly challengeActions: readonly ActionKind[] | undefined;
   /** Undefined while no console is mounted. */
@@ -75,7 +75,7 @@ export function createPageState(): PageStateStore {
   return createStore<PageState>()((set) => ({
     tab: 'stage',
     subject: undefined,
-    lessonActions: undefined,
+    stepAction: undefined,
     challengeActions: undefined,
     prompt: undefined,
     followedKey: DEFAULT_KEY,

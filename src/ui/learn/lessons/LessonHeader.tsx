@@ -1,4 +1,5 @@
 /** The lesson header: title, progress dots and navigation buttons. */
+
 import { useEffect, useRef } from 'react';
 import { lessonNumber } from '../../../lessons/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
@@ -9,10 +10,12 @@ import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import { PointerIcon } from '../../regions/stage/ActionTarget.tsx';
 import styles from './LessonHeader.module.css';
 import type { LessonState } from './lessonState.ts';
 import { readingTime } from './readingTime.ts';
 import { stepPlainText } from './stepPlainText.ts';
+import { buttonOf } from './steps.ts';
 import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
 
 export function LessonHeader() {
@@ -107,6 +110,9 @@ function NavigationButtons({ current }: { readonly current: LessonState }) {
   const step = steps[at];
   const needsAnswer = where === 'step' && step?.type === 'ask' && !chosen.has(at) && !isAutoplay;
   const isAtEnd = step?.type === 'end' && where === 'step';
+  const language = useLanguage();
+  const button = where === 'step' ? buttonOf(step) : undefined;
+  const label = button === undefined ? messages.next : stripMarkup(localize(language, button));
   return (
     <>
       {current.assigned === undefined && (
@@ -133,11 +139,12 @@ function NavigationButtons({ current }: { readonly current: LessonState }) {
         className={styles.next}
         kind={needsAnswer || isAtEnd ? undefined : 'primary'}
         data-action="nextInLesson"
-        title={`${messages.next} (→)`}
+        title={`${label} (→)`}
         aria-disabled={needsAnswer || isAtEnd}
         onClick={player.next}
       >
-        {where === 'between' ? messages.skip : messages.next}
+        {button !== undefined && <PointerIcon />}
+        <span>{where === 'between' ? messages.skip : label}</span>
       </Button>
     </>
   );

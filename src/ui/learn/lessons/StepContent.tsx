@@ -11,7 +11,7 @@ import styles from './StepContent.module.css';
 import { StepHeading } from './StepHeading.tsx';
 import { useLessonState } from './useLessonPlayer.ts';
 
-export function StepContent({ page, actionBar }: StepProps) {
+export function StepContent({ page }: StepProps) {
   const language = useLanguage();
   const current = useLessonState();
   const step = current?.steps[current.at];
@@ -24,7 +24,6 @@ export function StepContent({ page, actionBar }: StepProps) {
         <div className={said.current} data-marked="caption">
           <StepHeading>{localize(language, step.mark.text)}</StepHeading>
           <p className={styles.page}>{lookHint ?? page}</p>
-          {actionBar}
         </div>
       );
     case 'ask':
@@ -40,7 +39,6 @@ export function StepContent({ page, actionBar }: StepProps) {
         <div className={said.current} data-marked="question">
           <StepHeading>{localize(language, step.mark.text)}</StepHeading>
           <AnswerExplanation key={current.at} current={current} question={step.mark} />
-          {actionBar}
         </div>
       );
     case 'end':

@@ -1,11 +1,10 @@
-/** Keeps the subject of the current step in view, and offers only the scene's kinds of action, however the step was reached. */
-import { kindOf } from '../../../lessons/index.ts';
-import type { ActionKind } from '../../../workers/index.ts';
+/** Keeps the subject of the current step in view, and offers its action on the stage, however the step was reached. */
+import type { Action } from '../../../workers/index.ts';
 import { PHONE } from '../../core/hooks.ts';
 import { isPanel } from '../../core/stores/panels.ts';
 import { openView, showSubject } from '../../regions/annotations/showSubject.ts';
 import type { LessonState, LessonStore } from './lessonState.ts';
-import { subjectAt, usesStore } from './steps.ts';
+import { buttonOf, subjectAt, usesStore } from './steps.ts';
 
 type Stores = Parameters<typeof showSubject>[0];
 
@@ -13,7 +12,7 @@ export function followStepViews(app: Stores, store: LessonStore): void {
   let undo: (() => void) | undefined;
   store.subscribe(({ current }, { current: before }) => {
     if (current?.where === before?.where && current?.at === before?.at && current?.lesson === before?.lesson) return;
-    app.pageState.setState({ lessonActions: current && actionsOf(current) });
+    app.pageState.setState({ stepAction: current && actionOf(current) });
     if (current?.where === 'between' || current?.where === 'branch') {
       // The Store or a panel stays open during playback and while the user experiments. A phone shows the cluster instead.
       const region = app.pageState.getState().subject?.region ?? '';
@@ -34,9 +33,9 @@ function show(app: Stores, { where, lesson, steps, at }: LessonState): (() => vo
   return keepsStore && usesStore(steps) && !app.media(PHONE).matches ? openView(app, 'store') : undefined;
 }
 
-/** The kinds of action in the current scene, writes, and repairs. Undefined in a branch or a challenge. */
-function actionsOf({ where, lesson, steps, at }: LessonState): readonly ActionKind[] | undefined {
-  if (where === 'branch' || where === 'challenge') return undefined;
-  const used = (lesson.scenes[steps[at]?.scene ?? 0]?.journal ?? []).flatMap(({ action }) => kindOf(action) ?? []);
-  return ['write', 'start', 'heal', ...used.filter((kind) => kind !== 'read')];
+/** The action that the step's button names: the first one after it. */
+function actionOf({ where, lesson, steps, at }: LessonState): Action | undefined {
+  const step = steps[at];
+  if (where !== 'step' || step === undefined || buttonOf(step) === undefined) return undefined;
+  return lesson.scenes[step.scene]?.journal.find((entry) => entry.at >= step.at)?.action;
 }

@@ -64,7 +64,7 @@ export function stateAt(
 
 /** The answer to a question, for its own step and for the one that explains it. */
 export function answerAt({ steps, at, chosen }: Pick<LessonState, 'steps' | 'at' | 'chosen'>): number | undefined {
-  return chosen.get(steps[at]?.type === 'explain' ? at - 1 : at);
+  return chosen.get(steps[at]?.type === 'explain' ? steps.slice(0, at).findLastIndex(({ type }) => type === 'ask') : at);
 }
 
 type Answer = Extract<Mark, { readonly type: 'question' }>['answers'][number];

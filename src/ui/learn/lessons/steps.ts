@@ -14,17 +14,19 @@ export type PlayerStep =
   /** Offers the challenge and the next lesson. */
   | { readonly type: 'end'; readonly scene: number; readonly at: number };
 
-/** A question's explanation is at the time of the next annotation, so that its result plays first. */
+/** A question is explained at its reveal, or else at the time of the next annotation, so that its result plays first. */
 export function stepsOf({ scenes }: Pick<Lesson, 'scenes'>): readonly PlayerStep[] {
   const steps = scenes.flatMap(({ marks }, scene) =>
-    marks.flatMap((mark, i): readonly PlayerStep[] => {
-      const { at } = mark;
-      if (mark.type === 'caption') return [{ type: 'caption', scene, at, mark }];
-      return [
-        { type: 'ask', scene, at, mark },
-        { type: 'explain', scene, at: marks[i + 1]?.at ?? at, mark },
-      ];
-    }),
+    marks
+      .flatMap((mark, i): readonly PlayerStep[] => {
+        const { at } = mark;
+        if (mark.type === 'caption') return [{ type: 'caption', scene, at, mark }];
+        return [
+          { type: 'ask', scene, at, mark },
+          { type: 'explain', scene, at: mark.reveal?.at ?? marks[i + 1]?.at ?? at, mark },
+        ];
+      })
+      .sort((a, b) => a.at - b.at),
   );
   const last = steps.at(-1);
   return last === undefined ? [] : [...steps, { type: 'end', scene: last.scene, at: last.at }];
@@ -37,9 +39,16 @@ export function subjectAt(steps: readonly PlayerStep[], at: number): Subject | u
   const { of, show } = step.mark;
   // The quorum card would give the answer away, and is hidden.
   if (step.type === 'ask') return subjectOf({ of: of === 'needed' ? 'stage' : of, show });
-  // An explanation prefers the view of the next step, which is at the same moment.
+  if (step.type === 'explain' && step.mark.reveal !== undefined) return subjectOf(step.mark.reveal) ?? subjectOf(step.mark);
+  // Without a reveal, an explanation prefers the view of the next step, which is at the same moment.
   const nextView = step.type === 'explain' && next?.type !== 'end' ? next?.mark.show : undefined;
   return subjectOf({ of, show: nextView ?? show });
+}
+
+/** The label of the primary button, if the step names its action. */
+export function buttonOf(step: PlayerStep | undefined): Mark['text'] | undefined {
+  if (step?.type === 'explain') return step.mark.reveal?.button;
+  return step?.type === 'caption' && step.mark.type === 'caption' ? step.mark.button : undefined;
 }
 
 export function usesStore(steps: readonly PlayerStep[]): boolean {

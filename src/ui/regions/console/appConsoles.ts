@@ -1,6 +1,7 @@
 /** Connects the console registry to the app's stores. */
 
 import type { Messages } from '../../../i18n/index.ts';
+import { isCommandOf } from '../../core/actions/stepAction.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { isReadOnly } from '../../core/stores/activity.ts';
 import { type ConsoleRegistry, createConsoleRegistry } from '../../core/stores/consoleRegistry.ts';
@@ -18,6 +19,7 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
         wake: () => scheduler.wake(),
         canSplit: () => !media(PHONE).matches,
         isReadOnly: (target) => target === app.runs.getState().run && isReadOnly(app.runs.getState().activity),
+        offerToLesson: (line) => isCommandOf(pageState.getState().stepAction, line) && pageState.getState().navigateLesson('next'),
         runInNewBranch: (act) =>
           void branches
             .getState()

@@ -22,7 +22,7 @@ export const ActionBar = memo(function ActionBar() {
   const brief = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
   const mode = useStageTool((tool) => tool.mode);
-  const kinds = usePageState((page) => page.challengeActions ?? page.lessonActions);
+  const kinds = usePageState((page) => page.challengeActions);
   const items = useFrame(actionBarItems, sameItems).filter(({ type }) => isOffered(type, kinds));
   const isExtra = (item: ActionBarItem) => undoesFault(item) && slotOf(item) !== 'split';
 

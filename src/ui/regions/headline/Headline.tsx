@@ -113,7 +113,8 @@ export function Headline() {
   // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
   const key = JSON.stringify(leaderStatus);
   first.current ??= key; // the first headline is not animated
-  const actionBar = phase !== 'failed' && <ActionBar />;
+  // In a lesson a quick action would look like the next step, but start a branch.
+  const actionBar = phase !== 'failed' && lessonAt !== 'step' && lessonAt !== 'between' && <ActionBar />;
   const defaultHeadline = mode === 'none' ? sentence : why;
   const fallback = (
     <div className={styles.summary} data-summary>
@@ -161,7 +162,7 @@ export function Headline() {
       ) : lessonAt !== 'step' || isEditingAnnotation ? (
         <LazyCaption marks={currentAnnotations} defaultHeadline={defaultHeadline} actionBar={actionBar} fallback={fallback} />
       ) : (
-        <LessonStep page={defaultHeadline} actionBar={actionBar} />
+        <LessonStep page={defaultHeadline} />
       )}
       <FailureAlerts />
       {/* In a challenge, the steps to recover would give the solution away. */}

@@ -1,10 +1,12 @@
 /** The cluster diagram at the playhead: composes members, links, in-flight messages, walls and islands. See README.md. */
+
 import { memo, type ReactNode, useRef } from 'react';
 import { cutState, type Frame } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { FollowNewestPut, useShownKey } from '../../core/followedKey.ts';
 import { useFrame, useRunState, useScreenReaderFrame, useSelection, useSettings, useStageTool } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import { ActionTarget, useActionTarget } from './ActionTarget.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';
 import { hintOnLink } from './geometry/hintPositions.ts';
@@ -66,6 +68,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
   const menus = useMenus(layout);
   const wall = useWallDrag(layout, partitions.walls);
   const tip = useFlightTooltip(layout);
+  const pressTarget = useActionTarget();
   const { draft } = wall;
   const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
   const highlighted = tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
@@ -89,9 +92,11 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
       onPointerLeave={tip.leave}
       onPointerUp={(event) => wall.end(event)}
       onPointerCancel={wall.cancel}
+      onKeyDownCapture={(event) => (event.key === 'Enter' || event.key === ' ') && pressTarget(event)}
       onClickCapture={(event) => {
+        if (wall.swallowClick(event) || pressTarget(event)) return;
         // While a tool is active, a click targets the link and not a message on it.
-        if (!wall.swallowClick(event) && mode === 'none' && tip.click()) event.stopPropagation();
+        if (mode === 'none' && tip.click()) event.stopPropagation();
       }}
       onClick={(event) => {
         if (event.target instanceof Element && event.target.closest('[role=button],button,[role=menu],[role=toolbar]') === null) {
@@ -152,6 +157,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
         ))}
       </svg>
       <IslandLabels islands={partitions.islands} layout={layout} />
+      <ActionTarget layout={layout} />
       {showsTooltip && wall.draft === undefined && (
         <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} layout={layout} />}</WithFrame>
       )}
