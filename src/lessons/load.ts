@@ -2,11 +2,10 @@
 import { assert } from '../base/index.ts';
 import { type Json, readRun, type SavedRun } from '../runs/index.ts';
 import type { UnsafeSwitch } from '../sim/index.ts';
-import type { BilingualText, Challenge, Drill, LabRun, Lesson, LessonSummary } from './types.ts';
+import type { Challenge, Drill, LabRun, Lesson } from './types.ts';
 
 /** A lesson in `compiled/`, with its runs in the run file format. */
-export interface CompiledLesson extends LessonSummary {
-  readonly look?: BilingualText;
+export interface CompiledLesson extends Omit<Lesson, 'scenes' | 'challenge'> {
   readonly scenes: readonly Json[];
   readonly challenge?: CompiledChallenge;
 }

@@ -1,5 +1,5 @@
 /**
- * Runs a lesson's commands through the shell of the page's prompt. Each command has its own console and client, so that commands run
+ * Runs a lesson's commands through the shell of the page's prompt. Each command has its own console, so that commands run
  * concurrently. The commands of a scene share files, functions and variables.
  */
 import { setImmediate } from 'node:timers/promises';
@@ -18,7 +18,7 @@ import { snapshotStatus } from '../../engine/server/index.ts';
 import { describeHelp, ENGLISH, formatHint } from '../../i18n/index.ts';
 import type { Signature, Value } from '../../lessons/index.ts';
 import { createScripts } from '../../shell/index.ts';
-import { type Callers, MILLISECOND, type SimTime } from '../../sim/index.ts';
+import { type Caller, type Callers, MILLISECOND, type SimTime } from '../../sim/index.ts';
 import type { CommandLine } from './parseDoLines.ts';
 
 /** The functions that conditions can call on a named command. */
@@ -42,7 +42,8 @@ const USAGE_ERROR_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
 
 interface Command {
   readonly line: CommandLine;
-  readonly client: number;
+  /** The journal's numbers of its requests. */
+  readonly calls: Set<number | undefined>;
   readonly shell: Shell;
   readonly startedAt: SimTime;
   stdout: Bytes;
@@ -69,7 +70,10 @@ export class CommandRunner {
   readonly #running = new Set<Command>();
   /** Variables that commands have set. */
   readonly #variables = new Map<string, string>();
-  #clients = 0;
+  /** For each client, from 1, those of its commands. */
+  readonly #pauseListeners: ((isPaused: boolean) => void)[][] = [];
+  /** The number of each named client that has run a command. */
+  readonly namedClients = new Map<string, number>();
   /** Called when `etcdutl snapshot restore` has succeeded. */
   onRestore: ((file: Bytes, flags: RestoreFlags) => void) | undefined;
 
@@ -85,19 +89,23 @@ export class CommandRunner {
     return this.#scripts;
   }
 
-  /** Each command has its own client, numbered from 1. */
+  /** Clients are numbered from 1. A command that names none has its own. */
   hasClient(client: number): boolean {
-    return client <= this.#clients;
+    return client <= this.#pauseListeners.length;
   }
 
-  /** 0 if no command has this name. */
-  clientOf(name: string): number {
-    return this.#byName.get(name)?.client ?? 0;
+  /** Whether the command of this name has made this call of the journal. */
+  hasCall(name: string, call: number): boolean {
+    return this.#byName.get(name)?.calls.has(call) ?? false;
   }
 
   /** Starts a command; call {@link settle} next. @param memberIds hex ids by member name, for `$n1` */
   start(line: CommandLine, memberIds: Readonly<Record<string, string>>): void {
-    const caller = this.#callers.of(++this.#clients);
+    const caller = this.#callerOf(line);
+    const recorded = <Handle extends { readonly id: number | undefined }>(handle: Handle): Handle => {
+      command.calls.add(handle.id);
+      return handle;
+    };
     const checked = <Call extends { readonly endpoints: readonly string[] }>(call: Call): Call => {
       if (!call.endpoints.some(this.#isMember)) command.unknownEndpoints ??= call.endpoints;
       this.#changed.add(command);
@@ -105,8 +113,8 @@ export class CommandRunner {
     };
     const target: ConsoleTarget = {
       ...caller,
-      request: (call, ...callbacks) => caller.request(checked(call), ...callbacks),
-      openStream: (stream, ...callbacks) => caller.openStream(checked(stream), ...callbacks),
+      request: (call, ...callbacks) => recorded(caller.request(checked(call), ...callbacks)),
+      openStream: (stream, ...callbacks) => recorded(caller.openStream(checked(stream), ...callbacks)),
     };
     const endpoints = [`n${line.member}:2379`];
     const printedIds = [...this.#byName]
@@ -136,7 +144,7 @@ export class CommandRunner {
     const startedAt = target.now();
     const command: Command = {
       line,
-      client: this.#clients,
+      calls: new Set(),
       shell,
       startedAt,
       stdout: '',
@@ -208,6 +216,23 @@ export class CommandRunner {
         return lines.map((line) => `${name}: ${line}`);
       }),
     );
+  }
+
+  /** A client has one pause listener, which here notifies all of its commands. */
+  #callerOf({ clientName }: CommandLine): Caller {
+    const client = this.namedClients.get(clientName ?? '') ?? this.#pauseListeners.push([]);
+    if (clientName !== undefined) this.namedClients.set(clientName, client);
+    const caller = this.#callers.of(client);
+    const listeners = this.#pauseListeners[client - 1] ?? [];
+    return {
+      ...caller,
+      onPause(listener) {
+        listeners.push(listener);
+        caller.onPause((isPaused) => {
+          for (const each of listeners) each(isPaused);
+        });
+      },
+    };
   }
 
   #isBusy(): boolean {

@@ -3,7 +3,7 @@ import { assert, unreachable } from '../../base/index.ts';
 import { snapshotStatus } from '../../engine/server/index.ts';
 import { ENGLISH } from '../../i18n/index.ts';
 import { type BilingualText, type Challenge, type ChallengeVerdict, isPassed, judgeChallenge } from '../../lessons/index.ts';
-import { hashResponses, type Mark, type ResponseHashes, resultDigest, type SavedRun } from '../../runs/index.ts';
+import { hashResponses, type Mark, type ResponseHashes, resultDigest, type SavedRun, stopsOf } from '../../runs/index.ts';
 import {
   advanceInline,
   createInlineRun,
@@ -29,15 +29,15 @@ export interface Compiled {
 }
 
 /** Rejects with a `UsageError` if a command cannot run. */
-export async function compile({ title, scenes, challenge }: LessonSource): Promise<Compiled> {
+export async function compile({ title, clients, scenes, challenge }: LessonSource): Promise<Compiled> {
   const report: ReportEntry[] = [];
   const runs: SavedRun[] = [];
   for (const scene of scenes) {
     const { player, opensAt, marks } = await playScene(scene, report);
-    runs.push(toRun(player, title, opensAt, marks));
+    runs.push(toRun(player, title, opensAt, marks, clients));
     await player.drainCommands();
   }
-  const compiled = challenge && (await compileChallenge(title, challenge, report));
+  const compiled = challenge && (await compileChallenge(title, challenge, report, clients));
   return { scenes: runs, challenge: challenge?.goal && compiled, report };
 }
 
@@ -49,7 +49,12 @@ export async function compileMenuScene(title: BilingualText, source: ChallengeSo
 }
 
 /** The challenge opens where its steps end. Its solution and its temptation are played, and judged as a user's attempt is. */
-export async function compileChallenge(title: BilingualText, source: ChallengeSource, report: ReportEntry[]): Promise<Challenge> {
+export async function compileChallenge(
+  title: BilingualText,
+  source: ChallengeSource,
+  report: ReportEntry[],
+  clients?: LessonSource['clients'],
+): Promise<Challenge> {
   const opening = await withBackup(source, report);
   const { text, why, show, goal, always, impossibleAfter, allowed, limit, hints, solution, wrongSolution, missed } = source;
   const { player } = await playScene(opening, report);
@@ -58,7 +63,7 @@ export async function compileChallenge(title: BilingualText, source: ChallengeSo
     text,
     ...(why && { why }),
     ...(show && { show }),
-    run: toRun(player, title, at + 1, []),
+    run: toRun(player, title, at + 1, [], clients),
     goal: goal?.text ?? 'false',
     ...(always && { always: always.text }),
     ...(impossibleAfter && { impossibleAfter: impossibleAfter.text }),
@@ -134,7 +139,14 @@ export async function playScene({ node, scenario, steps }: SceneSource, report: 
   return { player, opensAt, marks };
 }
 
-function toRun(player: ScenePlayer, title: BilingualText, opensAt: SimTime, marks: readonly Mark[]): SavedRun {
+function toRun(
+  player: ScenePlayer,
+  title: BilingualText,
+  opensAt: SimTime,
+  marks: readonly Mark[],
+  names?: LessonSource['clients'],
+): SavedRun {
+  const clients = [...player.commands.namedClients].map(([name, client]) => ({ client, name: names?.get(name) ?? name }));
   const { scenario, journal, hash } = player.run.kernel;
   const run: SavedRun = {
     title: runTitle(title),
@@ -145,6 +157,7 @@ function toRun(player: ScenePlayer, title: BilingualText, opensAt: SimTime, mark
     consoles: { tabs: [], front: 0 },
     marks,
     digests: [],
+    ...(clients.length > 0 && { clients }),
   };
   return { ...run, digests: digestsOf(run, traceDigest(hash)) };
 }
@@ -179,15 +192,25 @@ async function playSteps(player: ScenePlayer, steps: readonly SourceStep[], repo
           report.push({ line: condition.node.line, at: player.at, text, notes: [], isFailure: true });
         }
         break;
-      case 'mark': {
-        // Each mark gets its own moment, so that an answer is never shown together with its question.
-        if (marks.at(-1)?.at === player.at) await player.advanceTo(player.at + MILLISECOND);
-        const { type, text } = step.mark;
+      case 'mark':
+      case 'reveal': {
+        // Each stop gets its own moment, so that an answer is never shown together with its question.
+        if (stopsOf(marks).at(-1)?.at === player.at) await player.advanceTo(player.at + MILLISECOND);
         const show =
-          step.show && resolveShow(step.show, player.currentMoment(), player.run, (name) => player.commands.clientOf(name));
+          step.show &&
+          resolveShow(step.show, player.currentMoment(), player.run, (name, call) => player.commands.hasCall(name, call));
         if (typeof show === 'string') log(`show: ${show}`, true);
-        marks.push({ ...step.mark, ...(typeof show === 'object' && { show }), at: player.at });
-        log(`${type === 'question' ? 'ask' : 'say'} ${typeof text === 'string' ? text : text.en}`);
+        const placement = { ...(typeof show === 'object' && { show }), at: player.at };
+        if (step.type === 'mark') {
+          const { type, text } = step.mark;
+          marks.push({ ...step.mark, ...placement });
+          log(`${type === 'question' ? 'ask' : 'say'} ${typeof text === 'string' ? text : text.en}`);
+        } else {
+          const question = marks.findLast((mark) => mark.type === 'question');
+          assert(question !== undefined, 'a reveal follows a question');
+          marks[marks.indexOf(question)] = { ...question, reveal: { ...step.mark, ...placement } };
+          log('reveal');
+        }
         break;
       }
       default:

@@ -92,7 +92,7 @@ export function catalogFile(catalog: Catalog): CompiledFile {
 }
 
 export function lessonFile({ id, source, compiled: { scenes, challenge } }: BuiltInLesson): CompiledFile {
-  const { node, chapter, minutes, title, look } = source;
+  const { node, chapter, minutes, title, look, summary } = source;
   if (challenge === undefined && id !== INTRO_ID) node.fail('challenge is missing');
   const json: CompiledLesson = {
     id,
@@ -100,6 +100,8 @@ export function lessonFile({ id, source, compiled: { scenes, challenge } }: Buil
     minutes,
     title,
     ...(look === undefined ? {} : { look }),
+    ...(summary && { summary }),
+    ...(source.try && { try: source.try }),
     scenes: scenes.map((run) => writeRun(run)),
     ...(challenge && { challenge: { ...challenge, run: writeRun(challenge.run) } }),
   };

@@ -13,6 +13,8 @@ export interface CommandLine {
   readonly node: YamlNode;
   /** The `w` of `w = n1$ …`; the whole line if it has no name. */
   readonly name: string;
+  /** The `alice` of `alice@n1$ …`. */
+  readonly clientName: string | undefined;
   readonly member: number;
   readonly command: string;
 }
@@ -21,6 +23,8 @@ export interface LessonFault {
   readonly type: 'fault';
   readonly node: YamlNode;
   readonly fault: FaultLine;
+  /** The `alice` of `pause client alice`. It replaces the client of `fault`. */
+  readonly clientName: string | undefined;
   /** `destroy`: a wipe after which the machine never starts again. */
   readonly isDestroyed: boolean;
 }
@@ -39,7 +43,8 @@ export type InstantLine = CommandLine | LessonFault | ReplaceLine;
 export type ActionLine = InstantLine | { readonly type: 'wait'; readonly node: YamlNode; readonly duration: SimTime };
 
 const WORDS = [...FAULT_WORDS, 'destroy', 'replace', 'wait'];
-const COMMAND = /^(?:(\w+) *= *)?n(\d+)\$ *(.*)$/s;
+const COMMAND = /^(?:(\w+) *= *)?(?:([A-Za-z]\w*)@)?n(\d+)\$ *(.*)$/s;
+const CLIENT_NAME = /(?<= client +)[A-Za-z]\w*$/;
 
 export function readActionLines(step: YamlNode): readonly ActionLine[] {
   return step.oneOrMore().flatMap(splitLines).map(readActionLine);
@@ -64,7 +69,7 @@ function splitLines(node: YamlNode): readonly YamlNode[] {
 
 function readActionLine(node: YamlNode): ActionLine {
   const text = node.text();
-  const [, name = text, member, command] = COMMAND.exec(text) ?? [];
+  const [, name = text, clientName, member, command] = COMMAND.exec(text) ?? [];
   if (command !== undefined) {
     if (command === '') node.fail('the command is missing');
     // The prompt accepts any punctuation in a Chinese word. A full-width operator, or an ideographic space before a flag, is still a mistake.
@@ -73,8 +78,9 @@ function readActionLine(node: YamlNode): ActionLine {
       const why = describeFullWidth(found) ?? describeFullWidth(command) ?? `${found} is not ASCII`;
       node.fail(`${why}, or put it inside ASCII quotes if it is part of a value`);
     }
-    return { type: 'command', node, name, member: Number(member), command };
+    return { type: 'command', node, name, clientName, member: Number(member), command };
   }
+  if (/^[^$]*@ *n\d+\$/.test(text)) node.failSyntax('a client’s name is one word of ASCII letters and digits: alice@n1$ put x 1');
   const [, word = '', rest = ''] = /^([A-Za-z]*) *(.*)$/s.exec(text) ?? [];
   if (word === 'wait') return { type: 'wait', node, duration: readDuration(node, rest) };
   if (word === 'replace') {
@@ -83,12 +89,14 @@ function readActionLine(node: YamlNode): ActionLine {
     return { type: 'replace', node, removed: Number(removed), added: Number(added) };
   }
   const isDestroyed = word === 'destroy';
-  const fault = parseFaultLine(isDestroyed ? `wipe ${rest}` : text);
+  const fault = parseFaultLine(isDestroyed ? `wipe ${rest}` : text.replace(CLIENT_NAME, '1'));
   if (fault === undefined) {
     const unknown = describeUnknown('action', text.split(' ')[0] ?? '', WORDS);
     return node.failSyntax(`${unknown}; a command starts with its member: n1$ put x 1`);
   }
-  return fault.ok ? { type: 'fault', node, fault: fault.value, isDestroyed } : node.failSyntax(fault.error.en);
+  return fault.ok
+    ? { type: 'fault', node, fault: fault.value, clientName: CLIENT_NAME.exec(text)?.[0], isDestroyed }
+    : node.failSyntax(fault.error.en);
 }
 
 /** Reads `300ms` or `1.5s`, which is all or part of the node's text. */
@@ -106,12 +114,15 @@ export function membersIn(line: InstantLine): readonly number[] {
 
 /** The simulation's actions for a fault, at the run's current state. */
 export function actionsOf(
-  { node, fault, isDestroyed }: LessonFault,
+  { node, fault, clientName, isDestroyed }: LessonFault,
   run: InlineRun,
   hasClient: (client: number) => boolean,
+  namedClients: ReadonlyMap<string, number>,
 ): readonly Action[] {
   const members = run.kernel.members.map(({ ordinal }) => ordinal);
   const actions = faultsOfLine(fault, { ...controlContextOf(run), dialect: 'lesson', members, hasClient });
   if (!actions.ok) return node.fail(actions.error.en);
+  const client = namedClients.get(clientName ?? '');
+  if (client !== undefined) return actions.value.map((action) => ({ ...action, client }));
   return actions.value.map((action) => (isDestroyed && action.type === 'wipe' ? { ...action, isDestroyed } : action));
 }

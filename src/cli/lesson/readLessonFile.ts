@@ -9,6 +9,7 @@ import {
   type JsonObject,
   MAX_CHALLENGE_LIMIT,
   MAX_HINTS,
+  type MarkText,
   type ShownView,
 } from '../../runs/index.ts';
 import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../../sim/index.ts';
@@ -16,6 +17,7 @@ import { readDuration } from './parseDoLines.ts';
 import {
   type Condition,
   checkMember,
+  type LessonScope,
   readCondition,
   readNarration,
   type SourceStep,
@@ -34,6 +36,10 @@ export interface LessonSource {
   readonly chapter: number;
   readonly minutes: number;
   readonly look: BilingualText | undefined;
+  readonly summary: BilingualText | undefined;
+  readonly try: readonly BilingualText[] | undefined;
+  /** The display names of clients, by their names in commands. */
+  readonly clients: ReadonlyMap<string, MarkText>;
   readonly scenes: readonly SceneSource[];
   readonly challenge: ChallengeSource | undefined;
 }
@@ -79,7 +85,7 @@ export interface DrillSource extends MenuSceneSource {
   readonly story: BilingualText;
 }
 
-const LESSON_KEYS = ['title', 'chapter', 'minutes', 'look', 'scenario', 'steps', 'challenge'] as const;
+const LESSON_KEYS = ['title', 'chapter', 'minutes', 'look', 'summary', 'try', 'clients', 'scenario', 'steps', 'challenge'] as const;
 /** The keys that have an effect only with a goal. */
 const GOAL_KEYS = [
   'backup',
@@ -102,21 +108,47 @@ const DEFAULT_SCENARIO: JsonObject = { members: 3, jitter: 0, boot: 'lean' };
 
 export function readSource(text: string, file: string): LessonSource {
   const node = readYaml(text, file, ALL_KEYS);
-  const { title, chapter, minutes, look, scenario, steps, challenge } = node.fields(...LESSON_KEYS);
+  const {
+    title,
+    chapter,
+    minutes,
+    look,
+    summary,
+    try: suggestions,
+    clients,
+    scenario,
+    steps,
+    challenge,
+  } = node.fields(...LESSON_KEYS);
   const base = mergeScenario(DEFAULT_SCENARIO, scenario);
   /** The members of any scene. */
   const members = new Set<number>();
-  const source: LessonSource = {
+  const source: Omit<LessonSource, 'clients'> = {
     node,
     title: readTitle(title ?? node.fail('title is missing')),
     chapter: chapter === undefined ? 0 : readChapter(chapter),
     minutes: minutes === undefined ? 0 : readMinutes(minutes),
     look: look && readBilingualText(look),
+    summary: summary && readBilingualText(summary),
+    try: suggestions?.oneOrMore().map(readBilingualText),
     scenes: readScenes(steps ?? node.fail('steps is missing'), base, members),
     challenge: challenge && readChallenge(challenge, challenge.fields(...CHALLENGE_KEYS), base, members),
   };
   checkScenarioMembers(scenario, members);
-  return source;
+  const allSteps = [...source.scenes, source.challenge?.opening].flatMap((scene) => scene?.steps ?? []);
+  return { ...source, clients: new Map(clients && readClients(clients, allSteps)) };
+}
+
+function readClients(node: YamlNode, steps: readonly SourceStep[]): readonly (readonly [string, MarkText])[] {
+  if (!node.isMapping()) node.failSyntax('expected a mapping, such as {alice: Alice}');
+  const lines = steps.flatMap((step) => (step.type === 'do' ? step.lines : []));
+  return [...node.entries()].map(([key, value]) => {
+    if (!lines.some((line) => line.type === 'command' && line.clientName === key))
+      value.fail(describeFullWidth(key) ?? `no command has this client, as in ${key}@n1$ put x 1`);
+    const name = readNarration(value);
+    readRunPart(value, { clients: [{ client: 1, name }] }, 3);
+    return [key, name];
+  });
 }
 
 export function readMenuScene(text: string, file: string): MenuSceneSource {
@@ -161,11 +193,12 @@ function readScenes(list: YamlNode, base: JsonObject, allMembers: Set<number>): 
     if (scene === undefined) groups.at(-1)?.steps.push(step);
     else groups.push({ overrides: scene, steps: [] });
   }
+  const lesson: LessonScope = { draw: undefined, questionIds: new Set() };
   return groups.map(({ overrides, steps }) => {
     const node = overrides ?? list;
     const { scenario } = readRunPart(node, { scenario: mergeScenario(base, overrides) }, 1);
-    const reader = new StepReader(scenario.members);
-    const scene = { node, scenario, steps: steps.map((step) => reader.read(step)) };
+    const reader = new StepReader(scenario.members, lesson);
+    const scene = { node, scenario, steps: reader.read(steps) };
     checkScenarioMembers(overrides, reader.members);
     for (const member of reader.members) allMembers.add(member);
     return scene;
@@ -188,12 +221,13 @@ function readChallenge(
   const openingReader = new StepReader(scenario.members);
   const members = new Set<number>();
   const readSteps = (list: YamlNode | undefined, reader: StepReader): readonly SourceStep[] => {
-    const steps = (list?.items() ?? []).map((step) => {
-      const { say, ask, scene } = stepFields(step);
+    const nodes = list?.items() ?? [];
+    for (const step of nodes) {
+      const { say, ask, reveal, scene } = stepFields(step);
       const unusedCaption = hasCaptions && list === fields.steps ? undefined : say;
-      (unusedCaption ?? ask ?? scene)?.fail('has no effect in a challenge');
-      return reader.read(step);
-    });
+      (unusedCaption ?? ask ?? reveal ?? scene)?.fail('has no effect in a challenge');
+    }
+    const steps = reader.read(nodes);
     for (const member of reader.members) members.add(member);
     return steps;
   };

@@ -1,8 +1,17 @@
 /** Reads and validates the steps of a scene in order, tracking which members and command names exist at each step. */
 import { CLUSTER_FUNCTIONS, compileCondition, describeUnknown, type Expression, type Scope } from '../../lessons/index.ts';
-import type { Json, JsonObject, Mark, MarkText } from '../../runs/index.ts';
+import {
+  type ButtonStop,
+  type Json,
+  type JsonObject,
+  MAX_TABS,
+  type Mark,
+  type MarkStop,
+  type MarkText,
+} from '../../runs/index.ts';
 import { MAX_MEMBERS, ordinalsUpTo, SECOND, type SimTime } from '../../sim/index.ts';
 import { COMMAND_FUNCTIONS } from './commandRunner.ts';
+import { readDraw } from './drawKey.ts';
 import { type ActionLine, membersIn, readActionLines, readDuration } from './parseDoLines.ts';
 import { readShow, type ShowSource } from './showKey.ts';
 import { readRunPart } from './validateRunFields.ts';
@@ -20,18 +29,40 @@ export type SourceStep = { readonly node: YamlNode } & (
   | { readonly type: 'expect'; readonly conditions: readonly Condition[] }
   /** The mark's `at` is set when the scene plays. */
   | { readonly type: 'mark'; readonly mark: Mark; readonly show: ShowSource | undefined }
+  | { readonly type: 'reveal'; readonly mark: ButtonStop; readonly show: ShowSource | undefined }
 );
 
+/** What the scenes of a lesson share while they are read. */
+export interface LessonScope {
+  /** The parts that the latest stop draws. */
+  draw: MarkStop['draw'];
+  readonly questionIds: Set<string>;
+}
+
+const REVEAL_KEYS = ['of', 'show', 'draw', 'button'] as const;
 /** For each kind of step, the other keys that it takes. */
 const STEP_OPTIONS: Readonly<Record<string, readonly string[]>> = {
   until: ['within'],
   do: [],
   expect: [],
-  say: ['of', 'show'],
-  ask: ['of', 'show', 'answers'],
+  say: ['of', 'show', 'draw', 'button'],
+  ask: ['of', 'show', 'draw', 'answers', 'id'],
+  reveal: REVEAL_KEYS,
   scene: [],
 };
-export const STEP_KEYS = ['until', 'within', 'do', 'expect', 'say', 'ask', 'of', 'show', 'answers', 'scene'] as const;
+export const STEP_KEYS = [
+  'until',
+  'within',
+  'do',
+  'expect',
+  'say',
+  'ask',
+  'reveal',
+  ...REVEAL_KEYS,
+  'answers',
+  'id',
+  'scene',
+] as const;
 
 const DEFAULT_WITHIN = 10 * SECOND;
 /** Limit on the sum of a scene's `wait` lines, and on each `within`. Every heartbeat is simulated, here and again on the page. */
@@ -48,16 +79,30 @@ export function stepFields(node: YamlNode): Readonly<Partial<Record<(typeof STEP
     const kinds = Object.keys(STEP_OPTIONS).filter((other) => STEP_OPTIONS[other]?.includes(key));
     value.fail(`has no effect on ${kind}; it belongs to ${kinds.join(' or ')}`);
   }
-  return fields;
+  const { reveal } = fields;
+  if (reveal === undefined || reveal.json() === null) return fields;
+  if (!reveal.isMapping())
+    reveal.failSyntax(`takes no text, because it shows the why of the answers; its keys are ${REVEAL_KEYS.join(', ')}`);
+  // The keys of a reveal may be beside it or inside it.
+  const inner = reveal.fields(...REVEAL_KEYS);
+  for (const key of REVEAL_KEYS) if (key in inner) fields[key]?.fail('is given twice');
+  return { ...fields, ...inner };
 }
 
 export class StepReader {
   /** The founding members and those that commands have added so far. */
   readonly members: Set<number>;
   #commands = new Set<string>();
+  #clients = new Set<string>();
   #waited: SimTime = 0;
+  readonly #lesson: LessonScope;
+  /** The latest question has no reveal yet. */
+  #isQuestionOpen = false;
+  /** The latest stop's `button`, until an action follows it. */
+  #button: YamlNode | undefined;
 
-  constructor(memberCount: number) {
+  constructor(memberCount: number, lesson: LessonScope = { draw: undefined, questionIds: new Set() }) {
+    this.#lesson = lesson;
     this.members = new Set(ordinalsUpTo(memberCount));
   }
 
@@ -66,12 +111,19 @@ export class StepReader {
     const fork = new StepReader(0);
     for (const member of this.members) fork.members.add(member);
     fork.#commands = new Set(this.#commands);
+    fork.#clients = new Set(this.#clients);
     fork.#waited = this.#waited;
     return fork;
   }
 
-  read(node: YamlNode): SourceStep {
-    const { until, within, expect, say, ask, of, show, answers, do: actions } = stepFields(node);
+  read(nodes: readonly YamlNode[]): readonly SourceStep[] {
+    const steps = nodes.map((node) => this.#readStep(node));
+    this.#button?.fail('names no action: a do with a command or a fault must follow in the same scene');
+    return steps;
+  }
+
+  #readStep(node: YamlNode): SourceStep {
+    const { until, within, expect, do: actions } = stepFields(node);
     if (until !== undefined) {
       const limit = within === undefined ? DEFAULT_WITHIN : readDuration(within);
       if (limit > MAX_WAIT) within?.fail(`is too long: at most ${MAX_WAIT / SECOND}s`);
@@ -80,16 +132,38 @@ export class StepReader {
     if (actions !== undefined) return { node, type: 'do', lines: readActionLines(actions).map((line) => this.#check(line)) };
     if (expect !== undefined)
       return { node, type: 'expect', conditions: expect.oneOrMore().map((item) => this.#readCondition(item)) };
+    return this.#readStop(node);
+  }
+
+  #readStop(node: YamlNode): SourceStep {
+    const { say, ask, reveal, of, show, draw, button, answers, id } = stepFields(node);
+    this.#button?.fail('names no action: a do with a command or a fault must follow before the next say, ask or reveal');
+    this.#button = button;
+    if (!this.#isQuestionOpen) reveal?.fail('has no question: it must follow an ask of the same scene, which has only one reveal');
+    if (say === undefined) this.#isQuestionOpen = ask !== undefined;
+    const lesson = this.#lesson;
+    if (draw !== undefined) lesson.draw = readDraw(draw, lesson.draw);
+    if (id !== undefined) {
+      if (lesson.questionIds.has(id.text())) id.fail(`another question has the id ${id.text()}`);
+      lesson.questionIds.add(id.text());
+    }
     const json: JsonObject = {
       at: 0,
       ...(say && { say: readNarration(say) }),
       ...(ask && { ask: readNarration(ask) }),
+      // A reveal is validated as a caption, which has the same keys.
+      ...(reveal && { say: '' }),
+      ...(lesson.draw && { draw: lesson.draw }),
+      ...(button && { button: readNarration(button) }),
+      ...(id && { id: id.text() }),
       ...(of && { of: of.text() }),
       ...(answers && { answers: answers.items().map(readAnswer) }),
     };
     const [mark = node.fail('is not a caption or a question')] = readRunPart(node, { marks: [json] }, 2).marks;
     if (of !== undefined && /^n\d$/.test(of.text())) checkMember(of, Number(of.text().slice(1)), this.members);
-    return { node, type: 'mark', mark, show: show && readShow(show, [...this.members], [...this.#commands]) };
+    const step = { node, show: show && readShow(show, [...this.members], [...this.#commands]) };
+    const { type, text, ...stop } = mark;
+    return reveal === undefined ? { ...step, type: 'mark', mark } : { ...step, type: 'reveal', mark: stop };
   }
 
   #readCondition(node: YamlNode): Condition {
@@ -103,12 +177,17 @@ export class StepReader {
       if (this.#waited > MAX_WAIT) line.node.fail(`the scene is too long: its waits may add up to at most ${MAX_WAIT / SECOND}s`);
       return line;
     }
+    this.#button = undefined;
     for (const member of membersIn(line)) checkMember(line.node, member, this.members);
     if (line.type === 'replace') {
       if (this.members.has(line.added)) line.node.fail(`n${line.added} is a member already`);
       this.members.add(line.added);
     }
+    if (line.type === 'fault' && line.clientName !== undefined && !this.#clients.has(line.clientName))
+      line.node.fail(`no earlier command of this scene has the client ${line.clientName}, as in ${line.clientName}@n1$ put x 1`);
     if (line.type === 'command') {
+      if (line.clientName !== undefined && this.#clients.add(line.clientName).size > MAX_TABS)
+        line.node.fail(`a scene can have at most ${MAX_TABS} named clients`);
       this.#commands.add(line.name);
       for (const member of membersAddedBy(line.command)) this.members.add(member);
     }

@@ -159,9 +159,13 @@ export class ScenePlayer {
     const missing = membersIn(line).find((member) => !this.#isMember(member));
     if (missing !== undefined) line.node.fail(`n${missing} is not a member: no member add for it has succeeded yet`);
     if (line.type === 'fault')
-      for (const action of actionsOf(line, this.run, (client) => this.commands.hasClient(client))) actInline(this.run, action);
+      for (const action of actionsOf(line, this.run, (client) => this.commands.hasClient(client), this.commands.namedClients))
+        actInline(this.run, action);
     else if (line.type === 'replace') this.#replace(line);
     else {
+      const client = this.commands.namedClients.get(line.clientName ?? '');
+      if (client !== undefined && client <= this.#abandoned)
+        line.node.fail(`${line.clientName} belongs to the challenge’s start, and sends nothing after it: use another client`);
       this.commands.start(line, Object.fromEntries(members.map(({ ordinal, id }) => [`n${ordinal}`, formatHex(id)])));
       await this.commands.settle();
     }

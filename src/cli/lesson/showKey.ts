@@ -54,14 +54,14 @@ function oneOf<T extends string>(node: YamlNode, what: string, known: readonly T
 }
 
 /**
- * @param clientOf gives the client of a named command
+ * @param hasCall whether a named command has made a call
  * @returns the view, or a description of what is missing at this moment
  */
 export function resolveShow(
   { view, member, line, entry, command, message }: ShowSource,
   { frame, journal }: RunPoint,
   run: InlineRun,
-  clientOf: (command: string) => number,
+  hasCall: (command: string, call: number) => boolean,
 ): ShownView | string {
   const owner = member ?? highestTermLeader(frame)?.ordinal ?? 0;
   if (owner === 0 && (line ?? entry) !== undefined) return 'there is no leader: name a member';
@@ -75,8 +75,7 @@ export function resolveShow(
     return term > 0 ? { view, entry: { term, index } } : `n${owner} has no entry ${index}`;
   }
   if (command !== undefined) {
-    const client = clientOf(command.text());
-    const action = journal.findLast(({ action }) => action.type === 'call' && action.client === client)?.action;
+    const action = journal.findLast(({ action }) => action.type === 'call' && hasCall(command.text(), action.call))?.action;
     return action?.type === 'call' ? { view, call: action.call } : `${command.text()} has sent no request`;
   }
   if (message !== undefined) {

@@ -1,13 +1,21 @@
 /** Shapes of captions (`{"at": 4.2, "say": "…"}`) and questions. */
 
-import type { SimTime } from '../../sim/index.ts';
 import { MAX_ANSWERS, MAX_MARKS, MAX_TEXT_LENGTH } from '../model/limits.ts';
-import { type FormatVersion, type Mark, type MarkText, type QuestionOption, TOPICS, type Topic } from '../model/savedRun.ts';
+import { PICTURE_PARTS } from '../model/pictureParts.ts';
+import {
+  type ButtonStop,
+  type FormatVersion,
+  type Mark,
+  type MarkText,
+  type Question,
+  type QuestionOption,
+  TOPICS,
+} from '../model/savedRun.ts';
 import { type ShownView, VIEW_NAMES } from '../model/shownView.ts';
 import { CALL, MEMBER, MOMENT } from '../notation/sharedShapes.ts';
-import { list, optional, record, required, withDefault } from '../validation/containers.ts';
+import { fieldsIf, list, optional, record, required, withDefault } from '../validation/containers.ts';
 import { flag, integer, text, word } from '../validation/scalars.ts';
-import { errorAt, isObject, type Json, type Shape } from '../validation/shape.ts';
+import { childContextOf, errorAt, isObject, type Json, type Shape } from '../validation/shape.ts';
 
 const MARK_TEXT = text(MAX_TEXT_LENGTH);
 const BILINGUAL = record({ en: required(MARK_TEXT), zh: required(MARK_TEXT) });
@@ -39,40 +47,50 @@ export const ANSWERS: Shape<readonly QuestionOption[]> = {
 };
 
 const NUMBER = integer(0, Number.MAX_SAFE_INTEGER);
-const SHOWN_VIEW = record<ShownView>(
-  {
-    view: required(word(...VIEW_NAMES)),
-    member: optional(MEMBER, 'The member whose state a panel shows'),
-    line: optional(MARK_TEXT, 'The server log highlights its last line with this text'),
-    entry: optional(record({ term: required(NUMBER), index: required(NUMBER) }), 'A log entry to select'),
-    call: optional(CALL, 'A request to select'),
-    message: optional(record({ id: required(NUMBER), sentAt: required(MOMENT) }), 'A message to select'),
-  },
-  'ignored',
-);
 
-interface MarkFields {
-  readonly at: SimTime;
-  readonly of?: Topic | undefined;
-  readonly show?: ShownView | undefined;
+/** One of the topics or views that this version knows. */
+export function subjectName<Name extends string>(names: readonly Name[], version: FormatVersion): Shape<Name> {
+  return word(...names.filter((name) => version >= 3 || name !== 'store'));
 }
 
-function markShape(version: FormatVersion): Shape<Mark> {
-  const topics = TOPICS.filter((topic) => version > 1 || topic !== 'store');
-  const topic = optional(word(...topics), 'The member or part of the page to point at');
-  const shown = { show: optional(SHOWN_VIEW, 'The view to open') };
-  const added = (version === 1 ? {} : shown) as typeof shown; // an optional field may be missing
-  const caption = record<MarkFields & { readonly say: MarkText }>(
-    { at: required(MOMENT), say: required(LOCALIZED_TEXT, 'A caption'), of: topic, ...added },
+function shownViewShape(version: FormatVersion): Shape<ShownView> {
+  return record<ShownView>(
+    {
+      view: required(subjectName(VIEW_NAMES, version)),
+      member: optional(MEMBER, 'The member whose state a panel shows'),
+      line: optional(MARK_TEXT, 'The server log highlights its last line with this text'),
+      entry: optional(record({ term: required(NUMBER), index: required(NUMBER) }), 'A log entry to select'),
+      call: optional(CALL, 'A request to select'),
+      message: optional(record({ id: required(NUMBER), sentAt: required(MOMENT) }), 'A message to select'),
+    },
     'ignored',
   );
-  const question = record<MarkFields & { readonly ask: MarkText; readonly answers: readonly QuestionOption[] }>(
+}
+
+const PARTS = list(word(...PICTURE_PARTS), { most: PICTURE_PARTS.length });
+
+function markShape(version: FormatVersion): Shape<Mark> {
+  const at = required(MOMENT);
+  const picture = {
+    of: optional(subjectName(TOPICS, version), 'The member or part of the page to point at'),
+    ...fieldsIf(version >= 2, { show: optional(shownViewShape(version), 'The view to open') }),
+    ...fieldsIf(version >= 3, { draw: optional(PARTS, 'The parts of the picture that are drawn') }),
+  };
+  const button = fieldsIf(version >= 3, { button: optional(LOCALIZED_TEXT, 'The label of the button that plays the next action') });
+  const caption = record<ButtonStop & { readonly say: MarkText }>(
+    { at, say: required(LOCALIZED_TEXT, 'A caption'), ...picture, ...button },
+    'ignored',
+  );
+  const question = record<Omit<Question, 'type' | 'text'> & { readonly ask: MarkText }>(
     {
-      at: required(MOMENT),
+      at,
       ask: required(LOCALIZED_TEXT, 'A question; playback pauses at it'),
-      of: topic,
-      ...added,
+      ...picture,
       answers: required(ANSWERS),
+      ...fieldsIf(version >= 3, {
+        id: optional(MARK_TEXT, 'Identifies the question when its lesson is edited'),
+        reveal: optional(record<ButtonStop>({ at, ...picture, ...button }, 'ignored'), 'The stop that explains the answers'),
+      }),
     },
     'ignored',
   );
@@ -80,23 +98,38 @@ function markShape(version: FormatVersion): Shape<Mark> {
     check: (json, context) => (isQuestion(json) ? question : caption).check(json, context),
     read(json) {
       if (isQuestion(json)) {
-        const { at, ask, of, show, answers } = question.read(json);
-        return { type: 'question', at, text: ask, ...(of && { of }), ...(show && { show }), answers };
+        const { ask, ...rest } = question.read(json);
+        return { type: 'question', text: ask, ...rest };
       }
-      const { at, say, of, show } = caption.read(json);
-      return { type: 'caption', at, text: say, ...(of && { of }), ...(show && { show }) };
+      const { say, ...rest } = caption.read(json);
+      return { type: 'caption', text: say, ...rest };
     },
-    write(mark) {
-      const { at, text, of, show } = mark;
-      if (mark.type === 'caption') return caption.write({ at, say: text, of, show });
-      return question.write({ at, ask: text, of, show, answers: mark.answers });
-    },
+    write: (mark) =>
+      mark.type === 'caption' ? caption.write({ ...mark, say: mark.text }) : question.write({ ...mark, ask: mark.text }),
     schema: { anyOf: [caption.schema, question.schema] },
   };
 }
 
 export function marksShape(version: FormatVersion): Shape<readonly Mark[]> {
-  return list(markShape(version), { most: MAX_MARKS });
+  const marks = list(markShape(version), { most: MAX_MARKS });
+  return {
+    ...marks,
+    check(json, context) {
+      const error = marks.check(json, context);
+      if (error !== undefined) return error;
+      const early = marks.read(json).findIndex((mark) => mark.type === 'question' && (mark.reveal ?? mark).at < mark.at);
+      return early < 0 ? undefined : errorAt([early, 'reveal', 'at'].reduce(childContextOf, context), { code: 'order' });
+    },
+  };
+}
+
+/** The oldest version that can express the marks. */
+export function marksVersionOf(marks: readonly Mark[]): FormatVersion {
+  const needsVersion3 = (mark: Mark) =>
+    [mark.of, mark.show?.view].includes('store') ||
+    (mark.draw ?? (mark.type === 'caption' ? mark.button : (mark.id ?? mark.reveal))) !== undefined;
+  if (marks.some(needsVersion3)) return 3;
+  return marks.some(({ show }) => show !== undefined) ? 2 : 1;
 }
 
 function isQuestion(json: Json): boolean {

@@ -2,12 +2,13 @@
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import { ACTION_KINDS, type BilingualText, type Miss, type RunChallenge } from '../model/challenge.ts';
 import { DEFAULT_CHALLENGE_LIMIT, MAX_CHALLENGE_LIMIT, MAX_CONDITION_LENGTH, MAX_HINTS } from '../model/limits.ts';
+import type { FormatVersion } from '../model/savedRun.ts';
 import { VIEW_NAMES } from '../model/shownView.ts';
 import { MOMENT } from '../notation/sharedShapes.ts';
 import { list, optional, record, required, withDefault } from '../validation/containers.ts';
 import { scaled, text, word } from '../validation/scalars.ts';
 import type { Shape } from '../validation/shape.ts';
-import { LOCALIZED_TEXT } from './annotations.ts';
+import { LOCALIZED_TEXT, subjectName } from './annotations.ts';
 
 /** In a file, the setup is the journal before `at`. */
 export type ChallengeFields = Omit<RunChallenge, 'setup'>;
@@ -25,17 +26,23 @@ const CONDITION = text(MAX_CONDITION_LENGTH);
 const MISS = record<Miss>({ when: required(CONDITION), text: required(BILINGUAL_TEXT) });
 
 /** Unknown fields are refused, because ignoring a misspelled rule would change the verdict. */
-export const CHALLENGE = record<ChallengeFields>({
-  at: required(MOMENT, 'When an attempt starts, in seconds'),
-  text: required(BILINGUAL_TEXT, 'The task'),
-  story: optional(BILINGUAL_TEXT, 'An incident report, shown before the task'),
-  why: optional(BILINGUAL_TEXT, 'Shown when the challenge is passed'),
-  show: optional(word(...VIEW_NAMES), 'The view to open'),
-  goal: required(CONDITION, 'The condition to make true'),
-  always: optional(CONDITION, 'A condition that must hold throughout'),
-  impossibleAfter: optional(CONDITION, 'For a goal that cannot be reached: when the user has tried enough'),
-  allowed: withDefault(list(word(...ACTION_KINDS), { most: ACTION_KINDS.length }), ACTION_KINDS, 'The allowed kinds of actions'),
-  limit: withDefault(scaled(SECOND, MILLISECOND, MAX_CHALLENGE_LIMIT), DEFAULT_CHALLENGE_LIMIT, 'The longest attempt, in seconds'),
-  hints: withDefault(list(BILINGUAL_TEXT, { most: MAX_HINTS }), [], 'Shown one by one on request'),
-  missed: withDefault(list(MISS, { most: MAX_HINTS }), [], 'Feedback while the goal is not reached'),
-});
+export function challengeShape(version: FormatVersion): Shape<ChallengeFields> {
+  return record<ChallengeFields>({
+    at: required(MOMENT, 'When an attempt starts, in seconds'),
+    text: required(BILINGUAL_TEXT, 'The task'),
+    story: optional(BILINGUAL_TEXT, 'An incident report, shown before the task'),
+    why: optional(BILINGUAL_TEXT, 'Shown when the challenge is passed'),
+    show: optional(subjectName(VIEW_NAMES, version), 'The view to open'),
+    goal: required(CONDITION, 'The condition to make true'),
+    always: optional(CONDITION, 'A condition that must hold throughout'),
+    impossibleAfter: optional(CONDITION, 'For a goal that cannot be reached: when the user has tried enough'),
+    allowed: withDefault(list(word(...ACTION_KINDS), { most: ACTION_KINDS.length }), ACTION_KINDS, 'The allowed kinds of actions'),
+    limit: withDefault(
+      scaled(SECOND, MILLISECOND, MAX_CHALLENGE_LIMIT),
+      DEFAULT_CHALLENGE_LIMIT,
+      'The longest attempt, in seconds',
+    ),
+    hints: withDefault(list(BILINGUAL_TEXT, { most: MAX_HINTS }), [], 'Shown one by one on request'),
+    missed: withDefault(list(MISS, { most: MAX_HINTS }), [], 'Feedback while the goal is not reached'),
+  });
+}

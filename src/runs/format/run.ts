@@ -6,13 +6,14 @@ import {
   type FormatVersion,
   LATEST_FORMAT_VERSION,
   type MomentDigest,
+  type NamedClient,
   type SavedConsoles,
   type SavedConsoleTab,
   type SavedRun,
   type SavedRunningCommand,
 } from '../model/savedRun.ts';
 import { CALL, CLIENT, MEMBER, MOMENT, TEXT } from '../notation/sharedShapes.ts';
-import { type Fields, list, optional, record, required, withDefault } from '../validation/containers.ts';
+import { fieldsIf, list, optional, record, required, withDefault } from '../validation/containers.ts';
 import { flag, integer, text, word } from '../validation/scalars.ts';
 import {
   type CheckContext,
@@ -24,8 +25,8 @@ import {
   type Shape,
   type ShapeError,
 } from '../validation/shape.ts';
-import { marksShape } from './annotations.ts';
-import { CHALLENGE, type ChallengeFields } from './challenge.ts';
+import { LOCALIZED_TEXT, marksShape, marksVersionOf } from './annotations.ts';
+import { type ChallengeFields, challengeShape } from './challenge.ts';
 import { CONSOLE_LINES, MAX_CALLS } from './consoleLines.ts';
 import { commonPrefixLength, journalShape, journalVersionOf } from './journal.ts';
 import { scenarioShape, scenarioVersionOf } from './scenario.ts';
@@ -56,6 +57,10 @@ const CONSOLES = record<SavedConsoles>(
   },
   'ignored',
 );
+const NAMED_CLIENT = record<NamedClient>(
+  { client: required(CLIENT, 'Its number in the journal'), name: required(LOCALIZED_TEXT) },
+  'ignored',
+);
 const DIGEST = record<MomentDigest>({ at: required(MOMENT), digest: required(TEXT) }, 'ignored');
 
 /** As in a file, where `place` and `end` may be omitted and then follow from the journal. */
@@ -69,34 +74,36 @@ const PLACE = record<RunFields['place']>(
   'ignored',
 );
 
-interface RunFile1 extends RunFields {
+interface RunFile extends RunFields {
   readonly format: string;
   readonly $schema?: string | undefined;
-}
-
-interface RunFile extends RunFile1 {
   readonly challenge?: ChallengeFields | undefined;
 }
 
 function runShape(version: FormatVersion): Shape<RunFile> {
   const scenario = scenarioShape(version);
-  const fields: Fields<RunFile1> = {
-    $schema: optional(TEXT, 'URL of this schema'),
-    format: required(word(formatName(version)), 'File type and version'),
-    title: withDefault(text(MAX_TITLE_LENGTH), ''),
-    scenario: withDefault(scenario, scenario.read({}), 'The cluster; omitted fields have their defaults'),
-    journal: withDefault(journalShape(version), [], 'Actions, in time order'),
-    end: optional(MOMENT, 'How far it was played, in seconds; default: the last action or place'),
-    place: withDefault(PLACE, { isPlaying: false }, 'Where the page opens'),
-    consoles: withDefault(CONSOLES, { tabs: [], front: 0 }),
-    marks: withDefault(marksShape(version), [], 'Captions and questions'),
-    digests: withDefault(list(DIGEST, { most: MAX_MARKS + 1 }), [], 'Result digests, to detect a replay that differs'),
-  };
-  if (version === 1) return record<RunFile1>(fields, 'ignored');
-  return record<RunFile>({ ...fields, challenge: optional(CHALLENGE, 'A task with a goal') }, 'ignored');
+  return record<RunFile>(
+    {
+      $schema: optional(TEXT, 'URL of this schema'),
+      format: required(word(formatName(version)), 'File type and version'),
+      title: withDefault(text(MAX_TITLE_LENGTH), ''),
+      scenario: withDefault(scenario, scenario.read({}), 'The cluster; omitted fields have their defaults'),
+      journal: withDefault(journalShape(version), [], 'Actions, in time order'),
+      end: optional(MOMENT, 'How far it was played, in seconds; default: the last action or place'),
+      place: withDefault(PLACE, { isPlaying: false }, 'Where the page opens'),
+      consoles: withDefault(CONSOLES, { tabs: [], front: 0 }),
+      marks: withDefault(marksShape(version), [], 'Captions and questions'),
+      digests: withDefault(list(DIGEST, { most: MAX_MARKS + 1 }), [], 'Result digests, to detect a replay that differs'),
+      ...fieldsIf(version >= 2, { challenge: optional(challengeShape(version), 'A task with a goal') }),
+      ...fieldsIf(version >= 3, {
+        clients: optional(list(NAMED_CLIENT, { most: MAX_TABS }), 'The names with which clients are drawn'),
+      }),
+    },
+    'ignored',
+  );
 }
 
-const RUN_SHAPES: Readonly<Record<FormatVersion, Shape<RunFile>>> = { 1: runShape(1), 2: runShape(2) };
+const RUN_SHAPES: Readonly<Record<FormatVersion, Shape<RunFile>>> = { 1: runShape(1), 2: runShape(2), 3: runShape(3) };
 
 export function runShapeSchema(version: FormatVersion): JsonObject {
   return RUN_SHAPES[version].schema;
@@ -108,9 +115,13 @@ export type FormatError =
   | ({ readonly code: 'content' } & ShapeError);
 
 /** The oldest version that can express the run. */
-export function formatVersionOf(run: Pick<SavedRun, 'scenario' | 'journal' | 'end' | 'marks' | 'challenge'>): FormatVersion {
-  if (run.marks.some(({ of, show }) => show !== undefined || of === 'store')) return 2;
-  return scenarioVersionOf(run.scenario) === 1 && writtenChallenge(run) === undefined ? journalVersionOf(run.journal) : 2;
+export function formatVersionOf(
+  run: Pick<SavedRun, 'scenario' | 'journal' | 'end' | 'marks' | 'challenge' | 'clients'>,
+): FormatVersion {
+  const challenge = writtenChallenge(run);
+  if (challenge?.show === 'store' || (run.clients ?? []).length > 0) return 3;
+  const versions = [marksVersionOf(run.marks), scenarioVersionOf(run.scenario), journalVersionOf(run.journal)];
+  return versions.reduce((newest, version) => (version > newest ? version : newest), challenge === undefined ? 1 : 2);
 }
 
 /** A file takes a challenge's start from its journal, so a run that ends or branches before the start is written without it. */

@@ -1,10 +1,10 @@
 /** The view of the page that a caption or a question opens. */
 import type { SimTime } from '../../sim/index.ts';
 
-/** The Store and its tables, the panels, and the tabs of the dock. */
+/** The panels, the Store and its tables, and the tabs of the dock, in the order of the released schemas. */
 export const VIEW_NAMES = [
-  ...(['store', 'keys', 'watches', 'leases'] as const),
-  ...(['inspector', 'memberLog', 'invariants'] as const),
+  ...(['inspector', 'store', 'keys', 'watches', 'leases'] as const),
+  ...(['memberLog', 'invariants'] as const),
   ...(['console', 'timeline', 'sequence', 'events', 'history'] as const),
 ] as const;
 

@@ -80,6 +80,11 @@ export function optional<T>(shape: Shape<T>, description?: string): Field<T | un
 
 export type Fields<T> = { readonly [Name in keyof T]-?: Field<T[Name]> };
 
+/** Optional fields that only some versions of a record have. */
+export function fieldsIf<T extends object>(isKnown: boolean, fields: T): T {
+  return (isKnown ? fields : {}) as T; // an optional field may be missing
+}
+
 /** @param unknownFields how unknown fields are treated: `refused` where ignoring one would change the simulation */
 export function record<T extends object>(fields: Fields<T>, unknownFields: 'refused' | 'ignored' = 'refused'): Shape<T> {
   const entries = Object.entries(fields) as [keyof T & string, Field<T[keyof T]>][]; // each under its name
