@@ -118,7 +118,7 @@ export { cannotBeCommitted, committedTerm, finalFateOf } from './selectors/entry
 export type { LeaderMarkStyle, LogCell, LogGrid, LogRow } from './selectors/logGrid.ts';
 export { fillAt, leaderMarkOf, logGrid, logWindow, newestIndex, type TermRun, termRuns } from './selectors/logGrid.ts';
 export { type WriteOutcome, writeOutcomeOf } from './selectors/requestState.ts';
-export { memberRevision, storeLagOf } from './selectors/storeLag.ts';
+export { memberRevision, type StoreLag, storeLagOf } from './selectors/storeLag.ts';
 export * from './sequence/index.ts';
 export * from './serverLogPanelData.ts';
 export * from './stageSelectors.ts';

@@ -2,7 +2,7 @@
 import { expect, type Locator } from '@playwright/test';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
-import { advanceBy, boxOf, openPage, runLine, SECOND, typeLine } from './helpers.ts';
+import { ACTIVE_PANE, advanceBy, boxOf, openPage, runLine, SECOND, typeLine } from './helpers.ts';
 import { newSessionButton, phoneTab } from './navigation.ts';
 
 const JOBS = [1, 2, 3, 4].map((job) => `/cron/jobs/job${job}`);
@@ -79,6 +79,13 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await expect(chart.locator('[data-highlighted="2"]')).toBeVisible();
     await ruler.press('End');
     await expect(ruler).toHaveAttribute('aria-valuetext', '9, the latest');
+  });
+
+  await test.step('an older command is drawn until the next one is sent', async () => {
+    await page.locator(ACTIVE_PANE).getByText('--rev=6').click();
+    await expect(chart.locator('[data-request]')).toContainText('--rev=6');
+    await runLine(page, 'get zone');
+    await expect(chart.locator('[data-request]')).toContainText('get zone');
   });
 
   await test.step('the keys stay whole on a phone', async () => {

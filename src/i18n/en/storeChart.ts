@@ -1,5 +1,5 @@
 /** Messages of the Store view's chart. */
-import type { LockRole } from '../../view/index.ts';
+import type { LockRole, StoreLag } from '../../view/index.ts';
 import { plural } from './lists.ts';
 
 const LOCK_STATES = { holds: 'holds', waits: 'waits', held: 'held it', waited: 'waited' };
@@ -17,7 +17,11 @@ export const storeChart = {
   later: (newest: number) => `Later revisions, now ${newest}`,
   keysAbove: (count: number) => `${plural(count, 'key')} above`,
   keysBelow: (count: number) => `${plural(count, 'key')} below`,
-  empty: 'No keys yet. Type this in the console:',
+  empty: 'The store is empty.',
+  emptyWithHint: 'The store is empty. Type this in the console:',
+  behind: (member: string, { revision, clusterRevision }: StoreLag) =>
+    `${member} is behind: it is at revision ${revision}, and the cluster at ${clusterRevision}.`,
+  notYetStored: 'not in this store yet',
   stopped: (member: string) => `${member} is not running, so its store cannot be read.`,
   compacted: 'compacted',
   gaps: { deleted: 'deleted', expired: 'lease expired', revoked: 'lease revoked' },
@@ -36,11 +40,11 @@ export const storeChart = {
   inRange: (role: string | undefined) => (role === undefined ? 'in range' : `in range, ${role}`),
   client: (client: number) => `client ${client}`,
   lockState: ({ kind, state }: LockRole) => (kind === 'lock' ? LOCK_STATES : ELECTION_STATES)[state],
-  since: (revision: number) => `since revision ${revision}`,
+  since: (revision: number) => `since rev ${revision}`,
   position: (position: number) => `number ${position} in the queue`,
   lease: (id: string) => `lease ${id}`,
   secondsLeft: (seconds: number) => `lease: ${seconds} s left`,
-  secondsLeftShort: (seconds: number) => `TTL ${seconds} s`,
+  secondsLeftShort: (seconds: number) => `${seconds} s left`,
   leaseStates: { paused: 'no leader', ended: 'expiring' },
   request: {
     waiting: 'no response yet',

@@ -12,18 +12,23 @@ export function toggleStore(app: AppServices): void {
   app.showRegion(isStoreVisible(app) ? 'log' : 'store');
 }
 
-/** The request stays selected only until the next one is sent, so that the chart goes on to draw that. */
-export function showCallInStore({ runs, selection, showRegion, storeView }: AppServices, call: number): void {
-  const { run } = runs.getState();
+export function showCallInStore({ selection, showRegion, storeView }: AppServices, call: number): void {
   storeView.getState().clearChoices();
   selection.getState().select({ type: 'call', call });
   showRegion('store');
+}
+
+/** Keeps the current selection only until the next command is sent, so that the chart goes on to draw that. */
+export function deselectAtNextCommand({ runs, selection }: AppServices): void {
+  const { run } = runs.getState();
   const { selected } = selection.getState();
-  const newestCall = () => run.publishedFrame().calls.findLast(({ id }) => !isWorkloadCall(id))?.id ?? 0;
-  const before = Math.max(call, newestCall());
+  const newestCall = () =>
+    run.publishedFrame().calls.findLast(({ id, isBackground }) => !isWorkloadCall(id) && !isBackground)?.id ?? 0;
+  const before = Math.max(selected?.type === 'call' ? selected.call : 0, newestCall());
   const unsubscribe = run.subscribe(() => {
-    if (newestCall() <= before) return;
+    const isSelected = selection.getState().selected === selected;
+    if (isSelected && newestCall() <= before) return;
     unsubscribe();
-    if (selection.getState().selected === selected) selection.getState().select(undefined);
+    if (isSelected) selection.getState().select(undefined);
   });
 }

@@ -4,6 +4,7 @@
  */
 import type { Bytes } from '../../base/index.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
+import type { StoreLag } from '../selectors/storeLag.ts';
 import type { PastLease } from './leaseData.ts';
 
 /** The part of a store to draw. A position is clamped; without one, the window follows the request, or else the newest change. */
@@ -23,6 +24,8 @@ export interface StoreChartData {
   /** False: the member is stopped, and the chart is empty. */
   readonly isUp: boolean;
   readonly revision: number;
+  /** Set if the member is behind the cluster. */
+  readonly lag?: StoreLag | undefined;
   /** The revisions below it are compacted; 0 = none. */
   readonly compactRevision: number;
   /** The lowest revision at which a window can start. */
@@ -156,6 +159,8 @@ export interface WatchLane {
   readonly member: number;
   readonly text: string;
   readonly range: RowRange;
+  /** Set if it is open, and its member is behind the cluster. */
+  readonly lag?: StoreLag | undefined;
   /** The first revision that it covers; 0 = it has not been created yet. */
   readonly from: number;
   /** The number of events that its client has received, and the revision of the last; 0 = none. */

@@ -5,7 +5,7 @@ import { entryText, isLeaseExpiry, isLeaseRevoke } from '../frame/entryTexts.ts'
 import type { CallFrame, Frame } from '../frame/frame.ts';
 import { latestResult, resultOf } from '../results/selectResult.ts';
 import { timeOf } from '../results/staleness.ts';
-import { highestAppliedIndex } from '../selectors/storeLag.ts';
+import { highestAppliedIndex, storeLagOf } from '../selectors/storeLag.ts';
 import { defaultStoreMember, entryOfRevision, revisionOfEntry } from './keyData.ts';
 import type { ContenderDescription } from './lockRoles.ts';
 import type { DrawnRequest, StoreBar, StoreChartData } from './storeChart.ts';
@@ -53,7 +53,7 @@ export function storeSubject(frame: Frame, chosenMember: number, selectedCall: n
   };
 }
 
-/** Adds the log entries, the causes of deletions and the request's result. `frame` must be the one that gave the subject. */
+/** Adds the log entries, the causes of deletions, lag and the request's result. `frame` must be the one that gave the subject. */
 export function withTraceFacts(frame: Frame, chart: StoreChartData): StoreChartData {
   if (frame.members[chart.member - 1]?.former !== undefined) return chart;
   const withCause = (bar: StoreBar): StoreBar => {
@@ -63,6 +63,8 @@ export function withTraceFacts(frame: Frame, chart: StoreChartData): StoreChartD
   };
   return {
     ...chart,
+    lag: storeLagOf(frame, chart.member),
+    watches: chart.watches.map((lane) => (lane.end ? lane : { ...lane, lag: storeLagOf(frame, lane.member) })),
     columns: chart.columns.map(({ revision }) => ({ revision, entry: entryOfRevision(frame, revision) })),
     rows: chart.rows.map((row) => ({ ...row, bars: row.bars.map(withCause) })),
     request: chart.request && { ...chart.request, result: resultOf(frame, chart.request.call) },

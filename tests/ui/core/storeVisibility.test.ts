@@ -2,7 +2,7 @@
 /** The ways into the Store, and the revisions that the members show beside it. */
 import { expect, it } from 'vitest';
 import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
-import { isStoreVisible, showCallInStore } from '../../../src/ui/core/storeVisibility.ts';
+import { deselectAtNextCommand, isStoreVisible, showCallInStore } from '../../../src/ui/core/storeVisibility.ts';
 import { openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
 import { runCommand } from '../../../src/ui/learn/tutorial/rowCommands.ts';
 import { memberRevision } from '../../../src/view/index.ts';
@@ -45,6 +45,7 @@ it('keeps the request of "Show in Store" selected until the next one', { tags: '
   await enter('put a 1');
   const call = run.frame().calls.at(-1)?.id ?? 0;
   showCallInStore(app, call);
+  deselectAtNextCommand(app);
   await pass(app, 0.3);
   expect(app.selection.getState().selected).toEqual({ type: 'call', call });
   await enter('get a');

@@ -2,8 +2,10 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/index.ts';
 import { useApp } from '../../core/appContext.tsx';
-import { useFrameValue, useRun, useSelection, useStoreView } from '../../core/hooks.ts';
+import { useActivity, useFrameValue, useRun, useSelection, useStoreView } from '../../core/hooks.ts';
+import { useHasInspector } from '../../core/inspectorContext.ts';
 import type { SelectedBar } from '../../core/stores/storeView.ts';
+import { deselectAtNextCommand } from '../../core/storeVisibility.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
 import { useHighlight } from '../log/highlight.ts';
 import type { ChartCapacity } from './chart/chartLayout.ts';
@@ -14,7 +16,10 @@ const FOLLOW_REQUEST = {};
 
 export function LiveStoreChart() {
   const run = useRun();
-  const { hover } = useApp().selection.getState();
+  const app = useApp();
+  const isFullPage = useHasInspector();
+  const isLesson = useActivity(({ type }) => type === 'lesson');
+  const { hover } = app.selection.getState();
   const { selectedBar, revision, focusTarget, setFocusTarget, selectBar, setRevision } = useStoreView((view) => view);
   const [capacity, setCapacity] = useState<ChartCapacity>({ rows: 6, columns: 7 });
   const [position, setPosition] = useState<Omit<StoreWindow, keyof ChartCapacity>>(FOLLOW_REQUEST);
@@ -35,6 +40,10 @@ export function LiveStoreChart() {
   // The query reveals a selected entry, unless the window has been scrolled.
   const entry = useSelection(({ selected }) => (selected?.type === 'entry' ? selected : undefined));
   useEffect(() => entry && setPosition(FOLLOW_REQUEST), [entry]);
+
+  // Outlives the chart, because a phone's console is on another tab.
+  const drawn = useSelection(({ selected }) => (selected?.type === 'call' ? selected : undefined)) ?? entry;
+  useEffect(() => drawn && deselectAtNextCommand(app), [app, drawn]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when a bar is selected and when its details take rows away, not on scrolling
   useEffect(() => {
@@ -68,6 +77,7 @@ export function LiveStoreChart() {
       chosenRevision={revision}
       highlightedRevisions={useHighlight().revisions}
       animates={useAnimatesChanges()}
+      suggestsCommand={isFullPage && !isLesson}
       entryOf={entryOf}
       nameOf={nameOf}
       onCapacity={setCapacity}

@@ -14,7 +14,7 @@ import {
   STRIP_HEIGHT,
 } from '../../../../src/ui/regions/store/chart/chartLayout.ts';
 import { moveCursor, scrollBy, scrollToCursor } from '../../../../src/ui/regions/store/chart/chartNavigation.ts';
-import { barDetail, describeOutcome, keyCaption } from '../../../../src/ui/regions/store/chart/chartTexts.ts';
+import { barDetail, describeOutcome, keyCaption, notchText } from '../../../../src/ui/regions/store/chart/chartTexts.ts';
 import { shortenKeys } from '../../../../src/ui/regions/store/chart/shortenKeys.ts';
 import { get, isolation, put, startChartedRun } from '../../../view/store/chartedRun.ts';
 
@@ -95,13 +95,24 @@ describe('the words', () => {
     expect(request && describeOutcome(ENGLISH, request, (member) => `n${member}`)).toBe('v (stale) · n3 was still at revision 10');
   });
 
+  it('tell a key that a lagging member lacks from one that does not exist', () => {
+    const { act, ask, chart } = startRun();
+    act(isolation('cut', 3));
+    const notches = [put('x', 'v'), get('x'), get('y')].flatMap((request) => {
+      const data = chart({ call: ask(request), member: 3 });
+      return markedRanges(data).map((range) => notchText(ENGLISH.storeChart, data, range));
+    });
+    expect(notches).toEqual(['not in this store yet', 'not in this store yet', 'no such key']);
+    expect([chart().lag, chart({ member: 3 }).lag]).toEqual([undefined, { revision: 10, clusterRevision: 11 }]);
+  });
+
   it('keep the countdown on a narrow bar', () => {
     const bar = startRun().chart().rows[0]?.bars[0];
     const context = { clock: { type: 'running', seconds: 7, share: 0.7 }, compare: undefined } as const;
     expect([20, 10, 5.5].map((width) => bar && barDetail(ENGLISH.storeChart, bar, context, width))).toEqual([
       'version 1 · lease: 7 s left',
       'lease: 7 s left',
-      'TTL 7 s',
+      '7 s left',
     ]);
   });
 });

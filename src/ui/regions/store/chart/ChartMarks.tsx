@@ -3,6 +3,7 @@ import type { StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { keyEnds } from '../../log/cellText.ts';
 import { bracketOf, columnCentre, columnSpan, inEm, markedRanges, rangeId, type StoreChartLayout } from './chartLayout.ts';
+import { notchText } from './chartTexts.ts';
 import styles from './StoreChart.module.css';
 
 interface ChartMarksProps {
@@ -53,7 +54,7 @@ export function ChartMarks({ data, layout, marked, highlighted }: ChartMarksProp
           <code translate="no" style={inEm({ width: layout.keyWidth })}>
             {keyEnds(range.key, layout.keyChars)}
           </code>
-          <b>{messages.notch(range.kind === 'key')}</b>
+          <b>{notchText(messages, data, range)}</b>
           <i />
         </p>
       ))}

@@ -32,6 +32,8 @@ interface StoreChartProps extends VersionGridOptions {
   readonly chosenRevision?: number | undefined;
   readonly highlightedRevisions?: readonly number[];
   readonly animates?: boolean;
+  /** Whether an empty store says what to type. */
+  readonly suggestsCommand?: boolean;
   readonly nameOf?: (member: number) => string;
   readonly onChooseRevision?: (revision: number | undefined) => void;
   /** Reports the size of the window that fits. */
@@ -100,11 +102,18 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
         {layout && request && (
           <RequestLabel request={request} share={(columnCentre(layout, marked) ?? 0) / space.width} nameOf={nameOf} />
         )}
+        {data?.lag && <p className={styles.lag}>{messages.behind(nameOf(data.member), data.lag)}</p>}
         {data && layout && <WatchLanes data={data} columns={layout} maxLanes={space.maxLanes} nameOf={nameOf} />}
       </div>
-      {data?.isUp && data.rowCount === 0 && (
+      {data?.isUp && data.rowCount === 0 && data.lag === undefined && (
         <p className={styles.empty}>
-          {messages.empty} <code translate="no">put color blue</code>
+          {props.suggestsCommand ? (
+            <>
+              {messages.emptyWithHint} <code translate="no">put color blue</code>
+            </>
+          ) : (
+            messages.empty
+          )}
         </p>
       )}
     </div>

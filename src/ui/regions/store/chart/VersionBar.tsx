@@ -62,7 +62,7 @@ export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew,
         <b translate="no" data-large={(bar.kind === 'value' && fitsLarge(title, width)) || undefined}>
           {title}
         </b>
-        <span>{barDetail(messages, bar, context, width)}</span>
+        <span>{barDetail(messages, bar, context, width, isCut)}</span>
       </span>
       {context.clock?.type === 'running' && <i className={styles.timeLeft} style={{ width: `${context.clock.share * 100}%` }} />}
       {bar.dots.length > 0 && !isCut && <EventDot isDelivered={pending === 0} />}

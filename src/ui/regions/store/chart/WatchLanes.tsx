@@ -20,13 +20,13 @@ export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps)
   const isDrawn = (lane: WatchLane) => Number(lane.call === data.request?.call);
   const lanes = [...data.watches].sort((a, b) => isDrawn(b) - isDrawn(a)).slice(0, maxLanes);
   return lanes.map((lane) => {
-    const { call, member, from, end, pending } = lane;
+    const { call, member, from, end, pending, lag } = lane;
     const solidEnd = end !== undefined ? lane.deliveredTo + 1 : lane.pendingFrom || columns.end;
     const missed = end?.cause === 'compacted' ? columnSpan(columns, end.from, end.to) : undefined;
     return (
       <div key={call} className={styles.lane} data-lane={call}>
         <div className={styles.track}>
-          <b>{messages.name(member === 0 ? undefined : nameOf(member))}</b>
+          <b>{messages.name(member === 0 ? undefined : nameOf(member) + (lag ? ` (rev ${lag.revision})` : ''))}</b>
           {from > 0 && <i className={styles.delivered} style={inEm(columnSpan(columns, from, solidEnd))} />}
           {pending > 0 && <i className={styles.pending} style={inEm(columnSpan(columns, solidEnd, columns.end))} />}
           {missed !== undefined && missed.width > 0 && (

@@ -5,6 +5,7 @@ import type {
   DrawnOperation,
   DrawnRequest,
   LeaseClock,
+  RowRange,
   StoreBar,
   StoreChartData,
   StoreRow,
@@ -55,18 +56,32 @@ export function barTitle(messages: ChartMessages, { kind, value, lock, from }: S
   const state = messages.lockState(lock);
   const owner = joinParts([lock.client > 0 && messages.client(lock.client), state], ' ');
   const place = lock.position > 0 ? messages.position(lock.position) : lock.since > from && messages.since(lock.since);
-  return firstFitting(width / BOLD_FACTOR, joinParts([owner, value, place]), joinParts([owner, value]), owner, state);
+  // A bar that began as a waiter overlaps the previous holder's, so the hand-over matters more than the client's name.
+  const handOver = lock.since > from ? [joinParts([state, value, place])] : [];
+  return firstFitting(width / BOLD_FACTOR, joinParts([owner, value, place]), ...handOver, joinParts([owner, value]), owner, state);
 }
 
-/** A bar's second line: its version, then as much of its lease and its compare as fits. */
-export function barDetail(messages: ChartMessages, bar: StoreBar, { clock, compare }: BarContext, width: number): string {
+/** A bar's second line: its version, then as much of its lease and its compare as fits. `isCut`: it began left of the window. */
+export function barDetail(
+  messages: ChartMessages,
+  bar: StoreBar,
+  { clock, compare }: BarContext,
+  width: number,
+  isCut = false,
+): string {
   if (bar.kind !== 'value') return '';
   const version = `version ${bar.version}`;
   const left = clock && (clock.type === 'running' ? messages.secondsLeft(clock.seconds) : messages.leaseStates[clock.type]);
   const expected = compare && messages.request.expected(compare.expected);
   return firstFitting(
     width,
-    joinParts([version, left, expected, compare && describeFound(messages, compare)]),
+    joinParts([
+      version,
+      isCut && !bar.lock && messages.since(bar.from),
+      left,
+      expected,
+      compare && describeFound(messages, compare),
+    ]),
     joinParts([version, left, expected]),
     joinParts([version, left, compare && messages.roles.compared]),
     left ?? version,
@@ -76,6 +91,21 @@ export function barDetail(messages: ChartMessages, bar: StoreBar, { clock, compa
 
 export function describeFound(messages: ChartMessages, { found, range }: DrawnCompare): string | undefined {
   return found === 'absent' ? messages.notch(range.kind === 'key') : found && messages.request.found(found.actual);
+}
+
+/** Why a range has no row. The request may have found or written keys that this store does not have. */
+export function notchText(
+  messages: ChartMessages,
+  { request, revision, compactRevision }: StoreChartData,
+  range: RowRange,
+): string {
+  const operation = request?.operations.find((each) => each.range === range);
+  if (operation !== undefined && operation.count !== 0) {
+    if (operation.revision > 0 && operation.revision < compactRevision) return messages.compacted;
+    const isAhead = request?.state === 'ok' && operation.revision > revision;
+    if (isAhead || (operation.type === 'put' && request?.state === 'waiting')) return messages.notYetStored;
+  }
+  return messages.notch(range.kind === 'key');
 }
 
 /** The caption below a key: its part in the request, or else its owner, its lease or that it is watched. */
@@ -96,6 +126,10 @@ export function keyCaption(messages: ChartMessages, data: StoreChartData, row: S
 function whyNotReturned(data: StoreChartData, row: StoreRow, operation: DrawnOperation) {
   const { type, revision, count, returned } = operation;
   const isKnown = revision >= data.compactRevision && data.columns.some((column) => column.revision === revision);
+  if (type === 'delete' && count !== undefined && isKnown && revision > data.compactRevision)
+    return row.bars.some(({ kind, from, to }) => from === revision || (kind === 'value' && from < revision && revision <= to))
+      ? undefined
+      : 'absent';
   if (type !== 'get' || count === undefined || !isKnown || revision === data.request?.writeRevision) return undefined;
   if (!row.bars.some(({ kind, from, to }) => kind === 'value' && from <= revision && revision < to)) return 'absent';
   return returned === undefined ? 'counted' : returned < count ? 'omitted' : undefined;
