@@ -24,12 +24,12 @@ steps:
       - text: {en: "After n2 acknowledges, about 20 ms", zh: "n2 确认后，约 20 ms"}
         isRight: true
         why: {en: "n1 and n2 are two of three: a quorum.", zh: "n1 加 n2 已经构成多数派。"}
-      - text: {en: "After n3 acknowledges, about 160 ms", zh: "n3 也确认后，约 160 ms"}
-        why: {en: "A slow minority never delays a commit.", zh: "少数慢节点不会拖慢提交。"}
       - text: {en: "At the next heartbeat", zh: "下一次心跳时"}
         why:
           en: "Entries are sent immediately. A heartbeat carries only the commit index, no entries."
           zh: "日志会立即发送，不用等心跳；心跳只携带 commit index，不带日志。"
+      - text: {en: "After n3 acknowledges, about 160 ms", zh: "n3 也确认后，约 160 ms"}
+        why: {en: "A slow minority never delays a commit.", zh: "少数慢节点不会拖慢提交。"}
   - do: w = n1$ put name etcd
   - until: ok(w)
   - expect:

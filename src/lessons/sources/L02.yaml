@@ -9,11 +9,6 @@ steps:
       zh: "4 节点集群最多宕机几个节点，仍然可以写入？"
     of: stage
     answers:
-      - text: {en: "1", zh: "1 个"}
-        isRight: true
-        why:
-          en: "The quorum of 4 is 3, so it tolerates one failure, just like a cluster of 3."
-          zh: "4 个节点的多数派是 3 个，只能容忍 1 个故障，和 3 节点集群一样。"
       - text: {en: "2", zh: "2 个"}
         why:
           en: "Two of four is not a majority: the two halves could commit conflicting entries."
@@ -22,6 +17,11 @@ steps:
         why:
           en: "Then any member could commit alone, and their logs could diverge."
           zh: "那样每个节点都能独自提交，数据就会不一致。"
+      - text: {en: "1", zh: "1 个"}
+        isRight: true
+        why:
+          en: "The quorum of 4 is 3, so it tolerates one failure, just like a cluster of 3."
+          zh: "4 个节点的多数派是 3 个，只能容忍 1 个故障，和 3 节点集群一样。"
   - do:
       - stop n4
       - w1 = n1$ put a 1
@@ -54,8 +54,6 @@ steps:
       zh: "5 秒后，b=2 的写入超时：context deadline exceeded。现在重启 n3，b 会怎样？"
     of: log
     answers:
-      - text: {en: "It is discarded: the client saw an error", zh: "被丢弃：客户端已收到报错"}
-        why: {en: "A client timeout does not remove the entry from the log.", zh: "客户端超时并不会删除日志里的条目。"}
       - text: {en: "It may still be committed", zh: "仍可能提交"}
         isRight: true
         why:
@@ -63,6 +61,8 @@ steps:
           zh: "n1 和 n2 还存有这个条目，也只有它们能当选，新 Leader 会提交它。"
       - text: {en: "Nothing, until n4 is back too", zh: "要等 n4 也恢复"}
         why: {en: "3 of 4 is a quorum again.", zh: "4 个节点恢复到 3 个，已经构成多数派。"}
+      - text: {en: "It is discarded: the client saw an error", zh: "被丢弃：客户端已收到报错"}
+        why: {en: "A client timeout does not remove the entry from the log.", zh: "客户端超时并不会删除日志里的条目。"}
   - do: start n3
   - until: leader() > 0 && kv(leader(), b) == 2
   - do: wait 300ms

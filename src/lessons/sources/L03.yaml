@@ -25,13 +25,13 @@ steps:
       zh: "n3 错过了条目 2 到 4，现在恢复它的连接。它怎样补齐日志？"
     of: log
     answers:
-      - text: {en: "It requests them from the leader", zh: "主动向 Leader 拉取"}
-        why: {en: "Followers never fetch entries. They only respond to the leader.", zh: "Follower 不会主动拉取日志，只会响应 Leader。"}
       - text: {en: "It rejects an append; the leader resends", zh: "拒绝追加，Leader 回退重发"}
         isRight: true
         why:
           en: "Each AppendEntries names the index and term of the preceding entry. A follower that lacks that entry rejects it."
           zh: "每条 AppendEntries 都带有前一个条目的索引和任期，Follower 没有该条目就会拒绝。"
+      - text: {en: "It requests them from the leader", zh: "主动向 Leader 拉取"}
+        why: {en: "Followers never fetch entries. They only respond to the leader.", zh: "Follower 不会主动拉取日志，只会响应 Leader。"}
       - text: {en: "n2 passes them on", zh: "由 n2 转发给它"}
         why: {en: "In Raft, entries flow only from the leader to its followers.", zh: "Raft 的日志只从 Leader 流向 Follower。"}
   - do: rejoin n3
@@ -67,17 +67,17 @@ steps:
       zh: "n1 当选任期 8 的 Leader。n7 有 8 个任期 2 和 3 的条目，n1 都没有。它们会怎样？"
     of: log
     answers:
-      - text: {en: "They are overwritten", zh: "被 n1 的日志覆盖"}
-        isRight: true
-        why:
-          en: "None of them is committed. Otherwise n1 could not have been elected without it."
-          zh: "它们都没有提交，否则缺少它们的 n1 不可能当选。"
       - text: {en: "They move behind n1's entries", zh: "挪到 n1 的条目之后"}
         why: {en: "An entry is identified by its index and term, so it never moves.", zh: "条目由索引和任期唯一确定，不能挪动位置。"}
       - text: {en: "They are sent to n1", zh: "回传给 n1"}
         why:
           en: "A leader never takes entries from a follower, and never overwrites its own."
           zh: "Leader 不会从 Follower 获取日志，也不会覆盖自己的日志。"
+      - text: {en: "They are overwritten", zh: "被 n1 的日志覆盖"}
+        isRight: true
+        why:
+          en: "None of them is committed. Otherwise n1 could not have been elected without it."
+          zh: "它们都没有提交，否则缺少它们的 n1 不可能当选。"
   - until: all(n => commit(n) == 11)
   - expect: leader() == n1 && all(n => terms(n) == 11144556668)
   - say:

@@ -44,13 +44,13 @@ steps:
       zh: "条目 2 到 4 分别是 Leader 的空条目（no-op）、节点信息和集群版本。现在客户端依次执行 put、get、del、get，会新增几个条目？"
     of: log
     answers:
+      - text: {en: "None: del removes the entry of put", zh: "0 个：del 删掉了 put 的条目"}
+        why: {en: "A committed entry is never undone. The delete is a new entry.", zh: "已提交的条目不会撤销，删除会追加一个新条目。"}
       - text: {en: "Four: one per command", zh: "4 个：每条命令一个"}
         why: {en: "A get changes nothing, and etcd serves it without a log entry.", zh: "get 不修改数据，etcd 处理它不需要写日志。"}
       - text: {en: "Two: put and del", zh: "2 个：put 和 del"}
         isRight: true
         why: {en: "Only writes go through the Raft log, and a delete is a write.", zh: "只有写操作才进入 Raft 日志，删除也是写操作。"}
-      - text: {en: "None: del removes the entry of put", zh: "0 个：del 删掉了 put 的条目"}
-        why: {en: "A committed entry is never undone. The delete is a new entry.", zh: "已提交的条目不会撤销，删除会追加一个新条目。"}
   - do:
       - p = n1$ put name etcd
       - wait 50ms

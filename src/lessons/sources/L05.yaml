@@ -12,13 +12,13 @@ steps:
       zh: "心跳间隔 100 ms，选举超时 1 秒。Leader 宕机后，集群会有多久没有 Leader？"
     of: n1
     answers:
-      - text: {en: "About 100 ms: one missed heartbeat", zh: "约 100 ms：丢一次心跳"}
-        why: {en: "One missed heartbeat proves nothing: networks drop packets.", zh: "网络本来就会丢包，丢一次心跳不能说明 Leader 故障。"}
       - text: {en: "1 to 2 seconds", zh: "1 到 2 秒"}
         isRight: true
         why:
           en: "Each follower has a randomized election timeout of 1 to 2 s. Then PreVote and RequestVote take one round trip each."
           zh: "每个 Follower 的选举超时在 1 到 2 秒之间随机；超时后，PreVote 和正式投票各只需一个来回。"
+      - text: {en: "About 100 ms: one missed heartbeat", zh: "约 100 ms：丢一次心跳"}
+        why: {en: "One missed heartbeat proves nothing: networks drop packets.", zh: "网络本来就会丢包，丢一次心跳不能说明 Leader 故障。"}
       - text: {en: "Until an operator intervenes", zh: "直到人工介入"}
         why: {en: "The other two are a quorum and elect a leader on their own.", zh: "剩下两个节点构成多数派，会自动选出新 Leader。"}
   - do: stop n1

@@ -23,15 +23,15 @@ steps:
       zh: "n2 和 n3 几乎同时超时。n4 先收到 n2 的请求，n5 先收到 n3 的请求。谁会在任期 2 当选？"
     of: stage
     answers:
+      - text: {en: "Nobody", zh: "谁都不能当选"}
+        isRight: true
+        why: {en: "Each gets two votes and needs three. A member votes only once per term.", zh: "各得 2 票，而当选需要 3 票；每个节点在一个任期里只能投一票。"}
       - text: {en: "The one with the lower id", zh: "ID 较小的那个"}
         why: {en: "Ids play no role. A member votes for the first suitable candidate that asks.", zh: "投票与 ID 无关：哪个合格的 Candidate 先来请求，就投给谁。"}
       - text: {en: "Both: two of four are enough", zh: "都当选：4 票里得 2 票就够"}
         why:
           en: "The quorum of five is three, even while one is down. A term never has two leaders."
           zh: "5 个节点的多数派是 3 个，宕机一个也不变。同一任期不会有两个 Leader。"
-      - text: {en: "Nobody", zh: "谁都不能当选"}
-        isRight: true
-        why: {en: "Each gets two votes and needs three. A member votes only once per term.", zh: "各得 2 票，而当选需要 3 票；每个节点在一个任期里只能投一票。"}
   - until: role(n2) == candidate && role(n3) == candidate
   - do: wait 40ms
   - expect:
@@ -48,11 +48,11 @@ steps:
     answers:
       - text: {en: "n4 or n5 changes its vote", zh: "n4 或 n5 改投"}
         why: {en: "A vote is persisted and final. Otherwise a term could have two leaders.", zh: "选票已落盘，不能更改，否则同一任期可能出现两个 Leader。"}
+      - text: {en: "n1 must restart and break the tie", zh: "等 n1 重启，投出决胜票"}
+        why: {en: "Four of five are a quorum, so they do not need n1.", zh: "4 个节点已构成多数派，不需要 n1。"}
       - text: {en: "A timeout starts another election", zh: "有节点超时，重新选举"}
         isRight: true
         why: {en: "In term 3, every member has a new vote.", zh: "到了任期 3，每个节点又可以投一票。"}
-      - text: {en: "n1 must restart and break the tie", zh: "等 n1 重启，投出决胜票"}
-        why: {en: "Four of five are a quorum, so they do not need n1.", zh: "4 个节点已构成多数派，不需要 n1。"}
   - until: leader() > 0
   - expect: leader() == n2 && term(n2) == 3 && vote(n5) == n2
   - say:

@@ -18,15 +18,15 @@ steps:
       zh: "n3 每超时一次就把任期加 1，而 n1 仍是任期 1 的 Leader。n3 恢复连接后会怎样？"
     of: n3
     answers:
-      - text: {en: "Nothing: n3 has no new data", zh: "没有影响：n3 没有新数据"}
-        why:
-          en: "Logs decide who gets votes, but a response with a higher term makes any leader step down."
-          zh: "日志只决定谁能得票；Leader 只要收到任期更大的响应，就会退位。"
       - text: {en: "n3 leads: its term is the highest", zh: "n3 当选：它的任期最大"}
         why: {en: "n3 has missed a write, so nobody votes for it.", zh: "n3 缺少一条写入，没有节点会投票给它。"}
       - text: {en: "n1 steps down, and an election follows", zh: "n1 退位，重新选举"}
         isRight: true
         why: {en: "n3 responds to a heartbeat with its higher term.", zh: "n3 响应心跳时带上了更大的任期。"}
+      - text: {en: "Nothing: n3 has no new data", zh: "没有影响：n3 没有新数据"}
+        why:
+          en: "Logs decide who gets votes, but a response with a higher term makes any leader step down."
+          zh: "日志只决定谁能得票；Leader 只要收到任期更大的响应，就会退位。"
   - do: rejoin n3
   - until: leader() == 0
     within: 1s

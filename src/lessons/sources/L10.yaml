@@ -35,15 +35,15 @@ steps:
         why:
           en: "n5's last entry is from term 3, so n5 can still win an election. Watch what happens."
           zh: "n5 最后一个条目的任期是 3，仍有可能当选。请往下看。"
+      - text: {en: "Only if three disks fail", zh: "除非三块磁盘都损坏"}
+        why:
+          en: "No disk has to fail: followers overwrite entries that conflict with the leader's log."
+          zh: "不需要磁盘损坏：与 Leader 冲突的条目会被直接覆盖。"
       - text: {en: "Yes: n5 may be elected and overwrite it", zh: "会：n5 可能当选并覆盖它"}
         isRight: true
         why:
           en: "n5's log is more up-to-date. Only an entry of term 4 on a majority would prevent its election."
           zh: "n5 的日志更“新”。只有任期 4 的条目复制到多数派，n5 才不可能当选。"
-      - text: {en: "Only if three disks fail", zh: "除非三块磁盘都损坏"}
-        why:
-          en: "No disk has to fail: followers overwrite entries that conflict with the leader's log."
-          zh: "不需要磁盘损坏：与 Leader 冲突的条目会被直接覆盖。"
   - expect: commit(n1) == 1
   - say:
       en: "So n1 does not acknowledge this write yet. To see why that is right, n1 will now crash and n5 will restart."

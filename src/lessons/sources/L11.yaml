@@ -46,13 +46,13 @@ steps:
       zh: "客户端收到的报错和第一次完全一样。已知 n3 的选举超时更短，x 最终是什么？"
     of: log
     answers:
-      - text: {en: "Not set, as in the first run", zh: "不存在，和第一次一样"}
-        why: {en: "n3 times out first, but n2 rejects it: n2's log is more up-to-date.", zh: "n3 先发起选举，但 n2 的日志比它新，不会投给它。"}
       - text: {en: "1: the write is committed after all", zh: "1：写入最终提交了"}
         isRight: true
         why: {en: "Only n2 can win the election, and its log has the entry.", zh: "只有 n2 能当选，而它的日志里有这条写入。"}
       - text: {en: "Not set: n2 deletes it after the error", zh: "不存在：报错后 n2 会删掉它"}
         why: {en: "n2 does not know about the client's error.", zh: "n2 并不知道客户端收到了报错。"}
+      - text: {en: "Not set, as in the first run", zh: "不存在，和第一次一样"}
+        why: {en: "n3 times out first, but n2 rejects it: n2's log is more up-to-date.", zh: "n3 先发起选举，但 n2 的日志比它新，不会投给它。"}
   - until: leader() == n2
   - do:
       - wait 300ms

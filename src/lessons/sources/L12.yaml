@@ -14,11 +14,11 @@ steps:
       zh: "n1 仍是 Leader，但只有 n2 还能与它通信。此时在 n1 上执行 `put x left` 会怎样？"
     of: n1
     answers:
-      - text: {en: "It is committed: the leader decides", zh: "提交成功：Leader 说了算"}
-        why: {en: "Without a quorum, a leader can append entries but not commit them.", zh: "得不到多数派确认，Leader 只能追加条目，不能提交。"}
       - text: {en: "n1 and n2 append it, but cannot commit it", zh: "n1 和 n2 会追加条目，但无法提交"}
         isRight: true
         why: {en: "2 of 5 is not a quorum.", zh: "5 个节点中的 2 个不构成多数派。"}
+      - text: {en: "It is committed: the leader decides", zh: "提交成功：Leader 说了算"}
+        why: {en: "Without a quorum, a leader can append entries but not commit them.", zh: "得不到多数派确认，Leader 只能追加条目，不能提交。"}
       - text: {en: "n1 rejects it immediately", zh: "n1 立即拒绝"}
         why: {en: "n1 has not detected the partition yet.", zh: "n1 还没有察觉网络分区。"}
   - do: w1 = n1$ put x left

@@ -20,13 +20,13 @@ steps:
       zh: "x=1 已返回 OK；x=2 没有，断电时它只在 n1 上落了盘。现在 3 个节点全部重启，x 可能是什么？"
     of: log
     answers:
-      - text: {en: "Not set: memory is lost", zh: "不存在：内存数据都丢了"}
-        why: {en: "A member persists its term, vote and log before it responds.", zh: "节点在响应之前，就已把任期、投票和日志落盘。"}
       - text: {en: "1, or 2 if n1 is elected", zh: "1；若 n1 当选则是 2"}
         isRight: true
         why:
           en: "x=1 was acknowledged, so it must survive. x=2 is only on n1's disk."
           zh: "x=1 已确认，一定不会丢；x=2 只在 n1 的磁盘上。"
+      - text: {en: "Not set: memory is lost", zh: "不存在：内存数据都丢了"}
+        why: {en: "A member persists its term, vote and log before it responds.", zh: "节点在响应之前，就已把任期、投票和日志落盘。"}
       - text: {en: "Always 1", zh: "一定是 1"}
         why: {en: "n1 still has the entry for x=2 and may be elected.", zh: "n1 还存有 x=2 这个条目，而且可能当选。"}
   - do: wait 1s

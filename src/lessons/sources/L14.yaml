@@ -18,17 +18,17 @@ steps:
       zh: "x 从 old 改成 new 之前，n3 已被隔离。现在向 n3 分别发送默认的 get 和 `get --consistency=s`，各返回什么？"
     of: n3
     answers:
-      - text: {en: "old and old", zh: "都返回 old"}
-        why:
-          en: "That would violate linearizability: new was already acknowledged."
-          zh: "那就违反了线性一致性：new 早已写入成功。"
+      - text: {en: "new and old", zh: "分别返回 new 和 old"}
+        why: {en: "No message reaches n3, so it cannot know about new.", zh: "n3 收不到任何消息，不可能读到 new。"}
       - text: {en: "The default get waits; the other returns old", zh: "默认的 get 阻塞，另一个返回 old"}
         isRight: true
         why:
           en: "The default get is linearizable: it needs a leader confirmed by a quorum. The other is serializable: it reads n3's local store. Despite the name, that is the weaker guarantee."
           zh: "默认的 get 是线性一致读，需要多数派确认 Leader 身份。另一个是串行化读，只读 n3 的本地存储；名字听着严格，保证反而更弱。"
-      - text: {en: "new and old", zh: "分别返回 new 和 old"}
-        why: {en: "No message reaches n3, so it cannot know about new.", zh: "n3 收不到任何消息，不可能读到 new。"}
+      - text: {en: "old and old", zh: "都返回 old"}
+        why:
+          en: "That would violate linearizability: new was already acknowledged."
+          zh: "那就违反了线性一致性：new 早已写入成功。"
   - do:
       - plain = n3$ get x
       - own = n3$ get x --consistency=s
@@ -73,10 +73,10 @@ steps:
       - text: {en: "old: a stale read", zh: "old：读到旧值"}
         isRight: true
         why: {en: "x=new was acknowledged before this read began.", zh: "这次读开始之前，x=new 就已写入成功。"}
-      - text: {en: "new: a leader is always up to date", zh: "new：Leader 的数据总是最新的"}
-        why: {en: "n1 receives no messages from the other side.", zh: "n1 收不到另一侧的任何消息。"}
       - text: {en: "An error: it is no longer the leader", zh: "报错：它已不是 Leader"}
         why: {en: "n1 has not seen the new term yet.", zh: "n1 还不知道已经有了新任期。"}
+      - text: {en: "new: a leader is always up to date", zh: "new：Leader 的数据总是最新的"}
+        why: {en: "n1 receives no messages from the other side.", zh: "n1 收不到另一侧的任何消息。"}
   - do:
       - own = n1$ get x --consistency=s
       - plain = n1$ get x

@@ -13,14 +13,14 @@ steps:
       zh: "两个事务在同一毫秒发出，结果会怎样？"
     of: stage
     answers:
-      - text: {en: "Both get the lock: each member sees no /lock", zh: "都拿到锁：各自的节点上都没有 /lock"}
-        why:
-          en: "The condition is checked when the entry is applied, not when the request arrives."
-          zh: "条件是在应用条目时判断的，而不是在收到请求时。"
       - text: {en: "Neither gets it: they conflict", zh: "都拿不到：两者冲突"}
         why:
           en: "Transactions are applied one at a time, so the first in the log finds no key."
           zh: "事务是逐条应用的，日志里靠前的那个一定看不到这个 key。"
+      - text: {en: "Both get the lock: each member sees no /lock", zh: "都拿到锁：各自的节点上都没有 /lock"}
+        why:
+          en: "The condition is checked when the entry is applied, not when the request arrives."
+          zh: "条件是在应用条目时判断的，而不是在收到请求时。"
       - text: {en: "Exactly one gets it", zh: "恰好一个拿到锁"}
         isRight: true
         why:
@@ -99,15 +99,15 @@ steps:
         why:
           en: "It is new, and a plain put would undo B's sale. The condition prevents that."
           zh: "它确实是新请求，换成普通 put 就会覆盖 B 的修改；但条件挡住了它。"
+      - text: {en: "5: etcd detects the duplicate", zh: "5：etcd 能识别重复请求"}
+        why:
+          en: "etcd does not deduplicate requests. The retry gets a log entry of its own."
+          zh: "etcd 不会对请求去重，重试会产生一个新的条目。"
       - text: {en: "5: the condition is now false", zh: "5：条件已不成立"}
         isRight: true
         why:
           en: "stock has changed since revision 3, so the failure branch runs."
           zh: "stock 在 revision 3 之后被改过，所以执行的是 failure 分支。"
-      - text: {en: "5: etcd detects the duplicate", zh: "5：etcd 能识别重复请求"}
-        why:
-          en: "etcd does not deduplicate requests. The retry gets a log entry of its own."
-          zh: "etcd 不会对请求去重，重试会产生一个新的条目。"
   - do: |
       a2 = n2$ txn <<EOF
       mod("stock") = "3"

@@ -26,13 +26,13 @@ steps:
     of: keys
     show: keys
     answers:
-      - text: {en: "version 3, create_revision 2", zh: "version 为 3，create_revision 为 2"}
-        why: {en: "After a delete, the key is created anew, at version 1.", zh: "删除后再写入，key 是重新创建的，version 从 1 开始。"}
       - text: {en: "version 1, create_revision 6", zh: "version 为 1，create_revision 为 6"}
         isRight: true
         why: {en: "The delete is revision 5, and the put creates the key again at 6.", zh: "删除占用 revision 5，put 在 revision 6 重新创建了这个 key。"}
       - text: {en: "version 1, create_revision 5", zh: "version 为 1，create_revision 为 5"}
         why: {en: "A delete changes the store too, so it takes revision 5.", zh: "删除也是一次修改，revision 5 被它占用了。"}
+      - text: {en: "version 3, create_revision 2", zh: "version 为 3，create_revision 为 2"}
+        why: {en: "After a delete, the key is created anew, at version 1.", zh: "删除后再写入，key 是重新创建的，version 从 1 开始。"}
   - do: [n1$ del a, wait 20ms, n1$ put a 3, wait 20ms]
   - expect: rev(n1) == 6 && ver(n1, a) == 1 && create(n1, a) == 6 && mod(n1, a) == 6
   - ask:
@@ -44,10 +44,10 @@ steps:
       - text: {en: "2", zh: "2"}
         isRight: true
         why: {en: "It reads the store as it was at revision 4.", zh: "它读到的是存储在 revision 4 时的状态。"}
-      - text: {en: "Nothing: the delete erased it", zh: "没有结果：旧值已被删除"}
-        why: {en: "A delete only adds a tombstone. Earlier versions stay.", zh: "删除只是追加一个墓碑标记（tombstone），旧版本仍然保留。"}
       - text: {en: "An error: a never had version 4", zh: "报错：a 没有 version 4"}
         why: {en: "`--rev` is a revision of the store, not a version of the key.", zh: "`--rev` 指的是整个存储的 revision，不是 key 的 version。"}
+      - text: {en: "Nothing: the delete erased it", zh: "没有结果：旧值已被删除"}
+        why: {en: "A delete only adds a tombstone. Earlier versions stay.", zh: "删除只是追加一个墓碑标记（tombstone），旧版本仍然保留。"}
   - do:
       - g3 = n1$ get a --rev=3
       - g4 = n1$ get a --rev=4

@@ -15,13 +15,13 @@ steps:
     of: keys
     show: keys
     answers:
-      - text: {en: "Both jobs", zh: "两个 job"}
-        why: {en: "That needs `--prefix`.", zh: "那需要加 `--prefix`。"}
       - text: {en: "Nothing", zh: "没有输出"}
         isRight: true
         why:
           en: "No key is exactly /cron/jobs. Keys are byte strings in sorted order, and a slash has no special meaning."
           zh: "没有哪个 key 恰好是 /cron/jobs。key 只是按序排列的字节串，斜杠没有特殊含义。"
+      - text: {en: "Both jobs", zh: "两个 job"}
+        why: {en: "That needs `--prefix`.", zh: "那需要加 `--prefix`。"}
       - text: {en: "An error: it is a directory", zh: "报错：这是目录"}
         why: {en: "etcd v3 has no directories.", zh: "etcd v3 没有目录。"}
   - do:
@@ -55,15 +55,15 @@ steps:
     of: watches
     show: watches
     answers:
-      - text: {en: "Lost", zh: "会丢"}
-        why: {en: "The client remembers the last revision it received.", zh: "客户端记着自己收到的最后一个 revision。"}
-      - text: {en: "Delivered twice", zh: "收到两次"}
-        why: {en: "The client resumes from exactly the next revision.", zh: "客户端正好从下一个 revision 续传，不会重复。"}
       - text: {en: "Delivered once, a little later", zh: "只收到一次，但稍有延迟"}
         isRight: true
         why:
           en: "The client reconnects to the next of its `--endpoints` and resumes from the next revision. Every member has the history."
           zh: "客户端改连 `--endpoints` 中的下一个节点，从下一个 revision 续传；每个节点都保存着历史版本。"
+      - text: {en: "Delivered twice", zh: "收到两次"}
+        why: {en: "The client resumes from exactly the next revision.", zh: "客户端正好从下一个 revision 续传，不会重复。"}
+      - text: {en: "Lost", zh: "会丢"}
+        why: {en: "The client remembers the last revision it received.", zh: "客户端记着自己收到的最后一个 revision。"}
   - do:
       - stop n2
       - n1$ put /cron/jobs/job3 "{job3}"

@@ -26,6 +26,8 @@ steps:
     of: leases
     show: leases
     answers:
+      - text: {en: "The service's client library", zh: "服务的客户端库"}
+        why: {en: "The service has crashed. That is the case that leases are for.", zh: "服务已经崩溃了，租约正是为这种情况设计的。"}
       - text: {en: "Each member, by its own clock", zh: "各节点按自己的时钟删除"}
         why: {en: "Clocks differ, so the members' data would differ too.", zh: "各节点的时钟不一致，数据也会跟着不一致。"}
       - text: {en: "The leader, through the log", zh: "Leader 通过日志删除"}
@@ -33,8 +35,6 @@ steps:
         why:
           en: "Only the leader counts down. It proposes to revoke the lease, and every member applies that entry."
           zh: "只有 Leader 在倒计时。到期后它提议撤销租约，每个节点都应用这个条目。"
-      - text: {en: "The service's client library", zh: "服务的客户端库"}
-        why: {en: "The service has crashed. That is the case that leases are for.", zh: "服务已经崩溃了，租约正是为这种情况设计的。"}
   - until: all(n => kv(n, '/svc/a') == '')
     within: 2s
   - expect: all(n => applied(n) == 4)

@@ -29,11 +29,11 @@ steps:
     answers:
       - text: {en: "`get cfg --rev=4`", zh: "`get cfg --rev=4`"}
         why: {en: "Revisions below 5 can no longer be read.", zh: "小于 5 的 revision 都不能再读了。"}
+      - text: {en: "`watch cfg --rev=2`", zh: "`watch cfg --rev=2`"}
+        why: {en: "The events that it needs are gone, so the watch is canceled.", zh: "它需要的事件已被丢弃，watch 会被取消。"}
       - text: {en: "`get old`, last written at revision 3", zh: "`get old`（最后写于 revision 3）"}
         isRight: true
         why: {en: "Compaction keeps the current value of every key, however old.", zh: "压缩会保留每个 key 的当前值，不论它是多久以前写的。"}
-      - text: {en: "`watch cfg --rev=2`", zh: "`watch cfg --rev=2`"}
-        why: {en: "The events that it needs are gone, so the watch is canceled.", zh: "它需要的事件已被丢弃，watch 会被取消。"}
   - do:
       - n1$ compaction 5
       - wait 50ms

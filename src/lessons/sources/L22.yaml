@@ -32,13 +32,13 @@ steps:
       zh: "n4 已加入集群，但机器配置有误，一直没能启动。现在 n3 彻底损坏，n1 和 n2 还能提交吗？"
     of: n4
     answers:
+      - text: {en: "Yes, after we remove n3", zh: "能，移除 n3 就行"}
+        why: {en: "A removal is a log entry too, and needs three of the four voters.", zh: "移除节点也要提交一个条目，同样需要 4 个节点中的 3 个。"}
       - text: {en: "Yes: n4 counts only once it starts", zh: "能：n4 启动后才计入"}
         why: {en: "A voter counts as soon as the change is applied, whether it runs or not.", zh: "成员变更一经应用，新节点就计入总数，与是否启动无关。"}
       - text: {en: "No: four voters need three", zh: "不能：4 个节点需要 3 票"}
         isRight: true
         why: {en: "Adding n4 raised the quorum from two to three.", zh: "加入 n4 后，多数派从 2 个变成了 3 个。"}
-      - text: {en: "Yes, after we remove n3", zh: "能，移除 n3 就行"}
-        why: {en: "A removal is a log entry too, and needs three of the four voters.", zh: "移除节点也要提交一个条目，同样需要 4 个节点中的 3 个。"}
   - do:
       - stop n3
       - w1 = n1$ put x 2
@@ -72,10 +72,10 @@ steps:
       - text: {en: "Yes: n1 and n2 are the quorum", zh: "能：n1 和 n2 就是多数派"}
         isRight: true
         why: {en: "A learner receives the log, but does not vote or count towards the quorum.", zh: "Learner 只同步日志，不投票，也不计入多数派。"}
-      - text: {en: "No: n4 must catch up first", zh: "不能：要等 n4 追上日志"}
-        why: {en: "A commit never waits for a learner.", zh: "提交从不等待 Learner。"}
       - text: {en: "No: a cluster needs three voters", zh: "不能：至少要 3 个投票节点"}
         why: {en: "Two voters can commit. They just tolerate no failure.", zh: "2 个投票节点也能提交，只是不能容忍任何故障。"}
+      - text: {en: "No: n4 must catch up first", zh: "不能：要等 n4 追上日志"}
+        why: {en: "A commit never waits for a learner.", zh: "提交从不等待 Learner。"}
   - do: v1 = n1$ put x 2
   - until: ok(v1)
   - do: start n4

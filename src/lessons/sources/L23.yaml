@@ -21,11 +21,11 @@ steps:
     answers:
       - text: {en: "It must be removed and added again", zh: "只能移除后重新添加"}
         why: {en: "A new member would need the discarded entries just as much.", zh: "新节点同样缺少这些已丢弃的条目。"}
-      - text: {en: "The leader rebuilds the entry", zh: "Leader 从数据库还原该条目"}
-        why: {en: "The database holds the results of entries, not the entries themselves.", zh: "数据库里存的是条目执行的结果，不是条目本身。"}
       - text: {en: "The leader sends its whole store", zh: "Leader 发送整个存储"}
         isRight: true
         why: {en: "A snapshot replaces all entries up to its index. AppendEntries continues from there.", zh: "快照可以代替其索引之前的全部条目，之后再用 AppendEntries 继续复制。"}
+      - text: {en: "The leader rebuilds the entry", zh: "Leader 从数据库还原该条目"}
+        why: {en: "The database holds the results of entries, not the entries themselves.", zh: "数据库里存的是条目执行的结果，不是条目本身。"}
   - do: rejoin n3
   - until: snaps(n3) == 1 && applied(n3) == 10
   - expect: first(n3) > 2 && all(n => kv(n, k) == 9 && rev(n) == 10 && term(n) == 1)
@@ -39,13 +39,13 @@ steps:
       zh: "第一次写入 k=1 的 revision 是 2。在 n3 上执行 `get k --rev=2` 会得到什么？"
     of: n3
     answers:
+      - text: {en: "An error: it has been compacted", zh: "报错：已被压缩"}
+        why: {en: "Only the Raft log was compacted, not the history of the keys.", zh: "被压缩的只是 Raft 日志，不是 key 的历史版本。"}
       - text: {en: "The old value, 1", zh: "旧值 1"}
         isRight: true
         why: {en: "The snapshot holds the whole store, with the history of its keys.", zh: "快照包含整个存储，也包括 key 的历史版本。"}
       - text: {en: "The latest value, 9", zh: "最新的值 9"}
         why: {en: "A read at a revision returns the value of that revision, or an error.", zh: "指定 revision 的读取要么返回当时的值，要么报错。"}
-      - text: {en: "An error: it has been compacted", zh: "报错：已被压缩"}
-        why: {en: "Only the Raft log was compacted, not the history of the keys.", zh: "被压缩的只是 Raft 日志，不是 key 的历史版本。"}
   - do: old = n3$ get k --rev=2
   - until: ok(old)
   - do: wait 50ms

@@ -15,7 +15,6 @@ import { type Challenge, DRILLS, LESSONS, loadDrill, loadLesson } from '../../..
 import { EXERCISE_KINDS, GENERATOR_VERSION } from '../../../practice/index.ts';
 import { annotationFromDraft } from '../../core/annotationDraft.ts';
 import type { AssignmentDraft, DraftQuestion, OwnChallenge, PickType } from '../../persistence/storedDraft.ts';
-import { withShuffledAnswers } from '../lessons/steps.ts';
 
 /** Estimates for the tasks that state no duration. */
 const CHALLENGE_MINUTES = 5;
@@ -88,8 +87,7 @@ export async function buildAssignment(draft: AssignmentDraft): Promise<Assignmen
       const lesson = await loadLesson(id);
       const { challenge } = lesson;
       if (type === 'challenge') return challenge ? challengeItem({ ...lesson, challenge }) : [];
-      // Shuffled here and not by the player, so that the results name the letters that the students saw.
-      return lessonItem({ ...lesson, scenes: lesson.scenes.map(withShuffledAnswers) });
+      return lessonItem(lesson);
     }),
   );
   const challenges = draft.challenges.flatMap(({ file }) => itemsIn(file));

@@ -6,7 +6,7 @@ import type { LessonActivity } from '../../core/stores/activity.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
 import { committedAnswers, lastAllowedStep } from './assignedLesson.ts';
 import type { PlayerStep } from './steps.ts';
-import { stepsOf, withShuffledAnswers } from './steps.ts';
+import { stepsOf } from './steps.ts';
 
 export interface LessonStart {
   /** Counted from 0. */
@@ -50,12 +50,11 @@ export function lastStepOf({ assigned, steps, chosen }: LessonState): number {
 
 /** The state at a step, or at the nearest one that may be shown. */
 export function stateAt(
-  stored: PlayedLesson,
+  lesson: PlayedLesson,
   assigned: AssignedLesson | undefined,
   step: number,
   answers: Iterable<readonly [number, number]>,
 ): LessonState {
-  const lesson = assigned ? stored : { ...stored, scenes: stored.scenes.map(withShuffledAnswers) };
   const steps = stepsOf(lesson);
   const chosen = assigned ? committedAnswers(assigned, steps) : new Map(answers);
   const first: LessonState = { lesson, assigned, steps, at: 0, where: 'between', chosen, isAutoplay: false };

@@ -1,7 +1,6 @@
 /** Flattens a lesson's scenes into steps, and navigates between them. Pure. */
-import { below, createPrng } from '../../../base/index.ts';
 import type { Lesson } from '../../../lessons/index.ts';
-import type { Mark, SavedRun } from '../../../workers/index.ts';
+import type { Mark } from '../../../workers/index.ts';
 import { type Subject, subjectOf } from '../../core/stores/subject.ts';
 
 type Question = Extract<Mark, { readonly type: 'question' }>;
@@ -53,24 +52,6 @@ export function buttonOf(step: PlayerStep | undefined): Mark['text'] | undefined
 
 export function usesStore(steps: readonly PlayerStep[]): boolean {
   return steps.some((_, at) => subjectAt(steps, at)?.region === 'store');
-}
-
-/** Shuffles the answers by the scene's seed, so that the order is the same for all users, who refer to answers by letter. */
-export function withShuffledAnswers(scene: SavedRun): SavedRun {
-  const { marks, scenario } = scene;
-  return {
-    ...scene,
-    marks: marks.map((mark) =>
-      mark.type === 'caption' ? mark : { ...mark, answers: shuffled(mark.answers, scenario.seed, `answers at ${mark.at}`) },
-    ),
-  };
-}
-
-function shuffled<T>(items: readonly T[], seed: number, stream: string): readonly T[] {
-  const prng = createPrng(seed, stream);
-  const order: T[] = [];
-  for (const item of items) order.splice(below(prng, order.length + 1), 0, item);
-  return order;
 }
 
 /** The step at the playhead in the current scene, if there is one. @param before the current step */

@@ -12,7 +12,7 @@ import {
   committedAnswers,
   lastAllowedStep,
 } from '../../../../src/ui/learn/lessons/assignedLesson.ts';
-import { stepsOf, withShuffledAnswers } from '../../../../src/ui/learn/lessons/steps.ts';
+import { stepsOf } from '../../../../src/ui/learn/lessons/steps.ts';
 import { loadAssignment, storeAssignment, storedAssignments } from '../../../../src/ui/persistence/storedAssignments.ts';
 import {
   type AssignmentDraft,
@@ -37,7 +37,7 @@ const attemptUntil = (end: number): SubmittedAttempt => ({
 
 test('an assignment stores the answers of a lesson in the order in which the page shows them', async () => {
   const { items } = await buildAssignment({ ...EMPTY_DRAFT, picks: { lesson: ['L20'], challenge: [], drill: [] } });
-  const shown = (await loadLesson('L20')).scenes.map((scene) => withShuffledAnswers(scene).marks);
+  const shown = (await loadLesson('L20')).scenes.map(({ marks }) => marks);
   expect(items.flatMap((item) => (item.type === 'lesson' ? item.scenes.map(({ marks }) => marks) : []))).toEqual(shown);
 });
 

@@ -1,15 +1,8 @@
-/** Step order, navigation from any playhead position and answer shuffling, on a synthetic lesson. */
+/** Step order and navigation from any playhead position, on a synthetic lesson. */
 import { expect, test } from 'vitest';
 import type { SavedRun } from '../../../../src/runs/index.ts';
 import { freshScenario } from '../../../../src/sim/index.ts';
-import {
-  type PlayerStep,
-  stepAfter,
-  stepAt,
-  stepBefore,
-  stepsOf,
-  withShuffledAnswers,
-} from '../../../../src/ui/learn/lessons/steps.ts';
+import { type PlayerStep, stepAfter, stepAt, stepBefore, stepsOf } from '../../../../src/ui/learn/lessons/steps.ts';
 
 const caption = (at: number) => ({ type: 'caption' as const, at, text: `said at ${at}` });
 const question = (at: number, answers: number) => ({
@@ -75,15 +68,4 @@ test('between two steps, forward goes to the later and back to the earlier', () 
   // Arriving at a time selects its first step, unless the current step is at that time.
   expect(stepAt(STEPS, 1, 30)).toBe(2);
   expect(stepAt(STEPS, 4, 30)).toBe(4);
-});
-
-test('answers are shuffled by the seed: the correct one can be anywhere, and is stable for a seed', () => {
-  const places = Array.from({ length: 40 }, (_, seed) => {
-    const [once, again] = [0, 1].map(() => withShuffledAnswers(scene(seed, [question(1, 3)])).marks[0]);
-    expect(again).toEqual(once);
-    if (once?.type !== 'question') throw new Error('a question stays one');
-    expect(once.answers.map(({ text }) => text).toSorted()).toEqual(['answer 0', 'answer 1', 'answer 2']);
-    return once.answers.findIndex(({ isRight }) => isRight);
-  });
-  for (const place of [0, 1, 2]) expect(places.filter((each) => each === place).length).toBeGreaterThan(5);
 });
