@@ -60,6 +60,8 @@ export const assignments = {
       : 'Students who have etcdscope already need only the assignment’s own file, which they drop on the page.',
   keepFile:
     'This browser remembers the assignment. To grade anywhere else, you need its file or link. Any change makes a new assignment.',
+  isNew:
+    'This is a new assignment: the draft or its built-in lessons have changed since you first made one with this title. The earlier one still works, and its submissions are graded separately.',
   mustKeepFile: 'This browser could not store the assignment. Save the file: you need it for grading.',
   answersInLink: 'A determined student can read the right answers out of the link or file. Challenges are verified by replay.',
   back: 'Back',

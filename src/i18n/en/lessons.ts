@@ -15,6 +15,7 @@ export const lessons = {
   recorded: (letter: string) => `Your answer ${letter} has been recorded.`,
   expected: 'Your answer:',
   experimenting: 'You are experimenting on a copy. The lesson is unchanged.',
+  updated: 'This lesson has been updated. Your run is from its earlier version.',
   backToLesson: 'Back to the lesson',
   ended: (title: string) => `You have finished “${title}”.`,
   challenge: 'Challenge:',

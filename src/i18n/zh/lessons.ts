@@ -16,6 +16,7 @@ export const lessons: typeof english = {
   recorded: (letter) => `已记录你的答案 ${letter}。`,
   expected: '你的答案：',
   experimenting: '你正在副本上自由操作，不影响课程进度。',
+  updated: '本课已更新，当前运行来自旧版课程。',
   backToLesson: '回到课程',
   ended: (title) => `你已学完《${title}》。`,
   challenge: '挑战：',

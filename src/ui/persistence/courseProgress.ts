@@ -1,9 +1,13 @@
 /** Persists the progress in lessons and drills in localStorage. It never leaves the browser. */
+
+import type { LessonVersion } from '../core/stores/activity.ts';
 import { WEB_STORAGE } from './storage.ts';
 
 export interface LessonProgress {
   /** The step seen last, from 0. */
   readonly step: number;
+  /** The version of the lesson that `step` refers to. */
+  readonly version?: LessonVersion | undefined;
   readonly isDone: boolean;
   /** Its challenge was met. */
   readonly isMet: boolean;
@@ -11,6 +15,10 @@ export interface LessonProgress {
 
 /** By the id of the lesson or drill. */
 export type ProgressByLesson = Readonly<Record<string, LessonProgress>>;
+
+export function isInProgress(progress: LessonProgress | undefined): boolean {
+  return progress !== undefined && !progress.isDone && progress.step > 0;
+}
 
 /** Invalid records are ignored. */
 export function readProgress(): ProgressByLesson {
@@ -22,9 +30,10 @@ export function readProgress(): ProgressByLesson {
 /** `isDone` and `isMet` never go back to false. */
 export function saveProgress(id: string, now: Partial<LessonProgress>): void {
   const all = readProgress();
-  const { step = 0, isDone = false, isMet = false } = all[id] ?? {};
+  const { step = 0, version, isDone = false, isMet = false } = all[id] ?? {};
   const next: LessonProgress = {
     step: now.step ?? step,
+    version: now.step === undefined ? version : now.version,
     isDone: isDone || now.isDone === true,
     isMet: isMet || now.isMet === true,
   };

@@ -24,6 +24,13 @@ export function loadAssignment(digest: string): Assignment | undefined {
   return read?.ok === true && read.value.type === 'assignment' ? read.value.assignment : undefined;
 }
 
+/** Whether one with this title but other content was made here before it, as when a draft's lessons have been updated. */
+export function hasEarlierVersion(assignment: Assignment): boolean {
+  const digest = digestOf(assignment);
+  const first = storedAssignments().findLast(({ title, isOwn }) => isOwn && title === assignment.title);
+  return first !== undefined && first.digest !== digest;
+}
+
 /** @returns false if storage is full or unavailable */
 export function storeAssignment(assignment: Assignment, isOwn: boolean): boolean {
   const digest = digestOf(assignment);

@@ -7,7 +7,7 @@
  */
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { gradedOf, judgeSubmission } from '../../../src/assignments/index.ts';
-import { DRILLS, SCENES } from '../../../src/lessons/index.ts';
+import { DRILLS, loadLesson, SCENES } from '../../../src/lessons/index.ts';
 import { generateExercise } from '../../../src/practice/index.ts';
 import { readRunFile } from '../../../src/runs/index.ts';
 import { resumeActivity, resumeRestoredActivities } from '../../../src/ui/app/resumeActivity.ts';
@@ -16,7 +16,9 @@ import type { AppServices } from '../../../src/ui/core/appContext.tsx';
 import { whenStarted } from '../../../src/ui/core/stores/runs.ts';
 import { enterAssignment, leaveAssignment } from '../../../src/ui/learn/assignments/currentAssignment.ts';
 import { openAttempt } from '../../../src/ui/learn/assignments/grading/openAttempt.ts';
+import { saveCoursePass } from '../../../src/ui/learn/challenge/saveCoursePass.ts';
 import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
+import { versionOf } from '../../../src/ui/learn/lessons/lessonVersion.ts';
 import { resumeLesson } from '../../../src/ui/learn/lessons/openLesson.ts';
 import { loadLessonPosition } from '../../../src/ui/learn/lessons/storedPosition.ts';
 import { openContent } from '../../../src/ui/learn/openContent.ts';
@@ -25,6 +27,7 @@ import { openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
 import { ROWS } from '../../../src/ui/learn/tutorial/rows/table.ts';
 import { autosave } from '../../../src/ui/persistence/autosave.ts';
 import type { AutosaveDb, RunContext } from '../../../src/ui/persistence/autosaveDb.ts';
+import { readProgress } from '../../../src/ui/persistence/courseProgress.ts';
 import { reopenRun } from '../../../src/ui/persistence/reopenRun.ts';
 import { WEB_STORAGE } from '../../../src/ui/persistence/storage.ts';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
@@ -202,6 +205,50 @@ describe('a reload', () => {
     await resumeLesson(app, true);
     await swap(app);
     expect(shownIn(app)).toMatchObject({ activity: { type: 'lesson' }, lesson: ['L01', 0] });
+  });
+});
+
+describe('after a lesson has been rewritten', () => {
+  /** Reloads a page that was just after the second question of an earlier version. */
+  async function reloadFromEarlierVersion(where: 'step' | 'branch' | 'challenge') {
+    const old = await openPage(false);
+    await lessonPlayerOf(old).open('L02', { step: Infinity });
+    if (where === 'challenge') await lessonPlayerOf(old).startChallenge();
+    const position = { id: 'L02', step: 91, chosen: [[90, 2]], version: { digest: '', questions: [80, 90] } } as const;
+    const app = await reload(old);
+    const { run, setActivity } = app.runs.getState();
+    setActivity({ type: 'lesson', where, tutorialRow: undefined, position });
+    app.recent.getState().track(run, { isEdited: true });
+    WEB_STORAGE.lessonPosition.write({ ...position, step: where === 'challenge' ? where : position.step });
+    await resumeLesson(app, false);
+    const question = versionOf(await loadLesson('L02')).questions[1];
+    return { app, run, migrated: { step: question, chosen: [[question, 2]] } };
+  }
+
+  it('a reload opens the new version at the same question, and the edited old run can still be opened', async () => {
+    const { app, run, migrated } = await reloadFromEarlierVersion('step');
+    expect(app.runs.getState().run === run).toBe(false);
+    expect(loadLessonPosition()).toMatchObject(migrated);
+    await swap(app);
+    expect([app.runs.getState().run === run, app.runs.getState().activity.type]).toEqual([true, 'guided']);
+  });
+
+  it('a branch stays on the page, and a toast leads to the new version', async () => {
+    const { app, run, migrated } = await reloadFromEarlierVersion('branch');
+    expect([app.runs.getState().run === run, app.runs.getState().activity.type]).toEqual([true, 'guided']);
+    app.toasts.getState().current?.undo?.();
+    await until(() => expect(loadLessonPosition()).toMatchObject(migrated));
+  });
+
+  it('an attempt at the challenge continues, and its pass counts even if the task was reworded', async () => {
+    const { app, run, migrated } = await reloadFromEarlierVersion('challenge');
+    expect(app.runs.getState().run === run).toBe(true);
+    expect(loadLessonPosition()).toMatchObject({ ...migrated, step: 'challenge' });
+    const { annotations } = run.state();
+    const challenge = annotations.challenge && { ...annotations.challenge, text: { en: 'old', zh: '旧' } };
+    run.setAnnotations({ ...annotations, challenge });
+    await saveCoursePass(run, app.runs.getState().activity);
+    expect(readProgress().L02).toMatchObject({ isDone: true, isMet: true });
   });
 });
 

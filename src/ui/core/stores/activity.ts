@@ -49,6 +49,15 @@ export interface LessonPlace {
   readonly step: number;
   /** Pairs of step index and answer index. */
   readonly chosen: readonly (readonly [number, number])[];
+  /** The version that the indexes refer to. Earlier releases did not store it. */
+  readonly version?: LessonVersion | undefined;
+}
+
+export interface LessonVersion {
+  /** Of the lesson's scenes. */
+  readonly digest: string;
+  /** The step index of each question. */
+  readonly questions: readonly number[];
 }
 
 export const FREE: Activity = { type: 'free' };

@@ -8,7 +8,7 @@ import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { thisCopy } from '../../core/thisCopy.ts';
 import { safeFileName } from '../../persistence/importExport/runFile.ts';
-import { storeAssignment } from '../../persistence/storedAssignments.ts';
+import { hasEarlierVersion, storeAssignment } from '../../persistence/storedAssignments.ts';
 import { AssignmentForm } from './AssignmentForm.tsx';
 import styles from './Assignments.module.css';
 import { openAssignment } from './currentAssignment.ts';
@@ -40,6 +40,7 @@ export function AssignmentsDialog() {
           </>
         ) : (
           <>
+            {hasEarlierVersion(created.assignment) && <p className={styles.warning}>{texts.isNew}</p>}
             <SingleFileOffer name={safeFileName(title) || 'homework'} assignment={created.assignment} />
             <p className={content.intro}>{texts.sendToStudents(thisCopy().linkUrl !== undefined)}</p>
             <DocumentExport content={created.assignment} />

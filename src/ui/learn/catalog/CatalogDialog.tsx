@@ -10,7 +10,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { perApp } from '../../core/perApp.ts';
-import { readProgress } from '../../persistence/courseProgress.ts';
+import { isInProgress, readProgress } from '../../persistence/courseProgress.ts';
 import { storedAssignments } from '../../persistence/storedAssignments.ts';
 import { usePageUrl } from '../lessons/CopyLinkButton.tsx';
 import { openLesson } from '../lessons/openLesson.ts';
@@ -19,7 +19,7 @@ import { openContent } from '../openContent.ts';
 import { openPractice } from '../practice/practiceStore.ts';
 import styles from './CatalogDialog.module.css';
 import { catalogSections } from './catalogSections.ts';
-import { nextLesson, resumeStep } from './nextLesson.ts';
+import { nextLesson } from './nextLesson.ts';
 import { RowList } from './RowList.tsx';
 import { type CatalogContent, contentOfPath, contentOfTopic } from './topics.ts';
 
@@ -73,7 +73,7 @@ export function CatalogDialog() {
 
   function start(id: string): void {
     close();
-    void openLesson(app, id, { step: resumeStep(progress[id]) });
+    void openLesson(app, id, { step: 'stored' });
   }
 
   function openMysteries(): void {
@@ -87,7 +87,7 @@ export function CatalogDialog() {
         <div className={styles.start}>
           {next && (
             <Button ref={startButton} kind="primary" onClick={() => start(next.id)}>
-              {(doneCount > 0 || resumeStep(progress[next.id]) > 0 ? texts.continue : texts.start)(next.title[language])}
+              {(doneCount > 0 || isInProgress(progress[next.id]) ? texts.continue : texts.start)(next.title[language])}
             </Button>
           )}
           <label>

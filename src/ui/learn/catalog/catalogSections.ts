@@ -4,12 +4,11 @@ import { CHAPTERS, numberedTitle, SCENES } from '../../../lessons/index.ts';
 import type { ExerciseKind } from '../../../practice/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { ContentLink } from '../../core/stores/overlay.ts';
-import type { ProgressByLesson } from '../../persistence/courseProgress.ts';
+import { isInProgress, type ProgressByLesson } from '../../persistence/courseProgress.ts';
 import { plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { openContent } from '../openContent.ts';
 import { openPractice, practiceOf, scoreOf } from '../practice/practiceStore.ts';
-import { resumeStep } from './nextLesson.ts';
 import type { CatalogContent } from './topics.ts';
 
 export interface CatalogRow {
@@ -52,14 +51,14 @@ export function catalogSections(
   const lessonRows = lessons.map((lesson): CatalogRow => {
     const { id } = lesson;
     const { isDone = false, isMet = false } = progress[id] ?? {};
-    const step = resumeStep(progress[id]);
+    const isStarted = isInProgress(progress[id]);
     return {
       id,
       title: numberedTitle(lesson, language),
-      details: [isDone && texts.isDone, step > 0 && texts.inProgress, isMet && texts.challengeSolved, minutes(lesson.minutes)],
+      details: [isDone && texts.isDone, isStarted && texts.inProgress, isMet && texts.challengeSolved, minutes(lesson.minutes)],
       link: { kind: 'lesson', id },
-      open: () => void openLesson(app, id, { step }),
-      ...(step > 0 && { restart: () => void openLesson(app, id, { step: 0 }) }),
+      open: () => void openLesson(app, id, { step: 'stored' }),
+      ...(isStarted && { restart: () => void openLesson(app, id, { step: 0 }) }),
     };
   });
 

@@ -129,7 +129,7 @@ function createChallengeSession(app: AppServices): ChallengeSession {
       const end = verdict.at + 1;
       owner?.onVerdict?.({ verdict, journal: run.journal().filter(({ at }) => at < end), end });
       // A solved run that the user has only opened, such as a student's, is not their own pass.
-      if (isPassed(verdict) && recent.getState().infoOf(run).isEdited) void saveCoursePass(run);
+      if (isPassed(verdict) && recent.getState().infoOf(run).isEdited) void saveCoursePass(run, runs.getState().activity);
     } else if (until < run.live()) scheduler.invalidate();
   }
 

@@ -4,11 +4,15 @@
  */
 import { DRILLS, LESSONS, loadDrill, loadLesson } from '../../../lessons/index.ts';
 import type { Run } from '../../../workers/index.ts';
+import type { Activity } from '../../core/stores/activity.ts';
 import { saveProgress } from '../../persistence/courseProgress.ts';
 import { matchesChallenge } from '../../session/challengeOfRun.ts';
 
 /** Never rejects. Does nothing if the run's challenge is not built in. */
-export async function saveCoursePass(run: Run): Promise<void> {
+export async function saveCoursePass(run: Run, activity: Activity): Promise<void> {
+  // The attempt may have begun in an earlier version of the lesson, with other rules.
+  if (activity.type === 'lesson' && activity.where === 'challenge' && activity.position !== undefined)
+    return saveProgress(activity.position.id, { isMet: true });
   const all = [
     ...DRILLS.map((summary) => ({ ...summary, load: loadDrill, isDone: true })),
     ...LESSONS.map((summary) => ({ ...summary, load: loadLesson, isDone: false })),

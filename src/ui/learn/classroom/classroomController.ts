@@ -1,14 +1,14 @@
 /** Runs a class in the projector window: executes the commands of the presenter notes and broadcasts the state to them. */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Run } from '../../../workers/index.ts';
+import type { Mark, Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { goToAnnotation } from '../../core/run/annotationNavigation.ts';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
 import { loadLessonPlayer } from '../lessons/openLesson.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import { openChannel, type PresenterCommand, type ProjectorMessage, type ProjectorState } from './channelProtocol.ts';
-import { positionInLesson, positionInRun, questionKey } from './presentationPosition.ts';
+import { lessonQuestionKey, positionInLesson, positionInRun, questionKey } from './presentationPosition.ts';
 import { loadClass, type StoredClass, saveClass } from './storedClass.ts';
 import { mostVotedAnswer, type VoteCounts } from './voteCounts.ts';
 
@@ -56,6 +56,11 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     });
   }
 
+  function voteKey(question: Mark): string {
+    const lesson = lessonState();
+    return lesson === undefined ? questionKey(question) : lessonQuestionKey(lesson, Object.keys(classState.votes));
+  }
+
   function publish(): void {
     const run = currentRun();
     const { annotations, playing } = run.state();
@@ -66,7 +71,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
         ? positionInRun(annotations.marks, run.playhead(), playing, pageState.getState().answered)
         : positionInLesson(lesson, playing);
     const question = moment.current.find((mark) => mark.type === 'question');
-    const rounds = question === undefined ? [] : (classState.votes[questionKey(question)] ?? []);
+    const rounds = question === undefined ? [] : (classState.votes[voteKey(question)] ?? []);
     const next: ProjectorState = {
       ...moment,
       isAway: lesson === undefined && player?.store.getState().current !== undefined,
@@ -133,7 +138,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
   function count(round: number, votes: VoteCounts): void {
     const question = store.getState().projectorState?.current.find((mark) => mark.type === 'question');
     if (question === undefined) return;
-    const name = questionKey(question);
+    const name = voteKey(question);
     const rounds = [...(classState.votes[name] ?? [])];
     rounds[round] = votes;
     const end = rounds.findLastIndex((each) => each.some((number) => number > 0));

@@ -3,6 +3,7 @@ import type { LessonSummary } from '../../../lessons/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { annotationsAt } from '../../core/run/annotationNavigation.ts';
 import type { LessonState } from '../lessons/lessonState.ts';
+import { LEGACY_QUESTIONS } from '../lessons/lessonVersion.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import type { ProjectorState } from './channelProtocol.ts';
 
@@ -51,4 +52,14 @@ export function positionInLesson(
 /** The key for a question's votes. Object identity would not survive a reload. */
 export function questionKey({ at, text }: Mark): string {
   return `${at} ${typeof text === 'string' ? text : text.en}`;
+}
+
+/** The same for a built-in lesson, whose times and texts may change. @param keys those in use, of which one from an earlier release is kept */
+export function lessonQuestionKey(
+  { lesson, steps, at }: Pick<LessonState, 'lesson' | 'steps' | 'at'>,
+  keys: readonly string[],
+): string {
+  const question = steps.slice(0, at + 1).filter(({ type }) => type === 'ask').length - 1;
+  const legacy = LEGACY_QUESTIONS[lesson.id]?.voteKeys[question];
+  return keys.find((key) => legacy !== undefined && key.startsWith(legacy)) ?? `${lesson.id} ${question}`;
 }

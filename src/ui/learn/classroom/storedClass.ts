@@ -11,7 +11,7 @@ export interface StoredClass {
   readonly minutes: number;
   /** Whether presentation mode was on before the class. */
   readonly wasLarge: boolean;
-  /** By `questionKey`. */
+  /** By `questionKey` or `lessonQuestionKey`. */
   readonly votes: Readonly<Record<string, readonly VoteCounts[]>>;
 }
 

@@ -27,7 +27,7 @@ export interface AssignedLesson {
 }
 
 /** The indexes of the steps that ask a question. */
-function questionSteps(steps: readonly PlayerStep[]): readonly number[] {
+export function questionSteps(steps: readonly PlayerStep[]): readonly number[] {
   return steps.flatMap((step, at) => (step.type === 'ask' ? [at] : []));
 }
 

@@ -70,7 +70,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   let requestCount = 0;
   /** The player itself is replacing the run. */
   let isReplacing = false;
-  /** Other runs come from storage, and may be of an earlier version of their lesson. */
+  /** Other runs come from storage. */
   const playedRuns = new WeakSet<Run>();
   let isOpeningNextScene = false;
 
@@ -205,7 +205,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   }
 
   async function open(id?: string, start: LessonStart = {}): Promise<void> {
-    const loaded = await library.load({ id: library.resolve(id), step: start.step ?? 0, chosen: [] });
+    const loaded = await library.open(id, start.step);
     if (loaded !== undefined) await openScene(loaded, loaded.at, start);
   }
 

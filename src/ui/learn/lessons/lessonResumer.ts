@@ -4,7 +4,8 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { isReadOnly } from '../../core/stores/activity.ts';
 import { closeGuidedRun } from '../../session/replaceRun.ts';
 import type { LessonLibrary } from './lessonLibrary.ts';
-import { type LessonState, type LessonStore, sceneOf } from './lessonState.ts';
+import { type LessonState, type LessonStore, lastStepOf, sceneOf } from './lessonState.ts';
+import { isCurrentVersion } from './lessonVersion.ts';
 import { isUnmodifiedScene } from './sceneRun.ts';
 import { loadLessonPosition, offerReturnToLesson, saveLessonPosition } from './storedPosition.ts';
 
@@ -33,40 +34,62 @@ export function createLessonResumer(app: AppServices, player: PlayerInternals): 
     if (current === undefined) closed = before.current;
   });
 
+  /** Whether the run on the page is a scene of another version of the lesson, or a branch of one. A challenge has its own rules. */
+  function isOutdated({ lesson, assigned }: LessonState): boolean {
+    const { activity } = runs.getState();
+    if (assigned !== undefined || activity.type !== 'lesson' || activity.where === 'challenge') return false;
+    return !isCurrentVersion(lesson, activity.position?.version);
+  }
+
+  /** Leaves the user's work on the page, without the lesson, whose steps no longer fit it. */
+  function keepOutdatedRun(state: LessonState): void {
+    closeGuidedRun(app);
+    offerReturnToLesson(
+      app,
+      () => void openScene(state, state.at),
+      (messages) => messages.lessons.updated,
+    );
+  }
+
   async function restore(): Promise<void> {
     const { activity: restored, clusterKey } = runs.getState();
     const position = restored.type === 'lesson' ? restored.position : undefined;
     const later = closed?.lesson.id === position?.id ? (closed?.chosen ?? []) : [];
-    const state =
-      position && library.has(position.id)
-        ? await library.load({ ...position, chosen: [...later, ...position.chosen] })
-        : undefined;
+    const loaded = position && library.has(position.id) ? await library.load(position) : undefined;
     const { run, activity, clusterKey: keyNow } = runs.getState();
     if (keyNow !== clusterKey || activity.type !== 'lesson' || store.getState().current !== undefined) return;
-    if (state === undefined) return closeGuidedRun(app);
+    if (loaded === undefined) return closeGuidedRun(app);
+    const state = loaded.assigned ? loaded : { ...loaded, chosen: new Map([...later, ...loaded.chosen]) };
+    if (isOutdated(state)) return app.recent.getState().infoOf(run).isEdited ? keepOutdatedRun(state) : openScene(state, state.at);
     const scene = sceneOf(state);
     // Starting an assignment over moves its lessons back to their first question.
     const isCurrent = scene !== undefined && state.at === position?.step && (playedRuns.has(run) || isUnmodifiedScene(run, scene));
     if (isReadOnly(activity) && !isCurrent) return openScene(state, state.at);
     rememberViews();
-    enter({ ...state, where: activity.where });
+    enter({ ...(activity.where === 'challenge' ? atEnd(state) : state), where: activity.where });
   }
 
   async function resume(hasLink: boolean): Promise<void> {
     const position = loadLessonPosition();
     if (position === undefined) return;
-    const { id, step, chosen, isAway } = position;
+    const { id, step, isAway } = position;
     if (!library.has(id)) return saveLessonPosition(undefined);
     const { clusterKey } = runs.getState();
-    const current = await library.load({ id, step: step === 'challenge' ? Number.POSITIVE_INFINITY : step, chosen });
+    const loaded = await library.load({ ...position, step: step === 'challenge' ? 0 : step });
+    const current = loaded && step === 'challenge' ? atEnd(loaded) : loaded;
     if (current === undefined || clusterKey !== runs.getState().clusterKey) return;
     const scene = sceneOf(current);
-    const isScene = step !== 'challenge' && scene !== undefined && isUnmodifiedScene(runs.getState().run, scene);
+    const isScene =
+      step !== 'challenge' &&
+      scene !== undefined &&
+      isCurrentVersion(current.lesson, position.version) &&
+      isUnmodifiedScene(runs.getState().run, scene);
     const { activity } = runs.getState();
     const offer = () => offerReturnToLesson(app, () => void openScene(current, current.at));
     if (hasLink) offer();
     // A page with `?seed=` has a run of its own, but shares the tab's position.
     else if (activity.type === 'lesson' && (activity.position?.id ?? id) !== id) await restore();
+    else if (isOutdated(current)) await (isReadOnly(activity) ? openScene(current, current.at) : keepOutdatedRun(current));
     else if (activity.type === 'lesson' && !isReadOnly(activity)) enter({ ...current, where: activity.where });
     else if (isScene) enter({ ...current, where: 'between' });
     else if (isAway) offer();
@@ -74,4 +97,8 @@ export function createLessonResumer(app: AppServices, player: PlayerInternals): 
   }
 
   return { resume, restore };
+}
+
+function atEnd(state: LessonState): LessonState {
+  return { ...state, at: lastStepOf(state) };
 }

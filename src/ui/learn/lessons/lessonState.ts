@@ -5,12 +5,13 @@ import type { Mark, SavedRun } from '../../../workers/index.ts';
 import type { LessonActivity } from '../../core/stores/activity.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
 import { committedAnswers, lastAllowedStep } from './assignedLesson.ts';
+import { versionOf } from './lessonVersion.ts';
 import type { PlayerStep } from './steps.ts';
 import { stepsOf } from './steps.ts';
 
 export interface LessonStart {
-  /** Counted from 0. */
-  readonly step?: number | undefined;
+  /** Counted from 0. 'stored': where the user has left off in the course. */
+  readonly step?: number | 'stored' | undefined;
   /** The row of the tutorial that opens the lesson. Its bar describes the step, so the scene does not play up to it first. */
   readonly tutorialRow?: number;
 }
@@ -37,7 +38,12 @@ export function createLessonStore(): LessonStore {
 }
 
 export function lessonActivity({ lesson, at, chosen, where }: LessonState, tutorialRow: number | undefined): LessonActivity {
-  return { type: 'lesson', where, tutorialRow, position: { id: lesson.id, step: at, chosen: [...chosen] } };
+  return {
+    type: 'lesson',
+    where,
+    tutorialRow,
+    position: { id: lesson.id, step: at, chosen: [...chosen], version: versionOf(lesson) },
+  };
 }
 
 export function sceneOf({ lesson, steps, at }: LessonState): SavedRun | undefined {

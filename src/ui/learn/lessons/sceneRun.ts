@@ -30,7 +30,7 @@ function isOfScene(run: Pick<ComparableRun, 'scenario'>, scene: SavedRun): boole
   return deepEqual(run.scenario, scene.scenario);
 }
 
-/** Checks a stored run once, on opening: the lesson may have changed since, and early releases did not record whose run it was. */
+/** Checks a stored run once, on opening: early releases did not record whose run it was. */
 export function isUnmodifiedScene(run: ComparableRun, scene: SavedRun): boolean {
   const done = [...run.journal(), ...run.planned()];
   return (
@@ -49,7 +49,7 @@ function withoutOrder({ at, action }: JournalEntry): Pick<JournalEntry, 'at' | '
 
 export type QuestionMark = Extract<Mark, { readonly type: 'question' }>;
 
-/** Finds the run's own copy of a question, which is a different object after a reload, and may be from an earlier release. */
+/** Finds the run's own copy of a question, which is a different object after a reload. */
 export function questionIn(run: Pick<Run, 'state'>, question: QuestionMark): QuestionMark | undefined {
   return run.state().annotations.marks.find((mark): mark is QuestionMark => mark.type === 'question' && mark.at === question.at);
 }

@@ -1,10 +1,12 @@
 /** Persists the tab's position in a lesson in sessionStorage, so that a reload resumes there. */
 
+import type { Messages } from '../../../i18n/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { LessonPlace } from '../../core/stores/activity.ts';
 import { saveProgress } from '../../persistence/courseProgress.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import type { LessonState } from './lessonState.ts';
+import { versionOf } from './lessonVersion.ts';
 
 export interface LessonPosition extends Omit<LessonPlace, 'step'> {
   /** Index of the step, or 'challenge'. */
@@ -25,7 +27,7 @@ export function loadLessonPosition(): LessonPosition | undefined {
   if (typeof position?.id !== 'string' || position.step === undefined || !Array.isArray(position.chosen)) return undefined;
   const { search } = window.location;
   const isAway = position.isAway === true || (position.search ?? search) !== search;
-  return { id: position.id, step: position.step, chosen: position.chosen, isAway };
+  return { id: position.id, step: position.step, chosen: position.chosen.filter(Array.isArray), version: position.version, isAway };
 }
 
 export function saveLessonPosition(position: LessonPosition | undefined): void {
@@ -35,18 +37,19 @@ export function saveLessonPosition(position: LessonPosition | undefined): void {
 /** Saves the position, and the progress in the course or the assignment. */
 export function saveLessonState({ lesson, assigned, steps, at, chosen, where }: LessonState): void {
   const step = where === 'challenge' ? 'challenge' : at;
-  saveLessonPosition({ id: lesson.id, step, chosen: [...chosen], isAway: where === 'branch' });
+  const version = versionOf(lesson);
+  saveLessonPosition({ id: lesson.id, step, chosen: [...chosen], version, isAway: where === 'branch' });
   const isDone = steps[at]?.type === 'end';
-  if (assigned === undefined) saveProgress(lesson.id, { step: at, isDone });
+  if (assigned === undefined) saveProgress(lesson.id, { step: at, version, isDone });
   else assigned.onStep(at, isDone);
 }
 
-/** Forgets the position, and adds a button to the toast about the run that has opened in place of the lesson. */
-export function offerReturnToLesson({ toasts }: AppServices, reopen: () => void): void {
+/** Forgets the position, and adds a button to the toast about the run that has opened in place of the lesson. @param text replaces its text */
+export function offerReturnToLesson({ toasts }: AppServices, reopen: () => void, text?: (messages: Messages) => string): void {
   saveLessonPosition(undefined);
   const { current, show } = toasts.getState();
   show({
-    text: current?.text ?? ((messages) => messages.persistence.opened('', [])),
+    text: text ?? current?.text ?? ((messages) => messages.persistence.opened('', [])),
     undo: reopen,
     button: (messages) => messages.lessons.backToLesson,
     tone: 'done',

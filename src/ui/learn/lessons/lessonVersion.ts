@@ -1,0 +1,63 @@
+/**
+ * Migrates what was stored about an earlier version of a built-in lesson. All versions have the same questions in the same order, so a
+ * position is stored with the step indexes of its version's questions. Pure.
+ */
+import { digestOf } from '../../../base/index.ts';
+import type { LessonPlace, LessonVersion } from '../../core/stores/activity.ts';
+import { type PlayedLesson, questionSteps } from './assignedLesson.ts';
+import { stepsOf } from './steps.ts';
+
+interface LegacyQuestions {
+  readonly steps: readonly number[];
+  /** How the keys of their votes begin: a class stored votes by a question's time and English text. */
+  readonly voteKeys: readonly string[];
+}
+
+/** The questions of the releases that stored no version. This table never changes. */
+export const LEGACY_QUESTIONS: Readonly<Record<string, LegacyQuestions>> = {
+  L01: { steps: [1], voteKeys: ['1233000 The'] },
+  L02: { steps: [0, 4], voteKeys: ['1002000 This', '6405000 After'] },
+  L03: { steps: [1, 5], voteKeys: ['1353000 n3', '970000 n1'] },
+  L04: { steps: [1, 5], voteKeys: ['2000 n1', '32000 Entries'] },
+  L05: { steps: [0], voteKeys: ['1303000 The'] },
+  L06: { steps: [1, 4], voteKeys: ['2086000 n2', '2473000 All'] },
+  L07: { steps: [1, 4], voteKeys: ['6983000 n3', '982000 Still'] },
+  L08: { steps: [1], voteKeys: ['22000 n1'] },
+  L10: { steps: [1], voteKeys: ['2012000 n1'] },
+  L11: { steps: [3], voteKeys: ['1083000 The'] },
+  L12: { steps: [0], voteKeys: ['1353000 n1'] },
+  L13: { steps: [0], voteKeys: ['1373000 x=1'] },
+  L14: { steps: [0, 5], voteKeys: ['1603000 n3', '3063000 The'] },
+  L16: { steps: [1, 5], voteKeys: ['1003000 Both', '3541000 A'] },
+  L17: { steps: [2, 4], voteKeys: ['992000 Next', '1033000 a'] },
+  L18: { steps: [0, 4], voteKeys: ['1353000 /cron/jobs/job1', '2156000 The'] },
+  L20: { steps: [2, 5], voteKeys: ['7105000 One', '5053000 In'] },
+  L21: { steps: [1], voteKeys: ['1032000 Which'] },
+  L22: { steps: [2, 6], voteKeys: ['13231000 n4', '7027000 n3'] },
+  L23: { steps: [1, 4], voteKeys: ['1271000 n3', '1380000 The'] },
+};
+
+const versions = new WeakMap<PlayedLesson, LessonVersion>();
+
+export function versionOf(lesson: PlayedLesson): LessonVersion {
+  const version = versions.get(lesson) ?? { digest: digestOf(lesson.scenes), questions: questionSteps(stepsOf(lesson)) };
+  versions.set(lesson, version);
+  return version;
+}
+
+export function isCurrentVersion(lesson: PlayedLesson, version: LessonVersion | undefined): boolean {
+  return version?.digest === versionOf(lesson).digest;
+}
+
+/** A place in another version moves to the last question that it had reached, or to the start. Answers move with their questions. */
+export function migratePlace(lesson: PlayedLesson, place: LessonPlace): LessonPlace {
+  if (isCurrentVersion(lesson, place.version)) return place;
+  const version = versionOf(lesson);
+  const stored = place.version?.questions;
+  const before: readonly number[] = Array.isArray(stored) ? stored : (LEGACY_QUESTIONS[lesson.id]?.steps ?? []);
+  const chosen = place.chosen.flatMap(([step, answer]) => {
+    const moved = version.questions[before.indexOf(step)];
+    return moved === undefined ? [] : [[moved, answer] as const];
+  });
+  return { id: place.id, step: version.questions[before.findLastIndex((step) => step <= place.step)] ?? 0, chosen, version };
+}
