@@ -17,6 +17,19 @@ export const flightLabels = {
   request: 'request',
   other: 'message',
   lost: (name: string) => `lost: ${name}`,
+  /** At a stop that leaves out Raft's names of the messages. */
+  saved: 'saved',
+  committed: 'committed',
+  plain: {
+    preVote: 'would you vote for me?',
+    preVoteGranted: 'I would',
+    vote: 'vote for me',
+    voteGranted: 'you have my vote',
+    snapshot: 'snapshot',
+    timeoutNow: 'start an election',
+    readIndex: 'read request',
+    readIndexAnswer: 'reply',
+  },
   /** For screen readers. */
   title: 'Messages in flight',
   route: (from: string, to: string, label: string) => `${from} to ${to}: ${label}`,

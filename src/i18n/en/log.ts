@@ -1,6 +1,7 @@
 /** Messages of the replicated log. */
 
 export const log = {
+  plainTitle: 'Log',
   title: 'Raft log',
   indexLabel: 'Index',
   termLabel: 'term',

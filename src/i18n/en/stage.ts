@@ -76,11 +76,11 @@ export const stage = {
 
   /** Separator between the parts of a line. */
   comma: ', ',
-  /** One line per member for screen readers. */
-  memberState: (name: string, state: string, term: number, last: number, commit: number) =>
-    `${name}, ${state}, term ${term}, last index ${last}, commit index ${commit}`,
+  /** Parts of a member's line for screen readers. */
+  lastIndex: (last: number) => `last index ${last}`,
+  commitIndex: (commit: number) => `commit index ${commit}`,
   /** A stopped member has only the log on its disk. It relearns the commit index after a restart. */
-  memberDown: (name: string, state: string, last: number) => `${name}, ${state}, last index ${last} on disk`,
+  lastIndexOnDisk: (last: number) => `last index ${last} on disk`,
   memberValue: (key: string, value: string | undefined) => (value === undefined ? `${key} not set` : `${key} is ${value}`),
   memberHelp: 'Press Enter to open its menu. Arrow keys move between members.',
   earlierCalls: (count: number) => (count === 1 ? '1 earlier request' : `${count} earlier requests`),

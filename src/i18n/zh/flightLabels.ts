@@ -17,6 +17,18 @@ export const flightLabels: Messages['flightLabels'] = {
   request: '请求',
   other: '消息',
   lost: (name) => `已丢失：${name}`,
+  saved: '已保存',
+  committed: '已提交',
+  plain: {
+    preVote: '会投我吗？',
+    preVoteGranted: '会',
+    vote: '请投我一票',
+    voteGranted: '投你一票',
+    snapshot: '快照',
+    timeoutNow: '请发起选举',
+    readIndex: '读请求',
+    readIndexAnswer: '回复',
+  },
   title: '传输中的消息',
   route: (from, to, label) => `${from} 发往 ${to}：${label}`,
 };

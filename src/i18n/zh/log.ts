@@ -2,6 +2,7 @@
 import type { log as english } from '../en/log.ts';
 
 export const log: typeof english = {
+  plainTitle: '日志',
   title: 'Raft 日志',
   indexLabel: '索引',
   termLabel: '任期',

@@ -65,8 +65,9 @@ export const stage: typeof english = {
   },
 
   comma: '，',
-  memberState: (name, state, term, last, commit) => `${name}，${state}，任期 ${term}，最后日志索引 ${last}，commit index ${commit}`,
-  memberDown: (name, state, last) => `${name}，${state}，磁盘上的最后日志索引 ${last}`,
+  lastIndex: (last) => `最后日志索引 ${last}`,
+  commitIndex: (commit) => `commit index ${commit}`,
+  lastIndexOnDisk: (last) => `磁盘上的最后日志索引 ${last}`,
   memberValue: (key, value) => (value === undefined ? `${key} 不存在` : `${key} 为 ${value}`),
   memberHelp: '按 Enter 打开菜单，按方向键切换节点。',
   earlierCalls: (count) => `更早的 ${count} 个请求`,

@@ -4,7 +4,7 @@
 export const DEFAULT_PARTS = [
   ...(['links', 'roles', 'values', 'clients', 'log', 'internalEntries', 'commit'] as const),
   ...(['appends', 'replies', 'heartbeats', 'timers', 'votes', 'terms', 'messageLabels'] as const),
-  ...(['card', 'headline', 'controls', 'storeDetails'] as const),
+  ...(['notes', 'quorum', 'card', 'headline', 'controls', 'storeDetails'] as const),
 ] as const;
 
 export const PICTURE_PARTS = [...DEFAULT_PARTS, 'latencies', 'elapsed'] as const;

@@ -10,6 +10,7 @@ import { RegionSwitch } from '../components/RegionSwitch.tsx';
 import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
 import { Toasts } from '../components/Toasts.tsx';
 import { AppProvider, type AppServices, MessagesProvider, useApp } from '../core/appContext.tsx';
+import { useDrawn } from '../core/drawnContext.ts';
 import {
   hasVisibleFrame,
   PHONE,
@@ -50,7 +51,7 @@ import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../regions/panels/LazyPanel.tsx';
 import { InspectTab } from '../regions/panels/PhoneTabs.tsx';
 import { PanelRail, useHasRail } from '../regions/panels/sidebar/PanelRail.tsx';
-import { Sidebar } from '../regions/panels/sidebar/Sidebar.tsx';
+import { Sidebar, useIsLogBelowStage } from '../regions/panels/sidebar/Sidebar.tsx';
 import { PhoneTabBar, PhoneTransport } from '../regions/phone/PhoneBars.tsx';
 import { QuorumStatus } from '../regions/quorum/QuorumStatus.tsx';
 import { Stage } from '../regions/stage/Stage.tsx';
@@ -60,6 +61,7 @@ import { SharedTimelineScale } from '../regions/timeline/timelineScale.tsx';
 import { TopBar } from '../regions/topbar/TopBar.tsx';
 import { ActivityBanners, ActivityHeader, LessonStep } from './ActivityViews.tsx';
 import styles from './App.module.css';
+import { DrawnParts } from './DrawnParts.tsx';
 import { FileDropTarget } from './files/FileDropTarget.tsx';
 import { openUserFiles } from './files/openUserFiles.ts';
 import { Overlays } from './Overlays.tsx';
@@ -137,13 +139,15 @@ function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
             <WelcomeBar />
           </ErrorBoundary>
           <ErrorBoundary key={clusterKey}>
-            {isOperatorView ? (
-              <OperatorView isEmbedded={embed !== undefined} />
-            ) : embed !== undefined ? (
-              <EmbedPage embed={embed} />
-            ) : (
-              <HasInspector value>{phone ? <Phone /> : <Desktop />}</HasInspector>
-            )}
+            <DrawnParts>
+              {isOperatorView ? (
+                <OperatorView isEmbedded={embed !== undefined} />
+              ) : embed !== undefined ? (
+                <EmbedPage embed={embed} />
+              ) : (
+                <HasInspector value>{phone ? <Phone /> : <Desktop />}</HasInspector>
+              )}
+            </DrawnParts>
           </ErrorBoundary>
           {!isOperatorView && (
             <ErrorBoundary isBanner>
@@ -162,7 +166,9 @@ function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
 const Desktop = memo(function Desktop() {
   const starting = useStarting();
   const maximized = useWorkbench((state) => state.maximized);
-  const hasRail = useHasRail();
+  const drawn = useDrawn();
+  const hasRail = useHasRail() && drawn.controls;
+  const isLogBelow = useIsLogBelowStage();
   const showsStore = useStoreView((view) => view.isShown);
   const hasPanel = usePanels(({ open }) => open.length > 0);
   const isColumnTall = useTallColumn() && maximized === undefined;
@@ -174,6 +180,7 @@ const Desktop = memo(function Desktop() {
         data-has-rail={hasRail || undefined}
         data-store={showsStore ? (hasPanel ? 'besidePanel' : 'alone') : undefined}
         data-maximized={maximized}
+        data-hides-controls={!drawn.controls || undefined}
         data-tall-column={isColumnTall || undefined}
       >
         <ErrorBoundary>
@@ -184,11 +191,16 @@ const Desktop = memo(function Desktop() {
             <Headline />
           </ErrorBoundary>
           <div className={styles.regions}>
-            <div className={styles.area} data-maximizable="stage" inert={starting}>
+            <div className={styles.area} data-maximizable="stage" data-has-log={isLogBelow || undefined} inert={starting}>
               <StageKindLabel />
               <ErrorBoundary>
                 <Stage hasMiniLogs={maximized === 'stage'} hasRevisions={showsStore && maximized !== 'stage'} />
               </ErrorBoundary>
+              {isLogBelow && (
+                <ErrorBoundary>
+                  <ReplicatedLog />
+                </ErrorBoundary>
+              )}
               <MaximizeButton region="stage" />
             </div>
             {showsStore && <StoreColumn />}
@@ -216,11 +228,12 @@ const Desktop = memo(function Desktop() {
 
 /** The log is below the Store while a step speaks of both. */
 function StoreColumn() {
+  const drawn = useDrawn();
   const needsLog = usePageState(({ subject }) => subject?.region === 'store' && subject.needsLog);
   return (
     <div className={styles.store} data-maximizable="store">
       <ErrorBoundary>
-        <LazyStore regionSwitch={<RegionSwitch current="store" />} />
+        <LazyStore regionSwitch={drawn.controls && <RegionSwitch current="store" />} />
         {needsLog && <ReplicatedLog />}
       </ErrorBoundary>
       <MaximizeButton region="store" />
@@ -257,6 +270,8 @@ function StageKindLabel() {
 /** The annotations move from the scrubber to the lanes while those are visible. */
 function Scrubber() {
   const hasLanes = useWorkbench((state) => visibleDockView(state) === 'timeline' && (state.maximized ?? 'dock') === 'dock');
+  const isSubject = usePageState(({ subject }) => subject?.region === 'timeline');
+  if (!useDrawn().controls && !isSubject) return undefined;
   return <TimelineBar form="scrubber" hidesAnnotations={hasLanes} />;
 }
 

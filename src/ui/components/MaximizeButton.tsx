@@ -5,6 +5,7 @@ import type { MaximizableRegion } from '../core/stores/workbench.ts';
 import { useIsUsed } from '../core/useIsUsed.ts';
 import { Icon } from './Icon.tsx';
 import styles from './MaximizeButton.module.css';
+import { useDrawn } from '../core/drawnContext.ts';
 
 interface MaximizeButtonProps {
   readonly region: MaximizableRegion;
@@ -18,7 +19,8 @@ export function MaximizeButton({ region, className = styles.corner }: MaximizeBu
   const isMaximized = useWorkbench((state) => state.maximized === region);
   // Until then, the View menu and the F key maximize a region.
   const hasUsedPanels = useIsUsed('panels');
-  if (!hasUsedPanels && !isMaximized) return undefined;
+  const drawn = useDrawn();
+  if (!(hasUsedPanels && drawn.controls) && !isMaximized) return undefined;
   const label = isMaximized ? messages.restore : messages.maximize[region];
   return (
     <button

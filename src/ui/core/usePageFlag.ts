@@ -18,6 +18,7 @@ type PageFlag =
   | 'lesson'
   | 'lesson-answers'
   | 'lesson-step'
+  | 'one-hue'
   | 'open-console'
   | 'pending-action'
   | 'pending-request'

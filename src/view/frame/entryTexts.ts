@@ -37,7 +37,7 @@ export function isLeaseExpiry(entry: EntryText): boolean {
 }
 
 /** Whether a client requested the entry, or etcd changes the store with it: a lease's expiry, or an automatic compaction. */
-export function isRequestOrInternalWrite(entry: EntryText | undefined): boolean {
+export function isRequestOrInternalWrite(entry: Pick<EntryText, 'kind' | 'value' | 'call'> | undefined): boolean {
   return entry !== undefined && (entry.call > 0 || entry.kind === 'compact' || isLeaseRevoke(entry));
 }
 

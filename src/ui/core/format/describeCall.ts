@@ -1,6 +1,7 @@
 /** The words for a call at a frame: its result, or that it is still open. */
 import { formatResult, type Messages, type ResultTexts } from '../../../i18n/index.ts';
 import { asSeenByClient, type CallFrame, type Frame, resultOf } from '../../../view/index.ts';
+import { DEFAULT_DRAWN, type Drawn } from '../stores/drawnParts.ts';
 
 /** @param isQuestionOpen leaves out what the client cannot know */
 export function describeResult(frame: Frame, call: number, messages: Messages, isQuestionOpen = false): ResultTexts | undefined {
@@ -10,9 +11,17 @@ export function describeResult(frame: Frame, call: number, messages: Messages, i
   return result && formatResult(messages, isQuestionOpen ? asSeenByClient(frame, result) : result, frame);
 }
 
-export function describeCallState(frame: Frame, call: CallFrame, messages: Messages, isQuestionOpen = false): string {
+export function describeCallState(
+  frame: Frame,
+  call: CallFrame,
+  messages: Messages,
+  isQuestionOpen = false,
+  drawn: Drawn = DEFAULT_DRAWN,
+): string {
   const { stage } = messages;
   if (isQuestionOpen && call.partOf !== undefined) return '';
+  // Otherwise a put's result is its revision.
+  if (!drawn.storeDetails && call.kind === 'put' && call.state === 'ok') return 'OK';
   const result = describeResult(frame, call.id, messages, isQuestionOpen);
   if (result !== undefined || call.state !== 'open') return result?.short ?? stage.callState.ended;
   if (frame.faults.pausedClients.includes(call.client)) return stage.paused;

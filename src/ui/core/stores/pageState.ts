@@ -3,7 +3,9 @@
  * lesson are controlled.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Action, ActionKind, ClientBridgeState, Mark } from '../../../workers/index.ts';
+import { shallow } from 'zustand/vanilla/shallow';
+import type { Action, ActionKind, ClientBridgeState, Mark, PicturePart } from '../../../workers/index.ts';
+import { DEFAULT_DRAWN, type Drawn, drawnOf } from './drawnParts.ts';
 import type { Subject } from './subject.ts';
 
 /** The region that a phone shows. */
@@ -37,6 +39,8 @@ export interface PageState {
   readonly tab: PhoneTab;
   /** The subject of the current lesson step, tutorial row or caption. */
   readonly subject: Subject | undefined;
+  /** What the current stop draws. Regions read it with `useDrawn`. */
+  readonly drawn: Drawn;
   /** The action that the lesson's primary button performs. Doing it in another way advances the lesson too. */
   readonly stepAction: Action | undefined;
   /** The kinds of action that a challenge allows, until its verdict. Undefined: all. */
@@ -59,6 +63,8 @@ export interface PageState {
   readonly revealedClusterKey: number;
   /** Offers a playback control to the open lesson. @returns whether it has handled it */
   navigateLesson(control: PlaybackControl): boolean;
+  /** Undefined: the default parts. */
+  setDrawn(parts: readonly PicturePart[] | undefined): void;
   setTab(tab: PhoneTab): void;
   setPrompt(prompt: PromptHandle | undefined): void;
   followKey(key: string): void;
@@ -75,6 +81,7 @@ export function createPageState(): PageStateStore {
   return createStore<PageState>()((set) => ({
     tab: 'stage',
     subject: undefined,
+    drawn: DEFAULT_DRAWN,
     stepAction: undefined,
     challengeActions: undefined,
     prompt: undefined,
@@ -86,6 +93,10 @@ export function createPageState(): PageStateStore {
     isWelcomeOpen: false,
     revealedClusterKey: 0,
     navigateLesson: () => false,
+    setDrawn(parts) {
+      const drawn = drawnOf(parts);
+      set((page) => (shallow(drawn, page.drawn) ? page : { drawn }));
+    },
     setTab: (tab) => set({ tab }),
     setPrompt: (prompt) => set({ prompt }),
     followKey: (followedKey) => set({ followedKey }),

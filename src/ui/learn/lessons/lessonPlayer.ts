@@ -18,6 +18,7 @@ import { ORIGINAL_BRANCH } from '../../session/branches/branchTree.ts';
 import { leaveGuidedRuns, replaceRun, suspendActivity } from '../../session/replaceRun.ts';
 import { challengeSessionOf } from '../challenge/challengeSession.ts';
 import { type AssignedLesson, commitAnswer, committedAnswers, type PlayedLesson, withoutTexts } from './assignedLesson.ts';
+import { followDrawnParts } from './followDrawnParts.ts';
 import { followFirstKey } from './followFirstKey.ts';
 import { followStepViews } from './followStepViews.ts';
 import { createLessonLibrary } from './lessonLibrary.ts';
@@ -323,6 +324,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   }
 
   followStepViews(app, store);
+  followDrawnParts(app, store);
   pageState.setState({ navigateLesson: navigate });
 
   return {

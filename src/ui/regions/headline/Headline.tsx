@@ -9,6 +9,7 @@ import { type Explanation, headlineQuestions } from '../../../view/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawnContext.ts';
 import {
   hasVisibleFrame,
   PHONE,
@@ -56,6 +57,7 @@ export function Headline() {
   const phone = useMedia(PHONE);
   const phase = useRunState((state) => state.phase);
   const run = useRun();
+  const drawn = useDrawn();
   const first = useRef<string>(undefined);
   const [headline, reason] = [useRef<HTMLHeadingElement>(null), useRef<HTMLParagraphElement>(null)];
   const sentence = messages.headline.statement(explanation);
@@ -114,39 +116,42 @@ export function Headline() {
   const key = JSON.stringify(leaderStatus);
   first.current ??= key; // the first headline is not animated
   // In a lesson a quick action would look like the next step, but start a branch.
-  const actionBar = phase !== 'failed' && lessonAt !== 'step' && lessonAt !== 'between' && <ActionBar />;
-  const defaultHeadline = mode === 'none' ? sentence : why;
-  const fallback = (
-    <div className={styles.summary} data-summary>
-      <div className={styles.text}>
-        <div>
-          {showsDefault && <WhyButton explanation={explanation} />}
-          <m.h2
-            ref={headline}
-            key={key}
-            className={styles.statement}
-            initial={key === first.current ? false : FADE_FROM}
-            animate={{ opacity: 1, y: 0 }}
-            transition={{ duration: 0.18, ease: 'easeOut' }}
-          >
-            <Sentence text={sentence} />
-          </m.h2>
+  const actionBar = phase !== 'failed' && lessonAt !== 'step' && lessonAt !== 'between' && drawn.controls && <ActionBar />;
+  const defaultHeadline = mode !== 'none' ? why : drawn.headline ? sentence : '';
+  const fallback =
+    defaultHeadline === '' ? (
+      actionBar
+    ) : (
+      <div className={styles.summary} data-summary>
+        <div className={styles.text}>
+          <div>
+            {showsDefault && <WhyButton explanation={explanation} />}
+            <m.h2
+              ref={headline}
+              key={key}
+              className={styles.statement}
+              initial={key === first.current ? false : FADE_FROM}
+              animate={{ opacity: 1, y: 0 }}
+              transition={{ duration: 0.18, ease: 'easeOut' }}
+            >
+              <Sentence text={sentence} />
+            </m.h2>
+          </div>
+          <div className={styles.secondLine}>
+            {storeCall !== undefined && <ShowInStoreButton call={storeCall} />}
+            <p
+              ref={reason}
+              className={styles.why}
+              data-mode={mode}
+              data-step-caption={(mode === 'none' && stepCaption !== undefined) || undefined}
+            >
+              {mode === 'none' ? <Sentence text={why} /> : why}
+            </p>
+          </div>
         </div>
-        <div className={styles.secondLine}>
-          {storeCall !== undefined && <ShowInStoreButton call={storeCall} />}
-          <p
-            ref={reason}
-            className={styles.why}
-            data-mode={mode}
-            data-step-caption={(mode === 'none' && stepCaption !== undefined) || undefined}
-          >
-            {mode === 'none' ? <Sentence text={why} /> : why}
-          </p>
-        </div>
+        {actionBar}
       </div>
-      {actionBar}
-    </div>
-  );
+    );
   return (
     <header
       className={styles.headline}
@@ -166,13 +171,13 @@ export function Headline() {
       )}
       <FailureAlerts />
       {/* In a challenge, the steps to recover would give the solution away. */}
-      {hasLostData && !hasChallenge && phase !== 'failed' && <LazyRecoveryNotice />}
+      {hasLostData && drawn.headline && !hasChallenge && phase !== 'failed' && <LazyRecoveryNotice />}
       <p className="visually-hidden" aria-live="polite">
-        {messages.headline.leaderStatus(leaderStatus)}
+        {drawn.headline && messages.headline.leaderStatus(leaderStatus)}
       </p>
       {/* `data-mode` hides it in a challenge, like the line that it repeats. */}
       <p className="visually-hidden" aria-live="polite" data-mode="none" data-step-announcement>
-        {showsDefault && (stepCaption ?? (['overwrites', 'result'].includes(explanation.why.type) && rationale))}
+        {showsDefault && drawn.headline && (stepCaption ?? (['overwrites', 'result'].includes(explanation.why.type) && rationale))}
       </p>
     </header>
   );

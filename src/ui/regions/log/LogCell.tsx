@@ -5,9 +5,11 @@ import { deepEqual } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { type LogCell as Cell, isLeaseRevoke } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawnContext.ts';
+import { DEFAULT_DRAWN, type Drawn } from '../../core/stores/drawnParts.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import { CHANGE_TRANSITION } from '../../core/useAnimatesChanges.ts';
-import { BADGE_CHARS, cellText, isInternal, textWidth } from './cellText.ts';
+import { BADGE_CHARS, cellText, isInternal, isWrite, textWidth } from './cellText.ts';
 import { SnapshotIcon } from './icons.tsx';
 import styles from './LogCell.module.css';
 import { GAP, type LogColumn, NOTE_CHARS } from './layout.ts';
@@ -39,6 +41,7 @@ interface LogCellProps {
 /** Has no event handlers: the grid handles events by delegation. */
 export const LogCell = memo(function LogCell(props: LogCellProps) {
   const { cell, member, name, highlighted, selected, tabbable, column, motion, isStreaming } = props;
+  const drawn = useDrawn();
   const messages = useMessages();
   return (
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: a cell of a grid is a gridcell, which can be selected
@@ -51,7 +54,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       data-related={highlighted || undefined}
       {...(!isStreaming && {
         'aria-colindex': cell.index,
-        'aria-label': describeCell(messages, name, cell),
+        'aria-label': describeCell(messages, name, cell, drawn),
         'data-index': cell.index,
       })}
       {...lookAttributes(cell, column.chars)}
@@ -133,22 +136,25 @@ function lookAttributes({ term, fill, kind, compacted, replacedBy, isSettled }: 
 
 function CellContent({ cell, chars, slidesIn = false }: CellProps & { readonly slidesIn?: boolean }) {
   const messages = useMessages();
+  const drawn = useDrawn();
   const { termLabel, notes } = messages.log;
   if (cell.term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
   const note = cell.replacedBy !== 0 ? notes.conflict : cell.fill === 'committed' ? notes.notApplied : undefined;
   const content =
     chars === 0 ? (
-      cell.term
+      drawn.terms && cell.term
     ) : (
       <>
-        <span className={styles.head}>
-          <span className={styles.label}>{termLabel}</span>
-          {cell.term}
-          {note !== undefined && chars >= Math.max(NOTE_CHARS, textWidth([...note]) + 2) && (
-            <span className={styles.note}>{note}</span>
-          )}
-        </span>
-        <span className={styles.text}>{cellText(messages, cell, chars)}</span>
+        {drawn.terms && (
+          <span className={styles.head}>
+            <span className={styles.label}>{termLabel}</span>
+            {cell.term}
+            {drawn.notes && note !== undefined && chars >= Math.max(NOTE_CHARS, textWidth([...note]) + 2) && (
+              <span className={styles.note}>{note}</span>
+            )}
+          </span>
+        )}
+        <span className={styles.text}>{(drawn.internalEntries || isWrite(cell)) && cellText(messages, cell, chars)}</span>
       </>
     );
   if (!slidesIn)
@@ -200,10 +206,14 @@ export function describeFill(
 }
 
 /** The accessible label of a cell. */
-export function describeCell(messages: Messages, name: string, cell: Cell): string {
+export function describeCell(messages: Messages, name: string, cell: Cell, drawn: Drawn = DEFAULT_DRAWN): string {
   if (cell.compacted !== 'no') return messages.log.compacted(name, cell.index, cell.snapshot);
   if (cell.fill === undefined) return messages.log.absent(name, cell.index);
-  const parts = [describeEntry(messages, cell), messages.log.position(cell.term, cell.index), describeFill(messages, name, cell)];
-  if (cell.replacedBy !== 0) parts.push(messages.log.replacedBy(cell.replacedBy));
+  const parts = [
+    (drawn.internalEntries || isWrite(cell)) && describeEntry(messages, cell),
+    drawn.terms ? messages.log.position(cell.term, cell.index) : messages.log.index(cell.index),
+    drawn.commit && (drawn.storeDetails ? describeFill(messages, name, cell) : messages.log.fill[cell.fill](name)),
+  ].filter(Boolean);
+  if (drawn.terms && cell.replacedBy !== 0) parts.push(messages.log.replacedBy(cell.replacedBy));
   return parts.join(' · ');
 }

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import type { LogRow } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawnContext.ts';
 import { useSelection } from '../../core/hooks.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { CommitMarker } from './CommitMarker.tsx';
@@ -19,13 +20,14 @@ export function MemberRow(props: MemberRowProps) {
   const { selection } = useApp();
   const isThisMember = (item: Selectable | undefined) => item?.type === 'member' && item.member === row.member;
   const isMemberHighlighted = useSelection((state) => isThisMember(state.hovered ?? state.selected));
+  const drawn = useDrawn();
   const motion = useRowMotion(row, layout, animates);
-  const markerX = row.commitIndex === undefined ? undefined : commitX(row.commitIndex, layout);
-  const role = roleOf(row, messages.log);
+  const markerX = !drawn.commit || row.commitIndex === undefined ? undefined : commitX(row.commitIndex, layout);
+  const role = drawn.roles ? roleOf(row, messages.log) : '';
   return (
     <tr
       className={styles.row}
-      aria-label={messages.log.row(row.name, role, row.commitIndex)}
+      aria-label={drawn.roles && drawn.commit ? messages.log.row(row.name, role, row.commitIndex) : row.name}
       data-member-row={row.member}
       data-down={row.commitIndex === undefined || undefined}
       data-health={row.health}
@@ -51,7 +53,7 @@ export function MemberRow(props: MemberRowProps) {
           {row.leaderMark !== 'none' && <span className="visually-hidden">{messages.log.leaderMark[row.leaderMark]}</span>}
           {row.membership === 'learner' && row.health === 'up' && <LearnerIcon />}
           {row.membership !== 'voter' && <span className="visually-hidden">{messages.log.membership[row.membership]}</span>}
-          {phone && <small className={styles.role}>{role}</small>}
+          {phone && drawn.notes && <small className={styles.role}>{role}</small>}
         </button>
         {markers}
       </th>
@@ -75,7 +77,7 @@ export function MemberRow(props: MemberRowProps) {
         );
       })}
       <td className={styles.commit} data-commit>
-        {row.commitIndex ?? messages.log.roles.stopped}
+        {row.commitIndex === undefined ? messages.log.roles.stopped : drawn.commit && drawn.notes && row.commitIndex}
         {markerX !== undefined && <CommitMarker key={motion.glide && row.commitIndex} x={markerX} glide={motion.glide} />}
       </td>
     </tr>

@@ -22,9 +22,11 @@ import {
   needsRepair,
 } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawnContext.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { PHONE, useFrame, useMedia, useRun, useSelection, useStoreView, useWorkbench } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
+import { isSimplified } from '../../core/stores/drawnParts.ts';
 import { shownPanels } from '../../core/stores/panels.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
@@ -52,6 +54,7 @@ export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexR
   const { selection, panels, inspect, storeView, workbench } = useApp();
   const hasInspector = useHasInspector();
   const run = useRun();
+  const drawn = useDrawn();
   const phone = useMedia(PHONE);
   const body = useRef<HTMLDivElement>(null);
   const [scroll, setScroll] = useState<LogScroll | undefined>(undefined);
@@ -208,7 +211,7 @@ export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexR
     >
       <header className={styles.header}>
         <h2 id={titleId} className={regionSwitch ? 'visually-hidden' : styles.title}>
-          {messages.log.title}
+          {drawn.notes ? messages.log.title : messages.log.plainTitle}
         </h2>
         {regionSwitch}
         {hasScrollbar ? (
@@ -221,12 +224,12 @@ export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexR
             onFollow={scroll === undefined ? undefined : () => setScroll(undefined)}
           />
         ) : (
-          <small className={styles.note}>{messages.log.cellNumber}</small>
+          <small className={styles.note}>{drawn.terms && drawn.notes && messages.log.cellNumber}</small>
         )}
         {!hasScrollbar && grid.entriesAfter > 0 && (
           <small className={styles.offscreen}>{messages.log.moreEntries(grid.entriesAfter)}</small>
         )}
-        {range === undefined && offersProgress && (
+        {range === undefined && drawn.controls && offersProgress && (
           <button
             type="button"
             className={styles.progress}
@@ -238,7 +241,7 @@ export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexR
             nextIndex
           </button>
         )}
-        {range === undefined && (phone || hasUsedPanels || isZoomed) && (
+        {range === undefined && drawn.controls && (phone || hasUsedPanels || isZoomed) && (
           <button
             type="button"
             className={styles.zoom}
@@ -318,7 +321,7 @@ export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexR
       </div>
       {range === undefined && selected !== undefined && <BackToStore term={selected.term} index={selected.index} />}
       {showsProgress && <ProgressCaption leader={marked} selected={selectedMember} />}
-      {tip !== undefined && <CellTooltip tip={tip} rows={rows} />}
+      {tip !== undefined && !isSimplified(drawn) && <CellTooltip tip={tip} rows={rows} />}
     </section>
   );
 }
@@ -335,12 +338,13 @@ function useOffersProgress(showsProgress: boolean): boolean {
 /** The header row of indexes. */
 function Axis({ layout, keyOffset, isStreaming }: Pick<MemberRowProps, 'layout' | 'keyOffset' | 'isStreaming'>) {
   const messages = useMessages();
+  const drawn = useDrawn();
   return (
     <thead>
       <tr className={styles.axis}>
         <th scope="col" className={styles.corner} style={{ width: layout.cellsAt }}>
           <span className="visually-hidden">{messages.log.member}</span>
-          <span aria-hidden="true">{messages.log.indexLabel}</span>
+          <span aria-hidden="true">{drawn.notes && messages.log.indexLabel}</span>
         </th>
         {layout.columns.map((column, at) => {
           const index = layout.first + at;
@@ -358,7 +362,7 @@ function Axis({ layout, keyOffset, isStreaming }: Pick<MemberRowProps, 'layout' 
           );
         })}
         <th scope="col" className={styles.commit}>
-          {messages.log.commitLabel}
+          {drawn.commit && drawn.notes && messages.log.commitLabel}
         </th>
       </tr>
     </thead>

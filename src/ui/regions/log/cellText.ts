@@ -1,7 +1,7 @@
 /** The line of text in a log cell, and the truncation of keys and values. */
 import { replaceControlChars } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
-import { isLeaseRevoke, type LogCell } from '../../../view/index.ts';
+import { isLeaseRevoke, isRequestOrInternalWrite, type LogCell } from '../../../view/index.ts';
 
 /** Characters in a cell outside the grid. */
 export const BADGE_CHARS = 6;
@@ -24,6 +24,10 @@ export function cellText({ log }: Messages, entry: Pick<LogCell, 'kind' | 'key' 
 /** Whether the entry only fills an index of a preset log (`src/sim/run/initialCluster.ts`). It shows just its term, as in the paper. */
 export function isPlaceholder({ kind, key, call }: Pick<LogCell, 'kind' | 'key' | 'call'>): boolean {
   return kind === 'put' && call === 0 && /^i\d+$/.test(key);
+}
+
+export function isWrite(entry: Pick<LogCell, 'kind' | 'key' | 'value' | 'call'>): boolean {
+  return isRequestOrInternalWrite(entry) || (entry.kind === 'put' && !isPlaceholder(entry));
 }
 
 /** Whether `key` names one of etcd's internal entries, which no client requested. */

@@ -1,15 +1,7 @@
 /** Sizes the log's columns by importance: the writes that matter show key and value, and all other entries their term. */
 import type { Messages } from '../../../i18n/index.ts';
-import {
-  type EntryText,
-  entriesAt,
-  type Frame,
-  highestTerm,
-  type IndexRange,
-  importantIndexes,
-  isRequestOrInternalWrite,
-} from '../../../view/index.ts';
-import { cellText, isPlaceholder, textWidth } from './cellText.ts';
+import { type EntryText, entriesAt, type Frame, highestTerm, type IndexRange, importantIndexes } from '../../../view/index.ts';
+import { cellText, isWrite, textWidth } from './cellText.ts';
 
 /** Width of a row's header in em: name and crown, or on a phone with the role below. */
 export const ROW_LABEL = 3.5;
@@ -57,6 +49,8 @@ interface LogRequest {
   readonly windowOf: (columns: number) => IndexRange;
   /** 'exact' shows `range` and nothing else; 'texts' widens every column. */
   readonly mode?: 'auto' | 'exact' | 'texts';
+  /** Whether a recent no-op gets room for its name. */
+  readonly namesNoop?: boolean;
 }
 
 export interface LogColumn {
@@ -84,7 +78,7 @@ export function scaleOf({ width, font }: Pick<LogBox, 'width' | 'font'>): number
 
 /** Columns are never stretched to fill the row, so a new entry moves the others only if it needs their space. */
 export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request: LogRequest): LogLayout {
-  const { range, windowOf, mode = 'auto' } = request;
+  const { range, windowOf, mode = 'auto', namesNoop = true } = request;
   const { font } = box;
   const term = highestTerm(frame);
   const room = box.width - (box.label + COMMIT_COLUMN) * font;
@@ -122,7 +116,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
     for (const index of important.slice(0, 2)) widen([index], FAIR_CHARS, false);
     const having = (test: (entry: EntryText) => boolean) =>
       inView().filter((index) => !wide.has(index) && entriesAt(frame, index).some(test));
-    for (const index of having(({ kind, index }) => kind === 'noop' && index > range.last - RECENT_ENTRIES).slice(-1))
+    for (const index of having(({ kind, index }) => namesNoop && kind === 'noop' && index > range.last - RECENT_ENTRIES).slice(-1))
       widen([index], FAIR_CHARS, important.length === 0);
     for (const index of important) {
       widen([index], FAIR_CHARS, false);
@@ -151,10 +145,6 @@ export function rowWidth(frame: Frame, messages: Messages, font: number, range: 
     return minPitch(font, term) + (texts === 'all' ? PADDING * font : 0);
   };
   return indexesOf(range).reduce((sum, index) => sum + widthAt(index), (ROW_LABEL + COMMIT_COLUMN) * font);
-}
-
-function isWrite(entry: EntryText): boolean {
-  return isRequestOrInternalWrite(entry) || (entry.kind === 'put' && !isPlaceholder(entry));
 }
 
 /** The characters that the longest text at `index` needs, or the note on a conflict between its entries. */

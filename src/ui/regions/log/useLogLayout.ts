@@ -14,9 +14,11 @@ import {
   termRuns,
 } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawnContext.ts';
 import { useFrame, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import type { Painter } from '../../core/rendering/frameScheduler.ts';
 import { hasBusyClients } from '../../core/useAnimatesChanges.ts';
+import { drawnGrid } from './drawnGrid.ts';
 import { covers, type LogLayout, layoutLog, ROW_LABEL, ROW_LABEL_WITH_ROLE, scaleOf } from './layout.ts';
 
 /** Interval between updates of a busy log during playback, ms. Its cells could not be read at the publish rate. */
@@ -61,6 +63,7 @@ export function useLogLayout(
   const { phone, range: exact, scroll, isZoomed, markedLeaderOf } = options;
   const size = useSize(body);
   const messages = useMessages();
+  const drawn = useDrawn();
   const { exampleCalls } = useRun();
   const scale = exact === undefined ? scaleOf(size) : 1;
   // A new selector would lay out the same frame again in the render that its result causes.
@@ -76,11 +79,16 @@ export function useLogLayout(
           last: Math.min(range.last, scroll.index + (scroll.edge === 'first' ? columns - 1 : 0)),
         });
       };
-      const layout = layoutLog(frame, messages, box, { range, windowOf, mode: exact ? 'exact' : isZoomed ? 'texts' : 'auto' });
-      const grid = logGrid(frame, { columns: layout.columns.length, last: layout.last });
+      const layout = layoutLog(frame, messages, box, {
+        range,
+        windowOf,
+        mode: exact ? 'exact' : isZoomed ? 'texts' : 'auto',
+        namesNoop: drawn.internalEntries === true,
+      });
+      const grid = drawnGrid(logGrid(frame, { columns: layout.columns.length, last: layout.last }), drawn);
       return { layout, grid, scale, end: range.last, hidesRelevant: !covers(layout, range), runs: termRuns(frame, MAX_TERM_RUNS) };
     },
-    [size, scale, phone, exact, scroll, isZoomed, markedLeaderOf, exampleCalls, messages],
+    [size, scale, phone, exact, scroll, isZoomed, markedLeaderOf, exampleCalls, messages, drawn],
   );
   const sample = useBusySample();
   const sampled = useMemo(() => sample && select(sample), [sample, select]);

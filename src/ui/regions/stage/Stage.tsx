@@ -3,6 +3,7 @@
 import { memo, type ReactNode, useRef } from 'react';
 import { cutState, type Frame } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawnContext.ts';
 import { FollowNewestPut, useShownKey } from '../../core/followedKey.ts';
 import { useFrame, useRunState, useScreenReaderFrame, useSelection, useSettings, useStageTool } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
@@ -42,10 +43,15 @@ interface StageProps {
 export function Stage({ hasMiniLogs = false, hasRevisions = false }: StageProps) {
   const element = useRef<HTMLElement>(null);
   const box = useBox(element);
+  const drawn = useDrawn();
   return (
     <section ref={element} className={styles.stage} data-region="stage" aria-label={useMessages().stage.title}>
       {box !== undefined && box.width > 40 && box.height > 40 && (
-        <Cluster box={box} hasMiniLogs={hasMiniLogs} hasRevisions={hasRevisions} />
+        <Cluster
+          box={box}
+          hasMiniLogs={hasMiniLogs && drawn.log === true}
+          hasRevisions={hasRevisions && drawn.storeDetails === true}
+        />
       )}
     </section>
   );
@@ -63,6 +69,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
   const mode = useStageTool((state) => state.mode);
   const selected = useSelection((state) => state.selected);
   const showsLabels = useSettings((settings) => settings.showsMessageLabels);
+  const drawn = useDrawn();
   const layout = useLayout(box, hasMiniLogs, hasRevisions);
   const partitions = usePartitionViews(layout);
   const menus = useMenus(layout);
@@ -80,7 +87,7 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
       data-tool={mode}
       data-past={!atLive}
       data-drawing={wall.draft !== undefined}
-      title={atLive ? undefined : messages.past}
+      title={atLive || !drawn.controls ? undefined : messages.past}
       onPointerDown={(event) => {
         wall.start(event);
         tip.press(event);
@@ -133,9 +140,8 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
             shaded={partitions.shadedMembers}
           />
           <g className={styles.members}>
-            {layout.members.map((position) => (
-              <ClientLabel key={position.ordinal} position={position} layout={layout} />
-            ))}
+            {drawn.clients &&
+              layout.members.map((position) => <ClientLabel key={position.ordinal} position={position} layout={layout} />)}
           </g>
         </LinkLayer>
       </svg>
@@ -151,17 +157,17 @@ function Cluster({ box, hasMiniLogs, hasRevisions }: Required<StageProps> & { re
           <MemberBadges
             key={position.ordinal}
             position={position}
-            letter={partitions.letters.get(position.ordinal)}
+            letter={drawn.quorum && partitions.letters.get(position.ordinal)}
             layout={layout}
           />
         ))}
       </svg>
-      <IslandLabels islands={partitions.islands} layout={layout} />
+      {drawn.quorum && <IslandLabels islands={partitions.islands} layout={layout} />}
       <ActionTarget layout={layout} />
       {showsTooltip && wall.draft === undefined && (
         <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} layout={layout} />}</WithFrame>
       )}
-      <StageHint layout={layout} menus={menus} drawn={wall.draft} isHidden={showsTooltip} />
+      <StageHint layout={layout} menus={menus} drawn={wall.draft} isHidden={showsTooltip || !drawn.controls} />
       {isReady && <StageMenus layout={layout} menus={menus} />}
       <A11yDescription past={!atLive} />
       <FollowNewestPut />

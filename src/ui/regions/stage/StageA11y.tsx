@@ -18,8 +18,11 @@ import {
   voteMarks,
 } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawnContext.ts';
 import { describeCallState } from '../../core/format/describeCall.ts';
+import type { Drawn } from '../../core/stores/drawnParts.ts';
 import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';
+import { drawnFlights } from './canvas/drawnFlights.ts';
 import { memberPairs } from './geometry/layout.ts';
 import { describeLink } from './links/linkView.ts';
 import { describeMachine } from './members/memberView.ts';
@@ -39,10 +42,13 @@ export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
   const allMessages = useMessages();
   const messages = allMessages.stage;
   const isQuestionOpen = useIsQuestionOpen();
+  const drawn = useDrawn();
+  const calls = drawn.clients ? frame.calls : [];
+  const flights = drawnFlights(frame.flights, drawn).length;
   const name = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
   return (
     <div className="visually-hidden">
-      <ul aria-label={messages.title} data-flights={frame.flights.length}>
+      <ul aria-label={messages.title} data-flights={flights}>
         {frame.members.filter(isPresent).map((member) => (
           <li
             key={member.ordinal}
@@ -61,7 +67,7 @@ export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
             data-value={appliedValue(frame, member, followedKey).value ?? ''}
             data-key={followedKey}
           >
-            {describeMember(frame, member, followedKey, messages).join(messages.comma)}
+            {describeMember(frame, member, followedKey, messages, drawn).join(messages.comma)}
           </li>
         ))}
         {memberPairs(presentOrdinals(frame))
@@ -70,7 +76,8 @@ export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
           .map((link) => (
             <li key={`${link.a}-${link.b}`}>{describeLink(link, name, messages).split(/[.。]/)[0]}</li>
           ))}
-        {frame.islands.length > 1 &&
+        {drawn.quorum &&
+          frame.islands.length > 1 &&
           frame.islands.map((island) => (
             <li
               key={island.label}
@@ -87,14 +94,18 @@ export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
               )}
             </li>
           ))}
-        {frame.calls.length > MAX_CALLS && <li>{messages.earlierCalls(frame.calls.length - MAX_CALLS)}</li>}
-        {frame.calls.slice(-MAX_CALLS).map((call, at) => (
+        {calls.length > MAX_CALLS && <li>{messages.earlierCalls(calls.length - MAX_CALLS)}</li>}
+        {calls.slice(-MAX_CALLS).map((call, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: under load calls change constantly, so elements are reused by position
           <li key={at} data-call={call.id} data-state={call.state} data-at={call.member}>
-            {messages.call(formatCallFrame(call), name(call.member), describeCallState(frame, call, allMessages, isQuestionOpen))}
+            {messages.call(
+              formatCallFrame(call),
+              name(call.member),
+              describeCallState(frame, call, allMessages, isQuestionOpen, drawn),
+            )}
           </li>
         ))}
-        <li>{messages.flights(frame.flights.length)}</li>
+        {drawn.links && <li>{messages.flights(flights)}</li>}
       </ul>
       <p id="stage-member-help">{messages.memberHelp}</p>
       <p id="stage-link-help">{messages.linkHelp}</p>
@@ -104,29 +115,38 @@ export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
 }
 
 /** The phrases that describe a member. */
-function describeMember(frame: Frame, member: MemberFrame, followedKey: string, messages: StageMessages): readonly string[] {
+function describeMember(
+  frame: Frame,
+  member: MemberFrame,
+  followedKey: string,
+  messages: StageMessages,
+  drawn: Drawn,
+): readonly string[] {
   const { name, role, term, health, commitIndex, log } = member;
   const last = Math.max(0, log.end - 1);
   const membership = membershipStatusOf(member);
-  const parts =
+  const state =
     health === 'up'
-      ? [messages.memberState(name, messages.role[role], term, last, commitIndex)]
+      ? [
+          drawn.roles && messages.role[role],
+          drawn.terms && messages.term(term),
+          drawn.log && messages.lastIndex(last),
+          drawn.commit && messages.commitIndex(commitIndex),
+        ]
       : [
-          messages.memberDown(
-            name,
-            health === 'stopped' ? messages[stopLabelOf(member)?.type ?? idleState(member)] : messages.threw,
-            last,
-          ),
+          health === 'stopped' ? messages[stopLabelOf(member)?.type ?? idleState(member)] : messages.threw,
+          drawn.log && messages.lastIndexOnDisk(last),
         ];
+  const parts = [name, ...state.filter((part) => part !== undefined)];
   if (membership !== 'voter' && membership !== 'joining') parts.push(messages[membership]); // voter is the default
   if (isPaused(frame, member.ordinal)) parts.push(messages.paused);
   parts.push(...describeMachine(frame, member.ordinal, messages));
-  if (catchUp(frame, member) !== undefined) parts.push(messages.catchingUp);
-  const votes = health === 'up' ? voteMarks(frame, member) : [];
+  if (drawn.notes && catchUp(frame, member) !== undefined) parts.push(messages.catchingUp);
+  const votes = drawn.votes && health === 'up' ? voteMarks(frame, member) : [];
   const granted = votes.filter((vote) => vote === 'granted').length;
   if (votes.length > 0)
     parts.push(granted === 0 && member.role === 'candidate' ? messages.tally.saving : messages.votes(granted, frame.quorum));
-  if (health === 'up' && followedKey !== '')
+  if (drawn.values && health === 'up' && followedKey !== '')
     parts.push(messages.memberValue(followedKey, appliedValue(frame, member, followedKey).value));
   return parts;
 }

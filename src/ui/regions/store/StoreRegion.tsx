@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { defaultStoreMember } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawnContext.ts';
 import { useFrame, useStoreView } from '../../core/hooks.ts';
 import { SelectedVersion } from './details/SelectedVersion.tsx';
 import { StoreControls, StoreDetails } from './details/StoreDetails.tsx';
@@ -11,6 +12,7 @@ import styles from './StoreRegion.module.css';
 /** @param regionSwitch is shown instead of the title */
 export function StoreRegion({ regionSwitch }: { readonly regionSwitch?: ReactNode }) {
   const { store } = useMessages().workbench;
+  const drawn = useDrawn();
   const chosen = useStoreView((view) => view.member);
   const member = useFrame((frame) => frame.members[chosen - 1]?.ordinal ?? defaultStoreMember(frame));
   return (
@@ -18,7 +20,7 @@ export function StoreRegion({ regionSwitch }: { readonly regionSwitch?: ReactNod
       <header className={styles.header}>
         <h2 className={regionSwitch ? 'visually-hidden' : styles.title}>{store}</h2>
         {regionSwitch}
-        <StoreControls member={member} />
+        {drawn.storeDetails && <StoreControls member={member} />}
       </header>
       <div className={styles.body}>
         <div className={styles.chart}>

@@ -6,6 +6,7 @@ import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/drawnContext.ts';
 import {
   PHONE,
   useActivity,
@@ -30,6 +31,7 @@ export function TopBar() {
   const { overlay } = useApp();
   const { chrome, topbar } = useMessages();
   const phone = useMedia(PHONE);
+  const drawn = useDrawn();
   return (
     <header className={styles.bar} data-region="topbar">
       <div className={styles.left}>
@@ -43,10 +45,14 @@ export function TopBar() {
       </div>
       {!phone && (
         <div className={styles.middle}>
-          <PlaybackButtons />
-          <Clock />
-          <SpeedMenu />
-          <LiveIndicator />
+          {drawn.controls && (
+            <>
+              <PlaybackButtons />
+              <Clock />
+              <SpeedMenu />
+              <LiveIndicator />
+            </>
+          )}
         </div>
       )}
       <div className={styles.right}>

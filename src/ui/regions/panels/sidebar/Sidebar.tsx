@@ -9,8 +9,10 @@ import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { RegionSwitch } from '../../../components/RegionSwitch.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
 import { useApp } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawnContext.ts';
 import { useFrame, useMedia, usePageState, usePanels, useSettings, useStoreView, useWorkbench } from '../../../core/hooks.ts';
 import { useAfterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
+import { isSimplified } from '../../../core/stores/drawnParts.ts';
 import { shownPanels } from '../../../core/stores/panels.ts';
 import { isTallView } from '../../../core/stores/subject.ts';
 import { Legend } from '../../log/Legend.tsx';
@@ -19,6 +21,14 @@ import { QuorumStatus } from '../../quorum/QuorumStatus.tsx';
 import { LazyPanel } from '../LazyPanel.tsx';
 import styles from './Sidebar.module.css';
 import { SubjectView } from './SubjectView.tsx';
+
+/** A log of a few rows that would be alone in the column goes below the stage, where it is wider. */
+export function useIsLogBelowStage(): boolean {
+  const { log, card, controls } = useDrawn();
+  const hasFewRows = useFrame(({ members }) => members.length <= 3);
+  const showsStore = useStoreView((view) => view.isShown);
+  return log === true && !card && !controls && hasFewRows && !showsStore;
+}
 
 export function Sidebar() {
   const { panels: store } = useApp();
@@ -31,7 +41,9 @@ export function Sidebar() {
   const isAfterFirstPaint = useAfterFirstPaint();
   const subject = usePageState((page) => page.subject);
   const showsStore = useStoreView((view) => view.isShown);
-  if (showsStore && shown.length === 0) return undefined;
+  const drawn = useDrawn();
+  const hasLog = !useIsLogBelowStage() && drawn.log && !showsStore;
+  if (shown.length === 0 && (showsStore || !(hasLog || drawn.card || isTallView(subject?.region)))) return undefined;
   const place = shown.length === 0 ? undefined : isWide && !showsStore ? 'beside' : 'below';
   const region = subject?.region;
   const tallView = shown.length === 0 && isTallView(region) ? region : undefined;
@@ -61,27 +73,25 @@ export function Sidebar() {
         )}
         {isAfterFirstPaint && tallView === undefined && (
           <>
-            {!showsStore && (
+            {hasLog && (
               <div className={styles.log} data-maximizable="log" data-tall={showsProgress || undefined}>
                 <ErrorBoundary>
-                  <ReplicatedLog regionSwitch={<RegionSwitch current="log" />} />
+                  <ReplicatedLog regionSwitch={drawn.controls && <RegionSwitch current="log" />} />
                 </ErrorBoundary>
                 <MaximizeButton region="log" />
               </div>
             )}
-            {place === 'below' ? (
-              panels
-            ) : (
-              <div className={styles.quorum} data-maximizable="quorum">
-                <ErrorBoundary>
-                  <QuorumStatus />
-                </ErrorBoundary>
-                <div className={styles.legend}>
-                  <Legend />
-                </div>
-                <MaximizeButton region="quorum" />
-              </div>
-            )}
+            {place === 'below'
+              ? panels
+              : drawn.card && (
+                  <div className={styles.quorum} data-maximizable="quorum">
+                    <ErrorBoundary>
+                      <QuorumStatus />
+                    </ErrorBoundary>
+                    <div className={styles.legend}>{!isSimplified(drawn) && <Legend />}</div>
+                    <MaximizeButton region="quorum" />
+                  </div>
+                )}
           </>
         )}
       </aside>

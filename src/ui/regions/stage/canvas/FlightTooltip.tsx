@@ -3,6 +3,7 @@ import { type PointerEvent, useRef, useState } from 'react';
 import { type Flight, type Frame, toVoteRejection } from '../../../../view/index.ts';
 import { usePopups } from '../../../components/popups/usePopups.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawnContext.ts';
 import { useRun, useSelection } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import { isInspectorShown } from '../../../core/stores/panels.ts';
@@ -10,6 +11,7 @@ import { type FlightHit, hitTestFlights } from '../geometry/flightHitTest.ts';
 import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import { type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
+import { drawnFlights } from './drawnFlights.ts';
 import { faultBadgeOf } from './messageMarks.ts';
 
 interface FlightTooltipState {
@@ -27,6 +29,7 @@ interface FlightTooltipState {
 
 export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
   const run = useRun();
+  const drawn = useDrawn();
   const { selection, panels, showDetails } = useApp();
   const hasInspector = useHasInspector();
   const [flight, setFlight] = useState<number | undefined>(undefined);
@@ -34,6 +37,7 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
   const pressed = useRef<FlightHit | undefined>(undefined);
   const isSelected = useSelection(({ selected }) => selected?.type === 'flight' && selected.flight === clicked?.flight.id);
   const hitTest = (event: PointerEvent): FlightHit | undefined => {
+    if (!drawn.messageLabels || !drawn.terms) return undefined;
     const rect = event.currentTarget.getBoundingClientRect();
     const hitRadius = event.pointerType === 'touch' ? Math.max(TOUCH_RADIUS, layout.glyph) : layout.glyph * 0.6;
     const point = { x: event.clientX - rect.left, y: event.clientY - rect.top };
@@ -43,7 +47,13 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
     const frame = run.frame();
     // Heartbeats cross every link all the time, so they would catch clicks that are meant to cut it.
     const flights = playing && !isInspecting ? frame.flights.filter(({ kind }) => !kind.startsWith('heartbeat')) : frame.flights;
-    return hitTestFlights({ flights, walls: frame.walls, time: run.playhead() }, layout, point, hitRadius, lag);
+    return hitTestFlights(
+      { flights: drawnFlights(flights, drawn), walls: frame.walls, time: run.playhead() },
+      layout,
+      point,
+      hitRadius,
+      lag,
+    );
   };
   /** During playback the scissors in the middle of a link take priority, since the user cannot avoid passing messages. */
   const isOnScissors = (event: PointerEvent): boolean => {

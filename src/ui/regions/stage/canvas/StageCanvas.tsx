@@ -6,6 +6,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import type { Frame } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawnContext.ts';
 import { useFrame, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { afterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
 import type { Tokens } from '../../../core/theme/cssTokens.ts';
@@ -40,6 +41,7 @@ export function StageCanvas({ className, layout, shaded, highlighted, children }
   const sent = useRef<SentState | undefined>(undefined);
   const worker = usePaintingWorker(canvas);
   const shown = useRun();
+  const drawn = useDrawn();
   const paused = useFrame((frame) => frame.faults.paused, shallow);
   const labels = useRef<readonly FlightLabel[]>([]);
   const sendLabels = useCallback((next: readonly FlightLabel[]) => {
@@ -61,7 +63,7 @@ export function StageCanvas({ className, layout, shaded, highlighted, children }
     const version = tokens.version();
     if (current.colours?.version !== version) current.colours = { version, colours: readColours(tokens) };
     const { colours } = current.colours;
-    const options: PaintOptions = { layout, colours, shaded, highlighted, paused, scale: devicePixelRatio };
+    const options: PaintOptions = { layout, colours, drawn, shaded, highlighted, paused, scale: devicePixelRatio };
     const isUnchanged = shallow(options, before);
     const frame = run.frame();
     const delta = canvasDelta(last, frame);
@@ -77,7 +79,7 @@ export function StageCanvas({ className, layout, shaded, highlighted, children }
   usePainter(sendUpdate, worker === undefined ? 'frame' : 'second');
   // Repaints at once when members move, to stay aligned with the SVG.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the scheduler handles all other changes
-  useLayoutEffect(() => sendUpdate(shown), [layout]);
+  useLayoutEffect(() => sendUpdate(shown), [layout, drawn]);
 
   // Sized like the SVG, whose layout lags the container by a moment.
   const { width, height } = layout.box;

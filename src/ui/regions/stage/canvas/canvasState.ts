@@ -10,6 +10,7 @@ import {
   voteMarks,
   votersOf,
 } from '../../../../view/index.ts';
+import type { Drawn } from '../../../core/stores/drawnParts.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Point } from '../geometry/primitives.ts';
 
@@ -33,6 +34,7 @@ export interface CanvasState extends Pick<Frame, 'flights' | 'walls' | 'cut'> {
 export interface PaintOptions {
   readonly layout: StageLayout;
   readonly colours: StageColours;
+  readonly drawn: Drawn;
   /** Areas of the islands without a quorum, which are shaded. */
   readonly shaded: readonly (readonly Point[])[];
   /** Id of the highlighted message; 0 = none. */

@@ -13,7 +13,7 @@ export interface FlightLabel extends Box {
   /** Id of the message that carries it. */
   readonly flight: number;
   /** The name, and the detail if it has one; one row high, and relative to the label. */
-  readonly parts: readonly (Omit<Rect, 'height'> & { readonly text: string })[];
+  readonly parts: readonly (Omit<Rect, 'height'> & { readonly text: string; readonly isDetail?: boolean })[];
   /** Set if the detail is a log entry, which is drawn like its cell. */
   readonly entryTerm: number | undefined;
   readonly start: LabelStop;
@@ -71,9 +71,9 @@ export function paintLabel(
   pen.font = `600 ${layout.fontSize}px ${colours.ui}`;
   pen.textAlign = 'center';
   pen.textBaseline = 'middle';
-  for (const [i, { text, x, y, width }] of label.parts.entries()) {
+  for (const [i, { text, x, y, width, isDetail = i > 0 }] of label.parts.entries()) {
     const area = { x: rect.x + x, y: rect.y + y, width, height };
-    const entryTerm = i > 0 ? label.entryTerm : undefined;
+    const entryTerm = isDetail ? label.entryTerm : undefined;
     if (entryTerm !== undefined) paintBox(area, colours.fill(entryTerm), colours.hue(entryTerm));
     pen.fillStyle = entryTerm === undefined ? colours.foreground : colours.onFill;
     pen.fillText(text, area.x + width / 2, area.y + height / 2 + 0.5, width - 2);

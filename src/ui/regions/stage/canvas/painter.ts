@@ -1,7 +1,8 @@
 /** Holds the latest state and options of the stage's canvas and paints them. Runs on the main thread or in the painter worker. */
 import { termHue } from '../../../core/theme/termHue.ts';
 import { inside } from '../geometry/primitives.ts';
-import { applyCanvasDelta, type CanvasDelta, type CanvasState, type PaintOptions, type StageColours } from './canvasState.ts';
+import { applyCanvasDelta, type CanvasDelta, type CanvasState, type PaintOptions } from './canvasState.ts';
+import { drawnFlights } from './drawnFlights.ts';
 import { paintStage, type StagePalette, type StagePen } from './paint.ts';
 import type { FlightLabel } from './paintLabels.ts';
 
@@ -28,7 +29,7 @@ export function createPainter(canvas: Paintable): StagePainter {
   let labels: readonly FlightLabel[] = [];
   return {
     setOptions(next) {
-      palette = paletteOf(next.colours);
+      palette = paletteOf(next);
       options = next;
     },
     update(delta) {
@@ -39,7 +40,7 @@ export function createPainter(canvas: Paintable): StagePainter {
     },
     paint(time) {
       if (options === undefined || palette === undefined || pen === null) return;
-      const { layout, colours, shaded, highlighted, paused, scale } = options;
+      const { layout, colours, drawn, shaded, highlighted, paused, scale } = options;
       const width = Math.round(layout.box.width * scale);
       const height = Math.round(layout.box.height * scale);
       // Setting the size clears a canvas, so it is set only right before painting.
@@ -47,8 +48,11 @@ export function createPainter(canvas: Paintable): StagePainter {
       if (canvas.height !== height) canvas.height = height;
       pen.setTransform(scale, 0, 0, scale, 0, 0);
       pen.clearRect(0, 0, layout.box.width, layout.box.height);
+      const rings = state.rings.filter(
+        ({ ordinal, isLeader }) => (isLeader ? drawn.quorum : drawn.timers) && !paused.includes(ordinal),
+      );
       paintStage(pen, {
-        state: paused.length === 0 ? state : { ...state, rings: state.rings.filter((ring) => !paused.includes(ring.ordinal)) },
+        state: { ...state, rings, flights: drawnFlights(state.flights, drawn) },
         time,
         layout,
         palette,
@@ -60,10 +64,11 @@ export function createPainter(canvas: Paintable): StagePainter {
   };
 }
 
-function paletteOf(colours: StageColours): StagePalette {
+function paletteOf({ colours, drawn }: PaintOptions): StagePalette {
+  const hueOf = drawn.terms ? termHue : () => 1;
   return {
     ...colours,
-    hue: (term) => colours.hues[termHue(term)] ?? colours.foreground2,
-    fill: (term) => colours.fills[termHue(term)] ?? colours.stage,
+    hue: (term) => colours.hues[hueOf(term)] ?? colours.foreground2,
+    fill: (term) => colours.fills[hueOf(term)] ?? colours.stage,
   };
 }

@@ -2,6 +2,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Run } from '../../../../workers/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawnContext.ts';
 import { usePainter, useRun } from '../../../core/hooks.ts';
 import type { FlightLabel } from '../canvas/paintLabels.ts';
 import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';
@@ -14,12 +15,16 @@ interface FlightLabelsProps extends FaultLabelsProps {
 export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
   const messages = useMessages();
   const run = useRun();
+  const drawn = useDrawn();
   const { layout, occupied } = stage;
   const faults = usePlacedFaultLabels(stage);
   // By content, since the partition's views are rebuilt whenever a member changes.
   const obstacles = JSON.stringify([occupied, faults]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: see `obstacles`; another run has other messages with the same ids
-  const labeller = useMemo(() => createLabeller(layout, [...occupied, ...faults], messages), [layout, obstacles, messages, run]);
+  const labeller = useMemo(
+    () => createLabeller(layout, [...occupied, ...faults], messages, drawn),
+    [layout, obstacles, messages, drawn, run],
+  );
   const [groups, setGroups] = useState<readonly LabelledGroup[]>([]);
   const sent = useRef(groups);
   function update(shown: Run): void {
@@ -49,7 +54,7 @@ export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
             key={key}
             data-flight-label={label && [label.start.x, label.start.y, label.width, label.height].map(Math.round).join()}
           >
-            {texts.route(names(flights.map(({ from }) => from)), names(flights.map(({ to }) => to)), text.join(' '))}
+            {texts.route(names(flights.map(({ from }) => from)), names(flights.map(({ to }) => to)), text.join(' ').trim())}
           </li>
         ))}
       </ul>

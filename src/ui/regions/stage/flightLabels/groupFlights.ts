@@ -1,6 +1,7 @@
 /** Chooses the messages that get a label, and groups those that share one. */
 import type { Messages } from '../../../../i18n/index.ts';
 import { type Flight, type Frame, summarizeFlights, topicOf } from '../../../../view/index.ts';
+import { DEFAULT_DRAWN, type Drawn } from '../../../core/stores/drawnParts.ts';
 import { isReply } from '../canvas/messageMarks.ts';
 import type { FlightPosition } from '../geometry/flightPosition.ts';
 import { type FlightText, flightText } from './labelText.ts';
@@ -34,12 +35,14 @@ export function groupFlights(
   flights: readonly Flight[],
   fateOf: (flight: Flight) => FlightPosition['fate'] | undefined,
   messages: Messages,
+  drawn: Drawn = DEFAULT_DRAWN,
 ): readonly FlightGroup[] {
   const groups = new Map<string, FlightGroup & { readonly flights: Flight[] }>();
   const visible = flights.filter((flight) => fateOf(flight) !== undefined);
   for (const summary of summarizeFlights(frame, visible)) {
     const { flight } = summary;
-    const text = flightText(summary, messages);
+    const text = flightText(summary, messages, drawn);
+    if (text.join('') === '') continue;
     const key = [isReply(flight.kind) ? flight.to : flight.from, flight.kind, ...text].join('|');
     const group = groups.get(key) ?? { key, text, flights: [] };
     group.flights.push(flight);
@@ -50,7 +53,8 @@ export function groupFlights(
   for (const group of groups.values()) {
     const alive = group.flights.filter((flight) => fateOf(flight) !== 'dead');
     if (alive.length > 0) moving.push({ ...group, flights: alive });
-    else lost.push({ ...group, key: `${group.key}|lost`, text: [messages.flightLabels.lost(group.text[0])] });
+    else
+      lost.push({ ...group, key: `${group.key}|lost`, text: [messages.flightLabels.lost(group.text[0] || group.text.join(''))] });
   }
   return [...moving, ...lost];
 }

@@ -1,33 +1,45 @@
-/** Words the label of a message, in the names of the Raft paper. */
+/** Words the label of a message, in the names of the Raft paper or in everyday words. */
 import { explainUse, formatRange, type Messages } from '../../../../i18n/index.ts';
 import { type FlightSummary, formatCallFrame } from '../../../../view/index.ts';
-import { cellText } from '../../log/cellText.ts';
+import { DEFAULT_DRAWN, type Drawn } from '../../../core/stores/drawnParts.ts';
+import { cellText, isWrite } from '../../log/cellText.ts';
 
-/** The kind of message, and what it carries. The second part is dropped where space is short. */
+/** The kind of message, and what it carries. The second part is dropped where space is short. An entry may have no name. */
 export type FlightText = readonly [name: string, detail?: string];
 
 /** Characters of an entry or a forwarded request. */
 const MAX_CHARS = 16;
 
-export function flightText({ flight, entries, refusal, call }: FlightSummary, messages: Messages): FlightText {
+export function flightText(
+  { flight, entries, refusal, call }: FlightSummary,
+  messages: Messages,
+  drawn: Drawn = DEFAULT_DRAWN,
+): FlightText {
   const texts = messages.flightLabels;
   const { kind, term, index, count, commitIndex } = flight;
+  const plain: Partial<Record<typeof kind, string>> = drawn.messageLabels ? {} : texts.plain;
+  const withTerm = (name: string): FlightText => (drawn.terms ? [name, texts.term(term)] : [name]);
+  if (plain[kind] !== undefined) return [plain[kind]];
   // The short form names no member.
-  if (refusal !== undefined) return [explainUse(messages, flight.from, refusal, String).short];
+  if (refusal !== undefined && drawn.terms && drawn.messageLabels)
+    return [explainUse(messages, flight.from, refusal, String).short];
   switch (kind) {
     case 'append': {
-      const cells = entries.map((entry) => cellText(messages, entry, MAX_CHARS)).filter((text) => text !== '');
-      const name = `AppendEntries ${formatRange({ first: index - count + 1, last: index })}`;
+      const cells = entries
+        .filter((entry) => drawn.internalEntries || isWrite(entry))
+        .map((entry) => cellText(messages, entry, MAX_CHARS))
+        .filter((text) => text !== '');
+      const name = !drawn.messageLabels ? '' : `AppendEntries ${formatRange({ first: index - count + 1, last: index })}`;
       const shown = cells.join('').length > MAX_CHARS + 2 ? cells.slice(-1) : cells;
       return shown.length === 0 ? [name] : [name, (shown.length < count ? ['…', ...shown] : shown).join(', ')];
     }
     case 'commit':
       // One that stops short of the commit index only probes the follower's log.
-      return commitIndex === undefined || commitIndex > index
-        ? ['AppendEntries', texts.noEntries]
-        : [texts.commit(commitIndex), '(AppendEntries)'];
+      if (commitIndex === undefined || commitIndex > index)
+        return drawn.messageLabels ? ['AppendEntries', texts.noEntries] : [texts.noEntries];
+      return drawn.messageLabels ? [texts.commit(commitIndex), '(AppendEntries)'] : [texts.committed];
     case 'ack':
-      return index === 0 ? [texts.reply, texts.term(term)] : [texts.has(index)];
+      return index === 0 ? withTerm(texts.reply) : [drawn.messageLabels ? texts.has(index) : texts.saved];
     case 'reject':
     case 'preVoteRefused':
     case 'voteRefused':
@@ -36,9 +48,9 @@ export function flightText({ flight, entries, refusal, call }: FlightSummary, me
     case 'heartbeatAck':
       return flight.carriesRead ? [texts[kind], texts.forRead] : [texts[kind]];
     case 'preVote':
-      return ['PreVote', texts.term(term)];
+      return withTerm('PreVote');
     case 'vote':
-      return ['RequestVote', texts.term(term)];
+      return withTerm('RequestVote');
     case 'snapshot':
       return ['InstallSnapshot', texts.upTo(index)];
     case 'timeoutNow':

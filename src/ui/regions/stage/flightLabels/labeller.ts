@@ -1,6 +1,8 @@
 /** Keeps the labels of messages up to date. While playing, a label stays as it was placed until its message has arrived. */
 import type { Messages } from '../../../../i18n/index.ts';
 import type { Flight, Frame } from '../../../../view/index.ts';
+import { DEFAULT_DRAWN, type Drawn } from '../../../core/stores/drawnParts.ts';
+import { drawnFlights } from '../canvas/drawnFlights.ts';
 import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Rect } from '../geometry/primitives.ts';
@@ -23,7 +25,12 @@ const MAX_GROUPS = 8;
 type Labeller = (frame: Frame, time: number, speed: number) => readonly LabelledGroup[];
 
 /** @param occupied the labels of walls, islands and faults */
-export function createLabeller(layout: StageLayout, occupied: readonly Rect[], messages: Messages): Labeller {
+export function createLabeller(
+  layout: StageLayout,
+  occupied: readonly Rect[],
+  messages: Messages,
+  drawn: Drawn = DEFAULT_DRAWN,
+): Labeller {
   let groups: readonly LabelledGroup[] = [];
   let last: { readonly flights: readonly Flight[]; readonly time: number; readonly isPlaying: boolean } | undefined;
   return (frame, time, speed) => {
@@ -38,7 +45,10 @@ export function createLabeller(layout: StageLayout, occupied: readonly Rect[], m
       // While playing, a lost message fades before a new label could be read.
       return isPlaying && fate === 'dead' ? undefined : fate;
     };
-    const wanted = groupFlights(frame, readableFlights(frame, speed), fateOf, messages).slice(0, MAX_GROUPS);
+    const wanted = groupFlights(frame, drawnFlights(readableFlights(frame, speed), drawn), fateOf, messages, drawn).slice(
+      0,
+      MAX_GROUPS,
+    );
     const before = new Map(groups.map((group) => [group.key, group]));
     const kept = wanted.map((group) => (isContinued ? keep(before.get(group.key), group) : undefined));
     const placed = kept.flatMap((group) => group?.label ?? []);
@@ -46,7 +56,7 @@ export function createLabeller(layout: StageLayout, occupied: readonly Rect[], m
       layout,
       occupied,
       walls: walls.map(({ segment }) => segment),
-      flights: frame.flights,
+      flights: drawnFlights(frame.flights, drawn),
       time,
       isPlaying,
       positionAt,

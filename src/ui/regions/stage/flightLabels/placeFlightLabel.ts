@@ -112,7 +112,7 @@ function formsOf({ text: [name, detail], flights }: FlightGroup, layout: StageLa
   const height = labelRowHeight(layout);
   const widthOf = (text: string) => Math.ceil(textWidth(text, layout) + 0.5 * layout.fontSize);
   const inRow = (cost: number, ...texts: readonly string[]) => {
-    const parts = texts.map((text, i) => ({ text, x: i * widthOf(name), y: 0, width: widthOf(text) }));
+    const parts = texts.map((text, i) => ({ text, x: i * widthOf(name), y: 0, width: widthOf(text), isDetail: text === detail }));
     return { cost, parts, width: parts.reduce((sum, part) => sum + part.width, 0), height };
   };
   const stacked = (...texts: readonly string[]) => {
@@ -120,6 +120,7 @@ function formsOf({ text: [name, detail], flights }: FlightGroup, layout: StageLa
     return { cost: COST.twoRows, parts: texts.map((text, i) => ({ text, x: 0, y: i * height, width })), width, height: 2 * height };
   };
   const isEntry = flights[0]?.kind === 'append';
+  if (name === '') return [inRow(0, detail ?? '')];
   if (detail !== undefined)
     return [isEntry ? inRow(0, name, detail) : inRow(0, `${name} ${detail}`), stacked(name, detail), inRow(COST.nameOnly, name)];
   const space = isEntry || name.length < MIN_WRAPPED_CHARS ? -1 : name.indexOf(' ', name.length / 3);

@@ -3,6 +3,7 @@ import { type ReactNode, useCallback } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { cutState, type WallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawnContext.ts';
 import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Rect, Segment } from '../geometry/primitives.ts';
@@ -33,6 +34,7 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
   const all = useMessages();
   const messages = all.stage;
   const run = useRun();
+  const drawn = useDrawn();
   const waiting = useRunState((state) => state.waiting);
   const hovered = useSelection((state) => (state.hovered?.type === 'link' ? state.hovered : undefined));
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
@@ -41,7 +43,7 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
     draft === undefined && ((hovered?.a === a && hovered.b === b) || (link?.a === a && link.b === b));
   const views = useFrame(
     (frame) =>
-      memberPairs(layout.members.map((place) => place.ordinal)).map(([a, b]) =>
+      memberPairs(drawn.links ? layout.members.map((place) => place.ordinal) : []).map(([a, b]) =>
         linkView(frame, a, b, { layout, showsControls: showsControls(a, b), draft, waiting, shaded, walls, messages: all }),
       ),
     sameViews,
@@ -82,7 +84,7 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
         {views.map((view) => (
           <PeerLink
             key={`${view.a}-${view.b}`}
-            view={view}
+            view={drawn.roles ? view : { ...view, isLeaderLink: false }}
             layout={layout}
             tabbable={roving.tabbable === `${view.a}-${view.b}`}
             label={[describeLink(view, name, messages), ...rulesOf(view)].join('. ')}

@@ -2,6 +2,7 @@
 import { memo, type ReactNode, useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { catchUp, type Flight, isPaused, progressOf } from '../../../../view/index.ts';
+import { useDrawn } from '../../../core/drawnContext.ts';
 import { useFrame, usePainter } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
@@ -21,6 +22,7 @@ export const MemberBadges = memo(function MemberBadges({
   letter,
   layout,
 }: LayoutProps & { readonly position: MemberPosition; readonly letter: string | undefined }) {
+  const drawn = useDrawn();
   const { ordinal, x, y } = position;
   const { term, disk, isClockWrong, paused, catchingUp } = useFrame((frame) => {
     const member = frame.members[ordinal - 1];
@@ -29,7 +31,7 @@ export const MemberBadges = memo(function MemberBadges({
       disk: diskFaultOf(frame, ordinal),
       isClockWrong: clockTextOf(frame, ordinal) !== undefined,
       paused: isPaused(frame, ordinal),
-      catchingUp: member && catchUp(frame, member),
+      catchingUp: drawn.notes && member && catchUp(frame, member),
     };
   }, shallow);
   const [offset, size] = [badgeOffset(layout), badgeRadius(layout)];

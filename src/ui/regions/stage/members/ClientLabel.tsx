@@ -19,9 +19,11 @@ import {
 } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawnContext.ts';
 import { describeCallState } from '../../../core/format/describeCall.ts';
 import { useFrame, useRun } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { DEFAULT_DRAWN, type Drawn } from '../../../core/stores/drawnParts.ts';
 import { useIsQuestionOpen } from '../../annotations/useHideExplanation.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { labelRects, labelRows, lineHeight } from '../geometry/memberBounds.ts';
@@ -55,7 +57,8 @@ export const ClientLabel = memo(function ClientLabel({ position, layout }: Clien
   const messages = useMessages();
   const isQuestionOpen = useIsQuestionOpen();
   const run = useRun();
-  const view = useFrame((frame) => clientView(frame, position.ordinal, run, messages, isQuestionOpen), shallow);
+  const drawn = useDrawn();
+  const view = useFrame((frame) => clientView(frame, position.ordinal, run, messages, isQuestionOpen, drawn), shallow);
   const name = useFrame((frame) => frame.members[position.ordinal - 1]?.name ?? '');
   return (
     <AnimatedChange value={view?.eventAt} keyframes={{ scale: [0.6, 1.12, 1], opacity: [0, 1, 1] }}>
@@ -71,6 +74,7 @@ export function clientView(
   run: Run,
   messages: Messages,
   isQuestionOpen = false,
+  drawn: Drawn = DEFAULT_DRAWN,
 ): ClientView | undefined {
   const calls = clientCalls(frame, ordinal, run.exampleCalls);
   const [call] = calls;
@@ -93,7 +97,7 @@ export function clientView(
     return { id: watch.id, state: 'event', request: formatCallFrame(watch), result, eventAt: event.time };
   }
   const isExample = call.id <= run.exampleCalls && call.state === 'open';
-  const result = isExample ? messages.stage.example : describeCallState(frame, call, messages, isQuestionOpen);
+  const result = isExample ? messages.stage.example : describeCallState(frame, call, messages, isQuestionOpen, drawn);
   const state = isLoss(resultOf(frame, call.id), isQuestionOpen) ? 'error' : call.state;
   const client = (call.partOf ?? call.command) && { client: messages.console.clientName(call.client) };
   return { id: call.id, state, request: formatCallFrame(call), result, ...client };

@@ -25,12 +25,19 @@ export function termLine({ radius, scale }: RingLayout): Readonly<Record<'fontSi
   return { fontSize, baseline, width: 2 * Math.sqrt((radius * 0.93) ** 2 - baseline ** 2) };
 }
 
-export function Name({ view, layout }: { readonly view: Pick<MemberView, 'name'>; readonly layout: RingLayout }) {
+interface NameProps {
+  readonly view: Pick<MemberView, 'name'>;
+  readonly layout: RingLayout;
+  /** No term is drawn below it. */
+  readonly isAlone?: boolean;
+}
+
+export function Name({ view, layout, isAlone = false }: NameProps) {
   const { radius, scale } = layout;
   const hasTerm = hasTermInside(layout);
   const fontSize = hasTerm ? Math.max(14 * scale, radius * 0.5) : Math.max(scale === 1 ? 12 : 16, radius * 0.7);
   return (
-    <text className={styles.name} y={round(hasTerm ? -3.5 * scale : fontSize * 0.36)} fontSize={fontSize}>
+    <text className={styles.name} y={round(hasTerm && !isAlone ? -3.5 * scale : fontSize * 0.36)} fontSize={fontSize}>
       {view.name}
     </text>
   );

@@ -41,7 +41,10 @@ export function MemberLabel({ view, layout, rect }: MemberLabelProps) {
       layout,
     }) as const;
   // Without a row for the role, the term follows the value, as does the role of a leader or a candidate.
-  const suffixes = [...(view.role === 'follower' ? [] : [role]), ...(hasTermInside(layout) ? [] : [messages.term(view.term)])];
+  const suffixes = [
+    ...(view.role === 'follower' || role === '' ? [] : [role]),
+    ...(hasTermInside(layout) || !view.showsTerm ? [] : [messages.term(view.term)]),
+  ];
   const parts = valueParts(view, rows.role === undefined ? suffixes : [], messages, rect.width, layout);
   return (
     <g className={styles.label} transform={`translate(${round(rect.x)} ${round(rect.y)})`} data-member-label>

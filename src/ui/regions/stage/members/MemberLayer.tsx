@@ -2,11 +2,13 @@
 import { useCallback } from 'react';
 import { isPaused, isPresent, newestWindow } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawnContext.ts';
 import { useShownKey } from '../../../core/followedKey.ts';
 import { useFrame, useRunState, useSelection } from '../../../core/hooks.ts';
 import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { MINI_LOG } from '../geometry/memberBounds.ts';
 import type { Menus } from '../menus/useMenus.ts';
+import { drawnMember, drawnRoleLabel } from './drawnMember.ts';
 import { MemberNode } from './MemberNode.tsx';
 import {
   describeMachine,
@@ -30,23 +32,27 @@ interface MemberLayerProps {
 export function MemberLayer({ className, layout, menus, hasRevisions, shaded }: MemberLayerProps) {
   const { selection } = useApp();
   const messages = useMessages().stage;
+  const drawn = useDrawn();
   const followedKey = useShownKey();
   const waiting = useRunState((state) => state.waiting);
   const hovered = useSelection((state) => state.hovered);
   const views = useFrame((frame) => {
     const window = newestWindow(frame, MINI_LOG.cells);
     return frame.members.filter(isPresent).map((member) =>
-      memberView(frame, member, {
-        key: followedKey,
-        window,
-        hasRevisions,
-        shaded: shaded.has(member.ordinal),
-        roleText: (word) =>
-          describePendingAction(waiting, member.ordinal, messages) ??
-          (isPaused(frame, member.ordinal)
-            ? messages.paused
-            : roleLabel(word, messages) || (describeMachine(frame, member.ordinal, messages)[0] ?? '')),
-      }),
+      drawnMember(
+        memberView(frame, member, {
+          key: followedKey,
+          window,
+          hasRevisions,
+          shaded: shaded.has(member.ordinal),
+          roleText: (word) =>
+            describePendingAction(waiting, member.ordinal, messages) ??
+            (isPaused(frame, member.ordinal)
+              ? messages.paused
+              : roleLabel(drawnRoleLabel(word, drawn), messages) || (describeMachine(frame, member.ordinal, messages)[0] ?? '')),
+        }),
+        drawn,
+      ),
     );
   }, sameViews);
   const onHover = useCallback(
@@ -72,11 +78,11 @@ export function MemberLayer({ className, layout, menus, hasRevisions, shaded }: 
             tabbable={roving.tabbable === String(view.ordinal)}
             label={[
               view.name,
-              describeState(view, messages),
+              ...(drawn.roles || view.health !== 'up' ? [describeState(view, messages)] : []),
               ...(view.isPaused ? [messages.paused] : []),
               ...(view.disk === undefined ? [] : [messages.machine[view.disk]]),
               ...(view.isClockWrong === true ? [messages.machine.wrongClock] : []),
-              messages.term(view.term),
+              ...(drawn.terms ? [messages.term(view.term)] : []),
               ...(view.revision === undefined ? [] : [messages.revision(view.revision)]),
             ].join(messages.comma)}
             buttonRef={roving.refFor(String(view.ordinal))}

@@ -1,6 +1,7 @@
 /** One interactive member on the stage, with its label. Shape shows the role and hue shows the term. */
 
 import { type KeyboardEvent, memo, type Ref } from 'react';
+import { useDrawn } from '../../../core/drawnContext.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { hasTermInside } from '../geometry/memberBounds.ts';
@@ -32,6 +33,7 @@ interface MemberNodeProps {
 export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
   const { view, position: place, layout, selected, hovered, tabbable, label, buttonRef, onSelect, onHover, onMove } = props;
   const { radius, gap, small } = layout;
+  const drawn = useDrawn();
   const leads = view.role === 'leader' && view.health === 'up';
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' || event.key === ' ') {
@@ -80,7 +82,7 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
         {leads && <LeaderMark layout={layout} />}
       </AnimatedChange>
       <MemberShape view={view} layout={layout} />
-      <Name view={view} layout={layout} />
+      <Name view={view} layout={layout} isAlone={!drawn.terms && !view.showsTerm} />
       {view.showsTerm && hasTermInside(layout) && (
         <NumberText kind={view.revision === undefined ? 'term' : 'revision'} value={view.revision ?? view.term} layout={layout} />
       )}

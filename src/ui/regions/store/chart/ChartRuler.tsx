@@ -2,6 +2,7 @@
 import type { KeyboardEvent, PointerEvent } from 'react';
 import type { StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawnContext.ts';
 import { type ChartColumns, clamp, inEm, RULER_HEIGHT, revisionAtX } from './chartLayout.ts';
 import styles from './StoreChart.module.css';
 
@@ -18,6 +19,7 @@ interface ChartRulerProps {
 
 export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: ChartRulerProps) {
   const messages = useMessages().storeChart;
+  const drawn = useDrawn();
   const newest = data.revision;
   const oldest = Math.min(newest, Math.max(data.minRevision, data.compactRevision));
   const value = clamp(chosen ?? newest, oldest, newest);
@@ -58,7 +60,7 @@ export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: Ch
     >
       <div className={styles.axisNames} style={inEm({ width: columns.keyWidth })}>
         <b>{messages.revision}</b>
-        {data.member > 0 && messages.raftIndex}
+        {drawn.storeDetails && data.member > 0 && messages.raftIndex}
       </div>
       {data.columns.map(({ revision, entry }) => (
         <div key={revision} className={styles.tick} style={inEm({ width: columns.columnWidth })} data-column={revision}>
@@ -66,7 +68,7 @@ export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: Ch
             {revision}
             {revision === newest && fitsNow && <small> {messages.now}</small>}
           </b>
-          {entry?.index}
+          {drawn.storeDetails && entry?.index}
         </div>
       ))}
     </div>

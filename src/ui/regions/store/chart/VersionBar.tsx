@@ -1,6 +1,7 @@
 /** One version of a key, or the gap after its deletion, as a cell of the chart's table. */
 import type { StoreBar } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawnContext.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { type ChartColumns, columnCentre, columnSpan, inEm } from './chartLayout.ts';
 import { type BarContext, barDetail, barTitle, fitsLarge, joinParts } from './chartTexts.ts';
@@ -23,6 +24,7 @@ interface VersionBarProps extends BarContext {
 
 export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew, onClick, onHover, ...context }: VersionBarProps) {
   const messages = useMessages().storeChart;
+  const drawn = useDrawn();
   const { left, width } = columnSpan(columns, bar.from, bar.to);
   const isCut = bar.from < columns.first;
   const lineX = bar.kind === 'value' && marked > bar.from && marked < bar.to ? columnCentre(columns, marked) : undefined;
@@ -32,7 +34,7 @@ export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew,
     barTitle(messages, bar, Number.POSITIVE_INFINITY),
     barDetail(messages, bar, context, Number.POSITIVE_INFINITY),
     `${messages.revision} ${bar.from}`,
-    entry && `${messages.raftIndex} ${entry.index}`,
+    drawn.storeDetails && entry && `${messages.raftIndex} ${entry.index}`,
     bar.emphasis && messages.roles[bar.emphasis],
     bar.dots.length > 0 && `watch: ${pending > 0 ? messages.watch.pending(pending) : messages.watch.delivered(bar.dots.length)}`,
   ]);

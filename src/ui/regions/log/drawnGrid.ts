@@ -1,0 +1,22 @@
+/** Leaves out of the log's rows what the current stop does not draw. */
+import type { LogGrid, LogRow } from '../../../view/index.ts';
+import { type Drawn, isSimplified } from '../../core/stores/drawnParts.ts';
+
+export function drawnGrid(grid: LogGrid, drawn: Drawn): LogGrid {
+  if (!isSimplified(drawn)) return grid;
+  const drawnRow = (row: LogRow): LogRow => ({
+    ...row,
+    leaderMark: drawn.roles ? row.leaderMark : 'none',
+    cells: row.cells.map((cell) => ({
+      ...cell,
+      fill: drawnFill(cell.fill, drawn),
+      ...(!(drawn.commit && drawn.notes) && { isSettled: false }),
+    })),
+  });
+  return { ...grid, groups: grid.groups.map((group) => ({ ...group, rows: group.rows.map(drawnRow) })) };
+}
+
+/** Without commits, a committed entry looks like any other on disk. */
+export function drawnFill<T>(fill: T, drawn: Drawn): T | 'disk' {
+  return !drawn.commit && (fill === 'committed' || fill === 'applied') ? 'disk' : fill;
+}

@@ -1,0 +1,37 @@
+/** Leaves out of a member's view what the current stop does not draw. */
+import type { RoleLabel } from '../../../../view/index.ts';
+import { type Drawn, isSimplified } from '../../../core/stores/drawnParts.ts';
+import { drawnFill } from '../../log/drawnGrid.ts';
+import type { MemberView } from './memberView.ts';
+
+export function drawnMember(view: MemberView, drawn: Drawn): MemberView {
+  if (!isSimplified(drawn)) return view;
+  return {
+    ...view,
+    ...(!drawn.roles && { role: 'follower', leaderMark: 'none' }),
+    ...((!drawn.votes || (view.role === 'preCandidate' && !drawn.messageLabels)) && { votes: [] }),
+    ...(!drawn.values && { followedKey: '' }),
+    ...(!drawn.notes && { isValueOld: false, pendingValue: undefined }),
+    showsTerm: view.showsTerm && (drawn.terms ?? view.revision !== undefined),
+    cells: view.cells.map((cell) => ({ ...cell, fill: drawnFill(cell.fill, drawn) })),
+  };
+}
+
+export function drawnRoleLabel(label: RoleLabel | undefined, drawn: Drawn): RoleLabel | undefined {
+  switch (label?.type) {
+    case 'leader':
+    case 'staleLeader':
+      return drawn.roles && (drawn.terms ? label : { type: 'leader' });
+    case 'candidate':
+    case 'preCandidate':
+      return drawn.roles && drawn.votes && label;
+    case 'voted':
+    case 'refused':
+    case 'ignored':
+      return drawn.votes && label;
+    case 'catchingUp':
+      return drawn.notes && label;
+    default:
+      return label;
+  }
+}
