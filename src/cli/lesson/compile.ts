@@ -15,6 +15,7 @@ import {
 } from '../../sim/index.ts';
 import { BACKUP_FILE, explain } from '../../view/index.ts';
 import { describeViolation } from '../sim/describeViolation.ts';
+import { placeStops } from './placeStops.ts';
 import { type ChallengeSource, type LessonSource, runTitle, type SceneSource } from './readLessonFile.ts';
 import type { Condition, SourceStep } from './readSteps.ts';
 import type { ReportEntry } from './report.ts';
@@ -148,7 +149,7 @@ function toRun(
 ): SavedRun {
   const clients = [...player.commands.namedClients].map(([name, client]) => ({ client, name: names?.get(name) ?? name }));
   const { scenario, journal, hash } = player.run.kernel;
-  const run: SavedRun = {
+  const run = placeStops({
     title: runTitle(title),
     scenario,
     journal: [...journal],
@@ -158,8 +159,8 @@ function toRun(
     marks,
     digests: [],
     ...(clients.length > 0 && { clients }),
-  };
-  return { ...run, digests: digestsOf(run, traceDigest(hash)) };
+  });
+  return { ...run, digests: digestsOf(run, player.at + 1, traceDigest(hash)) };
 }
 
 /** @returns the captions and questions, each at its moment */
@@ -220,15 +221,14 @@ async function playSteps(player: ScenePlayer, steps: readonly SourceStep[], repo
   return marks;
 }
 
-/** Replays the journal to compute the digests at each mark and at the end. @param trace digest that the replay must reproduce */
-function digestsOf({ scenario, journal, marks, end }: SavedRun, trace: string): SavedRun['digests'] {
+/** Replays the journal to compute the digests at each mark and at the end. @param trace digest that the replay must reproduce at `playedUntil` */
+function digestsOf({ scenario, journal, marks, end }: SavedRun, playedUntil: SimTime, trace: string): SavedRun['digests'] {
   const run = createInlineRun(scenario, { journal });
   const responseHashes: ResponseHashes = new Map();
-  const moments = [...new Set([...marks.map(({ at }) => at), end])];
-  const digests = moments.map((at) => {
+  const moments = [...new Set([...marks.map(({ at }) => at), playedUntil, end])].sort((a, b) => a - b);
+  return moments.map((at) => {
     hashResponses(responseHashes, advanceInline(run, at).notifications);
+    assert(at !== playedUntil || traceDigest(run.kernel.hash) === trace, 'a journal repeats what was played', { at });
     return { at, digest: resultDigest(run, responseHashes) };
   });
-  assert(traceDigest(run.kernel.hash) === trace, 'a journal repeats what was played', { end });
-  return digests;
 }

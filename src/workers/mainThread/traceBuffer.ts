@@ -136,7 +136,11 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
     movePlayhead,
     seekTo,
     pause,
-    nextStop: (time) => Math.min(nextAnnotationTime(state().annotations.marks, time), ...pendingViolations(time)),
+    nextStop(time) {
+      const annotation = nextAnnotationTime(state().annotations.marks, time);
+      // A caption about a violation is 1 µs after it, and they share one stop.
+      return Math.min(annotation, ...pendingViolations(time).filter((violation) => violation !== annotation - 1));
+    },
     applyFindings(update) {
       const known = violationTimes(state().violations);
       publisher.update(update);
