@@ -13,8 +13,11 @@ test('a first visit offers a start, and links open a scene or lesson that a relo
   // The run plays by itself, in the workers.
   const started = await inPage(page, (run) => run.live());
   await expect.poll(() => inPage(page, (run) => run.live())).toBeGreaterThan(started);
-  await welcome.getByRole('button', { name: 'Explore' }).click();
+  await expect(welcome.getByRole('button')).toHaveText(['Start the introduction']);
+  await page.getByRole('button', { name: 'Put a key' }).click();
   await expect(welcome).toBeHidden();
+  await page.mouse.move(0, 0);
+  await expect(page.locator('[data-region="welcome"]'), 'its height is released').toHaveCount(0);
 
   await page.goto('./?scene=TWOleaders');
   await expect(task).toContainText('two leaders');
@@ -42,7 +45,7 @@ test('a first visit offers a start, and links open a scene or lesson that a relo
   await expect(task).toBeHidden();
 });
 
-test('a first visit has at most 27 controls; others appear once used, stay, and move no action button', async ({ page }) => {
+test('a first visit has at most 25 controls; others appear once used, stay, and move no action button', async ({ page }) => {
   await openPage(page, { firstVisit: true });
   await advanceBy(page, 3_000_000);
   await expect(page.locator('[data-region="prompt"] input')).toBeVisible();
@@ -56,7 +59,7 @@ test('a first visit has at most 27 controls; others appear once used, stay, and 
       .filter((name) => !/^n\d(leader)?$/.test(name)),
   );
   expect(controls).toEqual(expect.arrayContaining(['Put a key', 'Store']));
-  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(27);
+  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(25);
 
   const actions = page.getByRole('toolbar').locator('[data-is-extra="false"], [data-action="faults"]');
   const boxes = () => actions.evaluateAll((all) => all.map((button) => JSON.stringify(button.getBoundingClientRect())));

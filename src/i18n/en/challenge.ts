@@ -3,7 +3,7 @@
 export const challenge = {
   region: 'Challenge',
   timeLeft: (time: string) => `${time} left`,
-  timeLeftAtStart: (time: string) => `${time} left once you act`,
+  timeLeftAtStart: (time: string) => `Time limit ${time} from your first action`,
   startClock: 'Start clock',
   timeLeftTitle: 'Virtual time. It stands still while you pause.',
   allowed: (kinds: readonly string[]) => `Allowed: ${['reads', ...kinds].join(', ')}`,

@@ -1,7 +1,7 @@
 /** Messages of the lesson player. The lessons' own text is in `src/lessons/`. */
 
 export const lessons = {
-  region: (number: number, title: string) => `Lesson ${number}: ${title}`,
+  region: (number: number, title: string) => (number === 0 ? title : `Lesson ${number}: ${title}`),
   step: (step: number, steps: number) => `Step ${step} of ${steps}`,
   back: 'Back',
   next: 'Next',
@@ -14,10 +14,11 @@ export const lessons = {
   firstCounts: 'Your first answer counts. Choose, then watch.',
   recorded: (letter: string) => `Your answer ${letter} has been recorded.`,
   expected: 'Your answer:',
-  experimenting: 'You are experimenting on a copy. The lesson is unchanged.',
   updated: 'This lesson has been updated. Your run is from its earlier version.',
+  experimenting: 'You are experimenting on a branch. The lesson is unchanged.',
   backToLesson: 'Back to the lesson',
   ended: (title: string) => `You have finished “${title}”.`,
+  thingsToTry: 'The cluster is yours now. Try this:',
   challenge: 'Challenge:',
   tryIt: 'Try it',
   nextLesson: (title: string) => `Next: ${title}`,

@@ -15,9 +15,7 @@ export const topbar = {
   },
   welcome: {
     label: 'Welcome',
-    text: 'A simulated etcd cluster. New to Raft? Take the first lesson. The tutorial follows an article about etcd.',
-    lesson: 'First lesson',
-    tutorial: 'Tutorial',
-    explore: 'Explore',
+    text: 'A simulated etcd cluster. New to etcd or Raft?',
+    start: 'Start the introduction',
   },
 };

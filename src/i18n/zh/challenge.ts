@@ -4,7 +4,7 @@ import type { challenge as english } from '../en/challenge.ts';
 export const challenge: typeof english = {
   region: '挑战',
   timeLeft: (time) => `剩余 ${time}`,
-  timeLeftAtStart: (time) => `剩余 ${time}，操作后计时`,
+  timeLeftAtStart: (time) => `限时 ${time}，首次操作后计时`,
   startClock: '开始计时',
   timeLeftTitle: '按虚拟时间计算，暂停时不计时。',
   allowed: (kinds) => `允许：${['读取', ...kinds].join('、')}`,

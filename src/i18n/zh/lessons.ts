@@ -2,7 +2,7 @@
 import type { lessons as english } from '../en/lessons.ts';
 
 export const lessons: typeof english = {
-  region: (number, title) => `第 ${number} 课：${title}`,
+  region: (number, title) => (number === 0 ? title : `第 ${number} 课：${title}`),
   step: (step, steps) => `第 ${step} 步，共 ${steps} 步`,
   back: '上一步',
   next: '下一步',
@@ -15,10 +15,11 @@ export const lessons: typeof english = {
   firstCounts: '以第一次作答为准。先选答案，再看结果。',
   recorded: (letter) => `已记录你的答案 ${letter}。`,
   expected: '你的答案：',
-  experimenting: '你正在副本上自由操作，不影响课程进度。',
   updated: '本课已更新，当前运行来自旧版课程。',
+  experimenting: '你正在新分支上自由操作，不影响课程进度。',
   backToLesson: '回到课程',
   ended: (title) => `你已学完《${title}》。`,
+  thingsToTry: '现在集群交给你了，试试看：',
   challenge: '挑战：',
   tryIt: '试一试',
   nextLesson: (title) => `下一课：${title}`,

@@ -17,9 +17,7 @@ export const topbar: typeof english = {
   },
   welcome: {
     label: '欢迎',
-    text: '这是一个模拟的 etcd 集群。初学 Raft，请从第一课开始；入门教程则逐条对照一篇介绍 etcd 的文章。',
-    lesson: '从第一课开始',
-    tutorial: '入门教程',
-    explore: '自由探索',
+    text: '这是一个模拟的 etcd 集群。初学 etcd 或 Raft？',
+    start: '从入门课开始',
   },
 };

@@ -57,7 +57,9 @@ export const SHORTCUTS: readonly Shortcut[] = [
   // In both windows of a class, the keys that a presentation clicker sends work wherever the focus is.
   { key: /^PageDown$/, when: isOutsideDialogs, capture: () => true, run: 'classNext' },
   { key: /^PageUp$/, when: isOutsideDialogs, capture: () => true, run: 'classBack' },
-  { key: /^Page(Up|Down)$/, help: ['PgUp PgDn', 'goToAnnotation'], run: goToAdjacentStep },
+  // So they do in a lesson, unless the user has tabbed to a list or a slider that has a use for them.
+  { key: /^Page(Up|Down)$/, when: isOutsideDialogs, capture: hasPointerFocus, run: goToAdjacentStep },
+  { key: /^Page(Up|Down)$/, help: ['PgUp PgDn', 'goToAnnotation'], run: goToAdjacentAnnotation },
   // A letter that is also a shortcut of the page chooses an answer only while the question has the focus.
   { key: LETTER, when: (press) => isIn(press, '[data-question]'), run: 'chooseAnswer' },
   { key: /^m$/, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
@@ -196,10 +198,12 @@ export function stepForward({ pageState, runs }: AppServices, { shiftKey }: Pick
   else if (!pageState.getState().navigateLesson('next')) void run.goToStep('next');
 }
 
-/** Goes to the previous or next lesson step or annotation, if there is one. */
-function goToAdjacentStep({ pageState, runs }: AppServices, { key }: KeyPress): boolean {
-  const isBack = key === 'PageUp';
-  return pageState.getState().navigateLesson(isBack ? 'back' : 'next') || goToAnnotation(runs.getState().run, isBack);
+function goToAdjacentStep({ pageState }: AppServices, { key }: KeyPress): boolean {
+  return pageState.getState().navigateLesson(key === 'PageUp' ? 'back' : 'forward');
+}
+
+function goToAdjacentAnnotation({ runs }: AppServices, { key }: KeyPress): boolean {
+  return goToAnnotation(runs.getState().run, key === 'PageUp');
 }
 
 function focusConsole({ pageState }: AppServices): void {

@@ -11,7 +11,8 @@ import type { Subject } from './subject.ts';
 /** The region that a phone shows. */
 export type PhoneTab = 'stage' | 'log' | 'store' | 'time' | 'inspect' | 'invariants';
 
-export type PlaybackControl = 'back' | 'next' | 'play';
+/** 'forward' is a clicker's Next, which also passes a question, because a clicker cannot answer. */
+export type PlaybackControl = 'back' | 'next' | 'forward' | 'play';
 
 /** Lets other components control the console. */
 export interface PromptHandle {

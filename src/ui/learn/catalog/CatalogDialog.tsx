@@ -102,7 +102,7 @@ export function CatalogDialog() {
           </label>
           <p aria-live="polite">{texts.summary(doneCount, lessons.length, totalMinutes)}</p>
           <Button className={styles.tutorial} data-item="tutorial" onClick={() => open('tutorial')}>
-            {messages.topbar.welcome.tutorial}
+            {messages.persistence.tutorial}
           </Button>
         </div>
         <nav className={styles.tabs} aria-label={texts.topicList}>

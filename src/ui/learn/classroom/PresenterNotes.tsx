@@ -157,7 +157,7 @@ function Buttons({ projectorState, press }: PartProps) {
       {button('back', projectorState.isAway ? messages.backToLesson : messages.back, projectorState.isAway ? 'primary' : undefined)}
       {button(
         'next',
-        messages.advance[projectorState.forwardAction],
+        plainText(projectorState.language, projectorState.button ?? messages.advance[projectorState.forwardAction]),
         isQuestionOpen || projectorState.isAway ? undefined : 'primary',
       )}
       {button('reveal', messages.reveal, isQuestionOpen ? 'primary' : undefined)}

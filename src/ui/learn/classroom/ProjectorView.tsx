@@ -65,7 +65,9 @@ function Overlays({ controller }: { readonly controller: ClassroomController }) 
                 ? messages.backToLesson
                 : isQuestionOpen
                   ? messages.reveal
-                  : messages.advance[projectorState?.forwardAction ?? 'next']}
+                  : projectorState?.button
+                    ? plainText(projectorState.language, projectorState.button)
+                    : messages.advance[projectorState?.forwardAction ?? 'next']}
             </Button>
             <Button onClick={() => openNotes(loadClass()?.name ?? '')}>{messages.reopen}</Button>
             <Button onClick={() => controller.execute({ type: 'end' })}>{messages.end}</Button>

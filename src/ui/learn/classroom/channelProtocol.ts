@@ -15,6 +15,8 @@ export interface ProjectorState {
   readonly isPlaying: boolean;
   /** The action of the forward button. */
   readonly forwardAction: 'next' | 'skip' | 'play' | 'pause';
+  /** The label of the forward button, if the lesson's step names an action. */
+  readonly button?: Mark['text'] | undefined;
   readonly next: Mark | undefined;
   /** Set when the lesson is over: the title of the next lesson, or 'none'. */
   readonly nextLesson: MarkText | 'none' | undefined;

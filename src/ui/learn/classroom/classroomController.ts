@@ -5,6 +5,7 @@ import type { Mark, Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { goToAnnotation } from '../../core/run/annotationNavigation.ts';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
+import { isHandedOver } from '../lessons/lessonState.ts';
 import { loadLessonPlayer } from '../lessons/openLesson.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import { openChannel, type PresenterCommand, type ProjectorMessage, type ProjectorState } from './channelProtocol.ts';
@@ -43,6 +44,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const playerState = player?.store.getState().current;
     // The notes would show the right answers of an assignment.
     if (playerState?.assigned !== undefined) return undefined;
+    if (playerState !== undefined && isHandedOver(playerState)) return playerState;
     return playerState?.where === 'step' || playerState?.where === 'between' ? playerState : undefined;
   };
   /** A lesson may be opened before or during the class. */

@@ -1,15 +1,17 @@
 /** Computes the current and the next annotation for the presenter notes, from a run or a lesson. */
+
 import type { LessonSummary } from '../../../lessons/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { annotationsAt } from '../../core/run/annotationNavigation.ts';
 import type { LessonState } from '../lessons/lessonState.ts';
 import { LEGACY_QUESTIONS } from '../lessons/lessonVersion.ts';
+import { buttonOf } from '../lessons/steps.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import type { ProjectorState } from './channelProtocol.ts';
 
 type PresentationPosition = Pick<
   ProjectorState,
-  'current' | 'isPlaying' | 'forwardAction' | 'next' | 'nextLesson' | 'position' | 'total' | 'isAnswered'
+  'current' | 'isPlaying' | 'forwardAction' | 'button' | 'next' | 'nextLesson' | 'position' | 'total' | 'isAnswered'
 >;
 
 /** @param answered the answers chosen so far, by question */
@@ -39,10 +41,11 @@ export function positionInLesson(
   const next = steps.slice(at + 1).find((each) => each.type === 'caption' || each.type === 'ask');
   return {
     current,
-    isPlaying,
-    forwardAction: isPlaying ? 'skip' : 'next',
+    isPlaying: isPlaying && step?.type !== 'end',
+    forwardAction: isPlaying && step?.type !== 'end' ? 'skip' : 'next',
+    button: where === 'step' ? buttonOf(step) : undefined,
     next: next?.type === 'caption' || next?.type === 'ask' ? next.mark : undefined,
-    nextLesson: where === 'step' && step?.type === 'end' ? (nextOnPath(lesson.id)?.title ?? 'none') : undefined,
+    nextLesson: where !== 'between' && step?.type === 'end' ? (nextOnPath(lesson.id)?.title ?? 'none') : undefined,
     position: at + 1,
     total: steps.length,
     isAnswered: current.length > 0 && step?.type === 'explain',

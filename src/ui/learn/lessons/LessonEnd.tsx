@@ -1,10 +1,12 @@
-/** The last step of a lesson: offers its challenge and the next lesson. */
+/** The last step of a lesson: its summary, any things to try, and its challenge or else the next lesson. */
 
 import { Button } from '../../components/Button.tsx';
+import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import said from '../../regions/annotations/Annotations.module.css';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { ContinueButton } from '../challenge/ContinueButton.tsx';
 import type { LessonState } from './lessonState.ts';
 import styles from './StepContent.module.css';
@@ -16,24 +18,43 @@ export function LessonEnd({ current: { lesson, assigned } }: { readonly current:
   const messages = useMessages().lessons;
   const language = useLanguage();
   const player = useLessonPlayer();
-  if (lesson.challenge === undefined)
-    return (
-      <div className={said.current} data-marked="end">
-        <StepHeading>{messages.ended(localize(language, lesson.title))}</StepHeading>
-        <div className={styles.actions}>{assigned && <ContinueButton next={assigned.backToTasks} />}</div>
-      </div>
-    );
+  const { challenge, summary } = lesson;
+  const next = assigned?.backToTasks ?? nextLessonAfter(lesson.id, player.open);
   return (
     <div className={said.current} data-marked="end">
-      <p className={styles.intro}>
-        {messages.ended(localize(language, lesson.title))} {messages.challenge}
+      <p className={styles.success}>
+        <Icon name="check" /> {messages.ended(localize(language, lesson.title))}
       </p>
-      <StepHeading>{localize(language, lesson.challenge.text)}</StepHeading>
+      {summary !== undefined && (
+        <p className={styles.summary}>
+          <InlineMarkup>{localize(language, summary)}</InlineMarkup>
+        </p>
+      )}
+      {lesson.try !== undefined && (
+        <div className={styles.thingsToTry}>
+          <h2>{messages.thingsToTry}</h2>
+          <ol>
+            {lesson.try.map((text) => (
+              <li key={text.en}>
+                <InlineMarkup>{localize(language, text)}</InlineMarkup>
+              </li>
+            ))}
+          </ol>
+        </div>
+      )}
+      {challenge !== undefined && (
+        <>
+          <p className={styles.intro}>{messages.challenge}</p>
+          <StepHeading>{localize(language, challenge.text)}</StepHeading>
+        </>
+      )}
       <div className={styles.actions}>
-        <Button kind="primary" data-action="tryIt" onClick={() => void player.startChallenge()}>
-          {messages.tryIt}
-        </Button>
-        <ContinueButton next={nextLessonAfter(lesson.id, player.open)} isPrimary={false} />
+        {challenge !== undefined && (
+          <Button kind="primary" data-action="tryIt" onClick={() => void player.startChallenge()}>
+            {messages.tryIt}
+          </Button>
+        )}
+        <ContinueButton next={next} isPrimary={challenge === undefined} />
       </div>
     </div>
   );

@@ -1,4 +1,4 @@
-/** The lesson header: title, progress dots and navigation buttons. */
+/** The lesson header: title, progress and navigation buttons. */
 
 import { useEffect, useRef } from 'react';
 import { lessonNumber } from '../../../lessons/index.ts';
@@ -11,8 +11,9 @@ import { usePageFlag } from '../../core/usePageFlag.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { PointerIcon } from '../../regions/stage/ActionTarget.tsx';
+import { LessonEnd } from './LessonEnd.tsx';
 import styles from './LessonHeader.module.css';
-import type { LessonState } from './lessonState.ts';
+import { isHandedOver, type LessonState } from './lessonState.ts';
 import { readingTime } from './readingTime.ts';
 import { stepPlainText } from './stepPlainText.ts';
 import { buttonOf } from './steps.ts';
@@ -38,10 +39,11 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
   const { lesson, where } = current;
   const number = current.assigned?.number ?? lessonNumber(lesson.id);
   const title = localize(language, lesson.title);
-  const stepText = where === 'step' ? stripMarkup(stepPlainText(current, allMessages, language)) : '';
+  const hasEnding = isHandedOver(current);
+  const stepText = where === 'step' || hasEnding ? stripMarkup(stepPlainText(current, allMessages, language)) : '';
   useAutoplay(current, stepText);
   const container = useRef<HTMLElement>(null);
-  useFocus(container);
+  useFocus(container, hasEnding);
   usePageFlag('lesson');
   usePageFlag('lesson-step', where === 'step');
   return (
@@ -52,17 +54,27 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
       data-lesson={lesson.id}
       data-step={current.at}
       data-where={where}
+      data-handed-over={hasEnding || undefined}
     >
       <div className={styles.row}>
         <div className={styles.position}>
           <p className={styles.title}>
-            <b>{number}</b> <span>{title}</span>
+            {number > 0 && <b>{number}</b>} <span>{title}</span>
           </p>
           <Progress current={current} />
         </div>
         <div className={styles.navigation}>
           <p className={styles.expected}>{where === 'between' && <Prediction current={current} />}</p>
-          {where === 'branch' || where === 'challenge' ? (
+          {hasEnding ? (
+            <IconButton
+              icon="previous"
+              kind="quiet"
+              data-action="comeBack"
+              label={messages.backToLesson}
+              title={messages.backToLesson}
+              onClick={player.returnToLesson}
+            />
+          ) : where === 'branch' || where === 'challenge' ? (
             <Button data-action="comeBack" onClick={player.returnToLesson}>
               {messages.backToLesson}
             </Button>
@@ -72,7 +84,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
         </div>
         <CloseButton data-action="leaveLesson" label={messages.leave} title={messages.leave} onClick={() => void player.leave()} />
       </div>
-      {where === 'branch' && <p className={styles.note}>{messages.experimenting}</p>}
+      {hasEnding ? <LessonEnd current={current} /> : where === 'branch' && <p className={styles.note}>{messages.experimenting}</p>}
       <p className="visually-hidden" aria-live="polite">
         {stepText}
       </p>
@@ -81,14 +93,16 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
 }
 
 /** Replacing the run remounts the page and loses the focus. This moves it to the Next button for keyboard users. */
-function useFocus(container: React.RefObject<HTMLElement | null>): void {
+function useFocus(container: React.RefObject<HTMLElement | null>, hasEnding: boolean): void {
   useEffect(() => {
     const page = container.current?.ownerDocument;
     if (page !== undefined && isFocusFree(page))
       container.current
-        ?.querySelector<HTMLElement>('[data-action="nextInLesson"], [data-action="comeBack"]')
+        ?.querySelector<HTMLElement>(
+          hasEnding ? '[data-action="comeBack"]' : '[data-action="nextInLesson"], [data-action="comeBack"]',
+        )
         ?.focus({ preventScroll: true });
-  }, [container]);
+  }, [container, hasEnding]);
 }
 
 /** During autoplay, advances once there has been time to read the step. */
@@ -150,15 +164,14 @@ function NavigationButtons({ current }: { readonly current: LessonState }) {
   );
 }
 
-/** A dot for each step. */
 function Progress({ current: { at, steps } }: { readonly current: LessonState }) {
   const messages = useMessages().lessons;
   return (
-    <span className={styles.dots} role="img" aria-label={messages.step(at + 1, steps.length)}>
-      {steps.map((step, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: steps have a fixed order
-        <i key={i} data-type={step.type} data-seen={i < at} data-now={i === at} />
-      ))}
+    <span className={styles.progress} role="img" aria-label={messages.step(at + 1, steps.length)}>
+      <span className={styles.track}>
+        <i style={{ width: `${(100 * (at + 1)) / steps.length}%` }} />
+      </span>
+      {`${at + 1}/${steps.length}`}
     </span>
   );
 }

@@ -6,7 +6,7 @@ import type { Continuation } from '../challenge/challengeSession.ts';
 import type { PlayerStep } from './steps.ts';
 
 /** The fields of a lesson that the player needs. An assigned one has no challenge: that is a task of its own. */
-export interface PlayedLesson extends Pick<Lesson, 'id' | 'title' | 'scenes'> {
+export interface PlayedLesson extends Pick<Lesson, 'id' | 'title' | 'scenes' | 'summary' | 'try'> {
   readonly look?: Lesson['look'] | undefined;
   readonly challenge?: Challenge;
 }

@@ -3,7 +3,7 @@ import type { Action } from '../../../workers/index.ts';
 import { PHONE } from '../../core/hooks.ts';
 import { isPanel } from '../../core/stores/panels.ts';
 import { openView, showSubject } from '../../regions/annotations/showSubject.ts';
-import type { LessonState, LessonStore } from './lessonState.ts';
+import { isHandedOver, type LessonState, type LessonStore } from './lessonState.ts';
 import { buttonOf, subjectAt, usesStore } from './steps.ts';
 
 type Stores = Parameters<typeof showSubject>[0];
@@ -13,7 +13,7 @@ export function followStepViews(app: Stores, store: LessonStore): void {
   store.subscribe(({ current }, { current: before }) => {
     if (current?.where === before?.where && current?.at === before?.at && current?.lesson === before?.lesson) return;
     app.pageState.setState({ stepAction: current && actionOf(current) });
-    if (current?.where === 'between' || current?.where === 'branch') {
+    if (current?.where === 'between' || (current?.where === 'branch' && !isHandedOver(current))) {
       // The Store or a panel stays open during playback and while the user experiments. A phone shows the cluster instead.
       const region = app.pageState.getState().subject?.region ?? '';
       const keepsRoom = current.where === 'between' && (region === 'store' || isPanel(region)) && !app.media(PHONE).matches;
@@ -29,7 +29,7 @@ function show(app: Stores, { where, lesson, steps, at }: LessonState): (() => vo
   const subject = where === 'step' ? subjectAt(steps, at) : undefined;
   if (subject !== undefined) return showSubject(app, subject);
   // The ending and the challenge keep the Store if the lesson has used it, unless the challenge names its own view.
-  const keepsStore = where === 'challenge' ? lesson.challenge?.show === undefined : steps[at]?.type === 'end';
+  const keepsStore = where === 'challenge' ? lesson.challenge?.show === undefined : where === 'step' && steps[at]?.type === 'end';
   return keepsStore && usesStore(steps) && !app.media(PHONE).matches ? openView(app, 'store') : undefined;
 }
 

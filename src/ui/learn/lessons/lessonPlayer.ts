@@ -8,7 +8,7 @@ import { playingChallenge, runWithChallenge } from '../../../lessons/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { perApp } from '../../core/perApp.ts';
-import { tutorialRowOf } from '../../core/stores/activity.ts';
+import { FREE, tutorialRowOf } from '../../core/stores/activity.ts';
 import type { Sessions } from '../../core/stores/consoles.ts';
 import type { PlaybackControl } from '../../core/stores/pageState.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
@@ -25,6 +25,7 @@ import { createLessonLibrary } from './lessonLibrary.ts';
 import { createLessonResumer, type LessonResumer } from './lessonResumer.ts';
 import {
   createLessonStore,
+  isHandedOver,
   type LessonStart,
   type LessonState,
   type LessonStore,
@@ -53,7 +54,7 @@ export interface LessonPlayer extends LessonResumer {
   /** Returns from a branch or a challenge to the last step. */
   returnToLesson(): void;
   startChallenge(): Promise<void>;
-  /** Closes the lesson and returns to the run that it replaced. */
+  /** Closes the lesson and returns to the run that it replaced. A run that it has handed over stays. */
   leave(): Promise<void>;
 }
 
@@ -106,8 +107,19 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
       return;
     }
     const found = playing ? undefined : stepAt(current.steps, current.at, run.playhead());
+    if (found !== undefined && isHandedOver({ ...current, at: found, where: 'branch' })) {
+      change({ at: found, where: 'branch', isAutoplay: false });
+      // Deferred, because a seek may be in progress.
+      queueMicrotask(play);
+      return;
+    }
     const where = found === undefined ? 'between' : 'step';
     if (where !== current.where || (found ?? current.at) !== current.at) change({ where, at: found ?? current.at });
+  }
+
+  function play(): void {
+    currentRun().play();
+    scheduler.wake();
   }
 
   function subscribeToRun(): void {
@@ -126,7 +138,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     if (isRestored) return close();
     subscribeToRun();
     if (current.where === 'challenge' || isReplacing) return;
-    if (activity.where === 'branch') {
+    if (activity.where === 'branch' || isHandedOver(current)) {
       if (current.where !== 'branch') nameBranch(current);
       change({ where: 'branch', isAutoplay: false });
     } else if (current.where === 'branch') {
@@ -225,13 +237,13 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     syncStep();
   }
 
-  function next(): void {
+  function next(isClicker = false): void {
     const current = lessonState();
     if (current === undefined || current.where === 'branch' || current.where === 'challenge') return;
     const run = currentRun();
     const step = current.steps[current.at];
-    // An unanswered question blocks advancing, except in a class, which votes instead.
-    const mayPass = current.isAutoplay || app.overlay.getState().opened.projector !== undefined;
+    // An unanswered question blocks advancing, except for a presenter, whose class votes instead.
+    const mayPass = isClicker || current.isAutoplay || app.overlay.getState().opened.projector !== undefined;
     if (current.where === 'step' && step?.type === 'ask' && !current.chosen.has(current.at) && !mayPass) {
       document.querySelector<HTMLElement>('[data-answer]')?.focus();
       return;
@@ -241,10 +253,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     if (goal === undefined) return;
     if (goal.scene !== step?.scene) void openNextScene(current, to);
     else if (goal.at === run.playhead() || run.state().playing) show(to);
-    else {
-      run.play();
-      scheduler.wake();
-    }
+    else play();
   }
 
   function back(): void {
@@ -260,7 +269,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const where = lessonState()?.where;
     if (where === undefined || where === 'branch' || where === 'challenge') return false;
     if (control === 'back') back();
-    else if (control === 'next' || where === 'step') next();
+    else if (control !== 'play' || where === 'step') next(control === 'forward');
     else return false;
     return true;
   }
@@ -268,6 +277,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   function returnToLesson(): void {
     const current = lessonState();
     if (current === undefined) return;
+    if (isHandedOver(current)) return void openScene(current, current.at - 1);
     const { loadManager, tree } = branches.getState();
     const hasLessonBranch = current.where === 'branch' && tree?.branches.some(({ id }) => id === ORIGINAL_BRANCH) === true;
     if (hasLessonBranch && tree.present !== ORIGINAL_BRANCH)
@@ -310,7 +320,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
 
   speedUpLongWaits(scheduler, (run) => {
     const current = lessonState();
-    return current?.where === 'between' ? current.steps[stepAfter(current.steps, current.at, run.playhead())]?.at : undefined;
+    return current?.where === 'between' ? current.steps[stepAfter(current.steps, current.at, run.playhead())] : undefined;
   });
 
   function close(): void {
@@ -331,7 +341,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     store,
     open,
     ...createLessonResumer(app, { store, library, playedRuns, openScene, enter, rememberViews }),
-    next,
+    next: () => next(),
     back,
     setAssigned: library.setAssigned,
     choose(answer) {
@@ -349,7 +359,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     },
     returnToLesson,
     startChallenge,
-    leave() {
+    async leave() {
+      const current = lessonState();
+      if (current !== undefined && isHandedOver(current)) return runs.getState().setActivity(FREE);
       suspendActivity(app);
       return leaveGuidedRuns(app);
     },

@@ -50,6 +50,11 @@ export function sceneOf({ lesson, steps, at }: LessonState): SavedRun | undefine
   return lesson.scenes[steps[at]?.scene ?? 0];
 }
 
+/** A lesson with things to try ends by handing its run over to the user, who then acts in it as in a branch. */
+export function isHandedOver({ lesson, steps, at, where }: LessonState): boolean {
+  return lesson.try !== undefined && steps[at]?.type === 'end' && where === 'branch';
+}
+
 export function lastStepOf({ assigned, steps, chosen }: LessonState): number {
   return assigned ? lastAllowedStep(steps, chosen) : steps.length - 1;
 }

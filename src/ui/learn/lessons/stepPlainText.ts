@@ -34,7 +34,7 @@ export function stepPlainText(
         .join(' ');
     }
     case 'end':
-      return messages.lessons.ended(translate(current.lesson.title));
+      return `${messages.lessons.ended(translate(current.lesson.title))} ${translate(current.lesson.summary ?? '')}`.trim();
     default:
       return unreachable(step);
   }

@@ -1,48 +1,56 @@
-/** The first visit's banner: what the page is, and three ways to start. The first paint reserves its height. */
+/** The first visit's banner: what the page is, and a button to the introduction. The first paint reserves its height. */
 
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { Banner, BannerText } from '../../components/Banner.tsx';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useClusterKey, usePageState, useSettings } from '../../core/hooks.ts';
+import { useClusterKey, usePageState, useRun, useRunState, useSettings } from '../../core/hooks.ts';
 import { openLesson } from '../lessons/openLesson.ts';
+import { whenPointerRests } from './whenPointerRests.ts';
 
 export function WelcomeBar() {
+  return usePageState((page) => page.isWelcomeOpen) && <OpenWelcomeBar />;
+}
+
+function OpenWelcomeBar() {
   const messages = useMessages().topbar.welcome;
   const app = useApp();
-  const isOpen = usePageState((page) => page.isWelcomeOpen);
   // A user who has opened another run has found a start.
   const isFirstRun = useClusterKey() === 1;
+  const hasActed = useHasActed();
   useEffect(() => {
-    if (!isFirstRun) app.pageState.setState({ isWelcomeOpen: false });
-  }, [app, isFirstRun]);
+    const close = () => app.pageState.setState({ isWelcomeOpen: false });
+    if (!isFirstRun) return close();
+    // It is hidden at once, but keeps its height while the page would move under the pointer.
+    return hasActed ? whenPointerRests(close) : undefined;
+  }, [app, isFirstRun, hasActed]);
   const isPresentationMode = useSettings((settings) => settings.isPresentationMode);
-  if (!isOpen || !isFirstRun || isPresentationMode) return undefined;
-
-  const starts = {
-    lesson: () => openLesson(app),
-    tutorial: () => app.overlay.getState().open('tutorial'),
-    explore: () => undefined,
-  };
+  if (!isFirstRun || isPresentationMode) return undefined;
   return (
     <Banner
       variant="welcome"
       aria-label={messages.label}
       data-region="welcome"
-      buttons={(['lesson', 'tutorial', 'explore'] as const).map((start) => (
-        <Button
-          key={start}
-          data-start={start}
-          onClick={() => {
-            app.pageState.setState({ isWelcomeOpen: false });
-            void starts[start]();
-          }}
-        >
-          {messages[start]}
+      style={hasActed ? { visibility: 'hidden' } : undefined}
+      buttons={
+        <Button kind="primary" onClick={() => void openLesson(app)}>
+          {messages.start}
         </Button>
-      ))}
+      }
     >
       <BannerText>{messages.text}</BannerText>
     </Banner>
   );
+}
+
+/** Whether the user has acted on the cluster or clicked one of its views. Choosing a language or a theme does not count. */
+function useHasActed(): boolean {
+  const run = useRun();
+  const [hasClicked, setHasClicked] = useState(false);
+  useEffect(() => {
+    const onClick = ({ target }: MouseEvent) => target instanceof Element && target.closest('main') && setHasClicked(true);
+    window.addEventListener('click', onClick, true);
+    return () => window.removeEventListener('click', onClick, true);
+  }, []);
+  return useRunState(({ waiting }) => waiting.length > 0 || run.hasActed()) || hasClicked;
 }
