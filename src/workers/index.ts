@@ -40,6 +40,7 @@ export {
   type SettingError,
   type SettingFlag,
   settingsOf,
+  stopsOf,
   zoneOf,
 } from '../runs/index.ts';
 export type {

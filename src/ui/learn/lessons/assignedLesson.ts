@@ -1,7 +1,7 @@
 /** A lesson that is part of an assignment: its first answers are final, and nothing after an unanswered question is shown. Pure. */
 
 import type { Challenge, Lesson } from '../../../lessons/index.ts';
-import type { SavedRun } from '../../../workers/index.ts';
+import { type SavedRun, stopsOf } from '../../../workers/index.ts';
 import type { Continuation } from '../challenge/challengeSession.ts';
 import type { PlayerStep } from './steps.ts';
 
@@ -59,5 +59,5 @@ export function lastAllowedStep(steps: readonly PlayerStep[], chosen: ReadonlyMa
  * made of this run holds an answer or a later caption.
  */
 export function withoutTexts(scene: SavedRun, { title }: PlayedLesson): SavedRun {
-  return { ...scene, marks: scene.marks.map(({ at }) => ({ type: 'caption', at, text: title })) };
+  return { ...scene, marks: stopsOf(scene.marks).map(({ at }) => ({ type: 'caption', at, text: title })) };
 }
