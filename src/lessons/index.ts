@@ -14,6 +14,7 @@ export { CLUSTER_FUNCTIONS, environmentOf, type RunPoint } from './conditions/cl
 export { type ConditionError, describeUnknown } from './conditions/errors.ts';
 export { type ConditionEnvironment, describeActual, type Expression, holds, type Value } from './conditions/evaluate.ts';
 export { compileGoal } from './conditions/goal.ts';
+export { countInFlight, MESSAGE_FUNCTIONS, MESSAGE_KINDS } from './conditions/messages.ts';
 export { compileCondition, type Scope, type Signature } from './conditions/typeCheck.ts';
 export { CHAPTERS, INTRO_ID, PATH_IDS, PATHS, type PathId, TOPIC_IDS, type TopicId } from './course.ts';
 export type { CompiledDrill, CompiledLesson } from './load.ts';

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { COMMAND_FUNCTIONS } from '../../src/cli/lesson/commandRunner.ts';
 import { readSource } from '../../src/cli/lesson/readLessonFile.ts';
 import { decodeText, UsageError } from '../../src/cli/shared/parseArguments.ts';
-import { CLUSTER_FUNCTIONS } from '../../src/lessons/index.ts';
+import { CLUSTER_FUNCTIONS, MESSAGE_FUNCTIONS } from '../../src/lessons/index.ts';
 
 /** The first step is on line 3. */
 const lessonOf = (steps: string) => `title: t\nsteps:\n${steps.replace(/^/gm, '  ')}\n`;
@@ -22,7 +22,11 @@ function errorOf(text: string): string {
 
 it('docs/lessons.md lists every function of conditions', () => {
   const page = readFileSync(new URL('../../docs/lessons.md', import.meta.url), 'utf8');
-  expect(Object.keys({ ...CLUSTER_FUNCTIONS, ...COMMAND_FUNCTIONS }).filter((name) => !page.includes(`\`${name}(`))).toEqual([]);
+  expect(
+    Object.keys({ ...CLUSTER_FUNCTIONS, ...COMMAND_FUNCTIONS, ...MESSAGE_FUNCTIONS }).filter(
+      (name) => !page.includes(`\`${name}(`),
+    ),
+  ).toEqual([]);
 });
 
 describe('a text stays as written', () => {

@@ -1,5 +1,12 @@
 /** Reads and validates the steps of a scene in order, tracking which members and command names exist at each step. */
-import { CLUSTER_FUNCTIONS, compileCondition, describeUnknown, type Expression, type Scope } from '../../lessons/index.ts';
+import {
+  CLUSTER_FUNCTIONS,
+  compileCondition,
+  describeUnknown,
+  type Expression,
+  MESSAGE_FUNCTIONS,
+  type Scope,
+} from '../../lessons/index.ts';
 import {
   type ButtonStop,
   type Json,
@@ -167,7 +174,7 @@ export class StepReader {
   }
 
   #readCondition(node: YamlNode): Condition {
-    const functions = { ...CLUSTER_FUNCTIONS, ...COMMAND_FUNCTIONS };
+    const functions = { ...CLUSTER_FUNCTIONS, ...COMMAND_FUNCTIONS, ...MESSAGE_FUNCTIONS };
     return readCondition(node, { functions, members: [...this.members], commands: [...this.#commands] });
   }
 

@@ -4,7 +4,14 @@
  */
 import { formatHex, ZERO_ID } from '../../base/index.ts';
 import { describeApiError, memberAt } from '../../console/index.ts';
-import { type ConditionEnvironment, describeActual, environmentOf, holds, type RunPoint } from '../../lessons/index.ts';
+import {
+  type ConditionEnvironment,
+  countInFlight,
+  describeActual,
+  environmentOf,
+  holds,
+  type RunPoint,
+} from '../../lessons/index.ts';
 import {
   type Action,
   actInline,
@@ -197,8 +204,15 @@ export class ScenePlayer {
   }
 
   #vocabulary(): ConditionEnvironment {
-    const facts = environmentOf(this.currentMoment());
-    return { ...facts, call: (name, args) => this.commands.call(name, String(args[0]), this.at) ?? facts.call(name, args) };
+    const moment = this.currentMoment();
+    const facts = environmentOf(moment);
+    return {
+      ...facts,
+      call: (name, args) =>
+        name === 'inFlight'
+          ? countInFlight(moment.frame, String(args[0]))
+          : (this.commands.call(name, String(args[0]), this.at) ?? facts.call(name, args)),
+    };
   }
 
   #momentAt(time: SimTime): RunPoint {

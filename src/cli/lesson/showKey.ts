@@ -1,26 +1,10 @@
 /** The `show` key of a step: reads it, and finds the log line, entry, request or message that it names when the scene plays. */
 import { formatHex } from '../../base/index.ts';
-import { describeUnknown, type RunPoint } from '../../lessons/index.ts';
+import { describeUnknown, MESSAGE_KINDS, type RunPoint } from '../../lessons/index.ts';
 import { type ShownView, VIEW_NAMES } from '../../runs/index.ts';
 import { hostLines, type InlineRun, type SimTime, toServerLine } from '../../sim/index.ts';
-import { type FlightKind, highestTermLeader, logTerm, passesFilter } from '../../view/index.ts';
+import { highestTermLeader, logTerm, passesFilter } from '../../view/index.ts';
 import type { YamlNode } from './yaml.ts';
-
-const MESSAGE_KINDS: Readonly<Record<string, readonly FlightKind[]>> = {
-  MsgApp: ['append', 'commit'],
-  MsgAppResp: ['ack', 'reject'],
-  MsgHeartbeat: ['heartbeat'],
-  MsgHeartbeatResp: ['heartbeatAck'],
-  MsgPreVote: ['preVote'],
-  MsgPreVoteResp: ['preVoteGranted', 'preVoteRefused'],
-  MsgVote: ['vote'],
-  MsgVoteResp: ['voteGranted', 'voteRefused'],
-  MsgSnap: ['snapshot'],
-  MsgTimeoutNow: ['timeoutNow'],
-  MsgProp: ['forward'],
-  MsgReadIndex: ['readIndex'],
-  MsgReadIndexResp: ['readIndexAnswer'],
-};
 
 const KEYS = ['view', 'member', 'line', 'entry', 'command', 'message'] as const;
 

@@ -16,6 +16,7 @@ const TYPE_NAMES = {
   time: bilingual('a time', '时间'),
   member: bilingual('a member', '节点'),
   text: bilingual('a text', '文本'),
+  message: bilingual('a message type', '消息类型'),
   role: bilingual('a role', '角色'),
   action: bilingual('an action', '操作'),
   command: bilingual('the name of a command', '命令名'),

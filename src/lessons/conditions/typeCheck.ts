@@ -6,6 +6,7 @@ import { fail, ok, type Result, unreachable, utf8Encode } from '../../base/index
 import { type BilingualText, FAULTS } from '../../runs/index.ts';
 import { type ConditionError, ERRORS, type ValueType } from './errors.ts';
 import type { Expression, Value } from './evaluate.ts';
+import { MESSAGE_KINDS } from './messages.ts';
 import { type Literal, microsecondsOf, parseCondition, type Syntax } from './parse.ts';
 
 export interface Signature {
@@ -170,6 +171,8 @@ class Checker {
         return constant(text);
       case 'role':
         return oneOf(ROLES);
+      case 'message':
+        return oneOf(Object.keys(MESSAGE_KINDS));
       case 'action':
         return oneOf(ACTIONS);
       case 'command':
