@@ -12,6 +12,7 @@ import {
   errorAt,
   type FormatError,
   flag,
+  formatVersionOf,
   integer,
   isObject,
   type Json,
@@ -26,6 +27,7 @@ import {
   pattern,
   record,
   required,
+  type SavedRun,
   type Shape,
   type ShapeError,
   text,
@@ -52,8 +54,8 @@ import {
   type SubmittedAttempt,
 } from './model.ts';
 
-/** Version 2 added `chooseAll`, `figure`, `practice` items and lists of chosen answers. */
-export const LATEST_VERSION = 2;
+/** Version 2 added `chooseAll`, `figure`, `practice` items and lists of chosen answers. Version 3 added runs of version 3. */
+export const LATEST_VERSION = 3;
 const FORMAT = /^etcdscope (assignment|submission|run) ([1-9][0-9]{0,8})$/;
 const MAX_SCENES = 50;
 const DIGEST_BYTES = 8;
@@ -72,8 +74,7 @@ const CHALLENGE: Shape<Challenge> = {
     assert(challenge !== undefined, 'a checked run has a challenge');
     return challenge;
   },
-  // Reading drops whatever follows the start. Dropping it here too keeps the digest the same.
-  write: (challenge) => EMBEDDED_RUN.write(runWithChallenge(challengeOf(runWithChallenge(challenge)) ?? challenge)),
+  write: (challenge) => EMBEDDED_RUN.write(startOf(challenge)),
   schema: EMBEDDED_RUN.schema,
 };
 
@@ -163,6 +164,7 @@ function formatName(type: Document['type'], version: number): string {
 
 /** The oldest version that can hold the content. It is the one that is written, so digests stay and older releases read what they can. */
 export function versionOf(content: Assignment | Submission): number {
+  if (!('name' in content) && content.items.flatMap(runsOf).some((run) => formatVersionOf(run) >= 3)) return 3;
   const needsVersion2 =
     'name' in content
       ? content.items.some(({ answers }) => answers.some(Array.isArray))
@@ -171,6 +173,16 @@ export function versionOf(content: Assignment | Submission): number {
             item.type === 'practice' || (item.type === 'question' && (item.chooseAll === true || item.figure !== undefined)),
         );
   return needsVersion2 ? 2 : 1;
+}
+
+function runsOf(item: Item): readonly SavedRun[] {
+  if (item.type === 'challenge') return [startOf(item.challenge)];
+  return item.type === 'lesson' ? item.scenes : [];
+}
+
+/** Reading drops whatever follows the start. Dropping it when writing too keeps the digest the same. */
+function startOf(challenge: Challenge): SavedRun {
+  return runWithChallenge(challengeOf(runWithChallenge(challenge)) ?? challenge);
 }
 
 export function typeOf(content: Assignment | Submission): Document['type'] {

@@ -1,5 +1,5 @@
 /** Reduces an assignment to one language, which nearly halves its link. */
-import type { BilingualText, Mark, MarkText, QuestionOption, SavedRun } from '../runs/index.ts';
+import type { BilingualText, ButtonStop, Mark, MarkText, QuestionOption, SavedRun } from '../runs/index.ts';
 import type { Assignment, Item } from './model.ts';
 
 export function inLanguage({ title, items }: Assignment, language: keyof BilingualText): Assignment {
@@ -10,12 +10,21 @@ export function inLanguage({ title, items }: Assignment, language: keyof Bilingu
     isRight,
     why: pickText(why),
   });
+  const button = (stop: ButtonStop) => stop.button !== undefined && { button: pickText(stop.button) };
   const mark = (each: Mark): Mark => ({
     ...each,
     text: pickText(each.text),
-    ...(each.type === 'question' && { answers: each.answers.map(answer) }),
+    ...button(each),
+    ...(each.type === 'question' && {
+      answers: each.answers.map(answer),
+      ...(each.reveal && { reveal: { ...each.reveal, ...button(each.reveal) } }),
+    }),
   });
-  const run = (each: SavedRun): SavedRun => ({ ...each, marks: each.marks.map(mark) });
+  const run = (each: SavedRun): SavedRun => ({
+    ...each,
+    marks: each.marks.map(mark),
+    ...(each.clients && { clients: each.clients.map(({ client, name }) => ({ client, name: pickText(name) })) }),
+  });
 
   function item(each: Item): Item {
     if (each.type === 'practice') return each;

@@ -126,13 +126,20 @@ interface PlayedScene {
   readonly marks: readonly Mark[];
 }
 
-export async function playScene({ node, scenario, steps }: SceneSource, report: ReportEntry[]): Promise<PlayedScene> {
+/** Called at each caption, question and reveal. */
+type StopListener = (player: ScenePlayer) => void;
+
+export async function playScene(
+  { node, scenario, steps }: SceneSource,
+  report: ReportEntry[],
+  onStop?: StopListener,
+): Promise<PlayedScene> {
   const player = await ScenePlayer.start(scenario);
   const first = steps.findIndex(({ type }) => type !== 'until');
   const opening = first < 0 ? steps : steps.slice(0, first);
   await playSteps(player, opening, report);
   const opensAt = player.at;
-  const marks = await playSteps(player, steps.slice(opening.length), report);
+  const marks = await playSteps(player, steps.slice(opening.length), report, onStop);
   // With an unsafe switch, a violation is what the lesson shows.
   const isFailure = !hasUnsafeSwitch(scenario.unsafe);
   for (const violation of player.violations())
@@ -160,11 +167,16 @@ function toRun(
     digests: [],
     ...(clients.length > 0 && { clients }),
   });
-  return { ...run, digests: digestsOf(run, player.at + 1, traceDigest(hash)) };
+  return { ...run, digests: digestsOf(run, traceDigest(hash)) };
 }
 
 /** @returns the captions and questions, each at its moment */
-async function playSteps(player: ScenePlayer, steps: readonly SourceStep[], report: ReportEntry[]): Promise<readonly Mark[]> {
+async function playSteps(
+  player: ScenePlayer,
+  steps: readonly SourceStep[],
+  report: ReportEntry[],
+  onStop?: StopListener,
+): Promise<readonly Mark[]> {
   const marks: Mark[] = [];
   for (const step of steps) {
     const log = (text: string, isFailure = false) => {
@@ -201,6 +213,7 @@ async function playSteps(player: ScenePlayer, steps: readonly SourceStep[], repo
           step.show &&
           resolveShow(step.show, player.currentMoment(), player.run, (name, call) => player.commands.hasCall(name, call));
         if (typeof show === 'string') log(`show: ${show}`, true);
+        onStop?.(player);
         const placement = { ...(typeof show === 'object' && { show }), at: player.at };
         if (step.type === 'mark') {
           const { type, text } = step.mark;
@@ -221,14 +234,15 @@ async function playSteps(player: ScenePlayer, steps: readonly SourceStep[], repo
   return marks;
 }
 
-/** Replays the journal to compute the digests at each mark and at the end. @param trace digest that the replay must reproduce at `playedUntil` */
-function digestsOf({ scenario, journal, marks, end }: SavedRun, playedUntil: SimTime, trace: string): SavedRun['digests'] {
+/** Replays the journal to compute the digests at each mark and at the end. @param trace digest that the replay must reproduce */
+function digestsOf({ scenario, journal, marks, end }: SavedRun, trace: string): SavedRun['digests'] {
   const run = createInlineRun(scenario, { journal });
   const responseHashes: ResponseHashes = new Map();
-  const moments = [...new Set([...marks.map(({ at }) => at), playedUntil, end])].sort((a, b) => a - b);
-  return moments.map((at) => {
+  const moments = [...new Set([...marks.map(({ at }) => at), end])];
+  const digests = moments.map((at) => {
     hashResponses(responseHashes, advanceInline(run, at).notifications);
-    assert(at !== playedUntil || traceDigest(run.kernel.hash) === trace, 'a journal repeats what was played', { at });
     return { at, digest: resultDigest(run, responseHashes) };
   });
+  assert(traceDigest(run.kernel.hash) === trace, 'a journal repeats what was played', { end });
+  return digests;
 }

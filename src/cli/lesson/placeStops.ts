@@ -5,17 +5,18 @@
 import { type Mark, type MarkStop, type SavedRun, stopsOf } from '../../runs/index.ts';
 import { advanceInline, createInlineRun, type InlineRun, nextEvent, type SimTime } from '../../sim/index.ts';
 
-/** Each stop moves to the first such instant from its own, usually by at most 1 µs. The journal stays as it is. */
+/** Each stop moves to the first such instant from its own, usually by at most 1 µs. The journal and the end, and so the trace, stay as they are. */
 export function placeStops(scene: SavedRun): SavedRun {
   const { scenario, journal, marks, place, end } = scene;
   const run = createInlineRun(scenario, { journal });
-  const times = new Map(stopsOf(marks).map(({ at }) => [at, firstIdleInstant(run, at)]));
+  const times = new Map(stopsOf(marks).map(({ at }) => [at, Math.min(end, firstIdleInstant(run, at))]));
   const moved = <Stop extends MarkStop>(stop: Stop): Stop => ({ ...stop, at: times.get(stop.at) ?? stop.at });
   return {
     ...scene,
-    marks: marks.map((mark): Mark => moved(mark.type === 'question' && mark.reveal ? { ...mark, reveal: moved(mark.reveal) } : mark)),
+    marks: marks.map(
+      (mark): Mark => moved(mark.type === 'question' && mark.reveal ? { ...mark, reveal: moved(mark.reveal) } : mark),
+    ),
     place: moved(place),
-    end: Math.max(end, ...times.values()),
   };
 }
 
