@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { PNG } from 'pngjs';
 import { ACTIVE_PANE, allAgree } from '../e2e/helpers.ts';
+import { builtInLesson } from '../e2e/lessonFixtures.ts';
 import { replayInNode } from '../e2e/replayInNode.ts';
 import { test } from './fixtures.ts';
 import type { Tab } from './tab.ts';
@@ -22,6 +23,17 @@ async function chooseMenuItem(tab: Tab, menu: string, id: string): Promise<void>
 async function typeLine(tab: Tab, line: string): Promise<void> {
   await tab.click(`${ACTIVE_PANE} input`);
   await tab.type(`${line}\n`);
+}
+
+/** Presses the lesson's primary button at each step, until an element is shown. */
+async function advanceLessonTo(tab: Tab, selector: string): Promise<void> {
+  const advance = (target: string) => {
+    const isShown = document.querySelector(target) !== null;
+    if (!isShown && document.querySelector('[data-lesson][data-where="step"]') !== null)
+      document.querySelector<HTMLElement>('[data-action="nextInLesson"]')?.click();
+    return isShown;
+  };
+  await expect.poll(() => tab.evaluate(advance, selector), { intervals: [100] }).toBe(true);
 }
 
 /** Returns the file that the export dialog hands to the browser. WebKit's driver has no access to downloads. */
@@ -120,8 +132,12 @@ test('the main flows', async ({ tab, source }) => {
   await test.step('a lesson asks a question and explains the answer', async () => {
     await tab.click('[data-action="learn"]');
     await tab.click('[data-topic="elections"]');
-    await tab.click('button', 'The leader crashes');
-    await tab.click('[aria-label="Answers"] button', 'one missed heartbeat');
-    await expect.poll(async () => (await tab.texts('li')).join()).toContain('networks drop packets');
+    await tab.click('[data-item="L05"]');
+    await advanceLessonTo(tab, '[data-answer]');
+    await tab.click('[data-answer]');
+    await advanceLessonTo(tab, 'li[data-verdict]');
+    const [question] = builtInLesson('L05').scenes.flatMap(({ marks }) => marks.filter((mark) => mark.type === 'question'));
+    const why = question?.answers[0]?.why;
+    expect((await tab.texts('li[data-verdict]')).join()).toContain(typeof why === 'object' ? why.en.replace(/[`*]/g, '') : why);
   });
 });

@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { drop, inPage, openUnseeded, pauseWhenReady, storedKeys, typeLine } from './helpers.ts';
+import { serveReleasedLesson } from './lessonFixtures.ts';
 import { backToLessonButton, openFromCatalog, openTutorialRow, phoneTab, whenAutosaving } from './navigation.ts';
 
 const FILE = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
@@ -66,6 +67,7 @@ for (const query of ['?', '?seed=7&'])
       page.waitForFunction((text) => sessionStorage.getItem('etcdscope.lesson')?.includes(text), id);
     const typed = () =>
       inPage(page, (run) => run.journal().filter(({ action }) => action.type === 'call' && action.text.includes('mine')));
+    await serveReleasedLesson(page, 'L01');
     await openUnseeded(page, `./${query}lesson=L01`);
     await expectLesson('L01');
     await typeLine(page, 'put mine 1');

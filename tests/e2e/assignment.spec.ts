@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, SECOND } from './helpers.ts';
+import { builtInLesson, serveReleasedLesson } from './lessonFixtures.ts';
 import { chooseMenuItem, linkField } from './navigation.ts';
 import { slowDownPlayback } from './realTime.ts';
 
@@ -14,6 +15,7 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 test('set homework, answer it, hand it in and grade it', async ({ page }) => {
   await slowDownPlayback(page);
   await openUnseeded(page);
+  await serveReleasedLesson(page, 'L05');
   const link = await test.step('the teacher makes the link', async () => {
     await chooseMenuItem(page, 'teach', 'assignments');
     await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
@@ -34,7 +36,7 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await button(page, 'Add to assignment').click();
     await expect(page.getByText('The draft has 1 question about logs.')).toBeVisible();
     await button(page, 'Open the draft').click();
-    await expect(page.getByText('4 tasks, about 11 min')).toBeVisible();
+    await expect(page.getByText(`4 tasks, about ${builtInLesson('L05').minutes + 7} min`)).toBeVisible();
     await button(page, 'Create link').click();
     return new URL(await linkField(page).inputValue()).hash;
   });

@@ -1,10 +1,8 @@
 /** One assignment in two tabs, checked against a model, and with storage that is full or blocked. progressStore.test.ts tries more orders. */
-import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { type Assignment, challengeItem, encodeDocumentLink, readDocuments } from '../../src/assignments/index.ts';
 import { below, createPrng, utf8Encode } from '../../src/base/index.ts';
-import { readLesson } from '../../src/lessons/load.ts';
-import { withChallenge } from '../lessons/withChallenge.ts';
+import { releasedLesson } from '../released/course.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, pauseWhenReady, SECOND } from './helpers.ts';
 import { chooseMenuItem, learnButton, linkField, whenAutosaving } from './navigation.ts';
@@ -15,7 +13,7 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 const nameField = (page: Page) => page.getByRole('textbox', { name: 'Your name' });
 
 function linkOf(title: string): string {
-  const lesson = withChallenge(readLesson(JSON.parse(readFileSync('src/lessons/compiled/lessons/L02.json', 'utf8'))));
+  const lesson = releasedLesson('L02');
   const answers = ['Yes', 'No'].map((text) => ({ text, isRight: text === 'No', why: '' }));
   const questions = Array.from({ length: QUESTIONS }, (_, i) => ({ type: 'question', text: `Q${i}`, answers }) as const);
   const assignment: Assignment = { title, items: [...questions, challengeItem(lesson)] };

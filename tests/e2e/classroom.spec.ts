@@ -7,6 +7,7 @@ import { expect } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
 import { test } from './fixtures.ts';
 import { inPage, openUnseeded } from './helpers.ts';
+import { serveReleasedLesson } from './lessonFixtures.ts';
 import { menuButton, openClassSetup } from './navigation.ts';
 
 test('the notes window controls the presentation, which shows no controls', async ({ page }) => {
@@ -64,6 +65,7 @@ test('the notes window controls the presentation, which shows no controls', asyn
 });
 
 test('PageDown alone goes through a lesson, past its question and on to the next lesson', async ({ page }) => {
+  await serveReleasedLesson(page, 'L01');
   await openUnseeded(page, './?lesson=L01');
   const lesson = page.locator('[data-lesson][data-step]');
   await expect(lesson).toHaveAttribute('data-lesson', 'L01');

@@ -8,8 +8,7 @@ import { extname, join } from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { type Assignment, challengeItem, digestOf, encodeDocumentLink } from '../../src/assignments/index.ts';
 import { ENGLISH } from '../../src/i18n/index.ts';
-import { readLesson } from '../../src/lessons/load.ts';
-import { withChallenge } from '../lessons/withChallenge.ts';
+import { releasedLesson } from '../released/course.ts';
 import { expectAccessible } from './axe.ts';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import {
@@ -145,7 +144,7 @@ test('a missing chunk of a panel or of a dialog’s worker is reported in place,
   await expectReported(dialog);
   await page.keyboard.press('Escape');
 
-  const lesson = withChallenge(readLesson(JSON.parse(readFileSync('src/lessons/compiled/lessons/L02.json', 'utf8'))));
+  const lesson = releasedLesson('L02');
   const assignment: Assignment = { title: 'Quiz', items: [challengeItem(lesson)] };
   const items = [{ answers: [], attempt: { journal: [], end: lesson.challenge.run.end } }];
   const links = [assignment, { assignment: digestOf(assignment), title: 'Quiz', name: 'Li', items }].map(encodeDocumentLink);

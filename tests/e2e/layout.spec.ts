@@ -26,6 +26,7 @@ import {
   MIN_PRESENTATION_FONT_SIZE,
   recordCanvasFonts,
 } from './layoutChecks.ts';
+import { serveReleasedLesson } from './lessonFixtures.ts';
 import {
   branchList,
   chooseClusterSize,
@@ -192,6 +193,7 @@ test('a lesson’s question, the annotation editor and a banner leave the ring i
   await expectLayoutAt(page, 'the tutorial bar and the tallest dock', [SHORT]);
   await page.locator('[data-edge="console"]').press('Enter');
 
+  await serveReleasedLesson(page, 'L02');
   await openFromCatalog(page, 'L02');
   await expect(async () => {
     await page.locator('[data-action="nextInLesson"]').dispatchEvent('click');
@@ -410,6 +412,7 @@ test('a toast covers no text of the conflict card, and not the clock of a phone'
 
 test('a lesson’s Next button follows the text and keeps its place', BUNDLED_FONTS, async ({ page }) => {
   await openPage(page);
+  await serveReleasedLesson(page, 'L02');
   await openFromCatalog(page, 'L02');
   const next = page.locator('[data-action="nextInLesson"]');
   const text = page.locator('[data-marked] h2');

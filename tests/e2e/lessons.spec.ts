@@ -6,6 +6,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, pauseWhenReady, ready, SECOND } from './helpers.ts';
+import { serveReleasedLesson } from './lessonFixtures.ts';
 import {
   actionButton,
   backToLessonButton,
@@ -46,6 +47,7 @@ test(
   async ({ page }) => {
     await slowDownPlayback(page);
     await openUnseeded(page);
+    await serveReleasedLesson(page, 'L05');
     await openFromCatalog(page, 'L05');
     await skip(page);
     await expect(heading(page, /How long is the cluster without a leader/)).toBeVisible();
@@ -114,6 +116,7 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
     await expect.poll(() => isPlaying(page)).toBe(true);
     await page.keyboard.press('ArrowRight');
   };
+  await serveReleasedLesson(page, 'L13');
   await tabTo(learnButton(page));
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: /^Start:/ })).toBeFocused();
@@ -170,6 +173,7 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   await openPanel(page, 'keys');
   const keys = page.locator('[data-region="store"]');
   await expect(keys).toBeVisible();
+  await serveReleasedLesson(page, 'L01');
   await openFromCatalog(page, 'L01');
   const lesson = page.getByRole('region', { name: 'Lesson 1: One write, two phases' });
   await expect(lesson.getByRole('img', { name: 'Step 1 of 7' })).toBeVisible();
@@ -210,6 +214,7 @@ test.describe('on a phone', () => {
   test('a lesson in Chinese fits the screen', async ({ page }) => {
     await page.goto('./');
     await pauseWhenReady(page);
+    await serveReleasedLesson(page, 'L01');
     await learnButton(page).tap();
     await page.getByRole('button', { name: /开始学习：一次写入，两个阶段/ }).tap();
     const nextButton = page.getByRole('button', { name: /^(下一步|跳过)$/ });

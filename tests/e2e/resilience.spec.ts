@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, leaderOf, openPage, pause, runLine, SECOND } from './helpers.ts';
+import { serveReleasedLesson } from './lessonFixtures.ts';
 import { helpButton, openFromCatalog, openPanel, panel, switchLanguage, timeline } from './navigation.ts';
 
 /** In every frame, merges adjacent text nodes and replaces each with a `<font>` element of the same text. */
@@ -54,6 +55,7 @@ test('a translated page follows the run as the original does', async ({ page }) 
   });
 
   await test.step('a lesson advances, and the title names it in the language of the page', async () => {
+    await serveReleasedLesson(page, 'L01');
     await openFromCatalog(page, 'L01');
     const title = page.locator('[data-lesson] p > span').first();
     await expect(page).toHaveTitle(`${await title.textContent()} – etcdscope`);

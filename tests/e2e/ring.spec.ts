@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, ready, SECOND, setInitialSettings } from './helpers.ts';
+import { serveReleasedLesson } from './lessonFixtures.ts';
 import { actionButton, chooseMenuItem, closeConsole, openConsole, openPanel, panel, pressShortcut } from './navigation.ts';
 import { inspectRing } from './ringChecks.ts';
 
@@ -67,6 +68,7 @@ test('partitioned members keep their places, and stay a ring with each region op
 
 test('the cluster of a lesson stays a ring, also with the console open', async ({ page }) => {
   await setInitialSettings(page, { language: 'en', visits: 9 });
+  await serveReleasedLesson(page, 'L12');
   await page.goto('./?lesson=L12');
   await expect(page.locator('[data-lesson]').first()).toBeVisible();
   // The lesson plays up to its question, which changes the stage's size and adds a wall.

@@ -4,19 +4,18 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { readLesson } from '../../src/lessons/load.ts';
 import type { Catalog, Lesson } from '../../src/lessons/types.ts';
 import { type Subject, subjectOf } from '../../src/ui/core/stores/subject.ts';
-import { type PlayerStep, stepsOf, subjectAt } from '../../src/ui/learn/lessons/steps.ts';
+import { type PlayerStep, stepsOf, stepWithId, subjectAt } from '../../src/ui/learn/lessons/steps.ts';
 import { rowActionsOf, subjectOfRow } from '../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS } from '../../src/ui/learn/tutorial/rows/table.ts';
 import { scaled } from '../scale.ts';
 import { test, whileVisible } from './fixtures.ts';
 import { openUnseeded } from './helpers.ts';
+import { builtInLesson, continueLessonAt } from './lessonFixtures.ts';
 import { openFromCatalog, openTutorialRow, phoneTab } from './navigation.ts';
 
-const readCompiled = (name: string) => JSON.parse(readFileSync(`src/lessons/compiled/${name}.json`, 'utf8'));
-const { lessons: LESSONS, drills: DRILLS }: Catalog = readCompiled('heads');
+const { lessons: LESSONS, drills: DRILLS }: Catalog = JSON.parse(readFileSync('src/lessons/compiled/heads.json', 'utf8'));
 const SCREENS = { laptop: { width: 1366, height: 657 }, phone: { width: 390, height: 844 } };
 const SELECTORS: Readonly<Record<string, string>> = {
   console: '[data-region="prompt"]',
@@ -33,7 +32,8 @@ interface Case {
   readonly text: unknown;
 }
 
-const loadLesson = (id: string) => readLesson(readCompiled(`lessons/${id}`));
+/** Opening a lesson again takes about as long as this many steps. */
+const MAX_WALK = 6;
 
 function chosen<T extends Case>(cases: readonly T[]): readonly T[] {
   if (scaled(1) > 1) return cases;
@@ -56,6 +56,11 @@ function casesOf(lesson: Lesson) {
   return steps.map((step, at) => ({
     lesson,
     at,
+    // A step is reached from the one before it, and an explanation by answering its question.
+    from: Math.max(
+      0,
+      steps.slice(0, at).findLastIndex(({ type }) => step.type !== 'explain' || type === 'ask'),
+    ),
     name: `${lesson.id}-${at + 1}`,
     subject: subjectAt(steps, at),
     kind: step.type,
@@ -128,12 +133,14 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
     });
 
     test('lesson steps show their subjects', async ({ page }) => {
-      const lessons = LESSONS.map(({ id }) => loadLesson(id));
+      const lessons = LESSONS.map(({ id }) => builtInLesson(id));
       if (screen === 'phone') await phoneTab(page, 'Store').click();
-      let open: Lesson | undefined;
-      for (const { lesson, at, name, subject } of chosen(lessons.flatMap(casesOf).filter((each) => each.subject !== undefined))) {
-        if (lesson !== open) await openFromCatalog(page, lesson.id);
-        open = lesson;
+      let shown: { readonly lesson: Lesson; readonly at: number } | undefined;
+      for (const { lesson, at, from, name, subject } of chosen(
+        lessons.flatMap(casesOf).filter((each) => each.subject !== undefined),
+      )) {
+        if (lesson !== shown?.lesson || from > shown.at + MAX_WALK) await continueLessonAt(page, lesson, from);
+        shown = { lesson, at };
         await page.evaluate(walkTo, { id: lesson.id, at });
         if (subject !== undefined) await expectSubject(page, name, subject);
         await expect.soft(page.locator('[data-marked] h2'), name).toBeInViewport({ ratio: 0.9 });
@@ -150,7 +157,8 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
       const cases = rows.map(({ opens, ...row }) => {
         const kind = `${opens.type} ${rowActionsOf(opens).commands !== undefined}`;
         if (opens.type !== 'lesson') return { ...row, kind, subject: subjectOfRow(opens) };
-        const step = casesOf(loadLesson(opens.id)).find(({ text }) => JSON.stringify([text].flat()[0]).includes(opens.step));
+        const lesson = builtInLesson(opens.id);
+        const step = casesOf(lesson)[stepWithId(stepsOf(lesson), opens.step ?? '')];
         return { ...row, kind: `${kind} ${step?.kind}`, subject: step?.subject ?? subjectOf({ of: 'stage' }) };
       });
       for (const { number, name, subject } of chosen(cases)) {

@@ -3,8 +3,10 @@
  * without a browser (tests/ui/learn/tutorial).
  */
 import { expect } from '@playwright/test';
+import { stepsOf, stepWithId } from '../../src/ui/learn/lessons/steps.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, openUnseeded, ready, SECOND } from './helpers.ts';
+import { builtInLesson } from './lessonFixtures.ts';
 import { nextTutorialRow, openTutorial, openTutorialRow, whenAutosaving } from './navigation.ts';
 
 test('the tutorial menu lists all rows, and opens one of each kind', async ({ page }) => {
@@ -39,11 +41,14 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
 
   // The next row opens a lesson at a given step.
   await nextTutorialRow(page);
-  await expect(page.getByRole('heading', { name: 'The watch is connected to n2.' })).toBeVisible();
+  const step = stepWithId(stepsOf(builtInLesson('L18')), 'watchFailover');
+  await expect(page.locator('[data-lesson="L18"]')).toHaveAttribute('data-step', String(step));
+  const question = page.locator('[data-marked="question"]').getByRole('heading');
+  await expect(question).toBeVisible();
   // The row after it leaves the lesson, and opens an exhibit.
   await nextTutorialRow(page);
   await expect(page.locator('[data-exhibit="goProgram"]')).toBeVisible();
-  await expect(page.getByRole('heading', { name: 'The watch is connected to n2.' })).toHaveCount(0);
+  await expect(question).toHaveCount(0);
   await page.keyboard.press('Escape');
   await tutorial.getByRole('button', { name: 'Tutorial 56/56' }).click();
   await expect(page.getByText('3 of 56 visited')).toBeVisible();

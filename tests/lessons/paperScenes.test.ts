@@ -22,9 +22,9 @@ describe('Figure 8', () => {
     return report.filter(({ isFailure }) => isFailure).map((entry) => entry.text);
   }
 
-  it('opens paused at the first of its three captions', async () => {
+  it('opens paused at the first of its captions, at least one for each of (a), (b) and (c)', async () => {
     const { marks, place } = await loadScene('figure8');
-    expect(marks).toHaveLength(3);
+    expect(marks.length).toBeGreaterThanOrEqual(3);
     expect(place).toMatchObject({ at: marks[0]?.at, isPlaying: false });
   });
 

@@ -193,7 +193,7 @@ function readScenes(list: YamlNode, base: JsonObject, allMembers: Set<number>): 
     if (scene === undefined) groups.at(-1)?.steps.push(step);
     else groups.push({ overrides: scene, steps: [] });
   }
-  const lesson: LessonScope = { draw: undefined, questionIds: new Set() };
+  const lesson: LessonScope = { draw: undefined, stepIds: new Set() };
   return groups.map(({ overrides, steps }) => {
     const node = overrides ?? list;
     const { scenario } = readRunPart(node, { scenario: mergeScenario(base, overrides) }, 1);

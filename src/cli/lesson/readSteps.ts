@@ -43,7 +43,7 @@ export type SourceStep = { readonly node: YamlNode } & (
 export interface LessonScope {
   /** The parts that the latest stop draws. */
   draw: MarkStop['draw'];
-  readonly questionIds: Set<string>;
+  readonly stepIds: Set<string>;
 }
 
 const REVEAL_KEYS = ['of', 'show', 'draw', 'button'] as const;
@@ -52,7 +52,7 @@ const STEP_OPTIONS: Readonly<Record<string, readonly string[]>> = {
   until: ['within'],
   do: [],
   expect: [],
-  say: ['of', 'show', 'draw', 'button'],
+  say: ['of', 'show', 'draw', 'button', 'id'],
   ask: ['of', 'show', 'draw', 'answers', 'id'],
   reveal: REVEAL_KEYS,
   scene: [],
@@ -108,7 +108,7 @@ export class StepReader {
   /** The latest stop's `button`, until an action follows it. */
   #button: YamlNode | undefined;
 
-  constructor(memberCount: number, lesson: LessonScope = { draw: undefined, questionIds: new Set() }) {
+  constructor(memberCount: number, lesson: LessonScope = { draw: undefined, stepIds: new Set() }) {
     this.#lesson = lesson;
     this.members = new Set(ordinalsUpTo(memberCount));
   }
@@ -151,8 +151,8 @@ export class StepReader {
     const lesson = this.#lesson;
     if (draw !== undefined) lesson.draw = readDraw(draw, lesson.draw);
     if (id !== undefined) {
-      if (lesson.questionIds.has(id.text())) id.fail(`another question has the id ${id.text()}`);
-      lesson.questionIds.add(id.text());
+      if (lesson.stepIds.has(id.text())) id.fail(`another step has the id ${id.text()}`);
+      lesson.stepIds.add(id.text());
     }
     const json: JsonObject = {
       at: 0,

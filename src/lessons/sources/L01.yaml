@@ -10,11 +10,13 @@ steps:
   - say:
       en: "You are the client. You send name=etcd to n1 and get OK once the write is committed. n1 is the leader, so it replicates the write to n2 and n3."
       zh: "你是客户端，向 n1 写入 name=etcd，写入提交后会收到 OK。n1 是 Leader，负责把这条写入复制给 n2 和 n3。"
+    id: client
     of: n1
   - do: wait 20ms
   - ask:
       en: "The latency to n2 is 10 ms, and to n3 80 ms. When does the client get its OK?"
       zh: "n1 到 n2 的延迟是 10 ms，到 n3 是 80 ms。客户端什么时候收到 OK？"
+    id: whenOk
     of: n3
     answers:
       - text: {en: "As soon as n1 has it", zh: "n1 写完就返回"}
@@ -45,6 +47,7 @@ steps:
   - say:
       en: "Phase two: later messages carry the commit index, and each follower applies the entry. No follower can veto, so this is not two-phase commit (2PC)."
       zh: "第二阶段：commit index 随后续消息同步给 Follower，各 Follower 再应用这个条目。Follower 无权否决，所以这不是两阶段提交（2PC）。"
+    id: phaseTwo
     show: sequence
   - do: f = n1$ put name raft --endpoints=n2:2379
   - until: ok(f)

@@ -7,6 +7,7 @@ steps:
   - ask:
       en: "This cluster has four members. How many can crash while writes still succeed?"
       zh: "4 节点集群最多宕机几个节点，仍然可以写入？"
+    id: fourMembers
     of: stage
     answers:
       - text: {en: "2", zh: "2 个"}

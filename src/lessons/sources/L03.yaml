@@ -23,6 +23,7 @@ steps:
   - ask:
       en: "n3 has missed entries 2 to 4, and now it reconnects. How does it get them?"
       zh: "n3 错过了条目 2 到 4，现在恢复它的连接。它怎样补齐日志？"
+    id: missedEntries
     of: log
     answers:
       - text: {en: "It rejects an append; the leader resends", zh: "拒绝追加，Leader 回退重发"}

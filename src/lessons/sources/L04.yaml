@@ -10,6 +10,7 @@ steps:
   - say:
       en: "A single member has just started for the first time, as a follower in term 1. Before any election, it has written one Raft log entry, which adds n1 to the cluster."
       zh: "单节点 etcd 刚刚首次启动，是任期 1 的 Follower。还没有选举，它就已写入一个日志条目：把 n1 加入集群。"
+    id: started
     of: log
     show: {view: memberLog, member: n1, line: became follower at term 1}
   - ask:

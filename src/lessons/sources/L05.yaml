@@ -10,6 +10,7 @@ steps:
   - ask:
       en: "The leader crashes (heartbeat interval 100 ms, election timeout 1 s). How long is the cluster without a leader?"
       zh: "心跳间隔 100 ms，选举超时 1 秒。Leader 宕机后，集群会有多久没有 Leader？"
+    id: leaderless
     of: n1
     answers:
       - text: {en: "1 to 2 seconds", zh: "1 到 2 秒"}
@@ -42,6 +43,7 @@ steps:
   - say:
       en: "n1 does not become leader again: it sees term 2 and stays a follower. Terms are Raft's logical clock, and the higher term always wins."
       zh: "n1 重启后不会夺回 Leader：它发现任期已是 2，于是作为 Follower 加入。任期是 Raft 的逻辑时钟，一律以较大的为准。"
+    id: oldLeaderReturns
     of: timeline
     show: timeline
   - do: m = n2$ move-leader $n1

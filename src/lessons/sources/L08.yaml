@@ -20,6 +20,7 @@ steps:
   - ask:
       en: "n1 has four entries and commit index 2. n2 has three entries, the last of term 2, and commit index 1. Who can be elected?"
       zh: "n1 有 4 个条目，commit index 是 2；n2 有 3 个条目，最后一个属于任期 2，commit index 是 1。谁能当选？"
+    id: whoCanWin
     of: log
     answers:
       - text: {en: "n1: its commit index is higher", zh: "n1：commit index 更大"}
@@ -39,6 +40,7 @@ steps:
   - say:
       en: "n1 timed out first, but n2 rejected its PreVote: n2's own log is more up-to-date. Its server log shows both last entries."
       zh: "n1 先超时，但 n2 拒绝了它的 PreVote 请求，因为 n2 自己的日志更“新”。n2 的服务日志列出了双方的最后一个条目。"
+    id: voteRejected
     of: memberLog
     show: {view: memberLog, member: n2, line: rejected MsgPreVote}
   - until: leader() == n2 && all(n => commit(n) == 4)

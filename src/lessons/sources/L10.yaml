@@ -18,6 +18,7 @@ steps:
   - say:
       en: "There is no leader now. n1 led term 2, and replicated entry 2 only to n2. n5 led term 3, and wrote a different entry 2. Next, n5 crashes and n4 is isolated."
       zh: "现在没有 Leader。n1 曾是任期 2 的 Leader，只把条目 2 复制给了 n2；n5 曾是任期 3 的 Leader，写下了另一个条目 2。接下来 n5 宕机，n4 被隔离。"
+    id: conflictingEntries
     of: log
   - do:
       - stop n5

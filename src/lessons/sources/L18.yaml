@@ -12,6 +12,7 @@ steps:
   - ask:
       en: "/cron/jobs/job1 and /cron/jobs/job2 exist. What does `etcdctl get /cron/jobs` print?"
       zh: "已有 /cron/jobs/job1 和 /cron/jobs/job2 两个 key。`etcdctl get /cron/jobs` 会输出什么？"
+    id: getWithoutPrefix
     of: keys
     show: keys
     answers:
@@ -52,6 +53,7 @@ steps:
   - ask:
       en: "The watch is connected to n2. Its `--endpoints` are n2 and n3. Now n2 crashes, and then job3 is written on n1. Is the event lost?"
       zh: "watch 的 `--endpoints` 是 n2 和 n3，当前连的是 n2。现在 n2 宕机，随后在 n1 上写入 job3。这个事件会丢吗？"
+    id: watchFailover
     of: watches
     show: watches
     answers:

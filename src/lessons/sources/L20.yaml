@@ -9,6 +9,7 @@ steps:
   - say:
       en: "A service has registered itself for 5 s: `lease grant 5` printed an ID, and `put /svc/a up --lease=ID` attached its key. It will renew the lease once, after 2 s, and then crash."
       zh: "某个服务用 5 秒的租约注册了自己：`lease grant 5` 返回一个 ID，`put /svc/a up --lease=ID` 把 key 绑定上去。它会在 2 秒后续约一次，随后崩溃。"
+    id: registered
     of: leases
     show: leases
   - do: [wait 1800ms, k = n1$ lease keep-alive --once $g, wait 50ms]

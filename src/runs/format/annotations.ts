@@ -4,6 +4,7 @@ import { MAX_ANSWERS, MAX_MARKS, MAX_TEXT_LENGTH } from '../model/limits.ts';
 import { PICTURE_PARTS } from '../model/pictureParts.ts';
 import {
   type ButtonStop,
+  type Caption,
   type FormatVersion,
   type Mark,
   type MarkText,
@@ -77,18 +78,19 @@ function markShape(version: FormatVersion): Shape<Mark> {
     ...fieldsIf(version >= 3, { draw: optional(PARTS, 'The parts of the picture that are drawn') }),
   };
   const button = fieldsIf(version >= 3, { button: optional(LOCALIZED_TEXT, 'The label of the button that plays the next action') });
-  const caption = record<ButtonStop & { readonly say: MarkText }>(
-    { at, say: required(LOCALIZED_TEXT, 'A caption'), ...picture, ...button },
+  const id = fieldsIf(version >= 3, { id: optional(MARK_TEXT, 'Identifies the step when its lesson is edited') });
+  const caption = record<Omit<Caption, 'type' | 'text'> & { readonly say: MarkText }>(
+    { at, say: required(LOCALIZED_TEXT, 'A caption'), ...id, ...picture, ...button },
     'ignored',
   );
   const question = record<Omit<Question, 'type' | 'text'> & { readonly ask: MarkText }>(
     {
       at,
       ask: required(LOCALIZED_TEXT, 'A question; playback pauses at it'),
+      ...id,
       ...picture,
       answers: required(ANSWERS),
       ...fieldsIf(version >= 3, {
-        id: optional(MARK_TEXT, 'Identifies the question when its lesson is edited'),
         reveal: optional(record<ButtonStop>({ at, ...picture, ...button }, 'ignored'), 'The stop that explains the answers'),
       }),
     },
@@ -127,7 +129,7 @@ export function marksShape(version: FormatVersion): Shape<readonly Mark[]> {
 export function marksVersionOf(marks: readonly Mark[]): FormatVersion {
   const needsVersion3 = (mark: Mark) =>
     [mark.of, mark.show?.view].includes('store') ||
-    (mark.draw ?? (mark.type === 'caption' ? mark.button : (mark.id ?? mark.reveal))) !== undefined;
+    (mark.id ?? mark.draw ?? (mark.type === 'caption' ? mark.button : mark.reveal)) !== undefined;
   if (marks.some(needsVersion3)) return 3;
   return marks.some(({ show }) => show !== undefined) ? 2 : 1;
 }

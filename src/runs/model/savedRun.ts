@@ -141,6 +141,8 @@ export interface ButtonStop extends MarkStop {
 export interface Caption extends ButtonStop {
   readonly type: 'caption';
   readonly text: MarkText;
+  /** Identifies the caption when its lesson is edited. */
+  readonly id?: string | undefined;
 }
 
 /** The user's answer does not affect the run. */

@@ -82,3 +82,8 @@ export function stepBefore(steps: readonly PlayerStep[], before: number, playhea
     steps.findIndex((step) => step.scene === scene),
   );
 }
+
+/** The index of the caption or question with this `id`, or -1. */
+export function stepWithId(steps: readonly PlayerStep[], id: string): number {
+  return steps.findIndex((step) => step.type !== 'end' && step.mark.id === id);
+}

@@ -72,7 +72,7 @@ export function TutorialBar({ isInExhibit = false }: { readonly isInExhibit?: bo
           <button
             type="button"
             className={styles.link}
-            onClick={() => void openRow(app, number, messages.run(number), lesson(related.id, ''))}
+            onClick={() => void openRow(app, number, messages.run(number), lesson(related.id))}
           >
             {messages.lesson(localize(language, related.title))}
           </button>

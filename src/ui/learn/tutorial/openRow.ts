@@ -7,13 +7,12 @@ import { perApp } from '../../core/perApp.ts';
 import { FREE, originOf, tutorialRowOf } from '../../core/stores/activity.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
-import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { showSubject } from '../../regions/annotations/showSubject.ts';
 import { replaceRun, suspendActivity } from '../../session/replaceRun.ts';
 import { openLesson } from '../lessons/openLesson.ts';
-import { stepsOf } from '../lessons/steps.ts';
+import { stepsOf, stepWithId } from '../lessons/steps.ts';
 import { preparedRun } from './preparedRun.ts';
-import { type LessonTarget, type PageTarget, type RowTarget, rowActionsOf, type SceneTarget, subjectOfRow } from './rows/row.ts';
+import { type PageTarget, type RowTarget, rowActionsOf, type SceneTarget, subjectOfRow } from './rows/row.ts';
 import { ROWS } from './rows/table.ts';
 import { saveVisit } from './storedProgress.ts';
 
@@ -69,13 +68,6 @@ export function endTutorial({ pageState, runs }: AppServices): void {
   else if (activity.type === 'tutorial') setActivity(FREE);
 }
 
-/** The positions of the lesson's captions and questions that contain the target's words. */
-export async function matchingSteps({ id, step: words }: LessonTarget): Promise<readonly number[]> {
-  return stepsOf(await loadLesson(id)).flatMap((step, at) =>
-    (step.type === 'caption' || step.type === 'ask') && localize('en', step.mark.text).includes(words) ? [at] : [],
-  );
-}
-
 /** Creates the state on first use. From then on the row's view closes with the tutorial. */
 const stateOf = perApp(({ runs }): TutorialState => {
   const state: TutorialState = { opening: Promise.resolve(), hideView: undefined };
@@ -102,7 +94,7 @@ async function openTarget(
   isCurrentRequest: () => boolean,
 ): Promise<void> {
   if (target.type === 'lesson') {
-    const [step] = await matchingSteps(target);
+    const step = target.step === undefined ? 0 : stepWithId(stepsOf(await loadLesson(target.id)), target.step);
     if (!isCurrentRequest()) return;
     const { activity } = app.runs.getState();
     clearPage(app);

@@ -3,7 +3,7 @@
 
 import { expect, test, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { type Challenge, loadDrill, loadLesson, runWithChallenge } from '../../../../src/lessons/index.ts';
+import { type Challenge, loadDrill, runWithChallenge } from '../../../../src/lessons/index.ts';
 import { paletteEntries } from '../../../../src/ui/app/commands/paletteEntries.ts';
 import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
 import { isOperatorView, reveal } from '../../../../src/ui/core/operatorView.ts';
@@ -13,7 +13,7 @@ import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.
 import { readProgress } from '../../../../src/ui/persistence/courseProgress.ts';
 import { startChaos } from '../../../../src/ui/regions/faults/chaos/startChaos.ts';
 import { createBranchManager } from '../../../../src/ui/session/branches/branchManager.ts';
-import { withChallenge } from '../../../lessons/withChallenge.ts';
+import { releasedLesson } from '../../../released/course.ts';
 import { consolesOf, createInlineApp, pass, printed } from '../tutorial/inlineApp.ts';
 
 const runOf = (app: AppServices) => app.runs.getState().run;
@@ -35,7 +35,7 @@ function outcomeOf(app: AppServices): string | undefined {
 }
 
 test('a run does not hold a challenge that differs only in its scenario', async () => {
-  const { challenge } = withChallenge(await loadLesson('L20'));
+  const { challenge } = releasedLesson('L20');
   const { isOpen } = challengeSessionOf(await open(challenge));
   const scenario = { ...challenge.run.scenario, seed: challenge.run.scenario.seed + 1 };
   expect([isOpen(challenge), isOpen({ ...challenge, run: { ...challenge.run, scenario } })]).toEqual([true, false]);
@@ -46,7 +46,7 @@ test.each<[string, (app: AppServices) => unknown]>([
   ['a command that only waits', (app) => consolesOf(app).getState().submit(1, 'sleep 5')],
   ['Play', (app) => runOf(app).play()],
 ])('a challenge and its retry stay at the start until %s', async (_, start) => {
-  const { challenge } = withChallenge(await loadLesson('L20'));
+  const { challenge } = releasedLesson('L20');
   const app = createInlineApp(false);
   let nowMs = 0;
   const hasAdvanced = async () => {
@@ -67,7 +67,7 @@ test.each<[string, (app: AppServices) => unknown]>([
 });
 
 test('forbidden faults, requests and schedules are refused with the reason, and leave no trace', { tags: ['long'] }, async () => {
-  const { challenge } = withChallenge(await loadLesson('L20'));
+  const { challenge } = releasedLesson('L20');
   const app = await open(challenge);
   const run = runOf(app);
   // The crash alone is allowed.

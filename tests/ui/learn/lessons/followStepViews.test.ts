@@ -14,8 +14,9 @@ import { followStepViews } from '../../../../src/ui/learn/lessons/followStepView
 import { createLessonStore, type LessonState } from '../../../../src/ui/learn/lessons/lessonState.ts';
 import { stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/steps.ts';
 import { showSubject } from '../../../../src/ui/regions/annotations/showSubject.ts';
+import { releasedLesson } from '../../../released/course.ts';
 
-async function playerOf(id: string, isPhone = false) {
+function playerOf(id: string, isPhone = false) {
   const stores = {
     pageState: createPageState(),
     panels: createPanels(),
@@ -27,14 +28,14 @@ async function playerOf(id: string, isPhone = false) {
   const app = { ...stores, workbench: createWorkbench(stores.settings), media: () => ({ matches: isPhone }) };
   const store = createLessonStore();
   followStepViews(app, store);
-  const lesson = await loadLesson(id);
+  const lesson = releasedLesson(id);
   const go = (at: number, where: LessonState['where'] = 'step') =>
     store.setState({ current: { lesson, steps: stepsOf(lesson), at, where, chosen: new Map(), isAutoplay: false } });
   return { ...app, steps: stepsOf(lesson), go, leave: () => store.setState({ current: undefined }) };
 }
 
-it('opens a panel on its subject, keeps it during playback, and closes it on a step back', async () => {
-  const { panels, selection, go } = await playerOf('L16');
+it('opens a panel on its subject, keeps it during playback, and closes it on a step back', () => {
+  const { panels, selection, go } = playerOf('L16');
   go(3);
   go(3, 'between');
   expect([panels.getState().open, selection.getState().selected]).toEqual([['inspector'], { type: 'call', call: 2 }]);
@@ -43,8 +44,8 @@ it('opens a panel on its subject, keeps it during playback, and closes it on a s
   expect([panels.getState().open, selection.getState().selected]).toEqual([[], undefined]);
 });
 
-it('puts a dock view in place of the console, which returns after the lesson', async () => {
-  const { workbench, steps, go, leave } = await playerOf('L05');
+it('puts a dock view in place of the console, which returns after the lesson', () => {
+  const { workbench, steps, go, leave } = playerOf('L05');
   workbench.getState().setConsoleOpen(true);
   go(steps.findIndex((_, at) => subjectAt(steps, at)?.region === 'timeline'));
   expect(visibleDockView(workbench.getState())).toBe('timeline');
@@ -52,8 +53,8 @@ it('puts a dock view in place of the console, which returns after the lesson', a
   expect(workbench.getState()).toMatchObject({ isConsoleOpen: true, dockView: undefined });
 });
 
-it('shows the view beside the text on a phone, and the cluster during playback', async () => {
-  const { pageState, go } = await playerOf('L17', true);
+it('shows the view beside the text on a phone, and the cluster during playback', () => {
+  const { pageState, go } = playerOf('L17', true);
   go(0);
   expect(pageState.getState()).toMatchObject({ tab: 'stage', subject: { region: 'store' } });
   go(0, 'between');
@@ -63,23 +64,23 @@ it('shows the view beside the text on a phone, and the cluster during playback',
 it.each([
   ['L17', 'store'],
   ['L10', 'log'],
-])('keeps the view of %s when a caption of the replaced run closes its own', async (id, region) => {
-  const player = await playerOf(id, true);
+])('keeps the view of %s when a caption of the replaced run closes its own', (id, region) => {
+  const player = playerOf(id, true);
   const closeCaption = showSubject(player, { region: 'store', member: undefined, needsLog: false, show: undefined });
   player.go(0);
   closeCaption();
   expect(player.pageState.getState().subject?.region).toBe(region);
 });
 
-it('keeps the Store open after the lesson’s last step', async () => {
-  const { storeView, steps, go } = await playerOf('L17');
+it('keeps the Store open after the lesson’s last step', () => {
+  const { storeView, steps, go } = playerOf('L17');
   go(0);
   go(steps.length - 1);
   expect(storeView.getState().isShown).toBe(true);
 });
 
-it('shows the store of the member that a step names, and the log again afterwards', async () => {
-  const { storeView, steps, go, leave } = await playerOf('L23');
+it('shows the store of the member that a step names, and the log again afterwards', () => {
+  const { storeView, steps, go, leave } = playerOf('L23');
   go(steps.findIndex((_, at) => subjectAt(steps, at)?.region === 'store'));
   expect(storeView.getState()).toMatchObject({ isShown: true, member: 3 });
   leave();
@@ -89,22 +90,22 @@ it('shows the store of the member that a step names, and the log again afterward
 it.each([
   [false, 'leases'],
   [true, undefined],
-])('opens the table that a step names only if the chart keeps its height (console: %s)', async (isConsoleOpen, details) => {
-  const { storeView, workbench, go } = await playerOf('L20');
+])('opens the table that a step names only if the chart keeps its height (console: %s)', (isConsoleOpen, details) => {
+  const { storeView, workbench, go } = playerOf('L20');
   workbench.getState().setConsoleOpen(isConsoleOpen);
   go(0);
   expect(storeView.getState()).toMatchObject({ isShown: true, details });
 });
 
-it('shows the log for a step about it, even if the user has switched to the Store', async () => {
-  const { storeView, go } = await playerOf('L10');
+it('shows the log for a step about it, even if the user has switched to the Store', () => {
+  const { storeView, go } = playerOf('L10');
   storeView.getState().setShown(true);
   go(0);
   expect(storeView.getState().isShown).toBe(false);
 });
 
-it('offers the kinds of action of the scene, and all of them in a branch', async () => {
-  const { pageState, go } = await playerOf('L05');
+it('offers the kinds of action of the scene, and all of them in a branch', () => {
+  const { pageState, go } = playerOf('L05');
   const offered = () => ['stop', 'split', 'put', 'faults'].filter((id) => isOffered(id, pageState.getState().lessonActions));
   go(0);
   expect(offered()).toEqual(['stop', 'put']);
@@ -117,8 +118,8 @@ it.each(LESSONS)('every step of $id names its subject', async ({ id }) => {
   expect(steps.filter((step, at) => step.type !== 'end' && subjectAt(steps, at) === undefined)).toEqual([]);
 });
 
-it('follows the key that a scene writes first, also in a transaction', async () => {
+it('follows the key that a scene writes first, also in a transaction', () => {
   const pageState = createPageState();
-  for (const scene of (await loadLesson('L16')).scenes.slice(0, 1)) followFirstKey({ pageState }, scene);
+  for (const scene of releasedLesson('L16').scenes.slice(0, 1)) followFirstKey({ pageState }, scene);
   expect(pageState.getState().followedKey).toBe('/lock');
 });

@@ -1,8 +1,8 @@
 /** The tutorial's table: its texts, its references to lessons, its search, and the stored progress. rows.test.ts opens the rows. */
 import { expect, it, test } from 'vitest';
-import { LESSONS } from '../../../../src/lessons/index.ts';
+import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
+import { stepsOf, stepWithId } from '../../../../src/ui/learn/lessons/steps.ts';
 import { matchesSearch, numberOf } from '../../../../src/ui/learn/tutorial/filterRowsByQuery.ts';
-import { matchingSteps } from '../../../../src/ui/learn/tutorial/openRow.ts';
 import type { TutorialRow } from '../../../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS, SECTIONS } from '../../../../src/ui/learn/tutorial/rows/table.ts';
 import { readProgress, saveVisit } from '../../../../src/ui/learn/tutorial/storedProgress.ts';
@@ -17,9 +17,10 @@ it('has 56 rows, and each text in both languages', () => {
   for (const text of texts) expect(text).toEqual({ en: expect.stringMatching(/\S/), zh: expect.stringMatching(/\S/) });
 });
 
-it('names each lesson step by words that only this step has', async () => {
+it('names each lesson step by an id that its lesson has', async () => {
   for (const { opens, related } of ROWS) {
-    if (opens.type === 'lesson') expect(await matchingSteps(opens), `${opens.id}: ${opens.step}`).toHaveLength(1);
+    if (opens.type === 'lesson')
+      expect(stepWithId(stepsOf(await loadLesson(opens.id)), opens.step ?? ''), `${opens.id}: ${opens.step}`).not.toBe(-1);
     if (related !== undefined) expect(LESSONS.map(({ id }) => id)).toContain(related);
   }
 });

@@ -49,7 +49,7 @@ export const DATA_MODEL: readonly Section[] = [
       claim: bilingual('So they can be listed like directories', '因此可以像目录一样遍历'),
       task: bilingual('What does a get of the “directory” print?', '直接 get 这个“目录”，会输出什么？'),
       correction: bilingual('There are no directories: a slash is an ordinary character.', '并没有目录：斜杠只是普通字符。'),
-      opens: lesson('L18', 'What does `etcdctl get /cron/jobs` print'),
+      opens: lesson('L18', 'getWithoutPrefix'),
     },
     {
       claim: bilingual('Transactions: compares, success, failure', '支持复杂事务：条件、success、failure'),
@@ -68,7 +68,7 @@ export const DATA_MODEL: readonly Section[] = [
         'A key never expires early, but may expire late, for example after a leader change.',
         'key 不会提前过期，但可能推迟，例如发生 Leader 切换时。',
       ),
-      opens: lesson('L20', 'A service has registered'),
+      opens: lesson('L20', 'registered'),
     },
   ]),
   section('Ordered keys', 'key 有序存储', [

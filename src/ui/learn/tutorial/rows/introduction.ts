@@ -13,7 +13,7 @@ export const INTRODUCTION: readonly Section[] = [
     {
       claim: bilingual('A highly available, clustered key-value store', '高可用的 KV 存储，数据保存在集群中'),
       task: bilingual('Follow one write through a three-member cluster.', '观察一次写入在 3 个节点间的完整流程。'),
-      opens: lesson('L01', 'You are the client'),
+      opens: lesson('L01', 'client'),
     },
     {
       claim: bilingual('Applications watch changes in real time', '应用可以实时监听 KV 的变化'),
@@ -165,7 +165,7 @@ export const INTRODUCTION: readonly Section[] = [
         'The leader does not wait for all of them before it responds.',
         'Leader 不必等所有节点都复制完才响应。',
       ),
-      opens: lesson('L01', 'When does the client get its OK'),
+      opens: lesson('L01', 'whenOk'),
     },
   ]),
   section('How etcd is distributed', 'etcd 是如何实现分布式的', [

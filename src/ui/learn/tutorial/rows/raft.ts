@@ -21,7 +21,7 @@ export const RAFT: readonly Section[] = [
     {
       claim: bilingual('2N+1 nodes tolerate N failures', '2N+1 个节点容忍 N 个故障'),
       task: bilingual('Predict first: how many of four members can crash?', '先预测一下：4 节点集群最多能宕机几个？'),
-      opens: lesson('L02', 'This cluster has four members'),
+      opens: lesson('L02', 'fourMembers'),
     },
     {
       claim: bilingual('With one of three down, the others still reach consensus', '3 个节点坏了 1 个，其余 2 个仍能达成一致'),
@@ -29,7 +29,7 @@ export const RAFT: readonly Section[] = [
         'Predict: if the leader crashes, how long until the other two elect a new one?',
         '先预测：如果宕机的是 Leader，其余 2 个节点多久能选出新的？',
       ),
-      opens: lesson('L05', 'How long is the cluster without a leader'),
+      opens: lesson('L05', 'leaderless'),
     },
     {
       claim: bilingual('One leader, two followers; clients write to the leader', '一个 Leader，两个 Follower；调用者写 Leader'),
@@ -92,7 +92,7 @@ export const RAFT: readonly Section[] = [
         'It is not two-phase commit (2PC): followers cannot veto, and the leader does not wait for the second phase.',
         '它不是两阶段提交（2PC）：Follower 无权否决，Leader 也不用等第二阶段完成。',
       ),
-      opens: lesson('L01', 'Phase two'),
+      opens: lesson('L01', 'phaseTwo'),
     },
   ]),
   section('Log format', '日志格式', [
@@ -112,7 +112,7 @@ export const RAFT: readonly Section[] = [
         'n3’s log is three entries short. Answer the question, and watch it catch up.',
         'n3 的日志少了 3 个条目。先回答问题，再看它如何追上。',
       ),
-      opens: lesson('L03', 'n3 has missed entries'),
+      opens: lesson('L03', 'missedEntries'),
     },
     {
       claim: bilingual('Term: each new leader has a higher term', '任期：每个新 Leader 的任期都更大'),
@@ -124,7 +124,7 @@ export const RAFT: readonly Section[] = [
         'A term can also end without a leader, after a split vote.',
         '选票被瓜分时，一个任期也可能没有 Leader。',
       ),
-      opens: lesson('L05', 'it sees term 2'),
+      opens: lesson('L05', 'oldLeaderReturns'),
     },
     {
       claim: bilingual('Index: the position in the log', '日志索引：在日志中的位置'),
@@ -170,7 +170,7 @@ export const RAFT: readonly Section[] = [
         'This is not quite the rule. The answer explains what voters really compare.',
         '这个说法不准确，答题后会看到投票时真正比较的是什么。',
       ),
-      opens: lesson('L08', 'Who can be elected'),
+      opens: lesson('L08', 'whoCanWin'),
     },
     {
       claim: bilingual('In a tie, the higher term and index win', '同等情况下，任期和索引大的当选'),
@@ -182,7 +182,7 @@ export const RAFT: readonly Section[] = [
         'This is not a tie-breaker. Voters compare only the last entry: its term, then its index. The commit index plays no part.',
         '这不是附加条件：投票时只看最后一个条目，先比任期，再比索引，不比较 commit index。',
       ),
-      opens: lesson('L08', 'n2 rejected its PreVote'),
+      opens: lesson('L08', 'voteRejected'),
     },
   ]),
   section('An example', 'Raft 工作示例', [
@@ -192,7 +192,7 @@ export const RAFT: readonly Section[] = [
         'Two former leaders left different entries at index 2 of the Raft log. Follow the steps to see which one survives.',
         '前两任 Leader 在 Raft 日志的索引 2 留下了不同的条目。跟着步骤往下看，哪一个会保留下来？',
       ),
-      opens: lesson('L10', 'replicated entry 2 only to n2'),
+      opens: lesson('L10', 'conflictingEntries'),
     },
   ]),
   section('Raft’s guarantees', 'Raft 保证', [

@@ -26,8 +26,8 @@ export type RowTarget = LessonTarget | SceneTarget | PageTarget;
 export interface LessonTarget {
   readonly type: 'lesson';
   readonly id: string;
-  /** Words from the English text of the caption or question to open. Unlike a number, they cannot come to mean another step. '': the first. */
-  readonly step: string;
+  /** The `id` of the caption or question to open. Undefined: the first step. */
+  readonly step: string | undefined;
 }
 
 export interface RowCommand {
@@ -92,7 +92,7 @@ export function bilingual(en: string, zh: string): MarkText {
   return { en, zh };
 }
 
-export function lesson(id: string, step: string): LessonTarget {
+export function lesson(id: string, step?: string): LessonTarget {
   return { type: 'lesson', id, step };
 }
 

@@ -79,7 +79,7 @@ export const USAGE: readonly Section[] = [
         'follower、pre-candidate、candidate、leader：第一次选举',
       ),
       task: bilingual('Read the first election line by line in the server log.', '在服务日志中逐行读懂第一次选举。'),
-      opens: lesson('L04', 'A single member has just started'),
+      opens: lesson('L04', 'started'),
     },
     {
       claim: bilingual('The member ID and the cluster ID', '节点 ID 和集群 ID'),
@@ -190,7 +190,7 @@ export const USAGE: readonly Section[] = [
     {
       claim: bilingual('It suits real-time configuration distribution', '适合实时分发配置'),
       task: bilingual('The member that serves the watch crashes. Are any events missed?', 'watch 所连的节点宕机了，会漏掉事件吗？'),
-      opens: lesson('L18', 'The watch is connected to n2'),
+      opens: lesson('L18', 'watchFailover'),
     },
   ]),
   section('etcd from Go', 'Go 连接 etcd', [

@@ -1,0 +1,34 @@
+/** Lessons for browser tests. A test that names a lesson's texts, times or controls uses a released version, which never changes. */
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { type CompiledLesson, readLesson } from '../../src/lessons/load.ts';
+import type { Lesson } from '../../src/lessons/types.ts';
+import { writeRun } from '../../src/runs/index.ts';
+import { versionOf } from '../../src/ui/learn/lessons/lessonVersion.ts';
+import type { LessonProgress } from '../../src/ui/persistence/courseProgress.ts';
+import { releasedLesson } from '../released/course.ts';
+import { openFromCatalog } from './navigation.ts';
+
+export function builtInLesson(id: string): Lesson {
+  return readLesson(JSON.parse(readFileSync(`src/lessons/compiled/lessons/${id}.json`, 'utf8')));
+}
+
+/** Replaces the chunk of a built-in lesson. Call it before the page first loads that lesson. */
+export async function serveReleasedLesson(page: Page, id: string): Promise<void> {
+  const { scenes, challenge, ...rest } = releasedLesson(id);
+  const lesson: CompiledLesson = {
+    ...rest,
+    scenes: scenes.map((scene) => writeRun(scene)),
+    challenge: { ...challenge, run: writeRun(challenge.run) },
+  };
+  const body = `export default ${JSON.stringify(lesson)}`;
+  await page.route(`**/assets/${id}-*.js`, (route) => route.fulfill({ contentType: 'text/javascript', body }));
+}
+
+/** Opens a lesson from Learn as if the user had left off at this step, which saves playing the steps before it. */
+export async function continueLessonAt(page: Page, lesson: Lesson, step: number): Promise<void> {
+  const progress: LessonProgress = { step, version: versionOf(lesson), isDone: false, isMet: false };
+  await page.evaluate((json) => localStorage.setItem('etcdscope.lessons.1', json), JSON.stringify({ [lesson.id]: progress }));
+  await openFromCatalog(page, lesson.id);
+  await page.locator(`[data-lesson="${lesson.id}"][data-step="${step}"]`).waitFor({ state: 'attached' });
+}
