@@ -25,7 +25,7 @@ test('a glossary tooltip, the label on example data, and the first step in the h
   await expect(tooltip).toBeHidden();
 
   await advanceUntil(page, (run) => run.frame().calls.some((call) => call.value === 'green'), { stride: 1_000 });
-  await expect(page.locator('[data-region="stage"]').getByText(/^n\d: example data$/)).toBeVisible();
+  await expect(page.locator('[data-region="stage"]').getByText(/^an example write$/)).toBeVisible();
 
   const { leader } = await leaderOf(page);
   await page.keyboard.press('?');

@@ -6,7 +6,7 @@ import { freshScenario, SECOND } from '../../src/sim/index.ts';
 import { createConsoles } from '../../src/ui/core/stores/consoles.ts';
 import { historyTexts } from '../../src/ui/regions/history/historyTexts.ts';
 import { cellText } from '../../src/ui/regions/log/cellText.ts';
-import { clientView } from '../../src/ui/regions/stage/members/ClientLabel.tsx';
+import { clientViews } from '../../src/ui/regions/stage/members/clientViews.ts';
 import { entriesAt, explainWithResult, type HistoryOperation, importantIndexes } from '../../src/view/index.ts';
 import { putX } from '../view/clientHistoryBuilders.ts';
 import { openInlineRun } from './inlineRun.ts';
@@ -41,7 +41,7 @@ function openConsoles() {
     firstKey: () => [...run.frame().changes.keys()][0] ?? '',
     headline: (messages: Messages = ENGLISH) => messages.headline.why(explainWithResult(run.frame(), 0).why),
     label(member: number, isQuestionOpen = false) {
-      const view = clientView(run.frame(), member, run, ENGLISH, isQuestionOpen);
+      const view = clientViews(run.frame(), member, run, ENGLISH, isQuestionOpen)[0];
       return `${view?.request} → ${view?.result}`;
     },
   };

@@ -166,8 +166,8 @@ export const stage = {
     full: 'The limit is nine members',
   },
   /** Shown below a membership change that etcd does not accept yet. */
-  clientsPaused: (numbers: string) => `client ${numbers} paused`,
-  clientsIsolated: (numbers: string) => `client ${numbers} cut off`,
+  clientsPaused: (names: string) => `${names} paused`,
+  clientsIsolated: (names: string) => `${names} cut off`,
   notBefore: (clock: string) => `Available from ${clock}, 5 s after a quorum connected`,
   memberActions: (name: string) => `Actions for ${name}`,
 
@@ -178,12 +178,16 @@ export const stage = {
     `Group ${label}: ${names}; ${reached} ${reached === 1 ? 'voter' : 'voters'}, quorum is ${needed}, ${{ commit: 'can commit', elect: 'can elect a leader', none: 'cannot commit', uncertain: 'may or may not commit' }[ability]}`,
 
   /** Shown below a request that the page sent as an example. */
-  example: 'example data',
+  example: 'an example write',
   workload: 'workload',
   watching: 'watching',
   /** After a member's value, if a later write of the key has been committed. */
   oldValue: 'old',
-  noValue: 'not set',
+  noKey: (key: string) => `no key "${key}"`,
+  /** Where the key does not fit. */
+  noValue: 'no key',
+  elapsed: (duration: string) => `${duration} since the last action`,
+  otherLinks: 'other links:',
 
   cutHint: 'click to cut',
   past: 'Viewing history. An action here starts a new branch.',

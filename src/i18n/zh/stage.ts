@@ -147,8 +147,8 @@ export const stage: typeof english = {
     lastVoter: '它是唯一的投票节点',
     full: '最多支持 9 个节点',
   },
-  clientsPaused: (numbers) => `客户端 ${numbers} 已暂停`,
-  clientsIsolated: (numbers) => `客户端 ${numbers} 已断网`,
+  clientsPaused: (names) => `${names} 已暂停`,
+  clientsIsolated: (names) => `${names} 已断网`,
   notBefore: (clock) => `${clock} 起可用（多数派需连接满 5 秒）`,
   memberActions: (name) => `${name} 的操作`,
 
@@ -157,11 +157,14 @@ export const stage: typeof english = {
   island: (label, names, reached, needed, power) =>
     `分区 ${label}：${names}；需要 ${needed} 个投票节点，现有 ${reached} 个，${{ commit: '可写入', elect: '可选主', none: '不可写入', uncertain: '能否写入不确定' }[power]}`,
 
-  example: '示例数据',
+  example: '自动写入的示例',
   workload: '后台负载',
   watching: '监听中',
   oldValue: '旧值',
-  noValue: '不存在',
+  noKey: (key) => `没有 key "${key}"`,
+  noValue: '没有 key',
+  elapsed: (duration) => `距上次操作 ${duration}`,
+  otherLinks: '其余链路：',
 
   cutHint: '点击切断',
   past: '正在回看历史，在此操作会新建分支。',

@@ -2,7 +2,7 @@
 
 import { LazyMotion, MotionConfig } from 'framer-motion';
 import { memo, useEffect, useMemo, useState } from 'react';
-import type { Messages } from '../../i18n/index.ts';
+import { type Messages, withClientNames } from '../../i18n/index.ts';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary, SaveRunContext } from '../components/ErrorBoundary.tsx';
 import { MaximizeButton } from '../components/MaximizeButton.tsx';
@@ -115,7 +115,11 @@ function Layout({ initialMessages }: { readonly initialMessages: Messages }) {
   const language = useLanguage();
   const loaded = useLoadedMessages(language, initialMessages);
   const isMystery = useActivity(hidesSwitches);
-  const messages = useMemo<Messages>(() => (isMystery ? { ...loaded, hidesSwitches: true } : loaded), [loaded, isMystery]);
+  const clients = useRunState(({ annotations }) => annotations.clients);
+  const messages = useMemo(() => {
+    const names = new Map(clients?.map(({ client, name }) => [client, typeof name === 'string' ? name : name[language]]));
+    return withClientNames(isMystery ? { ...loaded, hidesSwitches: true } : loaded, names);
+  }, [loaded, isMystery, clients, language]);
   useTitlePart('default', messages.chrome.pageTitle);
   useAppliedTheme();
   useApplyRegionSizes();

@@ -121,7 +121,7 @@ export function restoredRunSetup(
 }
 
 /** A run's title, annotations and challenge. They do not affect the simulation. */
-export type RunAnnotations = Pick<SavedRun, 'title' | 'marks' | 'challenge'>;
+export type RunAnnotations = Pick<SavedRun, 'title' | 'marks' | 'challenge' | 'clients'>;
 
 /** The example puts that the page itself added to a run. */
 export interface ExampleCalls {
@@ -150,7 +150,7 @@ export function plannedEntries(
  * @param from see {@link RunSetup.from}
  */
 export function savedRunSetup(
-  { title, marks, challenge, scenario, journal, end, place, consoles }: SavedRun,
+  { title, marks, challenge, clients, scenario, journal, end, place, consoles }: SavedRun,
   { exampleCalls, planned }: ExampleCalls = { exampleCalls: 0, planned: [] },
   from?: Checkpoint,
 ): RunSetup {
@@ -164,7 +164,7 @@ export function savedRunSetup(
     nextCall: 1 + calls.reduce((last, call) => Math.max(last, call), exampleCalls),
     exampleCalls,
     pacing: 'horizons',
-    annotations: { title, marks, ...(challenge && { challenge }) },
+    annotations: { title, marks, ...(challenge && { challenge }), ...(clients && { clients }) },
     place: end === 0 ? { ...place, at: openAt } : place,
     from,
     pendingActions: journal.filter(({ at }) => at >= openAt).map(({ action }) => action),

@@ -59,5 +59,8 @@ export function lastAllowedStep(steps: readonly PlayerStep[], chosen: ReadonlyMa
  * made of this run holds an answer or a later caption.
  */
 export function withoutTexts(scene: SavedRun, { title }: PlayedLesson): SavedRun {
-  return { ...scene, marks: stopsOf(scene.marks).map(({ at }) => ({ type: 'caption', at, text: title })) };
+  return {
+    ...scene,
+    marks: stopsOf(scene.marks).map(({ at, draw }) => ({ type: 'caption', at, text: title, ...(draw && { draw }) })),
+  };
 }

@@ -1,6 +1,6 @@
 /** The cluster diagram at the playhead: composes members, links, in-flight messages, walls and islands. See README.md. */
 
-import { memo, type ReactNode, useRef } from 'react';
+import { memo, type ReactNode, useMemo, useRef } from 'react';
 import { cutState, type Frame } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawnContext.ts';
@@ -10,6 +10,7 @@ import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { ActionTarget, useActionTarget } from './ActionTarget.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';
+import { ELAPSED_HEIGHT, ElapsedTime } from './ElapsedTime.tsx';
 import { hintOnLink } from './geometry/hintPositions.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box, Segment } from './geometry/primitives.ts';
@@ -42,8 +43,12 @@ interface StageProps {
 /** Fills its container. Draws nothing until the container has been measured. */
 export function Stage({ hasMiniLogs = false, hasRevisions = false }: StageProps) {
   const element = useRef<HTMLElement>(null);
-  const box = useBox(element);
+  const measured = useBox(element);
   const drawn = useDrawn();
+  const box = useMemo(
+    () => (measured && drawn.elapsed ? { ...measured, height: measured.height - ELAPSED_HEIGHT } : measured),
+    [measured, drawn.elapsed],
+  );
   return (
     <section ref={element} className={styles.stage} data-region="stage" aria-label={useMessages().stage.title}>
       {box !== undefined && box.width > 40 && box.height > 40 && (
@@ -53,6 +58,7 @@ export function Stage({ hasMiniLogs = false, hasRevisions = false }: StageProps)
           hasRevisions={hasRevisions && drawn.storeDetails === true}
         />
       )}
+      {drawn.elapsed && <ElapsedTime />}
     </section>
   );
 }
@@ -182,7 +188,14 @@ function WithFrame({ children }: { readonly children: (frame: Frame) => ReactNod
 
 const A11yDescription = memo(function A11yDescription({ past }: { readonly past: boolean }) {
   const frame = useScreenReaderFrame();
-  return <StageA11y frame={frame} past={past} followedKey={useShownKey()} />;
+  return (
+    <StageA11y
+      frame={frame}
+      past={past}
+      followedKey={useShownKey()}
+      clients={useRunState(({ annotations }) => annotations.clients)}
+    />
+  );
 });
 
 /** Walls built while playback is paused, which take effect on play. */

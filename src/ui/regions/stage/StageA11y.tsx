@@ -17,6 +17,7 @@ import {
   stopLabelOf,
   voteMarks,
 } from '../../../view/index.ts';
+import type { RunAnnotations } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/drawnContext.ts';
 import { describeCallState } from '../../core/format/describeCall.ts';
@@ -33,12 +34,13 @@ interface StageA11yProps {
   readonly past: boolean;
   /** The key whose value is listed for each member. */
   readonly followedKey: string;
+  readonly clients?: RunAnnotations['clients'];
 }
 
 /** Only the newest calls are listed individually. */
 const MAX_CALLS = 6;
 
-export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
+export function StageA11y({ frame, past, followedKey, clients }: StageA11yProps) {
   const allMessages = useMessages();
   const messages = allMessages.stage;
   const isQuestionOpen = useIsQuestionOpen();
@@ -98,6 +100,7 @@ export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
         {calls.slice(-MAX_CALLS).map((call, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: under load calls change constantly, so elements are reused by position
           <li key={at} data-call={call.id} data-state={call.state} data-at={call.member}>
+            {clients?.some(({ client }) => client === call.client) && allMessages.console.clientName(call.client) + messages.comma}
             {messages.call(
               formatCallFrame(call),
               name(call.member),

@@ -27,7 +27,7 @@ export function fitLabels(
   let best = attempt(ring);
   for (const detail of lesserDetails(best.layout.detail)) {
     if (best.cost === 0) break;
-    const relabelled = memberLabeller({ ...ring, ...memberSizes(ring.radius, ring.scale, detail) })([]);
+    const relabelled = memberLabeller({ ...ring, ...memberSizes(ring.radius, ring.scale, detail, ring.clientLines) })([]);
     const next = relabelled && attempt({ ...ring, ...relabelled });
     if (next !== undefined && next.cost < best.cost) best = next;
   }

@@ -2,12 +2,16 @@
 import { useLayoutEffect, useMemo, useState } from 'react';
 import { presentOrdinals } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame } from '../../core/hooks.ts';
+import { useDrawn } from '../../core/drawnContext.ts';
+import { useFrame, useRun } from '../../core/hooks.ts';
+import { isSimplified } from '../../core/stores/drawnParts.ts';
 import { fitLabels } from './fitLabels.ts';
-import { layoutStage, type StageLayout } from './geometry/layout.ts';
+import { chooseLayout } from './geometry/chooseLayout.ts';
+import type { StageLayout } from './geometry/layout.ts';
 import type { Box } from './geometry/primitives.ts';
 import { useLayoutTransition } from './geometry/useLayoutTransition.ts';
 import { useFaultLabels } from './links/useFaultLabels.ts';
+import { mostNamedClients } from './members/namedClients.ts';
 import { islandsKey } from './walls/usePartitionViews.ts';
 
 /** Tracks the size of an element; undefined until it has been measured. */
@@ -39,19 +43,24 @@ function firstPaintBox(): Box | undefined {
 export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean): StageLayout {
   const { tokens } = useApp();
   const ordinalsKey = useFrame((frame) => presentOrdinals(frame).join(' '));
+  const simplified = isSimplified(useDrawn());
+  const run = useRun();
+  const namedClients = useMemo(() => mostNamedClients(run), [run]);
   const tokenVersion = tokens.version();
   // biome-ignore lint/correctness/useExhaustiveDependencies: `tokenVersion` changes when the token values do
   const ring = useMemo(
     () =>
-      layoutStage(
-        ordinalsKey.split(' ').map(Number),
+      chooseLayout({
+        ordinals: ordinalsKey.split(' ').map(Number),
         box,
-        tokens.px('--member-radius') || 56,
-        tokens.fontWidthFactor(),
+        base: tokens.px('--member-radius') || 56,
+        charWidth: tokens.fontWidthFactor(),
         hasMiniLogs,
         hasRevisions,
-      ),
-    [ordinalsKey, box, hasMiniLogs, hasRevisions, tokens, tokenVersion],
+        isSimplified: simplified,
+        namedClients,
+      }),
+    [ordinalsKey, box, hasMiniLogs, hasRevisions, simplified, namedClients, tokens, tokenVersion],
   );
   const frame = useFrame(
     (current) => current,

@@ -9,7 +9,7 @@ import { type Action, freshScenario, MILLISECOND, SECOND } from '../../../../src
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { layoutStage, type StageLayout } from '../../../../src/ui/regions/stage/geometry/layout.ts';
-import { clientView } from '../../../../src/ui/regions/stage/members/ClientLabel.tsx';
+import { clientViews } from '../../../../src/ui/regions/stage/members/clientViews.ts';
 import { MemberLayer } from '../../../../src/ui/regions/stage/members/MemberLayer.tsx';
 import { describeVotes, memberView } from '../../../../src/ui/regions/stage/members/memberView.ts';
 import { useMenus } from '../../../../src/ui/regions/stage/menus/useMenus.ts';
@@ -138,7 +138,7 @@ it.each([
   const run = open(3, steps, 6_000);
   const resultAt = (seconds: number) => {
     run.seek(seconds * SECOND);
-    return clientView(run.frame(), 1, run, ENGLISH)?.result;
+    return clientViews(run.frame(), 1, run, ENGLISH)[0]?.result;
   };
   expect([2.5, 3.5, 4.5, 5.005, 5.5].map(resultAt)).toEqual([...results, 'waiting', expect.stringMatching(/^rev \d$/)]);
 });

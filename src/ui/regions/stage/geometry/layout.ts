@@ -29,8 +29,9 @@ export function layoutStage(
   charWidth = 1,
   hasMiniLogs = false,
   hasRevisions = false,
+  clientLines?: number,
 ): StageLayout {
-  const ring = fitRing(ordinalsOf(membership), box, base, hasMiniLogs, hasRevisions);
+  const ring = fitRing(ordinalsOf(membership), box, base, hasMiniLogs, hasRevisions, clientLines);
   return { ...ring, charWidth, scissors: placeScissors(ring) };
 }
 

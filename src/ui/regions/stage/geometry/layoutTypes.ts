@@ -35,6 +35,8 @@ export interface MemberSizes {
   /** A member has no timer ring. */
   readonly small: boolean;
   readonly detail: LabelDetail;
+  /** Lines that a label reserves for clients, if its detail has any. */
+  readonly clientLines: number;
   /** Of all labels. */
   readonly fontSize: number;
   /** Scale of labels: 1, or more in presentation mode. */

@@ -9,12 +9,20 @@ export const MINI_LOG = { cells: 6, width: 16, height: 12, gap: 3, total: 6 * 16
 export const MIN_TERM_RADIUS = 23;
 const MIN_TIMER_RADIUS = 20;
 
-export function memberSizes(radius: number, scale: number, detail: LabelDetail): MemberSizes {
+/** Lines of a client's label: request and result, and above them its name if it has one and there is room. */
+export const CLIENT_LINES = { plain: 2, named: 3 } as const;
+
+export function memberSizes(
+  radius: number,
+  scale: number,
+  detail: LabelDetail,
+  clientLines: number = CLIENT_LINES.plain,
+): MemberSizes {
   const small = radius < MIN_TIMER_RADIUS * scale;
   const outer = small ? radius + 1 : radius + Math.max(5, radius * 0.15);
   const glyph = Math.max(18, Math.min(32 * scale, Math.round(radius * 0.57)));
   const fontSize = scale === 1 && detail !== 'full' && detail !== 'role' ? 12 : 13 * scale;
-  return { radius, outer, gap: outer + (small ? 3 : 6), small, detail, fontSize, scale, glyph };
+  return { radius, outer, gap: outer + (small ? 3 : 6), small, detail, clientLines, fontSize, scale, glyph };
 }
 
 export function hasTermInside({ radius, scale }: MemberSizes): boolean {
@@ -41,7 +49,10 @@ export function lineHeight({ fontSize }: MemberSizes): number {
 
 function heightOf(sizes: MemberSizes, rows: readonly LabelRow[]): number {
   const line = lineHeight(sizes);
-  const heights: Partial<Record<LabelRow, number>> = { log: (MINI_LOG.height + 6) * sizes.scale, client: 2 * line + 2 };
+  const heights: Partial<Record<LabelRow, number>> = {
+    log: (MINI_LOG.height + 6) * sizes.scale,
+    client: sizes.clientLines * (line + 1),
+  };
   return rows.reduce((sum, row) => sum + (heights[row] ?? line), 0);
 }
 

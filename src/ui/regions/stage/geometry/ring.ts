@@ -50,6 +50,7 @@ export function fitRing(
   base: number,
   hasMiniLogs: boolean,
   hasRevisions = false,
+  clientLines?: number,
 ): RingLayout {
   const scale = base > 64 ? base / 56 : 1;
   const preferred = preferredRadius(ordinals.length, box, base);
@@ -57,7 +58,7 @@ export function fitRing(
   for (const [detail, largest, smallest] of radii) {
     const from = Math.min(preferred, largest * scale);
     for (const radius of descending(from, Math.min(from, smallest * scale), 3 * scale)) {
-      const ring = placeWithLabels({ ordinals, box, base, sizes: memberSizes(radius, scale, detail) });
+      const ring = placeWithLabels({ ordinals, box, base, sizes: memberSizes(radius, scale, detail, clientLines) });
       if (ring !== undefined) return ring;
     }
   }
@@ -120,6 +121,7 @@ function marginChoices({ ordinals, sizes }: RingParams): readonly Margins[] {
   const above = Math.max(reach, -leaderMarkRect(sizes, ORIGIN).y) + height;
   const [beside, below] = [Math.max(reach + EDGE.y, height * 0.65), reach + height];
   return [
+    ...(ordinals.length < 3 ? [{ top: reach, bottom: reach }] : []),
     ...(ordinals.length % 2 === 0 ? [] : [{ top: above, bottom: beside }]),
     { top: above, bottom: below },
     {

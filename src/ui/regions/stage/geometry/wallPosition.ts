@@ -74,7 +74,7 @@ export function avoidWalls(layout: StageLayout, walls: readonly Pick<WallFrame, 
   if (segments.every((wall) => isClearOfLabels(wall, layout))) return layout;
   const lines = WALL_TILTS.map((tilt) => segments.map((wall) => tilted(wall, tilt, layout)));
   for (const detail of [layout.detail, ...lesserDetails(layout.detail)]) {
-    const resized = { ...layout, ...memberSizes(layout.radius, layout.scale, detail) };
+    const resized = { ...layout, ...memberSizes(layout.radius, layout.scale, detail, layout.clientLines) };
     const labelMembers = memberLabeller(resized);
     for (const each of lines) {
       const ring = labelMembers(each);

@@ -31,8 +31,14 @@ export function usePlacedFaultLabels({ layout, walls, occupied }: FaultLabelsPro
 
 export function FaultLabels(props: FaultLabelsProps) {
   const { layout } = props;
-  return usePlacedFaultLabels(props).map(({ x, y, width, height, text }) => (
-    <g key={`${x} ${y}`} className={styles.faultLabel} transform={`translate(${round(x)} ${round(y)})`} data-fault-label>
+  return usePlacedFaultLabels(props).map(({ x, y, width, height, text, isSetting }) => (
+    <g
+      key={`${x} ${y}`}
+      className={styles.faultLabel}
+      transform={`translate(${round(x)} ${round(y)})`}
+      data-fault-label
+      data-setting={isSetting}
+    >
       <rect width={round(width)} height={round(height)} rx={4} />
       {text.split('\n').map((line, i) => (
         <text key={line} x={round(width / 2)} y={round(i * lineHeight(layout) + layout.fontSize)} fontSize={layout.fontSize}>

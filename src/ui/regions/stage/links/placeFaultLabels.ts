@@ -10,6 +10,8 @@ export interface FaultLabel {
   readonly forms: readonly string[];
   /** The link that it lies on; without one, it lies near the middle of the ring. */
   readonly link?: readonly [number, number];
+  /** It states a setting of the scenario, and lacks the colour of faults. */
+  readonly isSetting?: true;
 }
 
 /** From the middle of a link outwards. */
@@ -21,10 +23,10 @@ export function placeFaultLabels(
   layout: StageLayout,
   walls: readonly Segment[],
   occupied: readonly Rect[],
-): readonly (Rect & { readonly text: string })[] {
+): readonly (Rect & Pick<FaultLabel, 'isSetting'> & { readonly text: string })[] {
   const place = createPlacer({ ring: layout, links: linkSegments(layout), walls, labels: occupied });
   const middle = meanOf(layout.members);
-  return labels.flatMap(({ forms, link }) => {
+  return labels.flatMap(({ forms, link, isSetting }) => {
     const candidates = forms.flatMap((text) => {
       const lines = text.split('\n');
       const width = Math.max(...lines.map((line) => textWidth(line, layout))) + 8;
@@ -39,6 +41,7 @@ export function placeFaultLabels(
         (a, b) => coversScissors(a) - coversScissors(b),
       );
     });
-    return place({ candidates, isOpaque: true }) ?? [];
+    const placed = place({ candidates, isOpaque: true });
+    return placed === undefined ? [] : { ...placed, ...(isSetting && { isSetting }) };
   });
 }

@@ -3,7 +3,9 @@ import { useMemo } from 'react';
 import type { Messages } from '../../../../i18n/index.ts';
 import { type Frame, presentOrdinals } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawnContext.ts';
 import { useFrame } from '../../../core/hooks.ts';
+import type { Drawn } from '../../../core/stores/drawnParts.ts';
 import { memberPairs } from '../geometry/layout.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { type LinkFaults, linkFaults } from './linkView.ts';
@@ -13,23 +15,43 @@ import { rulesOf, sharedLabels } from './sharedLabels.ts';
 /** In order of priority. The list keeps its identity until a text changes. */
 export function useFaultLabels(): readonly FaultLabel[] {
   const all = useMessages();
+  const drawn = useDrawn();
   const frame = useFrame(
     (current) => current,
     (a, b) => a.faults === b.faults && a.cut === b.cut && presentOrdinals(a).join() === presentOrdinals(b).join(),
   );
-  const labels = useMemo(() => faultLabelsOf(frame, all), [frame, all]);
+  const labels = useMemo(() => faultLabelsOf(frame, all, drawn), [frame, all, drawn]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: compared by content, since a fault without a label must not repeat the layout
   return useMemo(() => labels, [JSON.stringify(labels)]);
 }
 
-function faultLabelsOf(frame: Frame, all: Messages): readonly FaultLabel[] {
+function faultLabelsOf(frame: Frame, all: Messages, drawn: Drawn): readonly FaultLabel[] {
   const { pausedClients: paused, isolatedClients: isolated } = frame.faults;
   const ordinals = presentOrdinals(frame);
-  const links = memberPairs(ordinals).map(([a, b]) => linkFaults(frame, a, b, all));
+  const links = memberPairs(drawn.links ? ordinals : []).map(([a, b]) => linkFaults(frame, a, b, all));
   return [
-    ...(paused.length === 0 ? [] : [{ forms: [all.stage.clientsPaused(paused.join(', '))] }]),
-    ...(isolated.length === 0 ? [] : [{ forms: [all.stage.clientsIsolated(isolated.join(', '))] }]),
+    ...(paused.length === 0 ? [] : [{ forms: [all.stage.clientsPaused(paused.map(all.console.clientName).join(', '))] }]),
+    ...(isolated.length === 0 ? [] : [{ forms: [all.stage.clientsIsolated(isolated.map(all.console.clientName).join(', '))] }]),
     ...linkLabels(links, ordinals.length, all.stage),
+    ...(drawn.latencies ? latencyLabels(frame, links, all.stage) : []),
+  ];
+}
+
+/** The scenario's latencies, on the links that no fault has cut or slowed. Many links with the default share a label. */
+function latencyLabels({ environment }: Frame, links: readonly LinkFaults[], messages: StageMessages): readonly FaultLabel[] {
+  const textOf = (time = environment.latency) => messages.latency(time / 1_000);
+  const labels = links
+    .filter(({ cut, latency }) => cut !== 'both' && latency === undefined)
+    .map(({ a, b }): FaultLabel => {
+      const directions = new Set([`${a}>${b}`, `${b}>${a}`].map((key) => textOf(environment.uneven[key])));
+      return { forms: [[...directions].join(' / ')], link: [a, b], isSetting: true };
+    });
+  const unequal = labels.filter(({ forms }) => forms[0] !== textOf());
+  const rest = labels.length - unequal.length;
+  if (rest <= 3) return labels;
+  return [
+    ...unequal,
+    { forms: [`${rest === links.length ? messages.onLinks(rest, rest) : messages.otherLinks}\n${textOf()}`], isSetting: true },
   ];
 }
 

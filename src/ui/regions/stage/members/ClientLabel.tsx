@@ -1,135 +1,95 @@
 /**
- * A client in its member's label: the request, and below it a speech bubble with the member's name and the result, or
+ * The clients in a member's label. Each has its request, and below it a speech bubble with the member's name and the result, or
  * with a watch's latest event. The request opens the inspector.
  */
 
 import { memo } from 'react';
-import { shallow } from 'zustand/vanilla/shallow';
-import type { Messages } from '../../../../i18n/index.ts';
-import {
-  type CallFrame,
-  type CommandResult,
-  clientCalls,
-  type Frame,
-  formatCallFrame,
-  isWorkloadCall,
-  resultOf,
-  type WatchResult,
-  watchResultAt,
-} from '../../../../view/index.ts';
-import type { Run } from '../../../../workers/index.ts';
+import { deepEqual } from '../../../../base/index.ts';
+import type { CallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/drawnContext.ts';
-import { describeCallState } from '../../../core/format/describeCall.ts';
 import { useFrame, useRun } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
-import { DEFAULT_DRAWN, type Drawn } from '../../../core/stores/drawnParts.ts';
 import { useIsQuestionOpen } from '../../annotations/useHideExplanation.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
-import { labelRects, labelRows, lineHeight } from '../geometry/memberBounds.ts';
+import { CLIENT_LINES, labelRects, labelRows, lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { shorten, textWidth } from '../geometry/textWidth.ts';
 import { AnimatedChange } from './AnimatedChange.tsx';
+import { type ClientView, clientViews } from './clientViews.ts';
 import { FittedText } from './FittedText.tsx';
 import styles from './MemberLabel.module.css';
 
 /** Between the text and the sides of the label, px. The card extends 2 px further. */
 const PADDING = 4;
+/** Head and shoulders, in 16 px. */
+const PERSON_PATH = 'M8 1.5a3.2 3.2 0 1 0 .01 0ZM2 15a6 6 0 0 1 12 0Z';
 
 interface ClientLabelProps {
   readonly position: MemberPosition;
   readonly layout: StageLayout;
 }
 
-interface ClientView {
-  /** Of the call; 0 for a workload. */
-  readonly id: number;
-  readonly state: CallFrame['state'] | 'event';
-  readonly request: string;
-  readonly result: string;
-  /** The client's name, if the result is about the client and not a member's response. */
-  readonly client?: string;
-  /** When the watch event was received, if the result is one. */
-  readonly eventAt?: number;
-}
-
 export const ClientLabel = memo(function ClientLabel({ position, layout }: ClientLabelProps) {
+  const views = useClientViews(position.ordinal).slice(0, Math.floor(layout.clientLines / CLIENT_LINES.plain));
+  const name = useFrame((frame) => frame.members[position.ordinal - 1]?.name ?? '');
+  const lines = layout.clientLines >= views.length * CLIENT_LINES.named ? CLIENT_LINES.named : CLIENT_LINES.plain;
+  // The first slot stays mounted, so that an event that fills it is animated.
+  return [views[0], ...views.slice(1)].map((view, slot) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: clients move through fixed slots
+    <AnimatedChange key={slot} value={view?.eventAt} keyframes={{ scale: [0.6, 1.12, 1], opacity: [0, 1, 1] }}>
+      {view !== undefined && <ClientCard view={view} name={name} slot={slot} lines={lines} position={position} layout={layout} />}
+    </AnimatedChange>
+  ));
+});
+
+function useClientViews(ordinal: number): readonly ClientView[] {
   const messages = useMessages();
   const isQuestionOpen = useIsQuestionOpen();
   const run = useRun();
   const drawn = useDrawn();
-  const view = useFrame((frame) => clientView(frame, position.ordinal, run, messages, isQuestionOpen, drawn), shallow);
-  const name = useFrame((frame) => frame.members[position.ordinal - 1]?.name ?? '');
-  return (
-    <AnimatedChange value={view?.eventAt} keyframes={{ scale: [0.6, 1.12, 1], opacity: [0, 1, 1] }}>
-      {view !== undefined && <ClientCard view={view} name={name} position={position} layout={layout} />}
-    </AnimatedChange>
-  );
-});
-
-/** The call that a member's label shows. A watch event replaces an ended request that began before it. Exported for tests. */
-export function clientView(
-  frame: Frame,
-  ordinal: number,
-  run: Run,
-  messages: Messages,
-  isQuestionOpen = false,
-  drawn: Drawn = DEFAULT_DRAWN,
-): ClientView | undefined {
-  const calls = clientCalls(frame, ordinal, run.exampleCalls);
-  const [call] = calls;
-  if (call === undefined) return undefined;
-  const { watches } = run.recording();
-  // A workload's requests change too fast to read.
-  if (isWorkloadCall(call.id)) return { id: 0, state: 'open', request: messages.stage.workload, result: '' };
-  const [latest] = calls
-    .flatMap((watch) => {
-      const isCurrent =
-        watch.state === 'open' && watch.partOf === undefined && (isQuestionOpen || resultOf(frame, watch.id) === undefined);
-      const event = isCurrent ? watchResultAt(watches.get(watch.id) ?? [], frame.time) : undefined;
-      return event === undefined || frame.faults.pausedClients.includes(watch.client) ? [] : [{ watch, event }];
-    })
-    .sort((a, b) => b.event.time - a.event.time);
-  const isWaiting = call.state === 'open' && call.kind !== 'watch';
-  if (latest !== undefined && !isWaiting && latest.event.time >= call.begunAt) {
-    const { watch, event } = latest;
-    const result = describeWatchEvent(event, watch.key);
-    return { id: watch.id, state: 'event', request: formatCallFrame(watch), result, eventAt: event.time };
-  }
-  const isExample = call.id <= run.exampleCalls && call.state === 'open';
-  const result = isExample ? messages.stage.example : describeCallState(frame, call, messages, isQuestionOpen, drawn);
-  const state = isLoss(resultOf(frame, call.id), isQuestionOpen) ? 'error' : call.state;
-  const client = (call.partOf ?? call.command) && { client: messages.console.clientName(call.client) };
-  return { id: call.id, state, request: formatCallFrame(call), result, ...client };
+  return useFrame((frame) => clientViews(frame, ordinal, run, messages, isQuestionOpen, drawn), deepEqual);
 }
 
-/** A lease or lock can be gone although the last response was successful. */
-function isLoss(result: CommandResult | undefined, isQuestionOpen: boolean): boolean {
-  if (result?.type !== 'lock') return result?.type === 'leaseMissing';
-  return !isQuestionOpen && result.status.state === 'left' && result.status.departure.cause !== 'released';
+interface ClientCardProps extends ClientLabelProps {
+  readonly view: ClientView;
+  /** Of the member. */
+  readonly name: string;
+  /** Counted from the member outwards, and the lines of each. */
+  readonly slot: number;
+  readonly lines: number;
 }
 
-/** With etcdctl's names of the types. The part of the key that the request already shows is left out. */
-function describeWatchEvent({ type, key, value }: WatchResult, watched: string): string {
-  const rest = key === watched ? '' : watched !== '' && key.startsWith(watched) ? `…${key.slice(watched.length)}` : key;
-  if (type === 'delete') return `DELETE ${rest}`.trimEnd();
-  return `PUT ${rest === '' ? '' : `${rest}=`}${value || '""'}`;
-}
-
-function ClientCard({ view, name, position, layout }: ClientLabelProps & { readonly view: ClientView; readonly name: string }) {
+function ClientCard({ view, name, slot, lines, position, layout }: ClientCardProps) {
   const labels = useMessages().console;
   const { inspect } = useApp();
-  const hasInspector = useHasInspector();
+  const drawn = useDrawn();
+  const hasInspector = useHasInspector() && drawn.controls;
   const [rect] = labelRects(position);
   const rows = position.label && labelRows(layout, position.label, 'client');
   if (rect === undefined || rows?.client === undefined) return undefined;
   const [line, size] = [lineHeight(layout), layout.fontSize];
   const indent = size * 1.35;
-  const request = shorten([view.client === undefined ? view.request : `${view.client}: ${view.request}`], rect.width, layout);
-  const named =
-    view.state === 'event' || view.client !== undefined ? view.result : view.result === '' ? name : `${name}: ${view.result}`;
+  const isIdle = view.state === 'idle';
+  const title =
+    view.isNamed && (isIdle || lines === CLIENT_LINES.named) ? shorten([view.client ?? ''], rect.width - indent, layout) : '';
+  const request = shorten(
+    [view.client === undefined || title !== '' ? view.request : `${view.client}: ${view.request}`],
+    rect.width,
+    layout,
+  );
+  const isResponse = view.state !== 'event' && view.client === undefined && !view.isExample;
+  const named = !isResponse ? view.result : view.result === '' ? name : `${name}: ${view.result}`;
+  const top = title === '' ? 0 : line;
+  const height = top + (isIdle ? 0 : 2 * line);
+  const offset = slot * lines * (line + 1);
+  // Above a member, the cards are stacked upwards.
+  const y = rows.client === 0 ? layout.clientLines * (line + 1) - 2 - offset - height : rows.client + offset;
   const result = shorten([named, view.result], rect.width - indent, layout);
-  const width = Math.min(rect.width - 2 * PADDING, Math.max(textWidth(request, layout), indent + textWidth(result, layout)));
+  const width = Math.min(
+    rect.width - 2 * PADDING,
+    Math.max(textWidth(request, layout), indent + textWidth(result, layout), indent + textWidth(title, layout)),
+  );
   const open = () => inspect({ type: 'call', call: view.id });
   const button = {
     role: 'button',
@@ -145,28 +105,34 @@ function ClientCard({ view, name, position, layout }: ClientLabelProps & { reado
   return (
     <g
       className={styles.client}
-      transform={`translate(${round(rect.x + PADDING + rows.align * (rect.width - 2 * PADDING - width))} ${round(rect.y + rows.client)})`}
+      transform={`translate(${round(rect.x + PADDING + rows.align * (rect.width - 2 * PADDING - width))} ${round(rect.y + y)})`}
       data-client-at={position.ordinal}
       data-state={view.state}
       {...(hasInspector && view.id !== 0 ? button : { 'aria-hidden': true })}
     >
-      <rect className={styles.card} x={-2 - PADDING} width={round(width + 4 + 2 * PADDING)} height={round(2 * line)} rx={4} />
+      <rect className={styles.card} x={-2 - PADDING} width={round(width + 4 + 2 * PADDING)} height={round(height)} rx={4} />
+      {title !== '' && (
+        <g className={styles.clientName}>
+          <path d={PERSON_PATH} transform={`translate(1 ${round(size * 0.1)}) scale(${round(size / 16)})`} />
+          <FittedText x={round(indent)} y={round(size * 0.95)} text={title} maxWidth={width - indent + 0.01} layout={layout} />
+        </g>
+      )}
       <FittedText
         className={styles.request}
         translate="no"
-        y={round(size * 0.92)}
+        y={round(top + size * 0.92)}
         text={request}
         maxWidth={width}
         layout={layout}
       />
-      <g transform={`translate(1 ${round(line + size * 0.1)}) scale(${round(size / 16)})`}>
-        <ClientMark state={view.state === 'event' ? 'ok' : view.state} />
+      <g transform={`translate(1 ${round(top + line + size * 0.1)}) scale(${round(size / 16)})`}>
+        {view.state !== 'idle' && <ClientMark state={view.state === 'event' ? 'ok' : view.state} />}
       </g>
       <FittedText
         className={styles.result}
         translate="no"
         x={round(indent)}
-        y={round(line + size * 0.92)}
+        y={round(top + line + size * 0.92)}
         text={result}
         maxWidth={width - indent + 0.01}
         layout={layout}

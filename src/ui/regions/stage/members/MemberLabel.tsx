@@ -1,7 +1,7 @@
 /** A member's label: its role, a candidate's votes, its mini log and its value of the followed key. */
 
-import { clientCalls } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawnContext.ts';
 import { useFrame, useRun } from '../../../core/hooks.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { hasTermInside, labelRows, MINI_LOG } from '../geometry/memberBounds.ts';
@@ -9,6 +9,7 @@ import type { Rect } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { fits, shorten } from '../geometry/textWidth.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
+import { clientViews } from './clientViews.ts';
 import { FittedText } from './FittedText.tsx';
 import styles from './MemberLabel.module.css';
 import { MiniLog } from './MiniLog.tsx';
@@ -23,11 +24,13 @@ interface MemberLabelProps {
 
 export function MemberLabel({ view, layout, rect }: MemberLabelProps) {
   const { scale, fontSize } = layout;
-  const messages = useMessages().stage;
+  const drawn = useDrawn();
+  const allMessages = useMessages();
+  const messages = allMessages.stage;
   const run = useRun();
   const votes = describeVotes(view, messages);
-  const needsClientRows = votes.length > 0 || layout.detail === 'client';
-  const hasClient = useFrame((frame) => needsClientRows && clientCalls(frame, view.ordinal, run.exampleCalls).length > 0);
+  const needsClientRows = drawn.clients && (votes.length > 0 || layout.detail === 'client');
+  const hasClient = useFrame((frame) => needsClientRows && clientViews(frame, view.ordinal, run, allMessages).length > 0);
   const rows = labelRows(layout, rect, hasClient ? 'client' : votes.length > 0 ? 'votes' : 'plain');
   const role = roleLine(view, rows.votes === undefined && rows.role !== undefined ? votes : [], messages, rect.width, layout);
   // A member that is down has no value, so its state takes that row, which is nearer.
@@ -113,15 +116,17 @@ function valueParts(
     pendingValue !== undefined
       ? [value === undefined ? '' : `${short(value, 0.43)}→`, `${short(pendingValue, 0.43)}?`, '']
       : value === undefined
-        ? [messages.noValue, '', '']
+        ? ['', '', '']
         : ['', short(value, 0.7), isValueOld ? `\u00a0${messages.oldValue}` : ''];
+  const isMissing = value === undefined && pendingValue === undefined;
   const forms = suffixes.map((each) => messages.comma + each);
-  const suffix = forms.find((each) => fits(before + newest + note + each, width, layout)) ?? forms.at(-1) ?? '';
+  const suffix =
+    forms.find((each) => fits((isMissing ? messages.noValue : before) + newest + note + each, width, layout)) ?? forms.at(-1) ?? '';
   const chars = [...followedKey].slice(-20);
   const endings = chars.slice(5).map((_, i) => `…${chars.slice(i + 1).join('')}`);
   const key =
     [followedKey, ...endings]
-      .map((each) => each + (newest === '' ? ' ' : '='))
-      .find((each) => fits(each + before + newest + note + suffix, width, layout)) ?? '';
+      .map((each) => (isMissing ? messages.noKey(each) : `${each}=`))
+      .find((each) => fits(each + before + newest + note + suffix, width, layout)) ?? (isMissing ? messages.noValue : '');
   return [key + before, newest, note, suffix];
 }

@@ -22,9 +22,10 @@ interface VersionBarProps extends BarContext {
   readonly onHover: ((revision: number | undefined) => void) | undefined;
 }
 
-export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew, onClick, onHover, ...context }: VersionBarProps) {
+export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew, onClick, onHover, ...rest }: VersionBarProps) {
   const messages = useMessages().storeChart;
   const drawn = useDrawn();
+  const context = { ...rest, hidesVersion: !drawn.storeDetails };
   const { left, width } = columnSpan(columns, bar.from, bar.to);
   const isCut = bar.from < columns.first;
   const lineX = bar.kind === 'value' && marked > bar.from && marked < bar.to ? columnCentre(columns, marked) : undefined;

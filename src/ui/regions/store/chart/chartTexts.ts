@@ -45,6 +45,7 @@ export function keyText({ key, bars }: StoreRow): string {
 }
 
 export interface BarContext {
+  readonly hidesVersion?: boolean;
   readonly clock: LeaseClock | undefined;
   readonly compare: DrawnCompare | undefined;
 }
@@ -65,12 +66,12 @@ export function barTitle(messages: ChartMessages, { kind, value, lock, from }: S
 export function barDetail(
   messages: ChartMessages,
   bar: StoreBar,
-  { clock, compare }: BarContext,
+  { clock, compare, hidesVersion }: BarContext,
   width: number,
   isCut = false,
 ): string {
   if (bar.kind !== 'value') return '';
-  const version = `version ${bar.version}`;
+  const version = hidesVersion ? '' : `version ${bar.version}`;
   const left = clock && (clock.type === 'running' ? messages.secondsLeft(clock.seconds) : messages.leaseStates[clock.type]);
   const expected = compare && messages.request.expected(compare.expected);
   return firstFitting(

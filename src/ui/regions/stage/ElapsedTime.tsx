@@ -1,0 +1,22 @@
+/** The virtual time since the last action, in a row below the members. */
+import { useMessages } from '../../core/appContext.tsx';
+import { useFrameValue, useRun } from '../../core/hooks.ts';
+import styles from './Stage.module.css';
+
+/** px */
+export const ELAPSED_HEIGHT = 32;
+
+export function ElapsedTime() {
+  const messages = useMessages().stage;
+  const run = useRun();
+  const ms = useFrameValue(({ time }) => {
+    const last = run.journal().findLast(({ at }) => at < time);
+    return last && Math.round((time - last.at) / 1_000);
+  });
+  if (ms === undefined) return undefined;
+  return (
+    <p className={styles.elapsed} style={{ height: ELAPSED_HEIGHT }} role="timer">
+      {messages.elapsed(ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(2)} s`)}
+    </p>
+  );
+}

@@ -1,0 +1,104 @@
+/** The view models of the clients beside a member. */
+import type { Messages } from '../../../../i18n/index.ts';
+import {
+  type CallFrame,
+  type CommandResult,
+  clientCalls,
+  type Frame,
+  formatCallFrame,
+  isWorkloadCall,
+  resultOf,
+  type WatchResult,
+  watchResultAt,
+} from '../../../../view/index.ts';
+import type { Run } from '../../../../workers/index.ts';
+import { describeCallState } from '../../../core/format/describeCall.ts';
+import { DEFAULT_DRAWN, type Drawn } from '../../../core/stores/drawnParts.ts';
+import { namedClientsAt } from './namedClients.ts';
+
+export interface ClientView {
+  /** Of the call; 0 for a workload, and before a named client's first request. */
+  readonly id: number;
+  readonly state: CallFrame['state'] | 'event' | 'idle';
+  readonly request: string;
+  readonly result: string;
+  /** The client's name, if the result is about the client and not a member's response. */
+  readonly client?: string;
+  /** The run gives it its name. */
+  readonly isNamed?: boolean;
+  readonly isExample?: boolean;
+  /** When the watch event was received, if the result is one. */
+  readonly eventAt?: number;
+}
+
+/** One for each named client, and one that all others share. Those without a request come last. */
+export function clientViews(
+  frame: Frame,
+  ordinal: number,
+  run: Run,
+  messages: Messages,
+  isQuestionOpen = false,
+  drawn: Drawn = DEFAULT_DRAWN,
+): readonly ClientView[] {
+  const calls = clientCalls(frame, ordinal, run.exampleCalls);
+  const viewOf = (own: readonly CallFrame[]) => callView(frame, own, run, messages, isQuestionOpen, drawn);
+  const named = namedClientsAt(run, frame.time);
+  const views = named.flatMap(({ client, member }) => {
+    const hasCalled = frame.lastCalls?.[client] !== undefined || frame.calls.some((call) => call.client === client);
+    const view = hasCalled || member !== ordinal ? viewOf(calls.filter((call) => call.client === client)) : IDLE;
+    return view === undefined ? [] : { ...view, client: messages.console.clientName(client), isNamed: true };
+  });
+  const others = viewOf(calls.filter((call) => !named.some(({ client }) => client === call.client)));
+  return [...views, others ?? []].flat().sort((a, b) => Number(a.state === 'idle') - Number(b.state === 'idle'));
+}
+
+const IDLE: ClientView = { id: 0, state: 'idle', request: '', result: '' };
+
+/** The first of the calls. A watch event replaces an ended request that began before it. */
+function callView(
+  frame: Frame,
+  calls: readonly CallFrame[],
+  run: Run,
+  messages: Messages,
+  isQuestionOpen: boolean,
+  drawn: Drawn,
+): ClientView | undefined {
+  const [call] = calls;
+  if (call === undefined) return undefined;
+  const { watches } = run.recording();
+  // A workload's requests change too fast to read.
+  if (isWorkloadCall(call.id)) return { id: 0, state: 'open', request: messages.stage.workload, result: '' };
+  const [latest] = calls
+    .flatMap((watch) => {
+      const isCurrent =
+        watch.state === 'open' && watch.partOf === undefined && (isQuestionOpen || resultOf(frame, watch.id) === undefined);
+      const event = isCurrent ? watchResultAt(watches.get(watch.id) ?? [], frame.time) : undefined;
+      return event === undefined || frame.faults.pausedClients.includes(watch.client) ? [] : [{ watch, event }];
+    })
+    .sort((a, b) => b.event.time - a.event.time);
+  const isWaiting = call.state === 'open' && call.kind !== 'watch';
+  if (latest !== undefined && !isWaiting && latest.event.time >= call.begunAt) {
+    const { watch, event } = latest;
+    const result = describeWatchEvent(event, watch.key);
+    return { id: watch.id, state: 'event', request: formatCallFrame(watch), result, eventAt: event.time };
+  }
+  const result = describeCallState(frame, call, messages, isQuestionOpen, drawn);
+  const state = isLoss(resultOf(frame, call.id), isQuestionOpen) ? 'error' : call.state;
+  if (call.id <= run.exampleCalls && call.state === 'open')
+    return { id: call.id, state: 'open', request: formatCallFrame(call), result: messages.stage.example, isExample: true };
+  const client = (call.partOf ?? call.command) && { client: messages.console.clientName(call.client) };
+  return { id: call.id, state, request: formatCallFrame(call), result, ...client };
+}
+
+/** A lease or lock can be gone although the last response was successful. */
+function isLoss(result: CommandResult | undefined, isQuestionOpen: boolean): boolean {
+  if (result?.type !== 'lock') return result?.type === 'leaseMissing';
+  return !isQuestionOpen && result.status.state === 'left' && result.status.departure.cause !== 'released';
+}
+
+/** With etcdctl's names of the types. The part of the key that the request already shows is left out. */
+function describeWatchEvent({ type, key, value }: WatchResult, watched: string): string {
+  const rest = key === watched ? '' : watched !== '' && key.startsWith(watched) ? `…${key.slice(watched.length)}` : key;
+  if (type === 'delete') return `DELETE ${rest}`.trimEnd();
+  return `PUT ${rest === '' ? '' : `${rest}=`}${value || '""'}`;
+}

@@ -1,0 +1,30 @@
+/** Finds the members beside which a run's named clients stand, from the requests in its journal and its plan. */
+import type { Run } from '../../../../workers/index.ts';
+
+type NamedRun = Pick<Run, 'state' | 'journal' | 'planned'>;
+
+/**
+ * Each is at the member of its latest request. Before its first, it is at that request's member, once every stop until then draws
+ * clients.
+ */
+export function namedClientsAt(run: NamedRun, time: number): readonly { readonly client: number; readonly member: number }[] {
+  const { clients = [], marks } = run.state().annotations;
+  return clients.flatMap(({ client }) => {
+    const calls = [...run.journal(), ...run.planned()].flatMap(({ at, action }) =>
+      action.type === 'call' && action.client === client ? { at, member: action.endpoints[0] ?? 0 } : [],
+    );
+    const call = calls.findLast(({ at }) => at < time) ?? calls[0];
+    if (call === undefined) return [];
+    const isEarly = marks.some(({ at, draw }) => at > time && at <= call.at && draw?.includes('clients') === false);
+    return isEarly ? [] : { client, member: call.member };
+  });
+}
+
+/** The most that one member has at any stop. Labels reserve that room throughout, so that no member moves. */
+export function mostNamedClients(run: NamedRun): number {
+  const { clients = [], marks } = run.state().annotations;
+  const counts = marks.flatMap(({ at }) =>
+    namedClientsAt(run, at).map(({ member }, _, all) => all.filter((other) => other.member === member).length),
+  );
+  return Math.max(Math.min(1, clients.length), ...counts);
+}
