@@ -3,7 +3,7 @@
 import type { Challenge, Lesson } from '../../../lessons/index.ts';
 import { type SavedRun, stopsOf } from '../../../workers/index.ts';
 import type { Continuation } from '../challenge/challengeSession.ts';
-import type { PlayerStep } from './steps.ts';
+import { type PlayerStep, questionSteps } from './steps.ts';
 
 /** The fields of a lesson that the player needs. An assigned one has no challenge: that is a task of its own. */
 export interface PlayedLesson extends Pick<Lesson, 'id' | 'title' | 'scenes' | 'summary' | 'try'> {
@@ -24,11 +24,6 @@ export interface AssignedLesson {
   answers(): readonly (number | undefined)[];
   commit(question: number, answer: number): void;
   onStep(step: number, isLast: boolean): void;
-}
-
-/** The indexes of the steps that ask a question. */
-export function questionSteps(steps: readonly PlayerStep[]): readonly number[] {
-  return steps.flatMap((step, at) => (step.type === 'ask' ? [at] : []));
 }
 
 /** The first answers, in the form of `LessonState.chosen`. */

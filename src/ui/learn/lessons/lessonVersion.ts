@@ -4,8 +4,8 @@
  */
 import { digestOf } from '../../../base/index.ts';
 import type { LessonPlace, LessonVersion } from '../../core/stores/activity.ts';
-import { type PlayedLesson, questionSteps } from './assignedLesson.ts';
-import { stepsOf } from './steps.ts';
+import type { PlayedLesson } from './assignedLesson.ts';
+import { questionSteps, stepsOf } from './steps.ts';
 
 interface LegacyQuestions {
   readonly steps: readonly number[];
