@@ -56,6 +56,7 @@ import {
 
 /** Version 2 added `chooseAll`, `figure`, `practice` items and lists of chosen answers. Version 3 added runs of version 3. */
 export const LATEST_VERSION = 3;
+const LATEST_SUBMISSION_VERSION = 2;
 const FORMAT = /^etcdscope (assignment|submission|run) ([1-9][0-9]{0,8})$/;
 const MAX_SCENES = 50;
 const DIGEST_BYTES = 8;
@@ -203,7 +204,8 @@ export function readDocument(
   const [, type, version] = (isObject(json) && typeof json.format === 'string' ? FORMAT.exec(json.format) : null) ?? [];
   if (type === undefined) return fail({ code: 'foreign' });
   if (type === 'run') return fail({ code: 'run' });
-  if (Number(version) > LATEST_VERSION) return fail({ code: 'newer', version: Number(version), known: LATEST_VERSION });
+  const known = type === 'assignment' ? LATEST_VERSION : LATEST_SUBMISSION_VERSION;
+  if (Number(version) > known) return fail({ code: 'newer', version: Number(version), known });
   // Before the content is checked: a newer generator may have other kinds and fields.
   const generator = newerGeneratorIn(json);
   if (generator !== undefined) return fail({ code: 'newerGenerator', version: generator, known: GENERATOR_VERSION });

@@ -21,7 +21,7 @@ export function playingChallenge(challenge: Challenge): SavedRun {
 export function challengeOf(run: Pick<SavedRun, 'title' | 'scenario' | 'challenge'> & Partial<SavedRun>): Challenge | undefined {
   if (run.challenge === undefined) return undefined;
   const { at, setup, ...rules } = run.challenge;
-  const { title, scenario, consoles, marks = [], digests = [] } = run;
+  const { title, scenario, consoles, clients, marks = [], digests = [] } = run;
   return {
     ...rules,
     run: {
@@ -33,6 +33,7 @@ export function challengeOf(run: Pick<SavedRun, 'title' | 'scenario' | 'challeng
       consoles: consoles !== undefined && run.end === at ? consoles : { tabs: [], front: 0 },
       marks: marks.filter((mark) => mark.at <= at),
       digests: digests.filter((digest) => digest.at <= at),
+      ...(clients && { clients }),
     },
   };
 }

@@ -105,6 +105,7 @@ function exportUpTo(
     marks: run.about.marks.filter(({ at }) => at <= end),
     digests: [],
     ...(run.about.challenge && { challenge: run.about.challenge }),
+    ...(run.about.clients && { clients: run.about.clients }),
   };
 }
 

@@ -49,9 +49,10 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
     if (typeof written === 'string') return setError(written);
     const [clock, before] = [formatClock(at), mark === 'new' ? undefined : mark];
     const show = opensStore === openedStore ? view : opensStore ? ({ view: 'store' } as const) : undefined;
+    const kept = before?.type === written.type ? before : { of: before?.of, draw: before?.draw };
     actions.setAnnotations(
       (allMessages) => allMessages.annotations[before === undefined ? 'saved' : 'changed'](clock),
-      withAnnotation(marks, { ...written, ...(before?.of && { of: before.of }), ...(show && { show }) }, before),
+      withAnnotation(marks, { ...kept, ...written, show }, before),
     );
     close();
   };

@@ -13,6 +13,9 @@ export function plainText(language: Language, text: MarkText): string {
 
 /** Inserts `mark` in time order, after any others at the same time. Replaces `before`, if given. */
 export function withAnnotation(marks: readonly Mark[], mark: Mark, before?: Mark): readonly Mark[] {
+  // A reveal cannot precede its question.
+  if (mark.type === 'question' && (mark.reveal ?? mark).at < mark.at)
+    return withAnnotation(marks, { ...mark, reveal: undefined }, before);
   if (before?.at === mark.at) return marks.map((other) => (other === before ? mark : other));
   const others = marks.filter((other) => other !== before);
   const later = others.findIndex(({ at }) => at > mark.at);

@@ -5,6 +5,7 @@
  * @module-tag long
  */
 import { setImmediate } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { playScene } from '../../../../src/cli/lesson/compile.ts';
 import { readSource } from '../../../../src/cli/lesson/readLessonFile.ts';
@@ -24,7 +25,7 @@ import { createInlineApp } from '../tutorial/inlineApp.ts';
 function stateOf(frame: Frame, digests: readonly string[]): object {
   // These tables are shared by all frames of a run, and hold its later events too.
   const { texts, revisions, revisionAt, changes, changesAt, ownChanges, stores, statuses, entryOfCall, callIndex, ...own } = frame;
-  return structuredClone({ ...own, time: 0, digests });
+  return { ...own, time: 0, digests };
 }
 
 /** By scene, in the order of its stops. */
@@ -33,7 +34,9 @@ async function checkedStates(id: string): Promise<readonly (readonly object[])[]
   const scenes: object[][] = [];
   for (const scene of readSource(readTextFile(path), path).scenes) {
     const states: object[] = [];
-    await playScene(scene, [], (player) => states.push(stateOf(player.currentMoment().frame, digestsInline(player.run))));
+    await playScene(scene, [], (player) =>
+      states.push(structuredClone(stateOf(player.currentMoment().frame, digestsInline(player.run)))),
+    );
     scenes.push(states);
   }
   return scenes;
@@ -54,7 +57,10 @@ test.for(LESSONS.map(({ id }) => id))('every stop of %s', async (id, { signal })
     const stop = stopsOf(lesson.scenes[scene]?.marks ?? []).findIndex((each) => each.at === at);
     await run.whenIdle();
     const state = stateOf(run.publishedFrame(), await run.query('digests', run.playhead() + 1));
-    expect([run.playhead(), state], `step ${step}, by ${route}`).toEqual([at, checked[scene]?.[stop]]);
+    const [expected, message] = [checked[scene]?.[stop], `step ${step}, by ${route}`];
+    expect(run.playhead(), message).toBe(at);
+    // `toEqual` is much slower, but describes the difference.
+    if (!isDeepStrictEqual(state, expected)) expect(state, message).toEqual(expected);
   }
 
   async function arrive(step: number, route: string): Promise<void> {
