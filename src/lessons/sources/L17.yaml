@@ -60,7 +60,7 @@ steps:
       en: "a was 1 at revision 3, 2 at revision 4, and absent at 5. This is MVCC: old versions can be read until they are compacted."
       zh: "a 在 revision 3 是 1，在 4 是 2，在 5 不存在。这就是 MVCC：旧版本在被压缩（compaction）之前一直可读。"
     of: keys
-    show: keys
+    show: {view: keys, command: g4}
 challenge:
   text:
     en: "The store is at revision 4. Give the key k version 3 (three writes) and create_revision 10 (created at revision 10)."

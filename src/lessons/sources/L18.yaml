@@ -36,7 +36,7 @@ steps:
       en: "That get prints nothing: it needs the exact key, or `--prefix`. Next, a client of n2 watches the prefix /cron/jobs/, and another client updates job2 and then deletes it."
       zh: "这条 get 没有输出：它默认精确匹配，按前缀查询要加 `--prefix`。接下来一个客户端在 n2 上 watch 前缀 /cron/jobs/，再由另一个客户端修改并删除 job2。"
     of: keys
-    show: keys
+    show: {view: keys, command: g0}
   - do:
       - w = n2$ watch --prefix /cron/jobs/ --endpoints=n2:2379,n3:2379
       - wait 100ms
