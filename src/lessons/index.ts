@@ -45,7 +45,7 @@ export function lessonsOf(path: PathId | undefined): readonly LessonSummary[] {
 /** The next lesson on the path, or in the whole course for a lesson that is not on it. Undefined after the last. */
 export function lessonAfter(id: string, path?: PathId): LessonSummary | undefined {
   const lessons = lessonsOf(path !== undefined && PATHS[path].lessons.includes(id) ? path : undefined);
-  return lessons[1 + lessons.findIndex((lesson) => lesson.id === id)];
+  return lessons.find((_, i) => lessons[i - 1]?.id === id);
 }
 
 /** Loads the lesson's chunk. Rejects if `id` is not in {@link LESSONS}. */

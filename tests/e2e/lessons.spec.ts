@@ -66,7 +66,9 @@ test(
     expect(await inPage(page, (run) => run.frame().members.map(({ role }) => role))).toContain('leader');
 
     const at = await inPage(page, (run) => run.live());
-    await actionButton(page, 'put').click();
+    await expect(actionButton(page, 'put'), 'it would look like the next step').toHaveCount(0);
+    await page.locator('[data-stage-member="3"]').click();
+    await page.getByRole('menuitem', { name: /^Crash/ }).click();
     await backToLessonButton(page).click();
     await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
     expect(await inPage(page, (run) => [run.live(), run.journal().length])).toEqual([at, 2]);

@@ -20,6 +20,7 @@ export const lessons = {
   ended: (title: string) => `You have finished “${title}”.`,
   thingsToTry: 'The cluster is yours now. Try this:',
   challenge: 'Challenge:',
+  explore: 'Explore this cluster',
   tryIt: 'Try it',
   nextLesson: (title: string) => `Next: ${title}`,
   last: 'That was the last lesson on this path. Open Learn for other paths, exercises and drills.',

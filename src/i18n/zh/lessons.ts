@@ -21,6 +21,7 @@ export const lessons: typeof english = {
   ended: (title) => `你已学完《${title}》。`,
   thingsToTry: '现在集群交给你了，试试看：',
   challenge: '挑战：',
+  explore: '自由操作这个集群',
   tryIt: '试一试',
   nextLesson: (title) => `下一课：${title}`,
   last: '这条路线已经学完。“学习”里还有其他路线、练习和故障演练。',

@@ -3,7 +3,7 @@
  * quota and preset of the URL. `?lesson=` and `?scene=` then replace it. `?notes=` and `?live` mount other pages instead.
  */
 import { enableFormsInFrame } from '../core/sandboxedFrame.ts';
-import { resumeLesson } from '../learn/lessons/openLesson.ts';
+import { playLessonFiles, resumeLesson } from '../learn/lessons/openLesson.ts';
 import '../core/fonts/preloadFonts.ts';
 import { createRoot } from 'react-dom/client';
 import { DEFAULT_RUN, keepMembersInline, openRestoredRun, openRun, PRESET_FIELDS, type Run } from '../../workers/index.ts';
@@ -104,6 +104,7 @@ else if (canStart) {
     if (embed === undefined && (contentLink ?? preset) !== undefined) WEB_STORAGE.lessonPosition.write(undefined);
     const hasLesson = embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined;
     const lessonResumed = hasLesson ? resumeLesson(app, hasLink, assignmentsOpened) : undefined;
+    if (embed === undefined) void Promise.resolve(lessonResumed).then(() => playLessonFiles(app));
     const startAutosave = async () => {
       await Promise.all([whenStarted(first), rendered.then(afterFirstPaint)]);
       await enableAutosave(app, resumes);

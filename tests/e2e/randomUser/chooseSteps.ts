@@ -76,7 +76,7 @@ export function randomSteps(seed: number, stepCount: number): StepSource {
     if (previous?.[0] === 'open' && previous[1].startsWith('?lesson=')) followsUntil = index + below(prng, 28);
     if (seen === undefined) previous = start[index];
     else if (index >= followsUntil) previous = draw(prng, seen, `key${index}x`);
-    else previous = ['press', seen.isAnswerFocused && previous?.[1] === 'PageDown' ? pick(prng, ['a', 'b']) : 'PageDown'];
+    else previous = ['press', seen.isAnswerFocused && previous?.[1] === 'ArrowRight' ? pick(prng, ['a', 'b']) : 'ArrowRight'];
     return previous;
   };
 }

@@ -8,6 +8,7 @@ import said from '../../regions/annotations/Annotations.module.css';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { ContinueButton } from '../challenge/ContinueButton.tsx';
+import { FILE_LESSON_ID } from './fileLesson.ts';
 import type { LessonState } from './lessonState.ts';
 import styles from './StepContent.module.css';
 import { StepHeading } from './StepHeading.tsx';
@@ -19,7 +20,8 @@ export function LessonEnd({ current: { lesson, assigned } }: { readonly current:
   const language = useLanguage();
   const player = useLessonPlayer();
   const { challenge, summary } = lesson;
-  const next = assigned?.backToTasks ?? nextLessonAfter(lesson.id, player.open);
+  const explore = { id: 'explore' as const, label: () => messages.explore, run: () => void player.leave() };
+  const next = assigned?.backToTasks ?? (lesson.id === FILE_LESSON_ID ? explore : nextLessonAfter(lesson.id, player.open));
   return (
     <div className={said.current} data-marked="end">
       <p className={styles.success}>

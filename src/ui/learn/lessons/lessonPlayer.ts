@@ -18,6 +18,7 @@ import { ORIGINAL_BRANCH } from '../../session/branches/branchTree.ts';
 import { leaveGuidedRuns, replaceRun, suspendActivity } from '../../session/replaceRun.ts';
 import { challengeSessionOf } from '../challenge/challengeSession.ts';
 import { type AssignedLesson, commitAnswer, committedAnswers, type PlayedLesson, withoutTexts } from './assignedLesson.ts';
+import { FILE_LESSON_ID, lessonOfRun } from './fileLesson.ts';
 import { followDrawnParts } from './followDrawnParts.ts';
 import { followFirstKey } from './followFirstKey.ts';
 import { followStepViews } from './followStepViews.ts';
@@ -31,6 +32,7 @@ import {
   type LessonStore,
   lastStepOf,
   lessonActivity,
+  stateAt,
 } from './lessonState.ts';
 import { NO_VIEWS, openViewsOf, setOpenViews } from './openViews.ts';
 import { type QuestionMark, questionIn, sceneUpTo } from './sceneRun.ts';
@@ -43,6 +45,8 @@ export interface LessonPlayer extends LessonResumer {
   readonly store: LessonStore;
   /** Replaces the current run. */
   open(id?: string, start?: LessonStart): Promise<void>;
+  /** Plays the marks of the run on the page as a lesson. */
+  playCurrentRun(): void;
   /** Sets the lessons of the open assignment. */
   setAssigned(lessons: readonly AssignedLesson[]): void;
   next(): void;
@@ -54,7 +58,7 @@ export interface LessonPlayer extends LessonResumer {
   /** Returns from a branch or a challenge to the last step. */
   returnToLesson(): void;
   startChallenge(): Promise<void>;
-  /** Closes the lesson and returns to the run that it replaced. A run that it has handed over stays. */
+  /** Closes the lesson and returns to the run that it replaced. A file's run stays, as does one that was handed over. */
   leave(): Promise<void>;
 }
 
@@ -343,6 +347,12 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     ...createLessonResumer(app, { store, library, playedRuns, openScene, enter, rememberViews }),
     next: () => next(),
     back,
+    playCurrentRun() {
+      rememberViews();
+      enter(stateAt(lessonOfRun(currentRun()), undefined, 0, []));
+      currentRun().pause();
+      show(0);
+    },
     setAssigned: library.setAssigned,
     choose(answer) {
       const current = lessonState();
@@ -361,7 +371,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     startChallenge,
     async leave() {
       const current = lessonState();
-      if (current !== undefined && isHandedOver(current)) return runs.getState().setActivity(FREE);
+      if (current && (isHandedOver(current) || current.lesson.id === FILE_LESSON_ID)) return runs.getState().setActivity(FREE);
       suspendActivity(app);
       return leaveGuidedRuns(app);
     },

@@ -1,10 +1,12 @@
 /** Continues a lesson from a stored position: after a reload, or when one of its runs is restored. */
+
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { isReadOnly } from '../../core/stores/activity.ts';
+import { FREE, isReadOnly } from '../../core/stores/activity.ts';
 import { closeGuidedRun } from '../../session/replaceRun.ts';
+import { FILE_LESSON_ID, lessonOfRun } from './fileLesson.ts';
 import type { LessonLibrary } from './lessonLibrary.ts';
-import { type LessonState, type LessonStore, lastStepOf, sceneOf } from './lessonState.ts';
+import { type LessonState, type LessonStore, lastStepOf, sceneOf, stateAt } from './lessonState.ts';
 import { isCurrentVersion } from './lessonVersion.ts';
 import { isUnmodifiedScene } from './sceneRun.ts';
 import { loadLessonPosition, offerReturnToLesson, saveLessonPosition } from './storedPosition.ts';
@@ -51,7 +53,19 @@ export function createLessonResumer(app: AppServices, player: PlayerInternals): 
     );
   }
 
+  /** A file's lesson is read from its own run. A branch lacks the later actions, and stays without the lesson. */
+  function resumeFile(): boolean {
+    const { run, activity, setActivity } = runs.getState();
+    if (activity.type !== 'lesson' || activity.position?.id !== FILE_LESSON_ID) return false;
+    const { step, chosen } = activity.position;
+    rememberViews();
+    if (isReadOnly(activity)) enter(stateAt(lessonOfRun(run), undefined, step, chosen));
+    else setActivity(FREE);
+    return true;
+  }
+
   async function restore(): Promise<void> {
+    if (resumeFile()) return;
     const { activity: restored, clusterKey } = runs.getState();
     const position = restored.type === 'lesson' ? restored.position : undefined;
     const later = closed?.lesson.id === position?.id ? (closed?.chosen ?? []) : [];
@@ -71,7 +85,7 @@ export function createLessonResumer(app: AppServices, player: PlayerInternals): 
 
   async function resume(hasLink: boolean): Promise<void> {
     const position = loadLessonPosition();
-    if (position === undefined) return;
+    if (position === undefined || resumeFile()) return;
     const { id, step, isAway } = position;
     if (!library.has(id)) return saveLessonPosition(undefined);
     const { clusterKey } = runs.getState();

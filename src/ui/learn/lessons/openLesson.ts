@@ -1,7 +1,10 @@
 /** Lazy-loads the lesson player with its components, and opens lessons. */
+
 import type { AppServices } from '../../core/appContext.tsx';
 import { lazyService } from '../../core/lazy/lazyService.ts';
+import { whenStarted } from '../../core/stores/runs.ts';
 import { closeGuidedRun } from '../../session/replaceRun.ts';
+import { isUnplayedLesson } from './fileLesson.ts';
 import type { LessonStart } from './lessonState.ts';
 
 let chunk: typeof import('./lessonChunk.ts') | undefined;
@@ -26,4 +29,17 @@ export async function resumeLesson(app: AppServices, hasLink: boolean, assignmen
 /** Resolves when the lesson is on screen. @param id e.g. L05; omitted: the first lesson */
 export async function openLesson(app: AppServices, id?: string, start?: LessonStart): Promise<void> {
   await (await loadLessonPlayer(app))?.open(id, start);
+}
+
+/** Starts the player whenever the user opens a compiled lesson, including the run that is on the page now. */
+export function playLessonFiles(app: AppServices): void {
+  async function check(): Promise<void> {
+    const { run } = app.runs.getState();
+    const isWanted = () => app.runs.getState().run === run && app.runs.getState().activity.type === 'free';
+    await whenStarted(run);
+    const player = isWanted() && isUnplayedLesson(run) ? await loadLessonPlayer(app) : undefined;
+    if (isWanted()) player?.playCurrentRun();
+  }
+  app.runs.subscribe(({ clusterKey, isRestored }, before) => clusterKey !== before.clusterKey && !isRestored && void check());
+  void check();
 }

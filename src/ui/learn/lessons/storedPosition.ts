@@ -5,6 +5,7 @@ import type { AppServices } from '../../core/appContext.tsx';
 import type { LessonPlace } from '../../core/stores/activity.ts';
 import { saveProgress } from '../../persistence/courseProgress.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
+import { FILE_LESSON_ID } from './fileLesson.ts';
 import type { LessonState } from './lessonState.ts';
 import { versionOf } from './lessonVersion.ts';
 
@@ -39,6 +40,7 @@ export function saveLessonState({ lesson, assigned, steps, at, chosen, where }: 
   const step = where === 'challenge' ? 'challenge' : at;
   const version = versionOf(lesson);
   saveLessonPosition({ id: lesson.id, step, chosen: [...chosen], version, isAway: where === 'branch' });
+  if (lesson.id === FILE_LESSON_ID) return;
   const isDone = steps[at]?.type === 'end';
   if (assigned === undefined) saveProgress(lesson.id, { step: at, version, isDone });
   else assigned.onStep(at, isDone);

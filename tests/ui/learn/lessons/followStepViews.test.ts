@@ -1,7 +1,6 @@
 /** The view of a lesson step is open however the step is reached, and the user's own layout returns afterwards. */
 import { expect, it } from 'vitest';
 import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
-import { isOffered } from '../../../../src/ui/core/offeredActions.ts';
 import { createPageState } from '../../../../src/ui/core/stores/pageState.ts';
 import { createPanels } from '../../../../src/ui/core/stores/panels.ts';
 import { createSelection } from '../../../../src/ui/core/stores/selection.ts';
@@ -12,7 +11,7 @@ import { createWorkbench, visibleDockView } from '../../../../src/ui/core/stores
 import { followFirstKey } from '../../../../src/ui/learn/lessons/followFirstKey.ts';
 import { followStepViews } from '../../../../src/ui/learn/lessons/followStepViews.ts';
 import { createLessonStore, type LessonState } from '../../../../src/ui/learn/lessons/lessonState.ts';
-import { stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/steps.ts';
+import { buttonOf, stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/steps.ts';
 import { showSubject } from '../../../../src/ui/regions/annotations/showSubject.ts';
 import { releasedLesson } from '../../../released/course.ts';
 
@@ -111,6 +110,15 @@ it('offers the kinds of action of the scene, and all of them in a branch', () =>
   expect(offered()).toEqual(['stop', 'put']);
   go(0, 'branch');
   expect(offered()).toHaveLength(4);
+it('offers the action that a button names, and only at its step', async () => {
+  const { pageState, steps, go } = await playerOf('intro');
+  const first = steps.findIndex(buttonOf);
+  go(first);
+  expect(pageState.getState().stepAction).toMatchObject({ type: 'call', request: { type: 'put' } });
+  go(first, 'between');
+  expect(pageState.getState().stepAction).toBeUndefined();
+  go(steps.findIndex((step) => !buttonOf(step)));
+  expect(pageState.getState().stepAction).toBeUndefined();
 });
 
 it.each(LESSONS)('every step of $id names its subject', async ({ id }) => {

@@ -1,0 +1,28 @@
+/** A teacher's compiled lesson, from a file or a link. Its run holds all of it, so the player needs no other copy. Pure. */
+import { type Run, stopsOf } from '../../../workers/index.ts';
+import type { PlayedLesson } from './assignedLesson.ts';
+
+/** Stored with the position. */
+export const FILE_LESSON_ID = 'file';
+
+/** Whether a run needs the player, is complete, and is at its beginning. Plain captions and questions are shown as annotations. */
+export function isUnplayedLesson(run: Run): boolean {
+  const { marks, challenge } = run.state().annotations;
+  const stops = stopsOf(marks);
+  const needsPlayer = stops.length > marks.length || stops.some(({ button, draw }) => (button ?? draw) !== undefined);
+  return needsPlayer && challenge === undefined && stops.every(({ at }) => run.playhead() <= at + 1 && at <= run.live());
+}
+
+export function lessonOfRun(run: Run): PlayedLesson {
+  const { annotations } = run.state();
+  const scene = {
+    ...annotations,
+    scenario: run.scenario,
+    journal: [...run.journal(), ...run.planned()],
+    end: stopsOf(annotations.marks).at(-1)?.at ?? 0,
+    place: { at: annotations.marks[0]?.at ?? 0, isPlaying: false },
+    consoles: { tabs: [], front: 0 },
+    digests: [],
+  };
+  return { id: FILE_LESSON_ID, title: { en: scene.title, zh: scene.title }, scenes: [scene] };
+}

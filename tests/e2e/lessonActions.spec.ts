@@ -1,0 +1,48 @@
+/** The introduction, played on the stage and by a clicker, and a compiled lesson that is dropped on the page. */
+import { readFileSync } from 'node:fs';
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
+import { drop, inPage, openUnseeded, stageMember } from './helpers.ts';
+import { actionButton, leaveLessonButton, openFromCatalog, whenAutosaving } from './navigation.ts';
+
+test('a step’s action on the stage advances the lesson, whose cluster is the user’s at the end', async ({ page }) => {
+  const lesson = page.locator('[data-lesson]');
+  const next = page.locator('[data-action="nextInLesson"]');
+  const ending = page.locator('[data-marked="end"]');
+  const pageDownUntil = (check: () => Promise<boolean>) =>
+    expect.poll(async () => (await check()) || page.keyboard.press('PageDown'), { intervals: [50], timeout: 120_000 }).toBe(true);
+  await openUnseeded(page);
+
+  await test.step('a file gets the same player, also after a reload', async () => {
+    const { scenes } = JSON.parse(readFileSync('src/lessons/compiled/intro.json', 'utf8'));
+    await drop(page, 'lesson.etcdscope.json', Buffer.from(JSON.stringify(scenes[0])));
+    await expect(next).toHaveText(/put /);
+    await stageMember(page, 1).press('Enter');
+    await expect(next).toHaveText(/^Crash/);
+    await whenAutosaving(page);
+    await page.reload();
+    await expect(next).toHaveText(/^Crash/);
+    await page.locator('[data-action-target]').click();
+    await expect(stageMember(page, 1)).not.toHaveAttribute('data-health', 'up');
+    await expect(lesson).toHaveAttribute('data-where', 'step');
+    await leaveLessonButton(page).click();
+    await expect(lesson).toBeHidden();
+    expect(await inPage(page, (run) => run.scenario.members)).toBe(1);
+  });
+
+  await openFromCatalog(page, 'intro');
+  await expect(next).toHaveText(/put /);
+  await stageMember(page, 1).click();
+  await expect(next).toHaveText(/^Crash/);
+  await pageDownUntil(() => ending.isVisible());
+  await expect.poll(() => inPage(page, (run) => run.state().playing)).toBe(true);
+  const actionCount = () => inPage(page, (run) => run.journal().length);
+  const before = await actionCount();
+  await actionButton(page, 'stopLeader').click();
+  await expect.poll(actionCount).toBe(before + 1);
+  await page.reload();
+  await expect(ending.getByRole('listitem')).toHaveCount(3);
+  await expect.poll(actionCount).toBe(before + 1);
+  await ending.getByRole('button', { name: /^Next: / }).click();
+  await expect(lesson).toHaveAttribute('data-lesson', 'L01');
+});
