@@ -35,6 +35,9 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
   await stageMember(page, 1).click();
   await expect(next).toHaveText(/^Crash/);
   await pageDownUntil(() => ending.isVisible());
+  await page.keyboard.press('PageUp');
+  await expect(lesson).toHaveAttribute('data-where', 'step');
+  await pageDownUntil(() => ending.isVisible());
   await expect.poll(() => inPage(page, (run) => run.state().playing)).toBe(true);
   const actionCount = () => inPage(page, (run) => run.journal().length);
   const before = await actionCount();

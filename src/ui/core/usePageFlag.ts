@@ -16,6 +16,7 @@ type PageFlag =
   | 'failure'
   | 'inline-view'
   | 'lesson'
+  | 'short-captions'
   | 'lesson-answers'
   | 'lesson-step'
   | 'one-hue'

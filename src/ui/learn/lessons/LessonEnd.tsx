@@ -23,7 +23,7 @@ export function LessonEnd({ current: { lesson, assigned } }: { readonly current:
   const explore = { id: 'explore' as const, label: () => messages.explore, run: () => void player.leave() };
   const next = assigned?.backToTasks ?? (lesson.id === FILE_LESSON_ID ? explore : nextLessonAfter(lesson.id, player.open));
   return (
-    <div className={said.current} data-marked="end">
+    <div className={`${said.current} ${styles.ending}`} data-marked="end" tabIndex={-1}>
       <p className={styles.success}>
         <Icon name="check" /> {messages.ended(localize(language, lesson.title))}
       </p>

@@ -5,6 +5,7 @@ import { lessonNumber } from '../../../lessons/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
+import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 import { useLanguage } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
@@ -18,6 +19,8 @@ import { readingTime } from './readingTime.ts';
 import { stepPlainText } from './stepPlainText.ts';
 import { buttonOf } from './steps.ts';
 import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
+
+const MAX_SHORT_CAPTION_LENGTH = 130;
 
 export function LessonHeader() {
   const current = useLessonState();
@@ -45,6 +48,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
   const container = useRef<HTMLElement>(null);
   useFocus(container, hasEnding);
   usePageFlag('lesson');
+  usePageFlag('short-captions', (where === 'step' || where === 'between') && hasShortCaptions(current));
   usePageFlag('lesson-step', where === 'step');
   return (
     <section
@@ -92,15 +96,20 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
   );
 }
 
+/** Decided for the whole lesson and by its English text, so that the type and the button do not change from step to step. */
+function hasShortCaptions({ steps }: LessonState): boolean {
+  return steps.every(
+    (step) => step.type !== 'caption' || estimateTextWidth(localize('en', step.mark.text)) <= MAX_SHORT_CAPTION_LENGTH,
+  );
+}
+
 /** Replacing the run remounts the page and loses the focus. This moves it to the Next button for keyboard users. */
 function useFocus(container: React.RefObject<HTMLElement | null>, hasEnding: boolean): void {
   useEffect(() => {
     const page = container.current?.ownerDocument;
     if (page !== undefined && isFocusFree(page))
       container.current
-        ?.querySelector<HTMLElement>(
-          hasEnding ? '[data-action="comeBack"]' : '[data-action="nextInLesson"], [data-action="comeBack"]',
-        )
+        ?.querySelector<HTMLElement>(hasEnding ? '[data-marked="end"]' : '[data-action="nextInLesson"], [data-action="comeBack"]')
         ?.focus({ preventScroll: true });
   }, [container, hasEnding]);
 }

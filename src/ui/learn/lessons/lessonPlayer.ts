@@ -270,7 +270,13 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   }
 
   function navigate(control: PlaybackControl): boolean {
-    const where = lessonState()?.where;
+    const current = lessonState();
+    const where = current?.where;
+    // A clicker may have gone one step too far.
+    if (control === 'back' && current && isHandedOver(current) && !app.recent.getState().infoOf(currentRun()).isEdited) {
+      returnToLesson();
+      return true;
+    }
     if (where === undefined || where === 'branch' || where === 'challenge') return false;
     if (control === 'back') back();
     else if (control !== 'play' || where === 'step') next(control === 'forward');

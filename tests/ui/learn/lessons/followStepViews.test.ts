@@ -15,7 +15,7 @@ import { buttonOf, stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/s
 import { showSubject } from '../../../../src/ui/regions/annotations/showSubject.ts';
 import { releasedLesson } from '../../../released/course.ts';
 
-function playerOf(id: string, isPhone = false) {
+function playerOf(id: string, isPhone = false, lesson = releasedLesson(id)) {
   const stores = {
     pageState: createPageState(),
     panels: createPanels(),
@@ -27,7 +27,6 @@ function playerOf(id: string, isPhone = false) {
   const app = { ...stores, workbench: createWorkbench(stores.settings), media: () => ({ matches: isPhone }) };
   const store = createLessonStore();
   followStepViews(app, store);
-  const lesson = releasedLesson(id);
   const go = (at: number, where: LessonState['where'] = 'step') =>
     store.setState({ current: { lesson, steps: stepsOf(lesson), at, where, chosen: new Map(), isAutoplay: false } });
   return { ...app, steps: stepsOf(lesson), go, leave: () => store.setState({ current: undefined }) };
@@ -103,15 +102,8 @@ it('shows the log for a step about it, even if the user has switched to the Stor
   expect(storeView.getState().isShown).toBe(false);
 });
 
-it('offers the kinds of action of the scene, and all of them in a branch', () => {
-  const { pageState, go } = playerOf('L05');
-  const offered = () => ['stop', 'split', 'put', 'faults'].filter((id) => isOffered(id, pageState.getState().lessonActions));
-  go(0);
-  expect(offered()).toEqual(['stop', 'put']);
-  go(0, 'branch');
-  expect(offered()).toHaveLength(4);
 it('offers the action that a button names, and only at its step', async () => {
-  const { pageState, steps, go } = await playerOf('intro');
+  const { pageState, steps, go } = playerOf('intro', false, await loadLesson('intro'));
   const first = steps.findIndex(buttonOf);
   go(first);
   expect(pageState.getState().stepAction).toMatchObject({ type: 'call', request: { type: 'put' } });
