@@ -6,56 +6,64 @@ summary: {en: "A write is committed once a majority has saved it, so three membe
 try:
   - {en: "Crash the leader. Who takes over?", zh: "让 Leader 宕机，看看谁来接任。"}
   - {en: "Crash two members. Does a put still get OK?", zh: "让两个节点宕机，put 还能收到 OK 吗？"}
-  - {en: "Type `get color` to read the value.", zh: "输入 `get color`，读出它的值。"}
+  - {en: "Type `get pet` to read the value.", zh: "输入 `get pet`，读出它的值。"}
+# The values are not colours, which a beginner would take for those of the terms.
 scenario: {members: 1}
 steps:
   - until: leader() == n1 && applied(n1) >= 1
   - say:
-      en: "This is n1, an etcd server. `put` stores a value under a key."
-      zh: "这是一台 etcd 服务器，名叫 n1。`put` 命令把一个值存到某个名字（key）下。"
-    of: n1
-    draw: [values]
-    button: "`put color red`"
-  - do: first = you@n1$ put color red
-  - until: ok(first)
-  - expect: kv(n1, color) == red
-  - say:
-      en: "The key color now has the value red, and you got OK."
-      zh: "现在 color 的值是 red，你收到了 OK。"
+      en: "n1 is an etcd server: it stores data. Press the hand to *put* some in."
+      zh: "n1 是一台 etcd 服务器，用来存数据。点一下小手，*写入*（put）一条。"
     of: stage
-    draw: [+clients]
+    draw: []
+    button: "`put pet cat`"
+  - do: first = you@n1$ put pet cat
+  - until: ok(first)
+  - expect: kv(n1, pet) == cat
+  - say:
+      en: "Your write got OK: the *value* `cat` is stored under the *key* `pet`."
+      zh: "写入成功，你收到 OK：*值* `cat` 存在了名为 `pet` 的*键*下。"
+    of: stage
+    draw: [+values, +clients]
     button: {en: "Crash n1", zh: "让 n1 宕机"}
   - do: [stop n1, wait 10ms]
   - expect: count(n => true) == 0
   - say:
-      en: "While n1 is down, nobody can read color. We need copies."
-      zh: "n1 一宕机，谁也读不到 color 了。数据得多存几份。"
+      en: "n1 has crashed, so nobody can read `pet`. We need copies."
+      zh: "n1 宕机（停止运行）了，谁也读不到 `pet`。数据得多存几份。"
     of: stage
     draw: [-clients]
 
   - scene: {members: 3, uneven: {1-3: 0.03}, electionTimeouts: {1: [10, 19, 19, 19, 19, 19], 2: [13, 13, 19, 19, 19, 19], 3: [17, 17, 12, 12]}}
   - until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
   - say:
-      en: "Start again with three connected servers: a cluster. Each is a member."
-      zh: "重新来过：三台服务器通过网络连成一个集群，每台叫一个节点。"
+      en: "Start again with three connected servers: a *cluster* of three *members*."
+      zh: "重新来过：三台服务器连成一个*集群*，每台叫一个*节点*。"
     of: stage
-    draw: [+links]
+    draw: [links]
   - say:
-      en: "The crown marks the leader, which orders all writes. The others are followers."
-      zh: "戴皇冠的是 Leader，负责给所有写入排序；其余是跟随它的 Follower。"
+      en: "The crowned *leader* puts all writes in order. The others are *followers*."
+      zh: "戴皇冠的是 *Leader*（领导者），负责给写入排序；其余是 *Follower*（跟随者）。"
     of: stage
     draw: [+roles]
-    button: "`put color red`"
-  - do: red = you@n1$ put color red
+  - expect: all(n => last(n) == 1 && keys(n, '') == 0)
+  - say:
+      en: "Each member keeps a *log*: a row of numbered *entries*. Blank ones are etcd’s own."
+      zh: "每个节点有一份*日志*：一行带编号的*条目*。空白条目是 etcd 自用的。"
+    of: log
+    draw: [+log]
+    button: "`put pet cat`"
+  - do: cat = you@n1$ put pet cat
   - until: last(n1) == 2
+  - do: wait 2ms
   - expect: last(n2) == 1 && last(n3) == 1
   - say:
-      en: "Each member has a log of numbered entries. Your write is n1’s entry 2; blank ones are etcd’s own."
-      zh: "每个节点有一份日志，一格是一个条目。你的写入是 n1 的条目 2，空白格是 etcd 自用的。"
+      en: "The leader saves your write in its log, as entry 2."
+      zh: "Leader 先把你的写入记进自己的日志，成为条目 2。"
     of: log
-    draw: [+log, +clients]
-  - do: wait 6ms
-  - expect: inFlight(MsgApp) == 2 && waits(red)
+    draw: [+clients]
+  - do: wait 4ms
+  - expect: inFlight(MsgApp) == 2 && waits(cat)
   - say:
       en: "While you wait, the leader sends the entry to both followers."
       zh: "你还在等待，Leader 正把这个条目发给两个 Follower。"
@@ -72,66 +80,72 @@ steps:
   - until: commit(n1) == 2
   - expect: last(n2) == 2 && last(n3) == 1
   - say:
-      en: "Two of three, a majority, have it. n1 marks it solid: committed, and final."
-      zh: "3 个节点里 2 个已保存，过半即“多数派”。n1 把它标成实心：已提交，不会再丢。"
+      en: "Two of three, a *majority*, have it. n1 *commits* it: left of the bar is final."
+      zh: "三个节点有两个已保存，过半即*多数派*。n1 便*提交*它：竖线左边的不再更改。"
     of: log
     draw: [+commit, -appends, -replies]
-  - until: ok(red) && all(n => kv(n, color) == red)
+  - until: ok(cat) && all(n => kv(n, pet) == cat)
   - say:
-      en: "You get OK. The followers learn of the commit: red is on all three."
-      zh: "你收到 OK。Follower 也得知已提交，三个节点的值都是 red。"
+      en: "You get OK. The followers commit too, and all three store `cat`."
+      zh: "你收到 OK。Follower 也跟着提交，三个节点都存下了 `cat`。"
     of: stage
+    draw: [+values]
   - until: inFlight(MsgHeartbeat) == 2
   - do: wait 6ms
   - expect: inFlight(MsgHeartbeat) == 2
   - say:
-      en: "The leader keeps sending small messages, heartbeats: “I am still here.”"
-      zh: "Leader 不断发出叫“心跳”的小消息：“我还在。”"
+      en: "The leader keeps sending small messages, *heartbeats*: “I am still here.”"
+      zh: "Leader 不断发出叫*心跳*的小消息：“我还在。”"
     of: stage
-    draw: [+heartbeats, -clients, -log, -commit]
+    draw: [links, roles, heartbeats]
   - say:
-      en: "The ring around each follower is a timer. Every heartbeat refills it."
-      zh: "Follower 外面的圆环是倒计时，每收到一次心跳就重新计时。"
+      en: "The ring around each follower is a *timer*. Every heartbeat refills it."
+      zh: "Follower 外面的圆环是*倒计时*，每收到一次心跳就重新计时。"
     of: stage
     draw: [+timers]
     button: {en: "Crash n1", zh: "让 n1 宕机"}
-  - do: [stop n1, wait 900ms]
+  - do: [stop n1, wait 1150ms]
   - expect: all(n => role(n) == follower) && !inFlight(MsgHeartbeat)
   - say:
-      en: "No leader, no heartbeats. The timers, each of random length, run down."
-      zh: "Leader 宕机，心跳停了。两个倒计时长短随机，都在减少。"
+      en: "No heartbeats now. Each timer has a random length; n2’s is nearly out."
+      zh: "心跳停了。倒计时的长短是随机的，n2 的快走完了。"
     of: stage
     draw: [-heartbeats]
   - until: role(n2) == preCandidate
   - do: wait 4ms
   - expect: role(n3) == follower && inFlight(MsgPreVote)
   - say:
-      en: "n2’s timer ends first. As a pre-candidate, it asks: “Would you elect me?”"
-      zh: "n2 先到时，成为预候选人（PreCandidate），问大家：“愿意选我吗？”"
+      en: "Time is up. As a *pre-candidate*, n2 asks who would elect it leader."
+      zh: "时间到。n2 成为*预候选人*（PreCandidate），先问问谁愿意选它当 Leader。"
     of: stage
     draw: [+votes, -timers]
   - until: role(n2) == candidate
   - do: wait 6ms
   - expect: term(n2) == 2 && term(n3) == 1 && inFlight(MsgVote)
   - say:
-      en: "n3 would. So n2 becomes a candidate in a new election round: term 2."
-      zh: "n3 愿意。于是 n2 成为候选人（Candidate），发起新一届选举，称为任期 2。"
+      en: "n3 would, so n2 becomes a *candidate*. It has its own vote, and needs two."
+      zh: "n3 愿意，n2 就成了*候选人*（Candidate）。当选需要两票，它先投自己一票。"
+    of: stage
+  - expect: vote(n2) == n2 && quorum() == 2
+  - say:
+      en: "Each election starts a new *term*, drawn with its own number and colour."
+      zh: "每次选举都开启新的*任期*，图中用编号和颜色区分。"
     of: stage
     draw: [+terms]
   - until: vote(n3) == n2
-  - do: wait 6ms
+  - do: wait 8ms
   - expect: vote(n2) == n2 && inFlight(MsgVoteResp) == 1
   - say:
-      en: "Each has one vote per term. n2 votes for itself; n3’s is coming."
-      zh: "每个任期，各节点只有一票。n2 投给了自己，n3 的一票正在路上。"
+      en: "A member has one vote per term. n3 gives its vote to n2."
+      zh: "一个任期里，每个节点只有一票。n3 投给了 n2。"
     of: stage
   - until: leader() == n2 && commit(n3) == 3
-  - expect: all(n => kv(n, color) == red)
+  - expect: all(n => kv(n, pet) == cat)
   - say:
-      en: "Two votes are a majority: n2 is the leader. Red has survived."
-      zh: "两票已是多数派，n2 当选 Leader。red 没有丢。"
+      en: "Two votes are a majority: n2 is the leader. `cat` has survived."
+      zh: "两票已是多数派，n2 当选 Leader。`cat` 没有丢。"
     of: stage
-    draw: [-votes]
+    draw: [-votes, +values]
     button: {en: "Restart n1", zh: "重启 n1"}
   - do: [start n1, wait 500ms]
   - expect: role(n1) == follower && term(n1) == 2
@@ -143,15 +157,15 @@ steps:
   - do: [isolate n2, wait 50ms]
   - expect: leader() == n2
   - say:
-      en: "This is a partition: n2 still runs, but cannot reach the others."
-      zh: "这叫网络分区：n2 还在运行，却联系不上其他节点。"
+      en: "A *partition*: n2 still runs, but alone in the shaded area."
+      zh: "这叫*网络分区*：n2 还在运行，却被隔在阴影里，联系不上别人。"
     of: stage
-    button: {en: "`put color blue` on n2", zh: "向 n2 发送 `put color blue`"}
-  - do: [blue = you@n2$ put color blue, wait 50ms]
-  - expect: waits(blue) && last(n2) == 4 && commit(n2) == 3 && last(n1) == 3 && last(n3) == 3
+    button: {en: "`put pet dog` on n2", zh: "向 n2 发送 `put pet dog`"}
+  - do: [dog = you@n2$ put pet dog, wait 50ms]
+  - expect: waits(dog) && last(n2) == 4 && commit(n2) == 3 && last(n1) == 3 && last(n3) == 3
   - say:
-      en: "Blue is only in n2’s log. Without a majority, it is not committed."
-      zh: "blue 只写进了 n2 的日志。凑不够多数派，就无法提交。"
+      en: "`dog` cannot cross the partition (red line). No majority, so no commit."
+      zh: "`dog` 过不了分区（红线）。凑不够多数派，就无法提交。"
     of: log
     draw: [+log, +commit, +clients]
   - until: leader() == n3 && role(n2) == follower && commit(n1) == 4
@@ -159,51 +173,53 @@ steps:
       en: "n2 gives up leading. The other two, a majority, elect n3."
       zh: "n2 只好卸任。另外两个节点是多数派，选出了 n3。"
     of: stage
-    draw: [-clients]
-    button: {en: "`put color green` on n3", zh: "向 n3 发送 `put color green`"}
-  - do: green = you@n3$ put color green
-  - until: ok(green) && kv(n1, color) == green
+    draw: [-clients, -log]
+    button: {en: "`put pet fish` on n3", zh: "向 n3 发送 `put pet fish`"}
+  - do: fish = you@n3$ put pet fish
+  - until: ok(fish) && kv(n1, pet) == fish
   - expect: last(n2) == 4 && commit(n2) == 3 && role(n2) == follower
   - ask:
-      en: "n1 and n3 commit green. Once n2 is reconnected, what will color be?"
-      zh: "n1 和 n3 提交了 green。n2 恢复连接后，color 会是什么？"
+      en: "n1 and n3 commit `fish`. Once n2 is reconnected, what will `pet` be?"
+      zh: "n1 和 n3 提交了 `fish`。n2 恢复连接后，`pet` 会是什么？"
     of: log
+    draw: [+log]
     answers:
-      - text: {en: "Blue on all three", zh: "都是 blue"}
-        why: {en: "Blue came first, but never reached a majority.", zh: "blue 写得早，但从未到达多数派。"}
-      - text: {en: "Green on all three", zh: "都是 green"}
+      - text: {en: "`dog` on all three", zh: "都是 `dog`"}
+        why: {en: "`dog` came first, but never reached a majority.", zh: "`dog` 写得早，但从未到达多数派。"}
+      - text: {en: "`fish` on all three", zh: "都是 `fish`"}
         isRight: true
-        why: {en: "Green was committed, so it stays. Blue was not, and is gone.", zh: "green 已提交，所以保留；blue 没提交，被覆盖了。"}
-      - text: {en: "Blue on n2, green on the others", zh: "n2 是 blue，其余是 green"}
+        why: {en: "`fish` was committed, so it stays. `dog` was not, and is gone.", zh: "`fish` 已提交，所以保留；`dog` 没提交，被覆盖了。"}
+      - text: {en: "`dog` on n2, `fish` on the others", zh: "n2 是 `dog`，其余是 `fish`"}
         why: {en: "A follower’s log is made to match the leader’s.", zh: "Follower 的日志最终要与 Leader 一致。"}
   - do: heal
-  - until: all(n => kv(n, color) == green)
+  - until: all(n => kv(n, pet) == fish)
   - expect: terms(n2) == terms(n3) && leader() == n3
   - reveal:
     of: log
   - say:
-      en: "All three agree again. These rules for logs and elections are called Raft."
-      zh: "三个节点又一致了。这套复制日志、选举 Leader 的规则就叫 Raft。"
+      en: "All three agree again. These rules for logs and elections are called *Raft*."
+      zh: "三个节点又一致了。这套复制日志、选举 Leader 的规则就叫 *Raft*。"
     of: stage
-  - until: failed(blue)
-  - expect: create(n3, color) == 2 && mod(n3, color) == 3 && compacted(n3) == 0
+  - until: failed(dog)
+  - do: wait 3s
+  - expect: create(n3, pet) == 2 && mod(n3, pet) == 3 && compacted(n3) == 0
   - say:
-      en: "etcd keeps old values too. Each change gets a number: its revision."
-      zh: "etcd 还会保留旧值。每次修改都有一个编号，叫 revision。"
-    show: store
+      en: "etcd’s store keeps old values too. Each change gets a number: its *revision*."
+      zh: "etcd 的存储还保留着旧值。每次修改都有一个编号，叫 *revision*。"
+    show: {view: store, command: fish}
     draw: [-log, -commit]
-    button: {en: "Let an app watch color", zh: "让一个应用监听 color"}
-  - do: [watcher = app@n1$ watch color, wait 50ms]
+    button: {en: "Connect an app", zh: "接入一个应用"}
+  - do: [watcher = app@n1$ watch pet, wait 50ms]
   - expect: waits(watcher)
   - say:
-      en: "An app starts a watch: “Tell me whenever color changes.”"
-      zh: "一个应用发起了 watch（监听）：“color 一变就告诉我。”"
+      en: "The app starts a *watch*: “Tell me whenever `pet` changes.”"
+      zh: "应用发起了 *watch*（监听）：“`pet` 一变就告诉我。”"
     of: stage
     draw: [+clients]
-    button: "`put color gold`"
-  - do: [gold = you@n3$ put color gold, wait 200ms]
-  - expect: ok(gold) && prints(watcher) == "PUT color gold"
+    button: "`put pet bird`"
+  - do: [bird = you@n3$ put pet bird, wait 200ms]
+  - expect: ok(bird) && prints(watcher) == "PUT pet bird"
   - say:
-      en: "You put gold, and the app is told without asking again."
-      zh: "你写入 gold，应用不用再问，就收到了通知。"
+      en: "You put `bird`, and the app is told without asking again."
+      zh: "你写入 `bird`，应用不用再问，就收到了通知。"
     of: stage

@@ -13,6 +13,7 @@ export function DrawnParts({ children }: { readonly children: ReactNode }) {
   const isInLesson = useActivity(({ type }) => type === 'lesson');
   const isInBranch = useBranches(({ tree }) => tree !== undefined && tree.present !== ORIGINAL_BRANCH);
   const isEditing = usePageState((page) => page.editedAnnotation !== undefined);
+  usePageFlag('stage-only', !(drawn.log || drawn.card || drawn.controls));
   usePageFlag('one-hue', !drawn.terms);
   return (
     <DrawnContext value={drawn}>

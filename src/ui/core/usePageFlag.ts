@@ -25,6 +25,7 @@ type PageFlag =
   | 'pending-request'
   | 'quorum-overlay'
   | 'recovery'
+  | 'stage-only'
   | 'tutorial';
 
 /** Sets `data-has-<flag>` while the component is mounted and `isOn`. Its value counts the components that set it. */

@@ -140,12 +140,14 @@ function CellContent({ cell, chars, slidesIn = false }: CellProps & { readonly s
   const { termLabel, notes } = messages.log;
   if (cell.term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
   const note = cell.replacedBy !== 0 ? notes.conflict : cell.fill === 'committed' ? notes.notApplied : undefined;
+  const isBlank = !drawn.internalEntries && !isWrite(cell);
+  const hasTerm = drawn.terms && !(isBlank && cell.kind === 'noop');
   const content =
     chars === 0 ? (
-      drawn.terms && cell.term
+      hasTerm && cell.term
     ) : (
       <>
-        {drawn.terms && (
+        {hasTerm && (
           <span className={styles.head}>
             <span className={styles.label}>{termLabel}</span>
             {cell.term}
@@ -154,7 +156,7 @@ function CellContent({ cell, chars, slidesIn = false }: CellProps & { readonly s
             )}
           </span>
         )}
-        <span className={styles.text}>{(drawn.internalEntries || isWrite(cell)) && cellText(messages, cell, chars)}</span>
+        <span className={styles.text}>{!isBlank && cellText(messages, cell, chars)}</span>
       </>
     );
   if (!slidesIn)

@@ -81,7 +81,7 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       <AnimatedChange value={leads} keyframes={{ y: [-radius * 0.6, 0], opacity: [0, 1] }}>
         {leads && <LeaderMark layout={layout} />}
       </AnimatedChange>
-      <MemberShape view={view} layout={layout} />
+      <MemberShape view={drawn.notes ? view : { ...view, votes: [] }} layout={layout} />
       <Name view={view} layout={layout} isAlone={!drawn.terms && !view.showsTerm} />
       {view.showsTerm && hasTermInside(layout) && (
         <NumberText kind={view.revision === undefined ? 'term' : 'revision'} value={view.revision ?? view.term} layout={layout} />
