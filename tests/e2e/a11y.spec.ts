@@ -81,7 +81,7 @@ for (const theme of ['light', 'black'] as const) {
 }
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
   test('each view', async ({ page }) => {
     await openPage(page, { firstVisit: true });
     for (const name of ['Cluster', 'Log', 'Timeline']) {

@@ -27,7 +27,7 @@ async function expectOnly(page: Page, name: string): Promise<void> {
 
 for (const [device, viewport] of [
   ['laptop', { width: 1366, height: 657 }],
-  ['phone', { width: 390, height: 844 }],
+  ['phone', { width: 390, height: 664 }],
 ] as const)
   test(`on a ${device}, an activity ends the one before, survives a reload, and leads back to the user's run`, async ({ page }) => {
     await page.setViewportSize(viewport);

@@ -5,7 +5,7 @@ import { test } from './fixtures.ts';
 import { openPage } from './helpers.ts';
 import { learnButton, tabTo } from './navigation.ts';
 
-for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height: 600 }, phone: { width: 390, height: 844 } })) {
+for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height: 600 }, phone: { width: 390, height: 664 } })) {
   test.describe(`on a ${screen}`, () => {
     test.use({ viewport });
 

@@ -66,7 +66,7 @@ test('output', async ({ page, context }) => {
     const wide = await offsets();
     expect(wide.goesOn).toBeCloseTo(wide.begins, 0);
     expect(wide.begins).toBeGreaterThan(wide.name + 200);
-    await page.setViewportSize({ width: 390, height: 844 });
+    await page.setViewportSize({ width: 390, height: 664 });
     await expect(page.getByRole('tabpanel', { name: 'Cluster' }), 'the phone layout has replaced the console').toBeVisible();
     await expect.poll(async () => (await offsets()).goesOn).toBeLessThan(wide.begins / 2);
     const narrow = await offsets();

@@ -80,7 +80,7 @@ test('a hidden drill leaves keys and touches to the host page', async ({ page, b
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 700 }, hasTouch: true, isMobile: true });
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
   test('touches go to the host page until the frame is tapped', async ({ page, baseURL }) => {
     const [frame] = await openSlide(page, baseURL, 1);
     const [capturesInput, hitTagName] = [

@@ -33,7 +33,7 @@ test('set a goal from a template, open its link, miss it, try again and reach it
   await expect(bar.getByRole('status')).toHaveText('Challenge solved.');
 
   await test.step('a phone’s open console leaves the verdict uncovered', async () => {
-    await page.setViewportSize({ width: 390, height: 844 });
+    await page.setViewportSize({ width: 390, height: 664 });
     await expect(page.getByRole('tabpanel', { name: 'Cluster' })).toBeVisible();
     await closeToast(page);
     await prompt(page).click();

@@ -284,7 +284,7 @@ test('moving through time', async ({ page }) => {
 });
 
 test.describe('by touch', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
   test('a tap inspects a message, a tap outside a menu only closes it, and a link is cut one way', async ({ page }) => {
     await openQuiet(page);

@@ -68,7 +68,7 @@ const SHORT: Size = { width: 1280, height: 600 };
 const LAPTOP: Size = { width: 1366, height: 657 };
 const DESKTOP: Size = { width: 1280, height: 720 };
 const LARGE: Size = { width: 1920, height: 1080 };
-const PHONE: Size = { width: 390, height: 844 };
+const PHONE: Size = { width: 390, height: 664 };
 
 test.use({ viewport: DESKTOP });
 
@@ -205,7 +205,7 @@ test('a lesson’s question, the annotation editor and a banner leave the ring i
 });
 
 /** Desktops, phones in portrait and landscape, and 1280×720 at 200 % zoom. */
-const WINDOWS = [PHONE, { width: 844, height: 390 }, { width: 320, height: 568 }, { width: 640, height: 360 }, SHORT];
+const WINDOWS = [PHONE, { width: 844, height: 340 }, { width: 320, height: 568 }, { width: 640, height: 360 }, SHORT];
 
 test('nothing covers a member, a link or the input line, in any window', BUNDLED_FONTS, async ({ page }) => {
   await openPage(page);
@@ -388,11 +388,12 @@ test('a toast covers no text of the conflict card, and not the clock of a phone'
     }
   }
   const sides = page.locator('[data-action="side-consoles"]');
-  const phones = [PHONE, { width: 844, height: 390 }];
+  const playback = region(page, 'transport').getByRole('group', { name: 'Playback' });
+  const phones = [PHONE, { width: 844, height: 340 }];
   for (const size of [LAPTOP, DESKTOP]) await expectClear(size, page.getByRole('main'), region(page, 'prompt'));
-  for (const size of phones) await expectClear(size, region(page, 'transport'), sides, page.getByRole('tablist').last());
+  for (const size of phones) await expectClear(size, playback, region(page, 'prompt'), page.getByRole('tablist').last());
   await sides.click();
-  for (const size of phones) await expectClear(size, region(page, 'transport'), page.getByRole('main'));
+  for (const size of phones) await expectClear(size, playback, page.getByRole('main'));
 
   await test.step('the collapsed console keeps its input and its buttons at every width', async () => {
     await resize(page, LAPTOP);

@@ -211,7 +211,7 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, locale: 'zh-CN' });
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, locale: 'zh-CN' });
 
   test('a lesson in Chinese fits the screen', async ({ page }) => {
     await page.goto('./');

@@ -72,7 +72,7 @@ test('Figure 7', async ({ page }) => {
       await page.setViewportSize({ width, height });
       await expectWholeLog();
     }
-    await page.setViewportSize({ width: 390, height: 844 });
+    await page.setViewportSize({ width: 390, height: 664 });
     await phoneTab(page, 'Log').click();
     await expectWholeLog();
   });

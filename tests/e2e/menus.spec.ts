@@ -64,7 +64,7 @@ for (const language of ['en', 'zh'] as const) {
 }
 
 test('a phone reaches Figure 2 and homework from its More menu', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await openPage(page, { firstVisit: true });
   await menuButton(page, 'more').click();
   await page.getByRole('menuitem', { name: 'Figure 2' }).click();

@@ -78,10 +78,17 @@ export const learnButton = (page: Page) => page.locator('[data-action="learn"]')
 export const leaveLessonButton = (page: Page) => button(page, 'Leave the lesson');
 export const backToLessonButton = (page: Page) => button(page, 'Back to the lesson');
 
+/** On a phone, a lesson hides the menus, tabs and playback. */
+export async function showAllControls(page: Page): Promise<void> {
+  const toggle = page.locator('[data-action="allControls"][aria-expanded="false"]');
+  if (await toggle.isVisible()) await toggle.click();
+}
+
 /** Looks through the topics for the item. @param id of a lesson, drill, scene or switch, or tutorial, practice, mystery or lab */
 export async function openFromCatalog(page: Page, id: string): Promise<void> {
   const item = page.locator(`dialog [data-item="${id}"]`);
   const topics = page.locator('[data-topic]');
+  await showAllControls(page);
   await learnButton(page).click();
   await topics.first().waitFor();
   for (const topic of await topics.all()) if ((await item.count()) === 0) await topic.click();

@@ -329,7 +329,7 @@ test('each panel is accessible; watches and leases show their state, with and wi
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
   test('the Store and the invariants have their own tabs, and the other panels share one', async ({ page }) => {
     await openPage(page);
     await phoneTab(page, 'Store').tap();

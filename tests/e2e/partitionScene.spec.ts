@@ -17,7 +17,7 @@ import { actionButton } from './navigation.ts';
 
 for (const [name, viewport, presentation] of [
   ['projector', { width: 1280, height: 720 }, true],
-  ['phone', { width: 390, height: 844 }, false],
+  ['phone', { width: 390, height: 664 }, false],
 ] as const)
   test(`three clicks and two commands on a ${name}`, async ({ page }) => {
     await page.setViewportSize(viewport);

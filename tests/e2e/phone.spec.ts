@@ -5,7 +5,7 @@ import { advanceBy, inPage, memberState, openPage, prompt, sessionTab, typeLine 
 import { coveredMenuItems } from './layoutChecks.ts';
 import { backToLiveButton, endpointButton, newSessionButton, timeline } from './navigation.ts';
 
-test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
 test('the stage, the tabs and the menu', async ({ page }) => {
   await openPage(page);
@@ -116,11 +116,12 @@ test('a put, its response and the start of the help are visible above the keyboa
   const log = page.getByRole('log');
   await advanceBy(page, 1_000_000);
   await expect(log.getByText('OK', { exact: true })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: 'Show in Store' })).toBeInViewport({ ratio: 1 });
   await typeLine(page, 'help');
   await expect(log.getByText('n1 $ help')).toBeInViewport();
 
   // In landscape a response still fits, and so do the buttons.
-  await page.setViewportSize({ width: 844, height: 390 });
+  await page.setViewportSize({ width: 844, height: 340 });
   await page.evaluate(() => {
     Object.assign(window.visualViewport as object, { height: 195 });
     window.visualViewport?.dispatchEvent(new Event('resize'));

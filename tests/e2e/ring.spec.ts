@@ -10,7 +10,7 @@ const SHORT = { width: 1280, height: 600 };
 const LAPTOP = { width: 1366, height: 657 };
 const DESKTOP = { width: 1280, height: 720 };
 const PROJECTOR = { width: 1920, height: 1080 };
-const PHONE = { width: 390, height: 844 };
+const PHONE = { width: 390, height: 664 };
 
 test.use({ viewport: SHORT });
 

@@ -73,7 +73,7 @@ test('by keyboard; a single election timeout is ignored', async ({ page }) => {
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
   test('by touch', async ({ page }) => {
     const { member, term } = await begin(page);

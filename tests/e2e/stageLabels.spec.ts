@@ -13,7 +13,7 @@ const WINDOWS = [
     sizes: [
       [1280, 600],
       [1366, 657],
-      [390, 844],
+      [390, 664],
     ],
   },
   {
@@ -153,7 +153,7 @@ test('messages are listed for screen readers, until View turns their labels off 
 });
 
 test('a link among nine members on a phone is cut and healed from the menu of a member', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await openPage(page);
   await page.evaluate(() => void window.etcdscope?.open({ scenario: { members: 9, seed: 7 } }));
   await ready(page);
@@ -172,7 +172,7 @@ test('a link among nine members on a phone is cut and healed from the menu of a 
 });
 
 test('a submenu stays open when its menu changes and moves away from the pointer', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await openPage(page);
   await page.evaluate(() => void window.etcdscope?.open({ scenario: { members: 9, seed: 7 } }).pause());
   await ready(page);

@@ -11,12 +11,13 @@ import { rowActionsOf, subjectOfRow } from '../../src/ui/learn/tutorial/rows/row
 import { ROWS } from '../../src/ui/learn/tutorial/rows/table.ts';
 import { scaled } from '../scale.ts';
 import { test, whileVisible } from './fixtures.ts';
-import { openUnseeded } from './helpers.ts';
+import { inPage, openUnseeded } from './helpers.ts';
 import { builtInLesson, continueLessonAt } from './lessonFixtures.ts';
 import { openFromCatalog, openTutorialRow, phoneTab } from './navigation.ts';
+import { expectStepFits, expectTaskFits } from './phoneChecks.ts';
 
 const { lessons: LESSONS, drills: DRILLS }: Catalog = JSON.parse(readFileSync('src/lessons/compiled/heads.json', 'utf8'));
-const SCREENS = { laptop: { width: 1366, height: 657 }, phone: { width: 390, height: 844 } };
+const SCREENS = { laptop: { width: 1366, height: 657 }, phone: { width: 390, height: 664 } };
 const SELECTORS: Readonly<Record<string, string>> = {
   console: '[data-region="prompt"]',
   timeline: '[data-region="lanes"], [data-form="tall"]',
@@ -145,7 +146,21 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
         await page.evaluate(walkTo, { id: lesson.id, at });
         if (subject !== undefined) await expectSubject(page, name, subject);
         await expect.soft(page.locator('[data-marked] h2'), name).toBeInViewport({ ratio: 0.9 });
+        if (screen === 'phone') await expectStepFits(page, name);
       }
+      if (screen !== 'phone') return;
+      await test.step('a challenge shows its task, the cluster and the prompt', async () => {
+        const endings = lessons.flatMap((lesson) =>
+          lesson.challenge ? { lesson, name: lesson.id, subject: undefined, kind: 'challenge', text: lesson.challenge.text } : [],
+        );
+        for (const { lesson, name } of chosen(endings)) {
+          await openFromCatalog(page, lesson.id);
+          await page.evaluate(walkTo, { id: lesson.id, at: stepsOf(lesson).length - 1 });
+          await page.locator('[data-action="tryIt"]').click();
+          await page.locator('[data-challenge]').waitFor();
+          await expectTaskFits(page, name, '[data-task]', '[data-challenge] [data-action]');
+        }
+      });
     });
 
     test('tutorial rows and drills show their subjects', async ({ page }) => {
@@ -181,7 +196,16 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
         await page.locator('[data-region="operator"] [data-challenge]').waitFor();
         await expectInView(page, name, '[data-region="prompt"]', 30);
         await expectInView(page, name, '[data-region="panel"][data-panel="memberLog"]', 120);
+        if (screen === 'phone') await expectTaskFits(page, name, '[data-task]');
       }
+      if (screen !== 'phone') return;
+      await test.step('Figure 8 shows its task and the actions of both endings', async () => {
+        await openFromCatalog(page, 'figure8');
+        await page.locator('[data-marked="caption"]').waitFor();
+        await inPage(page, (run) => run.seek(run.state().annotations.marks.at(-1)?.at ?? 0));
+        const endings = ['start', 'heal'].map((type) => `[data-cluster-action="${type}"]`);
+        await expectTaskFits(page, 'figure8', '[data-region="sceneTask"] p', ...endings);
+      });
     });
   });
 }

@@ -64,7 +64,7 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
   await expect(marked).toBeInViewport();
 
   // A phone runs the command from the bar, and opens the console for its output.
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await tutorial.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page.getByRole('log')).toContainText('"MemberID" : 8e9e05c52164694d');
   // The click fails if the console covers the bar.

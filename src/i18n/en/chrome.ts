@@ -148,6 +148,7 @@ export const chrome = {
   events: 'Events',
   splitters: { column: 'Width of the log', panels: 'Width of the panels', console: 'Height of the dock' },
   splitterTitle: 'Drag or use the arrow keys to resize. Double-click to reset.',
+  allControls: 'All controls',
   tabsLabel: 'Views',
 };
 

@@ -65,7 +65,9 @@ import { DrawnParts } from './DrawnParts.tsx';
 import { FileDropTarget } from './files/FileDropTarget.tsx';
 import { openUserFiles } from './files/openUserFiles.ts';
 import { Overlays } from './Overlays.tsx';
+import { PhonePicture } from './PhonePicture.tsx';
 import { readUrlParams } from './urlParams.ts';
+import { usePhoneLesson } from './usePhoneLesson.ts';
 import { ViolationAlert } from './ViolationAlert.tsx';
 
 /** Lazy-loaded: the shell and etcdctl are large, and are not needed until the cluster is on screen. */
@@ -76,8 +78,6 @@ const ConsolePane = lazyComponent(
 
 /** Lazy-loaded: few pages are embedded. */
 const EmbedPage = lazyComponent(() => import('../pages/embed/EmbedPage.tsx').then((module) => module.EmbedPage), ChunkError);
-
-const InlineView = lazyComponent(() => import('./InlineView.tsx').then((module) => module.InlineView), ChunkError);
 
 const OperatorView = lazyComponent(() => import('./OperatorView.tsx').then((module) => module.OperatorView), ChunkError);
 
@@ -282,8 +282,9 @@ function Scrubber() {
 const Phone = memo(function Phone() {
   const tab = usePageState((page) => page.tab);
   const starting = useStarting();
+  const lessonClasses = usePhoneLesson();
   return (
-    <div className={styles.phone} data-starting={starting} data-has-stage={tab === 'stage' || undefined}>
+    <div className={`${styles.phone} ${lessonClasses}`} data-starting={starting} data-has-stage={tab === 'stage' || undefined}>
       <ErrorBoundary>
         <TopBar />
       </ErrorBoundary>
@@ -336,17 +337,9 @@ function PhoneStageTab() {
       <ErrorBoundary>
         <Headline />
       </ErrorBoundary>
-      <div className={styles.cluster} data-inline-view={view} inert={starting}>
+      <div className={styles.cluster} data-picture data-inline-view={view} inert={starting}>
         {view === undefined && <StageKindLabel />}
-        {view === undefined ? (
-          <ErrorBoundary>
-            <Stage hasMiniLogs />
-          </ErrorBoundary>
-        ) : (
-          <ErrorBoundary key={view}>
-            <InlineView view={view} cluster={<Stage hasMiniLogs hasRevisions={view === 'store'} />} />
-          </ErrorBoundary>
-        )}
+        <PhonePicture />
       </div>
       {view !== 'console' && (
         <div className={styles.prompt} data-sheet-slot>

@@ -25,7 +25,7 @@ export function InlineView({ view, cluster }: { readonly view: InlineViewId; rea
   const name = { ...panels.names, ...workbench.tabs, log: log.title, store: workbench.store, needed: workbench.quorumCard }[view];
   return (
     <div className={`${tabs.inspect} ${styles.inline}`}>
-      <fieldset className={tabs.choice} aria-label={panels.inspect}>
+      <fieldset className={tabs.choice} data-view-choice aria-label={panels.inspect}>
         {[false, true].map((isCluster) => (
           <button
             key={String(isCluster)}

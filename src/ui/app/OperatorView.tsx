@@ -49,7 +49,7 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
         <main className={layout.tab} {...embedProps}>
           <section className={layout.stage}>
             <Task isStarting={isStarting} />
-            <div className={`${layout.cluster} ${styles.log}`} data-inline-view="memberLog">
+            <div className={`${layout.cluster} ${styles.log}`} data-picture data-inline-view="memberLog">
               {serverLog}
             </div>
             <div className={layout.prompt} data-sheet-slot>

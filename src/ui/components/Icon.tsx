@@ -15,6 +15,7 @@ const LINES = {
   history: 'M2.6 9.5A5.6 5.6 0 1 0 3 5.5M2.5 2.5v3.2h3.2M8 5.2V8l2 1.4',
   maximize: 'M9.5 3H13v3.5M13 3L9.3 6.7M6.5 13H3V9.5M3 13l3.7-3.7',
   restore: 'M13 6.5H9.5V3M9.5 6.5l4-4M3 9.5h3.5V13M6.5 9.5l-4 4',
+  menu: 'M2.5 4h11M2.5 8h11M2.5 12h11',
   more: 'M3.5 8h.1M8 8h.1M12.5 8h.1',
   pause: 'M5 3v10M11 3v10',
 } as const;

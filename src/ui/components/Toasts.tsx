@@ -1,4 +1,4 @@
-/** Shows the current toast with its Undo button: over the scrubber, or over a phone's closed console. */
+/** Shows the current toast with its Undo button: over the scrubber, or over a phone's clock. */
 import { m } from 'framer-motion';
 import { useEffect, useState } from 'react';
 import { useApp, useMessages } from '../core/appContext.tsx';

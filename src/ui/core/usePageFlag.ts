@@ -18,7 +18,7 @@ type PageFlag =
   | 'lesson'
   | 'short-captions'
   | 'lesson-answers'
-  | 'lesson-step'
+  | 'long-step'
   | 'one-hue'
   | 'open-console'
   | 'pending-action'

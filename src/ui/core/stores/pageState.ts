@@ -38,6 +38,8 @@ export interface PortBridge extends ClientBridgeState {
 
 export interface PageState {
   readonly tab: PhoneTab;
+  /** On a phone, the user has asked for the menus, tabs and playback that a lesson hides. */
+  readonly showsControls: boolean;
   /** The subject of the current lesson step, tutorial row or caption. */
   readonly subject: Subject | undefined;
   /** What the current stop draws. Regions read it with `useDrawn`. */
@@ -81,6 +83,7 @@ export type PageStateStore = StoreApi<PageState>;
 export function createPageState(): PageStateStore {
   return createStore<PageState>()((set) => ({
     tab: 'stage',
+    showsControls: false,
     subject: undefined,
     drawn: DEFAULT_DRAWN,
     stepAction: undefined,

@@ -4,7 +4,7 @@
 export const PHONE = '(max-width: 719px), (max-height: 559px)';
 
 /** The phone layout with everything in one column, in which the console's sheet has a slot of its own (App.module.css). */
-export const PORTRAIT = '(max-width: 719px) and (min-height: 560px)';
+export const PORTRAIT = '(max-width: 639px), (max-width: 719px) and (min-height: 560px)';
 
 /** Followed by the theme `system`. */
 export const DARK = '(prefers-color-scheme: dark)';

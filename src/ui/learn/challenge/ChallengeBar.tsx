@@ -57,7 +57,7 @@ export function ChallengeBar() {
           <InlineMarkup>{challenge.story[language]}</InlineMarkup>
         </p>
       )}
-      <p className={styles.task}>
+      <p className={styles.task} data-task>
         <InlineMarkup>{challenge.text[language]}</InlineMarkup>
       </p>
     </>

@@ -11,6 +11,7 @@ import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import { ControlsButton } from '../../regions/phone/ControlsButton.tsx';
 import { PointerIcon } from '../../regions/stage/ActionTarget.tsx';
 import { LessonEnd } from './LessonEnd.tsx';
 import styles from './LessonHeader.module.css';
@@ -49,7 +50,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
   useFocus(container, hasEnding);
   usePageFlag('lesson');
   usePageFlag('short-captions', (where === 'step' || where === 'between') && hasShortCaptions(current));
-  usePageFlag('lesson-step', where === 'step');
+  usePageFlag('long-step', where === 'step' && current.steps[current.at]?.type !== 'caption');
   return (
     <section
       ref={container}
@@ -60,14 +61,14 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
       data-where={where}
       data-handed-over={hasEnding || undefined}
     >
-      <div className={styles.row}>
-        <div className={styles.position}>
+      <div className={styles.row} data-lesson-part="row">
+        <div className={styles.position} data-lesson-part="position">
           <p className={styles.title}>
             {number > 0 && <b>{number}</b>} <span>{title}</span>
           </p>
           <Progress current={current} />
         </div>
-        <div className={styles.navigation}>
+        <div className={styles.navigation} data-lesson-part="navigation">
           <p className={styles.expected}>{where === 'between' && <Prediction current={current} />}</p>
           {hasEnding ? (
             <IconButton
@@ -86,6 +87,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
             <NavigationButtons current={current} />
           )}
         </div>
+        <ControlsButton />
         <CloseButton data-action="leaveLesson" label={messages.leave} title={messages.leave} onClick={() => void player.leave()} />
       </div>
       {hasEnding ? <LessonEnd current={current} /> : where === 'branch' && <p className={styles.note}>{messages.experimenting}</p>}

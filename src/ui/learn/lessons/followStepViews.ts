@@ -12,6 +12,7 @@ export function followStepViews(app: Stores, store: LessonStore): void {
   let undo: (() => void) | undefined;
   store.subscribe(({ current }, { current: before }) => {
     if (current?.where === before?.where && current?.at === before?.at && current?.lesson === before?.lesson) return;
+    if (current?.lesson !== before?.lesson) app.pageState.setState({ showsControls: false });
     app.pageState.setState({ stepAction: current && actionOf(current) });
     if (current?.where === 'between' || (current?.where === 'branch' && !isHandedOver(current))) {
       // The Store or a panel stays open during playback and while the user experiments. A phone shows the cluster instead.

@@ -83,7 +83,7 @@ export function Headline() {
     isDrawn && !isEditingAnnotation && (lessonAt === undefined ? currentAnnotations.length === 0 : lessonAt !== 'step');
   const offersStore = useOffersStore() && showsDefault && mode === 'none' && stepCaption === undefined && !hasChallenge;
   const storeCall = offersStore && explanation.why.type === 'result' ? explanation.why.result.call : undefined;
-  useFitText(headline, showsDefault ? sentence : '', 0.7);
+  useFitText(headline, showsDefault ? sentence : '', phone ? 0.83 : 0.7);
   useFitText(reason, showsDefault ? why + (storeCall === undefined ? '' : messages.workbench.showInStore) : '', 0.89);
   if (phase === 'starting' && !isDrawn) {
     return (
@@ -207,11 +207,11 @@ function WhyButton({ explanation }: { readonly explanation: Explanation }) {
   );
 }
 
-/** A phone has no room for the link, and its tab bar leads to the Store. */
+/** On a phone, the Store is on another tab than the headline. */
 function useOffersStore(): boolean {
   const isShown = useStoreView((view) => view.isShown);
   const phone = useMedia(PHONE);
-  return useHasInspector() && !isShown && !phone;
+  return useHasInspector() && (phone || !isShown);
 }
 
 function ShowInStoreButton({ call }: { readonly call: number }) {

@@ -25,10 +25,13 @@ export function PhoneTransport({ children }: { readonly children?: ReactNode }) 
   const messages = useMessages();
   return (
     <section className={styles.transport} data-region="transport" aria-label={messages.chrome.playback}>
-      <PlaybackButtons />
-      <SpeedMenu withClock />
-      <span className={styles.space} />
-      <LiveIndicator />
+      <div data-playback>
+        <PlaybackButtons />
+      </div>
+      <div className={styles.clock} data-playback>
+        <SpeedMenu withClock />
+        <LiveIndicator />
+      </div>
       {children}
     </section>
   );
