@@ -9,7 +9,7 @@ import { useDrawn } from '../../core/drawnContext.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../../core/stores/drawnParts.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import { CHANGE_TRANSITION } from '../../core/useAnimatesChanges.ts';
-import { BADGE_CHARS, cellText, isInternal, isWrite, textWidth } from './cellText.ts';
+import { BADGE_CHARS, cellText, isInternal, isPlaceholder, isWrite, textWidth } from './cellText.ts';
 import { SnapshotIcon } from './icons.tsx';
 import styles from './LogCell.module.css';
 import { GAP, type LogColumn, NOTE_CHARS } from './layout.ts';
@@ -140,25 +140,23 @@ function CellContent({ cell, chars, slidesIn = false }: CellProps & { readonly s
   const { termLabel, notes } = messages.log;
   if (cell.term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
   const note = cell.replacedBy !== 0 ? notes.conflict : cell.fill === 'committed' ? notes.notApplied : undefined;
-  const isBlank = !drawn.internalEntries && !isWrite(cell);
-  const hasTerm = drawn.terms && !(isBlank && cell.kind === 'noop');
-  const content =
-    chars === 0 ? (
-      hasTerm && cell.term
-    ) : (
-      <>
-        {hasTerm && (
-          <span className={styles.head}>
-            <span className={styles.label}>{termLabel}</span>
-            {cell.term}
-            {drawn.notes && note !== undefined && chars >= Math.max(NOTE_CHARS, textWidth([...note]) + 2) && (
-              <span className={styles.note}>{note}</span>
-            )}
-          </span>
-        )}
-        <span className={styles.text}>{!isBlank && cellText(messages, cell, chars)}</span>
-      </>
-    );
+  const isBlank = !drawn.internalEntries && !isWrite(cell) && !isPlaceholder(cell);
+  const content = isBlank ? undefined : chars === 0 ? (
+    drawn.terms && cell.term
+  ) : (
+    <>
+      {drawn.terms && (
+        <span className={styles.head}>
+          <span className={styles.label}>{termLabel}</span>
+          {cell.term}
+          {drawn.notes && note !== undefined && chars >= Math.max(NOTE_CHARS, textWidth([...note]) + 2) && (
+            <span className={styles.note}>{note}</span>
+          )}
+        </span>
+      )}
+      <span className={styles.text}>{cellText(messages, cell, chars)}</span>
+    </>
+  );
   if (!slidesIn)
     return (
       <span className={styles.entry} translate="no">
@@ -212,7 +210,8 @@ export function describeCell(messages: Messages, name: string, cell: Cell, drawn
   if (cell.compacted !== 'no') return messages.log.compacted(name, cell.index, cell.snapshot);
   if (cell.fill === undefined) return messages.log.absent(name, cell.index);
   const parts = [
-    (drawn.internalEntries || isWrite(cell)) && describeEntry(messages, cell),
+    (drawn.internalEntries || isWrite(cell)) &&
+      (cell.kind === 'noop' && !drawn.terms ? messages.log.short.noop : describeEntry(messages, cell)),
     drawn.terms ? messages.log.position(cell.term, cell.index) : messages.log.index(cell.index),
     drawn.commit && (drawn.storeDetails ? describeFill(messages, name, cell) : messages.log.fill[cell.fill](name)),
   ].filter(Boolean);

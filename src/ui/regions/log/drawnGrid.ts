@@ -10,8 +10,7 @@ export function drawnGrid(grid: LogGrid, drawn: Drawn): LogGrid {
     cells: row.cells.map((cell) => ({
       ...cell,
       fill: drawnFill(cell.fill, drawn),
-      ...(!(drawn.commit && drawn.notes) && { isSettled: false }),
-      ...(!drawn.notes && { replacedBy: 0 }),
+      ...(!(drawn.commit && drawn.notes) && { isSettled: false, replacedBy: 0 }),
     })),
   });
   return { ...grid, groups: grid.groups.map((group) => ({ ...group, rows: group.rows.map(drawnRow) })) };

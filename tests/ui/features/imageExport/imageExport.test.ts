@@ -11,6 +11,7 @@ import {
   parseColour,
 } from '../../../../src/ui/components/image/displayList.ts';
 import { toSvg } from '../../../../src/ui/components/image/svg.ts';
+import { DEFAULT_DRAWN } from '../../../../src/ui/core/stores/drawnParts.ts';
 import { timelineExcerpt, timelineUntil } from '../../../../src/ui/features/imageExport/timelineExcerpt.ts';
 import { createPainter, type Paintable } from '../../../../src/ui/regions/stage/canvas/painter.ts';
 import { layoutStage, linkSegment } from '../../../../src/ui/regions/stage/geometry/layout.ts';
@@ -57,7 +58,7 @@ describe('the recording canvas', () => {
   const drawn = (kinds: readonly FlightKind[], lostAt?: number): readonly DisplayItem[] => {
     const recorder = createCanvasRecorder({ font: '', measureText: () => ({ width: 1 }) as TextMetrics });
     const painter = createPainter({ width: 0, height: 0, getContext: () => recorder.context } satisfies Paintable);
-    painter.setOptions({ layout, colours, shaded: [], highlighted: 0, paused: [], scale: 2 });
+    painter.setOptions({ layout, colours, shaded: [], highlighted: 0, paused: [], drawn: DEFAULT_DRAWN, scale: 2 });
     const flights = kinds.map((kind, id) => flightOf({ id: id + 1, kind, term: 3, count: 7, lostAt }));
     painter.update({ flights: { changed: flights, removed: [] }, members: quietFrame(5, 1).members });
     const stop = { time: 0, x: 400, y: 300 };

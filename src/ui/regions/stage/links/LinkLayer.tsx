@@ -84,7 +84,7 @@ export function LinkLayer({ className, layout, menus, draft, shaded, walls, capt
         {views.map((view) => (
           <PeerLink
             key={`${view.a}-${view.b}`}
-            view={drawn.roles ? view : { ...view, isLeaderLink: false }}
+            view={drawn.roles && drawn.quorum ? view : { ...view, isLeaderLink: view.cut === 'none' }}
             layout={layout}
             tabbable={roving.tabbable === `${view.a}-${view.b}`}
             label={[describeLink(view, name, messages), ...rulesOf(view)].join('. ')}

@@ -1,0 +1,162 @@
+// @vitest-environment happy-dom
+/** A stop draws only its parts, and named clients have labels of their own. */
+import { act } from 'react';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { ENGLISH, loadMessages, withClientNames } from '../../../src/i18n/index.ts';
+import { INTRO_ID } from '../../../src/lessons/index.ts';
+import { type Action, freshScenario, MILLISECOND } from '../../../src/sim/index.ts';
+import { DrawnParts } from '../../../src/ui/app/DrawnParts.tsx';
+import { AppProvider, createAppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
+import { DEFAULT_DRAWN, drawnOf } from '../../../src/ui/core/stores/drawnParts.ts';
+import { createSettings } from '../../../src/ui/core/stores/settings.ts';
+import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
+import { ReplicatedLog } from '../../../src/ui/regions/log/ReplicatedLog.tsx';
+import { createLabeller } from '../../../src/ui/regions/stage/flightLabels/labeller.ts';
+import { layoutStage } from '../../../src/ui/regions/stage/geometry/layout.ts';
+import { Stage } from '../../../src/ui/regions/stage/Stage.tsx';
+import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
+import { DEFAULT_PARTS, type PicturePart, type Run } from '../../../src/workers/index.ts';
+import { openInlineRun, put } from '../inlineRun.ts';
+import { createInlineApp } from '../learn/tutorial/inlineApp.ts';
+import { createTestRoot } from '../testRoot.ts';
+
+const NAMES = new Map([
+  [1, 'Alice'],
+  [2, 'Bob'],
+]);
+
+/** n1 leads. Alice writes to it at 2000 ms, and Bob at 2300 ms. The only caption is at the playhead. */
+function open(ms: number, draw?: readonly PicturePart[]): Run {
+  const uneven = { '1>3': 30 * MILLISECOND, '3>1': 30 * MILLISECOND };
+  const scenario = { ...freshScenario(3, 1), jitter: 0, uneven, electionTimeouts: { 1: [10], 2: [19], 3: [19] } };
+  const journal = ['cat', 'dog'].map((value, order) => ({
+    at: (2_000 + 300 * order) * MILLISECOND,
+    order,
+    action: { ...put(order + 1, 1, 'pet', value), client: order + 1 } as Action, // a put is a call
+  }));
+  const run = openInlineRun(scenario, journal, 2_600 * MILLISECOND);
+  onTestFinished(run.dispose);
+  const at = ms * MILLISECOND;
+  run.setAnnotations({
+    title: '',
+    marks: [{ type: 'caption', at, text: 'Look', draw }],
+    clients: [...NAMES].map(([client, name]) => ({ client, name })),
+  });
+  run.seek(at);
+  return run;
+}
+
+function render(run: Run, { width = 900, height = 560, hasRevisions = false } = {}): HTMLElement {
+  vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(width);
+  vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(height);
+  const page = document.createElement('div');
+  const root = createTestRoot(page);
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
+  vi.spyOn(app.tokens, 'fontWidthFactor').mockReturnValue(1);
+  act(() =>
+    root.render(
+      <AppProvider app={app}>
+        <MessagesProvider messages={withClientNames(ENGLISH, NAMES)}>
+          <DrawnParts>
+            <Stage hasRevisions={hasRevisions} />
+            <ReplicatedLog />
+          </DrawnParts>
+        </MessagesProvider>
+      </AppProvider>,
+    ),
+  );
+  const copy = document.createElement('div');
+  copy.append(page.cloneNode(true));
+  act(() => root.unmount());
+  return copy;
+}
+
+const textsOf = (page: Element, selector: string) => [...page.querySelectorAll(selector)].map((each) => each.textContent);
+
+test('an empty list leaves only the names on the stage', () => {
+  const page = render(open(2_305, []));
+  expect(textsOf(page, '[data-region="stage"] text')).toEqual(['n1', 'n2', 'n3']);
+  expect(textsOf(page, '[data-region="stage"] li')).toEqual(['n1', 'n2', 'n3']);
+});
+
+test.each<[PicturePart, RegExp]>([
+  ['terms', /term \d/],
+  ['commit', /commit/],
+  ['roles', /follower/],
+  ['internalEntries', /no-op/],
+  ['clients', /Alice/],
+  ['storeDetails', /rev(ision)? \d/],
+  ['notes', /dog\?/],
+])('without %s, neither a text nor an accessible name matches %s', (part, pattern) => {
+  const wordsOf = (parts: readonly PicturePart[]) => {
+    const page = render(open(2_305, parts));
+    return [page.textContent, ...[...page.querySelectorAll('[aria-label]')].map((each) => each.getAttribute('aria-label'))].join(
+      '\n',
+    );
+  };
+  expect(wordsOf(DEFAULT_PARTS)).toMatch(pattern);
+  expect(wordsOf(DEFAULT_PARTS.filter((each) => each !== part))).not.toMatch(pattern);
+});
+
+test('without the names of messages, an entry is labelled with its text, and a reply in plain words', () => {
+  const run = open(2_318);
+  const labelsOf = (...parts: PicturePart[]) =>
+    createLabeller(
+      layoutStage(3, { width: 900, height: 560 }),
+      [],
+      ENGLISH,
+      drawnOf(parts),
+    )(run.frame(), run.playhead(), 0).map(({ text }) => text.join(' ').trim());
+  expect(labelsOf()).toEqual([]);
+  expect(labelsOf('appends', 'replies')).toEqual(['pet=dog', 'saved']);
+  expect(labelsOf('appends', 'messageLabels')).toEqual(['AppendEntries 3 pet=dog']);
+});
+
+test('each named client has its own request and result, also on a phone and beside the Store', () => {
+  const clientsAt = (ms: number) => textsOf(render(open(ms, ['clients'])), '[data-client-at="1"]');
+  expect(clientsAt(1_900)).toEqual(['Alice', 'Bob']);
+  expect(clientsAt(2_305)).toEqual(['Aliceput pet catOK', 'Bobput pet dogwaiting']);
+  for (const box of [
+    { width: 360, height: 320 },
+    { width: 310, height: 480, hasRevisions: true },
+  ])
+    expect(textsOf(render(open(2_305), box), '[data-client-at="1"]').join()).toMatch(/Alice.*rev 2,Bob.*waiting/);
+});
+
+test('latencies and the elapsed time are drawn only on request', () => {
+  const selector = '[data-fault-label], [role="timer"]';
+  expect(textsOf(render(open(2_380)), selector)).toEqual([]);
+  expect(textsOf(render(open(2_380, ['links', 'latencies', 'elapsed'])), selector)).toEqual([
+    '10 ms',
+    '30 ms',
+    '10 ms',
+    '80 ms since the last action',
+  ]);
+});
+
+test('sentences use the names, except in quoted commands and for other clients', async () => {
+  const { events, storeChart } = withClientNames(ENGLISH, NAMES);
+  expect(events.request(1, 'put client 2', 'n1')).toBe('Alice sends “put client 2” to n1');
+  expect([2, 12].map(storeChart.client)).toEqual(['Bob', 'client 12']);
+  expect(withClientNames(await loadMessages('zh'), NAMES).console.clientName(2)).toBe('Bob');
+});
+
+test('a branch of a lesson, and leaving it, show everything', async () => {
+  const app = createInlineApp(false);
+  const manager = createBranchManager(app);
+  app.branches.setState({ loadManager: async () => manager });
+  const player = lessonPlayerOf(app);
+  const drawnIn = async (where: string) => {
+    while (player.store.getState().current?.where !== where) await new Promise((resolve) => setImmediate(resolve));
+    return app.pageState.getState().drawn;
+  };
+  await player.open(INTRO_ID, { step: 1 });
+  const simplified = await drawnIn('step');
+  expect(simplified).not.toHaveProperty('terms');
+  app.actions.inject({ type: 'pause', member: 1 });
+  expect(await drawnIn('branch')).toEqual(DEFAULT_DRAWN);
+  player.returnToLesson();
+  expect(await drawnIn('step')).toEqual(simplified);
+  await player.leave();
+  expect(app.pageState.getState().drawn).toEqual(DEFAULT_DRAWN);
+});
