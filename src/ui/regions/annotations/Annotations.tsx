@@ -4,7 +4,6 @@ import { type ReactNode, useEffect } from 'react';
 import { type Mark, switchesOf } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawnContext.ts';
 import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 import { useActivity, useLanguage, usePageState, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
@@ -40,8 +39,7 @@ export function Annotations({ marks, defaultHeadline, actionBar }: AnnotationsPr
     return subject && showSubject(app, subject);
   }, [app, hasPanels, view]);
   const question = marks.find((mark) => mark.type === 'question');
-  const drawn = useDrawn();
-  const canContinue = ((useCanContinue(marks[0]?.at ?? 0) && question === undefined) || !drawn.controls) && hasPanels;
+  const canContinue = useCanContinue(marks[0]?.at ?? 0) && hasPanels && question === undefined;
   usePageFlag('annotation-editor', edited !== undefined);
   usePageFlag('annotation-question', edited === undefined && question !== undefined);
   if (edited !== undefined) return <AnnotationEditor mark={edited} />;

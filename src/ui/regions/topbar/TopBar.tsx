@@ -31,7 +31,9 @@ export function TopBar() {
   const { overlay } = useApp();
   const { chrome, topbar } = useMessages();
   const phone = useMedia(PHONE);
-  const drawn = useDrawn();
+  // Only a lesson has buttons of its own to continue with.
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  const hasPlayback = useDrawn().controls || !isInLesson;
   return (
     <header className={styles.bar} data-region="topbar">
       <div className={styles.left}>
@@ -45,7 +47,7 @@ export function TopBar() {
       </div>
       {!phone && (
         <div className={styles.middle}>
-          {drawn.controls && (
+          {hasPlayback && (
             <>
               <PlaybackButtons />
               <Clock />
