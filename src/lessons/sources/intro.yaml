@@ -12,8 +12,8 @@ scenario: {members: 1}
 steps:
   - until: leader() == n1 && applied(n1) >= 1
   - say:
-      en: "n1 is an etcd server: it stores data. Press the hand to *put* some in."
-      zh: "n1 是一台 etcd 服务器，用来存数据。点一下小手，*写入*（put）一条。"
+      en: "n1 is an etcd server. Press the hand to store (*put*) “my pet is a cat”."
+      zh: "n1 是一台 etcd 服务器。点一下小手，*写入*（put）一条数据：宠物（pet）是猫（cat）。"
     of: stage
     draw: []
     button: "`put pet cat`"
@@ -34,15 +34,16 @@ steps:
     of: stage
     draw: [-clients]
 
-  - scene: {members: 3, uneven: {1-3: 0.03}, electionTimeouts: {1: [10, 19, 19, 19, 19, 19], 2: [13, 13, 19, 19, 19, 19], 3: [17, 17, 12, 12]}}
+  - scene: {members: 3, uneven: {1-3: 0.03, 2-3: 0.015}, electionTimeouts: {1: [10, 19, 19, 19, 19, 19], 2: [13, 13], 3: [17, 17, 12, 12]}}
   - until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
   - say:
       en: "Start again with three connected servers: a *cluster* of three *members*."
       zh: "重新来过：三台服务器连成一个*集群*，每台叫一个*节点*。"
     of: stage
     draw: [links]
+  - expect: voters() == 3 && count(n => role(n) == follower) == 2
   - say:
-      en: "The crowned *leader* puts all writes in order. The others are *followers*."
+      en: "The crowned *leader* decides the order of writes. The others are *followers*."
       zh: "戴皇冠的是 *Leader*（领导者），负责给写入排序；其余是 *Follower*（跟随者）。"
     of: stage
     draw: [+roles]
@@ -80,8 +81,8 @@ steps:
   - until: commit(n1) == 2
   - expect: last(n2) == 2 && last(n3) == 1
   - say:
-      en: "Two of three, a *majority*, have it. n1 *commits* it: left of the bar is final."
-      zh: "三个节点有两个已保存，过半即*多数派*。n1 便*提交*它：竖线左边的不再更改。"
+      en: "A *majority*, two of three, has it. n1 *commits* it: filled cells, up to the bar, are final."
+      zh: "三个节点有两个已保存，过半即*多数派*。n1 便*提交*它：竖线左边的实心格不再更改。"
     of: log
     draw: [+commit, -appends, -replies]
   - until: ok(cat) && all(n => kv(n, pet) == cat)
@@ -112,7 +113,7 @@ steps:
     of: stage
     draw: [-heartbeats]
   - until: role(n2) == preCandidate
-  - do: wait 4ms
+  - do: wait 6ms
   - expect: role(n3) == follower && inFlight(MsgPreVote)
   - say:
       en: "Time is up. As a *pre-candidate*, n2 asks who would elect it leader."
@@ -155,34 +156,35 @@ steps:
     of: stage
     button: {en: "Cut n2’s connections", zh: "切断 n2 的连接"}
   - do: [isolate n2, wait 50ms]
-  - expect: leader() == n2
+  - expect: leader() == n2 && parted()
   - say:
-      en: "A *partition*: n2 still runs, but alone in the shaded area."
-      zh: "这叫*网络分区*：n2 还在运行，却被隔在阴影里，联系不上别人。"
+      en: "Cut connections make a *partition*: n2, shaded, still runs but reaches nobody."
+      zh: "连接一断，就形成*网络分区*：阴影里的 n2 还在运行，却联系不上别人。"
     of: stage
     button: {en: "`put pet dog` on n2", zh: "向 n2 发送 `put pet dog`"}
   - do: [dog = you@n2$ put pet dog, wait 50ms]
   - expect: waits(dog) && last(n2) == 4 && commit(n2) == 3 && last(n1) == 3 && last(n3) == 3
   - say:
-      en: "`dog` cannot cross the partition (red line). No majority, so no commit."
-      zh: "`dog` 过不了分区（红线）。凑不够多数派，就无法提交。"
+      en: "`dog` cannot cross the partition (the long line). No majority, so no commit."
+      zh: "`dog` 过不了分区（长横线）。凑不够多数派，就无法提交。"
     of: log
     draw: [+log, +commit, +clients]
-  - until: leader() == n3 && role(n2) == follower && commit(n1) == 4
+  - until: failed(dog)
+  - expect: error(dog) == "context deadline exceeded" && leader() == n3 && leaders() == 1
   - say:
-      en: "n2 gives up leading. The other two, a majority, elect n3."
-      zh: "n2 只好卸任。另外两个节点是多数派，选出了 n3。"
+      en: "Your put times out, and n2 stops leading. The majority elects n3."
+      zh: "你的写入超时了，n2 也已卸任。另一边是多数派，选出了 n3。"
     of: stage
-    draw: [-clients, -log]
+    draw: [-log]
     button: {en: "`put pet fish` on n3", zh: "向 n3 发送 `put pet fish`"}
   - do: fish = you@n3$ put pet fish
   - until: ok(fish) && kv(n1, pet) == fish
-  - expect: last(n2) == 4 && commit(n2) == 3 && role(n2) == follower
+  - expect: last(n2) == 4 && commit(n2) == 3
   - ask:
       en: "n1 and n3 commit `fish`. Once n2 is reconnected, what will `pet` be?"
       zh: "n1 和 n3 提交了 `fish`。n2 恢复连接后，`pet` 会是什么？"
     of: log
-    draw: [+log]
+    draw: [+log, -clients]
     answers:
       - text: {en: "`dog` on all three", zh: "都是 `dog`"}
         why: {en: "`dog` came first, but never reached a majority.", zh: "`dog` 写得早，但从未到达多数派。"}
@@ -200,14 +202,12 @@ steps:
       en: "All three agree again. These rules for logs and elections are called *Raft*."
       zh: "三个节点又一致了。这套复制日志、选举 Leader 的规则就叫 *Raft*。"
     of: stage
-  - until: failed(dog)
-  - do: wait 3s
   - expect: create(n3, pet) == 2 && mod(n3, pet) == 3 && compacted(n3) == 0
   - say:
       en: "etcd’s store keeps old values too. Each change gets a number: its *revision*."
       zh: "etcd 的存储还保留着旧值。每次修改都有一个编号，叫 *revision*。"
     show: {view: store, command: fish}
-    draw: [-log, -commit]
+    draw: [links, roles, terms]
     button: {en: "Connect an app", zh: "接入一个应用"}
   - do: [watcher = app@n1$ watch pet, wait 50ms]
   - expect: waits(watcher)
@@ -215,7 +215,7 @@ steps:
       en: "The app starts a *watch*: “Tell me whenever `pet` changes.”"
       zh: "应用发起了 *watch*（监听）：“`pet` 一变就告诉我。”"
     of: stage
-    draw: [+clients]
+    draw: [+values, +clients]
     button: "`put pet bird`"
   - do: [bird = you@n3$ put pet bird, wait 200ms]
   - expect: ok(bird) && prints(watcher) == "PUT pet bird"
