@@ -38,13 +38,13 @@ it('refuses an action of version 2 in a file of version 1, and says what to chan
 
 it.each([
   [1, { of: 'keys' }],
-  [2, { of: 'store' }],
-  [2, { show: { view: 'store', member: 2 } }],
+  [3, { of: 'store' }],
+  [3, { show: { view: 'store', member: 2 } }],
 ])('writes version %i for a caption with %j', (version, subject) => {
   const marks = [{ at: 0, say: 'Look', ...subject }];
-  const opened = readRunFile(utf8Encode(JSON.stringify({ format: 'etcdscope run 2', marks })));
+  const opened = readRunFile(utf8Encode(JSON.stringify({ format: 'etcdscope run 3', marks })));
   if (!opened.ok) throw new Error(opened.error.code);
   const json = JSON.parse(writeRunFile(opened.value.run, (name) => name));
   expect(json).toMatchObject({ format: `etcdscope run ${version}`, marks });
-  expect(isValid(runSchema(version === 1 ? 1 : 2), json)).toBe(true);
+  expect(isValid(runSchema(version === 1 ? 1 : 3), json)).toBe(true);
 });

@@ -3,7 +3,15 @@ import { assert, unreachable } from '../../base/index.ts';
 import { snapshotStatus } from '../../engine/server/index.ts';
 import { ENGLISH } from '../../i18n/index.ts';
 import { type BilingualText, type Challenge, type ChallengeVerdict, isPassed, judgeChallenge } from '../../lessons/index.ts';
-import { hashResponses, type Mark, type ResponseHashes, resultDigest, type SavedRun, stopsOf } from '../../runs/index.ts';
+import {
+  formatVersionOf,
+  hashResponses,
+  type Mark,
+  type ResponseHashes,
+  resultDigest,
+  type SavedRun,
+  stopsOf,
+} from '../../runs/index.ts';
 import {
   advanceInline,
   createInlineRun,
@@ -30,12 +38,14 @@ export interface Compiled {
 }
 
 /** Rejects with a `UsageError` if a command cannot run. */
-export async function compile({ title, clients, scenes, challenge }: LessonSource): Promise<Compiled> {
+export async function compile({ title, clients, scenes, challenge }: LessonSource, isInCourse = false): Promise<Compiled> {
   const report: ReportEntry[] = [];
   const runs: SavedRun[] = [];
   for (const scene of scenes) {
     const { player, opensAt, marks } = await playScene(scene, report);
-    runs.push(toRun(player, title, opensAt, marks, clients));
+    const run = toRun(player, title, opensAt, marks, clients);
+    // Only the lesson player simulates from stop to stop. Other runs open fully simulated, and keep the times that earlier releases wrote.
+    runs.push(withDigests(isInCourse || formatVersionOf(run) >= 3 ? placeStops(run) : run, player));
     await player.drainCommands();
   }
   const compiled = challenge && (await compileChallenge(title, challenge, report, clients));
@@ -46,7 +56,7 @@ export async function compile({ title, clients, scenes, challenge }: LessonSourc
 export async function compileMenuScene(title: BilingualText, source: ChallengeSource, report: ReportEntry[]): Promise<Challenge> {
   const challenge = await compileChallenge(title, source, report);
   const { player, marks } = await playScene(await withBackup(source, []), []);
-  return { ...challenge, run: toRun(player, title, marks[0]?.at ?? challenge.run.end, marks) };
+  return { ...challenge, run: withDigests(toRun(player, title, marks[0]?.at ?? challenge.run.end, marks), player) };
 }
 
 /** The challenge opens where its steps end. Its solution and its temptation are played, and judged as a user's attempt is. */
@@ -64,7 +74,7 @@ export async function compileChallenge(
     text,
     ...(why && { why }),
     ...(show && { show }),
-    run: toRun(player, title, at + 1, [], clients),
+    run: withDigests(toRun(player, title, at + 1, [], clients), player),
     goal: goal?.text ?? 'false',
     ...(always && { always: always.text }),
     ...(impossibleAfter && { impossibleAfter: impossibleAfter.text }),
@@ -155,8 +165,8 @@ function toRun(
   names?: LessonSource['clients'],
 ): SavedRun {
   const clients = [...player.commands.namedClients].map(([name, client]) => ({ client, name: names?.get(name) ?? name }));
-  const { scenario, journal, hash } = player.run.kernel;
-  const run = placeStops({
+  const { scenario, journal } = player.run.kernel;
+  return {
     title: runTitle(title),
     scenario,
     journal: [...journal],
@@ -166,8 +176,7 @@ function toRun(
     marks,
     digests: [],
     ...(clients.length > 0 && { clients }),
-  });
-  return { ...run, digests: digestsOf(run, traceDigest(hash)) };
+  };
 }
 
 /** @returns the captions and questions, each at its moment */
@@ -234,8 +243,9 @@ async function playSteps(
   return marks;
 }
 
-/** Replays the journal to compute the digests at each mark and at the end. @param trace digest that the replay must reproduce */
-function digestsOf({ scenario, journal, marks, end }: SavedRun, trace: string): SavedRun['digests'] {
+/** Replays the journal to compute the digests at each mark and at the end. The replay must reproduce the player's trace. */
+function withDigests(saved: SavedRun, player: ScenePlayer): SavedRun {
+  const { scenario, journal, marks, end } = saved;
   const run = createInlineRun(scenario, { journal });
   const responseHashes: ResponseHashes = new Map();
   const moments = [...new Set([...marks.map(({ at }) => at), end])];
@@ -243,6 +253,6 @@ function digestsOf({ scenario, journal, marks, end }: SavedRun, trace: string): 
     hashResponses(responseHashes, advanceInline(run, at).notifications);
     return { at, digest: resultDigest(run, responseHashes) };
   });
-  assert(traceDigest(run.kernel.hash) === trace, 'a journal repeats what was played', { end });
-  return digests;
+  assert(traceDigest(run.kernel.hash) === traceDigest(player.run.kernel.hash), 'a journal repeats what was played', { end });
+  return { ...saved, digests };
 }

@@ -63,9 +63,9 @@ export function readCatalog(): Catalog {
 }
 
 /** @param id the path below `sources/`, without `.yaml` */
-export async function compileLesson(id: string): Promise<BuiltInLesson> {
+export async function compileLesson(id: string, isInCourse = true): Promise<BuiltInLesson> {
   const source = readBuiltIn(id, readSource);
-  return { id, source, compiled: await compile(source) };
+  return { id, source, compiled: await compile(source, isInCourse) };
 }
 
 export async function compileDrill(id: string): Promise<BuiltInChallenge> {
@@ -84,7 +84,7 @@ export async function compileScene(id: string): Promise<BuiltInChallenge> {
 }
 
 export function compileLabRun(name: UnsafeSwitch): Promise<BuiltInLesson> {
-  return compileLesson(`lab/${name}`);
+  return compileLesson(`lab/${name}`, false);
 }
 
 export function catalogFile(catalog: Catalog): CompiledFile {
