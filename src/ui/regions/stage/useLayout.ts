@@ -43,7 +43,9 @@ function firstPaintBox(): Box | undefined {
 export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean): StageLayout {
   const { tokens } = useApp();
   const ordinalsKey = useFrame((frame) => presentOrdinals(frame).join(' '));
-  const simplified = isSimplified(useDrawn());
+  const drawn = useDrawn();
+  // Larger members would leave the links too short for their labels.
+  const isEnlarged = isSimplified(drawn) && !drawn.latencies;
   const run = useRun();
   const namedClients = useMemo(() => mostNamedClients(run), [run]);
   const tokenVersion = tokens.version();
@@ -57,10 +59,10 @@ export function useLayout(box: Box, hasMiniLogs: boolean, hasRevisions: boolean)
         charWidth: tokens.fontWidthFactor(),
         hasMiniLogs,
         hasRevisions,
-        isSimplified: simplified,
+        isEnlarged,
         namedClients,
       }),
-    [ordinalsKey, box, hasMiniLogs, hasRevisions, simplified, namedClients, tokens, tokenVersion],
+    [ordinalsKey, box, hasMiniLogs, hasRevisions, isEnlarged, namedClients, tokens, tokenVersion],
   );
   const frame = useFrame(
     (current) => current,

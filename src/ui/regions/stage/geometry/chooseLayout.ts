@@ -11,8 +11,8 @@ interface LayoutRequest {
   readonly charWidth: number;
   readonly hasMiniLogs: boolean;
   readonly hasRevisions: boolean;
-  /** A simplified picture of up to three members is enlarged. */
-  readonly isSimplified: boolean;
+  /** Up to three members are drawn larger, if there is room. */
+  readonly isEnlarged: boolean;
   /** The most named clients that one member has at a time. */
   readonly namedClients: number;
 }
@@ -22,7 +22,7 @@ const LARGE_BASES = [96, 84, 72, 65];
 const MIN_RADIUS_SHARE = 0.6;
 
 export function chooseLayout(request: LayoutRequest): StageLayout {
-  const { ordinals, box, base, charWidth, hasMiniLogs, hasRevisions, isSimplified, namedClients } = request;
+  const { ordinals, box, base, charWidth, hasMiniLogs, hasRevisions, isEnlarged, namedClients } = request;
   const attempt = (size: number, lines: number) =>
     layoutStage(
       ordinals,
@@ -34,7 +34,7 @@ export function chooseLayout(request: LayoutRequest): StageLayout {
       Math.max(CLIENT_LINES.plain, namedClients * lines),
     );
   // An enlarged picture has no mini logs.
-  if (isSimplified && ordinals.length <= 3 && !hasMiniLogs)
+  if (isEnlarged && ordinals.length <= 3 && !hasMiniLogs)
     for (const size of LARGE_BASES.filter((each) => each > base)) {
       const layout = attempt(size, CLIENT_LINES.named);
       if (layout.detail === 'role' && layout.radius >= MIN_RADIUS_SHARE * size) return layout;
