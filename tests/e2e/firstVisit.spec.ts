@@ -14,7 +14,7 @@ test('a first visit offers a start, and links open a scene or lesson that a relo
   const started = await inPage(page, (run) => run.live());
   await expect.poll(() => inPage(page, (run) => run.live())).toBeGreaterThan(started);
   await expect(welcome.getByRole('button')).toHaveText(['Start the introduction']);
-  await page.getByRole('button', { name: 'Put a key' }).click();
+  await page.locator('[data-region="stage"]').click({ position: { x: 4, y: 4 } });
   await expect(welcome).toBeHidden();
   await page.mouse.move(0, 0);
   await expect(page.locator('[data-region="welcome"]'), 'its height is released').toHaveCount(0);

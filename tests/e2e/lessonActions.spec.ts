@@ -14,7 +14,7 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
   await openUnseeded(page);
 
   await test.step('a file gets the same player, also after a reload', async () => {
-    const { scenes } = JSON.parse(readFileSync('src/lessons/compiled/intro.json', 'utf8'));
+    const { scenes } = JSON.parse(readFileSync('src/lessons/compiled/lessons/intro.json', 'utf8'));
     await drop(page, 'lesson.etcdscope.json', Buffer.from(JSON.stringify(scenes[0])));
     await expect(next).toHaveText(/put /);
     await stageMember(page, 1).press('Enter');
