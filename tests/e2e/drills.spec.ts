@@ -69,7 +69,7 @@ test('a lost quorum is repaired by a restore on the named members, and the verdi
 test('the challenge of lesson 2 does not say how many members may fail, until Reveal', async ({ page }) => {
   await openUnseeded(page);
   const { run, text, goal } = JSON.parse(readFileSync('src/lessons/compiled/lessons/L02.json', 'utf8')).challenge;
-  const file = { ...run, format: 'etcdscope run 2', challenge: { at: run.place.at, text, goal } };
+  const file = { ...run, format: 'etcdscope run 3', challenge: { at: run.place.at, text, goal } };
   await drop(page, 'challenge.etcdscope.json', Buffer.from(JSON.stringify(file)));
   await expect(page.locator('[data-challenge="open"]')).toBeVisible();
   const answers = page.getByText(/may fail/).filter({ visible: true });

@@ -28,7 +28,7 @@ export function loadLessonPosition(): LessonPosition | undefined {
   if (typeof position?.id !== 'string' || position.step === undefined || !Array.isArray(position.chosen)) return undefined;
   const { search } = window.location;
   const isAway = position.isAway === true || (position.search ?? search) !== search;
-  return { id: position.id, step: position.step, chosen: position.chosen.filter(Array.isArray), version: position.version, isAway };
+  return { id: position.id, step: position.step, chosen: position.chosen, version: position.version, isAway };
 }
 
 export function saveLessonPosition(position: LessonPosition | undefined): void {

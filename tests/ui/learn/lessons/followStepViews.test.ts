@@ -1,6 +1,6 @@
 /** The view of a lesson step is open however the step is reached, and the user's own layout returns afterwards. */
 import { expect, it } from 'vitest';
-import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
+import { LESSONS, type Lesson, loadLesson } from '../../../../src/lessons/index.ts';
 import { createPageState } from '../../../../src/ui/core/stores/pageState.ts';
 import { createPanels } from '../../../../src/ui/core/stores/panels.ts';
 import { createSelection } from '../../../../src/ui/core/stores/selection.ts';
@@ -15,7 +15,7 @@ import { buttonOf, stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/s
 import { showSubject } from '../../../../src/ui/regions/annotations/showSubject.ts';
 import { releasedLesson } from '../../../released/course.ts';
 
-function playerOf(id: string, isPhone = false, lesson = releasedLesson(id)) {
+function playerOf(id: string, isPhone = false, lesson: Lesson = releasedLesson(id)) {
   const stores = {
     pageState: createPageState(),
     panels: createPanels(),
