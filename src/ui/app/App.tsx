@@ -10,7 +10,7 @@ import { RegionSwitch } from '../components/RegionSwitch.tsx';
 import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
 import { Toasts } from '../components/Toasts.tsx';
 import { AppProvider, type AppServices, MessagesProvider, useApp } from '../core/appContext.tsx';
-import { useDrawn } from '../core/drawnContext.ts';
+import { useDrawn } from '../core/drawn/drawnContext.ts';
 import {
   hasVisibleFrame,
   PHONE,

@@ -1,7 +1,7 @@
 /** Provides the drawn parts to the regions. Outside a lesson, whose player sets them, they follow the run's annotations. */
 import { type ReactNode, useLayoutEffect } from 'react';
 import { useApp } from '../core/appContext.tsx';
-import { DrawnContext } from '../core/drawnContext.ts';
+import { DrawnContext } from '../core/drawn/drawnContext.ts';
 import { useActivity, useBranches, useFrameValue, usePageState, useRun, useRunState } from '../core/hooks.ts';
 import { annotationsAt } from '../core/run/annotationNavigation.ts';
 import { usePageFlag } from '../core/usePageFlag.ts';

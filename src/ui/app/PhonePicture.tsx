@@ -1,10 +1,10 @@
 /** The picture on a phone's first tab: the cluster, the view that a text speaks of, or a small cluster with its log. */
 import { ChunkError } from '../components/ChunkError.tsx';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
-import { useDrawn } from '../core/drawnContext.ts';
+import { useDrawn } from '../core/drawn/drawnContext.ts';
+import { isSimplified } from '../core/drawn/drawnParts.ts';
 import { useActivity, useFrame, usePageState } from '../core/hooks.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
-import { isSimplified } from '../core/stores/drawnParts.ts';
 import { inlineViewOf } from '../core/stores/subject.ts';
 import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
 import { Stage } from '../regions/stage/Stage.tsx';

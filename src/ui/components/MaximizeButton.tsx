@@ -1,11 +1,11 @@
 /** Maximizes a region of the desktop layout, or restores the layout. The region's element has `data-maximizable`. */
 import { useApp, useMessages } from '../core/appContext.tsx';
+import { useDrawn } from '../core/drawn/drawnContext.ts';
 import { useWorkbench } from '../core/hooks.ts';
 import type { MaximizableRegion } from '../core/stores/workbench.ts';
 import { useIsUsed } from '../core/useIsUsed.ts';
 import { Icon } from './Icon.tsx';
 import styles from './MaximizeButton.module.css';
-import { useDrawn } from '../core/drawnContext.ts';
 
 interface MaximizeButtonProps {
   readonly region: MaximizableRegion;

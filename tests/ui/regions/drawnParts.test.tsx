@@ -7,7 +7,7 @@ import { INTRO_ID } from '../../../src/lessons/index.ts';
 import { type Action, freshScenario, MILLISECOND } from '../../../src/sim/index.ts';
 import { DrawnParts } from '../../../src/ui/app/DrawnParts.tsx';
 import { AppProvider, createAppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
-import { DEFAULT_DRAWN, drawnOf } from '../../../src/ui/core/stores/drawnParts.ts';
+import { DEFAULT_DRAWN, drawnOf } from '../../../src/ui/core/drawn/drawnParts.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
 import { ReplicatedLog } from '../../../src/ui/regions/log/ReplicatedLog.tsx';

@@ -5,7 +5,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Action, ActionKind, ClientBridgeState, Mark, PicturePart } from '../../../workers/index.ts';
-import { DEFAULT_DRAWN, type Drawn, drawnOf } from './drawnParts.ts';
+import { DEFAULT_DRAWN, type Drawn, drawnOf } from '../drawn/drawnParts.ts';
 import type { Subject } from './subject.ts';
 
 /** The region that a phone shows. */

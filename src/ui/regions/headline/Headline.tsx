@@ -9,7 +9,7 @@ import { type Explanation, headlineQuestions } from '../../../view/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawnContext.ts';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import {
   hasVisibleFrame,
   PHONE,

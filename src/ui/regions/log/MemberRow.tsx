@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { LogRow } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawnContext.ts';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { useSelection } from '../../core/hooks.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { CommitMarker } from './CommitMarker.tsx';

@@ -22,11 +22,11 @@ import {
   needsRepair,
 } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawnContext.ts';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import { isSimplified } from '../../core/drawn/drawnParts.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { PHONE, useFrame, useMedia, useRun, useSelection, useStoreView, useWorkbench } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
-import { isSimplified } from '../../core/stores/drawnParts.ts';
 import { shownPanels } from '../../core/stores/panels.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';

@@ -14,7 +14,7 @@ import {
   termRuns,
 } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawnContext.ts';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { useFrame, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import type { Painter } from '../../core/rendering/frameScheduler.ts';
 import { hasBusyClients } from '../../core/useAnimatesChanges.ts';

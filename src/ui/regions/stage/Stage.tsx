@@ -3,7 +3,7 @@
 import { memo, type ReactNode, useMemo, useRef } from 'react';
 import { cutState, type Frame } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawnContext.ts';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { FollowNewestPut, useShownKey } from '../../core/followedKey.ts';
 import { useFrame, useRunState, useScreenReaderFrame, useSelection, useSettings, useStageTool } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';

@@ -19,9 +19,9 @@ import {
 } from '../../../view/index.ts';
 import type { RunAnnotations } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawnContext.ts';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import type { Drawn } from '../../core/drawn/drawnParts.ts';
 import { describeCallState } from '../../core/format/describeCall.ts';
-import type { Drawn } from '../../core/stores/drawnParts.ts';
 import { useIsQuestionOpen } from '../annotations/useHideExplanation.ts';
 import { drawnFlights } from './canvas/drawnFlights.ts';
 import { memberPairs } from './geometry/layout.ts';

@@ -2,9 +2,9 @@
 import { useLayoutEffect, useMemo, useState } from 'react';
 import { presentOrdinals } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawnContext.ts';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
+import { isSimplified } from '../../core/drawn/drawnParts.ts';
 import { useFrame, useRun } from '../../core/hooks.ts';
-import { isSimplified } from '../../core/stores/drawnParts.ts';
 import { fitLabels } from './fitLabels.ts';
 import { chooseLayout } from './geometry/chooseLayout.ts';
 import type { StageLayout } from './geometry/layout.ts';

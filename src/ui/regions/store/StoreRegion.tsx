@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { defaultStoreMember } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { useDrawn } from '../../core/drawnContext.ts';
+import { useDrawn } from '../../core/drawn/drawnContext.ts';
 import { useFrame, useStoreView } from '../../core/hooks.ts';
 import { SelectedVersion } from './details/SelectedVersion.tsx';
 import { StoreControls, StoreDetails } from './details/StoreDetails.tsx';

@@ -3,7 +3,7 @@ import { type PointerEvent, useRef, useState } from 'react';
 import { type Flight, type Frame, toVoteRejection } from '../../../../view/index.ts';
 import { usePopups } from '../../../components/popups/usePopups.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawnContext.ts';
+import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useRun, useSelection } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import { isInspectorShown } from '../../../core/stores/panels.ts';

@@ -6,7 +6,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import type { Frame } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawnContext.ts';
+import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { afterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
 import type { Tokens } from '../../../core/theme/cssTokens.ts';

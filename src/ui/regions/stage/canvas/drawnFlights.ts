@@ -1,7 +1,7 @@
 /** Which parts of the picture a message belongs to. */
 import type { Flight, FlightKind } from '../../../../view/index.ts';
 import type { PicturePart } from '../../../../workers/index.ts';
-import type { Drawn } from '../../../core/stores/drawnParts.ts';
+import type { Drawn } from '../../../core/drawn/drawnParts.ts';
 
 /** A message is drawn if all of its parts are. */
 const PARTS: Readonly<Record<FlightKind, readonly PicturePart[]>> = {

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Run } from '../../../../workers/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawnContext.ts';
+import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { usePainter, useRun } from '../../../core/hooks.ts';
 import type { FlightLabel } from '../canvas/paintLabels.ts';
 import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';

@@ -3,7 +3,7 @@ import { type ReactNode, useCallback } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { cutState, type WallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawnContext.ts';
+import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Rect, Segment } from '../geometry/primitives.ts';

@@ -2,7 +2,7 @@
 import { memo, type ReactNode, useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { catchUp, type Flight, isPaused, progressOf } from '../../../../view/index.ts';
-import { useDrawn } from '../../../core/drawnContext.ts';
+import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame, usePainter } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
 import { termHue } from '../../../core/theme/termHue.ts';

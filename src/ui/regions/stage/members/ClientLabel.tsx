@@ -7,7 +7,7 @@ import { memo } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import type { CallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawnContext.ts';
+import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useFrame, useRun } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import { useIsQuestionOpen } from '../../annotations/useHideExplanation.ts';

@@ -2,7 +2,7 @@
 import { useCallback } from 'react';
 import { isPaused, isPresent, newestWindow } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawnContext.ts';
+import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { useShownKey } from '../../../core/followedKey.ts';
 import { useFrame, useRunState, useSelection } from '../../../core/hooks.ts';
 import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';

@@ -1,7 +1,7 @@
 /** One interactive member on the stage, with its label. Shape shows the role and hue shows the term. */
 
 import { type KeyboardEvent, memo, type Ref } from 'react';
-import { useDrawn } from '../../../core/drawnContext.ts';
+import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { hasTermInside } from '../geometry/memberBounds.ts';

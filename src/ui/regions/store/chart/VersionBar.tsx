@@ -1,7 +1,7 @@
 /** One version of a key, or the gap after its deletion, as a cell of the chart's table. */
 import type { StoreBar } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useDrawn } from '../../../core/drawnContext.ts';
+import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { type ChartColumns, columnCentre, columnSpan, inEm } from './chartLayout.ts';
 import { type BarContext, barDetail, barTitle, fitsLarge, joinParts } from './chartTexts.ts';
