@@ -27,7 +27,7 @@ export const flightLabels: Messages['flightLabels'] = {
     snapshot: '快照',
     timeoutNow: '请发起选举',
     readIndex: '读请求',
-    readIndexAnswer: '回复',
+    readIndexAnswer: '响应',
   },
   title: '传输中的消息',
   route: (from, to, label) => `${from} 发往 ${to}：${label}`,
