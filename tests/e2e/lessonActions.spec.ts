@@ -2,13 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { drop, inPage, openUnseeded, stageMember } from './helpers.ts';
+import { drop, inPage, openUnseeded } from './helpers.ts';
 import { actionButton, leaveLessonButton, openFromCatalog, whenAutosaving } from './navigation.ts';
 
 test('a step’s action on the stage advances the lesson, whose cluster is the user’s at the end', async ({ page }) => {
   const lesson = page.locator('[data-lesson]');
   const next = page.locator('[data-action="nextInLesson"]');
   const ending = page.locator('[data-marked="end"]');
+  const n1 = page.locator('[data-stage-member="1"]');
   const pageDownUntil = (check: () => Promise<boolean>) =>
     expect.poll(async () => (await check()) || page.keyboard.press('PageDown'), { intervals: [50], timeout: 120_000 }).toBe(true);
   await openUnseeded(page);
@@ -17,13 +18,13 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
     const { scenes } = JSON.parse(readFileSync('src/lessons/compiled/lessons/intro.json', 'utf8'));
     await drop(page, 'lesson.etcdscope.json', Buffer.from(JSON.stringify(scenes[0])));
     await expect(next).toHaveText(/put /);
-    await stageMember(page, 1).press('Enter');
+    await n1.press('Enter');
     await expect(next).toHaveText(/^Crash/);
     await whenAutosaving(page);
     await page.reload();
     await expect(next).toHaveText(/^Crash/);
     await page.locator('[data-action-target]').click();
-    await expect(stageMember(page, 1)).not.toHaveAttribute('data-health', 'up');
+    await expect(n1).not.toHaveAttribute('data-health', 'up');
     await expect(lesson).toHaveAttribute('data-where', 'step');
     await leaveLessonButton(page).click();
     await expect(lesson).toBeHidden();
@@ -32,7 +33,7 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
 
   await openFromCatalog(page, 'intro');
   await expect(next).toHaveText(/put /);
-  await stageMember(page, 1).click();
+  await n1.click();
   await expect(next).toHaveText(/^Crash/);
   await pageDownUntil(() => ending.isVisible());
   await page.keyboard.press('PageUp');
