@@ -373,7 +373,7 @@ test('each region is maximized and restored, and a new branch shows its track', 
   await expect(dockTab(page, 'timeline')).toContainText('2 branches');
 });
 
-test('a toast covers no text of the conflict card, and not the clock of a phone', BUNDLED_FONTS, async ({ page }) => {
+test('a toast covers no text of the conflict card, and not the prompt of a phone', BUNDLED_FONTS, async ({ page }) => {
   await openPage(page);
   await partitionAndElect(page);
   const toast = page.locator('[role="status"] > [data-tone]');
