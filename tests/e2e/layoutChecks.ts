@@ -123,7 +123,9 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
         if (size < minFontSize - 0.05) small.push(`${text}: ${size} px`);
         // A line that ends in an ellipsis is reported twice: whole, and truncated.
         const isOneLine = style.textOverflow === 'ellipsis' && style.whiteSpace === 'nowrap';
-        const lines = [...range.getClientRects()].filter(({ x, y }, i, all) => x !== all[i - 1]?.x || y !== all[i - 1]?.y);
+        // A range's box ignores the `textLength` that narrows an SVG text.
+        const isNarrowed = element.hasAttribute('textLength') && element.childNodes.length === 1;
+        const lines = [...(isNarrowed ? element : range).getClientRects()].filter(({ x, y }, i, all) => x !== all[i - 1]?.x || y !== all[i - 1]?.y);
         for (const rect of lines.slice(0, isOneLine ? 1 : undefined)) {
           let visible = { left: rect.left, top: rect.top, right: rect.right, bottom: rect.bottom };
           let mayScroll = false;

@@ -217,8 +217,7 @@ test.describe('on a phone', () => {
     await page.goto('./');
     await pauseWhenReady(page);
     await serveReleasedLesson(page, 'L01');
-    await learnButton(page).tap();
-    await page.getByRole('button', { name: /开始学习：一次写入，两个阶段/ }).tap();
+    await openFromCatalog(page, 'L01');
     const nextButton = page.getByRole('button', { name: /^(下一步|跳过)$/ });
     await expect(heading(page, /写入提交后会收到/)).toBeInViewport({ ratio: 1 });
     await nextButton.tap();

@@ -172,7 +172,8 @@ test('a link among nine members on a phone is cut and healed from the menu of a 
 });
 
 test('a submenu stays open when its menu changes and moves away from the pointer', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
+  // Tall enough for the menu to move.
+  await page.setViewportSize({ width: 390, height: 844 });
   await openPage(page);
   await page.evaluate(() => void window.etcdscope?.open({ scenario: { members: 9, seed: 7 } }).pause());
   await ready(page);
