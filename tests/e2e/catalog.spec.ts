@@ -22,14 +22,14 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
 
       await test.step('Start has the focus, and becomes Continue', async () => {
         await learnButton(page).press('Enter');
-        await expect(button('Start: One write, two phases')).toBeFocused();
+        await expect(button('Start: Introduction to etcd')).toBeFocused();
         expect(await catalog.evaluate((dialog) => dialog.scrollWidth - dialog.clientWidth)).toBe(0);
         await page.keyboard.press('Enter');
-        await page.getByRole('button', { name: 'Next', exact: true }).click();
-        await expect(page.locator('[data-lesson="L01"]')).toHaveAttribute('data-step', '1');
+        await page.getByRole('button', { name: 'put pet cat', exact: true }).click();
+        await expect(page.locator('[data-lesson="intro"]')).toHaveAttribute('data-step', '1');
         await learnButton(page).press('Enter');
-        await expect(button('Continue: One write, two phases')).toBeFocused();
-        await expect(button('1. One write')).toContainText('in progress · 4 min');
+        await expect(button('Continue: Introduction to etcd')).toBeFocused();
+        await expect(button(/^Introduction to etcd/)).toContainText('in progress · 8 min');
         await expectAccessible(page, { within: 'dialog' });
         await tabTo(page, button('Partitions'));
         await page.keyboard.press('Enter');

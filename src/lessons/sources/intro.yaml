@@ -4,9 +4,9 @@ minutes: 8
 clients: {you: {en: "You", zh: "你"}, app: {en: "App", zh: "应用"}}
 summary: {en: "A write is committed once a majority has saved it, so three members survive one crash.", zh: "多数派保存后写入才算提交，所以 3 个节点里坏 1 个也不怕。"}
 try:
-  - {en: "Crash the leader. Who takes over?", zh: "让 Leader 宕机，看看谁来接任。"}
-  - {en: "Crash two members. Does a put still get OK?", zh: "让两个节点宕机，put 还能收到 OK 吗？"}
   - {en: "Type `get pet` to read the value.", zh: "输入 `get pet`，读出它的值。"}
+  - {en: "Crash the leader. Who takes over?", zh: "让 Leader 宕机，看看谁来接任。"}
+  - {en: "Crash a second member. Does a put still get OK?", zh: "再让一个节点宕机，put 还能收到 OK 吗？"}
 # The values are not colours, which a beginner would take for those of the terms.
 scenario: {members: 1}
 steps:
@@ -22,15 +22,15 @@ steps:
   - expect: kv(n1, pet) == cat
   - say:
       en: "Your write got OK: the *value* `cat` is stored under the *key* `pet`."
-      zh: "写入成功，你收到 OK：*值* `cat` 存在了名为 `pet` 的*键*下。"
+      zh: "写入成功，你收到 OK：`pet` 是名字，叫 *key*；`cat` 是它的*值*。"
     of: stage
     draw: [+values, +clients]
-    button: {en: "Crash n1", zh: "让 n1 宕机"}
+    button: {en: "Crash n1", zh: "让 n1 宕机（停止运行）"}
   - do: [stop n1, wait 10ms]
   - expect: count(n => true) == 0
   - say:
       en: "n1 has crashed, so nobody can read `pet`. We need copies."
-      zh: "n1 宕机（停止运行）了，谁也读不到 `pet`。数据得多存几份。"
+      zh: "n1 宕机了，谁也读不到 `pet`。数据得多存几份。"
     of: stage
     draw: [-clients]
 
@@ -38,7 +38,7 @@ steps:
   - until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
   - say:
       en: "Start again with three connected servers: a *cluster* of three *members*."
-      zh: "重新来过：三台服务器连成一个*集群*，每台叫一个*节点*。"
+      zh: "从头再来：三台服务器连成一个*集群*，每台叫一个*节点*。"
     of: stage
     draw: [links]
   - expect: voters() == 3 && count(n => role(n) == follower) == 2
@@ -116,7 +116,7 @@ steps:
   - do: wait 6ms
   - expect: role(n3) == follower && inFlight(MsgPreVote)
   - say:
-      en: "Time is up. As a *pre-candidate*, n2 asks who would elect it leader."
+      en: "Time is up. As a *pre-candidate*, n2 asks who would vote for it as leader."
       zh: "时间到。n2 成为*预候选人*（PreCandidate），先问问谁愿意选它当 Leader。"
     of: stage
     draw: [+votes, -timers]
@@ -152,7 +152,7 @@ steps:
   - expect: role(n1) == follower && term(n1) == 2
   - say:
       en: "n1 is back. It sees the newer term and becomes a follower."
-      zh: "n1 回来了，得知已有更新的任期，于是跟随 n2。"
+      zh: "n1 回来了，发现已经是任期 2，就成了 Follower。"
     of: stage
     button: {en: "Cut n2’s connections", zh: "切断 n2 的连接"}
   - do: [isolate n2, wait 50ms]
@@ -200,7 +200,7 @@ steps:
     of: log
   - say:
       en: "All three agree again. These rules for logs and elections are called *Raft*."
-      zh: "三个节点又一致了。这套复制日志、选举 Leader 的规则就叫 *Raft*。"
+      zh: "三个节点又一致了。这套同步日志、选举 Leader 的规则就叫 *Raft*。"
     of: stage
   - expect: create(n3, pet) == 2 && mod(n3, pet) == 3 && compacted(n3) == 0
   - say:

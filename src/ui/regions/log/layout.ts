@@ -51,6 +51,8 @@ interface LogRequest {
   readonly mode?: 'auto' | 'exact' | 'texts';
   /** Whether a recent no-op gets room for its name. */
   readonly namesNoop?: boolean;
+  /** Whether the last column (a commit index, or "crashed") and the note on a conflict get room. */
+  readonly hasNotes?: boolean;
 }
 
 export interface LogColumn {
@@ -78,13 +80,13 @@ export function scaleOf({ width, font }: Pick<LogBox, 'width' | 'font'>): number
 
 /** Columns are never stretched to fill the row, so a new entry moves the others only if it needs their space. */
 export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request: LogRequest): LogLayout {
-  const { range, windowOf, mode = 'auto', namesNoop = true } = request;
+  const { range, windowOf, mode = 'auto', namesNoop = true, hasNotes = true } = request;
   const { font } = box;
   const term = highestTerm(frame);
-  const room = box.width - (box.label + COMMIT_COLUMN) * font;
+  const room = box.width - (box.label + (hasNotes ? COMMIT_COLUMN : 0)) * font;
   const tight = minPitch(font, term);
   const capacity = Math.max(mode === 'exact' ? lengthOf(range) : 1, Math.floor(room / tight));
-  const charsAt = (index: number) => textChars(frame, messages, index);
+  const charsAt = (index: number) => textChars(frame, messages, index, hasNotes);
 
   /** The indexes in view beside these wide columns; undefined if one of those would be out of view. */
   const windowWith = (wide: WideColumns, pitch: number): IndexRange | undefined => {
@@ -148,9 +150,9 @@ export function rowWidth(frame: Frame, messages: Messages, font: number, range: 
 }
 
 /** The characters that the longest text at `index` needs, or the note on a conflict between its entries. */
-function textChars(frame: Frame, messages: Messages, index: number): number {
+function textChars(frame: Frame, messages: Messages, index: number, hasNotes = true): number {
   const widths = entriesAt(frame, index).map((entry) => textWidth([...cellText(messages, entry, MAX_CHARS)]));
-  return Math.max(widths.length > 1 ? NOTE_CHARS : MIN_CHARS, ...widths);
+  return Math.max(hasNotes && widths.length > 1 ? NOTE_CHARS : MIN_CHARS, ...widths);
 }
 
 /** The width of a column that holds `term` and `chars` characters on one line, as a low row needs; px. */

@@ -84,6 +84,7 @@ export function useLogLayout(
         windowOf,
         mode: exact ? 'exact' : isZoomed ? 'texts' : 'auto',
         namesNoop: drawn.internalEntries === true,
+        hasNotes: drawn.notes ?? frame.members.some(({ health }) => health !== 'up'),
       });
       const grid = drawnGrid(logGrid(frame, { columns: layout.columns.length, last: layout.last }), drawn);
       return { layout, grid, scale, end: range.last, hidesRelevant: !covers(layout, range), runs: termRuns(frame, MAX_TERM_RUNS) };

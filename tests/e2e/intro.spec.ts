@@ -1,0 +1,60 @@
+/** The introduction by keyboard and with reduced motion. Its picture has no word before the caption that explains it. */
+import { readFileSync } from 'node:fs';
+import { expect } from '@playwright/test';
+import { readLesson } from '../../src/lessons/load.ts';
+import { stepsOf } from '../../src/ui/learn/lessons/steps.ts';
+import { test } from './fixtures.ts';
+import { openUnseeded, stageMember } from './helpers.ts';
+
+const STEPS = stepsOf(readLesson(JSON.parse(readFileSync('src/lessons/compiled/lessons/intro.json', 'utf8'))));
+const TERMS = /\b(leader|log|commit|candidate|vote|term|raft|rev|watch|no-op|quorum|index|version|appl(?=y|ied))/g;
+const termsIn = (text: string): readonly string[] => text.toLowerCase().match(TERMS) ?? [];
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+test('the introduction works by keyboard, and explains each term before it shows it', async ({ page }) => {
+  const next = page.locator('[data-action="nextInLesson"]');
+  const explained = new Set<string>();
+  const shown = new Set<string>();
+  let crashes = 0;
+  await openUnseeded(page, './?lesson=intro');
+
+  for (const [at, step] of STEPS.slice(0, -1).entries()) {
+    await page.locator(`[data-lesson="intro"][data-step="${at}"][data-where="step"]`).waitFor();
+    await page.evaluate(() => window.etcdscope?.whenIdle());
+    for (const term of termsIn(await page.locator('[data-marked] h2').innerText())) explained.add(term);
+    const picture = page
+      .locator('[data-region="stage"] text, [data-region="log"], [data-region="store"]')
+      .filter({ visible: true });
+    const texts = await picture.evaluateAll((all) =>
+      all.map((each) => (each instanceof HTMLElement ? each.innerText : each.textContent)),
+    );
+    for (const term of termsIn(texts.join(' '))) shown.add(term);
+    expect(
+      [...shown].filter((term) => !explained.has(term)),
+      `stop ${at + 1}: ${texts}`,
+    ).toEqual([]);
+
+    if (step.type === 'ask') {
+      await next.press('Enter');
+      await expect(page.locator('[data-answer]').first()).toBeFocused();
+      await page.keyboard.press('Enter');
+    } else if ((await next.innerText()).includes('Crash n1') && ++crashes === 2) {
+      await stageMember(page, 1).press('Enter');
+      await expect(stageMember(page, 1)).not.toHaveAttribute('data-health', 'up');
+    } else await page.keyboard.press(crashes < 2 ? 'Enter' : 'PageDown');
+    // Skips the playback. This runs in the page, where the stop cannot be reached between the check and the click.
+    await next.evaluateAll(([button]) => {
+      if (
+        button instanceof HTMLElement &&
+        document.querySelector('[data-where="between"]') &&
+        window.etcdscope?.run().state().playing
+      )
+        button.click();
+    });
+  }
+
+  await expect(page.locator('[data-marked="end"]').getByRole('listitem')).toHaveCount(3);
+  expect(crashes).toBe(2);
+  expect([...shown]).toEqual(expect.arrayContaining(['leader', 'log', 'candidate', 'term', 'watch']));
+});
