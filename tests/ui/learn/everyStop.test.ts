@@ -76,7 +76,9 @@ async function expectSubmittedOnce(app: AppServices, stop: string): Promise<void
 test.each(LESSONS.map(({ id }) => id))('each kind of step of %s, and its challenge', async (id) => {
   const app = openPage();
   const player = lessonPlayerOf(app);
-  const steps = stepsOf(await loadLesson(id));
+  const lesson = await loadLesson(id);
+  // An ending with things to try hands the cluster to the user, so it is no stop.
+  const steps = stepsOf(lesson).filter(({ type }) => lesson.try === undefined || type !== 'end');
   const shown = () => player.store.getState().current;
   // `lessons/stopStates.test.ts` checks the state at every stop.
   const kinds = steps.map((step) => `${step.type} ${buttonOf(step) !== undefined}`);
