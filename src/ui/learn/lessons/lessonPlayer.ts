@@ -79,6 +79,8 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   /** Other runs come from storage. */
   const playedRuns = new WeakSet<Run>();
   let isOpeningNextScene = false;
+  /** The run that is being simulated up to a step. Playing it meanwhile could pass that step. */
+  let skippingRun: Run | undefined;
 
   const lessonState = () => store.getState().current;
   const currentRun = () => runs.getState().run;
@@ -166,7 +168,11 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     change({ at: to });
     if (step.at > run.live()) {
       run.backToLive();
-      void run.advanceTo(step.at).then(syncStep);
+      skippingRun = run;
+      void run.advanceTo(step.at).then(() => {
+        skippingRun = undefined;
+        syncStep();
+      });
     } else run.seek(step.at);
     scheduler.wake();
     syncStep();
@@ -254,7 +260,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     }
     const to = Math.min(stepAfter(current.steps, current.at, run.playhead()), lastStepOf(current));
     const goal = current.steps[to];
-    if (goal === undefined) return;
+    if (goal === undefined || run === skippingRun) return;
     if (goal.scene !== step?.scene) void openNextScene(current, to);
     else if (goal.at === run.playhead() || run.state().playing) show(to);
     else play();
