@@ -125,7 +125,9 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
         const isOneLine = style.textOverflow === 'ellipsis' && style.whiteSpace === 'nowrap';
         // A range's box ignores the `textLength` that narrows an SVG text.
         const isNarrowed = element.hasAttribute('textLength') && element.childNodes.length === 1;
-        const lines = [...(isNarrowed ? element : range).getClientRects()].filter(({ x, y }, i, all) => x !== all[i - 1]?.x || y !== all[i - 1]?.y);
+        const lines = [...(isNarrowed ? element : range).getClientRects()].filter(
+          ({ x, y }, i, all) => x !== all[i - 1]?.x || y !== all[i - 1]?.y,
+        );
         for (const rect of lines.slice(0, isOneLine ? 1 : undefined)) {
           let visible = { left: rect.left, top: rect.top, right: rect.right, bottom: rect.bottom };
           let mayScroll = false;
