@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { test } from './fixtures.ts';
 import { openPage } from './helpers.ts';
-import { learnButton, tabTo } from './navigation.ts';
+import { learnButton, showAllControls, tabTo } from './navigation.ts';
 
 for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height: 600 }, phone: { width: 390, height: 664 } })) {
   test.describe(`on a ${screen}`, () => {
@@ -27,6 +27,7 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
         await page.keyboard.press('Enter');
         await page.getByRole('button', { name: 'put pet cat', exact: true }).click();
         await expect(page.locator('[data-lesson="intro"]')).toHaveAttribute('data-step', '1');
+        await showAllControls(page);
         await learnButton(page).press('Enter');
         await expect(button('Continue: Introduction to etcd')).toBeFocused();
         await expect(button(/^Introduction to etcd/)).toContainText('in progress · 8 min');
