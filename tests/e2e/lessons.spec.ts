@@ -219,7 +219,7 @@ test.describe('on a phone', () => {
     await serveReleasedLesson(page, 'L01');
     await openFromCatalog(page, 'L01');
     const nextButton = page.getByRole('button', { name: /^(下一步|跳过)$/ });
-    await expect(heading(page, /写入提交后会收到/)).toBeInViewport({ ratio: 1 });
+    await expect(heading(page, /后会收到 OK/)).toBeInViewport({ ratio: 1 });
     await nextButton.tap();
     const choices = page.getByRole('group', { name: '选项' }).getByRole('button');
     await expect(choices).toHaveCount(4);

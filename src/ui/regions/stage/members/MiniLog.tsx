@@ -11,7 +11,7 @@ export function MiniLog({ cells }: { readonly cells: readonly MiniCell[] }) {
   const highlighted = useHighlight();
   return (
     <>
-      <rect className={styles.clear} x={-2} y={-3} width={MINI_LOG.total + 4} height={MINI_LOG.height + 6} rx={4} />
+      <rect className={styles.clear} y={-3} width={MINI_LOG.total} height={MINI_LOG.height + 6} rx={4} />
       {cells.map((cell, i) => (
         <Cell
           // biome-ignore lint/suspicious/noArrayIndexKey: cells are fixed slots that entries move through
