@@ -164,6 +164,7 @@ function NavigationButtons({ current }: { readonly current: LessonState }) {
         className={styles.next}
         kind={needsAnswer || isAtEnd ? undefined : 'primary'}
         data-action="nextInLesson"
+        data-names-action={(button !== undefined && where === 'step') || undefined}
         title={`${label} (→)`}
         aria-disabled={needsAnswer || isAtEnd}
         onClick={player.next}

@@ -1,14 +1,15 @@
 /** Helpers for annotations: localized text and ordered insertion. */
 import type { Language } from '../../../i18n/index.ts';
 import type { Mark, MarkText } from '../../../workers/index.ts';
+import { stripMarkup } from './InlineMarkup.tsx';
 
 export function localize(language: Language, text: MarkText): string {
   return typeof text === 'string' ? text : text[language];
 }
 
-/** Localizes a text and removes its backticks. */
+/** Localizes a text and removes its markup. */
 export function plainText(language: Language, text: MarkText): string {
-  return localize(language, text).replaceAll('`', '');
+  return stripMarkup(localize(language, text));
 }
 
 /** Inserts `mark` in time order, after any others at the same time. Replaces `before`, if given. */
