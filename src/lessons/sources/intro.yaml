@@ -21,7 +21,7 @@ steps:
   - until: ok(first)
   - expect: kv(n1, pet) == cat
   - say:
-      en: "Your write got OK: the *value* `cat` is stored under the *key* `pet`."
+      en: "Your write got OK: under the *key* `pet`, n1 stores the *value* `cat`."
       zh: "写入成功，你收到 OK：`pet` 是名字，叫 *key*；`cat` 是它的*值*。"
     of: stage
     draw: [+values, +clients]
@@ -75,7 +75,7 @@ steps:
   - expect: inFlight(MsgAppResp) == 1 && commit(n1) == 1 && last(n3) == 1
   - say:
       en: "It reaches n2 first. n2 saves it and replies."
-      zh: "n2 先收到，保存后回复 Leader。"
+      zh: "n2 先收到，保存后告诉 Leader。"
     of: stage
     draw: [+replies]
   - until: commit(n1) == 2
@@ -159,7 +159,7 @@ steps:
   - expect: leader() == n2 && parted()
   - say:
       en: "Cut connections make a *partition*: n2, shaded, still runs but reaches nobody."
-      zh: "连接一断，就形成*网络分区*：阴影里的 n2 还在运行，却联系不上别人。"
+      zh: "连接一断，就形成*网络分区*：阴影里的 n2 还在运行，却与其他节点失联。"
     of: stage
     button: {en: "`put pet dog` on n2", zh: "向 n2 发送 `put pet dog`"}
   - do: [dog = you@n2$ put pet dog, wait 50ms]
