@@ -16,7 +16,9 @@ const BEYOND_SCHEMA: readonly Problem['code'][] = ['order', 'twice', 'latency', 
 const SCHEMA = runSchema(1);
 
 it.each([1, 2] as const)('is as released for version %d', (version) => {
-  expect(runSchema(version)).toEqual(JSON.parse(readFileSync(new URL(`../../public/run-${version}.schema.json`, import.meta.url), 'utf8')));
+  expect(runSchema(version)).toEqual(
+    JSON.parse(readFileSync(new URL(`../../public/run-${version}.schema.json`, import.meta.url), 'utf8')),
+  );
 });
 
 it('is up to date in public/ for version 3', async () => {
