@@ -2,9 +2,9 @@ title: {en: "Introduction to etcd", zh: "etcd 入门"}
 chapter: 1
 minutes: 8
 clients: {you: {en: "You", zh: "你"}, app: {en: "App", zh: "应用"}}
-summary: {en: "A write is committed once a majority has saved it, so three members survive one crash.", zh: "多数派保存后写入才算提交，所以 3 个节点里坏 1 个也不怕。"}
+summary: {en: "A write is committed once a majority has saved it, so three members survive one crash. The lessons explain the rest of this page.", zh: "多数派保存后写入才算提交，所以 3 个节点里坏 1 个也不怕。页面上的其他内容，后面的课程会讲。"}
 try:
-  - {en: "Type `get pet` to read the value.", zh: "输入 `get pet`，读出它的值。"}
+  - {en: "Type `get pet` below to read the value.", zh: "在下方输入 `get pet`，读出它的值。"}
   - {en: "Crash the leader. Who takes over?", zh: "让 Leader 宕机，看看谁来接任。"}
   - {en: "Crash a second member. Does a put still get OK?", zh: "再让一个节点宕机，put 还能收到 OK 吗？"}
 # The values are not colours, which a beginner would take for those of the terms.
@@ -12,8 +12,8 @@ scenario: {members: 1}
 steps:
   - until: leader() == n1 && applied(n1) >= 1
   - say:
-      en: "n1 is an etcd server. Press the hand to store (*put*) “my pet is a cat”."
-      zh: "n1 是一台 etcd 服务器。点一下小手，*写入*（put）一条数据：宠物（pet）是猫（cat）。"
+      en: "Server n1 runs etcd, a database. Press the hand to store (*put*) “my pet is a cat”."
+      zh: "服务器 n1 上运行着数据库 etcd。点一下小手，*写入*（put）一条数据：宠物（pet）是猫（cat）。"
     of: stage
     draw: []
     button: "`put pet cat`"
@@ -29,8 +29,8 @@ steps:
   - do: [stop n1, wait 10ms]
   - expect: count(n => true) == 0
   - say:
-      en: "n1 has crashed, so nobody can read `pet`. We need copies."
-      zh: "n1 宕机了，谁也读不到 `pet`。数据得多存几份。"
+      en: "n1 has crashed, so nobody can read `pet`. We need copies. (Underlined words have a definition.)"
+      zh: "n1 宕机了，谁也读不到 `pet`。数据得多存几份。（点带虚线的词可看解释。）"
     of: stage
     draw: [-clients]
 
@@ -49,8 +49,8 @@ steps:
     draw: [+roles]
   - expect: all(n => last(n) == 1 && keys(n, '') == 0)
   - say:
-      en: "Each member keeps a *log*: a row of numbered *entries*. Blank ones are etcd’s own."
-      zh: "每个节点有一份*日志*：一行带编号的*条目*。空白条目是 etcd 自用的。"
+      en: "Each member keeps a *log* of numbered *entries*: one so far. Every new leader adds a blank one."
+      zh: "每个节点有一份*日志*，每格是一个*条目*。新 Leader 上任时会先添一个空白条目。"
     of: log
     draw: [+log]
     button: "`put pet cat`"
@@ -81,7 +81,7 @@ steps:
   - until: commit(n1) == 2
   - expect: last(n2) == 2 && last(n3) == 1
   - say:
-      en: "A *majority*, two of three, has it. n1 *commits* it: filled cells, up to the bar, are final."
+      en: "A *majority*, two of three, has it. n1 *commits* it: solid entries, left of the bar, are final."
       zh: "三个节点有两个已保存，过半即*多数派*。n1 便*提交*它：竖线左边的实心格不再更改。"
     of: log
     draw: [+commit, -appends, -replies]
@@ -116,21 +116,21 @@ steps:
   - do: wait 6ms
   - expect: role(n3) == follower && inFlight(MsgPreVote)
   - say:
-      en: "Time is up. As a *pre-candidate*, n2 asks who would vote for it as leader."
-      zh: "时间到。n2 成为*预候选人*（PreCandidate），先问问谁愿意选它当 Leader。"
+      en: "So n2 becomes a *pre-candidate*: it asks who would vote for it as leader."
+      zh: "于是 n2 成为*预候选人*（PreCandidate），先问问谁愿意选它当 Leader。"
     of: stage
     draw: [+votes, -timers]
   - until: role(n2) == candidate
   - do: wait 6ms
   - expect: term(n2) == 2 && term(n3) == 1 && inFlight(MsgVote)
   - say:
-      en: "n3 would, so n2 becomes a *candidate*. It has its own vote, and needs two."
-      zh: "n3 愿意，n2 就成了*候选人*（Candidate）。当选需要两票，它先投自己一票。"
+      en: "With n3’s support, n2 becomes a *candidate*. It votes for itself, and asks for one more."
+      zh: "有了 n3 的支持，n2 成为*候选人*（Candidate）：先投自己一票，还差一票当选。"
     of: stage
   - expect: vote(n2) == n2 && quorum() == 2
   - say:
-      en: "Each election starts a new *term*, drawn with its own number and colour."
-      zh: "每次选举都开启新的*任期*，图中用编号和颜色区分。"
+      en: "Each election starts a new *term* of office. Its number and colour mark members and entries."
+      zh: "每次选举都开启新的*任期*，节点和条目都会标上任期的编号和颜色。"
     of: stage
     draw: [+terms]
   - until: vote(n3) == n2
@@ -158,15 +158,15 @@ steps:
   - do: [isolate n2, wait 50ms]
   - expect: leader() == n2 && parted()
   - say:
-      en: "Cut connections make a *partition*: n2, shaded, still runs but reaches nobody."
+      en: "Cut connections make a *partition*: n2, shaded, still runs but reaches no other member."
       zh: "连接一断，就形成*网络分区*：阴影里的 n2 还在运行，却与其他节点失联。"
     of: stage
     button: {en: "`put pet dog` on n2", zh: "向 n2 发送 `put pet dog`"}
   - do: [dog = you@n2$ put pet dog, wait 50ms]
   - expect: waits(dog) && last(n2) == 4 && commit(n2) == 3 && last(n1) == 3 && last(n3) == 3
   - say:
-      en: "`dog` cannot cross the partition (the long line). No majority, so no commit."
-      zh: "`dog` 过不了分区（长横线）。凑不够多数派，就无法提交。"
+      en: "`dog` cannot cross the partition (the line across the log). No majority, so no commit."
+      zh: "`dog` 过不了分区（日志中的长横线）。凑不够多数派，就无法提交。"
     of: log
     draw: [+log, +commit, +clients]
   - until: failed(dog)
@@ -190,7 +190,7 @@ steps:
         why: {en: "`dog` came first, but never reached a majority.", zh: "`dog` 写得早，但从未到达多数派。"}
       - text: {en: "`fish` on all three", zh: "都是 `fish`"}
         isRight: true
-        why: {en: "`fish` was committed, so it stays. `dog` was not, and is gone.", zh: "`fish` 已提交，所以保留；`dog` 没提交，被覆盖了。"}
+        why: {en: "`fish` was committed, so it stays. `dog` was not, so n3’s blank entry 4 replaced it.", zh: "`fish` 已提交，所以保留；`dog` 没提交，被 n3 的空白条目 4 覆盖了。"}
       - text: {en: "`dog` on n2, `fish` on the others", zh: "n2 是 `dog`，其余是 `fish`"}
         why: {en: "A follower’s log is made to match the leader’s.", zh: "Follower 的日志最终要与 Leader 一致。"}
   - do: heal
@@ -204,8 +204,8 @@ steps:
     of: stage
   - expect: create(n3, pet) == 2 && mod(n3, pet) == 3 && compacted(n3) == 0
   - say:
-      en: "etcd’s store keeps old values too. Each change gets a number: its *revision*."
-      zh: "etcd 的存储还保留着旧值。每次修改都有一个编号，叫 *revision*。"
+      en: "The *store* keeps committed values, old ones (faded) too. Each change gets a *revision* number; 1 was the empty store."
+      zh: "提交的值放进*存储*，旧值（浅色）也保留。每次修改有个编号，叫 *revision*；1 是空存储。"
     show: {view: store, command: fish}
     draw: [links, roles, terms]
     button: {en: "Connect an app", zh: "接入一个应用"}
@@ -220,6 +220,6 @@ steps:
   - do: [bird = you@n3$ put pet bird, wait 200ms]
   - expect: ok(bird) && prints(watcher) == "PUT pet bird"
   - say:
-      en: "You put `bird`, and the app is told without asking again."
-      zh: "你写入 `bird`，应用不用再问，就收到了通知。"
+      en: "You put `bird`, and the app is told “PUT bird” without asking again."
+      zh: "你写入 `bird`，应用不用再问，就收到了通知“PUT bird”。"
     of: stage
