@@ -17,6 +17,8 @@ export interface Layer {
 
 const ENGINE = ['engine/server', 'engine/raft', 'engine/kv'];
 const INPUTS = 'assignments:inputs/index';
+/** The main script needs these. Through the index, it would get the whole run format, which is lazy-loaded. */
+const STOPS = 'runs:model/pictureParts,model/stops';
 const WIRE =
   'engine/server:api/index,api/errors,codec/descriptor,codec/messages,codec/encode,codec/decode,codec/messageSize,codec/annotate';
 
@@ -31,7 +33,7 @@ export const LAYERS: readonly Layer[] = [
   layer(
     'workers',
     9,
-    ['channel', 'assignments', 'practice', 'console', 'view', 'runs', 'sim', 'engine/server', 'figures', 'base'],
+    ['channel', 'assignments', 'practice', 'console', 'view', STOPS, 'sim', 'engine/server', 'figures', 'base'],
     ['comlink'],
   ),
   layer('shell', 8, ['console', 'base'], ['just-bash']),

@@ -25,7 +25,6 @@ export {
   CUSTOM_NETWORK,
   changedSettings,
   DEFAULT_CHALLENGE_LIMIT,
-  DEFAULT_PARTS,
   MAX_ANSWERS,
   MAX_CHALLENGE_LIMIT,
   MAX_CONDITION_LENGTH,
@@ -43,6 +42,7 @@ export {
   stopsOf,
   zoneOf,
 } from '../runs/index.ts';
+export { DEFAULT_PARTS } from '../runs/model/pictureParts.ts';
 export type {
   Action,
   ClusterKind,

@@ -1,5 +1,5 @@
 /** Finds the annotation times at which playback pauses. */
-import { stopsOf } from '../../runs/index.ts';
+import { stopsOf } from '../../runs/model/stops.ts';
 import type { RunAnnotations } from '../shared/runSetup.ts';
 
 type Marks = RunAnnotations['marks'];
