@@ -5,6 +5,7 @@ import { textWidth } from '../../../../src/ui/regions/log/cellText.ts';
 import {
   bracketOf,
   chartCapacity,
+  chartFontSize,
   columnCentre,
   columnSpan,
   layoutChart,
@@ -128,4 +129,10 @@ it.each([
     expect(key).toMatch(/^[/x].*…/);
     expect(textWidth([...key])).toBeLessThanOrEqual(15);
   }
+});
+
+it('draws a larger chart without the Store’s details, and still fits three revisions', () => {
+  const font = chartFontSize(700, 400, 12, false);
+  expect(font).toBeGreaterThanOrEqual(2 * chartFontSize(700, 400, 12, true));
+  expect(chartCapacity({ width: 700 / font, height: 400 / font }, undefined).columns).toBe(3);
 });

@@ -2,6 +2,7 @@
 import { memo, useEffect, useRef } from 'react';
 import type { StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { useDrawn } from '../../../core/drawn/drawnContext.ts';
 import { ChartMarks } from './ChartMarks.tsx';
 import { ChartRuler } from './ChartRuler.tsx';
 import {
@@ -53,7 +54,8 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
   const messages = useMessages().storeChart;
   const box = useRef<HTMLDivElement>(null);
   const footer = useRef<HTMLDivElement>(null);
-  const space = useChartSpace(box, footer);
+  const hasDetails = useDrawn().storeDetails === true;
+  const space = useChartSpace(box, footer, hasDetails);
   const { rows, columns } = chartCapacity(space, data);
   useEffect(() => onCapacity?.({ rows, columns }), [onCapacity, rows, columns]);
   const step = (down: number, right: number) => data && onScroll?.(scrollBy(data, scroll, down, right));
@@ -63,6 +65,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
   // A watch is drawn as its lane.
   const request = data?.watches.some(({ call }) => call === data.request?.call) ? undefined : data?.request;
   const marked = request === undefined ? 0 : requestRevision(request);
+  const highlighted = hasDetails ? [...highlightedRevisions, chosenRevision] : [chosenRevision];
   return (
     <div
       ref={box}
@@ -92,7 +95,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
             data-scrolls={data.rowCount > data.rows.length || undefined}
             {...gestures}
           >
-            <ChartMarks data={data} layout={layout} marked={marked} highlighted={[...highlightedRevisions, chosenRevision]} />
+            <ChartMarks data={data} layout={layout} marked={marked} highlighted={highlighted} />
             {data.rowCount > 0 && <VersionGrid {...props} data={data} layout={layout} marked={marked} animates={animates} />}
             <ScrollButtons data={data} columns={layout} onStep={step} />
           </div>

@@ -13,6 +13,9 @@ const COLUMN_WIDTH = { min: 5.5, max: 10 };
 const MIN_KEY_WIDTH = 11;
 const KEY_PADDING = 1.7;
 const MONO_CHAR_WIDTH = 0.605;
+/** Room for seven revisions and a few keys; without the Store's details, for three revisions and two keys. */
+const DETAILED_CHART = { width: 54, height: 22, maxScale: 1.4 };
+const PLAIN_CHART = { width: 28, height: 13, maxScale: 2.4 };
 
 export interface ChartSpace {
   readonly width: number;
@@ -48,9 +51,10 @@ export function clamp(value: number, min: number, max: number): number {
   return Math.max(min, Math.min(max, value));
 }
 
-/** The font size for a box: the page's smallest, or more where seven revisions and a few keys still fit. All in px. */
-export function chartFontSize(width: number, height: number, smallest: number): number {
-  return Math.floor(clamp(Math.min(width / 54, height / 22), smallest, smallest * 1.4));
+/** The font size for a box: the page's smallest, or more where enough revisions and keys still fit. All in px. */
+export function chartFontSize(width: number, height: number, smallest: number, hasDetails: boolean): number {
+  const least = hasDetails ? DETAILED_CHART : PLAIN_CHART;
+  return Math.floor(clamp(Math.min(width / least.width, height / least.height), smallest, smallest * least.maxScale));
 }
 
 /** The window that fits. It does not depend on the rows in view, or a new window could change it again. */

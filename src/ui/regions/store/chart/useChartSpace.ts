@@ -12,7 +12,11 @@ export interface MeasuredSpace extends ChartSpace {
 /** The chart's height for each watch lane that it shows, em. */
 const HEIGHT_PER_LANE = 9;
 
-export function useChartSpace(box: RefObject<HTMLElement | null>, footer: RefObject<HTMLElement | null>): MeasuredSpace {
+export function useChartSpace(
+  box: RefObject<HTMLElement | null>,
+  footer: RefObject<HTMLElement | null>,
+  hasDetails: boolean,
+): MeasuredSpace {
   const [space, setSpace] = useState<MeasuredSpace>({ width: 52, height: 20, font: 12, maxLanes: 2 });
   useLayoutEffect(() => {
     const [outer, lower] = [box.current, footer.current];
@@ -20,7 +24,12 @@ export function useChartSpace(box: RefObject<HTMLElement | null>, footer: RefObj
     const measure = () => {
       const { clientWidth: width, clientHeight: height } = outer;
       if (width === 0) return; // not laid out (yet)
-      const font = chartFontSize(width, height, Number.parseFloat(getComputedStyle(outer).getPropertyValue('--fs-0')) || 12);
+      const font = chartFontSize(
+        width,
+        height,
+        Number.parseFloat(getComputedStyle(outer).getPropertyValue('--fs-0')) || 12,
+        hasDetails,
+      );
       const maxLanes = Math.max(1, Math.floor(height / font / HEIGHT_PER_LANE));
       const next = { width: width / font, height: (height - lower.offsetHeight) / font, font, maxLanes };
       setSpace((before) => (deepEqual(before, next) ? before : next));
@@ -30,6 +39,6 @@ export function useChartSpace(box: RefObject<HTMLElement | null>, footer: RefObj
     observer.observe(lower);
     measure();
     return () => observer.disconnect();
-  }, [box, footer]);
+  }, [box, footer, hasDetails]);
   return space;
 }
