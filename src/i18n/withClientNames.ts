@@ -7,8 +7,14 @@ export function withClientNames(messages: Messages, names: ReadonlyMap<number, s
   const { actions, console, events, headline, results, storeChart } = messages;
   // The first alternative skips quoted commands.
   const pattern = new RegExp(`“[^”]*”|${console.clientName(0).replace('0', '(\\d+)')}`, 'gi');
+  function nameIn(message: string, mention: string, client: number): string {
+    const name = names.get(client) ?? mention;
+    if (message === mention || name.toLowerCase() !== 'you') return name;
+    // Sentences are in the third person, so "You" fits only as a label.
+    return mention.startsWith('C') ? 'Your client' : 'your client';
+  }
   function rename(value: unknown): unknown {
-    if (typeof value === 'string') return value.replace(pattern, (text, client) => names.get(Number(client)) ?? text);
+    if (typeof value === 'string') return value.replace(pattern, (mention, client) => nameIn(value, mention, Number(client)));
     if (typeof value === 'function') return (...args: unknown[]) => rename(value(...args));
     if (Array.isArray(value)) return value.map(rename);
     if (typeof value !== 'object' || value === null) return value;

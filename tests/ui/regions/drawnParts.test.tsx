@@ -141,6 +141,13 @@ test('sentences use the names, except in quoted commands and for other clients',
   expect(withClientNames(await loadMessages('zh'), NAMES).console.clientName(2)).toBe('Bob');
 });
 
+test('a client named "You" keeps its label, and is "your client" in sentences', () => {
+  const { events, console } = withClientNames(ENGLISH, new Map([[1, 'You']]));
+  expect(console.clientName(1)).toBe('You');
+  expect(events.request(1, 'get x', 'n1')).toBe('Your client sends “get x” to n1');
+  expect(events.response.ok('n1', 1, 'get x')).toBe('n1 returns OK to your client for “get x”');
+});
+
 test('a branch of a lesson, and leaving it, show everything', async () => {
   const app = createInlineApp(false);
   const manager = createBranchManager(app);
@@ -155,8 +162,10 @@ test('a branch of a lesson, and leaving it, show everything', async () => {
   expect(simplified).not.toHaveProperty('terms');
   app.actions.inject({ type: 'pause', member: 1 });
   expect(await drawnIn('branch')).toEqual(DEFAULT_DRAWN);
+  await expect.poll(() => app.toasts.getState().current, { timeout: 30_000 }).toBeDefined();
   player.returnToLesson();
   expect(await drawnIn('step')).toEqual(simplified);
+  expect(app.toasts.getState().current).toBeUndefined();
   await player.leave();
   expect(app.pageState.getState().drawn).toEqual(DEFAULT_DRAWN);
 });

@@ -294,6 +294,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const current = lessonState();
     if (current === undefined) return;
     if (isHandedOver(current)) return void openScene(current, current.at - 1);
+    // The toast of the user's action would contradict the lesson's picture.
+    const { current: toast, dismiss } = app.toasts.getState();
+    if (toast?.tone === 'done' && toast.button === undefined) dismiss(toast.id);
     const { loadManager, tree } = branches.getState();
     const hasLessonBranch = current.where === 'branch' && tree?.branches.some(({ id }) => id === ORIGINAL_BRANCH) === true;
     if (hasLessonBranch && tree.present !== ORIGINAL_BRANCH)
