@@ -6,7 +6,7 @@ summary: {en: "A write is committed once a majority has saved it, so three membe
 try:
   - {en: "Type `get pet` below to read the value.", zh: "在下方输入 `get pet`，读出它的值。"}
   - {en: "Crash the leader. Who takes over?", zh: "让 Leader 宕机，看看谁来接任。"}
-  - {en: "Crash a second member. Does a put still get OK?", zh: "再让一个节点宕机，put 还能收到 OK 吗？"}
+  - {en: "Crash n2 too. Does a put still get OK?", zh: "再让 n2 宕机，put 还能收到 OK 吗？"}
 # The values are not colours, which a beginner would take for those of the terms.
 scenario: {members: 1}
 steps:
