@@ -129,7 +129,8 @@ function useCursor({ data, selectedBar, onScroll, onSelectBar }: VersionGridProp
     const row = data.rows[cursor.row - data.firstRow];
     const found = barNear(row, cursor.revision);
     const bar = row && found && { key: row.bytes, modRevision: found.from };
-    setState({ cursor, bar });
+    // A key press between the render and this effect has queued a newer move.
+    setState((latest) => (latest === state ? { cursor, bar } : latest));
     onSelectBar?.(bar);
   }, [state, data, onScroll, onSelectBar]);
   const isCurrent = state !== undefined && (state.bar === 'pending' || deepEqual(state.bar, selectedBar));
