@@ -131,9 +131,12 @@ it('runs the commands of a named client as one client, and pauses them all', asy
   expect(marks[0]?.show?.call).toBe(2);
 });
 
-it('puts a stop after the actions before it, and before those after it', async () => {
-  const [{ journal, marks }] = await scenesOf(['do: stop n1', 'say: A', 'do: start n1']);
-  expect(journal.map(({ at }) => Math.sign(at - (marks[0]?.at ?? 0)))).toEqual([-1, 1]);
+it.each([
+  ['puts a stop after the actions before it, and before those after it', 'say: A, draw: [log]', [-1, 1]],
+  ['keeps the time of a stop in a file that earlier releases can compile', 'say: A', [0, 1]],
+])('%s', async (_, stop, order) => {
+  const [{ journal, marks }] = await scenesOf(['do: stop n1', stop, 'do: start n1']);
+  expect(journal.map(({ at }) => Math.sign(at - (marks[0]?.at ?? 0)))).toEqual(order);
 });
 
 it.each([
