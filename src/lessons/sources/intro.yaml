@@ -49,8 +49,8 @@ steps:
     draw: [+roles]
   - expect: all(n => last(n) == 1 && keys(n, '') == 0)
   - say:
-      en: "Each member keeps a *log* of numbered *entries*: one so far. Every new leader adds a blank one."
-      zh: "每个节点有一份*日志*，每格是一个*条目*。新 Leader 上任时会先添一个空白条目。"
+      en: "Each member lists writes in its *log*: a row of *entries*. Every new leader first adds a blank one."
+      zh: "每个节点用一行*日志*记录写入，每格是一个*条目*。每任 Leader 都会先添一个空白条目。"
     of: log
     draw: [+log]
     button: "`put pet cat`"
@@ -124,13 +124,13 @@ steps:
   - do: wait 6ms
   - expect: term(n2) == 2 && term(n3) == 1 && inFlight(MsgVote)
   - say:
-      en: "With n3’s support, n2 becomes a *candidate*. It votes for itself, and asks for one more."
-      zh: "有了 n3 的支持，n2 成为*候选人*（Candidate）：先投自己一票，还差一票当选。"
+      en: "Now the real vote: n2, a *candidate*, votes for itself and asks for one more."
+      zh: "正式投票开始。n2 成为*候选人*（Candidate）：先投自己一票，还差一票当选。"
     of: stage
   - expect: vote(n2) == n2 && quorum() == 2
   - say:
-      en: "Each election starts a new *term* of office. Its number and colour mark members and entries."
-      zh: "每次选举都开启新的*任期*，节点和条目都会标上任期的编号和颜色。"
+      en: "Each election starts a new *term* of office, drawn with its own number and colour."
+      zh: "每次选举都开启新的*任期*，图中用编号和颜色区分。"
     of: stage
     draw: [+terms]
   - until: vote(n3) == n2
@@ -165,8 +165,8 @@ steps:
   - do: [dog = you@n2$ put pet dog, wait 50ms]
   - expect: waits(dog) && last(n2) == 4 && commit(n2) == 3 && last(n1) == 3 && last(n3) == 3
   - say:
-      en: "`dog` cannot cross the partition (the line across the log). No majority, so no commit."
-      zh: "`dog` 过不了分区（日志中的长横线）。凑不够多数派，就无法提交。"
+      en: "`dog`, written in term 2, cannot cross the partition (the line across the log). No majority, so no commit."
+      zh: "任期 2 写入的 `dog` 过不了分区（日志中的长横线）。凑不够多数派，就无法提交。"
     of: log
     draw: [+log, +commit, +clients]
   - until: failed(dog)
@@ -204,8 +204,8 @@ steps:
     of: stage
   - expect: create(n3, pet) == 2 && mod(n3, pet) == 3 && compacted(n3) == 0
   - say:
-      en: "The *store* keeps committed values, old ones (faded) too. Each change gets a *revision* number; 1 was the empty store."
-      zh: "提交的值放进*存储*，旧值（浅色）也保留。每次修改有个编号，叫 *revision*；1 是空存储。"
+      en: "The *store* keeps committed values, old ones (faded) too. *Revisions* number the changes, from 2. Black marks your last put."
+      zh: "提交的值放进*存储*，旧值（浅色）也保留。修改从 2 起编号，叫 *revision*。黑色标记指向刚才的写入。"
     show: {view: store, command: fish}
     draw: [links, roles, terms]
     button: {en: "Connect an app", zh: "接入一个应用"}
