@@ -29,7 +29,7 @@ steps:
   - do: [stop n1, wait 10ms]
   - expect: count(n => true) == 0
   - say:
-      en: "n1 has crashed, so nobody can read `pet`. We need copies. (Underlined words have a definition.)"
+      en: "n1 has crashed, so nobody can read `pet`. We need copies."
       zh: "n1 宕机了，谁也读不到 `pet`。数据得多存几份。（点带虚线的词可看解释。）"
     of: stage
     draw: [-clients]
@@ -59,7 +59,7 @@ steps:
   - do: wait 2ms
   - expect: last(n2) == 1 && last(n3) == 1
   - say:
-      en: "The leader saves your write in its log, as entry 2."
+      en: "The leader saves your write in its log, as entry 2. (Underlined words have a definition.)"
       zh: "Leader 先把你的写入记进自己的日志，成为条目 2。"
     of: log
     draw: [+clients]
@@ -124,8 +124,8 @@ steps:
   - do: wait 6ms
   - expect: term(n2) == 2 && term(n3) == 1 && inFlight(MsgVote)
   - say:
-      en: "Now the real vote: n2, a *candidate*, votes for itself and asks for one more."
-      zh: "正式投票开始。n2 成为*候选人*（Candidate）：先投自己一票，还差一票当选。"
+      en: "Now the real vote: n2, a *candidate*, needs two votes. It has its own, and asks the others."
+      zh: "正式投票开始。n2 成为*候选人*（Candidate）：当选需要 2 票，它已有自己的 1 票。"
     of: stage
   - expect: vote(n2) == n2 && quorum() == 2
   - say:
@@ -165,8 +165,8 @@ steps:
   - do: [dog = you@n2$ put pet dog, wait 50ms]
   - expect: waits(dog) && last(n2) == 4 && commit(n2) == 3 && last(n1) == 3 && last(n3) == 3
   - say:
-      en: "`dog`, written in term 2, cannot cross the partition (the line across the log). No majority, so no commit."
-      zh: "任期 2 写入的 `dog` 过不了分区（日志中的长横线）。凑不够多数派，就无法提交。"
+      en: "`dog`, written in term 2, cannot cross the partition (the long red line in the log). No majority, so no commit."
+      zh: "任期 2 写入的 `dog` 过不了分区（日志中的红色长横线）。凑不够多数派，就无法提交。"
     of: log
     draw: [+log, +commit, +clients]
   - until: failed(dog)
@@ -204,8 +204,8 @@ steps:
     of: stage
   - expect: create(n3, pet) == 2 && mod(n3, pet) == 3 && compacted(n3) == 0
   - say:
-      en: "The *store* keeps committed values, old ones (faded) too. *Revisions* number the changes, from 2. Black marks your last put."
-      zh: "提交的值放进*存储*，旧值（浅色）也保留。修改从 2 起编号，叫 *revision*。黑色标记指向刚才的写入。"
+      en: "The *store* keeps old values (faded) too. *Revisions* number its changes, from 2. Black marks the key and value just written."
+      zh: "提交的值放进*存储*，旧值（浅色）也保留。修改从 2 起编号，叫 *revision*。黑括号和黑框标出刚写入的 key 和值。"
     show: {view: store, command: fish}
     draw: [links, roles, terms]
     button: {en: "Connect an app", zh: "接入一个应用"}
