@@ -105,11 +105,14 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   const workbench = createWorkbench(settings);
   const branches = createBranches();
   revealOpenedContent(workbench, { runs, panels, storeView, pageState, branches });
-  const runInNewBranch = (act: () => void) =>
+  const runInNewBranch = (act: () => void) => {
+    // Later actions belong to the branch, even the one that would advance the lesson.
+    pageState.setState({ stepAction: undefined });
     void branches
       .getState()
       .loadManager()
       .then((manager) => manager?.startBranch(act));
+  };
   let registry: ConsoleRegistry | undefined;
   const attached = new WeakMap<Run, Sessions>();
   // While a run replays its journal, its consoles have not resumed yet.

@@ -10,7 +10,7 @@ import type { AppServices } from '../../../src/ui/core/appContext.tsx';
 import { isReadOnly } from '../../../src/ui/core/stores/activity.ts';
 import { whenStarted } from '../../../src/ui/core/stores/runs.ts';
 import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
-import { buttonOf, stepsOf } from '../../../src/ui/learn/lessons/steps.ts';
+import { stepsOf } from '../../../src/ui/learn/lessons/steps.ts';
 import { openContent } from '../../../src/ui/learn/openContent.ts';
 import { openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
 import { ROWS } from '../../../src/ui/learn/tutorial/rows/table.ts';
@@ -73,21 +73,19 @@ async function expectSubmittedOnce(app: AppServices, stop: string): Promise<void
   expect(app.runs.getState().activity, stop).toEqual(activity);
 }
 
-test.each(LESSONS.map(({ id }) => id))('each kind of step of %s, and its challenge', async (id) => {
+test.each(LESSONS.map(({ id }) => id))('every step of %s, and its challenge', async (id) => {
   const app = openPage();
   const player = lessonPlayerOf(app);
   const lesson = await loadLesson(id);
   // An ending with things to try hands the cluster to the user, so it is no stop.
   const steps = stepsOf(lesson).filter(({ type }) => lesson.try === undefined || type !== 'end');
   const shown = () => player.store.getState().current;
-  // `lessons/stopStates.test.ts` checks the state at every stop.
-  const kinds = steps.map((step) => `${step.type} ${buttonOf(step) !== undefined}`);
   await player.open(id, { step: steps.length - 1 });
   for (const [step, { at }] of [...steps.entries()].reverse()) {
     await until(() => shown()?.at === step);
     if (runOf(app).playhead() < at) player.next();
     await until(() => shown()?.where === 'step');
-    if (kinds.indexOf(kinds[step] ?? '') === step) await expectSubmittedOnce(app, `step ${step}`);
+    await expectSubmittedOnce(app, `step ${step}`);
     player.back();
   }
   if (id === INTRO_ID) return;

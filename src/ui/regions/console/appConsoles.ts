@@ -20,11 +20,13 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
         canSplit: () => !media(PHONE).matches,
         isReadOnly: (target) => target === app.runs.getState().run && isReadOnly(app.runs.getState().activity),
         offerToLesson: (line) => isCommandOf(pageState.getState().stepAction, line) && pageState.getState().navigateLesson('next'),
-        runInNewBranch: (act) =>
+        runInNewBranch: (act) => {
+          pageState.setState({ stepAction: undefined });
           void branches
             .getState()
             .loadManager()
-            .then((manager) => manager?.startBranch(() => act(runs.getState().run))),
+            .then((manager) => manager?.startBranch(() => act(runs.getState().run)));
+        },
         offerRestore: (file, flags) => void offerRestore(overlay, file, flags),
         startMember: (urls, consoles, client) => startMember(app, urls, consoles, client),
         initialSessions: sessions,
