@@ -39,7 +39,7 @@ export type SourceStep = { readonly node: YamlNode } & (
   | { readonly type: 'reveal'; readonly mark: ButtonStop; readonly show: ShowSource | undefined }
 );
 
-/** What the scenes of a lesson share while they are read. */
+/** Parser state shared by the scenes of a lesson. */
 export interface LessonScope {
   /** The parts that the latest stop draws. */
   draw: MarkStop['draw'];

@@ -1,6 +1,6 @@
 /** The parts of the picture that a stop of a lesson can leave out. Their names are stored. */
 
-/** What is drawn unless a stop has its own list. */
+/** The parts drawn unless a stop has its own list. */
 export const DEFAULT_PARTS = [
   ...(['links', 'roles', 'values', 'clients', 'log', 'internalEntries', 'commit'] as const),
   ...(['appends', 'replies', 'heartbeats', 'timers', 'votes', 'terms', 'messageLabels'] as const),

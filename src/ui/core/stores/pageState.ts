@@ -42,7 +42,7 @@ export interface PageState {
   readonly showsControls: boolean;
   /** The subject of the current lesson step, tutorial row or caption. */
   readonly subject: Subject | undefined;
-  /** What the current stop draws. Regions read it with `useDrawn`. */
+  /** The parts that the current stop draws. Regions read it with `useDrawn`. */
   readonly drawn: Drawn;
   /** The action that the lesson's primary button performs. Doing it in another way advances the lesson too. */
   readonly stepAction: Action | undefined;

@@ -24,7 +24,7 @@ export interface StoreView {
   /** The revision at which the keys are listed. Undefined follows the latest. */
   readonly revision: number | undefined;
   readonly selectedBar: SelectedBar | undefined;
-  /** What takes the focus once it is rendered: the details, the selected bar, or the selected entry of the log. */
+  /** The element to focus once it is rendered: the details, the selected bar, or the selected entry of the log. */
   readonly focusTarget: 'details' | 'bar' | 'entry' | undefined;
   setShown(isShown: boolean): void;
   setDetails(details: StoreDetailsId | undefined): void;

@@ -1,4 +1,4 @@
-/** What lies behind the bars: the columns, the hatching of compacted revisions, brackets, notches and the request's line. */
+/** The chart's background: the columns, the hatching of compacted revisions, brackets, notches and the request's line. */
 import type { StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { keyEnds } from '../../log/cellText.ts';

@@ -141,7 +141,7 @@ export function requestRevision({ writeRevision, compaction, operations, compare
   return writeRevision || compaction || ([...operations, ...compares].find(({ revision }) => revision > 0)?.revision ?? 0);
 }
 
-/** What came back, and the revision that it concerns. */
+/** The request's result, and the revision that it concerns. */
 export function describeOutcome(messages: Messages, request: DrawnRequest, nameOf: (member: number) => string): string {
   const { request: words, revision: revisionWord } = messages.storeChart;
   const { state, result, writeRevision, operations } = request;
