@@ -73,6 +73,25 @@ const SCENES: Readonly<Record<string, Scene>> = {
       });
     },
   },
+  store: {
+    viewport: { width: 1280, height: 720 },
+    settings: { hall: true },
+    async play(page) {
+      await advance(page, 600);
+      await page.click('[data-switch-to="store"]');
+      for (const line of [
+        'put /jobs/backup daily',
+        'put /jobs/report weekly',
+        'put /jobs/backup hourly',
+        'del /jobs/report',
+        'get /jobs/ --prefix --rev=6',
+      ]) {
+        await type(page, line);
+        await advance(page, 200);
+      }
+      await page.waitForSelector('[data-region="store"] [data-bar]');
+    },
+  },
   faults: {
     async play(page) {
       await advance(page, 600);

@@ -1,4 +1,4 @@
-/** Features that the README's oldest browsers, or pages on plain http, do not have. */
+/** Features that the oldest supported browsers, or pages on plain http, do not have. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { GRAPHEME } from '../../src/ui/features/imageExport/captureText.ts';

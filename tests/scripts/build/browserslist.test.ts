@@ -1,4 +1,4 @@
-// The supported browser and Node versions in package.json match the README and the unsupported-browser notice, whose script must
+// The supported browser and Node versions in package.json match the docs and the unsupported-browser notice, whose script must
 // itself run in old browsers.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -8,11 +8,11 @@ const { browserslist, engines } = project;
 const read = (file: string) => readFileSync(file, 'utf8');
 const NAMES = { chrome: 'Chrome', edge: 'Edge', firefox: 'Firefox', safari: 'Safari' } as const;
 
-test('the README and the unsupported-browser notice name the versions in package.json', () => {
+test('the hosting page and the unsupported-browser notice name the versions in package.json', () => {
   for (const [name, shown] of Object.entries(NAMES)) {
     const version = browserslist.find((browser) => browser.startsWith(`${name} >= `))?.slice(name.length + 4);
     expect(version).toMatch(/^\d/);
-    expect(read('README.md')).toContain(`${shown} ${version}`);
+    expect(read('docs/hosting.md')).toContain(`${shown} ${version}`);
     expect(read('public/begin.js').split(`${shown} ${version}`)).toHaveLength(3); // English and 中文
   }
   expect(browserslist).toContain(
