@@ -45,6 +45,8 @@ export interface AppServices {
   readonly attachSessions: (attachment: { readonly run: Run; readonly sessions: Sessions | undefined }) => void;
   /** The branches of the current run. */
   readonly branches: BranchStore;
+  /** Starts a branch at the displayed moment, and runs the action there. */
+  readonly runInNewBranch: (act: () => void) => void;
   /** Which runs hold the user's work, and how to restore those that were replaced. */
   readonly recent: RecentStore;
   /** Which dialogs and banners are open. */
@@ -160,6 +162,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
       if (sessions !== undefined) attached.set(run, sessions);
     },
     branches,
+    runInNewBranch,
     recent,
     overlay: createOverlayStore(),
     panels,

@@ -11,7 +11,7 @@ import { startMember } from './startMember.ts';
 
 /** Creates the registry on first use. */
 export function consoleRegistryOf(app: AppServices, messages: Messages): ConsoleRegistry {
-  const { branches, media, overlay, pageState, runs, scheduler, sessions } = app;
+  const { media, overlay, pageState, runs, scheduler, sessions } = app;
   return app.consoles(() =>
     createConsoleRegistry(
       {
@@ -20,13 +20,7 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
         canSplit: () => !media(PHONE).matches,
         isReadOnly: (target) => target === app.runs.getState().run && isReadOnly(app.runs.getState().activity),
         offerToLesson: (line) => isCommandOf(pageState.getState().stepAction, line) && pageState.getState().navigateLesson('next'),
-        runInNewBranch: (act) => {
-          pageState.setState({ stepAction: undefined });
-          void branches
-            .getState()
-            .loadManager()
-            .then((manager) => manager?.startBranch(() => act(runs.getState().run)));
-        },
+        runInNewBranch: (act) => app.runInNewBranch(() => act(runs.getState().run)),
         offerRestore: (file, flags) => void offerRestore(overlay, file, flags),
         startMember: (urls, consoles, client) => startMember(app, urls, consoles, client),
         initialSessions: sessions,
