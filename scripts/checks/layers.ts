@@ -53,7 +53,7 @@ export const LAYERS: readonly Layer[] = [
   ),
   layer('console', 5, ['view', WIRE, 'base'], []),
   layer('lessons', 5, ['view', 'runs', 'sim', 'base'], []),
-  pure('practice', 5, ['view', 'sim', 'engine/raft', 'figures', 'base'], []),
+  pure('practice', 5, ['view', 'sim', ...ENGINE, 'figures', 'base'], []),
   layer('view', 4, ['sim', ...ENGINE, 'base'], []),
   pure('runs', 4, ['sim', ...ENGINE, 'base'], []),
   pure('sim', 3, [...ENGINE, 'base'], []),

@@ -2,7 +2,7 @@
 import { assert, fail, ok, type Result, sha256, utf8Encode } from '../base/index.ts';
 import { MAX_INDEX, MAX_MEMBERS, MAX_TERM } from '../figures/index.ts';
 import { type Challenge, challengeOf, runWithChallenge } from '../lessons/challenges/challenge.ts';
-import { EXERCISE_KINDS, GENERATOR_VERSION } from '../practice/index.ts';
+import { EXERCISE_KINDS, GENERATOR_VERSION, generatorOf } from '../practice/index.ts';
 import {
   ANSWERS,
   BILINGUAL_TEXT,
@@ -86,6 +86,17 @@ const FIGURE = record<QuestionFigure>({
   names: optional(list(TITLE, { most: MAX_MEMBERS })),
 });
 
+const PRACTICE = record<Omit<PracticeItem, 'type'>>({
+  kinds: required(list(word(...EXERCISE_KINDS), { least: 1, most: EXERCISE_KINDS.length })),
+  count: required(integer(1, MAX_EXERCISES)),
+  generator: required(integer(1, GENERATOR_VERSION)),
+});
+
+function checkGenerator({ kinds, generator }: Omit<PracticeItem, 'type'>, context: CheckContext): ShapeError | undefined {
+  const needed = generatorOf(kinds);
+  return generator < needed ? errorAt(childContextOf(context, 'generator'), { code: 'word', words: [String(needed)] }) : undefined;
+}
+
 const ITEM = variants<'type', Item>('type', {
   lesson: record<Omit<LessonItem, 'type'>>({
     id: optional(TITLE),
@@ -105,11 +116,10 @@ const ITEM = variants<'type', Item>('type', {
     chooseAll: withDefault<boolean | undefined>(flag, false),
     answers: required(ANSWERS),
   }),
-  practice: record<Omit<PracticeItem, 'type'>>({
-    kinds: required(list(word(...EXERCISE_KINDS), { least: 1, most: EXERCISE_KINDS.length })),
-    count: required(integer(1, MAX_EXERCISES)),
-    generator: required(integer(1, GENERATOR_VERSION)),
-  }),
+  practice: {
+    ...PRACTICE,
+    check: (json, context) => PRACTICE.check(json, context) ?? checkGenerator(PRACTICE.read(json), context),
+  },
 });
 
 const ASSIGNMENT = record<Assignment & { readonly format: string }>(

@@ -5,11 +5,16 @@ import type { Exercise, Mistakes, RaftExercise, Unchanged } from '../practice/in
 import type { Messages } from './en/messages.ts';
 import { namesOf, questionLines } from './figureQuestions.ts';
 import { explainUse } from './formatRule.ts';
+import { describeStoreOutcome } from './formatStoreExercise.ts';
 
 const TOPICS = { possible: 'occur', electable: 'win', safe: 'safe' } as const;
 
 export function describeExercise(messages: Messages, exercise: Exercise): { question: string; assumptions: string } {
   const texts = messages.practice;
+  if ('store' in exercise) {
+    const { questions, start, order } = messages.storeExercises;
+    return { question: questions[exercise.kind], assumptions: texts.sentences([start, order[exercise.kind]]) };
+  }
   const [question = '', ...assumptions] =
     'verdict' in exercise
       ? questionLines(messages, TOPICS[exercise.kind], exercise.question)
@@ -22,11 +27,14 @@ export interface OptionWording {
   /** If the option has a log, `label` and the drawn `log` together say the same as `text`. */
   readonly label?: string;
   readonly log?: Terms;
+  /** The same as `text`, as lines of code. */
+  readonly lines?: readonly string[];
 }
 
 export function describeOptions(messages: Messages, exercise: Exercise): readonly OptionWording[] {
   const texts = messages.practice;
   const exams = messages.exams;
+  if ('store' in exercise) return exercise.options.map((outcome) => describeStoreOutcome(messages, outcome));
   switch (exercise.kind) {
     case 'vote':
       return exercise.options.map(({ isGranted }) => ({ text: isGranted ? texts.grant : texts.deny }));
@@ -61,9 +69,14 @@ export interface MistakeWording {
 export function describeMistakes(
   messages: Messages,
   exercise: Exercise,
-  { rules, unchanged }: Mistakes,
+  { rules, unchanged, misconceptions = [] }: Mistakes,
 ): readonly MistakeWording[] {
   const texts = messages.practice;
+  if ('store' in exercise)
+    return misconceptions.map((each) => {
+      const [belief, text] = messages.storeExercises.misconceptions[each];
+      return { title: messages.storeExercises.misconception(belief), text };
+    });
   const missed = rules.map((rule) => {
     const [name, text] = messages.rules.table[rule];
     if ('verdict' in exercise) return { title: texts.relevantRule(name), text };

@@ -2,13 +2,27 @@
 import type { Figure, FigureVerdict, Terms } from '../figures/index.ts';
 import type { JournalEntry, Scenario, SimTime } from '../sim/index.ts';
 import type { Decision } from '../view/index.ts';
+import type { StoreExerciseKind, StoreSource } from './store/storeExercise.ts';
+import type { StoreOutcome, StoreQuestion } from './store/storeQuestion.ts';
 
-/** Assignments record it. Under one version, a kind and a seed give the same question, options and answer in every release. */
-export const GENERATOR_VERSION = 1;
+/** The latest version. Version 2 only added kinds. A kind and a seed give the same question, options and answer in every release. */
+export const GENERATOR_VERSION = 2;
 
-export const EXERCISE_KINDS = ['vote', 'append', 'commit', 'termAndRole', 'possible', 'electable', 'safe'] as const;
+/** The kinds on Raft. Practice asks these unless others are chosen. */
+export const GENERATOR_1_KINDS = ['vote', 'append', 'commit', 'termAndRole', 'possible', 'electable', 'safe'] as const;
+export const STORE_KINDS = ['keyMetadata', 'get', 'watch', 'txn'] as const;
+export const EXERCISE_KINDS = [...GENERATOR_1_KINDS, ...STORE_KINDS] as const;
 
 export type ExerciseKind = (typeof EXERCISE_KINDS)[number];
+
+/** The oldest generator that has these kinds. An assignment records it, so an older release refuses only what it cannot ask. */
+export function generatorOf(kinds: readonly ExerciseKind[]): number {
+  return kinds.every((kind) => GENERATOR_1_KINDS.some((each) => each === kind)) ? 1 : 2;
+}
+
+export function isStoreKind(kind: ExerciseKind): kind is StoreExerciseKind {
+  return STORE_KINDS.some((each) => each === kind);
+}
 
 /** Identifies an exercise. The seed is any safe integer. */
 export interface ExerciseId {
@@ -61,7 +75,7 @@ export interface RaftQuestion<Message extends Rpc = Rpc> {
 }
 
 /** The question type and the option type of each kind. */
-interface Kinds {
+interface Kinds extends Record<StoreExerciseKind, { question: StoreQuestion; option: StoreOutcome }> {
   /** Does the member grant its vote? A request that it ignores is not granted. */
   vote: { question: RaftQuestion<RpcOf<'requestVote'>>; option: { readonly isGranted: boolean } };
   /** Does the member accept the request, and what is its log afterwards? A request that it ignores is not accepted. */
@@ -79,7 +93,7 @@ interface Kinds {
 }
 
 export type FigureKind = 'possible' | 'electable' | 'safe';
-export type RaftKind = Exclude<ExerciseKind, FigureKind>;
+export type RaftKind = Exclude<(typeof GENERATOR_1_KINDS)[number], FigureKind>;
 export type QuestionOf<Kind extends ExerciseKind> = Kinds[Kind]['question'];
 export type OptionOf<Kind extends ExerciseKind> = Kinds[Kind]['option'];
 
@@ -94,7 +108,7 @@ export interface ExerciseRun {
 
 export interface ExerciseContent<Kind extends ExerciseKind, Answer extends Choice = number> {
   readonly question: QuestionOf<Kind>;
-  /** Computed from the question alone; at most 10. */
+  /** At most 10. */
   readonly options: readonly OptionOf<Kind>[];
   readonly answer: Answer;
 }
@@ -113,11 +127,12 @@ export type ExerciseOf<Kind extends ExerciseKind> = { readonly kind: Kind; reado
   Kind,
   Kind extends 'electable' ? readonly number[] : number
 > &
-  (Kind extends RaftKind ? RaftSource : FigureSource);
+  (Kind extends RaftKind ? RaftSource : Kind extends StoreExerciseKind ? StoreSource : FigureSource);
 
 export type RaftExercise = { [Kind in RaftKind]: ExerciseOf<Kind> }[RaftKind];
 export type FigureExercise = { [Kind in FigureKind]: ExerciseOf<Kind> }[FigureKind];
-export type Exercise = RaftExercise | FigureExercise;
+export type StoreExercise = ExerciseOf<StoreExerciseKind>;
+export type Exercise = RaftExercise | FigureExercise | StoreExercise;
 
 export function isRightAnswer({ answer }: Pick<Exercise, 'answer'>, choice: Choice | undefined): boolean {
   if (typeof answer === 'number' || typeof choice !== 'object') return choice === answer;

@@ -1,8 +1,9 @@
 /** Generates the exercise of a kind and a seed. */
 import { assert, createPrng } from '../base/index.ts';
-import type { Exercise, ExerciseKind, RaftExercise } from './exercise.ts';
+import { type Exercise, type ExerciseKind, isStoreKind } from './exercise.ts';
 import { findFigureExercise } from './figureExercise.ts';
 import { findRaftExercise } from './raftExercise.ts';
+import { findStoreExercise } from './store/storeExercise.ts';
 
 /** The search is bounded, and could in theory find nothing. It finds something for this seed, which the tests pin. */
 const FALLBACK_SEED = 0;
@@ -17,6 +18,6 @@ export function generateExercise(kind: ExerciseKind, seed: number): Exercise {
 function findExercise(kind: ExerciseKind, seed: number): Exercise | undefined {
   const prng = createPrng(seed, `exercise ${kind}`);
   if (kind === 'possible' || kind === 'electable' || kind === 'safe') return findFigureExercise(kind, seed, prng);
-  const found = findRaftExercise(kind, prng);
-  return found && ({ kind, seed, ...found } as RaftExercise); // `found` is of this kind
+  const found = isStoreKind(kind) ? findStoreExercise(kind, prng) : findRaftExercise(kind, prng);
+  return found && ({ kind, seed, ...found } as Exercise); // `found` is of this kind
 }

@@ -4,3 +4,5 @@ export { generateExercise } from './generateExercise.ts';
 export { mistakesOf } from './mistakes.ts';
 export type { Mistakes, Unchanged } from './raftKind.ts';
 export { assignedExercises, type ExerciseResult, nextExercise } from './selection.ts';
+export type { StoreMisconception } from './store/misconceptions.ts';
+export { commandLine, type StoreOutcome, type TxnCommand, txnLines } from './store/storeQuestion.ts';

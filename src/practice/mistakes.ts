@@ -1,4 +1,4 @@
-/** Finds what is wrong with an answer: the rules of Figure 2 that it misses, and what it changes without a rule. */
+/** Finds what is wrong with an answer: the rules of Figure 2 that it misses, what it changes without a rule, or its misconceptions. */
 import type { BrokenRule } from '../figures/index.ts';
 import type { RuleId } from '../view/index.ts';
 import { type Choice, type Exercise, type ExerciseContent, type FigureExercise, isRightAnswer, type RaftKind } from './exercise.ts';
@@ -15,9 +15,10 @@ const PREVENTED_BY: Readonly<Record<BrokenRule['type'], readonly RuleId[]>> = {
   noHistory: ['voteUpToDate', 'winElection'],
 };
 
-/** Both lists are empty if and only if the choice is right. */
+/** All lists are empty if and only if the choice is right. */
 export function mistakesOf(exercise: Exercise, choice: Choice): Mistakes {
   if (isRightAnswer(exercise, choice)) return { rules: [], unchanged: [] };
+  if ('store' in exercise) return { rules: [], unchanged: [], misconceptions: exercise.misconceptions[Number(choice)] ?? [] };
   if ('verdict' in exercise) return { rules: figureRules(exercise, choice), unchanged: [] };
   return raftMistakes(exercise.kind, exercise, Number(choice));
 }

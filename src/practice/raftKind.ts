@@ -1,8 +1,10 @@
 /** The interface of an exercise kind about a Raft message: its cases, options and outcome. */
+
 import type { EventOf } from '../sim/index.ts';
 import type { RuleId } from '../view/index.ts';
 import type { ExerciseMember, OptionOf, QuestionOf, RaftKind } from './exercise.ts';
 import type { RandomRunPlan } from './randomRun.ts';
+import type { StoreMisconception } from './store/misconceptions.ts';
 
 export interface RaftCase extends RandomRunPlan {
   /** The rules that decide it. */
@@ -16,6 +18,7 @@ export interface Mistakes {
   /** Rules that the member used, and whose result the option contradicts. */
   readonly rules: readonly RuleId[];
   readonly unchanged: readonly Unchanged[];
+  readonly misconceptions?: readonly StoreMisconception[];
 }
 
 export interface RaftKindDefinition<Kind extends RaftKind, Case extends string = string> {

@@ -19,7 +19,7 @@ import { ok } from '../../src/base/index.ts';
 import { GRADE_OPTIONS, gradeCommand } from '../../src/cli/grade/gradeCommand.ts';
 import { parseCommandLine } from '../../src/cli/shared/parseArguments.ts';
 import { csvRows, ENGLISH, formatDocumentError } from '../../src/i18n/index.ts';
-import { EXERCISE_KINDS } from '../../src/practice/index.ts';
+import { GENERATOR_1_KINDS } from '../../src/practice/index.ts';
 import { practiceFromDraft } from '../../src/ui/learn/assignments/assignmentDraft.ts';
 import { createGradingSession } from '../../src/ui/learn/assignments/grading/gradingSession.ts';
 import { EMPTY_DRAFT } from '../../src/ui/persistence/storedDraft.ts';
@@ -28,7 +28,7 @@ import { createRequestClient } from '../../src/workers/requestClient.ts';
 import { startInlineService } from '../workers/inlineService.ts';
 import { assignmentIn, bytesOf, pathOf, readOne, submissionIn, ASSIGNMENT as WITH_CHALLENGE } from './support.ts';
 
-const ITEM: PracticeItem = { type: 'practice', kinds: EXERCISE_KINDS, count: 10, generator: 1 };
+const ITEM: PracticeItem = { type: 'practice', kinds: GENERATOR_1_KINDS, count: 10, generator: 1 };
 /** Only `ITEM`. */
 const ASSIGNMENT = assignmentIn(bytesOf('assignment-exercises.json'));
 const SUBMISSION = submissionIn(bytesOf('submission-exercises.json'));
@@ -101,7 +101,8 @@ describe('the format', () => {
     [[{ kinds: [] }], /kinds/],
     [[{ kinds: ['vote', 'snapshot'] }], /termAndRole.*kinds/],
     [[{ generator: undefined }], /generator/],
-    [[{ generator: 2, kinds: ['snapshot'], level: 3 }], /newer etcdscope.*generator 2/],
+    [[{ generator: 3, kinds: ['snapshot'], level: 3 }], /newer etcdscope.*generator 3/],
+    [[{ kinds: ['vote', 'get'] }], /generator.*2/],
   ])('refuses %j', (changes, message) => {
     const items = changes.map((change) => ({ ...ITEM, ...change }));
     const read = readOne(JSON.stringify({ format: 'etcdscope assignment 2', items }));

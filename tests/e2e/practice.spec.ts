@@ -1,14 +1,14 @@
 /** Free practice by keyboard: a link, an exercise from the worker, its explanation and its run. */
 import { expect } from '@playwright/test';
-import { EXERCISE_KINDS, generateExercise, nextExercise } from '../../src/practice/index.ts';
+import { GENERATOR_1_KINDS, generateExercise, nextExercise } from '../../src/practice/index.ts';
 import { expectAccessible } from './axe.ts';
 import { test } from './fixtures.ts';
 import { boxOf, inPage, openUnseeded } from './helpers.ts';
 import { whenAutosaving } from './navigation.ts';
 
 test('practice explains a wrong answer, shows its run, and continues where it was', async ({ page }) => {
-  const seed = [...Array(100).keys()].find((each) => nextExercise(each, EXERCISE_KINDS, []).kind === 'append') ?? 0;
-  const exercise = generateExercise('append', nextExercise(seed, EXERCISE_KINDS, []).seed);
+  const seed = [...Array(100).keys()].find((each) => nextExercise(each, GENERATOR_1_KINDS, []).kind === 'append') ?? 0;
+  const exercise = generateExercise('append', nextExercise(seed, GENERATOR_1_KINDS, []).seed);
   await page.setViewportSize({ width: 1366, height: 657 });
   await openUnseeded(page, `./?practice=${seed}`);
   const dialog = page.getByRole('dialog', { name: 'Practice' });

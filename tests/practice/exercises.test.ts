@@ -4,9 +4,9 @@ import { analyzeFigure } from '../../src/figures/index.ts';
 import { figureCaseOf } from '../../src/practice/figureExercise.ts';
 import {
   type Choice,
-  EXERCISE_KINDS,
   type Exercise,
   type ExerciseKind,
+  GENERATOR_1_KINDS,
   generateExercise,
   isRightAnswer,
   mistakesOf,
@@ -37,6 +37,7 @@ function raftSampleOf(kind: ExerciseKind): readonly RaftExercise[] {
 
 function caseOf(exercise: Exercise): string | undefined {
   if ('verdict' in exercise) return figureCaseOf(exercise.kind, exercise.question.logs);
+  if (!('decision' in exercise)) return undefined;
   return RAFT_KINDS[exercise.kind].caseOf(exercise.question as never); // it is of that kind
 }
 
@@ -141,7 +142,7 @@ describe.each(['vote', 'append', 'commit', 'termAndRole'] as const)('%s', { tags
   });
 });
 
-describe.each(EXERCISE_KINDS)('%s', { tags: ['long'] }, (kind) => {
+describe.each(GENERATOR_1_KINDS)('%s', { tags: ['long'] }, (kind) => {
   it('cannot be passed by always giving the same answer', () => {
     for (const [label, share] of sharesOf(sampleOf(kind).flatMap(labelsOf))) expect(share, label).toBeLessThan(MAX_SHARE);
   });

@@ -6,10 +6,10 @@ import { expect, it } from 'vitest';
 import { sha256 } from '../../src/base/index.ts';
 import {
   assignedExercises,
-  EXERCISE_KINDS,
   type ExerciseKind,
-  GENERATOR_VERSION,
+  GENERATOR_1_KINDS,
   generateExercise,
+  generatorOf,
 } from '../../src/practice/index.ts';
 
 /** They reach every case. */
@@ -27,8 +27,8 @@ function digestOf(kind: ExerciseKind): string {
 }
 
 it('generates the exercises of version 1', { tags: ['long'] }, () => {
-  expect(GENERATOR_VERSION).toBe(1);
-  expect(Object.fromEntries(EXERCISE_KINDS.map((kind) => [kind, digestOf(kind)]))).toEqual({
+  expect(generatorOf(GENERATOR_1_KINDS)).toBe(1);
+  expect(Object.fromEntries(GENERATOR_1_KINDS.map((kind) => [kind, digestOf(kind)]))).toEqual({
     vote: 'cb28488e6159b4e5',
     append: 'e0a25ecdbcccce53',
     commit: 'c080c0e6d1d0a183',
@@ -40,7 +40,7 @@ it('generates the exercises of version 1', { tags: ['long'] }, () => {
 });
 
 it('assigns the exercises of version 1', () => {
-  expect(assignedExercises('0123456789abcdef', 2, '李伟 Li', EXERCISE_KINDS, 4)).toEqual([
+  expect(assignedExercises('0123456789abcdef', 2, '李伟 Li', GENERATOR_1_KINDS, 4)).toEqual([
     { kind: 'termAndRole', seed: 1463076508 },
     { kind: 'vote', seed: 1273349937 },
     { kind: 'commit', seed: 715242391 },

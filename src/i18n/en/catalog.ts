@@ -26,7 +26,7 @@ export const catalog = {
   homework: 'My homework',
   lessons: { title: 'Lessons', about: 'Predict what will happen, then watch it' },
   drills: { title: 'Incident drills', about: 'Diagnose and repair a broken cluster' },
-  exercises: { title: 'Exercises', about: 'Apply Raft’s rules · about 1 min a question' },
+  exercises: { title: 'Exercises', about: 'Apply the rules · about 1 min a question' },
   scenes: { title: 'Scenes', about: 'Experiment on a prepared cluster · about 5 min each' },
   exhibits: { title: 'Demonstrations', about: 'Try out one idea · about 3 min each' },
   labRuns: { title: 'Lab runs', about: 'Watch a cluster with one rule changed · about 2 min each' },

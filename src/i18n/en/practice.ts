@@ -9,6 +9,10 @@ const kinds: Readonly<Record<ExerciseKind, string>> = {
   possible: 'Can these logs occur?',
   electable: 'Who can win?',
   safe: 'Safe entries',
+  keyMetadata: 'A key’s version and revisions',
+  get: 'What a get returns',
+  watch: 'What a watch receives',
+  txn: 'Racing txns',
 };
 
 const questions: Readonly<Record<RaftKind, string>> = {
@@ -30,10 +34,11 @@ export const practice = {
   close: 'Close',
   kinds,
   allKinds: 'All kinds of exercise',
+  raftKinds: 'All exercises on Raft',
   otherKinds: 'Other exercises…',
   score: (right: number, answered: number) => `${right} of ${answered} correct`,
-  badSeed: (text: string, digits: number) =>
-    `The link’s seed “${text}” was ignored. A seed is a whole number of at most ${digits} digits, as in ?practice=7.`,
+  badLink: (text: string, digits: number, names: readonly string[]) =>
+    `The link’s “${text}” was ignored. It can have kinds and a seed of at most ${digits} digits, as in ?practice=7 or ?practice=get,watch,7. The kinds are ${names.join(', ')}.`,
   loading: 'Preparing the exercise…',
   failed: (cause: string) => `The exercise could not be prepared: ${cause}`,
 

@@ -27,7 +27,7 @@ export const catalog: typeof english = {
   homework: '我的作业',
   lessons: { title: '课程', about: '先预测结果，再动手验证' },
   drills: { title: '故障演练', about: '排查并修复出了问题的集群' },
-  exercises: { title: '练习', about: '按 Raft 规则做题 · 每题约 1 分钟' },
+  exercises: { title: '练习', about: '运用规则做题 · 每题约 1 分钟' },
   scenes: { title: '场景', about: '在预设的集群上自由操作 · 每个约 5 分钟' },
   exhibits: { title: '演示', about: '动手理解一个概念 · 每个约 3 分钟' },
   labRuns: { title: '实验', about: '看看改动一条规则的后果 · 每个约 2 分钟' },

@@ -59,6 +59,7 @@ export { snapshotRestore } from './snapshotRestore.ts';
 export { stage } from './stage.ts';
 export { storeChart } from './storeChart.ts';
 export { storeDetails } from './storeDetails.ts';
+export { storeExercises } from './storeExercises.ts';
 export { topbar } from './topbar.ts';
 export { tutorial } from './tutorial.ts';
 export { violations } from './violations.ts';

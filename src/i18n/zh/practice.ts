@@ -12,11 +12,17 @@ export const practice: typeof english = {
     possible: '日志能否出现',
     electable: '谁能当选',
     safe: '安全条目',
+    keyMetadata: 'key 的 version 与 revision',
+    get: 'get 返回什么',
+    watch: 'watch 收到什么',
+    txn: '并发的 txn',
   },
   allKinds: '全部题型',
+  raftKinds: '全部 Raft 题型',
   otherKinds: '其他题型…',
   score: (right, answered) => `已答 ${answered} 题，答对 ${right} 题`,
-  badSeed: (text, digits) => `已忽略链接中的种子“${text}”。种子应为不超过 ${digits} 位的非负整数，如 ?practice=7。`,
+  badLink: (text, digits, names) =>
+    `已忽略链接中的“${text}”。这里可以写题型和种子（不超过 ${digits} 位的非负整数），如 ?practice=7 或 ?practice=get,watch,7。题型有 ${names.join('、')}。`,
   loading: '正在出题…',
   failed: (cause) => `出题失败：${cause}`,
 

@@ -16,11 +16,11 @@ interface UrlParams {
   readonly notes: string | undefined;
   /** `?live` opens the page for a real etcd cluster. */
   readonly isLive: boolean;
-  /** `?lesson=ID`, `?drill=ID`, `?scene=ID` or `?lab=SWITCH` opens that lesson, drill, scene or prepared run; `?logs=ROWS` the log editor; `?practice=SEED` practice. */
+  /** `?lesson=ID`, `?drill=ID`, `?scene=ID` or `?lab=SWITCH` opens that lesson, drill, scene or prepared run; `?logs=ROWS` the log editor; `?practice=KINDS,SEED` practice. */
   readonly contentLink: UrlLink | undefined;
 }
 
-/** The `id` of logs is their rows, and that of practice its seed. */
+/** The `id` of logs is their rows, and that of practice its kinds and seed. */
 export type UrlLink = ContentLink | { readonly kind: 'logs' | 'practice'; readonly id: string };
 
 export const CONTENT_PARAMS = ['lesson', 'drill', 'scene', 'lab', 'logs', 'practice'] as const;

@@ -28,7 +28,12 @@ function render(messages: Messages, exercise: Exercise, choice?: Choice): string
 
 test('before the answer, the markup depends only on the question and the options, which all read differently', () => {
   for (const { messages, exercise } of CASES) {
-    const solution = 'verdict' in exercise ? { verdict: { possible: undefined } } : { decision: undefined, run: undefined };
+    const solution =
+      'store' in exercise
+        ? { store: undefined, misconceptions: undefined }
+        : 'verdict' in exercise
+          ? { verdict: { possible: undefined } }
+          : { decision: undefined, run: undefined };
     const unsolved = { ...exercise, ...solution, answer: -1 } as Exercise; // the card must not need these fields yet
     expect(render(messages, exercise)).toBe(render(messages, unsolved));
     expect(new Set(describeOptions(messages, exercise).map(({ text }) => text)).size).toBe(exercise.options.length);
@@ -45,6 +50,9 @@ test('every choice gets its verdict, and a wrong one the missed rules with the n
       const uses = all.filter(({ rule }) => missed.some((each) => each === rule));
       const expected = [
         messages.questions.verdict(isRightAnswer(exercise, choice)),
+        ...('store' in exercise ? (exercise.misconceptions[position] ?? []) : []).flatMap(
+          (each) => messages.storeExercises.misconceptions[each],
+        ),
         ...missed.map((rule) => ruleName(messages, rule)),
         ...uses.map((use) => explainUse(messages, member, use, (each) => `n${each}`).full),
       ];

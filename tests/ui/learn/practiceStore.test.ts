@@ -1,6 +1,6 @@
 /** The place in free practice: seeds of links, first answers, the choice of kinds, and storage. */
 import { expect, test } from 'vitest';
-import { EXERCISE_KINDS } from '../../../src/practice/index.ts';
+import { EXERCISE_KINDS, GENERATOR_1_KINDS } from '../../../src/practice/index.ts';
 import { readUrlParams } from '../../../src/ui/app/urlParams.ts';
 import { createPractice } from '../../../src/ui/learn/practice/practiceStore.ts';
 
@@ -21,16 +21,24 @@ test('a seed gives the same first exercise whatever came before, and other text 
   getState().chooseKinds(EXERCISE_KINDS.filter((kind) => kind !== first.kind));
   getState().answer(0, true);
   getState().start(' ７');
-  expect(getState()).toMatchObject({ current: first, kinds: EXERCISE_KINDS, results: [], choice: undefined });
+  expect(getState()).toMatchObject({ current: first, kinds: GENERATOR_1_KINDS, results: [], choice: undefined });
 
   getState().answer(1, false);
-  for (const text of ['', 'abc', '-1', '1.5', '1e3', '1'.repeat(16)]) {
+  for (const text of ['', 'abc', '-1', '1.5', '1e3', 'get,wach', '1,2', '1'.repeat(16)]) {
     getState().start(text);
-    expect(getState()).toMatchObject({ current: first, choice: 1, badSeed: text || undefined });
+    expect(getState()).toMatchObject({ current: first, choice: 1, badLink: text || undefined });
   }
   getState().next();
-  expect(getState().badSeed).toBeUndefined();
+  expect(getState().badLink).toBeUndefined();
   expect(readUrlParams('?practice').contentLink).toEqual({ kind: 'practice', id: '' });
+});
+
+test('a link chooses kinds, in any order and case, with or without a seed', () => {
+  const { getState } = createPractice(memoryStorage(), 1);
+  getState().start('watch，7, KEYmetadata');
+  expect(getState()).toMatchObject({ seed: 7, kinds: ['keyMetadata', 'watch'], badLink: undefined });
+  getState().start('txn');
+  expect(getState()).toMatchObject({ seed: 1, kinds: ['txn'], current: { kind: 'txn' } });
 });
 
 test('only the first answer counts, also after a reload', () => {

@@ -12,7 +12,7 @@ import {
 } from '../../../assignments/index.ts';
 import type { Language } from '../../../i18n/index.ts';
 import { type Challenge, DRILLS, LESSONS, loadDrill, loadLesson } from '../../../lessons/index.ts';
-import { EXERCISE_KINDS, GENERATOR_VERSION } from '../../../practice/index.ts';
+import { EXERCISE_KINDS, generatorOf } from '../../../practice/index.ts';
 import { annotationFromDraft } from '../../core/annotationDraft.ts';
 import type { AssignmentDraft, DraftQuestion, OwnChallenge, PickType } from '../../persistence/storedDraft.ts';
 
@@ -70,7 +70,7 @@ export function practiceFromDraft({ exerciseKinds, exerciseCount }: AssignmentDr
   const kinds = EXERCISE_KINDS.filter((kind) => exerciseKinds.includes(kind));
   const count = Number(/^\d+$/.exec(exerciseCount.normalize('NFKC').trim())?.[0]);
   return kinds.length > 0 && count >= kinds.length && count <= MAX_EXERCISES
-    ? { type: 'practice', kinds, count, generator: GENERATOR_VERSION }
+    ? { type: 'practice', kinds, count, generator: generatorOf(kinds) }
     : undefined;
 }
 

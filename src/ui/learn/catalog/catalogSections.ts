@@ -18,7 +18,7 @@ export interface CatalogRow {
   readonly details?: readonly (string | false)[];
   readonly description?: string;
   /** Present if a URL can open it. */
-  readonly link?: ContentLink;
+  readonly link?: { readonly kind: ContentLink['kind'] | 'practice'; readonly id: string };
   readonly open: () => void;
   /** Present for a lesson in progress. */
   readonly restart?: () => void;
@@ -62,13 +62,17 @@ export function catalogSections(
     };
   });
 
+  const practiceWith = (kinds: readonly ExerciseKind[]): Pick<CatalogRow, 'link' | 'open'> => ({
+    link: { kind: 'practice', id: kinds.join(',') },
+    open: () => openPractice(app, kinds),
+  });
   function exerciseRow(kind: ExerciseKind): CatalogRow {
     const { results } = practiceOf(app).getState();
     const answers = results.filter((result) => result.kind === kind);
     const score = answers.length > 0 && practice.score(...scoreOf(answers));
-    return { id: kind, title: practice.kinds[kind], details: [score], open: () => openPractice(app, [kind]) };
+    return { id: kind, title: practice.kinds[kind], details: [score], ...practiceWith([kind]) };
   }
-  const mixedRow: CatalogRow = { id: 'mixed', title: texts.mixedInTopic, open: () => openPractice(app, exercises) };
+  const mixedRow: CatalogRow = { id: 'mixed', title: texts.mixedInTopic, ...practiceWith(exercises) };
 
   const sections: readonly CatalogSection[] = [
     { ...texts.lessons, ...(chapterTitle !== undefined && { about: texts.chapter(chapter, chapterTitle) }), rows: lessonRows },

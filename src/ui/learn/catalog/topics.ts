@@ -42,6 +42,7 @@ const TOPICS: Readonly<Record<TopicId, Omit<CatalogContent, 'lessons' | 'switche
     scenes: ['twoLeaders'],
   },
   dataModel: {
+    exercises: ['keyMetadata', 'get', 'watch', 'txn'],
     scenes: ['leaseEnding'],
     exhibits: ['transaction', 'protocols', 'goProgram'],
   },

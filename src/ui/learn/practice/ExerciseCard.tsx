@@ -9,6 +9,7 @@ import { isFocusFree } from '../../core/focusRecovery.ts';
 import styles from './ExerciseCard.module.css';
 import { Explanation } from './Explanation.tsx';
 import { Given, InlineLog } from './Given.tsx';
+import { StoreSolution } from './StoreSolution.tsx';
 
 interface ExerciseCardProps {
   readonly exercise: Exercise;
@@ -50,7 +51,7 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
         {question}
       </h3>
       <p className={styles.assumptions}>{assumptions}</p>
-      <div className={styles.columns}>
+      <div className={styles.columns} data-store={'store' in exercise || undefined}>
         <div className={styles.given}>
           <Given exercise={exercise} isAnswered={isAnswered} />
         </div>
@@ -68,6 +69,11 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
             </>
           )}
         </div>
+        {isAnswered && 'store' in exercise && (
+          <div className={styles.given}>
+            <StoreSolution exercise={exercise} />
+          </div>
+        )}
       </div>
     </section>
   );
@@ -78,14 +84,20 @@ function Options({ exercise, choice, onAnswer, labelledBy }: ExerciseCardProps &
   const chooseAll = exercise.kind === 'electable';
   const isAnswered = choice !== undefined;
   const chosen = indexesOf(choice ?? selected);
-  const options = describeOptions(useMessages(), exercise).map(({ text, label, log }, i) => {
+  const options = describeOptions(useMessages(), exercise).map(({ text, label, log, lines }, i) => {
     const isRight = isAnswered && indexesOf(exercise.answer).includes(i);
     return {
       text,
-      picture: log && (
-        <>
-          {label} <InlineLog log={log} />
-        </>
+      picture: lines ? (
+        <code className={styles.lines} translate="no">
+          {lines.join('\n')}
+        </code>
+      ) : (
+        log && (
+          <>
+            {label} <InlineLog log={log} />
+          </>
+        )
       ),
       isRight: isRight || (isAnswered && chosen.includes(i) ? false : undefined),
     };

@@ -1,4 +1,4 @@
-/** Renders an exercise's data: a member's state and a message, with the names of Figure 2, or a figure of logs. */
+/** Renders an exercise's data: a member's state and a message, with the names of Figure 2, a figure of logs, or commands. */
 import type { ReactNode } from 'react';
 import { unreachable } from '../../../base/index.ts';
 import type { Terms } from '../../../figures/index.ts';
@@ -8,12 +8,19 @@ import { useMessages } from '../../core/appContext.tsx';
 import { FigureTable } from '../../features/logEditor/FigureTable.tsx';
 import { Entry, LogTable, MarkLegend } from '../../features/logEditor/LogTable.tsx';
 import styles from './ExerciseCard.module.css';
+import { StoreCommands } from './StoreCommands.tsx';
 
 type Variables = Readonly<Record<string, ReactNode>>;
 
 export function Given({ exercise, isAnswered }: { readonly exercise: Exercise; readonly isAnswered: boolean }) {
   const messages = useMessages();
   const texts = messages.practice;
+  if ('store' in exercise)
+    return (
+      <div className={styles.box}>
+        <StoreCommands exercise={exercise} isAnswered={isAnswered} />
+      </div>
+    );
   if ('verdict' in exercise) return <GivenFigure exercise={exercise} isAnswered={isAnswered} />;
   const { state, message } = exercise.question;
   const sent = message.type === 'appendEntries' && message.entries.length > 0 ? message : undefined;

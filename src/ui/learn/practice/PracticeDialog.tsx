@@ -1,8 +1,8 @@
 /** Free practice: one exercise after another, of the kinds that the student has chosen in the catalog. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { truncate } from '../../../base/index.ts';
-import { EXERCISE_KINDS, isRightAnswer, type RaftExercise } from '../../../practice/index.ts';
+import { deepEqual, truncate } from '../../../base/index.ts';
+import { EXERCISE_KINDS, GENERATOR_1_KINDS, isRightAnswer, type RaftExercise } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
@@ -20,8 +20,9 @@ export function PracticeDialog() {
   const app = useApp();
   const texts = useMessages().practice;
   const practice = useStore(practiceOf(app));
-  const { kinds, current, choice, results, badSeed } = practice;
+  const { kinds, current, choice, results, badLink } = practice;
   const { exercise, placeholder } = useExercise(current);
+  const kindNames = deepEqual(kinds, GENERATOR_1_KINDS) ? texts.raftKinds : kinds.map((kind) => texts.kinds[kind]).join(' · ');
   const close = () => app.overlay.getState().close('practice');
   useEffect(() => {
     markInUrl(true);
@@ -30,13 +31,13 @@ export function PracticeDialog() {
   return (
     <Dialog title={texts.title} size="content" isTopAligned onClose={close}>
       <div className={styles.practice}>
-        {badSeed !== undefined && (
+        {badLink !== undefined && (
           <p className={styles.warning} role="alert">
-            {texts.badSeed(truncate(badSeed, MAX_QUOTED_LENGTH), MAX_SEED_DIGITS)}
+            {texts.badLink(truncate(badLink, MAX_QUOTED_LENGTH), MAX_SEED_DIGITS, EXERCISE_KINDS)}
           </p>
         )}
         <div className={styles.settings}>
-          <p>{kinds.length === EXERCISE_KINDS.length ? texts.allKinds : kinds.map((kind) => texts.kinds[kind]).join(' · ')}</p>
+          <p>{kinds.length === EXERCISE_KINDS.length ? texts.allKinds : kindNames}</p>
           <Button onClick={() => app.overlay.getState().open('catalog')}>{texts.otherKinds}</Button>
           {results.length > 0 && <p className={styles.score}>{texts.score(...scoreOf(results))}</p>}
         </div>

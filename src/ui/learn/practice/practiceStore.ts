@@ -6,6 +6,7 @@ import {
   type ExerciseId,
   type ExerciseKind,
   type ExerciseResult,
+  GENERATOR_1_KINDS,
   nextExercise,
 } from '../../../practice/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -26,10 +27,10 @@ interface Position {
 }
 
 interface Practice extends Position {
-  /** The text of a link's seed that is not a whole number. It lasts until the next change. */
-  readonly badSeed: string | undefined;
-  /** Starts over with the seed of a link. Without a valid one, practice continues. */
-  start(seed: string): void;
+  /** The text of an invalid link. It lasts until the next change. */
+  readonly badLink: string | undefined;
+  /** Starts over with the kinds and the seed of a link, such as `get,watch,7`. If it is empty or invalid, practice continues. */
+  start(link: string): void;
   /** Only the first answer counts. */
   answer(choice: Choice, isRight: boolean): void;
   next(): void;
@@ -41,22 +42,28 @@ export function scoreOf(results: readonly ExerciseResult[]): readonly [right: nu
   return [results.filter(({ isRight }) => isRight).length, results.length];
 }
 
-/** @param freshSeed is used if nothing is stored */
+/** @param freshSeed is used if nothing is stored, and for a link without a seed */
 export function createPractice(storage: Pick<StorageItem, 'read' | 'write'>, freshSeed: number): StoreApi<Practice> {
   return createStore<Practice>()((set, get) => {
     function save(changes: Partial<Position>): void {
-      set({ ...changes, badSeed: undefined });
+      set({ ...changes, badLink: undefined });
       const { seed, kinds, results, current, choice } = get();
       storage.write({ seed, kinds, results, current, choice });
     }
     const stored = storage.read();
     return {
       ...(isPosition(stored) ? stored : firstPosition(freshSeed)),
-      badSeed: undefined,
+      badLink: undefined,
       start(text) {
-        const digits = text.normalize('NFKC').trim();
-        if (/^\d+$/.test(digits) && digits.length <= MAX_SEED_DIGITS) save(firstPosition(Number(digits)));
-        else if (digits !== '') set({ badSeed: text });
+        const words: readonly string[] =
+          text
+            .normalize('NFKC')
+            .toLowerCase()
+            .match(/[^\s,]+/g) ?? [];
+        const seed = words.find((word) => /^\d+$/.test(word) && word.length <= MAX_SEED_DIGITS);
+        const kinds = EXERCISE_KINDS.filter((kind) => words.includes(kind.toLowerCase()));
+        if (words.some((word) => word !== seed && !kinds.some((kind) => kind.toLowerCase() === word))) set({ badLink: text });
+        else if (words.length > 0) save(firstPosition(Number(seed ?? freshSeed), kinds.length > 0 ? kinds : undefined));
       },
       answer(choice, isRight) {
         const { results, current, choice: first } = get();
@@ -75,8 +82,8 @@ export function createPractice(storage: Pick<StorageItem, 'read' | 'write'>, fre
   });
 }
 
-function firstPosition(seed: number): Position {
-  return { seed, kinds: EXERCISE_KINDS, results: [], current: nextExercise(seed, EXERCISE_KINDS, []), choice: undefined };
+function firstPosition(seed: number, kinds: readonly ExerciseKind[] = GENERATOR_1_KINDS): Position {
+  return { seed, kinds, results: [], current: nextExercise(seed, kinds, []), choice: undefined };
 }
 
 function isPosition(stored: unknown): stored is Position {
@@ -101,8 +108,8 @@ export function openPractice(app: AppServices, kinds: readonly ExerciseKind[]): 
   app.overlay.getState().open('practice');
 }
 
-/** Opens practice with the seed of `?practice=`. */
-export function openLinkedPractice(app: AppServices, seed: string): void {
-  practiceOf(app).getState().start(seed);
+/** Opens practice with the value of `?practice=`. */
+export function openLinkedPractice(app: AppServices, link: string): void {
+  practiceOf(app).getState().start(link);
   app.overlay.getState().open('practice');
 }

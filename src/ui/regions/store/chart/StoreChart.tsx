@@ -33,6 +33,8 @@ interface StoreChartProps extends VersionGridOptions {
   readonly chosenRevision?: number | undefined;
   readonly highlightedRevisions?: readonly number[];
   readonly animates?: boolean;
+  /** It is as high as its rows, at their least size, instead of filling its container. */
+  readonly fitsContent?: boolean;
   /** Whether an empty store says what to type. */
   readonly suggestsCommand?: boolean;
   readonly nameOf?: (member: number) => string;
@@ -55,7 +57,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
   const box = useRef<HTMLDivElement>(null);
   const footer = useRef<HTMLDivElement>(null);
   const hasDetails = useDrawn().storeDetails === true;
-  const space = useChartSpace(box, footer, hasDetails);
+  const space = useChartSpace(box, footer, hasDetails, props.fitsContent);
   const { rows, columns } = chartCapacity(space, data);
   useEffect(() => onCapacity?.({ rows, columns }), [onCapacity, rows, columns]);
   const step = (down: number, right: number) => data && onScroll?.(scrollBy(data, scroll, down, right));
@@ -72,6 +74,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
       className={styles.chart}
       style={{ fontSize: space.font }}
       data-chart={data?.revision}
+      data-fits-content={props.fitsContent || undefined}
       data-animates={animates || undefined}
     >
       {data?.isUp === false && <p className={styles.empty}>{messages.stopped(nameOf(data.member))}</p>}

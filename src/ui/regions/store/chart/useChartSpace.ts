@@ -16,13 +16,14 @@ export function useChartSpace(
   box: RefObject<HTMLElement | null>,
   footer: RefObject<HTMLElement | null>,
   hasDetails: boolean,
+  fitsContent = false,
 ): MeasuredSpace {
   const [space, setSpace] = useState<MeasuredSpace>({ width: 52, height: 20, font: 12, maxLanes: 2 });
   useLayoutEffect(() => {
     const [outer, lower] = [box.current, footer.current];
     if (outer === null || lower === null) return;
     const measure = () => {
-      const { clientWidth: width, clientHeight: height } = outer;
+      const [width, height] = [outer.clientWidth, fitsContent ? 0 : outer.clientHeight];
       if (width === 0) return; // not laid out (yet)
       const font = chartFontSize(
         width,
@@ -39,6 +40,6 @@ export function useChartSpace(
     observer.observe(lower);
     measure();
     return () => observer.disconnect();
-  }, [box, footer, hasDetails]);
+  }, [box, footer, hasDetails, fitsContent]);
   return space;
 }
