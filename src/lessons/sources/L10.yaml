@@ -1,10 +1,10 @@
 title: {en: "Figure 8: on a majority, yet not committed", zh: "论文图 8：已复制到多数派，却未提交"}
 chapter: 3
 minutes: 7
-look:
-  en: "The writes are placeholders: i2=t3 is index 2, term 3. Each AppendEntries carries only one entry here."
-  zh: "写入的内容只是占位：i2=t3 表示索引 2、任期 3。这里每条 AppendEntries 只带一个条目。"
-scenario: 
+summary:
+  en: "A leader counts replicas only for entries of its own term. An older entry is committed together with one of those; before that, even a majority may lose it."
+  zh: "Leader 只对当前任期的条目按副本数提交，旧任期的条目随之一并提交。在那之前，旧条目即使已在多数派上，也可能被覆盖。"
+scenario:
   members: 5
   oneEntry: true
   electionTimeouts: {1: [10], 2: [30], 3: [30], 4: [30], 5: [10]}
@@ -15,92 +15,129 @@ scenario:
     4: {terms: [1], term: 3, vote: 5, commit: 1}
     5: {terms: [1, 3], term: 3, vote: 5, commit: 1}
 steps:
+  - expect: terms(n1) == 12 && terms(n2) == 12 && terms(n5) == 13 && all(n => commit(n) == 1)
   - say:
-      en: "There is no leader now. n1 led term 2, and replicated entry 2 only to n2. n5 led term 3, and wrote a different entry 2. Next, n5 crashes and n4 is isolated."
-      zh: "现在没有 Leader。n1 曾是任期 2 的 Leader，只把条目 2 复制给了 n2；n5 曾是任期 3 的 Leader，写下了另一个条目 2。接下来 n5 宕机，n4 被隔离。"
+      en: "Two former leaders left different entries at index 2. The number in a cell is its term."
+      zh: "前两任 Leader 在索引 2 留下了不同的条目。格子里的数字是条目的任期。"
     id: conflictingEntries
     of: log
-  - do:
-      - stop n5
-      - isolate n4
-  - until: leader() == n1 && match(n1, n3) == 2
-  - expect:
-      - term(n1) == 4
-      - termAt(n1, 2) == 2 && termAt(n2, 2) == 2 && termAt(n3, 2) == 2
-  - ask:
-      en: "n1 now leads term 4. Its entry 2, of term 2, is on n1, n2 and n3, a majority. Yet n1 has not committed it. Can it still be lost?"
-      zh: "n1 当选任期 4 的 Leader。任期 2 的条目 2 已复制到 n1、n2、n3，达到多数派，但 n1 并没有提交它。它还可能丢失吗？"
+    draw: [links, roles, terms, log, internalEntries, commit, notes, messageLabels]
+  - say:
+      en: "n1’s entry, of term 2, reached only n2. n5’s, of term 3, reached no other member."
+      zh: "n1 在任期 2 写的条目只复制给了 n2；n5 在任期 3 写的条目没能复制出去。"
     of: log
+    button: {en: "Crash n5, isolate n4", zh: "让 n5 宕机，隔离 n4"}
+  - do: [stop n5, isolate n4]
+  - until: leader() == n1
+  - do: wait 3ms
+  - expect: terms(n1) == 124
+  - say:
+      en: "n1 is elected in term 4. Like every new leader, it appends an empty entry, a *no-op*."
+      zh: "n1 当选任期 4 的 Leader。和每任新 Leader 一样，它先追加一个*空条目*（no-op）。"
+    of: log
+  - until: match(n1, n2) == 3
+  - do: wait 3ms
+  - expect: last(n3) == 1 && inFlight(MsgApp)
+  - say:
+      en: "n3 lacks two entries. Here each message carries only one, so the old entry 2 goes first."
+      zh: "n3 缺两个条目。这里每条消息只带一个，所以先发旧的条目 2。"
+    of: stage
+    draw: [+appends]
+  - until: match(n1, n3) == 2
+  - expect: count(n => termAt(n, 2) == 2) == 3 && commit(n1) == 1
+  - ask:
+      en: "Entry 2 of term 2 is on a majority: n1, n2 and n3. Can it still be lost?"
+      zh: "任期 2 的条目 2 已复制到多数派：n1、n2、n3。它还可能丢失吗？"
+    of: log
+    draw: [-appends]
     answers:
       - text: {en: "No: three of five have it", zh: "不会：5 个节点中已有 3 个存了它"}
         why:
-          en: "n5's last entry is from term 3, so n5 can still win an election. Watch what happens."
-          zh: "n5 最后一个条目的任期是 3，仍有可能当选。请往下看。"
+          en: "A majority had it, but that did not keep n5 from being elected."
+          zh: "多数派存了它，却没能阻止 n5 当选。"
       - text: {en: "Only if three disks fail", zh: "除非三块磁盘都损坏"}
         why:
-          en: "No disk has to fail: followers overwrite entries that conflict with the leader's log."
-          zh: "不需要磁盘损坏：与 Leader 冲突的条目会被直接覆盖。"
+          en: "No disk failed: followers overwrite entries that conflict with the leader’s."
+          zh: "磁盘都没坏：与 Leader 冲突的条目会被直接覆盖。"
       - text: {en: "Yes: n5 may be elected and overwrite it", zh: "会：n5 可能当选并覆盖它"}
         isRight: true
         why:
-          en: "n5's log is more up-to-date. Only an entry of term 4 on a majority would prevent its election."
-          zh: "n5 的日志更“新”。只有任期 4 的条目复制到多数派，n5 才不可能当选。"
+          en: "n5’s entry of term 3 has replaced it on n2 and n3. This is Figure 8 (d)."
+          zh: "在 n2 和 n3 上，它已被 n5 任期 3 的条目覆盖。这就是图 8 的 (d)。"
+  - expect: commit(n1) == 1 && last(n3) == 2
+  - say:
+      en: "n1 has not committed entry 2. Suppose it crashes now, and its no-op never reaches n3."
+      zh: "n1 并没有提交条目 2。假设它此刻宕机，空条目没能送到 n3。"
+    of: log
+    button: {en: "Crash n1, bring back n4 and n5", zh: "让 n1 宕机，恢复 n4 和 n5"}
+  - do: [isolate n1, stop n1, wait 100ms, heal all, start n5]
+  - until: all(n => term(n) == 5)
+  - do: wait 7ms
+  - expect: role(n5) == candidate && vote(n3) == n5 && vote(n4) == n5 && inFlight(MsgVoteResp)
+  - say:
+      en: "n3 and n4 vote for n5: its last entry, of term 3, is newer than theirs."
+      zh: "n3 和 n4 投票给 n5：它最后一个条目的任期是 3，比它们的新。"
+    of: stage
+    draw: [+votes]
+  - until: leader() == n5
+  - do: wait 3ms
+  - expect: termAt(n2, 2) == 2 && termAt(n3, 2) == 2
+  - say:
+      en: "n5 leads term 5. At index 2, n2 and n3 now conflict with their leader."
+      zh: "n5 当选任期 5 的 Leader。n2 和 n3 的条目 2 与它冲突。"
+    of: log
+    draw: [-votes]
+  - do: wait 300ms
+  - expect: all(n => terms(n) == 135)
+  - reveal:
+    of: log
+
+  - scene: {}
+  - do: [stop n5, isolate n4]
+  - until: leader() == n1 && match(n1, n3) == 2
   - expect: commit(n1) == 1
   - say:
-      en: "So n1 does not acknowledge this write yet. To see why that is right, n1 will now crash and n5 will restart."
-      zh: "所以 n1 还不能向客户端返回 OK。来看看原因：接下来 n1 宕机，n5 重启。"
-    of: n1
-  - do:
-      - isolate n1
-      - stop n1
-      - wait 100ms
-      - heal all
-      - start n5
-  - until: leader() == n5
-  - do: wait 300ms
-  - expect:
-      - vote(n3) == n5 && vote(n4) == n5
-      - termAt(n2, 2) == 3 && termAt(n3, 2) == 3 && termAt(n4, 2) == 3
-  - say:
-      en: "n3 and n4 voted for n5, whose log is more up-to-date, and n5 overwrote entry 2 on a majority. Had n1 returned OK, an acknowledged write would be lost."
-      zh: "n5 的日志较新，得到 n3 和 n4 的选票，当选后覆盖了多数派上的条目 2。如果 n1 当时返回了 OK，已确认的写入就丢了。"
+      en: "Back to the question. Entry 2 can still be lost, so n1 keeps its commit index at 1."
+      zh: "回到提问的那一刻。条目 2 仍可能丢失，所以 n1 的 commit index 停在 1。"
     of: log
-  - scene: {}
-  - do:
-      - stop n5
-      - isolate n4
-  - until: leader() == n1 && match(n1, n3) == 2
+  - do: wait 5ms
+  - expect: last(n3) == 2 && inFlight(MsgApp)
   - say:
-      en: "Back to the moment of the question. This time, n1's no-op entry of term 4 will reach n3 too before n1 crashes."
-      zh: "回到提问的那一刻。这一次，n1 会先把任期 4 的空条目（no-op）复制到 n3，然后才宕机。"
-    of: log
+      en: "This time n1 keeps running. Entry 3, its no-op, is on its way to n3."
+      zh: "这一次 n1 没有宕机，它的空条目（条目 3）正发往 n3。"
+    of: stage
+    draw: [+appends]
   - until: commit(n1) == 3
-  - expect: termAt(n1, 3) == 4 && termAt(n2, 3) == 4 && termAt(n3, 3) == 4
-  - do:
-      - isolate n1
-      - stop n1
-      - wait 100ms
-      - heal all
-      - start n5
+  - expect: count(n => terms(n) == 124) == 3
+  - say:
+      en: "An entry of n1’s *own term* is on a majority, so n1 commits it: commit index 3."
+      zh: "n1 *当前任期*的条目复制到了多数派，可以提交：它的 commit index 变为 3。"
+    of: log
+    draw: [-appends]
+  - until: commit(n2) == 3 && commit(n3) == 3
+  - say:
+      en: "That also commits entry 2, before it. This is why a new leader appends a no-op."
+      zh: "排在前面的条目 2 随之提交。这正是新 Leader 要追加空条目的原因。"
+    of: log
+    button: {en: "Crash n1, bring back n4 and n5", zh: "让 n1 宕机，恢复 n4 和 n5"}
+  - do: [isolate n1, stop n1, wait 100ms, heal all, start n5]
   - until: role(n5) == preCandidate && term(n5) == 4
-  - do: wait 100ms
-  - expect:
-      - leader() == 0
-      - termAt(n2, 2) == 2 && termAt(n3, 2) == 2
+  - until: inFlight(MsgPreVoteResp) == 3
+  - do: wait 5ms
+  - expect: leader() == 0 && terms(n2) == 124 && terms(n3) == 124
   - say:
-      en: "n2 and n3 have an entry of term 4 and reject n5. Committing that entry also committed entry 2: this is why a new leader appends a no-op entry."
-      zh: "n2 和 n3 已有任期 4 的条目，拒绝给 n5 投票。条目 2 随它一并提交，这正是新 Leader 要写空条目的原因。"
-    of: log
+      en: "Now n5 cannot win. n2 and n3 reject it: their logs end in term 4."
+      zh: "这回 n5 无法当选：n2 和 n3 最后一个条目的任期是 4，都拒绝了它。"
+    of: stage
+    draw: [+votes]
   - until: leader() == n3 || leader() == n2
-  - do:
-      - wait 1s
-      - start n1
-      - wait 1s
-  - expect: all(n => termAt(n, 2) == 2 && termAt(n, 3) == 4 && commit(n) >= 3)
+  - do: wait 500ms
+  - expect: all(n => termAt(n, 2) == 2 && commit(n) == 4)
   - say:
-      en: "n2 or n3 now leads, n1 has restarted, and entry 2 is the same on all five members. The two outcomes are (d) and (e) in Figure 8 of the Raft paper."
-      zh: "n2、n3 中的一个当选，n1 也已重启，5 个节点的条目 2 完全一致。这两种结局就是 Raft 论文图 8 的 (d) 和 (e)。"
+      en: "Entry 2 of term 2 survives under the next leader, in every log. This is Figure 8 (e)."
+      zh: "换了 Leader，任期 2 的条目 2 仍在，而且每份日志里都有。这就是图 8 的 (e)。"
     of: log
+    draw: [-votes]
 challenge:
   text: {en: "n5 is down and n4 is isolated. Get entry 2 committed without n3 receiving the no-op entry.", zh: "n5 已宕机，n4 被隔离。请在 n3 收不到空条目的情况下，让条目 2 提交。"}
   why:

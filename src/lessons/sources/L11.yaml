@@ -1,68 +1,115 @@
 title: {en: "A write with no response", zh: "没收到响应的写入"}
 chapter: 3
 minutes: 5
+clients: {alice: {en: "Alice", zh: "小艾"}}
+summary:
+  en: "After a lost connection or a timeout, a write may or may not take effect. Read before you retry, or better, make the retry idempotent: harmless if it runs twice."
+  zh: "连接中断或超时后，写入可能生效，也可能不生效。重试前先读一下；更稳妥的做法是保证重试幂等，即执行两次也不出错。"
 scenario: {electionTimeouts: {1: [10, 19], 2: [15], 3: [12]}}
 steps:
-  - until: leader() == n1 && all(n => commit(n) >= 1)
+  - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
+  - do: ["cut 1>2,3", wait 1ms]
   - say:
-      en: "First run: a client writes x=1 to n1. n1 persists the entry, but all its messages are dropped, and then it crashes."
-      zh: "第一次实验：客户端向 n1 写入 x=1。n1 会把条目落盘，但发出的消息全部丢失，随后宕机。"
-    of: n1
-  - do:
-      - cut 1>2,3
-      - wa = n1$ put x 1
-      - wait 60ms
-      - stop n1
-      - heal all
-      - wait 20ms
-  - expect: failed(wa)
-  - until: leader() > 0
-  - do:
-      - start n1
-      - wait 1s
-  - expect: all(n => kv(n, x) == '')
+      en: "Alice is about to write through n1, whose outgoing links have just been cut."
+      zh: "小艾准备向 n1 写入，而 n1 的出向链路刚刚断了。"
+    of: stage
+    draw: [links, roles, terms, clients, log, internalEntries, commit]
+    button: {en: "Alice: `put pet cat`", zh: "小艾：`put pet cat`"}
+  - do: [first = alice@n1$ put pet cat, wait 60ms]
+  - expect: waits(first) && last(n1) == 2 && last(n2) == 1 && last(n3) == 1
   - say:
-      en: "x=1 is lost, and that is allowed: it was never replicated, and the client never got OK."
-      zh: "x=1 丢了，但这不违反任何保证：它没有复制到其他节点，客户端也没收到 OK。"
+      en: "`pet=cat` is in n1’s log alone. It is not committed, so Alice waits."
+      zh: "`pet=cat` 只在 n1 的日志里，没有提交，小艾只能等待。"
     of: log
+    button: {en: "Crash n1, heal the links", zh: "让 n1 宕机，修复链路"}
+  - do: [stop n1, heal all, wait 20ms]
+  - expect: failed(first)
+  - say:
+      en: "Alice gets an error: “disconnected”. It does not say what became of her write."
+      zh: "小艾收到连接断开的报错，但报错没说这条写入是否生效。"
+    of: stage
+  - until: leader() == n3 && commit(n2) == 2
+  - expect: terms(n1) == 11 && terms(n3) == 12
+  - say:
+      en: "The new leader, n3, never received `pet=cat`. Its own entry 2 is an empty one, a *no-op*."
+      zh: "新 Leader n3 从未收到 `pet=cat`，它的条目 2 是*空条目*（no-op）。"
+    of: log
+    button: {en: "Restart n1", zh: "重启 n1"}
+  - do: [start n1, wait 500ms]
+  - expect: all(n => terms(n) == 12 && kv(n, pet) == '')
+  - say:
+      en: "The no-op has overwritten the only copy. Losing it is allowed: Alice never got OK."
+      zh: "唯一的副本被空条目覆盖，写入丢了。这不违反保证：小艾没收到过 OK。"
+    of: log
+
   - scene: {}
-  - until: leader() == n1 && all(n => commit(n) >= 1)
+  - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
+  - do: [cut 1>3 2>1, wait 1ms]
   - say:
-      en: "Second run: the same put, but this time it reaches n2. n2's acknowledgement is dropped, and then n1 crashes."
-      zh: "第二次实验：同样的 put，这次条目复制到了 n2，但 n2 的确认丢失，随后 n1 宕机。"
-    of: n1
-  - do:
-      - cut 1>3 2>1
-      - wb = n1$ put x 1
-      - wait 60ms
-      - stop n1
-      - heal all
-      - wait 20ms
-  - expect:
-      - failed(wb)
-      - last(n2) == 2 && last(n3) == 1
+      en: "Start again, with one difference: n1 can send to n2, but n2 cannot reply."
+      zh: "重来一次，只有一处不同：n1 能发消息给 n2，但 n2 无法回复。"
+    of: stage
+    button: {en: "Alice: `put pet cat`", zh: "小艾：`put pet cat`"}
+  - do: second = alice@n1$ put pet cat
+  - until: last(n2) == 2
+  - do: wait 5ms
+  - expect: waits(second) && commit(n1) == 1 && last(n3) == 1
+  - say:
+      en: "n2 saves `pet=cat` too. Its reply cannot cross the cut, so n1 does not commit."
+      zh: "n2 也保存了 `pet=cat`，但确认送不回去，n1 无法提交。"
+    of: stage
+    draw: [+replies]
+    button: {en: "Crash n1, heal the links", zh: "让 n1 宕机，修复链路"}
+  - do: [stop n1, heal all, wait 900ms]
+  - expect: failed(second) && role(n3) == follower && last(n2) == 2 && last(n3) == 1
   - ask:
-      en: "The client sees the same error as in the first run. n3 has the shorter election timeout. What will x be?"
-      zh: "客户端收到的报错和第一次完全一样。已知 n3 的选举超时更短，x 最终是什么？"
+      en: "Alice gets the same error. n3’s election timer will run out first. What will `pet` be?"
+      zh: "小艾收到同样的报错。n3 会先选举超时，`pet` 最终是什么？"
     of: log
+    draw: [-replies, +timers]
     answers:
-      - text: {en: "1: the write is committed after all", zh: "1：写入最终提交了"}
+      - text: {en: "`cat`: the write is committed after all", zh: "`cat`：写入最终提交了"}
         isRight: true
-        why: {en: "Only n2 can win the election, and its log has the entry.", zh: "只有 n2 能当选，而它的日志里有这条写入。"}
+        why:
+          en: "n2 committed `pet=cat` together with its no-op."
+          zh: "n2 提交空条目时，一并提交了 `pet=cat`。"
       - text: {en: "Not set: n2 deletes it after the error", zh: "不存在：报错后 n2 会删掉它"}
-        why: {en: "n2 does not know about the client's error.", zh: "n2 并不知道客户端收到了报错。"}
+        why:
+          en: "n2 does not know about Alice’s error."
+          zh: "n2 并不知道小艾收到了报错。"
       - text: {en: "Not set, as in the first run", zh: "不存在，和第一次一样"}
-        why: {en: "n3 times out first, but n2 rejects it: n2's log is more up-to-date.", zh: "n3 先发起选举，但 n2 的日志比它新，不会投给它。"}
-  - until: leader() == n2
-  - do:
-      - wait 300ms
-      - start n1
-      - wait 1s
-  - expect: all(n => kv(n, x) == 1)
+        why:
+          en: "This time n3 could not win: n2’s log was more up-to-date."
+          zh: "这次 n3 无法当选：n2 的日志比它新。"
+  - until: inFlight(MsgPreVoteResp)
+  - do: wait 5ms
+  - expect: role(n3) == preCandidate && role(n2) == follower
   - say:
-      en: "This time x=1 is in every log: the same error, with the opposite outcome. After such an error, read before you retry, or make the retry idempotent."
-      zh: "这次每份日志里都有 x=1：报错相同，结果却相反。遇到这类错误，要么先读再重试，要么保证重试幂等。"
+      en: "n3 asks first, but n2 rejects it: n3’s log lacks entry 2."
+      zh: "n3 先发起选举，但它缺少条目 2，被 n2 拒绝。"
+    of: stage
+    draw: [-timers, +votes]
+  - until: leader() == n2
+  - do: wait 3ms
+  - expect: terms(n2) == 112 && commit(n2) == 1
+  - say:
+      en: "n2 is elected instead. It keeps `pet=cat`, and appends its no-op after it."
+      zh: "当选的是 n2。它保留 `pet=cat`，在后面追加自己的空条目。"
     of: log
+    draw: [-votes]
+  - until: all(n => kv(n, pet) == cat)
+  - reveal:
+    of: log
+    draw: [+values]
+    button: {en: "Alice: `get pet`", zh: "小艾：`get pet`"}
+  - do: read = alice@n2$ get pet
+  - until: ok(read)
+  - do: wait 20ms
+  - expect: prints(read) == 'pet cat'
+  - say:
+      en: "Alice reads `cat`: her write took effect, despite the error."
+      zh: "小艾读到了 `cat`：虽然报了错，写入却生效了。"
+    of: stage
 challenge:
   text:
     en: "Make an unacknowledged write to `x` survive two leader changes before it is committed. A link's menu (right-click or long-press) can cut one direction."

@@ -1,57 +1,100 @@
 title: {en: "The leader in the minority partition", zh: "落在少数派分区的 Leader"}
 chapter: 4
 minutes: 5
+clients: {alice: {en: "Alice", zh: "小艾"}, bob: {en: "Bob", zh: "小博"}}
+summary:
+  en: "A partition can leave two leaders, in different terms. Only one with a majority can commit, so there is no split-brain."
+  zh: "网络分区时可能同时有两个任期不同的 Leader，但只有多数派一侧的能提交，所以不会脑裂。"
 scenario: {members: 5, electionTimeouts: {1: [10], 2: [14], 3: [17], 4: [15], 5: [19]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
-  - do:
-      - w0 = n1$ put x old
-      - wait 300ms
-      - split 1,2 | 3,4,5
-      - wait 50ms
+  - do: [alice@n1$ put pet cat, wait 300ms]
+  - expect: all(n => kv(n, pet) == cat)
+  - say:
+      en: "n1 leads five members, and all have committed `pet=cat`."
+      zh: "n1 是 5 节点集群的 Leader，所有节点都已提交 `pet=cat`。"
+    of: log
+    draw: [links, roles, terms, log, internalEntries, commit]
+    button: {en: "Partition the network", zh: "制造网络分区"}
+  - do: ["split 1,2 | 3,4,5", wait 50ms]
+  - expect: leader() == n1
   - ask:
-      en: "n1 is still the leader, but can reach only n2. What happens to `put x left` on n1?"
-      zh: "n1 仍是 Leader，但只有 n2 还能与它通信。此时在 n1 上执行 `put x left` 会怎样？"
+      en: "n1 is still the leader, but can reach only n2. What happens to `put pet dog` on n1?"
+      zh: "n1 仍是 Leader，但只有 n2 还能与它通信。此时向 n1 发送 `put pet dog` 会怎样？"
     of: n1
     answers:
       - text: {en: "n1 and n2 append it, but cannot commit it", zh: "n1 和 n2 会追加条目，但无法提交"}
         isRight: true
-        why: {en: "2 of 5 is not a quorum.", zh: "5 个节点中的 2 个不构成多数派。"}
+        why:
+          en: "`pet=dog` is on 2 of 5 members. That is no quorum, so Alice waits."
+          zh: "5 个节点中只有 2 个存了 `pet=dog`，不够多数派，小艾只能等待。"
       - text: {en: "It is committed: the leader decides", zh: "提交成功：Leader 说了算"}
-        why: {en: "Without a quorum, a leader can append entries but not commit them.", zh: "得不到多数派确认，Leader 只能追加条目，不能提交。"}
+        why:
+          en: "Without a quorum, a leader can append entries but not commit them."
+          zh: "得不到多数派确认，Leader 只能追加条目，不能提交。"
       - text: {en: "n1 rejects it immediately", zh: "n1 立即拒绝"}
-        why: {en: "n1 has not detected the partition yet.", zh: "n1 还没有察觉网络分区。"}
-  - do: w1 = n1$ put x left
-  - until: any(n => n > n2 && role(n) == leader)
-  - expect:
-      - leader() > n2 && leaders() == 2
-      - term(leader()) == 2
-      - commit(n1) == 2
-  - say:
-      en: "Two leaders can coexist in different terms, because only one can reach a quorum. So a network partition does not cause split-brain."
-      zh: "两个 Leader 可以同时存在，只要任期不同：其中只有一个能得到多数派确认。所以网络分区不会导致脑裂。"
-    of: stage
-  - do: w2 = n4$ put x right
-  - until: ok(w2)
-  - do: wait 20ms
-  - say:
-      en: "On the majority side, n4 received `put x right` and returned OK: three of five are a quorum. Next, the partition heals."
-      zh: "在多数派一侧，n4 收到 `put x right` 并返回了 OK，因为 3 个节点已构成多数派。接下来修复分区。"
-    of: n4
-  - until: role(n1) != leader
-  - do:
-      - heal all
-      - wait 2s
-  - expect:
-      - all(n => kv(n, x) == right)
-      - termAt(n1, 3) == 2
-      - term(n1) == 2
-      - '!ok(w1)'
-      - leaders() == 1
-  - say:
-      en: "No manual repair is needed: the new leader overwrites the conflicting entries. `left` is lost, but its client never got OK, so no guarantee is violated."
-      zh: "无需人工修复：冲突的条目会被新 Leader 覆盖。`left` 丢了，但客户端从未收到 OK，因此不违反任何保证。"
+        why:
+          en: "n1 has not detected the partition yet."
+          zh: "n1 还没有察觉网络分区。"
+  - do: dog = alice@n1$ put pet dog
+  - until: match(n1, n2) == 3
+  - expect: waits(dog) && commit(n1) == 2 && count(n => last(n) == 3) == 2
+  - reveal:
     of: log
+    draw: [+clients]
+  - until: inFlight(MsgVoteResp) == 2
+  - do: wait 5ms
+  - expect: vote(n3) == n4 && vote(n5) == n4
+  - say:
+      en: "The other three no longer hear n1, so they hold an election. n3 and n5 vote for n4."
+      zh: "另外 3 个节点收不到 n1 的心跳，于是发起选举。n3 和 n5 投票给 n4。"
+    of: stage
+    draw: [+votes]
+  - until: commit(n4) == 3
+  - expect: leaders() == 2 && term(n1) == 1 && term(n4) == 2
+  - say:
+      en: "Now there are two leaders, in different terms: n1 has not heard of term 2."
+      zh: "现在有两个 Leader，但任期不同：n1 还不知道任期 2。"
+    of: stage
+    draw: [-votes]
+    button: {en: "Bob: `put pet fish` on n4", zh: "小博：向 n4 发送 `put pet fish`"}
+  - do: fish = bob@n4$ put pet fish
+  - until: ok(fish)
+  - expect: waits(dog) && commit(n1) == 2
+  - say:
+      en: "Bob gets OK, while Alice still waits. Only the side with a quorum can commit."
+      zh: "小博收到 OK，小艾还在等。只有多数派一侧能提交。"
+    of: stage
+  - until: role(n1) != leader
+  - expect: term(n1) == 1
+  - say:
+      en: "n1 steps down, because it no longer hears from a majority. This rule is called *CheckQuorum*."
+      zh: "n1 迟迟收不到多数派的响应，主动退位。这条规则叫 *CheckQuorum*。"
+    of: n1
+  - until: failed(dog)
+  - expect: termAt(n1, 3) == 1 && termAt(n2, 3) == 1 && termAt(n4, 3) == 2
+  - say:
+      en: "Alice’s put times out. Its entry 3, on n1 and n2, conflicts with the new leader’s."
+      zh: "小艾的 put 超时了。它留在 n1 和 n2 上的条目 3，与新 Leader 的条目 3 冲突。"
+    of: log
+    draw: [+notes]
+    button: {en: "Heal the partition", zh: "修复分区"}
+  - do: heal all
+  - until: term(n1) == 2 && inFlight(MsgApp) == 2
+  - do: wait 5ms
+  - expect: termAt(n1, 3) == 1 && termAt(n2, 3) == 1
+  - say:
+      en: "No manual repair is needed: n4 sends its own entries to n1 and n2."
+      zh: "无需人工修复：n4 把自己的条目发给 n1 和 n2。"
+    of: stage
+    draw: [+appends, +messageLabels]
+  - do: wait 500ms
+  - expect: all(n => kv(n, pet) == fish && termAt(n, 3) == 2) && leaders() == 1
+  - say:
+      en: "All logs agree, and `pet=dog` is gone. That violates no guarantee: Alice never got OK."
+      zh: "日志恢复一致，`pet=dog` 被覆盖了。这不违反任何保证：小艾从未收到 OK。"
+    of: log
+    draw: [-appends]
 challenge:
   text:
     en: "Partition the cluster for three seconds, so that n1 stays the leader. A member's menu can isolate it."

@@ -1,47 +1,105 @@
 title: {en: "A full power outage", zh: "整个集群断电"}
 chapter: 4
 minutes: 4
+clients: {alice: {en: "Alice", zh: "小艾"}, bob: {en: "Bob", zh: "小博"}}
+summary:
+  en: "A write that got OK is on a majority of disks, and survives a full outage. Any other write may or may not survive."
+  zh: "收到 OK 的写入已在多数派上落盘，整个集群断电也不会丢。没收到 OK 的写入则可能保留，也可能丢失。"
 scenario: {electionTimeouts: {1: [10], 2: [14], 3: [18]}}
 steps:
-  - until: leader() == n1 && all(n => commit(n) >= 1)
+  - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
+  - do: [cat = alice@n1$ put pet cat, wait 300ms]
+  - expect: ok(cat) && all(n => commit(n) == 2)
+  - say:
+      en: "Alice’s `pet=cat` is committed, and she has her OK. Then the power starts to fail."
+      zh: "小艾写入的 `pet=cat` 已提交，她收到了 OK。接下来，节点陆续断电。"
+    of: log
+    draw: [links, roles, terms, clients, log, internalEntries, commit]
+    button: {en: "Crash n2 and n3", zh: "让 n2 和 n3 宕机"}
+  - do: ["stop n2,n3", wait 20ms]
+  - expect: leader() == n1 && count(n => true) == 1
+  - say:
+      en: "n2 and n3 are down. n1 has not noticed, and Bob is about to write."
+      zh: "n2 和 n3 宕机了。n1 还没察觉，小博正准备写入。"
+    of: log
+    button: {en: "Bob: `put pet dog`", zh: "小博：`put pet dog`"}
+  - do: [dog = bob@n1$ put pet dog, wait 50ms]
+  - expect: waits(dog) && last(n1) == 3 && commit(n1) == 2
+  - say:
+      en: "Bob’s `pet=dog` reaches only n1’s disk. It is not committed, so he waits."
+      zh: "小博的 `pet=dog` 只在 n1 上落了盘，没有提交，他只能等待。"
+    of: log
+    button: {en: "Crash n1 too", zh: "让 n1 也宕机"}
+  - do: [stop n1, wait 20ms]
+  - expect: failed(dog)
+  - ask:
+      en: "Alice got OK, and Bob an error. Once all three restart, what can `pet` be?"
+      zh: "小艾收到了 OK，小博收到了报错。3 个节点全部重启后，`pet` 可能是什么？"
+    of: log
+    answers:
+      - text: {en: "`cat`, or `dog` if n1 is elected", zh: "`cat`；若 n1 当选则是 `dog`"}
+        isRight: true
+        why:
+          en: "Here n1 was elected, and committed `dog` together with its no-op."
+          zh: "这次 n1 当选，`dog` 随它的空条目一并提交了。"
+      - text: {en: "Not set: memory is lost", zh: "不存在：内存数据都丢了"}
+        why:
+          en: "A member persists its term, vote and log before it responds."
+          zh: "节点在响应之前，就已把任期、投票和日志落盘。"
+      - text: {en: "Always `cat`", zh: "一定是 `cat`"}
+        why:
+          en: "Bob’s error did not remove `dog` from n1’s disk."
+          zh: "小博虽然收到报错，`dog` 却还在 n1 的磁盘上。"
+  - do: ["start n1,n2,n3", wait 50ms]
+  - expect: all(n => role(n) == follower && term(n) == 1) && last(n1) == 3
+  - say:
+      en: "All three restart as followers, with the term and log from their disks."
+      zh: "3 个节点都以 Follower 身份重启，从磁盘恢复了任期和日志。"
+    of: log
+  - until: leader() == n1
+  - do: wait 6ms
+  - expect: terms(n1) == 1112 && last(n2) == 2
+  - say:
+      en: "n1 is elected. It keeps its whole log, `pet=dog` included, and appends a no-op."
+      zh: "n1 当选。它保留包括 `pet=dog` 在内的全部日志，并追加一个空条目。"
+    of: log
+  - until: all(n => kv(n, pet) == dog)
+  - reveal:
+    of: log
+    draw: [+values]
+
+  - scene: {}
+  - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
   - do:
-      - w1 = n1$ put x 1
+      - alice@n1$ put pet cat
       - wait 300ms
       - stop n2,n3
-      - w2 = n1$ put x 2
+      - bob@n1$ put pet dog
       - wait 50ms
       - stop n1
       - wait 20ms
-  - expect:
-      - ok(w1)
-      - failed(w2)
-  - ask:
-      en: "x=1 was acknowledged. x=2 was not: only n1 had persisted it when all members lost power. Now all three restart. What can x be?"
-      zh: "x=1 已返回 OK；x=2 没有，断电时它只在 n1 上落了盘。现在 3 个节点全部重启，x 可能是什么？"
-    of: log
-    answers:
-      - text: {en: "1, or 2 if n1 is elected", zh: "1；若 n1 当选则是 2"}
-        isRight: true
-        why:
-          en: "x=1 was acknowledged, so it must survive. x=2 is only on n1's disk."
-          zh: "x=1 已确认，一定不会丢；x=2 只在 n1 的磁盘上。"
-      - text: {en: "Not set: memory is lost", zh: "不存在：内存数据都丢了"}
-        why: {en: "A member persists its term, vote and log before it responds.", zh: "节点在响应之前，就已把任期、投票和日志落盘。"}
-      - text: {en: "Always 1", zh: "一定是 1"}
-        why: {en: "n1 still has the entry for x=2 and may be elected.", zh: "n1 还存有 x=2 这个条目，而且可能当选。"}
-  - do: wait 1s
-  - say: {en: "The grey rows of crashed members keep their cells: persisted entries survive a crash.", zh: "宕机节点的日志变为灰色，但格子还在：已落盘的条目不会丢失。"}
-    of: log
-  - do: start n1,n2,n3
-  - until: leader() > 0
-  - do: wait 500ms
-  - expect:
-      - leader() == n1
-      - all(n => kv(n, x) == 2)
+  - expect: last(n1) == 3 && last(n2) == 2
   - say:
-      en: "No acknowledged write is lost. This time even the unacknowledged write was committed, because n1 timed out first and was elected."
-      zh: "已确认的写入都没有丢。这次 n1 先发起选举并当选，所以连未确认的写入也提交了。"
+      en: "Back to the outage, with `pet=dog` on n1 alone. This time n1 will restart last."
+      zh: "回到断电的那一刻，`pet=dog` 只在 n1 上。这次让 n1 最后重启。"
     of: log
+    draw: [-values]
+    button: {en: "Restart n2 and n3", zh: "重启 n2 和 n3"}
+  - do: start n2,n3
+  - until: leader() == n2 && commit(n3) == 3
+  - expect: terms(n2) == 112 && terms(n1) == 111
+  - say:
+      en: "n2 is elected without `pet=dog`, and commits a no-op at index 3."
+      zh: "没有 `pet=dog` 的 n2 当选，在索引 3 提交了空条目。"
+    of: log
+    button: {en: "Restart n1", zh: "重启 n1"}
+  - do: [start n1, wait 500ms]
+  - expect: all(n => terms(n) == 112 && kv(n, pet) == cat)
+  - say:
+      en: "Bob’s entry is overwritten. Alice got OK, so hers stays in the log, whoever is elected."
+      zh: "小博的条目被覆盖了。小艾的写入收到过 OK，无论谁当选都会留在日志里。"
+    of: log
+    draw: [+values]
 challenge:
   text:
     en: "x=1 was acknowledged while n3 was down. Try to lose it, using only crashes and restarts."

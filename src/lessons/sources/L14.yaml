@@ -1,103 +1,154 @@
 title: {en: "Linearizable and serializable reads", zh: "线性一致读与串行化读"}
 chapter: 4
 minutes: 7
+clients: {alice: {en: "Alice", zh: "小艾"}, bob: {en: "Bob", zh: "小博"}, carol: {en: "Carol", zh: "小卡"}}
+summary:
+  en: "A default get is linearizable: it needs a quorum, and is never stale. A serializable get, despite its name, is weaker: it reads one member, which may be behind."
+  zh: "默认的 get 是线性一致读：需要多数派确认，不会读到旧值。串行化读名字听着严格，保证反而更弱：只读一个节点，数据可能落后。"
 scenario: {electionTimeouts: {1: [10], 2: [14, 10], 3: [18, 16]}}
 steps:
-  - until: leader() == n1 && all(n => commit(n) >= 1)
-  - do:
-      - w0 = n1$ put x old
-      - wait 300ms
-      - isolate n3
-      - w1 = n1$ put x new
-      - wait 300ms
-  - expect:
-      - ok(w1)
-      - kv(n3, x) == old
+  - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
+  - do: [alice@n1$ put x old, wait 300ms, isolate n3, wait 20ms]
+  - expect: all(n => kv(n, x) == old)
+  - say:
+      en: "All three members store `x=old`. n3 has just been isolated."
+      zh: "3 个节点都存着 `x=old`。n3 刚刚被隔离。"
+    of: stage
+    draw: [links, roles, values, clients]
+    button: {en: "Alice: `put x new`", zh: "小艾：`put x new`"}
+  - do: write = alice@n1$ put x new
+  - until: ok(write)
+  - do: wait 4ms
+  - expect: kv(n1, x) == new && kv(n2, x) == old && inFlight(MsgApp)
+  - say:
+      en: "n1 commits `new`, and Alice gets OK. n2 stores `old` until it learns of the commit."
+      zh: "n1 提交了 `new`，小艾收到 OK。n2 在得知提交之前，存的仍是 `old`。"
+    of: stage
+    draw: [+appends, +commit, +messageLabels]
+  - do: wait 70ms
+  - expect: kv(n2, x) == new && kv(n3, x) == old
+  - say:
+      en: "A moment later n2 has `new` too. n3 hears nothing, and keeps `old`."
+      zh: "片刻之后 n2 也变成 `new`。n3 收不到消息，还是 `old`。"
+    of: stage
+    draw: [-appends]
   - ask:
-      en: "n3 was isolated before x changed from old to new. Send it a default get and a `get --consistency=s`. What do they return?"
-      zh: "x 从 old 改成 new 之前，n3 已被隔离。现在向 n3 分别发送默认的 get 和 `get --consistency=s`，各返回什么？"
+      en: "Bob sends n3 a default `get x`; Carol adds `--consistency=s` to hers. What do they get?"
+      zh: "小博向 n3 发送默认的 `get x`，小卡的 get 则加上 `--consistency=s`。两人各读到什么？"
     of: n3
     answers:
-      - text: {en: "new and old", zh: "分别返回 new 和 old"}
-        why: {en: "No message reaches n3, so it cannot know about new.", zh: "n3 收不到任何消息，不可能读到 new。"}
-      - text: {en: "The default get waits; the other returns old", zh: "默认的 get 阻塞，另一个返回 old"}
+      - text: {en: "Bob gets `new`, Carol `old`", zh: "小博读到 `new`，小卡读到 `old`"}
+        why:
+          en: "No message reaches n3, so it cannot know about `new`."
+          zh: "n3 收不到其他节点的消息，不可能读到 `new`。"
+      - text: {en: "Bob waits; Carol gets `old`", zh: "小博一直等待，小卡读到 `old`"}
         isRight: true
         why:
-          en: "The default get is linearizable: it needs a leader confirmed by a quorum. The other is serializable: it reads n3's local store. Despite the name, that is the weaker guarantee."
-          zh: "默认的 get 是线性一致读，需要多数派确认 Leader 身份。另一个是串行化读，只读 n3 的本地存储；名字听着严格，保证反而更弱。"
-      - text: {en: "old and old", zh: "都返回 old"}
+          en: "n3 answers Carol by itself. To answer Bob, it needs the leader."
+          zh: "n3 自己就能响应小卡；要响应小博，却得先问 Leader。"
+      - text: {en: "Both get `old`", zh: "都读到 `old`"}
         why:
-          en: "That would violate linearizability: new was already acknowledged."
-          zh: "那就违反了线性一致性：new 早已写入成功。"
-  - do:
-      - plain = n3$ get x
-      - own = n3$ get x --consistency=s
-      - wait 100ms
-  - expect:
-      - prints(own) == 'x old'
-      - waits(plain)
+          en: "A default get never misses a write that has already got OK."
+          zh: "默认的 get 不会漏掉已经返回 OK 的写入。"
+  - do: [plain = bob@n3$ get x, local = carol@n3$ get x --consistency=s, wait 100ms]
+  - expect: prints(local) == 'x old' && waits(plain)
+  - reveal:
+    of: stage
   - say:
-      en: "With `--consistency=s`, n3 returned `old` from its local store. The default get is still waiting. Next, n3 is reconnected."
-      zh: "加了 `--consistency=s`，n3 从本地存储读出了 `old`。默认的 get 仍在等待。接下来恢复 n3 的网络。"
-    of: n3
-    show: history
+      en: "Carol’s read is *serializable*: served from n3’s own store, so it is fast but can be stale."
+      zh: "小卡用的是*串行化读*：只读 n3 的本地存储，速度快，但可能读到旧值。"
+    of: stage
+  - say:
+      en: "Bob’s is *linearizable*: it must see every write that finished before it began. So he waits."
+      zh: "小博用的是*线性一致读*：必须看到在它开始前完成的所有写入，所以他还在等。"
+    of: stage
+    button: {en: "Reconnect n3", zh: "恢复 n3 的网络"}
   - do: rejoin n3
+  - until: inFlight(MsgReadIndex)
+  - do: wait 5ms
+  - expect: waits(plain) && kv(n3, x) == new && inFlight(MsgReadIndex)
+  - say:
+      en: "n3 has `new`, but is that the latest? It asks the leader for its commit index: *ReadIndex*."
+      zh: "n3 有了 `new`，但不确定它是不是最新的，于是向 Leader 询问 commit index，这叫 *ReadIndex*。"
+    of: stage
+    draw: [+heartbeats]
   - until: ok(plain)
   - expect: prints(plain) == 'x new'
-  - do: wait 20ms
   - say:
-      en: "n3 reconnected before the timeout, and the waiting get returns new. A linearizable read may be slow, but is never stale."
-      zh: "网络在超时前恢复，等待中的 get 返回了 new。线性一致读可能慢，但不会读到旧值。"
-    show: history
+      en: "n3 has caught up that far, so Bob gets `new`: late, but not stale."
+      zh: "n3 已追到这个位置，于是小博读到 `new`：慢了些，但不是旧值。"
+    of: stage
+    draw: [-heartbeats]
+
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1)
+  - do: [alice@n1$ put x old, wait 1050ms]
+  - expect: all(n => kv(n, x) == old)
   - say:
-      en: "Back to the start. Can the leader, at least, serve reads from its local state? n1 is the leader, and is about to be isolated."
-      zh: "回到开头。Leader 总可以直接读本地数据吧？n1 是 Leader，接下来把它隔离。"
+      en: "Start again with `x=old`. Can the leader, at least, trust its own store?"
+      zh: "从 `x=old` 重新开始。Leader 总可以直接读本地数据吧？"
     of: n1
-  - do:
-      - w2 = n1$ put x old
-      - wait 1050ms
-      - isolate n1
+    draw: [+terms, -clients]
+    button: {en: "Isolate n1", zh: "隔离 n1"}
+  - do: isolate n1
   - until: leaders() == 2
-  - do: w3 = n2$ put x new
-  - until: ok(w3)
-  - expect:
-      - role(n1) == leader && term(n1) == 1
-      - leader() != n1
-  - ask:
-      en: "The others have elected a new leader and committed x=new. n1 still considers itself the leader. If it served a get from its local state, what would it return?"
-      zh: "其他节点已选出新 Leader，并提交了 x=new，而 n1 仍以为自己是 Leader。如果它直接读本地数据，get 会返回什么？"
-    of: n1
-    answers:
-      - text: {en: "old: a stale read", zh: "old：读到旧值"}
-        isRight: true
-        why: {en: "x=new was acknowledged before this read began.", zh: "这次读开始之前，x=new 就已写入成功。"}
-      - text: {en: "An error: it is no longer the leader", zh: "报错：它已不是 Leader"}
-        why: {en: "n1 has not seen the new term yet.", zh: "n1 还不知道已经有了新任期。"}
-      - text: {en: "new: a leader is always up to date", zh: "new：Leader 的数据总是最新的"}
-        why: {en: "n1 receives no messages from the other side.", zh: "n1 收不到另一侧的任何消息。"}
-  - do:
-      - own = n1$ get x --consistency=s
-      - plain = n1$ get x
-      - wait 100ms
-  - expect:
-      - prints(own) == 'x old'
-      - waits(plain)
+  - expect: leader() == n2
   - say:
-      en: "With `--consistency=s`, n1 returned `old`. For a default get, even the leader first confirms its leadership with a quorum (ReadIndex). No follower responds, so the read waits."
-      zh: "加了 `--consistency=s`，n1 返回 `old`。而处理默认的 get 时，Leader 也要先向多数派确认自己的身份（ReadIndex）；现在收不到响应，读请求只能等待。"
+      en: "The others elect n2 in term 2. n1 has not noticed, and still considers itself the leader."
+      zh: "另外两个节点选出了任期 2 的 Leader n2。n1 毫不知情，仍以为自己是 Leader。"
+    of: stage
+    button: {en: "Alice: `put x new` on n2", zh: "小艾：向 n2 发送 `put x new`"}
+  - do: write = alice@n2$ put x new
+  - until: ok(write) && kv(n3, x) == new
+  - expect: role(n1) == leader && term(n1) == 1
+  - ask:
+      en: "Alice has OK for `new`. If n1 served a get from its own store, what would it return?"
+      zh: "小艾写入 `new`，收到了 OK。如果 n1 直接读本地数据，get 会返回什么？"
     of: n1
-    show: history
+    draw: [+clients, -values]
+    answers:
+      - text: {en: "`old`: a stale read", zh: "`old`：读到旧值"}
+        isRight: true
+        why:
+          en: "Carol tries it with `--consistency=s`, and gets `old` after Alice’s OK."
+          zh: "小卡用 `--consistency=s` 试了一下：小艾已收到 OK，她却读到 `old`。"
+      - text: {en: "An error: it is no longer the leader", zh: "报错：它已不是 Leader"}
+        why:
+          en: "n1 has not seen the new term yet."
+          zh: "n1 还不知道已经有了新任期。"
+      - text: {en: "`new`: a leader is always up to date", zh: "`new`：Leader 的数据总是最新的"}
+        why:
+          en: "n1 receives no messages from the other side."
+          zh: "n1 收不到另一侧的任何消息。"
+  - do: local = carol@n1$ get x --consistency=s
+  - until: ok(local)
+  - expect: prints(local) == 'x old' && role(n1) == leader
+  - reveal:
+    of: stage
+    draw: [+values]
+    button: {en: "Bob: `get x` on n1", zh: "小博：向 n1 发送 `get x`"}
+  - do: [plain = bob@n1$ get x, wait 4ms]
+  - expect: waits(plain) && role(n1) == leader
+  - say:
+      en: "So for a default get, even leader n1 first sends heartbeats: does a majority still follow it?"
+      zh: "所以处理默认的 get 时，n1 即使是 Leader 也要先发一轮心跳，确认多数派仍然认可自己。"
+    of: stage
+    draw: [+heartbeats]
   - until: role(n1) != leader
+  - expect: waits(plain)
+  - say:
+      en: "No reply comes, and n1 steps down. Bob keeps waiting rather than get `old`."
+      zh: "n1 收不到响应，随后退位。小博继续等待，不会读到 `old`。"
+    of: stage
+    draw: [-heartbeats]
+    button: {en: "Reconnect n1", zh: "恢复 n1 的网络"}
   - do: heal all
   - until: ok(plain)
-  - expect: prints(plain) == 'x new'
-  - do: wait 20ms
+  - expect: prints(plain) == 'x new' && leader() == n2
   - say:
-      en: "After reconnecting, n1 follows the new leader, and the waiting get returns new."
-      zh: "网络恢复后，n1 成为新 Leader 的 Follower，等待中的 get 返回 new。"
-    of: n1
+      en: "n1 follows n2 and catches up. Only now does Bob get his answer: `new`."
+      zh: "n1 成为 n2 的 Follower 并追上进度，小博这才得到结果：`new`。"
+    of: stage
 challenge:
   text:
     en: "Get three different values from three `get x --consistency=s` at the same instant. Commands that you enter while playback is paused start together, each in a console of its own."
