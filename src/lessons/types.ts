@@ -53,6 +53,8 @@ export interface SceneSummary {
   readonly title: BilingualText;
   /** One sentence: what to try. */
   readonly text: BilingualText;
+  /** Playback pauses when the first of these conditions holds, and shows its text as a caption. */
+  readonly endings?: Challenge['missed'];
 }
 
 /** Everything that is built in, in catalog order. */

@@ -58,7 +58,12 @@ export function readCatalog(): Catalog {
       .map(({ id, minutes, title }) => ({ id, minutes, title })),
     scenes: readFolder('scenes', readMenuScene)
       .sort((a, b) => a.order - b.order)
-      .map(({ id, title, challenge: { text } }) => ({ id, title, text })),
+      .map(({ id, title, challenge: { text }, endings }) => ({
+        id,
+        title,
+        text,
+        ...(endings && { endings: endings.map((ending) => ({ ...ending, when: ending.when.text })) }),
+      })),
   };
 }
 

@@ -1,7 +1,7 @@
 /** Reads a lesson file (docs/lessons.md) and validates all of it before anything plays. */
 
 import { describeFullWidth } from '../../base/index.ts';
-import { type BilingualText, CHAPTERS, CLUSTER_FUNCTIONS, describeUnknown } from '../../lessons/index.ts';
+import { type BilingualText, CHAPTERS, CLUSTER_FUNCTIONS, describeUnknown, type Scope } from '../../lessons/index.ts';
 import {
   ACTION_KINDS,
   type ActionKind,
@@ -70,7 +70,12 @@ export interface ChallengeSource {
   /** Plausible steps that must not pass. */
   readonly wrongSolution: readonly SourceStep[];
   /** Feedback for attempts that miss the goal. */
-  readonly missed: readonly { readonly when: Condition; readonly text: BilingualText }[];
+  readonly missed: readonly ConditionalText[];
+}
+
+interface ConditionalText {
+  readonly when: Condition;
+  readonly text: BilingualText;
 }
 
 export interface MenuSceneSource {
@@ -78,6 +83,7 @@ export interface MenuSceneSource {
   /** Its position in the catalog. */
   readonly order: number;
   readonly challenge: ChallengeSource;
+  readonly endings?: readonly ConditionalText[] | undefined;
 }
 
 export interface DrillSource extends MenuSceneSource {
@@ -152,12 +158,14 @@ function readClients(node: YamlNode, steps: readonly SourceStep[]): readonly (re
 }
 
 export function readMenuScene(text: string, file: string): MenuSceneSource {
-  const node = readYaml(text, file, [...ALL_KEYS, 'order']);
-  const { title, order, ...fields } = node.fields('title', 'order', ...CHALLENGE_KEYS);
+  const node = readYaml(text, file, [...ALL_KEYS, 'order', 'endings']);
+  const { title, order, endings, ...fields } = node.fields('title', 'order', 'endings', ...CHALLENGE_KEYS);
+  const members = new Set<number>();
   return {
     title: readTitle(title ?? node.fail('title is missing')),
     order: readOrder(order),
-    challenge: readChallenge(node, fields, DEFAULT_SCENARIO, new Set(), { hasCaptions: true }),
+    challenge: readChallenge(node, fields, DEFAULT_SCENARIO, members, { hasCaptions: true }),
+    endings: endings && readConditionalTexts(endings, pageScope(members)),
   };
 }
 
@@ -236,8 +244,7 @@ function readChallenge(
   const wrongSolution = readSteps(fields.temptation, openingReader.fork());
   checkScenarioMembers(fields.scenario, members);
   for (const member of members) allMembers.add(member);
-  // The page evaluates these conditions, and the user's commands have no names there.
-  const scope = { functions: CLUSTER_FUNCTIONS, members: [...members], commands: [] };
+  const scope = pageScope(members);
   return {
     text: readBilingualText(text ?? node.fail('text is missing')),
     why: why && readBilingualText(why),
@@ -252,14 +259,23 @@ function readChallenge(
     hints: (hints?.items() ?? []).map(readBilingualText),
     solution,
     wrongSolution,
-    missed: (missed?.items() ?? []).map((item) => {
-      const miss = item.fields('when', 'text');
-      return {
-        when: readCondition(miss.when ?? item.fail('when is missing'), scope),
-        text: readBilingualText(miss.text ?? item.fail('text is missing')),
-      };
-    }),
+    missed: missed === undefined ? [] : readConditionalTexts(missed, scope),
   };
+}
+
+/** The page evaluates these conditions, and the user's commands have no names there. */
+function pageScope(members: ReadonlySet<number>): Scope {
+  return { functions: CLUSTER_FUNCTIONS, members: [...members], commands: [] };
+}
+
+function readConditionalTexts(list: YamlNode, scope: Scope): readonly ConditionalText[] {
+  return list.items().map((item) => {
+    const { when, text } = item.fields('when', 'text');
+    return {
+      when: readCondition(when ?? item.fail('when is missing'), scope),
+      text: readBilingualText(text ?? item.fail('text is missing')),
+    };
+  });
 }
 
 /** In the order of `ACTION_KINDS`. */

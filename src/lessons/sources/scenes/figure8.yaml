@@ -44,10 +44,23 @@ steps:
       - role(n5) == stopped && leader() == n1 && term(n1) == 4 && all(n => commit(n) == 1)
       - terms(n1) == 124 && terms(n2) == 12 && terms(n3) == 12 && terms(n4) == 1 && terms(n5) == 13
   - say:
-      en: "(c) n5 is down. n1 leads term 4, now isolated. Its entry 2 is on a majority, yet not committed. Choose an ending now."
-      zh: "(c) n5 已宕机。n1 是任期 4 的 Leader，现被隔离。它的条目 2 已在多数派上，却未提交。现在请选择结局。"
+      en: "(c) Entry 2, of term 2, is on a majority but uncommitted: n1 counts replicas only for entries of its current term, 4. Choose an ending."
+      zh: "(c) 任期 2 的条目 2 已在多数派上，却未提交：n1 只对当前任期（4）的条目按副本数提交。请选择结局。"
     of: log
 goal: all(n => terms(n) == 135 && commit(n) == 3)
+endings:
+  - when: count(n => termAt(n, 2) == 3) >= 3
+    text:
+      en: "(d) n5 was elected, and its entry of term 3 overwrote entry 2, which a majority had. So n1 was right not to commit. Rewind to (c) for (e)."
+      zh: "(d) n5 当选，用任期 3 的条目覆盖了曾在多数派上的条目 2。可见 n1 不提交是对的。回退到 (c) 可再试 (e)。"
+  - when: term(n1) == 4 && commit(n1) >= 3
+    text:
+      en: "(e) n1's entry of term 4 is on a majority, which commits entry 2 too. A log that ends in term 3 can no longer win. Rewind to (c) for (d)."
+      zh: "(e) n1 任期 4 的条目已在多数派上，条目 2 随之提交。日志止于任期 3 的节点再也无法当选。回退到 (c) 可再试 (d)。"
+  - when: any(n => termAt(n, 2) == 2 && commit(n) >= 3)
+    text:
+      en: "As in (e), but after another election: the leader committed an entry of its own term, and entry 2 with it. Rewind to (c) for (d)."
+      zh: "与 (e) 同理，只是多了选举：Leader 提交了当前任期的条目，条目 2 随之提交。回退到 (c) 可再试 (d)。"
 solution:
   - do: [start n5, wait 3s, heal all, wait 1s]
 temptation:

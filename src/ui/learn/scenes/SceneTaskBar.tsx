@@ -1,6 +1,7 @@
-/** The banner with the current scene's task. Hiding it is remembered with the run. */
+/** The banner with the current scene's task, which also watches for its endings. Hiding it is remembered with the run. */
 
-import { SCENES } from '../../../lessons/index.ts';
+import { useEffect } from 'react';
+import { loadScene, SCENES } from '../../../lessons/index.ts';
 import styles from '../../components/Banner.module.css';
 import { Banner, BannerText } from '../../components/Banner.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -9,14 +10,23 @@ import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { SCENE } from '../../core/stores/activity.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { CopyLinkButton, usePageUrl } from '../lessons/CopyLinkButton.tsx';
+import { captionEndings } from './captionEndings.ts';
 
 export function SceneTaskBar({ id }: { readonly id: string }) {
   const messages = useMessages().contentLinks;
   const language = useLanguage();
-  const { runs } = useApp();
+  const app = useApp();
   const pageUrl = usePageUrl();
   const scene = SCENES.find((each) => each.id === id);
   useTitlePart('activity', scene?.title[language]);
+  useEffect(() => {
+    if (scene?.endings === undefined) return undefined;
+    const watching = loadScene(scene.id).then(
+      (start) => captionEndings(app, scene, start),
+      () => void app.actions.reportChunkError(),
+    );
+    return () => void watching.then((stop) => stop?.());
+  }, [app, scene]);
   if (scene === undefined) return undefined;
 
   return (
@@ -26,7 +36,7 @@ export function SceneTaskBar({ id }: { readonly id: string }) {
       buttons={
         <span className={styles.desktopOnly}>{pageUrl !== undefined && <CopyLinkButton link={`${pageUrl}?scene=${id}`} />}</span>
       }
-      close={{ label: messages.hideTask, onClick: () => runs.getState().setActivity(SCENE) }}
+      close={{ label: messages.hideTask, onClick: () => app.runs.getState().setActivity(SCENE) }}
     >
       <BannerText>
         <b>{scene.title[language]}</b> <InlineMarkup>{scene.text[language]}</InlineMarkup>
