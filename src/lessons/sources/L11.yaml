@@ -47,7 +47,7 @@ steps:
   - do: [cut 1>3 2>1, wait 1ms]
   - say:
       en: "Start again, with one difference: n1 can send to n2, but n2 cannot reply."
-      zh: "重来一次，只有一处不同：n1 能发消息给 n2，但 n2 无法回复。"
+      zh: "重来一次，只有一处不同：n1 能发消息给 n2，但 n2 无法响应。"
     of: stage
     button: {en: "Alice: `put pet cat`", zh: "小艾：`put pet cat`"}
   - do: second = alice@n1$ put pet cat

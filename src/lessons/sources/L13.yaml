@@ -96,7 +96,7 @@ steps:
   - do: [start n1, wait 500ms]
   - expect: all(n => terms(n) == 112 && kv(n, pet) == cat)
   - say:
-      en: "Bob’s entry is overwritten. Alice got OK, so hers stays in the log, whoever is elected."
+      en: "Bob’s entry is overwritten. Alice got OK, so hers stays in the log under any leader."
       zh: "小博的条目被覆盖了。小艾的写入收到过 OK，无论谁当选都会留在日志里。"
     of: log
     draw: [+values]
