@@ -5,6 +5,7 @@ import {
   appliedValue,
   type CallFrame,
   committedTerm,
+  countGuardedWrites,
   type Frame,
   highestTermLeader,
   isPaused,
@@ -90,6 +91,13 @@ const FUNCTIONS = {
       return request !== undefined && txns.some((earlier) => earlier.call < id && deepEqual(earlier.request, request));
     });
   },
+  /** Number of txns that a member has applied which put this value only while the key `guard` exists, whichever branch they took. */
+  guarded: (point: RunPoint, n: Value, key: Value, value: Value, guard: Value) =>
+    countGuardedWrites(point.frame, point.journal, memberOf(point, n)?.appliedIndex ?? 0, {
+      key: String(key),
+      value: String(value),
+      guard: String(guard),
+    }),
   /** Time since the run began. */
   now: ({ frame }: RunPoint) => frame.time,
   /** Number of actions of this kind so far. */
@@ -162,6 +170,7 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
   mod: { parameters: ['member', 'text'], result: 'number', isOptional: true },
   compacted: { parameters: ['member'], result: 'number', isOptional: true },
   retried: { parameters: [], result: 'boolean' },
+  guarded: { parameters: ['member', 'text', 'text', 'text'], result: 'number', isOptional: true },
   now: { parameters: [], result: 'time' },
   did: { parameters: ['action'], result: 'number', isOptional: true },
   outlived: { parameters: ['text'], result: 'number', isOptional: true },
@@ -186,7 +195,7 @@ export function environmentOf(point: RunPoint): ConditionEnvironment {
 }
 
 /** The functions that need a store's whole history, which a frame lacks after a restore. */
-const REVISIONS: readonly string[] = ['rev', 'ver', 'create', 'mod', 'compacted'];
+const REVISIONS: readonly string[] = ['rev', 'ver', 'create', 'mod', 'compacted', 'guarded'];
 /** The functions that read a member's volatile state. Its term, vote and log are on its disk, and can be read while it is stopped. */
 const VOLATILE: ReadonlySet<string> = new Set(['commit', 'applied', 'match', 'kv', 'keys', 'inherited', ...REVISIONS]);
 

@@ -1,5 +1,6 @@
 /** Public API of the Store view's data. */
 export { buildStoreChart, type StoreOverlays } from './buildStoreChart.ts';
+export { countGuardedWrites } from './guardedWrites.ts';
 export * from './keyData.ts';
 export { findVersion, type KeyListing, type KeyListingOptions, listKeys } from './keyListing.ts';
 export * from './leaseData.ts';
