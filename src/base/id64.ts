@@ -39,3 +39,8 @@ export function formatSigned(id: Id64): string {
 function intern(text: string): string {
   return Object.keys({ [text]: 0 })[0] ?? text;
 }
+
+/** Shortens a lease id for a label. Its start identifies the member that granted it, and its end is that member's counter. */
+export function shortHex(hex: string): string {
+  return hex.length > 7 ? `${hex.slice(0, 3)}…${hex.slice(-3)}` : hex;
+}

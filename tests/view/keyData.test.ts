@@ -84,7 +84,8 @@ describe('leases and lines', () => {
 
   it('runs by the leader’s clock, pauses without a leader, and expires', () => {
     expect(leaseClock(lease, 70_000_000)).toEqual({ type: 'running', seconds: 30, share: 0.5 });
-    expect(leaseClock(lease, 99_999_999)).toMatchObject({ seconds: 1 });
+    expect(leaseClock(lease, 80_000_001)).toMatchObject({ seconds: 19 });
+    expect(leaseClock(lease, 94_000_001)).toMatchObject({ seconds: 5.9 });
     expect(leaseClock(lease, 10_000_000)).toMatchObject({ seconds: 90, share: 1 }); // a new leader gives more
     expect(leaseClock(lease, 100_000_000)).toEqual({ type: 'ended' });
     expect(leaseClock({ ...lease, endsAt: 0 }, 1)).toEqual({ type: 'paused' });

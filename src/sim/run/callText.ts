@@ -1,9 +1,11 @@
 /** Formats a request as a short etcdctl command. */
 import {
   type Bytes,
+  formatHex,
   prefixEnd,
   readableKey,
   replaceControlChars,
+  shortHex,
   truncate,
   utf8Decode,
   utf8Encode,
@@ -53,7 +55,11 @@ export function callLabel({ request, text = '' }: { readonly request: ApiRequest
 export function callFlags(request: ApiRequest): string[] {
   switch (request.type) {
     case 'put':
-      return flags({ lease: request.lease !== ZERO_ID, 'ignore-value': request.ignoreValue, 'ignore-lease': request.ignoreLease });
+      return flags({
+        lease: request.lease !== ZERO_ID && shortHex(formatHex(request.lease)),
+        'ignore-value': request.ignoreValue,
+        'ignore-lease': request.ignoreLease,
+      });
     case 'range':
       return [
         ...rangeFlags(request),

@@ -67,7 +67,17 @@ function noteTime(byGeneration: Chunks<number>[], generation: number, { index, t
 
 export function createCallIndex(tables: Generations): CallIndex {
   const log = createCallLog();
-  return { log, count: 0, byCall: new Map(), commands: [], unknownWrites: [], leaseEntries: new Map(), compactions: [], tables };
+  return {
+    log,
+    count: 0,
+    byCall: new Map(),
+    commands: [],
+    unknownWrites: [],
+    renewals: new Map(),
+    leaseEntries: new Map(),
+    compactions: [],
+    tables,
+  };
 }
 
 /** Indexes new entries, and the calls that the log has gained. */
@@ -78,6 +88,10 @@ export function indexCalls(index: CallIndex, entries: readonly EntryRecord[]): v
     index.byCall.set(result.call, call);
     if (!isRoutine(result)) index.commands.push(call);
     if (result.type === 'failed' && result.effect === 'unknown') index.unknownWrites.push(call);
+    if (result.type !== 'leaseRenewed') continue;
+    const renewals = index.renewals.get(result.lease) ?? [];
+    renewals.push(result);
+    index.renewals.set(result.lease, renewals);
   }
   index.count = ended.end;
   for (const entry of entries) {

@@ -40,6 +40,8 @@ export interface CallIndex {
   /** The calls that are not routine, and the writes whose clients do not know their effect; in the order in which they ended. */
   readonly commands: EndedCall[];
   readonly unknownWrites: EndedCall[];
+  /** The successful keep-alives of each lease, by the time of their response. */
+  readonly renewals: Map<string, CommandResult[]>;
   /** The grants and revocations of each lease, committed or not. */
   readonly leaseEntries: Map<string, EntryRecord[]>;
   readonly compactions: EntryRecord[];

@@ -19,6 +19,7 @@ import {
   type TxnRequest,
   type UnaryResponse,
 } from '../../engine/server/index.ts';
+import { callLabel } from '../../sim/index.ts';
 import { compareReport, formatOperand } from '../requests/txnReport.ts';
 import type { DrawnCompare, DrawnOperation, DrawnRequest, StoreBar } from './storeChart.ts';
 import { rowOfKey, rowRangeOf } from './storeRows.ts';
@@ -60,6 +61,7 @@ export function drawRequest(kv: Kv, keys: readonly Bytes[], description: Request
     compares: exchanges.flatMap(({ request, response }) =>
       request.type === 'txn' ? drawCompares(kv, keys, request, succeededOf(response), comparedAt) : [],
     ),
+    branches: request.type === 'txn' ? describeBranches(request, succeededOf(response), exchanges) : undefined,
     succeeded: succeededOf(response),
     writeRevision,
     compaction: request.type === 'compaction' ? request.revision : 0,
@@ -84,6 +86,17 @@ function executed(exchange: Exchange): readonly Exchange[] {
   if (request.type !== 'txn' || response?.type !== 'txn') return [exchange];
   const branch = response.succeeded ? request.success : request.failure;
   return [exchange, ...branch.flatMap((each, i) => executed({ request: each, response: response.responses[i] }))];
+}
+
+function describeBranches(
+  txn: TxnRequest,
+  succeeded: boolean | undefined,
+  exchanges: readonly Exchange[],
+): DrawnRequest['branches'] {
+  const ran = exchanges.flatMap(({ request }) => (request.type === 'txn' || request.type === 'lock' ? [] : request));
+  const describe = (requests: readonly (ApiRequest | TxnOperation)[]) =>
+    requests.flatMap((request) => (request.type === 'empty' ? [] : callLabel({ request }))).join(', ');
+  return { success: describe(succeeded === true ? ran : txn.success), failure: describe(succeeded === false ? ran : txn.failure) };
 }
 
 function succeededOf(response: UnaryResponse | undefined): boolean | undefined {

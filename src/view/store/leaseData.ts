@@ -64,6 +64,8 @@ export interface PastLease {
   readonly rate?: number;
   /** A new leader has extended it to its full TTL plus an election timeout, and no client has renewed it since. */
   readonly isExtended: boolean;
+  /** The keep-alives that have been answered. Only the chart counts them. */
+  readonly renewals?: number | undefined;
   /** The first few keys in byte order, decoded as UTF-8. */
   readonly keys: readonly string[];
   /** Keys, those not listed included. */
@@ -85,7 +87,7 @@ export type LeaseClock =
   | { readonly type: 'ended' };
 
 /**
- * A lease's remaining time by the leader's clock, as `lease timetolive` reports it.
+ * A lease's remaining time by the leader's clock, rounded down as by `lease timetolive`: to tenths in its last 10 s, or else to seconds.
  *
  * @param now virtual µs
  */
@@ -93,5 +95,9 @@ export function leaseClock({ ttl, endsAt, rate = 1 }: PastLease, now: number): L
   if (endsAt === 0) return { type: 'paused' };
   if (now >= endsAt) return { type: 'ended' };
   const seconds = ((endsAt - now) * rate) / 1_000_000;
-  return { type: 'running', seconds: Math.ceil(seconds), share: Math.min(1, seconds / ttl) };
+  return {
+    type: 'running',
+    seconds: seconds < 10 ? Math.floor(seconds * 10) / 10 : Math.floor(seconds),
+    share: Math.min(1, seconds / ttl),
+  };
 }

@@ -41,6 +41,7 @@ export interface StoreChartData {
   /** The first few, and the number of all of them. */
   readonly watches: readonly WatchLane[];
   readonly watchCount: number;
+  readonly pausedClients?: readonly number[];
   /** The leases of the current bars in the window. `leaseClock` gives the time left. */
   readonly leases: readonly PastLease[];
 }
@@ -117,6 +118,8 @@ export interface DrawnRequest {
   readonly operations: readonly DrawnOperation[];
   /** Of a txn and the nested ones that ran, in order. */
   readonly compares: readonly DrawnCompare[];
+  /** Of a txn: the commands of each branch. In the one taken, those that a nested txn ran take its place. */
+  readonly branches: { readonly success: string; readonly failure: string } | undefined;
   /** Of a txn that has been answered. */
   readonly succeeded: boolean | undefined;
   /** The revision that it created; 0 = none. A lagging store may not have it yet. */

@@ -1,6 +1,8 @@
 /** The page's part of the chart: chooses the member, request and watches at a frame, and adds what only the trace knows. */
-import type { Bytes } from '../../base/index.ts';
+
+import { type Bytes, firstWhere } from '../../base/index.ts';
 import { isWorkloadCall, SECOND } from '../../sim/index.ts';
+import type { CommandResult } from '../frame/commandResult.ts';
 import { entryText, isLeaseExpiry, isLeaseRevoke } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
 import { latestResult, resultOf } from '../results/selectResult.ts';
@@ -67,6 +69,11 @@ export function withTraceFacts(frame: Frame, chart: StoreChartData): StoreChartD
     watches: chart.watches.map((lane) => (lane.end ? lane : { ...lane, lag: storeLagOf(frame, lane.member) })),
     columns: chart.columns.map(({ revision }) => ({ revision, entry: entryOfRevision(frame, revision) })),
     rows: chart.rows.map((row) => ({ ...row, bars: row.bars.map(withCause) })),
+    leases: chart.leases.map((lease) => ({
+      ...lease,
+      renewals: countUntil(frame.callIndex.renewals.get(lease.id) ?? [], frame.time),
+    })),
+    pausedClients: frame.faults.pausedClients,
     request: chart.request && { ...chart.request, result: resultOf(frame, chart.request.call) },
   };
 }
@@ -83,7 +90,25 @@ function latestCall(frame: Frame): number {
     ({ entry, at }) => at > result.at && isLeaseExpiry(entry) && frame.revisionAt.has(entry.index),
   );
   const isOld = frame.time - result.at > RESULT_TIME_UNDER_LOAD || (frame.lastFaultOrElectionAt ?? 0) > result.at;
-  return hasExpired || (isOld && frame.faults.workload !== undefined) ? 0 : result.call;
+  return hasExpired || (isOld && frame.faults.workload !== undefined) ? 0 : (keepAliveAfter(frame, result) ?? result.call);
+}
+
+/**
+ * The keep-alive with which a client followed its command, unless a lock sent it. The first stands for its repetitions, so that they
+ * displace no other command. 0 once half of the TTL has passed without one, when "renewed" would mislead.
+ */
+function keepAliveAfter({ callIndex, lockSessions = [], time }: Frame, { client, at }: CommandResult): number | undefined {
+  if (lockSessions.some((session) => session.client === client)) return undefined;
+  const calls = [...callIndex.renewals.values()].flatMap((renewals) => {
+    const [first, last] = [renewals[countUntil(renewals, at)], renewals[countUntil(renewals, time) - 1]];
+    if (first?.client !== client || first.at > time || last?.type !== 'leaseRenewed') return [];
+    return time - last.at < (last.ttl * SECOND) / 2 ? first.call : 0;
+  });
+  return calls.length === 0 ? undefined : Math.max(...calls);
+}
+
+function countUntil(results: readonly CommandResult[], time: number): number {
+  return firstWhere(results.length, (i) => (results[i]?.at ?? 0) > time);
 }
 
 function isCommand({ callIndex }: Frame, { id }: CallFrame): boolean {

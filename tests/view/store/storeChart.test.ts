@@ -120,6 +120,23 @@ it('follows a lock through an expiry and a revocation', () => {
   expect(emphasized(chart())).toEqual(['job/1@4 deleted']);
 });
 
+it('draws keep-alives while they continue, and lets them displace no command of another client', () => {
+  const { ask, wait, chart, run } = startChartedRun();
+  const id = toId64(0x27789b76daa80001n);
+  ask({ type: 'leaseGrant', id, ttl: 6 });
+  ask(put('a', 'up', id));
+  const time = run.kernel.now;
+  const renew = () => ask({ type: 'leaseKeepAlive', id });
+  const [call] = [renew(), renew()];
+  expect(chart()).toMatchObject({ request: { call }, leases: [{ renewals: 2 }] });
+  expect(chart({ time })).toMatchObject({ request: { text: 'put a up --lease=277…001' }, leases: [{ renewals: 0 }] });
+  wait(3_000);
+  expect(chart().request).toBeUndefined();
+  ask({ type: 'txn', compare: [], success: [put('b', 'x'), get('a')], failure: [get('b')] }, { client: 2 });
+  renew();
+  expect(chart().request?.branches).toEqual({ success: 'put b x, get a', failure: 'get b' });
+});
+
 it('draws a call of the workload only if it is selected', () => {
   const { act, ask, chart, notifications } = start();
   act({ type: 'workload', ...DEFAULT_WORKLOAD, rate: 10, reads: 0 }, 500);

@@ -1,8 +1,8 @@
 /** Connects the chart to the run: queries the window that fits, and follows the request and the selection. */
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/index.ts';
-import { useApp } from '../../core/appContext.tsx';
-import { useActivity, useFrameValue, useRun, useSelection, useStoreView } from '../../core/hooks.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useActivity, useFrameValue, useRun, useRunState, useSelection, useStoreView } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import type { SelectedBar } from '../../core/stores/storeView.ts';
 import { deselectAtNextCommand } from '../../core/storeVisibility.ts';
@@ -68,6 +68,11 @@ export function LiveStoreChart() {
   const now = useMemo(() => run.playhead(), [run, data, countdowns]);
   const entryOf = useCallback((written: number) => entryOfRevision(run.frame(), written), [run]);
   const nameOf = useCallback((member: number) => run.frame().members[member - 1]?.name ?? `n${member}`, [run]);
+  const { clientName } = useMessages().console;
+  const client = useFrameValue(
+    ({ callIndex: { byCall, log } }) => (byCall.get(call ?? 0)?.result ?? log.open.get(call ?? 0))?.client,
+  );
+  const named = useRunState(({ annotations }) => annotations.clients)?.find((each) => each.client === client);
   return (
     <StoreChart
       data={data}
@@ -79,6 +84,7 @@ export function LiveStoreChart() {
       animates={useAnimatesChanges()}
       suggestsCommand={isFullPage && !isLesson}
       entryOf={entryOf}
+      sender={named && clientName(named.client)}
       nameOf={nameOf}
       onCapacity={setCapacity}
       onScroll={setPosition}

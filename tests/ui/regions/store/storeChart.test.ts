@@ -111,9 +111,9 @@ describe('the words', () => {
     const bar = startRun().chart().rows[0]?.bars[0];
     const context = { clock: { type: 'running', seconds: 7, share: 0.7 }, compare: undefined } as const;
     expect([20, 10, 5.5].map((width) => bar && barDetail(ENGLISH.storeChart, bar, context, width))).toEqual([
-      'version 1 · lease: 7 s left',
-      'lease: 7 s left',
-      '7 s left',
+      'version 1 · lease: 7.0 s left',
+      'lease: 7.0 s left',
+      '7.0 s left',
     ]);
   });
 });

@@ -8,26 +8,22 @@ import { describeFound, describeOutcome, joinParts } from './chartTexts.ts';
 
 const MAX_CHARS = 64;
 const MAX_COMPARES = 2;
-const COMMANDS = { get: 'get', put: 'put', delete: 'del' };
 
 interface RequestLabelProps {
   readonly request: DrawnRequest;
   /** The line's position, as a share of the chart's width. Dividing the free space in that ratio puts a label of any width under it. */
   readonly share: number;
+  readonly sender: string | undefined;
   readonly nameOf: (member: number) => string;
 }
 
-export function RequestLabel({ request, share, nameOf }: RequestLabelProps) {
+export function RequestLabel({ request, share, sender, nameOf }: RequestLabelProps) {
   const messages = useMessages();
-  const { text, state, succeeded, compares, operations, compaction } = request;
-  const branch = operations.map(({ type, range }) => `${COMMANDS[type]} ${range.key}${range.kind === 'prefix' ? ' --prefix' : ''}`);
+  const { state, compares } = request;
   // The first false compare decides, so it is always among those shown.
   const end = Math.max(MAX_COMPARES, compares.findIndex(({ holds }) => holds === false) + 1);
   const shown = compares.slice(end - MAX_COMPARES, end);
-  const command =
-    succeeded === undefined || branch.length === 0
-      ? keyEnds(compaction > 0 ? `compaction ${compaction}` : text, MAX_CHARS)
-      : truncate(`${compares.length === 0 ? 'txn' : succeeded ? 'then' : 'else'} ${branch.join(', ')}`, MAX_CHARS);
+  const prefix = sender && `${sender}:`;
   return (
     <div className={styles.requestRow}>
       <i style={{ flexGrow: share }} />
@@ -37,7 +33,12 @@ export function RequestLabel({ request, share, nameOf }: RequestLabelProps) {
           <p key={at}>
             <code translate="no">
               {joinParts(
-                [at === 0 ? 'txn if' : 'and', keyEnds(compare.text, MAX_CHARS), at > 0 && compares.length > MAX_COMPARES && '…'],
+                [
+                  at === 0 && prefix,
+                  at === 0 ? 'txn if' : 'and',
+                  keyEnds(compare.text, MAX_CHARS),
+                  at > 0 && compares.length > MAX_COMPARES && '…',
+                ],
                 ' ',
               )}
             </code>
@@ -50,11 +51,29 @@ export function RequestLabel({ request, share, nameOf }: RequestLabelProps) {
           </p>
         ))}
         <p>
-          <code translate="no">{command}</code>
+          <code translate="no">
+            <span>
+              {shown.length === 0 && prefix && `${prefix} `}
+              <CommandText request={request} />
+            </span>
+          </code>
           <b>{describeOutcome(messages, request, nameOf)}</b>
         </p>
       </div>
       <i style={{ flexGrow: 1 - share }} />
     </div>
+  );
+}
+
+/** Of a txn, the branches that may run or have run, and its success branch struck out if that was skipped. */
+function CommandText({ request: { text, compaction, compares, branches, succeeded } }: Pick<RequestLabelProps, 'request'>) {
+  const success = branches?.success && truncate(`${compares.length === 0 ? 'txn' : 'then'} ${branches.success}`, MAX_CHARS);
+  const failure = succeeded !== true && branches?.failure && truncate(`else ${branches.failure}`, MAX_CHARS);
+  if (!success && !failure) return keyEnds(compaction > 0 ? `compaction ${compaction}` : text, MAX_CHARS);
+  if (succeeded !== false || !success) return joinParts([success, failure], '; ');
+  return (
+    <>
+      <del>{success}</del> {failure}
+    </>
   );
 }

@@ -37,6 +37,8 @@ interface StoreChartProps extends VersionGridOptions {
   readonly fitsContent?: boolean;
   /** Whether an empty store says what to type. */
   readonly suggestsCommand?: boolean;
+  /** The name of the request's client, if it has one. */
+  readonly sender?: string | undefined;
   readonly nameOf?: (member: number) => string;
   readonly onChooseRevision?: (revision: number | undefined) => void;
   /** Reports the size of the window that fits. */
@@ -106,7 +108,12 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
       )}
       <div ref={footer} className={styles.footer}>
         {layout && request && (
-          <RequestLabel request={request} share={(columnCentre(layout, marked) ?? 0) / space.width} nameOf={nameOf} />
+          <RequestLabel
+            request={request}
+            sender={props.sender}
+            share={(columnCentre(layout, marked) ?? 0) / space.width}
+            nameOf={nameOf}
+          />
         )}
         {data?.lag && <p className={styles.lag}>{messages.behind(nameOf(data.member), data.lag)}</p>}
         {data && layout && <WatchLanes data={data} columns={layout} maxLanes={space.maxLanes} nameOf={nameOf} />}

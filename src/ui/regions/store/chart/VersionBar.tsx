@@ -53,7 +53,7 @@ export function VersionBar({ id, bar, columns, entry, marked, isSelected, isNew,
       data-hue={termHue(entry?.term ?? 0)}
       data-emphasis={bar.emphasis}
       data-lock={bar.lock?.state}
-      data-compared={context.compare !== undefined || undefined}
+      data-compared={(context.compare !== undefined && bar.lock === undefined) || undefined}
       data-cut={isCut || undefined}
       data-new={isNew || undefined}
       onClick={onClick}

@@ -96,6 +96,7 @@ export function VersionGrid(props: VersionGridProps) {
                     entry={entryOf?.(bar.from)}
                     marked={marked}
                     clock={lease && leaseClock(lease, now)}
+                    renewals={lease?.renewals}
                     compare={data.request?.compares.find(
                       ({ found }) => typeof found === 'object' && found.row === index && found.from === bar.from,
                     )}

@@ -9,7 +9,7 @@ const NOTCH_HEIGHT = 1.7;
 const MAX_NOTCHES = 2;
 /** The least sizes fit a value above "version 1". */
 const ROW_HEIGHT = { min: 2.6, max: 3.6 };
-const COLUMN_WIDTH = { min: 5.5, max: 10 };
+const COLUMN_WIDTH = { min: 5.5, max: 10, maxWithLease: 18 };
 const MIN_KEY_WIDTH = 11;
 const KEY_PADDING = 1.7;
 const MONO_CHAR_WIDTH = 0.605;
@@ -95,13 +95,18 @@ export function layoutChart(data: StoreChartData, space: ChartSpace): StoreChart
   const longest = Math.max(0, ...[...rows, ...empty].map(({ key }) => textWidth([...key.slice(0, 100)])));
   const spare = Math.min(space.width * 0.4, space.width - columns.length * COLUMN_WIDTH.min);
   const keyWidth = clamp((longest + 0.5) * MONO_CHAR_WIDTH + KEY_PADDING, MIN_KEY_WIDTH, spare);
+  const hasLease = rows.some(({ bars }) => bars.some(({ lease }) => lease !== ''));
   const first = columns[0]?.revision ?? data.revision;
   return {
     first,
     end: first + columns.length,
     keyWidth,
     keyChars: Math.floor((keyWidth - KEY_PADDING) / MONO_CHAR_WIDTH),
-    columnWidth: clamp((space.width - keyWidth) / Math.max(1, columns.length), 1, COLUMN_WIDTH.max),
+    columnWidth: clamp(
+      (space.width - keyWidth) / Math.max(1, columns.length),
+      1,
+      hasLease ? COLUMN_WIDTH.maxWithLease : COLUMN_WIDTH.max,
+    ),
     rows: rows.map((row, at) => {
       const notchesAbove = empty.filter((range) => range.firstRow <= firstRow + at).length;
       return { row, index: firstRow + at, top: at * rowHeight + notchesAbove * NOTCH_HEIGHT, height: rowHeight };

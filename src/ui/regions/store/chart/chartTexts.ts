@@ -1,4 +1,5 @@
 /** The words on the chart: on a bar, below a key, and on the request's line. */
+import { shortHex } from '../../../../base/index.ts';
 import { formatResult, type Messages } from '../../../../i18n/index.ts';
 import type {
   DrawnCompare,
@@ -29,10 +30,6 @@ function firstFitting(width: number, ...texts: readonly string[]): string {
   return texts.find((text) => estimateTextWidth(text) * CHAR_WIDTH <= width - BAR_PADDING) ?? texts.at(-1) ?? '';
 }
 
-function shortId(id: string): string {
-  return id.length > 5 ? `…${id.slice(-4)}` : id;
-}
-
 /** Whether a title also fits in the larger font of a high row, even with wide letters. */
 export function fitsLarge(title: string, width: number): boolean {
   return estimateTextWidth(title) * 0.72 <= width - BAR_PADDING;
@@ -41,12 +38,13 @@ export function fitsLarge(title: string, width: number): boolean {
 /** A lock's key ends in the id of its lease, which is shortened. */
 export function keyText({ key, bars }: StoreRow): string {
   const lease = bars.find(({ lock }) => lock)?.lease;
-  return lease && key.endsWith(lease) ? key.slice(0, -lease.length) + shortId(lease) : key;
+  return lease && key.endsWith(lease) ? key.slice(0, -lease.length) + shortHex(lease) : key;
 }
 
 export interface BarContext {
   readonly hidesVersion?: boolean;
   readonly clock: LeaseClock | undefined;
+  readonly renewals?: number | undefined;
   readonly compare: DrawnCompare | undefined;
 }
 
@@ -62,17 +60,19 @@ export function barTitle(messages: ChartMessages, { kind, value, lock, from }: S
   return firstFitting(width / BOLD_FACTOR, joinParts([owner, value, place]), ...handOver, joinParts([owner, value]), owner, state);
 }
 
-/** A bar's second line: its version, then as much of its lease and its compare as fits. `isCut`: it began left of the window. */
+/** A bar's second line: its version or, in a lock's queue, its create_revision, then as much of its lease and its compare as fits. `isCut`: it began left of the window. */
 export function barDetail(
   messages: ChartMessages,
   bar: StoreBar,
-  { clock, compare, hidesVersion }: BarContext,
+  { clock, renewals = 0, compare, hidesVersion }: BarContext,
   width: number,
   isCut = false,
 ): string {
   if (bar.kind !== 'value') return '';
-  const version = hidesVersion ? '' : `version ${bar.version}`;
-  const left = clock && (clock.type === 'running' ? messages.secondsLeft(clock.seconds) : messages.leaseStates[clock.type]);
+  const version = hidesVersion ? '' : bar.lock ? `create_revision ${bar.createRevision}` : `version ${bar.version}`;
+  const seconds = clock?.type === 'running' ? clock.seconds.toFixed(clock.seconds < 10 ? 1 : 0) : '';
+  const renewed = renewals > 0 && messages.renewals(renewals);
+  const left = clock && (clock.type === 'running' ? messages.secondsLeft(seconds) : messages.leaseStates[clock.type]);
   const expected = compare && messages.request.expected(compare.expected);
   return firstFitting(
     width,
@@ -80,13 +80,16 @@ export function barDetail(
       version,
       isCut && !bar.lock && messages.since(bar.from),
       left,
+      renewed,
       expected,
       compare && describeFound(messages, compare),
     ]),
     joinParts([version, left, expected]),
     joinParts([version, left, compare && messages.roles.compared]),
+    ...(bar.lock && seconds ? [joinParts([version, messages.secondsLeftShort(seconds)])] : []),
+    ...(bar.lock?.state === 'waits' && version ? [version] : []),
     left ?? version,
-    clock?.type === 'running' ? messages.secondsLeftShort(clock.seconds) : (left ?? `ver. ${bar.version}`),
+    clock?.type === 'running' ? messages.secondsLeftShort(seconds) : (left ?? `ver. ${bar.version}`),
   );
 }
 
@@ -113,13 +116,14 @@ export function notchText(
 export function keyCaption(messages: ChartMessages, data: StoreChartData, row: StoreRow, index: number): string {
   const { roles } = messages;
   const newest = row.bars.filter(({ kind }) => kind === 'value').at(-1);
-  if (newest?.lock !== undefined && newest.lock.client > 0) return messages.client(newest.lock.client);
+  const owner = newest?.lock?.client ?? 0;
+  if (owner > 0) return joinParts([messages.client(owner), data.pausedClients?.includes(owner) && messages.paused]);
   const operation = data.request?.operations.find(({ range }) => hasRow(range, index));
   const role = row.bars.find(({ emphasis }) => emphasis)?.emphasis ?? (operation && whyNotReturned(data, row, operation));
   if (operation !== undefined && operation.range.kind !== 'key') return messages.inRange(role && roles[role]);
   if (role !== undefined) return roles[role];
   if (data.request?.compares.some(({ range }) => hasRow(range, index))) return roles.compared;
-  if (newest !== undefined && newest.lease !== '') return messages.lease(shortId(newest.lease));
+  if (newest !== undefined && newest.lease !== '') return messages.lease(shortHex(newest.lease));
   return data.watches.some(({ range, end }) => end === undefined && hasRow(range, index)) ? roles.watched : '';
 }
 
@@ -150,6 +154,7 @@ export function describeOutcome(messages: Messages, request: DrawnRequest, nameO
   if (result?.type === 'failed' || result?.type === 'lock' || result?.type === 'compaction') return texts?.full ?? '';
   if (state === 'failed') return words.error(texts?.full ?? '');
   const short = result?.type === 'put' ? 'OK' : texts?.short;
+  if (request.lease !== '' && writeRevision === 0) return joinParts([short, messages.storeChart.lease(shortHex(request.lease))]);
   if (writeRevision > 0) return joinParts([short, `${revisionWord} ${writeRevision}`]);
   if (result !== undefined && 'stale' in result && result.stale !== undefined)
     return joinParts([short, words.readFrom(nameOf(result.member), result.revision)]);

@@ -64,7 +64,7 @@ function Lease({ lease, clockOwner }: { readonly lease: PastLease; readonly cloc
   const describeAt = (now: number): readonly [string, string] => {
     const clock = leaseClock(lease, now);
     if (clock.type === 'running') {
-      const seconds = String(clock.seconds);
+      const seconds = String(Math.floor(clock.seconds));
       // An extended lease may exceed its granted TTL, and "11 of 10 s" would look like a bug.
       if (lease.isExtended) return [messages.remainingAfterReset(seconds), messages.remainingAfterResetWhy(clockOwner)];
       return [messages.remaining(seconds, String(lease.ttl)), messages.remainingWhy(clockOwner)];

@@ -36,6 +36,6 @@ export function LeaseRing({ lease }: { readonly lease: PastLease }) {
 
 /** Formats a TTL in about three characters, to fit inside the ring. */
 function shortSeconds(seconds: number): string {
-  if (seconds < 1000) return String(seconds);
+  if (seconds < 1000) return String(Math.floor(seconds));
   return seconds < 60_000 ? `${Math.floor(seconds / 60)}m` : `${Math.floor(seconds / 3600)}h`;
 }
