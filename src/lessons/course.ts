@@ -34,7 +34,7 @@ export interface LearningPath {
 export const PATHS: Readonly<Record<PathId, LearningPath>> = {
   // In the order of the tutorial.
   beginners: {
-    lessons: [INTRO_ID, 'L01', 'L02', 'L03', 'L08', 'L10', 'L11', 'L04', 'L17', 'L18', 'L16', 'L20'],
+    lessons: [INTRO_ID, 'L01', 'L02', 'L03', 'L08', 'L10', 'L11', 'L04', 'L17', 'L18', 'L16', 'L20', 'L24'],
     switches: [],
     hasDrills: false,
   },

@@ -1,58 +1,92 @@
 title: {en: "Leases: keys that expire", zh: "租约：会过期的 key"}
 chapter: 5
 minutes: 5
+clients: {service: {en: "Service", zh: "服务"}}
+summary:
+  en: "A lease's keys are deleted once its keep-alives stop. Only the leader counts down, and a new leader starts again, so do not rely on a key to disappear on time."
+  zh: "续约一停，租约上的 key 到期后就会被删除。只有 Leader 在倒计时，换了 Leader 还会重新计时，所以不要指望 key 准时消失。"
 scenario: {electionTimeouts: {1: [10], 2: [13], 3: [17]}}
 steps:
-  - until: leader() == n1 && all(n => commit(n) >= 1)
-  - do: [g = n1$ lease grant 5, wait 100ms, n1$ put /svc/a up --lease=$g, wait 200ms]
+  - until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
+  - do: g = service@n1$ lease grant 5
+  - until: ok(g)
+  - expect: leases(n1) == 1
+  - say:
+      en: "A service asks for a *lease*: a countdown with a time to live (*TTL*) of 5 s."
+      zh: "某个服务申请了一个*租约*：一个倒计时，存活时间（*TTL*）为 5 秒。"
+    show: {view: store, command: g}
+    draw: [links, roles, clients, commit, internalEntries, storeDetails]
+    button: "`put /svc/a up --lease=ID`"
+  - do: [p = service@n1$ put /svc/a up --lease=$g, wait 100ms]
   - expect: all(n => kv(n, '/svc/a') == up && last(n) == 3)
   - say:
-      en: "A service has registered itself for 5 s: `lease grant 5` printed an ID, and `put /svc/a up --lease=ID` attached its key. It will renew the lease once, after 2 s, and then crash."
-      zh: "某个服务用 5 秒的租约注册了自己：`lease grant 5` 返回一个 ID，`put /svc/a up --lease=ID` 把 key 绑定上去。它会在 2 秒后续约一次，随后崩溃。"
+      en: "The service attaches its key `/svc/a` to the lease. When the lease expires, the key is deleted."
+      zh: "服务把自己的 key `/svc/a` 绑定到租约上。租约一到期，key 就会被删除。"
+    show: {view: store, command: p}
     id: registered
-    of: leases
-    show: leases
-  - do: [wait 1800ms, k = n1$ lease keep-alive --once $g, wait 50ms]
+  - do: wait 2900ms
+  - expect: kv(n1, '/svc/a') == up
+  - say:
+      en: "Under 2 s are left. To keep its key, the service must renew the lease."
+      zh: "只剩不到 2 秒了。要保住 key，服务就得续约。"
+    show: store
+    button: {en: "Renew the lease", zh: "续约"}
+  - do: [k = service@n1$ lease keep-alive --once $g, wait 20ms]
   - expect: ok(k) && last(n1) == 3
   - say:
-      en: "`lease keep-alive --once ID` has reset the countdown to 5 s. It changed only the leader's memory: the log has no new entry."
-      zh: "续约（`lease keep-alive --once ID`）把倒计时重置为 5 秒。它只改动 Leader 的内存，日志里没有新增条目。"
+      en: "This *keep-alive* has restarted the countdown from 5 s."
+      zh: "这次*续约*（keep-alive）让倒计时从 5 秒重新开始。"
+    show: {view: store, command: k}
+  - say:
+      en: "It changed only the leader's memory: the log still ends with the put."
+      zh: "续约只改动 Leader 的内存：日志的最后一条仍是那个 put。"
+    show: {view: store, command: k}
     of: log
-    show: leases
-  - do: wait 3950ms
+    draw: [+log]
+    button: {en: "Pause the service", zh: "暂停这个服务"}
+  - do: [pause client service, wait 3950ms]
   - expect: all(n => kv(n, '/svc/a') == up)
   - ask:
-      en: "One second is left. Who deletes the key?"
-      zh: "还剩 1 秒。这个 key 由谁来删除？"
-    of: leases
-    show: leases
+      en: "The service hangs, and one second is left. Who deletes the key?"
+      zh: "服务卡死了，租约还剩 1 秒。这个 key 由谁来删除？"
+    draw: [-clients]
+    show: store
     answers:
       - text: {en: "The service's client library", zh: "服务的客户端库"}
-        why: {en: "The service has crashed. That is the case that leases are for.", zh: "服务已经崩溃了，租约正是为这种情况设计的。"}
+        why: {en: "The service has hung. That is a case that leases are for.", zh: "服务已经卡死了，租约正是为这种情况设计的。"}
       - text: {en: "Each member, by its own clock", zh: "各节点按自己的时钟删除"}
         why: {en: "Clocks differ, so the members' data would differ too.", zh: "各节点的时钟不一致，数据也会跟着不一致。"}
       - text: {en: "The leader, through the log", zh: "Leader 通过日志删除"}
         isRight: true
         why:
-          en: "Only the leader counts down. It proposes to revoke the lease, and every member applies that entry."
-          zh: "只有 Leader 在倒计时。到期后它提议撤销租约，每个节点都应用这个条目。"
-  - until: all(n => kv(n, '/svc/a') == '')
+          en: "Only the leader counts down. It has appended entry 4, which revokes the lease."
+          zh: "只有 Leader 在倒计时。到期后，它追加了撤销租约的条目 4。"
+  - until: last(n1) == 4
     within: 2s
-  - expect: all(n => applied(n) == 4)
-  - do: wait 20ms
+  - do: wait 5ms
+  - expect: last(n2) == 3 && inFlight(MsgApp) == 2
+  - reveal:
+    of: log
+    show: store
+    draw: [+appends]
+  - until: all(n => applied(n) == 4)
+  - expect: all(n => kv(n, '/svc/a') == '' && rev(n) == 3)
   - say:
-      en: "Entry 4 revokes the lease and deletes its keys, at the same revision on every member."
-      zh: "条目 4 撤销了租约并删除它的 key；在每个节点上，这都发生在同一个 revision。"
-    show: {view: inspector, entry: 4}
+      en: "Every member applies entry 4, and deletes the key at the same revision, 3."
+      zh: "每个节点都应用条目 4，在同一个 revision（3）删除这个 key。"
+    show: store
+    of: log
+    draw: [-appends]
+
   - scene: {}
-  - until: leader() == n1 && all(n => commit(n) >= 1)
-  - do: [g = n1$ lease grant 5, wait 100ms, n1$ put /svc/b up --lease=$g, wait 3950ms]
+  - until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
+  - do: [g = service@n3$ lease grant 5, wait 100ms, service@n3$ put /svc/b up --lease=$g, wait 3900ms]
   - expect: all(n => kv(n, '/svc/b') == up)
   - ask:
-      en: "In a new cluster, a lease of 5 s has one second left, and now the leader crashes. What does the new leader do with it?"
-      zh: "换一个新集群：一个 5 秒的租约还剩 1 秒，这时 Leader 宕机。新 Leader 会怎么处理它？"
-    of: leases
-    show: leases
+      en: "Another 5 s lease has one second left. If n1 crashes now, what does the next leader do?"
+      zh: "另一个 5 秒的租约还剩 1 秒。如果 n1 现在宕机，新 Leader 会怎么处理它？"
+    show: store
+    draw: [-log]
     answers:
       - text: {en: "Revokes it at once: its time is up", zh: "立即撤销：时间已经到了"}
         why: {en: "The owner may have sent renewals while nobody could accept them.", zh: "没有 Leader 的这段时间里，持有者可能一直在尝试续约。"}
@@ -65,23 +99,22 @@ steps:
         why:
           en: "It starts from the full TTL plus one election timeout: 6 s."
           zh: "它从完整的 TTL 再加一个选举超时算起，共 6 秒。"
-  - do: stop n1
+  - do: [stop n1, wait 1100ms]
+  - expect: leaders() == 0 && kv(n2, '/svc/b') == up
+  - say:
+      en: "That second has passed, but without a leader nobody counts down. The key stays."
+      zh: "这 1 秒已经过去，但没有 Leader 就没人倒计时，key 还在。"
+    show: store
+    draw: [+elapsed]
   - until: leader() == n2 && applied(n2) == 4
-  - do: [t = n2$ lease timetolive $g | grep -o 'remaining.*', wait 50ms]
-  - expect: prints(t) == 'remaining(5s)' && kv(n2, '/svc/b') == up
+  - expect: kv(n2, '/svc/b') == up
+  - reveal:
+  - until: all(n => kv(n, '/svc/b') == '')
+  - expect: since() > 7s && since() < 8500ms
   - say:
-      en: "The key would have expired by now, but n2 gives it almost 6 s more."
-      zh: "这个 key 本该已经到期，n2 却又给了它将近 6 秒。"
-    of: leases
-    show: leases
-  - until: kv(n2, '/svc/b') == ''
-  - expect: now() > 12s && now() < 13500ms
-  - do: wait 20ms
-  - say:
-      en: "A lease of 5 s has lasted over 11 s. The TTL is a lower bound: do not rely on a key to disappear on time."
-      zh: "5 秒的租约存活了 11 秒多。TTL 只是下限，不要指望 key 准时消失。"
-    of: leases
-    show: leases
+      en: "The key had one second left, yet outlived the crash by over 7 s. A TTL is a minimum."
+      zh: "这个 key 本来只剩 1 秒，却在宕机后又存活了 7 秒多。TTL 只是下限。"
+    show: store
 challenge:
   text:
     en: "/svc/c has a lease of 5 s, with 2 s left. You cannot renew it, but you can crash and start members. Keep the key until the clock shows 00:14.3, when it is 13 s old."

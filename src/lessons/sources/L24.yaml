@@ -1,0 +1,208 @@
+title: {en: "Locks and fencing", zh: "分布式锁与 fencing"}
+chapter: 5
+minutes: 7
+clients: {alice: Alice, bob: Bob}
+summary:
+  en: "A client can lose its lock without noticing. So guard each write with the lock key's create_revision. Storage outside etcd must check this fencing token itself."
+  zh: "客户端可能丢了锁却不知情，所以每次写入都要用事务比较锁 key 的 create_revision。etcd 之外的存储得自己检查这个 fencing token。"
+scenario: {electionTimeouts: {1: [10], 2: [13], 3: [17]}}
+steps:
+  - &ready
+    until: leader() == n1 && all(n => applied(n) >= 1) && now() >= 1.3s
+  - say:
+      en: "Alice and Bob must take turns to write a report. They use a *lock* named `job`."
+      zh: "Alice 和 Bob 不能同时写一份报告，于是约定使用一把名为 `job` 的*锁*。"
+    show: store
+    draw: [links, roles, clients, storeDetails]
+    button: {en: "Alice: `lock job`", zh: "Alice：`lock job`"}
+  - do:
+      - a = alice@n1$ etcdctl lock --ttl=3 job -- sh -c 'sleep 1; etcdctl put report stale; sleep 60'
+      - wait 300ms
+  - expect: keys(n1, 'job/') == 1 && leases(n1) == 1
+  - say:
+      en: "Alice holds the lock. She created a key under `job/`, with a lease that she must keep renewing."
+      zh: "Alice 拿到了锁：她在 `job/` 下创建了一个 key，它绑定了租约，需要不断续约。"
+    show: store
+    button: {en: "Bob: `lock job`", zh: "Bob：`lock job`"}
+  - do:
+      - b = bob@n2$ etcdctl lock --ttl=3 job -- sh -c 'sleep 0.5; etcdctl put report fresh; sleep 60'
+      - wait 300ms
+  - expect: keys(n1, 'job/') == 2 && rev(n1) == 3
+  - say:
+      en: "The keys form a queue: the lowest create_revision holds the lock. Bob's is higher, so he waits."
+      zh: "这些 key 排成一队，create_revision 最小的持有锁。Bob 的更大，只能等待。"
+    show: store
+  - ask:
+      en: "Suppose Alice's process pauses for a long time, just before her write. What happens to the lock?"
+      zh: "假设 Alice 正要写入，进程却长时间暂停了。这把锁会怎样？"
+    show: store
+    answers:
+      - text: {en: "She keeps it until she releases it", zh: "一直归她，直到她主动释放"}
+        why: {en: "Then a crashed holder would block everyone forever. The lease prevents that.", zh: "那样的话，持有者一崩溃，别人就永远等下去。租约正是为了避免这一点。"}
+      - text: {en: "Bob gets it when her lease expires", zh: "她的租约过期后，Bob 拿到锁"}
+        isRight: true
+        why: {en: "Alice stopped renewing, so etcd deleted her key. Bob's is now the oldest.", zh: "Alice 不再续约，etcd 删除了她的 key。现在 Bob 的 key 最早。"}
+      - text: {en: "Bob gets it at once", zh: "Bob 立刻拿到锁"}
+        why: {en: "etcd cannot see the pause. It only sees the lease run out.", zh: "etcd 察觉不到进程暂停，只能等租约到期。"}
+  - do: [pause client alice, wait 2s]
+  - expect: keys(n1, 'job/') == 2 && !kv(n1, report)
+  - say:
+      en: "While she is paused, Alice sends no keep-alives. Her lease is running out."
+      zh: "Alice 暂停期间无法续约，她的租约快到期了。"
+    show: store
+  - until: keys(n1, 'job/') == 1
+  - do: wait 250ms
+  - expect: rev(n1) == 4
+  - reveal:
+  - until: kv(n1, report) == fresh
+  - do: wait 60ms
+  - say:
+      en: "Bob holds the lock, and writes his report: `fresh`."
+      zh: "Bob 持有锁，写入了他的报告：`fresh`（新）。"
+    show: store
+  - ask:
+      en: "Alice will resume, unaware that she lost the lock, and send `put report stale`. What happens?"
+      zh: "Alice 即将恢复。她不知道锁已丢失，会接着发送 `put report stale`。结果会怎样？"
+    show: store
+    answers:
+      - text: {en: "It fails: her lease has expired", zh: "失败：她的租约已过期"}
+        why: {en: "Only her lock key had that lease. The put does not mention it.", zh: "绑定租约的只是她的锁 key，这个 put 与租约无关。"}
+      - text: {en: "It waits until Bob releases the lock", zh: "等到 Bob 释放锁才执行"}
+        why: {en: "Only a client that asks for the lock waits for it.", zh: "只有申请锁的客户端才会等锁。"}
+      - text: {en: "It overwrites Bob's report", zh: "覆盖 Bob 的报告"}
+        isRight: true
+        why: {en: "A lock is an agreement among clients. etcd does not know that `job` protects `report`.", zh: "锁只是客户端之间的约定，etcd 并不知道 `job` 保护的是 `report`。"}
+  - do: resume client alice
+  - until: kv(n1, report) == stale
+  - do: wait 60ms
+  - expect: keys(n1, 'job/') == 1 && ver(n1, report) == 2
+  - reveal:
+
+  # $ETCD_LOCK_REV would not do for Bob: a waiter gets the revision at which it acquired the lock.
+  - scene: {}
+  - *ready
+  - do: |
+      a = alice@n1$ etcdctl lock --ttl=3 job -- sh -c 'sleep 1; printf "create(\"%s\") = \"2\"\n\nput report stale\n\n\n" $ETCD_LOCK_KEY | etcdctl txn; sleep 60'
+      wait 300ms
+      b = bob@n2$ etcdctl lock --ttl=3 job -- sh -c 'sleep 0.5; printf "create(\"%s\") = \"3\"\n\nput report fresh\n\n\n" $ETCD_LOCK_KEY | etcdctl txn; sleep 60'
+      wait 300ms
+  - expect: keys(n1, 'job/') == 2 && rev(n1) == 3
+  - say:
+      en: "Start again. This time each remembers their key's create_revision: 2 for Alice, 3 for Bob."
+      zh: "从头再来。这次两人都记下自己 key 的 create_revision：Alice 是 2，Bob 是 3。"
+    show: store
+    button: {en: "Pause Alice", zh: "暂停 Alice"}
+  - do: pause client alice
+  - until: keys(n1, 'job/') == 1
+  - do: wait 250ms
+  - expect: rev(n1) == 4
+  - say:
+      en: "As before, Alice's lease expires while she is paused, and Bob gets the lock."
+      zh: "和刚才一样，Alice 暂停期间租约过期，Bob 拿到了锁。"
+    show: store
+  - until: kv(n1, report) == fresh
+  - do: wait 60ms
+  - say:
+      en: "Bob writes with a txn: “if my key's create_revision is still 3, then put.” It succeeds."
+      zh: "Bob 改用事务写入：“如果我的 key 的 create_revision 仍是 3，就写入。”条件成立。"
+    show: store
+  - ask:
+      en: "Alice will resume and send: “if my key's create_revision is still 2, then put.” What happens?"
+      zh: "Alice 即将恢复并发送：“如果我的 key 的 create_revision 仍是 2，就写入。”结果会怎样？"
+    show: store
+    answers:
+      - text: {en: "The compare is false, so nothing is written", zh: "条件不成立，什么也不写"}
+        isRight: true
+        why: {en: "Her key is gone, and a missing key's create_revision counts as 0.", zh: "她的 key 已被删除；key 不存在时，create_revision 按 0 算。"}
+      - text: {en: "It writes: her key was created at revision 2", zh: "写入成功：她的 key 确实创建于 revision 2"}
+        why: {en: "A compare reads the current store, not its history.", zh: "条件比较的是当前数据，不是历史版本。"}
+      - text: {en: "It waits until she has the lock again", zh: "等她重新拿到锁再执行"}
+        why: {en: "A txn never waits for its compare to become true.", zh: "事务不会等待条件成立。"}
+  - do: resume client alice
+  - until: applied(n1) == 8
+  - do: wait 60ms
+  - expect: kv(n1, report) == fresh && rev(n1) == 5
+  - reveal:
+  - say:
+      en: "Bob's report survives. This is *fencing*: check and write are one step, so no pause fits between."
+      zh: "Bob 的报告保住了。这就是 *fencing*：检查和写入是一个原子操作，暂停插不进两者之间。"
+    show: store
+# The keys are put directly, because those of `etcdctl lock` end in 16 hex digits, which are hard to type.
+challenge:
+  text:
+    en: "Alice's lock key `job/alice` has expired; Bob holds `job/bob`. Send Bob's `put report fresh` and Alice's `put report stale`, each in a txn (`txn -i`) guarded by their own key."
+    zh: "Alice 的锁 key `job/alice` 已过期，Bob 持有 `job/bob`。请发送 Bob 的 `put report fresh` 和 Alice 的 `put report stale`：各用一个事务（`txn -i`），以自己的锁 key 为条件。"
+  why:
+    en: "Both clients did the same thing, and neither had to know who held the lock. etcd checked that at the moment of each write."
+    zh: "两个客户端的做法完全一样，谁都不必知道锁在谁手里：etcd 会在写入的那一刻检查。"
+  show: store
+  steps:
+    - *ready
+    - do:
+        - a = n1$ lease grant 2
+        - b = n1$ lease grant 3600
+        - wait 100ms
+        - n1$ put job/alice lock --lease=$a
+        - wait 100ms
+        - n1$ put job/bob lock --lease=$b
+        - wait 100ms
+    - expect: create(n1, 'job/alice') == 2 && create(n1, 'job/bob') == 3
+    - until: all(n => keys(n, 'job/') == 1)
+    - do: wait 100ms
+    - expect: rev(n1) == 4 && applied(n1) == 6
+  goal: guarded(n1, report, fresh, 'job/bob') && guarded(n1, report, stale, 'job/alice')
+  always: keys(n1, 'job/') == 1 && mod(n1, 'job/bob') == 3 && ver(n1, report) == guarded(n1, report, fresh, 'job/bob')
+  allowed: [write]
+  limit: 30m
+  hints:
+    - en: 'A guard has the form `create("KEY") = "REVISION"`. `job/alice` was created at revision 2, and `job/bob` at 3.'
+      zh: '条件的写法是 `create("KEY") = "REVISION"`。`job/alice` 创建于 revision 2，`job/bob` 创建于 revision 3。'
+    - en: 'For Bob, enter `txn -i`, `create("job/bob") = "3"`, an empty line, `put report fresh` and two empty lines.'
+      zh: 'Bob 的事务：依次输入 `txn -i`、`create("job/bob") = "3"`、一个空行、`put report fresh` 和两个空行。'
+    - en: 'For Alice, enter `txn -i`, `create("job/alice") = "2"`, an empty line, `put report stale` and two empty lines.'
+      zh: 'Alice 的事务：依次输入 `txn -i`、`create("job/alice") = "2"`、一个空行、`put report stale` 和两个空行。'
+  solution:
+    - do: |
+        n1$ txn <<EOF
+        create("job/bob") = "3"
+
+        put report fresh
+
+
+        EOF
+        wait 300ms
+        n1$ txn <<EOF
+        create("job/alice") = "2"
+
+        put report stale
+
+
+        EOF
+        wait 300ms
+  temptation:
+    - do: [n1$ put report stale, wait 300ms, n1$ put report fresh, wait 300ms]
+  missed:
+    - when: keys(n1, 'job/') != 1 || mod(n1, 'job/bob') != 3
+      text:
+        en: "You changed the keys under `job/`. Try again, and only compare them."
+        zh: "你改动了 `job/` 下的 key。再试一次，只比较它们，不要修改。"
+    - when: kv(n1, report) == stale
+      text:
+        en: "Alice's write took effect without the lock. Try again: it must run only while `job/alice` exists."
+        zh: "Alice 没有锁，写入却生效了。再试一次：它只能在 `job/alice` 存在时执行。"
+    - when: ver(n1, report) != guarded(n1, report, fresh, 'job/bob')
+      text:
+        en: "That was not Bob's guarded write. Try again: `put report fresh` must run only while `job/bob` exists."
+        zh: "这不是 Bob 带锁条件的写入。再试一次：`put report fresh` 只能在 `job/bob` 存在时执行。"
+    - when: kv(n1, report) == fresh
+      text:
+        en: "Bob's write is done. Now send `put report stale`, with a compare on `job/alice` that was true while she held the lock."
+        zh: "Bob 的写入已完成。现在发送 `put report stale`：条件要针对 `job/alice`，并且在她持锁期间成立。"
+    - when: guarded(n1, report, stale, 'job/alice')
+      text:
+        en: "Alice's write was stopped. Now send `put report fresh`, with a compare on the create_revision of `job/bob`."
+        zh: "Alice 的写入被挡住了。现在发送 `put report fresh`，条件是 `job/bob` 的 create_revision。"
+    - when: applied(n1) > 6
+      text:
+        en: "That was neither guarded write. Compare each key with the revision at which its bar begins in the Store."
+        zh: "这还不是要求的写入。条件里的 revision，应是该 key 的横条在存储视图中的起点。"

@@ -1,0 +1,94 @@
+/** The challenge of "Locks and fencing" accepts any pair of guarded writes, and nothing else. */
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { playScene, withBackup } from '../../src/cli/lesson/compile.ts';
+import { readSource } from '../../src/cli/lesson/readLessonFile.ts';
+import { judgeChallenge, loadLesson } from '../../src/lessons/index.ts';
+import { withChallenge } from './withChallenge.ts';
+
+const SOURCE = readFileSync(new URL('../../src/lessons/sources/L24.yaml', import.meta.url), 'utf8');
+
+/** Plays the commands at a follower's prompt, in place of the solution. Returns the outcome and the feedback. */
+async function attempt(commands: readonly string[]): Promise<string> {
+  const lines = commands.flatMap((command) => [`n2$ ${command}`, 'wait 100ms']);
+  const text = SOURCE.replace(/ {2}solution:.*(?=\n {2}temptation:)/s, () => `  solution:\n    - do: ${JSON.stringify(lines)}`);
+  const source = readSource(text, 'L24').challenge ?? expect.fail('L24 has a challenge');
+  const opening = await withBackup(source, []);
+  const { player } = await playScene({ ...opening, steps: [...opening.steps, ...source.solution] }, []);
+  const { challenge } = withChallenge(await loadLesson('L24'));
+  const { outcome, miss } = judgeChallenge(challenge, [...player.run.kernel.journal], player.at + 1);
+  return miss === undefined ? outcome : `${outcome}: ${challenge.missed[miss]?.text.en}`;
+}
+
+const txn = (compares: string, success: string, failure = '') =>
+  `printf '${[compares, success, failure].map((part) => (part === '' ? '\\n' : `${part}\\n\\n`)).join('')}' | etcdctl txn`;
+const [FRESH, STALE] = ['put report fresh', 'put report stale'];
+const [BOB_HOLDS, ALICE_HOLDS] = ['create("job/bob") = "3"', 'create("job/alice") = "2"'];
+const [BOB, ALICE] = [txn(BOB_HOLDS, FRESH), txn(ALICE_HOLDS, STALE)];
+
+const nestedRange = JSON.stringify({
+  success: [
+    {
+      request_txn: {
+        compare: [{ key: btoa('job/a'), range_end: btoa('job/b'), target: 'LEASE', result: 'NOT_EQUAL', lease: 0 }],
+        success: [{ request_put: { key: btoa('report'), value: btoa('stale') } }],
+      },
+    },
+  ],
+});
+
+it.each<[string, ...string[]]>([
+  ['Alice first', ALICE, BOB],
+  ['a read and a repeated txn', 'get job/ --prefix', BOB, BOB, ALICE],
+  ['a corrected revision', txn('create("job/bob") = "4"', FRESH), BOB, ALICE],
+  ['mod_revision and value', txn('mod("job/bob") = "3"', FRESH), txn('value("job/alice") = "lock"', STALE)],
+  ['tests for existence', txn('version("job/bob") > "0"', FRESH), txn('create("job/alice") != "0"', STALE)],
+  ['a further compare and a read', BOB, txn(`${ALICE_HOLDS}\\nversion("report") = "0"`, STALE, 'get report')],
+  [
+    'negated compares with swapped branches',
+    txn('create("job/bob") != "3"', '', FRESH),
+    txn('create("job/alice") = "0"', '', STALE),
+  ],
+  ['a nested compare of the leases in a range', BOB, `curl http://n2:2379/v3/kv/txn -d '${nestedRange}'`],
+])('passes with %s', async (_, ...commands) => expect(await attempt(commands)).toBe('solved'));
+
+it.each([
+  FRESH,
+  txn('', FRESH),
+  txn('version("report") = "0"', FRESH),
+  txn('create("job/alice") = "0"', FRESH),
+  txn('create("job/bob") < "9"', FRESH),
+  txn('create("job/bob") = "9"', '', FRESH),
+  txn(BOB_HOLDS, FRESH, FRESH),
+  txn(BOB_HOLDS, FRESH, 'del report'),
+])('ends at an unguarded write of Bob: %s', async (command) =>
+  expect(await attempt([ALICE, command, BOB])).toMatch(/^violated: That was not Bob's guarded write/),
+);
+
+it.each([STALE, txn('', STALE), txn(BOB_HOLDS, STALE), txn(ALICE_HOLDS, '', STALE), txn('create("job/alice") = "0"', STALE)])(
+  'ends when the stale write lands, although it is overwritten: %s',
+  async (command) => expect(await attempt([command, BOB, ALICE])).toMatch(/^violated: Alice's write took effect/),
+);
+
+it.each([
+  'get report',
+  txn(ALICE_HOLDS, ''),
+  txn(ALICE_HOLDS, 'put other stale'),
+  txn(ALICE_HOLDS, FRESH),
+  txn('create("job/alice") = "9"', STALE),
+  txn('create("job/bob") = "2"', STALE),
+  txn('version("report") = "0"', STALE),
+  txn(`${ALICE_HOLDS}\\nversion("other") = "1"`, STALE),
+  txn(BOB_HOLDS, '', STALE),
+  txn('', '', STALE),
+])('still waits for Alice after %s', async (command) =>
+  expect(await attempt([BOB, command])).toMatch(/^unfinished: Bob's write is done/),
+);
+
+it.each<[string, ...string[]]>([
+  ["unfinished: Alice's write was stopped", ALICE, txn(BOB_HOLDS, '', FRESH)],
+  ['unfinished: That was neither', txn('create("job/bob") = "4"', FRESH)],
+  ['violated: You changed the keys', 'put job/alice lock', BOB, ALICE],
+  ['violated: You changed the keys', 'del job/bob', BOB, ALICE],
+  ['violated: That was not', BOB, 'del report', FRESH, ALICE],
+])('says "%s" after %s', async (expected, ...commands) => expect(await attempt(commands)).toContain(expected));
