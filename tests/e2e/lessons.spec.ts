@@ -91,7 +91,9 @@ test(
     await next(page).click();
 
     // The challenge, on a cluster of its own.
-    await page.getByRole('button', { name: 'Try it' }).click();
+    const tryIt = page.getByRole('button', { name: 'Try it' });
+    await expect(tryIt, 'it takes the place of Next').toBeFocused();
+    await tryIt.click();
     await expect(page.getByRole('region', { name: 'Lesson 4: The leader crashes' })).toHaveAttribute('data-where', 'challenge');
     // An action that is not allowed is not offered.
     await expect(page.locator('[data-challenge="open"]')).toBeVisible();

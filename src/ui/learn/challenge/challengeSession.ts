@@ -36,7 +36,7 @@ export interface Attempt {
 
 /** Where the user goes from a passed challenge or a finished lesson. */
 export interface Continuation {
-  readonly id: 'nextLesson' | 'backToTasks' | 'explore';
+  readonly id: 'tryIt' | 'nextLesson' | 'backToTasks' | 'explore';
   label(messages: Messages, language: Language): string;
   /** Undefined: there is nowhere to go, and the label says so. */
   readonly run: (() => void) | undefined;

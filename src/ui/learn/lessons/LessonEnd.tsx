@@ -1,6 +1,5 @@
 /** The last step of a lesson: its summary, any things to try, and its challenge or else the next lesson. */
 
-import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
@@ -8,20 +7,21 @@ import said from '../../regions/annotations/Annotations.module.css';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { ContinueButton } from '../challenge/ContinueButton.tsx';
-import { FILE_LESSON_ID } from './fileLesson.ts';
-import type { LessonState } from './lessonState.ts';
+import { endingActions } from './endingActions.ts';
+import { isHandedOver, type LessonState } from './lessonState.ts';
 import styles from './StepContent.module.css';
 import { StepHeading } from './StepHeading.tsx';
-import { nextLessonAfter } from './storedPath.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
-export function LessonEnd({ current: { lesson, assigned } }: { readonly current: LessonState }) {
+export function LessonEnd({ current }: { readonly current: LessonState }) {
   const messages = useMessages().lessons;
   const language = useLanguage();
   const player = useLessonPlayer();
+  const { lesson } = current;
   const { challenge, summary } = lesson;
-  const explore = { id: 'explore' as const, label: () => messages.explore, run: () => void player.leave() };
-  const next = assigned?.backToTasks ?? (lesson.id === FILE_LESSON_ID ? explore : nextLessonAfter(lesson.id, player.open));
+  const actions = endingActions(current, player);
+  // The header has the primary action in place of Next, unless the cluster was handed over.
+  const ownActions = isHandedOver(current) ? actions : actions.slice(1);
   return (
     <div className={`${said.current} ${styles.ending}`} data-marked="end" tabIndex={-1}>
       <p className={styles.success}>
@@ -50,14 +50,13 @@ export function LessonEnd({ current: { lesson, assigned } }: { readonly current:
           <StepHeading>{localize(language, challenge.text)}</StepHeading>
         </>
       )}
-      <div className={styles.actions}>
-        {challenge !== undefined && (
-          <Button kind="primary" data-action="tryIt" onClick={() => void player.startChallenge()}>
-            {messages.tryIt}
-          </Button>
-        )}
-        <ContinueButton next={next} isPrimary={challenge === undefined} />
-      </div>
+      {ownActions.length > 0 && (
+        <div className={styles.actions}>
+          {ownActions.map((action) => (
+            <ContinueButton key={action.id} next={action} isPrimary={action === actions[0]} />
+          ))}
+        </div>
+      )}
     </div>
   );
 }

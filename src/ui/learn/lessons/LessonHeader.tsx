@@ -13,6 +13,7 @@ import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { ControlsButton } from '../../regions/phone/ControlsButton.tsx';
 import { PointerIcon } from '../../regions/stage/ActionTarget.tsx';
+import { endingActions } from './endingActions.ts';
 import { LessonEnd } from './LessonEnd.tsx';
 import styles from './LessonHeader.module.css';
 import { isHandedOver, type LessonState } from './lessonState.ts';
@@ -129,15 +130,17 @@ function useAutoplay({ isAutoplay, where, at, steps }: LessonState, stepText: st
 }
 
 function NavigationButtons({ current }: { readonly current: LessonState }) {
-  const messages = useMessages().lessons;
+  const allMessages = useMessages();
+  const messages = allMessages.lessons;
   const player = useLessonPlayer();
   const { at, steps, where, isAutoplay, chosen } = current;
   const step = steps[at];
   const needsAnswer = where === 'step' && step?.type === 'ask' && !chosen.has(at) && !isAutoplay;
-  const isAtEnd = step?.type === 'end' && where === 'step';
+  const [ending] = step?.type === 'end' && where === 'step' ? endingActions(current, player) : [];
   const language = useLanguage();
   const button = where === 'step' ? buttonOf(step) : undefined;
-  const label = button === undefined ? messages.next : stripMarkup(localize(language, button));
+  const label =
+    ending?.label(allMessages, language) ?? (button === undefined ? messages.next : stripMarkup(localize(language, button)));
   return (
     <>
       {current.assigned === undefined && (
@@ -162,12 +165,12 @@ function NavigationButtons({ current }: { readonly current: LessonState }) {
       />
       <Button
         className={styles.next}
-        kind={needsAnswer || isAtEnd ? undefined : 'primary'}
+        kind={needsAnswer ? undefined : 'primary'}
         data-action="nextInLesson"
         data-names-action={(button !== undefined && where === 'step') || undefined}
-        title={`${label} (→)`}
-        aria-disabled={needsAnswer || isAtEnd}
-        onClick={player.next}
+        title={ending === undefined ? `${label} (→)` : undefined}
+        aria-disabled={needsAnswer}
+        onClick={ending?.run ?? player.next}
       >
         {button !== undefined && <PointerIcon />}
         <span>{where === 'between' ? messages.skip : label}</span>

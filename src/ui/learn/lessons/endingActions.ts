@@ -1,0 +1,13 @@
+/** What a lesson's ending offers. The first action is the primary one. */
+import type { Continuation } from '../challenge/challengeSession.ts';
+import { FILE_LESSON_ID } from './fileLesson.ts';
+import type { LessonPlayer } from './lessonPlayer.ts';
+import type { LessonState } from './lessonState.ts';
+import { nextLessonAfter } from './storedPath.ts';
+
+export function endingActions({ lesson, assigned }: LessonState, player: LessonPlayer): readonly Continuation[] {
+  const tryIt: Continuation = { id: 'tryIt', label: ({ lessons }) => lessons.tryIt, run: () => void player.startChallenge() };
+  const explore: Continuation = { id: 'explore', label: ({ lessons }) => lessons.explore, run: () => void player.leave() };
+  const next = assigned?.backToTasks ?? (lesson.id === FILE_LESSON_ID ? explore : nextLessonAfter(lesson.id, player.open));
+  return lesson.challenge === undefined ? [next] : [tryIt, next];
+}
