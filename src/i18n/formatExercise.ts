@@ -15,6 +15,7 @@ export function describeExercise(messages: Messages, exercise: Exercise): { ques
     const { questions, start, order } = messages.storeExercises;
     return { question: questions[exercise.kind], assumptions: texts.sentences([start, order[exercise.kind]]) };
   }
+  if (exercise.kind === 'history') return messages.historyExercise;
   const [question = '', ...assumptions] =
     'verdict' in exercise
       ? questionLines(messages, TOPICS[exercise.kind], exercise.question)
@@ -54,6 +55,8 @@ export function describeOptions(messages: Messages, exercise: Exercise): readonl
       return exercise.options.map(({ member }) => ({ text: namesOf(exercise.question)[member - 1] ?? '' }));
     case 'safe':
       return exercise.options.map(({ index }) => ({ text: index === 0 ? exams.noSafeEntry : String(index) }));
+    case 'history':
+      return exercise.options.map(({ value }) => ({ text: String(value) }));
     default:
       return unreachable(exercise);
   }
@@ -72,9 +75,9 @@ export function describeMistakes(
   { rules, unchanged, misconceptions = [] }: Mistakes,
 ): readonly MistakeWording[] {
   const texts = messages.practice;
-  if ('store' in exercise)
+  if ('store' in exercise || exercise.kind === 'history')
     return misconceptions.map((each) => {
-      const [belief, text] = messages.storeExercises.misconceptions[each];
+      const [belief, text] = { ...messages.storeExercises.misconceptions, ...messages.historyExercise.misconceptions }[each];
       return { title: messages.storeExercises.misconception(belief), text };
     });
   const missed = rules.map((rule) => {

@@ -35,3 +35,4 @@ export const LANGUAGES: readonly { readonly language: Language; readonly name: s
 export async function loadMessages(language: Language): Promise<Messages> {
   return language === 'en' ? (await import('./en/index.ts')).en : (await import('./zh/index.ts')).zh;
 }
+export { describeKeyOperation, explainValue, labelKeyOperation } from './formatHistoryExercise.ts';

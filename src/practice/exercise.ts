@@ -2,6 +2,7 @@
 import type { Figure, FigureVerdict, Terms } from '../figures/index.ts';
 import type { JournalEntry, Scenario, SimTime } from '../sim/index.ts';
 import type { Decision } from '../view/index.ts';
+import type { KeyOperation } from './history/operations.ts';
 import type { StoreExerciseKind, StoreSource } from './store/storeExercise.ts';
 import type { StoreOutcome, StoreQuestion } from './store/storeQuestion.ts';
 
@@ -11,7 +12,7 @@ export const GENERATOR_VERSION = 2;
 /** The kinds on Raft. Practice asks these unless others are chosen. */
 export const GENERATOR_1_KINDS = ['vote', 'append', 'commit', 'termAndRole', 'possible', 'electable', 'safe'] as const;
 export const STORE_KINDS = ['keyMetadata', 'get', 'watch', 'txn'] as const;
-export const EXERCISE_KINDS = [...GENERATOR_1_KINDS, ...STORE_KINDS] as const;
+export const EXERCISE_KINDS = [...GENERATOR_1_KINDS, ...STORE_KINDS, 'history'] as const;
 
 export type ExerciseKind = (typeof EXERCISE_KINDS)[number];
 
@@ -24,13 +25,18 @@ export function isStoreKind(kind: ExerciseKind): kind is StoreExerciseKind {
   return STORE_KINDS.some((each) => each === kind);
 }
 
+/** These ask to choose all options that apply. */
+export function isChooseAll(kind: ExerciseKind): boolean {
+  return kind === 'electable' || kind === 'history';
+}
+
 /** Identifies an exercise. The seed is any safe integer. */
 export interface ExerciseId {
   readonly kind: ExerciseKind;
   readonly seed: number;
 }
 
-/** The index of an option. For `electable` and any other "choose all that apply", at least one index, ascending. */
+/** The index of an option. For "choose all that apply", at least one index, ascending. */
 export type Choice = number | readonly number[];
 
 export type PaperRole = 'follower' | 'candidate' | 'leader';
@@ -90,6 +96,8 @@ interface Kinds extends Record<StoreExerciseKind, { question: StoreQuestion; opt
   electable: { question: Figure; option: { readonly member: number } };
   /** Up to which index does every future leader have the same entries? 0 = none. */
   safe: { question: Figure; option: { readonly index: number } };
+  /** Which values may the last get return? The operations are in the order of their calls. */
+  history: { question: readonly KeyOperation[]; option: { readonly value: number } };
 }
 
 export type FigureKind = 'possible' | 'electable' | 'safe';
@@ -125,14 +133,20 @@ export interface FigureSource {
 
 export type ExerciseOf<Kind extends ExerciseKind> = { readonly kind: Kind; readonly seed: number } & ExerciseContent<
   Kind,
-  Kind extends 'electable' ? readonly number[] : number
+  Kind extends 'electable' | 'history' ? readonly number[] : number
 > &
-  (Kind extends RaftKind ? RaftSource : Kind extends StoreExerciseKind ? StoreSource : FigureSource);
+  (Kind extends RaftKind
+    ? RaftSource
+    : Kind extends StoreExerciseKind
+      ? StoreSource
+      : Kind extends FigureKind
+        ? FigureSource
+        : unknown);
 
 export type RaftExercise = { [Kind in RaftKind]: ExerciseOf<Kind> }[RaftKind];
 export type FigureExercise = { [Kind in FigureKind]: ExerciseOf<Kind> }[FigureKind];
 export type StoreExercise = ExerciseOf<StoreExerciseKind>;
-export type Exercise = RaftExercise | FigureExercise | StoreExercise;
+export type Exercise = RaftExercise | FigureExercise | StoreExercise | ExerciseOf<'history'>;
 
 export function isRightAnswer({ answer }: Pick<Exercise, 'answer'>, choice: Choice | undefined): boolean {
   if (typeof answer === 'number' || typeof choice !== 'object') return choice === answer;

@@ -2,6 +2,7 @@
 import { assert, createPrng } from '../base/index.ts';
 import { type Exercise, type ExerciseKind, isStoreKind } from './exercise.ts';
 import { findFigureExercise } from './figureExercise.ts';
+import { findHistoryExercise } from './historyExercise.ts';
 import { findRaftExercise } from './raftExercise.ts';
 import { findStoreExercise } from './store/storeExercise.ts';
 
@@ -18,6 +19,7 @@ export function generateExercise(kind: ExerciseKind, seed: number): Exercise {
 function findExercise(kind: ExerciseKind, seed: number): Exercise | undefined {
   const prng = createPrng(seed, `exercise ${kind}`);
   if (kind === 'possible' || kind === 'electable' || kind === 'safe') return findFigureExercise(kind, seed, prng);
+  if (kind === 'history') return findHistoryExercise(seed, prng);
   const found = isStoreKind(kind) ? findStoreExercise(kind, prng) : findRaftExercise(kind, prng);
   return found && ({ kind, seed, ...found } as Exercise); // `found` is of this kind
 }

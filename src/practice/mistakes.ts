@@ -2,6 +2,8 @@
 import type { BrokenRule } from '../figures/index.ts';
 import type { RuleId } from '../view/index.ts';
 import { type Choice, type Exercise, type ExerciseContent, type FigureExercise, isRightAnswer, type RaftKind } from './exercise.ts';
+import { judgeValues } from './history/judgeValues.ts';
+import { historyMisconceptions } from './history/misconceptions.ts';
 import type { Mistakes, RaftKindDefinition } from './raftKind.ts';
 import { RAFT_KINDS } from './raftKindTable.ts';
 
@@ -19,6 +21,10 @@ const PREVENTED_BY: Readonly<Record<BrokenRule['type'], readonly RuleId[]>> = {
 export function mistakesOf(exercise: Exercise, choice: Choice): Mistakes {
   if (isRightAnswer(exercise, choice)) return { rules: [], unchanged: [] };
   if ('store' in exercise) return { rules: [], unchanged: [], misconceptions: exercise.misconceptions[Number(choice)] ?? [] };
+  if (exercise.kind === 'history') {
+    const misconceptions = historyMisconceptions(exercise.question, judgeValues(exercise.question), [choice].flat());
+    return { rules: [], unchanged: [], misconceptions };
+  }
   if ('verdict' in exercise) return { rules: figureRules(exercise, choice), unchanged: [] };
   return raftMistakes(exercise.kind, exercise, Number(choice));
 }

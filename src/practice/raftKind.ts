@@ -3,6 +3,7 @@
 import type { EventOf } from '../sim/index.ts';
 import type { RuleId } from '../view/index.ts';
 import type { ExerciseMember, OptionOf, QuestionOf, RaftKind } from './exercise.ts';
+import type { HistoryMisconception } from './history/misconceptions.ts';
 import type { RandomRunPlan } from './randomRun.ts';
 import type { StoreMisconception } from './store/misconceptions.ts';
 
@@ -18,7 +19,7 @@ export interface Mistakes {
   /** Rules that the member used, and whose result the option contradicts. */
   readonly rules: readonly RuleId[];
   readonly unchanged: readonly Unchanged[];
-  readonly misconceptions?: readonly StoreMisconception[];
+  readonly misconceptions?: readonly (StoreMisconception | HistoryMisconception)[];
 }
 
 export interface RaftKindDefinition<Kind extends RaftKind, Case extends string = string> {

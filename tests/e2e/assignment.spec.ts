@@ -128,6 +128,8 @@ test('exercises are drawn from a name that stays fixed, and their first answers 
   await name.fill(NAME);
   await name.press('Enter');
   const first = await answer('A');
+  await page.getByRole('button', { name: 'Lesson to take first' }).click();
+  await expect(page.locator('[data-lesson="L08"]')).toBeVisible();
 
   await page.reload();
   await button(page, 'Tasks').click();

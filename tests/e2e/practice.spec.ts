@@ -56,6 +56,16 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
     await expect(dialog).toContainText('0 of 1 correct');
   });
 
+  await test.step('a term has a definition, and the lesson to take first leads back to the same answer', async () => {
+    await dialog.getByRole('button', { name: 'prevLogIndex', exact: true }).press('Tab');
+    await expect(page.getByRole('tooltip')).toContainText('the term of the leader');
+    await page.keyboard.press('Escape');
+    await dialog.getByRole('button', { name: 'Lesson to take first' }).press('Enter');
+    await expect(page.locator('[data-lesson="L03"]')).toBeVisible();
+    await page.getByRole('button', { name: 'Back to practice' }).click();
+    await expect(verdict).toContainText('Incorrect');
+  });
+
   await test.step('Next follows the verdict, and a second Enter does not answer', async () => {
     await verdict.press('Tab');
     await page.keyboard.press('Enter');

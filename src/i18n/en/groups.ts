@@ -31,6 +31,7 @@ export { goCode } from './goCode.ts';
 export { grading } from './grading.ts';
 export { headline } from './headline.ts';
 export { help } from './help.ts';
+export { historyExercise } from './historyExercise.ts';
 export { imageExport } from './imageExport.ts';
 export { inspector } from './inspector.ts';
 export { invariants } from './invariants.ts';

@@ -13,6 +13,7 @@ const kinds: Readonly<Record<ExerciseKind, string>> = {
   get: 'What a get returns',
   watch: 'What a watch receives',
   txn: 'Racing txns',
+  history: 'Client histories',
 };
 
 const questions: Readonly<Record<RaftKind, string>> = {
@@ -85,4 +86,6 @@ export const practice = {
   runTitle: 'From a practice exercise',
   noCheckQuorum: 'As in Figure 2, this run has no CheckQuorum.',
   back: 'Back to practice',
+  prerequisite: 'Lesson to take first: ',
+  paused: 'Practice is paused.',
 };

@@ -116,7 +116,7 @@ export const storeExercises = {
     keyMetadata: 'The commands run in order.',
     get: 'The commands run in order.',
     watch: 'The commands run in order, the watch in a second terminal.',
-    txn: 'After the other commands, two clients send a txn at the same time. A’s is first in the Raft log.',
+    txn: 'After the other commands, two clients send a txn at the same time. A’s is first in the Raft log. A compare tests a key’s value, version, create_revision (create) or mod_revision (mod).',
   },
   revisionAfter: 'revision afterwards',
   txnName: (position: number): string => (position === 0 ? 'txn A' : 'txn B'),

@@ -16,6 +16,7 @@ export const practice: typeof english = {
     get: 'get 返回什么',
     watch: 'watch 收到什么',
     txn: '并发的 txn',
+    history: '客户端历史',
   },
   allKinds: '全部题型',
   raftKinds: '全部 Raft 题型',
@@ -78,4 +79,6 @@ export const practice: typeof english = {
   runTitle: '来自练习题',
   noCheckQuorum: '与论文图 2 一致，这个集群没有启用 CheckQuorum。',
   back: '返回练习',
+  prerequisite: '建议先学：',
+  paused: '练习已暂停。',
 };

@@ -13,7 +13,7 @@ export const storeExercises: typeof english = {
     keyMetadata: '命令依次执行。',
     get: '命令依次执行。',
     watch: '命令依次执行，其中 watch 在另一个终端里运行。',
-    txn: '其他命令执行完后，两个客户端同时发送 txn，在 Raft 日志中 A 排在前面。',
+    txn: '其他命令执行完后，两个客户端同时发送 txn，在 Raft 日志中 A 排在前面。比较的对象是 key 的值、version、create_revision（create）或 mod_revision（mod）。',
   },
   revisionAfter: '执行后的 revision',
   txnName: (position) => (position === 0 ? 'txn A' : 'txn B'),

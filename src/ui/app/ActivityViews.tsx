@@ -16,6 +16,10 @@ const AssignmentBar = lazyComponent(
 const TutorialBar = lazyComponent(() => import('../learn/tutorial/TutorialBar.tsx').then((m) => m.TutorialBar), ChunkError);
 const SceneTaskBar = lazyComponent(() => import('../learn/scenes/SceneTaskBar.tsx').then((m) => m.SceneTaskBar), ChunkError);
 const PracticeBar = lazyComponent(() => import('../learn/practice/PracticeBar.tsx').then((m) => m.PracticeBar), ChunkError);
+const PausedPracticeBar = lazyComponent(
+  () => import('../learn/practice/PracticeBar.tsx').then((m) => m.PausedPracticeBar),
+  ChunkError,
+);
 const MysteryBar = lazyComponent(() => import('../learn/lab/MysteryBar.tsx').then((m) => m.MysteryBar), ChunkError);
 const ChallengeBar = lazyComponent(
   () => import('../learn/challenge/ChallengeBar.tsx').then((m) => m.ChallengeBar),
@@ -31,6 +35,7 @@ export function ActivityBanners() {
   const activity = useActivity((current) => current);
   const isInAssignment = useRuns((runs) => runs.isInAssignment);
   const opening = usePageState((page) => page.openingRow);
+  const isPracticePaused = usePageState((page) => page.isPracticePaused);
   const row = opening?.row ?? tutorialRowOf(activity);
   const views = useLessonViews();
   const hasChallenge = useHasChallenge();
@@ -48,10 +53,8 @@ export function ActivityBanners() {
           <AssignmentBar />
         </ErrorBoundary>
       )}
-      {activity.type === 'practice' && (
-        <ErrorBoundary isBanner>
-          <PracticeBar />
-        </ErrorBoundary>
+      {(activity.type === 'practice' || isPracticePaused) && (
+        <ErrorBoundary isBanner>{activity.type === 'practice' ? <PracticeBar /> : <PausedPracticeBar />}</ErrorBoundary>
       )}
       {activity.type === 'mystery' && (
         <ErrorBoundary isBanner>

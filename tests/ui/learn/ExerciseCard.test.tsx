@@ -1,6 +1,7 @@
 /** What an exercise's card shows before and after the answer, in both languages. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
+import { createStore } from 'zustand/vanilla';
 import { describeMistakes, describeOptions, ENGLISH, explainUse, type Messages, ruleName } from '../../../src/i18n/index.ts';
 import { zh } from '../../../src/i18n/zh/index.ts';
 import {
@@ -8,21 +9,26 @@ import {
   EXERCISE_KINDS,
   type Exercise,
   generateExercise,
+  isChooseAll,
   isRightAnswer,
   mistakesOf,
 } from '../../../src/practice/index.ts';
-import { MessagesProvider } from '../../../src/ui/core/appContext.tsx';
+import { AppProvider, type AppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
 import { ExerciseCard } from '../../../src/ui/learn/practice/ExerciseCard.tsx';
 
 const CASES = EXERCISE_KINDS.flatMap((kind) =>
   [ENGLISH, zh].map((messages, seed) => ({ messages, exercise: generateExercise(kind, seed) })),
 );
 
+const APP = { settings: createStore(() => ({ language: 'en' })) } as unknown as AppServices; // a card reads only the language
+
 function render(messages: Messages, exercise: Exercise, choice?: Choice): string {
   return renderToStaticMarkup(
-    <MessagesProvider messages={messages}>
-      <ExerciseCard exercise={exercise} choice={choice} onAnswer={() => undefined} />
-    </MessagesProvider>,
+    <AppProvider app={APP}>
+      <MessagesProvider messages={messages}>
+        <ExerciseCard exercise={exercise} choice={choice} onAnswer={() => undefined} />
+      </MessagesProvider>
+    </AppProvider>,
   );
 }
 
@@ -43,7 +49,7 @@ test('before the answer, the markup depends only on the question and the options
 test('every choice gets its verdict, and a wrong one the missed rules with the numbers that were compared', () => {
   for (const { messages, exercise } of CASES)
     for (const position of exercise.options.keys()) {
-      const choice = exercise.kind === 'electable' ? [position] : position;
+      const choice = isChooseAll(exercise.kind) ? [position] : position;
       const [, verdict] = /data-result.*?>(.*?)<\/div>/.exec(render(messages, exercise, choice)) ?? [];
       const missed = mistakesOf(exercise, choice).rules;
       const { member, uses: all } = 'decision' in exercise ? exercise.decision : { member: 0, uses: [] };

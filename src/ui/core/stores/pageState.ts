@@ -58,6 +58,8 @@ export interface PageState {
   readonly answered: ReadonlyMap<Mark, readonly number[]>;
   /** The tutorial row that the user has chosen, until its run is on the page. */
   readonly openingRow: { readonly row: number } | undefined;
+  /** The student has left an exercise for its lesson, and is offered the way back. */
+  readonly isPracticePaused: boolean;
   /** Undefined: the ports are closed. */
   readonly portBridge: PortBridge | undefined;
   /** The first visit's banner is shown. */
@@ -93,6 +95,7 @@ export function createPageState(): PageStateStore {
     editedAnnotation: undefined,
     answered: new Map(),
     openingRow: undefined,
+    isPracticePaused: false,
     portBridge: undefined,
     isWelcomeOpen: false,
     revealedClusterKey: 0,

@@ -5,9 +5,10 @@ import { exercisesOf, type PracticeItem } from '../../../assignments/index.ts';
 import type { ExerciseId } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
 import content from '../../components/dialogContent.module.css';
-import { useMessages } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { submitForm } from '../../core/sandboxedFrame.ts';
 import { ExerciseCard } from '../practice/ExerciseCard.tsx';
+import { PrerequisiteLink } from '../practice/PrerequisiteLink.tsx';
 import { useExercise } from '../practice/useExercise.tsx';
 import styles from './Assignments.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
@@ -53,6 +54,7 @@ function NameForm({ session, onBack }: ExercisesTaskProps) {
 }
 
 function Exercises({ session, item, index, onBack }: ExercisesTaskProps) {
+  const { overlay } = useApp();
   const messages = useMessages();
   const texts = messages.assignments;
   const { name, items } = useAssignmentState(session).progress;
@@ -64,6 +66,7 @@ function Exercises({ session, item, index, onBack }: ExercisesTaskProps) {
     <>
       <div className={styles.exerciseBar}>
         <span role="status">{texts.exerciseNumber(position + 1, item.count, name)}</span>
+        {exercise && <PrerequisiteLink kind={exercise.kind} onLeave={() => overlay.getState().close('assignmentTasks')} />}
         {position > 0 && (
           <Button kind="quiet" onClick={() => setPosition(position - 1)}>
             {texts.previous}

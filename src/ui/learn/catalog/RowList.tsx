@@ -1,7 +1,8 @@
-/** A list of content to open. A row may have buttons to start over and to copy its link. */
+/** A list of content to open. A row may have buttons to start over, to copy its link and to open the lesson to take first. */
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { CopyLinkButton } from '../lessons/CopyLinkButton.tsx';
+import { PrerequisiteLink } from '../practice/PrerequisiteLink.tsx';
 import type { CatalogRow } from './catalogSections.ts';
 import styles from './RowList.module.css';
 
@@ -21,8 +22,8 @@ export function RowList({ rows, pageUrl, onClose }: RowListProps) {
   }
   return (
     <ul className={styles.list}>
-      {rows.map(({ id, title, details = [], description, link, open, restart }) => (
-        <li key={id}>
+      {rows.map(({ id, title, details = [], description, link, open, restart, exercise }) => (
+        <li key={id} className={exercise && styles.exercise}>
           <button type="button" className={styles.row} data-item={id} onClick={() => run(open)}>
             <span>{title}</span>
             <small>{details.filter(Boolean).join(' · ')}</small>
@@ -30,6 +31,11 @@ export function RowList({ rows, pageUrl, onClose }: RowListProps) {
           </button>
           {restart && <Button onClick={() => run(restart)}>{texts.startOver}</Button>}
           {link && pageUrl !== undefined && <CopyLinkButton link={`${pageUrl}?${link.kind}=${link.id}`} isIconOnly />}
+          {exercise && (
+            <div className={styles.prerequisite}>
+              <PrerequisiteLink kind={exercise} onLeave={onClose} />
+            </div>
+          )}
         </li>
       ))}
     </ul>

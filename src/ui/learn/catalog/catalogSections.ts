@@ -22,6 +22,7 @@ export interface CatalogRow {
   readonly open: () => void;
   /** Present for a lesson in progress. */
   readonly restart?: () => void;
+  readonly exercise?: ExerciseKind;
 }
 
 interface CatalogSection {
@@ -70,7 +71,7 @@ export function catalogSections(
     const { results } = practiceOf(app).getState();
     const answers = results.filter((result) => result.kind === kind);
     const score = answers.length > 0 && practice.score(...scoreOf(answers));
-    return { id: kind, title: practice.kinds[kind], details: [score], ...practiceWith([kind]) };
+    return { id: kind, exercise: kind, title: practice.kinds[kind], details: [score], ...practiceWith([kind]) };
   }
   const mixedRow: CatalogRow = { id: 'mixed', title: texts.mixedInTopic, ...practiceWith(exercises) };
 

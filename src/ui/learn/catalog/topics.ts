@@ -39,6 +39,7 @@ const TOPICS: Readonly<Record<TopicId, Omit<CatalogContent, 'lessons' | 'switche
     scenes: ['figure7', 'figure8'],
   },
   partitions: {
+    exercises: ['history'],
     scenes: ['twoLeaders'],
   },
   dataModel: {

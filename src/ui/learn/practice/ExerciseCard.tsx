@@ -2,13 +2,15 @@
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { indexesOf } from '../../../assignments/index.ts';
 import { describeExercise, describeMistakes, describeOptions } from '../../../i18n/index.ts';
-import { type Choice, type Exercise, isRightAnswer, mistakesOf } from '../../../practice/index.ts';
+import { type Choice, type Exercise, isChooseAll, isRightAnswer, mistakesOf } from '../../../practice/index.ts';
+import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import styles from './ExerciseCard.module.css';
 import { Explanation } from './Explanation.tsx';
 import { Given, InlineLog } from './Given.tsx';
+import { ValueVerdicts } from './HistoryExercise.tsx';
 import { StoreSolution } from './StoreSolution.tsx';
 
 interface ExerciseCardProps {
@@ -48,9 +50,11 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
   return (
     <section className={styles.card} aria-labelledby={id} data-exercise={exercise.kind}>
       <h3 ref={heading} id={id} className={styles.question} tabIndex={-1}>
-        {question}
+        <GlossaryText>{question}</GlossaryText>
       </h3>
-      <p className={styles.assumptions}>{assumptions}</p>
+      <p className={styles.assumptions}>
+        <GlossaryText>{assumptions}</GlossaryText>
+      </p>
       <div className={styles.columns} data-store={'store' in exercise || undefined}>
         <div className={styles.given}>
           <Given exercise={exercise} isAnswered={isAnswered} />
@@ -75,13 +79,14 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
           </div>
         )}
       </div>
+      {isAnswered && exercise.kind === 'history' && <ValueVerdicts history={exercise.question} />}
     </section>
   );
 }
 
 function Options({ exercise, choice, onAnswer, labelledBy }: ExerciseCardProps & { readonly labelledBy: string }) {
   const [selected, setSelected] = useState<readonly number[]>([]);
-  const chooseAll = exercise.kind === 'electable';
+  const chooseAll = isChooseAll(exercise.kind);
   const isAnswered = choice !== undefined;
   const chosen = indexesOf(choice ?? selected);
   const options = describeOptions(useMessages(), exercise).map(({ text, label, log, lines }, i) => {
@@ -125,7 +130,7 @@ function Verdict({ exercise, choice }: { readonly exercise: Exercise; readonly c
     <>
       <p>
         <b>{messages.questions.verdict(isRight)}</b> {!isRight && texts.rightAnswer(textsOf(exercise.answer))}{' '}
-        {!isRight && exercise.kind === 'electable' && texts.yourAnswer(textsOf(choice))}
+        {!isRight && isChooseAll(exercise.kind) && texts.yourAnswer(textsOf(choice))}
       </p>
       {describeMistakes(messages, exercise, mistakesOf(exercise, choice)).map(({ title, text, values }) => (
         <p key={title}>

@@ -6,8 +6,8 @@ import { SingleVerdict } from '../../features/logEditor/Verdicts.tsx';
 import { DecisionSteps } from '../../regions/panels/rules/RuleList.tsx';
 
 export function Explanation({ exercise, choice }: { readonly exercise: Exercise; readonly choice: Choice }) {
-  // The Store chart needs the card's wider column.
-  if ('store' in exercise) return null;
+  // Their charts need more room than this column has.
+  if ('store' in exercise || exercise.kind === 'history') return null;
   // Figure 2 has no rule for a reply of an older term.
   if ('decision' in exercise) return exercise.decision.uses.length > 0 && <DecisionSteps decision={exercise.decision} />;
   const { kind, question: figure, verdict, answer } = exercise;

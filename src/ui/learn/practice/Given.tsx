@@ -1,13 +1,15 @@
-/** Renders an exercise's data: a member's state and a message, with the names of Figure 2, a figure of logs, or commands. */
+/** Renders an exercise's data: a member's state and a message, with the names of Figure 2, a figure of logs, commands or a history. */
 import type { ReactNode } from 'react';
 import { unreachable } from '../../../base/index.ts';
 import type { Terms } from '../../../figures/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import type { Exercise, ExerciseMember, FigureExercise, Rpc } from '../../../practice/index.ts';
+import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { FigureTable } from '../../features/logEditor/FigureTable.tsx';
 import { Entry, LogTable, MarkLegend } from '../../features/logEditor/LogTable.tsx';
 import styles from './ExerciseCard.module.css';
+import { GivenHistory } from './HistoryExercise.tsx';
 import { StoreCommands } from './StoreCommands.tsx';
 
 type Variables = Readonly<Record<string, ReactNode>>;
@@ -21,6 +23,7 @@ export function Given({ exercise, isAnswered }: { readonly exercise: Exercise; r
         <StoreCommands exercise={exercise} isAnswered={isAnswered} />
       </div>
     );
+  if (exercise.kind === 'history') return <GivenHistory history={exercise.question} />;
   if ('verdict' in exercise) return <GivenFigure exercise={exercise} isAnswered={isAnswered} />;
   const { state, message } = exercise.question;
   const sent = message.type === 'appendEntries' && message.entries.length > 0 ? message : undefined;
@@ -104,11 +107,15 @@ function Box({
 }) {
   return (
     <div className={styles.box}>
-      <h4>{title}</h4>
+      <h4>
+        <GlossaryText>{title}</GlossaryText>
+      </h4>
       <dl className={styles.variables}>
         {Object.entries(variables).map(([name, value]) => (
           <div key={name}>
-            <dt>{name}</dt>
+            <dt>
+              <GlossaryText>{name}</GlossaryText>
+            </dt>
             <dd>{value}</dd>
           </div>
         ))}

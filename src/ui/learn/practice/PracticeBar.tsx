@@ -1,4 +1,4 @@
-/** The banner above an exercise's run, with the way back to practice. */
+/** The banners above an exercise's run and above its lesson, with the way back to practice. */
 import { useEffect, useRef } from 'react';
 import { Banner, BannerText } from '../../components/Banner.tsx';
 import { Button } from '../../components/Button.tsx';
@@ -29,6 +29,22 @@ export function PracticeBar() {
       <BannerText>
         <b>{texts.runTitle}</b> {!run.scenario.checkQuorum && texts.noCheckQuorum}
       </BannerText>
+    </Banner>
+  );
+}
+
+export function PausedPracticeBar() {
+  const { overlay, pageState } = useApp();
+  const texts = useMessages().practice;
+  return (
+    <Banner
+      variant="compact"
+      aria-label={texts.title}
+      data-region="practice"
+      buttons={<Button onClick={() => overlay.getState().open('practice')}>{texts.back}</Button>}
+      close={{ label: texts.close, onClick: () => pageState.setState({ isPracticePaused: false }) }}
+    >
+      <BannerText>{texts.paused}</BannerText>
     </Banner>
   );
 }

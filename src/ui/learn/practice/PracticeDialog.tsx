@@ -10,6 +10,7 @@ import { unstartedRun } from '../../features/logEditor/runs.ts';
 import { openSaved } from '../../session/importRun.ts';
 import { ExerciseCard } from './ExerciseCard.tsx';
 import styles from './Practice.module.css';
+import { PrerequisiteLink } from './PrerequisiteLink.tsx';
 import { MAX_SEED_DIGITS, practiceOf, scoreOf } from './practiceStore.ts';
 import { showDecision } from './showDecision.ts';
 import { useExercise } from './useExercise.tsx';
@@ -28,6 +29,11 @@ export function PracticeDialog() {
     markInUrl(true);
     return () => markInUrl(false);
   }, []);
+  useEffect(() => app.pageState.setState({ isPracticePaused: false }), [app]);
+  function pause(): void {
+    app.pageState.setState({ isPracticePaused: true });
+    close();
+  }
   return (
     <Dialog title={texts.title} size="content" isTopAligned onClose={close}>
       <div className={styles.practice}>
@@ -39,6 +45,7 @@ export function PracticeDialog() {
         <div className={styles.settings}>
           <p>{kinds.length === EXERCISE_KINDS.length ? texts.allKinds : kindNames}</p>
           <Button onClick={() => app.overlay.getState().open('catalog')}>{texts.otherKinds}</Button>
+          <PrerequisiteLink kind={current.kind} onLeave={pause} />
           {results.length > 0 && <p className={styles.score}>{texts.score(...scoreOf(results))}</p>}
         </div>
         {exercise === undefined ? (

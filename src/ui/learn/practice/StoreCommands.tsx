@@ -1,5 +1,6 @@
 /** Lists the commands of an exercise on the store. The revisions that the student has to work out appear after the answer. */
 import { commandLine, type StoreExercise, type TxnCommand, txnLines } from '../../../practice/index.ts';
+import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './StoreExercise.module.css';
 
@@ -25,7 +26,7 @@ export function StoreCommands({ exercise, isAnswered }: { readonly exercise: Sto
                 <Txn name={texts.txnName(i - firstAsked)} txn={command} />
               ) : (
                 <code translate="no">
-                  {commandLine(command)}
+                  <GlossaryText>{commandLine(command)}</GlossaryText>
                   {kind === 'keyMetadata' && i === firstAsked && ' -w json'}
                 </code>
               )}

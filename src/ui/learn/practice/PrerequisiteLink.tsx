@@ -1,0 +1,31 @@
+/** Names the lesson to take before an exercise, and opens it. */
+import { numberedTitle } from '../../../lessons/index.ts';
+import type { ExerciseKind } from '../../../practice/index.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useLanguage } from '../../core/hooks.ts';
+import { openLesson } from '../lessons/openLesson.ts';
+import styles from './PrerequisiteLink.module.css';
+import { prerequisiteOf } from './prerequisites.ts';
+
+interface PrerequisiteLinkProps {
+  readonly kind: ExerciseKind;
+  /** Closes the dialog, before the lesson opens. */
+  readonly onLeave: () => void;
+}
+
+export function PrerequisiteLink({ kind, onLeave }: PrerequisiteLinkProps) {
+  const app = useApp();
+  const texts = useMessages().practice;
+  const language = useLanguage();
+  const lesson = prerequisiteOf(kind);
+  function open(): void {
+    onLeave();
+    void openLesson(app, lesson.id, { step: 'stored' });
+  }
+  return (
+    <button type="button" className={styles.link} data-prerequisite={lesson.id} onClick={open}>
+      {texts.prerequisite}
+      <u>{numberedTitle(lesson, language)}</u>
+    </button>
+  );
+}
