@@ -47,3 +47,8 @@ it('assigns the exercises of version 1', () => {
     { kind: 'append', seed: 3427839204 },
   ]);
 });
+
+it('generates the client histories of version 2', () => {
+  expect(generatorOf(['history'])).toBe(2);
+  expect(digestOf('history')).toBe('6bf0cf94d0d9035f');
+});
