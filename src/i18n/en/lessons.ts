@@ -19,7 +19,7 @@ export const lessons = {
   backToLesson: 'Back to the lesson',
   ended: (title: string) => `You have finished “${title}”.`,
   thingsToTry: 'The cluster is yours now. Try this:',
-  challenge: 'Challenge:',
+  challenge: 'Challenge, on a new cluster:',
   explore: 'Explore this cluster',
   tryIt: 'Try it',
   nextLesson: (title: string) => `Next: ${title}`,

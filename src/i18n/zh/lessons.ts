@@ -20,7 +20,7 @@ export const lessons: typeof english = {
   backToLesson: '回到课程',
   ended: (title) => `你已学完《${title}》。`,
   thingsToTry: '现在集群交给你了，试试看：',
-  challenge: '挑战：',
+  challenge: '挑战（换一个新集群）：',
   explore: '自由操作这个集群',
   tryIt: '试一试',
   nextLesson: (title) => `下一课：${title}`,

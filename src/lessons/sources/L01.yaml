@@ -1,62 +1,136 @@
 title: {en: "One write, two phases", zh: "一次写入，两个阶段"}
 chapter: 1
 minutes: 4
-look:
-  en: "Each circle is a member: one etcd server with its own copy of the data."
-  zh: "每个圆是一个节点：一个 etcd 服务端，各自保存一份完整的数据。"
+clients: {you: {en: "You", zh: "你"}}
+summary:
+  en: "A write is committed once a majority has saved it; the followers are told afterwards. They cannot veto it, so this is not two-phase commit (2PC)."
+  zh: "多数派保存后，写入即可提交，之后再通知 Follower。Follower 无权否决，所以这不是两阶段提交（2PC）。"
 scenario: {uneven: {1-3: 0.08}, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
-  - until: leader() == n1 && all(n => commit(n) >= 1)
+  - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.4s
+  # Start just after a heartbeat reply from n3. During the put, one would cause an extra AppendEntries.
+  - do: wait 80ms
   - say:
-      en: "You are the client. You send name=etcd to n1 and get OK once the write is committed. n1 is the leader, so it replicates the write to n2 and n3."
-      zh: "你是客户端，向 n1 写入 name=etcd，写入提交后会收到 OK。n1 是 Leader，负责把这条写入复制给 n2 和 n3。"
+      en: "Let us follow one write through three etcd servers, or *members*. n1 is their leader."
+      zh: "三台 etcd 服务器，每台是一个*节点*，n1 是 Leader。我们来跟踪一次写入。"
     id: client
-    of: n1
-  - do: wait 20ms
+    of: stage
+    draw: [links, roles]
+  - say:
+      en: "n3 is far away: a message from n1 takes 80 ms to reach it, but only 10 ms to n2."
+      zh: "n3 离得远：n1 的消息到 n2 只要 10 ms，到 n3 却要 80 ms。"
+    of: stage
+    draw: [+latencies]
+    button: "`put name etcd`"
+  - do: w = you@n1$ put name etcd
+  - until: last(n1) == 2
+  - do: wait 2ms
+  - expect: last(n2) == 1 && last(n3) == 1
+  - say:
+      en: "n1 saves your write in its log, as entry 2. (It added the blank entry 1 when elected.)"
+      zh: "n1 先把你的写入记进日志，成为条目 2。（空白的条目 1 是它当选时添的。）"
+    of: log
+    draw: [+log, +clients]
+  - expect: waits(w)
   - ask:
-      en: "The latency to n2 is 10 ms, and to n3 80 ms. When does the client get its OK?"
-      zh: "n1 到 n2 的延迟是 10 ms，到 n3 是 80 ms。客户端什么时候收到 OK？"
+      en: "You, the client, have sent a put to n1. When do you get OK?"
+      zh: "你是客户端，向 n1 发出了 put。什么时候能收到 OK？"
     id: whenOk
-    of: n3
+    of: stage
     answers:
       - text: {en: "As soon as n1 has it", zh: "n1 写完就返回"}
         why:
-          en: "A single copy would be lost with n1. The quorum is two of three."
+          en: "A single copy would be lost with n1. It takes a majority: two of three."
           zh: "只有一份副本，n1 一坏就可能丢失；3 个节点的多数派是 2 个。"
       - text: {en: "After n2 acknowledges, about 20 ms", zh: "n2 确认后，约 20 ms"}
         isRight: true
-        why: {en: "n1 and n2 are two of three: a quorum.", zh: "n1 加 n2 已经构成多数派。"}
+        why: {en: "10 ms to n2 and 10 ms back, plus a little for the disk and your connection. n1 does not wait for n3.", zh: "到 n2 一来一回各 10 ms，落盘和客户端通信再花几毫秒。n1 不用等 n3。"}
       - text: {en: "At the next heartbeat", zh: "下一次心跳时"}
         why:
-          en: "Entries are sent immediately. A heartbeat carries only the commit index, no entries."
-          zh: "日志会立即发送，不用等心跳；心跳只携带 commit index，不带日志。"
+          en: "Entries are sent immediately. A heartbeat carries none."
+          zh: "日志会立即发送，不用等心跳；心跳也不携带条目。"
       - text: {en: "After n3 acknowledges, about 160 ms", zh: "n3 也确认后，约 160 ms"}
         why: {en: "A slow minority never delays a commit.", zh: "少数慢节点不会拖慢提交。"}
-  - do: w = n1$ put name etcd
-  - until: ok(w)
-  - expect:
-      - took(w) <= 60ms
-      - commit(n1) == 2
-      - last(n3) == 1
+  - do: wait 2ms
+  - expect: inFlight(MsgApp) == 2
   - say:
-      en: "Phase one, replication: the write is entry 2 in the logs of n1 and n2, a quorum. Any two members include one that has it, so n1 commits it (a solid cell) and responds without n3."
-      zh: "第一阶段是复制：这次写入是条目 2，已在 n1 和 n2 落盘，达到多数派。任取两个节点，至少一个存有它，所以 n1 不等 n3 就提交（实心格子）并响应。"
+      en: "*Phase one*, replication: n1 sends the entry to both followers at once."
+      zh: "*第一阶段*是复制：n1 把条目同时发给两个 Follower。"
+    of: stage
+    draw: [+appends, +elapsed]
+  - until: inFlight(MsgAppResp)
+  - do: wait 5ms
+  - expect: last(n2) == 2 && last(n3) == 1 && commit(n1) == 1 && inFlight(MsgAppResp) == 1
+  - say:
+      en: "n2 has saved it, and replies. The copy for n3 is still on the slow link."
+      zh: "n2 已经保存，正在回复。发给 n3 的那份还在慢链路上。"
+    of: stage
+    draw: [+replies]
+  - until: commit(n1) == 2
+  - expect: last(n2) == 2 && last(n3) == 1
+  - say:
+      en: "Two of three have it: a majority, or *quorum*. So n1 *commits* it, and its cell turns solid."
+      zh: "三个节点有两个已保存，达到*多数派*。于是 n1 *提交*它，格子变成实心。"
     of: log
-  - do: wait 500ms
-  - expect: all(n => commit(n) == 2 && applied(n) == 2 && kv(n, name) == etcd)
+    draw: [+commit, -replies]
+  - until: ok(w)
+  - expect: took(w) >= 20ms && took(w) <= 60ms && last(n3) == 1
+  - reveal:
+    of: stage
+  - expect: commit(n1) == 2 && commit(n2) == 1
   - say:
-      en: "Phase two: later messages carry the commit index, and each follower applies the entry. No follower can veto, so this is not two-phase commit (2PC)."
-      zh: "第二阶段：commit index 随后续消息同步给 Follower，各 Follower 再应用这个条目。Follower 无权否决，所以这不是两阶段提交（2PC）。"
+      en: "Each bar marks a *commit index*: how far that member knows the log is committed. n2’s is behind."
+      zh: "竖线是 *commit index*：各节点只知道日志提交到了这里。n2 的还落在后面。"
+    of: log
+  - do: wait 4ms
+  - expect: commit(n2) == 1 && inFlight(MsgApp) == 3
+  - say:
+      en: "*Phase two*: n1 tells the followers that entry 2 is committed. You already have your OK."
+      zh: "*第二阶段*：n1 通知 Follower，条目 2 已提交。此时你已经收到 OK 了。"
     id: phaseTwo
-    show: sequence
-  - do: f = n1$ put name raft --endpoints=n2:2379
-  - until: ok(f)
-  - do: wait 20ms
-  - expect: took(f) > 40ms && took(f) < 100ms
+    of: stage
+  - until: kv(n2, name) == etcd
+  - expect: commit(n2) == 2 && !kv(n3, name)
   - say:
-      en: "A client can use any member. `put name raft --endpoints=n2:2379` went to n2, which forwarded it to the leader. That added one round trip between them: 2 × 10 ms."
-      zh: "客户端可以连任意节点。`put name raft --endpoints=n2:2379` 发给了 n2，由它转发给 Leader，因此多了两者之间的一个来回：2 × 10 ms。"
-    show: sequence
+      en: "n2 moves its bar and *applies* the entry: it now stores `name=etcd`, like n1."
+      zh: "n2 推进 commit index，并*应用*这个条目：和 n1 一样存下了 `name=etcd`。"
+    of: stage
+    draw: [+values]
+  - until: last(n3) == 2
+  - do: wait 3ms
+  - expect: commit(n3) == 1 && !kv(n3, name)
+  - say:
+      en: "Only now, after 80 ms, does n3 get the entry. It may not apply it until “committed” arrives."
+      zh: "过了 80 ms，n3 才收到条目。要等“已提交”的通知到了，它才能应用。"
+    of: stage
+  - do: wait 200ms
+  - expect: all(n => applied(n) == 2 && kv(n, name) == etcd) && !inFlight(MsgApp)
+  - say:
+      en: "Now all three store `name=etcd`. The slow link delayed n3, but not you."
+      zh: "现在三个节点都存下了 `name=etcd`。慢链路只拖慢了 n3，没有拖慢你。"
+    of: stage
+    button: {en: "`put name raft` on n2", zh: "向 n2 发送 `put name raft`"}
+  - do: f = you@n2$ put name raft
+  - until: inFlight(MsgProp)
+  - do: wait 5ms
+  - expect: inFlight(MsgProp) && all(n => last(n) == 2)
+  - say:
+      en: "You can write to any member. A follower *forwards* the put to the leader."
+      zh: "写入可以发给任意节点。Follower 会把它*转发*给 Leader。"
+    of: stage
+  - until: ok(f)
+  - expect: took(f) >= took(w) + 20ms && took(f) < 100ms
+  - say:
+      en: "This OK took 44 ms instead of 24: forwarding added a round trip between n2 and n1."
+      zh: "这次用了 44 ms，而不是 24 ms：转发让 n2 和 n1 之间多了一个来回。"
+    of: stage
+  - do: wait 300ms
+  - expect: all(n => commit(n) == 3 && kv(n, name) == raft)
+  - say:
+      en: "Every write goes through the leader, so all logs have the same order."
+      zh: "所有写入都经过 Leader，所以每份日志的顺序都相同。"
+    of: log
+    draw: [-elapsed]
 challenge:
   text:
     en: "The link n1–n3 takes 80 ms each way, the others 10 ms. Make a put take at least 160 ms. `--endpoints=n2:2379` sends a command to n2."

@@ -1,14 +1,37 @@
 title: {en: "Why 2N+1?", zh: "为什么是 2N+1？"}
 chapter: 1
 minutes: 6
+clients: {you: {en: "You", zh: "你"}}
+summary:
+  en: "2N+1 members survive N crashes; one more only raises the quorum. A write that timed out may still be committed, so retry with care."
+  zh: "2N+1 个节点容忍 N 个故障，再加一个只会抬高多数派的门槛。超时的写入仍可能提交，重试时要考虑这一点。"
 scenario: {members: 4, electionTimeouts: {1: [10], 2: [13], 3: [19], 4: [17]}}
 steps:
-  - until: leader() == n1 && all(n => commit(n) >= 1)
+  - scene: {members: 3, electionTimeouts: {1: [10]}}
+  - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
+  - expect: quorum() == 2
+  - say:
+      en: "Here are three members. A write needs a quorum: two of them."
+      zh: "这里有 3 个节点。写入需要多数派，也就是其中 2 个。"
+    of: stage
+    draw: [links, roles]
+    button: {en: "Crash n3, then put", zh: "让 n3 宕机，再写入"}
+  - do: [stop n3, three = you@n1$ put pet cat, wait 100ms]
+  - expect: ok(three) && count(n => kv(n, pet) == cat) == 2
+  - say:
+      en: "n1 and n2 store `cat`, and you get OK. Three members survive one crash."
+      zh: "n1 和 n2 存下了 `cat`，你收到 OK。3 个节点能容忍 1 个故障。"
+    of: stage
+    draw: [+values, +clients]
+
+  - scene: {}
+  - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
   - ask:
-      en: "This cluster has four members. How many can crash while writes still succeed?"
-      zh: "4 节点集群最多宕机几个节点，仍然可以写入？"
+      en: "This new cluster has four members. How many can crash while writes still succeed?"
+      zh: "换成 4 节点集群：最多宕机几个节点，仍然可以写入？"
     id: fourMembers
     of: stage
+    draw: [-values, -clients]
     answers:
       - text: {en: "2", zh: "2 个"}
         why:
@@ -23,37 +46,50 @@ steps:
         why:
           en: "The quorum of 4 is 3, so it tolerates one failure, just like a cluster of 3."
           zh: "4 个节点的多数派是 3 个，只能容忍 1 个故障，和 3 节点集群一样。"
-  - do:
-      - stop n4
-      - w1 = n1$ put a 1
-      - wait 300ms
-  - expect: ok(w1)
+  - do: [stop n4, wait 50ms]
   - say:
-      en: "n4 is down, and a put still succeeded. 3 members tolerate one failure and 5 tolerate two: 2N+1 tolerate N. A fourth or sixth only raises the quorum. Next, n3 crashes too."
-      zh: "n4 宕机后，put 仍然成功。3 个节点容忍 1 个故障，5 个容忍 2 个，即 2N+1 个容忍 N 个；第 4 个或第 6 个节点只会抬高多数派的门槛。接下来 n3 也宕机。"
+      en: "n4 crashes first. Three members are left."
+      zh: "先让 n4 宕机，还剩 3 个节点。"
     of: stage
-  - do:
-      - stop n3
-      - w2 = n1$ put b 2
-  - until: leader() == 0
-  - expect: waits(w2)
+    button: "`put pet cat`"
+  - do: [cat = you@n1$ put pet cat, wait 100ms]
+  - expect: ok(cat) && count(n => commit(n) == 2) == 3
   - say:
-      en: "n1 is no longer the leader: without responses from a quorum for an election timeout, a leader steps down (CheckQuorum). The client that wrote b=2 is still waiting."
-      zh: "n1 也不再是 Leader 了：一个选举超时内收不到多数派的响应，Leader 就会退位（CheckQuorum）。写 b=2 的客户端并不知情，仍在等待。"
-    of: n1
-  - until: failed(w2)
-  - expect:
-      - took(w2) == 5s
-      - error(w2) == "context deadline exceeded"
-      - leader() == 0
-      - commit(n1) == 2
-      - last(n1) == 3
-  # Until the console prints the error.
-  - do: wait 100ms
-  - ask:
-      en: "After 5 s the put of b=2 timed out: “context deadline exceeded”. Now n3 restarts. What happens to b?"
-      zh: "5 秒后，b=2 的写入超时：context deadline exceeded。现在重启 n3，b 会怎样？"
+      en: "Three of four logs have `cat`. That is more than half, so it is committed."
+      zh: "4 份日志里有 3 份存有 `cat`，超过一半，所以提交了。"
     of: log
+    draw: [+log, +commit, +clients]
+    button: {en: "Crash n3, then put", zh: "让 n3 宕机，再写入"}
+  - do: [stop n3, dog = you@n1$ put pet dog, wait 300ms]
+  - expect: waits(dog) && count(n => last(n) == 3) == 2 && commit(n1) == 2 && quorum() == 3
+  - say:
+      en: "`dog` reaches only two of four logs. Half is not a quorum, so it stays uncommitted."
+      zh: "`dog` 只进了 2 份日志。刚好一半不算多数派，所以无法提交。"
+    of: log
+  - reveal:
+    of: needed
+    draw: [+card]
+  - until: leader() == 0
+  - expect: waits(dog)
+  - say:
+      en: "n1 no longer hears from a quorum, so it steps down (*CheckQuorum*). You are still waiting."
+      zh: "n1 迟迟收不到多数派的响应，于是退位（*CheckQuorum*）。你还在等待。"
+    of: stage
+    draw: [-card]
+  - until: failed(dog)
+  - expect:
+      - took(dog) == 5s && error(dog) == "context deadline exceeded"
+      - leader() == 0 && commit(n1) == 2 && last(n1) == 3
+  - say:
+      en: "After 5 s you stop waiting: the put has timed out."
+      zh: "5 秒后你不再等待：put 超时了。"
+    of: stage
+    draw: [+elapsed]
+  - ask:
+      en: "Your put of `dog` timed out. What happens to `dog` if n3 restarts?"
+      zh: "写入 `dog` 超时了。如果重启 n3，`dog` 会怎样？"
+    of: log
+    draw: [-elapsed]
     answers:
       - text: {en: "It may still be committed", zh: "仍可能提交"}
         isRight: true
@@ -65,13 +101,38 @@ steps:
       - text: {en: "It is discarded: the client saw an error", zh: "被丢弃：客户端已收到报错"}
         why: {en: "A client timeout does not remove the entry from the log.", zh: "客户端超时并不会删除日志里的条目。"}
   - do: start n3
-  - until: leader() > 0 && kv(leader(), b) == 2
-  - do: wait 300ms
-  - expect: kv(n3, b) == 2
+  - until: leader() > 0
+  - do: wait 5ms
+  - expect: termAt(leader(), 3) == 1 && last(n3) == 2 && commit(leader()) == 2
   - say:
-      en: "b=2 is committed after all. A timeout means that the outcome is unknown, not that the write failed. Keep this in mind when you write retry logic."
-      zh: "b=2 最终还是提交了。超时表示结果未知，不代表写入失败。写重试逻辑时一定要考虑这一点。"
+      en: "With n3 back, three members can elect a leader. Its log still has `dog`."
+      zh: "n3 回来了，3 个节点又能选出 Leader。它的日志里还留着 `dog`。"
     of: log
+  - until: all(n => kv(n, pet) == dog)
+  - reveal:
+    of: log
+  - expect: failed(dog) && kv(n3, pet) == dog
+  - say:
+      en: "Your put took effect after all: `pet` is `dog`. A timeout means *unknown*, not failed."
+      zh: "这次 put 最终生效了，`pet` 成了 `dog`。超时表示*结果未知*，不代表失败。"
+    of: stage
+    draw: [+values]
+
+  - scene: {members: 7, electionTimeouts: {1: [10], 2: [19], 3: [19], 4: [19], 5: [19], 6: [19], 7: [19]}}
+  - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
+  - say:
+      en: "To survive N crashes, you need N+1 members left: *2N+1* in all. For three crashes, that is seven."
+      zh: "要容忍 N 个故障，得剩下 N+1 个节点，总共 *2N+1* 个。容忍 3 个故障，就要 7 个节点。"
+    of: stage
+    draw: [links, roles]
+    button: {en: "Crash three, then put", zh: "宕机 3 个，再写入"}
+  - do: ["stop n5,n6,n7", seven = you@n1$ put pet cat, wait 100ms]
+  - expect: ok(seven) && count(n => kv(n, pet) == cat) == 4
+  - say:
+      en: "Four of seven are still a quorum: they store `cat`, and you get OK."
+      zh: "7 个里剩下 4 个，仍是多数派：它们存下 `cat`，你收到 OK。"
+    of: stage
+    draw: [+values, +clients]
 challenge:
   text:
     en: "Five members: crash as many as you can while a new put still succeeds."

@@ -1,51 +1,74 @@
 title: {en: "How a leader repairs logs", zh: "Leader 如何修复日志"}
 chapter: 3
 minutes: 6
-look: {en: "Compare the logs column by column. Each cell shows the term of its entry.", zh: "逐列比较各节点的日志，每个格子都标有条目的任期。"}
+summary:
+  en: "The leader finds the last entry that a follower shares with it, and replaces everything after that with its own entries."
+  zh: "Leader 找到 Follower 与自己一致的最后一个条目，之后的内容一律以自己的日志为准。"
 scenario: {electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
-  - until: leader() == n1 && all(n => commit(n) >= 1)
+  - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
+  - expect: all(n => last(n) == 1)
   - say:
-      en: "n3 is about to be isolated. Meanwhile, clients write k three times."
-      zh: "接下来隔离 n3，其间客户端对 k 写入三次。"
+      en: "All three logs match. Let us make n3 miss some writes."
+      zh: "三份日志现在完全一致。我们让 n3 错过几次写入。"
     of: log
-  - do:
-      - isolate n3
-      - a = n1$ put k 1
-      - wait 100ms
-      - b = n1$ put k 2
-      - wait 100ms
-      - c = n2$ put k 3
-      - wait 150ms
-  - expect:
-      - ok(a) && ok(b) && ok(c)
-      - last(n1) == 4 && last(n3) == 1 && !kv(n3, k)
+    draw: [links, roles, log, commit]
+    button: {en: "Isolate n3, put 3 times", zh: "隔离 n3，写入 3 次"}
+  - do: [isolate n3, "w = n1$ for pet in cat dog fox; do etcdctl put pet $pet; done"]
+  - until: ok(w) && commit(n2) == 4
+  # Reconnect between two heartbeats, so that the put reaches n3 first.
+  - until: inFlight(MsgHeartbeatResp)
+  - do: wait 30ms
+  - expect: last(n1) == 4 && last(n3) == 1
   - ask:
-      en: "n3 has missed entries 2 to 4, and now it reconnects. How does it get them?"
-      zh: "n3 错过了条目 2 到 4，现在恢复它的连接。它怎样补齐日志？"
+      en: "n3 has missed entries 2 to 4. How will it get them once it is reconnected?"
+      zh: "n3 错过了条目 2 到 4。恢复连接后，它怎样补齐日志？"
     id: missedEntries
     of: log
     answers:
       - text: {en: "It rejects an append; the leader resends", zh: "拒绝追加，Leader 回退重发"}
         isRight: true
         why:
-          en: "Each AppendEntries names the index and term of the preceding entry. A follower that lacks that entry rejects it."
-          zh: "每条 AppendEntries 都带有前一个条目的索引和任期，Follower 没有该条目就会拒绝。"
+          en: "n1 lowers its nextIndex for n3, the next entry to send, to 2, and resends from there."
+          zh: "n1 把 n3 的 nextIndex（下一个要发送的条目）回退到 2，从那里开始重发。"
       - text: {en: "It requests them from the leader", zh: "主动向 Leader 拉取"}
         why: {en: "Followers never fetch entries. They only respond to the leader.", zh: "Follower 不会主动拉取日志，只会响应 Leader。"}
       - text: {en: "n2 passes them on", zh: "由 n2 转发给它"}
         why: {en: "In Raft, entries flow only from the leader to its followers.", zh: "Raft 的日志只从 Leader 流向 Follower。"}
-  - do: rejoin n3
-  - until: match(n1, n3) == 4
-  - expect:
-      - leader() == n1 && term(n3) == 1
-      - all(n => last(n) == 4 && kv(n, k) == 3 && rev(n) == 4)
+  - do: [rejoin n3, n1$ put pet owl]
+  - until: last(n1) == 5
+  - do: wait 5ms
+  - expect: inFlight(MsgApp) >= 2 && last(n3) == 1
   - say:
-      en: "n3 rejected an AppendEntries that required entry 4. n1 lowered its nextIndex for n3, the next entry to send, to 2, and sent entries 2 to 4 again."
-      zh: "n1 发来的 AppendEntries 要求已有条目 4，n3 拒绝了。于是 n1 把 n3 的 nextIndex（下一个要发送的条目）回退到 2，重发条目 2 到 4。"
-    show: sequence
+      en: "n3 is back. n1 sends a new write, entry 5, in an *AppendEntries* message."
+      zh: "n3 恢复了连接。这时来了新的写入，n1 用 *AppendEntries* 消息发出条目 5。"
+    of: stage
+    draw: [+appends, +messageLabels, +terms]
+  - until: last(n2) == 5
+  - do: wait 6ms
+  - expect: inFlight(MsgAppResp) >= 2 && last(n3) == 1
+  - say:
+      en: "The message names the previous entry’s index and term. n3 lacks that entry, 4, so it says no."
+      zh: "消息里带有前一个条目的索引和任期。n3 没有这个条目 4，所以拒绝。"
+    of: stage
+    draw: [+replies, -appends]
+  - until: commit(n1) == 5
+  - do: wait 3ms
+  - expect: inFlight(MsgApp) && last(n3) == 1
+  - reveal:
+    of: stage
+    draw: [-replies, +appends]
+  - until: all(n => commit(n) == 5)
+  - expect: leader() == n1 && all(n => terms(n) == 11111 && kv(n, pet) == owl)
+  - say:
+      en: "n3 does have entry 1, so it accepts entries 2 to 5. The logs match again."
+      zh: "n3 有条目 1，于是接受了条目 2 到 5。三份日志又一致了。"
+    of: log
+
   - scene:
       members: 7
+      # n7 is repaired last, so its messages are alone on the stage.
+      uneven: {1-7: 0.08}
       electionTimeouts: {1: [10], 2: [19], 3: [18], 4: [17], 5: [16], 6: [15], 7: [14]}
       logs:
         1: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6], term: 7, commit: 3}
@@ -56,17 +79,31 @@ steps:
         6: {terms: [1, 1, 1, 4, 4, 4, 4], term: 7, commit: 3}
         7: {terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], term: 7, commit: 3}
   - say:
-      en: "Seven logs after several leader changes (Figure 7 of the Raft paper). Compared with n1, some members lack entries, and some have extra ones."
-      zh: "多次更换 Leader 后的 7 份日志（Raft 论文图 7）。与 n1 相比，有的缺少条目，有的多出条目。"
+      en: "Seven logs after many crashes (Figure 7 of the Raft paper). Each cell shows its entry’s term."
+      zh: "多次宕机之后的 7 份日志（Raft 论文图 7）。格子里的数字是条目的任期。"
     of: log
+    draw: [-appends, -links, +internalEntries]
+  - expect: last(n2) < last(n1) && last(n3) < last(n1) && last(n4) > last(n1) && last(n5) > last(n1)
+  - say:
+      en: "n2 and n3 lack some of n1’s entries. n4 and n5 have extra ones; n6 and n7, different ones."
+      zh: "与 n1 相比，n2、n3 缺少条目，n4、n5 多出条目，n6、n7 的条目则对不上。"
+    of: log
+  - until: inFlight(MsgVoteResp) == 5
+  - do: wait 4ms
+  - expect: role(n1) == candidate && count(n => vote(n) == n1) == 4 && vote(n4) != n1 && vote(n5) != n1
+  - say:
+      en: "n1 campaigns. Members that are behind can still vote; n4 and n5, with newer logs, refuse."
+      zh: "n1 发起选举。日志落后的节点照样能投票；n4 和 n5 的日志比它新，所以拒绝。"
+    of: stage
+    draw: [+votes]
   - until: leader() == n1
-  - expect:
-      - term(n1) == 8 && vote(n4) != n1 && vote(n5) != n1
-      - terms(n1) == 11144556668 && terms(n7) == 11122233333
+  - do: wait 3ms
+  - expect: term(n1) == 8 && terms(n1) == 11144556668 && terms(n7) == 11122233333
   - ask:
-      en: "n1 is the leader of term 8. n7 has eight entries of terms 2 and 3 that n1 lacks. What happens to them?"
-      zh: "n1 当选任期 8 的 Leader。n7 有 8 个任期 2 和 3 的条目，n1 都没有。它们会怎样？"
+      en: "n1 now leads term 8. What happens to n7’s entries of terms 2 and 3, which n1 lacks?"
+      zh: "n1 当选任期 8 的 Leader。n7 那些任期 2 和 3 的条目，n1 都没有。它们会怎样？"
     of: log
+    draw: [-votes]
     answers:
       - text: {en: "They move behind n1's entries", zh: "挪到 n1 的条目之后"}
         why: {en: "An entry is identified by its index and term, so it never moves.", zh: "条目由索引和任期唯一确定，不能挪动位置。"}
@@ -77,14 +114,43 @@ steps:
       - text: {en: "They are overwritten", zh: "被 n1 的日志覆盖"}
         isRight: true
         why:
-          en: "None of them is committed. Otherwise n1 could not have been elected without it."
-          zh: "它们都没有提交，否则缺少它们的 n1 不可能当选。"
+          en: "n1’s entries 4 to 11 are about to replace them. None was committed, or n1 could not have won without it."
+          zh: "n1 的条目 4 到 11 即将覆盖它们。它们都没有提交，否则缺少它们的 n1 不可能当选。"
+  - until: count(n => commit(n) == 11) == 6
+  - expect: count(n => terms(n) == terms(n1)) == 6 && terms(n7) == 11122233333
+  - say:
+      en: "n1 has repaired five followers. n7 is farther away, and still has its old log."
+      zh: "n1 已经修复了 5 个 Follower。n7 离得远，日志还是老样子。"
+    of: log
+  - until: term(n7) == 8 && inFlight(MsgApp) == 0
+  - do: wait 30ms
+  - expect: inFlight(MsgAppResp) == 1 && termAt(n7, 10) == 3 && termAt(n1, 10) == 6
+  - say:
+      en: "n7 rejects n1’s entry 11, because their entries 10 differ: term 3 against term 6."
+      zh: "n7 拒绝了 n1 的条目 11，因为双方的条目 10 对不上：一个是任期 3，一个是任期 6。"
+    of: log
+    draw: [+replies]
+  - until: inFlight(MsgApp)
+  - do: wait 20ms
+  - expect: inFlight(MsgApp) == 1 && terms(n7) == 11122233333
+  - say:
+      en: "Their logs agree only up to entry 3. So n1 sends n7 everything from entry 4 on."
+      zh: "两份日志只有前 3 个条目一致，于是 n1 从条目 4 起全部发给 n7。"
+    of: log
+    draw: [+appends, -replies]
+  - do: wait 20ms
+  - expect: terms(n7) == 11122233333
+  - reveal:
+    of: log
+    draw: [+notes]
   - until: all(n => commit(n) == 11)
+  - do: wait 5ms
   - expect: leader() == n1 && all(n => terms(n) == 11144556668)
   - say:
-      en: "Missing entries, extra entries or both: the leader finds the last entry that matches, and replaces everything after it with its own log."
-      zh: "缺条目、多条目，或两者都有，修复方法都一样：Leader 找到最后一个一致的条目，之后的内容一律以自己的日志为准。"
+      en: "n7’s entries of terms 2 and 3 are gone. All seven logs match."
+      zh: "n7 那些任期 2 和 3 的条目不见了，7 份日志完全一致。"
     of: log
+    draw: [-appends]
 challenge:
   text:
     en: "Let n6 and n7 fall ten entries behind, then crash n1. Get both to vote for the new leader before their logs are repaired. You can pause playback to do several things at once."

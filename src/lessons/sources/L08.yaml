@@ -1,9 +1,9 @@
 title: {en: "The election restriction", zh: "选举限制：谁能当 Leader"}
 chapter: 3
 minutes: 4
-look:
-  en: "The writes are placeholders: i3=t2 is index 3, term 2."
-  zh: "写入的内容只是占位：i3=t2 表示索引 3、任期 2。"
+summary:
+  en: "A member refuses any candidate whose log is less up-to-date than its own. A majority has each committed entry, so nobody can win without it."
+  zh: "节点不会投票给日志比自己旧的 Candidate。已提交的条目都在多数派上，缺少它的节点不可能当选。"
 scenario:
   electionTimeouts: {1: [12, 19], 2: [15], 3: [19]}
   logs:
@@ -12,14 +12,21 @@ scenario:
     3: {terms: [1, 1], term: 2, vote: 2, commit: 2}
 steps:
   - say:
-      en: "There is no leader now. n1 led term 1 and wrote four entries, of which two reached the others. n2 led term 2 and wrote one, which reached nobody. Now n3 crashes."
-      zh: "现在没有 Leader。n1 曾是任期 1 的 Leader，写了 4 个条目，只有前 2 个复制了出去；n2 曾是任期 2 的 Leader，写了 1 个条目，没来得及复制。接下来 n3 宕机。"
+      en: "Each cell shows its entry’s term. n1 wrote four entries in term 1; only two reached the others."
+      zh: "格子里的数字是条目的任期。n1 在任期 1 写了 4 个条目，只有前 2 个复制了出去。"
     of: log
+    draw: [links, roles, terms, log, commit, internalEntries, messageLabels]
+  - expect: leader() == 0 && termAt(n2, 3) == 2
+  - say:
+      en: "n2 wrote one entry in term 2, which reached nobody. Now there is no leader."
+      zh: "n2 在任期 2 写了 1 个条目，没来得及复制。现在没有 Leader。"
+    of: log
+    button: {en: "Crash n3", zh: "让 n3 宕机"}
   - do: [stop n3, wait 20ms]
   - expect: terms(n1) == 1111 && commit(n1) == 2 && terms(n2) == 112 && commit(n2) == 1
   - ask:
-      en: "n1 has four entries and commit index 2. n2 has three entries, the last of term 2, and commit index 1. Who can be elected?"
-      zh: "n1 有 4 个条目，commit index 是 2；n2 有 3 个条目，最后一个属于任期 2，commit index 是 1。谁能当选？"
+      en: "n1 and n2 need each other’s vote. The bars are their commit indexes. Who can be elected?"
+      zh: "n1 和 n2 都需要对方的一票。竖线是各自的 commit index。谁能当选？"
     id: whoCanWin
     of: log
     answers:
@@ -35,26 +42,68 @@ steps:
           en: "Voters compare the last entries, first by term and then by index. Term 2, index 3 beats term 1, index 4."
           zh: "投票时比较最后一个条目，先比任期，再比索引：任期 2、索引 3 胜过任期 1、索引 4。"
   - until: role(n1) == preCandidate
-  - do: wait 30ms
+  - do: wait 5ms
+  - expect: inFlight(MsgPreVote) && role(n2) == follower
+  - say:
+      en: "n1 times out first, and asks who would vote for it (PreVote). Its log ends in term 1."
+      zh: "n1 先超时，询问谁愿意选它（PreVote）。它最后一个条目的任期是 1。"
+    of: stage
+    draw: [+votes]
+  - until: inFlight(MsgPreVoteResp)
+  - do: wait 5ms
   - expect: leader() == 0 && term(n1) == 2 && role(n2) == follower
   - say:
-      en: "n1 timed out first, but n2 rejected its PreVote: n2's own log is more up-to-date. Its server log shows both last entries."
-      zh: "n1 先超时，但 n2 拒绝了它的 PreVote 请求，因为 n2 自己的日志更“新”。n2 的服务日志列出了双方的最后一个条目。"
+      en: "n2 rejects n1. Its own log ends in term 2, so it is more *up-to-date*, although shorter."
+      zh: "n2 拒绝了 n1：自己最后一个条目的任期是 2，日志虽短，却*比 n1 的新*。"
     id: voteRejected
-    of: memberLog
-    show: {view: memberLog, member: n2, line: rejected MsgPreVote}
-  - until: leader() == n2 && all(n => commit(n) == 4)
-  - expect: term(n2) == 3 && vote(n1) == n2 && all(n => terms(n) == 1123)
+    of: stage
+  - until: role(n2) == candidate && inFlight(MsgVote)
+  - do: wait 5ms
+  - expect: term(n2) == 3 && inFlight(MsgVote)
   - say:
-      en: "n2 won with n1's vote, and overwrote n1's entries 3 and 4. They were never committed, so no client got an OK for them."
-      zh: "n2 得到 n1 的选票而当选，并覆盖了 n1 的条目 3 和 4。这两个条目从未提交，客户端也没有收到过 OK。"
-    of: log
-  - do: start n3
-  - until: all(n => commit(n) == 4) && terms(n3) == 1123
+      en: "Then n2 times out, and asks for votes in term 3."
+      zh: "随后 n2 超时，发起任期 3 的选举。"
+    of: stage
+  - until: inFlight(MsgVoteResp)
+  - do: wait 5ms
+  - expect: vote(n1) == n2 && leader() == 0
   - say:
-      en: "Committed entries are safe: a quorum has each of them. A candidate that lacks one needs a vote from that quorum, whose members all have a more up-to-date log."
-      zh: "已提交的条目不会丢：它存在于多数派上。缺少它的 Candidate 至少需要其中一个节点的选票，而这些节点的日志都比它新。"
+      en: "n1 compares their last entries too: term 2 beats term 1. It votes for n2."
+      zh: "n1 同样比较最后一个条目：任期 2 大于任期 1，于是投票给 n2。"
+    of: stage
+  - until: leader() == n2
+  - do: wait 3ms
+  - reveal:
+    of: stage
+    draw: [-votes]
+  - expect: terms(n1) == 1111 && terms(n2) == 1123 && commit(n1) == 2
+  - say:
+      en: "n1’s entries 3 and 4 conflict with the leader’s. They are uncommitted, so no client got OK for them."
+      zh: "n1 的条目 3、4 与 Leader 的冲突。它们从未提交，客户端也没收到过 OK。"
     of: log
+  - until: all(n => commit(n) == 4)
+  - expect: all(n => terms(n) == 1123) && last(n3) == 2
+  - say:
+      en: "n2 has replaced them with its own, and committed those. n3 lacks both: could it win and erase them?"
+      zh: "n2 用自己的条目覆盖了它们，并已提交。n3 没有这两个条目，它会不会当选，再把它们抹掉？"
+    of: log
+    button: {en: "Crash n2, restart n3", zh: "让 n2 宕机，重启 n3"}
+  - do: [stop n2, start n3, wait 1100ms, timeout n3]
+  - until: inFlight(MsgPreVoteResp)
+  - do: wait 5ms
+  - expect: role(n3) == preCandidate && role(n1) == follower
+  - say:
+      en: "No: n1 rejects n3. Every majority includes a member that has the committed entries."
+      zh: "不会，n1 拒绝了 n3。任何多数派里，都至少有一个节点存有已提交的条目。"
+    of: stage
+    draw: [+votes]
+  - until: leader() == n1 && commit(n3) == 5
+  - expect: all(n => terms(n) == 11234)
+  - say:
+      en: "n1 wins instead, and copies its log to n3. Every committed entry has survived."
+      zh: "最终 n1 当选，并把日志复制给 n3。已提交的条目一个也没丢。"
+    of: log
+    draw: [-votes]
 challenge:
   text:
     en: "n1, the leader of term 1, is isolated with a long log. Get a member elected whose log is shorter than both others."

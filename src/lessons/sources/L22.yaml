@@ -1,36 +1,47 @@
 title: {en: "Replacing a member: remove it first", zh: "替换故障节点：先移除，再添加"}
 chapter: 6
 minutes: 7
-look: {en: "Count the voters: a quorum is more than half of them.", zh: "留意投票节点的个数：多数派是其中的一半以上。"}
+clients: {you: {en: "You", zh: "你"}}
+summary:
+  en: "Remove the failed member, add a learner, then promote it. A voter counts towards the quorum even before it runs; a learner never does."
+  zh: "先移除故障节点，再添加 Learner，最后提升。投票节点还没运行就会抬高多数派的门槛，Learner 则不会。"
 scenario: {electionTimeouts: {1: [10], 2: [14], 3: [18], 4: [19]}}
 steps:
   # etcd accepts a membership change only from a member that has been connected to a quorum for 5 s.
   - until: leader() == n1 && since() >= 6500ms
+  - do: [stop n3, wait 300ms]
   - say:
-      en: "n3 is about to fail. To be safe, we try to add its replacement n4 before we remove n3."
-      zh: "n3 即将故障。为了“保险”，我们打算先添加替换它的 n4，再移除 n3。"
-    of: n3
-  - do:
-      - stop n3
-      - wait 300ms
-      - early = n1$ member add n4 --peer-urls=http://n4:2380
+      en: "n3 has crashed. It seems safest to add a replacement before you remove it."
+      zh: "n3 宕机了。先添加新节点再移除它，似乎最保险。"
+    of: stage
+    draw: [links, roles]
+    button: "`member add n4`"
+  - do: early = you@n1$ member add n4 --peer-urls=http://n4:2380
   - until: failed(early)
   - do: wait 100ms
   - expect: 'error(early) == "etcdserver: unhealthy cluster" && voters() == 3'
   - say:
-      en: "etcd refuses: “etcdserver: unhealthy cluster”. To see what this check prevents, we restart n3, wait the 5 s that etcd requires, and add n4 again."
-      zh: "etcd 拒绝了：etcdserver: unhealthy cluster。这项检查在防什么？我们重启 n3，等够 etcd 要求的 5 秒，再添加一次 n4。"
-    of: n1
+      en: "etcd refuses: “unhealthy cluster”. To see why, restart n3, wait the required 5 s, and try again."
+      zh: "etcd 拒绝了：unhealthy cluster。这项检查在防什么？我们重启 n3，等够 etcd 要求的 5 秒再试。"
+    show: {view: memberLog, member: n1, line: rejecting member add}
+    draw: [+clients]
+    button: {en: "Restart n3, add n4", zh: "重启 n3，添加 n4"}
   - do:
       - start n3
       - wait 6s
-      - add = n1$ member add n4 --peer-urls=http://n4:2380
+      - add = you@n1$ member add n4 --peer-urls=http://n4:2380
       - wait 300ms
   - expect: ok(add) && voters() == 4 && isVoter(n4) && role(n4) == stopped
-  - ask:
-      en: "n4 was added, but it never starts: its machine is misconfigured. Now n3 fails for good. Can n1 and n2 still commit?"
-      zh: "n4 已加入集群，但机器配置有误，一直没能启动。现在 n3 彻底损坏，n1 和 n2 还能提交吗？"
+  - say:
+      en: "n4 is added as a full member, a *voter*. But it is misconfigured, and never starts."
+      zh: "n4 成了正式的*投票节点*。但它配置有误，一直没能启动。"
     of: n4
+    button: {en: "Crash n3", zh: "让 n3 宕机"}
+  - do: [stop n3, wait 20ms]
+  - ask:
+      en: "n3 has failed for good, and n4 never started. Can n1 and n2 still commit?"
+      zh: "n3 彻底损坏，n4 从未启动。n1 和 n2 还能提交吗？"
+    of: stage
     answers:
       - text: {en: "Yes, after we remove n3", zh: "能，移除 n3 就行"}
         why: {en: "A removal is a log entry too, and needs three of the four voters.", zh: "移除节点也要提交一个条目，同样需要 4 个节点中的 3 个。"}
@@ -39,34 +50,49 @@ steps:
       - text: {en: "No: four voters need three", zh: "不能：4 个节点需要 3 票"}
         isRight: true
         why: {en: "Adding n4 raised the quorum from two to three.", zh: "加入 n4 后，多数派从 2 个变成了 3 个。"}
-  - do:
-      - stop n3
-      - w1 = n1$ put x 2
-      - remove = n1$ member remove $n3
+  - do: [w1 = you@n1$ put pet cat, wait 200ms]
+  - expect: waits(w1) && quorum() == 3 && last(n2) == 3 && commit(n1) == 2
+  - reveal:
+    of: needed
+    draw: [+log, +commit, +internalEntries, +card]
+    button: {en: "Remove n3", zh: "移除 n3"}
+  - do: [remove = you@n1$ member remove $n3, wait 200ms]
+  - expect: waits(remove) && last(n2) == 4 && commit(n1) == 2
+  - say:
+      en: "The removal is a log entry too, number 4. It needs the same missing quorum."
+      zh: "移除节点也要写日志，就是条目 4。它同样凑不够多数派。"
+    of: log
   - until: failed(w1) && failed(remove)
-  - do: wait 100ms
   - expect: leader() == 0 && voters() == 4 && quorum() == 3
   - say:
-      en: "The put failed, and so did `member remove`: it needs the quorum that is missing. Unless n3 or n4 starts, only disaster recovery is left."
-      zh: "put 失败了，`member remove` 也失败了，因为它同样需要多数派。除非 n3 或 n4 能启动，否则只能做灾难恢复。"
+      en: "The removal times out. Unless n3 or n4 starts, only disaster recovery is left."
+      zh: "移除请求超时了。除非 n3 或 n4 能启动，否则只能做灾难恢复。"
     of: stage
+
   - scene: {}
   - until: leader() == n1 && since() >= 6500ms
+  - do: [stop n3, wait 300ms]
   - say:
-      en: "Again, in the right order: when n3 fails, we remove it first. Then we add n4 as a learner, with `member add --learner`."
-      zh: "按正确的顺序再来一次：n3 故障后先移除它，再用 `member add --learner` 把 n4 添加为 Learner。"
-    of: n3
+      en: "Start again: n3 has crashed. This time, remove it first."
+      zh: "从头再来：n3 宕机了。这次先移除它。"
+    of: stage
+    draw: [-clients]
+    button: {en: "Remove n3", zh: "移除 n3"}
+  - do: [removed = you@n1$ member remove $n3, wait 200ms]
+  - expect: ok(removed) && voters() == 2 && !isVoter(n3)
+  - say:
+      en: "n1 and n2 commit the removal. They are now the only voters."
+      zh: "n1 和 n2 提交了这次移除。现在只有它们是投票节点。"
+    of: stage
+    draw: [+clients]
+    button: "`member add n4 --learner`"
   - do:
-      - stop n3
-      - wait 300ms
-      - removed = n1$ member remove $n3
-      - wait 100ms
-      - learner = n1$ member add n4 --peer-urls=http://n4:2380 --learner
-      - wait 100ms
-  - expect: ok(removed) && ok(learner) && voters() == 2 && !isVoter(n3) && isLearner(n4) && role(n4) == stopped
+      - learner = you@n1$ member add n4 --peer-urls=http://n4:2380 --learner
+      - wait 200ms
+  - expect: ok(learner) && voters() == 2 && isLearner(n4) && role(n4) == stopped
   - ask:
-      en: "n3 is removed. n4 is a learner, and has not started yet. Does a put succeed?"
-      zh: "n3 已移除，n4 是 Learner，尚未启动。现在 put 能成功吗？"
+      en: "n4 is added as a learner, and has not started yet. Does a put succeed?"
+      zh: "n4 以 Learner 的身份加入，尚未启动。现在 put 能成功吗？"
     of: n4
     answers:
       - text: {en: "Yes: n1 and n2 are the quorum", zh: "能：n1 和 n2 就是多数派"}
@@ -76,25 +102,32 @@ steps:
         why: {en: "Two voters can commit. They just tolerate no failure.", zh: "2 个投票节点也能提交，只是不能容忍任何故障。"}
       - text: {en: "No: n4 must catch up first", zh: "不能：要等 n4 追上日志"}
         why: {en: "A commit never waits for a learner.", zh: "提交从不等待 Learner。"}
-  - do: v1 = n1$ put x 2
-  - until: ok(v1)
+  - do: [v1 = you@n1$ put pet cat, wait 200ms]
+  - expect: ok(v1) && quorum() == 2
+  - reveal:
+    of: log
+    button: {en: "Start n4", zh: "启动 n4"}
   - do: start n4
-  - until: last(n4) == last(n1) && kv(n4, x) == 2 && match(n1, n4) == last(n1)
+  - until: kv(n4, pet) == cat && match(n1, n4) == last(n1)
+  - do: wait 100ms
   - say:
-      en: "The put succeeded without n4, which has now started and caught up. Only now do we make it a voter, with `member promote`. Then n2 crashes."
-      zh: "put 没等 n4 就成功了。现在 n4 已启动并追上日志，这时才用 `member promote` 把它提升为投票节点。随后让 n2 宕机。"
-    of: n4
-  - do:
-      - promote = n1$ member promote $n4
-      - wait 200ms
-      - stop n2
-      - v2 = n1$ put x 3
-  - until: ok(v2) && kv(n4, x) == 3
-  - expect: ok(promote) && voters() == 3 && isVoter(n4) && kv(n1, x) == 3
+      en: "n4 is running and has caught up. Only now is it safe to make it a voter."
+      zh: "n4 已启动并追上日志。这时再把它提升为投票节点才安全。"
+    of: log
+    button: {en: "Promote n4", zh: "提升 n4"}
+  - do: [promote = you@n1$ member promote $n4, wait 200ms]
+  - expect: ok(promote) && voters() == 3 && isVoter(n4) && quorum() == 2
   - say:
-      en: "n1 and n4 committed a put without n2: the cluster has survived a second failure. Remove, add a learner, promote: the quorum never rose above two."
-      zh: "没有 n2，n1 和 n4 照样提交了写入：集群挺过了第二次故障。先移除，再添加 Learner，最后提升，多数派始终是 2 个。"
-    of: stage
+      en: "After `member promote`, three voters are running again. Any one of them may fail."
+      zh: "执行 `member promote` 后，又有 3 个投票节点在运行，可以容忍任意 1 个故障。"
+    of: needed
+    button: {en: "Crash n2, then put", zh: "让 n2 宕机，再写入"}
+  - do: [stop n2, v2 = you@n1$ put pet dog, wait 200ms]
+  - expect: ok(v2) && all(n => kv(n, pet) == dog)
+  - say:
+      en: "n1 and n4 commit `dog` without n2. The cluster has survived a second failure."
+      zh: "没有 n2，n1 和 n4 照样提交了 `dog`：集群挺过了第二次故障。"
+    of: log
 challenge:
   text:
     en: "Grow the cluster from three to five running voters. At every moment it must be able to lose one voter and keep its quorum. The members' menus can add and promote members."

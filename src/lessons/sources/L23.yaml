@@ -1,21 +1,38 @@
 title: {en: "Too far behind: a snapshot", zh: "落后太多：发送快照"}
 chapter: 6
 minutes: 4
+clients: {you: {en: "You", zh: "你"}}
+summary:
+  en: "A follower gets a snapshot if the leader has discarded the entries that it needs. By default, etcd keeps 5,000 for slow followers."
+  zh: "Follower 需要的条目如果已被 Leader 丢弃，就改发快照。etcd 默认为慢节点保留 5000 个条目。"
 scenario: {snapshotCount: 5, catchUpEntries: 2, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
-  - until: leader() == n1 && all(n => commit(n) >= 1)
+  - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
+  - expect: all(n => last(n) == 1)
   - say:
-      en: "Each member compacts its own Raft log after a snapshot. etcd retains 5,000 entries for slow followers; this cluster retains 2. Now n3 is isolated, and k is written nine times."
-      zh: "每个节点生成快照后，都会压缩自己的 Raft 日志。etcd 默认为慢节点保留 5000 个条目，这里只保留 2 个。现在隔离 n3，再对 k 写入 9 次。"
+      en: "Each log has one entry. Let us write more while n3 is cut off."
+      zh: "每份日志现在只有 1 个条目。我们把 n3 隔离，再继续写入。"
     of: log
-  - do:
-      - isolate n3
-      - w = n1$ for i in $(seq 9); do etcdctl put k $i; done
-  - until: ok(w)
-  - do: wait 50ms
-  - expect: first(n1) > 2 && last(n3) == 1 && kv(n1, k) == 9
+    draw: [links, roles, log, commit]
+    button: {en: "Isolate n3, put 4 times", zh: "隔离 n3，写入 4 次"}
+  - do: [isolate n3, "w = you@n1$ for pet in cat dog fox hen; do etcdctl put pet $pet; done"]
+  - until: ok(w) && applied(n2) == 5
+  - expect: first(n1) == 1 && last(n3) == 1
+  - say:
+      en: "The logs of n1 and n2 grow with every write. They cannot grow forever."
+      zh: "每写入一次，n1 和 n2 的日志就长一格。日志不能无限增长。"
+    of: log
+    draw: [+values]
+    button: "`put pet owl`"
+  - do: [you@n1$ put pet owl, wait 100ms]
+  - expect: first(n1) == 5 && first(n2) == 5 && last(n1) == 6
+  - say:
+      en: "So each member *compacts* its own log: it discards old entries (hatched), here all but two."
+      zh: "所以各节点会自行*压缩*日志：丢弃旧条目（斜线部分），这里只留 2 个。"
+    of: log
+  - expect: last(n3) == 1 && kv(n1, pet) == owl
   - ask:
-      en: "n3 needs entry 2 next, but the leader has discarded it. How does n3 catch up once it reconnects?"
+      en: "n3 needs entry 2 next, but the leader has discarded it. How will n3 catch up?"
       zh: "n3 接下来需要条目 2，但 Leader 已经把它丢弃了。恢复连接后，n3 怎样追上？"
     of: log
     answers:
@@ -23,38 +40,59 @@ steps:
         why: {en: "A new member would need the discarded entries just as much.", zh: "新节点同样缺少这些已丢弃的条目。"}
       - text: {en: "The leader sends its whole store", zh: "Leader 发送整个存储"}
         isRight: true
-        why: {en: "A snapshot replaces all entries up to its index. AppendEntries continues from there.", zh: "快照可以代替其索引之前的全部条目，之后再用 AppendEntries 继续复制。"}
+        why: {en: "This copy is a snapshot. It stands for all entries up to its index, here 6.", zh: "这份副本叫快照，可以代替到它的索引（这里是 6）为止的全部条目。"}
       - text: {en: "The leader rebuilds the entry", zh: "Leader 从数据库还原该条目"}
         why: {en: "The database holds the results of entries, not the entries themselves.", zh: "数据库里存的是条目执行的结果，不是条目本身。"}
   - do: rejoin n3
-  - until: snaps(n3) == 1 && applied(n3) == 10
-  - expect: first(n3) > 2 && all(n => kv(n, k) == 9 && rev(n) == 10 && term(n) == 1)
+  - until: inFlight(MsgSnap)
+  - do: wait 5ms
+  - expect: inFlight(MsgSnap) && last(n3) == 1
+  - reveal:
+    of: stage
+    draw: [+appends, +messageLabels]
+  - until: snaps(n3) == 1 && applied(n3) == 6
+  - do: wait 50ms
+  - expect: first(n3) == 7 && all(n => kv(n, pet) == owl && term(n) == 1)
   - say:
-      en: "n1 sent InstallSnapshot (MsgSnap), and n3 replaced its store and its log with it. n3 has k=9 without ever receiving the nine entries."
-      zh: "n1 发送了 InstallSnapshot（MsgSnap），n3 用它替换了自己的存储和日志。n3 没有收到那 9 个条目，却已经有了 k=9。"
-    of: memberLog
-    show: {view: memberLog, member: n3, line: restored snapshot}
+      en: "n3 installs the snapshot. It stores `pet=owl`, without ever receiving entries 2 to 6."
+      zh: "n3 安装了快照。它没收到过条目 2 到 6，却已经有了 `pet=owl`。"
+    of: stage
+    button: "`put pet bee`"
+  - do: you@n1$ put pet bee
+  - until: last(n1) == 7
+  - do: wait 5ms
+  - expect: inFlight(MsgApp) >= 2 && last(n3) == 6
+  - say:
+      en: "From entry 7 on, n1 sends n3 ordinary entries again."
+      zh: "从条目 7 起，n1 照常给 n3 发送条目。"
+    of: stage
+  - until: all(n => kv(n, pet) == bee)
+  - expect: create(n3, pet) == 2
   - ask:
-      en: "The first put, k=1, had revision 2. What does `get k --rev=2` return at n3?"
-      zh: "第一次写入 k=1 的 revision 是 2。在 n3 上执行 `get k --rev=2` 会得到什么？"
-    of: n3
+      en: "No log has the first put any more: `cat`, at revision 2. What does `get pet --rev=2` return at n3?"
+      zh: "第一次写入的 `cat`（revision 2）已不在任何日志里。在 n3 上执行 `get pet --rev=2` 会得到什么？"
+    of: log
+    draw: [-appends]
     answers:
       - text: {en: "An error: it has been compacted", zh: "报错：已被压缩"}
         why: {en: "Only the Raft log was compacted, not the history of the keys.", zh: "被压缩的只是 Raft 日志，不是 key 的历史版本。"}
-      - text: {en: "The old value, 1", zh: "旧值 1"}
+      - text: {en: "The old value, `cat`", zh: "旧值 `cat`"}
         isRight: true
         why: {en: "The snapshot holds the whole store, with the history of its keys.", zh: "快照包含整个存储，也包括 key 的历史版本。"}
-      - text: {en: "The latest value, 9", zh: "最新的值 9"}
+      - text: {en: "The latest value, `bee`", zh: "最新的值 `bee`"}
         why: {en: "A read at a revision returns the value of that revision, or an error.", zh: "指定 revision 的读取要么返回当时的值，要么报错。"}
-  - do: old = n3$ get k --rev=2
+  - do: old = you@n3$ get pet --rev=2
   - until: ok(old)
-  - do: wait 50ms
-  - expect: prints(old) == "k 1"
+  - expect: prints(old) == "pet cat"
+  - reveal:
+    show: {view: store, member: n3, command: old}
+    draw: [+clients, +storeDetails]
+  - expect: compacted(n3) == 0 && first(n3) == 7
   - say:
-      en: "n3 returned k=1. Compacting the Raft log leaves the store's history intact. Only `etcdctl compaction` or auto-compaction discards old revisions."
-      zh: "n3 返回了 k=1。压缩 Raft 日志不影响存储里的历史版本；只有 `etcdctl compaction` 或自动压缩才会丢弃旧的 revision。"
-    of: keys
-    show: {view: keys, member: n3}
+      en: "n3’s log is compacted, but its store has every revision. Discarding those is the job of `etcdctl compaction`."
+      zh: "n3 的日志压缩了，存储里的 revision 却都还在。丢弃它们是 `etcdctl compaction` 的事。"
+    of: log
+    show: {view: store, member: n3, command: old}
 challenge:
   text:
     en: "n3 is down, and the leader has discarded the entry that it needs next. Bring n3 up to date without a snapshot. A member's menu can start it, or transfer leadership to it."
@@ -62,6 +100,8 @@ challenge:
   why:
     en: "Each member compacts its own log, at its own time. n2 still had the entries, so as the leader it could send them."
     zh: "各节点独立压缩自己的日志，时机不一定相同。n2 还留着那些条目，它成为 Leader 后就能直接发送。"
+  # The task needs the log. Without a view of its own, the challenge would keep the Store.
+  show: console
   scenario: {snapshotCount: 8}
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)

@@ -85,8 +85,8 @@ export const RAFT: readonly Section[] = [
     {
       claim: bilingual('So Raft commits in two phases', '所以 Raft 是两步提交'),
       task: bilingual(
-        'The sequence diagram shows both phases: n1 sends the entry, and later its commit index.',
-        '时序图里能看到两个阶段：n1 先发送条目，之后再同步 commit index。',
+        'n1 sent the entry first. Now it tells the followers that the entry is committed.',
+        'n1 先发送了条目，现在正通知 Follower：该条目已提交。',
       ),
       correction: bilingual(
         'It is not two-phase commit (2PC): followers cannot veto, and the leader does not wait for the second phase.',
@@ -165,7 +165,7 @@ export const RAFT: readonly Section[] = [
     },
     {
       claim: bilingual('The node with the most committed entries can be elected', 'commit 日志最多的节点可以当选'),
-      task: bilingual('The question describes two logs. Predict who can be elected.', '根据题目中两个节点的日志，预测谁能当选。'),
+      task: bilingual('Compare the logs of n1 and n2. Predict who can be elected.', '比较 n1 和 n2 的日志，预测谁能当选。'),
       correction: bilingual(
         'This is not quite the rule. The answer explains what voters really compare.',
         '这个说法不准确，答题后会看到投票时真正比较的是什么。',
