@@ -1,77 +1,138 @@
 title: {en: "Revisions, versions and reading the past", zh: "revision、version 与历史读取"}
 chapter: 5
 minutes: 5
-scenario: {members: 1, electionTimeouts: {1: [10]}}
+summary:
+  en: "The revision counts changes to the whole store, a version counts one key’s writes, and the Raft index counts log entries."
+  zh: "revision 是整个存储的修改计数，version 是单个 key 的写入次数，Raft index 是日志条目的序号。"
+# With etcd's start-up entries in the log, no index equals its revision.
+scenario: {members: 1, boot: etcd, electionTimeouts: {1: [10]}}
 steps:
-  - until: leader() == n1 && commit(n1) >= 1
+  - until: leader() == n1 && applied(n1) >= 4
   - expect: rev(n1) == 1
   - say:
-      en: "An empty store is at revision 1. Three writes follow: `put a 1`, `put b 1`, `put a 2`."
-      zh: "空的存储处于 revision 1。接下来有三次写入：`put a 1`、`put b 1`、`put a 2`。"
-    of: keys
-    show: keys
-  - do: [n1$ put a 1, wait 20ms, n1$ put b 1, wait 20ms, n1$ put a 2, wait 20ms]
-  - expect:
-      - rev(n1) == 4
-      - ver(n1, a) == 2 && create(n1, a) == 2 && mod(n1, a) == 4
-      - ver(n1, b) == 1 && mod(n1, b) == 3
+      en: "The store has one counter for all its changes, the *revision*. Empty, it is at 1."
+      zh: "整个存储共用一个修改计数，叫 *revision*。空的存储处于 revision 1。"
+    show: store
+    draw: [terms, storeDetails]
+    button: "`put pet cat`"
+  - do: [n1$ put pet cat, wait 30ms]
+  - expect: rev(n1) == 2
   - say:
-      en: "The revision counts changes to the whole store: now 4. Key a was created at revision 2 (create_revision), last written at 4 (mod_revision), and written twice (version 2)."
-      zh: "revision 是整个存储的修改计数，现在是 4。key a 在 revision 2 创建（create_revision），在 4 最后一次修改（mod_revision），共写入 2 次（version）。"
-    of: keys
+      en: "The put makes revision 2. Its value is drawn as a bar that begins there."
+      zh: "这次 put 产生了 revision 2。写入的值画成一个色条，从这一列开始。"
+    show: store
+    button: "`put toy ball`"
+  - do: [n1$ put toy ball, wait 30ms]
+  - expect: rev(n1) == 3 && mod(n1, pet) == 2
+  - say:
+      en: "Another key, the same counter: revision 3. `pet` is still `cat`, so its bar grows."
+      zh: "换一个 key，计数照样加 1，到了 revision 3。`pet` 仍是 `cat`，所以色条向右延长。"
+    show: store
+    button: "`put pet dog`"
+  - do: [n1$ put pet dog, wait 30ms]
+  - expect: rev(n1) == 4 && ver(n1, pet) == 2 && ver(n1, toy) == 1
+  - say:
+      en: "A *version* counts one key’s writes: `pet` is at version 2, `toy` still at 1."
+      zh: "*version* 是单个 key 的写入次数：`pet` 到了 version 2，`toy` 还是 1。"
+    show: store
+  - expect: create(n1, pet) == 2 && mod(n1, pet) == 4
+  - say:
+      en: "`pet` was created at revision 2, its *create_revision*, and last written at 4, its *mod_revision*."
+      zh: "`pet` 在 revision 2 创建，这是它的 *create_revision*；最近一次写入在 4，这是它的 *mod_revision*。"
     show: keys
   - ask:
-      en: "Next come `del a` and `put a 3`. What does a have then?"
-      zh: "接着执行 `del a` 和 `put a 3`。之后 a 的元数据是什么？"
-    of: keys
-    show: keys
+      en: "Next come `del pet` and `put pet fish`. What does `pet` have then?"
+      zh: "接着执行 `del pet` 和 `put pet fish`。之后 `pet` 的元数据是什么？"
+    show: store
     answers:
       - text: {en: "version 1, create_revision 6", zh: "version 为 1，create_revision 为 6"}
         isRight: true
-        why: {en: "The delete is revision 5, and the put creates the key again at 6.", zh: "删除占用 revision 5，put 在 revision 6 重新创建了这个 key。"}
+        why:
+          en: "The put after the delete creates the key anew, at revision 6."
+          zh: "删除之后，put 在 revision 6 重新创建了这个 key。"
       - text: {en: "version 1, create_revision 5", zh: "version 为 1，create_revision 为 5"}
-        why: {en: "A delete changes the store too, so it takes revision 5.", zh: "删除也是一次修改，revision 5 被它占用了。"}
+        why:
+          en: "The delete took revision 5."
+          zh: "revision 5 被删除操作占用了。"
       - text: {en: "version 3, create_revision 2", zh: "version 为 3，create_revision 为 2"}
-        why: {en: "After a delete, the key is created anew, at version 1.", zh: "删除后再写入，key 是重新创建的，version 从 1 开始。"}
-  - do: [n1$ del a, wait 20ms, n1$ put a 3, wait 20ms]
-  - expect: rev(n1) == 6 && ver(n1, a) == 1 && create(n1, a) == 6 && mod(n1, a) == 6
-  - ask:
-      en: "a was deleted at revision 5, and is now 3. What does `get a --rev=4` return?"
-      zh: "a 在 revision 5 被删除过，现在的值是 3。`get a --rev=4` 会返回什么？"
-    of: keys
-    show: keys
-    answers:
-      - text: {en: "2", zh: "2"}
-        isRight: true
-        why: {en: "It reads the store as it was at revision 4.", zh: "它读到的是存储在 revision 4 时的状态。"}
-      - text: {en: "An error: a never had version 4", zh: "报错：a 没有 version 4"}
-        why: {en: "`--rev` is a revision of the store, not a version of the key.", zh: "`--rev` 指的是整个存储的 revision，不是 key 的 version。"}
-      - text: {en: "Nothing: the delete erased it", zh: "没有结果：旧值已被删除"}
-        why: {en: "A delete only adds a tombstone. Earlier versions stay.", zh: "删除只是追加一个墓碑标记（tombstone），旧版本仍然保留。"}
-  - do:
-      - g3 = n1$ get a --rev=3
-      - g4 = n1$ get a --rev=4
-      - g5 = n1$ get a --rev=5
-      - wait 20ms
-  - expect:
-      - prints(g3) == 'a 1' && prints(g4) == 'a 2'
-      - ok(g5) && prints(g5) == ''
+        why:
+          en: "A delete resets both."
+          zh: "删除后，两者都重新计算。"
+  - do: [n1$ del pet, wait 30ms]
+  - expect: rev(n1) == 5 && ver(n1, pet) == 0
   - say:
-      en: "a was 1 at revision 3, 2 at revision 4, and absent at 5. This is MVCC: old versions can be read until they are compacted."
-      zh: "a 在 revision 3 是 1，在 4 是 2，在 5 不存在。这就是 MVCC：旧版本在被压缩（compaction）之前一直可读。"
-    of: keys
-    show: {view: keys, command: g4}
+      en: "The delete is a change too: it takes revision 5, where the bar of `dog` ends."
+      zh: "删除也是一次修改：它占用了 revision 5，`dog` 的色条到此结束。"
+    show: store
+    button: "`put pet fish`"
+  - do: [n1$ put pet fish, wait 30ms]
+  - expect: rev(n1) == 6 && ver(n1, pet) == 1 && create(n1, pet) == 6
+  - reveal:
+    show: keys
+  - ask:
+      en: "`pet` was deleted, and is now `fish`. What does `get pet --rev=4` return?"
+      zh: "`pet` 被删除过，现在的值是 `fish`。`get pet --rev=4` 会返回什么？"
+    show: store
+    answers:
+      - text: {en: "`dog`", zh: "`dog`"}
+        isRight: true
+        why:
+          en: "It reads the store as it was at revision 4, along the vertical line."
+          zh: "它读到的是存储在 revision 4 时的状态，即竖线所在的那一列。"
+      - text: {en: "An error: `pet` never had version 4", zh: "报错：`pet` 没有 version 4"}
+        why:
+          en: "`--rev` is a revision of the store, not a version of the key."
+          zh: "`--rev` 指的是整个存储的 revision，不是 key 的 version。"
+      - text: {en: "Nothing: the delete erased it", zh: "没有结果：旧值已被删除"}
+        why:
+          en: "A delete only adds a marker, a tombstone. Earlier versions stay until they are compacted."
+          zh: "删除只是追加一个墓碑标记（tombstone），旧版本在压缩之前一直保留。"
+  - do: [at4 = n1$ get pet --rev=4, wait 30ms]
+  - expect: prints(at4) == 'pet dog'
+  - reveal:
+    show: store
+    button: "`get pet --rev=5`"
+  - do: [at5 = n1$ get pet --rev=5, wait 30ms]
+  - expect: ok(at5) && prints(at5) == ''
+  - say:
+      en: "At revision 5 the line meets no bar of `pet`, so the get finds nothing."
+      zh: "在 revision 5，竖线没有穿过 `pet` 的任何色条，所以查不到。"
+    show: store
+    button: "`get pet --rev=3`"
+  - do: [at3 = n1$ get pet --rev=3, wait 30ms]
+  - expect: prints(at3) == 'pet cat'
+  - say:
+      en: "At revision 3 it finds `cat`. Keeping old versions readable is *MVCC*, multi-version concurrency control."
+      zh: "在 revision 3 读到的是 `cat`。保留旧版本供读取，这就是 *MVCC*（多版本并发控制）。"
+    show: store
+    button: "`del car`"
+  - do: [none = n1$ del car, wait 30ms]
+  - expect: prints(none) == '0' && rev(n1) == 6 && last(n1) == 10
+  - say:
+      en: "There is no `car`. This delete is log entry 10, but changes nothing: no new revision."
+      zh: "`car` 并不存在。这次删除是日志条目 10，但没有修改任何 key，所以不产生 revision。"
+    show: store
+    of: log
+    draw: [+log, +commit, +internalEntries, +notes]
+    button: "`put toy bone`"
+  - do: [n1$ put toy bone, wait 30ms]
+  - expect: rev(n1) == 7 && last(n1) == 11
+  - say:
+      en: "So revision 7 has *Raft index* 11: the index also counts entries that change no key."
+      zh: "所以 revision 7 对应的 *Raft index* 是 11：不修改 key 的日志条目也占用 index。"
+    show: store
+    of: log
 challenge:
   text:
-    en: "The store is at revision 4. Give the key k version 3 (three writes) and create_revision 10 (created at revision 10)."
-    zh: "存储当前处于 revision 4。请让 key k 的 version 为 3（写入 3 次），create_revision 为 10（在 revision 10 创建）。"
+    en: "Starting again from revision 4, give the key `k` version 3 (three writes) and create_revision 10 (created at revision 10)."
+    zh: "从 revision 4 重新开始，让 key `k` 的 version 为 3（写入 3 次），create_revision 为 10（在 revision 10 创建）。"
   why:
     en: "Every change to any key advances the revision. Only puts of k advance its version."
     zh: "任何 key 的修改都会推进 revision；只有对 k 的 put 才会增加它的 version。"
-  show: keys
+  show: store
   steps:
-    - until: leader() == n1 && commit(n1) >= 1
-    - do: [n1$ put a 1, wait 20ms, n1$ put b 1, wait 20ms, n1$ put a 2, wait 20ms]
+    - until: leader() == n1 && applied(n1) >= 4
+    - do: [n1$ put pet cat, wait 20ms, n1$ put toy ball, wait 20ms, n1$ put pet dog, wait 20ms]
     - expect: rev(n1) == 4
   goal: ver(n1, k) == 3 && create(n1, k) == 10
   allowed: [write]
@@ -82,10 +143,10 @@ challenge:
     - en: "Put another key five times, then put k three times."
       zh: "先对别的 key 执行 5 次 put，再对 k 执行 3 次。"
   solution:
-    - do: ["n1$ for i in 1 2 3 4 5; do etcdctl put a $i; done", wait 300ms]
-    - do: [n1$ put k 1, wait 20ms, n1$ put k 2, wait 20ms, n1$ put k 3, wait 20ms]
+    - do: ["n1$ for pet in fish bird frog duck pony; do etcdctl put pet $pet; done", wait 300ms]
+    - do: [n1$ put k tea, wait 20ms, n1$ put k milk, wait 20ms, n1$ put k juice, wait 20ms]
   temptation:
-    - do: [n1$ put k 1, wait 20ms, n1$ put k 2, wait 20ms, n1$ put k 3, wait 20ms]
+    - do: [n1$ put k tea, wait 20ms, n1$ put k milk, wait 20ms, n1$ put k juice, wait 20ms]
   missed:
     - when: rev(n1) >= 10 && create(n1, k) != 10 || rev(n1) == 9 && ver(n1, k) > 0
       text:

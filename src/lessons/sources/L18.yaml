@@ -1,81 +1,111 @@
 title: {en: "/cron/jobs: prefixes, and resuming a watch", zh: "/cron/jobs：前缀查询与 watch 断线续传"}
 chapter: 5
 minutes: 7
-scenario: {electionTimeouts: {1: [10], 2: [15], 3: [19]}}
+summary:
+  en: "A prefix selects a range of sorted keys. A watch delivers changes in order and resumes after a crash, so etcd suits distributing configuration."
+  zh: "key 是按序排列的字节串，前缀选中其中连续的一段。watch 按顺序推送变化，节点宕机后还能续传，所以 etcd 适合做配置分发。"
+# With etcd's start-up entries in the log, no index equals its revision.
+scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
-  - until: leader() == n1 && all(n => commit(n) >= 1)
-  - do:
-      - n1$ put /cron/jobs/job1 "{...job1}"
-      - wait 50ms
-      - n1$ put /cron/jobs/job2 "{...job2}"
-      - wait 300ms
+  - until: leader() == n1 && all(n => applied(n) >= 8)
+  - say:
+      en: "A scheduler will keep its jobs in this empty store, one key for each job."
+      zh: "存储现在是空的。我们用它保存定时任务，每个 job 一个 key。"
+    show: store
+    draw: [links, roles, terms, storeDetails]
+    button: {en: "Put two jobs", zh: "写入两个 job"}
+  - do: [n1$ put /cron/jobs/job1 backup, wait 50ms, n1$ put /cron/jobs/job2 report, wait 100ms]
+  - expect: all(n => keys(n, '/cron/jobs/') == 2)
   - ask:
-      en: "/cron/jobs/job1 and /cron/jobs/job2 exist. What does `etcdctl get /cron/jobs` print?"
-      zh: "已有 /cron/jobs/job1 和 /cron/jobs/job2 两个 key。`etcdctl get /cron/jobs` 会输出什么？"
+      en: "Both keys look like file paths. What does `get /cron/jobs` print?"
+      zh: "这两个 key 看起来像文件路径。`get /cron/jobs` 会输出什么？"
+    show: store
     id: getWithoutPrefix
-    of: keys
-    show: keys
     answers:
       - text: {en: "Nothing", zh: "没有输出"}
         isRight: true
         why:
-          en: "No key is exactly /cron/jobs. Keys are byte strings in sorted order, and a slash has no special meaning."
-          zh: "没有哪个 key 恰好是 /cron/jobs。key 只是按序排列的字节串，斜杠没有特殊含义。"
+          en: "No key is exactly `/cron/jobs`. A slash is an ordinary character."
+          zh: "没有哪个 key 恰好是 `/cron/jobs`。斜杠只是普通字符。"
       - text: {en: "Both jobs", zh: "两个 job"}
-        why: {en: "That needs `--prefix`.", zh: "那需要加 `--prefix`。"}
+        why:
+          en: "That needs `--prefix`."
+          zh: "那需要加 `--prefix`。"
       - text: {en: "An error: it is a directory", zh: "报错：这是目录"}
-        why: {en: "etcd v3 has no directories.", zh: "etcd v3 没有目录。"}
-  - do:
-      - g0 = n1$ get /cron/jobs
-      - g1 = n1$ get /cron/jobs/job1
-      - wait 100ms
-  - expect:
-      - ok(g0) && prints(g0) == ''
-      - prints(g1) == '/cron/jobs/job1 {...job1}'
+        why:
+          en: "etcd v3 has no directories."
+          zh: "etcd v3 没有目录。"
+  - do: [exact = n1$ get /cron/jobs, wait 60ms]
+  - expect: ok(exact) && prints(exact) == ''
+  - reveal:
+    show: store
+    button: {en: "Get with `--prefix`", zh: "加上 `--prefix` 再查"}
+  - do: [both = n1$ get /cron/jobs/ --prefix, wait 60ms]
+  - expect: prints(both) == '/cron/jobs/job1 backup /cron/jobs/job2 report'
   - say:
-      en: "That get prints nothing: it needs the exact key, or `--prefix`. Next, a client of n2 watches the prefix /cron/jobs/, and another client updates job2 and then deletes it."
-      zh: "这条 get 没有输出：它默认精确匹配，按前缀查询要加 `--prefix`。接下来一个客户端在 n2 上 watch 前缀 /cron/jobs/，再由另一个客户端修改并删除 job2。"
-    of: keys
-    show: {view: keys, command: g0}
-  - do:
-      - w = n2$ watch --prefix /cron/jobs/ --endpoints=n2:2379,n3:2379
-      - wait 100ms
-      - n1$ put /cron/jobs/job2 "{111}"
-      - wait 300ms
-      - n1$ del /cron/jobs/job2
-      - wait 300ms
-  - expect: prints(w) == 'PUT /cron/jobs/job2 {111} DELETE /cron/jobs/job2'
+      en: "`--prefix` returns every key that begins with these characters. Keys are sorted, so they form one range."
+      zh: "`--prefix` 返回以这些字符开头的所有 key。key 是有序的，所以它们连成一段范围。"
+    show: store
+    button: {en: "Watch this prefix", zh: "watch 这个前缀"}
+  - do: ["w = n2$ watch --prefix /cron/jobs/ --endpoints=n2:2379,n3:2379", wait 60ms]
+  - expect: waits(w) && prints(w) == '' && rev(n2) == 3
   - say:
-      en: "Events are pushed in revision order, so clients do not need to poll."
-      zh: "事件按 revision 顺序推送，客户端不用轮询。"
-    of: watches
-    show: watches
+      en: "A *watch* on n2 waits for changes in that range, from the next revision, 4."
+      zh: "连到 n2 的 *watch* 从下一个 revision（4）起，等待这个范围内的变化。"
+    show: {view: store, command: w}
+    button: {en: "Change job2", zh: "修改 job2"}
+  - do: [n1$ put /cron/jobs/job2 email, wait 100ms]
+  - expect: prints(w) == 'PUT /cron/jobs/job2 email'
+  - say:
+      en: "job2 changes, and the watch receives a PUT *event*, the filled dot, without asking again."
+      zh: "job2 一变，watch 就收到一个 PUT *事件*（实心点），不用轮询。"
+    show: store
+    button: {en: "Delete job2", zh: "删除 job2"}
+  - do: [n1$ del /cron/jobs/job2, wait 100ms]
+  - expect: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2' && rev(n2) == 5
+  - say:
+      en: "A delete is an event too. Events arrive in revision order: 4, then 5."
+      zh: "删除也是事件。事件按 revision 顺序到达：先 4，后 5。"
+    show: store
   - ask:
-      en: "The watch is connected to n2. Its `--endpoints` are n2 and n3. Now n2 crashes, and then job3 is written on n1. Is the event lost?"
-      zh: "watch 的 `--endpoints` 是 n2 和 n3，当前连的是 n2。现在 n2 宕机，随后在 n1 上写入 job3。这个事件会丢吗？"
+      en: "The watch uses n2, and also knows n3’s address. If n2 crashes and job3 is then written, is that event lost?"
+      zh: "watch 连着 n2，也知道 n3 的地址。如果 n2 宕机，随后写入 job3，这个事件会丢吗？"
+    show: {view: store, command: w}
     id: watchFailover
-    of: watches
-    show: watches
     answers:
       - text: {en: "Delivered once, a little later", zh: "只收到一次，但稍有延迟"}
         isRight: true
         why:
-          en: "The client reconnects to the next of its `--endpoints` and resumes from the next revision. Every member has the history."
-          zh: "客户端改连 `--endpoints` 中的下一个节点，从下一个 revision 续传；每个节点都保存着历史版本。"
+          en: "On n3 the watch continued after its last event, and received job3. Every member has the history."
+          zh: "watch 在 n3 上接着上一个事件续传，收到了 job3。每个节点都保存着历史版本。"
       - text: {en: "Delivered twice", zh: "收到两次"}
-        why: {en: "The client resumes from exactly the next revision.", zh: "客户端正好从下一个 revision 续传，不会重复。"}
+        why:
+          en: "The client resumes from exactly the next revision."
+          zh: "客户端正好从下一个 revision 续传，不会重复。"
       - text: {en: "Lost", zh: "会丢"}
-        why: {en: "The client remembers the last revision it received.", zh: "客户端记着自己收到的最后一个 revision。"}
-  - do:
-      - stop n2
-      - n1$ put /cron/jobs/job3 "{job3}"
-  - until: prints(w) == 'PUT /cron/jobs/job2 {111} DELETE /cron/jobs/job2 PUT /cron/jobs/job3 {job3}'
-  - do: wait 20ms
+        why:
+          en: "The client remembers the last revision it received."
+          zh: "客户端记着自己收到的最后一个 revision。"
   - say:
-      en: "The watch has moved to n3 and received job3. Events arrive in order, without gaps or duplicates. This is why etcd suits configuration distribution."
-      zh: "watch 已改连 n3，并收到了 job3。事件有序、不丢、不重。这就是 etcd 适合做配置分发的原因。"
-    of: watches
-    show: watches
+      en: "The watch remembers how far it has come: its last event was at revision 5."
+      zh: "watch 记着自己的进度：最后一个事件在 revision 5。"
+    show: {view: store, command: w}
+    button: {en: "Crash n2, put job3", zh: "让 n2 宕机，写入 job3"}
+  - do: [stop n2, third = n1$ put /cron/jobs/job3 clean]
+  - until: ok(third)
+  - expect: rev(n1) == 6 && prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2'
+  - say:
+      en: "With n2 down, the watch moves to n3. The event for job3, the hollow dot, is still to come."
+      zh: "n2 宕机后，watch 改连 n3。job3 的事件（空心点）还没有送到。"
+    show: store
+  - until: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job2 PUT /cron/jobs/job3 clean'
+  - do: wait 20ms
+  - reveal:
+    show: {view: store, command: w}
+  - say:
+      en: "Three changes, three events: in order, with no gap and no duplicate, despite the crash."
+      zh: "3 次修改，3 个事件：即使有节点宕机，也有序、不丢、不重。"
+    show: {view: store, command: w}
 challenge:
   text:
     en: "Write a key that `get /cron/jobs --prefix` returns although it is not in the “directory” /cron/jobs/."
@@ -83,11 +113,11 @@ challenge:
   why:
     en: "A prefix is just the first bytes of a key. End it with a slash to match only keys “in the directory”."
     zh: "前缀只是 key 开头的若干字节。要只匹配“目录下”的 key，前缀必须以斜杠结尾。"
-  show: keys
+  show: store
   steps:
-    - until: leader() == n1 && all(n => commit(n) >= 1)
+    - until: leader() == n1 && all(n => applied(n) >= 8)
     - do:
-        - n1$ put /cron/jobs/job1 "{...job1}"
+        - n1$ put /cron/jobs/job1 backup
         - wait 300ms
   goal: keys(n1, '/cron/jobs') > keys(n1, '/cron/jobs/')
   allowed: [write]
@@ -99,11 +129,11 @@ challenge:
       zh: "在 `/cron/jobs` 后面接一个不是斜杠的字符。"
   solution:
     - do:
-        - n1$ put /cron/jobs2 x
+        - n1$ put /cron/jobs2 report
         - wait 300ms
   temptation:
     - do:
-        - n1$ put /cron/jobs/job2 x
+        - n1$ put /cron/jobs/job2 report
         - wait 300ms
   missed:
     - when: keys(n1, '/cron/jobs/') > 1

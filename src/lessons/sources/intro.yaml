@@ -204,8 +204,8 @@ steps:
     of: stage
   - expect: create(n3, pet) == 2 && mod(n3, pet) == 3 && compacted(n3) == 0
   - say:
-      en: "The *store* keeps old values (faded) too. *Revisions* number its changes, from 2. Black marks the key and value just written."
-      zh: "提交的值放进*存储*，旧值（浅色）也保留。修改从 2 起编号，叫 *revision*。黑括号和黑框标出刚写入的 key 和值。"
+      en: "Committed puts go into the *store*, each member’s table of keys and values. Each change gets a number, its *revision*."
+      zh: "已提交的写入会进入*存储*，也就是每个节点保存 key 和值的那张表。每次修改都有一个编号，叫 *revision*。"
     show: {view: store, command: fish}
     draw: [links, roles, terms]
     button: {en: "Connect an app", zh: "接入一个应用"}
