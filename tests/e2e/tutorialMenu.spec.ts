@@ -28,7 +28,7 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
   const tutorial = page.getByRole('region', { name: 'Tutorial' });
   await expect(tutorial).toContainText('Tutorial 54/56Writes in the first terminal appear in the second');
   const prompt = page.getByRole('textbox', { name: 'etcdctl, n1' });
-  await expect(prompt).toHaveValue('put /cron/jobs/job2 {111}');
+  await expect(prompt).toHaveValue('put /cron/jobs/job2 email');
   await ready(page);
   await expect(prompt).toBeFocused();
   await inPage(page, (run) => run.pause());
@@ -37,7 +37,7 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
   await advanceUntilAnswered(page);
   await advanceBy(page, SECOND / 5);
   // The row opens split, with the watch beside its writer.
-  await expect(page.getByRole('log', { name: 'Console output n2' })).toContainText('{111}');
+  await expect(page.getByRole('log', { name: 'Console output n2' })).toContainText('email');
 
   // The next row opens a lesson at a given step.
   await nextTutorialRow(page);
@@ -69,4 +69,12 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
   await expect(page.getByRole('log')).toContainText('"MemberID" : 8e9e05c52164694d');
   // The click fails if the console covers the bar.
   await tutorial.getByRole('button', { name: 'Start over' }).click({ trial: true });
+
+  await test.step('a phone draws a result on the Store, with every key whole', async () => {
+    await tutorial.getByRole('button', { name: 'Tutorial 47/56' }).click();
+    await page.locator('[data-row="52"]').click();
+    await tutorial.locator('[data-action="runCommand"][title$="--prefix"]').click();
+    await expect(page.locator('[data-request="ok"]').getByText('3 keys')).toBeInViewport();
+    await expect(page.locator('[data-chart] th code')).toHaveText(['/cron/jobs/job1', '/cron/jobs/job2', '/cron/jobs2']);
+  });
 });

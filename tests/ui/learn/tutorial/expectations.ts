@@ -23,7 +23,7 @@ const HAS_LEADER = 'leader() == n1';
 const EMPTY = `${HAS_LEADER} && all(n => keys(n, '') == 0)`;
 const NAMED = `${HAS_LEADER} && all(n => kv(n, name) == etcd)`;
 const JOBS = "all(n => keys(n, '/cron/jobs/') == 2)";
-const THREE_VERSIONS = 'kv(n1, name) == three';
+const THREE_VERSIONS = 'kv(n1, name) == carol';
 const RUNNING = `${HAS_LEADER} && count(n => true) == 3`;
 const STOPPED = 'role(n1) == stopped';
 
@@ -85,12 +85,12 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
   32: playing(`${EMPTY} && did(cut) == 1`, { ends: `${NAMED} && did(heal) == 1`, seconds: 1 }),
   33: playing(HAS_LEADER, { view: 'protocols' }),
   34: playing(HAS_LEADER, { view: 'protocols' }),
-  35: playing('keys(n1, job) == 2', { view: 'store', prints: /^job10\n\njob2\n$/ }),
+  35: playing(JOBS, { view: 'store', prints: /^\/cron\/jobs\/job10\n\n\/cron\/jobs\/job2\n$/ }),
   36: lesson(JOBS, { view: 'store' }),
-  37: playing(HAS_LEADER, { view: 'transaction' }),
+  37: playing('kv(n1, seat) == free', { view: 'store', prints: /^SUCCESS\n\nOK\n\nOK\nFAILURE\n\nseat\nalice$/ }),
   38: lesson("all(n => kv(n, '/svc/a') == up)", { view: 'store' }),
-  39: playing(THREE_VERSIONS, { view: 'store', prints: /^name\ntwo$/ }),
-  40: playing(THREE_VERSIONS, { view: 'store', prints: /^PUT\nname\none\nPUT\nname\ntwo\nPUT\nname\nthree$/ }),
+  39: playing(THREE_VERSIONS, { view: 'store', prints: /^name\nbob$/ }),
+  40: playing(THREE_VERSIONS, { view: 'store', prints: /^PUT\nname\nalice\nPUT\nname\nbob\nPUT\nname\ncarol$/ }),
   41: playing(EMPTY, {
     view: 'store',
     ends: EMPTY,
@@ -126,9 +126,9 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
   49: playing(EMPTY, { view: 'store', prints: /^OK\nname\netcd\n1$/ }),
   50: playing(EMPTY, { view: 'store', ends: JOBS }),
   51: playing(JOBS, { view: 'store', prints: /^$/ }),
-  52: playing(JOBS, { view: 'store', prints: /jobs2\/x\n\?\n\/cron\/jobs\/job1\n.*\n\/cron\/jobs\/job2\n.*$/ }),
+  52: playing(JOBS, { view: 'store', prints: /jobs2\nother\n\/cron\/jobs\/job1\n.*\n\/cron\/jobs\/job2\n.*$/ }),
   53: playing(JOBS, { view: 'store', prints: /^$/ }),
-  54: playing(JOBS, { view: 'store', prints: /PUT\n\/cron\/jobs\/job2\n\{111\}\nDELETE\n\/cron\/jobs\/job2/ }),
+  54: playing(JOBS, { view: 'store', prints: /PUT\n\/cron\/jobs\/job2\nemail\nDELETE\n\/cron\/jobs\/job2/ }),
   55: lesson('count(n => true) == 3', { view: 'store' }),
   56: playing(HAS_LEADER, { view: 'goProgram' }),
 };

@@ -2,13 +2,17 @@
 import { bilingual, inFirstSession, lesson, page, type Section, section } from './row.ts';
 
 const THREE_VERSIONS = [
-  ['name', 'one'],
-  ['name', 'two'],
-  ['name', 'three'],
+  ['name', 'alice'],
+  ['name', 'bob'],
+  ['name', 'carol'],
 ] as const;
 
 /** One command, so that the lease cannot expire before it has a key. */
 const GRANT_AND_PUT = "ID=$(etcdctl lease grant 20 | cut -d' ' -f2); etcdctl put /session alice --lease=$ID";
+
+function bookSeat(name: string): string {
+  return `printf 'value("seat") = "free"\\n\\nput seat ${name}\\nput ticket ${name}\\n\\nget seat\\n\\n' | etcdctl txn`;
+}
 
 export const DATA_MODEL: readonly Section[] = [
   section('Client protocols', '交互协议', [
@@ -37,12 +41,11 @@ export const DATA_MODEL: readonly Section[] = [
       correction: bilingual('Keys are compared byte by byte, not as numbers.', 'key 逐字节比较，不按数值大小排序。'),
       opens: page({
         puts: [
-          ['job2', 'b'],
-          ['job10', 'a'],
+          ['/cron/jobs/job2', 'report'],
+          ['/cron/jobs/job10', 'backup'],
         ],
-        commands: inFirstSession('get job --prefix --keys-only'),
+        commands: inFirstSession('get /cron/jobs/ --prefix --keys-only'),
         show: { view: 'store' },
-        readsOutput: true,
       }),
     },
     {
@@ -54,11 +57,15 @@ export const DATA_MODEL: readonly Section[] = [
     {
       claim: bilingual('Transactions: compares, success, failure', '支持复杂事务：条件、success、failure'),
       task: bilingual(
-        'Two clients book the same seat with a transaction: the first takes the success branch, the second the failure branch.',
-        '两个客户端用事务抢同一个座位：先到的走 success 分支，后到的走 failure 分支。',
+        'Run the commands: each writes seat and ticket if the seat is free. alice’s takes the success branch, bob’s the failure branch.',
+        '依次执行两个事务：座位空闲（free）才写入 seat 和 ticket。alice 走 success 分支，bob 走 failure 分支。',
       ),
       correction: bilingual('All changes of a transaction share one revision.', '一个事务中的所有修改共用一个 revision。'),
-      opens: page({ exhibit: 'transaction' }),
+      opens: page({
+        puts: [['seat', 'free']],
+        commands: inFirstSession(bookSeat('alice'), bookSeat('bob')),
+        show: { view: 'store' },
+      }),
       related: 'L16',
     },
     {
@@ -82,7 +89,6 @@ export const DATA_MODEL: readonly Section[] = [
         puts: THREE_VERSIONS,
         commands: inFirstSession('get name --rev=3'),
         show: { view: 'store' },
-        readsOutput: true,
       }),
       related: 'L17',
     },

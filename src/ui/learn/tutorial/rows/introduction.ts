@@ -96,7 +96,6 @@ export const INTRODUCTION: readonly Section[] = [
         puts: [['/routes/blog', '10.0.0.5:8080']],
         commands: inFirstSession('put /routes/shop 10.0.0.7:8080', 'get /routes/ --prefix --endpoints=n2:2379'),
         show: { view: 'store' },
-        readsOutput: true,
       }),
     },
   ]),

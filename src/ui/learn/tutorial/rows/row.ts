@@ -40,7 +40,7 @@ export interface RowCommand {
 export interface RowActions {
   /** The bar offers them one after the other. */
   readonly commands?: readonly RowCommand[];
-  /** The result is what the commands print, so a phone opens its console. */
+  /** The result is what the commands print, so a phone opens its console. That would cover the Store, which draws results itself. */
   readonly readsOutput?: boolean;
   readonly show?: ShownView;
   /** The result is in the Raft log. */

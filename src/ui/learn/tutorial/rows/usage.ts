@@ -9,8 +9,8 @@ const START = `nohup ./etcd --listen-client-urls '${CLIENT_URL}' --advertise-cli
 const INSTALLED = { members: 1, firstMemberUrls: { peerUrls: ['http://localhost:2380'], clientUrls: [CLIENT_URL] } };
 
 const JOBS = [
-  ['/cron/jobs/job1', '{...job1}'],
-  ['/cron/jobs/job2', '{...job2}'],
+  ['/cron/jobs/job1', 'backup'],
+  ['/cron/jobs/job2', 'report'],
 ] as const;
 
 export const USAGE: readonly Section[] = [
@@ -126,7 +126,6 @@ export const USAGE: readonly Section[] = [
       opens: page({
         commands: inFirstSession('put name etcd', 'get name', 'del name', 'get name'),
         show: { view: 'store' },
-        readsOutput: true,
       }),
     },
     {
@@ -136,7 +135,7 @@ export const USAGE: readonly Section[] = [
         '依次执行命令，两个 key 在“存储”视图中排在一起。',
       ),
       opens: page({
-        commands: inFirstSession(...JOBS.map(([key, value]) => `put ${key} "${value}"`)),
+        commands: inFirstSession(...JOBS.map(([key, value]) => `put ${key} ${value}`)),
         follows: '/cron/jobs/job1',
         show: { view: 'store' },
       }),
@@ -147,7 +146,7 @@ export const USAGE: readonly Section[] = [
         'Run the get: both jobs exist, but no key has exactly this name.',
         '执行 get：两个 job 都在，但没有 key 恰好叫这个名字。',
       ),
-      opens: page({ puts: JOBS, commands: inFirstSession('get /cron/jobs'), show: { view: 'store' }, readsOutput: true }),
+      opens: page({ puts: JOBS, commands: inFirstSession('get /cron/jobs'), show: { view: 'store' } }),
     },
     {
       claim: bilingual('get --prefix lists both', 'get --prefix 列出两个 job'),
@@ -160,10 +159,9 @@ export const USAGE: readonly Section[] = [
         '/cron/jobs2 也以 /cron/jobs 开头：前缀请以斜杠结尾。',
       ),
       opens: page({
-        puts: [...JOBS, ['/cron/jobs2/x', '?']],
+        puts: [...JOBS, ['/cron/jobs2', 'other']],
         commands: inFirstSession('get /cron/jobs --prefix', 'get /cron/jobs/ --prefix'),
         show: { view: 'store' },
-        readsOutput: true,
       }),
     },
     {
@@ -183,7 +181,7 @@ export const USAGE: readonly Section[] = [
       opens: page({
         puts: JOBS,
         watches: '/cron/jobs/',
-        commands: inFirstSession('put /cron/jobs/job2 {111}', 'del /cron/jobs/job2'),
+        commands: inFirstSession('put /cron/jobs/job2 email', 'del /cron/jobs/job2'),
         show: { view: 'store' },
       }),
     },
