@@ -16,6 +16,7 @@ import {
   PHONE,
   useActivity,
   useClusterKey,
+  useFrame,
   useLanguage,
   useMedia,
   usePageState,
@@ -175,6 +176,7 @@ const Desktop = memo(function Desktop() {
   const isLogBelow = useIsLogBelowStage();
   const showsStore = useStoreView((view) => view.isShown);
   const hasPanel = usePanels(({ open }) => open.length > 0);
+  const hasOneMember = useFrame(({ members }) => members.length === 1);
   const isColumnTall = useTallColumn() && maximized === undefined;
   return (
     <SharedTimelineScale>
@@ -185,6 +187,7 @@ const Desktop = memo(function Desktop() {
         data-store={showsStore ? (hasPanel ? 'besidePanel' : 'alone') : undefined}
         data-maximized={maximized}
         data-hides-controls={!drawn.controls || undefined}
+        data-one-member={hasOneMember || undefined}
         data-tall-column={isColumnTall || undefined}
       >
         <ErrorBoundary>

@@ -1,7 +1,7 @@
 /** On a phone, the subject of a step, a row or a caption, in place of the cluster diagram. Buttons switch between the two. */
 import { type ReactNode, useEffect, useState } from 'react';
 import { useMessages } from '../core/appContext.tsx';
-import { useStageTool } from '../core/hooks.ts';
+import { usePageState, useStageTool } from '../core/hooks.ts';
 import { isPanel } from '../core/stores/panels.ts';
 import type { SubjectRegion } from '../core/stores/subject.ts';
 import { ConsolePane } from '../regions/console/ConsolePane.tsx';
@@ -47,11 +47,22 @@ export function InlineView({ view, cluster }: { readonly view: InlineViewId; rea
 
 function contentOf(view: InlineViewId): ReactNode {
   if (view === 'log') return <ReplicatedLog />;
-  if (view === 'store') return <LazyStore />;
+  if (view === 'store') return <InlineStore />;
   if (view === 'needed') return <QuorumStatus />;
   if (view === 'console') return <InlineConsole />;
   if (isPanel(view)) return <LazyPanel panel={view} />;
   return view === 'timeline' ? <TimelineBar form="tall" /> : <LazyView view={view} />;
+}
+
+/** The log is below the Store while a step speaks of both. */
+function InlineStore() {
+  const needsLog = usePageState(({ subject }) => subject?.needsLog);
+  return (
+    <>
+      <LazyStore />
+      {needsLog && <ReplicatedLog />}
+    </>
+  );
 }
 
 /** Closes afterwards, or its sheet would cover the next step's text. */

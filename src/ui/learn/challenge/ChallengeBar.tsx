@@ -12,12 +12,15 @@ import { isFocusFree } from '../../core/focusRecovery.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { PHONE, useFrameValue, useLanguage, useMedia, useRunState } from '../../core/hooks.ts';
 import { reveal, useIsUnrevealed } from '../../core/operatorView.ts';
+import { subjectOf } from '../../core/stores/subject.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
-import { openView } from '../../regions/annotations/showSubject.ts';
+import { openView, showSubject } from '../../regions/annotations/showSubject.ts';
 import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
 import { ContinueButton } from './ContinueButton.tsx';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
+
+const STORE_ACTIONS = ['write', 'lease', 'maintenance'];
 
 export function ChallengeBar() {
   const app = useApp();
@@ -39,10 +42,16 @@ export function ChallengeBar() {
   useEffect(() => {
     if (hint >= 0) hintElement.current?.scrollIntoView({ block: 'nearest' });
   }, [hint]);
-  // On a phone, the view would replace the cluster diagram, on which the user has to act.
   const isPhone = useMedia(PHONE);
-  const view = isPhone ? undefined : challenge?.show;
-  useEffect(() => view && openView(app, view), [app, view]);
+  const view = challenge?.show;
+  const needsCluster = challenge?.allowed?.some((kind) => !STORE_ACTIONS.includes(kind)) ?? true;
+  useEffect(() => {
+    if (view === undefined) return undefined;
+    if (!isPhone) return openView(app, view);
+    // On a phone the view replaces the cluster diagram, on which the user may have to act.
+    const subject = subjectOf({ show: { view } });
+    return subject?.region === 'store' && !needsCluster ? showSubject(app, subject) : undefined;
+  }, [app, view, isPhone, needsCluster]);
   const isWaiting = useRunState((run) => run.playing && run.isWaitingToStart === true);
   usePageFlag('challenge', challenge !== undefined);
   if (challenge === undefined) return undefined;

@@ -15,10 +15,13 @@ export function followStepViews(app: Stores, store: LessonStore): void {
     if (current?.lesson !== before?.lesson) app.pageState.setState({ showsControls: false });
     app.pageState.setState({ stepAction: current && actionOf(current) });
     if (current?.where === 'between' || (current?.where === 'branch' && !isHandedOver(current))) {
-      // The Store or a panel stays open during playback and while the user experiments. A phone shows the cluster instead.
+      // The Store or a panel stays open during playback and while the user experiments. A phone shows the cluster instead,
+      // except between two stops on the Store.
       const region = app.pageState.getState().subject?.region ?? '';
-      const keepsRoom = current.where === 'between' && (region === 'store' || isPanel(region)) && !app.media(PHONE).matches;
-      if (!keepsRoom) app.pageState.setState({ subject: undefined });
+      const keepsRoom = app.media(PHONE).matches
+        ? region === 'store' && subjectAt(current.steps, current.at + 1)?.region === 'store'
+        : region === 'store' || isPanel(region);
+      if (current.where !== 'between' || !keepsRoom) app.pageState.setState({ subject: undefined });
       return;
     }
     undo?.();

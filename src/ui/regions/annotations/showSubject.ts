@@ -32,9 +32,12 @@ export function showSubject(app: Stores, subject: Subject): () => void {
   panels.setState({ member, highlightedLine: show?.line });
   if (region === 'sequence') sequence.getState().setRange(undefined, 'activity');
   pageState.setState({ subject, tab: 'stage' });
-  const storeChoices = { member, details: undefined, revision: undefined, selectedBar: undefined };
+  const isPhone = app.media(PHONE).matches;
+  // The chart shows watches and leases, but only the table names a key's create_revision.
+  const details = isPhone && subject.details === 'keys' && app.media('(min-height: 600px)').matches ? subject.details : undefined;
+  const storeChoices = { member, details, revision: undefined, selectedBar: undefined };
   const resetStore = region === 'store' ? setStoreView(app, storeChoices) : undefined;
-  const close = app.media(PHONE).matches ? undefined : open(app, subject);
+  const close = isPhone ? undefined : open(app, subject);
   const undo = () => {
     if (currentUndo.get(pageState) !== undo) return;
     currentUndo.delete(pageState);

@@ -51,11 +51,14 @@ it('puts a dock view in place of the console, which returns after the lesson', (
   expect(workbench.getState()).toMatchObject({ isConsoleOpen: true, dockView: undefined });
 });
 
-it('shows the view beside the text on a phone, and the cluster during playback', () => {
-  const { pageState, go } = playerOf('L17', true);
+it('shows the view beside the text on a phone, and the cluster during playback unless the Store follows', () => {
+  const { pageState, storeView, steps, go } = playerOf('L17', true);
   go(0);
   expect(pageState.getState()).toMatchObject({ tab: 'stage', subject: { region: 'store' } });
+  expect(storeView.getState().details).toBe('keys');
   go(0, 'between');
+  expect(pageState.getState().subject?.region).toBe('store');
+  go(steps.length - 2, 'between');
   expect(pageState.getState().subject?.region).toBeUndefined();
 });
 

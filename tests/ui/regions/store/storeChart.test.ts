@@ -1,11 +1,13 @@
 /** The chart's geometry, navigation and words, over the data of real runs. */
 import { describe, expect, it } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
+import { DEFAULT_DRAWN } from '../../../../src/ui/core/drawn/drawnParts.ts';
 import { textWidth } from '../../../../src/ui/regions/log/cellText.ts';
 import {
   bracketOf,
   chartCapacity,
   chartFontSize,
+  chartScaling,
   columnCentre,
   columnSpan,
   layoutChart,
@@ -132,7 +134,13 @@ it.each([
 });
 
 it('draws a larger chart without the Store’s details, and still fits three revisions', () => {
-  const font = chartFontSize(700, 400, 12, false);
-  expect(font).toBeGreaterThanOrEqual(2 * chartFontSize(700, 400, 12, true));
+  const font = chartFontSize(700, 400, 12, chartScaling({}, 3));
+  expect(font).toBeGreaterThanOrEqual(2 * chartFontSize(700, 400, 12, chartScaling(DEFAULT_DRAWN, 3)));
   expect(chartCapacity({ width: 700 / font, height: 400 / font }, undefined).columns).toBe(3);
+});
+
+it.each([6, 7])('draws a larger chart at a lesson’s stop, and still fits revisions 2 to %i', (revision) => {
+  const font = chartFontSize(700, 500, 12, chartScaling({ storeDetails: true }, revision));
+  expect(font).toBeGreaterThan(chartFontSize(700, 500, 12, chartScaling(DEFAULT_DRAWN, revision)));
+  expect(chartCapacity({ width: 700 / font, height: 500 / font }, undefined).columns).toBe(revision - 1);
 });

@@ -9,6 +9,7 @@ import {
   type ChartCapacity,
   type ChartScroll,
   chartCapacity,
+  chartScaling,
   columnCentre,
   inEm,
   layoutChart,
@@ -58,8 +59,8 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
   const messages = useMessages().storeChart;
   const box = useRef<HTMLDivElement>(null);
   const footer = useRef<HTMLDivElement>(null);
-  const hasDetails = useDrawn().storeDetails === true;
-  const space = useChartSpace(box, footer, hasDetails, props.fitsContent);
+  const drawn = useDrawn();
+  const space = useChartSpace(box, footer, chartScaling(drawn, data?.revision ?? 1), props.fitsContent);
   const { rows, columns } = chartCapacity(space, data);
   useEffect(() => onCapacity?.({ rows, columns }), [onCapacity, rows, columns]);
   const step = (down: number, right: number) => data && onScroll?.(scrollBy(data, scroll, down, right));
@@ -69,7 +70,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
   // A watch is drawn as its lane.
   const request = data?.watches.some(({ call }) => call === data.request?.call) ? undefined : data?.request;
   const marked = request === undefined ? 0 : requestRevision(request);
-  const highlighted = hasDetails ? [...highlightedRevisions, chosenRevision] : [chosenRevision];
+  const highlighted = drawn.storeDetails && drawn.controls ? [...highlightedRevisions, chosenRevision] : [chosenRevision];
   return (
     <div
       ref={box}

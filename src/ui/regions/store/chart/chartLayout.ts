@@ -1,5 +1,6 @@
 /** The chart's geometry. All lengths are in em, so that one font size scales the whole picture. */
 import type { RowRange, StoreChartData, StoreRow, StoreWindow } from '../../../../view/index.ts';
+import type { Drawn } from '../../../core/drawn/drawnParts.ts';
 import { textWidth } from '../../log/cellText.ts';
 
 export const RULER_HEIGHT = 2.7;
@@ -13,9 +14,11 @@ const COLUMN_WIDTH = { min: 5.5, max: 10, maxWithLease: 18 };
 const MIN_KEY_WIDTH = 11;
 const KEY_PADDING = 1.7;
 const MONO_CHAR_WIDTH = 0.605;
-/** Room for seven revisions and a few keys; without the Store's details, for three revisions and two keys. */
-const DETAILED_CHART = { width: 54, height: 22, maxScale: 1.4 };
-const PLAIN_CHART = { width: 28, height: 13, maxScale: 2.4 };
+
+/** The room that the chart keeps when its font grows, and the most that it grows. */
+export interface ChartScaling extends ChartSpace {
+  readonly maxScale: number;
+}
 
 export interface ChartSpace {
   readonly width: number;
@@ -51,9 +54,15 @@ export function clamp(value: number, min: number, max: number): number {
   return Math.max(min, Math.min(max, value));
 }
 
+/** Room for seven revisions and a few keys. A lesson's stop is larger while it has fewer revisions, or leaves out the details. */
+export function chartScaling({ storeDetails, controls }: Drawn, revision: number): ChartScaling {
+  if (!storeDetails) return { width: 28, height: 13, maxScale: 2.4 };
+  if (controls || revision > 7) return { width: 54, height: 22, maxScale: 1.4 };
+  return { width: MIN_KEY_WIDTH + Math.max(5, revision - 1) * COLUMN_WIDTH.min + 0.5, height: 16, maxScale: 1.8 };
+}
+
 /** The font size for a box: the page's smallest, or more where enough revisions and keys still fit. All in px. */
-export function chartFontSize(width: number, height: number, smallest: number, hasDetails: boolean): number {
-  const least = hasDetails ? DETAILED_CHART : PLAIN_CHART;
+export function chartFontSize(width: number, height: number, smallest: number, least: ChartScaling): number {
   return Math.floor(clamp(Math.min(width / least.width, height / least.height), smallest, smallest * least.maxScale));
 }
 

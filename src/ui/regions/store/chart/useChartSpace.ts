@@ -1,7 +1,7 @@
 /** Measures the chart's box and its footer, and chooses the font size. */
 import { type RefObject, useLayoutEffect, useState } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
-import { type ChartSpace, chartFontSize } from './chartLayout.ts';
+import { type ChartScaling, type ChartSpace, chartFontSize } from './chartLayout.ts';
 
 export interface MeasuredSpace extends ChartSpace {
   /** The size of an em, px. */
@@ -15,7 +15,7 @@ const HEIGHT_PER_LANE = 9;
 export function useChartSpace(
   box: RefObject<HTMLElement | null>,
   footer: RefObject<HTMLElement | null>,
-  hasDetails: boolean,
+  { width: minWidth, height: minHeight, maxScale }: ChartScaling,
   fitsContent = false,
 ): MeasuredSpace {
   const [space, setSpace] = useState<MeasuredSpace>({ width: 52, height: 20, font: 12, maxLanes: 2 });
@@ -25,12 +25,8 @@ export function useChartSpace(
     const measure = () => {
       const [width, height] = [outer.clientWidth, fitsContent ? 0 : outer.clientHeight];
       if (width === 0) return; // not laid out (yet)
-      const font = chartFontSize(
-        width,
-        height,
-        Number.parseFloat(getComputedStyle(outer).getPropertyValue('--fs-0')) || 12,
-        hasDetails,
-      );
+      const smallest = Number.parseFloat(getComputedStyle(outer).getPropertyValue('--fs-0')) || 12;
+      const font = chartFontSize(width, height, smallest, { width: minWidth, height: minHeight, maxScale });
       const maxLanes = Math.max(1, Math.floor(height / font / HEIGHT_PER_LANE));
       const next = { width: width / font, height: (height - lower.offsetHeight) / font, font, maxLanes };
       setSpace((before) => (deepEqual(before, next) ? before : next));
@@ -40,6 +36,6 @@ export function useChartSpace(
     observer.observe(lower);
     measure();
     return () => observer.disconnect();
-  }, [box, footer, hasDetails, fitsContent]);
+  }, [box, footer, minWidth, minHeight, maxScale, fitsContent]);
   return space;
 }
