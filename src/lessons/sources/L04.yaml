@@ -1,48 +1,104 @@
 title: {en: "The first election, in the server log", zh: "从服务日志看第一次选举"}
 chapter: 2
-minutes: 4
-look:
-  en: "The server log has the lines that etcd writes to stderr, or to nohup.out."
-  zh: "“服务日志”就是 etcd 输出到 stderr（或 nohup.out）的内容。"
-scenario: {members: 1, boot: etcd, electionTimeouts: {1: [10]}}
+minutes: 6
+summary:
+  en: "An election is a timeout, a PreVote, and a majority of votes in a new term. Even a single member holds one, and its server log records each step."
+  zh: "选举的过程是：超时、PreVote，再在新任期里获得多数票。单节点也要选举，每一步都记在服务日志里。"
+scenario: {members: 3, boot: etcd, electionTimeouts: {1: [13], 2: [17], 3: [19]}}
 steps:
+  - do: wait 200ms
+  - expect: all(n => role(n) == follower && term(n) == 1)
+  - say:
+      en: "A new cluster has only followers. Each ring is an *election timer*, and n1’s expires first."
+      zh: "新集群里只有 Follower。圆环是各自的*选举计时器*，n1 的会最先到期。"
+    of: stage
+    draw: [links, roles, terms, timers, votes, messageLabels]
+  - until: role(n1) == preCandidate
+  - do: wait 5ms
+  - expect: inFlight(MsgPreVote) == 2 && term(n1) == 1
+  - say:
+      en: "n1 times out. Still in term 1, it sends *PreVote*: “Would you vote for me in term 2?”"
+      zh: "n1 超时了。它仍在任期 1，先发出 *PreVote*：“任期 2 你愿意选我吗？”"
+    of: stage
+    draw: [-timers]
+  - until: inFlight(MsgPreVoteResp) == 2
+  - do: wait 4ms
+  - expect: inFlight(MsgPreVoteResp) == 2 && all(n => term(n) == 1 && vote(n) == 0)
+  - say:
+      en: "The others have no leader either, so both grant a pre-vote: not yet a vote."
+      zh: "另外两个节点也没有 Leader，都同意了 PreVote。这还不是正式投票。"
+    of: stage
+  - until: inFlight(MsgVote) == 2
+  - do: wait 5ms
+  - expect: role(n1) == candidate && term(n1) == 2 && vote(n1) == n1 && inFlight(MsgVote) == 2
+  - say:
+      en: "n1 becomes a *candidate*: it increments its term, votes for itself, and sends RequestVote."
+      zh: "n1 成为 *Candidate*：任期加 1，投自己一票，再发出 RequestVote。"
+    of: stage
+  - until: inFlight(MsgVoteResp) == 2
+  - do: wait 4ms
+  - expect: all(n => term(n) == 2 && vote(n) == n1) && leader() == 0
+  - say:
+      en: "n2 and n3 adopt the new term. Each has *one vote per term*, and gives it to n1."
+      zh: "n2 和 n3 跟着进入新任期。每个节点*一个任期只有一票*，它们都投给了 n1。"
+    of: stage
+  - until: leader() == n1
+  - say:
+      en: "A *majority*, two votes of three, is enough: n1 is the leader."
+      zh: "3 票中得到 2 票就是*多数派*，n1 当选 Leader。"
+    of: stage
+  - say:
+      en: "n1’s *server log* (etcd’s stderr) records these steps. The marked line counts its two votes."
+      zh: "这些步骤都记在 n1 的*服务日志*（etcd 的 stderr 输出）里。标出的一行表示已得 2 票。"
+    show: {view: memberLog, member: n1, line: has received 2 MsgVoteResp}
+
+  - scene: {members: 1, electionTimeouts: {1: [10]}}
   - expect: role(n1) == follower && term(n1) == 1 && last(n1) == 1 && commit(n1) == 1
   - say:
-      en: "A single member has just started for the first time, as a follower in term 1. Before any election, it has written one Raft log entry, which adds n1 to the cluster."
-      zh: "单节点 etcd 刚刚首次启动，是任期 1 的 Follower。还没有选举，它就已写入一个日志条目：把 n1 加入集群。"
+      en: "A cluster of just one member starts. Its server log says: follower, term 1."
+      zh: "现在启动一个单节点集群。服务日志显示：它是任期 1 的 Follower。"
     id: started
+    show: {view: memberLog, member: n1, line: became follower at term 1}
+  - say:
+      en: "Before any election, the *Raft log* has one config entry per member: here, just one."
+      zh: "还没选举，*Raft 日志*里就已为每个节点写好一个配置条目，这里只有一条。"
     of: log
-    show: {view: memberLog, member: n1, line: became follower at term 1}
+    draw: [+log, +internalEntries, +commit]
   - ask:
-      en: "n1 is a follower, and there is no leader. In which term will it become the leader?"
-      zh: "n1 现在是 Follower，集群没有 Leader。它会在哪个任期成为 Leader？"
-    of: memberLog
-    show: {view: memberLog, member: n1, line: became follower at term 1}
+      en: "n1 starts in term 1, with nobody else to ask. In which term will it become the leader?"
+      zh: "n1 从任期 1 开始，集群里没有别的节点。它会在哪个任期成为 Leader？"
+    of: stage
     answers:
       - text: {en: "Term 1", zh: "任期 1"}
         why: {en: "Even a single member holds an election, and a candidate increments its term.", zh: "单节点也要选举，而成为 Candidate 时任期会加 1。"}
       - text: {en: "Term 2", zh: "任期 2"}
         isRight: true
-        why: {en: "It is in term 1, and a candidate increments its term.", zh: "当前任期是 1，成为 Candidate 时加 1。"}
+        why: {en: "It was in term 1, and a candidate increments its term.", zh: "原来的任期是 1，成为 Candidate 时加 1。"}
       - text: {en: "Term 3", zh: "任期 3"}
         why: {en: "PreVote comes before the election, but does not increment the term.", zh: "正式选举前虽然有一轮 PreVote，但 PreVote 不增加任期。"}
   - until: leader() == n1
     within: 3s
   - expect: term(n1) == 2 && vote(n1) == n1 && terms(n1) == 122 && since() <= 200ms
-  - say:
-      en: "A single member has no leader to wait for, so etcd skips 9 of the 10 ticks of the election timeout (`forward-ticks`). The election starts within a second, instead of after 1 to 2 s."
-      zh: "单节点不必等别的 Leader，所以 etcd 把选举超时的 10 个 tick 快进了 9 个（`forward-ticks`），1 秒之内就会发起选举，不用等 1 到 2 秒。"
-    of: memberLog
-    show: {view: memberLog, member: n1, line: fast-forwarding}
-  - say:
-      en: "Pre-candidate in term 1, then candidate and leader in term 2. The quorum of one member is one, so its own vote is enough."
-      zh: "先在任期 1 成为 PreCandidate，再在任期 2 成为 Candidate 和 Leader。单节点的多数派就是 1，自己的一票就够了。"
-    of: memberLog
+  - reveal:
     show: {view: memberLog, member: n1, line: became leader at term 2}
+  - expect: quorum() == 1
+  - say:
+      en: "The steps are the same: pre-candidate, candidate, leader. In a cluster of one, one vote is a majority."
+      zh: "步骤完全一样：PreCandidate、Candidate、Leader。单节点集群里，1 票就是多数派。"
+    show: {view: memberLog, member: n1, line: has received 1 MsgVoteResp}
+  - say:
+      en: "With no other leader to wait for, etcd had advanced the timer by 9 *ticks* of 100 ms (`forward-ticks`)."
+      zh: "单节点不必等别的 Leader，所以 etcd 启动时把计时器快进了 9 个 *tick*，每个 100 ms（`forward-ticks`）。"
+    show: {view: memberLog, member: n1, line: fast-forwarding}
   - until: applied(n1) == 4
+  - expect: terms(n1) == 1222
+  - say:
+      en: "A leader begins its term with an empty entry, the *no-op*. n1’s attributes and the cluster version follow."
+      zh: "Leader 上任后先写一个*空条目*（no-op）。后面两条是节点信息和集群版本。"
+    of: log
   - ask:
-      en: "Entries 2 to 4 are the leader's no-op, n1's attributes and the cluster version. Now a client runs put, get, del and get. How many entries does that add?"
-      zh: "条目 2 到 4 分别是 Leader 的空条目（no-op）、节点信息和集群版本。现在客户端依次执行 put、get、del、get，会新增几个条目？"
+      en: "After entry 4, a client runs put, get, del and get. How many entries does that add?"
+      zh: "在条目 4 之后，客户端依次执行 put、get、del、get，会新增几个条目？"
     of: log
     answers:
       - text: {en: "None: del removes the entry of put", zh: "0 个：del 删掉了 put 的条目"}
@@ -64,11 +120,13 @@ steps:
   - expect:
       - ok(p) && prints(g) == "name etcd" && prints(d) == 1 && ok(g2) && prints(g2) == ""
       - last(n1) == 6 && rev(n1) == 3
-  - say:
-      en: "Four commands added two entries. The store's revision went from 1 to 3: it counts changes to keys, not log entries."
-      zh: "4 条命令新增了 2 个条目。存储的 revision 从 1 变成 3：它统计的是 key 的变更次数，不是日志条目数。"
+  - reveal:
     of: log
-    show: {view: keys, member: n1}
+  - say:
+      en: "Six entries, but the store is at *revision* 3: it starts at 1, and counts only changes to keys."
+      zh: "日志有 6 个条目，存储的 *revision* 却是 3：它从 1 开始，只在 key 变更时增加。"
+    of: log
+    show: {view: store, command: d}
 challenge:
   text:
     en: "A new cluster of three was stopped before its first election. Predict the index of the first leader's no-op entry. Then get a leader elected, check, and run `put noop INDEX`."
@@ -76,12 +134,13 @@ challenge:
   why:
     en: "Entries 1 to 3 each add one member, running or not, so the first leader's no-op entry has index 4."
     zh: "条目 1 到 3 各添加一个节点（无论它是否在运行），所以首任 Leader 的空条目索引是 4。"
-  scenario: {members: 3, electionTimeouts: {1: [10], 2: [13], 3: [17]}}
+  scenario: {electionTimeouts: {1: [10], 2: [13], 3: [17]}}
   steps:
     - do: [wait 20ms, "stop n1,n2,n3"]
   goal: kv(leader(), noop) == 4
   allowed: [write, start]
   limit: 10m
+  show: memberLog
   hints:
     - en: "Start n1 from its menu, and read its server log. It needs the vote of a second member."
       zh: "先从菜单启动 n1，查看它的服务日志：它还需要另一个节点的一票。"

@@ -1,17 +1,27 @@
 title: {en: "The leader crashes", zh: "Leader 宕机"}
 chapter: 2
 minutes: 4
+summary:
+  en: "After a leader crashes, a follower times out and a majority elects it, usually in 1 to 2 s. Committed writes survive. A transfer, from a member’s menu or with `move-leader`, avoids the wait."
+  zh: "Leader 宕机后，Follower 超时并由多数派选为新 Leader，通常需要 1 到 2 秒，已提交的写入不会丢。用节点菜单或 `move-leader` 主动转移，可以省去这段等待。"
 scenario: {electionTimeouts: {1: [10, 15], 2: [13], 3: [17]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
-  - do:
-      - w = n1$ put x 1
-      - wait 300ms
+  - do: [w = n1$ put pet cat, wait 100ms]
+  - until: inFlight(MsgHeartbeat) == 0
+  - until: inFlight(MsgHeartbeat) == 2
+  - do: wait 5ms
+  - expect: ok(w) && all(n => kv(n, pet) == cat) && inFlight(MsgHeartbeat) == 2
+  - say:
+      en: "Leader n1 keeps sending heartbeats. Each one resets a follower’s *election timer*, the ring around it."
+      zh: "Leader n1 不断发送心跳。Follower 每收到一次，就重置*选举计时器*（外圈的圆环）。"
+    of: stage
+    draw: [links, roles, terms, heartbeats, timers, votes, messageLabels]
   - ask:
-      en: "The leader crashes (heartbeat interval 100 ms, election timeout 1 s). How long is the cluster without a leader?"
-      zh: "心跳间隔 100 ms，选举超时 1 秒。Leader 宕机后，集群会有多久没有 Leader？"
+      en: "The heartbeat interval is 100 ms, the election timeout 1 s. If n1 crashes, how long is there no leader?"
+      zh: "心跳间隔 100 ms，选举超时 1 秒。如果 n1 宕机，集群会有多久没有 Leader？"
     id: leaderless
-    of: n1
+    of: stage
     answers:
       - text: {en: "1 to 2 seconds", zh: "1 到 2 秒"}
         isRight: true
@@ -22,38 +32,81 @@ steps:
         why: {en: "One missed heartbeat proves nothing: networks drop packets.", zh: "网络本来就会丢包，丢一次心跳不能说明 Leader 故障。"}
       - text: {en: "Until an operator intervenes", zh: "直到人工介入"}
         why: {en: "The other two are a quorum and elect a leader on their own.", zh: "剩下两个节点构成多数派，会自动选出新 Leader。"}
-  - do: stop n1
+  - do: wait 30ms
+  - expect: all(n => commit(n) == 2)
+  - say:
+      en: "n1 has committed one write, `pet=cat`. Now crash n1, and time the election."
+      zh: "n1 已提交一条写入 `pet=cat`。现在让它宕机，给选举计时。"
+    of: stage
+    draw: [+values, -heartbeats]
+    button: {en: "Crash n1", zh: "让 n1 宕机"}
+  - do: [stop n1, wait 1s]
+  - expect: all(n => role(n) == follower) && !inFlight(MsgHeartbeat)
+  - say:
+      en: "Without heartbeats, the timers run down. Each has a *random length*, and n2’s is shorter."
+      zh: "心跳停了，计时器不再重置。它们的*时长是随机的*，n2 的更短。"
+    of: stage
+    draw: [+elapsed, -values]
+  - until: role(n2) == preCandidate
+  - do: wait 5ms
+  - expect: inFlight(MsgPreVote) && term(n2) == 1
+  - say:
+      en: "n2 times out first, and sends *PreVote*: “Would you vote for me in term 2?”"
+      zh: "n2 先超时，发出 *PreVote*：“任期 2 你愿意选我吗？”"
+    of: stage
+    draw: [-timers]
+  - until: inFlight(MsgVote)
+  - do: wait 5ms
+  - expect: role(n2) == candidate && term(n2) == 2 && vote(n2) == n2 && inFlight(MsgVote)
+  - say:
+      en: "n3 would, so n2 becomes a *candidate*: it starts term 2, votes for itself, and sends RequestVote."
+      zh: "n3 愿意，于是 n2 成为 *Candidate*：进入任期 2，投自己一票，再发出 RequestVote。"
+    of: stage
+  - until: inFlight(MsgVoteResp)
+  - do: wait 7ms
+  - expect: vote(n3) == n2 && leader() == 0 && quorum() == 2
+  - say:
+      en: "n3 grants its vote. Once it arrives, n2 has the two votes it needs: a *majority* of three."
+      zh: "n3 投票给 n2。这一票送到后，n2 就凑够了 2 票，即 3 个节点的*多数派*。"
+    of: stage
   - until: leader() == n2
-  - expect:
-      - since() >= 900ms && since() <= 2200ms
-      - term(n2) == 2
-      - vote(n3) == n2
-      - kv(n2, x) == 1
+  - expect: since() >= 1s && since() <= 2s && term(n2) == 2
+  - reveal:
+    of: stage
+  - until: commit(n3) == 3
+  - expect: kv(n2, pet) == cat
   - say:
-      en: "n2 is the new leader. The write x=1, which n1 had acknowledged, is in n2's log. That is guaranteed: it is on two of three members, and a leader needs the votes of two of three."
-      zh: "n2 当选。n1 确认过的写入 x=1 仍在 n2 的日志里。这是必然的：它已存到 2 个节点上，而当选也需要 2 票，两个多数派必有交集。"
+      en: "n2’s log has `pet=cat`, as it must: a majority saved it, a majority voted, and *majorities overlap*."
+      zh: "`pet=cat` 仍在新 Leader 的日志里：提交和当选都需要多数派，而*两个多数派必有交集*。"
     of: log
-  - do:
-      - start n1
-      - wait 1500ms
-  - expect:
-      - leader() == n2
-      - role(n1) == follower
-      - term(n1) == 2
+    draw: [-elapsed, -votes, +log, +commit, +internalEntries]
+    button: {en: "Restart n1", zh: "重启 n1"}
+  - do: [start n1, wait 1500ms]
+  - expect: leader() == n2 && role(n1) == follower && term(n1) == 2
   - say:
-      en: "n1 does not become leader again: it sees term 2 and stays a follower. Terms are Raft's logical clock, and the higher term always wins."
-      zh: "n1 重启后不会夺回 Leader：它发现任期已是 2，于是作为 Follower 加入。任期是 Raft 的逻辑时钟，一律以较大的为准。"
+      en: "n1 led term 1, but returns as n2’s follower in term 2: *the higher term wins*."
+      zh: "n1 曾是任期 1 的 Leader，重启后却成了任期 2 里 n2 的 Follower：*以较大的任期为准*。"
     id: oldLeaderReturns
-    of: timeline
     show: timeline
+    draw: [-log]
+    button: {en: "Transfer leadership to n1", zh: "将 Leader 转移到 n1"}
   - do: m = n2$ move-leader $n1
-  - until: ok(m)
-  - do: wait 20ms
-  - expect: leader() == n1 && term(n1) == 3 && took(m) < 300ms
+  - until: inFlight(MsgTimeoutNow)
+  - do: wait 5ms
+  - expect: inFlight(MsgTimeoutNow) && leader() == n2
   - say:
-      en: "Planned maintenance need not wait for a timeout: n2 has just handed leadership to n1. Use “Transfer leadership here” in a member's menu, or `etcdctl move-leader`."
-      zh: "计划内的维护不必等待超时：n2 刚把 Leader 转移给了 n1。在节点的菜单里选“将 Leader 转移到此节点”，或执行 `etcdctl move-leader` 即可。"
-    of: n1
+      en: "A planned transfer (`etcdctl move-leader`) skips the wait: n2 sends *TimeoutNow*, “Start an election at once.”"
+      zh: "计划内的转移（`etcdctl move-leader`）不必等超时：n2 发出 *TimeoutNow*，让 n1 立即发起选举。"
+    of: stage
+    draw: [+elapsed, +votes]
+  - until: leader() == n1
+  - expect: term(n1) == 3
+  - say:
+      en: "n1 leads term 3 after a few dozen milliseconds, instead of more than a second."
+      zh: "只过了几十毫秒，n1 就成为任期 3 的 Leader，不用等 1 秒多。"
+    of: stage
+  - until: ok(m)
+  - expect: took(m) < 300ms
 challenge:
   text:
     en: "Make n3 the leader without a crash, and without waiting for an election timeout."

@@ -1,27 +1,31 @@
 title: {en: "A split vote", zh: "选票瓜分"}
 chapter: 2
 minutes: 4
-look:
-  en: "The ring around a follower is its election timer."
-  zh: "Follower 外圈的圆环是它的选举计时器。"
+summary:
+  en: "Candidates that start together can split the vote, and that term has no leader. Random timeouts make a second tie unlikely."
+  zh: "多个 Candidate 同时参选可能瓜分选票，这个任期就没有 Leader。超时是随机的，所以很难再次打平。"
 scenario:
   members: 5
-  # With this seed, n2 and n3 tick within a few milliseconds of each other.
-  seed: 6
-  uneven: {2-4: 0.004, 3-5: 0.004}
-  electionTimeouts: {1: [10], 2: [15, 15, 15, 12], 3: [16, 15, 16, 18], 4: [19], 5: [19]}
+  # With this seed, n2 and n5 tick at almost the same instant.
+  seed: 165
+  latency: 0.04
+  uneven: {2-3: 0.012, 4-5: 0.012}
+  electionTimeouts: {1: [10], 2: [15, 14, 19], 3: [19, 19, 12], 4: [19, 19, 18], 5: [15, 14, 18]}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
-      en: "Five members, and the leader is about to crash. n4 has a fast link to n2, and n5 has one to n3."
-      zh: "5 节点集群，Leader 即将宕机。n4 到 n2 的链路较快，n5 到 n3 的链路较快。"
-    of: n1
-  - do: [stop n1, wait 1100ms]
+      en: "n1 leads five members. Two links are *faster* than the others: n2–n3 and n4–n5."
+      zh: "5 节点集群，Leader 是 n1。有两条链路比其他的*更快*：n2–n3 和 n4–n5。"
+    of: stage
+    draw: [links, roles, terms, latencies, votes, messageLabels, notes]
+    button: {en: "Crash n1", zh: "让 n1 宕机"}
+  - do: [stop n1, wait 1150ms]
   - expect: all(n => role(n) == follower)
   - ask:
-      en: "n2 and n3 will time out at almost the same instant. n4 hears from n2 first, and n5 from n3. Who wins term 2?"
-      zh: "n2 和 n3 几乎同时超时。n4 先收到 n2 的请求，n5 先收到 n3 的请求。谁会在任期 2 当选？"
+      en: "n2 and n5 time out together. n3 hears n2 first, and n4 hears n5. Who wins term 2?"
+      zh: "n2 和 n5 将同时超时。n3 先收到 n2 的请求，n4 先收到 n5 的。谁会在任期 2 当选？"
     of: stage
+    draw: [+timers]
     answers:
       - text: {en: "Nobody", zh: "谁都不能当选"}
         isRight: true
@@ -32,33 +36,72 @@ steps:
         why:
           en: "The quorum of five is three, even while one is down. A term never has two leaders."
           zh: "5 个节点的多数派是 3 个，宕机一个也不变。同一任期不会有两个 Leader。"
-  - until: role(n2) == candidate && role(n3) == candidate
-  - do: wait 40ms
-  - expect:
-      - role(n2) == candidate && role(n3) == candidate && leader() == 0
-      - all(n => term(n) == 2) && vote(n4) == n2 && vote(n5) == n3
+  - until: role(n2) == preCandidate && role(n5) == preCandidate
+  - until: inFlight(MsgPreVoteResp) == 4
+  - do: wait 29ms
+  - expect: inFlight(MsgPreVoteResp) == 4 && all(n => term(n) == 1)
   - say:
-      en: "Two votes each. PreVote did not prevent the split vote: a member may grant pre-votes to several candidates, but its vote to only one."
-      zh: "2 比 2。PreVote 也避免不了选票瓜分：PreVote 票可以同时给多个节点，正式选票只能给一个。"
-    show: sequence
-  - ask:
-      en: "All four votes of term 2 are cast. How does the cluster get a leader?"
-      zh: "任期 2 的 4 张选票都已投出。集群怎样才能选出 Leader？"
+      en: "Both collect pre-votes. PreVote stops neither, because a member may grant *several pre-votes*."
+      zh: "两个节点都在收集 PreVote 票。这种票*可以同时给多个节点*，所以谁也不会被拦下。"
     of: stage
+    draw: [-timers]
+  - until: role(n2) == candidate && role(n5) == candidate
+  - do: wait 9ms
+  - expect: vote(n2) == n2 && vote(n5) == n5 && inFlight(MsgVote) >= 6
+  - say:
+      en: "Now term 2 has *two candidates*. Each votes for itself, and sends RequestVote."
+      zh: "任期 2 出现了*两个 Candidate*。它们各投自己一票，并发出 RequestVote。"
+    of: stage
+  - until: vote(n3) == n2 && vote(n4) == n5
+  - do: wait 10ms
+  - expect: inFlight(MsgVoteResp) == 2
+  - say:
+      en: "The fast links deliver first, so n3 votes for n2, and n4 for n5."
+      zh: "快链路上的请求先到，于是 n3 投给 n2，n4 投给 n5。"
+    of: stage
+  - until: inFlight(MsgVoteResp) == 4
+  - do: wait 29ms
+  - expect: inFlight(MsgVoteResp) == 4
+  - say:
+      en: "The slower requests are rejected: a member has only *one vote per term*."
+      zh: "后到的请求都被拒绝：每个节点*一个任期只有一票*。"
+    of: stage
+  - do: wait 60ms
+  - expect:
+      - role(n2) == candidate && role(n5) == candidate && leader() == 0
+      - all(n => term(n) == 2) && vote(n3) == n2 && vote(n4) == n5
+  - reveal:
+  - ask:
+      en: "Term 2 has a *split vote*: all four have voted. How does the cluster get a leader?"
+      zh: "这就是*选票瓜分*：任期 2 的 4 张票都已投出。集群怎样才能选出 Leader？"
+    of: stage
+    draw: [-latencies]
     answers:
-      - text: {en: "n4 or n5 changes its vote", zh: "n4 或 n5 改投"}
+      - text: {en: "n3 or n4 changes its vote", zh: "n3 或 n4 改投"}
         why: {en: "A vote is persisted and final. Otherwise a term could have two leaders.", zh: "选票已落盘，不能更改，否则同一任期可能出现两个 Leader。"}
       - text: {en: "n1 must restart and break the tie", zh: "等 n1 重启，投出决胜票"}
         why: {en: "Four of five are a quorum, so they do not need n1.", zh: "4 个节点已构成多数派，不需要 n1。"}
       - text: {en: "A timeout starts another election", zh: "有节点超时，重新选举"}
         isRight: true
-        why: {en: "In term 3, every member has a new vote.", zh: "到了任期 3，每个节点又可以投一票。"}
-  - until: leader() > 0
-  - expect: leader() == n2 && term(n2) == 3 && vote(n5) == n2
+        why: {en: "n3 timed out and started term 3, in which every member has a new vote.", zh: "n3 超时后进入任期 3，每个节点又可以投一票。"}
+  - do: wait 850ms
+  - expect: role(n3) == follower && all(n => term(n) == 2)
   - say:
-      en: "Both candidates drew a new random election timeout, and n2's expired first. Randomized timeouts make a second tie unlikely. Term 2 never had a leader."
-      zh: "两个 Candidate 各自重新随机选了选举超时，n2 先到期并当选。超时是随机的，所以很难再次打平。任期 2 始终没有 Leader。"
-    of: timeline
+      en: "The election timers have restarted with new *random lengths*. This time, n3’s ring runs out first."
+      zh: "选举计时器已重新开始，*时长重新随机*。这次 n3 的圆环最先走完。"
+    of: stage
+    draw: [+timers]
+  - until: all(n => term(n) == 3 && vote(n) == n3)
+  - do: wait 29ms
+  - expect: leader() == 0 && inFlight(MsgVoteResp)
+  - reveal:
+    draw: [-timers]
+  - until: leader() > 0
+  - do: wait 700ms
+  - expect: leader() == n3 && term(n3) == 3
+  - say:
+      en: "n3 leads term 3. On the timeline, *term 2 never had a leader*."
+      zh: "n3 成为任期 3 的 Leader。从时间线上看，*任期 2 始终没有 Leader*。"
     show: timeline
 challenge:
   text:
@@ -67,7 +110,7 @@ challenge:
   why:
     en: "You had to synchronize the timeouts twice. Raft has no limit on split votes; randomized timeouts only make a long series unlikely."
     zh: "你两次让节点同时超时才做到。Raft 并不限制选票瓜分的次数，只是靠随机超时让它很难连续发生。"
-  scenario: {uneven: {}, electionTimeouts: {1: [10], 2: [16], 3: [17], 4: [18], 5: [19]}}
+  scenario: {seed: 6, latency: 0.01, uneven: {}, electionTimeouts: {1: [10], 2: [16], 3: [17], 4: [18], 5: [19]}}
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: count(n => true) >= 4 && all(n => term(n) >= 3 && vote(n) > 0 && count(m => vote(m) == n) < 3)

@@ -1,62 +1,107 @@
 title: {en: "PreVote and a flaky link", zh: "PreVote 与时断时续的链路"}
 chapter: 2
 minutes: 7
-look: {en: "Watch the term of each member.", zh: "留意各节点的任期。"}
+summary:
+  en: "PreVote keeps a member that cannot win from deposing a healthy leader. Such faults happen: in 2020, a partly failed switch left Cloudflare’s etcd without a stable leader, and its API was degraded for over six hours."
+  zh: "PreVote 防止无法当选的节点迫使正常的 Leader 退位。这类故障确有其事：2020 年，Cloudflare 的一台交换机部分失效，etcd 选不出稳定的 Leader，API 受影响超过 6 小时。"
+clients: {writer: {en: "Writer", zh: "写入方"}, reader: {en: "Reader", zh: "读取方"}}
 scenario: {preVote: false, electionTimeouts: {1: [10], 2: [19], 3: [12, 13, 11, 14]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
-      en: "PreVote is off in this cluster. A loose cable isolates n3 for six seconds, and a client writes in the meantime."
-      zh: "这个集群关闭了 PreVote。网线松动，n3 将被隔离 6 秒，其间客户端写入一次。"
-    of: n3
-  - do: [isolate n3, wait 1s, w0 = n1$ put x 1, wait 5s]
-  - expect:
-      - ok(w0) && leader() == n1 && term(n1) == 1
-      - term(n3) >= 5 && role(n3) == candidate
+      en: "n1 leads term 1. To see why etcd has PreVote, we have *turned it off*."
+      zh: "n1 是任期 1 的 Leader。为了看清 PreVote 的作用，先*把它关掉*。"
+    of: stage
+    draw: [links, roles, terms, votes, messageLabels, log, commit, internalEntries]
+    button: {en: "Isolate n3", zh: "隔离 n3"}
+  - do: isolate n3
+  - until: inFlight(MsgVote)
+  - do: wait 3ms
+  - expect: role(n3) == candidate && term(n3) == 2
+  - say:
+      en: "n3 gets no heartbeats, so it starts an election in term 2. Its requests cannot arrive."
+      zh: "n3 收不到心跳，便进入任期 2 发起选举，但请求发不过去。"
+    of: stage
+    button: {en: "`put pet cat` on n1", zh: "向 n1 发送 `put pet cat`"}
+  - do: [w0 = n1$ put pet cat, wait 100ms]
+  - expect: ok(w0) && commit(n2) == 2 && last(n3) == 1
+  - say:
+      en: "n1 and n2 are a majority, and commit a write that n3 misses."
+      zh: "n1 和 n2 是多数派，照常提交写入；n3 缺少这一条。"
+    of: log
+  - until: term(n3) == 5
+  - do: wait 700ms
+  - expect: leader() == n1 && term(n1) == 1 && term(n3) == 5 && role(n3) == candidate
   - ask:
-      en: "n3 has incremented its term at every timeout, while n1 is still the leader of term 1. What happens when n3 reconnects?"
-      zh: "n3 每超时一次就把任期加 1，而 n1 仍是任期 1 的 Leader。n3 恢复连接后会怎样？"
+      en: "Each timeout has raised n3’s term, now to 5. What happens when n3 reconnects?"
+      zh: "n3 每超时一次，任期就加 1，现在已是 5。它恢复连接后会怎样？"
     of: n3
     answers:
       - text: {en: "n3 leads: its term is the highest", zh: "n3 当选：它的任期最大"}
         why: {en: "n3 has missed a write, so nobody votes for it.", zh: "n3 缺少一条写入，没有节点会投票给它。"}
       - text: {en: "n1 steps down, and an election follows", zh: "n1 退位，重新选举"}
         isRight: true
-        why: {en: "n3 responds to a heartbeat with its higher term.", zh: "n3 响应心跳时带上了更大的任期。"}
+        why: {en: "A leader that sees a higher term becomes a follower, as n1’s server log shows.", zh: "Leader 看到更大的任期就会变成 Follower，n1 的服务日志记下了这一步。"}
       - text: {en: "Nothing: n3 has no new data", zh: "没有影响：n3 没有新数据"}
         why:
           en: "Logs decide who gets votes, but a response with a higher term makes any leader step down."
           zh: "日志只决定谁能得票；Leader 只要收到任期更大的响应，就会退位。"
   - do: rejoin n3
+  - until: inFlight(MsgAppResp)
+  - do: wait 5ms
+  - expect: leader() == n1 && term(n3) == 5 && inFlight(MsgAppResp)
+  - say:
+      en: "n3 is reconnected. From term 5, it answers n1’s heartbeat: “Your *term is too old*.”"
+      zh: "n3 恢复了连接。它已在任期 5，于是这样响应 n1 的心跳：“你的*任期过旧*。”"
+    of: stage
+    draw: [+replies]
   - until: leader() == 0
     within: 1s
-  - until: leader() > 0
-  - expect: leader() != n3 && term(leader()) >= 6 && since() > 1s
-  - say:
-      en: "n1 and n2 were healthy all along, yet the cluster had no leader for about a second. The marked line of n1's server log shows the cause."
-      zh: "n1 和 n2 一直正常，集群却有约 1 秒没有 Leader。n1 服务日志中标出的那一行就是原因。"
-    of: memberLog
+  - expect: role(n1) == follower && term(n1) == 5
+  - reveal:
+    of: n1
     show: {view: memberLog, member: n1, line: MsgAppResp message with higher term}
+    draw: [-replies, -votes]
+  - until: leader() > 0
+  - expect: leader() == n1 && term(n1) >= 6 && since() > 1s
+  - say:
+      en: "n1 is elected again, *over a second later*. Yet n1 and n2 were healthy all along."
+      zh: "*过了 1 秒多*，n1 才重新当选。可 n1 和 n2 明明一直正常。"
+    of: stage
+    draw: [+elapsed, +votes]
+
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1)
+  - do: [cut 1-3, n1$ put pet cat, wait 100ms]
   - ask:
-      en: "Still without PreVote, the link n1–n3 now fails for 3 s, works for 0.3 s, and so on. n1 and n2 stay connected. Does n1 remain the leader?"
-      zh: "仍然关闭 PreVote。这次 n1–n3 链路断 3 秒、通 0.3 秒，如此反复；n1 和 n2 始终连通。n1 能一直当 Leader 吗？"
-    of: n1
+      en: "A new cluster, still without PreVote. Only the link n1–n3 fails, returning briefly every 3 s. Does n1 stay leader?"
+      zh: "换一个集群，仍然关闭 PreVote。只有 n1–n3 链路断开，每隔 3 秒短暂恢复一次。n1 能一直当 Leader 吗？"
+    of: stage
+    draw: [-elapsed]
     answers:
       - text: {en: "Yes: it has a quorum", zh: "能：它与多数派连通"}
         why: {en: "Whenever the link works, n3's higher term reaches n1.", zh: "链路每恢复一次，n3 更大的任期就会传到 n1。"}
       - text: {en: "No: it steps down again and again", zh: "不能：它会反复退位"}
         isRight: true
-        why: {en: "n3 raises its term while the link is down, and n1 sees it when the link is back.", zh: "链路断开时 n3 不断增加任期，链路一恢复 n1 就会看到。"}
+        why: {en: "Whenever the link returns, n1 sees a higher term. Its three bars on the timeline each end that way.", zh: "链路每恢复一次，n1 就看到更大的任期，时间线上它的三段任期都是这样结束的。"}
       - text: {en: "No: n3 takes over", zh: "不能：n3 会接任"}
         why:
           en: "While n2 hears from a leader, it ignores n3's requests. After that, n3's log is too old."
           zh: "n2 能收到 Leader 的心跳时会忽略 n3 的请求；等到重新选举，n3 的日志又已落后。"
-  - do: [cut 1-3, wait 1s, n1$ put x 1, wait 2s]
-  - expect: leader() == n1 && term(n1) == 1
+  - do: wait 2900ms
+  - expect: leader() == n1 && term(n1) == 1 && term(n2) == 1 && term(n3) == 3
+  - say:
+      en: "While the link is down, n3’s term rises. n2 still hears the leader, and stays in term 1."
+      zh: "链路断开期间，n3 的任期不断增加。n2 仍能收到 Leader 的心跳，留在任期 1。"
+    of: stage
+    button: {en: "Restore the link", zh: "恢复链路"}
   - do: [heal 1-3, wait 300ms]
-  - expect: leader() == 0
+  - expect: leader() == 0 && term(n1) == 3
+  - say:
+      en: "The link returns, n1 sees term 3, and the cluster has *no leader*."
+      zh: "链路一恢复，n1 就看到了任期 3，集群*没有 Leader* 了。"
+    of: stage
+    button: {en: "Repeat twice", zh: "再重复两次"}
   - do: [cut 1-3, wait 3s]
   - expect: leader() == n1
   - do: [heal 1-3, wait 300ms]
@@ -65,50 +110,55 @@ steps:
   - expect: leader() == n1
   - do: [heal 1-3, wait 300ms]
   - expect: leader() == 0 && term(n3) >= 7
-  - say:
-      en: "n1 stepped down three times in ten seconds. In 2020, a partly failed switch left Cloudflare's etcd without a stable leader. That triggered database failovers, and its API was degraded for over six hours."
-      zh: "10 秒内 n1 退位了三次。2020 年，Cloudflare 的一台交换机部分失效，etcd 选不出稳定的 Leader，进而触发数据库切换，API 受影响超过 6 小时。"
-    of: timeline
+  - reveal:
     show: timeline
+    draw: [-log]
+
   - scene: {preVote: true}
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
-      en: "The same link with PreVote, etcd's default: a member increments its term only after a quorum has said that it would vote for it."
-      zh: "同样的链路故障，这次开启 PreVote（etcd 的默认设置）：节点先确认多数派愿意投票给自己，然后才增加任期。"
-    of: n3
-  - do:
-      - cut 1-3
-      - wait 1s
-      - n1$ put x 1
-      - wait 2s
-      - heal 1-3
-      - wait 300ms
-      - cut 1-3
-      - wait 3s
-      - heal 1-3
-      - wait 300ms
-      - cut 1-3
-      - wait 3s
+      en: "Start again in term 1, this time *with PreVote*, as is etcd’s default."
+      zh: "从任期 1 重新开始，这次*开启 PreVote*（etcd 的默认设置）。"
+    of: stage
+    button: {en: "Cut the link n1–n3", zh: "切断 n1–n3 链路"}
+  - do: cut 1-3
+  - until: role(n3) == preCandidate
+  - do: wait 4ms
+  - expect: inFlight(MsgPreVote) && term(n3) == 1
+  - say:
+      en: "n3 times out, but *stays in term 1*: it only asks who would vote for it in term 2."
+      zh: "n3 超时了，但*仍留在任期 1*：它只是先问问，任期 2 谁愿意选它。"
+    of: stage
+  - do: wait 50ms
+  - expect: role(n3) == preCandidate && leader() == n1
+  - say:
+      en: "n2 still hears the leader, so it *ignores the PreVote*. n3 cannot become a candidate."
+      zh: "n2 仍能收到 Leader 的心跳，所以*忽略了 PreVote*。n3 成不了 Candidate。"
+    show: {view: memberLog, member: n2, line: ignored MsgPreVote}
+    button: {en: "Restore and cut twice", zh: "恢复、再断开，重复两次"}
+  - do: [heal 1-3, wait 300ms, cut 1-3, wait 3s, heal 1-3, wait 300ms, cut 1-3, wait 3s]
   - expect: leader() == n1 && all(n => term(n) == 1) && role(n3) == preCandidate
   - say:
-      en: "Every member is still in term 1. n2 hears from the leader, so it ignores n3's PreVote, and n3 never becomes a candidate."
-      zh: "所有节点仍在任期 1。n2 能收到 Leader 的心跳，所以忽略 n3 的 PreVote 请求，n3 始终成不了 Candidate。"
-    of: memberLog
-    show: {view: memberLog, member: n2, line: ignored MsgPreVote}
-  - do: [w2 = n2$ put x 2, r = n3$ get x, wait 300ms]
+      en: "The link has failed three times, and n1 has led term 1 *without a break*."
+      zh: "链路断了三次，n1 却*一直*是任期 1 的 Leader。"
+    show: timeline
+    button: {en: "Put at n2, get at n3", zh: "向 n2 写入，从 n3 读取"}
+  - do: [w2 = writer@n2$ put pet dog, r = reader@n3$ get pet, wait 300ms]
   - expect: ok(w2) && waits(r)
   - say:
-      en: "A put at n2 succeeded, but a get at n3 is still waiting. The cluster can be healthy while your endpoint is not."
-      zh: "发给 n2 的 put 成功了，发给 n3 的 get 却还在等待。集群健康，不代表你连接的那个节点可用。"
-    of: n3
+      en: "The put succeeds, but the get at n3 waits. A healthy cluster can have an unusable member."
+      zh: "put 成功了，发给 n3 的 get 却还在等待。集群健康，不代表每个节点都可用。"
+    of: stage
+    draw: [+clients, +values]
+    button: {en: "Restore the link", zh: "恢复链路"}
   - do: heal all
   - until: ok(r)
-  - expect: prints(r) == "x 2" && leader() == n1 && all(n => term(n) == 1 && kv(n, x) == 2)
   - do: wait 20ms
+  - expect: prints(r) == "pet dog" && leader() == n1 && all(n => term(n) == 1 && kv(n, pet) == dog)
   - say:
-      en: "The link is back. n3 caught up and served the get, without any election."
-      zh: "链路恢复后，n3 追上日志并响应了 get，全程没有发生选举。"
-    of: n3
+      en: "n3 catches up and returns `dog`. All are still in term 1: no election was needed."
+      zh: "n3 追上日志，返回了 `dog`。所有节点仍在任期 1，没有重新选举。"
+    of: stage
 challenge:
   text: {en: "PreVote is on. Get n3 into term 3 anyway, using only network faults.", zh: "PreVote 已开启。只用网络故障，让 n3 的任期达到 3。"}
   why:
