@@ -64,7 +64,7 @@ export const stage = {
   willStart: 'will start on play',
   willPause: 'will pause on play',
   willResume: 'will resume on play',
-  votes: (have: number, need: number) => `${have} of ${need} votes needed`,
+  votes: (have: number, need: number, isPreVote: boolean) => `${have} of ${need} ${isPreVote ? 'pre-votes' : 'votes'} needed`,
   /** Beside a candidate. A joint configuration has two quorums, so only the granted votes are counted. */
   tally: {
     saving: 'saving its vote',
@@ -186,7 +186,7 @@ export const stage = {
   noKey: (key: string) => `no key "${key}"`,
   /** Where the key does not fit. */
   noValue: 'no key',
-  elapsed: (duration: string) => `${duration} since the last action`,
+  elapsed: (duration: string, isCrash: boolean) => `${duration} since the ${isCrash ? 'crash' : 'last action'}`,
   otherLinks: 'other links:',
 
   cutHint: 'click to cut',

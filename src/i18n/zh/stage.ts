@@ -55,7 +55,7 @@ export const stage: typeof english = {
   joining: '未启动',
   removed: '已移除',
   catchingUp: '追赶中',
-  votes: (have, need) => `需要 ${need} 票，已有 ${have} 票`,
+  votes: (have, need, isPreVote) => `${isPreVote ? 'PreVote ' : ''}需要 ${need} 票，已有 ${have} 票`,
   tally: {
     saving: '自己的票落盘中',
     savingShort: '落盘中',
@@ -163,7 +163,7 @@ export const stage: typeof english = {
   oldValue: '旧值',
   noKey: (key) => `没有 key "${key}"`,
   noValue: '没有 key',
-  elapsed: (duration) => `距上次操作 ${duration}`,
+  elapsed: (duration, isCrash) => `${isCrash ? '宕机后' : '距上次操作'} ${duration}`,
   otherLinks: '其余链路：',
 
   cutHint: '点击切断',

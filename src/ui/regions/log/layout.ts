@@ -1,7 +1,7 @@
 /** Sizes the log's columns by importance: the writes that matter show key and value, and all other entries their term. */
 import type { Messages } from '../../../i18n/index.ts';
 import { type EntryText, entriesAt, type Frame, highestTerm, type IndexRange, importantIndexes } from '../../../view/index.ts';
-import { cellText, isWrite, textWidth } from './cellText.ts';
+import { cellText, isPlaceholder, isWrite, textWidth } from './cellText.ts';
 
 /** Width of a row's header in em: name and crown, or on a phone with the role below. */
 export const ROW_LABEL = 3.5;
@@ -51,6 +51,8 @@ interface LogRequest {
   readonly mode?: 'auto' | 'exact' | 'texts';
   /** Whether a recent no-op gets room for its name. */
   readonly namesNoop?: boolean;
+  /** Whether the other entries that no client wrote are named too, in the room that is left. */
+  readonly namesInternal?: boolean;
   /** Whether the last column (a commit index, or "crashed") and the note on a conflict get room. */
   readonly hasNotes?: boolean;
 }
@@ -80,7 +82,7 @@ export function scaleOf({ width, font }: Pick<LogBox, 'width' | 'font'>): number
 
 /** Columns are never stretched to fill the row, so a new entry moves the others only if it needs their space. */
 export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request: LogRequest): LogLayout {
-  const { range, windowOf, mode = 'auto', namesNoop = true, hasNotes = true } = request;
+  const { range, windowOf, mode = 'auto', namesNoop = true, namesInternal = false, hasNotes = true } = request;
   const { font } = box;
   const term = highestTerm(frame);
   const room = box.width - (box.label + (hasNotes ? COMMIT_COLUMN : 0)) * font;
@@ -127,6 +129,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
     const roomy = tight + PADDING * font;
     if (showsRange(windowWith(wide, roomy))) pitch = roomy;
     for (const index of having(isWrite).reverse()) widen([index], MAX_CHARS, true);
+    if (namesInternal) for (const index of having((entry) => !isPlaceholder(entry)).reverse()) widen([index], MAX_CHARS, true);
   }
 
   const window = mode === 'texts' ? windowOf(wide.size) : (windowWith(wide, pitch) ?? windowOf(1));

@@ -84,6 +84,7 @@ export function useLogLayout(
         windowOf,
         mode: exact ? 'exact' : isZoomed ? 'texts' : 'auto',
         namesNoop: drawn.internalEntries === true,
+        namesInternal: drawn.internalEntries === true && !drawn.notes,
         hasNotes: drawn.notes ?? frame.members.some(({ health }) => health !== 'up'),
       });
       const grid = drawnGrid(logGrid(frame, { columns: layout.columns.length, last: layout.last }), drawn);

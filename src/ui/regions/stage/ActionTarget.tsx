@@ -7,6 +7,9 @@ import { useFrame, usePageState } from '../../core/hooks.ts';
 import styles from './ActionTarget.module.css';
 import { isPlaced, positionOf, type StageLayout, scissorsPosition } from './geometry/layout.ts';
 
+/** px */
+const BELOW_CUT = 30;
+
 export function ActionTarget({ layout }: { readonly layout: StageLayout }) {
   const action = usePageState((page) => page.stepAction);
   const link = useFrame((frame) =>
@@ -18,10 +21,11 @@ export function ActionTarget({ layout }: { readonly layout: StageLayout }) {
   const isMember = member !== undefined && isPlaced(layout, member);
   const at = isMember ? positionOf(layout, member) : link && scissorsPosition(layout, Math.min(...link), Math.max(...link));
   if (at === undefined) return undefined;
-  // On the member's edge, clear of its name.
-  const offset = isMember ? layout.radius * 0.72 + 6 : 0;
+  // On the member's edge, clear of its name; below a cut, clear of its bars.
+  const dx = isMember ? layout.radius * 0.72 + 6 : 0;
+  const dy = !isMember && action?.type === 'heal' ? BELOW_CUT : dx;
   return (
-    <span className={styles.target} style={{ left: at.x + offset, top: at.y + offset }} data-action-target>
+    <span className={styles.target} style={{ left: at.x + dx, top: at.y + dy }} data-action-target>
       <PointerIcon />
     </span>
   );

@@ -9,14 +9,16 @@ export const ELAPSED_HEIGHT = 32;
 export function ElapsedTime() {
   const messages = useMessages().stage;
   const run = useRun();
+  const lastBefore = (time: number) => run.journal().findLast(({ at }) => at < time);
+  const isCrash = useFrameValue(({ time }) => lastBefore(time)?.action.type) === 'crash';
   const ms = useFrameValue(({ time }) => {
-    const last = run.journal().findLast(({ at }) => at < time);
+    const last = lastBefore(time);
     return last && Math.round((time - last.at) / 1_000);
   });
   if (ms === undefined) return undefined;
   return (
     <p className={styles.elapsed} style={{ height: ELAPSED_HEIGHT }} role="timer">
-      {messages.elapsed(ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(2)} s`)}
+      {messages.elapsed(ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(2)} s`, isCrash)}
     </p>
   );
 }

@@ -148,7 +148,11 @@ function describeMember(
   const votes = drawn.votes && health === 'up' ? voteMarks(frame, member) : [];
   const granted = votes.filter((vote) => vote === 'granted').length;
   if (votes.length > 0)
-    parts.push(granted === 0 && member.role === 'candidate' ? messages.tally.saving : messages.votes(granted, frame.quorum));
+    parts.push(
+      granted === 0 && member.role === 'candidate'
+        ? messages.tally.saving
+        : messages.votes(granted, frame.quorum, member.role === 'preCandidate'),
+    );
   if (drawn.values && health === 'up' && followedKey !== '')
     parts.push(messages.memberValue(followedKey, appliedValue(frame, member, followedKey).value));
   return parts;
