@@ -30,13 +30,15 @@ test('a student picks wrongly, solves a mystery, and gives up on the next', asyn
   await pick();
   await expect(verdict).toContainText('This decision breaks Figure 2');
   await expect(bar).toContainText('Solved');
+  await expect(rules.locator('s')).toBeInViewport({ ratio: 0.9 });
   await expect(page).toHaveTitle(/match-from-log-length/);
 
   await bar.getByRole('button', { name: 'Next mystery' }).click();
   await expect(bar).toContainText('gets stuck');
   expect(await page.content()).not.toContain('keep-vote');
   await bar.getByRole('button', { name: 'Give up' }).click();
-  await expect(verdict).toContainText('votedFor stayed');
+  await expect(rules.locator('[data-rule="higherTerm"]')).toContainText('votedFor stayed');
+  await expect(verdict).toContainText('This decision breaks Figure 2');
 
   await bar.getByRole('button', { name: 'Next mystery' }).click();
   await expect(bar).toContainText('5 of 14');

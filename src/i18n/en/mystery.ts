@@ -13,8 +13,7 @@ export const mystery = {
   next: 'Next mystery',
   close: 'Close Find the bug',
   pick: 'Pick as the bug',
-  isBug: (decision: string) => `This decision breaks Figure 2. ${decision}`,
-  isDeparture: (rule: string) => `Not the bug: etcd departs from Figure 2 here on purpose. ${rule}`,
-  isCorrect: (decision: string, departures: readonly string[]) =>
-    `Not the bug: in this state, a correct member does the same. ${decision}${departures.length > 0 ? ` etcd’s own departures here: ${departures.join(', ')}.` : ''}`,
+  isBug: 'This decision breaks Figure 2.',
+  isDeparture: 'Not the bug: etcd departs from Figure 2 here on purpose.',
+  isCorrect: 'Not the bug: in this state, a correct member does the same.',
 };

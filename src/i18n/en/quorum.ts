@@ -26,12 +26,13 @@ export const quorum = {
     waiting: 'waiting',
     ...OFFLINE,
   },
+  /** Of both votes and pre-votes. */
   ballot: {
-    itself: 'own vote',
+    itself: 'itself',
     granted: 'granted',
     grantSent: 'granting',
     refusalSent: 'rejecting',
-    grantLost: 'vote lost',
+    grantLost: 'reply lost',
     requestLost: 'dropped',
     asked: 'requested',
     writing: 'writing',

@@ -24,7 +24,8 @@ const DROPPED = {
 
 export const entries = (range: IndexRange) => `${range.first === range.last ? 'entry' : 'entries'} ${formatRange(range)}`;
 const members = (all: readonly number[], name: NameOf) => list(all.map(name)) || 'no member';
-export const rejected = (candidate: number, { self, name }: UseNames) => `${self} rejected ${name(candidate)}’s request for a vote`;
+/** The request may be for a vote or for a pre-vote. */
+export const rejected = (candidate: number, { self, name }: UseNames) => `${self} rejected ${name(candidate)}’s request`;
 const it = ({ isPlural }: UseNames) => (isPlural ? 'they' : 'it');
 export const its = ({ isPlural }: UseNames) => (isPlural ? 'their' : 'its');
 const logEnds = ({ isPlural }: UseNames) => (isPlural ? 'their logs end' : 'its log ends');
@@ -71,7 +72,7 @@ export const ruleUses: RuleUseTexts = {
     ];
     return ['saved to disk', `${self} saved ${list(parts)} to ${own(names, 'disk')} (fsync).`];
   },
-  voteTerm: (use, names) => termCheck(use, names, `gave ${names.name(use.from)} no vote`),
+  voteTerm: (use, names) => termCheck(use, names, `did not grant ${names.name(use.from)}’s request`),
   voteOnce: ({ term, votedFor, candidate, outcome }, names) => {
     const { member, self, name } = names;
     if (outcome === 'passed')
@@ -334,7 +335,7 @@ export const ruleUses: RuleUseTexts = {
       leader === member
         ? 'it was the leader itself'
         : `it had heard from leader ${name(leader)} ${duration(heardAgo)} earlier${limit}`;
-    return ['ignored: has a leader', `${self} ignored ${name(use.candidate)}’s request for a vote: ${why}.`];
+    return ['ignored: has a leader', `${self} ignored ${name(use.candidate)}’s request: ${why}.`];
   },
   forwarding: (use, { self, name }) =>
     use.step === 'forwarded'

@@ -309,7 +309,7 @@ function refused(reason: VoteRejection): string {
     case 'laterTerm':
       return `${reason.voter} 拒绝投给 ${reason.candidate}：自己已在任期 ${reason.term}，而请求的任期是 ${reason.asked}。`;
     case 'leads':
-      return `${reason.voter} 忽略了 ${reason.candidate} 的投票请求：当时它自己就是 Leader。`;
+      return `${reason.voter} 忽略了 ${reason.candidate} 的请求：当时它自己就是 Leader。`;
     case 'hearsLeader': {
       const { voters, leader, candidate, ago, isAnswered } = reason;
       const heard = seconds(Math.max(1, Math.ceil(ago / 100_000)) * 100_000);
@@ -318,7 +318,7 @@ function refused(reason: VoteRejection): string {
         ticks: `累计的 tick 数还不够一个选举超时，所以仍认为 ${leader} 是 Leader`,
         none: `${heard}内刚收到过 Leader ${leader} 的消息`,
       }[reason.overdue ?? 'none'];
-      return `${list(voters)} ${isAnswered ? '拒绝' : '忽略'}了 ${candidate} 的投票请求：${cause}。`;
+      return `${list(voters)} ${isAnswered ? '拒绝' : '忽略'}了 ${candidate} 的请求：${cause}。`;
     }
     default:
       return unreachable(reason);

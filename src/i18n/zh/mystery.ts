@@ -14,8 +14,7 @@ export const mystery: typeof english = {
   next: '下一题',
   close: '退出找 bug',
   pick: 'bug 在这里',
-  isBug: (decision) => `这个决定违反了图 2。${decision}`,
-  isDeparture: (rule) => `不是 bug：etcd 在这里有意与图 2 不同。${rule}`,
-  isCorrect: (decision, departures) =>
-    `不是 bug：在这个状态下，正确的节点也会这样做。${decision}${departures.length > 0 ? `其中 etcd 有意与图 2 不同的是：${departures.join('、')}。` : ''}`,
+  isBug: '这个决定违反了图 2。',
+  isDeparture: '不是 bug：etcd 在这里有意与图 2 不同。',
+  isCorrect: '不是 bug：在这个状态下，正确的节点也会这样做。',
 };

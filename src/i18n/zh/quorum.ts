@@ -28,11 +28,11 @@ export const quorum: typeof english = {
     ...OFFLINE,
   },
   ballot: {
-    itself: '投自己',
+    itself: '自己',
     granted: '已同意',
     grantSent: '同意返回中',
     refusalSent: '拒绝返回中',
-    grantLost: '选票丢失',
+    grantLost: '响应丢失',
     requestLost: '请求丢失',
     asked: '请求发送中',
     writing: '落盘中',

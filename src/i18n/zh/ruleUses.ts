@@ -20,7 +20,7 @@ const DROPPED = { noLeader: '它不知道谁是 Leader', removed: '它已被移�
 
 export const entries = (range: IndexRange) => `条目 ${formatRange(range)}`;
 const members = (all: readonly number[], name: NameOf) => all.map(name).join('、') || '无';
-export const rejected = (candidate: number, { self, name }: UseNames) => `${self} 拒绝了 ${name(candidate)} 的投票请求`;
+export const rejected = (candidate: number, { self, name }: UseNames) => `${self} 拒绝了 ${name(candidate)} 的请求`;
 export const it = ({ isPlural }: UseNames) => (isPlural ? '它们' : '它');
 const older = ({ term, currentTerm }: TermCheck) => `对方的任期 ${term} 低于自己的 currentTerm ${currentTerm}`;
 
@@ -59,7 +59,7 @@ export const ruleUses: RuleUseTexts = {
     ];
     return ['已落盘', `${self} 完成 fsync，已落盘：${parts.filter(Boolean).join('、')}。`];
   },
-  voteTerm: (use, names) => termCheck(use, names, `没有投票给 ${names.name(use.from)}`),
+  voteTerm: (use, names) => termCheck(use, names, `没有同意 ${names.name(use.from)} 的请求`),
   voteOnce: ({ term, votedFor, candidate, outcome }, names) => {
     const { member, self, name } = names;
     if (outcome === 'passed')
@@ -80,8 +80,7 @@ export const ruleUses: RuleUseTexts = {
       theirs.term === own.term && theirs.index === own.index
         ? `${names.isPlural ? '这些节点' : '双方'}的最后一个条目都是${position(own)}`
         : `${other} 的最后一个条目是${position(theirs)}，自己的是${position(own)}；${decisive}`;
-    if (!use.isGranted && !isOlder(use))
-      return ['日志够新，仍然拒绝', `${names.self} 仍然拒绝了 ${other} 的投票请求：${compared}。`];
+    if (!use.isGranted && !isOlder(use)) return ['日志够新，仍然拒绝', `${names.self} 仍然拒绝了 ${other} 的请求：${compared}。`];
     if (!use.isGranted) return ['拒绝：日志过旧', `${rejected(use.candidate, names)}：${compared}。`];
     const granted = `把${voteNoun(use.isPreVote)}投给了 ${other}：${compared}。`;
     return isOlder(use) ? ['日志过旧，仍然同意', `${names.self} 仍然${granted}`] : ['同意：日志够新', `${names.self} ${granted}`];
@@ -285,7 +284,7 @@ export const ruleUses: RuleUseTexts = {
         ? ''
         : `，${heardAgo > minTimeout ? '但被暂停或阻塞在 fsync 上时不会 tick，所以' : ''}还没到最小选举超时（${duration(minTimeout)}）`;
     const why = leader === member ? '它自己就是 Leader' : `它 ${duration(heardAgo)} 前收到过 Leader ${name(leader)} 的消息${limit}`;
-    return ['忽略：已有 Leader', `${self} 忽略了 ${name(use.candidate)} 的投票请求：${why}。`];
+    return ['忽略：已有 Leader', `${self} 忽略了 ${name(use.candidate)} 的请求：${why}。`];
   },
   forwarding: (use, { self, name }) =>
     use.step === 'forwarded'

@@ -39,6 +39,15 @@ test('the numbers have no gap or duplicate, and released links keep their switch
   ]);
 });
 
+test('the answer to a PreVote is not called a vote', async () => {
+  const sentences = replay((await loadLabRun('commit-old-term-entries')).run)
+    .decisions.filter(({ uses }) => uses.some(({ rule }) => rule === 'preVote'))
+    .flatMap(({ member, uses }) => uses.flatMap((use) => [en, zh].map((texts) => explainUse(texts, member, use, nameOf).full)))
+    .join();
+  expect(sentences).toContain('n3 rejected n1’s request:');
+  expect(sentences).not.toMatch(/for a vote|its vote\b|no vote:|投票请求|没有投票给|选票/);
+});
+
 describe.each(MYSTERIES)('%s', async (name) => {
   const { run } = await loadLabRun(name);
 
@@ -51,6 +60,10 @@ describe.each(MYSTERIES)('%s', async (name) => {
     expect([...new Set(decisions.flatMap((decision) => brokenUse(decision)?.rule ?? []))]).toEqual(rulesRemovedBy(name));
   });
 
+  test('it opens before the first mistake', () => {
+    expect(firstBrokenDecision(replay(run).log, run.end)?.at).toBeGreaterThan(run.place.at);
+  });
+
   test('stepping reaches a right pick', () => {
     const { log } = replay(run);
     const shown: Decision[] = [];
@@ -61,7 +74,7 @@ describe.each(MYSTERIES)('%s', async (name) => {
 
   test('only a pick says whether a decision is right', () => {
     for (const decision of replay(run).decisions) {
-      expect(explainPick(en, decision, nameOf)).toMatch(brokenUse(decision) ? /^This decision breaks/ : /^Not the bug/);
+      expect(explainPick(en, decision)).toMatch(brokenUse(decision) ? /^This decision breaks/ : /^Not the bug/);
       const sentences = [en, zh].flatMap((messages) =>
         decision.uses.map((use) => explainUse({ ...messages, hidesSwitches: true }, decision.member, use, nameOf)),
       );

@@ -89,7 +89,7 @@ it('two candidates in one term', () => {
       [
         "Why is n2 a follower?",
         "n2 could no longer win its election, and became a follower again: it had received 1 vote (n2) and 3 rejections (n3, n4 and n5), and a quorum is 3 of 5. [etcd]",
-        "n5 rejected n2’s request for a vote: a member has one vote, and its votedFor in term 2 was already itself. [Raft §5.2]",
+        "n5 rejected n2’s request: a member has one vote, and its votedFor in term 2 was already itself. [Raft §5.2]",
         "← User action: 4 members timed out together.",
       ],
       [

@@ -7,6 +7,8 @@ scenario:
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - do:
+      # An acknowledgement of the no-op that arrived after this put would already count for too much.
+      - wait 100ms
       - n1$ put x 1
       - wait 200ms
   - say:

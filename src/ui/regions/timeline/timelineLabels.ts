@@ -24,7 +24,9 @@ export function violationMarkers(messages: Messages, violations: readonly Violat
   const { names, marker, state } = messages.panels.invariants;
   return [...new Set(violationTimes(violations))].flatMap((time) => {
     const first = latestViolation(violations, time);
-    return first === undefined ? [] : { time, labels: [marker(names[first.invariant]), state(false)] };
+    if (first === undefined) return [];
+    // Markers show ahead of the playhead, where the invariant's name would be a hint in Find the bug.
+    return { time, labels: [messages.hidesSwitches ? state(false) : marker(names[first.invariant]), state(false)] };
   });
 }
 

@@ -62,8 +62,8 @@ describe('a sentence', () => {
       isPreVote: false,
     } as const;
     expect(sentences({ ...vote, isGranted: false })).toEqual([
-      'n1 rejected n2’s request for a vote: n2’s log ends at index 9 (term 2) and its own at index 5 (term 3); the later last term wins.',
-      'n1 拒绝了 n2 的投票请求：n2 的最后一个条目是索引 9（任期 2），自己的是索引 5（任期 3）；最后任期大的算新。',
+      'n1 rejected n2’s request: n2’s log ends at index 9 (term 2) and its own at index 5 (term 3); the later last term wins.',
+      'n1 拒绝了 n2 的请求：n2 的最后一个条目是索引 9（任期 2），自己的是索引 5（任期 3）；最后任期大的算新。',
     ]);
     expect(sentences({ ...vote, isGranted: true })).toEqual([expect.stringContaining('anyway'), expect.stringContaining('仍然')]);
     expect(sentences({ ...vote, candidateLast: { term: 3, index: 5 }, isGranted: true })[0]).toBe(

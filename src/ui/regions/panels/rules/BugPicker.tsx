@@ -1,17 +1,15 @@
-/** In *Find the bug*, picks the decision that the Rules panel shows, and explains why it is or is not the bug. */
+/** In *Find the bug*, picks the decision that the Rules panel shows, and says whether it is the bug. */
 import { useState } from 'react';
 import { explainPick } from '../../../../i18n/index.ts';
 import { brokenUse, type Decision } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useActivity } from '../../../core/hooks.ts';
-import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
 import styles from './RulesPanel.module.css';
 
 export function BugPicker({ decision }: { readonly decision: Decision | undefined }) {
   const { runs } = useApp();
   const messages = useMessages();
-  const nameOf = useMemberName();
   const mystery = useActivity((activity) => (activity.type === 'mystery' ? activity : undefined));
   const [pickedId, setPickedId] = useState<string>();
   if (mystery === undefined) return undefined;
@@ -30,7 +28,7 @@ export function BugPicker({ decision }: { readonly decision: Decision | undefine
         {messages.mystery.pick}
       </Button>
       <p aria-live="polite" data-pick>
-        {isExplained && explainPick(messages, decision, nameOf)}
+        {isExplained && explainPick(messages, decision)}
       </p>
     </div>
   );

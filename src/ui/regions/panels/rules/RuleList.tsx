@@ -120,7 +120,7 @@ function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, mem
     <>
       <span className={styles.mark}>{mark && <Icon name={mark === 'decided' ? 'play' : 'check'} />}</span>
       {mark && <span className="visually-hidden">{texts.outcomes[mark]}: </span>}
-      <Text>
+      <Text data-rule-text>
         {isDeparture && <b className={styles.departure}>etcd · {name} </b>}
         {text}
       </Text>

@@ -2,12 +2,13 @@
 
 import { useEffect, useRef } from 'react';
 import { explainUse, ruleName } from '../../../../i18n/index.ts';
-import { decidingRules } from '../../../../view/index.ts';
+import { brokenUse, decidingRules } from '../../../../view/index.ts';
 import { IconButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
-import { useFrame, usePanels, useRun, useWorkbench } from '../../../core/hooks.ts';
+import { useActivity, useFrame, usePanels, useRun, useWorkbench } from '../../../core/hooks.ts';
 import { useShownSwitches } from '../../../core/useShownSwitches.ts';
+import { useBox } from '../../stage/useLayout.ts';
 import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
 import { usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';
@@ -30,17 +31,20 @@ export function RulesPanel() {
   const hasStopped = useFrame((frame) => decision !== undefined && frame.members[decision.member - 1]?.health !== 'up');
   const deciding = decidingRules(decision);
   const current = search?.rule ?? deciding[0];
+  const isRevealed = useActivity((activity) => activity.type === 'mystery' && activity.status !== 'open');
+  const inView = (isRevealed && decision && brokenUse(decision)?.rule) || current;
   const body = useRef<HTMLDivElement>(null);
+  const box = useBox(body);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls for each decision, and when the layout changes
   useEffect(() => {
     // Side by side, the boxes nearly fit, so they return to their usual place.
     if (maximized === 'panel') body.current?.scrollTo({ top: 0 });
-    const rule = body.current?.querySelector(`[data-rule="${current}"]`);
-    // The current rule comes last, so that it is in view even if the others do not fit.
+    const rule = body.current?.querySelector(`[data-rule="${inView}"]`);
+    // That rule's text comes last, so that it is in view even if the rest does not fit.
     const marked = [...(body.current?.querySelectorAll('[data-outcome]') ?? [])].reverse();
-    for (const element of [...marked, rule]) element?.scrollIntoView({ block: 'nearest' });
-  }, [decision, maximized, showsDepartures]);
+    for (const element of [...marked, rule, rule?.querySelector('[data-rule-text]')]) element?.scrollIntoView({ block: 'nearest' });
+  }, [decision, isRevealed, box, maximized, showsDepartures]);
 
   function describeStatus(): string {
     if (search?.status === 'searching') return texts.searching(ruleName(messages, search.rule));
