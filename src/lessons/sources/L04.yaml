@@ -6,7 +6,7 @@ summary:
   zh: "选举的过程是：超时、PreVote，再在新任期里获得多数票。单节点也要选举，每一步都记在服务日志里。"
 scenario: {members: 3, boot: etcd, electionTimeouts: {1: [13], 2: [17], 3: [19]}}
 steps:
-  - do: wait 200ms
+  - do: wait 340ms
   - expect: all(n => role(n) == follower && term(n) == 1)
   - say:
       en: "A new cluster has only followers. Each ring is an *election timer*, and n1’s expires first."
@@ -48,8 +48,8 @@ steps:
       zh: "3 票中得到 2 票就是*多数派*，n1 当选 Leader。"
     of: stage
   - say:
-      en: "n1’s *server log* (etcd’s stderr) records these steps. The marked line counts its two votes."
-      zh: "这些步骤都记在 n1 的*服务日志*（etcd 的 stderr 输出）里。标出的一行表示已得 2 票。"
+      en: "n1’s *server log* (etcd’s stderr) records these steps. At the marked line, the second vote has arrived."
+      zh: "这些步骤都记在 n1 的*服务日志*（etcd 的 stderr 输出）里。标出的一行表示第 2 票已送到。"
     show: {view: memberLog, member: n1, line: has received 2 MsgVoteResp}
 
   - scene: {members: 1, electionTimeouts: {1: [10]}}

@@ -21,11 +21,15 @@ steps:
     button: {en: "Crash n1", zh: "让 n1 宕机"}
   - do: [stop n1, wait 1150ms]
   - expect: all(n => role(n) == follower)
-  - ask:
-      en: "n2 and n5 time out together. n3 hears n2 first, and n4 hears n5. Who wins term 2?"
-      zh: "n2 和 n5 将同时超时。n3 先收到 n2 的请求，n4 先收到 n5 的。谁会在任期 2 当选？"
+  - say:
+      en: "The rings are election timers. By chance, those of n2 and n5 will *expire together*."
+      zh: "圆环是选举计时器。碰巧，n2 和 n5 的将*同时到期*。"
     of: stage
     draw: [+timers]
+  - ask:
+      en: "n3 will hear from n2 first, and n4 from n5. Who wins term 2?"
+      zh: "n3 先收到 n2 的请求，n4 先收到 n5 的。谁会在任期 2 当选？"
+    of: stage
     answers:
       - text: {en: "Nobody", zh: "谁都不能当选"}
         isRight: true
