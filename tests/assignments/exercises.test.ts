@@ -19,7 +19,7 @@ import { ok } from '../../src/base/index.ts';
 import { GRADE_OPTIONS, gradeCommand } from '../../src/cli/grade/gradeCommand.ts';
 import { parseCommandLine } from '../../src/cli/shared/parseArguments.ts';
 import { csvRows, ENGLISH, formatDocumentError } from '../../src/i18n/index.ts';
-import { GENERATOR_1_KINDS } from '../../src/practice/index.ts';
+import { GENERATOR_1_KINDS, generateExercise } from '../../src/practice/index.ts';
 import { practiceFromDraft } from '../../src/ui/learn/assignments/assignmentDraft.ts';
 import { createGradingSession } from '../../src/ui/learn/assignments/grading/gradingSession.ts';
 import { EMPTY_DRAFT } from '../../src/ui/persistence/storedDraft.ts';
@@ -150,6 +150,16 @@ describe('grading', () => {
       graded: [],
       causes: [{ code: 'exerciseChoice', item: 1, exercise: kinds.indexOf(kind) + 1 }],
     });
+  });
+
+  it('counts a client history only if exactly its possible values are chosen', () => {
+    const item: PracticeItem = { ...ITEM, kinds: ['history'], count: 4, generator: 2 };
+    const assignment = { ...ASSIGNMENT, items: [item] };
+    const answers = exercisesOf(digestOf(assignment), 0, item, SUBMISSION.name)
+      .map(({ kind, seed }) => generateExercise(kind, seed).answer)
+      .with(0, [0]);
+    const { graded } = grade(assignment, { ...SUBMISSION, assignment: digestOf(assignment), items: [{ answers }] });
+    expect(graded).toMatchObject([{ right: { count: 3, of: 4 } }]);
   });
 
   it('refuses more answers than exercises', () => {
