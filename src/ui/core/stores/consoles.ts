@@ -222,7 +222,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       },
       activateIdle: (member) => {
         const { tabs, active, panes } = get();
-        const idle = tabs.filter(isIdle);
+        const idle = tabs.filter((tab) => isIdle(tab) && !run.frame().faults.pausedClients.includes(tab.client));
         const { client } =
           idle.find((tab) => tab.client === active) ??
           idle.find((tab) => panes.some(({ shown }) => shown === tab.client)) ??
