@@ -10,7 +10,7 @@ steps:
   - until: leader() == n1 && all(n => applied(n) >= 8)
   - expect: keys(n1, '') == 0
   - say:
-      en: "Alice and Bob both want a lock: whoever creates the key `/lock` has it."
+      en: "Alice and Bob both want a lock: the first to create the key `/lock` has it."
       zh: "Alice 和 Bob 争同一把锁：谁创建了 `/lock` 这个 key，锁就归谁。"
     show: store
     draw: [links, roles, clients, storeDetails]

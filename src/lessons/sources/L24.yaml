@@ -130,8 +130,8 @@ steps:
 # The keys are put directly, because those of `etcdctl lock` end in 16 hex digits, which are hard to type.
 challenge:
   text:
-    en: "Alice's lock key `job/alice` has expired; Bob holds `job/bob`. Send Bob's `put report fresh` and Alice's `put report stale`, each in a txn (`txn -i`) guarded by their own key."
-    zh: "Alice 的锁 key `job/alice` 已过期，Bob 持有 `job/bob`。请发送 Bob 的 `put report fresh` 和 Alice 的 `put report stale`：各用一个事务（`txn -i`），以自己的锁 key 为条件。"
+    en: "The lock key `job/alice` (create_revision 2) has expired; `job/bob` (3) has the lock. Send Bob's `put report fresh` and Alice's `put report stale`, each in a `txn -i` guarded by their own key."
+    zh: "锁 key `job/alice`（create_revision 为 2）已过期，`job/bob`（为 3）持有锁。请发送 Bob 的 `put report fresh` 和 Alice 的 `put report stale`：各用一个事务（`txn -i`），以自己的锁 key 为条件。"
   why:
     en: "Both clients did the same thing, and neither had to know who held the lock. etcd checked that at the moment of each write."
     zh: "两个客户端的做法完全一样，谁都不必知道锁在谁手里：etcd 会在写入的那一刻检查。"
@@ -153,7 +153,7 @@ challenge:
   goal: guarded(n1, report, fresh, 'job/bob') && guarded(n1, report, stale, 'job/alice')
   always: keys(n1, 'job/') == 1 && mod(n1, 'job/bob') == 3 && ver(n1, report) == guarded(n1, report, fresh, 'job/bob')
   allowed: [write]
-  limit: 30m
+  limit: 10m
   hints:
     - en: 'A guard has the form `create("KEY") = "REVISION"`. `job/alice` was created at revision 2, and `job/bob` at 3.'
       zh: '条件的写法是 `create("KEY") = "REVISION"`。`job/alice` 创建于 revision 2，`job/bob` 创建于 revision 3。'
@@ -204,5 +204,5 @@ challenge:
         zh: "Alice 的写入被挡住了。现在发送 `put report fresh`，条件是 `job/bob` 的 create_revision。"
     - when: applied(n1) > 6
       text:
-        en: "That was neither guarded write. Compare each key with the revision at which its bar begins in the Store."
-        zh: "这还不是要求的写入。条件里的 revision，应是该 key 的横条在存储视图中的起点。"
+        en: "That was neither guarded write. Compare the writer's own key with its create_revision, and write in the success branch."
+        zh: "这还不是要求的写入。条件要比较写入者自己 key 的 create_revision，put 要放在 success 分支。"
