@@ -33,6 +33,7 @@ export type RoleLabel =
         | 'exited'
         | 'failedToStart'
         | 'learner'
+        | 'joiningLearner'
         | 'removed'
         | 'catchingUp';
     }
@@ -41,7 +42,8 @@ export type RoleLabel =
 
 export function roleLabelOf(frame: Frame, member: MemberFrame): RoleLabel | undefined {
   if (member.health === 'threw') return { type: 'threw' };
-  if (member.health === 'stopped') return stopLabelOf(member);
+  if (member.health === 'stopped')
+    return stopLabelOf(member) ?? (member.isLearner && !member.hasStarted ? { type: 'joiningLearner' } : undefined);
   if (member.ending === 'shuttingDown') return { type: 'shuttingDown' };
   if (member.former !== undefined && member.role === 'leader') return { type: 'leader' };
   if (membershipStatusOf(member) === 'removed') return { type: 'removed' };

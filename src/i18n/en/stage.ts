@@ -58,6 +58,7 @@ export const stage = {
   },
   learner: 'learner',
   joining: 'not started',
+  joiningLearner: 'learner, not started',
   removed: 'removed',
   catchingUp: 'catching up',
   willStop: 'will crash on play',

@@ -53,6 +53,7 @@ export const stage: typeof english = {
   willResume: '播放后恢复运行',
   learner: 'Learner',
   joining: '未启动',
+  joiningLearner: 'Learner，未启动',
   removed: '已移除',
   catchingUp: '追赶中',
   votes: (have, need, isPreVote) => `${isPreVote ? 'PreVote ' : ''}需要 ${need} 票，已有 ${have} 票`,

@@ -188,6 +188,7 @@ describe('membership', () => {
     const candidate = memberWithLog(1, { role: 'candidate', votes: ['granted', 'waiting', 'waiting', 'waiting'] });
     const frame = quietFrame(4, 1, { members: [candidate, memberWithLog(2), removed, learner] });
     expect(roleLabelOf(frame, learner)).toEqual({ type: 'learner' });
+    expect(roleLabelOf(frame, { ...learner, health: 'stopped', hasStarted: false })).toEqual({ type: 'joiningLearner' });
     expect(roleLabelOf(frame, removed)).toEqual({ type: 'removed' });
     expect(voteMarks(frame, candidate)).toEqual(['granted', 'waiting']);
   });
