@@ -19,7 +19,7 @@ import { ok } from '../../src/base/index.ts';
 import { GRADE_OPTIONS, gradeCommand } from '../../src/cli/grade/gradeCommand.ts';
 import { parseCommandLine } from '../../src/cli/shared/parseArguments.ts';
 import { csvRows, ENGLISH, formatDocumentError } from '../../src/i18n/index.ts';
-import { GENERATOR_1_KINDS, generateExercise } from '../../src/practice/index.ts';
+import { GENERATOR_1_KINDS, generateExercise, STORE_KINDS } from '../../src/practice/index.ts';
 import { practiceFromDraft } from '../../src/ui/learn/assignments/assignmentDraft.ts';
 import { createGradingSession } from '../../src/ui/learn/assignments/grading/gradingSession.ts';
 import { EMPTY_DRAFT } from '../../src/ui/persistence/storedDraft.ts';
@@ -82,6 +82,17 @@ describe('a stored submission keeps its grade', () => {
   });
 });
 
+it('grades exercises on the store', () => {
+  const item = { ...ITEM, kinds: STORE_KINDS, count: 4, generator: 2 };
+  const assignment = assignmentIn(JSON.stringify({ format: 'etcdscope assignment 2', items: [item] }));
+  const digest = digestOf(assignment);
+  const exercises = exercisesOf(digest, 0, item, SUBMISSION.name).map(({ kind, seed }) => generateExercise(kind, seed));
+  const answers = exercises.map(({ kind, answer }) => (kind === 'watch' ? Number(answer === 0) : answer));
+  const { graded } = grade(assignment, { ...SUBMISSION, assignment: digest, items: [{ answers }] });
+  expect(graded).toMatchObject([{ right: { count: 3, of: 4 } }]);
+  expect(csvRows(ENGLISH, 'en', assignment, graded)[1]).toContain(exercises.map(({ kind }) => kind).join(' '));
+});
+
 describe('the format', () => {
   it('is version 2, as a file and as a link', () => {
     expect(ASSIGNMENT.items).toEqual([ITEM]);
@@ -102,11 +113,16 @@ describe('the format', () => {
     [[{ kinds: ['vote', 'snapshot'] }], /termAndRole.*kinds/],
     [[{ generator: undefined }], /generator/],
     [[{ generator: 3, kinds: ['snapshot'], level: 3 }], /newer etcdscope.*generator 3/],
-    [[{ kinds: ['vote', 'get'] }], /generator.*2/],
+    [[{ kinds: ['vote', 'get'] }], /2.*generator/],
   ])('refuses %j', (changes, message) => {
     const items = changes.map((change) => ({ ...ITEM, ...change }));
     const read = readOne(JSON.stringify({ format: 'etcdscope assignment 2', items }));
     expect(read.ok || formatDocumentError(ENGLISH, read.error)).toMatch(message);
+  });
+
+  it('has generator 2 only with a kind that needs it', () => {
+    expect(practiceFromDraft({ ...EMPTY_DRAFT, exerciseKinds: GENERATOR_1_KINDS, exerciseCount: '10' })).toEqual(ITEM);
+    for (const kind of STORE_KINDS) expect(practiceFromDraft({ ...EMPTY_DRAFT, exerciseKinds: ['vote', kind] })?.generator).toBe(2);
   });
 
   it('takes a whole number from the form, with at least one exercise of each kind', () => {

@@ -75,4 +75,16 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
     await expect(verdict).toBeHidden();
     await expect(dialog).toContainText('0 of 1 correct');
   });
+
+  await test.step('an exercise on the store draws its request on the chart, only after the answer', async () => {
+    await dialog.getByRole('button', { name: 'Other exercises' }).click();
+    await page.getByRole('button', { name: /^Data model/ }).click();
+    await page.getByRole('button', { name: /^What a get returns/ }).click();
+    const command = await dialog.locator('[data-asked] code').innerText();
+    await expect(dialog.locator('[data-chart]')).toHaveCount(0);
+    await options.first().click();
+    await expect(dialog.locator('[data-chart] [data-request]')).toContainText(command);
+    await expect(dialog.locator('[data-chart] [data-bar]').first()).toBeInViewport();
+    await expectAccessible(page, { within: 'dialog' });
+  });
 });

@@ -2,12 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { DRILLS, LESSONS, lessonAfter, lessonNumber, lessonsOf, PATH_IDS, PATHS, SCENES } from '../../src/lessons/index.ts';
+import { EXERCISE_KINDS } from '../../src/practice/index.ts';
 import { ETCD_SWITCHES, PAPER_SWITCHES } from '../../src/sim/index.ts';
 import { CLUSTER_PRESETS } from '../../src/sim/run/clusterKind.ts';
 
 const read = (doc: string) => readFileSync(new URL(`../../docs/${doc}`, import.meta.url), 'utf8');
 const PAGE = read('curriculum.md');
 const SWITCHES_PAGE = read('unsafe-switches.md');
+const PRACTICE_LINK = new RegExp(`\\?practice=((${EXERCISE_KINDS.join('|')}),)*\\d\\)`);
 const linkTo = (kind: string, id: string, text: string) => `[${text}](http://localhost:23823/?${kind}=${id})`;
 const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
 
@@ -46,7 +48,7 @@ it.each(['Lecture 1: Raft', 'Lecture 2: etcd'])('fills 90 minutes with what the 
   const presets = CLUSTER_PRESETS.map((id) => linkTo('preset', id, id));
   const catalog = [PAGE.slice(0, PAGE.indexOf('## Two lectures')), SWITCHES_PAGE, ...presets].join('\n');
   for (const [minutes, content = ''] of rows) {
-    for (const [url] of content.matchAll(/\(http[^)]+(?<!\?practice=\d)\)/g)) expect(catalog).toContain(url);
+    for (const [url] of content.matchAll(/\(http[^)]+\)/g)) if (!PRACTICE_LINK.test(url)) expect(catalog).toContain(url);
     const timed = [...LESSONS, ...DRILLS].filter(({ id }) => content.includes(`=${id})`));
     expect(Number(minutes), content).toBeGreaterThanOrEqual(sum(timed.map((each) => each.minutes)));
   }

@@ -10,17 +10,16 @@ import {
   GENERATOR_1_KINDS,
   generateExercise,
   generatorOf,
+  STORE_KINDS,
 } from '../../src/practice/index.ts';
 
 /** They reach every case. */
 const SEEDS = [...Array.from({ length: 30 }, (_, seed) => seed), -1, 2 ** 32 - 1, Number.MAX_SAFE_INTEGER];
 
-function digestOf(kind: ExerciseKind): string {
-  const contents = SEEDS.map((seed) => generateExercise(kind, seed)).map(({ question, options, answer }) => [
-    question,
-    options,
-    answer,
-  ]);
+function digestOf(kind: ExerciseKind, seeds = SEEDS): string {
+  const contents = seeds
+    .map((seed) => generateExercise(kind, seed))
+    .map(({ question, options, answer }) => [question, options, answer]);
   return Buffer.from(sha256(JSON.stringify(contents)), 'latin1')
     .toString('hex')
     .slice(0, 16);
@@ -36,6 +35,17 @@ it('generates the exercises of version 1', { tags: ['long'] }, () => {
     possible: '1dd069a5f6c64f39',
     electable: 'f15cec6dff76fe4d',
     safe: '190fadfc52f508cc',
+  });
+});
+
+it('generates the exercises on the store of version 2', () => {
+  // They have more cases.
+  const seeds = [...Array(100).keys(), ...SEEDS.slice(-3)];
+  expect(Object.fromEntries(STORE_KINDS.map((kind) => [kind, digestOf(kind, seeds)]))).toEqual({
+    keyMetadata: '8edf0f6263015524',
+    get: 'c019f797e873e390',
+    watch: '08b6e55074d6b061',
+    txn: 'aef96e0a7fc86259',
   });
 });
 

@@ -84,7 +84,7 @@ const misconceptions: Readonly<Record<StoreMisconception, readonly [belief: stri
   ],
   sharedSnapshot: [
     'Racing txns both compare the same state',
-    'They are applied one at a time in log order, so B’s compare sees what A did.',
+    'They are applied one at a time in log order, so T2’s compare sees what T1 did.',
   ],
   oldStateMatches: [
     'A compare holds if it was true when the client read the key',
@@ -116,17 +116,16 @@ export const storeExercises = {
     keyMetadata: 'The commands run in order.',
     get: 'The commands run in order.',
     watch: 'The commands run in order, the watch in a second terminal.',
-    txn: 'After the other commands, two clients send a txn at the same time. A’s is first in the Raft log. A compare tests a key’s value, version, create_revision (create) or mod_revision (mod).',
+    txn: 'After the other commands, two clients send the txns T1 and T2 at the same time. T1 is first in the Raft log. A compare tests a key’s value, version, create_revision (create) or mod_revision (mod).',
   },
   revisionAfter: 'revision afterwards',
-  txnName: (position: number): string => (position === 0 ? 'txn A' : 'txn B'),
 
   noKeys: 'No keys, and no error',
   noEvents: 'No events, and no error',
-  compacted: 'An error: the revision has been compacted',
-  branches: (first: string, second: string) => `A takes “${first}”, B takes “${second}”`,
+  compacted: 'An error, because the revision is compacted',
+  branches: (first: string, second: string) => `T1 takes “${first}”, T2 takes “${second}”`,
 
-  misconception: (belief: string) => `Misconception: “${belief}.”`,
+  misconception: (belief: string) => `Possible misconception: “${belief}.”`,
   misconceptions,
   captions: {
     keyMetadata:
@@ -134,5 +133,5 @@ export const storeExercises = {
     get: 'A get reads one revision: that of --rev, or else the latest.',
     watch: 'A watch starts at --rev, or else at the next revision.',
   },
-  txnCaption: (position: number): string => (position === 0 ? 'A is applied first.' : 'B is applied to the store as A left it.'),
+  txnCaption: (position: number): string => (position === 0 ? 'T1 is applied first.' : 'T2 is applied to the store as T1 left it.'),
 };

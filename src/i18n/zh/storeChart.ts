@@ -49,7 +49,7 @@ export const storeChart: typeof english = {
     waiting: '尚未收到响应',
     read: (revision) => `读取 revision ${revision}`,
     readFrom: (member, revision) => `${member} 当时还在 revision ${revision}`,
-    error: (reason) => `报错：${reason}`,
+    error: (reason) => (reason === '' ? '报错' : `报错：${reason}`),
     unchanged: 'revision 不变',
     expected: (expected) => `期望 ${expected}`,
     found: (actual) => `实际为 ${actual}`,

@@ -13,17 +13,16 @@ export const storeExercises: typeof english = {
     keyMetadata: '命令依次执行。',
     get: '命令依次执行。',
     watch: '命令依次执行，其中 watch 在另一个终端里运行。',
-    txn: '其他命令执行完后，两个客户端同时发送 txn，在 Raft 日志中 A 排在前面。比较的对象是 key 的值、version、create_revision（create）或 mod_revision（mod）。',
+    txn: '其他命令执行完后，两个客户端同时发送 T1、T2 两个 txn，在 Raft 日志中 T1 排在前面。比较的对象是 key 的值、version、create_revision（create）或 mod_revision（mod）。',
   },
   revisionAfter: '执行后的 revision',
-  txnName: (position) => (position === 0 ? 'txn A' : 'txn B'),
 
   noKeys: '结果为空，不报错',
   noEvents: '没有事件，不报错',
-  compacted: '报错：该 revision 已被压缩',
-  branches: (first, second) => `A 走 ${first}，B 走 ${second}`,
+  compacted: '报错，该 revision 已被压缩',
+  branches: (first, second) => `T1 走 ${first}，T2 走 ${second}`,
 
-  misconception: (belief) => `误区：“${belief}”。`,
+  misconception: (belief) => `可能的误区：“${belief}”。`,
   misconceptions: {
     revisionPerKey: ['每个 key 各有一个 revision 计数器', '整个存储只有一个计数器，任何 key 的变更都会使它递增。'],
     getAddsRevision: ['get 也会使 revision 递增', '只有改动了 key 的命令才会使它递增。'],
@@ -69,7 +68,7 @@ export const storeExercises: typeof english = {
       '比较 value 能发现期间的任何写入',
       '它只看当前的值，而同一个值可能被再次写入。要发现每次写入，应比较 mod_revision。',
     ],
-    sharedSnapshot: ['并发的 txn 比较的是同一份状态', 'txn 按日志顺序逐个执行，B 比较时能看到 A 的结果。'],
+    sharedSnapshot: ['并发的 txn 比较的是同一份状态', 'txn 按日志顺序逐个执行，T2 比较时能看到 T1 的结果。'],
     oldStateMatches: ['只要客户端读取时条件成立，比较就成立', '比较在 txn 执行时才求值，此前的写入都已生效。'],
     firstTxnWins: ['总是先到的 txn 成功，后到的失败', '走哪个分支只取决于各自的比较：可能两个都成立，也可能先到的不成立。'],
     lastTxnWins: ['总是后到的 txn 成功', '后到的 txn 不会改变前一个所走的分支。两者按日志顺序，由各自的比较决定。'],
@@ -81,5 +80,5 @@ export const storeExercises: typeof english = {
     get: 'get 只读一个 revision：由 --rev 指定，默认是最新的。',
     watch: 'watch 从 --rev 开始，默认从下一个 revision 开始。',
   },
-  txnCaption: (position) => (position === 0 ? '先执行 A。' : '再在 A 执行后的状态上执行 B。'),
+  txnCaption: (position) => (position === 0 ? '先执行 T1。' : '再在 T1 执行后的状态上执行 T2。'),
 };

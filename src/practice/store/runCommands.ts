@@ -92,7 +92,9 @@ function runGet(kv: Kv, command: ReadCommand): AskedRequests {
 
 /** @returns a function that reads what the watch has received */
 function openWatch(kv: Kv, command: ReadCommand): () => AskedRequests {
-  const request = { ...rangeOf(command), startRevision: command.revision, prevKv: false, noPut: false, noDelete: false };
+  const flags = { prevKv: false, noPut: false, noDelete: false, progressNotify: false };
+  const request = { type: 'watch', ...rangeOf(command), startRevision: command.revision, ...flags } as const;
+  const call = { call: WATCH_ID, text: commandLine(command), request };
   const from = command.revision || currentRevision(kv) + 1;
   createWatcher(kv, WATCH_ID, request);
   syncWatchers(kv);
@@ -102,7 +104,9 @@ function openWatch(kv: Kv, command: ReadCommand): () => AskedRequests {
     const compactRevision = responses[0]?.compactRevision ?? 0;
     const end = compactRevision > 0 ? { compactRevision, reason: '' } : undefined;
     return {
-      overlays: [{ watches: [{ call: WATCH_ID, client: 0, member: 0, text: commandLine(command), from, request, received, end }] }],
+      overlays: [
+        { request: { ...call, state: end ? 'failed' : 'ok' }, watches: [{ ...call, client: 0, member: 0, from, received, end }] },
+      ],
       outcomes: { watch: end ? { type: 'compacted' } : { type: 'events', items: received.map(itemOf) } },
     };
   };

@@ -1,5 +1,5 @@
 /** Draws a case, then commands until they have it. The engine gives the right option, and misconceptions the three wrong ones. */
-import { assert, deepEqual, type Prng, pick } from '../../base/index.ts';
+import { assert, chance, deepEqual, type Prng, pick } from '../../base/index.ts';
 import { shuffled } from '../../sim/index.ts';
 import { MISCONCEPTIONS, type StoreMisconception } from './misconceptions.ts';
 import { predictOutcomes } from './mistakenStore.ts';
@@ -33,14 +33,18 @@ const MAX_ITEMS = 3;
 
 const COMMANDS = { keyMetadata: metadataCommands, get: getCommands, watch: watchCommands, txn: txnCommands };
 const BRANCHES = [true, false].flatMap((a) => [true, false].map((b): StoreOutcome => ({ type: 'branches', succeeded: [a, b] })));
+/** The usual outcome, that only the first succeeds, is asked twice as often as each other. */
+const RACE_CASES: readonly StoreOutcome[] = [...BRANCHES, { type: 'branches', succeeded: [true, false] }];
 
 /** The case of a race is its outcome, and that of another kind a misconception. Undefined if no commands had the case. */
 export function findStoreExercise(kind: StoreExerciseKind, prng: Prng): FoundStoreExercise | undefined {
-  const wanted = kind === 'txn' ? pick(prng, BRANCHES) : pick(prng, MISCONCEPTIONS[kind]);
+  const wanted = kind === 'txn' ? pick(prng, RACE_CASES) : pick(prng, MISCONCEPTIONS[kind]);
+  // Most misconceptions lose keys or events, which would make the longest option a good guess.
+  const mayBeLongest = chance(prng, 1, 2);
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const commands = COMMANDS[kind](prng);
     const options = typeof wanted === 'string' ? optionsWith(prng, kind, commands, wanted) : raceOptions(commands, wanted);
-    if (options.length < OPTION_COUNT) continue;
+    if (options.length < OPTION_COUNT || (!mayBeLongest && isRightLongest(options))) continue;
     const store = runCommands(commands);
     const answer = options.findIndex(({ outcome }) => deepEqual(outcome, store.outcomes[kind]));
     assert(options[answer]?.misconceptions.length === 0, "the engine's outcome is the option without a misconception", { kind });
@@ -72,11 +76,17 @@ function optionsWith(
     ({ outcome }) => outcome.type === 'compacted' || ('items' in outcome && outcome.items.length === 0),
   );
   const others = shuffled<StoreMisconception>(prng, MISCONCEPTIONS[kind]);
+  const singles = others.map((second) => [second]);
   const plans = others.map((second) => [[second], [first, second]]);
-  if (hidesMistakes) plans.push([...others.map((second) => [second]), ...others.map((second) => [first, second])]);
+  if (hidesMistakes) plans.push([...singles, ...others.map((second) => [first, second])]);
   for (const plan of plans) {
     const options = distinctOptions(kind, commands, [[], [first], ...plan]);
-    if (options.length >= OPTION_COUNT) return shuffled(prng, options.slice(0, OPTION_COUNT));
+    if (options.length < OPTION_COUNT) continue;
+    // If one misconception explains an option, it is named instead of two.
+    const simple = distinctOptions(kind, commands, [[], [first], ...singles]);
+    return shuffled(prng, options.slice(0, OPTION_COUNT)).map(
+      (option) => simple.find(({ outcome }) => deepEqual(outcome, option.outcome)) ?? option,
+    );
   }
   return [];
 }
@@ -97,8 +107,17 @@ function distinctOptions(
   const options: ExplainedOption[] = [];
   for (const misconceptions of sets) {
     const outcome = predictOutcomes(commands, misconceptions)[kind];
-    if (outcome === undefined || ('items' in outcome && outcome.items.length > MAX_ITEMS)) continue;
+    if (outcome === undefined || itemCountOf(outcome) > MAX_ITEMS) continue;
     if (!options.some((option) => deepEqual(option.outcome, outcome))) options.push({ outcome, misconceptions });
   }
   return options;
+}
+
+function isRightLongest(options: readonly ExplainedOption[]): boolean {
+  const most = Math.max(...options.map(({ outcome }) => itemCountOf(outcome)));
+  return options.every(({ outcome, misconceptions }) => misconceptions.length === 0 || itemCountOf(outcome) < most);
+}
+
+function itemCountOf(outcome: StoreOutcome): number {
+  return 'items' in outcome ? outcome.items.length : 0;
 }

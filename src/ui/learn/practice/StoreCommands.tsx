@@ -23,7 +23,7 @@ export function StoreCommands({ exercise, isAnswered }: { readonly exercise: Sto
           <tr key={i} data-asked={i === firstAsked || command.type === 'txn' || undefined}>
             <td>
               {command.type === 'txn' ? (
-                <Txn name={texts.txnName(i - firstAsked)} txn={command} />
+                <Txn name={`T${i - firstAsked + 1}`} txn={command} />
               ) : (
                 <code translate="no">
                   <GlossaryText>{commandLine(command)}</GlossaryText>

@@ -25,6 +25,7 @@ function Chart({ kv, overlays }: { readonly kv: StoreExercise['store']['kv']; re
   const [{ columns }, setCapacity] = useState(WHOLE_STORE);
   const [scroll, setScroll] = useState<ChartScroll>({});
   const [selectedBar, selectBar] = useState<SelectedBar>();
+  const [chosenRevision, chooseRevision] = useState<number>();
   const data = useMemo(
     () => buildStoreChart(kv, { ...WHOLE_STORE, columns, ...scroll }, overlays),
     [kv, columns, scroll, overlays],
@@ -35,6 +36,8 @@ function Chart({ kv, overlays }: { readonly kv: StoreExercise['store']['kv']; re
       fitsContent
       scroll={scroll}
       selectedBar={selectedBar}
+      chosenRevision={chosenRevision}
+      onChooseRevision={chooseRevision}
       onScroll={setScroll}
       onSelectBar={selectBar}
       onCapacity={setCapacity}
