@@ -33,8 +33,8 @@ steps:
     draw: [+log, +clients]
   - expect: waits(w)
   - ask:
-      en: "You, the client, have sent a put to n1. When do you get OK?"
-      zh: "你是客户端，向 n1 发出了 put。什么时候能收到 OK？"
+      en: "n2 is 10 ms away, and n3 80 ms. When does your put get its OK?"
+      zh: "到 n2 要 10 ms，到 n3 要 80 ms。你的 put 什么时候收到 OK？"
     id: whenOk
     of: stage
     answers:
@@ -63,7 +63,7 @@ steps:
   - expect: last(n2) == 2 && last(n3) == 1 && commit(n1) == 1 && inFlight(MsgAppResp) == 1
   - say:
       en: "n2 has saved it, and replies. The copy for n3 is still on the slow link."
-      zh: "n2 已经保存，正在回复。发给 n3 的那份还在慢链路上。"
+      zh: "n2 已经保存，正在返回确认。发给 n3 的那份还在慢链路上。"
     of: stage
     draw: [+replies]
   - until: commit(n1) == 2
@@ -100,7 +100,7 @@ steps:
   - do: wait 3ms
   - expect: commit(n3) == 1 && !kv(n3, name)
   - say:
-      en: "Only now, after 80 ms, does n3 get the entry. It may not apply it until “committed” arrives."
+      en: "Only now, after 80 ms, does n3 get the entry. It cannot apply it until “committed” arrives."
       zh: "过了 80 ms，n3 才收到条目。要等“已提交”的通知到了，它才能应用。"
     of: stage
   - do: wait 200ms
@@ -109,6 +109,7 @@ steps:
       en: "Now all three store `name=etcd`. The slow link delayed n3, but not you."
       zh: "现在三个节点都存下了 `name=etcd`。慢链路只拖慢了 n3，没有拖慢你。"
     of: stage
+    draw: [-elapsed]
     button: {en: "`put name raft` on n2", zh: "向 n2 发送 `put name raft`"}
   - do: f = you@n2$ put name raft
   - until: inFlight(MsgProp)
@@ -118,6 +119,7 @@ steps:
       en: "You can write to any member. A follower *forwards* the put to the leader."
       zh: "写入可以发给任意节点。Follower 会把它*转发*给 Leader。"
     of: stage
+    draw: [+elapsed]
   - until: ok(f)
   - expect: took(f) >= took(w) + 20ms && took(f) < 100ms
   - say:

@@ -48,8 +48,8 @@ steps:
   - do: wait 6ms
   - expect: inFlight(MsgAppResp) >= 2 && last(n3) == 1
   - say:
-      en: "The message names the previous entry’s index and term. n3 lacks that entry, 4, so it says no."
-      zh: "消息里带有前一个条目的索引和任期。n3 没有这个条目 4，所以拒绝。"
+      en: "To accept entry 5, a follower needs the leader’s entry 4. n3 lacks it, and says no."
+      zh: "要接受条目 5，Follower 必须已有 Leader 的条目 4。n3 没有，所以拒绝。"
     of: stage
     draw: [+replies, -appends]
   - until: commit(n1) == 5
@@ -119,8 +119,8 @@ steps:
   - until: count(n => commit(n) == 11) == 6
   - expect: count(n => terms(n) == terms(n1)) == 6 && terms(n7) == 11122233333
   - say:
-      en: "n1 has repaired five followers. n7 is farther away, and still has its old log."
-      zh: "n1 已经修复了 5 个 Follower。n7 离得远，日志还是老样子。"
+      en: "n1 has repaired five followers. Only n7 still has its old log."
+      zh: "n1 已经修复了 5 个 Follower。只有 n7 的日志还是老样子。"
     of: log
   - until: term(n7) == 8 && inFlight(MsgApp) == 0
   - do: wait 30ms
@@ -144,7 +144,7 @@ steps:
     of: log
     draw: [+notes]
   - until: all(n => commit(n) == 11)
-  - do: wait 5ms
+  - do: wait 300ms
   - expect: leader() == n1 && all(n => terms(n) == 11144556668)
   - say:
       en: "n7’s entries of terms 2 and 3 are gone. All seven logs match."

@@ -78,8 +78,8 @@ steps:
     draw: [-votes]
   - expect: terms(n1) == 1111 && terms(n2) == 1123 && commit(n1) == 2
   - say:
-      en: "n1’s entries 3 and 4 conflict with the leader’s. They are uncommitted, so no client got OK for them."
-      zh: "n1 的条目 3、4 与 Leader 的冲突。它们从未提交，客户端也没收到过 OK。"
+      en: "n1’s entries 3 and 4 conflict with the leader’s. They were never committed, so they can be replaced."
+      zh: "n1 的条目 3、4 与 Leader 的冲突。它们从未提交，所以可以覆盖。"
     of: log
   - until: all(n => commit(n) == 4)
   - expect: all(n => terms(n) == 1123) && last(n3) == 2
@@ -88,10 +88,11 @@ steps:
       zh: "n2 用自己的条目覆盖了它们，并已提交。n3 没有这两个条目，它会不会当选，再把它们抹掉？"
     of: log
     button: {en: "Crash n2, restart n3", zh: "让 n2 宕机，重启 n3"}
-  - do: [stop n2, start n3, wait 1100ms, timeout n3]
+  # n3's first attempt only tells it the current term.
+  - do: [stop n2, start n3, timeout n3, wait 1100ms, timeout n3]
   - until: inFlight(MsgPreVoteResp)
   - do: wait 5ms
-  - expect: role(n3) == preCandidate && role(n1) == follower
+  - expect: role(n3) == preCandidate && term(n3) == term(n1) && role(n1) == follower
   - say:
       en: "No: n1 rejects n3. Every majority includes a member that has the committed entries."
       zh: "不会，n1 拒绝了 n3。任何多数派里，都至少有一个节点存有已提交的条目。"

@@ -85,14 +85,14 @@ steps:
   - until: ok(old)
   - expect: prints(old) == "pet cat"
   - reveal:
-    show: {view: store, member: n3, command: old}
+    show: {view: store, member: n3}
     draw: [+clients, +storeDetails]
   - expect: compacted(n3) == 0 && first(n3) == 7
   - say:
       en: "n3’s log is compacted, but its store has every revision. Discarding those is the job of `etcdctl compaction`."
       zh: "n3 的日志压缩了，存储里的 revision 却都还在。丢弃它们是 `etcdctl compaction` 的事。"
     of: log
-    show: {view: store, member: n3, command: old}
+    show: {view: store, member: n3}
 challenge:
   text:
     en: "n3 is down, and the leader has discarded the entry that it needs next. Bring n3 up to date without a snapshot. A member's menu can start it, or transfer leadership to it."
