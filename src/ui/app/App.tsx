@@ -187,7 +187,7 @@ const Desktop = memo(function Desktop() {
         data-store={showsStore ? (hasPanel ? 'besidePanel' : 'alone') : undefined}
         data-maximized={maximized}
         data-hides-controls={!drawn.controls || undefined}
-        data-one-member={hasOneMember || undefined}
+        data-narrow-stage={(hasOneMember && !drawn.clients && !drawn.controls) || undefined}
         data-tall-column={isColumnTall || undefined}
       >
         <ErrorBoundary>

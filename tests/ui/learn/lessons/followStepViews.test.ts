@@ -89,14 +89,19 @@ it('shows the store of the member that a step names, and the log again afterward
 });
 
 it.each([
-  [false, 'leases'],
-  [true, undefined],
-])('opens the table that a step names only if the chart keeps its height (console: %s)', (isConsoleOpen, details) => {
-  const { storeView, workbench, go } = playerOf('L20');
-  workbench.getState().setConsoleOpen(isConsoleOpen);
-  go(0);
-  expect(storeView.getState()).toMatchObject({ isShown: true, details });
-});
+  [false, undefined, 'leases'],
+  [true, undefined, undefined],
+  [true, [], 'leases'],
+])(
+  'opens the table that a step names only if the chart keeps its height (console: %s, parts: %j)',
+  (isConsoleOpen, parts, details) => {
+    const { pageState, storeView, workbench, go } = playerOf('L20');
+    pageState.getState().setDrawn(parts);
+    workbench.getState().setConsoleOpen(isConsoleOpen);
+    go(0);
+    expect(storeView.getState()).toMatchObject({ isShown: true, details });
+  },
+);
 
 it('shows the log for a step about it, even if the user has switched to the Store', () => {
   const { storeView, go } = playerOf('L10');
