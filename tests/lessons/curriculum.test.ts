@@ -14,8 +14,8 @@ const linkTo = (kind: string, id: string, text: string) => `[${text}](http://loc
 const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
 
 /** The cells of the table rows below a heading, without the header. */
-function rowsOf(heading: string): readonly (readonly string[])[] {
-  const section = PAGE.split(/^#+ /m).find((part) => part.startsWith(`${heading}\n`)) ?? '';
+function rowsOf(heading: string, page = PAGE): readonly (readonly string[])[] {
+  const section = page.split(/^#+ /m).find((part) => part.startsWith(`${heading}\n`)) ?? '';
   return [...section.matchAll(/^\| (.*) \|$/gm)].slice(2).map(([, row = '']) => row.split(' | '));
 }
 
@@ -42,11 +42,16 @@ it('lists each path with its lessons and minutes', () => {
   for (const path of PATH_IDS) expect(lessonsOf(path).map(({ id }) => id)).toEqual(PATHS[path].lessons);
 });
 
-it.each(['Lecture 1: Raft', 'Lecture 2: etcd'])('fills 90 minutes with what the catalog has: %s', (heading) => {
-  const rows = rowsOf(heading);
+it.each([
+  ['Lecture 1: Raft', '第一讲：Raft'],
+  ['Lecture 2: etcd', '第二讲：etcd'],
+])('fills 90 minutes with what the catalog has, in both languages: %s', (heading, chineseHeading) => {
+  const rows = rowsOf(heading, read('guide/lectures.md'));
+  const planOf = (table: typeof rows) => table.map(([minutes, content]) => [minutes, content?.match(/http[^)]+/g)]);
+  expect(planOf(rowsOf(chineseHeading, read('guide/lectures.zh-CN.md')))).toEqual(planOf(rows));
   expect(sum(rows.map(([minutes]) => Number(minutes)))).toBe(90);
   const presets = CLUSTER_PRESETS.map((id) => linkTo('preset', id, id));
-  const catalog = [PAGE.slice(0, PAGE.indexOf('## Two lectures')), SWITCHES_PAGE, ...presets].join('\n');
+  const catalog = [PAGE, SWITCHES_PAGE, ...presets].join('\n');
   for (const [minutes, content = ''] of rows) {
     for (const [url] of content.matchAll(/\(http[^)]+\)/g)) if (!PRACTICE_LINK.test(url)) expect(catalog).toContain(url);
     const timed = [...LESSONS, ...DRILLS].filter(({ id }) => content.includes(`=${id})`));

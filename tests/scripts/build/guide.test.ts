@@ -47,7 +47,9 @@ test.each(['README', 'docs/guide', ...TASK_NAMES])(
     const images = (text: string, language: string) => matches(text, new RegExp(`images/${language}/([^)]+)`, 'g'));
     expect(outline(zh)).toEqual(outline(en));
     expect(images(zh, 'zh')).toEqual(images(en, 'en'));
-    const files = matches(en + zh, LINK).map((target) => join(dirname(name), target.replace(/#.*/, '')));
+    const files = matches(en + zh, LINK)
+      .filter((target) => !target.startsWith('http://localhost:23823/'))
+      .map((target) => join(dirname(name), target.replace(/#.*/, '')));
     expect(files.filter((file) => !existsSync(file))).toEqual([]);
   },
 );
