@@ -37,6 +37,14 @@ describe('columns', () => {
       { texts: textsOf(...texts) },
     );
 
+  it('name internal entries only on request', () => {
+    const entry: EntryText = { ...put(1, 1, '', '', 0), kind: 'conf' };
+    const range = { first: 1, last: 1 };
+    const charsWith = (namesInternal: boolean) =>
+      layoutLog(cluster(1, '1', 1, [entry]), ENGLISH, LAPTOP, { range, windowOf: () => range, namesInternal }).columns[0]?.chars;
+    expect([false, true].map(charsWith)).toEqual([0, 'config'.length]);
+  });
+
   it('show the writes on both sides of a partition in full, within the row and without an empty column', () => {
     let seed = 1;
     const upTo = (most: number) => {

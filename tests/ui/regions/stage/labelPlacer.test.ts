@@ -101,3 +101,9 @@ test('roles make room for the labels of islands, and only if that saves one', ()
   });
   expect(saved).not.toEqual([]);
 });
+
+test('the latency of a scenario lies beside its link, clear of messages', () => {
+  const layout = layoutStage(5, { width: 900, height: 520 }, 56);
+  const placed = placeFaultLabels([{ forms: ['12 ms'], link: [2, 3], isSetting: true }], layout, [], []);
+  expect(placed.map((label) => linkSegments(layout).some((link) => rectCrossesSegment(label, link)))).toEqual([false]);
+});

@@ -43,7 +43,8 @@ export function RulesPanel() {
     const rule = body.current?.querySelector(`[data-rule="${inView}"]`);
     // That rule's text comes last, so that it is in view even if the rest does not fit.
     const marked = [...(body.current?.querySelectorAll('[data-outcome]') ?? [])].reverse();
-    for (const element of [...marked, rule, rule?.querySelector('[data-rule-text]')]) element?.scrollIntoView({ block: 'nearest' });
+    for (const element of [...marked, rule, ...(rule?.querySelectorAll(':scope > button, [data-rule-text]') ?? [])])
+      element?.scrollIntoView({ block: 'nearest' });
   }, [decision, isRevealed, box, maximized, showsDepartures]);
 
   function describeStatus(): string {
