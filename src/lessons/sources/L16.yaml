@@ -103,8 +103,8 @@ steps:
     show: {view: store, command: a1}
   - until: leader() == n2 && all(n => kv(n, order) == paid)
   - say:
-      en: "It does take effect, under the new leader: the order is `paid`. Nobody tells Alice."
-      zh: "新 Leader 上任后，事务生效了：订单变为 `paid`。但没人通知 Alice。"
+      en: "It does take effect, under the new leader: the order is `paid`."
+      zh: "新 Leader 上任后，事务生效了：订单变为 `paid`。"
     show: {view: store, command: a1}
     button: {en: "Bob ships the order", zh: "Bob 发货"}
   - do: [b1 = bob@n3$ put order shipped, wait 150ms]
