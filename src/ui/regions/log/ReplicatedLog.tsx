@@ -45,11 +45,16 @@ import styles from './ReplicatedLog.module.css';
 import { useKeyOffset } from './useKeyOffset.ts';
 import { type LogScroll, useLogLayout } from './useLogLayout.ts';
 
-/**
- * @param range shows exactly these indexes, without controls, as in an exported image
- * @param regionSwitch is shown instead of the title
- */
-export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexRange; readonly regionSwitch?: ReactNode }) {
+interface ReplicatedLogProps {
+  /** Shows exactly these indexes, without controls, as in an exported image. */
+  readonly range?: IndexRange;
+  /** Shown instead of the title. */
+  readonly regionSwitch?: ReactNode;
+  /** The type is as large as the width allows. */
+  readonly isEnlarged?: boolean;
+}
+
+export function ReplicatedLog({ range, regionSwitch, isEnlarged = false }: ReplicatedLogProps) {
   const messages = useMessages();
   const { selection, panels, inspect, storeView, workbench } = useApp();
   const hasInspector = useHasInspector();
@@ -74,6 +79,7 @@ export function ReplicatedLog({ range, regionSwitch }: { readonly range?: IndexR
     range,
     scroll,
     isZoomed,
+    isEnlarged,
     markedLeaderOf,
   });
   const columns = layout.columns.length;

@@ -32,6 +32,8 @@ const MAX_IMPORTANT = 4;
 /** Text grows in a box wider than this many em, as in a maximized log, up to `MAX_SCALE`. */
 const SCALE_FROM = 60;
 const MAX_SCALE = 1.4;
+/** Factors on the text size of an enlarged log. They are few, so that the size seldom changes. */
+const ENLARGEMENTS = [1.75, 1.5, 4 / 3, 7 / 6];
 
 export interface LogBox {
   /** Width of a row, px. */
@@ -138,6 +140,17 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
     return chars === undefined ? { width: pitch, chars: 0 } : { width: textPitch(font, term, chars), chars };
   });
   return { ...window, columns, font, cellsAt: box.label * font };
+}
+
+/** Like `layoutLog`, in the largest type that loses none of its columns and texts. */
+export function layoutEnlargedLog(frame: Frame, messages: Messages, box: LogBox, request: LogRequest): LogLayout {
+  const plain = layoutLog(frame, messages, box, request);
+  for (const factor of ENLARGEMENTS) {
+    const large = layoutLog(frame, messages, { ...box, font: Math.round(box.font * factor) }, request);
+    const charsAt = (at: number) => large.columns[plain.first - large.first + at]?.chars ?? 0;
+    if (covers(large, plain) && plain.columns.every(({ chars }, at) => charsAt(at) >= chars)) return large;
+  }
+  return plain;
 }
 
 /** The width of a row that shows all of `range`, with the texts of its important entries or of all; px. */

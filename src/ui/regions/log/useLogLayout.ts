@@ -19,7 +19,7 @@ import { useFrame, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import type { Painter } from '../../core/rendering/frameScheduler.ts';
 import { hasBusyClients } from '../../core/useAnimatesChanges.ts';
 import { drawnGrid } from './drawnGrid.ts';
-import { covers, type LogLayout, layoutLog, ROW_LABEL, ROW_LABEL_WITH_ROLE, scaleOf } from './layout.ts';
+import { covers, type LogLayout, layoutEnlargedLog, layoutLog, ROW_LABEL, ROW_LABEL_WITH_ROLE, scaleOf } from './layout.ts';
 
 /** Interval between updates of a busy log during playback, ms. Its cells could not be read at the publish rate. */
 const BUSY_INTERVAL_MS = 500;
@@ -40,6 +40,7 @@ interface LogOptions {
   readonly scroll: LogScroll | undefined;
   /** Every entry shows its text. */
   readonly isZoomed: boolean;
+  readonly isEnlarged: boolean;
   /** Finds the leader whose progress markers must fit. */
   readonly markedLeaderOf: (frame: Frame) => MemberFrame | undefined;
 }
@@ -60,12 +61,12 @@ export function useLogLayout(
   body: RefObject<HTMLElement | null>,
   options: LogOptions,
 ): LogLayoutState & { readonly isBusy: boolean } {
-  const { phone, range: exact, scroll, isZoomed, markedLeaderOf } = options;
+  const { phone, range: exact, scroll, isZoomed, isEnlarged, markedLeaderOf } = options;
   const size = useSize(body);
   const messages = useMessages();
   const drawn = useDrawn();
   const { exampleCalls } = useRun();
-  const scale = exact === undefined ? scaleOf(size) : 1;
+  const scale = exact === undefined && !isEnlarged ? scaleOf(size) : 1;
   // A new selector would lay out the same frame again in the render that its result causes.
   const select = useCallback(
     (frame: Frame): LogLayoutState => {
@@ -79,7 +80,7 @@ export function useLogLayout(
           last: Math.min(range.last, scroll.index + (scroll.edge === 'first' ? columns - 1 : 0)),
         });
       };
-      const layout = layoutLog(frame, messages, box, {
+      const layout = (isEnlarged ? layoutEnlargedLog : layoutLog)(frame, messages, box, {
         range,
         windowOf,
         mode: exact ? 'exact' : isZoomed ? 'texts' : 'auto',
@@ -90,7 +91,7 @@ export function useLogLayout(
       const grid = drawnGrid(logGrid(frame, { columns: layout.columns.length, last: layout.last }), drawn);
       return { layout, grid, scale, end: range.last, hidesRelevant: !covers(layout, range), runs: termRuns(frame, MAX_TERM_RUNS) };
     },
-    [size, scale, phone, exact, scroll, isZoomed, markedLeaderOf, exampleCalls, messages, drawn],
+    [size, scale, phone, exact, scroll, isZoomed, isEnlarged, markedLeaderOf, exampleCalls, messages, drawn],
   );
   const sample = useBusySample();
   const sampled = useMemo(() => sample && select(sample), [sample, select]);

@@ -9,6 +9,7 @@ import {
   type LogBox,
   type LogLayout,
   labelStep,
+  layoutEnlargedLog,
   layoutLog,
   ROW_LABEL_WITH_ROLE,
 } from '../../../../src/ui/regions/log/layout.ts';
@@ -36,6 +37,18 @@ describe('columns', () => {
       Array.from({ length: count }, (_, at) => memberOf(at + 1, terms, commit, at === 0 ? { role: 'leader' } : {})),
       { texts: textsOf(...texts) },
     );
+
+  it('are enlarged only as far as all of them and their texts fit', () => {
+    const fonts = [3, 9, 13].map((last) => {
+      const entry = put(1, last, 'pet', 'cat');
+      const frame = cluster(5, '1 '.repeat(last).trim(), last, [entry]);
+      const range = { first: 1, last };
+      const layout = layoutEnlargedLog(frame, ENGLISH, LAPTOP, { range, windowOf: (columns) => followedRange(frame, columns) });
+      expect([layout.first, layout.last, shownText(layout, entry)]).toEqual([1, last, 'pet=cat']);
+      return layout.font;
+    });
+    expect(fonts).toEqual([21, 14, 12]);
+  });
 
   it('name internal entries only on request', () => {
     const entry: EntryText = { ...put(1, 1, '', '', 0), kind: 'conf' };

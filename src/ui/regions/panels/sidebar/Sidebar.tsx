@@ -48,6 +48,7 @@ export function Sidebar() {
   const region = subject?.region;
   const tallView = shown.length === 0 && isTallView(region) ? region : undefined;
   const isPanelSubject = place === 'below' && shown[0] === region && !subject?.needsLog;
+  const isLogAlone = !drawn.card && !drawn.controls && place === undefined && tallView === undefined;
   const panels = (
     <div className={styles.panels} data-maximizable="panel">
       {shown.map((panel) => (
@@ -63,6 +64,7 @@ export function Sidebar() {
         data-panels={place}
         data-has-subject={isPanelSubject || undefined}
         data-has-subject-view={tallView !== undefined || undefined}
+        data-log-alone={isLogAlone || undefined}
         style={style}
       >
         <ResizeHandle region={place === 'below' ? 'panels' : 'column'} side="left" />
@@ -76,7 +78,7 @@ export function Sidebar() {
             {hasLog && (
               <div className={styles.log} data-maximizable="log" data-tall={showsProgress || undefined}>
                 <ErrorBoundary>
-                  <ReplicatedLog regionSwitch={drawn.controls && <RegionSwitch current="log" />} />
+                  <ReplicatedLog regionSwitch={drawn.controls && <RegionSwitch current="log" />} isEnlarged={isLogAlone} />
                 </ErrorBoundary>
                 <MaximizeButton region="log" />
               </div>
