@@ -1,11 +1,12 @@
 /** A lesson question: the user locks in an answer, playback shows the result, and only then is it explained. */
 
-import { useRef } from 'react';
+import { type CSSProperties, useRef } from 'react';
 import type { Mark } from '../../../workers/index.ts';
 import { AnswerList } from '../../components/question/AnswerList.tsx';
 import { lettersOf } from '../../components/question/answerLetters.ts';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 import { useLanguage } from '../../core/hooks.ts';
 import { usePageFlag } from '../../core/usePageFlag.ts';
 import styles from '../../regions/annotations/Annotations.module.css';
@@ -14,6 +15,10 @@ import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarku
 import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
 import { answerAt, answersToExplain, type LessonState } from './lessonState.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
+
+/** The characters that fit above the Next button in the smallest type, and those that a paragraph's last line leaves unused. */
+const EXPLANATION_ROOM = 480;
+const LAST_LINE = 20;
 
 interface QuestionProps {
   readonly current: LessonState;
@@ -44,12 +49,19 @@ export function AnswerChoices({ current, question }: QuestionProps) {
   );
 }
 
-/** Explains only the chosen answer and the correct one. */
+/** Explains only the chosen answer and the correct one. The shorter the text, the larger its type. */
 export function AnswerExplanation({ current, question }: QuestionProps) {
   const language = useLanguage();
   const answers = answersToExplain(question.answers, answerAt(current)).map((i) => {
     const { text = '', why = '', isRight } = question.answers[i] ?? {};
-    return { text: stripMarkup(localize(language, text)), isRight, why: <InlineMarkup>{localize(language, why)}</InlineMarkup> };
+    return { text: stripMarkup(localize(language, text)), isRight, why: localize(language, why) };
   });
-  return <AnswerList answers={answers} />;
+  const paragraphs = [localize(language, question.text), ...answers.map(({ text, why }) => text + why)];
+  const length = paragraphs.reduce((sum, text) => sum + estimateTextWidth(stripMarkup(text)) + LAST_LINE, 0);
+  const style = { '--enlargement': Math.sqrt(EXPLANATION_ROOM / length) } as CSSProperties; // the type omits custom properties
+  return (
+    <div style={style}>
+      <AnswerList answers={answers.map((answer) => ({ ...answer, why: <InlineMarkup>{answer.why}</InlineMarkup> }))} />
+    </div>
+  );
 }

@@ -36,7 +36,7 @@ export function StepContent({ page }: StepProps) {
       );
     case 'explain':
       return (
-        <div className={said.current} data-marked="question">
+        <div className={`${said.current} ${styles.revealed}`} data-marked="question">
           <StepHeading>{localize(language, step.mark.text)}</StepHeading>
           <AnswerExplanation key={current.at} current={current} question={step.mark} />
         </div>
