@@ -187,7 +187,17 @@ export const stage = {
   noKey: (key: string) => `no key "${key}"`,
   /** Where the key does not fit. */
   noValue: 'no key',
-  elapsed: (duration: string, isCrash: boolean) => `${duration} since the ${isCrash ? 'crash' : 'last action'}`,
+  elapsed: (duration: string, action: string) => `${duration} since ${action}`,
+  elapsedSince: {
+    put: 'the put was sent',
+    moveLeader: 'move-leader was sent',
+    call: 'the request was sent',
+    crash: 'the crash',
+    restart: 'the restart',
+    cut: 'the disconnection',
+    heal: 'the reconnection',
+    other: 'the last action',
+  },
   otherLinks: 'other links:',
 
   cutHint: 'click to cut',

@@ -164,7 +164,17 @@ export const stage: typeof english = {
   oldValue: '旧值',
   noKey: (key) => `没有 key "${key}"`,
   noValue: '没有 key',
-  elapsed: (duration, isCrash) => `${isCrash ? '宕机后' : '距上次操作'} ${duration}`,
+  elapsed: (duration, action) => `${action}后 ${duration}`,
+  elapsedSince: {
+    put: 'put 发出',
+    moveLeader: 'move-leader 发出',
+    call: '请求发出',
+    crash: '宕机',
+    restart: '重启',
+    cut: '链路断开',
+    heal: '链路恢复',
+    other: '上次操作',
+  },
   otherLinks: '其余链路：',
 
   cutHint: '点击切断',

@@ -130,7 +130,7 @@ test('latencies and the elapsed time are drawn only on request', () => {
     '10 ms',
     '30 ms',
     '10 ms',
-    '80 ms since the last action',
+    '80 ms since the put was sent',
   ]);
 });
 

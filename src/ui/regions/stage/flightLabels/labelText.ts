@@ -3,12 +3,18 @@ import { explainUse, formatRange, type Messages } from '../../../../i18n/index.t
 import { type FlightSummary, formatCallFrame } from '../../../../view/index.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../../../core/drawn/drawnParts.ts';
 import { cellText, isWrite } from '../../log/cellText.ts';
+import { shorterPaths } from '../geometry/textWidth.ts';
 
 /** The kind of message, and what it carries. The second part is dropped where space is short. An entry may have no name. */
 export type FlightText = readonly [name: string, detail?: string];
 
 /** Characters of an entry or a forwarded request. */
 const MAX_CHARS = 16;
+
+/** Drops whole segments from the start of a key, so that it need not be cut within a word. */
+function fitPath(text: string, maxLength: number): string {
+  return shorterPaths(text).reduce((kept, shorter) => (kept.length <= maxLength ? kept : shorter), text);
+}
 
 export function flightText(
   { flight, entries, refusal, call }: FlightSummary,
@@ -27,7 +33,9 @@ export function flightText(
     case 'append': {
       const cells = entries
         .filter((entry) => drawn.internalEntries || isWrite(entry))
-        .map((entry) => cellText(messages, entry, MAX_CHARS))
+        .map((entry) =>
+          cellText(messages, { ...entry, key: fitPath(entry.key, MAX_CHARS - Math.max(4, entry.value.length + 1)) }, MAX_CHARS),
+        )
         .filter((text) => text !== '');
       const name = !drawn.messageLabels ? '' : `AppendEntries ${formatRange({ first: index - count + 1, last: index })}`;
       const shown = cells.join('').length > MAX_CHARS + 2 ? cells.slice(-1) : cells;
@@ -56,7 +64,7 @@ export function flightText(
     case 'timeoutNow':
       return ['TimeoutNow'];
     case 'forward': {
-      const request = [...(call === undefined ? texts.request : formatCallFrame(call))];
+      const request = [...(call === undefined ? texts.request : fitPath(formatCallFrame(call), MAX_CHARS))];
       return [texts.forward, request.length > MAX_CHARS ? `${request.slice(0, MAX_CHARS - 1).join('')}…` : request.join('')];
     }
     case 'readIndex':

@@ -47,11 +47,16 @@ export function lineHeight({ fontSize }: MemberSizes): number {
   return Math.ceil(fontSize * 1.22);
 }
 
+/** Sets named clients apart from the member's own rows, in a label that is not short of room. */
+export function clientGap({ clientLines, detail, fontSize }: MemberSizes): number {
+  return clientLines > CLIENT_LINES.plain && detail === 'role' ? Math.round(fontSize * 0.7) : 0;
+}
+
 function heightOf(sizes: MemberSizes, rows: readonly LabelRow[]): number {
   const line = lineHeight(sizes);
   const heights: Partial<Record<LabelRow, number>> = {
     log: (MINI_LOG.height + 6) * sizes.scale,
-    client: sizes.clientLines * (line + 1),
+    client: sizes.clientLines * (line + 1) + clientGap(sizes),
   };
   return rows.reduce((sum, row) => sum + (heights[row] ?? line), 0);
 }

@@ -23,11 +23,23 @@ export function fits(text: string, width: number, { fontSize }: Font): boolean {
   return textWidth(text, { fontSize, charWidth: 1 }) <= width * MAX_CONDENSING;
 }
 
-/** The first of `forms` that fits, or else the start of the last. */
+/** A key with several segments, such as `/cron/jobs/job1` or `…/jobs/`. The group is all but the first. */
+const PATH = /…?\/[^\s/=]+(\/[^\s/=][^\s=]*)/;
+
+/** The text with ever fewer leading segments of its keys: `…/jobs/job1`, then `…/job1`. */
+export function shorterPaths(text: string): readonly string[] {
+  const shorter = text.replace(PATH, '…$1');
+  return shorter === text ? [] : [shorter, ...shorterPaths(shorter)];
+}
+
+/** The first of `forms` that fits. Otherwise the last loses the leading segments of its keys, and then its end. */
 export function shorten(forms: readonly string[], width: number, font: Font): string {
   const whole = forms.find((form) => fits(form, width, font));
   if (whole !== undefined) return whole;
-  const chars = [...(forms.at(-1) ?? '')];
+  const last = forms.at(-1) ?? '';
+  const shorter = shorterPaths(last);
+  if (shorter.length > 0) return shorten(shorter, width, font);
+  const chars = [...last];
   while (chars.length > 1 && !fits(`${chars.join('')}…`, width, font)) chars.pop();
   return `${chars.join('')}…`;
 }

@@ -12,7 +12,7 @@ import { useFrame, useRun } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import { useIsQuestionOpen } from '../../annotations/useHideExplanation.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
-import { CLIENT_LINES, labelRects, labelRows, lineHeight } from '../geometry/memberBounds.ts';
+import { CLIENT_LINES, clientGap, labelRects, labelRows, lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { shorten, textWidth } from '../geometry/textWidth.ts';
 import { AnimatedChange } from './AnimatedChange.tsx';
@@ -84,7 +84,7 @@ function ClientCard({ view, name, slot, lines, position, layout }: ClientCardPro
   const height = top + (isIdle ? 0 : 2 * line);
   const offset = slot * lines * (line + 1);
   // Above a member, the cards are stacked upwards.
-  const y = rows.client === 0 ? layout.clientLines * (line + 1) - 2 - offset - height : rows.client + offset;
+  const y = rows.client === 0 ? layout.clientLines * (line + 1) - 2 - offset - height : rows.client + clientGap(layout) + offset;
   const result = shorten([named, view.result], rect.width - indent, layout);
   const width = Math.min(
     rect.width - 2 * PADDING,
@@ -108,6 +108,7 @@ function ClientCard({ view, name, slot, lines, position, layout }: ClientCardPro
       transform={`translate(${round(rect.x + PADDING + rows.align * (rect.width - 2 * PADDING - width))} ${round(rect.y + y)})`}
       data-client-at={position.ordinal}
       data-state={view.state}
+      data-named={view.isNamed}
       {...(hasInspector && view.id !== 0 ? button : { 'aria-hidden': true })}
     >
       <rect className={styles.card} x={-2 - PADDING} width={round(width + 4 + 2 * PADDING)} height={round(height)} rx={4} />

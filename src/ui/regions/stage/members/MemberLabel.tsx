@@ -7,7 +7,7 @@ import type { StageLayout } from '../geometry/layout.ts';
 import { hasTermInside, labelRows, MINI_LOG } from '../geometry/memberBounds.ts';
 import type { Rect } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
-import { fits, shorten } from '../geometry/textWidth.ts';
+import { fits, shorten, shorterPaths } from '../geometry/textWidth.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { clientViews } from './clientViews.ts';
 import { FittedText } from './FittedText.tsx';
@@ -125,7 +125,7 @@ function valueParts(
   const chars = [...followedKey].slice(-20);
   const endings = chars.slice(5).map((_, i) => `…${chars.slice(i + 1).join('')}`);
   const key =
-    [followedKey, ...endings]
+    [followedKey, ...shorterPaths(followedKey), ...endings]
       .map((each) => (isMissing ? messages.noKey(each) : `${each}=`))
       .find((each) => fits(each + before + newest + note + suffix, width, layout)) ?? (isMissing ? messages.noValue : '');
   return [key + before, newest, note, suffix];

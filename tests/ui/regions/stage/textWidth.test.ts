@@ -1,0 +1,13 @@
+/** The shortening of labels on the stage. */
+import { expect, test } from 'vitest';
+import { shorten } from '../../../../src/ui/regions/stage/geometry/textWidth.ts';
+
+test.each([
+  ['get /cron/jobs', 'get /cron/jobs'],
+  ['del /cron/jobs/job10', 'del …/jobs/job10'],
+  ['put /cron/jobs/job1 backup', 'put …/job1 backup'],
+  ['put /cron/jobs/job2 backup', 'put …/job2 backup'],
+  ['put /cron/jobs2 backup', 'put …/jobs2 backup'],
+])('a key loses whole leading segments: %s', (text, shown) => {
+  expect(shorten([text], 77, { fontSize: 10, charWidth: 1 })).toBe(shown);
+});
