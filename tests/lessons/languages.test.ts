@@ -1,6 +1,7 @@
-/** Every text of the built-in lessons and scenes exists in both languages, and the correct answer does not stand out. */
+/** Every text of the built-in lessons and scenes exists in both languages, and is short. */
 import { describe, expect, it } from 'vitest';
-import { type BilingualText, LESSONS, lessonsOf, loadLesson, SCENES } from '../../src/lessons/index.ts';
+import { median } from '../../scripts/bench/median.ts';
+import { type BilingualText, LESSONS, lessonNumber, lessonsOf, loadLesson, SCENES } from '../../src/lessons/index.ts';
 import type { Mark, MarkText } from '../../src/runs/index.ts';
 
 const CHINESE = /\p{Script=Han}/u;
@@ -42,6 +43,12 @@ describe.each(LESSONS)('$id', ({ id, title, minutes }) => {
     expect(marks.some(({ type }) => type === 'question')).toBe(true);
     expect(marks.at(-1)?.type).toBe('caption');
   });
+});
+
+it('has a median of at most 18 English words in the captions and questions of the numbered lessons', async () => {
+  const lessons = await Promise.all(LESSONS.filter(({ id }) => lessonNumber(id) > 0).map(({ id }) => loadLesson(id)));
+  const marks = lessons.flatMap(({ scenes }) => scenes.flatMap((scene) => scene.marks));
+  expect(median(marks.map(({ text }) => (text as BilingualText).en.split(' ').length))).toBeLessThanOrEqual(18);
 });
 
 it('fills a class of 45 minutes with eight lessons', () => {
