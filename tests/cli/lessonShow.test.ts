@@ -60,3 +60,9 @@ it.each([
 ])('rejects show: %s', (show, message) => {
   expect(() => compileShows(show)).toThrow(new RegExp(`^FILE:7.*${message}`));
 });
+
+it('draws a command on the store of the named member', async () => {
+  const { scenes } = await compileShows('{view: store, member: n2, command: w}');
+  const read = readRun(scenes.map((run) => writeRun(run))[0] ?? null);
+  expect(read.ok && read.value.run.marks[0]?.show).toEqual({ view: 'store', member: 2, call: 2 });
+});

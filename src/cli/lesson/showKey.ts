@@ -60,7 +60,8 @@ export function resolveShow(
   }
   if (command !== undefined) {
     const action = journal.findLast(({ action }) => action.type === 'call' && hasCall(command.text(), action.call))?.action;
-    return action?.type === 'call' ? { view, call: action.call } : `${command.text()} has sent no request`;
+    if (action?.type !== 'call') return `${command.text()} has sent no request`;
+    return { view, ...(view === 'store' && member !== undefined && { member }), call: action.call };
   }
   if (message !== undefined) {
     const kinds = MESSAGE_KINDS[message.text()] ?? [];
