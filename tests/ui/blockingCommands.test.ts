@@ -60,7 +60,11 @@ test('a paused holder loses its lock without knowing, and a rewind shows the ear
   await wait(6);
   expect(headline()).toBe('Client 2 holds lock job: client 1’s lease expired (entry 6), and client 1 does not know.');
   expect(headline(CHINESE)).toBe('客户端 2 持有锁 job：客户端 1 的租约已过期（条目 6），而客户端 1 还不知道。');
-  expect([label(1), label(2), label(1, true)]).toEqual(['lock job → lost it, unaware', 'lock job → holds the lock', 'lock job → ']);
+  for (const isQuestionOpen of [false, true])
+    expect([1, 2].map((member) => label(member, isQuestionOpen))).toEqual([
+      'lock job → lost it, unaware',
+      'lock job → holds the lock',
+    ]);
   expect(importantIndexes(run.frame(), 1)).toEqual([6]);
   expect(entriesAt(run.frame(), 6).map((entry) => cellText(ENGLISH, entry, 8))).toEqual(['revoke']);
   const calls = run.timeline().events.filter(({ kind }) => kind === 'call');

@@ -164,7 +164,7 @@ describe('a read', () => {
     const { ask, act, label } = start();
     act(HOLD);
     expect(ask(put('color', 'blue'), 1, 5_100)).toBe('The put timed out, but took effect at revision 5.');
-    expect([label(), label(true)]).toEqual(['took effect', 'timed out']);
+    expect([label(), label(true)]).toEqual(['timed out', 'timed out']);
     expect(ask(localGet('color'))).toBe('Stale: n1 answered from revision 4; color changed at 5.');
     expect([label(), label(true)]).toEqual(['green (stale)', 'green']);
   });

@@ -121,7 +121,7 @@ function describeFailure({ request, command, cause, error, effect, revision, ent
     case 'unknown':
       return [short, `${failure}, so its client cannot tell whether it takes effect.`];
     case 'applied':
-      return ['took effect', `${failure}, but took effect at revision ${revision}.`];
+      return [short, `${failure}, but took effect at revision ${revision}.`];
     case 'committed':
       return [short, `${failure}. Its entry ${entry?.index} was committed, and changed no key.`];
     case 'lost':

@@ -98,7 +98,7 @@ function describeFailure({ request, command, cause, error, effect, revision, ent
     case 'unknown':
       return [short, `${failure}，客户端无法判断它是否生效。`];
     case 'applied':
-      return ['实际已生效', `${failure}，但已在 revision ${revision} 生效。`];
+      return [short, `${failure}，但已在 revision ${revision} 生效。`];
     case 'committed':
       return [short, `${failure}。对应的条目 ${entry?.index} 已提交，没有修改任何 key。`];
     case 'lost':

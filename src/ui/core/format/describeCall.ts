@@ -3,12 +3,11 @@ import { formatResult, type Messages, type ResultTexts } from '../../../i18n/ind
 import { asSeenByClient, type CallFrame, type Frame, resultOf } from '../../../view/index.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../drawn/drawnParts.ts';
 
-/** @param isQuestionOpen leaves out what the client cannot know */
+/** @param isQuestionOpen leaves out what the client cannot know, except who holds a lock, which the Store shows too */
 export function describeResult(frame: Frame, call: number, messages: Messages, isQuestionOpen = false): ResultTexts | undefined {
   const result = resultOf(frame, call);
-  if (isQuestionOpen && (result?.type === 'lock' || result?.type === 'observer' || result?.type === 'watchBehind'))
-    return undefined;
-  return result && formatResult(messages, isQuestionOpen ? asSeenByClient(frame, result) : result, frame);
+  if (isQuestionOpen && (result?.type === 'observer' || result?.type === 'watchBehind')) return undefined;
+  return result && formatResult(messages, isQuestionOpen && result.type !== 'lock' ? asSeenByClient(frame, result) : result, frame);
 }
 
 export function describeCallState(
@@ -19,7 +18,6 @@ export function describeCallState(
   drawn: Drawn = DEFAULT_DRAWN,
 ): string {
   const { stage } = messages;
-  if (isQuestionOpen && call.partOf !== undefined) return '';
   // Otherwise a put's result is its revision.
   if (!drawn.storeDetails && call.kind === 'put' && call.state === 'ok') return 'OK';
   const result = describeResult(frame, call.id, messages, isQuestionOpen);

@@ -83,17 +83,18 @@ function callView(
     return { id: watch.id, state: 'event', request: formatCallFrame(watch), result, eventAt: event.time };
   }
   const result = describeCallState(frame, call, messages, isQuestionOpen, drawn);
-  const state = isLoss(resultOf(frame, call.id), isQuestionOpen) ? 'error' : call.state;
+  const state = isUnsuccessful(resultOf(frame, call.id)) ? 'error' : call.state;
   if (call.id <= run.exampleCalls && call.state === 'open')
     return { id: call.id, state: 'open', request: formatCallFrame(call), result: messages.stage.example, isExample: true };
   const client = (call.partOf ?? call.command) && { client: messages.console.clientName(call.client) };
   return { id: call.id, state, request: formatCallFrame(call), result, ...client };
 }
 
-/** A lease or lock can be gone although the last response was successful. */
-function isLoss(result: CommandResult | undefined, isQuestionOpen: boolean): boolean {
+/** A compare can be false, and a lease or lock gone, although the last response was not an error. */
+function isUnsuccessful(result: CommandResult | undefined): boolean {
+  if (result?.type === 'txn') return !result.succeeded && !result.isEnqueue;
   if (result?.type !== 'lock') return result?.type === 'leaseMissing';
-  return !isQuestionOpen && result.status.state === 'left' && result.status.departure.cause !== 'released';
+  return result.status.state === 'left' && result.status.departure.cause !== 'released';
 }
 
 /** With etcdctl's names of the types. The part of the key that the request already shows is left out. */
