@@ -121,6 +121,8 @@ export interface TimelineLabelRequest {
   readonly rank: number;
   /** The preferred side of its marker; the other is used if it does not fit. */
   readonly side: 'left' | 'right';
+  /** The other side is never used. */
+  readonly keepsSide?: boolean;
   /** Distance from the marker to the text, px. */
   readonly gap: number;
 }
@@ -165,7 +167,7 @@ export function placeLabels(
     const sides = label.side === 'right' ? (['right', 'left'] as const) : (['left', 'right'] as const);
     for (const text of label.texts) {
       const width = measure(text, i);
-      for (const side of sides) {
+      for (const side of label.keepsSide ? [label.side] : sides) {
         const x = side === 'right' ? label.x + label.gap : label.x - label.gap - width;
         const free = busy.every(([from, to]) => x + width + LABEL_GAP <= from || x - LABEL_GAP >= to);
         if (x < left || x + width > right || !free) continue;

@@ -1,5 +1,5 @@
 /** Paints the timeline's label row: the markers of terms and user actions, and the playhead with its time. */
-import { bandLeaderAt } from '../../../view/index.ts';
+
 import type { Tokens } from '../../core/theme/cssTokens.ts';
 import {
   type MarkerTarget,
@@ -10,6 +10,7 @@ import {
   type TimelineLabelRequest,
   xOf,
 } from './geometry.ts';
+import { labelledLeader } from './timelineLabels.ts';
 import type { Context2D, Lanes, TimelineView } from './timelineView.ts';
 
 interface Marker {
@@ -56,12 +57,14 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
   const { plot, timeline } = view;
   const isVisible = (time: number) => time >= plot.from && time <= plot.to;
   const markers: Marker[] = [];
-  for (const band of timeline.bands) {
+  for (const [i, band] of timeline.bands.entries()) {
     if (band.to < plot.from || band.from > plot.to) continue;
     const x = Math.max(plot.left, xOf(plot, band.from));
+    const texts = view.messages.band(band.term, labelledLeader(timeline.bands, i, plot.from));
     markers.push({
       time: band.from,
-      label: { x, texts: view.messages.band(band.term, bandLeaderAt(band, plot.from)), rank: 3, side: 'right', gap: 6 },
+      // On the left, it would stand over the previous term.
+      label: { x, texts, rank: 3, side: 'right', keepsSide: i > 0, gap: 6 },
       colour: tokens.termColour(band.term),
       bold: true,
       fault: false,

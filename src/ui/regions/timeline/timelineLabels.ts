@@ -1,7 +1,7 @@
 /** The translated labels of the timeline's bands and events. */
 import { truncate } from '../../../base/index.ts';
 import { formatAction, type Messages } from '../../../i18n/index.ts';
-import { latestViolation, type Violation, violationTimes } from '../../../view/index.ts';
+import { bandLeaderAt, latestViolation, type TermBand, type Violation, violationTimes } from '../../../view/index.ts';
 import type { TimelineLabels, ViolationMarker } from './timelineView.ts';
 
 export function timelineLabels(messages: Messages, names: readonly string[]): TimelineLabels {
@@ -9,7 +9,7 @@ export function timelineLabels(messages: Messages, names: readonly string[]): Ti
   const name = (ordinal: number) => names[ordinal - 1] ?? '';
   return {
     missing: persistence.restoringHistory,
-    band: (term, leader) => [chrome.band(term, name(leader)), chrome.bandShort(term)],
+    band: (term, leader) => [...(leader === undefined ? [] : [chrome.band(term, name(leader))]), chrome.bandShort(term)],
     event({ kind, action, text, members: [member = 0] }) {
       if (kind === 'call') return shortened(text);
       return action === undefined
@@ -17,6 +17,18 @@ export function timelineLabels(messages: Messages, names: readonly string[]): Ti
         : formatAction(messages, action, name).label;
     },
   };
+}
+
+/**
+ * The leader in the label of a band that is visible from `from`; 0 = none. Undefined where "no leader" would mislead: the term may
+ * have had one before the run began, or an earlier term's leader still leads.
+ */
+export function labelledLeader(bands: readonly TermBand[], index: number, from: number): number | undefined {
+  const band = bands[index];
+  if (band === undefined) return undefined;
+  if (band.leader > 0) return bandLeaderAt(band, from);
+  const led = bands.findLast(({ leader }, i) => i < index && leader > 0);
+  return band.from === bands[0]?.from || (led !== undefined && bandLeaderAt(led, Math.max(from, band.from)) > 0) ? undefined : 0;
 }
 
 /** One marker for each instant at which an invariant was first violated. */

@@ -5,7 +5,7 @@ import type { Plot } from './geometry.ts';
 
 /** Translated labels. Lists hold alternatives, from longest to shortest. */
 export interface TimelineLabels {
-  readonly band: (term: number, leader: number) => readonly string[];
+  readonly band: (term: number, leader: number | undefined) => readonly string[];
   readonly event: (event: TimelineEvent) => readonly string[];
   /** Progress text for the part of the past that is still being replayed. */
   readonly missing?: (percent: number) => string;

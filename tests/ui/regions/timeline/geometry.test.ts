@@ -70,6 +70,9 @@ describe('label placement', () => {
     ).toEqual(['one', 'seven!!']);
     const [left] = placeLabels([{ x: 590, texts: ['fourteen chars'], rank: 1, side: 'right', gap: 8 }], measure, 0, WIDTH, []);
     expect(left?.x).toBe(590 - 8 - 14 * 7);
+    expect(
+      placeLabels([{ x: 590, texts: ['term 2'], rank: 1, side: 'right', keepsSide: true, gap: 8 }], measure, 0, WIDTH, []),
+    ).toEqual([]);
   });
 });
 
