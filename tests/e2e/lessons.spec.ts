@@ -91,7 +91,7 @@ test(
     await next(page).click();
 
     // The challenge, on a cluster of its own.
-    const tryIt = page.getByRole('button', { name: 'Try it' });
+    const tryIt = page.getByRole('button', { name: 'Try the challenge' });
     await expect(tryIt, 'it takes the place of Next').toBeFocused();
     await tryIt.click();
     await expect(page.getByRole('region', { name: 'Lesson 4: The leader crashes' })).toHaveAttribute('data-where', 'challenge');

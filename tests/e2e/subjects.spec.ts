@@ -156,7 +156,7 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
         for (const { lesson, name } of chosen(endings)) {
           await openFromCatalog(page, lesson.id);
           await page.evaluate(walkTo, { id: lesson.id, at: stepsOf(lesson).length - 1 });
-          await page.locator('[data-action="nextInLesson"]', { hasText: 'Try it' }).click();
+          await page.locator('[data-action="nextInLesson"]', { hasText: 'Try the challenge' }).click();
           await page.locator('[data-challenge]').waitFor();
           await expectTaskFits(page, name, '[data-task]', '[data-challenge] [data-action]');
         }

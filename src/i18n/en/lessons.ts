@@ -19,9 +19,9 @@ export const lessons = {
   backToLesson: 'Back to the lesson',
   ended: (title: string) => `You have finished “${title}”.`,
   thingsToTry: 'The cluster is yours now. Try this:',
-  challenge: 'Challenge, on a new cluster:',
+  challenge: 'The challenge starts on a new cluster.',
   explore: 'Explore this cluster',
-  tryIt: 'Try it',
+  tryIt: 'Try the challenge',
   nextLesson: (title: string) => `Next: ${title}`,
   last: 'That was the last lesson on this path. Open Learn for other paths, exercises and drills.',
 };

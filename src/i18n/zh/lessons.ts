@@ -20,9 +20,9 @@ export const lessons: typeof english = {
   backToLesson: '回到课程',
   ended: (title) => `你已学完《${title}》。`,
   thingsToTry: '现在集群交给你了，试试看：',
-  challenge: '挑战（换一个新集群）：',
+  challenge: '挑战会在一个新集群上进行。',
   explore: '自由操作这个集群',
-  tryIt: '试一试',
+  tryIt: '开始挑战',
   nextLesson: (title) => `下一课：${title}`,
   last: '这条路线已经学完。“学习”里还有其他路线、练习和故障演练。',
 };

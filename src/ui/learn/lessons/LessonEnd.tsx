@@ -10,7 +10,6 @@ import { ContinueButton } from '../challenge/ContinueButton.tsx';
 import { endingActions } from './endingActions.ts';
 import { isHandedOver, type LessonState } from './lessonState.ts';
 import styles from './StepContent.module.css';
-import { StepHeading } from './StepHeading.tsx';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
 export function LessonEnd({ current }: { readonly current: LessonState }) {
@@ -44,12 +43,7 @@ export function LessonEnd({ current }: { readonly current: LessonState }) {
           </ol>
         </div>
       )}
-      {challenge !== undefined && (
-        <>
-          <p className={styles.intro}>{messages.challenge}</p>
-          <StepHeading>{localize(language, challenge.text)}</StepHeading>
-        </>
-      )}
+      {challenge !== undefined && <p className={styles.intro}>{messages.challenge}</p>}
       {ownActions.length > 0 && (
         <div className={styles.actions}>
           {ownActions.map((action) => (

@@ -15,12 +15,12 @@ export function followDrawnParts({ pageState, runs, scheduler }: AppServices, st
   scheduler.register(() => store.getState().current?.where === 'between' && update(), 'publish');
 }
 
-/** Undefined in a branch, in the challenge and at the ending. */
+/** Undefined in a branch and in the challenge. The ending keeps the parts of the last stop. */
 function partsOf({ where, steps, at }: LessonState, run: Run): readonly PicturePart[] | undefined {
   if (where === 'branch' || where === 'challenge') return undefined;
   const { phase, playing } = run.state();
   const reached = where === 'step' || phase === 'starting' ? at : playing ? undefined : stepAt(steps, at, run.playhead());
-  const step = steps[reached ?? stepAfter(steps, at, run.playhead())];
+  const step = steps[Math.min(reached ?? stepAfter(steps, at, run.playhead()), steps.length - 2)];
   if (step === undefined || step.type === 'end') return undefined;
   return (step.type === 'explain' ? (step.mark.reveal ?? step.mark) : step.mark).draw;
 }

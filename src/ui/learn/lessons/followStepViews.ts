@@ -32,8 +32,10 @@ export function followStepViews(app: Stores, store: LessonStore): void {
 function show(app: Stores, { where, lesson, steps, at }: LessonState): (() => void) | undefined {
   const subject = where === 'step' ? subjectAt(steps, at) : undefined;
   if (subject !== undefined) return showSubject(app, subject);
-  // The ending and the challenge keep the Store if the lesson has used it, unless the challenge names its own view.
-  const keepsStore = where === 'challenge' ? lesson.challenge?.show === undefined : where === 'step' && steps[at]?.type === 'end';
+  const lastSubject = where === 'step' && steps[at]?.type === 'end' ? subjectAt(steps, at - 1) : undefined;
+  if (lastSubject?.region === 'store' || lastSubject?.region === 'log') return showSubject(app, lastSubject);
+  // The challenge keeps the Store if the lesson has used it, unless it names its own view.
+  const keepsStore = where === 'challenge' && lesson.challenge?.show === undefined;
   return keepsStore && usesStore(steps) && !app.media(PHONE).matches ? openView(app, 'store') : undefined;
 }
 

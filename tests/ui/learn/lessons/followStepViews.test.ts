@@ -80,6 +80,12 @@ it('keeps the Store open after the lesson’s last step', () => {
   expect(storeView.getState().isShown).toBe(true);
 });
 
+it('keeps the last stop’s Store at the ending on a phone', () => {
+  const { pageState, steps, go } = playerOf('L17', true);
+  go(steps.length - 1);
+  expect(pageState.getState().subject?.region).toBe('store');
+});
+
 it('shows the store of the member that a step names, and the log again afterwards', () => {
   const { storeView, steps, go, leave } = playerOf('L23');
   go(steps.findIndex((_, at) => subjectAt(steps, at)?.region === 'store'));
